@@ -24,7 +24,7 @@ bundle := $(bin)/esbuild --bundle --platform=node --target=node20 --log-level=wa
   --alias:string-width=./src/cli/string-width.ts \
   --external:esbuild --external:undici --external:lmdb --external:bullmq --external:ioredis $(patsubst %,--external:@opentelemetry/%,exporter-trace-otlp-http resources sdk-trace-base)
 
-.PHONY: all test test-real site package docs screenshots lint format bench clean help
+.PHONY: all test test-real soak site package docs screenshots lint format bench clean help
 
 all: Application ## build ./Application (the default)
 
@@ -33,6 +33,9 @@ test: $(if $(FILE),$(if $(findstring browser,$(FILE)),dist/.site),lint) Applicat
 
 test-real: Application dist/.tests dist/.site dist/.package ## run those with real commands, clusters, Redis and Chromium
 	@$(call run-tests,$(real))
+
+soak: Application ## run long tests: many seeds, many keys
+	@for swarm in transactions bank locks transactions-on-lost-disks; do ./Application sweep testcases/swarm/$$swarm.yaml --seeds 10000 || exit; done
 
 site: dist/.site ## build the player: dist/site works from any web server, offline
 

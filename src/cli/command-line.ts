@@ -17,7 +17,12 @@ import {
 } from './arguments.ts';
 import { ALL_GROUPS, FIRST_PAGE_GROUPS, INTERNAL_COMMANDS } from './commands/all-commands.ts';
 import { runCommand } from './commands/run.ts';
-import { createStoreUsageError, STORE_COMMAND_NAMES, storeCommand } from './commands/store.ts';
+import {
+  createStoreUsageError,
+  NESTED_COMMANDS,
+  STORE_COMMAND_NAMES,
+  storeCommand,
+} from './commands/store.ts';
 import { type Command, type CommandGroup, type GlobalFlags, getCommandName } from './flags.ts';
 import {
   abbreviateProgramName,
@@ -31,7 +36,9 @@ import { out } from './output.ts';
 import { formatUsageError } from './usage-error.ts';
 
 /** Includes the commands of the store, which were released without the word `store` before them. */
-const PUBLIC_COMMANDS = ALL_GROUPS.flatMap(({ commands }) => commands);
+const PUBLIC_COMMANDS = ALL_GROUPS.flatMap(({ commands }) => commands).filter(
+  (command) => !NESTED_COMMANDS.includes(command),
+);
 
 /** Stop yargs from converting numbers. Each command parses its own, and checks their range. */
 const PARSER_CONFIGURATION = {
@@ -179,6 +186,8 @@ function rejectMisplacedOrMisspelledCommand(args: readonly string[], names: read
     throw badUsage(`${secondArg} is not a command of the store; leave out the word store`);
   }
   if (firstArg.startsWith('-') || INTERNAL_COMMANDS.map(getCommandName).includes(firstArg)) return;
+  if (isUnknownWord(firstArg) && STORE_COMMAND_NAMES.includes(firstArg))
+    throw badUsage(`${firstArg} is a command of the store; put the word store before it`);
   const suggestion = isUnknownWord(firstArg) ? findSimilarName(firstArg, [...names, '--version']) : undefined;
   if (suggestion !== undefined)
     throw badUsage(`there is no command or testcase called ${firstArg} (did you mean ${suggestion}?)`);

@@ -44,6 +44,21 @@ inBrowser('the controller serves a page that shows all nodes as up', async (t) =
   await page.close();
 });
 
+inBrowser('the page shows who holds a lock, as text, until it is released', async (t) => {
+  t.timeout(PATIENCE.timeout);
+  const { page, complaints } = await openAt(`${cluster.controller}/`);
+  const url = `http://${cluster.node(1)}/locks/door`;
+  const granted = await send('POST', url, JSON.stringify({ holder: BAIT.slice(0, 40), ttl_ms: 600_000 }));
+  const row = page.locator('[data-lock]', { hasText: BAIT.slice(0, 40) });
+  await row.waitFor(PATIENCE);
+  const { token } = JSON.parse(granted.body) as { readonly token: number };
+  t.regex((await row.textContent()) ?? '', new RegExp(`^door.*${token}`));
+  await send('DELETE', `${url}?token=${token}`);
+  await page.locator('[data-locks]').waitFor({ state: 'detached', ...PATIENCE });
+  t.deepEqual(complaints, []);
+  await page.close();
+});
+
 inBrowser(
   'a written key is on the cards of its three replicas, and its value is shown as text',
   async (t) => {

@@ -29,6 +29,7 @@ import { PURGE_MUTANTS } from './purge-mutants.ts';
 import { REPAIR_MUTANTS } from './repair-mutants.ts';
 import { REPLICATION_MUTANTS } from './replication-mutants.ts';
 import { SWIM_MUTANTS } from './swim-mutants.ts';
+import { LOCK_MUTANTS, TRANSACTION_MUTANTS } from './transaction-mutants.ts';
 import { WATCH_MUTANTS } from './watch-mutants.ts';
 
 /** The mutants of one part of the core, and the hunts that look for them, in the order in which they run. */
@@ -132,6 +133,8 @@ export const SUBJECTS: readonly Subject[] = [
       CHANGING_RING,
     ],
   },
+  { mutants: TRANSACTION_MUTANTS, hunts: [readHunt('transactions under faults')] },
+  { mutants: LOCK_MUTANTS, hunts: [readHunt('locks under faults')] },
   { mutants: WATCH_MUTANTS, hunts: [readHunt('watchers')] },
   {
     mutants: CACHE_MUTANTS,

@@ -1,4 +1,5 @@
 import type { Key, NodeId } from './ids.ts';
+import { isUnderPrefix } from './reserved-keys.ts';
 import type { Version } from './version.ts';
 
 /** The keys that a watch covers: all keys that start with `prefix`. */
@@ -40,5 +41,5 @@ export type WatchEvent =
   | { readonly kind: 'reached'; readonly position: WatchPosition };
 
 export function isSelected(key: Key, { prefix, isSingleKey }: Selection): boolean {
-  return isSingleKey === true ? key === prefix : key.startsWith(prefix);
+  return isSingleKey === true ? key === prefix : isUnderPrefix(key, prefix);
 }

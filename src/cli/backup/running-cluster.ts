@@ -10,6 +10,7 @@ import { UnansweredError } from '../../store/client/errors.ts';
 import { findProblemMessage, formatResponse, withRequestErrors } from '../client/request.ts';
 import { ERASE_LINE, err, out } from '../output.ts';
 import { readSnapshot, type SavedKey, verifySnapshot, writeSnapshot } from './snapshot-file.ts';
+import { hasTransactionKeys, readTransactionPages, restoreTransactionKey } from './transaction-keys.ts';
 
 const CONCURRENT_REQUESTS = 64;
 const MAX_KEYS_PER_PAGE = 2_000;
@@ -22,15 +23,23 @@ const MAX_ATTEMPTS = 10;
 
 /**
  * Saves all keys of a running cluster to `file`. Each key is a separate quorum read, so this is not a
- * point-in-time snapshot: concurrent writes may or may not be included.
+ * point-in-time snapshot: concurrent writes may or may not be included. Transactions are whole.
  * @throws UserError
  */
 export async function snapshotCluster(client: Client, file: string): Promise<ExitStatus> {
   const showProgress = (text: string): void => {
     if (err.isTerminal) err.write(`${ERASE_LINE}${text}`);
   };
-  const keyCount = await writeSnapshot(file, readPages(client), (keysSoFar) =>
-    showProgress(`  ${formatCount(keysSoFar, 'key')}`),
+  const hasTransactions = await hasTransactionKeys(client, sendWithRetries);
+  async function* readAllPages(): AsyncGenerator<readonly SavedKey[]> {
+    yield* readPages(client);
+    if (hasTransactions) yield* readTransactionPages(client, sendWithRetries);
+  }
+  const keyCount = await writeSnapshot(
+    file,
+    readAllPages(),
+    (keysSoFar) => showProgress(`  ${formatCount(keysSoFar, 'key')}`),
+    hasTransactions ? 2 : 1,
   ).finally(() => showProgress(''));
   out.line(`${file}: ${formatCount(keyCount, 'key')}`);
   return EXIT.ok;
@@ -49,12 +58,14 @@ export async function restoreToCluster(
   const keyCount = await verifySnapshot(file);
   let writtenCount = 0;
   let existingCount = 0;
-  const putKey = async ({ key, value, expires }: SavedKey): Promise<void> => {
+  const putKey = async ({ key, value, expires, txn }: SavedKey): Promise<void> => {
     const options = expires === undefined ? {} : { ttlMs: expires - Date.now() };
     const hasExpired = options.ttlMs !== undefined && options.ttlMs < 1;
     if (hasExpired) return;
     const write = () => (onlyAbsent ? client.create(key, value, options) : client.put(key, value, options));
-    const { status, body } = await sendWithRetries(write);
+    const { status, body } = await sendWithRetries(
+      txn ? () => restoreTransactionKey(client, { key, value }, { ...options, onlyAbsent }) : write,
+    );
     if (status === 200 || status === 201) writtenCount += 1;
     // 409 Conflict: `create` found an existing key.
     else if (status === 409) existingCount += 1;

@@ -17,9 +17,13 @@ export interface SavedKey {
   readonly value: unknown;
   /** Expiry time in Unix milliseconds, or `undefined` if the key never expires. */
   readonly expires?: number | undefined;
+  /** Set for a key of transactions. Only in format 2. */
+  readonly txn?: true | undefined;
 }
 
-const FORMAT_VERSION = 1;
+/** Format 2 adds the keys of transactions. It is only written where there are some. */
+export type SnapshotFormat = 1 | 2;
+
 const CHUNK_BYTES = 1 << 20;
 
 const NOT_A_KEY = 'not a key with a value: the file was changed, use another copy of it';
@@ -29,6 +33,7 @@ const SAVED_KEY = v.strictObject({
   key: v.pipe(v.string(), v.minLength(1)),
   value: v.unknown(),
   expires: v.optional(v.pipe(v.number(), v.integer())),
+  txn: v.optional(v.literal(true)),
 });
 const FOOTER = v.strictObject({ end: v.literal(true), keys: v.number(), sha256: v.string() });
 
@@ -43,8 +48,9 @@ export async function writeSnapshot(
   path: string,
   pages: AsyncIterable<Iterable<SavedKey>> | Iterable<Iterable<SavedKey>>,
   onProgress: (keyCount: number) => void = () => {},
+  format: SnapshotFormat = 1,
 ): Promise<number> {
-  const writer = new SnapshotWriter(path);
+  const writer = new SnapshotWriter(path, format);
   try {
     for await (const page of pages) {
       for (const savedKey of page) writer.add(savedKey);
@@ -66,11 +72,11 @@ class SnapshotWriter {
   keyCount = 0;
 
   /** @throws UserError if the file exists or cannot be created */
-  constructor(path: string) {
+  constructor(path: string, format: SnapshotFormat) {
     if (existsSync(path)) throw badInput(`${path} exists already: move it away, or choose another file`);
     this.#path = path;
     this.#fd = explainFileError(path, () => openSync(this.#partialPath, 'w'));
-    this.#write({ orrery: 'snapshot', format: FORMAT_VERSION });
+    this.#write({ orrery: 'snapshot', format });
   }
 
   get #partialPath(): string {
@@ -165,8 +171,6 @@ async function openLines(path: string): Promise<Interface> {
 function checkHeader(path: string, parsed: unknown): void {
   if (!v.is(HEADER, parsed))
     throw badInput(`${path} is not a snapshot; allowed: a file of the command snapshot`);
-  if (parsed.format !== FORMAT_VERSION)
-    throw badInput(
-      `${path} has format ${parsed.format}; this version of Orrery reads format ${FORMAT_VERSION}`,
-    );
+  if (parsed.format !== 1 && parsed.format !== 2)
+    throw badInput(`${path} has format ${parsed.format}; this version of Orrery reads formats 1 and 2`);
 }

@@ -20,11 +20,14 @@ export interface ClientFlags {
 }
 
 /** Creates a client from the flags, falling back to environment variables, or throws a `UserError`. */
-export function createClient({
-  at,
-  token = readEnvironmentVariable('ORRERY_TOKEN'),
-  tlsCa = readEnvironmentVariable('ORRERY_TLS_CA'),
-}: ClientFlags): Client {
+export function createClient(
+  {
+    at,
+    token = readEnvironmentVariable('ORRERY_TOKEN'),
+    tlsCa = readEnvironmentVariable('ORRERY_TLS_CA'),
+  }: ClientFlags,
+  options: { readonly connections?: number } = {},
+): Client {
   if (at.includes('@'))
     throw badUsage('--at contains an @; allowed: host:port, with the token in --token or ORRERY_TOKEN');
   const nodes = at.split(',').map((address) => address.trim());
@@ -33,7 +36,7 @@ export function createClient({
       tlsCa === undefined
         ? undefined
         : explainFileError(`--tls-ca ${tlsCa}`, () => readFileSync(tlsCa, 'utf8'));
-    return new Client({ nodes, token, ca });
+    return new Client({ nodes, token, ca, ...options });
   } catch (error) {
     throw error instanceof OptionsError ? badUsage(`--at: ${error.message}`) : error;
   }

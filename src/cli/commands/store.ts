@@ -1,9 +1,12 @@
-/** The `store` command, which holds the commands of the key-value store. Each also works without `store`. */
+/** The `store` command, which holds the commands of the key-value store. Most also work without `store`. */
+
 import { findSimilarName } from '../../base/lib/similar-name.ts';
 import { applicationCommand } from '../../base/os/home.ts';
 import { badUsage, type UserError } from '../../base/os/user-error.ts';
 import { type CommandGroup, defineCommand, formatExamples, getCommandName } from '../flags.ts';
+import { lockCommand, locksCommand, txnCommand } from './atomic.ts';
 import { restoreCommand, snapshotCommand } from './backup.ts';
+import { benchCommand } from './bench.ts';
 import {
   createStatusCommand,
   deleteCommand,
@@ -18,6 +21,9 @@ import { addNodeCommand, removeNodeCommand } from './membership.ts';
 import { serveCommand } from './serve.ts';
 import { tortureCommand } from './torture.ts';
 
+/** These work only after `store`, so that `bench` or `locks` alone still names a folder of testcases. */
+export const NESTED_COMMANDS = [txnCommand, lockCommand, locksCommand, benchCommand];
+
 export const STORE_GROUP: CommandGroup = {
   title: 'Key-value store',
   parent: 'store',
@@ -29,6 +35,7 @@ export const STORE_GROUP: CommandGroup = {
     deleteCommand,
     watchCommand,
     shellCommand,
+    ...NESTED_COMMANDS,
     createStatusCommand('status', 'show the state of a node'),
     createStatusCommand('nodes', 'list the nodes of a running cluster'),
     createStatusCommand('ring', 'show which node owns how much of the ring'),

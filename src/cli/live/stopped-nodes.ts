@@ -1,4 +1,5 @@
 import { formatCount } from '../../base/lib/words.ts';
+import { isReserved } from '../../base/model/reserved-keys.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { applicationCommand } from '../../base/os/home.ts';
 import { makeFolder } from '../../base/os/make-folder.ts';
@@ -9,6 +10,7 @@ import { readConfiguration } from '../../store/server/configuration.ts';
 import { ServeError } from '../../store/server/serve-error.ts';
 import { type InitialValue, readStoppedNodes, restoreFolder } from '../../store/server/storage/offline.ts';
 import { readSnapshot, type SavedKey, verifySnapshot, writeSnapshot } from '../backup/snapshot-file.ts';
+import { findTransactionKeys, toStoredCell } from '../backup/transaction-keys.ts';
 import { out } from '../output.ts';
 
 /** Implements `snapshot --data`: writes a snapshot from the data folders of stopped nodes. */
@@ -22,10 +24,12 @@ export async function snapshotDataFolder(dataFolder: string, file: string): Prom
   function* parseRecords(): Iterable<SavedKey> {
     for (const { key, value, expires } of sortedRecords) {
       const isTombstone = value === null;
-      if (!isTombstone) yield { key, value: JSON.parse(value), expires };
+      if (!isTombstone && !isReserved(key)) yield { key, value: JSON.parse(value), expires };
     }
   }
-  const keyCount = await writeSnapshot(file, [parseRecords()]);
+  const transactionKeys = findTransactionKeys(sortedRecords);
+  const format = transactionKeys.length > 0 ? 2 : 1;
+  const keyCount = await writeSnapshot(file, [parseRecords(), transactionKeys], undefined, format);
   out.line(`${file}: ${formatCount(keyCount, 'key')} of ${formatCount(nodeCount, 'stopped node')}`);
   if (corruptCount > 0)
     out.line(
@@ -54,8 +58,10 @@ export async function restoreToDataFolder(
 }
 
 async function* readValues(file: string): AsyncGenerator<InitialValue> {
-  for await (const { key, value, expires } of readSnapshot(file))
+  for await (const savedKey of readSnapshot(file)) {
+    const { key, value, expires } = savedKey.txn ? toStoredCell(savedKey) : savedKey;
     yield { key, value: JSON.stringify(value), expires };
+  }
 }
 
 /** Calls `work`, converting file system and storage errors to a `UserError`. */

@@ -37,6 +37,9 @@ export class TortureProgress {
   record(event: RareEvent): void {
     this.#currentTick = event.tick;
     const clientEvent = this.#history.add(event);
+    // A workload of transactions or locks makes calls instead.
+    if (event.kind === 'called') this.#counts.invoke += 1;
+    if (event.kind === 'returned') this.#counts[classifyReply(event.text)] += 1;
     if (clientEvent !== undefined) this.#counts[clientEvent.sloppy ? 'ok' : clientEvent.type] += 1;
     this.#printLines(this.#actFormatter.add(event));
   }
@@ -71,4 +74,9 @@ export class TortureProgress {
 
 function formatSeconds(ms: number): string {
   return `${(ms / 1_000).toFixed(1)} s`;
+}
+
+function classifyReply(text: string | undefined): 'ok' | 'fail' | 'info' {
+  if (text === undefined) return 'info';
+  return (JSON.parse(text) as { readonly type: string }).type === 'error' ? 'fail' : 'ok';
 }

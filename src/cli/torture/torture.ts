@@ -160,9 +160,14 @@ function judgeAndWriteFiles(
   const faultsPath = join(folder, INJECTED_FAULTS_FILE);
   const playCommand = formatRunCommand(faultsPath, scenario.seed, 'play');
   writeReport(folder, { testcase, command, playCommand, recording, isReal: true });
-  writeFileSync(faultsPath, formatScenario(withInjectedFaults(scenario, run, result.requestCounts.asked)));
+  writeFileSync(
+    faultsPath,
+    formatScenario(withInjectedFaults(scenario, run, result.requestCounts.asked + countCalls(run))),
+  );
   return result;
 }
+
+const countCalls = ({ trace }: RealRun) => trace.filter(({ kind }) => kind === 'called').length;
 
 /** Lists the failures outside the checkers: unexpected exits, and replays that diverged. */
 function listProblems({ problems, replays }: RealRun): readonly string[] {

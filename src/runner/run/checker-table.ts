@@ -17,9 +17,11 @@ import { mergeVerdicts } from '../../check/verdict.ts';
 import type { CheckerName } from '../../sim/scenario/expectation.ts';
 import { parseShare } from '../../sim/scenario/file/exact-ratio.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { INITIAL_BALANCE } from '../../sim/scenario/workload.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import { checkAcknowledgedWrites } from '../../store/checks/acknowledged-writes.ts';
 import { checkAgreedRing } from '../../store/checks/agreed-ring.ts';
+import { checkBankTotal } from '../../store/checks/bank-total.ts';
 import { checkBoundedStall } from '../../store/checks/bounded-stall.ts';
 import { checkCompleteListings } from '../../store/checks/complete-listings.ts';
 import { checkConvergence } from '../../store/checks/convergence.ts';
@@ -27,6 +29,7 @@ import { checkCounters } from '../../store/checks/counters.ts';
 import { checkDetectorAccuracy } from '../../store/checks/detector-accuracy.ts';
 import { checkDetectorCompleteness } from '../../store/checks/detector-completeness.ts';
 import { checkExactReplicas } from '../../store/checks/exact-replicas.ts';
+import { checkFencedLock } from '../../store/checks/fenced-lock.ts';
 import { checkMinimalMovement } from '../../store/checks/minimal-movement.ts';
 import { checkNoFabricatedRecord } from '../../store/checks/no-fabricated-record.ts';
 import { checkNoResurrection } from '../../store/checks/no-resurrection.ts';
@@ -48,7 +51,7 @@ import {
 } from '../../store/simulated/detector-limits.ts';
 import { hasIntactMajority } from '../../store/simulated/intact-majority.ts';
 import type { CheckerInput } from './checker-input.ts';
-import { checkSuccessfulCalls, createWorkloadCheckers } from './judge-calls.ts';
+import { checkSuccessfulCalls, collectCalls, createWorkloadCheckers } from './judge-calls.ts';
 import { checkRegister, toTraceVerdict } from './judge-register.ts';
 import { runsMaelstrom } from './scenario-kind.ts';
 
@@ -92,6 +95,9 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
   'bounded-stall': ({ trace }) => checkBoundedStall(trace, { maxTicks: MAX_STALL_TICKS }),
   staleness: ({ trace, wanted }) => checkStaleness(trace, { maxAgeTicks: parseTickLimit(wanted) }),
   convergence: ({ trace }) => checkConvergence(trace),
+  bank: ({ trace, scenario }) =>
+    checkBankTotal(collectCalls(trace, scenario), INITIAL_BALANCE * (scenario.workload?.keys ?? 0)),
+  'fenced-lock': ({ trace, scenario }) => checkFencedLock(trace, collectCalls(trace, scenario)),
   register: checkRegister,
   ...createWorkloadCheckers(),
 };

@@ -35,6 +35,9 @@ export function chooseHistoryModel({ workload, acts }: Scenario): HistoryModel {
     case 'mixed':
     case 'cas':
     case 'counters':
+    case 'list-append':
+    case 'bank':
+    case 'locks':
       return 'register';
     case 'crud':
     case 'churn':

@@ -1,4 +1,5 @@
 /** Runs the checkers on a run: those that its scenario names, and those that apply to every run. */
+
 import { type CallMeasures, measureCalls } from '../../check/calls/measure-calls.ts';
 import type { HistoryEvent } from '../../check/history/event.ts';
 import type { History } from '../../check/history/history.ts';
@@ -11,6 +12,7 @@ import {
 } from '../../sim/scenario/expectation.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
+import { ATOMIC_CHECKERS, isAtomicWorkload } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { StoreTrace } from '../../store/checks/store-trace.ts';
 import { CHECKER_FUNCTIONS, expectedReads } from './checker-table.ts';
@@ -122,6 +124,7 @@ function listRequiredCheckers(scenario: Scenario): readonly CheckerName[] {
   if (protocol?.file === SERVICES_PLACEHOLDER && (hasAssertions || expectations.length === 0))
     checkers.push(...REQUIRED_SERVICE_CHECKERS);
   if (expectedReads(scenario).size > 0) checkers.push('expected-reads');
+  if (isAtomicWorkload(scenario.workload)) checkers.push(ATOMIC_CHECKERS[scenario.workload.kind]);
   checkers.push(...REQUIRED_STORE_CHECKERS);
   // Some of the store's checkers do not apply to a custom protocol.
   return protocol === undefined

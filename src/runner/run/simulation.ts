@@ -2,10 +2,12 @@ import { Clients, getLastOperationTick } from '../../sim/clients/clients.ts';
 import { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { isAtomicWorkload } from '../../sim/scenario/workload.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Hosting } from '../../sim/world/hosting.ts';
 import { Simulation } from '../../sim/world/simulation.ts';
 import type { World } from '../../sim/world/world.ts';
+import { AtomicRequests } from '../../store/simulated/atomic-requests.ts';
 import { StoreHosting } from '../../store/simulated/store-hosting.ts';
 import type { StoreNode } from '../../store/simulated/store-node.ts';
 import { MaelstromHosting } from '../../systems/maelstrom/maelstrom-hosting.ts';
@@ -86,8 +88,9 @@ function stopMaelstromPrograms({ world: { hosting } }: Simulation<ServingNode>):
 
 /** Starts the clients of the workload, if there is one. Returns the queue that connects them to the nodes. */
 function startClients(scenario: Scenario, world: World<ServingNode>, recorder: Recorder): RequestQueue {
-  const requests = new RequestQueue(world, recorder);
   const { workload, acts, hosts } = scenario;
+  if (isAtomicWorkload(workload)) return new AtomicRequests(scenario, workload, world, recorder);
+  const requests = new RequestQueue(world, recorder);
   if (workload === undefined) return requests;
   const clients = new Clients(workload, requests, {
     random: world.random,

@@ -88,6 +88,10 @@ function drawOperation(
     case 'sequential':
     case 'mixed':
       return { kind: 'put', key, value, ...expiry };
+    case 'list-append':
+    case 'bank':
+    case 'locks':
+      throw new Error(`the workload ${plan.kind} has clients of its own`);
   }
 }
 

@@ -42,6 +42,9 @@ export const CHECKER_MEANINGS = {
   always: 'every `always` assertion in a service is true each time it is reached',
   register:
     'each operation takes effect at one moment between its request and its reply, so no read returns an older value after another read, or a completed write, has shown a newer one',
+  bank: 'every read of all accounts, and every backup, has the same total',
+  'fenced-lock':
+    'the tokens of a lock are unique and rise, a stale one is never accepted, and no lease is cut short',
   echo: 'a program replies with what it was sent',
   'unique-ids': 'no identifier is issued twice',
   broadcast: 'in the end every node has every acknowledged message, once',

@@ -21,7 +21,29 @@ type WorkloadKind =
   /** Like `registers`, with compare-and-set against the value that the client last saw. */
   | 'cas'
   /** A client reads a number and increments it with compare-and-set. */
-  | 'counters';
+  | 'counters'
+  | AtomicWorkloadKind;
+
+/** The workloads of transactions and locks, each with the checker that reads its calls. */
+export const ATOMIC_CHECKERS = {
+  'list-append': 'txn-list-append',
+  bank: 'bank',
+  locks: 'fenced-lock',
+} as const;
+
+export type AtomicWorkloadKind = keyof typeof ATOMIC_CHECKERS;
+export type AtomicWorkloadPlan = WorkloadPlan & { readonly kind: AtomicWorkloadKind };
+
+export function isAtomicKind(kind: string | undefined): kind is AtomicWorkloadKind {
+  return kind !== undefined && Object.hasOwn(ATOMIC_CHECKERS, kind);
+}
+
+export function isAtomicWorkload(plan: WorkloadPlan | undefined): plan is AtomicWorkloadPlan {
+  return isAtomicKind(plan?.kind);
+}
+
+/** What each account of the workload `bank` holds at the start. */
+export const INITIAL_BALANCE = 10;
 
 /** Clients that subscribe to changes and send no other requests. */
 export interface WatchPlan {

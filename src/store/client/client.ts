@@ -1,14 +1,23 @@
 import { randomUUID } from 'node:crypto';
 import type { Level } from '../../base/model/operation.ts';
 import type { Answer } from './answer.ts';
+import type { SendRepeatable } from './atomic-request.ts';
 import { Cache, type CacheOptions, type CacheStats } from './cache.ts';
 import { keepCacheCurrent } from './cache-updates.ts';
 import { type Attempt, type AttemptResult, Connections } from './connections.ts';
 import { createUnansweredError, createUnreachableError, mayBeTlsMismatch } from './errors.ts';
 import type { Change } from './events.ts';
+import { acquireLock, holdLock, type Lease, type LockHolder, type LockOptions, observeLock } from './lock.ts';
 import { type ClientOptions, checkOptions } from './options.ts';
 import { backOff, findFailure, maxBackoffMs, RETRY_RULES, type RequestKind } from './retry.ts';
 import { RingMap } from './ring-map.ts';
+import {
+  sendTransaction,
+  type Transaction,
+  type TransactionRequest,
+  type TransactOptions,
+  transact,
+} from './transaction.ts';
 import { type Watched, watchKeys } from './watch.ts';
 
 export type { Answer } from './answer.ts';
@@ -171,8 +180,92 @@ export class Client {
     target: Watched,
     { after }: { readonly after?: string | undefined } = {},
   ): AsyncGenerator<Change<Value>> {
+    return this.#watch('/watch', target, after);
+  }
+
+  /** Sends one transaction, which happens at most once. The status is 409 if one of its checks fails. */
+  txn(request: TransactionRequest): Promise<Answer> {
+    return sendTransaction(this.#sendRepeatable, request);
+  }
+
+  /**
+   * Runs `work` as a strict-serializable transaction, and again whenever a key that it has read changes before
+   * it commits. So `work` should have no other effects. Keys of transactions are apart from those of `get`.
+   * @throws AtomicError if it does not commit, or whatever `work` throws
+   */
+  transact<Result>(
+    work: (transaction: Transaction) => Result | Promise<Result>,
+    options: TransactOptions = {},
+  ): Promise<Result> {
+    return transact(this.#sendRepeatable, work, options);
+  }
+
+  /** Like `watch`, for the keys of transactions. Changes come key by key, not as one for each transaction. */
+  watchTxn<Value = unknown>(
+    target: Watched,
+    { after }: { readonly after?: string | undefined } = {},
+  ): AsyncGenerator<Change<Value>> {
+    return this.#watch('/txn/watch', target, after);
+  }
+
+  /**
+   * Waits for a lock, and holds it while `work` runs. `work` must stop when the lease's signal is aborted.
+   * @throws LockLostError if the lock was lost before `work` returned; AtomicError if it was not acquired
+   */
+  async lock<Result>(
+    name: string,
+    work: (lease: Lease) => Result | Promise<Result>,
+    options: LockOptions = {},
+  ): Promise<Result> {
+    return holdLock(await this.campaign(name, null, options), work);
+  }
+
+  /** Waits until this client is the leader: it holds the lock `name` with `value`, until it releases or loses it. */
+  campaign(name: string, value: unknown, options: LockOptions = {}): Promise<Lease> {
+    return acquireLock(this.#sendRepeatable, name, value, options);
+  }
+
+  /** Yields the holder of a lock, or undefined while it is free, and then each change, until the client is closed. */
+  observe<Value = unknown>(name: string): AsyncGenerator<LockHolder<Value> | undefined> {
+    return observeLock(this.#sendRepeatable, name, () =>
+      this.#watch('/txn/watch', { lock: name }, undefined),
+    );
+  }
+
+  readonly #sendRepeatable: SendRepeatable = async ({
+    method,
+    path,
+    body,
+    routingKey,
+    idempotencyKey,
+    isRead,
+  }) => {
+    const traceparent = this.#options.traceparent?.();
+    const headers = {
+      ...(traceparent !== undefined && { traceparent }),
+      ...(idempotencyKey !== undefined && {
+        'idempotency-key': idempotencyKey,
+        'idempotency-repeated': 'false',
+      }),
+    };
+    const startedAt = performance.now();
+    const addresses = await this.#ring.addressesFor(routingKey, this.#timeoutMs / 4);
+    return this.#sendWithRetries(
+      { method, path, body, headers },
+      addresses,
+      isRead ? 'read' : 'idempotent-write',
+      startedAt,
+    );
+  };
+
+  #watch<Value>(
+    route: '/watch' | '/txn/watch',
+    target: Watched | { readonly lock: string },
+    after: string | undefined,
+  ): AsyncGenerator<Change<Value>> {
     return watchKeys<Value>({
       target,
+      route,
       after,
       timeoutMs: this.#timeoutMs,
       firstNodeIndex: this.#watchCount++,

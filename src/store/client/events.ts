@@ -14,6 +14,8 @@ export interface Change<Value = unknown> {
   readonly etag: string | undefined;
   /** Identifies the write, like `Answer.version`. Undefined if no node remembers it. */
   readonly version: string | undefined;
+  /** Only for keys of transactions: the revision, for a check. */
+  readonly rev?: string;
   /** Pass this as `after` to resume watching from here. The new watch may deliver this change again. */
   readonly position: string | undefined;
 }
@@ -35,12 +37,21 @@ export async function* parseEvents(body: Readable): AsyncGenerator<ServerEvent> 
 
 /** Parses the data of a `changed` event. `position` is the last event ID that the stream has sent. */
 export function parseChange<Value>(event: ServerEvent, position: string | undefined): Change<Value> {
-  const { key, value, deleted, etag, version } = JSON.parse(event.get('data') ?? '') as {
+  const { key, value, deleted, etag, version, rev } = JSON.parse(event.get('data') ?? '') as {
     readonly key: string;
     readonly value?: Value;
     readonly deleted?: true;
     readonly etag?: string;
     readonly version?: string;
+    readonly rev?: string;
   };
-  return { key, value, isDeleted: deleted === true, etag, version, position };
+  return {
+    key,
+    value,
+    isDeleted: deleted === true,
+    etag,
+    version,
+    position,
+    ...(rev !== undefined && { rev }),
+  };
 }

@@ -28,7 +28,8 @@ export class WatchRefusedError extends Error {
 
 /** Implements `Client.watch`: streams changes from one node, and resumes on the next if the stream ends. */
 export async function* watchKeys<Value>(options: {
-  readonly target: Watched;
+  readonly target: Watched | { readonly lock: string };
+  readonly route: '/watch' | '/txn/watch';
   /** The position to resume from, if any: the ID of the last server-sent event that was handled. */
   readonly after: string | undefined;
   /** The index of the address to start with. */
@@ -50,7 +51,10 @@ export async function* watchKeys<Value>(options: {
     const addresses = options.addresses();
     const query = new URLSearchParams(options.target);
     if (position !== undefined) query.set('after', position);
-    const stream = await options.open(addresses[nodeIndex % addresses.length] ?? '', `/watch?${query}`);
+    const stream = await options.open(
+      addresses[nodeIndex % addresses.length] ?? '',
+      `${options.route}?${query}`,
+    );
     let refusal: WatchRefusedError | undefined;
     if (stream.kind === 'opened' && stream.status === 200) {
       failureCount = 0;

@@ -37,6 +37,10 @@ export interface Protections {
   readonly versionNamesLife: boolean;
   /** A replica answers only from a complete ("whole") disk: it first recovers lost entries from its peers. */
   readonly vouchForWhole: boolean;
+  /** A transaction also holds the keys that it only reads or checks. */
+  readonly intentsOnReads: boolean;
+  /** The key that holds the decision of a transaction keeps it until all other keys have their values. */
+  readonly finishPrimaryLast: boolean;
 
   // Deliberate bugs. Unlike the protections above, these are safe when false.
 
@@ -65,4 +69,6 @@ export const PROTECTED: Protections = {
   versionsByClock: false,
   countHints: false,
   vouchForWhole: true,
+  intentsOnReads: true,
+  finishPrimaryLast: true,
 };

@@ -24,31 +24,3 @@ export const ADDRESS_LIST_TYPE = {
     ),
   ]),
 };
-
-const MAX_SCANNED_PORTS = 1_024;
-
-/** Setting type for a port range such as `localhost:5001-5010`. It parses to one address per port. */
-export const PORT_RANGE_TYPE = {
-  allowed: `host:first-last, up to ${MAX_SCANNED_PORTS} ports`,
-  schema: v.pipe(
-    v.string(),
-    v.regex(/^(\[[0-9a-f:]+\]|[^\s:/]+):\d{1,5}-\d{1,5}$/i),
-    v.transform(expandPortRange),
-    v.array(addressSchema),
-    v.minLength(1),
-    v.maxLength(MAX_SCANNED_PORTS),
-  ),
-};
-
-/** Expands `host:first-last` to one `host:port` per port. The result is empty if `last` is below `first`. */
-function expandPortRange(range: string): string[] {
-  const colonIndex = range.lastIndexOf(':');
-  const host = range.slice(0, colonIndex);
-  const [firstPort = 0, lastPort = 0] = range
-    .slice(colonIndex + 1)
-    .split('-')
-    .map(Number);
-  // One port over the limit is enough for the schema to reject the range, without a huge array.
-  const portCount = Math.min(lastPort - firstPort + 1, MAX_SCANNED_PORTS + 1);
-  return Array.from({ length: Math.max(0, portCount) }, (_, index) => `${host}:${firstPort + index}`);
-}

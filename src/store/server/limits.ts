@@ -12,6 +12,15 @@ export const LIMITS = {
   timeoutMs: 60_000,
   /** A value's time to live: ten years. */
   ttlMs: 10 * 365 * 24 * 3_600_000,
+  /** Keys and locks in one transaction. */
+  keysPerTransaction: 64,
+  /** The values of one transaction together. */
+  transactionBytes: 1_048_576,
+  /** The value of a lock, which each renewal writes again. */
+  lockValueBytes: 16_384,
+  /** The shortest and the longest time to live of a lock: one day. */
+  minLeaseMs: 100,
+  leaseMs: 24 * 3_600_000,
   /** Concurrent watches per node. */
   watchers: 1_000,
 } as const;

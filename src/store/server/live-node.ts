@@ -115,6 +115,11 @@ export class LiveNode {
     return this.#options.folder.nodeId;
   }
 
+  /** The node's clock, in Unix milliseconds. It never runs backward. */
+  get now(): number {
+    return this.#clock.now();
+  }
+
   get runtime(): Runtime | undefined {
     return this.#incarnation?.runtime;
   }

@@ -1,5 +1,6 @@
 import type * as v from 'valibot';
-import { ADDRESS_LIST_TYPE, ADDRESS_TYPE, PORT_RANGE_TYPE } from './address-types.ts';
+import { ADDRESS_LIST_TYPE, ADDRESS_TYPE } from './address-types.ts';
+import { SCAN_TYPE } from './scan-addresses.ts';
 import { CAPACITY_TYPE, SIZE_TYPE } from './size-types.ts';
 import { DEFAULT_STORAGE, STORAGES } from './storage/engine.ts';
 import { BOOLEAN_TYPE, enumType, FILE_TYPE, integerType, textType, type ValueType } from './value-types.ts';
@@ -173,8 +174,8 @@ export const NODE_SETTINGS = {
     scope: 'serve',
   },
   scan: {
-    type: PORT_RANGE_TYPE,
-    help: 'ports to search for nodes to join, host:first-last',
+    type: SCAN_TYPE,
+    help: 'addresses to search for nodes to join: host:first-last, 10.0.0.0/24:port',
     scope: 'serve',
   },
   node: {

@@ -4,6 +4,8 @@ import { networkInterfaces } from 'node:os';
 import { Server as GrpcServer, ServerCredentials, type ServerDuplexStream } from '@grpc/grpc-js';
 import type { NodeId } from '../../base/model/ids.ts';
 import { getAdvertisedAddress, isLoopback, splitAddress } from './address.ts';
+import { AtomicService } from './atomic/atomic-service.ts';
+import { createAtomicHandlers } from './atomic/grpc.ts';
 import { handleLegacyNodeRoute } from './compat/legacy-node-routes.ts';
 import { type Configuration, checkAccessSettings } from './configuration.ts';
 import { FaultInjection } from './fault-injection/fault-injection.ts';
@@ -11,6 +13,7 @@ import { CHANNEL_OPTIONS } from './grpc/dialer.ts';
 import { type Frame, loadTalkMethod } from './grpc/frame.ts';
 import { createStoreHandlers, loadStoreService } from './grpc/store.ts';
 import { HttpClient } from './http-client.ts';
+import { LIMITS } from './limits.ts';
 import { LiveNode, type LiveNodeOptions } from './live-node.ts';
 import type { Log } from './log.ts';
 import { getMemoryLimit, MemoryLimit } from './memory-limit.ts';
@@ -81,7 +84,8 @@ export async function openServer(configuration: Configuration, log: Log): Promis
     nodeToClose = node;
     const memoryLimit = new MemoryLimit(node, maxMemoryBytes, log);
     routePeers(servers, node);
-    routeClients(servers, createNodeContext(node, memoryLimit, services), services);
+    const context = createNodeContext(node, memoryLimit, services);
+    routeClients(servers, context, services);
     node.start();
 
     const close = async (): Promise<void> => {
@@ -90,6 +94,7 @@ export async function openServer(configuration: Configuration, log: Log): Promis
       memoryLimit.close();
       // The node drains its requests first, while the connections that carry the replies are still open.
       await node.close();
+      context.atomics.close();
       servers.peerServer.forceShutdown();
       servers.clientServer.forceShutdown();
       await tracing?.close();
@@ -124,7 +129,7 @@ function createServers({ configuration: { requestTimeoutMs, maxValueBytes }, tls
   const httpServer = createHttpServer(requestTimeoutMs);
   const peerServer = new GrpcServer(CHANNEL_OPTIONS);
   const clientServer = new GrpcServer({
-    'grpc.max_receive_message_length': maxValueBytes + GRPC_ENVELOPE_BYTES,
+    'grpc.max_receive_message_length': Math.max(maxValueBytes, LIMITS.transactionBytes) + GRPC_ENVELOPE_BYTES,
   });
   const handlers: Servers['handlers'] = {
     grpcPeers: createConnectionInjector(peerServer),
@@ -157,6 +162,10 @@ function routeClients(
   // Both serve the client API, because without a CA, `Port` hands clients to `peerServer` too.
   for (const server of [peerServer, clientServer]) server.addService(loadStoreService(), storeHandlers);
 
+  const atomicHandlers = createAtomicHandlers({ ...context, accessControl, tracing, reportError });
+  for (const server of [peerServer, clientServer])
+    server.addService(loadStoreService('Atomic'), atomicHandlers);
+
   const httpOptions = { accessControl, reportError, recordRequest: metrics.recordRequest.bind(metrics) };
   const handleLegacy = configuration.compat ? handleLegacyNodeRoute.bind(undefined, context) : undefined;
   const routes = new RouteTable(NODE_ROUTES);
@@ -176,6 +185,7 @@ function createNodeContext(node: LiveNode, memoryLimit: MemoryLimit, services: S
     requestQueue,
     watchers,
     kv: new KvRoutes({ requestQueue, getNodeId: () => node.id, maxValueBytes: configuration.maxValueBytes }),
+    atomics: new AtomicService(node, configuration, services.log),
     metrics: new Metrics(node, memoryLimit, tls),
     ringChanges: new RingChanges(node, httpClient),
     warningSources: tls === undefined ? [node, memoryLimit] : [node, memoryLimit, tls],

@@ -202,6 +202,10 @@ const FIELDS = {
   countHints: onOff('hints count toward the quorum of all writes, not only sloppy ones'),
   vouchForWhole: onOff('a replica whose disk lost entries does not reply until it has recovered them'),
   acknowledgeDurable: onOff('a replica acknowledges a write only when it is durable'),
+
+  // Transactions.
+  intentsOnReads: onOff('a transaction also holds the keys that it only reads or checks'),
+  finishPrimaryLast: onOff('the decision of a transaction is kept until all its keys have their values'),
 } satisfies Readonly<Record<keyof Settings, unknown>>;
 
 /** Overrides for individual settings of the scenario's profile. See `Settings` for details on each. */

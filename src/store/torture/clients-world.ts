@@ -1,8 +1,11 @@
 import { assert } from '../../base/lib/assert.ts';
 import { requestId } from '../../base/model/ids.ts';
 import { type Operation, type OperationResult, writtenValue } from '../../base/model/operation.ts';
+import type { AtomicKind, AtomicRequest, AtomicResult } from '../../base/model/transaction.ts';
+import type { AtomicClientsWorld, CallEvent } from '../../sim/clients/atomic-clients.ts';
 import type { ClientOperation, Clients, ClientsWorld } from '../../sim/clients/clients.ts';
 import type { Host, RealCluster } from './real-cluster.ts';
+import { sendAtomic } from './send-atomic.ts';
 import { sendAttempt } from './send-attempt.ts';
 
 /** The client number in the timeout event of a request that no workload client sent. */
@@ -20,7 +23,7 @@ interface RequestSender {
  * The environment (`ClientsWorld`) in which the simulator's workload clients run against a real cluster: HTTP
  * requests and real timers. It records every request and reply for the checkers.
  */
-export class LiveClientsWorld implements ClientsWorld {
+export class LiveClientsWorld implements ClientsWorld, AtomicClientsWorld {
   readonly #cluster: RealCluster;
   readonly #timeoutMs: number;
   /** Compare-and-set takes an ETag over HTTP, so remember the ETag of each value seen. */
@@ -67,16 +70,32 @@ export class LiveClientsWorld implements ClientsWorld {
     void this.#sendRequest(host, request, operation, { onReply: () => {}, onTimeout, client: undefined });
   }
 
+  sendAtomic<Kind extends AtomicKind>(
+    host: number,
+    kind: Kind,
+    request: AtomicRequest<Kind>,
+    onResult: (result: AtomicResult<Kind>) => void,
+  ): void {
+    const target = { address: this.#cluster.host(host).address, timeoutMs: this.#timeoutMs };
+    void sendAtomic(this.#cluster.connections, target, kind, request).then(
+      (result) => this.#isClosed || onResult(result),
+    );
+  }
+
+  recordCall(event: CallEvent, host: number): void {
+    this.#cluster.record({ ...event, tick: this.#cluster.now, node: this.#cluster.host(host).node });
+  }
+
   sendListing(): void {
     assert(false, 'listings are not part of torture');
   }
 
   scheduleWake(client: number, afterMs: number): void {
-    this.#schedule(afterMs, () => this.#clients?.wake(client));
+    this.schedule(afterMs, () => this.#clients?.wake(client));
   }
 
   scheduleTimeout(client: number, request: number, afterMs: number): void {
-    this.#schedule(afterMs, () => this.#clients?.handleTimeout(client, request));
+    this.schedule(afterMs, () => this.#clients?.handleTimeout(client, request));
   }
 
   recordTimeout(client: number, request: number): void {
@@ -130,7 +149,7 @@ export class LiveClientsWorld implements ClientsWorld {
     onReply(decodeValues(outcome));
   }
 
-  #schedule(afterMs: number, callback: () => void): void {
+  schedule(afterMs: number, callback: () => void): void {
     if (this.#isClosed) return;
     const timer = setTimeout(() => {
       this.#timers.delete(timer);

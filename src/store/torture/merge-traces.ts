@@ -1,4 +1,5 @@
 import { type NodeId, type RequestId, requestId } from '../../base/model/ids.ts';
+import { isReserved } from '../../base/model/reserved-keys.ts';
 import { tick } from '../../base/model/time.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { Note } from '../node/note.ts';
@@ -68,10 +69,15 @@ export function mergeTraces(
   // A `surveyed` event lists the members and records that a node has at the end.
   const finalRecords = flights.flatMap(({ incarnation, replayed }): RareEvent[] =>
     result.isComplete && incarnation.isRunningAtEnd && replayed.finalState !== undefined
-      ? [{ kind: 'surveyed', tick: tick(endTick), node: replayed.node, ...replayed.finalState }]
+      ? [{ kind: 'surveyed', tick: tick(endTick), node: replayed.node, ...withoutCells(replayed.finalState) }]
       : [],
   );
   return [...positionedEvents.map(({ event }) => event), ...finalRecords];
+}
+
+/** The writes of the cells of transactions and locks are not in the trace, so no checker could explain them. */
+function withoutCells({ members, records }: NonNullable<ReplayedIncarnation['finalState']>) {
+  return { members, records: records.filter(({ key }) => !isReserved(key)) };
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { HostPlan, Scenario, SettingsOverrides } from '../../sim/scenario/scenario.ts';
-import type { WorkloadPlan } from '../../sim/scenario/workload.ts';
+import { isAtomicKind, type WorkloadPlan } from '../../sim/scenario/workload.ts';
 import { getLastActNumber, repeatActs } from './repeat-acts.ts';
 import { TortureError } from './torture-error.ts';
 
@@ -128,12 +128,13 @@ function planHosts(
 function adaptWorkload(plan: WorkloadPlan, { settings }: Scenario, workloadMs: number): WorkloadPlan {
   // Torture runs support neither listings nor watches.
   const { clients, loop, level = settings.level, lists: _lists, watch: _watch, ...rest } = plan;
+  const isAtomic = isAtomicKind(plan.kind);
   const minThinkMs = Math.max(MIN_THINK_MS, Math.ceil((clients * workloadMs) / MAX_OPERATIONS));
   return {
     ...rest,
     clients,
-    // Over HTTP, conditional writes always run at level `cas`.
-    conditions: 'cas',
+    // Over HTTP, conditional writes always run at level `cas`. Transactions and locks have no levels.
+    ...(isAtomic ? {} : { conditions: 'cas' }),
     startTick: Math.min(plan.startTick, MAX_WORKLOAD_START_MS),
     operations: MAX_OPERATIONS,
     timeoutTicks: Math.max(MIN_TIMEOUT_MS, plan.timeoutTicks),
@@ -141,6 +142,6 @@ function adaptWorkload(plan: WorkloadPlan, { settings }: Scenario, workloadMs: n
       loop.kind === 'closed'
         ? { kind: 'closed', thinkTicks: Math.max(minThinkMs, loop.thinkTicks) }
         : { kind: 'open', everyTicks: Math.max(minThinkMs, loop.everyTicks) },
-    ...(level === undefined ? {} : { level }),
+    ...(level === undefined || isAtomic ? {} : { level }),
   };
 }

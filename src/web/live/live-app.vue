@@ -22,6 +22,7 @@ import KeyRecords from './key-records.vue';
 import LiveCards from './live-cards.vue';
 import LiveRing from './live-ring.vue';
 import { LoadSampler } from './load-sampler.ts';
+import LockList from './lock-list.vue';
 import LostNodes from './lost-nodes.vue';
 import { useIncident } from './use-incident.ts';
 
@@ -199,6 +200,7 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
           />
         </section>
       </div>
+      <LockList v-if="connectionProblem === undefined && latestReport !== undefined" :controller="controller" />
       <section class="nodes" aria-labelledby="nodes">
         <div class="head">
           <h2 id="nodes">Nodes</h2>

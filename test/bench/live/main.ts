@@ -13,12 +13,13 @@ import { measureSingleTimes, measureWatchedPuts, type SingleTime } from './singl
 import { type Soak, soak } from './soak.ts';
 import * as table from './table.ts';
 import { isMet, listTargets, type Results } from './targets.ts';
+import { measureTransactions, type TransactionFigures } from './transactions.ts';
 import { playYear } from './year/year.ts';
 
 const HELP = `make bench-live BENCH='…': a cluster of three beside what else is there, in one run
 
 --only memory,log     contestants: ${Object.keys(CONTESTANTS).join(', ')}
---parts rates          parts: rates, times, kill, open, soak; year, by itself
+--parts rates          parts: rates, times, txn, kill, open, soak; year, by itself
 --connections 50,200   of the closed loops
 --rounds 3 --seconds 2 how often each is measured in turn with the bare server, and how long
 --soak 1h              s, m or h
@@ -31,7 +32,7 @@ const { values: options } = parseArgs({
     seconds: { type: 'string', default: '2' },
     rounds: { type: 'string', default: '3' },
     only: { type: 'string', default: Object.keys(CONTESTANTS).join() },
-    parts: { type: 'string', default: 'rates,times,kill,open,soak' },
+    parts: { type: 'string', default: 'rates,times,txn,kill,open,soak' },
     soak: { type: 'string', default: '30s' },
     for: { type: 'string', default: '10m' },
     'node-flags': { type: 'string', default: '' },
@@ -45,6 +46,7 @@ const measuredMs = 1_000 * Number(options.seconds);
 const load = new LoadProcess();
 const rates: Rate[] = [];
 const times: SingleTime[] = [];
+const transactions: TransactionFigures[] = [];
 const kills: Kill[] = [];
 const loops: OpenLoop[] = [];
 const soaks: Soak[] = [];
@@ -59,6 +61,13 @@ async function measureAll(): Promise<void> {
   const names = options.only.split(',').map(parseName);
   if (parts.includes('rates')) await printTable(table.HEADERS.rates, names, addRates);
   if (parts.includes('times')) await printTable(table.HEADERS.times, names, addTimes);
+  if (parts.includes('txn'))
+    await printTable(
+      table.HEADERS.transactions,
+      names.filter((name) => /memory|log|etcd/.test(name)),
+      async (contestant) =>
+        addRow(transactions, await measureTransactions(contestant, 2 * measuredMs), table.transactionLine),
+    );
   if (parts.includes('kill')) {
     print(`\n${table.HEADERS.kills}`);
     for (const name of names)
@@ -71,7 +80,7 @@ async function measureAll(): Promise<void> {
     await printTable(table.HEADERS.soaks, orreryNames, async (contestant) =>
       addRow(soaks, await soak(contestant, load, parseSeconds(options.soak)), table.soakLine),
     );
-  report({ rates, times, kills, loops, soaks });
+  report({ rates, times, transactions, kills, loops, soaks });
 }
 
 /** Prints a table: starts, measures and stops one contestant after the other. */

@@ -4,6 +4,7 @@ import type { Rate } from './rates.ts';
 import type { SingleTime } from './single-times.ts';
 import type { Soak } from './soak.ts';
 import { isMet, type Target } from './targets.ts';
+import type { TransactionFigures } from './transactions.ts';
 
 /** The header of each table. */
 export const HEADERS = {
@@ -21,6 +22,15 @@ export const HEADERS = {
     'load µs',
   ]),
   times: line('one after the other', ['mean ms', 'p50', 'p99']),
+  transactions: line('transactions', [
+    'cas ms',
+    '2 keys ms',
+    '× cas',
+    'moves/s',
+    'conflicts',
+    'fewest',
+    'most',
+  ]),
   kills: line('one node killed', ['answered', 'failed', 'longest ms', 'before', 'to first']),
   loops: line('open loop', [
     'share',
@@ -57,6 +67,14 @@ export function timeLine({ name, verb, mean, p50, p99 }: SingleTime): string {
     `${name}, ${word}`,
     [mean, p50, p99].map((millis) => millis.toFixed(2)),
   );
+}
+
+export function transactionLine(row: TransactionFigures): string {
+  const { name, casMs, transactionMs, transferRate, conflicts, fewestTransfers, mostTransfers } = row;
+  return line(name, [
+    ...[casMs, transactionMs, transactionMs / casMs].map((figure) => figure.toFixed(2)),
+    ...[transferRate, conflicts, fewestTransfers, mostTransfers].map((figure) => figure.toFixed(0)),
+  ]);
 }
 
 export function killLine(row: Kill): string {

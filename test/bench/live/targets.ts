@@ -3,11 +3,13 @@ import type { OpenLoop } from './overload.ts';
 import type { Rate } from './rates.ts';
 import type { SingleTime } from './single-times.ts';
 import type { Soak } from './soak.ts';
+import type { TransactionFigures } from './transactions.ts';
 
 /** All that a run has measured. */
 export interface Results {
   readonly rates: readonly Rate[];
   readonly times: readonly SingleTime[];
+  readonly transactions: readonly TransactionFigures[];
   readonly kills: readonly Kill[];
   readonly loops: readonly OpenLoop[];
   readonly soaks: readonly Soak[];
@@ -45,6 +47,7 @@ export function listTargets(results: Results): readonly Target[] {
   return [
     ...cases.flatMap((comparison) => listRatioTargets(results.rates, comparison)),
     ...(['put', 'get'] as const).flatMap((verb) => listCrowdTargets(results.rates, verb)),
+    ...results.transactions.filter(({ name }) => name.startsWith('orrery')).flatMap(listTransactionTargets),
     ...results.kills.filter(({ name }) => name.startsWith('orrery')).flatMap(listKillTargets),
     ...results.loops.filter(({ share }) => share > 1).map(createOverloadTarget),
     ...results.soaks.map(({ name, seconds, growth }) => ({
@@ -112,6 +115,18 @@ function listCrowdTargets(rates: readonly Rate[], verb: 'put' | 'get'): readonly
     { what: `${name}: mean ${verb} of 1 000 at once, ms`, value: mean, max: verb === 'put' ? 100 : 50 },
     { what: `${name}: failed ${verb}s of 1 000 at once`, value: failures, max: 0 },
   ]);
+}
+
+function listTransactionTargets({
+  name,
+  casMs,
+  transactionMs,
+  fewestTransfers,
+}: TransactionFigures): readonly Target[] {
+  return [
+    { what: `${name}: transaction of two keys, of cas`, value: transactionMs / casMs, max: 8 },
+    { what: `${name}: transfers of the slowest client`, value: fewestTransfers, min: 1 },
+  ];
 }
 
 function listKillTargets({ name, verb, failures, stall, availability }: Kill): readonly Target[] {

@@ -22,11 +22,16 @@ export class StoreClient {
 
   constructor(
     address: string,
-    options: { readonly ca?: Buffer; readonly token?: string; readonly maxBytes?: number } = {},
+    options: {
+      readonly ca?: Buffer;
+      readonly token?: string;
+      readonly maxBytes?: number;
+      readonly service?: 'Atomic';
+    } = {},
   ) {
     const file = join(repositoryRoot, 'src/store/server/grpc/store.proto');
     const { orrery } = loadPackageDefinition(loadSync(file)) as unknown as {
-      readonly orrery: { readonly v1: { readonly Store: new (...args: readonly unknown[]) => Stub } };
+      readonly orrery: { readonly v1: Record<'Store' | 'Atomic', new (...args: readonly unknown[]) => Stub> };
     };
     // The certificate is for an address, which TLS does not allow as a server name.
     const trust =
@@ -35,7 +40,7 @@ export class StoreClient {
         : credentials.createSsl(options.ca, null, null, { checkServerIdentity: () => undefined });
     const limit =
       options.maxBytes === undefined ? {} : { 'grpc.max_receive_message_length': options.maxBytes };
-    this.#stub = new orrery.v1.Store(address, trust, {
+    this.#stub = new orrery.v1[options.service ?? 'Store'](address, trust, {
       'grpc.ssl_target_name_override': 'orrery.test',
       ...limit,
     });
@@ -43,7 +48,7 @@ export class StoreClient {
   }
 
   /** @returns the reply, or the name of the status with its details */
-  call(method: 'Get' | 'Put' | 'Delete', request: object): Promise<object> {
+  call(method: string, request: object): Promise<object> {
     return new Promise((resolve) =>
       this.#stub[method]?.(request, this.#metadata, (error, reply) =>
         resolve(error === null ? reply : { status: status[error.code], why: error.details }),

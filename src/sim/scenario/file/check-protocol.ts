@@ -1,6 +1,7 @@
 import { joinWithOr } from '../../../base/lib/words.ts';
 import { type CheckerName, PROTOCOL_CHECKERS } from '../expectation.ts';
 import { SERVICES_PLACEHOLDER } from '../services.ts';
+import { isAtomicKind } from '../workload.ts';
 import type { Path } from './positions.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
 import type { ReportError } from './with-check.ts';
@@ -57,6 +58,7 @@ function rejectStoreFields(file: ScenarioFile, reportError: ReportError): void {
     if (cluster[field] !== undefined) reject(['cluster', field]);
   for (const field of ['lists', 'watch'] as const)
     if (workload?.[field] !== undefined) reject(['workload', field]);
+  if (isAtomicKind(workload?.kind)) reject(['workload', 'kind'], 'a workload without transactions and locks');
   // For Maelstrom programs, `availability` is the share of their calls that succeed.
   const applicableCheckers: readonly CheckerName[] = isMaelstromProgram(protocol)
     ? [...PROTOCOL_CHECKERS, 'availability']

@@ -1,4 +1,5 @@
 import type * as v from 'valibot';
+import { isAtomicKind } from '../workload.ts';
 import {
   boolean,
   consistencyLevel,
@@ -30,8 +31,21 @@ const watchField = withCheck(
 
 const uncheckedWorkload = objectOf({
   kind: optional(
-    oneOf(['registers', 'crud', 'hot-key', 'zipf', 'sequential', 'mixed', 'churn', 'cas', 'counters']),
-    'registers: reads and writes; crud: create, read, update, delete; hot-key: nearly all on one key; zipf: keys by Zipf’s law; sequential: one key after the other; mixed: alternates between zipf and sequential; churn: keys that are created and deleted; cas: compare-and-set; counters: increments by compare-and-set',
+    oneOf([
+      'registers',
+      'crud',
+      'hot-key',
+      'zipf',
+      'sequential',
+      'mixed',
+      'churn',
+      'cas',
+      'counters',
+      'list-append',
+      'bank',
+      'locks',
+    ]),
+    'registers: reads and writes; crud: create, read, update, delete; hot-key: nearly all on one key; zipf: keys by Zipf’s law; sequential: one key after the other; mixed: alternates between zipf and sequential; churn: keys that are created and deleted; cas: compare-and-set; counters: increments by compare-and-set; list-append: transactions on lists; bank: transfers, reads of all accounts and backups; locks: locks that are renewed and fence writes',
     'registers',
   ),
   clients: optional(integer(1, 1000), 'number of clients', 3),
@@ -59,7 +73,7 @@ const uncheckedWorkload = objectOf({
     consistencyLevel,
     'consistency level of conditional writes (the HTTP API always uses cas); defaults to level',
   ),
-  ttl: optional(duration, 'time to live of half of all written values'),
+  ttl: optional(duration, 'time to live of half of all written values; for locks, of a lease'),
   singleWriter: optional(boolean, 'each key is written by one client only', false),
 });
 
@@ -72,6 +86,7 @@ export const workloadField = withCheck(uncheckedWorkload, checkWorkload);
 /** Rejects combinations of fields that the clients cannot carry out. Errors end with what is allowed instead. */
 function checkWorkload(workload: v.InferOutput<typeof uncheckedWorkload>, reportError: ReportError): void {
   const { kind, keys: keyCount, batch: batchSize = 1, coordinator, think, every } = workload;
+  if (isAtomicKind(kind)) checkAtomicWorkload(workload, reportError);
   const rejectBatch = (problem: string, allowed: string) => reportError(['batch'], problem, allowed);
   if (batchSize > keyCount)
     rejectBatch(`a batch of ${batchSize} keys, but there are only ${keyCount}`, `at most ${keyCount}`);
@@ -85,4 +100,23 @@ function checkWorkload(workload: v.InferOutput<typeof uncheckedWorkload>, report
       'think and every exclude each other',
       'think for a closed loop, or every for an open one',
     );
+}
+
+/** The most keys of one transaction, and so the most accounts that can be read at once. */
+const MAX_ACCOUNTS = 64;
+
+function checkAtomicWorkload(
+  workload: v.InferOutput<typeof uncheckedWorkload>,
+  reportError: ReportError,
+): void {
+  const { kind, keys, coordinator, singleWriter } = workload;
+  const reject = (field: string) =>
+    reportError([field], `${field} does not apply to the workload ${kind}`, `a workload without ${field}`);
+  for (const field of ['batch', 'lists', 'every', 'watch', 'level', 'conditions'] as const)
+    if (workload[field] !== undefined) reject(field);
+  if (coordinator !== 'any') reject('coordinator');
+  if (singleWriter) reject('singleWriter');
+  if (kind === 'list-append' && workload.ttl !== undefined) reject('ttl');
+  if (kind === 'bank' && keys > MAX_ACCOUNTS)
+    reportError(['keys'], `a transaction cannot read ${keys} accounts`, `at most ${MAX_ACCOUNTS}`);
 }

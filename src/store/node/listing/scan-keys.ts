@@ -1,6 +1,7 @@
 import { compareText } from '../../../base/lib/order.ts';
 import type { ListedKey, Listing } from '../../../base/model/listing.ts';
 import { recordAt, type StoredRecord } from '../../../base/model/record.ts';
+import { isUnderPrefix } from '../../../base/model/reserved-keys.ts';
 import type { Tick } from '../../../base/model/time.ts';
 
 /** One replica's share of a listing: its first matching keys, with tombstones. `done` if no more follow. */
@@ -24,7 +25,7 @@ export function scanKeys(store: OrderedRecords, { prefix, after, limit }: Listin
   const start = after === undefined || compareText(after, prefix) < 0 ? prefix : after;
   for (const record of store.recordsFrom(start)) {
     if (record.key === after) continue;
-    if (!record.key.startsWith(prefix)) break;
+    if (!isUnderPrefix(record.key, prefix)) break;
     if (keys.length === limit) return { keys, done: false };
     const { key, version, value } = recordAt(record, now);
     keys.push({ key, version, live: value !== null });

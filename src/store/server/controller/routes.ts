@@ -163,6 +163,7 @@ export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
   'GET /kv/{key}': mirrorNodeRoute('GET /kv/{key}', forwardKeyRead),
   'PUT /kv/{key}': mirrorNodeRoute('PUT /kv/{key}', forwardKeyWrite),
   'DELETE /kv/{key}': mirrorNodeRoute('DELETE /kv/{key}', forwardKeyWrite),
+  'GET /locks': mirrorNodeRoute('GET /locks', forwardKeyRead),
 };
 
 /** Creates the controller's request listener, which serves the dashboard's files and `CONTROLLER_ROUTES`. */

@@ -26,6 +26,8 @@ export interface Hello extends RingIdentity {
   readonly pipeSecret?: Buffer | null | undefined;
   /** A random nonce that identifies the sending process. Older versions do not send it. */
   readonly nonce?: number | undefined;
+  /** Whether the sender knows the keys of transactions and locks. Older versions do not send it. */
+  readonly transactions?: boolean;
 }
 
 /** The value of `Hello.replicas` while the sender is in no cluster yet, and so cannot admit other nodes. */

@@ -66,6 +66,8 @@ export class Mesh {
   readonly #ownAddresses = new Set<string>();
   /** Streams for which the peer may open a pipe, keyed by the pipe secret in hex. */
   readonly #pipeOffers = new Map<string, PeerStream>();
+  /** The peers whose latest Hello came from a version without transactions. */
+  readonly #peersWithoutTransactions = new Set<NodeId>();
   readonly #duplicates: DuplicateNodes;
   readonly #writer = new Writer();
   /** The last message and its encoding: the same message often goes to several nodes. */
@@ -123,6 +125,11 @@ export class Mesh {
 
   isPeerOutOfMemory(peerId: NodeId): boolean {
     return this.#streams.get(peerId)?.isPeerOutOfMemory === true;
+  }
+
+  /** False for a peer that this process has never met. */
+  lacksTransactions(peerId: NodeId): boolean {
+    return this.#peersWithoutTransactions.has(peerId);
   }
 
   /** Connects to an address, and reconnects whenever the stream is lost. */
@@ -202,6 +209,7 @@ export class Mesh {
       replicas: replicasIfAdmitting() ?? NOT_ADMITTING,
       ...ringIdentity(),
       nonce,
+      transactions: true,
     };
   }
 
@@ -254,6 +262,8 @@ export class Mesh {
     const { addressBook, replicasIfAdmitting } = this.#options;
     const sender = hello.self;
     this.#chooseStream(stream, hello);
+    if (hello.transactions === true) this.#peersWithoutTransactions.delete(sender.node);
+    else this.#peersWithoutTransactions.add(sender.node);
     // The peer has taken over its address from any other node that is listed there.
     for (const { node, address } of addressBook.all())
       if (address === sender.address && node !== sender.node) addressBook.forget(node);

@@ -12,7 +12,7 @@ import type { Selection, WatchEvent } from '../../../base/model/watch-event.ts';
 import type { AccessControl } from '../rest/access-control.ts';
 import { computeEtag } from '../rest/etag.ts';
 import type { KvRoutes } from '../rest/kv.ts';
-import { parseKey } from '../rest/parameters.ts';
+import { parseKey, parsePrefix } from '../rest/parameters.ts';
 import { Problem } from '../rest/problem.ts';
 import type { ResponseWriter } from '../rest/reply.ts';
 import { encodePositionToken, parseWatchStart, requireRingForWatch } from '../rest/watch-position.ts';
@@ -60,11 +60,11 @@ type Method = 'GET' | 'PUT' | 'DELETE';
 type UnaryCall = ServerUnaryCall<KeyRequest, object>;
 type WatchCall = ServerWritableStream<WatchRequest, object>;
 
-/** Loads the `Store` service for clients. `store.proto` must be next to this file, or to its bundle. */
-export function loadStoreService(): ServiceDefinition {
+/** Loads a service for clients. `store.proto` must be next to this file, or to its bundle. */
+export function loadStoreService(name: 'Store' | 'Atomic' = 'Store'): ServiceDefinition {
   const path = fileURLToPath(new URL('./store.proto', import.meta.url));
   const definitions = loadSync(path, { enums: String, longs: Number, defaults: true });
-  return definitions['orrery.v1.Store'] as ServiceDefinition;
+  return definitions[`orrery.v1.${name}`] as ServiceDefinition;
 }
 
 /**
@@ -156,7 +156,8 @@ function createWriteReply({ httpStatus, etag, body }: HttpResult): object | unde
 /** Streams the changes of a key or prefix to the client. Throws `Problem` if the request is refused. */
 function streamChanges(watchers: WatchRegistry, call: WatchCall): void {
   const { key, prefix = '', after } = call.request;
-  const selection: Selection = key === undefined ? { prefix } : { prefix: parseKey(key), isSingleKey: true };
+  const selection: Selection =
+    key === undefined ? { prefix: parsePrefix(prefix) } : { prefix: parseKey(key), isSingleKey: true };
   const ring = requireRingForWatch(watchers);
   const watchRequest = { selection, ...parseWatchStart(after === '' ? undefined : after, ring, Date.now()) };
   const watcher = watchers.open(watchRequest, {
@@ -178,7 +179,7 @@ function toWatchMessage(event: WatchEvent, clusterId: string): object {
 }
 
 /** Source: OpenTelemetry semantic conventions for gRPC. */
-function describeSpan(call: UnaryCall | WatchCall): ServerSpan {
+export function describeSpan(call: Pick<UnaryCall, 'getPath' | 'metadata'>): ServerSpan {
   // Strip the leading slash from a path such as `/orrery.v1.Store/Get`.
   const path = call.getPath().slice(1);
   const [service = '', method = ''] = path.split('/');
@@ -189,7 +190,7 @@ function describeSpan(call: UnaryCall | WatchCall): ServerSpan {
   };
 }
 
-function describeSpanResult(code: grpcStatus): SpanResult {
+export function describeSpanResult(code: grpcStatus): SpanResult {
   return { attributes: { 'rpc.grpc.status_code': code }, isError: SERVER_ERRORS.has(code) };
 }
 
@@ -201,7 +202,10 @@ const SERVER_ERRORS: ReadonlySet<grpcStatus> = new Set([
   grpcStatus.UNAVAILABLE,
 ]);
 
-function getHeader(call: { readonly metadata: UnaryCall['metadata'] }, name: string): string | undefined {
+export function getHeader(
+  call: { readonly metadata: UnaryCall['metadata'] },
+  name: string,
+): string | undefined {
   const [header] = call.metadata.get(name);
   return header === undefined ? undefined : String(header);
 }
@@ -236,12 +240,13 @@ const GRPC_STATUS_BY_HTTP_STATUS: Readonly<Record<number, grpcStatus>> = {
   413: grpcStatus.RESOURCE_EXHAUSTED,
   414: grpcStatus.INVALID_ARGUMENT,
   422: grpcStatus.INVALID_ARGUMENT,
+  501: grpcStatus.UNIMPLEMENTED,
   503: grpcStatus.UNAVAILABLE,
   507: grpcStatus.RESOURCE_EXHAUSTED,
 };
 
 /** Creates an error that grpc-js sends as the call's final status. */
-function createGrpcError(httpStatus: number, details: string, isOutcomeUnknown = false) {
+export function createGrpcError(httpStatus: number, details: string, isOutcomeUnknown = false) {
   const code = GRPC_STATUS_BY_HTTP_STATUS[httpStatus] ?? grpcStatus.INTERNAL;
   return Object.assign(new Error(details), { code: isOutcomeUnknown ? grpcStatus.UNKNOWN : code, details });
 }
@@ -252,7 +257,7 @@ function errorFromHttpResult({ httpStatus, body }: HttpResult) {
   return createGrpcError(httpStatus, details, body['outcome'] === 'unknown');
 }
 
-function errorFromThrown(error: unknown, report: StoreOptions['reportError']) {
+export function errorFromThrown(error: unknown, report: StoreOptions['reportError']) {
   if (error instanceof Problem) return createGrpcError(error.status, error.message);
   report(error);
   return createGrpcError(500, 'internal error, a bug in Orrery: please report it with the log of this node');

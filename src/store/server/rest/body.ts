@@ -34,7 +34,7 @@ export function readValueBody(request: IncomingMessage, maxValueBytes: number): 
 }
 
 /** Reads a body as text, decompressed if needed. Throws `Problem` if it is too large or not UTF-8. */
-async function readBody(request: IncomingMessage, limit: BodyLimit): Promise<string> {
+export async function readBody(request: IncomingMessage, limit: BodyLimit): Promise<string> {
   const encoding = request.headers['content-encoding']?.trim().toLowerCase() ?? 'identity';
   const encodedBody = await readBytes(request, limit);
   const body = encoding === 'identity' ? encodedBody : await decompress(encodedBody, encoding, limit);

@@ -27,15 +27,21 @@ function parseValue(bodyText: string): unknown {
   const body = parseJson(bodyText);
   if (typeof body !== 'object' || body === null || !('value' in body) || Object.keys(body).length !== 1)
     throw badRequest('the body must be {"value": …}, with any JSON value and no other field');
-  const lossyNumber = findLossyNumber(bodyText);
-  if (lossyNumber === undefined) return body.value;
+  rejectLossyNumbers(bodyText);
+  return body.value;
+}
+
+/** Throws `Problem` if valid JSON has a number that could not be returned as it was written. */
+export function rejectLossyNumbers(json: string): void {
+  const lossyNumber = findLossyNumber(json);
+  if (lossyNumber === undefined) return;
   const ellipsis = lossyNumber.length > MAX_PRINTED_DIGITS ? '…' : '';
   throw badRequest(
     `${lossyNumber.slice(0, MAX_PRINTED_DIGITS)}${ellipsis} does not fit into a floating-point number of 64 bits: write it as a text, in quotes`,
   );
 }
 
-function serializeValue(value: unknown): string {
+export function serializeValue(value: unknown): string {
   try {
     return JSON.stringify(value);
   } catch (error) {

@@ -1,3 +1,4 @@
+import { ATOMIC_ROUTES, type AtomicContext } from '../atomic/routes.ts';
 import type { Configuration } from '../configuration.ts';
 import type { HttpClient } from '../http-client.ts';
 import { LIMITS } from '../limits.ts';
@@ -30,7 +31,7 @@ import {
 } from './status-routes.ts';
 
 /** The parts of a node that route handlers use. */
-export interface NodeContext extends KeyContext {
+export interface NodeContext extends KeyContext, AtomicContext {
   readonly node: LiveNode;
   readonly configuration: Configuration;
   readonly metrics: Metrics;
@@ -49,6 +50,7 @@ const CHANGE_RESPONSES = {
 /** The HTTP API of a node, by method and path. `/openapi.json` and the docs are generated from it. */
 export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
   ...KEY_ROUTES,
+  ...ATOMIC_ROUTES,
   'GET /health': {
     summary: 'Liveness: whether the node works',
     responses: {

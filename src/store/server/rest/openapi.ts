@@ -78,6 +78,13 @@ const PATH_PARAMETERS = [
     required: true,
     schema: { type: 'string', minLength: 1, maxLength: LIMITS.keyBytes },
   },
+  // The name of a lock.
+  {
+    name: 'name',
+    in: 'path',
+    required: true,
+    schema: { type: 'string', minLength: 1, maxLength: LIMITS.keyBytes },
+  },
   // A node ID.
   { name: 'id', in: 'path', required: true, schema: INTEGER },
 ];

@@ -1,6 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { type Key, key } from '../../../base/model/ids.ts';
 import type { Level, Token } from '../../../base/model/operation.ts';
+import { isReserved } from '../../../base/model/reserved-keys.ts';
 import { type Ticks, ticks } from '../../../base/model/time.ts';
 import { LIMITS } from '../limits.ts';
 import { badRequest, Problem } from './problem.ts';
@@ -51,7 +52,7 @@ export class QueryParameters {
   }
 
   get prefix(): string {
-    return this.#get('prefix') ?? '';
+    return parsePrefix(this.#get('prefix') ?? '');
   }
 
   /** Whether hints for unavailable replicas count toward the quorum of a write. */
@@ -146,6 +147,13 @@ export function parseKey(text: string): Key {
       `the key has more than ${LIMITS.keyBytes} bytes in UTF-8: use a shorter one`,
     );
   return key(text);
+}
+
+/** Throws `Problem` for a prefix that would show the cells of transactions and locks. No key is that long. */
+export function parsePrefix(text: string): string {
+  if (isReserved(text))
+    throw badRequest(`the prefix is longer than any key: use at most ${LIMITS.keyBytes} bytes`);
+  return text;
 }
 
 /** Whether `text` exceeds `maxBytes` in UTF-8. A code unit takes up to 3 bytes, so short texts are safe. */

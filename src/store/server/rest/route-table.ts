@@ -114,7 +114,8 @@ function createPattern(name: string): RegExp {
     .replace('{id}', '(\\d{1,10})')
     // Match an empty key too, so that the client gets "the key is empty" instead of a 404.
     .replace('/kv/{key}', '/kv/(.*)')
+    .replace('{name}', '(.*)')
     .replace('{key}', '(.+)');
-  assert(!/\{[a-z]/.test(pattern), 'a path has one parameter, {id} or {key}:', name);
+  assert(!/\{[a-z]/.test(pattern), 'a path has one parameter, {id}, {key} or {name}:', name);
   return new RegExp(`^${pattern}$`);
 }

@@ -49,7 +49,8 @@ export function createRouter<Context>(options: RouterOptions<Context>): RequestL
     const exchange = createExchange(request, response);
     const { method, path } = exchange;
     // Only key requests count as load. Watches are left out because they can last for hours.
-    const isKeyRequest = path === '/kv' || path.startsWith('/kv/');
+    const isKeyRequest =
+      path === '/kv' || path.startsWith('/kv/') || path === '/txn' || path.startsWith('/txn/kv');
     if (isKeyRequest && request.headers[OBSERVER_HEADER] === undefined)
       response.once('finish', () =>
         recordRequest(method, response.statusCode, (performance.now() - startedAt) / 1_000),
@@ -76,7 +77,7 @@ export function createRouter<Context>(options: RouterOptions<Context>): RequestL
 
 /** A client disconnect counts as an error, except for a watch, where it is the normal way to end. */
 function createSpanResult({ statusCode, writableFinished }: ServerResponse, path: string): SpanResult {
-  return writableFinished || path === '/watch'
+  return writableFinished || path.endsWith('/watch')
     ? { attributes: { 'http.response.status_code': statusCode }, isError: statusCode >= 500 }
     : { attributes: { 'error.type': 'client_disconnected' }, isError: true };
 }

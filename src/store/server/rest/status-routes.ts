@@ -1,4 +1,5 @@
 /** The routes that report a node's state. `handle…` returns a whole reply, the others only a JSON body. */
+import { isReserved } from '../../../base/model/reserved-keys.ts';
 import { formatVersion } from '../../../base/model/version.ts';
 import type { Configuration } from '../configuration.ts';
 import type { HttpClient } from '../http-client.ts';
@@ -93,7 +94,9 @@ export function dumpRecords(
 ): object {
   const limit = filter?.limit ?? Number.POSITIVE_INFINITY;
   const hasKeys = filter !== undefined && filter.keys.length > 0;
-  const selectedKeys = hasKeys ? filter.keys.slice(0, limit) : (core?.firstKeys(limit) ?? []);
+  const selectedKeys = hasKeys
+    ? filter.keys.slice(0, limit)
+    : (core?.firstKeys(limit).filter((key) => !isReserved(key)) ?? []);
   let characterCount = 0;
   const entries = selectedKeys.flatMap((key) => {
     const value = core?.getRecord(key)?.value ?? null;

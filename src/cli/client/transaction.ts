@@ -1,0 +1,56 @@
+/** Implements `store txn` and `store locks`. */
+import { text } from 'node:stream/consumers';
+import { tryParseJson } from '../../base/lib/json.ts';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { badInput, badUsage } from '../../base/os/user-error.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
+import type { Client } from '../../store/client/client.ts';
+import type { LockHolder } from '../../store/client/lock.ts';
+import type { TransactionRequest } from '../../store/client/transaction.ts';
+import { out } from '../output.ts';
+import { formatIndentedTable } from './format-responses.ts';
+import { parseValueArgument, printResponse, sendAndPrint, withRequestErrors } from './request.ts';
+
+const EXAMPLE = '{"read":["a"],"put":[{"key":"b","value":1}]}';
+
+export async function sendTransaction(client: Client, argument: string | undefined): Promise<ExitStatus> {
+  if (argument === undefined && process.stdin.isTTY)
+    throw badUsage(`missing argument: a transaction, such as '${EXAMPLE}'`);
+  const json = argument ?? (await text(process.stdin));
+  const parsed = tryParseJson(json);
+  const isObject = (part: unknown) => typeof part === 'object' && part !== null && !Array.isArray(part);
+  const hasLists =
+    isObject(parsed) &&
+    Object.values(parsed as object).every((list) => Array.isArray(list) && !list.includes(null));
+  if (!hasLists) throw badInput(`the transaction is not a JSON object of lists; allowed: such as ${EXAMPLE}`);
+  // Throws for a number that would be changed.
+  const request = parseValueArgument(json) as TransactionRequest;
+  return sendAndPrint(() => client.txn(request));
+}
+
+export async function listLocks(client: Client, { json }: { readonly json: boolean }): Promise<ExitStatus> {
+  type Page = {
+    readonly locks: readonly (LockHolder & { readonly name: string })[];
+    readonly cursor?: string;
+  };
+  const locks: Page['locks'][number][] = [];
+  for (let path: string | undefined = '/locks'; path !== undefined; ) {
+    const pagePath: string = path;
+    const answer = await withRequestErrors(() => client.ask('GET', pagePath));
+    if (answer.status !== 200) return printResponse(answer);
+    const page = answer.body as Page;
+    locks.push(...page.locks);
+    path = page.cursor === undefined ? undefined : `/locks?cursor=${page.cursor}`;
+  }
+  const rows = locks.map(({ name, holder, token, value }) =>
+    [name, holder, `${token}`, JSON.stringify(value)].map(sanitize),
+  );
+  if (json) out.line(JSON.stringify({ locks }));
+  else
+    out.lines(
+      rows.length === 0
+        ? ['no lock is held']
+        : formatIndentedTable([['lock', 'holder', 'token', 'value'], ...rows]),
+    );
+  return EXIT.ok;
+}

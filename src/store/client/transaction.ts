@@ -1,0 +1,149 @@
+import { randomUUID } from 'node:crypto';
+import type { Answer } from './answer.ts';
+import { LockLostError, type SendRepeatable, toAtomicError } from './atomic-request.ts';
+import { backOff } from './retry.ts';
+
+/** The body of `POST /txn`. A check with `rev: null` passes if the key is missing. */
+export interface TransactionRequest {
+  readonly check?: readonly (
+    | { readonly key: string; readonly rev: string | null }
+    | { readonly lock: string; readonly token: number }
+  )[];
+  readonly read?: readonly string[];
+  readonly put?: readonly {
+    readonly key: string;
+    readonly value: unknown;
+    readonly ttl_ms?: number | undefined;
+  }[];
+  readonly delete?: readonly string[];
+}
+
+/** What the function of `Client.transact` works with. Writes are sent when that function returns. */
+export interface Transaction {
+  /** Returns the value, or undefined if the key is missing. The transaction commits only if that is still so. */
+  get<Value = unknown>(key: string): Promise<Value | undefined>;
+  put(key: string, value: unknown, options?: { readonly ttlMs?: number | undefined }): void;
+  delete(key: string): void;
+  /** The transaction commits only while the lock is held with this token; otherwise it throws `LockLostError`. */
+  fence(lock: { readonly name: string; readonly token: number }): void;
+}
+
+export interface TransactOptions {
+  /** No further attempt begins after this time. Default: 30 000. */
+  readonly timeoutMs?: number | undefined;
+}
+
+const DEFAULT_TIMEOUT_MS = 30_000;
+
+export function sendTransaction(send: SendRepeatable, request: TransactionRequest): Promise<Answer> {
+  const { check = [], read = [], put = [], delete: deleted = [] } = request;
+  const names = [...check, ...put].map((part) => (part as { key?: string }).key ?? '');
+  const [routingKey = ''] = [...names, ...read, ...deleted].sort();
+  const isRead = put.length + deleted.length === 0;
+  const idempotencyKey = isRead ? undefined : randomUUID();
+  return send({ method: 'POST', path: '/txn', routingKey, body: request, isRead, idempotencyKey });
+}
+
+/** Implements `Client.transact`. */
+export async function transact<Result>(
+  send: SendRepeatable,
+  work: (transaction: Transaction) => Result | Promise<Result>,
+  { timeoutMs = DEFAULT_TIMEOUT_MS }: TransactOptions,
+): Promise<Result> {
+  const deadline = performance.now() + timeoutMs;
+  for (let attempt = 0; ; attempt += 1) {
+    const transaction = new OptimisticTransaction(send);
+    const [ended] = await Promise.allSettled([(async () => work(transaction))()]);
+    // An error may come from reads that do not fit together, so it counts only if they are all still valid.
+    const answer = await transaction
+      .end(ended.status === 'fulfilled' ? 'commit' : 'validate')
+      .catch((error) => {
+        throw ended.status === 'rejected' ? ended.reason : error;
+      });
+    const { check } = (answer?.body ?? {}) as { check?: { lock?: string } };
+    const isConflict = answer?.status === 409 && check?.lock === undefined;
+    if (!isConflict && ended.status === 'rejected') throw ended.reason;
+    if (ended.status === 'fulfilled' && (answer === undefined || answer.status === 200)) return ended.value;
+    if (check?.lock !== undefined) throw new LockLostError(check.lock, 'the transaction did not commit');
+    if (answer !== undefined && (!isConflict || performance.now() > deadline)) throw toAtomicError(answer);
+    await backOff(attempt);
+  }
+}
+
+interface ReadValue {
+  readonly value?: unknown;
+  readonly rev?: string;
+}
+
+class OptimisticTransaction implements Transaction {
+  readonly #send: SendRepeatable;
+  readonly #reads = new Map<string, Promise<ReadValue>>();
+  /** `value` is undefined for a deletion. */
+  readonly #writes = new Map<string, { readonly value: unknown; readonly ttlMs?: number | undefined }>();
+  readonly #fences: { readonly lock: string; readonly token: number }[] = [];
+  #isOver = false;
+
+  constructor(send: SendRepeatable) {
+    this.#send = send;
+  }
+
+  async get<Value>(key: string): Promise<Value | undefined> {
+    this.#checkOpen();
+    const written = this.#writes.get(key);
+    if (written === undefined && !this.#reads.has(key)) this.#reads.set(key, this.#read(key));
+    // A copy, so that changing it changes neither a later read nor a write.
+    return structuredClone((written ?? (await this.#reads.get(key)))?.value) as Value | undefined;
+  }
+
+  put(key: string, value: unknown, { ttlMs }: { readonly ttlMs?: number | undefined } = {}): void {
+    this.#checkOpen();
+    if (value === undefined) throw new TypeError(`JSON has no undefined: write null to ${key}, or delete it`);
+    this.#writes.set(key, { value, ttlMs });
+  }
+
+  delete(key: string): void {
+    this.#checkOpen();
+    this.#writes.set(key, { value: undefined });
+  }
+
+  fence({ name, token }: { readonly name: string; readonly token: number }): void {
+    this.#checkOpen();
+    this.#fences.push({ lock: name, token });
+  }
+
+  /** Sends the checks, and for `commit` the writes. Returns undefined if there is no need to. */
+  async end(mode: 'commit' | 'validate'): Promise<Answer | undefined> {
+    this.#isOver = true;
+    const revs = await Promise.all(
+      [...this.#reads].map(async ([key, read]) => ({ key, rev: (await read).rev ?? null })),
+    );
+    const writes = mode === 'commit' ? [...this.#writes] : [];
+    const fences = mode === 'commit' ? this.#fences : [];
+    // A single read is of one moment by itself.
+    if (writes.length + fences.length === 0 && revs.length <= 1) return undefined;
+    return sendTransaction(this.#send, {
+      check: [...fences, ...revs],
+      put: writes.flatMap(([key, { value, ttlMs }]) =>
+        value === undefined ? [] : [{ key, value, ttl_ms: ttlMs }],
+      ),
+      delete: writes.flatMap(([key, { value }]) => (value === undefined ? [key] : [])),
+    });
+  }
+
+  async #read(key: string): Promise<ReadValue> {
+    const answer = await this.#send({
+      method: 'GET',
+      path: `/txn/kv/${encodeURIComponent(key)}`,
+      routingKey: key,
+      isRead: true,
+    });
+    const body = answer.body as (ReadValue & { readonly found?: boolean }) | undefined;
+    if (body?.found === undefined) throw toAtomicError(answer);
+    return body;
+  }
+
+  #checkOpen(): void {
+    if (this.#isOver)
+      throw new Error('the transaction is over: await all its work inside the function of transact');
+  }
+}

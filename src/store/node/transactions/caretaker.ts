@@ -1,0 +1,62 @@
+import { getLifeEnd, type SeenCell, swapCell } from './cell.ts';
+import { readSettled } from './settle.ts';
+import { sleep, type Task, type TaskContext } from './task.ts';
+
+/** When to look at a cell again. `reason` names the state that needs it. */
+interface Visit {
+  readonly reason: string;
+  readonly dueAt: number;
+}
+
+/**
+ * Comes back to cells that will need a change which no client may ask for: it frees a lock whose lease has run
+ * out, and, for watches, settles an abandoned intent and removes expired content.
+ *
+ * A lease has run out when this node has seen the same renewal for its time to live. Only the rate of this
+ * node's clock matters for that, and not its reading.
+ */
+export class Caretaker {
+  /** By the name of the cell. A task ends when its visit is replaced. */
+  readonly #visits = new Map<string, Visit>();
+  readonly #spawn: (start: (context: TaskContext) => Task<void>) => void;
+
+  /** @param spawn starts a task without a deadline */
+  constructor(spawn: (start: (context: TaskContext) => Task<void>) => void) {
+    this.#spawn = spawn;
+  }
+
+  /** Plans a visit if the cell needs one. The cell must have been in this state at or before `now`. */
+  notice(seen: SeenCell, now: number, operationTimeoutTicks: number): void {
+    const visit = planVisit(seen, now, operationTimeoutTicks);
+    if (visit === undefined || this.#visits.get(seen.name)?.reason === visit.reason) return;
+    this.#visits.set(seen.name, visit);
+    this.#spawn((context) => this.#visit(context, seen.name, visit));
+  }
+
+  *#visit(context: TaskContext, name: string, visit: Visit): Task<void> {
+    const { operationTimeoutTicks } = context.settings;
+    // In slices, so that the tasks of replaced visits do not pile up.
+    while (this.#visits.get(name) === visit && context.now() < visit.dueAt)
+      yield* sleep(Math.min(visit.dueAt - context.now(), operationTimeoutTicks));
+    while (this.#visits.get(name) === visit) {
+      const seen = yield* readSettled(context, name);
+      const hasRunOut =
+        seen.cell.lease !== undefined && planVisit(seen, 0, operationTimeoutTicks)?.reason === visit.reason;
+      const next = hasRunOut ? yield* swapCell(context, seen, { ...seen.cell, lease: undefined }) : seen;
+      if (typeof next !== 'object' || this.#visits.get(name) !== visit) continue;
+      this.#visits.delete(name);
+      context.notice(next);
+    }
+  }
+}
+
+function planVisit({ cell }: SeenCell, now: number, operationTimeoutTicks: number): Visit | undefined {
+  const { lease, intent, content } = cell;
+  // One tick more, since `now` is rounded down.
+  if (lease !== undefined)
+    return { reason: `lease ${lease.token}.${lease.renewals}`, dueAt: now + lease.ttl + 1 };
+  if (intent !== undefined) return { reason: `intent ${intent.id}`, dueAt: now + operationTimeoutTicks };
+  // Otherwise the store ends the whole cell at that time.
+  if (content?.expires === undefined || content.expires >= getLifeEnd(cell)) return undefined;
+  return { reason: `content ${content.rev}`, dueAt: content.expires };
+}

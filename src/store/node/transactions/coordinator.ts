@@ -1,0 +1,142 @@
+import { drawBelow, type RandomStream } from '../../../base/lib/random.ts';
+import type { KeyPage, Listing } from '../../../base/model/listing.ts';
+import type { Operation, OperationResult } from '../../../base/model/operation.ts';
+import type { AtomicKind, AtomicRequest, AtomicResult } from '../../../base/model/transaction.ts';
+import { acquire, inspect, listLocks, release, renew } from '../locks/locks.ts';
+import { readBackupPage } from './backup.ts';
+import { Caretaker } from './caretaker.ts';
+import type { SeenCell } from './cell.ts';
+import { listValues } from './list-cells.ts';
+import { type AtomicSettings, OutOfTime, type Step, type Task, type TaskContext } from './task.ts';
+import { transact } from './transact.ts';
+
+/**
+ * What the driver of a node (the simulator or the server) provides. Each callback is called at most once, and
+ * never from inside the method that got it.
+ */
+export interface AtomicDriver {
+  /** The node's clock, which never runs backward. */
+  now(): number;
+  /** Submits an operation to the node. A reply is of no use after `timeoutTicks`, which may be infinite. */
+  operate(operation: Operation, timeoutTicks: number, onResult: (result: OperationResult) => void): void;
+  list(listing: Listing, onPage: (page: KeyPage) => void): void;
+  sleep(ticks: number, onElapsed: () => void): void;
+}
+
+export interface AtomicOptions {
+  readonly settings: AtomicSettings;
+  /** Unique among all processes that ever coordinate for this data. */
+  readonly processId: string;
+  readonly random: RandomStream;
+}
+
+export interface CallOptions {
+  readonly timeoutTicks: number;
+  /** Whether the client has stopped waiting. */
+  readonly isAbandoned?: () => boolean;
+}
+
+const TASKS: {
+  readonly [Kind in AtomicKind]: (
+    context: TaskContext,
+    request: AtomicRequest<Kind>,
+  ) => Task<AtomicResult<Kind>>;
+} = {
+  transact,
+  list: listValues,
+  backup: readBackupPage,
+  acquire,
+  renew,
+  release,
+  inspect,
+  'list-locks': listLocks,
+};
+
+/** What is left undone after this many operation timeouts is done by whoever meets the intents. */
+const CLEAN_UP_TIMEOUTS = 5;
+
+/**
+ * Runs the transactions and lock requests that one node gets. It is a client of that node's compare-and-set, and
+ * keeps nothing that matters if the process ends.
+ */
+export class AtomicCoordinator {
+  readonly #options: AtomicOptions;
+  readonly #driver: AtomicDriver;
+  readonly #caretaker = new Caretaker((start) => this.#spawn(start, Number.POSITIVE_INFINITY));
+  #idCount = 0;
+  #drawCount = 0;
+
+  constructor(options: AtomicOptions, driver: AtomicDriver) {
+    this.#options = options;
+    this.#driver = driver;
+  }
+
+  call<Kind extends AtomicKind>(
+    kind: Kind,
+    request: AtomicRequest<Kind>,
+    options: CallOptions,
+    reply: (result: AtomicResult<Kind>) => void,
+  ): void {
+    const context = this.#createContext(options);
+    this.#resume(context, TASKS[kind](context, request), undefined, (result) =>
+      reply(result ?? { kind: context.isInDoubt ? 'unknown' : 'failed' }),
+    );
+  }
+
+  /** Tells the coordinator what a watch has found in a cell, so that it makes the changes that become due. */
+  notice(seen: SeenCell): void {
+    this.#caretaker.notice(seen, this.#driver.now(), this.#options.settings.operationTimeoutTicks);
+  }
+
+  #spawn(start: (context: TaskContext) => Task<unknown>, timeoutTicks: number): void {
+    const context = this.#createContext({ timeoutTicks });
+    this.#resume(context, start(context), undefined, () => {});
+  }
+
+  #createContext({ timeoutTicks, isAbandoned }: CallOptions): TaskContext {
+    const { settings, processId, random } = this.#options;
+    const deadline = this.#driver.now() + timeoutTicks;
+    return {
+      settings,
+      deadline,
+      now: () => this.#driver.now(),
+      isOver: () => this.#driver.now() >= deadline || isAbandoned?.() === true,
+      createId: () => `${processId}-${(++this.#idCount).toString(36)}`,
+      drawBelow: (bound) => drawBelow(bound, random, { round: this.#drawCount++ }),
+      spawn: (start) => this.#spawn(start, CLEAN_UP_TIMEOUTS * settings.operationTimeoutTicks),
+      notice: (seen) => this.notice(seen),
+      isInDoubt: false,
+    };
+  }
+
+  /** Runs a task to its next step. `onEnd` gets undefined if the task runs out of time. */
+  #resume<Result>(
+    context: TaskContext,
+    task: Task<Result>,
+    outcome: unknown,
+    onEnd: (result: Result | undefined) => void,
+  ): void {
+    let next: IteratorResult<Step, Result>;
+    try {
+      next = task.next(outcome);
+    } catch (error) {
+      if (error instanceof OutOfTime) return onEnd(undefined);
+      throw error;
+    }
+    if (next.done === true) onEnd(next.value);
+    else this.#perform(next.value, context, (nextOutcome) => this.#resume(context, task, nextOutcome, onEnd));
+  }
+
+  #perform(step: Step, { deadline }: TaskContext, onOutcome: (outcome?: unknown) => void): void {
+    if (step.kind === 'sleep') return this.#driver.sleep(step.ticks, onOutcome);
+    if (step.kind === 'list') return this.#driver.list(step.listing, onOutcome);
+    const results: OperationResult[] = [];
+    let missingCount = step.operations.length;
+    for (const [index, operation] of step.operations.entries())
+      this.#driver.operate(operation, deadline - this.#driver.now(), (result) => {
+        results[index] = result;
+        missingCount -= 1;
+        if (missingCount === 0) onOutcome(results);
+      });
+  }
+}

@@ -1,0 +1,59 @@
+import { key as toKey } from '../../../base/model/ids.ts';
+import type { AtomicResult, PageRequest } from '../../../base/model/transaction.ts';
+import { KEY_CELLS, readCells, type SeenCell } from './cell.ts';
+import { settle } from './settle.ts';
+import { backOff, listKeys, type Task, type TaskContext } from './task.ts';
+
+/** Cells that are read at once. Each can have some megabytes. */
+const CELLS_PER_BATCH = 64;
+/** A page ends early after this many characters, or when it has taken one operation timeout. */
+const MAX_PAGE_CHARACTERS = 4 * 1024 * 1024;
+
+/**
+ * Reads one page of the cells of a key space, each settled, and not all at one moment.
+ * @param toEntry returns undefined for a cell that holds nothing for clients, which does not count
+ */
+export function* listCells<Entry>(
+  context: TaskContext,
+  space: string,
+  { prefix, after: start, limit }: PageRequest,
+  toEntry: (seen: SeenCell) => Entry | undefined,
+): Task<{ readonly kind: 'page'; readonly entries: readonly Entry[]; readonly next: string | undefined }> {
+  const endBy = context.now() + context.settings.operationTimeoutTicks;
+  const entries: Entry[] = [];
+  let after = start === undefined ? undefined : toKey(space + start);
+  let characterCount = 0;
+  for (let failureCount = 0; ; ) {
+    const page = yield* listKeys({
+      prefix: space + prefix,
+      after,
+      limit: Math.min(limit + 1, CELLS_PER_BATCH),
+    });
+    if (page.kind === 'failed') {
+      yield* backOff(context, failureCount++);
+      continue;
+    }
+    const isFull = () =>
+      entries.length >= limit || characterCount > MAX_PAGE_CHARACTERS || context.now() > endBy;
+    for (const [index, unsettled] of (yield* readCells(context, page.keys)).entries()) {
+      if (index > 0 && isFull()) return { kind: 'page', entries, next: after?.slice(space.length) };
+      const seen = yield* settle(context, unsettled);
+      context.notice(seen);
+      const entry = toEntry(seen);
+      if (entry !== undefined) entries.push(entry);
+      characterCount += seen.text?.length ?? 0;
+      after = toKey(seen.name);
+    }
+    after = page.next;
+    if (after === undefined || isFull()) return { kind: 'page', entries, next: after?.slice(space.length) };
+  }
+}
+
+export function listValues(
+  context: TaskContext,
+  request: PageRequest,
+): Task<Extract<AtomicResult<'list'>, { kind: 'page' }>> {
+  return listCells(context, KEY_CELLS, request, ({ name, cell: { content } }) =>
+    content === undefined ? undefined : { key: name.slice(KEY_CELLS.length), ...content },
+  );
+}

@@ -1,0 +1,91 @@
+/** How anybody who meets an intent gets rid of it, whether or not its coordinator is still alive. */
+import {
+  applyDecision,
+  type Intent,
+  readCell,
+  readCells,
+  type SeenCell,
+  swapCell,
+  swapCells,
+} from './cell.ts';
+import { backOff, type Task, type TaskContext } from './task.ts';
+
+/** A transaction may be pending for one operation timeout, and for another with each this many cells. */
+const CELLS_PER_TIMEOUT = 32;
+
+/**
+ * Returns a state of the cell, `first` or a later one, that has no intent and no expired content. Expired
+ * content is removed from the store, so that a coordinator with a slower clock cannot find it afterward.
+ */
+export function* settle(context: TaskContext, first: SeenCell): Task<SeenCell> {
+  let seen = first;
+  let waiting = { id: '', since: 0, round: 0 };
+  for (;;) {
+    const { intent, content } = seen.cell;
+    let next: SeenCell | string | undefined;
+    if (intent === undefined) {
+      if (content?.expires === undefined || content.expires > context.now()) return seen;
+      next = yield* swapCell(context, seen, { ...seen.cell, content: undefined });
+    } else {
+      if (waiting.id !== intent.id) waiting = { id: intent.id, since: context.now(), round: 0 };
+      next = yield* resolveIntent(context, seen, intent, waiting);
+      waiting.round += 1;
+    }
+    seen = typeof next === 'object' ? next : yield* readCell(context, seen.name);
+  }
+}
+
+export function* readSettled(context: TaskContext, name: string): Task<SeenCell> {
+  return yield* settle(context, yield* readCell(context, name));
+}
+
+/** Takes one step toward the end of an intent. Returns the new state of the cell, if that is known. */
+function* resolveIntent(
+  context: TaskContext,
+  seen: SeenCell,
+  { id, primary: primaryName }: Intent,
+  waiting: { readonly since: number; readonly round: number },
+): Task<SeenCell | string | undefined> {
+  const isPrimary = primaryName === seen.name;
+  const primary = isPrimary ? seen : yield* readCell(context, primaryName);
+  const decider = primary.cell.intent;
+  // The primary's intent is the first to come and, after a commit, the last to go. So either the transaction
+  // was aborted, or it is finished and this swap is refused.
+  if (decider?.id !== id) return yield* swapCell(context, seen, applyDecision(seen.cell, 'abort'));
+  if (decider.committed === true) {
+    if (!isPrimary) return yield* swapCell(context, seen, applyDecision(seen.cell, 'commit'));
+    return yield* finishCommit(context, primary, yield* readCells(context, decider.others ?? []));
+  }
+  // Clocks only choose the moment of an abort. Abort and commit replace the same state, so only one happens.
+  const timeout =
+    context.settings.operationTimeoutTicks * (1 + (decider.others?.length ?? 0) / CELLS_PER_TIMEOUT);
+  const isOverdue = context.now() - Math.min(waiting.since, decider.at ?? waiting.since) > timeout;
+  if (!isOverdue) yield* backOff(context, waiting.round);
+  else yield* swapCell(context, primary, applyDecision(primary.cell, 'abort'));
+  return undefined;
+}
+
+/**
+ * Turns the intents of a committed transaction into contents, the primary's last.
+ * @param others all its other cells, in a state from after their intents were placed
+ * @returns the new state of the primary, if that is known
+ */
+export function* finishCommit(
+  context: TaskContext,
+  primary: SeenCell,
+  others: readonly SeenCell[],
+): Task<SeenCell | string> {
+  const finishPrimary = () => swapCell(context, primary, applyDecision(primary.cell, 'commit'));
+  if (!context.settings.finishPrimaryLast) yield* finishPrimary();
+  const isUnfinished = ({ cell }: SeenCell) => cell.intent?.id === primary.cell.intent?.id;
+  let unfinished = others.filter(isUnfinished);
+  while (unfinished.length > 0) {
+    const changes = unfinished.map((seen) => [seen, applyDecision(seen.cell, 'commit')] as const);
+    const swaps = yield* swapCells(context, changes);
+    const doubtful = unfinished
+      .filter((_, index) => typeof swaps[index] !== 'object')
+      .map(({ name }) => name);
+    unfinished = doubtful.length === 0 ? [] : (yield* readCells(context, doubtful)).filter(isUnfinished);
+  }
+  return yield* finishPrimary();
+}

@@ -1,0 +1,74 @@
+/**
+ * Transactions and locks are sequences of operations on single keys, so each is written as a generator: it
+ * yields a `Step`, and `AtomicCoordinator` resumes it with the outcome. A task has no other access to the world.
+ */
+import type { KeyPage, Listing } from '../../../base/model/listing.ts';
+import type { Operation, OperationResult } from '../../../base/model/operation.ts';
+import type { Protections } from '../protections.ts';
+import type { SeenCell } from './cell.ts';
+
+export type Step =
+  | { readonly kind: 'operate'; readonly operations: readonly Operation[] }
+  | { readonly kind: 'list'; readonly listing: Listing }
+  | { readonly kind: 'sleep'; readonly ticks: number };
+
+export type Task<Result> = Generator<Step, Result, unknown>;
+
+export interface AtomicSettings extends Pick<Protections, 'intentsOnReads' | 'finishPrimaryLast'> {
+  /** How long an operation on one key may take. All other times of this folder are derived from it. */
+  readonly operationTimeoutTicks: number;
+}
+
+/** What a running task knows of its coordinator. */
+export interface TaskContext {
+  readonly settings: AtomicSettings;
+  /** The node's clock. */
+  readonly now: () => number;
+  readonly deadline: number;
+  /** Whether the deadline has passed, or the client has gone. */
+  readonly isOver: () => boolean;
+  /** Returns an ID that no coordinator has used or will use. */
+  readonly createId: () => string;
+  readonly drawBelow: (bound: number) => number;
+  /** Starts a task that nobody waits for, with a deadline of its own. */
+  readonly spawn: (start: (context: TaskContext) => Task<unknown>) => void;
+  /** Tells the `Caretaker` what a cell holds. */
+  readonly notice: (seen: SeenCell) => void;
+  /** Set while the request may have taken effect. Running out of time is then `unknown`, and not `failed`. */
+  isInDoubt: boolean;
+}
+
+/** Ends a task whose time is over. */
+export class OutOfTime extends Error {}
+
+/** Runs operations concurrently, and returns their results in the same order. */
+export function* operate(operations: readonly Operation[]): Task<readonly OperationResult[]> {
+  return operations.length === 0
+    ? []
+    : ((yield { kind: 'operate', operations }) as readonly OperationResult[]);
+}
+
+export function* listKeys(listing: Listing): Task<KeyPage> {
+  return (yield { kind: 'list', listing }) as KeyPage;
+}
+
+export function* sleep(ticks: number): Task<void> {
+  yield { kind: 'sleep', ticks };
+}
+
+export function checkTime(context: TaskContext): void {
+  if (context.isOver()) throw new OutOfTime();
+}
+
+const FIRST_BACKOFF_TICKS = 4;
+const MAX_DOUBLINGS = 8;
+/** The longest pause is this fraction of the operation timeout. */
+const MAX_BACKOFF_DIVISOR = 10;
+
+/** Pauses for a random time that grows with `round`, from 0. Throws `OutOfTime` if the time is over then. */
+export function* backOff(context: TaskContext, round: number): Task<void> {
+  const longest = Math.ceil(context.settings.operationTimeoutTicks / MAX_BACKOFF_DIVISOR);
+  const bound = Math.min(longest, FIRST_BACKOFF_TICKS << Math.min(round, MAX_DOUBLINGS));
+  yield* sleep(1 + context.drawBelow(bound));
+  checkTime(context);
+}

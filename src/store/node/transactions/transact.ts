@@ -1,0 +1,218 @@
+/**
+ * Two-phase commit over compare-and-set, after Percolator (Peng and Dabek, OSDI 2010), without timestamps.
+ *
+ * 1. Sort the cells; the first is the primary. The order prevents deadlock.
+ * 2. For each cell: settle it, test its checks, and swap in an intent. Cells that are only read get one too.
+ * 3. If a backup is running, give up the intents, wait, and begin again.
+ * 4. Commit: one swap that marks the primary's intent. Only this step can leave the result unknown.
+ * 5. Reply, and turn the intents into contents (`finishCommit`).
+ *
+ * Invariant: at step 4 the transaction holds all its cells, since an intent is only removed after the primary's
+ * has been marked or removed. That moment is its place in the serial order, and lies within the request.
+ */
+import { must } from '../../../base/lib/assert.ts';
+import { compareText } from '../../../base/lib/order.ts';
+import type {
+  AtomicRequest,
+  AtomicResult,
+  Transaction,
+  TransactionCheck,
+} from '../../../base/model/transaction.ts';
+import { isBackupRunning } from './backup.ts';
+import type { Cell, Intent, SeenCell } from './cell.ts';
+import { applyDecision, KEY_CELLS, LOCK_CELLS, readCell, readCells, swapCell, swapCells } from './cell.ts';
+import { addFingerprint, addReceipt, type FingerprintedToken, findEarlierResult } from './receipts.ts';
+import { finishCommit, readSettled, settle } from './settle.ts';
+import { backOff, type Task, type TaskContext } from './task.ts';
+
+type Result = AtomicResult<'transact'>;
+
+export function* transact(
+  context: TaskContext,
+  { transaction, token }: AtomicRequest<'transact'>,
+): Task<Result> {
+  const { checks, reads, writes } = transaction;
+  const keys = [...reads, ...writes.map(({ key }) => key)];
+  const names = [...new Set([...checks.map(getCellName), ...keys.map((key) => KEY_CELLS + key)])].sort(
+    compareText,
+  );
+  const isReadOnly = writes.length === 0;
+  if (isReadOnly && names.length <= 1) return yield* readOneCell(context, transaction, names[0]);
+  // Repeating a transaction without writes does no harm.
+  const once = token === undefined || isReadOnly ? undefined : addFingerprint(token, transaction);
+  for (let round = 0; ; round += 1) {
+    const attempt = new Attempt(context, transaction, names, once);
+    let result: Result | 'again' | 'after-backup';
+    try {
+      result = yield* attempt.run();
+    } finally {
+      attempt.cleanUp();
+    }
+    if (typeof result === 'object') return result;
+    do yield* backOff(context, round++);
+    while (result === 'after-backup' && (yield* isBackupRunning(context)));
+  }
+}
+
+/** One linearizable read needs no intent. */
+function* readOneCell(
+  context: TaskContext,
+  { checks, reads }: Transaction,
+  name: string | undefined,
+): Task<Result> {
+  const { cell } = name === undefined ? { cell: {} as Cell } : yield* readSettled(context, name);
+  const check = checks.findIndex((candidate) => !passes(candidate, cell));
+  if (check !== -1) return { kind: 'conflict', check };
+  return { kind: 'committed', rev: null, reads: reads.map(() => cell.content ?? null) };
+}
+
+function getCellName(check: TransactionCheck): string {
+  return 'lock' in check ? LOCK_CELLS + check.lock : KEY_CELLS + check.key;
+}
+
+function passes(check: TransactionCheck, { content, lease }: Cell): boolean {
+  return 'lock' in check ? lease?.token === check.token : (content?.rev ?? null) === check.rev;
+}
+
+/** One attempt at a transaction. It ends at the first intent whose fate is unknown, and then never commits. */
+class Attempt {
+  readonly #context: TaskContext;
+  readonly #transaction: Transaction;
+  readonly #names: readonly string[];
+  readonly #token: FingerprintedToken | undefined;
+  /** Also the revision of all that it writes. */
+  readonly #id: string;
+  /** The cells with its intents, the primary first. */
+  #held: SeenCell[] = [];
+  readonly #settledCells = new Map<string, Cell>();
+
+  constructor(
+    context: TaskContext,
+    transaction: Transaction,
+    names: readonly string[],
+    token: FingerprintedToken | undefined,
+  ) {
+    this.#context = context;
+    this.#transaction = transaction;
+    this.#names = names;
+    this.#token = token;
+    this.#id = context.createId();
+  }
+
+  *run(): Task<Result | 'again' | 'after-backup'> {
+    const context = this.#context;
+    const firstReads = yield* readCells(context, this.#names);
+    // Most conflicts show here, before any intent holds up others.
+    for (const seen of this.#mustRecordConflict ? [] : firstReads) {
+      const isSettled = seen.cell.intent === undefined && seen.cell.content?.expires === undefined;
+      const check = isSettled ? this.#findFailedCheck(seen) : -1;
+      if (check !== -1) return { kind: 'conflict', check };
+    }
+    for (const seen of firstReads) {
+      const end = yield* this.#hold(seen);
+      if (end !== undefined) return end;
+    }
+    const hasWrites = this.#transaction.writes.length > 0;
+    if (hasWrites && (yield* isBackupRunning(context))) return 'after-backup';
+    return yield* this.#commit();
+  }
+
+  /** Removes the intents in the background, unless the transaction may have committed. */
+  cleanUp(): void {
+    const changes = this.#held.map((seen) => [seen, applyDecision(seen.cell, 'abort')] as const);
+    if (changes.length > 0) this.#context.spawn((context) => swapCells(context, changes));
+  }
+
+  /** Another attempt of the client may be on its way, and must not commit after this one reports a conflict. */
+  get #mustRecordConflict(): boolean {
+    return this.#token !== undefined && this.#token.attempt !== 'first';
+  }
+
+  #findFailedCheck({ name, cell }: SeenCell): number {
+    return this.#transaction.checks.findIndex((check) => getCellName(check) === name && !passes(check, cell));
+  }
+
+  /** Places the intent on a cell. Returns how the attempt ends, if it cannot go on. */
+  *#hold(first: SeenCell): Task<Result | 'again' | undefined> {
+    const context = this.#context;
+    const isPrimary = this.#held.length === 0;
+    for (let unsettled = first; ; unsettled = yield* readCell(context, first.name)) {
+      const seen = yield* settle(context, unsettled);
+      const earlier = isPrimary && this.#token && findEarlierResult(seen.cell, this.#token, context.now());
+      if (earlier) return earlier;
+      const check = this.#findFailedCheck(seen);
+      if (check !== -1) return yield* this.#refuse(check, this.#held[0] ?? seen);
+      this.#settledCells.set(seen.name, seen.cell);
+      const intent = this.#createIntent(seen.name);
+      if (!context.settings.intentsOnReads && !isPrimary && intent.write === undefined) return undefined;
+      const swap = yield* swapCell(context, seen, { ...seen.cell, intent });
+      if (swap === 'unknown') return 'again';
+      if (swap === 'refused') continue;
+      this.#held.push(swap);
+      return undefined;
+    }
+  }
+
+  #createIntent(name: string): Intent {
+    const [primary = name, ...others] = this.#names;
+    const now = this.#context.now();
+    const intent = { id: this.#id, primary, ...(name === primary && { others, at: now }) };
+    const write = this.#transaction.writes.find(({ key }) => KEY_CELLS + key === name);
+    if (write === undefined) return intent;
+    const { value, ttl } = write;
+    const expires = ttl === undefined ? undefined : now + ttl;
+    return { ...intent, write: value === null ? null : { value, rev: this.#id, expires } };
+  }
+
+  *#refuse(check: number, primary: SeenCell): Task<Result | 'again'> {
+    if (this.#token === undefined || !this.#mustRecordConflict) return { kind: 'conflict', check };
+    const next = addReceipt(applyDecision(primary.cell, 'abort'), this.#token, check, this.#context.now());
+    if (typeof (yield* swapCell(this.#context, primary, next)) !== 'object') return 'again';
+    this.#held.shift();
+    return { kind: 'conflict', check };
+  }
+
+  *#commit(): Task<Result | 'again'> {
+    const context = this.#context;
+    const { reads, writes } = this.#transaction;
+    const [first, ...others] = this.#held;
+    const pending = must(first, 'primary');
+    let next: Cell = { ...pending.cell, intent: { ...must(pending.cell.intent, 'intent'), committed: true } };
+    if (this.#token !== undefined) next = addReceipt(next, this.#token, this.#id, context.now());
+    // No other cell needs to look up the decision.
+    if (others.length === 0 || writes.length === 0) next = applyDecision(next, 'commit');
+
+    const primary = yield* this.#decide(pending, next);
+    if (primary === undefined) return context.isInDoubt ? { kind: 'unknown' } : 'again';
+    if (writes.length === 0) this.#held = others;
+    else {
+      this.#held = [];
+      if (primary.cell.intent?.id === this.#id)
+        context.spawn((later) => finishCommit(later, primary, others));
+    }
+    return {
+      kind: 'committed',
+      rev: writes.length === 0 ? null : this.#id,
+      reads: reads.map((key) => this.#settledCells.get(KEY_CELLS + key)?.content ?? null),
+    };
+  }
+
+  /** Swaps the decision into the primary. Returns a later state of it if the transaction has committed. */
+  *#decide(pending: SeenCell, decided: Cell): Task<SeenCell | undefined> {
+    const context = this.#context;
+    for (;;) {
+      const swap = yield* swapCell(context, pending, decided);
+      if (typeof swap === 'object') return swap;
+      if (swap === 'unknown' && this.#transaction.writes.length > 0) {
+        // From now on only the primary can tell what becomes of the intents.
+        context.isInDoubt = true;
+        this.#held = [];
+      }
+      const seen = yield* readCell(context, pending.name);
+      if (seen.text === pending.text) continue;
+      const { intent, content, receipts } = seen.cell;
+      const traces = [intent?.id, content?.rev, ...(receipts ?? []).map(({ outcome }) => outcome)];
+      return traces.includes(this.#id) ? seen : undefined;
+    }
+  }
+}

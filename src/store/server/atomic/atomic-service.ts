@@ -1,0 +1,143 @@
+import { randomBytes, randomInt } from 'node:crypto';
+import { openStream } from '../../../base/lib/random.ts';
+import { key as toKey } from '../../../base/model/ids.ts';
+import type { KeyPage } from '../../../base/model/listing.ts';
+import { UNAVAILABLE } from '../../../base/model/operation.ts';
+import { RESERVED_PREFIX } from '../../../base/model/reserved-keys.ts';
+import type { AtomicKind, AtomicRequest, AtomicResult } from '../../../base/model/transaction.ts';
+import { PROTECTED } from '../../node/protections.ts';
+import type { SeenCell } from '../../node/transactions/cell.ts';
+import { AtomicCoordinator, type AtomicDriver } from '../../node/transactions/coordinator.ts';
+import type { Configuration } from '../configuration.ts';
+import { MAX_RANDOM } from '../incarnation.ts';
+import { LIMITS } from '../limits.ts';
+import type { LiveNode } from '../live-node.ts';
+import type { Log } from '../log.ts';
+import { Problem } from '../rest/problem.ts';
+import type { ClientConnection } from '../runtime/request-queue.ts';
+
+/** In operation timeouts. Waiting for the largest transaction of a dead coordinator takes three. */
+const DEFAULT_TIMEOUTS = 4;
+const PROCESS_ID_BYTES = 9;
+
+/** Runs the `AtomicCoordinator` of a real node, on the node's queue of requests and under `RESERVED_PREFIX`. */
+export class AtomicService {
+  readonly defaultTimeoutMs: number;
+  readonly maxValueBytes: number;
+  readonly #node: LiveNode;
+  readonly #log: Log;
+  readonly #hasCapacity: boolean;
+  readonly #coordinator: AtomicCoordinator;
+  #isClosed = false;
+
+  constructor(node: LiveNode, { operationTimeoutMs, capacity, maxValueBytes }: Configuration, log: Log) {
+    this.defaultTimeoutMs = DEFAULT_TIMEOUTS * operationTimeoutMs;
+    this.maxValueBytes = Math.min(maxValueBytes, LIMITS.transactionBytes);
+    this.#node = node;
+    this.#log = log;
+    this.#hasCapacity = capacity !== undefined;
+    const options = {
+      settings: { ...PROTECTED, operationTimeoutTicks: operationTimeoutMs },
+      // Random, since node IDs and incarnations recur in a cluster that was restored.
+      processId: randomBytes(PROCESS_ID_BYTES).toString('hex'),
+      random: openStream(randomInt(MAX_RANDOM), 'transactions'),
+    };
+    this.#coordinator = new AtomicCoordinator(options, this.#createDriver());
+  }
+
+  get now(): number {
+    return this.#node.now;
+  }
+
+  /** Throws `Problem` if this cluster cannot keep the promises of transactions and locks. */
+  checkSupport(): void {
+    const refuse = (why: string) => new Problem(501, 'No transactions or locks', why);
+    if (this.#hasCapacity)
+      throw refuse('transactions and locks need a cluster that forgets nothing: use one without --capacity');
+    const { owners, target = [] } = this.#node.epoch;
+    const outdated = [...owners, ...target].find(({ id }) => this.#node.mesh.lacksTransactions(id));
+    if (outdated !== undefined)
+      throw refuse(
+        `node ${outdated.id} runs a version without transactions and locks: upgrade all nodes first`,
+      );
+  }
+
+  /** Throws `Problem` if a replica has no room for the value. */
+  checkRoom(cellName: string, value: string): void {
+    try {
+      this.#node.requestQueue.checkOperation({ kind: 'put', key: toKey(RESERVED_PREFIX + cellName), value });
+    } catch (error) {
+      if (!(error instanceof Problem)) throw error;
+      throw new Problem(error.status, error.title, error.message.replace(RESERVED_PREFIX, ''));
+    }
+  }
+
+  /** Throws `Problem` if the node is overloaded. If `connection` closes, the request stops at its next step. */
+  call<Kind extends AtomicKind>(
+    kind: Kind,
+    request: AtomicRequest<Kind>,
+    timeoutMs: number,
+    connection: ClientConnection,
+  ): Promise<AtomicResult<Kind>> {
+    if (this.#node.requestQueue.isFull(timeoutMs))
+      throw new Problem(503, 'Too busy', 'the node has more requests than it can handle: retry later');
+    const isAbandoned = () => connection.destroyed || this.#node.isClosing;
+    return new Promise((resolve) =>
+      this.#coordinator.call(kind, request, { timeoutTicks: timeoutMs, isAbandoned }, resolve),
+    );
+  }
+
+  notice(seen: SeenCell): void {
+    this.#coordinator.notice(seen);
+  }
+
+  /** Ends all work in the background. Other nodes finish it when they meet it. */
+  close(): void {
+    this.#isClosed = true;
+  }
+
+  #createDriver(): AtomicDriver {
+    const { requestQueue } = this.#node;
+    return {
+      now: () => this.now,
+      operate: (operation, timeoutMs, onResult) => {
+        const reply = this.#defer(onResult);
+        const stored = { ...operation, key: toKey(RESERVED_PREFIX + operation.key) };
+        try {
+          requestQueue.submit(stored, Number.isFinite(timeoutMs) ? Math.max(1, timeoutMs) : undefined, reply);
+        } catch (error) {
+          if (!(error instanceof Problem)) throw error;
+          reply(UNAVAILABLE);
+        }
+      },
+      list: ({ prefix, after, limit }, onPage) => {
+        const reply = this.#defer(onPage);
+        const listing = {
+          prefix: RESERVED_PREFIX + prefix,
+          after: after && toKey(RESERVED_PREFIX + after),
+          limit,
+        };
+        requestQueue.list(listing, (page) => reply(removePrefix(page)));
+      },
+      sleep: (delayMs, onElapsed) => void setTimeout(this.#defer<void>(onElapsed), delayMs).unref(),
+    };
+  }
+
+  /** Replies arrive inside a step of the node, which is not reentrant. */
+  #defer<Outcome>(callback: (outcome: Outcome) => void): (outcome: Outcome) => void {
+    return (outcome) =>
+      queueMicrotask(() => {
+        try {
+          if (!this.#isClosed) callback(outcome);
+        } catch (error) {
+          this.#log.error({ err: error }, 'internal error in a transaction or lock');
+        }
+      });
+  }
+}
+
+function removePrefix(page: KeyPage): KeyPage {
+  if (page.kind === 'failed') return page;
+  const toName = (key: string) => toKey(key.slice(RESERVED_PREFIX.length));
+  return { kind: 'ok', keys: page.keys.map(toName), next: page.next && toName(page.next) };
+}

@@ -1,0 +1,71 @@
+/** What the handlers of transactions and locks share. They serve both HTTP and gRPC. */
+import type { IncomingHttpHeaders } from 'node:http';
+import type {
+  AtomicCalls,
+  AtomicFailure,
+  AtomicKind,
+  AtomicRequest,
+  PageRequest,
+} from '../../../base/model/transaction.ts';
+import type { QueryParameters } from '../rest/parameters.ts';
+import { Problem } from '../rest/problem.ts';
+import type { HttpReply } from '../rest/reply.ts';
+import type { ClientConnection } from '../runtime/request-queue.ts';
+import type { AtomicService } from './atomic-service.ts';
+
+export interface AtomicCall {
+  readonly atomics: AtomicService;
+  /** The key or the name of the lock, still percent-encoded. */
+  readonly pathParameter: string;
+  readonly query: string;
+  readonly headers: IncomingHttpHeaders;
+  readonly readText: () => Promise<string>;
+  readonly connection: ClientConnection;
+}
+
+/** Rejects with `Problem` if the request is refused or runs out of time. */
+export type AtomicHandler = (call: AtomicCall) => Promise<HttpReply>;
+
+/** A `Problem` whose body has more fields (RFC 9457, §3.2). */
+export class DetailedProblem extends Problem {
+  readonly fields: Readonly<Record<string, unknown>>;
+
+  constructor(status: number, title: string, detail: string, fields: Readonly<Record<string, unknown>>) {
+    super(status, title, detail);
+    this.fields = fields;
+  }
+
+  override get body(): string {
+    return JSON.stringify({ ...(JSON.parse(super.body) as object), ...this.fields });
+  }
+}
+
+const FAILURE_DETAILS: Readonly<Record<AtomicFailure['kind'], string>> = {
+  failed:
+    'it was not done in time, and nothing was changed: too few replicas replied, or other transactions or a backup held its keys; retry',
+  unknown:
+    'the result is unknown: too few replicas replied in time, or an earlier attempt is no longer remembered; send it again under the same Idempotency-Key, or read to see whether it happened',
+};
+
+/** Runs a request within its `timeout_ms`, plus `waitMs`. Rejects with a 503 `Problem` if it has no result then. */
+export async function run<Kind extends AtomicKind>(
+  { atomics, connection }: AtomicCall,
+  { timeoutMs = atomics.defaultTimeoutMs }: QueryParameters,
+  kind: Kind,
+  request: AtomicRequest<Kind>,
+  waitMs = 0,
+): Promise<AtomicCalls[Kind]['result']> {
+  const result = await atomics.call(kind, request, timeoutMs + waitMs, connection);
+  if (result.kind !== 'failed' && result.kind !== 'unknown') return result;
+  throw new DetailedProblem(503, 'Timed out', FAILURE_DETAILS[result.kind], { outcome: result.kind });
+}
+
+export const PAGE_PARAMETERS = ['prefix', 'limit', 'cursor', 'timeout_ms'];
+
+export function toPageRequest({ prefix, cursorKey, limit }: QueryParameters): PageRequest {
+  return { prefix, after: cursorKey, limit };
+}
+
+export function toCursor(next: string | undefined): string | undefined {
+  return next === undefined ? undefined : Buffer.from(next).toString('base64url');
+}

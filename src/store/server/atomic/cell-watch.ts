@@ -1,0 +1,124 @@
+/** Watches of the keys of transactions, and of locks: a watch of their cells, without what clients must not see. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { RESERVED_PREFIX } from '../../../base/model/reserved-keys.ts';
+import type { HeldLock, RevisedValue } from '../../../base/model/transaction.ts';
+import type { WatchEvent } from '../../../base/model/watch-event.ts';
+import { toHeldLock } from '../../node/locks/locks.ts';
+import { KEY_CELLS, LOCK_CELLS, parseCell } from '../../node/transactions/cell.ts';
+import { parseKey } from '../rest/parameters.ts';
+import { badRequest, Problem } from '../rest/problem.ts';
+import { encodePositionToken, parseWatchStart, requireRingForWatch } from '../rest/watch-position.ts';
+import type { Watcher, WatchRegistry } from '../runtime/watchers.ts';
+import type { AtomicService } from './atomic-service.ts';
+
+/** At most one of the three; without any, all keys. */
+export interface CellWatchRequest {
+  readonly key?: string | undefined;
+  readonly prefix?: string | undefined;
+  readonly lock?: string | undefined;
+  readonly after: string | undefined;
+}
+
+/** `content` and `lock` are both undefined if the key is missing or the lock is free. */
+export type CellEvent =
+  | {
+      readonly kind: 'changed';
+      readonly key: string;
+      readonly content?: RevisedValue | undefined;
+      readonly lock?: HeldLock | undefined;
+    }
+  | { readonly kind: 'reached'; readonly position: string };
+
+export interface CellWatchClient {
+  readonly send: (events: readonly CellEvent[]) => boolean;
+  readonly end: () => void;
+}
+
+/** Keys whose last reported state a watch remembers. Of others it may report the same state again. */
+const REMEMBERED_KEYS = 1_024;
+const KEYS_PER_VISIT = 256;
+const VISIT_RETRY_MS = 1_000;
+
+/** Checks a request, and returns the function that opens its watch. Throws `Problem` if it is refused. */
+export function prepareCellWatch(
+  { atomics, watchers }: { readonly atomics: AtomicService; readonly watchers: WatchRegistry },
+  { key, prefix, lock, after }: CellWatchRequest,
+): (client: CellWatchClient) => Watcher {
+  atomics.checkSupport();
+  if ([key, prefix, lock].filter((name) => name !== undefined).length > 1)
+    throw badRequest('name one key, one prefix or one lock: watch several by several requests');
+  const singleName = key ?? lock;
+  const start = singleName === undefined ? (prefix ?? '') : parseKey(singleName);
+  const space = lock === undefined ? KEY_CELLS : LOCK_CELLS;
+  const selection = {
+    prefix: RESERVED_PREFIX + space + start,
+    ...(singleName !== undefined && { isSingleKey: true as const }),
+  };
+  const ring = requireRingForWatch(watchers);
+  const request = { selection, ...parseWatchStart(after, ring, Date.now()) };
+  return (client) => {
+    const translate = createTranslator(atomics, space, ring.clusterId);
+    const connection = { destroyed: false };
+    if (after !== undefined) void visitCells(atomics, space, start, singleName !== undefined, connection);
+    return watchers.open(request, {
+      send: (events) => client.send(events.flatMap(translate)),
+      end: () => {
+        connection.destroyed = true;
+        client.end();
+      },
+    });
+  };
+}
+
+function createTranslator(
+  atomics: AtomicService,
+  space: string,
+  clusterId: string,
+): (event: WatchEvent) => CellEvent[] {
+  const reported = new Map<string, string>();
+  return (event) => {
+    if (event.kind === 'reached')
+      return [{ kind: 'reached', position: encodePositionToken(event.position, clusterId, Date.now()) }];
+    const seen = parseCell(event.key.slice(RESERVED_PREFIX.length), event.value);
+    atomics.notice(seen);
+    const { content, lease, intent } = seen.cell;
+    // Another change follows in both cases, if need be because this node has noticed the cell.
+    if (intent !== undefined && content === undefined && lease === undefined) return [];
+    if (content?.expires !== undefined && content.expires <= atomics.now) return [];
+    const key = seen.name.slice(space.length);
+    const state = lease === undefined ? (content?.rev ?? '') : `${lease.token} ${lease.value}`;
+    if (reported.get(key) === state) return [];
+    reported.delete(key);
+    reported.set(key, state);
+    if (reported.size > REMEMBERED_KEYS) reported.delete(reported.keys().next().value ?? key);
+    return [{ kind: 'changed', key, content, lock: lease && toHeldLock(key, lease) }];
+  };
+}
+
+/**
+ * A watch that goes on from a position does not get the cells that have not changed since. The node that was to
+ * settle them or to end their leases may be dead, so this one lists them once, and thereby notices them.
+ */
+async function visitCells(
+  atomics: AtomicService,
+  space: string,
+  prefix: string,
+  isSingle: boolean,
+  connection: { readonly destroyed: boolean },
+): Promise<void> {
+  const kind = space === LOCK_CELLS ? 'list-locks' : 'list';
+  for (let after: string | undefined; !connection.destroyed; ) {
+    const request = { prefix, after, limit: isSingle ? 1 : KEYS_PER_VISIT };
+    try {
+      const page = await atomics.call(kind, request, atomics.defaultTimeoutMs, connection);
+      if (page.kind === 'page') {
+        if (isSingle || page.next === undefined) return;
+        after = page.next;
+        continue;
+      }
+    } catch (error) {
+      if (!(error instanceof Problem)) throw error;
+    }
+    await sleep(VISIT_RETRY_MS, undefined, { ref: false });
+  }
+}

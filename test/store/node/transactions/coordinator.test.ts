@@ -1,0 +1,126 @@
+import test from 'ava';
+import { openStream } from '../../../../src/base/lib/random.ts';
+import type { Operation, OperationResult } from '../../../../src/base/model/operation.ts';
+import type { AtomicResult, Transaction } from '../../../../src/base/model/transaction.ts';
+import { PROTECTED } from '../../../../src/store/node/protections.ts';
+import { getFinalContent } from '../../../../src/store/node/transactions/backup.ts';
+import { parseCell } from '../../../../src/store/node/transactions/cell.ts';
+import { AtomicCoordinator } from '../../../../src/store/node/transactions/coordinator.ts';
+
+const TIMEOUT = 1_000;
+const KEYS = ['a', 'b', 'c'];
+
+/** What becomes of one operation: the coordinator dies after it, or is told `unknown` though it happens or not. */
+type Fault = 'dies' | 'applied' | 'lost' | 'late';
+
+/** Registers in memory, on which every operation takes one tick. */
+class Registers {
+  now = 0;
+  readonly values = new Map<string, string | null>();
+  /** Operations of unknown fate that happen only when the test says so. */
+  readonly late: Operation[] = [];
+  readonly #events: { readonly at: number; readonly run: () => void }[] = [];
+  #processCount = 0;
+
+  /** Runs a transaction in a new process until nothing is left to do. The result is undefined if that dies first. */
+  transact(parts: Partial<Transaction>, fault?: { readonly at: number; readonly kind: Fault }) {
+    let [count, isDead] = [0, false];
+    const after = (ticks: number, run: () => void) =>
+      this.#events.push({ at: this.now + ticks, run: () => isDead || run() });
+    const options = {
+      settings: { ...PROTECTED, operationTimeoutTicks: TIMEOUT },
+      processId: `p${this.#processCount++}`,
+      random: openStream(1, 'test'),
+    };
+    const coordinator = new AtomicCoordinator(options, {
+      now: () => this.now,
+      sleep: after,
+      list: () => {},
+      operate: (operation, _, onResult) =>
+        after(1, () => {
+          const kind = count++ === fault?.at ? fault.kind : undefined;
+          if (kind === 'late') this.late.push(operation);
+          const result = kind === 'lost' || kind === 'late' ? undefined : this.apply(operation);
+          isDead = kind === 'dies';
+          if (!isDead)
+            onResult(
+              kind === undefined && result !== undefined ? result : { kind: 'unknown', reason: 'timeout' },
+            );
+        }),
+    });
+    const results: AtomicResult<'transact'>[] = [];
+    const transaction = { checks: [], reads: [], writes: [], ...parts };
+    coordinator.call('transact', { transaction }, { timeoutTicks: 4 * TIMEOUT }, (result) =>
+      results.push(result),
+    );
+    for (let event = this.#takeEvent(); event !== undefined; event = this.#takeEvent()) {
+      this.now = event.at;
+      event.run();
+    }
+    return { result: results[0], operationCount: count };
+  }
+
+  apply(operation: Operation): OperationResult {
+    const value = this.values.get(operation.key) ?? null;
+    if (operation.kind !== 'cas')
+      return value === null ? { kind: 'failed', reason: 'not-found' } : { kind: 'ok', value };
+    if (operation.expected !== value) return { kind: 'failed', reason: 'mismatch' };
+    this.values.set(operation.key, operation.value);
+    return { kind: 'ok', value: operation.value };
+  }
+
+  read(keys: readonly string[]): string {
+    const values = keys.map((key) => {
+      const { result } = this.transact({ reads: [key] });
+      return result?.kind === 'committed' ? (result.reads?.[0]?.value ?? '-') : 'blocked';
+    });
+    return values.join('');
+  }
+
+  readStopped(): string {
+    const find = (name: string) => parseCell(name, this.values.get(name) ?? null).cell;
+    return KEYS.map((key) => getFinalContent(find(`txn/${key}`), find)?.value ?? '-').join('');
+  }
+
+  #takeEvent() {
+    return this.#events.sort((a, b) => a.at - b.at).shift();
+  }
+}
+
+const writeAll = (value: string | null) => ({ writes: KEYS.map((key) => ({ key, value })) });
+
+test('a transaction of three keys takes four reads and seven swaps', (t) => {
+  t.is(new Registers().transact(writeAll('1')).operationCount, 11);
+});
+
+for (const kind of ['dies', 'applied', 'lost', 'late'] as const)
+  test(`a transaction is whole or absent, and blocks nobody for long, at whichever operation: ${kind}`, (t) => {
+    const states = new Set<string>();
+    for (let at = 0; at < 11; at += 1)
+      for (const order of [KEYS, KEYS.toReversed()]) {
+        const registers = new Registers();
+        registers.transact(writeAll('1'));
+        const { result } = registers.transact(writeAll('2'), { at, kind });
+        const [stopped, endedAt] = [registers.readStopped(), registers.now];
+        const state = registers.read(order);
+        states.add(state);
+        t.is(state, stopped);
+        t.true(registers.now - endedAt < 1.3 * TIMEOUT);
+        if (result !== undefined) t.deepEqual([result.kind, state], ['committed', '222']);
+        registers.transact(writeAll(null));
+        for (const operation of registers.late) registers.apply(operation);
+        t.is(registers.read(order), '---');
+        t.deepEqual([...registers.values.values()], [null, null, null]);
+      }
+    t.deepEqual([...states].sort(), kind === 'dies' ? ['111', '222'] : ['222']);
+  });
+
+test('a value that one coordinator has found expired is gone for one with a slower clock', (t) => {
+  const registers = new Registers();
+  registers.transact({ writes: [{ key: 'a', value: '1', ttl: 100 }] });
+  t.is(registers.read(['a']), '1');
+  registers.now += 100;
+  t.is(registers.read(['a']), '-');
+  registers.now = 0;
+  t.is(registers.read(['a']), '-');
+});

@@ -1,0 +1,142 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ExecutionContext } from 'ava';
+import test from 'ava';
+import { application, temporaryFolder } from '../../../cli/application.ts';
+import { follow } from '../../../cli/follow.ts';
+import { send } from '../clients.ts';
+import { openLoneServer } from '../lone-server.ts';
+import { freePorts, Running, until } from '../running.ts';
+import { unpackReleased } from '../unpack-released.ts';
+
+function openShell(t: ExecutionContext) {
+  const folder = temporaryFolder(t);
+  return { folder, store: (...args: string[]) => follow(['store', ...args], folder) };
+}
+
+const get = async (address: string, path: string) =>
+  JSON.parse((await send('GET', `http://${address}${path}`)).body);
+
+test.serial(
+  'keys of transactions go through snapshots of running and stopped nodes, in format 2',
+  async (t) => {
+    const { folder, store } = openShell(t);
+    const data = join(folder, 'first');
+    const first = await openLoneServer(t, { data });
+    const readLines = (file: string) => readFileSync(join(folder, file), 'utf8').trim().split('\n');
+    await send('PUT', `http://${first.address}/kv/a`, '{"value":"plain"}');
+    const { token } = JSON.parse(
+      (await send('POST', `http://${first.address}/locks/door`, '{"holder":"me"}')).body,
+    );
+    await store('snapshot', 'plain', '--at', first.address);
+    t.regex(readLines('plain')[0] ?? '', /"format":1/);
+    const put = '{"put":[{"key":"a","value":[1]},{"key":"b","value":2,"ttl_ms":600000}]}';
+    t.like(await store('txn', put, '--at', first.address), { status: 0 });
+    await store('snapshot', 'running', '--at', first.address);
+    await first.close();
+    await store('snapshot', 'stopped', '--data', data);
+    t.deepEqual(readLines('stopped'), readLines('running'));
+    t.regex(readLines('running')[0] ?? '', /"format":2/);
+
+    await store('restore', 'stopped', '--data', join(folder, 'second'));
+    const second = await openLoneServer(t, { data: join(folder, 'second') });
+    const third = await openLoneServer(t);
+    t.like(await store('restore', 'running', '--at', third.address), { stdout: 'running: 3 keys written\n' });
+    for (const { address } of [second, third]) {
+      const { entries } = await get(address, '/txn/kv');
+      t.like(entries, [
+        { key: 'a', value: [1] },
+        { key: 'b', value: 2 },
+      ]);
+      t.true(entries[1].expires > Date.now());
+      t.like(await get(address, '/kv/a'), { value: 'plain' });
+      t.true(
+        JSON.parse((await send('POST', `http://${address}/locks/door`, '{"holder":"me"}')).body).token >
+          token,
+      );
+    }
+  },
+);
+
+test.serial(
+  'store lock passes on the token and the status, and stops what the command has started',
+  async (t) => {
+    const { store } = openShell(t);
+    const server = await openLoneServer(t);
+    const at = ['--at', server.address];
+    const done = await store('lock', 'job', ...at, '--', 'sh', '-c', 'echo $ORRERY_LOCK_TOKEN; exit 7');
+    t.is(done.status, 7);
+    t.regex(done.stdout, /^\d{13}\n$/);
+    // The output stays open for as long as sleep lives.
+    const script = 'trap "" TERM; echo started; sleep 600 & wait';
+    const holder = new Running([
+      'store',
+      'lock',
+      'job',
+      ...at,
+      '--ttl',
+      '4s',
+      '--holder',
+      'ann',
+      '--',
+      'sh',
+      '-c',
+      script,
+    ]);
+    await holder.says('started');
+    t.regex((await store('locks', ...at)).stdout, /job +ann +\d{13}/);
+    t.like(await store('lock', 'job', ...at, '--wait', '0', '--', 'echo', 'ran'), { status: 1, stdout: '' });
+    await server.close();
+    t.is(await holder.ended, 1);
+    t.regex(holder.output, /the lock job is lost/);
+  },
+);
+
+test.serial('store bench measures each kind of request, and removes its keys', async (t) => {
+  const { store } = openShell(t);
+  const { address } = await openLoneServer(t);
+  const flags = ['--at', address, '--time', '500ms', '--keys', '20', '--clients', '4'];
+  const { status, stdout } = await store('bench', ...flags, '--mix', 'read,write,cas,txn', '--json');
+  t.is(status, 0);
+  const { results } = JSON.parse(stdout) as {
+    results: { verb: string; requests: number; latency_ms: { p50: number } }[];
+  };
+  t.deepEqual(
+    results.map(({ verb }) => verb),
+    ['read', 'write', 'cas', 'txn'],
+  );
+  t.true(results.some(({ requests, latency_ms }) => requests > 0 && latency_ms.p50 > 0));
+  t.deepEqual([await get(address, '/kv'), await get(address, '/txn/kv')], [{ keys: [] }, { entries: [] }]);
+  t.like(await store('bench', ...flags, '--mix', 'scan'), { status: 64 });
+});
+
+test.serial(
+  'transactions are refused while an owner is of an older version, and work after its upgrade',
+  async (t) => {
+    const folder = temporaryFolder(t);
+    const { address } = await openLoneServer(t, { replicas: 3 });
+    const args = [
+      'serve',
+      '--listen',
+      `127.0.0.1:${await freePorts(1)}`,
+      '--data',
+      join(folder, 'old'),
+      '--join',
+      address,
+    ];
+    const transact = () => send('POST', `http://${address}/txn`, '{"put":[{"key":"a","value":1}]}');
+    const old = new Running(args, {}, unpackReleased(folder, '0.1.0'));
+    t.teardown(() => old.stop('SIGKILL'));
+    await until('two owners', async () => {
+      const { nodes } = (await get(address, '/nodes')) as { nodes: { owner: boolean }[] };
+      return nodes.filter(({ owner }) => owner).length === 2 ? true : undefined;
+    });
+    const refused = await transact();
+    t.is(refused.status, 501);
+    t.regex(refused.body, /upgrade all nodes first/);
+    await old.stop();
+    const upgraded = new Running(args, {}, application);
+    t.teardown(() => upgraded.stop('SIGKILL'));
+    await until('a commit', async () => ((await transact()).status === 200 ? true : undefined));
+  },
+);

@@ -1,0 +1,11 @@
+title: A transaction that only reads sees all accounts at one moment
+why: >-
+  src/store/node/transactions/transact.ts: a transaction places an intent on every key, also on those that it only reads,
+  and holds them all when it commits
+source: Berenson et al., A critique of ANSI SQL isolation levels, SIGMOD 1995 (A5A, read skew)
+seed: 1
+cluster: { nodes: 3 }
+network: { latency: { min: 1, max: 2 } }
+workload: { kind: bank, clients: 5, keys: 4, reads: 1/2, think: 5, timeout: 1000 }
+end: 1800
+expect: { bank: holds }
