@@ -163,8 +163,8 @@ function routeClients(
   for (const server of [peerServer, clientServer]) server.addService(loadStoreService(), storeHandlers);
 
   const atomicHandlers = createAtomicHandlers({ ...context, accessControl, tracing, reportError });
-  for (const server of [peerServer, clientServer])
-    server.addService(loadStoreService('Atomic'), atomicHandlers);
+  const atomicService = loadStoreService('Atomic');
+  for (const server of [peerServer, clientServer]) server.addService(atomicService, atomicHandlers);
 
   const httpOptions = { accessControl, reportError, recordRequest: metrics.recordRequest.bind(metrics) };
   const handleLegacy = configuration.compat ? handleLegacyNodeRoute.bind(undefined, context) : undefined;

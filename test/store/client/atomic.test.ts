@@ -91,8 +91,8 @@ test.serial('observers follow an election, also when a leader dies without a wor
   const stop = new AbortController();
   const giving = client.campaign('primary', 'bob', { signal: stop.signal });
   await sleep(50);
-  stop.abort();
-  await t.throwsAsync(giving, { name: 'AbortError' });
+  stop.abort(new Error('no longer wanted'));
+  await t.throwsAsync(giving, { message: 'no longer wanted' });
   await first.update('ann:2');
   t.is(await next(), 'ann:2');
   await first.release();
