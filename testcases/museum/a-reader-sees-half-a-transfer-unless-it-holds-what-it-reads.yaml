@@ -4,8 +4,8 @@ why: >-
   and holds them all when it commits
 source: Berenson et al., A critique of ANSI SQL isolation levels, SIGMOD 1995 (A5A, read skew)
 seed: 1
-cluster: { nodes: 3 }
-network: { latency: { min: 1, max: 2 } }
+cluster: { nodes: 3, tokens: 4 }
+network: { latency: { min: 1, max: 1 } }
 workload: { kind: bank, clients: 5, keys: 4, reads: 1/2, think: 5, timeout: 1000 }
-end: 1800
+end: 1200
 expect: { bank: holds }
