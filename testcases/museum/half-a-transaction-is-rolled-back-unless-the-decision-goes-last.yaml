@@ -4,13 +4,15 @@ why: >-
 source: Peng, Dabek, Percolator, OSDI 2010, §2.2
 seed: 1
 cluster: { nodes: 3, tokens: 4 }
+settings: { operationTimeoutTicks: 50 }
 network: { latency: { min: 1, max: 1 } }
-workload: { kind: list-append, clients: 16, keys: 24, reads: 0, think: 1, timeout: 100, operations: 170 }
+workload: { kind: list-append, clients: 14, keys: 28, reads: 0, think: 1, timeout: 60, operations: 260 }
 faults:
-  - { at: 345, crash: n1, until: 355 }
-  - { at: 370, crash: n2, until: 380 }
-  - { at: 470, crash: n3, until: 480 }
-  - { at: 570, crash: n1, until: 580 }
-  - { at: 640, crash: n2, until: 650 }
-end: 1000
+  - { at: 340, crash: [n1, n2, n3], until: 345 }
+  - { at: 450, crash: [n1, n2, n3], until: 455 }
+  - { at: 560, crash: [n1, n2, n3], until: 565 }
+  - { at: 670, crash: [n1, n2, n3], until: 675 }
+  - { at: 780, crash: [n1, n2, n3], until: 785 }
+  - { at: 890, crash: [n1, n2, n3], until: 895 }
+end: 1200
 expect: { txn-list-append: holds }

@@ -1,7 +1,8 @@
 /** Implements `store bench`: a closed loop, in which each client sends its next request when it has a reply. */
-import { must } from '../../base/lib/assert.ts';
+
 import { randomInt, randomUUID } from 'node:crypto';
 import { createHistogram } from 'node:perf_hooks';
+import { must } from '../../base/lib/assert.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import type { Level } from '../../base/model/operation.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';

@@ -7,6 +7,7 @@ import type { Epoch } from '../node/ownership/epoch.ts';
 import type { RingChangeRequest } from '../node/ownership/ring-change-request.ts';
 import { warnOfAbsentOwners } from './absent-owners.ts';
 import { ClusterJoiner, type ClusterJoinerOptions } from './cluster-joiner.ts';
+import type { FaultInjection } from './fault-injection/fault-injection.ts';
 import { AddressBook } from './grpc/address-book.ts';
 import { loadTalkMethod } from './grpc/frame.ts';
 import { Mesh } from './grpc/mesh.ts';
@@ -118,6 +119,11 @@ export class LiveNode {
   /** The node's clock, in Unix milliseconds. It never runs backward. */
   get now(): number {
     return this.#clock.now();
+  }
+
+  /** The settings that a torture test has changed. */
+  get injectedSettings(): FaultInjection['settings'] | undefined {
+    return this.#options.faultInjection?.settings;
   }
 
   get runtime(): Runtime | undefined {

@@ -2,6 +2,7 @@ import { getHeapStatistics } from 'node:v8';
 import type { NodeId } from '../../base/model/ids.ts';
 import { type Operation, writtenValue } from '../../base/model/operation.ts';
 import type { StoredRecord } from '../../base/model/record.ts';
+import { isReserved } from '../../base/model/reserved-keys.ts';
 import type { Message, SingleMessage } from '../node/message.ts';
 import { LAN } from '../node/profiles.ts';
 import type { LiveNode } from './live-node.ts';
@@ -119,6 +120,8 @@ export class MemoryLimit {
         'Disk too slow',
         `too many writes wait for the disk of node ${this.#node.id}; nothing was changed: retry at another node, and check that disk`,
       );
+    // Transactions and locks are checked as a whole. Their steps need room even to delete, commit or renew.
+    if (operation.kind === 'cas' && isReserved(operation.key)) return;
     // Reads, deletes and writes that do not grow a value need no memory.
     if (value === null || core === undefined || !this.#growsValue(operation.key, value)) return;
     const isOutOfMemory = (replica: NodeId) =>

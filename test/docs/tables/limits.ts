@@ -21,7 +21,12 @@ export function storeLimits(): string {
       ['keys and locks of a transaction', number(LIMITS.keysPerTransaction), '', '400'],
       ['values of a transaction together', `${number(LIMITS.transactionBytes)} bytes`, '', '413'],
       ['the value of a lock', `${number(LIMITS.lockValueBytes)} bytes`, '', '413'],
-      ['the lease of a lock', `${number(LIMITS.leaseMs)} ms (a day); at least ${LIMITS.minLeaseMs}`, '', '400'],
+      [
+        'the lease of a lock',
+        `${number(LIMITS.leaseMs)} ms (a day); at least ${LIMITS.minLeaseMs}`,
+        '',
+        '400',
+      ],
       ['clients that watch keys at one node', number(LIMITS.watchers), '', '503'],
       [code('ttl_ms'), `${number(LIMITS.ttlMs)} (ten years)`, '', '400'],
       [code('timeout_ms'), number(LIMITS.timeoutMs), '', '400'],

@@ -12,7 +12,11 @@ import { until } from '../server/running.ts';
 interface Recipes {
   readonly count: (client: Client, key: string) => Promise<number>;
   readonly renew: (client: Client, key: string, ttlMs: number) => Promise<boolean>;
-  readonly workOnJob: (client: Client, prefix: string, work: (job: unknown) => unknown) => Promise<string | undefined>;
+  readonly workOnJob: (
+    client: Client,
+    prefix: string,
+    work: (job: unknown) => unknown,
+  ) => Promise<string | undefined>;
 }
 
 const LONG_MS = 600_000;

@@ -11,6 +11,7 @@ import { planSchedule, type Schedule } from '../expand/schedule.ts';
 import { planWorkload } from '../expand/workload.ts';
 import { isFaultEnding } from '../faults/end-acts.ts';
 import { ENTRY_TYPES } from '../faults/entry-types.ts';
+import { isAtomicKind } from '../workload.ts';
 import { checkProtocol } from './check-protocol.ts';
 import { DEFAULT_QUORUM, DEFAULT_REPLICAS } from './cluster-fields.ts';
 import type { SchemaDiagnostic } from './diagnostics.ts';
@@ -119,7 +120,7 @@ function checkOperationMix(file: ScenarioFile, reportError: ReportError): void {
   const workloadUsesCrud =
     kind === 'crud' || kind === 'churn' || getRandomRanges(file, 'workload') !== undefined;
   const usesCrud = workloadUsesCrud || writes.some(({ verb }) => verb !== 'cas');
-  const workloadUsesCas = kind === 'cas' || kind === 'counters';
+  const workloadUsesCas = kind === 'cas' || kind === 'counters' || isAtomicKind(kind);
   for (const { index, verb } of writes) {
     const isMixed = verb === 'cas' ? usesCrud : workloadUsesCas;
     if (isMixed)

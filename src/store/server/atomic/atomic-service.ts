@@ -37,7 +37,7 @@ export class AtomicService {
     this.#log = log;
     this.#hasCapacity = capacity !== undefined;
     const options = {
-      settings: { ...PROTECTED, operationTimeoutTicks: operationTimeoutMs },
+      settings: { ...PROTECTED, operationTimeoutTicks: operationTimeoutMs, ...node.injectedSettings },
       // Random, since node IDs and incarnations recur in a cluster that was restored.
       processId: randomBytes(PROCESS_ID_BYTES).toString('hex'),
       random: openStream(randomInt(MAX_RANDOM), 'transactions'),

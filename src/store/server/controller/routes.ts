@@ -163,6 +163,9 @@ export const CONTROLLER_ROUTES: Readonly<Record<string, ControllerRoute>> = {
   'GET /kv/{key}': mirrorNodeRoute('GET /kv/{key}', forwardKeyRead),
   'PUT /kv/{key}': mirrorNodeRoute('PUT /kv/{key}', forwardKeyWrite),
   'DELETE /kv/{key}': mirrorNodeRoute('DELETE /kv/{key}', forwardKeyWrite),
+  'POST /txn': mirrorNodeRoute('POST /txn', forwardKeyWrite),
+  'GET /txn/backup': mirrorNodeRoute('GET /txn/backup', forwardKeyRead),
+  'POST /txn/backup': mirrorNodeRoute('POST /txn/backup', forwardKeyWrite),
   'GET /locks': mirrorNodeRoute('GET /locks', forwardKeyRead),
 };
 

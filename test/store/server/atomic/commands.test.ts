@@ -64,7 +64,16 @@ test.serial(
     const { store } = openShell(t);
     const server = await openLoneServer(t);
     const at = ['--at', server.address];
-    const done = new Running(['store', 'lock', 'job', ...at, '--', 'sh', '-c', 'echo $ORRERY_LOCK_TOKEN; exit 7']);
+    const done = new Running([
+      'store',
+      'lock',
+      'job',
+      ...at,
+      '--',
+      'sh',
+      '-c',
+      'echo $ORRERY_LOCK_TOKEN; exit 7',
+    ]);
     t.is(await done.ended, 7);
     t.regex(done.output, /^\d{13}\n$/);
     // The output stays open for as long as sleep lives.

@@ -220,6 +220,18 @@ test.serial(
   },
 );
 
+test.serial(
+  'a node without memory refuses transactions that add data, and commits those that delete',
+  async (t) => {
+    const { txn } = await open(t, { maxMemory: '1MB' });
+    let [count, status] = [0, 200];
+    for (; status === 200; count += 1)
+      ({ status } = await txn({ put: [{ key: `k${count}`, value: 'x'.repeat(10_000) }] }));
+    t.is(status, 507);
+    t.is((await txn({ delete: ['k0', 'k1'] })).status, 200);
+  },
+);
+
 test.serial('a cluster that evicts values refuses transactions and locks', async (t) => {
   const { request, txn } = await open(t, { capacity: '100' });
   for (const { status, body } of [
