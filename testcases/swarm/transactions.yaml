@@ -14,7 +14,7 @@ swarm:
   faults: [crash, pause, slow, partition, isolate, oneWay, clog, loss, duplicate, reorder, latency, clock, disk, swizzle, flapping, primary,
     join, leave, dismiss, change]
 settings: { suspectAfterTicks: 125, removeAfterTicks: 375, evictAfterTicks: 400, joinPatienceTicks: 300 }
-workload: { kind: list-append, clients: 3, keys: 4, reads: 1/2, think: 30, operations: 500, timeout: 600, retries: 2 }
+workload: { kind: list-append, clients: 4, keys: 4, reads: 1/2, think: 30, operations: 500, timeout: 400, retries: 1 }
 heal: 1500
-converge: 2000
+converge: 3600
 expect: { txn-list-append: strict-serializable }

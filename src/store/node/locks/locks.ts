@@ -3,7 +3,8 @@
  * `Caretaker` of a node that has seen it frees it when its lease has run out, and then anybody can acquire it.
  */
 import type { AtomicRequest, AtomicResult, HeldLock } from '../../../base/model/transaction.ts';
-import { type Cell, type Lease, LOCK_CELLS, type SeenCell, swapCell } from '../transactions/cell.ts';
+import { type Cell, type Lease, LOCK_CELLS, type SeenCell } from '../transactions/cell.ts';
+import { swapCell } from '../transactions/cell-access.ts';
 import { listCells } from '../transactions/list-cells.ts';
 import { readSettled } from '../transactions/settle.ts';
 import { backOff, type Task, type TaskContext } from '../transactions/task.ts';

@@ -9,7 +9,8 @@
 import { key as toKey } from '../../../base/model/ids.ts';
 import { ticks } from '../../../base/model/time.ts';
 import type { AtomicRequest, AtomicResult, RevisedValue } from '../../../base/model/transaction.ts';
-import { applyDecision, type Cell, readCell } from './cell.ts';
+import { applyDecision, type Cell } from './cell.ts';
+import { readCell } from './cell-access.ts';
 import { listValues } from './list-cells.ts';
 import { backOff, checkTime, operate, type Task, type TaskContext } from './task.ts';
 

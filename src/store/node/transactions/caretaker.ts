@@ -1,4 +1,5 @@
-import { getLifeEnd, type SeenCell, swapCell } from './cell.ts';
+import { getLifeEnd, type SeenCell } from './cell.ts';
+import { swapCell } from './cell-access.ts';
 import { readSettled } from './settle.ts';
 import { sleep, type Task, type TaskContext } from './task.ts';
 

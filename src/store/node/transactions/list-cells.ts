@@ -1,6 +1,7 @@
 import { key as toKey } from '../../../base/model/ids.ts';
 import type { AtomicResult, PageRequest } from '../../../base/model/transaction.ts';
-import { KEY_CELLS, readCells, type SeenCell } from './cell.ts';
+import { KEY_CELLS, type SeenCell } from './cell.ts';
+import { readCells } from './cell-access.ts';
 import { settle } from './settle.ts';
 import { backOff, listKeys, type Task, type TaskContext } from './task.ts';
 

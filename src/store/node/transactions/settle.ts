@@ -1,13 +1,6 @@
 /** How anybody who meets an intent gets rid of it, whether or not its coordinator is still alive. */
-import {
-  applyDecision,
-  type Intent,
-  readCell,
-  readCells,
-  type SeenCell,
-  swapCell,
-  swapCells,
-} from './cell.ts';
+import { applyDecision, type Intent, type SeenCell } from './cell.ts';
+import { readCell, readCells, swapCell, swapCells } from './cell-access.ts';
 import { backOff, type Task, type TaskContext } from './task.ts';
 
 /** A transaction may be pending for one operation timeout, and for another with each this many cells. */

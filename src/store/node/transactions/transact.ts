@@ -20,7 +20,8 @@ import type {
 } from '../../../base/model/transaction.ts';
 import { isBackupRunning } from './backup.ts';
 import type { Cell, Intent, SeenCell } from './cell.ts';
-import { applyDecision, KEY_CELLS, LOCK_CELLS, readCell, readCells, swapCell, swapCells } from './cell.ts';
+import { applyDecision, KEY_CELLS, LOCK_CELLS } from './cell.ts';
+import { readCell, readCells, swapCell, swapCells } from './cell-access.ts';
 import { addFingerprint, addReceipt, type FingerprintedToken, findEarlierResult } from './receipts.ts';
 import { finishCommit, readSettled, settle } from './settle.ts';
 import { backOff, type Task, type TaskContext } from './task.ts';

@@ -1,0 +1,65 @@
+/** How tasks read cells, and change them by compare-and-set. */
+import { must } from '../../../base/lib/assert.ts';
+import { key as toKey } from '../../../base/model/ids.ts';
+import type { Operation, OperationResult } from '../../../base/model/operation.ts';
+import { ticks } from '../../../base/model/time.ts';
+import { type Cell, getLifeEnd, parseCell, type SeenCell } from './cell.ts';
+import { backOff, checkTime, operate, type Task, type TaskContext } from './task.ts';
+
+/** Reads cells concurrently, each linearizably. Repeats reads that fail, while there is time. */
+export function* readCells(context: TaskContext, names: readonly string[]): Task<readonly SeenCell[]> {
+  const seenCells = new Map<string, SeenCell>();
+  for (let round = 0; ; round += 1) {
+    checkTime(context);
+    const missing = names.filter((name) => !seenCells.has(name));
+    const results = yield* operate(missing.map((name) => ({ kind: 'read', key: toKey(name), level: 'cas' })));
+    for (const [index, name] of missing.entries()) {
+      const result = must(results[index], 'result of a read');
+      if (result.kind === 'ok') seenCells.set(name, parseCell(name, result.value));
+      else if (result.reason === 'not-found') seenCells.set(name, parseCell(name, null));
+    }
+    if (seenCells.size === names.length) return names.map((name) => must(seenCells.get(name), 'cell', name));
+    yield* backOff(context, round);
+  }
+}
+
+export function* readCell(context: TaskContext, name: string): Task<SeenCell> {
+  return must((yield* readCells(context, [name]))[0], 'cell', name);
+}
+
+/** The new state of a cell; or `refused` if the change did not happen and never will; or `unknown`. */
+export type SwapResult = SeenCell | 'refused' | 'unknown';
+
+/** Replaces cells concurrently, each only if it is still as it was seen. */
+export function* swapCells(
+  context: TaskContext,
+  changes: readonly (readonly [seen: SeenCell, next: Cell])[],
+): Task<readonly SwapResult[]> {
+  checkTime(context);
+  const now = context.now();
+  const results = yield* operate(changes.map(([seen, next]) => createSwap(seen, next, now)));
+  const swaps = changes.map(([{ name }, next], index) =>
+    toSwapResult(name, next, must(results[index], 'result of a swap')),
+  );
+  // Callers try again, which must not become a busy loop while a cell can be read but not written.
+  if (results.some((result) => result.kind === 'failed' && result.reason === 'unavailable'))
+    yield* backOff(context, 2);
+  return swaps;
+}
+
+export function* swapCell(context: TaskContext, seen: SeenCell, next: Cell): Task<SwapResult> {
+  return must((yield* swapCells(context, [[seen, next]]))[0], 'result of a swap');
+}
+
+function createSwap({ name, text: expected }: SeenCell, next: Cell, now: number): Operation {
+  const ttl = getLifeEnd(next) - now;
+  const swap = { kind: 'cas', key: toKey(name), expected, level: 'cas' } as const;
+  if (ttl <= 0) return { ...swap, value: null };
+  const value = JSON.stringify(next);
+  return Number.isFinite(ttl) ? { ...swap, value, ttl: ticks(ttl) } : { ...swap, value };
+}
+
+function toSwapResult(name: string, next: Cell, result: OperationResult): SwapResult {
+  if (result.kind === 'ok') return { name, text: result.value, cell: result.value === null ? {} : next };
+  return result.kind === 'failed' ? 'refused' : 'unknown';
+}
