@@ -45,7 +45,7 @@ test('a route needs the token although another method of its path is public', (t
 });
 
 test('a path with an unknown parameter is a bug', (t) => {
-  t.throws(() => new RouteTable({ 'GET /zones/{name}': createRoute('zone') }), {
-    message: /\{id\} or \{key\}/,
+  t.throws(() => new RouteTable({ 'GET /zones/{other}': createRoute('zone') }), {
+    message: /\{id\}, \{key\} or \{name\}/,
   });
 });
