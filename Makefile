@@ -35,7 +35,8 @@ test-real: Application dist/.tests dist/.site dist/.package ## run those with re
 	@$(call run-tests,$(real))
 
 soak: Application ## run long tests: many seeds, many keys
-	@for swarm in transactions bank locks transactions-on-lost-disks; do ./Application sweep testcases/swarm/$$swarm.yaml --seeds 10000 || exit; done
+	@for swarm in one-or-two-nodes watches-resume bounded-replicas; do ./Application sweep testcases/swarm/$$swarm.yaml --seeds 1..1000 || exit; done
+	@for swarm in transactions bank locks transactions-on-lost-disks; do ./Application sweep testcases/swarm/$$swarm.yaml --seeds 1..10000 || exit; done
 
 site: dist/.site ## build the player: dist/site works from any web server, offline
 

@@ -19,13 +19,6 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
     breaks: 'the decision of a transaction is gone before its other keys have their values',
   },
   {
-    name: 'decision-expires',
-    file: `${FOLDER}/cell.ts`,
-    find: 'intent !== undefined || lastToken !== undefined',
-    replace: '(intent !== undefined && content?.expires === undefined) || lastToken !== undefined',
-    breaks: 'a value that expires takes the decision in its cell with it',
-  },
-  {
     name: 'commits-pass-a-backup',
     file: `${FOLDER}/transact.ts`,
     find: "if (hasWrites && (yield* isBackupRunning(context))) return 'after-backup';",

@@ -61,6 +61,17 @@ test.serial('recipes: each job is done by one worker, also that of a worker that
   t.is(await work(), undefined);
 });
 
+test.serial('recipes: a job is found behind more than a page of finished ones', async (t) => {
+  const { recipes, client } = await openRecipes(t);
+  const finished = Array.from({ length: 128 }, (_, index) => `job/${100 + index}`);
+  for (const keys of [finished.slice(0, 64), finished.slice(64)]) {
+    await client.txn({ put: keys.map((key) => ({ key, value: 'work' })) });
+    await client.txn({ delete: keys });
+  }
+  await client.txn({ put: [{ key: 'job/300', value: 'work' }] });
+  t.is(await recipes.workOnJob(client, 'job/', () => null), 'job/300');
+});
+
 test.serial('recipes: renewing a session extends it, and an expired session cannot be renewed', async (t) => {
   const { recipes, client } = await openRecipes(t);
   await client.txn({ put: [{ key: 'session', value: { user: 'ann' }, ttl_ms: LONG_MS }] });

@@ -100,7 +100,7 @@ export class Ownership {
       random,
       intervalTicks: settings.ringIntervalTicks,
     });
-    this.#operatorRequests = new OperatorRequests(log);
+    this.#operatorRequests = new OperatorRequests(log, settings.ringIntervalTicks);
     this.#updateWasAskedToLeave();
   }
 
@@ -170,7 +170,8 @@ export class Ownership {
   /** Accepts a ring change request from an operator. */
   requestChange(request: RingChangeRequest, now: Tick, effects: Effects): void {
     if (request.kind === 'leave' && request.node === this.#options.id) this.#wasAskedToLeave = true;
-    this.#operatorRequests.add(request, effects);
+    const earlier = this.epoch === undefined ? [] : this.#leader.listHaltRequests(this.epoch);
+    this.#operatorRequests.add(request, earlier, now, effects);
     this.#sendChangeRequests(now, effects);
   }
 
@@ -226,6 +227,7 @@ export class Ownership {
       case 'ring': // A whole epoch.
         return this.#adopt(message.epoch, now, effects);
       case 'wish': // A ring change request.
+        this.#operatorRequests.onPeerRequest(message.wish, now, effects);
         return this.#leader.addRequest(message.wish, now);
       case 'report': {
         // The leader asks whether this node has handed over its records. `reported` says yes.
@@ -331,8 +333,11 @@ export class Ownership {
     const leader = this.#leader.findLeader(epoch);
     for (const request of requests) {
       if (isInPendingChange(request, epoch) || leader === undefined) continue;
-      if (leader === id) this.#leader.addRequest(request, now);
-      else effects.send(leader, { kind: 'wish', wish: request });
+      // All owners learn of requests to pause or resume, so that they can order later ones after them.
+      const owners = request.kind === 'halt' ? presentAndFutureOwners(epoch) : [{ id: leader }];
+      for (const { id: to } of owners)
+        if (to === id) this.#leader.addRequest(request, now);
+        else effects.send(to, { kind: 'wish', wish: request });
     }
   }
 

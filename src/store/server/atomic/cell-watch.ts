@@ -31,7 +31,8 @@ export type CellEvent =
 
 export interface CellWatchClient {
   readonly send: (events: readonly CellEvent[]) => boolean;
-  readonly end: () => void;
+  /** `unreadyReason` is set if the node can no longer tell what changes. */
+  readonly end: (unreadyReason?: string) => void;
 }
 
 /** Keys whose last reported state a watch remembers. Of others it may report the same state again. */
@@ -62,9 +63,9 @@ export function prepareCellWatch(
     if (after !== undefined) void visitCells(atomics, space, start, singleName !== undefined, connection);
     return watchers.open(request, {
       send: (events) => client.send(events.flatMap(translate)),
-      end: () => {
+      end: (unreadyReason) => {
         connection.destroyed = true;
-        client.end();
+        client.end(unreadyReason);
       },
     });
   };

@@ -1,4 +1,5 @@
 /** The gRPC service `Atomic`. Each unary call becomes a request to the handlers of HTTP, so both behave alike. */
+
 import type {
   ServerUnaryCall,
   ServerWritableStream,
@@ -17,6 +18,7 @@ import {
 import { parseJson } from '../rest/body.ts';
 import { exceedsBytes, parseKey } from '../rest/parameters.ts';
 import { Problem } from '../rest/problem.ts';
+import { createUnreadyProblem } from '../rest/watch-position.ts';
 import { type AtomicHandler, DetailedProblem } from './call.ts';
 import { type CellEvent, type CellWatchRequest, prepareCellWatch } from './cell-watch.ts';
 import { handleAcquire, handleInspect, handleRelease, handleRenew } from './lock-handlers.ts';
@@ -183,7 +185,10 @@ function handleWatch(options: Options, call: WatchCall): void {
     const open = prepareCellWatch(options, { ...call.request, after: call.request.after || undefined });
     const watcher = open({
       send: (events) => events.map((event) => call.write(toWatchMessage(event))).every(Boolean),
-      end: () => call.end(),
+      end: (reason) =>
+        reason === undefined
+          ? call.end()
+          : call.emit('error', toGrpcError(createUnreadyProblem(reason), options)),
     });
     call.on('drain', () => watcher.resume());
     call.on('cancelled', () => watcher.close());

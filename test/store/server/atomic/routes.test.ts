@@ -149,6 +149,9 @@ test.serial('plain keys, listings, watches and dumps know nothing of transaction
   const watched: string[] = [];
   for await (const { key } of client.watch({ prefix: '' })) if (watched.push(key) === keys.length) break;
   t.deepEqual(watched.sort(), keys);
+  t.deepEqual((await request('GET', '/kv?reverse=true')).body['keys'], keys.toReversed());
+  await client.deletePrefix(RESERVED_PREFIX.slice(1));
+  t.like((await request('GET', '/txn/kv/a')).body, { value: 'transaction' });
 });
 
 test.serial(
