@@ -13,13 +13,16 @@ import type { Settings } from '../settings.ts';
 import { createTimerId } from '../timer.ts';
 import { ComparisonRound } from './comparison-round.ts';
 import { FullMembership } from './full-membership.ts';
-import { sliceOfLeaf } from './hash-tree.ts';
+import { leafOfSlice, sliceOfLeaf } from './hash-tree.ts';
+import { getKeysPerStep } from './key-sweep.ts';
 import { PurgeFloors } from './purge-floors.ts';
 import { SharedTrees } from './shared-trees.ts';
 import type { Stabilizer } from './stabilizer.ts';
 import { type ComparisonResult, TombstonePurge } from './tombstone-purge.ts';
 
 const PERIODIC_TIMER = createTimerId('anti-entropy');
+/** Continues to build the hash trees. */
+export const BUILD_TREES_TIMER = createTimerId('anti-entropy', 3);
 /** A soft limit on the keys in a reply: slices are never split, and none is added beyond the limit. */
 const MAX_ENTRIES_PER_REPLY = 1024;
 /** The maximum number of records requested in one message. */
@@ -73,6 +76,7 @@ export class AntiEntropy {
   /** The highest version counter that this class has appended to the log. */
   #loggedCounter = 0;
   #requestCount = 0;
+  #isBuildScheduled = false;
   /** The member that was compared last, or 0 (below every ID) if there is none. */
   #lastPeerId = 0;
 
@@ -90,8 +94,8 @@ export class AntiEntropy {
     this.#fullMembership = new FullMembership(view, log, settings.agreedRing);
     this.#purgeFloors = new PurgeFloors(self, settings, this.#fullMembership, log.state);
     this.#tombstonePurge = new TombstonePurge(settings, store, this.#purgeFloors);
-    for (const key of store.keys()) this.#onRecordChanged(key, undefined, store.getDurable(key));
-    store.addListener((key, before, after) => this.#onRecordChanged(key, before, after));
+    for (const key of store.keys()) this.#onRecordChanged(key, store.getDurable(key));
+    store.addListener((key, _, after) => this.#onRecordChanged(key, after));
   }
 
   start(effects: Effects): void {
@@ -100,8 +104,7 @@ export class AntiEntropy {
     this.#scheduleTimer(effects);
   }
 
-  #onRecordChanged(key: Key, before: StoredRecord | undefined, after: StoredRecord | undefined): void {
-    this.#trees.onRecordChanged(key, before, after);
+  #onRecordChanged(key: Key, after: StoredRecord | undefined): void {
     this.#tombstonePurge.onRecordChanged(key, after);
   }
 
@@ -135,6 +138,12 @@ export class AntiEntropy {
     this.onRingChanged();
   }
 
+  /** Called when `BUILD_TREES_TIMER` fires. */
+  continueBuilding(now: Tick, effects: Effects): void {
+    this.#isBuildScheduled = false;
+    this.#prepareToCompare(now, effects);
+  }
+
   /** Does the periodic work. */
   onTimer(now: Tick, effects: Effects): void {
     this.#retryComparisons(now, effects);
@@ -143,6 +152,19 @@ export class AntiEntropy {
     this.#tombstonePurge.onTimer(getResults, now, effects);
     this.#compareWithNextPeer(now, effects);
     this.#scheduleTimer(effects);
+  }
+
+  /**
+   * Returns whether this node can compare now. It cannot while it builds its trees, which takes several steps
+   * with many keys. Nor does it while it hands over records: it would only find what is about to be sent.
+   */
+  #prepareToCompare(now: Tick, effects: Effects): boolean {
+    if (this.#stabilizer.isSweeping(now - this.#settings.antiEntropyIntervalTicks) || this.#isBuildScheduled)
+      return false;
+    if (this.#trees.build(getKeysPerStep(this.#settings))) return true;
+    this.#isBuildScheduled = true;
+    effects.setTimer(BUILD_TREES_TIMER, ticks(1));
+    return false;
   }
 
   #retryComparisons(now: Tick, effects: Effects): void {
@@ -166,9 +188,11 @@ export class AntiEntropy {
   }
 
   /** Handles a peer's `compare`, and replies with the differences. */
-  onCompare(from: NodeId, message: Extract<Message, { kind: 'compare' }>, effects: Effects): void {
+  onCompare(from: NodeId, message: Extract<Message, { kind: 'compare' }>, now: Tick, effects: Effects): void {
     const { round: requestNumber, ring: ringFingerprint, counter, nodes: treeHashes } = message;
     this.#clock.observeCounter(counter);
+    // The peer asks again, or gives up until its next turn.
+    if (!this.#prepareToCompare(now, effects)) return;
     // Nodes with different views of the ring disagree on which keys they share, so they compare nothing.
     const peerHashes = ringFingerprint === this.#view.fingerprint ? treeHashes : [];
     const differences = this.#describeDifferences(from, peerHashes);
@@ -226,15 +250,20 @@ export class AntiEntropy {
     this.#clock.observeCounter(message.counter);
     const comparison = this.#comparisons.get(from);
     if (comparison === undefined || comparison.requestNumber !== message.round) return;
-    if (message.ring !== this.#view.fingerprint) {
+    if (message.ring !== this.#view.fingerprint || !this.#prepareToCompare(now, effects)) {
       this.#comparisons.delete(from);
       return;
     }
     const { startedAt, differingSlices } = comparison;
     const tree = this.#trees.treeWith(from);
     const differingNodes = message.nodes.filter((hash) => !tree.isSame(hash)).map(({ treeNode }) => treeNode);
-    for (const sliceList of message.slices)
-      if (!this.#reconcile(from, sliceList, now, effects)) differingSlices.add(sliceList.slice);
+    let keysLeft = getKeysPerStep(this.#settings);
+    for (const sliceList of message.slices) {
+      // A peer with few keys lists more slices than this node can check in one step. It is asked for them again.
+      if (keysLeft <= 0) differingNodes.push(leafOfSlice(sliceList.slice));
+      else if (!this.#reconcile(from, sliceList, now, effects)) differingSlices.add(sliceList.slice);
+      keysLeft -= this.#trees.countKeys(sliceList.slice);
+    }
     comparison.addReply([...differingNodes, ...message.omittedSlices]);
     if (!comparison.isFinished) return this.#sendComparison(comparison, now, effects);
     this.#comparisons.delete(from);
@@ -264,7 +293,8 @@ export class AntiEntropy {
       if (record === undefined) return this.#purgeFloors.findBlockingFloor(entry) === undefined;
       return compareVersion(record.version, entry.version) < 0;
     });
-    this.#stabilizer.offer(peer, keysToOffer, now, effects);
+    // What does not fit into the window is found again by the next comparison, of either node.
+    if (this.#stabilizer.hasRoom(peer)) this.#stabilizer.offer(peer, keysToOffer, now, effects);
     this.#requestRecords(peer, this.#takeUnrequested(entriesToRequest, now), effects);
     return !hadDeletedValue && keysToOffer.length === 0 && entriesToRequest.length === 0;
   }
@@ -310,6 +340,7 @@ export class AntiEntropy {
   }
 
   #sendComparison(comparison: ComparisonRound, now: Tick, effects: Effects): void {
+    if (!this.#prepareToCompare(now, effects)) return void this.#comparisons.delete(comparison.peer);
     const tree = this.#trees.treeWith(comparison.peer);
     // A retry keeps the number of its request, so that a late reply to the first attempt still counts.
     if (comparison.isAnswered) this.#requestCount += 1;
