@@ -2,6 +2,7 @@
 
 export type { Level } from '../base/model/operation.ts';
 export type { Answer } from '../store/client/answer.ts';
+export { AtomicError, LockLostError } from '../store/client/atomic-request.ts';
 export type { CacheOptions, CacheStats } from '../store/client/cache.ts';
 /** @deprecated Earlier names of `ReadOptions` and `WriteOptions`. */
 export type { Asking, Writing } from '../store/client/client.ts';
@@ -10,7 +11,9 @@ export { type Advice, OptionsError, UnansweredError, UnreachableError } from '..
 export type { Change } from '../store/client/events.ts';
 export type { ListEntry } from '../store/client/key-page.ts';
 export { type DeletePrefixAnswer, type ListOptions, ListRefusedError } from '../store/client/list.ts';
+export type { Lease, LockHolder, LockOptions } from '../store/client/lock.ts';
 export type { ClientOptions } from '../store/client/options.ts';
+export type { Transaction, TransactionRequest, TransactOptions } from '../store/client/transaction.ts';
 export type { Watched, WatchOptions } from '../store/client/watch.ts';
 export { WatchRefusedError } from '../store/client/watch.ts';
 export type { Coherence } from '../store/node/cache/cache-settings.ts';

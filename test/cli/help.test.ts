@@ -16,12 +16,18 @@ const ODD_START =
 const EXEMPT = ['check', 'grade'];
 
 const STORE_COMMANDS =
-  'cluster serve get put delete list watch shell status nodes ring health add-node remove-node snapshot restore torture'.split(
+  'cluster serve get put delete list watch shell txn lock locks bench status nodes ring health add-node remove-node snapshot restore torture'.split(
     ' ',
   );
 
+/** Those that work only after the word `store`. */
+const NESTED_COMMANDS = ['txn', 'lock', 'locks', 'bench'];
+
 async function readHelp(...words: string[]): Promise<string> {
-  const { status, stdout, stderr } = await follow([...words, '--help'], repositoryRoot);
+  const { status, stdout, stderr } = await follow(
+    [...(NESTED_COMMANDS.includes(words[0] ?? '') ? ['store'] : []), ...words, '--help'],
+    repositoryRoot,
+  );
   if (status !== 0) throw new Error(stderr);
   return stdout;
 }
@@ -64,7 +70,10 @@ test('the help of every flag begins with a noun or a verb, and does not touch it
 test('examples name the program as it is started from the working directory', async (t) => {
   const folder = temporaryFolder(t);
   for (const name of await listCommands()) {
-    const { stdout } = await follow([name, '--help'], folder);
+    const { stdout } = await follow(
+      [...(NESTED_COMMANDS.includes(name) ? ['store'] : []), name, '--help'],
+      folder,
+    );
     t.notRegex(stdout, /(^|\s)\.\/Application/m, name);
   }
   t.regex((await follow(['sweep', '--help'], folder)).stdout, /\nExamples:\n {2}\S+\/Application sweep /);
@@ -114,7 +123,7 @@ test('help --all adds the commands of the store and for contributors to the firs
 });
 
 test('a command of the store has the same page with and without the word store', async (t) => {
-  for (const name of STORE_COMMANDS) {
+  for (const name of STORE_COMMANDS.filter((command) => !NESTED_COMMANDS.includes(command))) {
     const page = await readHelp(name);
     t.regex(page, new RegExp(`^\\./Application ${name}\\b`));
     t.is(await readHelp('store', name), page.replaceAll('./Application', './Application store'));

@@ -14,9 +14,13 @@ export interface SavedKey {
   readonly value: unknown;
   /** Expiry time in Unix milliseconds, or `undefined` if the key never expires. */
   readonly expires?: number | undefined;
+  /** Set for a key of transactions. Only in format 2. */
+  readonly txn?: true | undefined;
 }
 
-const FORMAT_VERSION = 1;
+/** Format 2 adds the keys of transactions. It is only written where there are some. */
+export type SnapshotFormat = 1 | 2;
+
 const CHUNK_BYTES = 1 << 20;
 
 const NOT_A_KEY = 'not a key with a value: the file was changed, use another copy of it';
@@ -26,6 +30,7 @@ const SAVED_KEY = v.strictObject({
   key: v.pipe(v.string(), v.minLength(1)),
   value: v.unknown(),
   expires: v.optional(v.pipe(v.number(), v.integer())),
+  txn: v.optional(v.literal(true)),
 });
 const FOOTER = v.strictObject({ end: v.literal(true), keys: v.number(), sha256: v.string() });
 
@@ -40,10 +45,11 @@ export async function writeSnapshot(
   path: string,
   pages: AsyncIterable<Iterable<SavedKey>> | Iterable<Iterable<SavedKey>>,
   onProgress: (keyCount: number) => void = () => {},
+  format: SnapshotFormat = 1,
 ): Promise<number> {
   const target = openSnapshotTarget(path);
   try {
-    const writer = new SnapshotWriter(target);
+    const writer = new SnapshotWriter(target, format);
     for await (const page of pages) {
       for (const savedKey of page) writer.add(savedKey);
       onProgress(writer.keyCount);
@@ -62,9 +68,9 @@ class SnapshotWriter {
   #buffer = '';
   keyCount = 0;
 
-  constructor(target: SnapshotTarget) {
+  constructor(target: SnapshotTarget, format: SnapshotFormat) {
     this.#target = target;
-    this.#write({ orrery: 'snapshot', format: FORMAT_VERSION });
+    this.#write({ orrery: 'snapshot', format });
   }
 
   add(key: SavedKey): void {
@@ -135,8 +141,6 @@ export async function* readSnapshot(source: SnapshotSource): AsyncGenerator<Save
 function checkHeader(path: string, parsed: unknown): void {
   if (!v.is(HEADER, parsed))
     throw badInput(`${path} is not a snapshot; allowed: a file of the command snapshot`);
-  if (parsed.format !== FORMAT_VERSION)
-    throw badInput(
-      `${path} has format ${parsed.format}; this version of Orrery reads format ${FORMAT_VERSION}`,
-    );
+  if (parsed.format !== 1 && parsed.format !== 2)
+    throw badInput(`${path} has format ${parsed.format}; this version of Orrery reads formats 1 and 2`);
 }

@@ -14,12 +14,13 @@ import { measureSingleTimes, measureWatchedPuts, type SingleTime } from './singl
 import { type Soak, soak } from './soak.ts';
 import * as table from './table.ts';
 import { isMet, listTargets, type Results } from './targets.ts';
+import { measureTransactions, type TransactionFigures } from './transactions.ts';
 import { playYear } from './year/year.ts';
 
 const HELP = `make bench-live BENCH='…': a cluster of three beside what else is there, in one run
 
 --only memory,log     contestants: ${Object.keys(CONTESTANTS).join(', ')}
---parts rates          parts: rates, times, kill, open, soak, ring; year, by itself
+--parts rates          parts: rates, times, txn, kill, open, soak, ring; year, by itself
 --connections 50,200   of the closed loops
 --rounds 3 --seconds 2 how often each is measured in turn with the bare server, and how long
 --soak 1h              s, m or h
@@ -34,7 +35,7 @@ const { values: options } = parseArgs({
     seconds: { type: 'string', default: '2' },
     rounds: { type: 'string', default: '3' },
     only: { type: 'string', default: Object.keys(CONTESTANTS).join() },
-    parts: { type: 'string', default: 'rates,times,kill,open,soak,ring' },
+    parts: { type: 'string', default: 'rates,times,txn,kill,open,soak,ring' },
     keys: { type: 'string', default: '1000000' },
     program: { type: 'string', default: join(repositoryRoot, 'dist/application.cjs') },
     soak: { type: 'string', default: '30s' },
@@ -50,6 +51,7 @@ const measuredMs = 1_000 * Number(options.seconds);
 const load = new LoadProcess();
 const rates: Rate[] = [];
 const times: SingleTime[] = [];
+const transactions: TransactionFigures[] = [];
 const kills: Kill[] = [];
 const loops: OpenLoop[] = [];
 const soaks: Soak[] = [];
@@ -65,6 +67,13 @@ async function measureAll(): Promise<void> {
   const names = options.only.split(',').map(parseName);
   if (parts.includes('rates')) await printTable(table.HEADERS.rates, names, addRates);
   if (parts.includes('times')) await printTable(table.HEADERS.times, names, addTimes);
+  if (parts.includes('txn'))
+    await printTable(
+      table.HEADERS.transactions,
+      names.filter((name) => /memory|log|etcd/.test(name)),
+      async (contestant) =>
+        addRow(transactions, await measureTransactions(contestant, 2 * measuredMs), table.transactionLine),
+    );
   if (parts.includes('kill')) {
     print(`\n${table.HEADERS.kills}`);
     for (const name of names)
@@ -82,7 +91,7 @@ async function measureAll(): Promise<void> {
     for await (const change of measureRingChanges(options.program, Number(options.keys), load))
       addRow(ringChanges, change, table.ringChangeLine);
   }
-  report({ rates, times, kills, loops, soaks, ringChanges });
+  report({ rates, times, transactions, kills, loops, soaks, ringChanges });
 }
 
 /** Prints a table: starts, measures and stops one contestant after the other. */

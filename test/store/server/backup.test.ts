@@ -73,7 +73,7 @@ test.serial('a snapshot of a running or stopped node can be restored to another 
     ['cut', whole.slice(0, -10), /cut: the end is missing: the file was cut off/],
     ['torn', whole.replace('"n":1}', ''), /torn:2: not a key with a value: the file was changed/],
     ['ended', whole.split('\n').slice(0, 2).join('\n'), /ended: the end is missing/],
-    ['later', whole.replace('"format":1', '"format":2'), /later has format 2; .* reads format 1/],
+    ['later', whole.replace('"format":1', '"format":3'), /later has format 3; .* reads formats 1 and 2/],
     ['other', 'hello\n', /other is not a snapshot/],
   ] as const) {
     writeFileSync(join(folder, what), text);

@@ -1,5 +1,6 @@
 import type { ListedKey, RangeListing } from '../../../base/model/listing.ts';
 import { recordAt, type StoredRecord } from '../../../base/model/record.ts';
+import { isUnderPrefix } from '../../../base/model/reserved-keys.ts';
 import type { Tick } from '../../../base/model/time.ts';
 
 /** One replica's share of a listing: its first matching keys, with tombstones. `done` if no more follow. */
@@ -31,7 +32,7 @@ export function scanKeys(store: OrderedRecords, listing: RangeListing, now: Tick
   for (const record of findRecords(store, listing)) {
     const { key, version, value } = recordAt(record, now);
     if (key === after) continue;
-    if (!key.startsWith(prefix) || key < start || (end !== undefined && key >= end)) break;
+    if (!isUnderPrefix(key, prefix) || key < start || (end !== undefined && key >= end)) break;
     if (liveCount === limit || keys.length - liveCount === MAX_DELETED_KEYS) return { keys, done: false };
     keys.push({ key, version, live: value !== null });
     if (value !== null) liveCount += 1;
@@ -45,6 +46,6 @@ function findRecords(store: OrderedRecords, { prefix, after, range }: RangeListi
     return store.recordsFrom([prefix, after ?? '', range?.start ?? ''].reduce((a, b) => (a < b ? b : a)));
   const upperBounds = [after, range.end].filter((bound) => bound !== undefined);
   return store.recordsDescending(
-    (key) => (key < prefix || key.startsWith(prefix)) && upperBounds.every((bound) => key < bound),
+    (key) => (key < prefix || isUnderPrefix(key, prefix)) && upperBounds.every((bound) => key < bound),
   );
 }

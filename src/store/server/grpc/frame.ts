@@ -28,6 +28,8 @@ export interface Hello extends RingIdentity {
   readonly nonce?: number | undefined;
   /** Whether the sender understands `scan-range`. Older versions would close the stream. */
   readonly scansRanges?: boolean;
+  /** Whether the sender knows the keys of transactions and locks. Older versions do not send it. */
+  readonly transactions?: boolean;
 }
 
 /** The value of `Hello.replicas` while the sender is in no cluster yet, and so cannot admit other nodes. */

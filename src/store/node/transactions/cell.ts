@@ -1,0 +1,73 @@
+/** A cell is the stored value of one key of transactions, or of one lock. It only changes by compare-and-set. */
+import type { HeldLock, RevisedValue } from '../../../base/model/transaction.ts';
+
+/** The names of cells start with one of these. The server puts `RESERVED_PREFIX` in front. */
+export const KEY_CELLS = 'txn/';
+export const LOCK_CELLS = 'lock/';
+
+/** Stored as JSON, so the names of all fields here are a stored format. */
+export interface Cell {
+  readonly content?: RevisedValue | undefined;
+  readonly intent?: Intent | undefined;
+  /** The latest transactions with an idempotency key whose primary this cell was, oldest first. */
+  readonly receipts?: readonly Receipt[] | undefined;
+  /** Until this time, a receipt may be missing because there was no room for it. */
+  readonly incompleteUntil?: number | undefined;
+  readonly lease?: Lease | undefined;
+  /** The highest token of a lock. It stays when the lock is released. */
+  readonly lastToken?: number | undefined;
+}
+
+/** A transaction's hold on a cell. Nothing else changes the cell until the intent is gone. */
+export interface Intent {
+  /** Unique to one attempt, which places at most one intent on each cell. So no state with an intent recurs. */
+  readonly id: string;
+  /** The name of the cell whose intent holds the decision. */
+  readonly primary: string;
+  /** The content after a commit: null for none, undefined if it stays. */
+  readonly write?: RevisedValue | null | undefined;
+  /** In the primary: the other cells, the time of the coordinator's clock, and the decision. */
+  readonly others?: readonly string[] | undefined;
+  readonly at?: number | undefined;
+  readonly committed?: true | undefined;
+}
+
+/** How a transaction with an idempotency key ended: with a revision, or with the index of a failed check. */
+export interface Receipt {
+  readonly token: string;
+  readonly fingerprint: string;
+  readonly outcome: string | number;
+  readonly until: number;
+}
+
+export interface Lease extends Omit<HeldLock, 'name'> {
+  /** The ID of the acquisition. */
+  readonly id: string;
+  /** Counts renewals, so that each one changes the cell. */
+  readonly renewals: number;
+}
+
+/** A cell as it was read. `text` is what a compare-and-set expects. */
+export interface SeenCell {
+  readonly name: string;
+  readonly text: string | null;
+  readonly cell: Cell;
+}
+
+export function parseCell(name: string, text: string | null): SeenCell {
+  return { name, text, cell: text === null ? {} : (JSON.parse(text) as Cell) };
+}
+
+/** Returns the cell without its intent, as the decision of that transaction leaves it. */
+export function applyDecision({ intent, ...cell }: Cell, decision: 'commit' | 'abort'): Cell {
+  if (decision === 'abort' || intent?.write === undefined) return cell;
+  return { ...cell, content: intent.write ?? undefined };
+}
+
+/** Returns the time until which the store must keep a cell; infinite unless all that it holds expires. */
+export function getLifeEnd({ content, intent, receipts, lastToken }: Cell): number {
+  // An intent may be the only record of a decision, and tokens must go on rising.
+  if (intent !== undefined || lastToken !== undefined) return Number.POSITIVE_INFINITY;
+  const contentEnd = content === undefined ? 0 : (content.expires ?? Number.POSITIVE_INFINITY);
+  return Math.max(contentEnd, ...(receipts ?? []).map(({ until }) => until));
+}
