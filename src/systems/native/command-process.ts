@@ -1,5 +1,4 @@
 import { constants } from 'node:os';
-import { StringDecoder } from 'node:string_decoder';
 import { getAddress, LOOPBACK_ADDRESS } from '../../sim/kernel/addresses.ts';
 import { CONNECT_TIMEOUT_MS } from '../../sim/kernel/connection.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
@@ -8,6 +7,7 @@ import type { RunningProgram } from '../../sim/kernel/program.ts';
 import type { TcpSocket } from '../../sim/kernel/tcp-socket.ts';
 import type { Listener } from '../../sim/kernel/tcp-stack.ts';
 import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
+import { ProgramLog } from './program-log.ts';
 import type {
   ProgramInput,
   ProgramOutput,
@@ -52,15 +52,13 @@ export class CommandProcess implements RunningProgram {
   #stopWakeTimer: (() => void) | undefined;
   /** The virtual time of the program's latest step. */
   #programTimeNs = 0;
-  /** Holds back a character that is split between two writes. */
-  readonly #outputDecoder = new StringDecoder();
-  /** Output after the last line break. */
-  #partialLine = '';
+  readonly #log: ProgramLog;
 
   /** @param hostKey identifies the host across its boots */
   constructor(kernel: Kernel, process: KernelProcess, startServer: StartServer, hostKey: object) {
     this.#kernel = kernel;
     this.#process = process;
+    this.#log = new ProgramLog(kernel);
     this.#program = startServer(prepareServer(kernel, hostKey));
     this.#runSoon();
   }
@@ -104,7 +102,7 @@ export class CommandProcess implements RunningProgram {
       const inputs = this.#pendingInputs;
       this.#pendingInputs = [];
       const { records, wakeAt, ended } = this.#program.run(this.#programTimeNs, inputs);
-      for (const record of records) this.#handleOutput(record);
+      for (const record of records) if (!this.#log.take(record)) this.#handleOutput(record);
       if (ended !== undefined) return this.#handleEnd(ended);
       if (wakeAt === undefined) return;
       if (wakeAt >= tickEndNs) {
@@ -118,6 +116,7 @@ export class CommandProcess implements RunningProgram {
   }
 
   #handleEnd(reason: string): void {
+    this.#log.end();
     const [, status] = /^exit status (\d+)$/.exec(reason) ?? [];
     const signal = this.#lastSignal;
     const isEndedBySignal = signal !== undefined && reason === `signal ${constants.signals[signal]}`;
@@ -127,14 +126,14 @@ export class CommandProcess implements RunningProgram {
     }
     const errorOutput = this.#program.lastErrorOutput();
     const details = errorOutput === '' ? '' : `\nIt wrote last to its standard error:\n${errorOutput}`;
-    throw new Error(`it ended: ${reason}${details}`);
+    const thread = this.#log.hangingThread;
+    throw new Error(`it ended: ${reason}${thread === undefined ? '' : `, last in ${thread}`}${details}`);
   }
 
   #handleOutput({ kind, connection: id, number, bytes }: ProgramOutput): void {
     if (kind === 'listen') this.#listen(number, Buffer.from(bytes).toString());
     else if (kind === 'unlisten') this.#listeners.get(/* port */ number)?.close();
     else if (kind === 'connect') this.#connect(id, Buffer.from(bytes).toString(), /* port */ number);
-    else if (kind === 'output') this.#logOutputLines(this.#outputDecoder.write(bytes));
     else if (kind === 'data') this.#write(id, bytes);
     else if (kind === 'full') this.#setPaused(id, number === 1);
     else if (kind === 'reset') this.#removeSocket(id)?.reset();
@@ -236,12 +235,6 @@ export class CommandProcess implements RunningProgram {
 
   #note(text: string): void {
     this.#kernel.record({ kind: 'said', text });
-  }
-
-  #logOutputLines(text: string): void {
-    const lines = `${this.#partialLine}${text}`.split('\n');
-    this.#partialLine = lines.pop() ?? '';
-    for (const line of lines) if (line.trim() !== '') this.#note(line);
   }
 }
 

@@ -22,6 +22,9 @@ const MIB = 1024 * 1024;
 export const LIMITS: ProgramLimits = { memoryBytes: 1024 * MIB, outputBytes: 256 * MIB, stepMs: 20_000 };
 /** The number of lines of standard error that an error message quotes. */
 const MAX_ERROR_LINES = 12;
+/** How many earlier lines it quotes as well, if they look like the cause. */
+const MAX_CAUSE_LINES = 3;
+const CAUSE_PATTERN = /(?:error|exception)\b|\b(?:fatal|panic|panicked|emerg|assertion)\b/i;
 const LOG_EXTENSION = '.log';
 
 /** Used to give each runner a unique folder name. */
@@ -101,9 +104,18 @@ export class CommandRunner implements ProgramRunner {
   }
 }
 
-/** Returns the tail of a program's error output, for quoting in an error message. */
+/**
+ * Returns the tail of a program's error output, for quoting in an error message. A stack trace or a usage text
+ * often pushes the error itself out of the tail, so the latest lines before it that name one come first.
+ */
 export function lastLines(text: string): string {
-  return text.trimEnd().split('\n').slice(-MAX_ERROR_LINES).join('\n');
+  const lines = text.trimEnd().split('\n');
+  // The frames of a stack trace are indented, and may have such a word in a name.
+  const causes = lines
+    .slice(0, -MAX_ERROR_LINES)
+    .filter((line) => /^\S/.test(line) && CAUSE_PATTERN.test(line))
+    .slice(-MAX_CAUSE_LINES);
+  return [...causes, ...(causes.length === 0 ? [] : ['…']), ...lines.slice(-MAX_ERROR_LINES)].join('\n');
 }
 
 /** Like `lastLines`, for a file that may not exist. */

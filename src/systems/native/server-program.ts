@@ -24,6 +24,8 @@ export interface NetworkRecord<Kind extends string> {
 export type ProgramInput = NetworkRecord<
   'accept' | 'open' | 'data' | 'end' | 'reset' | 'sent' | 'signal' | 'clock'
 >;
+/** The kinds of records that are about the program itself, and not about its sockets. */
+export type LogKind = 'output' | 'refused' | 'not-simulated' | 'spin' | 'hang';
 /**
  * Sent by the program.
  *
@@ -31,12 +33,15 @@ export type ProgramInput = NetworkRecord<
  * | --- | --- | --- | --- |
  * | `listen`, `unlisten` | a server starts or stops | the port | for `listen`, its address as text |
  * | `connect` | open a connection | the port | the address as text |
- * | `data`, `output` | a write to a socket, or to the program's log | | the data |
+ * | `data` | a write to a socket | | the data |
+ * | `output` | a write to standard output or error | its descriptor, 1 or 2 | the data |
+ * | `refused`, `not-simulated` | a system call has failed, as it may on Linux, or as it would not | an errno(3) | its name |
+ * | `spin`, `hang` | a thread waits in a busy loop, or has used up the real time | | the thread and its place |
  * | `end`, `reset` | stop writing, or abort | for `end`, 1 to stop reading too | |
  * | `full` | the receive buffer is full, or no longer | 1 if it is full | |
  */
 export type ProgramOutput = NetworkRecord<
-  'listen' | 'unlisten' | 'connect' | 'data' | 'end' | 'reset' | 'full' | 'output'
+  'listen' | 'unlisten' | 'connect' | 'data' | 'end' | 'reset' | 'full' | LogKind
 >;
 
 /**

@@ -1,5 +1,6 @@
 import { describeEnd } from './describe-end.ts';
 import type { NetworkedPlan } from './program-plan.ts';
+import type { LogKind } from './server-program.ts';
 import { startTracer } from './start-tracer.ts';
 import type { TracerPipes, TracerReply } from './tracer-pipes.ts';
 
@@ -16,9 +17,9 @@ export interface NetworkRecord<Kind extends string> {
 export type ToProgramRecord = NetworkRecord<
   'accept' | 'open' | 'data' | 'end' | 'reset' | 'sent' | 'signal' | 'clock'
 >;
-/** `full` reports whether received data is backing up, and `output` carries standard output. */
+/** `full` reports whether received data is backing up. */
 export type FromProgramRecord = NetworkRecord<
-  'listen' | 'unlisten' | 'connect' | 'data' | 'end' | 'reset' | 'full' | 'output'
+  'listen' | 'unlisten' | 'connect' | 'data' | 'end' | 'reset' | 'full' | LogKind
 >;
 
 /** The result of one step, in which a server runs until it blocks. */

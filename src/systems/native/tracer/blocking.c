@@ -17,21 +17,23 @@
 
 /** A thread that sleeps in an unexpected call counts as blocked after this many consecutive checks. */
 enum { ASLEEP_CHECKS_UNTIL_BLOCKED = 4 };
+/** A thread that runs without a stop is examined for a spin after each this many checks; see spins.c. */
+enum { BUSY_CHECKS_UNTIL_EXAMINED = 8 };
 /** `wait_for_stop` polls this many times before it starts to sleep between polls. */
 enum { MAX_SPINS = 50 };
 
-/** Whether the thread is in interruptible sleep (state S); see /proc/pid/stat in proc(5). */
-static bool is_asleep(struct thread *thread) {
+/** Returns R for a running thread, S for one in interruptible sleep, or 0; see /proc/pid/stat in proc(5). */
+static char read_state(struct thread *thread) {
   char path[64], text[256];
   if (thread->stat_fd == NO_FD) {
     snprintf(path, sizeof path, "/proc/%d/task/%d/stat", thread->pid, thread->tid);
     thread->stat_fd = open(path, O_RDONLY | O_CLOEXEC);
   }
   ssize_t size = pread(thread->stat_fd, text, sizeof text - 1, 0);
-  if (size <= 0) return false;
+  if (size <= 0) return 0;
   text[size] = 0;
   const char *name_end = strrchr(text, ')');
-  return name_end != NULL && name_end[2] == 'S';
+  return name_end == NULL ? 0 : name_end[2];
 }
 
 /** Whether the thread is still in its latest intercepted call, according to /proc/pid/syscall. */
@@ -49,10 +51,25 @@ static bool is_in_call(struct thread *thread) {
 
 /** Interrupts a thread that is blocked in the kernel, so that another thread can run. */
 static void interrupt_if_asleep(struct thread *thread, bool is_periodic_check) {
-  if (thread->state != RUNNING || thread->was_interrupted || !is_asleep(thread)) return;
+  if (thread->state != RUNNING || thread->was_interrupted || thread->is_examined || read_state(thread) != 'S') return;
   bool is_expected = thread->may_block && is_in_call(thread);
   if (!is_expected && (!is_periodic_check || ++thread->asleep_check_count < ASLEEP_CHECKS_UNTIL_BLOCKED)) return;
   thread->was_interrupted = thread->may_block = true;
+  ptrace(PTRACE_INTERRUPT, thread->tid, 0, 0);
+}
+
+static bool has_other_threads(const struct thread *thread) {
+  for_each_thread(other)
+    if (other != thread) return true;
+  return false;
+}
+
+/** Interrupts a server's thread that has been running for long, in case it spins until another has run. */
+static void interrupt_if_busy(struct thread *thread) {
+  if (!has_network() || thread->tid == 0 || thread->state != RUNNING || thread->was_interrupted) return;
+  if (++thread->busy_check_count % BUSY_CHECKS_UNTIL_EXAMINED != 0) return;
+  if (!has_other_threads(thread) || read_state(thread) != 'R') return;
+  thread->is_examined = true;
   ptrace(PTRACE_INTERRUPT, thread->tid, 0, 0);
 }
 
@@ -74,7 +91,13 @@ pid_t wait_for_stop(int *status) {
     if (tid < 0 && errno != EINTR) end_program("tracer-failed", errno);
     // The periodic SIGALRM of limits.c interrupts either the wait or the pause.
     bool is_periodic_check = tid < 0 || pause_between_polls(poll_count);
-    if (is_periodic_check) check_limits();
+    if (is_periodic_check) {
+      const bool has_written = unblock_output_writer();
+      check_limits();
+      // A thread that waits for the tracer to take its output is not blocked.
+      if (has_written) continue;
+      interrupt_if_busy(current_thread);
+    }
     if (is_periodic_check || poll_count > 0) interrupt_if_asleep(current_thread, is_periodic_check);
   }
 }

@@ -1,6 +1,6 @@
 /**
  * The tables of intercepted and stubbed system calls, and the seccomp filter that is built from them. All
- * other calls go straight to the kernel.
+ * other calls are passed to the kernel or refused, as call_policy.c says.
  */
 #include "tracer.h"
 
@@ -14,6 +14,9 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "call_policy.h"
+#include "signals.h"
+
 /** Servers get a machine of their own: network, shared memory and user. Other programs make these calls freely. */
 #define SERVERS_ONLY .is_for_servers = true
 
@@ -26,6 +29,7 @@ const struct call_handlers calls[CALL_TABLE_SIZE] = {
   [SYS_getrusage] = { emulate_getrusage },
   [SYS_times] = { emulate_times },
   [SYS_sysinfo] = { emulate_sysinfo },
+  [SYS_uname] = { emulate_uname },
   // Sleeps and timers
   [SYS_nanosleep] = { emulate_nanosleep },
   [SYS_clock_nanosleep] = { emulate_clock_nanosleep },
@@ -36,7 +40,9 @@ const struct call_handlers calls[CALL_TABLE_SIZE] = {
   [SYS_timer_create] = { emulate_timer_create },
   [SYS_timer_settime] = { emulate_timer_settime },
   [SYS_timer_gettime] = { emulate_timer_gettime },
+  [SYS_timer_getoverrun] = { emulate_timer_getoverrun },
   [SYS_timer_delete] = { emulate_timer_delete },
+  [SYS_signalfd] = { emulate_signalfd, restore_arguments },
   [SYS_signalfd4] = { emulate_signalfd, restore_arguments },
   [SYS_alarm] = { emulate_alarm },
   [SYS_setitimer] = { emulate_setitimer },
@@ -54,7 +60,12 @@ const struct call_handlers calls[CALL_TABLE_SIZE] = {
   [SYS_exit] = { before_exit },
   [SYS_exit_group] = { before_exit_group },
   [SYS_sched_getaffinity] = { emulate_sched_getaffinity },
+  [SYS_sched_setaffinity] = { emulate_sched_setaffinity },
+  [SYS_getcpu] = { emulate_getcpu },
   // Randomness
+  [SYS_pread64] = { before_pread },
+  [SYS_preadv] = { before_pread },
+  [SYS_preadv2] = { before_pread },
   [SYS_getrandom] = { emulate_getrandom },
   // Process and thread ids
   [SYS_getpid] = { emulate_getpid },
@@ -70,7 +81,24 @@ const struct call_handlers calls[CALL_TABLE_SIZE] = {
   [SYS_kill] = { before_kill, after_kill },
   [SYS_tkill] = { before_kill, after_kill },
   [SYS_tgkill] = { before_kill, after_kill },
-  [SYS_prlimit64] = { translate_ids, return_virtual_id },
+  [SYS_rt_sigqueueinfo] = { before_kill, after_kill },
+  [SYS_rt_tgsigqueueinfo] = { before_kill, after_kill },
+  [SYS_rt_sigtimedwait] = { before_sigtimedwait, after_sigtimedwait },
+  [SYS_prlimit64] = { before_call_on_process, restore_arguments },
+  [SYS_getpriority] = { before_call_on_process, restore_arguments },
+  [SYS_setpriority] = { before_call_on_process, restore_arguments },
+  [SYS_ioprio_get] = { before_call_on_process, restore_arguments },
+  [SYS_ioprio_set] = { before_call_on_process, restore_arguments },
+  [SYS_sched_getparam] = { before_call_on_process, restore_arguments },
+  [SYS_sched_setparam] = { before_call_on_process, restore_arguments },
+  [SYS_sched_getscheduler] = { before_call_on_process, restore_arguments },
+  [SYS_sched_setscheduler] = { before_call_on_process, restore_arguments },
+  [SYS_sched_getattr] = { before_call_on_process, restore_arguments },
+  [SYS_sched_setattr] = { before_call_on_process, restore_arguments },
+  [SYS_sched_rr_get_interval] = { before_call_on_process, restore_arguments },
+  [SYS_get_robust_list] = { before_call_on_process, restore_arguments },
+  [SYS_getpgrp] = { stop_after_call, return_virtual_id },
+  [SYS_setsid] = { stop_after_call, return_virtual_id },
   [SYS_setpgid] = { translate_ids, return_virtual_id },
   [SYS_getpgid] = { translate_ids, return_virtual_id },
   [SYS_getsid] = { translate_ids, return_virtual_id },
@@ -78,7 +106,7 @@ const struct call_handlers calls[CALL_TABLE_SIZE] = {
   [SYS_read] = { before_read },
   [SYS_write] = { before_write },
   [SYS_writev] = { before_writev },
-  [SYS_readv] = { before_receive },
+  [SYS_readv] = { before_readv },
   [SYS_recvfrom] = { before_receive },
   [SYS_recvmsg] = { before_receive },
   [SYS_sendto] = { before_send },
@@ -122,14 +150,6 @@ struct stub {
 
 /** Calls that would escape the tracer or waste time. Programs cope with their failure, or with a no-op. */
 static const struct stub stubs[] = {
-  // Takes its arguments in memory, which a filter cannot read. C libraries fall back to `clone`.
-  { SYS_clone3, ENOSYS },
-  // These would do work in the background, or wait on several futexes.
-  { SYS_io_uring_setup, ENOSYS },
-  { 449 /* futex_waitv, which older headers lack */, ENOSYS },
-  // Exposes the CPU that a thread runs on.
-  { SYS_rseq, ENOSYS },
-  { SYS_ptrace, EPERM },
   // No-ops: the real machine does not crash, so written data survives the program anyway.
   { SYS_fsync, 0 },
   { SYS_fdatasync, 0 },
@@ -176,6 +196,20 @@ static void add_output_rule(void) {
   emit(BPF_RET | BPF_K, SECCOMP_RET_TRACE, 0, 0);
 }
 
+/** Returns the handler that runs when a thread enters a call, or NULL if the call goes to the kernel. */
+before_handler *find_handler(uint64_t number) {
+  if (number < CALL_TABLE_SIZE && calls[number].before != NULL && (has_network() || !calls[number].is_for_servers))
+    return calls[number].before;
+  return is_allowed_call(number) ? NULL : refuse_call;
+}
+
+static uint32_t choose_action(uint32_t call) {
+  if (find_handler(call) != NULL) return SECCOMP_RET_TRACE;
+  for (size_t i = 0; i < sizeof stubs / sizeof *stubs; i++)
+    if (stubs[i].call == (int)call) return SECCOMP_RET_ERRNO | stubs[i].error;
+  return SECCOMP_RET_ALLOW;
+}
+
 /** Installs the seccomp(2) filter that reports calls to the tracer. Child processes inherit it. */
 void install_filter(void) {
   const uint32_t x32_syscall_bit = 0x40000000;
@@ -188,12 +222,13 @@ void install_filter(void) {
   emit(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS, 0, 0);
   add_output_rule();
   add_socket_rule();
-  for (uint32_t call = 0; call < CALL_TABLE_SIZE; call++)
-    if (calls[call].before != NULL && (has_network() || !calls[call].is_for_servers))
-      return_if_equal(call, SECCOMP_RET_TRACE);
-  for (size_t i = 0; i < sizeof stubs / sizeof *stubs; i++)
-    return_if_equal(stubs[i].call, SECCOMP_RET_ERRNO | stubs[i].error);
-  emit(BPF_RET | BPF_K, SECCOMP_RET_ALLOW, 0, 0);
+  // One rule for each range of calls with the same action. The tracer refuses all beyond the last range.
+  for (uint32_t call = 0; call < CALL_TABLE_SIZE; call++) {
+    if (choose_action(call) == choose_action(call + 1)) continue;
+    emit(BPF_JMP | BPF_JGT | BPF_K, call, 1, 0);
+    emit(BPF_RET | BPF_K, choose_action(call), 0, 0);
+  }
+  emit(BPF_RET | BPF_K, SECCOMP_RET_TRACE, 0, 0);
   struct sock_fprog filter = { instruction_count, instructions };
   if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0 || syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, 0, &filter) != 0) {
     perror("seccomp");

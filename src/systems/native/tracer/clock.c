@@ -2,11 +2,13 @@
 #include "tracer.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/syscall.h>
 #include <sys/sysinfo.h>
 #include <sys/time.h>
 #include <sys/times.h>
+#include <sys/utsname.h>
 #include <time.h>
 
 struct clock *virtual_clock;
@@ -96,6 +98,16 @@ enum action emulate_sysinfo(struct thread *thread) {
   info.freeswap = info.totalswap;
   info.procs = 1;
   return finish_with_value(thread, thread->call.arg1, &info, size, 0);
+}
+
+/** uname(names): replaces the name of the machine with that of the simulated host. */
+enum action emulate_uname(struct thread *thread) {
+  struct utsname names;
+  uname(&names);
+  memset(names.nodename, 0, sizeof names.nodename);
+  snprintf(names.nodename, sizeof names.nodename, "%s", host_name());
+  strncpy(names.domainname, "(none)", sizeof names.domainname);
+  return finish_with_value(thread, thread->call.arg1, &names, sizeof names, 0);
 }
 
 static enum action sleep_until(struct thread *thread, nanoseconds deadline) {

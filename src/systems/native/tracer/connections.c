@@ -22,7 +22,10 @@
  * | end              | 1 if closed, 0 if only shut down to write  |                 |
  * | reset            |                                            |                 |
  * | full             | 1 if input is backed up, 0 once it drained |                 |
- * | output           |                                            | standard output |
+ * | output           | 1 for standard output, 2 for error         | what it wrote   |
+ * | refused          | errno, as Linux may give it too            | the call        |
+ * | not-simulated    | errno, which Linux would not give          | the call        |
+ * | spin, hang       |                                            | thread, place   |
  *
  * The simulator assigns odd connection ids, and the tracer even ones.
  */

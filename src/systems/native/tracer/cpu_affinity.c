@@ -54,3 +54,16 @@ enum action emulate_sched_getaffinity(struct thread *thread) {
   bool was_written = write_memory(thread->tid, thread->call.arg3, &mask, sizeof mask);
   return finish_call(thread, was_written ? (int64_t)sizeof mask : -EFAULT);
 }
+
+/** sched_setaffinity(thread, size, mask): has no effect, since there is only one CPU to choose. */
+enum action emulate_sched_setaffinity(struct thread *thread) {
+  return finish_call(thread, 0);
+}
+
+/** getcpu(cpu, node): both are 0. */
+enum action emulate_getcpu(struct thread *thread) {
+  const unsigned zero = 0;
+  if (thread->call.arg1 != 0) write_memory(thread->tid, thread->call.arg1, &zero, sizeof zero);
+  if (thread->call.arg2 != 0) write_memory(thread->tid, thread->call.arg2, &zero, sizeof zero);
+  return finish_call(thread, 0);
+}

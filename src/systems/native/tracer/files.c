@@ -11,7 +11,6 @@
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
-#include <sys/sysmacros.h>
 #include <sys/uio.h>
 #include <unistd.h>
 
@@ -58,11 +57,6 @@ static bool is_blocking_type(mode_t mode) {
   return !S_ISREG(mode) && !S_ISDIR(mode) && !S_ISBLK(mode);
 }
 
-/** /dev/random and /dev/urandom; see random(4). */
-static bool is_random_device(const struct stat *status) {
-  return S_ISCHR(status->st_mode) && (status->st_rdev == makedev(1, 8) || status->st_rdev == makedev(1, 9));
-}
-
 /** For flock, pause and other calls that may block in the kernel, where blocking.c then interrupts them. */
 enum action before_blocking_call(struct thread *thread) {
   thread->may_block = true;
@@ -72,19 +66,27 @@ enum action before_blocking_call(struct thread *thread) {
 /** read(file, buffer, size) */
 enum action before_read(struct thread *thread) {
   const int descriptor = (int)thread->call.arg1;
-  const uint64_t buffer = thread->call.arg2, requested_size = thread->call.arg3;
   struct stat status;
   if (!stat_descriptor(thread, descriptor, &status)) return CONTINUE;
-  if (is_random_device(&status)) {
-    // A read may return fewer bytes than requested, which bounds the work of one call.
-    const uint64_t max_size = 1 << 20;
-    uint64_t size = requested_size < max_size ? requested_size : max_size;
-    fill_randomly(thread, buffer, size);
-    return finish_call(thread, size);
-  }
+  if (is_random_device(&status)) return read_random_device(thread);
   if (is_stdin(status.st_ino)) return before_stdin_read(thread);
   if (is_machine_file(&status)) return read_machine_file(thread);
   return is_blocking_type(status.st_mode) ? wait_for_file(thread, POLLIN) : CONTINUE;
+}
+
+/** pread, preadv and preadv2(file, …) */
+enum action before_pread(struct thread *thread) {
+  struct stat status;
+  if (!stat_descriptor(thread, (int)thread->call.arg1, &status)) return CONTINUE;
+  if (is_random_device(&status)) return read_random_device(thread);
+  return thread->call.number == SYS_pread64 && is_machine_file(&status) ? read_machine_file(thread) : CONTINUE;
+}
+
+/** readv(file, parts, count) */
+enum action before_readv(struct thread *thread) {
+  struct stat status;
+  const bool is_random = stat_descriptor(thread, (int)thread->call.arg1, &status) && is_random_device(&status);
+  return is_random ? read_random_device(thread) : before_receive(thread);
 }
 
 /** readv, recvfrom and recvmsg */
@@ -102,7 +104,7 @@ enum action before_write(struct thread *thread) {
   const uint64_t buffer = thread->call.arg2, size = thread->call.arg3;
   struct stat status;
   if (!stat_descriptor(thread, (int)thread->call.arg1, &status)) return CONTINUE;
-  if (is_stderr(status.st_ino)) check_stderr_limit();
+  if (is_stderr(status.st_ino)) before_stderr_write();
   if (!is_stdout(status.st_ino)) return is_blocking_type(status.st_mode) ? wait_for_file(thread, POLLOUT) : CONTINUE;
   add_output(thread->tid, buffer, size);
   return finish_call(thread, size);
@@ -114,7 +116,7 @@ enum action before_writev(struct thread *thread) {
   struct iovec parts[IOV_MAX];
   uint64_t count = thread->call.arg3, total = 0;
   if (!stat_descriptor(thread, (int)thread->call.arg1, &status)) return CONTINUE;
-  if (is_stderr(status.st_ino)) check_stderr_limit();
+  if (is_stderr(status.st_ino)) before_stderr_write();
   if (!is_stdout(status.st_ino) || count > IOV_MAX)
     return is_blocking_type(status.st_mode) ? wait_for_file(thread, POLLOUT) : CONTINUE;
   if (!read_memory(thread->tid, thread->call.arg2, parts, count * sizeof *parts)) return finish_call(thread, -EFAULT);

@@ -2,9 +2,10 @@
  * Virtual process and thread ids, and the system calls that take or return them. The ids are derived from the
  * seed, and the program never sees the real ones.
  */
-#include "tracer.h"
+#include "signals.h"
 
-#include <signal.h>
+#include <errno.h>
+#include <sys/resource.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 
@@ -57,9 +58,7 @@ enum action emulate_gettid(struct thread *thread) {
 }
 
 enum action emulate_getppid(struct thread *thread) {
-  // The first process has no traced parent, and appears to be a child of init.
-  const int init_id = 1;
-  return finish_call(thread, thread->parent_pid == 0 ? init_id : to_virtual_id(thread->parent_pid));
+  return finish_call(thread, find_thread(thread->parent_pid) == NULL ? INIT_ID : to_virtual_id(thread->parent_pid));
 }
 
 /** Runs a call after replacing the virtual ids in its arguments with real ones. Negative ids are groups. */
@@ -68,11 +67,26 @@ enum action translate_ids(struct thread *thread) {
   int sign = (int)call.arg1 < 0 ? -1 : 1;
   call.arg1 = sign * to_real_id(sign * (int)call.arg1);
   // These calls have an id in their second argument too.
-  if (call.number == SYS_tgkill || call.number == SYS_waitid || call.number == SYS_setpgid)
+  if (call.number == SYS_tgkill || call.number == SYS_rt_tgsigqueueinfo || call.number == SYS_waitid ||
+      call.number == SYS_setpgid)
     call.arg2 = to_real_id((int)call.arg2);
   // Never block in the kernel. `after_wait` parks the thread instead.
   if (call.number == SYS_wait4) call.arg3 |= WNOHANG;
   if (call.number == SYS_waitid) call.arg4 |= WNOHANG;
+  return run_modified_call(thread, &call);
+}
+
+/** For the calls that read or set the limits or the scheduling of a process, which must be a traced one. */
+enum action before_call_on_process(struct thread *thread) {
+  struct registers call = thread->call;
+  // These take the kind of id first: a process, a group or a user. The kinds of ioprio_set(2) count from 1.
+  const bool is_io = call.number == SYS_ioprio_get || call.number == SYS_ioprio_set;
+  const bool has_kind = is_io || call.number == SYS_getpriority || call.number == SYS_setpriority;
+  if (has_kind && (int)call.arg1 - is_io == PRIO_USER) return finish_call(thread, -EPERM);
+  uint64_t *id = has_kind ? &call.arg2 : &call.arg1;
+  if ((int)*id == 0) return CONTINUE;
+  if ((int)*id < MIN_ID || find_thread(to_real_id((int)*id)) == NULL) return finish_call(thread, -ESRCH);
+  *id = to_real_id((int)*id);
   return run_modified_call(thread, &call);
 }
 
@@ -81,22 +95,25 @@ enum action translate_ids(struct thread *thread) {
  * has changed state, parks the thread and retries after other threads have run.
  */
 enum action after_wait(struct thread *thread, int64_t result) {
-  pid_t pid = 0;
-  bool is_wait4 = thread->call.number == SYS_wait4;
-  int options = (int)(is_wait4 ? thread->call.arg3 : thread->call.arg4);
+  // The kernel's `struct rusage`. A child's real use of the machine would differ between runs.
+  static const int64_t no_usage[18];
+  const struct registers *call = &thread->call;
+  const bool is_wait4 = call->number == SYS_wait4;
+  const uint64_t options = is_wait4 ? call->arg3 : call->arg4, usage_address = is_wait4 ? call->arg4 : call->arg5;
   // wait4 returns the id of the child. waitid returns 0, and stores the id in `info`.
-  if (!is_wait4) read_memory(thread->tid, thread->call.arg3 + offsetof(siginfo_t, si_pid), &pid, sizeof pid);
-  if (result != 0 || pid != 0 || options & WNOHANG) return return_virtual_id(thread, result);
-  return park_and_retry(thread);
+  siginfo_t info = { 0 };
+  if (!is_wait4 && result == 0) read_memory(thread->tid, call->arg3, &info, sizeof info);
+  if (result < 0) return finish_call(thread, result);
+  if (usage_address != 0) write_memory(thread->tid, usage_address, no_usage, sizeof no_usage);
+  if (info.si_pid != 0) {
+    translate_signal_info(&info);
+    write_memory(thread->tid, call->arg3, &info, sizeof info);
+  }
+  if (result != 0 || info.si_pid != 0) return return_virtual_id(thread, result);
+  return report_job_change(thread, &result) || options & WNOHANG ? finish_call(thread, result) : park_and_retry(thread);
 }
 
 /** Replaces the real id that a call returns with the virtual id. */
 enum action return_virtual_id(struct thread *thread, int64_t result) {
-  pid_t pid;
-  uint64_t field = thread->call.arg3 + offsetof(siginfo_t, si_pid);
-  if (thread->call.number == SYS_waitid && result == 0 && read_memory(thread->tid, field, &pid, sizeof pid)) {
-    int id = pid == 0 ? 0 : to_virtual_id(pid);
-    write_memory(thread->tid, field, &id, sizeof id);
-  }
   return finish_call(thread, result > 0 ? to_virtual_id((pid_t)result) : result);
 }

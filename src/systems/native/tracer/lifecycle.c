@@ -1,6 +1,7 @@
 /** Keeps the table of threads up to date as the program clones, forks, executes and exits. */
 #include "tracer.h"
 
+#include <errno.h>
 #include <sched.h>
 #include <signal.h>
 #include <stdio.h>
@@ -17,7 +18,13 @@ enum action add_child(struct thread *thread, bool is_vfork) {
   ptrace(PTRACE_GETREGS, thread->tid, 0, &thread->call);
   ptrace(PTRACE_GETEVENTMSG, thread->tid, 0, &tid);
   struct thread *child = find_thread((pid_t)tid);
-  if (child == NULL) child = add_thread((pid_t)tid);
+  if (child == NULL) {
+    // Wait for that stop now. Otherwise real time would decide in which state the creator finds the child.
+    child = add_thread((pid_t)tid);
+    siginfo_t info = { 0 };
+    while (waitid(P_PID, child->tid, &info, WEXITED | WSTOPPED | WNOWAIT | __WALL) < 0 && errno == EINTR) continue;
+    if (info.si_code == CLD_TRAPPED && waitpid(child->tid, NULL, __WALL) > 0) child->state = READY;
+  }
   child->virtual_id = assign_virtual_id(child->tid);
   char path[64];
   snprintf(path, sizeof path, "/proc/%d/task/%d", thread->pid, child->tid);
@@ -102,7 +109,7 @@ void end_thread(pid_t tid, int status) {
   else if (is_first_process) end_program("signal", WTERMSIG(status));
   release_parent(tid);
   if (tid == pid) {
-    wake_process_for_signal(parent_pid, SIGCHLD);
+    notify_parent(parent_pid, pid);
     return;
   }
   struct thread *main_thread = find_thread(pid);

@@ -8,6 +8,8 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "spins.h"
+
 struct limits limits;
 static nanoseconds step_start_time;
 /** The CPU time of all processes at the first check of this step; -1 until then. */
@@ -102,8 +104,6 @@ void check_stderr_limit(void) {
 /** Called on each SIGALRM during a step. Kills the program if it exceeds a limit or the simulator is gone. */
 void check_limits(void) {
   if (is_simulator_gone()) _exit(0);
-  // A thread that is blocked on a full pipe would otherwise run into the time limit.
-  unblock_stdout_writer();
   check_stderr_limit();
   uint64_t memory = 0, shared = 0;
   nanoseconds cpu_time = 0;
@@ -117,5 +117,7 @@ void check_limits(void) {
   if (initial_cpu_time < 0) initial_cpu_time = cpu_time;
   const nanoseconds elapsed = real_time() - step_start_time;
   const bool is_cpu_bound = cpu_time - initial_cpu_time > limits.step_time / 2;
-  if (elapsed > limits.step_time * (is_cpu_bound ? 1 : BUSY_FACTOR)) end_program("time-limit", limits.step_time);
+  if (elapsed <= limits.step_time * (is_cpu_bound ? 1 : BUSY_FACTOR)) return;
+  report_hang(current_thread);
+  end_program("time-limit", limits.step_time);
 }

@@ -7,8 +7,10 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/sysinfo.h>
 #include <time.h>
 #include <unistd.h>
@@ -21,6 +23,7 @@ static const struct {
   const char *path, *text;
 } settings[] = {
   { "/proc/sys/vm/overcommit_memory", "1\n" },
+  { "/proc/sys/kernel/random/entropy_avail", "256\n" },
   { "/proc/sys/net/core/somaxconn", "4096\n" },
   { "/sys/kernel/mm/transparent_hugepage/enabled", "always [madvise] never\n" },
   { "/sys/devices/system/clocksource/clocksource0/current_clocksource", "tsc\n" },
@@ -35,8 +38,39 @@ bool is_machine_file(const struct stat *status) {
   return (status->st_dev == proc_device || status->st_dev == sys_device) && S_ISREG(status->st_mode);
 }
 
-/** Returns the length of the text, or -1 if `path` is not in `settings`. */
-static int format_kernel_setting(const char *path, char *text, size_t capacity) {
+/** The name of the simulated host. The tracer has the environment of the program. */
+const char *host_name(void) {
+  const char *name = getenv("HOSTNAME");
+  return name == NULL ? "localhost" : name;
+}
+
+struct uuid {
+  uint64_t high, low;
+};
+
+static struct uuid draw_uuid(void) {
+  const uint64_t high = next_random(BYTE_STREAM);
+  return (struct uuid){ high, next_random(BYTE_STREAM) };
+}
+
+/** Formats a UUID of version 4 (RFC 9562). */
+static int format_uuid(struct uuid uuid, char *text, size_t capacity) {
+  return snprintf(text, capacity, "%08lx-%04lx-4%03lx-%04lx-%012lx\n", uuid.high >> 32, uuid.high >> 16 & 0xffff,
+                  uuid.high & 0xfff, 0x8000 | uuid.low >> 50, uuid.low & 0xffffffffffff);
+}
+
+/** Returns the length of the text, or -1 if `path` is no faked setting. The read begins at `offset`. */
+static int format_kernel_setting(const char *path, off_t offset, char *text, size_t capacity) {
+  static struct uuid boot_id, latest_uuid;
+  if (strcmp(path, "/proc/sys/kernel/hostname") == 0) return snprintf(text, capacity, "%.64s\n", host_name());
+  if (strcmp(path, "/proc/sys/kernel/random/boot_id") == 0) {
+    if (boot_id.high == 0) boot_id = draw_uuid();
+    return format_uuid(boot_id, text, capacity);
+  }
+  if (strcmp(path, "/proc/sys/kernel/random/uuid") == 0) {
+    if (offset == 0) latest_uuid = draw_uuid();
+    return format_uuid(latest_uuid, text, capacity);
+  }
   for (size_t i = 0; i < sizeof settings / sizeof *settings; i++)
     if (strcmp(path, settings[i].path) == 0) return snprintf(text, capacity, "%s", settings[i].text);
   return -1;
@@ -68,12 +102,12 @@ static int format_proc_file(const char *name, int id, char *text, size_t capacit
 }
 
 /** Formats the fake content of the file behind a descriptor. Returns its length, or -1 if it is not faked. */
-static int format_machine_file(struct thread *thread, int descriptor, char *text, size_t capacity) {
+static int format_machine_file(struct thread *thread, int descriptor, off_t offset, char *text, size_t capacity) {
   char link[64], path[256];
   snprintf(link, sizeof link, "/proc/%d/fd/%d", thread->tid, descriptor);
   ssize_t length = readlink(link, path, sizeof path - 1);
   path[length > 0 ? length : 0] = 0;
-  int size = format_kernel_setting(path, text, capacity);
+  int size = format_kernel_setting(path, offset, text, capacity);
   if (size >= 0 || strncmp(path, "/proc/", strlen("/proc/")) != 0) return size;
   // The path is /proc/NAME, /proc/PID/NAME or /proc/PID/task/TID/NAME.
   int real_id = 0;
@@ -82,21 +116,22 @@ static int format_machine_file(struct thread *thread, int descriptor, char *text
   return format_proc_file(name, real_id == 0 ? 0 : to_virtual_id(real_id), text, capacity);
 }
 
-/** read(file, buffer, size) on a file in /proc or /sys. */
+/** read(file, buffer, size) or pread(file, buffer, size, offset) on a file in /proc or /sys. */
 enum action read_machine_file(struct thread *thread) {
   const int descriptor = (int)thread->call.arg1;
   const uint64_t buffer = thread->call.arg2, requested_size = thread->call.arg3;
-  char text[1024];
-  int text_size = format_machine_file(thread, descriptor, text, sizeof text);
-  if (text_size < 0) return CONTINUE;
+  const bool has_offset = thread->call.number == SYS_pread64;
   int tracer_fd = duplicate_descriptor(thread, descriptor);
   if (tracer_fd == NO_FD) return CONTINUE;
   // The offset of the real file keeps the position in the fake text between reads.
-  off_t offset = lseek(tracer_fd, 0, SEEK_CUR);
+  const off_t offset = has_offset ? (off_t)thread->call.arg4 : lseek(tracer_fd, 0, SEEK_CUR);
+  char text[1024];
+  const int text_size = offset < 0 ? -1 : format_machine_file(thread, descriptor, offset, text, sizeof text);
   size_t remaining = offset < text_size ? text_size - offset : 0;
   size_t size = remaining < requested_size ? remaining : requested_size;
-  lseek(tracer_fd, offset + (off_t)size, SEEK_SET);
+  if (text_size >= 0 && !has_offset) lseek(tracer_fd, offset + (off_t)size, SEEK_SET);
   close(tracer_fd);
+  if (text_size < 0) return CONTINUE;
   bool was_written = write_memory(thread->tid, buffer, text + offset, size) || size == 0;
   return finish_call(thread, was_written ? (int64_t)size : -EFAULT);
 }

@@ -10,6 +10,7 @@
 #include <sys/ptrace.h>
 #include <sys/signalfd.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 enum { MAX_SIGNAL_FILES = 1024 };
@@ -35,7 +36,7 @@ static int allocate_slot(void) {
 
 /** signalfd4(file, mask, size, flags): creates a signalfd if `file` is -1, and otherwise changes its mask. */
 enum action emulate_signalfd(struct thread *thread) {
-  const int descriptor = (int)thread->call.arg1, flags = (int)thread->call.arg4;
+  const int descriptor = (int)thread->call.arg1, flags = thread->call.number == SYS_signalfd4 ? (int)thread->call.arg4 : 0;
   uint64_t mask;
   struct stat status;
   if (!read_memory(thread->tid, thread->call.arg2, &mask, sizeof mask)) return finish_call(thread, -EFAULT);
@@ -56,14 +57,14 @@ enum action emulate_signalfd(struct thread *thread) {
 }
 
 /** Delivers a signal to a process's signalfd. Returns false if none takes it, as with the probe 0. */
-bool queue_to_signalfd(pid_t pid, int signal) {
-  uint64_t blocked = 0, bit = signal > 0 ? 1ull << (signal - 1) : 0;
+bool queue_to_signalfd(pid_t pid, int signal, int sender_id) {
+  uint64_t blocked = 0, bit = signal > 0 && signal <= 64 ? 1ull << (signal - 1) : 0;
   for (int i = 0; i < slot_count; i++) {
     if (files[i].pid != pid || !(files[i].mask & bit)) continue;
     ptrace(PTRACE_GETSIGMASK, pid, sizeof blocked, &blocked);
     // A signal that is not blocked goes to its handler instead; see signalfd(2).
     if (!(blocked & bit)) continue;
-    struct signalfd_siginfo info = { .ssi_signo = signal, .ssi_code = SI_USER };
+    struct signalfd_siginfo info = { .ssi_signo = signal, .ssi_code = SI_USER, .ssi_pid = sender_id };
     // If the pipe is full, drop the signal: the reader has plenty pending.
     if (write(files[i].pipe[1], &info, sizeof info) < 0 && errno != EAGAIN) end_program("tracer-failed", errno);
     return true;

@@ -2,7 +2,7 @@
  * Signals between the threads of the program. The kernel delivers them, but a receiver that is parked
  * (stopped by the tracer in a system call) notices them only if the tracer wakes it.
  */
-#include "tracer.h"
+#include "signals.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -13,13 +13,25 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+/** tgkill and rt_tgsigqueueinfo take a process and a thread before the signal. The others take one id. */
+static bool takes_two_ids(const struct registers *call) {
+  return call->number == SYS_tgkill || call->number == SYS_rt_tgsigqueueinfo;
+}
+
+static int signal_of(const struct registers *call) {
+  return (int)(takes_two_ids(call) ? call->arg3 : call->arg2);
+}
+
+static bool targets_process(const struct registers *call) {
+  return call->number == SYS_kill || call->number == SYS_rt_sigqueueinfo;
+}
+
 /**
  * Whether the call is `kill(pid, 0)` for a live process outside the simulation. Servers probe the owner of a
  * lock file this way, and must not conclude that the lock of a real server is stale.
  */
 static bool probes_real_process(const struct thread *thread) {
-  const int signal = (int)thread->call.arg2;
-  return has_network() && signal == 0 && (kill((pid_t)thread->call.arg1, 0) == 0 || errno == EPERM);
+  return has_network() && signal_of(&thread->call) == 0 && (kill((pid_t)thread->call.arg1, 0) == 0 || errno == EPERM);
 }
 
 /** Whether the sender's call is a kill(2) of a process group: its own (0), or the one with the negated id. */
@@ -40,16 +52,16 @@ static struct thread *find_group_member(const struct thread *sender) {
   return NULL;
 }
 
-/** kill, tkill and tgkill: a program may signal only traced processes. */
+/** kill, tkill, tgkill and the calls behind sigqueue(3): a program may signal only traced processes. */
 enum action before_kill(struct thread *thread) {
-  int target = (int)thread->call.arg1;
-  // For kill, 0 is the sender's own group. For the others, the kernel refuses it.
-  if (target == 0) return translate_ids(thread);
+  const int target = (int)thread->call.arg1, signal = signal_of(&thread->call);
   struct thread *found = targets_group(thread) ? find_group_member(thread) : find_thread(to_real_id(target));
   if (found == NULL) return finish_call(thread, probes_real_process(thread) ? 0 : -ESRCH);
-  bool targets_process = thread->call.number == SYS_kill && target > 0;
-  bool went_to_signalfd = targets_process && queue_to_signalfd(found->pid, (int)thread->call.arg2);
-  return went_to_signalfd ? finish_call(thread, 0) : translate_ids(thread);
+  if (signal == SIGSTOP) return after_kill(thread, 0);
+  const bool is_for_one_process = thread->call.number == SYS_kill && target > 0;
+  if (!is_for_one_process || !queue_to_signalfd(found->pid, signal, to_virtual_id(thread->pid))) return translate_ids(thread);
+  apply_job_signal(found->pid, signal);
+  return finish_call(thread, 0);
 }
 
 /** Whether `signal` will run a handler of the thread, or end its process. */
@@ -69,18 +81,17 @@ static bool will_handle_signal(struct thread *thread, int signal) {
   return !(blocked & bit) && !(ignored & bit) && (caught & bit || !ignored_by_default);
 }
 
-/** Wakes the thread if it is parked and will handle `signal`. Returns whether it will handle the signal. */
+/** Wakes the thread if it is parked and will handle `signal`, or waits for it. Returns whether it takes it. */
 static bool interrupt_wait(struct thread *thread, int signal) {
-  if (thread->tid == 0 || thread->state == EXITED_LEADER || !will_handle_signal(thread, signal)) return false;
-  if (thread->state == PARKED && thread->vfork_child == 0) {
-    // A thread that blocks in the kernel is still in its call, which the signal interrupts or restarts.
-    if (thread->may_block) {
-      thread->state = READY;
-    } else {
-      write_remaining_time(thread);
-      wake_thread(thread, -EINTR);
-    }
+  if (thread->tid == 0 || thread->state == EXITED_LEADER) return false;
+  if (will_handle_signal(thread, signal)) {
+    if (thread->state == PARKED && thread->vfork_child == 0) interrupt_call(thread);
+    return true;
   }
+  if (!awaits_signal(thread, signal)) return false;
+  repeat_call(thread);
+  thread->is_retry = true;
+  thread->state = READY;
   return true;
 }
 
@@ -90,16 +101,26 @@ void wake_thread_for_signal(pid_t tid, int signal) {
   if (thread != NULL) interrupt_wait(thread, signal);
 }
 
-/** Call this after sending a signal to a process. Wakes the first of its threads that will handle it. */
-void wake_process_for_signal(pid_t pid, int signal) {
-  queue_to_signalfd(pid, signal);
+static void wake_process(pid_t pid, int signal, int sender_id) {
+  queue_to_signalfd(pid, signal, sender_id);
   for_each_thread(thread)
     if (thread->pid == pid && interrupt_wait(thread, signal)) return;
 }
 
+/** Call this after sending a signal to a process. Wakes the first of its threads that will handle it. */
+void wake_process_for_signal(pid_t pid, int signal) {
+  wake_process(pid, signal, INIT_ID);
+}
+
+/** Call this when a process has ended, for which the kernel sends SIGCHLD. */
+void notify_parent(pid_t parent, pid_t child) {
+  wake_process(parent, SIGCHLD, to_virtual_id(child));
+}
+
 /** Sends a signal from outside to the process that the tracer has started. */
 void signal_program(int signal) {
-  if (queue_to_signalfd(first_pid, signal)) return;
+  apply_job_signal(first_pid, signal);
+  if (signal == SIGSTOP || queue_to_signalfd(first_pid, signal, INIT_ID)) return;
   kill(first_pid, signal);
   wake_process_for_signal(first_pid, signal);
 }
@@ -111,30 +132,51 @@ void signal_program(int signal) {
 static bool wake_receiver(struct thread *sender, struct thread *target, int signal) {
   if (target->pid == sender->pid && will_handle_signal(sender, signal))
     return target != sender && interrupt_wait(target, signal) && target->state == READY;
-  wake_process_for_signal(target->pid, signal);
+  wake_process(target->pid, signal, to_virtual_id(sender->pid));
   return false;
 }
 
-/** After kill, tkill or tgkill: wakes the receivers. */
+/** Applies a signal that has been sent. Returns whether `target` must run next, as `wake_receiver` does. */
+static bool apply_signal(struct thread *sender, struct thread *target, int signal) {
+  apply_job_signal(target->pid, signal);
+  if (signal == SIGSTOP) return false;
+  if (signal == SIGKILL) {
+    // The threads end without being resumed. The tracer waits for that as it does for any running thread.
+    for_each_thread(thread)
+      if (thread->pid == target->pid) thread->state = RUNNING;
+    return false;
+  }
+  if (targets_process(&sender->call)) return wake_receiver(sender, target, signal);
+  if (target != sender) interrupt_wait(target, signal);
+  return false;
+}
+
+/** After a call that `before_kill` has let through: wakes the receivers. */
 enum action after_kill(struct thread *thread, int64_t result) {
-  struct registers *call = &thread->call;
-  // Unlike kill(id, signal) and tkill(id, signal), tgkill takes the process first.
-  const bool is_tgkill = call->number == SYS_tgkill;
-  const int target_id = (int)(is_tgkill ? call->arg2 : call->arg1), signal = (int)(is_tgkill ? call->arg3 : call->arg2);
+  const struct registers *call = &thread->call;
+  const int target_id = (int)(takes_two_ids(call) ? call->arg2 : call->arg1), signal = signal_of(call);
   const int max_signal = 64;
-  if (result != 0 || signal <= 0 || signal > max_signal) return finish_call(thread, result);
+  finish_call(thread, result);
+  if (result != 0 || signal <= 0 || signal > max_signal) return CONTINUE;
   struct thread *target = find_thread(to_real_id(target_id)), *next = NULL;
+  bool is_own_process = target != NULL && target->pid == thread->pid;
   if (targets_group(thread)) {
+    is_own_process = is_in_target_group(find_thread(thread->pid), thread);
     for_each_thread(member)
-      if (is_in_target_group(member, thread) && wake_receiver(thread, member, signal)) next = member;
-  } else if (target != NULL) {
-    if (call->number == SYS_kill) next = wake_receiver(thread, target, signal) ? target : NULL;
-    else if (target != thread) interrupt_wait(target, signal);
+      if (is_in_target_group(member, thread) && apply_signal(thread, member, signal)) next = member;
+  } else if (target != NULL && apply_signal(thread, target, signal)) {
+    next = target;
+  }
+  if (signal == SIGKILL && !is_own_process) {
+    // The sender goes on once its victims have ended, so that real time does not decide what it finds.
+    thread->state = READY;
+    return STAY_STOPPED;
   }
   if (next != NULL) {
     // The sender, no longer the current thread, then waits for the scheduler.
     current_thread = next;
+    next->is_spinning = false;
     resume_thread(next, PTRACE_CONT, 0);
   }
-  return finish_call(thread, result);
+  return CONTINUE;
 }

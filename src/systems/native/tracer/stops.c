@@ -8,6 +8,9 @@
 #include <sys/ptrace.h>
 #include <sys/wait.h>
 
+#include "signals.h"
+#include "spins.h"
+
 /** The virtual duration of a system call. Not 0, so that a loop that polls a clock sees time pass. */
 static const nanoseconds CALL_TIME = 100;
 
@@ -43,16 +46,12 @@ static enum action handle_call_entry(struct thread *thread) {
     return STAY_STOPPED;
   }
   if (!thread->is_retry) recheck_parked_threads();
-  uint64_t number = thread->call.number;
   thread->may_block = false;
-  before_handler *handler = number < CALL_TABLE_SIZE ? calls[number].before : NULL;
+  before_handler *handler = find_handler(thread->call.number);
   enum action action = handler != NULL ? handler(thread) : CONTINUE;
   if (action == CONTINUE) thread->is_retry = false;
   return action;
 }
-
-/** The range of the kernel's internal errors for a call to restart; see include/linux/errno.h. */
-enum { KERNEL_ERESTARTSYS = 512, KERNEL_ERESTART_RESTARTBLOCK = 516 };
 
 /** Whether a call was interrupted, and the kernel will restart it. */
 static bool is_restart(int64_t result) {
@@ -106,8 +105,9 @@ static enum action handle_event_stop(struct thread *thread) {
 static enum action handle_stop(struct thread *thread, int status, int *signal) {
   // Any stop replaces the one that PTRACE_INTERRUPT would cause.
   bool was_interrupted = thread->was_interrupted;
-  thread->was_interrupted = false;
-  thread->asleep_check_count = 0;
+  const bool is_restartable = thread->is_restartable;
+  thread->was_interrupted = thread->is_restartable = thread->is_examined = false;
+  thread->asleep_check_count = thread->busy_check_count = 0;
   thread->vfork_child = 0;
   const int ptrace_event = status >> 16;
   switch (ptrace_event) {
@@ -127,6 +127,7 @@ static enum action handle_stop(struct thread *thread, int status, int *signal) {
   if (WSTOPSIG(status) == SIGSEGV && emulate_rdtsc(thread)) return CONTINUE;
   // Any other signal is passed on to the program.
   thread->is_retry = false;
+  prepare_delivery(thread, is_restartable);
   *signal = WSTOPSIG(status);
   return CONTINUE;
 }
@@ -137,22 +138,42 @@ static bool is_any_running(void) {
   return false;
 }
 
+static void apply_action(struct thread *thread, enum action action, int signal) {
+  // Only the current thread continues. Any other that could becomes READY, and waits for the scheduler.
+  const bool may_run = thread == current_thread && !thread->is_suspended;
+  if (action == STOP_AFTER_CALL) resume_thread(thread, PTRACE_SYSCALL, signal);
+  else if (action == CONTINUE && may_run) resume_thread(thread, PTRACE_CONT, signal);
+  else if (action == CONTINUE) thread->state = READY;
+  else if (thread->state == RUNNING) thread->state = PARKED;
+}
+
+/** Handles what waitpid(2) has reported of a thread. */
+static void handle_status(pid_t tid, int status) {
+  if (!WIFSTOPPED(status)) return end_thread(tid, status);
+  struct thread *stopped = find_thread(tid);
+  if (stopped == NULL) stopped = add_thread(tid);
+  int signal = 0;
+  const enum action action = handle_stop(stopped, status, &signal);
+  apply_action(stopped, action, signal);
+}
+
+/** Parks a stopped thread if it spins, and otherwise lets it go on. */
+static void resume_unless_spinning(struct thread *thread) {
+  thread->is_examined = thread->is_spinning = false;
+  thread->state = RUNNING;
+  const int outcome = examine_loop(thread);
+  if (outcome == SPINS) apply_action(thread, park_spinning_thread(thread), 0);
+  else if (outcome == COMPUTES) apply_action(thread, CONTINUE, 0);
+  else handle_status(thread->tid, outcome);
+}
+
 static void run_until_all_stopped(void) {
   while (is_any_running()) {
-    int status, signal = 0;
-    pid_t tid = wait_for_stop(&status);
-    if (!WIFSTOPPED(status)) {
-      end_thread(tid, status);
-      continue;
-    }
-    struct thread *stopped = find_thread(tid);
-    if (stopped == NULL) stopped = add_thread(tid);
-    enum action action = handle_stop(stopped, status, &signal);
-    // Only the current thread continues. Any other that could becomes READY, and waits for the scheduler.
-    if (action == STOP_AFTER_CALL) resume_thread(stopped, PTRACE_SYSCALL, signal);
-    else if (action == CONTINUE && stopped == current_thread) resume_thread(stopped, PTRACE_CONT, signal);
-    else if (action == CONTINUE) stopped->state = READY;
-    else if (stopped->state == RUNNING) stopped->state = PARKED;
+    int status;
+    const pid_t tid = wait_for_stop(&status);
+    const bool is_examined = tid == current_thread->tid && current_thread->is_examined && status >> 16 == PTRACE_EVENT_STOP;
+    if (is_examined) resume_unless_spinning(current_thread);
+    else handle_status(tid, status);
   }
 }
 
@@ -162,7 +183,8 @@ void run_thread(struct thread *thread) {
   if (thread->id_address != 0)
     write_memory(thread->tid, thread->id_address, &thread->virtual_id, sizeof thread->virtual_id);
   thread->id_address = 0;
-  resume_thread(thread, PTRACE_CONT, 0);
+  if (thread->is_spinning) resume_unless_spinning(thread);
+  else resume_thread(thread, PTRACE_CONT, 0);
   run_until_all_stopped();
 }
 

@@ -1,6 +1,7 @@
 /**
  * The program's standard input and output, and the buffer in which the next reply to the simulator is built.
- * Input goes from `pending_input` into a pipe, and output from a pipe into `pending_output`.
+ * Input goes from `pending_input` into a pipe, and output from a pipe into `pending_output`. Standard error is
+ * a file. For a server it is a pipe too, which the tracer copies both to the reply and to that file.
  */
 #include "tracer.h"
 
@@ -13,13 +14,15 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/** 1 MiB, the default maximum for ordinary users (pipe(7)), or less if the kernel refuses. */
+/** That of the smaller pipe. Standard output has 1 MiB, the default maximum for users (pipe(7)), if it can. */
 static size_t output_pipe_size;
 
-static int stdin_pipe[2], stdout_pipe[2];
+static int stdin_pipe[2], stdout_pipe[2], stderr_pipe[2];
 static ino_t stdin_inode, stdout_inode, stderr_inode;
 
 static struct buffer pending_input, pending_output;
+/** What has been read from the pipes. It joins the reply only at points that real time has no part in. */
+static struct buffer piped_stdout, piped_stderr;
 
 /** Grows a buffer by `size` bytes, and returns a pointer to the new bytes. */
 char *extend_buffer(struct buffer *buffer, size_t size) {
@@ -41,17 +44,22 @@ void create_streams(void) {
   stdin_inode = status.st_ino;
   fstat(stdout_pipe[0], &status);
   stdout_inode = status.st_ino;
-  if (fstat(STDERR_FILENO, &status) == 0) stderr_inode = status.st_ino;
+  if (has_network()) {
+    if (pipe2(stderr_pipe, O_CLOEXEC) != 0) end_program("start-failed", errno);
+    fcntl(stderr_pipe[0], F_SETFL, O_NONBLOCK);
+  }
+  if (fstat(has_network() ? stderr_pipe[0] : STDERR_FILENO, &status) == 0) stderr_inode = status.st_ino;
   fcntl(stdin_pipe[1], F_SETFL, O_NONBLOCK);
   fcntl(stdout_pipe[0], F_SETFL, O_NONBLOCK);
   fcntl(stdout_pipe[0], F_SETPIPE_SZ, 1 << 20);
-  output_pipe_size = fcntl(stdout_pipe[0], F_GETPIPE_SZ);
+  output_pipe_size = fcntl(has_network() ? stderr_pipe[0] : stdout_pipe[0], F_GETPIPE_SZ);
 }
 
 /** Called in the child: connects its standard input and output to the pipes. */
 void attach_streams(void) {
   dup2(stdin_pipe[0], STDIN_FILENO);
   dup2(stdout_pipe[1], STDOUT_FILENO);
+  if (has_network()) dup2(stderr_pipe[1], STDERR_FILENO);
 }
 
 bool is_stdin(uint64_t inode) {
@@ -108,7 +116,7 @@ enum action before_stdin_read(struct thread *thread) {
 
 /** Reserves space for standard output in the reply. A server's output is wrapped in a record. */
 static char *extend_output(size_t size) {
-  return !has_network() ? extend_buffer(&pending_output, size) : add_record("output", 0, 0, size);
+  return !has_network() ? extend_buffer(&pending_output, size) : add_record("output", 0, STDOUT_FILENO, size);
 }
 
 /**
@@ -126,34 +134,66 @@ static void check_output_limit(uint64_t size) {
   if (size > limits.output) end_program("output-limit", limits.output);
 }
 
-/** Collects the output that went through the pipe rather than through an intercepted call. */
-static void drain_stdout_pipe(void) {
+/** Appends all that is in a pipe to a buffer. Returns whether there was anything. */
+static bool read_pipe(int fd, struct buffer *buffer) {
   char bytes[65536];
-  // Skip the read if nothing can have been written. A short read means that the pipe is empty.
-  ssize_t size = has_any_thread_run ? sizeof bytes : 0;
-  has_any_thread_run = false;
-  while (size == sizeof bytes) {
-    size = read(stdout_pipe[0], bytes, sizeof bytes);
-    if (size > 0) memcpy(extend_output(size), bytes, size);
+  const size_t before = buffer->size;
+  // A short read means that the pipe is empty.
+  for (ssize_t size = sizeof bytes; fd != NO_FD && size == sizeof bytes && buffer->size <= limits.output;) {
+    size = read(fd, bytes, sizeof bytes);
+    if (size > 0) memcpy(extend_buffer(buffer, size), bytes, size);
   }
+  return buffer->size > before;
 }
 
-/**
- * Drains the output pipe in mid-step, in case a thread is blocked writing to it. No-op if the pipe is
- * non-blocking, because the program could then observe the real time at which it was drained.
- */
-void unblock_stdout_writer(void) {
-  if (stdout_pipe[1] == NO_FD || fcntl(stdout_pipe[1], F_GETFL) & O_NONBLOCK) return;
-  drain_stdout_pipe();
-  // The thread is still running, so more output may follow.
+/** Collects the output that went through the pipes rather than through an intercepted call. */
+static void drain_output_pipes(void) {
+  // Skip the reads if nothing can have been written.
+  if (!has_any_thread_run) return;
+  has_any_thread_run = false;
+  read_pipe(stderr_pipe[0], &piped_stderr);
+  read_pipe(stdout_pipe[0], &piped_stdout);
+  // The pipes are drained before each write to standard error, so what that has is the older part.
+  if (piped_stderr.size > 0) {
+    memcpy(add_record("output", 0, STDERR_FILENO, piped_stderr.size), piped_stderr.bytes, piped_stderr.size);
+    // The file only serves to quote from in an error message, so the run goes on without it.
+    if (write(STDERR_FILENO, piped_stderr.bytes, piped_stderr.size) < 0) errno = 0;
+  }
+  if (piped_stdout.size > 0) memcpy(extend_output(piped_stdout.size), piped_stdout.bytes, piped_stdout.size);
+  piped_stdout.size = piped_stderr.size = 0;
+}
+
+/** Keeps the order of a server's standard output and standard error, and enforces the limit on the latter. */
+void before_stderr_write(void) {
+  if (has_network()) drain_output_pipes();
+  check_stderr_limit();
+}
+
+/** Tells the simulator something about a server, after what that has printed. Other programs have no records. */
+void add_notice(const char *kind, int64_t number, const char *text) {
+  if (!has_network()) return;
+  drain_output_pipes();
+  memcpy(add_record(kind, 0, number, strlen(text)), text, strlen(text));
+}
+
+/** Empties a pipe unless it is non-blocking: the program could then observe the real time of that. */
+static bool read_blocking_pipe(const int pipe[2], struct buffer *buffer) {
+  return pipe[1] != NO_FD && !(fcntl(pipe[1], F_GETFL) & O_NONBLOCK) && read_pipe(pipe[0], buffer);
+}
+
+/** Empties the pipes in mid-step, in case a thread is blocked writing to one. Returns whether they held anything. */
+bool unblock_output_writer(void) {
+  const bool had_stdout = read_blocking_pipe(stdout_pipe, &piped_stdout);
+  const bool had_stderr = read_blocking_pipe(stderr_pipe, &piped_stderr);
   has_any_thread_run = true;
-  check_output_limit(pending_output.size);
+  check_output_limit(pending_output.size + piped_stdout.size + piped_stderr.size);
+  return had_stdout || had_stderr;
 }
 
 /** Drains the output pipe. Returns true if it was so full that a writer may have been blocked. */
 bool collect_stdout(void) {
   size_t before = pending_output.size;
-  drain_stdout_pipe();
+  drain_output_pipes();
   check_output_limit(pending_output.size);
   // The pipe was less than half full, so no writer can have been waiting.
   if (pending_output.size - before < output_pipe_size / 2) return false;
@@ -163,21 +203,21 @@ bool collect_stdout(void) {
 
 /** Appends `size` bytes of the program's memory to its standard output, after what is already in the pipe. */
 void add_output(pid_t tid, uint64_t address, uint64_t size) {
-  drain_stdout_pipe();
+  drain_output_pipes();
   check_output_limit(pending_output.size + size);
   read_memory(tid, address, extend_output(size), size);
 }
 
 /** Drops the output since the last reply. */
 void discard_output(void) {
-  drain_stdout_pipe();
+  drain_output_pipes();
   pending_output.size = 0;
 }
 
 /** Replies with the line `KIND DETAIL SIZE`, followed by the output since the last reply; see protocol.c. */
 void send_reply(const char *kind, int64_t detail) {
   char header[64];
-  drain_stdout_pipe();
+  drain_output_pipes();
   if (pending_output.size > limits.output) pending_output.size = limits.output;
   int size = snprintf(header, sizeof header, "%s %ld %zu\n", kind, detail, pending_output.size);
   // Prepend the header and send everything in one write, so that the simulator wakes only once.

@@ -129,6 +129,7 @@ void wake_thread(struct thread *thread, int64_t result) {
 
 /** Whether the thread can run. Remembers a file that is not ready, so as not to poll it again in vain. */
 static bool poll_runnable(struct thread *thread) {
+  if (thread->is_suspended) return false;
   if (thread->state == READY) return true;
   if (thread->state != PARKED) return false;
   // Nothing has happened since the thread was last checked.
@@ -166,6 +167,7 @@ static void expire_deadlines(void) {
 
 /** Prepares a parked thread to retry its call, because the awaited event may have happened. */
 static void prepare_to_resume(struct thread *thread) {
+  if (thread->is_spinning) return;
   if (thread->wait.is_for_stdin || thread->wait.fd != NO_FD) {
     // The thread is still stopped at the entry of its call, which can now complete without blocking.
     close_awaited_file(thread);

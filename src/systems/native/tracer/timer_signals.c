@@ -12,7 +12,7 @@
 static void send_signal(struct timer *timer, uint64_t expirations) {
   siginfo_t info = { .si_signo = timer->signal, .si_code = SI_TIMER };
   info.si_timerid = timer->number;
-  info.si_overrun = (int)expirations - 1;
+  info.si_overrun = timer->overrun = (int)expirations - 1;
   info.si_value.sival_ptr = (void *)timer->value;
   // The timer was created with SIGEV_NONE.
   if (timer->signal == 0) return;
@@ -125,6 +125,12 @@ enum action emulate_timer_gettime(struct thread *thread) {
   struct timer *timer = find_timer(has_number, thread->call.arg1);
   if (timer == NULL) return finish_call(thread, -EINVAL);
   return finish_call(thread, write_itimerspec(thread, thread->call.arg2, timer) ? 0 : -EFAULT);
+}
+
+/** timer_getoverrun(timer) */
+enum action emulate_timer_getoverrun(struct thread *thread) {
+  struct timer *timer = find_timer(has_number, thread->call.arg1);
+  return finish_call(thread, timer == NULL ? -EINVAL : timer->overrun);
 }
 
 /** timer_delete(timer) */

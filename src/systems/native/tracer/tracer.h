@@ -43,8 +43,16 @@ struct thread {
   bool may_block;
   /** Whether the thread blocked in the kernel and was sent PTRACE_INTERRUPT. */
   bool was_interrupted;
-  /** The number of consecutive checks that found the thread asleep. */
-  int asleep_check_count;
+  /** Whether the thread was sent PTRACE_INTERRUPT to see if it spins, and whether it does; see spins.c. */
+  bool is_examined, is_spinning;
+  /** The numbers of checks since its last stop that found the thread asleep, and running. */
+  int asleep_check_count, busy_check_count;
+  /** Whether a signal has interrupted the call, and SA_RESTART decides if it goes on. */
+  bool is_restartable;
+  /** Whether SIGSTOP has stopped the process. */
+  bool is_suspended;
+  /** For a main thread: the SIGSTOP or SIGCONT that the parent has not waited for yet, or 0. */
+  int unreported_signal;
   /** The value of `progress_count` (see threads.c) when the thread was last found blocked in the kernel. */
   uint64_t blocked_progress;
   /** Whether the current call is a retry, in which case the deadline in `wait` still applies. */
@@ -152,6 +160,7 @@ struct call_handlers {
 };
 enum { CALL_TABLE_SIZE = 512 };
 extern const struct call_handlers calls[CALL_TABLE_SIZE];
+before_handler *find_handler(uint64_t number);
 void install_filter(void);
 
 /* clock.c */
@@ -167,7 +176,7 @@ nanoseconds read_clock(int clock);
 void shift_wall_clock(nanoseconds shift);
 nanoseconds read_timespec(struct thread *thread, uint64_t address);
 before_handler emulate_clock_gettime, emulate_gettimeofday, emulate_time, emulate_getrusage, emulate_times;
-before_handler emulate_sysinfo, emulate_nanosleep, emulate_clock_nanosleep, emulate_sched_yield;
+before_handler emulate_sysinfo, emulate_uname, emulate_nanosleep, emulate_clock_nanosleep, emulate_sched_yield;
 void write_remaining_time(struct thread *thread);
 enum action park_briefly(struct thread *thread, int64_t timeout_result);
 
@@ -186,10 +195,12 @@ int duplicate_descriptor(struct thread *thread, int descriptor);
 bool stat_descriptor(struct thread *thread, int descriptor, struct stat *status);
 enum action open_for_program(struct thread *thread, int fd, int flags);
 int create_memory_file(const char *name, size_t offset, const char *bytes, size_t size);
+before_handler before_pread, before_readv;
 before_handler before_read, before_write, before_writev, before_receive, before_send, before_blocking_call;
 
 /* proc_files.c */
 bool is_machine_file(const struct stat *status);
+const char *host_name(void);
 before_handler read_machine_file;
 
 /* randomness.c */
@@ -197,12 +208,15 @@ enum random_stream { BYTE_STREAM, SCHEDULE_STREAM, ID_STREAM };
 void seed_randomness(uint64_t seed);
 uint64_t next_random(enum random_stream stream);
 void fill_randomly(struct thread *thread, uint64_t address, uint64_t size);
-before_handler emulate_getrandom;
+bool is_random_device(const struct stat *status);
+before_handler emulate_getrandom, read_random_device;
 
 /* ids.c */
+/** The parent of the first process and of orphans, and the sender of signals from outside. */
+enum { INIT_ID = 1 };
 int assign_virtual_id(pid_t tid);
 int to_virtual_id(pid_t tid);
-before_handler emulate_getpid, emulate_gettid, emulate_getppid, translate_ids;
+before_handler emulate_getpid, emulate_gettid, emulate_getppid, translate_ids, before_call_on_process;
 after_handler return_virtual_id, after_wait;
 pid_t to_real_id(int id);
 
@@ -210,6 +224,7 @@ pid_t to_real_id(int id);
 before_handler before_kill;
 after_handler after_kill;
 void signal_program(int signal);
+void notify_parent(pid_t parent, pid_t child);
 void wake_process_for_signal(pid_t pid, int signal);
 void wake_thread_for_signal(pid_t tid, int signal);
 
@@ -225,7 +240,7 @@ struct timer {
   uint64_t inode;
   /** For a signal timer: the receiver, the signal and its value. A `tid` of 0 means any thread. */
   pid_t pid, tid;
-  int signal;
+  int signal, overrun;
   uint64_t value;
 };
 enum { MAX_TIMERS = 1024 };
@@ -242,7 +257,7 @@ void fire_timers(void);
 /* timer_files.c, timer_signals.c */
 before_handler emulate_timerfd_create, emulate_timerfd_settime, emulate_timerfd_gettime;
 before_handler emulate_alarm, emulate_setitimer, emulate_getitimer;
-before_handler emulate_timer_create, emulate_timer_settime, emulate_timer_gettime, emulate_timer_delete;
+before_handler emulate_timer_create, emulate_timer_settime, emulate_timer_gettime, emulate_timer_getoverrun, emulate_timer_delete;
 
 /* image.c */
 void create_clock(nanoseconds epoch);
@@ -278,6 +293,7 @@ struct buffer {
 };
 char *extend_buffer(struct buffer *buffer, size_t size);
 char *add_record(const char *kind, int connection, int64_t number, size_t size);
+void add_notice(const char *kind, int64_t number, const char *text);
 void create_streams(void);
 void attach_streams(void);
 void add_pending_input(const char *bytes, size_t size);
@@ -288,7 +304,8 @@ before_handler before_stdin_read;
 bool is_stdin(uint64_t inode);
 bool is_stdout(uint64_t inode);
 bool is_stderr(uint64_t inode);
-void unblock_stdout_writer(void);
+void before_stderr_write(void);
+bool unblock_output_writer(void);
 bool collect_stdout(void);
 void add_output(pid_t tid, uint64_t address, uint64_t size);
 void discard_output(void);
@@ -316,7 +333,7 @@ after_handler after_stat;
 
 /* signal_files.c */
 before_handler emulate_signalfd;
-bool queue_to_signalfd(pid_t pid, int signal);
+bool queue_to_signalfd(pid_t pid, int signal, int sender_id);
 
 /* connections.c */
 enum socket_stage { UNUSED, NEW, LISTENING, PENDING, CONNECTING, OPEN, FAILED };
@@ -371,7 +388,7 @@ void write_reply(const char *bytes, size_t size);
 /* cpu_affinity.c */
 /** The id of the simulator's process. */
 extern pid_t simulator_pid;
-before_handler emulate_sched_getaffinity;
+before_handler emulate_sched_getaffinity, emulate_sched_setaffinity, emulate_getcpu;
 void pin_to_simulator_cpu(void);
 
 /* program.c */

@@ -1,0 +1,80 @@
+import { StringDecoder } from 'node:string_decoder';
+import { getSystemErrorName } from 'node:util';
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { ProgramOutput } from './server-program.ts';
+
+/** One of a program's output streams, cut into lines. */
+class LineSplitter {
+  /** Holds back a character that is split between two writes. */
+  readonly #decoder = new StringDecoder();
+  /** Output after the last line break. */
+  #partialLine = '';
+
+  /** Returns the lines that `bytes` complete. */
+  write(bytes: Uint8Array): readonly string[] {
+    const lines = `${this.#partialLine}${this.#decoder.write(bytes)}`.split('\n');
+    this.#partialLine = lines.pop() ?? '';
+    return lines;
+  }
+
+  /** Returns the last line, which has no line break. */
+  end(): string {
+    return `${this.#partialLine}${this.#decoder.end()}`;
+  }
+}
+
+/** Puts into the trace what an external program prints, and what its tracer reports about it. */
+export class ProgramLog {
+  readonly #kernel: Kernel;
+  readonly #stdout = new LineSplitter();
+  readonly #stderr = new LineSplitter();
+  #hangingThread: string | undefined;
+
+  constructor(kernel: Kernel) {
+    this.#kernel = kernel;
+  }
+
+  /** If the program has used up its real time: the thread that was running, with its call and place. */
+  get hangingThread(): string | undefined {
+    return this.#hangingThread;
+  }
+
+  /** Handles a record that is meant for the log. Returns false for any other. */
+  take({ kind, number, bytes }: ProgramOutput): boolean {
+    const kernel = this.#kernel;
+    const readText = (): string => Buffer.from(bytes).toString();
+    switch (kind) {
+      case 'output':
+        this.#printLines((number === 1 ? this.#stdout : this.#stderr).write(bytes));
+        return true;
+      case 'refused':
+        this.#printLines([`is refused the system call ${readText()}: ${getSystemErrorName(-number)}`]);
+        return true;
+      case 'not-simulated':
+        kernel.refuseCall(
+          `the system call ${readText()} is not simulated; configure the program to do without it`,
+        );
+        return true;
+      case 'spin':
+        kernel.recordOnce({
+          kind: 'warned',
+          text: `${kernel.hostName} waits in a busy loop, so its other threads run first: ${readText()}`,
+        });
+        return true;
+      case 'hang':
+        this.#hangingThread = readText();
+        return true;
+      default:
+        return false;
+    }
+  }
+
+  /** Call this when the program has ended. */
+  end(): void {
+    this.#printLines([this.#stdout.end(), this.#stderr.end()]);
+  }
+
+  #printLines(lines: readonly string[]): void {
+    for (const text of lines) if (text.trim() !== '') this.#kernel.record({ kind: 'said', text });
+  }
+}

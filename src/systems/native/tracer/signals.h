@@ -1,0 +1,20 @@
+/** Waiting for signals, their delivery, and processes that they have stopped. */
+#pragma once
+#include <signal.h>
+
+#include "tracer.h"
+
+/** The kernel's internal errors for a call to restart range between these; see include/linux/errno.h. */
+enum { KERNEL_ERESTARTSYS = 512, KERNEL_ERESTART_RESTARTBLOCK = 516 };
+
+/* signal_waits.c */
+before_handler before_sigtimedwait;
+after_handler after_sigtimedwait;
+bool awaits_signal(struct thread *thread, int signal);
+void interrupt_call(struct thread *thread);
+void prepare_delivery(struct thread *thread, bool is_restartable);
+void translate_signal_info(siginfo_t *info);
+
+/* job_control.c */
+void apply_job_signal(pid_t pid, int signal);
+bool report_job_change(struct thread *parent, int64_t *result);

@@ -1,0 +1,135 @@
+/**
+ * Threads that run on without a system call. One that waits in a loop for another thread to change memory would
+ * wait forever, since no other runs meanwhile.
+ *
+ * Real time decides when the tracer looks at a thread, so looking must not change the run. A thread counts as
+ * spinning only if all its registers repeat exactly. Then every round of the loop is the same, and the thread is
+ * parked at a fixed point of it. Any other thread just goes on.
+ */
+#include "spins.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/ptrace.h>
+#include <sys/wait.h>
+#include <time.h>
+
+#include "call_policy.h"
+
+enum { MAX_LOOP_INSTRUCTIONS = 512 };
+/** A counter that stays in memory shows only in the flags, of which one changes at least every 16 rounds. */
+enum { CONFIRMING_ROUNDS = 17 };
+
+struct processor_state {
+  struct registers general;
+  struct user_fpregs_struct floating;
+};
+
+static void read_state(const struct thread *thread, struct processor_state *state) {
+  // The resume flag tells how the thread was stopped, not what it has computed.
+  const uint64_t resume_flag = 1 << 16;
+  ptrace(PTRACE_GETREGS, thread->tid, 0, &state->general);
+  ptrace(PTRACE_GETFPREGS, thread->tid, 0, &state->floating);
+  state->general.eflags &= ~resume_flag;
+}
+
+static int await_stop(const struct thread *thread) {
+  int status = 0;
+  while (waitpid(thread->tid, &status, __WALL) < 0 && errno == EINTR) continue;
+  return status;
+}
+
+/** Executes one instruction and updates `state`. Returns SPINS if the loop may go on, else as `examine_loop`. */
+static int step(const struct thread *thread, struct processor_state *state) {
+  const uint16_t syscall_instruction = 0x050f;
+  uint16_t instruction;
+  if (!read_memory(thread->tid, state->general.rip, &instruction, sizeof instruction)) return COMPUTES;
+  if (instruction == syscall_instruction) return COMPUTES;
+  ptrace(PTRACE_SINGLESTEP, thread->tid, 0, 0);
+  const int status = await_stop(thread);
+  if (!WIFSTOPPED(status) || status >> 8 != SIGTRAP) return status;
+  read_state(thread, state);
+  return SPINS;
+}
+
+/**
+ * Single-steps a thread that is stopped outside a system call. Returns SPINS, COMPUTES, or the wait(2) status of
+ * a stop that the caller has to handle.
+ */
+int examine_loop(struct thread *thread) {
+  static struct processor_state loop[MAX_LOOP_INSTRUCTIONS];
+  struct processor_state state;
+  int length = 0, least = 0, outcome;
+  read_state(thread, &state);
+  if (state.general.number != (uint64_t)NO_CALL) return COMPUTES;
+  do {
+    if (length == MAX_LOOP_INSTRUCTIONS) return COMPUTES;
+    loop[length] = state;
+    if (memcmp(&state, &loop[least], sizeof state) < 0) least = length;
+    length++;
+    if ((outcome = step(thread, &state)) != SPINS) return outcome;
+  } while (memcmp(&state, &loop[0], sizeof state) != 0);
+  // Ends at the least state, which does not depend on where the thread was interrupted.
+  for (int i = 1; i <= CONFIRMING_ROUNDS * length + least; i++) {
+    if ((outcome = step(thread, &state)) != SPINS) return outcome;
+    if (memcmp(&state, &loop[i % length], sizeof state) != 0) return COMPUTES;
+  }
+  return SPINS;
+}
+
+/** Formats an address of code as the name of its file and an offset in that; see proc_pid_maps(5). */
+static void format_place(const struct thread *thread, uint64_t address, char *text, size_t capacity) {
+  char path[64], line[512];
+  snprintf(text, capacity, "0x%lx", address);
+  snprintf(path, sizeof path, "/proc/%d/maps", thread->tid);
+  FILE *maps = fopen(path, "re");
+  if (maps == NULL) return;
+  while (fgets(line, sizeof line, maps) != NULL) {
+    uint64_t start, end, offset;
+    const char *name = strrchr(line, '/');
+    if (name == NULL || sscanf(line, "%lx-%lx %*s %lx", &start, &end, &offset) != 3) continue;
+    if (start <= address && address < end)
+      snprintf(text, capacity, "%.*s+0x%lx", (int)strcspn(name + 1, "\n"), name + 1, address - start + offset);
+  }
+  fclose(maps);
+}
+
+/** Tells the simulator where a stopped thread is: `thread 8388609 (worker) at libc.so.6+0x85f16`. */
+static void report_place(const char *kind, const struct thread *thread) {
+  char path[64], name[32] = "", place[128], text[256];
+  struct registers registers = { 0 };
+  snprintf(path, sizeof path, "/proc/%d/comm", thread->tid);
+  FILE *file = fopen(path, "re");
+  if (file != NULL) {
+    if (fscanf(file, "%31[^\n]", name) != 1) name[0] = 0;
+    fclose(file);
+  }
+  if (ptrace(PTRACE_GETREGS, thread->tid, 0, &registers) != 0) return;
+  format_place(thread, registers.rip, place, sizeof place);
+  const bool is_in_call = registers.number != (uint64_t)NO_CALL;
+  snprintf(text, sizeof text, "thread %d (%s) %s%s at %s", thread->virtual_id, name,
+           is_in_call ? "in the system call " : "outside any system call", is_in_call ? format_call(registers.number) : "", place);
+  add_notice(kind, 0, text);
+}
+
+/** Parks a thread for which `examine_loop` returned SPINS, until another thread has done something. */
+enum action park_spinning_thread(struct thread *thread) {
+  static bool was_reported;
+  if (!was_reported) report_place("spin", thread);
+  was_reported = true;
+  thread->is_spinning = true;
+  thread->may_block = false;
+  return park_and_retry(thread);
+}
+
+/** Says what the running thread is doing when the step has used up its time. Leaves the thread stopped. */
+void report_hang(struct thread *thread) {
+  if (!has_network() || thread->tid == 0 || thread->state != RUNNING) return;
+  // The wait is bounded, since a thread in uninterruptible sleep does not stop.
+  const struct timespec pause = { 0, 10 * MILLISECOND };
+  ptrace(PTRACE_INTERRUPT, thread->tid, 0, 0);
+  for (int i = 0; i < 200 && waitpid(thread->tid, NULL, __WALL | WNOHANG) == 0; i++) nanosleep(&pause, NULL);
+  report_place("hang", thread);
+}
