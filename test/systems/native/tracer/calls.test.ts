@@ -3,11 +3,12 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
-import { loadTestcase } from '../../../../src/runner/open/load.ts';
+import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
+import { judgeRun } from '../../../../src/runner/run/judge-run.ts';
 import { lastLines } from '../../../../src/systems/native/program-runner.ts';
 import { TracedServer } from '../../../../src/systems/native/traced-server.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
-import { runPrograms } from '../../node/run-programs.ts';
+import { loadPrograms, runPrograms } from '../../node/run-programs.ts';
 import { compile, planServer, runUntil, startTraced, tracer } from './record-program.ts';
 import { traced } from './traced.ts';
 
@@ -69,14 +70,17 @@ traced('each refused call is in the trace once', CC, async (t) => {
   ]);
 });
 
-traced('only a refusal that Linux would not give makes a run undecided', CC, (t) => {
+traced('only a refusal that Linux would not give makes a run undecided', CC, async (t) => {
   const judge = (name: string) => {
-    const file = join(temporaryFolder(t), 'run.json');
-    const services = { probe: { command: machine(name).join(' ') } };
-    writeFileSync(file, JSON.stringify({ title: name, services, end: 100 }));
-    return file;
+    const services = { probe: { command: machine(name).join(' ') }, app: { file: 'app.mjs' } };
+    const app = "import { always } from 'orrery-sim'; always('ran', true);";
+    const scenario = loadPrograms(t, { app }, { services, end: 100 });
+    return runInMacrotask(() => judgeRun(scenario));
   };
-  JUDGE
+  t.not((await judge('refused')).met, 'undecided');
+  const { met, rows } = await judge('queue');
+  t.is(met, 'undecided');
+  t.regex(rows.find(({ checker }) => checker === 'fully-simulated')?.seen ?? '', /system call msgctl is not/);
 });
 
 traced('a program is told the name of its host', 'uname', async (t) => {
