@@ -18,11 +18,11 @@ const watcher = { client: { file: 'watcher.js', start: 50 } };
 const HOSTS = {
   store: {
     names: ['n1', 'n2'],
-    fields: { cluster: { nodes: 4 }, workload: { operations: 200, start: 150, think: 5 } },
+    fields: { cluster: { nodes: 4 }, settings: { agreedRing: true }, workload: { operations: 200, start: 150, think: 5 } },
   },
   protocol: { names: ['n1', 'n2'], fields: { protocol: 'protocol.js', cluster: { nodes: 2 } } },
   maelstrom: {
-    names: ['n0', 'n1'],
+    names: ['n1', 'n0'],
     fields: { protocol: { command: 'perl maelstrom.pl', speaks: 'maelstrom' }, cluster: { nodes: 2 } },
   },
   file: {
@@ -73,13 +73,15 @@ function listFaults([a, b]: readonly string[]): Readonly<
     'disk, stall': alone({ disk: { host: a, stall: true } }),
     'disk, full': alone({ disk: { host: a, full: true } }),
     'disk, torn': beforeCrash({ torn: true }, [{ at: 250, disk: { host: a, slow: 40 } }]),
+    'disk, eio': alone({ disk: { host: a, eio: true } }),
+    'disk, spikes': alone({ disk: { host: a, spikes: true } }),
     'disk, rot': beforeCrash({ rot: '1/2' }),
     leave: once({ leave: a }),
     dismiss: once({ dismiss: a }),
     change: [
       [
         { at: 300, leave: a },
-        { at: 302, change: 'cancel' },
+        { at: 305, change: 'cancel' },
       ],
       [{ at: 300, leave: a }],
     ],
@@ -116,10 +118,11 @@ function listFaults([a, b]: readonly string[]): Readonly<
 }
 
 const RING = ['leave', 'dismiss', 'change'];
+const FILE_CALLS = ['disk, eio', 'disk, spikes'];
 const DISK = Object.keys(listFaults([])).filter((name) => /^disk|older|copied/.test(name));
 const REFUSED = {
-  store: ['kill', 'signal'],
-  protocol: ['kill', 'signal', ...RING],
+  store: ['kill', 'signal', ...FILE_CALLS],
+  protocol: ['kill', 'signal', ...RING, ...FILE_CALLS],
   maelstrom: ['kill', 'signal', ...RING, ...DISK],
   file: ['join', ...RING],
   redis: ['join', ...RING, ...DISK],
@@ -170,7 +173,10 @@ for (const [kind, { names, fields }] of Object.entries(HOSTS)) {
   test.serial(
     `${kind}: each fault has an effect or is refused${isSkipped ? ' (SKIPPED, no tracer or no perl)' : ''}`,
     async (t) => {
-      if (isSkipped) return t.pass();
+      if (isSkipped) {
+        t.pass();
+        return;
+      }
       const program = {};
       const undisturbed = await observe(fields, [], program);
       t.is(await observe(fields, [], program), undisturbed);

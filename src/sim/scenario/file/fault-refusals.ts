@@ -44,6 +44,11 @@ export function findRefusal(file: ScenarioFile, entry: FaultEntry): Refusal | un
         }
       );
     case 'disk':
+      if (services === undefined && (entry.disk.eio ?? entry.disk.spikes) !== undefined)
+        return {
+          problem: 'eio and spikes affect file calls, which only services make',
+          allowed: 'another fault of the disk',
+        };
       return findHostWithoutDisk(file, entry.disk.host);
     case 'crash':
     case 'restart': {
