@@ -220,7 +220,8 @@ void install_filter(void) {
   emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr), 0, 0);
   emit(BPF_JMP | BPF_JGE | BPF_K, x32_syscall_bit, 0, 1);
   emit(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS, 0, 0);
-  add_output_rule();
+  // A server's writes keep their order in the trace, also where a shell has made standard error its output.
+  if (!has_network()) add_output_rule();
   add_socket_rule();
   // One rule for each range of calls with the same action. The tracer refuses all beyond the last range.
   for (uint32_t call = 0; call < CALL_TABLE_SIZE; call++) {
