@@ -4,7 +4,10 @@ import { compile, runUntil, startTraced } from './record-program.ts';
 import { traced } from './traced.ts';
 
 traced('programs on processes, signals, timers and ids print the same as on Linux', 'cc --version', (t) => {
-  const program = join(compile('sh', '-c', 'cc -w -o "$OUT/processes" processes.c -pthread -lrt'), 'processes');
+  const program = join(
+    compile('sh', '-c', 'cc -w -o "$OUT/processes" processes.c -pthread -lrt'),
+    'processes',
+  );
   const runOnLinux = (...args: readonly string[]): readonly string[] =>
     execFileSync(program, args, { encoding: 'utf8', timeout: 60_000 }).split('\n').slice(0, -1);
   const names = runOnLinux();
