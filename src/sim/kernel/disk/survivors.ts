@@ -79,7 +79,7 @@ function drawCount(most: number, dice: Dice): number {
   return most === 0 ? 0 : dice.pick([0, most, drawBelow(most + 1, dice)]);
 }
 
-const MAX_BOUND = 2 ** 21;
+const MAX_BOUND = 1 << 21;
 
 /** Like `dice.below`, for any bound. Above `MAX_BOUND` it draws in steps. */
 function drawBelow(bound: number, dice: Dice): number {

@@ -10,7 +10,7 @@ static int resolve_private(struct thread *thread, int folder, uint64_t address, 
   return error != 0 || place->is_descriptor ? error : make_private(place);
 }
 
-/** fchmodat2(folder, path, mode, flags) */
+/** fchmodat(folder, path, mode) */
 enum action emulate_chmod(struct thread *thread) {
   const struct arguments call = get_arguments(thread);
   struct place place;
