@@ -34,8 +34,8 @@ export const lockCommand = defineCommand({
         array: true,
         describe: 'command, after --; it gets ORRERY_LOCK_TOKEN',
       })
-      .option('ttl', textFlagWithDefault('how long the lock outlives a holder that dies', '10s'))
-      .option('wait', textFlag('how long to wait for the lock, such as 30s, or 0', 'without limit'))
+      .option('ttl', textFlagWithDefault('time that the lock outlives a holder that dies', '10s'))
+      .option('wait', textFlag('time to wait for the lock, such as 30s, or 0', 'without limit'))
       .option('holder', textFlag('name that others see', 'host and process ID'))
       .option('value', textFlag('value that others see, as JSON or plain text'))
       .epilogue(
