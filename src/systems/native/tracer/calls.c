@@ -2,7 +2,7 @@
  * The tables of intercepted and stubbed system calls, and the seccomp filter that is built from them. All
  * other calls go straight to the kernel.
  */
-#include "tracer.h"
+#include "sockets.h"
 
 #include <errno.h>
 #include <linux/audit.h>

@@ -3,7 +3,7 @@
  * socket pair, and the tracer holds the other end. Reads, writes and polls therefore work unchanged, and no
  * packet can leave the machine. connections.c moves the data.
  */
-#include "tracer.h"
+#include "sockets.h"
 
 #include <arpa/inet.h>
 #include <errno.h>

@@ -301,8 +301,7 @@ after_handler after_socket, after_accept;
 
 /* virtual_paths.c */
 void create_virtual_files(const char *hosts);
-before_handler before_open, before_unlink, before_chmod, before_unix_bind, before_unix_connect;
-after_handler after_bind;
+before_handler before_open, before_unlink, before_chmod;
 
 /* segments.c */
 before_handler before_shmget;

@@ -3,7 +3,7 @@
  * /etc/passwd, shared memory in /dev/shm, and Unix sockets. Files are backed by memory, and sockets get abstract
  * addresses. So concurrent runs cannot interfere with each other or with real servers, and leave nothing behind.
  */
-#include "tracer.h"
+#include "sockets.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -22,9 +22,6 @@ static struct {
   char path[MAX_PATH_SIZE];
   /** The memory file with the content, or NO_FD for a socket. */
   int fd;
-  /** For a socket: its real, abstract address (NUL and five hex digits; see unix(7)), and its length. */
-  char abstract_address[8];
-  socklen_t abstract_size;
 } virtual_paths[MAX_VIRTUAL_PATHS];
 
 /** Returns the slot of a path, or -1. The empty path finds a free slot. */
@@ -88,6 +85,7 @@ enum action before_open(struct thread *thread) {
 /** unlink(path) */
 enum action before_unlink(struct thread *thread) {
   const char *path = read_path(thread, thread->call.arg1);
+  if (unlink_unix_socket(path)) return finish_call(thread, 0);
   int slot = path[0] == 0 ? -1 : find_virtual_path(path);
   if (slot < 0) return must_be_virtual(path) ? finish_call(thread, -ENOENT) : CONTINUE;
   if (virtual_paths[slot].fd != NO_FD) close(virtual_paths[slot].fd);
@@ -98,53 +96,6 @@ enum action before_unlink(struct thread *thread) {
 /** chmod(path, mode): succeeds without effect for a path in `virtual_paths`. */
 enum action before_chmod(struct thread *thread) {
   const char *path = read_path(thread, thread->call.arg1);
+  if (is_unix_socket_path(path)) return finish_call(thread, 0);
   return path[0] == 0 || find_virtual_path(path) < 0 ? CONTINUE : finish_call(thread, 0);
-}
-
-/** Reads the (address, length) arguments of bind or connect. Returns false unless the address is AF_UNIX. */
-static bool read_unix_address(struct thread *thread, struct sockaddr_un *address) {
-  size_t size = thread->call.arg3 < sizeof *address ? thread->call.arg3 : sizeof *address - 1;
-  memset(address, 0, sizeof *address);
-  return read_memory(thread->tid, thread->call.arg2, address, size) && address->sun_family == AF_UNIX;
-}
-
-/**
- * bind(socket, address, length): drops the path, so that the kernel picks a unique abstract address
- * ("Autobind feature" in unix(7)). `after_bind` then maps the path to that address.
- */
-enum action before_unix_bind(struct thread *thread) {
-  struct sockaddr_un address;
-  if (!read_unix_address(thread, &address)) return finish_call(thread, -EINVAL);
-  if (address.sun_path[0] != 0 && find_virtual_path(address.sun_path) >= 0) return finish_call(thread, -EADDRINUSE);
-  struct registers call = thread->call;
-  call.arg3 = sizeof address.sun_family;
-  return run_modified_call(thread, &call);
-}
-
-enum action after_bind(struct thread *thread, int64_t result) {
-  struct sockaddr_un address, chosen;
-  socklen_t size = sizeof chosen;
-  if (result != 0 || !read_unix_address(thread, &address) || address.sun_path[0] == 0)
-    return finish_call(thread, result);
-  int fd = duplicate_descriptor(thread, (int)thread->call.arg1);
-  int slot = add_virtual_path(address.sun_path, NO_FD);
-  if (slot < 0 || getsockname(fd, (struct sockaddr *)&chosen, &size) != 0) end_program("network-failed", errno);
-  close(fd);
-  virtual_paths[slot].abstract_size = size - sizeof chosen.sun_family;
-  memcpy(virtual_paths[slot].abstract_address, chosen.sun_path, virtual_paths[slot].abstract_size);
-  return finish_call(thread, result);
-}
-
-/** connect(socket, address, length): replaces the path with the abstract address that it maps to. */
-enum action before_unix_connect(struct thread *thread) {
-  struct sockaddr_un address;
-  if (!read_unix_address(thread, &address) || address.sun_path[0] == 0) return finish_call(thread, -ECONNREFUSED);
-  int slot = find_virtual_path(address.sun_path);
-  if (slot < 0 || virtual_paths[slot].fd != NO_FD) return finish_call(thread, slot < 0 ? -ENOENT : -ECONNREFUSED);
-  memcpy(address.sun_path, virtual_paths[slot].abstract_address, virtual_paths[slot].abstract_size);
-  struct registers call = thread->call;
-  call.arg2 = scratch_address(thread);
-  call.arg3 = sizeof address.sun_family + virtual_paths[slot].abstract_size;
-  write_memory(thread->tid, call.arg2, &address, call.arg3);
-  return run_modified_call(thread, &call);
 }
