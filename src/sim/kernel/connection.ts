@@ -45,6 +45,8 @@ export class Connection {
   onChange: (isMoreComing: boolean) => void = () => {};
   /** The time of the latest segment from the peer. */
   receivedAt: number;
+  /** How long data or probes may go unanswered, in place of a number of attempts. Source: tcp(7), TCP_USER_TIMEOUT. */
+  userTimeoutMs: number | undefined;
   readonly #machine: Machine;
   #mustAcknowledge = false;
   /** The end of the window that the peer was last told of. */
@@ -53,6 +55,8 @@ export class Connection {
   #backoffCount = 0;
   #unansweredCount = 0;
   #duplicateAckCount = 0;
+  /** When the wait for the current acknowledgement began. */
+  #waitingSince = 0;
   /** After a loss: what had been sent by then. Until that is acknowledged, each gap is repaired at once. */
   #recoveryEnd = 0;
   #stopRetryTimer: (() => void) | undefined;
@@ -144,7 +148,11 @@ export class Connection {
       const remainingMs = this.receivedAt + keepAlive.idleMs - this.#machine.now;
       if (remainingMs > 0) return this.#waitToProbe(keepAlive, remainingMs, 0);
       const unansweredCount = this.receivedAt >= startedAt ? 0 : sentProbeCount;
-      if (unansweredCount >= keepAlive.probes) {
+      const isDead =
+        this.userTimeoutMs === undefined
+          ? unansweredCount >= keepAlive.probes
+          : unansweredCount > 0 && this.#machine.now - this.receivedAt >= this.userTimeoutMs;
+      if (isDead) {
         this.#send('reset');
         return this.#fail('ETIMEDOUT');
       }
@@ -178,17 +186,25 @@ export class Connection {
   #startRetryTimer(): void {
     const { firstDelayMs } =
       this.isOpen || this.output.oldestInFlight?.kind !== 'open' ? DATA_RETRIES : OPENING_RETRIES;
+    if (this.#backoffCount === 0) this.#waitingSince = this.#machine.now;
     const delayMs = Math.min(
       firstDelayMs << Math.min(this.#backoffCount, DATA_RETRIES.attempts),
       MAX_RETRY_DELAY_MS,
+      this.#remainingUserTimeMs ?? MAX_RETRY_DELAY_MS,
     );
     this.#stopRetryTimer = this.#machine.startTimer(delayMs, () => this.#retry());
+  }
+
+  get #remainingUserTimeMs(): number | undefined {
+    return this.userTimeoutMs && Math.max(0, this.#waitingSince + this.userTimeoutMs - this.#machine.now);
   }
 
   #retry(): void {
     this.#backoffCount += 1;
     this.#unansweredCount += 1;
-    if (this.#unansweredCount >= (this.isOpen ? DATA_RETRIES : OPENING_RETRIES).attempts)
+    const { attempts } = this.isOpen ? DATA_RETRIES : OPENING_RETRIES;
+    const remainingMs = this.#remainingUserTimeMs;
+    if (remainingMs === undefined ? this.#unansweredCount >= attempts : remainingMs === 0)
       return this.#fail('ETIMEDOUT');
     const { oldestInFlight } = this.output;
     // With nothing in flight the peer's window is closed. The update that reopens it may get lost, so ask.

@@ -14,6 +14,8 @@ export interface ListenOptions {
   readonly address?: string | undefined;
   /** How many connections, besides one, may wait to be accepted. Source: listen(2). */
   readonly backlog?: number | undefined;
+  /** Counts the connections that `onAccept` has got, but that still take up room in the backlog. */
+  readonly countHeld?: () => number;
   /** Lets several listeners with this option share the port. Source: socket(7), SO_REUSEPORT. */
   readonly reusePort?: boolean | undefined;
 }
@@ -158,7 +160,8 @@ export class TcpStack {
 
   #answer(listener: ListenerState, identity: ConnectionIdentity, open: Segment): void {
     // With a full backlog Linux ignores the request, and the client repeats it.
-    if (listener.waiting.length > Math.min(listener.backlog ?? MAX_BACKLOG, MAX_BACKLOG)) return;
+    const waitingCount = listener.waiting.length + (listener.countHeld?.() ?? 0);
+    if (waitingCount > Math.min(listener.backlog ?? MAX_BACKLOG, MAX_BACKLOG)) return;
     const connection = this.#addConnection(identity, open);
     connection.onChange = () => {
       if (!connection.isOpen) return;

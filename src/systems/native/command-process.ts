@@ -8,6 +8,7 @@ import type { RunningProgram } from '../../sim/kernel/program.ts';
 import type { TcpSocket } from '../../sim/kernel/tcp-socket.ts';
 import type { Listener } from '../../sim/kernel/tcp-stack.ts';
 import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
+import { ProgramUdpPorts } from './program-udp-ports.ts';
 import type {
   ProgramInput,
   ProgramOutput,
@@ -28,6 +29,8 @@ interface ProgramSocket {
   readonly connection: TcpSocket;
   unsentBytes: number;
   isPaused: boolean;
+  /** Until the program accepts the connection: the ids of all that wait at its listener. */
+  readonly backlog: Set<number> | undefined;
 }
 
 /**
@@ -40,7 +43,9 @@ export class CommandProcess implements RunningProgram {
   readonly #process: KernelProcess;
   readonly #program: ServerProgram;
   readonly #sockets = new Map<number, ProgramSocket>();
-  readonly #listeners = new Map<number, Listener>();
+  /** By address and port, as in `0.0.0.0:80`. */
+  readonly #listeners = new Map<string, Listener>();
+  readonly #udpPorts: ProgramUdpPorts;
   /** The last signal that the program was sent. Once it has got one, it may end in any way. */
   #lastSignal: SignalName | undefined;
   /** How far the program's time of day is ahead of its monotonic clock. */
@@ -61,6 +66,9 @@ export class CommandProcess implements RunningProgram {
   constructor(kernel: Kernel, process: KernelProcess, startServer: StartServer, hostKey: object) {
     this.#kernel = kernel;
     this.#process = process;
+    this.#udpPorts = new ProgramUdpPorts(kernel, process, ({ kind, connection, number, bytes }) =>
+      this.#sendInput(kind, connection, number, bytes),
+    );
     this.#program = startServer(prepareServer(kernel, hostKey));
     this.#runSoon();
   }
@@ -131,9 +139,16 @@ export class CommandProcess implements RunningProgram {
   }
 
   #handleOutput({ kind, connection: id, number, bytes }: ProgramOutput): void {
-    if (kind === 'listen') this.#listen(number, Buffer.from(bytes).toString());
-    else if (kind === 'unlisten') this.#listeners.get(/* port */ number)?.close();
-    else if (kind === 'connect') this.#connect(id, Buffer.from(bytes).toString(), /* port */ number);
+    if (kind === 'listen') this.#listen(number, toText(bytes));
+    else if (kind === 'unlisten') this.#unlisten(`${toText(bytes)}:${number}`);
+    else if (kind === 'accepted') this.#sockets.get(id)?.backlog?.delete(id);
+    else if (kind === 'connect') this.#connect(id, toText(bytes), /* port */ number);
+    else if (kind === 'timeouts') this.#setTimeouts(id, number, toText(bytes));
+    else if (kind === 'bind') this.#udpPorts.bind(number, toText(bytes));
+    else if (kind === 'unbind') this.#udpPorts.unbind(number);
+    else if (kind === 'datagram') this.#udpPorts.send(id, number, toText(bytes));
+    else if (kind === 'warning')
+      this.#kernel.recordOnce({ kind: 'warned', text: `${this.#kernel.hostName} ${toText(bytes)}` });
     else if (kind === 'output') this.#logOutputLines(this.#outputDecoder.write(bytes));
     else if (kind === 'data') this.#write(id, bytes);
     else if (kind === 'full') this.#setPaused(id, number === 1);
@@ -143,18 +158,36 @@ export class CommandProcess implements RunningProgram {
     else this.#sockets.get(id)?.connection.end();
   }
 
-  #listen(port: number, address: string): void {
-    const listener = this.#kernel.tcp.listen(this.#process, { port, address }, (socket) =>
-      this.#accept(socket),
-    );
-    if (listener !== undefined) this.#listeners.set(port, listener);
+  /** Sockets that share an address and a port have one listener, with the backlog of the first. */
+  #listen(port: number, addressAndBacklog: string): void {
+    const [address, backlog] = addressAndBacklog.split(' ');
+    const key = `${address}:${port}`;
+    if (this.#listeners.has(key)) return;
+    const waiting = new Set<number>();
+    // The tracer has checked for conflicts.
+    const options = { port, address, backlog: Number(backlog), reusePort: true, countHeld: () => waiting.size };
+    const listener = this.#kernel.tcp.listen(this.#process, options, (socket) => this.#accept(socket, waiting));
+    if (listener !== undefined) this.#listeners.set(key, listener);
+  }
+
+  #unlisten(key: string): void {
+    this.#listeners.get(key)?.close();
+    this.#listeners.delete(key);
+  }
+
+  #setTimeouts(id: number, userTimeoutMs: number, keepAlive: string): void {
+    const socket = this.#sockets.get(id)?.connection;
+    if (socket === undefined) return;
+    const [idle = 0, interval = 0, probes = 0] = keepAlive.split(' ').map(Number);
+    socket.connection.userTimeoutMs = userTimeoutMs === 0 ? undefined : userTimeoutMs;
+    socket.setKeepAlive(idle === 0 ? undefined : { idleMs: idle * 1000, intervalMs: interval * 1000, probes });
   }
 
   #write(id: number, bytes: Uint8Array): void {
     const socket = this.#sockets.get(id);
     if (socket === undefined) return;
     socket.unsentBytes += bytes.length;
-    socket.connection.write(Buffer.from(bytes).toString('latin1'), () =>
+    socket.connection.write(toText(bytes), () =>
       this.#handleSent(id, socket, bytes.length),
     );
   }
@@ -170,6 +203,7 @@ export class CommandProcess implements RunningProgram {
   #removeSocket(id: number): TcpSocket | undefined {
     const socket = this.#sockets.get(id);
     this.#sockets.delete(id);
+    socket?.backlog?.delete(id);
     return socket?.connection;
   }
 
@@ -186,11 +220,12 @@ export class CommandProcess implements RunningProgram {
     this.#runSoon();
   }
 
-  #accept(connection: TcpSocket): void {
+  #accept(connection: TcpSocket, backlog: Set<number>): void {
     const id = this.#nextAcceptedId;
     this.#nextAcceptedId += 2;
-    this.#register(id, connection);
-    const peer = `${this.#getPeerAddress(connection)} ${connection.remotePort}\n`;
+    backlog.add(id);
+    this.#register(id, connection, backlog);
+    const peer = `${this.#getPeerAddress(connection)} ${connection.remotePort} ${connection.localAddress}\n`;
     this.#sendInput('accept', id, connection.localPort, Buffer.from(peer));
   }
 
@@ -215,8 +250,8 @@ export class CommandProcess implements RunningProgram {
     else this.#register(id, this.#kernel.tcp.connect(this.#process, route, port));
   }
 
-  #register(id: number, connection: TcpSocket): void {
-    const socket: ProgramSocket = { connection, unsentBytes: 0, isPaused: false };
+  #register(id: number, connection: TcpSocket, backlog?: Set<number>): void {
+    const socket: ProgramSocket = { connection, unsentBytes: 0, isPaused: false, backlog };
     this.#sockets.set(id, socket);
     // The tracer has told the program that its write succeeded.
     connection.keepsPendingWrites = true;
@@ -243,6 +278,11 @@ export class CommandProcess implements RunningProgram {
     this.#partialLine = lines.pop() ?? '';
     for (const line of lines) if (line.trim() !== '') this.#note(line);
   }
+}
+
+/** The kernel keeps bytes in strings, one in each character. */
+function toText(bytes: Uint8Array): string {
+  return Buffer.from(bytes).toString('latin1');
 }
 
 /**

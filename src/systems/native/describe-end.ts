@@ -28,7 +28,7 @@ export function describeEnd({ kind, detail }: TracerReply, { command, limits }: 
     case 'timer-limit':
       return `more than ${detail} timers`;
     case 'network-failed':
-      return `it could not be given a simulated network (error ${detail}): allow pidfd_getfd for this user or container, which needs Linux 5.6`;
+      return `its tracer could not set up Unix sockets (error ${detail}): allow them for this user or container, and check ulimit -n`;
     case 'ptrace-failed':
       return `it could not be traced (error ${detail}): allow ptrace for this user or container`;
     case 'memory-file-failed':

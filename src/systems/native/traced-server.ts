@@ -1,29 +1,14 @@
 import { describeEnd } from './describe-end.ts';
 import type { NetworkedPlan } from './program-plan.ts';
+import type { ProgramInput, ProgramOutput } from './server-program.ts';
 import { startTracer } from './start-tracer.ts';
 import type { TracerPipes, TracerReply } from './tracer-pipes.ts';
 
-/** An event on a server's socket. `tracer/connections.c` defines `number` and `bytes` for each kind. */
-export interface NetworkRecord<Kind extends string> {
-  readonly kind: Kind;
-  readonly connection: number;
-  /** A port, errno, byte count or flag, depending on `kind`. */
-  readonly number: number;
-  readonly bytes: Uint8Array;
-}
-
-/** `open` completes a connect, and `sent` reports how many bytes the network has taken. */
-export type ToProgramRecord = NetworkRecord<
-  'accept' | 'open' | 'data' | 'end' | 'reset' | 'sent' | 'signal' | 'clock'
->;
-/** `full` reports whether received data is backing up, and `output` carries standard output. */
-export type FromProgramRecord = NetworkRecord<
-  'listen' | 'unlisten' | 'connect' | 'data' | 'end' | 'reset' | 'full' | 'output'
->;
+export type ToProgramRecord = ProgramInput;
 
 /** The result of one step, in which a server runs until it blocks. */
 export interface ServerStep {
-  readonly records: readonly FromProgramRecord[];
+  readonly records: readonly ProgramOutput[];
   /** The virtual time at which it must run next; undefined if it waits for the network or has ended. */
   readonly wakeAt: number | undefined;
   /** Set once the server has ended: a message such as `exit status 1`. */
@@ -60,7 +45,8 @@ export class TracedServer {
     this.#hasStarted = true;
     if (startupReply !== undefined && startupReply.kind !== 'wait') return this.#finish(startupReply);
     tracer.sendRequest(now, Buffer.concat(records.map(formatRecord)));
-    const reply = tracer.read();
+    const next = tracer.read();
+    const reply = startupReply ? { ...next, output: Buffer.concat([startupReply.output, next.output]) } : next;
     // With `wait`, `detail` is the wake time, or -1. Any other kind says how the program ended.
     if (reply.kind !== 'wait') return this.#finish(reply);
     return { records: parseRecords(reply.output), wakeAt: reply.detail < 0 ? undefined : reply.detail };
@@ -83,14 +69,14 @@ function formatRecord({ kind, connection, number, bytes }: ToProgramRecord): Buf
   return Buffer.concat([Buffer.from(`${kind} ${connection} ${number} ${bytes.length}\n`), bytes]);
 }
 
-function parseRecords(output: Buffer): readonly FromProgramRecord[] {
-  const records: FromProgramRecord[] = [];
+function parseRecords(output: Buffer): readonly ProgramOutput[] {
+  const records: ProgramOutput[] = [];
   for (let offset = 0; offset < output.length; ) {
     const headerEnd = output.indexOf('\n', offset);
     const [kind, connection, number, size] = output.toString('latin1', offset, headerEnd).split(' ');
     offset = headerEnd + 1 + Number(size);
     records.push({
-      kind: kind as FromProgramRecord['kind'],
+      kind: kind as ProgramOutput['kind'],
       connection: Number(connection),
       number: Number(number),
       bytes: output.subarray(headerEnd + 1, offset),

@@ -5,6 +5,7 @@
 #include "sockets.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <linux/audit.h>
 #include <linux/filter.h>
 #include <linux/seccomp.h>
@@ -78,11 +79,13 @@ const struct call_handlers calls[CALL_TABLE_SIZE] = {
   [SYS_read] = { before_read },
   [SYS_write] = { before_write },
   [SYS_writev] = { before_writev },
-  [SYS_readv] = { before_receive },
-  [SYS_recvfrom] = { before_receive },
-  [SYS_recvmsg] = { before_receive },
-  [SYS_sendto] = { before_send },
-  [SYS_sendmsg] = { before_send },
+  [SYS_readv] = { before_readv },
+  [SYS_recvfrom] = { before_socket_receive },
+  [SYS_recvmsg] = { before_socket_receive },
+  [SYS_recvmmsg] = { before_socket_receive, restore_arguments },
+  [SYS_sendto] = { before_socket_send, after_socket_send },
+  [SYS_sendmsg] = { before_socket_send, after_socket_send },
+  [SYS_sendmmsg] = { before_socket_send, after_socket_send },
   [SYS_accept] = { before_accept, after_accept },
   [SYS_accept4] = { before_accept, after_accept },
   [SYS_flock] = { before_blocking_call },
@@ -93,10 +96,16 @@ const struct call_handlers calls[CALL_TABLE_SIZE] = {
   [SYS_bind] = { before_bind, after_bind, SERVERS_ONLY },
   [SYS_listen] = { before_listen, SERVERS_ONLY },
   [SYS_connect] = { before_connect, restore_arguments, SERVERS_ONLY },
-  [SYS_getsockname] = { before_getsockname, SERVERS_ONLY },
-  [SYS_getpeername] = { before_getpeername, SERVERS_ONLY },
+  [SYS_getsockname] = { before_socket_name, SERVERS_ONLY },
+  [SYS_getpeername] = { before_socket_name, SERVERS_ONLY },
   [SYS_getsockopt] = { before_getsockopt, SERVERS_ONLY },
   [SYS_setsockopt] = { before_setsockopt, SERVERS_ONLY },
+  [SYS_socketpair] = { before_socketpair },
+  [SYS_epoll_create] = { before_epoll_create },
+  [SYS_epoll_create1] = { before_epoll_create },
+  // Only for the commands that `add_command_rules` lists.
+  [SYS_fcntl] = { before_owner_fcntl },
+  [SYS_ioctl] = { before_socket_ioctl },
   // Files, shared memory and users
   [SYS_open] = { before_open, restore_arguments, SERVERS_ONLY },
   [SYS_openat] = { before_open, restore_arguments, SERVERS_ONLY },
@@ -156,15 +165,33 @@ static void return_if_equal(uint32_t value, uint32_t action) {
   emit(BPF_RET | BPF_K, action, 0, 0);
 }
 
-/** socket(family, …): allows AF_UNIX, intercepts AF_INET for servers, and refuses the rest. */
+/** socket(family, …): allows AF_UNIX, intercepts AF_INET and AF_NETLINK for servers, and refuses the rest. */
 static void add_socket_rule(void) {
   uint32_t inet_action = !has_network() ? SECCOMP_RET_ERRNO | EAFNOSUPPORT : SECCOMP_RET_TRACE;
-  const uint8_t instructions_below = 6;
+  const uint8_t instructions_below = 8;
   emit(BPF_JMP | BPF_JEQ | BPF_K, SYS_socket, 0, instructions_below);
   emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[0]), 0, 0);
   return_if_equal(AF_UNIX, SECCOMP_RET_ALLOW);
   return_if_equal(AF_INET, inet_action);
+  return_if_equal(AF_NETLINK, inet_action);
   emit(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EAFNOSUPPORT, 0, 0);
+}
+
+/** Intercepts fcntl(2) only for the owner of a file, and ioctl(2) only for the commands of sockets (0x89…). */
+static void add_command_rules(void) {
+  const uint8_t fcntl_instructions = 10, ioctl_instructions = 5;
+  emit(BPF_JMP | BPF_JEQ | BPF_K, SYS_fcntl, 0, fcntl_instructions);
+  emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[1]), 0, 0);
+  return_if_equal(F_SETOWN, SECCOMP_RET_TRACE);
+  return_if_equal(F_GETOWN, SECCOMP_RET_TRACE);
+  return_if_equal(F_SETOWN_EX, SECCOMP_RET_TRACE);
+  return_if_equal(F_GETOWN_EX, SECCOMP_RET_TRACE);
+  emit(BPF_RET | BPF_K, SECCOMP_RET_ALLOW, 0, 0);
+  emit(BPF_JMP | BPF_JEQ | BPF_K, SYS_ioctl, 0, ioctl_instructions);
+  emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[1]), 0, 0);
+  emit(BPF_ALU | BPF_RSH | BPF_K, 8, 0, 0);
+  return_if_equal(0x89, SECCOMP_RET_TRACE);
+  emit(BPF_RET | BPF_K, SECCOMP_RET_ALLOW, 0, 0);
 }
 
 /** Intercepts write(2), except to standard output: that is a pipe, which the tracer drains itself. */
@@ -188,6 +215,7 @@ void install_filter(void) {
   emit(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS, 0, 0);
   add_output_rule();
   add_socket_rule();
+  add_command_rules();
   for (uint32_t call = 0; call < CALL_TABLE_SIZE; call++)
     if (calls[call].before != NULL && (has_network() || !calls[call].is_for_servers))
       return_if_equal(call, SECCOMP_RET_TRACE);

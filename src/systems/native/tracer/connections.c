@@ -3,107 +3,21 @@
  * tracer holds the other (`tracer_end`). The simulator's requests and the tracer's replies carry a list of
  * records. Each record is a line `KIND CONNECTION NUMBER SIZE`, followed by SIZE bytes.
  *
- * | in a request | NUMBER                        | bytes                   |
- * | ------------ | ----------------------------- | ----------------------- |
- * | accept       | local port                    | remote address and port |
- * | open         | local port                    |                         |
- * | data         |                               | received data           |
- * | end          |                               |                         |
- * | reset        | errno                         |                         |
- * | sent         | bytes accepted by the network |                         |
- * | signal       | signal for the first process  |                         |
- * | clock        | ms that the wall clock is off |                         |
- *
- * | in a reply       | NUMBER                                     | bytes           |
- * | ---------------- | ------------------------------------------ | --------------- |
- * | listen, unlisten | local port                                 | local address   |
- * | connect          | remote port                                | remote address  |
- * | data             |                                            | data to send    |
- * | end              | 1 if closed, 0 if only shut down to write  |                 |
- * | reset            |                                            |                 |
- * | full             | 1 if input is backed up, 0 once it drained |                 |
- * | output           |                                            | standard output |
- *
- * The simulator assigns odd connection ids, and the tracer even ones.
+ * ../server-program.ts lists the kinds. The simulator assigns odd connection ids, and the tracer even ones.
  */
-#include "tracer.h"
+#include "sockets.h"
 
 #include <arpa/inet.h>
 #include <errno.h>
-#include <poll.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
-enum { MAX_SOCKETS = 4096, FIRST_EPHEMERAL_PORT = 32768 };
-/** Limit of bytes that the program has written and the network has not accepted yet. Further writes block. */
-static const int64_t SEND_WINDOW_BYTES = 256 << 10;
-
-uint32_t own_address;
-static struct socket sockets[MAX_SOCKETS];
-static int socket_slot_count;
-
-bool has_network(void) {
-  return own_address != 0;
-}
-
-/** Returns an unused slot, or else that of the oldest failed connection, or else NULL. */
-static struct socket *find_reusable_slot(void) {
-  struct socket *slot = NULL;
-  for (int i = 0; i < socket_slot_count; i++) {
-    struct socket *candidate = &sockets[i];
-    if (candidate->stage != UNUSED && candidate->stage != FAILED) continue;
-    bool is_older = slot != NULL && candidate->stage == slot->stage && candidate->id < slot->id;
-    // UNUSED comes before FAILED in `enum socket_stage`.
-    if (slot == NULL || candidate->stage < slot->stage || is_older) slot = candidate;
-  }
-  return slot;
-}
-
-struct socket *add_socket(void) {
-  static int last_even_id;
-  struct socket *slot = find_reusable_slot();
-  // A failed connection is kept as long as possible, since the program may ask for its error.
-  if ((slot == NULL || slot->stage == FAILED) && socket_slot_count < MAX_SOCKETS) slot = &sockets[socket_slot_count++];
-  if (slot == NULL) end_program("socket-limit", MAX_SOCKETS);
-  last_even_id += 2;
-  // The input buffer of the previous socket is reused.
-  *slot = (struct socket){ .stage = NEW, .id = last_even_id, .send_window = SEND_WINDOW_BYTES, .input = slot->input };
-  slot->input.size = 0;
-  return slot;
-}
-
-static void release_socket(struct socket *socket) {
-  if (socket->tracer_end != NO_FD) close(socket->tracer_end);
-  socket->tracer_end = NO_FD;
-  socket->stage = UNUSED;
-}
-
-struct socket *find_socket_by_inode(uint64_t inode) {
-  for (int i = 0; i < socket_slot_count; i++)
-    if (sockets[i].stage != UNUSED && sockets[i].inode == inode) return &sockets[i];
-  return NULL;
-}
-
-/** Returns the first socket that listens on a port and was not shut down, or NULL. */
-struct socket *find_listener(int port) {
-  for (int i = 0; i < socket_slot_count; i++)
-    if (sockets[i].stage == LISTENING && !sockets[i].has_output_ended && ntohs(sockets[i].local.sin_port) == port)
-      return &sockets[i];
-  return NULL;
-}
-
-/** Returns the next ephemeral port that no socket listens on. */
-int allocate_port(void) {
-  static int next_port = FIRST_EPHEMERAL_PORT;
-  while (find_listener(next_port) != NULL) next_port++;
-  return next_port++;
-}
-
 static bool is_pending_for(const struct socket *socket, const struct socket *server) {
-  return socket->stage == PENDING && socket->local.sin_port == server->local.sin_port;
+  return socket->stage == PENDING && socket->local.sin_port == server->local.sin_port &&
+         socket->listener_address == server->local.sin_addr.s_addr;
 }
 
 /** Writes a byte to a listening socket, so that it polls as readable. Returns false if it is full. */
@@ -129,30 +43,26 @@ struct socket *find_pending_connection(const struct socket *server) {
   return oldest;
 }
 
-int take_error(struct socket *socket) {
-  int error = socket->error;
-  socket->error = 0;
-  return error;
-}
-
 /** Asks the simulator to connect the socket. It answers with an `open` or a `reset` record. */
 void request_connection(struct socket *socket, struct sockaddr_in peer) {
-  char text[INET_ADDRSTRLEN];
-  inet_ntop(AF_INET, &peer.sin_addr, text, sizeof text);
-  memcpy(add_record("connect", socket->id, ntohs(peer.sin_port), strlen(text)), text, strlen(text));
+  add_text_record("connect", socket->id, ntohs(peer.sin_port), "%s", inet_ntoa(peer.sin_addr));
   socket->stage = CONNECTING;
   socket->remote = peer;
-  socket->local.sin_addr.s_addr = own_address;
+  socket->local.sin_addr.s_addr = source_address_for(peer.sin_addr.s_addr);
+  if (socket->options.values[KEEP_ALIVE] || socket->options.values[USER_TIMEOUT]) report_timeouts(socket);
 }
 
 /**
- * Queues an incoming connection for the socket that listens on its port.
- * @param address the remote address and port, as in "10.0.0.2 32768\n"
+ * Queues an incoming connection for a socket that listens on its port. Sockets that share the port take turns.
+ * @param addresses the remote address and port, and the local address, as in "10.0.0.2 32768 10.0.0.1\n"
  */
-static void accept_peer(int id, int port, char *address) {
-  char *peer_port = strchr(address, ' ');
-  *peer_port++ = 0;
-  struct socket *server = find_listener(port);
+static void accept_peer(int id, int port, char *addresses) {
+  static unsigned turn;
+  char remote[INET_ADDRSTRLEN] = "", local[INET_ADDRSTRLEN] = "";
+  int remote_port = 0;
+  *strchr(addresses, '\n') = 0;
+  sscanf(addresses, "%15s %d %15s", remote, &remote_port, local);
+  struct socket *server = choose_receiver(LISTENING, port, inet_addr(local), turn++);
   if (server == NULL || !announce_connection(server)) {
     add_record("reset", id, 0, 0);
     return;
@@ -160,8 +70,11 @@ static void accept_peer(int id, int port, char *address) {
   struct socket *socket = add_socket();
   socket->stage = PENDING;
   socket->id = id;
-  socket->local = (struct sockaddr_in){ .sin_port = htons(port), .sin_addr.s_addr = own_address };
-  socket->remote = (struct sockaddr_in){ .sin_port = htons(atoi(peer_port)), .sin_addr.s_addr = inet_addr(address) };
+  socket->listener_address = server->local.sin_addr.s_addr;
+  socket->local.sin_port = htons(port);
+  socket->local.sin_addr.s_addr = inet_addr(local);
+  socket->remote.sin_port = htons(remote_port);
+  socket->remote.sin_addr.s_addr = inet_addr(remote);
 }
 
 /** Completes a connect: drains the filler with which `before_connect` made the socket unwritable. */
@@ -174,23 +87,10 @@ static void open_connection(struct socket *socket, int port) {
 
 static bool deliver_input(struct socket *socket);
 
-/**
- * Closing a Unix socket with unread data resets its peer. So this sends a byte from the program's end, then
- * closes the tracer's end without reading it.
- */
+/** Closes the tracer's end of the pair. socket_io.c returns the error where the program would see end of file. */
 static void reset_connection(struct socket *socket, int error) {
   // Data that arrived before the reset can still be read.
   if (socket->stage == OPEN) deliver_input(socket);
-  struct thread *owner = find_thread(socket->pid);
-  // With EPIPE the peer had ended its output before, so reads just see the end.
-  int fd = owner == NULL || socket->stage != OPEN || error == EPIPE ? NO_FD : duplicate_descriptor(owner, socket->descriptor);
-  char byte = 0;
-  if (fd != NO_FD) {
-    struct stat status;
-    // The program may have closed the descriptor and reused its number for another file.
-    if (fstat(fd, &status) == 0 && status.st_ino == socket->inode) send(fd, &byte, 1, MSG_DONTWAIT | MSG_NOSIGNAL);
-    close(fd);
-  }
   // A connection that was not accepted has no socket pair yet.
   if (socket->tracer_end != NO_FD) close(socket->tracer_end);
   socket->tracer_end = NO_FD;
@@ -200,6 +100,8 @@ static void reset_connection(struct socket *socket, int error) {
 
 static void apply_record(const char *kind, int id, int64_t number, char *bytes, size_t size) {
   if (strcmp(kind, "accept") == 0) return accept_peer(id, (int)number, bytes);
+  if (strcmp(kind, "datagram") == 0) return deliver_datagram(id, (int)number, bytes, size);
+  if (strcmp(kind, "unreachable") == 0) return deliver_unreachable(id, (int)number, bytes);
   if (strcmp(kind, "signal") == 0) return signal_program((int)number);
   if (strcmp(kind, "clock") == 0) return shift_wall_clock(number * MILLISECOND);
   struct socket *socket = NULL;
@@ -251,10 +153,11 @@ static bool deliver_input(struct socket *socket) {
   return sent > 0;
 }
 
-/** Whether the program has closed the socket, and not only shut down its writing side. */
-static bool is_closed(struct socket *socket) {
-  struct pollfd request = { socket->tracer_end, 0, 0 };
-  return poll(&request, 1, 0) > 0 && request.revents & (POLLHUP | POLLERR);
+/** Returns another socket that listens on the same address and port as one that has stopped, or NULL. */
+static struct socket *find_successor(const struct socket *server) {
+  const in_addr_t address = server->local.sin_addr.s_addr;
+  struct socket *other = choose_receiver(LISTENING, ntohs(server->local.sin_port), address, 0);
+  return other != NULL && other->local.sin_addr.s_addr == address ? other : NULL;
 }
 
 /**
@@ -265,28 +168,29 @@ static bool end_output(struct socket *socket, bool was_reset) {
   bool closed = was_reset || is_closed(socket);
   const bool had_ended = socket->has_output_ended;
   socket->has_output_ended = true;
-  const int port = ntohs(socket->local.sin_port);
-  const struct socket *successor = socket->stage == LISTENING ? find_listener(port) : NULL;
+  const struct socket *successor = socket->stage == LISTENING ? find_successor(socket) : NULL;
+  const struct linger linger = socket->options.linger;
   if (successor != NULL) announce_pending_connections(successor);
-  else if (socket->stage == LISTENING) add_record("unlisten", socket->id, port, 0);
-  else if (was_reset) add_record("reset", socket->id, 0, 0);
-  else if (socket->stage != NEW && (closed || !had_ended)) add_record("end", socket->id, closed, 0);
+  else if (socket->stage == LISTENING)
+    add_text_record("unlisten", socket->id, ntohs(socket->local.sin_port), "%s", inet_ntoa(socket->local.sin_addr));
+  else if (was_reset || (closed && linger.l_onoff && linger.l_linger == 0)) add_record("reset", socket->id, 0, 0);
+  else if (socket->stage > NEW && (closed || !had_ended)) add_record("end", socket->id, closed, 0);
   if (closed) release_socket(socket);
   return successor != NULL;
 }
 
-/** close(2) is not intercepted, so a closed listener would otherwise hold its port until all threads wait. */
-void release_closed_listeners(int port) {
-  for (struct socket *server; (server = find_listener(port)) != NULL && is_closed(server);) end_output(server, false);
+/** For a socket that has no output to collect. */
+void release_if_closed(struct socket *socket) {
+  if (is_closed(socket)) end_output(socket, false);
 }
 
 /** Adds what the program wrote to the reply, up to the send window. Returns whether that may unblock a thread. */
 static bool collect_output(struct socket *socket) {
   char bytes[65536];
   bool has_read = false;
-  // Nothing to forward: the pair holds only the filler of `before_connect`, or the output has ended.
-  if (socket->stage == CONNECTING || socket->has_output_ended) {
-    if (is_closed(socket)) end_output(socket, false);
+  // Nothing to forward: datagrams are sent at once, the pair holds only the filler of `before_connect`, or the output has ended.
+  if (socket->stage < NEW || socket->stage == CONNECTING || socket->has_output_ended) {
+    release_if_closed(socket);
     return false;
   }
   while (socket->send_window > 0) {
@@ -311,4 +215,12 @@ bool transfer_socket_data(void) {
   }
   if (has_moved) recheck_parked_threads();
   return has_moved;
+}
+
+/** Called when the program ends. What it has written is still sent, however much that is. */
+void flush_sockets(void) {
+  for_each_socket(socket) {
+    socket->send_window = INT32_MAX;
+    if (socket->stage == OPEN) collect_output(socket);
+  }
 }

@@ -2,7 +2,7 @@
  * Handlers for reads and writes. They capture standard output, serve the random devices from the seed, and
  * park threads that would block.
  */
-#include "tracer.h"
+#include "sockets.h"
 
 #include <errno.h>
 #include <limits.h>
@@ -14,13 +14,6 @@
 #include <sys/sysmacros.h>
 #include <sys/uio.h>
 #include <unistd.h>
-
-/** Duplicates a program's descriptor into the tracer. The caller closes it. Returns NO_FD on failure. */
-int duplicate_descriptor(struct thread *thread, int descriptor) {
-  if (thread->pidfd == NO_FD) thread->pidfd = syscall(SYS_pidfd_open, thread->pid, 0);
-  int fd = thread->pidfd < 0 ? -1 : (int)syscall(SYS_pidfd_getfd, thread->pidfd, descriptor, 0);
-  return fd < 0 ? NO_FD : fd;
-}
 
 /** Like fstat(2), for a descriptor of the program. Returns false if it is not open. */
 bool stat_descriptor(struct thread *thread, int descriptor, struct stat *status) {
@@ -54,8 +47,11 @@ int create_memory_file(const char *name, size_t offset, const char *bytes, size_
   return fd;
 }
 
-static bool is_blocking_type(mode_t mode) {
-  return !S_ISREG(mode) && !S_ISDIR(mode) && !S_ISBLK(mode);
+/** Keeps a read (POLLIN) or a write (POLLOUT) from blocking in the kernel. */
+static enum action wait_if_blocking(struct thread *thread, const struct stat *status, short events) {
+  const mode_t mode = status->st_mode;
+  if (S_ISSOCK(mode)) return events == POLLIN ? before_socket_receive(thread) : before_socket_send(thread);
+  return S_ISREG(mode) || S_ISDIR(mode) || S_ISBLK(mode) ? CONTINUE : wait_for_file(thread, events);
 }
 
 /** /dev/random and /dev/urandom; see random(4). */
@@ -84,17 +80,13 @@ enum action before_read(struct thread *thread) {
   }
   if (is_stdin(status.st_ino)) return before_stdin_read(thread);
   if (is_machine_file(&status)) return read_machine_file(thread);
-  return is_blocking_type(status.st_mode) ? wait_for_file(thread, POLLIN) : CONTINUE;
+  return wait_if_blocking(thread, &status, POLLIN);
 }
 
-/** readv, recvfrom and recvmsg */
-enum action before_receive(struct thread *thread) {
-  return wait_for_file(thread, POLLIN);
-}
-
-/** sendto and sendmsg. A large message may still block midway; stops.c detects that. */
-enum action before_send(struct thread *thread) {
-  return wait_for_file(thread, POLLOUT);
+/** readv(file, parts, count) */
+enum action before_readv(struct thread *thread) {
+  struct stat status;
+  return stat_descriptor(thread, (int)thread->call.arg1, &status) ? wait_if_blocking(thread, &status, POLLIN) : CONTINUE;
 }
 
 /** write(file, buffer, size) */
@@ -103,7 +95,7 @@ enum action before_write(struct thread *thread) {
   struct stat status;
   if (!stat_descriptor(thread, (int)thread->call.arg1, &status)) return CONTINUE;
   if (is_stderr(status.st_ino)) check_stderr_limit();
-  if (!is_stdout(status.st_ino)) return is_blocking_type(status.st_mode) ? wait_for_file(thread, POLLOUT) : CONTINUE;
+  if (!is_stdout(status.st_ino)) return wait_if_blocking(thread, &status, POLLOUT);
   add_output(thread->tid, buffer, size);
   return finish_call(thread, size);
 }
@@ -116,7 +108,7 @@ enum action before_writev(struct thread *thread) {
   if (!stat_descriptor(thread, (int)thread->call.arg1, &status)) return CONTINUE;
   if (is_stderr(status.st_ino)) check_stderr_limit();
   if (!is_stdout(status.st_ino) || count > IOV_MAX)
-    return is_blocking_type(status.st_mode) ? wait_for_file(thread, POLLOUT) : CONTINUE;
+    return wait_if_blocking(thread, &status, POLLOUT);
   if (!read_memory(thread->tid, thread->call.arg2, parts, count * sizeof *parts)) return finish_call(thread, -EFAULT);
   for (uint64_t i = 0; i < count; i++) {
     add_output(thread->tid, (uint64_t)parts[i].iov_base, parts[i].iov_len);

@@ -98,6 +98,7 @@ void end_thread(pid_t tid, int status) {
   remove_thread(thread);
   recheck_parked_threads();
   const bool is_first_process = tid == pid && parent_pid == 0;
+  if (is_first_process) flush_sockets();
   if (is_first_process && WIFEXITED(status)) end_program("exit", WEXITSTATUS(status));
   else if (is_first_process) end_program("signal", WTERMSIG(status));
   release_parent(tid);

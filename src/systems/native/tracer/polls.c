@@ -2,7 +2,7 @@
  * Handles `poll`, `select`, `epoll_wait` and other calls that wait for files. None may block in the kernel,
  * so if nothing is ready, the thread is parked: it stays stopped, and retries after another thread has run.
  */
-#include "tracer.h"
+#include "sockets.h"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -115,10 +115,11 @@ bool is_ready(int tracer_fd, short events) {
 
 /** Delays a call on a file until poll(2) reports one of `events`, so that it never blocks in the kernel. */
 enum action wait_for_file(struct thread *thread, short events) {
+  if (is_nonblocking(thread)) return CONTINUE;
   int tracer_fd = duplicate_descriptor(thread, (int)thread->call.arg1);
   // Without a duplicate the tracer cannot poll the file, so let the call block, and interrupt it then.
   if (tracer_fd == NO_FD) return before_blocking_call(thread);
-  if (fcntl(tracer_fd, F_GETFL) & O_NONBLOCK || is_ready(tracer_fd, events)) {
+  if (is_ready(tracer_fd, events)) {
     close(tracer_fd);
     return CONTINUE;
   }
@@ -130,7 +131,7 @@ enum action wait_for_file(struct thread *thread, short events) {
 
 /** Polls the epoll descriptor from the tracer, which saves the two extra stops that `before_poll` needs. */
 enum action before_epoll(struct thread *thread) {
-  int tracer_fd = duplicate_descriptor(thread, (int)thread->call.arg1);
+  int tracer_fd = duplicate_epoll(thread);
   if (tracer_fd == NO_FD) return before_poll(thread);
   if (is_ready(tracer_fd, POLLIN)) {
     close(tracer_fd);

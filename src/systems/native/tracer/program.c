@@ -2,7 +2,7 @@
  * The tracer's main loop: starts the program, then runs one step for each request from the simulator. A step
  * delivers input, runs the program until all of its threads wait, and replies with the output.
  */
-#include "tracer.h"
+#include "sockets.h"
 
 #include <arpa/inet.h>
 #include <errno.h>
@@ -62,8 +62,6 @@ static _Noreturn void exec_program(char **command, int gate) {
   struct rlimit no_core = { 0, 0 }, stack = { 8 << 20, 8 << 20 };
   setrlimit(RLIMIT_CORE, &no_core);
   setrlimit(RLIMIT_STACK, &stack);
-  // Disable address randomization, since behavior may depend on the order of pointers.
-  personality(ADDR_NO_RANDOMIZE);
   // main.c ignores these signals, which the program would inherit.
   signal(SIGPIPE, SIG_DFL);
   signal(SIGXFSZ, SIG_DFL);
@@ -76,8 +74,16 @@ static _Noreturn void exec_program(char **command, int gate) {
   _exit(127);
 }
 
+/** Behavior may depend on the order of pointers. The setting is inherited, and takes effect at execve. */
+static void disable_address_randomization(void) {
+  if (personality(ADDR_NO_RANDOMIZE) < 0 && has_network())
+    add_text_record("warning", 0, 0, "runs with random addresses, so a seed may not repeat its run; "
+                    "allow personality(2), in Docker with --security-opt seccomp=unconfined");
+}
+
 static void start_program(char **command) {
   int gate[2];
+  disable_address_randomization();
   create_streams();
   pid_t parent = getpid();
   if (pipe2(gate, O_CLOEXEC) != 0 || pipe2(exec_error_pipe, O_CLOEXEC | O_NONBLOCK) != 0) end_program("start-failed", errno);

@@ -78,7 +78,8 @@ static bool interrupt_wait(struct thread *thread, int signal) {
       thread->state = READY;
     } else {
       write_remaining_time(thread);
-      wake_thread(thread, -EINTR);
+      // A call that has moved some data returns the count instead; see socket_io.c.
+      wake_thread(thread, thread->wait.timeout_result > 0 ? thread->wait.timeout_result : -EINTR);
     }
   }
   return true;

@@ -51,7 +51,6 @@ static void close_awaited_file(struct thread *thread) {
 
 void remove_thread(struct thread *thread) {
   if (thread->stat_fd > 0) close(thread->stat_fd);
-  if (thread->pidfd > 0) close(thread->pidfd);
   close_awaited_file(thread);
   thread->tid = FREE_SLOT_TID;
 }
@@ -167,10 +166,10 @@ static void expire_deadlines(void) {
 /** Prepares a parked thread to retry its call, because the awaited event may have happened. */
 static void prepare_to_resume(struct thread *thread) {
   if (thread->wait.is_for_stdin || thread->wait.fd != NO_FD) {
-    // The thread is still stopped at the entry of its call, which can now complete without blocking.
     close_awaited_file(thread);
     thread->idle_poll_count = 0;
-    return;
+    // The thread is still stopped at the entry of its call, which can now complete without blocking.
+    if (!thread->wait.should_retry) return;
   }
   thread->is_retry = true;
   thread->wait.seen_progress = progress_count;

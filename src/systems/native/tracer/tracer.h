@@ -55,8 +55,11 @@ struct thread {
   pid_t vfork_child;
   /** Where to write the virtual id before the thread first runs (CLONE_CHILD_SETTID), or 0. */
   uint64_t id_address;
-  /** Cached descriptors of `/proc/…/stat` and of the process (pidfd_open(2)); NO_FD until opened. */
-  int stat_fd, pidfd;
+  /** Cached descriptor of `/proc/…/stat`; NO_FD until opened. */
+  int stat_fd;
+  /** In a main thread: the socket through which its process sends descriptors (descriptors.c), and its inode. */
+  int sender;
+  uint64_t sender_inode;
   /** What the thread waits for while it is parked. */
   struct {
     /** At `deadline`, the call returns `timeout_result`. */
@@ -181,12 +184,14 @@ enum action wait_for_file(struct thread *thread, short events);
 before_handler emulate_futex;
 void wake_changed_futexes(pid_t pid);
 
-/* files.c */
+/* descriptors.c */
 int duplicate_descriptor(struct thread *thread, int descriptor);
+
+/* files.c */
 bool stat_descriptor(struct thread *thread, int descriptor, struct stat *status);
 enum action open_for_program(struct thread *thread, int fd, int flags);
 int create_memory_file(const char *name, size_t offset, const char *bytes, size_t size);
-before_handler before_read, before_write, before_writev, before_receive, before_send, before_blocking_call;
+before_handler before_read, before_write, before_writev, before_readv, before_blocking_call;
 
 /* proc_files.c */
 bool is_machine_file(const struct stat *status);
@@ -294,11 +299,6 @@ void add_output(pid_t tid, uint64_t address, uint64_t size);
 void discard_output(void);
 void send_reply(const char *kind, int64_t detail);
 
-/* sockets.c */
-before_handler before_socket, before_bind, before_listen, before_accept, before_connect;
-before_handler before_getsockname, before_getpeername, before_getsockopt, before_setsockopt;
-after_handler after_socket, after_accept;
-
 /* virtual_paths.c */
 void create_virtual_files(const char *hosts);
 before_handler before_open, before_unlink, before_chmod;
@@ -317,47 +317,13 @@ after_handler after_stat;
 before_handler emulate_signalfd;
 bool queue_to_signalfd(pid_t pid, int signal);
 
-/* connections.c */
-enum socket_stage { UNUSED, NEW, LISTENING, PENDING, CONNECTING, OPEN, FAILED };
-/** A socket of the program, or an incoming connection that it has not accepted yet (PENDING). */
-struct socket {
-  enum socket_stage stage;
-  /** Identifies the connection in requests and replies. */
-  int id;
-  /** The program's end of the socket pair: its inode, and the process and descriptor that first held it. */
-  uint64_t inode;
-  pid_t pid;
-  int descriptor;
-  /** The tracer's end of the socket pair, or NO_FD. */
-  int tracer_end;
-  struct sockaddr_in local, remote;
-  /** The pending error (SO_ERROR), cleared when the program reads it. */
-  int error;
-  /** Received bytes that do not fit into the socket pair yet. */
-  struct buffer input;
-  /** Whether the simulator was told that `input` is backed up. */
-  bool is_full;
-  /** Whether to signal end of file to the program once `input` is empty. */
-  bool is_eof_pending;
-  /** Whether the program has shut down its writing side. */
-  bool has_output_ended;
-  /** How many more bytes may be sent before the simulator acknowledges some. */
-  int64_t send_window;
-};
+/* socket_table.c and connections.c; sockets.h has the rest */
 /** The program's simulated IPv4 address in network byte order, or 0 if it has no network. */
 extern uint32_t own_address;
 bool has_network(void);
-struct socket *add_socket(void);
-struct socket *find_socket_by_inode(uint64_t inode);
-struct socket *find_listener(int port);
-void release_closed_listeners(int port);
-void announce_pending_connections(const struct socket *server);
-struct socket *find_pending_connection(const struct socket *server);
-int allocate_port(void);
-int take_error(struct socket *socket);
-void request_connection(struct socket *socket, struct sockaddr_in peer);
 void apply_network_records(char *bytes, size_t size);
 bool transfer_socket_data(void);
+void flush_sockets(void);
 
 /* protocol.c */
 void use_pipes(int new_requests_fd, int new_replies_fd);

@@ -7,7 +7,7 @@ const ECONNRESET = 104;
 
 /** The peer's port is the id of its connection. */
 function accept(connection: number): ToProgramRecord {
-  return { kind: 'accept', connection, number: 80, bytes: Buffer.from(`10.0.0.2 ${connection}\n`) };
+  return { kind: 'accept', connection, number: 80, bytes: Buffer.from(`10.0.0.2 ${connection} 10.0.0.1\n`) };
 }
 
 function reset(connection: number): ToProgramRecord {

@@ -4,6 +4,7 @@ import os, select, socket, sys, time
 
 def bind():
     server = socket.socket()
+    server.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEPORT, 1)
     server.bind(('', 80))
     return server
 

@@ -1,0 +1,50 @@
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { KernelProcess } from '../../sim/kernel/process.ts';
+import type { UdpPeer, UdpSocket } from '../../sim/kernel/udp-stack.ts';
+import type { ProgramInput } from './server-program.ts';
+
+/** The UDP ports of an external program on its host's kernel. The tracer shares each among the sockets bound to it. */
+export class ProgramUdpPorts {
+  readonly #kernel: Kernel;
+  readonly #process: KernelProcess;
+  readonly #deliver: (input: ProgramInput) => void;
+  readonly #sockets = new Map<number, { readonly socket: UdpSocket | undefined; readonly address: string }>();
+
+  constructor(kernel: Kernel, process: KernelProcess, deliver: (input: ProgramInput) => void) {
+    this.#kernel = kernel;
+    this.#process = process;
+    this.#deliver = deliver;
+  }
+
+  /** Binds a port, or changes the address that it is bound to. */
+  bind(port: number, address: string): void {
+    if (this.#sockets.get(port)?.address === address) return;
+    this.unbind(port);
+    const deliver = (kind: ProgramInput['kind'], peer: UdpPeer, data: string): void => {
+      const bytes = Buffer.from(`${peer.address}\n${data}`, 'latin1');
+      this.#deliver({ kind, connection: port, number: peer.port, bytes });
+    };
+    const socket = this.#kernel.udp.bind(
+      this.#process,
+      { address, port },
+      {
+        onMessage: (data, sender) => deliver('datagram', sender, data),
+        onUnreachable: (peer) => deliver('unreachable', peer, ''),
+      },
+    );
+    this.#sockets.set(port, { socket, address });
+  }
+
+  unbind(port: number): void {
+    this.#sockets.get(port)?.socket?.close();
+    this.#sockets.delete(port);
+  }
+
+  /** @param record a line with the receiver's address, followed by the data */
+  send(fromPort: number, toPort: number, record: string): void {
+    const lineEnd = record.indexOf('\n');
+    const route = this.#kernel.findRoute(record.slice(0, lineEnd));
+    // If no host has the address, the datagram is lost.
+    if (route !== undefined) this.#sockets.get(fromPort)?.socket?.send(record.slice(lineEnd + 1), route, toPort);
+  }
+}

@@ -1,0 +1,230 @@
+/**
+ * Gets duplicates of the program's descriptors. Containers refuse pidfd_getfd(2), and /proc cannot open sockets,
+ * so the thread is made to send its descriptor to the tracer (SCM_RIGHTS in unix(7)). That costs two stops.
+ */
+#include "sockets.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ptrace.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+/** A process sends through a socket at or above this number, out of the way of its own descriptors. */
+enum { MIN_SENDER_DESCRIPTOR = 1000 };
+enum { SECCOMP_STOP = SIGTRAP | PTRACE_EVENT_SECCOMP << 8, CALL_STOP = SIGTRAP | 0x80 };
+
+/** A thread that makes system calls for the tracer, and the state to which it returns afterwards. */
+struct detour {
+  pid_t tid;
+  struct registers registers;
+  uint64_t signal_mask;
+  /** Whether the thread was, and whether it is now, at the entry of a call. Otherwise it is at the exit of one. */
+  bool was_at_entry, is_at_entry;
+  bool has_missed_sigstop;
+};
+
+/** Resumes the thread until it stops with the code `wanted`. Returns false if it has been killed. */
+static bool run_to_stop(struct detour *detour, int request, int wanted) {
+  for (;;) {
+    siginfo_t info;
+    int status = 0;
+    if (ptrace(request, detour->tid, 0, 0) != 0) return false;
+    // The end of the thread is left for the main loop to collect.
+    while (waitid(P_PID, detour->tid, &info, WEXITED | WSTOPPED | WNOWAIT | __WALL) != 0)
+      if (errno != EINTR) return false;
+    if (info.si_code != CLD_TRAPPED || waitpid(detour->tid, &status, __WALL) < 0) return false;
+    if (status >> 8 == wanted) return true;
+    if (status >> 8 == SIGSTOP) detour->has_missed_sigstop = true;
+  }
+}
+
+/** The thread must be stopped at the entry or the exit of a system call. Signals wait until the detour ends. */
+static struct detour begin_detour(const struct thread *thread) {
+  const uint64_t all_signals = UINT64_MAX;
+  struct detour detour = { .tid = thread->tid };
+  siginfo_t stop = { 0 };
+  ptrace(PTRACE_GETREGS, detour.tid, 0, &detour.registers);
+  ptrace(PTRACE_GETSIGINFO, detour.tid, 0, &stop);
+  ptrace(PTRACE_GETSIGMASK, detour.tid, sizeof all_signals, &detour.signal_mask);
+  ptrace(PTRACE_SETSIGMASK, detour.tid, sizeof all_signals, &all_signals);
+  detour.was_at_entry = detour.is_at_entry = stop.si_code == SECCOMP_STOP;
+  return detour;
+}
+
+/** Sets the registers so that the thread executes its `syscall` instruction again, as `repeat_call` does. */
+static void rewind_to_call(pid_t tid, struct registers call) {
+  call.result = call.number;
+  call.number = NO_CALL;
+  call.rip -= 2;
+  ptrace(PTRACE_SETREGS, tid, 0, &call);
+}
+
+static int64_t make_call(struct detour *detour, int number, uint64_t arg1, uint64_t arg2, uint64_t arg3) {
+  struct registers call = detour->registers;
+  call.number = number, call.arg1 = arg1, call.arg2 = arg2, call.arg3 = arg3;
+  if (detour->is_at_entry) {
+    ptrace(PTRACE_SETREGS, detour->tid, 0, &call);
+  } else {
+    rewind_to_call(detour->tid, call);
+    if (!run_to_stop(detour, PTRACE_SYSCALL, CALL_STOP)) return -ESRCH;
+  }
+  detour->is_at_entry = false;
+  if (!run_to_stop(detour, PTRACE_SYSCALL, CALL_STOP)) return -ESRCH;
+  ptrace(PTRACE_GETREGS, detour->tid, 0, &call);
+  return call.result;
+}
+
+static void end_detour(struct detour *detour) {
+  if (detour->was_at_entry && !detour->is_at_entry) {
+    rewind_to_call(detour->tid, detour->registers);
+    run_to_stop(detour, PTRACE_CONT, SECCOMP_STOP);
+  }
+  ptrace(PTRACE_SETREGS, detour->tid, 0, &detour->registers);
+  ptrace(PTRACE_SETSIGMASK, detour->tid, sizeof detour->signal_mask, &detour->signal_mask);
+  if (detour->has_missed_sigstop) syscall(SYS_tkill, detour->tid, SIGSTOP);
+}
+
+/** The socket at which the tracer receives descriptors, and its abstract address. */
+static int inbox;
+static struct unix_address inbox_address;
+
+static void open_inbox(void) {
+  const int yes = 1;
+  inbox = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+  inbox_address = (struct unix_address){ { .sun_family = AF_UNIX }, sizeof inbox_address.value };
+  struct sockaddr *address = (struct sockaddr *)&inbox_address.value;
+  // Without a name, the kernel chooses one.
+  if (inbox < 0 || bind(inbox, address, sizeof(sa_family_t)) != 0 || getsockname(inbox, address, &inbox_address.size) != 0 ||
+      setsockopt(inbox, SOL_SOCKET, SO_PASSCRED, &yes, sizeof yes) != 0)
+    end_program("network-failed", errno);
+}
+
+/** Returns the descriptor that the process has sent, or NO_FD. Drops whatever others have sent. */
+static int receive_descriptor(pid_t pid) {
+  for (;;) {
+    // The credentials come first, and there is room for one descriptor after them.
+    struct {
+      struct cmsghdr credentials_header;
+      struct ucred credentials;
+      _Alignas(size_t) struct cmsghdr rights_header;
+      int fd;
+    } control = { .fd = NO_FD };
+    struct msghdr message = { .msg_control = &control, .msg_controllen = offsetof(typeof(control), fd) + sizeof(int) };
+    if (recvmsg(inbox, &message, MSG_CMSG_CLOEXEC) < 0) return NO_FD;
+    if (control.credentials.pid == pid) return control.fd;
+    if (control.fd != NO_FD) close(control.fd);
+  }
+}
+
+static void send_descriptor(struct thread *thread, struct detour *detour, int sender, int descriptor) {
+  struct request {
+    struct msghdr header;
+    struct cmsghdr rights_header;
+    int descriptor;
+    struct sockaddr_un address;
+  } request, saved;
+  const uint64_t scratch = scratch_address(thread);
+  memset(&request, 0, sizeof request);
+  request.header.msg_name = (void *)(scratch + offsetof(struct request, address));
+  request.header.msg_namelen = inbox_address.size;
+  request.header.msg_control = (void *)(scratch + offsetof(struct request, rights_header));
+  request.header.msg_controllen = request.rights_header.cmsg_len = CMSG_LEN(sizeof descriptor);
+  request.rights_header.cmsg_level = SOL_SOCKET;
+  request.rights_header.cmsg_type = SCM_RIGHTS;
+  request.descriptor = descriptor;
+  request.address = inbox_address.value;
+  // The caller may be using the scratch memory, and the address differs from run to run.
+  if (!read_memory(thread->tid, scratch, &saved, sizeof saved)) return;
+  write_memory(thread->tid, scratch, &request, sizeof request);
+  make_call(detour, SYS_sendmsg, sender, scratch, MSG_DONTWAIT);
+  write_memory(thread->tid, scratch, &saved, sizeof saved);
+}
+
+/** Gives the process a socket to send through, unless it has one. Returns it, or a negated errno. */
+static int find_sender(struct thread *thread, struct detour *detour, bool *is_temporary) {
+  struct thread *leader = find_thread(thread->pid), *owner = leader == NULL ? thread : leader;
+  struct stat status;
+  // The program may have closed the socket, as execve does.
+  if (owner->sender != NO_FD && stat_descriptor(thread, owner->sender, &status) && status.st_ino == owner->sender_inode)
+    return owner->sender;
+  const int low = (int)make_call(detour, SYS_socket, AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+  if (low < 0) return low;
+  const int high = (int)make_call(detour, SYS_fcntl, low, F_DUPFD_CLOEXEC, MIN_SENDER_DESCRIPTOR);
+  *is_temporary = high < 0 || !stat_descriptor(thread, high, &status);
+  if (*is_temporary) return low;
+  make_call(detour, SYS_close, low, 0, 0);
+  owner->sender_inode = status.st_ino;
+  return owner->sender = high;
+}
+
+/**
+ * Duplicates a program's descriptor into the tracer. The caller closes it. Returns NO_FD on failure.
+ * Only for `before` and `after` handlers of the thread, before they change its call.
+ */
+int duplicate_descriptor(struct thread *thread, int descriptor) {
+  if (inbox == NO_FD) open_inbox();
+  bool is_temporary = false;
+  struct detour detour = begin_detour(thread);
+  const int sender = find_sender(thread, &detour, &is_temporary);
+  if (sender >= 0 && sender != descriptor) send_descriptor(thread, &detour, sender, descriptor);
+  if (is_temporary) make_call(&detour, SYS_close, sender, 0, 0);
+  end_detour(&detour);
+  return receive_descriptor(thread->pid);
+}
+
+/** Closes a descriptor of the program. Only for `before` and `after` handlers of the thread. */
+void close_descriptor(struct thread *thread, int descriptor) {
+  struct detour detour = begin_detour(thread);
+  make_call(&detour, SYS_close, descriptor, 0, 0);
+  end_detour(&detour);
+}
+
+/** Whether the descriptor in the call's first argument has O_NONBLOCK set; see proc_pid_fdinfo(5). */
+bool is_nonblocking(struct thread *thread) {
+  char path[64], text[64] = { 0 };
+  snprintf(path, sizeof path, "/proc/%d/fdinfo/%d", thread->tid, (int)thread->call.arg1);
+  const int fd = open(path, O_RDONLY | O_CLOEXEC);
+  if (fd < 0) return false;
+  const char *flags = read(fd, text, sizeof text - 1) > 0 ? strstr(text, "flags:") : NULL;
+  close(fd);
+  return flags != NULL && strtol(flags + strlen("flags:"), NULL, 8) & O_NONBLOCK;
+}
+
+/** Event loops wait all the time, so their duplicates are kept. Unlike a socket's, these keep nobody waiting for a close. */
+enum { MAX_KEPT_EPOLLS = 64 };
+static struct kept_epoll {
+  int thread_id, descriptor, fd;
+} kept_epolls[MAX_KEPT_EPOLLS];
+
+/** Like `duplicate_descriptor`, for the epoll(7) instance in the call's first argument. */
+int duplicate_epoll(struct thread *thread) {
+  static unsigned next_slot;
+  const int descriptor = (int)thread->call.arg1;
+  struct kept_epoll *kept = kept_epolls, *const end = kept_epolls + MAX_KEPT_EPOLLS;
+  while (kept < end && (kept->fd == NO_FD || kept->thread_id != thread->virtual_id || kept->descriptor != descriptor)) kept++;
+  if (kept == end) {
+    kept = &kept_epolls[next_slot++ % MAX_KEPT_EPOLLS];
+    if (kept->fd != NO_FD) close(kept->fd);
+    *kept = (struct kept_epoll){ thread->virtual_id, descriptor, duplicate_descriptor(thread, descriptor) };
+  }
+  const int fd = kept->fd == NO_FD ? -1 : fcntl(kept->fd, F_DUPFD_CLOEXEC, 1);
+  return fd < 0 ? NO_FD : fd;
+}
+
+/** epoll_create and epoll_create1. The new instance may get the number of one that was closed. */
+enum action before_epoll_create(struct thread *thread) {
+  for (struct kept_epoll *kept = kept_epolls; kept < kept_epolls + MAX_KEPT_EPOLLS; kept++) {
+    const struct thread *user = kept->fd == NO_FD ? NULL : find_thread(to_real_id(kept->thread_id));
+    if (kept->fd == NO_FD || (user != NULL && user->pid != thread->pid)) continue;
+    close(kept->fd);
+    kept->fd = NO_FD;
+  }
+  return CONTINUE;
+}
