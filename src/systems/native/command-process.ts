@@ -165,8 +165,16 @@ export class CommandProcess implements RunningProgram {
     if (this.#listeners.has(key)) return;
     const waiting = new Set<number>();
     // The tracer has checked for conflicts.
-    const options = { port, address, backlog: Number(backlog), reusePort: true, countHeld: () => waiting.size };
-    const listener = this.#kernel.tcp.listen(this.#process, options, (socket) => this.#accept(socket, waiting));
+    const options = {
+      port,
+      address,
+      backlog: Number(backlog),
+      reusePort: true,
+      countHeld: () => waiting.size,
+    };
+    const listener = this.#kernel.tcp.listen(this.#process, options, (socket) =>
+      this.#accept(socket, waiting),
+    );
     if (listener !== undefined) this.#listeners.set(key, listener);
   }
 
@@ -180,16 +188,16 @@ export class CommandProcess implements RunningProgram {
     if (socket === undefined) return;
     const [idle = 0, interval = 0, probes = 0] = keepAlive.split(' ').map(Number);
     socket.connection.userTimeoutMs = userTimeoutMs === 0 ? undefined : userTimeoutMs;
-    socket.setKeepAlive(idle === 0 ? undefined : { idleMs: idle * 1000, intervalMs: interval * 1000, probes });
+    socket.setKeepAlive(
+      idle === 0 ? undefined : { idleMs: idle * 1000, intervalMs: interval * 1000, probes },
+    );
   }
 
   #write(id: number, bytes: Uint8Array): void {
     const socket = this.#sockets.get(id);
     if (socket === undefined) return;
     socket.unsentBytes += bytes.length;
-    socket.connection.write(toText(bytes), () =>
-      this.#handleSent(id, socket, bytes.length),
-    );
+    socket.connection.write(toText(bytes), () => this.#handleSent(id, socket, bytes.length));
   }
 
   #setPaused(id: number, isPaused: boolean): void {

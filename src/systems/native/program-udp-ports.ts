@@ -45,6 +45,7 @@ export class ProgramUdpPorts {
     const lineEnd = record.indexOf('\n');
     const route = this.#kernel.findRoute(record.slice(0, lineEnd));
     // If no host has the address, the datagram is lost.
-    if (route !== undefined) this.#sockets.get(fromPort)?.socket?.send(record.slice(lineEnd + 1), route, toPort);
+    if (route !== undefined)
+      this.#sockets.get(fromPort)?.socket?.send(record.slice(lineEnd + 1), route, toPort);
   }
 }

@@ -43,7 +43,20 @@ export type ProgramInput = NetworkRecord<
  * | `warning` | something is not as on Linux | | a sentence that lacks the host's name as its subject |
  */
 export type ProgramOutput = NetworkRecord<
-  'listen' | 'unlisten' | 'accepted' | 'connect' | 'data' | 'end' | 'reset' | 'full' | 'timeouts' | 'bind' | 'unbind' | 'datagram' | 'warning' | 'output'
+  | 'listen'
+  | 'unlisten'
+  | 'accepted'
+  | 'connect'
+  | 'data'
+  | 'end'
+  | 'reset'
+  | 'full'
+  | 'timeouts'
+  | 'bind'
+  | 'unbind'
+  | 'datagram'
+  | 'warning'
+  | 'output'
 >;
 
 /**

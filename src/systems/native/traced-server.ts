@@ -46,7 +46,9 @@ export class TracedServer {
     if (startupReply !== undefined && startupReply.kind !== 'wait') return this.#finish(startupReply);
     tracer.sendRequest(now, Buffer.concat(records.map(formatRecord)));
     const next = tracer.read();
-    const reply = startupReply ? { ...next, output: Buffer.concat([startupReply.output, next.output]) } : next;
+    const reply = startupReply
+      ? { ...next, output: Buffer.concat([startupReply.output, next.output]) }
+      : next;
     // With `wait`, `detail` is the wake time, or -1. Any other kind says how the program ended.
     if (reply.kind !== 'wait') return this.#finish(reply);
     return { records: parseRecords(reply.output), wakeAt: reply.detail < 0 ? undefined : reply.detail };

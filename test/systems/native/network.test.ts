@@ -57,7 +57,11 @@ const DEAD_PEERS = [
 peer.setsockopt(SOL_SOCKET, SO_KEEPALIVE, 1)`,
     3 + 2 * 4,
   ],
-  ['TCP_USER_TIMEOUT', `peer.setsockopt(SOL_TCP, TCP_USER_TIMEOUT, 5000); time.sleep(2); peer.send(b'x')`, 2 + 5],
+  [
+    'TCP_USER_TIMEOUT',
+    `peer.setsockopt(SOL_TCP, TCP_USER_TIMEOUT, 5000); time.sleep(2); peer.send(b'x')`,
+    2 + 5,
+  ],
 ] as const;
 
 for (const [title, code, seconds] of DEAD_PEERS)
@@ -129,12 +133,15 @@ const PROXIES = [
 ] as const;
 
 for (const [name, versionFlag, command] of PROXIES)
-  traced(`${name} hides a backend that is down, restarts, and repeats`, `/usr/sbin/${name} ${versionFlag}`, async (t) => {
-    const programs = {
-      backend: `
+  traced(
+    `${name} hides a backend that is down, restarts, and repeats`,
+    `/usr/sbin/${name} ${versionFlag}`,
+    async (t) => {
+      const programs = {
+        backend: `
         import { createServer } from 'node:http';
         createServer((_, response) => response.end(process.env.HOSTNAME)).listen(8080);`,
-      client: `
+        client: `
         for (const time of [300, 1100, 3000]) {
           await new Promise((resolve) => setTimeout(resolve, time - performance.now()));
           const answers = new Set();
@@ -142,41 +149,59 @@ for (const [name, versionFlag, command] of PROXIES)
             answers.add(await (await fetch('http://proxy:8080/', { headers: { connection: 'close' } })).text());
           console.log([...answers].sort().join());
         }`,
-    };
-    const fields = {
-      services: { backend: { file: 'backend.mjs', hosts: 2 }, proxy: { command }, client: { file: 'client.mjs' } },
-      faults: [
-        { at: 1000, crash: 'backend1', until: 2400 },
-        { at: 2500, crash: 'proxy1', until: 2600 },
-      ],
-      end: 4000,
-    };
-    const { printed, digest } = await runPrograms(t, programs, fields);
-    t.deepEqual(linesOf('client1', printed), ['backend1,backend2', 'backend2', 'backend1,backend2']);
-    t.is((await runPrograms(t, programs, fields)).digest, digest);
-  });
+      };
+      const fields = {
+        services: {
+          backend: { file: 'backend.mjs', hosts: 2 },
+          proxy: { command },
+          client: { file: 'client.mjs' },
+        },
+        faults: [
+          { at: 1000, crash: 'backend1', until: 2400 },
+          { at: 2500, crash: 'proxy1', until: 2600 },
+        ],
+        end: 4000,
+      };
+      const { printed, digest } = await runPrograms(t, programs, fields);
+      t.deepEqual(linesOf('client1', printed), ['backend1,backend2', 'backend2', 'backend1,backend2']);
+      t.is((await runPrograms(t, programs, fields)).digest, digest);
+    },
+  );
 
-traced('a real program runs in a default container, with a warning', 'python3 --version && cc --version', (t) => {
-  const folder = compile('sh', '-c', 'cc -o "$OUT/container" like-a-container.c');
-  const app = python(
-    t,
-    `
+traced(
+  'a real program runs in a default container, with a warning',
+  'python3 --version && cc --version',
+  (t) => {
+    const folder = compile('sh', '-c', 'cc -o "$OUT/container" like-a-container.c');
+    const app = python(
+      t,
+      `
 server = create_server(('', 80))
 create_connection(('127.0.0.1', 80)).send(b'x')
 assert server.accept()[0].recv(1) == b'x'
 try: server.setsockopt(SOL_SOCKET, SO_RCVLOWAT, 2)
 except OSError: pass`,
-  );
-  const client = `import { always } from 'orrery-sim'; always('it runs', true);`;
-  const scenario = { title: 'container', services: { app }, clients: { client: { file: 'client.mjs' } }, end: 1000 };
-  writeFileSync(join(folder, 'client.mjs'), client);
-  writeFileSync(join(folder, 'run.json'), JSON.stringify(scenario));
-  const { status, stdout, stderr } = spawnSync('./container', [join(repositoryRoot, 'Application'), 'run.json'], {
-    cwd: folder,
-    encoding: 'utf8',
-  });
-  t.is(status, 0, `${stdout}${stderr}`);
-  const output = `${stdout}${stderr}`.replaceAll(/\s+/g, ' ');
-  t.regex(output, /app1 runs with random addresses.* --security-opt seccomp=unconfined/);
-  t.regex(output, /app1 sets socket option 18 of level 1, which is not simulated/);
-});
+    );
+    const client = `import { always } from 'orrery-sim'; always('it runs', true);`;
+    const scenario = {
+      title: 'container',
+      services: { app },
+      clients: { client: { file: 'client.mjs' } },
+      end: 1000,
+    };
+    writeFileSync(join(folder, 'client.mjs'), client);
+    writeFileSync(join(folder, 'run.json'), JSON.stringify(scenario));
+    const { status, stdout, stderr } = spawnSync(
+      './container',
+      [join(repositoryRoot, 'Application'), 'run.json'],
+      {
+        cwd: folder,
+        encoding: 'utf8',
+      },
+    );
+    t.is(status, 0, `${stdout}${stderr}`);
+    const output = `${stdout}${stderr}`.replaceAll(/\s+/g, ' ');
+    t.regex(output, /app1 runs with random addresses.* --security-opt seccomp=unconfined/);
+    t.regex(output, /app1 sets socket option 18 of level 1, which is not simulated/);
+  },
+);

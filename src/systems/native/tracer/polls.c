@@ -110,7 +110,8 @@ enum action after_poll(struct thread *thread, int64_t result) {
 /** Whether poll(2) reports one of `events`, or an error, on a descriptor of the tracer right now. */
 bool is_ready(int tracer_fd, short events) {
   struct pollfd request = { tracer_fd, events, 0 };
-  return poll(&request, 1, 0) != 0;
+  // If nothing is ready, the SIGALRM of limits.c can make even this poll fail.
+  return poll(&request, 1, 0) > 0;
 }
 
 /** Delays a call on a file until poll(2) reports one of `events`, so that it never blocks in the kernel. */

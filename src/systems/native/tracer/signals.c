@@ -53,7 +53,7 @@ enum action before_kill(struct thread *thread) {
 }
 
 /** Whether `signal` will run a handler of the thread, or end its process. */
-static bool will_handle_signal(struct thread *thread, int signal) {
+bool will_handle_signal(struct thread *thread, int signal) {
   uint64_t blocked = 0, caught = 0, ignored = 0, bit = 1ull << (signal - 1);
   // ptrace gives only the blocked signals. The others are listed in proc_pid_status(5).
   ptrace(PTRACE_GETSIGMASK, thread->tid, sizeof blocked, &blocked);

@@ -125,8 +125,8 @@ static enum action handle_stop(struct thread *thread, int status, int *signal) {
   // With PTRACE_O_TRACESYSGOOD, bit 0x80 marks a system call stop.
   if (WSTOPSIG(status) == (SIGTRAP | 0x80)) return handle_call_return(thread, was_interrupted);
   if (WSTOPSIG(status) == SIGSEGV && emulate_rdtsc(thread)) return CONTINUE;
-  // Any other signal is passed on to the program.
-  thread->is_retry = false;
+  // Any other signal is passed on to the program. One that it ignores leaves a retry as it is.
+  if (thread->is_retry && will_handle_signal(thread, WSTOPSIG(status))) thread->is_retry = false;
   *signal = WSTOPSIG(status);
   return CONTINUE;
 }

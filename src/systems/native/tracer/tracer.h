@@ -215,6 +215,7 @@ pid_t to_real_id(int id);
 before_handler before_kill;
 after_handler after_kill;
 void signal_program(int signal);
+bool will_handle_signal(struct thread *thread, int signal);
 void wake_process_for_signal(pid_t pid, int signal);
 void wake_thread_for_signal(pid_t tid, int signal);
 
