@@ -4,7 +4,7 @@ import type { CommandOptions } from './server-command.ts';
 /** A socket event or a piece of output, exchanged with an external program. It mirrors the pipe's format. */
 export interface NetworkRecord<Kind extends string> {
   readonly kind: Kind;
-  /** The ID of the connection. */
+  /** The ID of the connection or, for a datagram, the local port. */
   readonly connection: number;
   /** A port, errno, byte count or flag, depending on `kind`. */
   readonly number: number;
@@ -16,18 +16,31 @@ export interface NetworkRecord<Kind extends string> {
  *
  * | kind | meaning | `number` | `bytes` |
  * | --- | --- | --- | --- |
- * | `accept` | a client has connected | the server's port | the client, as a line `10.0.0.2 32768` |
+ * | `accept` | a client has connected | the server's port | the client and the local address, as a line `10.0.0.2 32768 10.0.0.1` |
  * | `open` | a `connect` has succeeded | the local port | |
  * | `data`, `end` | the peer has written, or stopped writing | | the data |
  * | `reset` | the connection has failed | an errno(3) | |
  * | `sent` | the network has taken written data | its byte count | |
+ * | `datagram` | a datagram has arrived | the sender's port | a line with its address, and the data |
+ * | `unreachable` | nobody listens where a datagram went | that port | a line with that address |
  * | `signal` | a signal for the first process | its number | |
  * | `clock` | the time of day has been changed | how many ms it is ahead | |
  * | `synced` | the sync of the thread `connection` has ended | 0, or an errno | |
  * | `disk-full` | the disk is full, or no longer | 1 if it is full | |
  */
 export type ProgramInput = NetworkRecord<
-  'accept' | 'open' | 'data' | 'end' | 'reset' | 'sent' | 'signal' | 'clock' | 'synced' | 'disk-full'
+  | 'accept'
+  | 'open'
+  | 'data'
+  | 'end'
+  | 'reset'
+  | 'sent'
+  | 'datagram'
+  | 'unreachable'
+  | 'signal'
+  | 'clock'
+  | 'synced'
+  | 'disk-full'
 >;
 /** The kinds of records that are about the program itself, and not about its sockets. */
 export type LogKind = 'output' | 'refused' | 'not-simulated' | 'spin' | 'hang';
@@ -36,7 +49,8 @@ export type LogKind = 'output' | 'refused' | 'not-simulated' | 'spin' | 'hang';
  *
  * | kind | meaning | `number` | `bytes` |
  * | --- | --- | --- | --- |
- * | `listen`, `unlisten` | a server starts or stops | the port | for `listen`, its address as text |
+ * | `listen`, `unlisten` | a server starts or stops | the port | its address as text; for `listen` also the backlog, as in `0.0.0.0 511` |
+ * | `accepted` | a connection has left the backlog | | |
  * | `connect` | open a connection | the port | the address as text |
  * | `data` | a write to a socket | | the data |
  * | `output` | a write to standard output or error | its descriptor, 1 or 2 | the data |
@@ -47,9 +61,29 @@ export type LogKind = 'output' | 'refused' | 'not-simulated' | 'spin' | 'hang';
  * | `change` | a file or name is changed | | see `undo-log.ts` |
  * | `sync` | the thread `connection` waits for a sync | the inode, or 0 for all | |
  * | `read-only` | a change outside of the host's folders was refused | | the path |
+ * | `timeouts` | how to find a dead peer | TCP_USER_TIMEOUT | keep-alive's idle time (0 for off), interval and probes, as in `60 10 3` |
+ * | `bind`, `unbind` | a UDP port is used, or no longer | the port | for `bind`, its address as text |
+ * | `datagram` | send a datagram | the receiver's port | a line with its address, and the data |
+ * | `warning` | something is not as on Linux | | a sentence that lacks the host's name as its subject |
  */
 export type ProgramOutput = NetworkRecord<
-  'listen' | 'unlisten' | 'connect' | 'data' | 'end' | 'reset' | 'full' | 'change' | 'sync' | 'read-only' | LogKind
+  | 'listen'
+  | 'unlisten'
+  | 'accepted'
+  | 'connect'
+  | 'data'
+  | 'end'
+  | 'reset'
+  | 'full'
+  | 'timeouts'
+  | 'bind'
+  | 'unbind'
+  | 'datagram'
+  | 'warning'
+  | 'change'
+  | 'sync'
+  | 'read-only'
+  | LogKind
 >;
 
 /**

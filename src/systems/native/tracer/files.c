@@ -3,6 +3,7 @@
  * park threads that would block.
  */
 #include "fs/fs.h"
+#include "sockets.h"
 
 #include <errno.h>
 #include <limits.h>
@@ -13,13 +14,6 @@
 #include <sys/syscall.h>
 #include <sys/uio.h>
 #include <unistd.h>
-
-/** Duplicates a program's descriptor into the tracer. The caller closes it. Returns NO_FD on failure. */
-int duplicate_descriptor(struct thread *thread, int descriptor) {
-  if (thread->pidfd == NO_FD) thread->pidfd = syscall(SYS_pidfd_open, thread->pid, 0);
-  int fd = thread->pidfd < 0 ? -1 : (int)syscall(SYS_pidfd_getfd, thread->pidfd, descriptor, 0);
-  return fd < 0 ? NO_FD : fd;
-}
 
 /** Like fstat(2), for a descriptor of the program. Returns false if it is not open. */
 bool stat_descriptor(struct thread *thread, int descriptor, struct stat *status) {
@@ -53,8 +47,12 @@ int create_memory_file(const char *name, size_t offset, const char *bytes, size_
   return fd;
 }
 
-static bool is_blocking_type(mode_t mode) {
-  return !S_ISREG(mode) && !S_ISDIR(mode) && !S_ISBLK(mode);
+/** Keeps a read (POLLIN) or a write (POLLOUT) from blocking in the kernel. */
+static enum action wait_if_blocking(struct thread *thread, const struct stat *status, short events) {
+  const mode_t mode = status->st_mode;
+  if (S_ISSOCK(mode)) return events == POLLIN ? before_socket_receive(thread) : before_socket_send(thread);
+  if (S_ISREG(mode) && events == POLLOUT) return before_file_write(thread);
+  return S_ISREG(mode) || S_ISDIR(mode) || S_ISBLK(mode) ? CONTINUE : wait_for_file(thread, events);
 }
 
 /** For flock, pause and other calls that may block in the kernel, where blocking.c then interrupts them. */
@@ -71,7 +69,7 @@ enum action before_read(struct thread *thread) {
   if (is_random_device(&status)) return read_random_device(thread);
   if (is_stdin(status.st_ino)) return before_stdin_read(thread);
   if (is_machine_file(&status)) return read_machine_file(thread);
-  return is_blocking_type(status.st_mode) ? wait_for_file(thread, POLLIN) : CONTINUE;
+  return wait_if_blocking(thread, &status, POLLIN);
 }
 
 /** pread, preadv and preadv2(file, …) */
@@ -85,18 +83,8 @@ enum action before_pread(struct thread *thread) {
 /** readv(file, parts, count) */
 enum action before_readv(struct thread *thread) {
   struct stat status;
-  const bool is_random = stat_descriptor(thread, (int)thread->call.arg1, &status) && is_random_device(&status);
-  return is_random ? read_random_device(thread) : before_receive(thread);
-}
-
-/** readv, recvfrom and recvmsg */
-enum action before_receive(struct thread *thread) {
-  return wait_for_file(thread, POLLIN);
-}
-
-/** sendto and sendmsg. A large message may still block midway; stops.c detects that. */
-enum action before_send(struct thread *thread) {
-  return wait_for_file(thread, POLLOUT);
+  if (!stat_descriptor(thread, (int)thread->call.arg1, &status)) return CONTINUE;
+  return is_random_device(&status) ? read_random_device(thread) : wait_if_blocking(thread, &status, POLLIN);
 }
 
 /** write(file, buffer, size) */
@@ -105,7 +93,7 @@ enum action before_write(struct thread *thread) {
   struct stat status;
   if (!stat_descriptor(thread, (int)thread->call.arg1, &status)) return CONTINUE;
   if (is_stderr(status.st_ino)) before_stderr_write();
-  if (!is_stdout(status.st_ino)) return is_blocking_type(status.st_mode) ? wait_for_file(thread, POLLOUT) : before_file_write(thread);
+  if (!is_stdout(status.st_ino)) return wait_if_blocking(thread, &status, POLLOUT);
   add_output(thread->tid, buffer, size);
   return finish_call(thread, size);
 }
@@ -118,7 +106,7 @@ enum action before_writev(struct thread *thread) {
   if (!stat_descriptor(thread, (int)thread->call.arg1, &status)) return CONTINUE;
   if (is_stderr(status.st_ino)) before_stderr_write();
   if (!is_stdout(status.st_ino) || count > IOV_MAX)
-    return is_blocking_type(status.st_mode) ? wait_for_file(thread, POLLOUT) : before_file_write(thread);
+    return wait_if_blocking(thread, &status, POLLOUT);
   if (!read_memory(thread->tid, thread->call.arg2, parts, count * sizeof *parts)) return finish_call(thread, -EFAULT);
   for (uint64_t i = 0; i < count; i++) {
     add_output(thread->tid, (uint64_t)parts[i].iov_base, parts[i].iov_len);

@@ -65,6 +65,8 @@ void interrupt_call(struct thread *thread) {
     thread->state = READY;
     return;
   }
+  // A call that has moved some data returns the count instead; see socket_io.c.
+  if (thread->wait.timeout_result > 0) return wake_thread(thread, thread->wait.timeout_result);
   write_remaining_time(thread);
   thread->is_restartable = can_restart(thread);
   wake_thread(thread, -EINTR);

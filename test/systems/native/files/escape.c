@@ -1,6 +1,8 @@
 /* Tries to change the folder that standard input names, which has the file `a` and the folder `d`. Prints what succeeds. */
 #include <fcntl.h>
+#include <linux/fs.h>
 #include <stdio.h>
+#include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
@@ -45,6 +47,7 @@ int main(void) {
   TRY(fchown(a, 1, 1));
   TRY(futimens(a, NULL));
   TRY(fsetxattr(a, "user.x", "y", 1, 0));
+  TRY(ioctl(a, FS_IOC_SETFLAGS, &(int){ FS_NODUMP_FL | FS_EXTENT_FL }));
   TRY(mmap(NULL, 1, PROT_WRITE, MAP_SHARED, a, 0));
   TRY(bind(socket(AF_UNIX, SOCK_STREAM, 0), (void *)&address, sizeof address));
   printf("tried %d\n", count);

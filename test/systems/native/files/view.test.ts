@@ -30,7 +30,7 @@ traced(
 );
 
 traced(
-  'a program that tries 25 ways to write outside of its host changes no real file',
+  'a program that tries 26 ways to write outside of its host changes no real file',
   'cc --version',
   async (t) => {
     // Not below /tmp, which the host's own would hide.
@@ -47,11 +47,11 @@ traced(
       services: shell('./escape <target', { env: { TARGET: target } }),
     });
     t.is(describeFiles(target), before);
-    t.is(lines.at(-1), 'tried 25');
+    t.is(lines.at(-1), 'tried 26');
     if (isCopied) return;
     t.deepEqual(
       lines.filter((line) => !line.includes('read-only')),
-      ['tried 25'],
+      ['tried 26'],
     );
     t.true(lines.some((line) => line.startsWith(`app1 could not write to ${target}/a,`)));
   },

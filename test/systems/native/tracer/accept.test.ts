@@ -1,4 +1,5 @@
-import { type ToProgramRecord, TracedServer } from '../../../../src/systems/native/traced-server.ts';
+import type { ProgramInput } from '../../../../src/systems/native/server-program.ts';
+import { TracedServer } from '../../../../src/systems/native/traced-server.ts';
 import { planServer, tracer } from './record-program.ts';
 import { traced } from './traced.ts';
 
@@ -6,16 +7,16 @@ const MS = 1e6;
 const ECONNRESET = 104;
 
 /** The peer's port is the id of its connection. */
-function accept(connection: number): ToProgramRecord {
-  return { kind: 'accept', connection, number: 80, bytes: Buffer.from(`10.0.0.2 ${connection}\n`) };
+function accept(connection: number): ProgramInput {
+  return { kind: 'accept', connection, number: 80, bytes: Buffer.from(`10.0.0.2 ${connection} 10.0.0.1\n`) };
 }
 
-function reset(connection: number): ToProgramRecord {
+function reset(connection: number): ProgramInput {
   return { kind: 'reset', connection, number: ECONNRESET, bytes: Buffer.alloc(0) };
 }
 
 /** The title, the case of `programs/listeners.py`, and what arrives before the server accepts. */
-const CASES: readonly (readonly [string, string, readonly ToProgramRecord[]])[] = [
+const CASES: readonly (readonly [string, string, readonly ProgramInput[]])[] = [
   ['processes that share a listening socket accept each peer once', 'forked', [accept(3), accept(5)]],
   ['two sockets that listen on one port accept each peer once', 'same-port', [accept(3), accept(5)]],
   ['a server that listens anew accepts the peers that still wait', 'reopened', [accept(3), accept(5)]],
@@ -34,7 +35,7 @@ for (const [title, name, early] of CASES)
     const server = new TracedServer(tracer ?? '', planServer(['python3', 'listeners.py', name]));
     t.teardown(() => server.kill());
     /** Delivers the records, runs the server until `endMs`, and returns the lines that it printed. */
-    const run = (startMs: number, endMs: number, records: readonly ToProgramRecord[]) => {
+    const run = (startMs: number, endMs: number, records: readonly ProgramInput[]) => {
       const steps = [server.run(startMs * MS, records)];
       for (let now = steps[0]?.wakeAt; now !== undefined && now < endMs * MS; now = steps.at(-1)?.wakeAt)
         steps.push(server.run(now, []));
