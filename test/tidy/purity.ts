@@ -99,9 +99,9 @@ function declaredWithin(name: ts.Identifier): boolean {
     ts.isIdentifier(node.name) &&
     node.name.text === name.text;
   const found = (node: ts.Node): boolean => declares(node) || ts.forEachChild(node, found) === true;
-  let scope: ts.Node = name.parent;
-  while (!ts.isSourceFile(scope) && !ts.isFunctionLike(scope)) scope = scope.parent;
-  return !ts.isSourceFile(scope) && found(scope);
+  const innermost = ts.findAncestor(name, ts.isFunctionLike);
+  const hasParameter = (node: ts.Node): boolean => ts.isFunctionLike(node) && node.parameters.some(declares);
+  return (innermost !== undefined && found(innermost)) || ts.findAncestor(name, hasParameter) !== undefined;
 }
 
 /** True of `x.name`, `{ name: … }` and the like: a member of that name, not the global. */
