@@ -10,18 +10,19 @@ const REPEATABLE_OPERANDS = ['_', 'testcases', 'names', 'history', 'args'];
 /** Placeholder for the operand `-`, which yargs would drop. */
 export const STANDARD_INPUT = '/dev/stdin';
 
+/** The value of `put` that stands for standard input: a `-`, unless it follows `--`. */
+export const PIPED_VALUE = `${OPERAND_MARK}-${OPERAND_MARK}`;
+
 /** The commands whose operands are keys and values. `-` is one of those too. */
 const KEY_COMMANDS = ['get', 'put', 'delete', 'list', 'watch'];
 
 /** Removes `--` from the arguments, and prefixes each operand after it with `OPERAND_MARK`. */
 export function markOperands(typedArgs: readonly string[]): string[] {
   const takesKeys = KEY_COMMANDS.includes(typedArgs[typedArgs[0] === 'store' ? 1 : 0] ?? '');
-  const args = typedArgs.map((arg) => (takesKeys && arg === '-' ? OPERAND_MARK + arg : arg));
-  const separatorIndex = args.indexOf('--');
-  if (separatorIndex === -1) return [...args];
+  const separatorIndex = typedArgs.includes('--') ? typedArgs.indexOf('--') : typedArgs.length;
   return [
-    ...args.slice(0, separatorIndex),
-    ...args.slice(separatorIndex + 1).map((arg) => OPERAND_MARK + arg),
+    ...typedArgs.slice(0, separatorIndex).map((arg) => (takesKeys && arg === '-' ? PIPED_VALUE : arg)),
+    ...typedArgs.slice(separatorIndex + 1).map((arg) => OPERAND_MARK + arg),
   ];
 }
 
@@ -31,6 +32,7 @@ export function markOperands(typedArgs: readonly string[]): string[] {
  */
 export function restoreOperands(flags: Record<string, unknown>): void {
   for (const [name, value] of Object.entries(flags)) {
+    if (name === 'value' && value === PIPED_VALUE) continue;
     const restore = (operand: unknown) =>
       typeof operand === 'string' ? restoreOperand(operand, PATH_OPERANDS.includes(name)) : operand;
     flags[name] = Array.isArray(value) ? value.map(restore) : restore(value);

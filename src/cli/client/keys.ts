@@ -9,6 +9,7 @@ import { badInput, badUsage } from '../../base/os/user-error.ts';
 import type { ListEntry } from '../../store/client/key-page.ts';
 import { type ListOptions, ListRefusedError } from '../../store/client/list.ts';
 import { computeEtag } from '../../store/server/rest/etag.ts';
+import { PIPED_VALUE } from '../arguments.ts';
 import { err, out } from '../output.ts';
 import {
   type ClientFlags,
@@ -41,7 +42,7 @@ export async function put(flags: PutFlags): Promise<ExitStatus> {
   const parse = flags.text === true ? String : parseValueArgument;
   const ttlMs = flags.ttl === undefined ? undefined : parseDuration(flags.ttl, '--ttl');
   const client = createClient(flags);
-  const value = parse(flags.value === '-' ? await readStandardInput() : flags.value);
+  const value = parse(flags.value === PIPED_VALUE ? await readStandardInput() : flags.value);
   if (flags.ifAbsent === true) return sendAndPrint(() => client.create(key, value, { ttlMs }));
   const etag = flags.ifPresent === true ? '*' : findEtag(ifValue, parse);
   return sendAndPrint(() => client.put(key, value, { level, ttlMs, keepTtl, etag }));

@@ -93,6 +93,13 @@ test.serial('put stores what was typed, and reads standard input for -', async (
   t.is(await readValue('piped'), '{"ü":  1}\n');
 });
 
+test.serial('after --, a - is the value itself', async (t) => {
+  const putting = promisify(execFile)(application, ['put', '--at', cluster.node(1), '--', 'dash', '-']);
+  putting.child.stdin?.end();
+  await putting;
+  t.is(await readValue('dash'), '-');
+});
+
 test.serial('put and delete take conditions, and put a time to live', async (t) => {
   const statusOf = async (...args: string[]) => (await run(cluster.node(1), ...args))[0];
   t.is(await statusOf('put', 'lock', 'me', '--if-present'), 1);
