@@ -98,17 +98,13 @@ export async function deleteKeys(
       if (deleted === 0 || !(error instanceof UnreachableError)) throw error;
       throw new UnansweredError(`${error.problem}, after ${deleted} keys were deleted`, { cause: error });
     });
-    const page = answer.body as {
-      readonly deleted?: number;
-      readonly cursor?: string;
-      readonly outcome?: string;
-    };
+    const page = answer.body as { readonly deleted?: number; readonly cursor?: string };
     deleted += page?.deleted ?? 0;
     cursor = page?.cursor;
     if (answer.status === 200 && cursor !== undefined) continue;
-    if (page?.deleted === undefined) return { ...answer, deleted };
-    // The body describes all pages, not only the last.
-    const outcome = deleted > 0 && page.outcome !== undefined ? { outcome: 'unknown' } : {};
-    return { ...answer, body: { ...page, deleted, ...outcome }, deleted };
+    if (deleted === 0) return { ...answer, deleted };
+    // The body describes all pages: a refusal of the last one must not say that nothing was changed.
+    const outcome = answer.status === 200 ? {} : { outcome: 'unknown' };
+    return { ...answer, body: { ...(typeof page === 'object' && page), deleted, ...outcome }, deleted };
   }
 }
