@@ -93,7 +93,9 @@ function readTokens(flag: string, token: string | undefined, path: string | unde
     );
   const lines = readText(flag, path)
     .split('\n')
-    .map((line) => line.trim());
+    .map((line) => line.trim())
+    // A comment is easy to guess, and so must not be a token.
+    .map((line) => (line.startsWith('#') ? '' : line));
   const invalidIndex = lines.findIndex((line) => line !== '' && !PRINTABLE_ASCII.test(line));
   if (invalidIndex !== -1)
     throw new ServeError(`${path}:${invalidIndex + 1}: not a token; allowed: printable ASCII characters`);

@@ -57,6 +57,18 @@ test('a token file that cannot be used leaves the previous tokens valid', (t) =>
   t.is(tokens.own, 'a');
 });
 
+test('a comment in a token file is no token, and an empty file of read tokens revokes them', (t) => {
+  const folder = temporaryFolder(t);
+  const [tokenFile, readTokenFile] = [join(folder, 'full'), join(folder, 'read')];
+  writeFileSync(tokenFile, '# tokens\nnew#1\n #old\n');
+  writeFileSync(readTokenFile, 'reader\n');
+  const tokens = new Tokens({ tokenFile, readTokenFile });
+  t.teardown(() => tokens.close());
+  writeFileSync(readTokenFile, '');
+  tokens.reload();
+  t.deepEqual(tokens.current, { full: ['new#1'], readOnly: [] });
+});
+
 test('contradictory or missing tokens are refused at the start', (t) => {
   const tokenFile = join(temporaryFolder(t), 'missing');
   t.throws(() => new Tokens({ tokenFile }), { message: /^--token-file cannot be read/ });
