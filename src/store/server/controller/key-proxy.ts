@@ -1,5 +1,6 @@
 /** The controller's routes for keys. They proxy to the nodes, each of which runs in one worker's process. */
 import type { IncomingHttpHeaders } from 'node:http';
+import { LIMITS } from '../limits.ts';
 import { readValueBody } from '../rest/body.ts';
 import { parseKeyInPath } from '../rest/parameters.ts';
 import { Problem } from '../rest/problem.ts';
@@ -10,7 +11,7 @@ import { getFromAnyNode, getFromNode, READ_TIMEOUT_MS } from './node-requests.ts
 import type { Worker } from './worker.ts';
 import { createNoNodeProblem, type WorkerPool } from './worker-pool.ts';
 
-/** Timeout of a proxied write. It exceeds a node's default deadline. */
+/** Timeout of a proxied write, besides the time that it asks for. It exceeds a node's default deadline. */
 const WRITE_TIMEOUT_MS = 12_000;
 /** `collectRecords` truncates each value's JSON to this many characters. */
 const MAX_VALUE_CHARACTERS = 2_000;
@@ -42,12 +43,22 @@ export async function forwardWrite(
   const [worker] = pool.upWorkers;
   if (worker === undefined) throw createNoNodeProblem();
   const body = method === 'DELETE' ? undefined : await readValueBody(request, maxValueBytes);
-  const extras = { body, headers: pickHeaders(request.headers, WRITE_HEADERS), timeoutMs: WRITE_TIMEOUT_MS };
+  const timeoutMs = getWriteTimeoutMs(path, query);
+  const extras = { body, headers: pickHeaders(request.headers, WRITE_HEADERS), timeoutMs };
   const response = await pool.httpClient.request(method, worker.address, `${path}?${query}`, extras);
   if (response !== undefined) return response;
   // Reply as a node does when a write times out, with no replica known to have stored it.
   const detail = `node ${worker.nodeId} did not reply: read the key to see whether the write happened`;
   return jsonReply({ status: 'partial_failure', replicas: 0, outcome: 'unknown', detail }, 503);
+}
+
+/** Returns how long to wait for the node's reply to a write. Deleting a prefix may take the longest by default. */
+export function getWriteTimeoutMs(path: string, query: string): number {
+  const askedMs = Number(
+    new URLSearchParams(query).get('timeout_ms') ?? (path === '/kv' ? LIMITS.timeoutMs : 0),
+  );
+  // The node rejects an invalid `timeout_ms` at once.
+  return WRITE_TIMEOUT_MS + (askedMs > 0 && askedMs <= LIMITS.timeoutMs ? askedMs : 0);
 }
 
 /** Proxies a read to whichever running node answers first. Throws `Problem` if none does. */
