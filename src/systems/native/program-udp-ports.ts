@@ -3,6 +3,8 @@ import type { KernelProcess } from '../../sim/kernel/process.ts';
 import type { UdpPeer, UdpSocket } from '../../sim/kernel/udp-stack.ts';
 import type { ProgramInput } from './server-program.ts';
 
+const DNS_PORT = 53;
+
 /** The UDP ports of an external program on its host's kernel. The tracer shares each among the sockets bound to it. */
 export class ProgramUdpPorts {
   readonly #kernel: Kernel;
@@ -44,8 +46,11 @@ export class ProgramUdpPorts {
   send(fromPort: number, toPort: number, record: string): void {
     const lineEnd = record.indexOf('\n');
     const route = this.#kernel.findRoute(record.slice(0, lineEnd));
-    // If no host has the address, the datagram is lost.
     if (route !== undefined)
-      this.#sockets.get(fromPort)?.socket?.send(record.slice(lineEnd + 1), route, toPort);
+      return this.#sockets.get(fromPort)?.socket?.send(record.slice(lineEnd + 1), route, toPort);
+    // If no host has the address, the datagram is lost. A resolver is told, so that unknown names fail at once.
+    if (toPort !== DNS_PORT) return;
+    const bytes = Buffer.from(record.slice(0, lineEnd + 1), 'latin1');
+    this.#deliver({ kind: 'unreachable', connection: fromPort, number: toPort, bytes });
   }
 }

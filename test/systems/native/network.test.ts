@@ -49,6 +49,22 @@ traced('a real program finds the interfaces of its host', 'node --version', asyn
   t.deepEqual(printed, ['app1: lo,127.0.0.1/8,eth0,10.0.0.1/8', 'app1: exits with code 0']);
 });
 
+traced('an unknown name fails at once, though no name server answers', 'python3 --version', async (t) => {
+  const app = python(
+    t,
+    `
+try: getaddrinfo('nowhere.invalid', 80)
+except gaierror: print('unknown')
+resolver = socket(type=SOCK_DGRAM)
+resolver.connect(('10.9.9.9', 53))
+resolver.send(b'x')
+try: resolver.recv(1)
+except ConnectionRefusedError: print('refused')`,
+  );
+  const { printed } = await runPrograms(t, {}, { services: { app }, end: 1000 });
+  t.deepEqual(linesOf('app1', printed), ['unknown', 'refused', 'exits with code 0']);
+});
+
 /** The title, what the program does once it is connected, and after how many seconds it gives up. */
 const DEAD_PEERS = [
   [
