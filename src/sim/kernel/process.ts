@@ -18,7 +18,8 @@ export class KernelProcess {
   #tasks = new Queue<() => void>();
   /** Each releases a socket, a timer or something else that the process holds. */
   readonly #releases = new Set<() => void>();
-  #blockCount = 0;
+  /** For each blocking call that has not returned, what the process has done after it. */
+  readonly #blockingCalls: (() => void)[][] = [];
   #hasEnded = false;
 
   constructor(machine: Machine, flushSockets: () => void, onError: (error: unknown) => void) {
@@ -32,7 +33,7 @@ export class KernelProcess {
   }
 
   get isBlocked(): boolean {
-    return this.#blockCount > 0;
+    return this.#blockingCalls.length > 0;
   }
 
   post(task: () => void): void {
@@ -61,15 +62,22 @@ export class KernelProcess {
 
   /**
    * Puts the process into a blocking call that takes time, such as `fsync`, until the returned function is
-   * called. Code that cannot wait may go on, but it gets no further task, and what it writes to sockets from
-   * now on is held back.
+   * called. Code that cannot wait may go on, but it gets no further task, and what it does to sockets from
+   * now on is held back. Calls return in the order in which they were made.
    */
   block(): () => void {
     this.#flushSockets();
-    this.#blockCount += 1;
+    this.#blockingCalls.push([]);
     return () => {
-      this.#blockCount -= 1;
+      for (const action of this.#blockingCalls.shift() ?? []) action();
     };
+  }
+
+  /** Runs `action` once the blocking calls made so far have returned, even if the process has ended by then. */
+  inTurn(action: () => void): void {
+    const heldBack = this.#blockingCalls.at(-1);
+    if (heldBack === undefined) action();
+    else heldBack.push(action);
   }
 
   /** Has `release` called when the process ends. Returns a function that undoes this. */

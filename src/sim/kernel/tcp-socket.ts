@@ -35,6 +35,8 @@ export class TcpSocket {
   readonly #markActive: (socket: TcpSocket) => void;
   readonly #forget: () => void;
   #pendingWrites = new Queue<PendingWrite>();
+  /** Bytes that count as written, and enter the send buffer when a blocking call of the process returns. */
+  #heldBackBytes = 0;
   #isEndPending = false;
   #isReading = true;
   #isClosed = false;
@@ -79,15 +81,19 @@ export class TcpSocket {
     return this.connection.identity.loopback ? LOOPBACK_ADDRESS : getAddress(this.#machine.host);
   }
 
+  /** How much of the oldest unfinished write is still waiting for room in the send buffer. */
+  get waitingBytes(): number {
+    return this.#pendingWrites.first?.bytes.length ?? 0;
+  }
+
   /** Writes bytes. `onDone` is called once the send buffer has taken them all, at once if they fit. */
   write(bytes: string, onDone: (error?: ConnectionError) => void): void {
     const { error, output } = this.connection;
     if (error !== undefined) return onDone(this.#reported.error ? 'EPIPE' : error);
     if (this.#isClosed || this.#isEndPending || output.hasEnded) return onDone('EPIPE');
     if (bytes === '') return onDone();
-    this.#markActive(this);
-    if (this.#pendingWrites.length === 0 && bytes.length <= output.freeBytes) {
-      output.add(bytes);
+    if (this.#pendingWrites.length === 0 && bytes.length <= this.#freeBytes) {
+      this.#addOutput(bytes);
       return onDone();
     }
     this.#pendingWrites.push({ bytes, onDone });
@@ -126,15 +132,30 @@ export class TcpSocket {
   reset(): void {
     this.#isClosed = true;
     this.#forget();
-    // A real kernel has sent earlier writes by now.
-    if (!this.process.isBlocked) this.connection.sendOutput();
-    this.connection.reset();
+    this.process.inTurn(() => {
+      // A real kernel has sent earlier writes by now.
+      this.connection.sendOutput();
+      this.connection.reset();
+    });
+  }
+
+  get #freeBytes(): number {
+    return this.connection.output.freeBytes - this.#heldBackBytes;
+  }
+
+  #addOutput(bytes: string): void {
+    this.#heldBackBytes += bytes.length;
+    this.process.inTurn(() => {
+      this.#heldBackBytes -= bytes.length;
+      this.connection.output.add(bytes);
+      this.#markActive(this);
+    });
   }
 
   #handleChange(isMoreComing: boolean): void {
     this.#markActive(this);
     // Nobody can read data that arrives after the close.
-    if (this.#isClosed && this.connection.input.unreadBytes > 0) return this.connection.reset();
+    if (this.#isClosed && this.connection.input.unreadBytes > 0) return this.reset();
     this.#continueWriting();
     const { network, dice } = this.#machine;
     // The process may wake only after the rest of this millisecond's packets, and then reads them together.
@@ -149,16 +170,19 @@ export class TcpSocket {
     for (let write = this.#pendingWrites.first; write !== undefined; write = this.#pendingWrites.first) {
       const { bytes, onDone } = write;
       if (error === undefined) {
-        const part = bytes.slice(0, output.freeBytes);
-        if (part !== '') output.add(part);
+        const part = bytes.slice(0, this.#freeBytes);
+        if (part !== '') this.#addOutput(part);
         write.bytes = bytes.slice(part.length);
         if (write.bytes !== '') return;
       }
       this.#pendingWrites.shift();
       this.process.post(() => onDone(error));
     }
-    if (this.#isEndPending) output.addEnd();
-    this.#markActive(this);
+    if (!this.#isEndPending) return;
+    this.process.inTurn(() => {
+      output.addEnd();
+      this.#markActive(this);
+    });
   }
 
   #postDelivery(): void {

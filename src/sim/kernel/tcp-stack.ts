@@ -134,10 +134,9 @@ export class TcpStack {
       this.#machine.send(from, { id, fromClient: identity.isClient, port, kind: 'reset', ack: 0 });
   }
 
-  /** Sends what processes have written, except those that are blocked, and the acknowledgements that are owed. */
+  /** Sends what processes have written, and the acknowledgements that are owed. */
   flush(): void {
     for (const socket of this.#activeSockets) {
-      if (socket.process.isBlocked) continue;
       this.#activeSockets.delete(socket);
       socket.connection.sendOutput();
       socket.connection.sendAcknowledgement();

@@ -58,12 +58,8 @@ export class UdpStack {
       if (this.#bindings.get(fromPort) === binding) this.#bindings.delete(fromPort);
     };
     const forget = process.hold(close);
-    const send = (data: string, { host, loopback }: Route, port: number): void => {
-      const transmit = (): void =>
-        this.#machine.send(host, { kind: 'datagram', fromPort, port, data, loopback });
-      if (process.isBlocked) process.post(transmit);
-      else transmit();
-    };
+    const send = (data: string, { host, loopback }: Route, port: number): void =>
+      process.inTurn(() => this.#machine.send(host, { kind: 'datagram', fromPort, port, data, loopback }));
     return { port: fromPort, send, close };
   }
 

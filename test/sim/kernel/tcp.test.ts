@@ -195,3 +195,22 @@ test('with real addresses, loopback is private to its host', (t) => {
     ['open', 'ECONNREFUSED', 'ECONNREFUSED', 'ECONNREFUSED'],
   );
 });
+
+test('what a process does after a blocking call takes effect when that call returns, not sooner or later', (t) => {
+  const hosts = new Hosts();
+  const { client, server } = hosts.connect();
+  const unblocks = hosts.on(1, (_, process) => {
+    const first = process.block();
+    client.write('a');
+    const second = process.block();
+    client.write('b');
+    client.socket.reset();
+    return [first, second];
+  });
+  const seen = [() => {}, ...unblocks].map((unblock) => {
+    hosts.on(1, unblock);
+    hosts.wait(10);
+    return [...server.reads, ...server.events].join();
+  });
+  t.deepEqual(seen, ['', 'a', 'a,b,ECONNRESET']);
+});
