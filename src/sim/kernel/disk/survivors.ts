@@ -26,11 +26,11 @@ const FATES = [
   'nothing',
   'nothing',
   'nothing',
+  'nothing',
+  'nothing',
   'all',
   'in-order',
   'any-order',
-  'nothing',
-  'nothing',
 ] as const;
 type Fate = (typeof FATES)[number] | 'torn';
 
