@@ -15,8 +15,12 @@ const KEY_COMMANDS = ['get', 'put', 'delete', 'list', 'watch'];
 
 /** Removes `--` from the arguments, and prefixes each operand after it with `OPERAND_MARK`. */
 export function markOperands(typedArgs: readonly string[]): string[] {
-  const takesKeys = KEY_COMMANDS.includes(typedArgs[typedArgs[0] === 'store' ? 1 : 0] ?? '');
-  const args = typedArgs.map((arg) => (takesKeys && arg === '-' ? OPERAND_MARK + arg : arg));
+  const commandIndex = typedArgs[0] === 'store' ? 1 : 0;
+  const takesKeys = KEY_COMMANDS.includes(typedArgs[commandIndex] ?? '');
+  // yargs drops `-`, and takes a last operand `help` for `--help`, which is right only just after the command.
+  const args = typedArgs.map((arg, index) =>
+    takesKeys && (arg === '-' || (arg === 'help' && index > commandIndex + 1)) ? OPERAND_MARK + arg : arg,
+  );
   const separatorIndex = args.indexOf('--');
   if (separatorIndex === -1) return [...args];
   return [
