@@ -51,7 +51,7 @@ test('options and calls that are not simulated are refused by name', async (t) =
   };
   const client = [
     ...['dgram', 'dns', 'http2', 'https', 'net'].map((name) => `import ${name} from 'node:${name}';`),
-    ...Object.values(calls).map((call) => `try { ${call}; } catch ({ message }) { console.log(message); }`),
+    ...Object.values(calls).map((call) => `try { ${call}; } catch {}`),
   ].join('\n');
   const { printed } = await runPrograms(t, { client });
   for (const [index, name] of Object.keys(calls).entries())
@@ -95,4 +95,37 @@ test('the messages of an HTTP stream are found however it is cut into reads', (t
       framing.add(stream.slice(offset, offset + size));
     t.deepEqual(lines, ['HTTP/1.1 200 OK', 'HTTP/1.1 201 OK', 'HTTP/1.1 202 OK']);
   }
+});
+
+test('fetch keeps a path that begins with two slashes, and rejects a body that it cannot decompress', async (t) => {
+  const server = `import { createServer } from 'node:http';
+createServer(({ url }, response) => response.writeHead(200, url === '/zip' ? { 'content-encoding': 'gzip' } : {}).end(url)).listen(80);`;
+  const client = `for (const path of ['//a/b', '/zip'])
+  console.log(await fetch('http://server' + path).then((response) => response.text()).catch(({ cause }) => cause.code));`;
+  const { printed } = await runPrograms(t, { server, client });
+  t.deepEqual(
+    printed.filter((line) => /^client1: \S+$/.test(line)),
+    ['client1: //a/b', 'client1: Z_DATA_ERROR'],
+  );
+});
+
+test('the global fetch is refused once a program has replaced its dispatcher', async (t) => {
+  // Loading undici sets the first one.
+  const client = `for (const value of [{}, {}]) {
+  Object.defineProperty(globalThis, Symbol.for('undici.globalDispatcher.1'), { value, writable: true });
+  try { console.log(await (await fetch('data:,fetched')).text()); } catch {}
+}`;
+  t.deepEqual((await runPrograms(t, { client })).printed, [
+    'client1: fetched',
+    "client1: the global fetch after undici's setGlobalDispatcher is not simulated: leave it out where NODE_ENV is test",
+  ]);
+});
+
+test('a socket is not idle while a long write advances', async (t) => {
+  const server = `import { createServer } from 'node:net';
+createServer((socket) => socket.on('data', () => { socket.pause(); setTimeout(() => socket.resume(), 50); })).listen(80);`;
+  const client = `import { connect } from 'node:net';
+const socket = connect(80, 'server').setTimeout(1000, () => console.log('idle'));
+socket.write(Buffer.alloc(6e6), () => console.log('written'));`;
+  t.deepEqual((await runPrograms(t, { server, client })).printed, ['client1: written', 'client1: idle']);
 });

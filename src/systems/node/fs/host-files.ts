@@ -12,13 +12,10 @@ import type { FileTree } from './file-tree.ts';
 import { Folder, type TreeNode } from './folder.ts';
 import { createInitialFiles, WORKING_DIRECTORY } from './initial-files.ts';
 import type { Attributes } from './inode.ts';
-import type { ServiceFolder } from './service-folder.ts';
 import type { StoredFile } from './stored-file.ts';
 
 /** Limits the total bytes that a host may write, since the simulator stores even overwritten ones. */
 const MAX_WRITTEN_BYTES = 256 * 1024 * 1024;
-
-const UMASK = 0o022;
 
 const filesByKernel = new WeakMap<Kernel, HostFiles>();
 
@@ -30,22 +27,24 @@ export class HostFiles {
   readonly tree: FileTree;
   readonly cache: PageCache<FileChange>;
   readonly #kernel: Kernel;
-  readonly #serviceFolder: ServiceFolder | undefined;
+  /** The service's current process. */
+  #process: ServiceProcess;
   #nextNumber = 1;
   /** Total bytes written to this disk, including before restarts. */
   #writtenBytes = 0;
 
   /** Returns the files of a process's host. They outlive the process. */
-  static of({ kernel, kernelProcess, serviceFolder }: ServiceProcess): HostFiles {
-    const files = filesByKernel.get(kernel) ?? new HostFiles(kernel, serviceFolder);
-    filesByKernel.set(kernel, files);
-    files.cache.admit(kernelProcess);
+  static of(process: ServiceProcess): HostFiles {
+    const files = filesByKernel.get(process.kernel) ?? new HostFiles(process);
+    filesByKernel.set(process.kernel, files);
+    files.#switchTo(process);
     return files;
   }
 
-  constructor(kernel: Kernel, serviceFolder: ServiceFolder | undefined) {
+  constructor(process: ServiceProcess) {
+    const { kernel, serviceFolder } = process;
+    this.#process = process;
     this.#kernel = kernel;
-    this.#serviceFolder = serviceFolder;
     this.tree = createInitialFiles(serviceFolder);
     for (const change of readChanges(kernel.disk.saved)) this.#apply(change);
     this.cache = new PageCache(kernel, kernel.disk, {
@@ -54,10 +53,15 @@ export class HostFiles {
     });
   }
 
+  #switchTo(process: ServiceProcess): void {
+    if (process !== this.#process) this.cache.admit(process.kernelProcess);
+    this.#process = process;
+  }
+
   /** Makes a path absolute, and maps paths inside the service's real folder to the working directory. */
   resolve(path: string): string {
-    const absolutePath = posix.resolve(WORKING_DIRECTORY, path);
-    const serviceFolder = this.#serviceFolder?.path ?? WORKING_DIRECTORY;
+    const absolutePath = posix.resolve(this.#process.workingDirectory, path);
+    const serviceFolder = this.#process.serviceFolder?.path ?? WORKING_DIRECTORY;
     return absolutePath === serviceFolder || absolutePath.startsWith(`${serviceFolder}/`)
       ? `${WORKING_DIRECTORY}${absolutePath.slice(serviceFolder.length)}`
       : absolutePath;
@@ -65,7 +69,12 @@ export class HostFiles {
 
   add(path: string, type: 'file' | 'folder', mode: number): TreeNode {
     if (this.tree.findIfPresent(path) !== undefined) throw new FileSystemError('EEXIST');
-    this.#change(this.#nextNumber, { kind: 'create', type, mode: mode & ~UMASK, ...this.#findPlace(path) });
+    this.#change(this.#nextNumber, {
+      kind: 'create',
+      type,
+      mode: mode & ~this.#process.umask,
+      ...this.#findPlace(path),
+    });
     return this.tree.find(path);
   }
 

@@ -1,9 +1,9 @@
 import { posix } from 'node:path';
-import { WORKING_DIRECTORY } from './initial-files.ts';
+import type { ModuleContext } from '../modules/module-context.ts';
 
 /** Creates the `path` module, which resolves against the service's working directory, not the simulator's. */
-export function createPath(): object {
-  const resolve = (...parts: readonly string[]): string => posix.resolve(WORKING_DIRECTORY, ...parts);
+export function createPath({ process }: ModuleContext): object {
+  const resolve = (...parts: readonly string[]): string => posix.resolve(process.workingDirectory, ...parts);
   const path = {
     ...posix,
     resolve,

@@ -1,7 +1,7 @@
 import type { Agent, ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
 import { brotliDecompressSync, gunzipSync, inflateSync } from 'node:zlib';
-import { refuseOptions } from '../net/options.ts';
-import type { ServiceProcess } from '../process/service-process.ts';
+import { refuseCall, refuseOptions } from '../net/options.ts';
+import { ServiceProcess } from '../process/service-process.ts';
 import { createFetchAgent, limitRequest, toFetchError } from './fetch-limits.ts';
 
 /** A request, as Node's `fetch` passes it to its dispatcher. Source: undici, docs/api/Dispatcher.md. */
@@ -44,7 +44,8 @@ export function createFetch(
 ): typeof fetch {
   const agents: Record<string, Agent> = {};
   const dispatch = (options: DispatchOptions, handler: DispatchHandler): boolean => {
-    const url = new URL(options.path, options.origin);
+    // As a relative URL, a path that begins with `//` would name a host.
+    const url = new URL(new URL(options.origin).origin + options.path);
     const { headers, convertChunk } = withSeededBoundary(
       options.headers,
       serviceProcess.randomBelow(BOUNDARY_COUNT),
@@ -78,6 +79,7 @@ export function createFetch(
   // `dispatcher` is undici's extension of the standard options.
   return (input, init) => {
     refuseOptions('fetch', init, ['dispatcher']);
+    if (serviceProcess.hasSetDispatcher) refuseCall("the global fetch after undici's setGlobalDispatcher");
     return fetch(input, { ...init, dispatcher: { dispatch } } as object);
   };
 }
@@ -125,7 +127,12 @@ function forwardResponse(response: IncomingMessage, handler: DispatchHandler, on
   });
   response.on('end', () => {
     onEnd();
-    if (decompress !== undefined && chunks.length > 0) handler.onData(decompress(Buffer.concat(chunks)));
+    try {
+      if (decompress !== undefined && chunks.length > 0) handler.onData(decompress(Buffer.concat(chunks)));
+    } catch (error) {
+      // Later, since undici misses an error that comes before it has set up the body.
+      return ServiceProcess.running.addImmediate(() => handler.onError(error as Error));
+    }
     handler.onComplete([]);
   });
 }

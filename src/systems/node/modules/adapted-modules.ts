@@ -5,7 +5,6 @@ import url from 'node:url';
 import util from 'node:util';
 import v8 from 'node:v8';
 import workerThreads from 'node:worker_threads';
-import { WORKING_DIRECTORY } from '../fs/initial-files.ts';
 import { MEMORY_USAGE } from '../process/process-object.ts';
 import type { ModuleContext } from './module-context.ts';
 import { createUnsupportedModule, withUnsupported } from './unsupported-module.ts';
@@ -60,9 +59,9 @@ export function createV8(context: ModuleContext): object {
 }
 
 /** Creates `url`, resolving relative paths against the service's working directory. */
-export function createUrl(): object {
+export function createUrl({ process }: ModuleContext): object {
   const pathToFileURL = (path: string): URL =>
-    url.pathToFileURL(posix.isAbsolute(path) ? path : posix.join(WORKING_DIRECTORY, path));
+    url.pathToFileURL(posix.isAbsolute(path) ? path : posix.join(process.workingDirectory, path));
   return { ...url, pathToFileURL };
 }
 

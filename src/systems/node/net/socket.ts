@@ -239,10 +239,13 @@ export class SimulatedSocket extends Duplex implements SocketHandler {
     }
     if (this.#connection === undefined) return done(createNodeError('ERR_SOCKET_CLOSED', 'Socket is closed'));
     const bytes = (typeof chunk === 'string' ? Buffer.from(chunk, encoding) : chunk).toString('latin1');
-    this.#restartIdleTimer();
     this.bytesWritten += bytes.length;
     this.#httpTrace?.sent.add(bytes);
-    this.#connection.write(bytes, (code) => done(code && createSystemError(code, 'write')));
+    this.#connection.write(bytes, (code) => {
+      this.#restartIdleTimer();
+      done(code && createSystemError(code, 'write'));
+    });
+    if (this.#connection.waitingBytes > 0) this.#restartIdleTimer();
   }
 
   override _writev(
@@ -318,9 +321,12 @@ export class SimulatedSocket extends Duplex implements SocketHandler {
     if (this.#plainSocket !== undefined) this.#plainSocket.#restartIdleTimer();
     if (this.timeout <= 0 || this.destroyed) return;
     this.#stopIdleTimer?.();
+    const waitingBytes = this.#connection?.waitingBytes ?? 0;
     this.#stopIdleTimer = this.#network.process.startTimer(Math.max(1, Math.trunc(this.timeout)), () => {
       this.#stopIdleTimer = undefined;
-      this.emit('timeout');
+      // A long write that advances is activity. Source: `_onTimeout` in Node's lib/net.js.
+      if (waitingBytes > (this.#connection?.waitingBytes ?? 0)) this.#restartIdleTimer();
+      else this.emit('timeout');
     });
   }
 

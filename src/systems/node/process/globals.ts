@@ -47,6 +47,8 @@ const UNDEFINED_GLOBALS = {
   sessionStorage: undefined,
 };
 
+const DISPATCHER_KEY = Symbol.for('undici.globalDispatcher.1');
+
 /** Creates a global for one process. */
 type CreateGlobal = (process: ServiceProcess, requireBuiltin: RequireBuiltin) => unknown;
 
@@ -105,12 +107,25 @@ export function findMentionedGlobals(source: string): readonly string[] {
 
 /** Creates the `globalThis` of a process, with virtual time, seeded randomness and the simulated network. */
 export function createServiceGlobals(process: ServiceProcess, requireBuiltin: RequireBuiltin): Globals {
-  const globals = Object.create(GLOBAL_PROTOTYPE) as Globals;
+  const globals = watchDispatcher(Object.create(GLOBAL_PROTOTYPE) as Globals, process);
   for (const [name, createGlobal] of Object.entries(GLOBAL_FACTORIES))
     defineLazily(globals, name, () => createGlobal(process, requireBuiltin));
   defineLazily(globals, 'eval', () => (code: unknown) => evaluateWithGlobals(globals, code));
   defineLazily(globals, 'Function', () => createFunctionConstructor(globals, findMentionedGlobals));
   return Object.assign(globals, UNDEFINED_GLOBALS, { globalThis: globals, global: globals });
+}
+
+/**
+ * Notices undici's `setGlobalDispatcher`, which Node's `fetch` would follow. The package defines that global
+ * once when it is loaded, so only a second definition is the program's. Source: undici, lib/global.js.
+ */
+function watchDispatcher(globals: Globals, process: ServiceProcess): Globals {
+  return new Proxy(globals, {
+    defineProperty: (target, key, descriptor) => {
+      if (key === DISPATCHER_KEY && Object.hasOwn(target, key)) process.hasSetDispatcher = true;
+      return Reflect.defineProperty(target, key, descriptor);
+    },
+  });
 }
 
 /** Defers loading `http` or `https` until the first request, since few programs use both. */

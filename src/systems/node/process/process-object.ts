@@ -1,5 +1,9 @@
 import { constants } from 'node:os';
 import { Readable, Writable } from 'node:stream';
+import { parseMode, parsePath } from '../fs/arguments.ts';
+import { FileSystemError, runSystemCall } from '../fs/file-error.ts';
+import { Folder } from '../fs/folder.ts';
+import { HostFiles } from '../fs/host-files.ts';
 import { defineLazily } from './define-lazily.ts';
 import { ServiceProcess } from './service-process.ts';
 
@@ -48,9 +52,9 @@ export function createProcessObject(process: ServiceProcess): object {
     stdout: createOutput(process, 1),
     stderr: createOutput(process, 2),
     abort: () => process.signal('SIGKILL'),
-    chdir: () => {},
+    chdir: (path: unknown) => changeDirectory(process, parsePath(path)),
     cpuUsage: () => ({ user: 0, system: 0 }),
-    cwd: () => '/srv',
+    cwd: () => process.workingDirectory,
     emitWarning: (warning: unknown) => process.note(`warning: ${String(warning)}`),
     exit,
     getegid: () => USER_ID,
@@ -70,12 +74,25 @@ export function createProcessObject(process: ServiceProcess): object {
     memoryUsage: Object.assign(() => ({ ...MEMORY_USAGE }), { rss: () => MEMORY_USAGE.rss }),
     nextTick: realProcess.nextTick,
     resourceUsage: () => ({ maxRSS: 100_000 }),
-    umask: () => 0o22,
+    umask: (mask?: unknown) => {
+      const { umask } = process;
+      if (mask !== undefined) process.umask = parseMode(mask) & 0o777;
+      return umask;
+    },
     uptime: () => getUptimeMs() / 1e3,
   });
   defineLazily(processObject, 'stdin', createInput);
   // As in Node, it converts to the string `[object process]`.
   return Object.defineProperty(processObject, Symbol.toStringTag, { value: 'process' });
+}
+
+function changeDirectory(process: ServiceProcess, path: string): void {
+  const files = HostFiles.of(process);
+  runSystemCall('chdir', { path }, () => {
+    const directory = files.resolve(path);
+    if (!(files.tree.find(directory) instanceof Folder)) throw new FileSystemError('ENOTDIR');
+    process.workingDirectory = directory;
+  });
 }
 
 function signalSelf(process: ServiceProcess, signal: NodeJS.Signals): void {

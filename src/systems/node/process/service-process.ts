@@ -10,6 +10,7 @@ import { AssertionLog } from '../../sandbox/assertion-log.ts';
 import { CustomProtocolError } from '../../sandbox/custom-protocol-error.ts';
 import { EPOCH_MS } from '../../sandbox/globals/define-date.ts';
 import { EventLoop } from '../../sandbox/globals/event-loop.ts';
+import { WORKING_DIRECTORY } from '../fs/initial-files.ts';
 import type { ServiceFolder } from '../fs/service-folder.ts';
 import { runAndDrainJobs, withRejectionHandler } from './drain-jobs.ts';
 import { addLoadAdvice } from './load-advice.ts';
@@ -59,6 +60,10 @@ export class ServiceProcess {
   readonly loop = new EventLoop();
   /** The base of the service's `process` global. Emits `exit`, signals and uncaught errors. */
   readonly emitter = new EventEmitter();
+  workingDirectory = WORKING_DIRECTORY;
+  umask = 0o022;
+  /** Whether the service has replaced the dispatcher of `fetch`. */
+  hasSetDispatcher = false;
   /** The async context of all steps. With one per process, no `AsyncLocalStorage` leaks between them. */
   readonly #asyncContext = new AsyncResource('ServiceProcess');
   #isExiting = false;

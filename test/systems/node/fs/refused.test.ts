@@ -75,3 +75,20 @@ console.log(orders.includes('abba') || orders.includes('baab'), await readFile('
   t.regex(`${first.printed}`, /^client1: true true/);
   t.deepEqual((await runPrograms(t, { client })).printed, first.printed);
 });
+
+test('umask and chdir apply to later calls', async (t) => {
+  const client = `import fs from 'node:fs';
+import { resolve } from 'node:path';
+console.log(process.umask(0o77).toString(8), process.umask().toString(8));
+fs.mkdirSync('a');
+process.chdir('a');
+fs.writeFileSync('b', '');
+console.log(process.cwd(), resolve('b'), fs.statSync('/srv/a/b').mode.toString(8));
+for (const path of ['b', 'c']) try { process.chdir(path); } catch ({ code }) { console.log(code); }`;
+  t.deepEqual((await runPrograms(t, { client })).printed, [
+    'client1: 22 77',
+    'client1: /srv/a /srv/a/b 100600',
+    'client1: ENOTDIR',
+    'client1: ENOENT',
+  ]);
+});
