@@ -68,6 +68,13 @@ test('a call that is not simulated makes the run undecided, whether it is caught
   }
 });
 
+test('a program that ignores the failure of loadEnvFile does not pass without its variables', async (t) => {
+  const app =
+    "import { always } from 'orrery-sim'; try { process.loadEnvFile(); } catch {} always('ran', true);";
+  const scenario = loadPrograms(t, { app }, { end: 100 });
+  t.is((await runInMacrotask(() => judgeRun(scenario))).met, 'undecided');
+});
+
 test('a failure that comes before a call that is not simulated stays a failure', async (t) => {
   const app = `import { always } from 'orrery-sim'; import { execSync } from 'node:child_process';
 always('ran', false); setTimeout(() => execSync('ls'), 10);`;

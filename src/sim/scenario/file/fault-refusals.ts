@@ -80,9 +80,11 @@ function findHostWithoutDisk(
   const plans = planServices(file).flatMap(({ number, process }) =>
     process && (!Array.isArray(hosts) || hosts.includes(number)) ? [process] : [],
   );
-  const allowed = 'the host of a service with a file';
   if (plans.some(({ use }) => use !== undefined))
-    return { problem: 'the small Redis keeps nothing on disk', allowed };
+    return {
+      problem: 'the small Redis keeps nothing on disk',
+      allowed: 'a real one, with command: redis-server',
+    };
   return needsOwnFiles && plans.some(({ command }) => command !== undefined)
     ? {
         problem: 'this fault is not simulated for a service with a command',
