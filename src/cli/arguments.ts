@@ -18,21 +18,16 @@ const KEY_COMMANDS = ['get', 'put', 'delete', 'list', 'watch'];
 
 /** Removes `--` from the arguments, and prefixes each operand after it with `OPERAND_MARK`. */
 export function markOperands(typedArgs: readonly string[]): string[] {
-<<<<<<< HEAD
-  const takesKeys = KEY_COMMANDS.includes(typedArgs[typedArgs[0] === 'store' ? 1 : 0] ?? '');
-  const separatorIndex = typedArgs.includes('--') ? typedArgs.indexOf('--') : typedArgs.length;
-=======
   const commandIndex = typedArgs[0] === 'store' ? 1 : 0;
   const takesKeys = KEY_COMMANDS.includes(typedArgs[commandIndex] ?? '');
-  // yargs drops `-`, and takes a last operand `help` for `--help`, which is right only just after the command.
-  const args = typedArgs.map((arg, index) =>
-    takesKeys && (arg === '-' || (arg === 'help' && index > commandIndex + 1)) ? OPERAND_MARK + arg : arg,
-  );
-  const separatorIndex = args.indexOf('--');
-  if (separatorIndex === -1) return [...args];
->>>>>>> rev3
+  const separatorIndex = typedArgs.includes('--') ? typedArgs.indexOf('--') : typedArgs.length;
+  const mark = (arg: string, index: number): string => {
+    if (takesKeys && arg === '-') return PIPED_VALUE;
+    // yargs takes a last operand `help` for `--help`, which is right only just after the command.
+    return takesKeys && arg === 'help' && index > commandIndex + 1 ? OPERAND_MARK + arg : arg;
+  };
   return [
-    ...typedArgs.slice(0, separatorIndex).map((arg) => (takesKeys && arg === '-' ? PIPED_VALUE : arg)),
+    ...typedArgs.slice(0, separatorIndex).map(mark),
     ...typedArgs.slice(separatorIndex + 1).map((arg) => OPERAND_MARK + arg),
   ];
 }

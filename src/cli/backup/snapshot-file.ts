@@ -140,7 +140,9 @@ export async function* readSnapshot(source: SnapshotSource): AsyncGenerator<Save
 /** @throws UserError if the first line is not the header of a supported format */
 function checkHeader(path: string, parsed: unknown): void {
   if (!v.is(HEADER, parsed))
-    throw badInput(`${path} is not a snapshot; allowed: a file of the command snapshot`);
+    throw badInput(
+      `${path} is not a snapshot; allowed: a file of the command snapshot, unpacked if you compressed it`,
+    );
   if (parsed.format !== 1 && parsed.format !== 2)
     throw badInput(`${path} has format ${parsed.format}; this version of Orrery reads formats 1 and 2`);
 }

@@ -8,6 +8,7 @@ import { parseDuration, parseInteger } from '../../base/os/parse-number.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
 import type { ListEntry } from '../../store/client/key-page.ts';
 import { type ListOptions, ListRefusedError } from '../../store/client/list.ts';
+import { LIMITS } from '../../store/server/limits.ts';
 import { computeEtag } from '../../store/server/rest/etag.ts';
 import { PIPED_VALUE } from '../arguments.ts';
 import { err, out } from '../output.ts';
@@ -40,7 +41,7 @@ interface PutFlags extends KeyFlags {
 export async function put(flags: PutFlags): Promise<ExitStatus> {
   const { key, level, keepTtl, ifValue } = flags;
   const parse = flags.text === true ? String : parseValueArgument;
-  const ttlMs = flags.ttl === undefined ? undefined : parseDuration(flags.ttl, '--ttl');
+  const ttlMs = flags.ttl === undefined ? undefined : parseDuration(flags.ttl, '--ttl', LIMITS.ttlMs);
   const client = createClient(flags);
   const value = parse(flags.value === PIPED_VALUE ? await readStandardInput() : flags.value);
   if (flags.ifAbsent === true) return sendAndPrint(() => client.create(key, value, { ttlMs }));

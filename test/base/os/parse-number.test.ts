@@ -7,10 +7,14 @@ test('a duration is a number with a unit', (t) => {
 });
 
 test('invalid durations are refused with what is allowed', (t) => {
-  for (const text of ['5', '0s', 's', '1.5h', '-1s', '25000h', '1d'])
+  for (const text of ['5', '0s', 's', '1.5h', '-1s', '25000h', '25d'])
     t.throws(
       () => parseDuration(text, '--time'),
       { message: /^--time is '.*'; allowed: a time like 90s/ },
       text,
     );
+});
+
+test('a time to live may be longer than a timer can wait', (t) => {
+  t.is(parseDuration('30d', '--ttl', 2 ** 40), 30 * 86_400_000);
 });
