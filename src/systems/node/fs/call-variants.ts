@@ -23,14 +23,8 @@ export function withCallback(
 ): FileCall {
   return (...args) => {
     const callback = parseCallback(args.at(-1));
-    runAsync(() => {
-      try {
-        const results = toCallbackArguments(call(...args.slice(0, -1)));
-        return () => callback(null, ...results);
-      } catch (error) {
-        return () => callback(withoutStack(error));
-      }
-    });
+    const onResult = (result: unknown): void => callback(null, ...toCallbackArguments(result));
+    runSteps(runAsync, () => call(...args.slice(0, -1)), onResult, callback);
   };
 }
 
@@ -40,16 +34,43 @@ export function withPromise(
   runAsync: RunAsync,
 ): (...args: readonly unknown[]) => Promise<unknown> {
   return (...args) =>
-    new Promise((resolve, reject) => {
-      runAsync(() => {
-        try {
-          const result = call(...args);
-          return () => resolve(result);
-        } catch (error) {
-          return () => reject(withoutStack(error));
-        }
-      });
-    });
+    new Promise((resolve, reject) => runSteps(runAsync, () => call(...args), resolve, reject));
+}
+
+/** Returned by a function that makes several system calls. In its asynchronous variants, other code runs in between. */
+export class NextStep {
+  readonly run: () => unknown;
+
+  constructor(run: () => unknown) {
+    this.run = run;
+  }
+}
+
+/** Wraps a function so that it takes all of its steps at once. */
+export function withAllSteps(call: FileCall): FileCall {
+  return (...args) => {
+    let result = call(...args);
+    while (result instanceof NextStep) result = result.run();
+    return result;
+  };
+}
+
+function runSteps(
+  runAsync: RunAsync,
+  step: () => unknown,
+  onResult: (result: unknown) => void,
+  onError: (error: unknown) => void,
+): void {
+  runAsync(() => {
+    try {
+      const result = step();
+      return result instanceof NextStep
+        ? () => runSteps(runAsync, result.run, onResult, onError)
+        : () => onResult(result);
+    } catch (error) {
+      return () => onError(withoutStack(error));
+    }
+  });
 }
 
 /**

@@ -6,7 +6,7 @@ import { createUnsupportedModule, withUnsupported } from '../modules/unsupported
 import { parsePath, parseSize, parseStatOptions } from './arguments.ts';
 import { createDescriptorAttributeCalls } from './attribute-calls.ts';
 import type { FileCall, FileCalls, RunAsync } from './call-variants.ts';
-import { createExists, mapCalls, withCallback, withPromise } from './call-variants.ts';
+import { createExists, mapCalls, withAllSteps, withCallback, withPromise } from './call-variants.ts';
 import { FileHandle, type HandleModule } from './file-handle.ts';
 import { HostFiles } from './host-files.ts';
 import { OpenFiles, STDOUT_FD } from './open-files.ts';
@@ -62,7 +62,7 @@ export function createFs({ process, requireBuiltin }: ModuleContext): object {
   };
 
   const simulated = {
-    ...addSyncSuffix(syncCalls),
+    ...addSyncSuffix(mapCalls(syncCalls, withAllSteps)),
     ...addSyncSuffix(mapCalls(transfers, returnByteCount)),
     ...callbackCalls,
     ...streams,

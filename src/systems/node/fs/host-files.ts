@@ -12,7 +12,7 @@ import type { FileTree } from './file-tree.ts';
 import { Folder, type TreeNode } from './folder.ts';
 import { createInitialFiles, WORKING_DIRECTORY } from './initial-files.ts';
 import type { Attributes } from './inode.ts';
-import type { StoredFile } from './stored-file.ts';
+import { MAX_FILE_BYTES, type StoredFile } from './stored-file.ts';
 
 /** Limits the total bytes that a host may write, since the simulator stores even overwritten ones. */
 const MAX_WRITTEN_BYTES = 256 * 1024 * 1024;
@@ -113,16 +113,26 @@ export class HostFiles {
   }
 
   resize(file: StoredFile, size: number): void {
+    this.#checkLimits(size, 0);
     this.#change(file.id, { kind: 'resize', size });
   }
 
   write(file: StoredFile, offset: number, bytes: Uint8Array): void {
     const { length } = bytes;
     if (length === 0) return;
-    if (this.#kernel.disk.isFull || this.#writtenBytes + length > MAX_WRITTEN_BYTES)
-      throw new FileSystemError('ENOSPC');
+    if (this.#kernel.disk.isFull) throw new FileSystemError('ENOSPC');
+    this.#checkLimits(offset + length, length);
     // A copy, since the caller may reuse its buffer.
     this.#change(file.id, { kind: 'write', offset, length, bytes: Buffer.from(bytes) });
+  }
+
+  /** These limits are the simulator's own, so a run that meets one says nothing about the program. */
+  #checkLimits(fileBytes: number, addedBytes: number): void {
+    const isTooLarge = fileBytes > MAX_FILE_BYTES;
+    if (!isTooLarge && this.#writtenBytes + addedBytes <= MAX_WRITTEN_BYTES) return;
+    const what = isTooLarge ? 'a file of more than 64 MB' : 'writing more than 256 MB';
+    this.#kernel.refuseCall(`${what} is not simulated: use command: node FILE`);
+    throw new FileSystemError(isTooLarge ? 'EFBIG' : 'ENOSPC');
   }
 
   /** Returns the folder and name of a path that is about to change. */

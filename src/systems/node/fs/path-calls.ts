@@ -11,7 +11,7 @@ import {
   parseStatOptions,
 } from './arguments.ts';
 import { createPathAttributeCalls } from './attribute-calls.ts';
-import type { FileCall, FileCalls } from './call-variants.ts';
+import { type FileCall, type FileCalls, NextStep, withAllSteps } from './call-variants.ts';
 import { FileSystemError, runSystemCall } from './file-error.ts';
 import { Folder, type TreeNode } from './folder.ts';
 import type { HostFiles } from './host-files.ts';
@@ -114,9 +114,19 @@ function createContentCalls(files: HostFiles, openFiles: OpenFiles): FileCalls {
     (file, data, optionsArgument) => {
       const options = parseOptions(optionsArgument);
       const bytes = parseData(data, options.encoding);
-      withFile(file, { ...options, flag: options.flag ?? defaultFlag }, (descriptor) => {
+      const write = (descriptor: number): void => {
         openFiles.write(descriptor, bytes, null);
         if (options.flush) openFiles.sync(descriptor, 'fsync');
+      };
+      if (typeof file === 'number') return write(file);
+      // Until the next step, readers and a successor of the process find the file empty.
+      const descriptor = openFiles.open(parsePath(file), options.flag ?? defaultFlag, options.mode);
+      return new NextStep(() => {
+        try {
+          write(descriptor);
+        } finally {
+          openFiles.close(descriptor);
+        }
       });
     };
   const readFile: FileCall = (file, options) => {
@@ -135,7 +145,7 @@ function createContentCalls(files: HostFiles, openFiles: OpenFiles): FileCalls {
       runSystemCall('copyfile', paths, () => {
         const bytes = unwrapErrors(() => readFile(paths.path));
         const isExclusive = (Number(mode) & constants.COPYFILE_EXCL) !== 0;
-        unwrapErrors(() => createWriteFile(isExclusive ? 'wx' : 'w')(paths.dest, bytes));
+        unwrapErrors(() => withAllSteps(createWriteFile(isExclusive ? 'wx' : 'w'))(paths.dest, bytes));
         const [source, copy] = [
           files.tree.find(files.resolve(paths.path)),
           files.tree.find(files.resolve(paths.dest)),

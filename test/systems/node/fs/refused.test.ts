@@ -48,7 +48,11 @@ test('files grow up to a limit, and no further', async (t) => {
 const file = openSync('/tmp/a', 'w');
 for (const use of [() => truncateSync('/tmp/a', 1e15), () => writeSync(file, 'x', 2 ** 26)])
   try { use(); } catch ({ code }) { console.log(code, statSync('/tmp/a').size); }`;
-  t.deepEqual((await runPrograms(t, { client })).printed, ['client1: EFBIG 0', 'client1: EFBIG 0']);
+  t.deepEqual((await runPrograms(t, { client })).printed, [
+    'client1: a file of more than 64 MB is not simulated: use command: node FILE',
+    'client1: EFBIG 0',
+    'client1: EFBIG 0',
+  ]);
 });
 
 test('a host has room for 256 MB', async (t) => {
@@ -61,6 +65,7 @@ for (let count = 0; ; count += 1) {
   try { writeFileSync('/tmp/a', bytes); } catch ({ message }) { console.log(count, message); break; }
 }`;
   t.deepEqual((await runPrograms(t, { client })).printed, [
+    'client1: writing more than 256 MB is not simulated: use command: node FILE',
     'client1: 16 ENOSPC: no space left on device, write',
   ]);
 });
@@ -91,4 +96,15 @@ for (const path of ['b', 'c']) try { process.chdir(path); } catch ({ code }) { c
     'client1: ENOTDIR',
     'client1: ENOENT',
   ]);
+});
+
+test('a reader can find a file empty while writeFile replaces its contents', async (t) => {
+  const client = `import { readFile, writeFile } from 'node:fs/promises';
+const seen = new Set();
+for (let count = 0; count < 40; count += 1) {
+  await writeFile('/tmp/a', 'old');
+  seen.add((await Promise.all([writeFile('/tmp/a', 'new'), readFile('/tmp/a', 'utf8')]))[1]);
+}
+console.log(JSON.stringify([...seen].sort()));`;
+  t.deepEqual((await runPrograms(t, { client })).printed, ['client1: ["","new","old"]']);
 });
