@@ -18,7 +18,7 @@ import {
 } from './list.ts';
 import { acquireLock, holdLock, type Lease, type LockHolder, type LockOptions, observeLock } from './lock.ts';
 import { type ClientOptions, checkOptions } from './options.ts';
-import { backOff, findFailure, maxBackoffMs, RETRY_RULES, type RequestKind } from './retry.ts';
+import { backOff, findFailure, maxBackoffMs, RETRY_RULES, type RequestKind, tellsOutcome } from './retry.ts';
 import { RingMap } from './ring-map.ts';
 import {
   sendTransaction,
@@ -365,6 +365,8 @@ export class Client {
     let headers = request.headers;
     // The failure that the caller gets if no attempt succeeds.
     let mostInformative: RankedFailure | undefined;
+    // The latest attempt after which a write may have happened.
+    let doubtful: AttemptResult | undefined;
     for (let attempt = 0; ; attempt += 1) {
       const address = addresses[attempt % addresses.length] ?? '';
       const isFirstRound = attempt < addresses.length;
@@ -379,7 +381,9 @@ export class Client {
         deadline: attemptDeadline,
       });
       const failure = findFailure(result);
-      if (failure === undefined) return this.#getAnswerOrThrow(result, addresses, kind);
+      if (failure === undefined)
+        return this.#getAnswerOrThrow(tellsOutcome(result) ? result : (doubtful ?? result), addresses, kind);
+      if (kind !== 'read' && (failure === 'unanswered' || failure === 'unknown')) doubtful = result;
 
       const { mayRepeat, rank } = rules[failure];
       if (mostInformative === undefined || outranks(rank, mostInformative))

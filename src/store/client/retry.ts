@@ -57,6 +57,20 @@ export function findFailure(result: AttemptResult): Failure | undefined {
   return isUnknown ? 'unknown' : 'refused';
 }
 
+/** The statuses of a write whose conditions a node has tested, after looking for earlier attempts. */
+const DECIDED_STATUSES: readonly number[] = [409, 412, 422];
+
+/**
+ * Whether a final response also tells what became of earlier attempts at the same write. A refusal for lack of
+ * memory, of a right or of the route does not, since the node has not looked at the key.
+ */
+export function tellsOutcome(result: AttemptResult): boolean {
+  if (result.kind !== 'answered') return false;
+  const { status, body } = result.answer;
+  if (status === 404) return typeof body === 'object' && body !== null && 'found' in body;
+  return status < 300 || DECIDED_STATUSES.includes(status);
+}
+
 const FIRST_BACKOFF_MS = 20;
 const MAX_BACKOFF_MS = 500;
 

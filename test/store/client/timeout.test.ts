@@ -65,6 +65,22 @@ test('a write that may have happened at one node has an unknown result, whatever
   ]);
 });
 
+test('a refusal of a repeated write does not hide that it may have happened', async (t) => {
+  const reply =
+    (status: number, body: object = { title: 'Refused' }): Reply =>
+    (response) =>
+      void response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
+  const remove = async (...answers: readonly Reply[]) =>
+    openClient(t, [await openNode(t, ...answers)], 60_000).delete('key', { level: 'cas' });
+  for (const status of [401, 404, 413, 501, 507]) {
+    t.like(await remove(refuse('unknown'), reply(status)), { status: 503, body: { outcome: 'unknown' } });
+    await t.throwsAsync(remove(hangUp, reply(status)), { instanceOf: UnansweredError });
+    t.like(await remove(refuse('failed'), reply(status)), { status });
+  }
+  for (const status of [200, 404, 409, 412, 422])
+    t.like(await remove(refuse('unknown'), reply(status, { found: false })), { status });
+});
+
 test('a read waits for nodes that take long to report a missing quorum', async (t) => {
   const late: Reply = (response) => void setTimeout(() => refuse('failed')(response), 1_300);
   const nodes = await Promise.all([late, late, late].map((answer) => openNode(t, answer)));
