@@ -10,7 +10,7 @@ import { type Lease, type LockOptions, TRUSTED_SHARE } from '../../store/client/
 import { err } from '../output.ts';
 import { formatProblem, withRequestErrors } from './request.ts';
 
-const FORWARDED_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+const FORWARDED_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const;
 /** Shells report a command that a signal has ended as this plus the number of the signal. */
 const SIGNAL_STATUS_BASE = 128;
 
@@ -59,19 +59,24 @@ async function run(
     return EXIT.failed;
   }
   const env = { ...process.env, ORRERY_LOCK_TOKEN: String(lease.token) };
-  // In a process group of its own, so that what it has started is stopped with it.
-  const child = spawn(program, args, { stdio: 'inherit', env, detached: true });
-  const forward = (signal: NodeJS.Signals) => signalGroup(child, signal);
+  let child: ChildProcess | undefined;
+  const forward = (signal: NodeJS.Signals) => signalGroup(child?.pid, signal);
   let stopped: Promise<void> | undefined;
   const stop = (): void => {
     reportLoss();
     forward('SIGTERM');
     stopped = sleep(graceMs).then(() => forward('SIGKILL'));
   };
+  // Ctrl-Z does not reach the command, which would go on while nobody renews its lock.
+  const refuseSuspension = () => err.line(`${program} holds a lock, so it is not suspended; Ctrl-C stops it`);
   lease.signal.addEventListener('abort', stop);
+  process.on('SIGTSTP', refuseSuspension);
   for (const signal of FORWARDED_SIGNALS) process.on(signal, forward);
   try {
     const status = await new Promise<number>((resolve, reject) => {
+      // After the listeners, so that no signal finds it running without them. In a process group of its own,
+      // so that what it has started is stopped with it.
+      child = spawn(program, args, { stdio: 'inherit', env, detached: true });
       child.once('error', reject);
       child.once('exit', (code, signal) =>
         resolve(signal === null ? (code ?? 0) : SIGNAL_STATUS_BASE + constants.signals[signal]),
@@ -85,11 +90,12 @@ async function run(
       : error;
   } finally {
     lease.signal.removeEventListener('abort', stop);
+    process.off('SIGTSTP', refuseSuspension);
     for (const signal of FORWARDED_SIGNALS) process.off(signal, forward);
   }
 }
 
-function signalGroup({ pid }: ChildProcess, signal: NodeJS.Signals): void {
+function signalGroup(pid: number | undefined, signal: NodeJS.Signals): void {
   try {
     if (pid !== undefined) process.kill(-pid, signal);
   } catch (error) {

@@ -101,6 +101,17 @@ test.serial(
   },
 );
 
+test.serial('the command of store lock does not go on alone after Ctrl-Z or SIGQUIT', async (t) => {
+  const { address } = await openLoneServer(t);
+  const script = 'ulimit -c 0; trap "exit 9" QUIT; echo started; for i in $(seq 60); do sleep 1; done';
+  const holder = new Running(['store', 'lock', 'job', '--at', address, '--', 'sh', '-c', script]);
+  t.teardown(() => void holder.process.kill('SIGCONT'));
+  await holder.says('started');
+  holder.process.kill('SIGTSTP');
+  await holder.says('is not suspended');
+  t.is(await holder.stop('SIGQUIT'), 9);
+});
+
 test.serial('store bench measures each kind of request, and removes its keys', async (t) => {
   const { store } = openShell(t);
   const { address } = await openLoneServer(t);
