@@ -7,7 +7,7 @@ import type { RareEvent } from '../../sim/trace/event.ts';
 import { findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
 import type { StoreRequest, StoreTrace } from './store-trace.ts';
 import { collectWatchers } from './watches.ts';
-import { findAcknowledgedWrites, formatVersion, RequestsByVersion } from './writes.ts';
+import { findAcknowledgedWrites, formatVersion, newestWriteByKey, RequestsByVersion } from './writes.ts';
 
 export interface ExpiryOptions {
   /** How long after its time to live a value may still be there. */
@@ -26,9 +26,9 @@ export function checkExpiry(trace: StoreTrace, { graceTicks }: ExpiryOptions): J
     if (!('ttl' in operation) || operation.ttl === undefined) return false;
     return (reply ?? request).event.tick + operation.ttl + graceTicks < trace.lastTick;
   };
-  const overdueCount = findAcknowledgedWrites(trace).writes.filter(({ request }) =>
-    isOverdue(request),
-  ).length;
+  // A value that a later write has replaced is gone whether or not it expired.
+  const lastWrites = [...newestWriteByKey(findAcknowledgedWrites(trace).writes).values()];
+  const overdueCount = lastWrites.filter(({ request }) => isOverdue(request)).length;
   const seen = formatCount(overdueCount, 'expired value');
   const writers = new RequestsByVersion(trace);
   for (const { key, version, holder, event } of listFinalValues(trace)) {
@@ -38,7 +38,8 @@ export function checkExpiry(trace: StoreTrace, { graceTicks }: ExpiryOptions): J
     const events = [...listRequestAndReply(writer), event];
     return { verdict: broken({ kind: 'a value that did not expire', why, events }), seen };
   }
-  return { verdict: overdueCount > 0 ? holds : vacuous('no time to live ended in time'), seen };
+  if (trace.finalStates.length === 0) return { verdict: vacuous('no node was live in the end'), seen };
+  return { verdict: overdueCount > 0 ? holds : vacuous('no last value of a key was due to expire'), seen };
 }
 
 /** A value that a node or a watcher has at the end of the run. */
