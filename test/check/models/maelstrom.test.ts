@@ -1,5 +1,6 @@
 import test from 'ava';
 import type { Json } from '../../../src/base/lib/json.ts';
+import { guessModel } from '../../../src/check/judge-model.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
 import { compareArbitrary, type Oracle } from './compare-verdicts.ts';
 import { smallSet } from './small-objects.ts';
@@ -57,7 +58,11 @@ const hasAllInTheEnd: Oracle = (operations) => {
   const reads = operations.filter((read) => read.f === 'read' && isOk(read));
   const lists = reads.map(({ output }) => output as readonly Json[]);
   const adds = operations.filter(({ f }) => f === 'add');
-  const wereSent = lists.flat().every((element) => adds.some(({ input }) => input === element));
+  const wereSent = reads.every((read) =>
+    (read.output as readonly Json[]).every((element) =>
+      adds.some(({ input, call }) => input === element && call < (read.return ?? 0)),
+    ),
+  );
   if (!wereSent || lists.some((list) => new Set(list).size < list.length)) return false;
   const known = [...lists.flat(), ...adds.filter(isOk).map(({ input = null }) => input)];
   const finals = reads.filter(({ final }) => final).map(({ output }) => output as readonly Json[]);
@@ -98,6 +103,17 @@ for (const model of ['pn-counter', 'g-counter'] as const)
     };
     compareArbitrary(t, model, () => counter, oracle, {}, 5);
   });
+
+test('a model of final reads is guessed only if all adds have ended before them', (t) => {
+  const guess = (output: Json, addEnd: number) =>
+    guessModel([
+      { f: 'add', input: 1, process: 0, outcome: 'ok', call: 0, return: addEnd, line: 1 },
+      { f: 'read', output, final: true, process: 1, outcome: 'ok', call: 2, return: 3, line: 2 },
+      { f: 'read', output, final: true, process: 1, outcome: 'ok', call: 4, return: 5, line: 3 },
+    ]);
+  t.deepEqual([guess([], 1), guess(0, 1)], ['broadcast', 'pn-counter']);
+  t.deepEqual([guess([], 6), guess(0, 6)], ['set-full', 'counter']);
+});
 
 type Entry = readonly [offset: number, message: number];
 

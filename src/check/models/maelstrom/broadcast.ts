@@ -5,13 +5,14 @@ import { holds, undecided } from '../../verdict.ts';
 import { expectInput, expectList } from '../expect-value.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from '../object-model.ts';
 import { setFull } from '../set.ts';
+import { returnPosition } from '../timeline.ts';
 import { createBrokenVerdict, createVacuousVerdict, judgeEach, locateOperation } from '../verdicts.ts';
 
 export const NO_FINAL_READ = 'no final read succeeded';
 
 /**
  * The model of Maelstrom's `broadcast` and `g-set` workloads. Reads must not contain duplicates or elements
- * that were never sent, and every element that was acknowledged or read must appear in every final read. This
+ * that had not been sent, and every element that was acknowledged or read must appear in every final read. This
  * is stricter than Maelstrom's own checker, `set-full`, which looks only at the last read.
  */
 export const broadcast = {
@@ -19,7 +20,8 @@ export const broadcast = {
   claim: 'every final read has every element that was acknowledged or read, once, and no other',
   verbs: ['add', 'read'],
   autoDetect: (operations) =>
-    hasFinalReads(operations) && operations.some(({ output, f }) => f === 'read' && Array.isArray(output)),
+    endsWithFinalReads(operations) &&
+    operations.some(({ output, f }) => f === 'read' && Array.isArray(output)),
   judge: (histories, options) => judgeEach(histories, (operations) => judgeFinalSets(operations, options)),
 } as const satisfies ObjectModel;
 
@@ -32,13 +34,27 @@ export const gSet = {
     histories.some(hasFinalReads) ? broadcast.judge(histories, options) : setFull.judge(histories),
 } as const satisfies ObjectModel;
 
-export function hasFinalReads(operations: ObjectHistory): boolean {
+function hasFinalReads(operations: ObjectHistory): boolean {
   return operations.some(({ final }) => final === true);
+}
+
+/** A read that is marked as final may lack an add that had not ended when it began. Maelstrom has no such reads. */
+export function endsWithFinalReads(operations: ObjectHistory): boolean {
+  const start = operations.reduce(
+    (first, { final, call }) => (final ? Math.min(first, call) : first),
+    Infinity,
+  );
+  const precedesThem = (add: ClientOperation) =>
+    (add.outcome === 'ok' ? returnPosition(add) : add.call) < start;
+  return (
+    start < Infinity && operations.every((operation) => operation.f === 'read' || precedesThem(operation))
+  );
 }
 
 function judgeFinalSets(operations: ObjectHistory, options: ModelOptions): ModelVerdict {
   const adds = operations.filter(({ f }) => f === 'add');
-  const addByElement = new Map(adds.map((add) => [canonicalJson(expectInput(add)), add]));
+  // The first add of each element.
+  const addByElement = new Map(adds.toReversed().map((add) => [canonicalJson(expectInput(add)), add]));
   // Elements that are definitely in the set, each with the operation that proves it.
   const provenBy = new Map(
     adds.filter(({ outcome }) => outcome === 'ok').map((add) => [canonicalJson(expectInput(add)), add]),
@@ -53,7 +69,7 @@ function judgeFinalSets(operations: ObjectHistory, options: ModelOptions): Model
           addByElement.get(element),
           read,
         ]);
-      if (!addByElement.has(element))
+      if ((addByElement.get(element)?.call ?? Infinity) > returnPosition(read))
         return createBrokenVerdict('unexpected', `${who} has ${element} at ${when}, which nobody had sent`, [
           read,
         ]);

@@ -2,7 +2,7 @@ import { holds, undecided } from '../../verdict.ts';
 import { counter, getAmount, getInitialValue, getReadValue } from '../counter.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from '../object-model.ts';
 import { createBrokenVerdict, createVacuousVerdict, judgeEach, locateOperation } from '../verdicts.ts';
-import { hasFinalReads, NO_FINAL_READ } from './broadcast.ts';
+import { endsWithFinalReads, NO_FINAL_READ } from './broadcast.ts';
 
 /**
  * The model of Maelstrom's counter workloads: each final read must equal the sum of all acknowledged adds, plus
@@ -13,7 +13,7 @@ export const pnCounter = {
   claim: 'every final read has the sum of the adds that happened',
   verbs: counter.verbs,
   initialType: 'a number',
-  autoDetect: (operations) => hasFinalReads(operations) && counter.autoDetect(operations),
+  autoDetect: (operations) => endsWithFinalReads(operations) && counter.autoDetect(operations),
   judge: (histories, options) => judgeEach(histories, (operations) => judgeFinalSums(operations, options)),
 } as const satisfies ObjectModel;
 
