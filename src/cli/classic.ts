@@ -5,6 +5,7 @@ import type { ExitStatus } from '../base/os/exit-status.ts';
 import { findTestcases } from '../runner/open/find.ts';
 import { CLASSIC_EXTENSIONS } from '../runner/open/parse/testcase.ts';
 import { loadAll, loadClassicTestcase } from '../runner/open/testcase.ts';
+import type { Scenario } from '../sim/scenario/scenario.ts';
 import { exitWith } from './exit-with.ts';
 import { DEFAULT_OUT } from './flags.ts';
 import { runTestcases } from './run/run-testcases.ts';
@@ -17,8 +18,17 @@ const args = process.argv.slice(2);
 exitWith(runClassic(args), args);
 
 async function runClassic(files: readonly string[]): Promise<ExitStatus> {
-  const testcases = loadAll(findTestcases(files, CLASSIC_EXTENSIONS), loadClassicTestcase);
-  if (testcases.some(({ build, seed }) => build(seed).hosts.length > MAX_SHORT_RUN_NODES))
-    (createRequire(import.meta.url)('node:v8') as typeof V8).setFlagsFromString(USUAL_INLINING);
+  const testcases = loadAll(findTestcases(files, CLASSIC_EXTENSIONS), loadClassicTestcase).map(
+    (testcase) => ({
+      ...testcase,
+      build: (seed: number) => adjustInlining(testcase.build(seed)),
+    }),
+  );
   return runTestcases(testcases, { seed: undefined, outFolder: DEFAULT_OUT, color: undefined });
+}
+
+function adjustInlining(scenario: Scenario): Scenario {
+  if (scenario.hosts.length > MAX_SHORT_RUN_NODES)
+    (createRequire(import.meta.url)('node:v8') as typeof V8).setFlagsFromString(USUAL_INLINING);
+  return scenario;
 }

@@ -78,7 +78,7 @@ inBrowser('the server of the page runs services and their forks, and a link reop
   await page.locator('[data-branch]').nth(1).waitFor();
   t.regex(
     (await page.locator('[data-headline]').textContent()) ?? '',
-    /cashier2 to bank1: POST \/” at tick 990 succeeds/,
+    /cashier2 to bank1: POST \/” at tick 988 succeeds/,
   );
   const digest = await page.locator('[data-digest]').textContent();
   await page.waitForURL(/changes=/);

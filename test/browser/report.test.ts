@@ -54,11 +54,11 @@ inBrowser('the report of a ticket that is sold twice names the requests that sol
   );
   await page
     .locator('[data-story]')
-    .getByText('shop1 receives POST /buy from buyer1, and has not yet answered POST /buy of buyer2')
+    .getByText('shop1 receives POST /buy from buyer2, and has not yet answered POST /buy of buyer4')
     .waitFor();
   t.regex(
     (await page.locator('[data-headline] h1').textContent()) ?? '',
-    /^shop1 broke its claim “no ticket is sold twice” at tick 136 .*: it was serving POST \/buy of buyer2 \(200 OK\) and POST \/buy of buyer1 \(200 OK\) at the same time$/,
+    /^shop1 broke its claim “no ticket is sold twice” at tick 135 .*: it was serving POST \/buy of buyer4 \(200 OK\) and POST \/buy of buyer2 \(200 OK\) at the same time$/,
   );
   await page.close();
 });

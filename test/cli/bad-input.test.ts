@@ -110,9 +110,9 @@ const COMMANDS: readonly (readonly [string, readonly string[], number, RegExp])[
   ],
   [
     'an unknown command with a flag',
-    ['list', '--at', 'x'],
+    ['keys', '--at', 'x'],
     64,
-    /^there is no command or testcase called list; /,
+    /^there is no command or testcase called keys; /,
   ],
   ['a flag without its dashes', ['version'], 64, /called version \(did you mean --version\?\)$/m],
   [

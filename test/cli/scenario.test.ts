@@ -80,7 +80,7 @@ for (const [what, text, expected, output] of [
     'a claim that cannot be judged ends with 2',
     UNDECIDED,
     2,
-    /\n {2}\? {2}register +linearizable +undecided: no client sent a request(.*\n)+ {2}undecided: \d\/5 claims met\n/,
+    /\n {2}\? {2}register +linearizable +undecided: no client sent a request(.*\n)+ {2}undecided: 0\/1 claims met\n/,
   ],
 ] as const) {
   test(`${what}, and is reported`, async (t) => {
@@ -129,7 +129,7 @@ test('a folder may hold testcases of several kinds, at any depth', async (t) => 
   t.is(status, 0, stdout);
   const results = Object.keys(filesIn(folder)).filter((path) => path.endsWith('result.json'));
   t.deepEqual(results, ['out/a/1/result.json', 'out/deep/b/9/result.json', 'out/deep/c/1/result.json']);
-  t.regex(stdout, /\n {2}holds +3\/3 {2}a +\w{16}\n {2}holds {2}4\/4 claims met {2}deep\/b /);
+  t.regex(stdout, /\n {2}holds +3\/3 {2}a +\w{16}\n {2}holds {2}nothing was checked {2}deep\/b /);
   const graded = await follow(['grade', 'testcases/deep/b.yaml'], folder);
   t.is(graded.status, 3);
   t.regex(

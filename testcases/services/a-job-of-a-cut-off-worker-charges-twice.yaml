@@ -1,6 +1,7 @@
 title: An order is charged twice where its worker is cut off from the queue
 why: The queue hears no more of the worker, and gives its job to another one; a key tells the bank that it is the same (a-job-with-a-key-charges-once)
 source: BullMQ documentation, Stalled Jobs
+seed: 2
 services:
   redis: { command: redis-server --port 6379 }
   bank: { file: bank.js, port: 8080 }

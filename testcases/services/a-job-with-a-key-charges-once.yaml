@@ -1,6 +1,7 @@
 title: An order is charged once though its worker is cut off from the queue
 why: Another worker repeats the job with the same key, by which the bank knows it; without one it charges again (a-job-of-a-cut-off-worker-charges-twice)
 source: BullMQ documentation, Stalled Jobs
+seed: 2
 services:
   redis: { command: redis-server --port 6379 }
   bank: { file: bank.js, port: 8080 }

@@ -57,7 +57,7 @@ export const maelstromCommand = defineCommand({
       .option('test-count', textFlagWithDefault('number of runs, each with the next seed', '1'))
       .option('seed', textFlagWithDefault('random seed of the first run', '1'))
       .option('out', textFlagWithDefault('folder for the files of each run', DEFAULT_OUT))
-      .option('port', textFlagWithDefault('for serve: port on 127.0.0.1; 0: any free port', '0'))
+      .option('port', textFlagWithDefault('port of serve on 127.0.0.1; 0: any free port', '0'))
       .option('log-stderr', switchFlag('print what nodes write to stderr'))
       // Maelstrom logs sends and receipts separately. The trace has both, so either flag turns it on.
       .option('log-net-send', switchFlag('write each message to trace.ndjson'))

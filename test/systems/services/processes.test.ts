@@ -1,6 +1,7 @@
 import test from 'ava';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { judgeRun } from '../../../src/runner/run/judge-run.ts';
+import { repositoryRoot } from '../../tidy/repository.ts';
 import { loadPrograms, runPrograms } from '../node/run-programs.ts';
 
 /** Counts its starts in a file that it never syncs. */
@@ -73,6 +74,13 @@ test('a program that ignores the failure of loadEnvFile does not pass without it
     "import { always } from 'orrery-sim'; try { process.loadEnvFile(); } catch {} always('ran', true);";
   const scenario = loadPrograms(t, { app }, { end: 100 });
   t.is((await runInMacrotask(() => judgeRun(scenario))).met, 'undecided');
+});
+
+test('a package that looks for an optional native addon leaves the verdict alone', async (t) => {
+  const app = `import { always } from 'orrery-sim'; import { pack } from '${repositoryRoot}/node_modules/msgpackr/node-index.js';
+always('packs', pack(1).length === 1);`;
+  const scenario = loadPrograms(t, { app }, { end: 100 });
+  t.is((await runInMacrotask(() => judgeRun(scenario))).met, 'yes');
 });
 
 test('a failure that comes before a call that is not simulated stays a failure', async (t) => {

@@ -11,6 +11,7 @@ import {
   listBuildErrors,
   loadEsbuild,
 } from '../../sandbox/load/esbuild.ts';
+import { ADDON_LOADERS } from '../modules/addon-loaders.ts';
 import { wrapInAsyncFunction } from './async-script.ts';
 import { refuseDecoratorMetadata } from './decorator-metadata.ts';
 
@@ -117,7 +118,7 @@ function createBuildOptions(path: string, { format, missingPackages }: BuildAtte
     platform: 'node',
     target: 'node20',
     // The simulator provides its own `orrery-sim`, with assertions that report to the run.
-    external: ['orrery-sim', ...missingPackages],
+    external: ['orrery-sim', ...ADDON_LOADERS, ...missingPackages],
     // Compile `import()` to `require`, so that it gets the simulated modules.
     supported: { 'dynamic-import': false },
     // A script has no `import.meta`. `fillImportMeta` fills in these placeholders.

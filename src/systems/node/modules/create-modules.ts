@@ -3,6 +3,7 @@ import { ATTEMPT_TIMEOUT_MS } from '../net/connect-attempts.ts';
 import { registerNetwork, SimulatedSocket } from '../net/socket.ts';
 import { createServiceGlobals } from '../process/globals.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
+import { ADDON_LOADERS, loadAddon } from './addon-loaders.ts';
 import type { ModuleContext } from './module-context.ts';
 import { ProcessClass } from './process-class.ts';
 import { SIMULATED_MODULES } from './simulated-modules.ts';
@@ -39,6 +40,7 @@ export function createModules(serviceProcess: ServiceProcess): ModuleContext {
     if (factory !== undefined) return factory(context);
     const unchanged = requireUnchanged(name);
     if (unchanged !== undefined) return unchanged;
+    if (ADDON_LOADERS.includes(name)) return loadAddon;
     if (isBuiltin(name)) return createUnsupportedModule(name, serviceProcess);
     throw Object.assign(new Error(`Cannot find module '${name}'`), { code: 'MODULE_NOT_FOUND' });
   };
