@@ -232,6 +232,10 @@ export class DurableState {
   /**
    * Like `toEntries`, but creates the entries of promises and records only when they are read, which may be
    * later and more than once. Creating a million at once would block the node.
+   *
+   * A record is read as it is by then, so that overwritten values need not stay in memory. That is safe, since
+   * the durable entry that changed it follows the snapshot and is applied again. Source: Hunt et al.,
+   * "ZooKeeper", USENIX ATC 2010, §4.3 (fuzzy snapshots).
    */
   toSnapshot(): Iterable<LogEntry> {
     const { epoch, epochVote: vote, abstainUpTo, maxVersionCounter: counter } = this;
@@ -265,13 +269,17 @@ export class DurableState {
       ),
     ];
     const [promisedKeys, ballots] = [[...this.promises.keys()], [...this.promises.values()]];
-    const records = this.records.values();
+    const { records } = this;
+    const keys = records.keys();
     return {
       *[Symbol.iterator](): Iterator<LogEntry> {
         yield* entries;
         for (const [index, key] of promisedKeys.entries())
           yield { kind: 'promise', key, ballot: must(ballots[index], 'ballot') };
-        for (const record of records) yield { kind: 'put', record };
+        for (const key of keys) {
+          const record = records.get(key);
+          if (record !== undefined) yield { kind: 'put', record };
+        }
         if (counter > 0) yield { kind: 'counter', counter };
       },
     };

@@ -28,3 +28,25 @@ test('of two hints for one key the newer version is kept, whichever is durable f
   for (const order of [[hint(1), hint(2)] as const, [hint(2), hint(1)] as const])
     t.is(applyLog(order).hints.get(nodeId(2), key('plum'))?.record.value, 'v2');
 });
+
+test('a snapshot that is read after later entries holds no old value, and leads to the same state with them', (t) => {
+  const put = (name: string, counter: number): LogEntry => ({
+    kind: 'put',
+    record: { key: key(name), version: { counter, writer: nodeId(9), incarnation: 1 }, value: `v${counter}` },
+  });
+  const state = applyLog([put('plum', 1), put('pear', 2), put('fig', 3)]);
+  const snapshot = state.toSnapshot();
+  const later: readonly LogEntry[] = [
+    put('plum', 4),
+    put('plum', 5),
+    { kind: 'drop', key: key('pear') },
+    put('date', 6),
+  ];
+  for (const entry of later) state.apply(entry);
+  const entries = [...snapshot];
+  t.deepEqual(
+    entries.flatMap((entry) => (entry.kind === 'put' ? [entry.record.value] : [])),
+    ['v5', 'v3'],
+  );
+  t.deepEqual(applyLog([...entries, ...later]).toEntries(), state.toEntries());
+});

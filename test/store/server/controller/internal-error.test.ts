@@ -2,6 +2,7 @@ import test from 'ava';
 import type { EventFeed } from '../../../../src/store/server/controller/event-feed.ts';
 import { createControllerHandler } from '../../../../src/store/server/controller/routes.ts';
 import type { ControllerOptions, WorkerPool } from '../../../../src/store/server/controller/worker-pool.ts';
+import { Tokens } from '../../../../src/store/server/tokens.ts';
 import { listen, send } from '../clients.ts';
 
 test('the controller reports the internal error behind a 500', async (t) => {
@@ -12,7 +13,8 @@ test('the controller reports the internal error behind a 500', async (t) => {
     },
   });
   const reported: unknown[] = [];
-  const options = { reportError: (error: unknown): void => void reported.push(error) } as ControllerOptions;
+  const reportError = (error: unknown): void => void reported.push(error);
+  const options = { reportError, tokens: new Tokens({}) } as ControllerOptions;
   const address = await listen(t, createControllerHandler(brokenPool, options, {} as EventFeed));
   t.is((await send('GET', `http://${address}/status`)).status, 500);
   t.deepEqual(reported, [bug]);

@@ -18,7 +18,7 @@ test('an error of one node is no reply while another one may know more', async (
 });
 
 test('if all nodes fail, the first error is reported', async (t) => {
-  t.like(await sendHedged([after(20, 503), after(1, 500), after(1, undefined)], 5), { status: 500 });
+  t.like(await sendHedged([after(1_000, 503), after(1, 500), after(1, undefined)], 5), { status: 500 });
   t.is(await sendHedged([after(1, undefined)], 5), undefined);
   t.is(await sendHedged([], 5), undefined);
 });

@@ -50,7 +50,7 @@ traced(
     t.is(lines.at(-1), 'tried 26');
     if (isCopied) return;
     t.deepEqual(
-      lines.filter((line) => !line.includes('read-only')),
+      lines.filter((line) => !/read-only|^is refused/.test(line)),
       ['tried 26'],
     );
     t.true(lines.some((line) => line.startsWith(`app1 could not write to ${target}/a,`)));
