@@ -23,19 +23,16 @@ test.before(async (t) => {
 const isLinux = process.platform === 'linux';
 
 for (const reads of [undefined, 'whole'])
-  test(
-    `socket programs print the same on Linux and simulated, with ${reads ?? 'seeded'} reads${isLinux ? '' : ' (SKIPPED, not on Linux)'}`,
-    async (t) => {
-      if (!isLinux) {
-        t.pass();
-        return;
-      }
-      const { printed } = await runPrograms(
-        t,
-        { app: SCRIPT },
-        { network: { addresses: 'real', reads }, end: 10_000 },
-      );
-      const lines = printed.map((line) => line.replace('app1: ', ''));
-      t.deepEqual(lines.filter((line) => line !== 'exits with code 0').sort(), t.context.real);
-    },
-  );
+  test(`socket programs print the same on Linux and simulated, with ${reads ?? 'seeded'} reads${isLinux ? '' : ' (SKIPPED, not on Linux)'}`, async (t) => {
+    if (!isLinux) {
+      t.pass();
+      return;
+    }
+    const { printed } = await runPrograms(
+      t,
+      { app: SCRIPT },
+      { network: { addresses: 'real', reads }, end: 10_000 },
+    );
+    const lines = printed.map((line) => line.replace('app1: ', ''));
+    t.deepEqual(lines.filter((line) => line !== 'exits with code 0').sort(), t.context.real);
+  });
