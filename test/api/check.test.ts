@@ -13,7 +13,7 @@ const EVENTS = [
 const TEXT = '0 :invoke :write é\n0 :ok :write é\n1 :invoke :read nil\n1 :ok :read é\n';
 
 test('events, operations, text and bytes of a history get one verdict', (t) => {
-  t.is(checkHistory(EVENTS.slice(0, 2)).verdict, 'holds');
+  t.is(checkHistory(EVENTS.slice(0, 2)).verdict, 'undecided', 'a write alone shows nothing');
   const operations = [
     { process: 0, f: 'write', value: 1, call: 0, return: 5 },
     { process: 1, f: 'read', output: 1, call: 6, return: 9 },

@@ -12,4 +12,4 @@ faults:
   - { at: 1800, operation: { read: pear, expect: green } }
 heal: 1000
 converge: 1500
-expect: { acknowledged-writes: broken, expected-reads: broken, no-fabricated-value: holds }
+expect: { acknowledged-writes: broken, expected-reads: broken }

@@ -12,6 +12,7 @@ faults:
   - { at: 500, crash: [n2, n3, n4], until: 700 }
   - { at: 500, crash: [n1, n5], until: 510 }
   - { at: 600, operation: { read: kiwi, by: n5 } }
+  - { at: 1900, operation: { read: kiwi, by: n2 } }
 heal: 1000
 converge: 1000
 expect: { register: broken }

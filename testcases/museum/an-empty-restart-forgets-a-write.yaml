@@ -13,6 +13,7 @@ faults:
   - { at: 520, disk: { host: n2, rot: 1 } }
   - { at: 521, crash: n2, until: 530 }
   - { at: 540, operation: { read: k, by: n3 } }
+  - { at: 1300, operation: { read: k, by: n2 } }
 heal: 700
 converge: 700
 expect: { register: broken }

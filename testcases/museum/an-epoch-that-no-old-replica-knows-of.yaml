@@ -13,6 +13,7 @@ faults:
   - { at: 500, partition: [[n2, n3, n4], [n1, n5, n6, n7]], until: 1600 }
   - { at: 1300, operation: { put: kiwi, value: new, by: n2 } }
   - { at: 1500, operation: { read: kiwi, by: n6 } }
+  - { at: 3000, operation: { read: kiwi, by: n2 } }
 heal: 1700
 converge: 1500
 expect: { register: broken }

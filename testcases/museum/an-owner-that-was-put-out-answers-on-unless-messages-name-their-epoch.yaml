@@ -15,6 +15,7 @@ faults:
   - { at: 1550, loss: 100%, from: [n1, n4], to: n2, until: 1650 }
   - { at: 1560, operation: { put: fig, value: new, by: n4 } }
   - { at: 1601, operation: { read: fig, by: n5 } }
+  - { at: 3300, operation: { read: fig, by: n4 } }
 heal: 2000
 converge: 1500
 expect: { register: linearizable, agreed-ring: holds, convergence: holds }

@@ -90,14 +90,16 @@ function appendToLists(turn: Turn): Script<unknown> {
       })),
     });
     if (result.kind !== 'committed') return toFailure(result);
-    // The reply to a repeated transaction has no reads.
+    // The reply to a repeated transaction has no reads, and a result must have all steps.
+    if (result.reads === undefined && reads.length > 0) return 'unknown';
     const found = (result.reads ?? []).map(
       (list, index): Json => ['r', must(reads[index], 'key'), parse(list, [])],
     );
     const before = appended.map((key, index): Json => ['r', key, parse(lists[index], [])]);
     return { txn: [...found, ...before, ...appends] };
   }
-  return turn.call({ type: 'txn', txn: [...keys.map((key) => ['r', key, null]), ...appends] }, run());
+  const readSteps = [...reads, ...appended].map((key) => ['r', key, null]);
+  return turn.call({ type: 'txn', txn: [...readSteps, ...appends] }, run());
 }
 
 /** An account with the initial balance has no key, so transfers also create and delete keys. */

@@ -19,7 +19,7 @@ const FAILURE: RareEvent = {
 function segment(fromClient: boolean, seq: number, line: string) {
   return {
     kind: 'guest',
-    text: JSON.stringify({ id: 'c', fromClient, kind: 'data', seq, data: `${line}\r\n\r\n` }),
+    text: JSON.stringify({ id: 'c', fromClient, kind: 'data', seq, ack: 1, data: `${line}\r\n\r\n` }),
   } as const;
 }
 

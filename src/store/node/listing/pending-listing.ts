@@ -100,8 +100,8 @@ export class PendingListing {
       .slice(0, limit)
       .map(({ key }) => key);
     const lastKey = keys[limit - 1];
-    const isCut =
-      lastKey !== undefined && (completeUpTo !== undefined || lastKey !== completeKeys.at(-1)?.key);
+    // A full page with deleted keys has a cursor even at the end, as it had when they counted toward the limit.
+    const isCut = lastKey !== undefined && (completeUpTo !== undefined || completeKeys.length > limit);
     return { kind: 'ok', keys, next: isCut ? lastKey : completeUpTo };
   }
 }
