@@ -1,5 +1,6 @@
 title: A join ends although an operator sends go-on again and again
 why: A go-on makes a new epoch only if there is a halt to end
+source: RFC 9110, §9.2.2 (idempotent methods)
 seed: 1
 cluster: { nodes: 4 }
 network: { latency: { min: 1, max: 8 } }

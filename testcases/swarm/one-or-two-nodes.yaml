@@ -1,5 +1,6 @@
 title: Clusters of one and two nodes keep their promises to resumed watches and repeated writes
 why: A rule about all other members must also hold where there are none, or one
+source: Groce et al., Swarm testing, ISSTA 2012
 seed: 1
 swarm:
   nodes: { min: 1, max: 2 }

@@ -1,5 +1,6 @@
 title: Watches resume, values expire and repeated writes happen once, whatever the seed draws
 why: Positions and idempotency keys mean the same at every node, and every replica can end a value
+source: Groce et al., Swarm testing, ISSTA 2012
 seed: 1
 swarm:
   nodes: { min: 3, max: 5 }

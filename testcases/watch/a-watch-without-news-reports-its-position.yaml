@@ -1,5 +1,6 @@
 title: A watch that has nothing to report still sends a position
 why: A client that loads its state from a watch must know when it is complete
+source: etcd documentation, KV API guarantees, Watch APIs
 seed: 1
 cluster: { nodes: 3 }
 network: { latency: { min: 1, max: 5 } }

@@ -1,5 +1,6 @@
 title: A new watch reports all values before its first position
 why: Each member has only some of the keys, so the position waits until all have named theirs
+source: etcd documentation, KV API guarantees, Watch APIs
 seed: 1
 cluster: { nodes: 6 }
 network: { latency: { min: 1, max: 20 } }

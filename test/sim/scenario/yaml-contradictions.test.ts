@@ -151,7 +151,7 @@ const PARTS: readonly Row[] = [
   [
     'two things wrong with a disk',
     fault('{ at: 1, disk: { host: n1, full: true, torn: true } }'),
-    '5:50: full and torn exclude each other; allowed: exactly one of slow, stall, full, torn, rot, sound',
+    '5:50: full and torn exclude each other; allowed: exactly one of slow, stall, full, torn, rot, eio, spikes, sound',
   ],
   [
     'an operation without a verb',
