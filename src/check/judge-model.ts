@@ -25,13 +25,13 @@ import { casRegister, register } from './models/register.ts';
 import { set, setFull } from './models/set.ts';
 import { totalQueue } from './models/total-queue.ts';
 import { unorderedQueue } from './models/unordered-queue.ts';
-import { sequential } from './models/weak/sequential.ts';
-import { monotonicReads, monotonicWrites, readYourWrites } from './models/weak/sessions.ts';
 import { findMissingObservation, requireResults } from './observations.ts';
 import type { ClientOperation } from './operation.ts';
 import { listAppend } from './transactions/list-append.ts';
 import { rwRegister } from './transactions/rw-register.ts';
 import { undecided } from './verdict.ts';
+import { sequential } from './weak-models/sequential.ts';
+import { monotonicReads, monotonicWrites, readYourWrites } from './weak-models/sessions.ts';
 
 /** All models. The order matters: `guessModel` picks the first that fits. */
 const models = [

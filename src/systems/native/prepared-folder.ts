@@ -5,8 +5,8 @@ import { HostFolder } from './host-folder.ts';
 import { ProgramError } from './program-error.ts';
 import { lastLines } from './program-runner.ts';
 import { listPossiblePaths } from './project.ts';
-import type { CommandOptions, ServerCommand } from './server-command.ts';
-import type { ProgramInput } from './server-program.ts';
+import type { ServerCommand } from './server-command.ts';
+import type { CommandOptions, ProgramInput } from './server-program.ts';
 import type { TracedServer } from './traced-server.ts';
 
 /** All runs share the result, so it must not depend on a run's seed. The command's network has no other hosts. */

@@ -1,18 +1,11 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { findProgram, serverEnvironment } from './environment.ts';
-import type { HostFolder, HostIdentity } from './host-folder.ts';
+import type { HostFolder } from './host-folder.ts';
 import { LIMITS } from './program-runner.ts';
 import { listPossiblePaths, type Project, toMountedPath, toViewPath } from './project.ts';
+import type { CommandOptions } from './server-program.ts';
 import { TracedServer } from './traced-server.ts';
-
-export interface CommandOptions extends HostIdentity {
-  /** The address of the host, such as `10.0.0.1`. */
-  readonly address: string;
-  readonly environment: Readonly<Record<string, string>>;
-  /** The 32-bit seed for the program's random numbers. */
-  readonly seed: number;
-}
 
 /** A command line of a service, which runs in a host's view of a project. Its arguments stay as they are. */
 export class ServerCommand {

@@ -1,5 +1,4 @@
-import type { HostFolder } from './host-folder.ts';
-import type { CommandOptions } from './server-command.ts';
+import type { HostFolder, HostIdentity } from './host-folder.ts';
 
 /** A socket event or a piece of output, exchanged with an external program. It mirrors the pipe's format. */
 export interface NetworkRecord<Kind extends string> {
@@ -110,6 +109,14 @@ export interface ServerProgram {
   lastErrorOutput(): string;
   /** Kills the program and all processes that it has started. */
   kill(): void;
+}
+
+export interface CommandOptions extends HostIdentity {
+  /** The address of the host, such as `10.0.0.1`. */
+  readonly address: string;
+  readonly environment: Readonly<Record<string, string>>;
+  /** The 32-bit seed for the program's random numbers. */
+  readonly seed: number;
 }
 
 export interface ServerOptions extends CommandOptions {

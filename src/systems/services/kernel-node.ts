@@ -133,11 +133,11 @@ export class KernelNode implements ServingNode {
     this.#stopRestartTimer?.();
     this.#hasFailed = false;
     this.#kernel.tcp.listenedPorts.clear();
-    const process = this.#kernel.spawn((error) => this.#handleError(error));
-    process.isPaused = host.state === 'paused';
-    this.#process = process;
-    process.post(() => {
-      this.#program = code.startProgram(this.#kernel, process, host);
+    const spawned = this.#kernel.spawn((error) => this.#handleError(error));
+    spawned.isPaused = host.state === 'paused';
+    this.#process = spawned;
+    spawned.post(() => {
+      this.#program = code.startProgram(this.#kernel, spawned, host);
     });
   }
 

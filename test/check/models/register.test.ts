@@ -15,7 +15,7 @@ function after(current: Json, { f, input = null, outcome, output }: ClientOperat
 
 for (const { model, kinds, absent } of [
   { model: 'register', kinds: ['read', 'write'], absent: null },
-  { model: 'cas-register', kinds: ['read', 'read', 'write', 'cas'], absent: null },
+  { model: 'cas-register', kinds: ['read', 'write', 'write', 'write', 'cas'], absent: null },
   { model: 'kv', kinds: ['get', 'get', 'put', 'append'], absent: '' },
 ] as const) {
   test(`the verdict on one key agrees with trying every order: ${model}`, (t) => {

@@ -1,9 +1,9 @@
-import { groupBy } from '../../collections.ts';
-import { findSessionPredecessors } from '../../order/client-order.ts';
-import { findSerialOrder } from '../../order/serial-order.ts';
-import { holds, undecided, vacuous } from '../../verdict.ts';
-import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from '../object-model.ts';
-import { createBrokenVerdict } from '../verdicts.ts';
+import { groupBy } from '../collections.ts';
+import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from '../models/object-model.ts';
+import { createBrokenVerdict } from '../models/verdicts.ts';
+import { findSessionPredecessors } from '../order/client-order.ts';
+import { findSerialOrder } from '../order/serial-order.ts';
+import { holds, undecided, vacuous } from '../verdict.ts';
 import { hasInterleaving } from './interleaving.ts';
 import {
   isLinearizable,

@@ -1,10 +1,10 @@
 /** The common form of the operations for the weaker models of registers. */
-import { canonicalJson, type Json } from '../../../base/lib/json.ts';
-import { getOrAddNumber } from '../../collections.ts';
-import type { ClientOperation } from '../../operation.ts';
-import { expectCasPair, expectInput } from '../expect-value.ts';
-import type { ModelOptions, ModelVerdict, ObjectHistory } from '../object-model.ts';
-import { judgeAsRegisters } from '../search/judge-as-registers.ts';
+import { canonicalJson, type Json } from '../../base/lib/json.ts';
+import { getOrAddNumber } from '../collections.ts';
+import { expectCasPair, expectInput } from '../models/expect-value.ts';
+import type { ModelOptions, ModelVerdict, ObjectHistory } from '../models/object-model.ts';
+import { judgeAsRegisters } from '../models/search/judge-as-registers.ts';
+import type { ClientOperation } from '../operation.ts';
 
 export const WEAK_MODEL_VERBS = ['read', 'write', 'cas', 'get', 'put', 'delete'] as const;
 

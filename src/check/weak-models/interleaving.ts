@@ -4,9 +4,9 @@
  * over writes and remembers its states. A read is taken as soon as it fits, which is never wrong, and a write
  * with an unknown outcome only when a waiting operation needs its value.
  */
-import { must } from '../../../base/lib/assert.ts';
-import { groupBy } from '../../collections.ts';
-import { returnPosition } from '../timeline.ts';
+import { must } from '../../base/lib/assert.ts';
+import { groupBy } from '../collections.ts';
+import { returnPosition } from '../models/timeline.ts';
 import type { RegisterAccess } from './register-accesses.ts';
 
 /** Counts down as a search works, in about the number of sessions and keys that it looks at. */

@@ -4,15 +4,15 @@
  * value was written more than once, the search also chooses the write that each read returned.
  * Source: Terry et al., "Session guarantees for weakly consistent replicated data", PDIS 1994.
  */
-import { must } from '../../../base/lib/assert.ts';
-import { lowerBound } from '../../../base/lib/lower-bound.ts';
-import { addToList, groupBy } from '../../collections.ts';
-import { OrderBuilder } from '../../order/order-builder.ts';
-import type { Choice, OrderSearch, Precedence } from '../../order/order-search.ts';
-import { holds, undecided, vacuous } from '../../verdict.ts';
-import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from '../object-model.ts';
-import { returnPosition } from '../timeline.ts';
-import { createBrokenVerdict } from '../verdicts.ts';
+import { must } from '../../base/lib/assert.ts';
+import { lowerBound } from '../../base/lib/lower-bound.ts';
+import { addToList, groupBy } from '../collections.ts';
+import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from '../models/object-model.ts';
+import { returnPosition } from '../models/timeline.ts';
+import { createBrokenVerdict } from '../models/verdicts.ts';
+import { OrderBuilder } from '../order/order-builder.ts';
+import type { Choice, OrderSearch, Precedence } from '../order/order-search.ts';
+import { holds, undecided, vacuous } from '../verdict.ts';
 import { listRegisterAccesses, type RegisterAccess, WEAK_MODEL_VERBS } from './register-accesses.ts';
 
 const GUARANTEES = {
