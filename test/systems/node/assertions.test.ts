@@ -27,7 +27,7 @@ test('services that claim nothing are judged by what else the scenario expects',
   const metOf = (fields: object) =>
     runInMacrotask(() => runAndJudge(loadPrograms(t, { shop, client: ASK }, fields)).judged.met);
   t.is(await metOf({}), 'undecided');
-  const faults = [{ at: 50, operation: { read: 'k', by: 'shop1' } }];
+  const faults = [{ at: 50, operation: { put: 'k', value: 'v', by: 'shop1' } }];
   t.is(await metOf({ faults, expect: { 'one-outcome': 'holds' } }), 'yes');
   t.is(await metOf({ expect: { 'one-outcome': 'holds' } }), 'undecided');
   t.is(await metOf({ expect: { always: 'holds' } }), 'undecided');
