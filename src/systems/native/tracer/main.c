@@ -10,6 +10,7 @@
  */
 #include "tracer.h"
 
+#include <dirent.h>
 #include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
@@ -22,6 +23,17 @@
 static void die_with_parent(pid_t parent) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (getppid() != parent) _exit(0);
+}
+
+/** A descriptor that the simulator has without close-on-exec would reach every program. */
+static void close_inherited_descriptors(void) {
+  DIR *folder = opendir("/proc/self/fd");
+  if (folder == NULL) return;
+  for (struct dirent *entry; (entry = readdir(folder)) != NULL;) {
+    const int fd = atoi(entry->d_name);
+    if (fd > STDERR_FILENO && fd != dirfd(folder)) close(fd);
+  }
+  closedir(folder);
 }
 
 /** Forks a tracer for the request, and publishes the simulator's ends of its pipes. */
@@ -57,6 +69,7 @@ int main(int argc, char **argv) {
   }
   simulator_pid = atoi(argv[1]);
   die_with_parent(simulator_pid);
+  close_inherited_descriptors();
   signal(SIGPIPE, SIG_IGN);
   // Under `ulimit -f`, a write then fails with an error that the tracer can report.
   signal(SIGXFSZ, SIG_IGN);
