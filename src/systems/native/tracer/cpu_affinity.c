@@ -36,14 +36,14 @@ static int step_count, last_cpu = -1;
 
 /** Makes the next `pin_to_simulator_cpu` look, and pin whatever it finds. */
 void forget_pinned_cpu(void) {
-  step_count = 1;
+  step_count = 0;
   last_cpu = -1;
 }
 
 /** Called in each step. Pins the tracer and all threads to the CPU that the simulator runs on. */
 void pin_to_simulator_cpu(void) {
-  // Skip the first step, so that programs can start in parallel.
-  if (step_count++ % STEPS_PER_CHECK != 1) return;
+  // Programs without a network skip the first step, so that they can start in parallel.
+  if (step_count++ % STEPS_PER_CHECK != (has_network() ? 0 : 1)) return;
   int cpu = read_simulator_cpu();
   if (cpu < 0 || cpu == last_cpu) return;
   last_cpu = cpu;

@@ -1,6 +1,6 @@
 /**
- * Replaces the C library's allocator, which both musl and glibc allow. With it all of the tracer's state lies in two
- * ranges of memory, its variables and its heap, so a snapshot can copy that state without knowing any module.
+ * Replaces the C library's allocator, which both musl and glibc allow. With it all of the tracer's state lies in its
+ * variables and its heap, so a snapshot can copy that state without knowing any module.
  */
 #include "heap.h"
 
@@ -75,11 +75,15 @@ void *realloc(void *bytes, size_t size) {
   return larger;
 }
 
-/** The ends of the writable data. build.sh defines the first, and end(3) describes the second. */
-extern char data_start_address[], _end[];
+/** The bounds of the writable data. build.sh defines the first, and end(3) describes the others. */
+extern char data_start_address[], _edata[], _end[];
 
-struct range get_variables(void) {
-  return (struct range){ data_start_address, _end - data_start_address };
+struct range get_initialized_variables(void) {
+  return (struct range){ data_start_address, _edata - data_start_address };
+}
+
+struct range get_zeroed_variables(void) {
+  return (struct range){ _edata, _end - _edata };
 }
 
 struct range get_heap(void) {

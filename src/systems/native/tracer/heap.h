@@ -7,5 +7,6 @@ struct range {
   size_t size;
 };
 
-struct range get_variables(void);
+struct range get_initialized_variables(void);
+struct range get_zeroed_variables(void);
 struct range get_heap(void);

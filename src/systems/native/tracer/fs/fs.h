@@ -48,6 +48,7 @@ extern const char *host_folder;
 const char *skip_folder(const char *path, const char *folder);
 bool is_writable(const char *path);
 bool is_on_disk(const char *path);
+bool is_installed(const char *path);
 bool is_mount_point(const char *path);
 bool leads_to_project(char *path);
 bool to_real(const char *path, char *real);

@@ -25,8 +25,8 @@ static const char *project;
 
 /** Returns the part of `path` below `folder`, which is empty or starts with a slash, or NULL if it is elsewhere. */
 const char *skip_folder(const char *path, const char *folder) {
-  size_t size = strlen(folder);
-  return strncmp(path, folder, size) == 0 && (path[size] == 0 || path[size] == '/') ? path + size : NULL;
+  while (*folder != 0 && *path == *folder) path++, folder++;
+  return *folder == 0 && (*path == 0 || *path == '/') ? path : NULL;
 }
 
 static int find_mount(const char *path) {
@@ -46,6 +46,11 @@ bool is_on_disk(const char *path) {
   return mount >= 0 && mounts[mount].access == ON_DISK;
 }
 
+/** Whether a path belongs to the machine's programs and libraries, which are taken to stay as they are. */
+bool is_installed(const char *path) {
+  return skip_folder(path, "/usr") != NULL || skip_folder(path, "/lib") != NULL;
+}
+
 bool is_mount_point(const char *path) {
   int mount = find_mount(path);
   return mount >= 0 && strcmp(path, mounts[mount].path) == 0;
@@ -63,7 +68,8 @@ void mount_view(const char *new_host_folder, const char *new_project) {
 /** Concatenates into a buffer of PATH_MAX bytes, which may hold either part. Returns false if it is too long. */
 bool join_path(char *to, const char *start, const char *rest) {
   char joined[PATH_MAX];
-  if (snprintf(joined, sizeof joined, "%s%s", start, rest) >= PATH_MAX) return false;
+  if (strlen(start) + strlen(rest) >= PATH_MAX) return false;
+  strcpy(stpcpy(joined, start), rest);
   strcpy(to, joined);
   return true;
 }
@@ -80,7 +86,7 @@ bool leads_to_project(char *path) {
 /** Translates /proc/ID and /proc/ID/task/ID. An id that `convert` does not know becomes 0, which does not exist. */
 static bool convert_ids(const char *path, char *to, int (*convert)(int)) {
   int id, size = 0, task_size = 0, task_id;
-  if (sscanf(path, "/proc/%d%n", &id, &size) != 1) return join_path(to, path, "");
+  if (skip_folder(path, "/proc") == NULL || sscanf(path, "/proc/%d%n", &id, &size) != 1) return join_path(to, path, "");
   char start[64];
   int length = snprintf(start, sizeof start, "/proc/%d", convert(id) == id ? 0 : convert(id));
   if (sscanf(path + size, "/task/%d%n", &task_id, &task_size) == 1)

@@ -48,7 +48,7 @@ enum action before_open(struct thread *thread) {
   if (error != 0) return finish_lookup(thread, error);
   // Opening a named pipe waits for its other end.
   struct stat status;
-  thread->may_block = place.exists && stat(place.real, &status) == 0 && S_ISFIFO(status.st_mode);
+  thread->may_block = place.exists && !is_installed(place.path) && stat(place.real, &status) == 0 && S_ISFIFO(status.st_mode);
   return place.is_translated ? run_with_path(thread, place.real, 0) : CONTINUE;
 }
 

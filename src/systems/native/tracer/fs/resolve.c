@@ -10,6 +10,28 @@ static bool read_real_link(const char *link, char *target) {
   return size >= 0;
 }
 
+/** Like `read_real_link`, but keeps the answers, since each process that starts looks for the same libraries. */
+static bool read_installed_link(const char *link, char *target) {
+  enum { SLOT_COUNT = 512 };
+  static struct known_link {
+    char path[124], target[64];
+    int error;
+  } slots[SLOT_COUNT];
+  uint32_t hash = 0;
+  for (const char *next = link; *next != 0; next++) hash = hash * 31 + *next;
+  struct known_link *known = &slots[hash % SLOT_COUNT];
+  if (strcmp(known->path, link) == 0) {
+    strcpy(target, known->target);
+    return (errno = known->error) == 0;
+  }
+  const bool is_link = read_real_link(link, target);
+  if (strlen(link) >= sizeof known->path || strlen(target) >= sizeof known->target) return is_link;
+  strcpy(known->path, link);
+  strcpy(known->target, target);
+  known->error = is_link ? 0 : errno;
+  return is_link;
+}
+
 static void format_descriptor_link(struct thread *thread, int descriptor, char *link) {
   if (descriptor == AT_FDCWD) sprintf(link, "/proc/%d/cwd", thread->tid);
   else sprintf(link, "/proc/%d/fd/%d", thread->tid, descriptor);
@@ -40,7 +62,8 @@ int read_link(struct thread *thread, struct place *place, char *target) {
   place->exists = true;
   if (strcmp(place->path, "/proc/self") == 0) return sprintf(target, "%d", id);
   if (strcmp(place->path, "/proc/thread-self") == 0) return sprintf(target, "%d/task/%d", id, thread->virtual_id);
-  if (!read_real_link(place->real, target)) return (place->exists = errno == EINVAL) ? 0 : -errno;
+  const bool is_link = (is_installed(place->path) ? read_installed_link : read_real_link)(place->real, target);
+  if (!is_link) return (place->exists = errno == EINVAL) ? 0 : -errno;
   const char *original = skip_folder(target, PLACEHOLDER);
   if (original != NULL) {
     strcpy(place->real, original);
@@ -68,7 +91,10 @@ static int walk(struct thread *thread, char *rest, bool follows_last_link, struc
     place->must_be_folder = is_last && (*next == '/' || is_dots);
     if (is_dots && size == 2) remove_last_name(place->path);
     if (length + size + 2 > PATH_MAX) return -ENAMETOOLONG;
-    if (!is_dots) sprintf(place->path + length, "/%.*s", (int)size, name);
+    if (!is_dots) {
+      place->path[length] = '/';
+      *(char *)mempcpy(place->path + length + 1, name, size) = 0;
+    }
     name = next;
     if (is_dots || (leads_to_project(place->path) && !is_last)) continue;
     int link_size = read_link(thread, place, target);

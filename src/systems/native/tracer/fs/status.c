@@ -58,6 +58,16 @@ static bool keeps_time(const struct place *place, const struct stat *status) {
   return extension != NULL && strcmp(extension, ".py") == 0;
 }
 
+/** Sets `path` to where the file is on the machine. `real` may pass through a placeholder, and then the file is not private. */
+static void find_original(struct place *place, bool follows) {
+  const int fd = open(place->real, O_PATH | O_CLOEXEC | (follows ? 0 : O_NOFOLLOW));
+  char link[32];
+  sprintf(link, "/proc/self/fd/%d", fd);
+  const ssize_t size = readlink(link, place->path, sizeof place->path - 1);
+  place->path[size < 0 ? 0 : size] = 0;
+  close(fd);
+}
+
 static int get_status(struct thread *thread, int folder, uint64_t address, int flags, struct stat *status) {
   struct place place;
   char first = 0;
@@ -71,13 +81,7 @@ static int get_status(struct thread *thread, int folder, uint64_t address, int f
     if (error != 0) return error;
     const bool follows = place.is_descriptor && !(flags & AT_SYMLINK_NOFOLLOW);
     if ((follows ? stat : lstat)(place.real, status) != 0) return -errno;
-    // `real` may pass through a placeholder, and then the file is not private.
-    int fd = open(place.real, O_PATH | O_CLOEXEC | (follows ? 0 : O_NOFOLLOW));
-    char link[32];
-    sprintf(link, "/proc/self/fd/%d", fd);
-    ssize_t size = readlink(link, place.path, sizeof place.path - 1);
-    place.path[size < 0 ? 0 : size] = 0;
-    close(fd);
+    if (!is_installed(place.path)) find_original(&place, follows);
   }
   if (!keeps_time(&place, status)) status->st_mtim = (struct timespec){ START_SECONDS, 0 };
   status->st_atim = status->st_ctim = status->st_mtim;

@@ -134,13 +134,25 @@ static bool has_same_target(const struct entry *link) {
   return readlink(link->path, target, sizeof target - 1) > 0 && strcmp(target, link->link_target) == 0;
 }
 
+static const struct entry *find_name(const struct entry *first, const char *name) {
+  while (first != NULL && strcmp(first->name, name) != 0) first = first->next;
+  return first;
+}
+
+/** A placeholder is replaced before anything about it changes, and that changes its folder. */
+static bool is_placeholder(const struct entry *entry) {
+  return entry->link_target != NULL && entry->status.st_nlink == 1 && skip_folder(entry->link_target, PLACEHOLDER) != NULL;
+}
+
 static void remove_unknown_names(const struct entry *folder) {
   char path[PATH_MAX];
   const struct buffer names = list_names(folder->path);
+  const struct entry *expected = folder->children;
   for_each_name(name, names) {
-    const struct entry *child = folder->children;
-    while (child != NULL && (child->is_missing || strcmp(child->name, name) != 0)) child = child->next;
-    if (child != NULL) continue;
+    // Most names come in the order in which they were saved.
+    const struct entry *child = find_name(expected, name) ?: find_name(folder->children, name);
+    if (child != NULL) expected = child->next;
+    if (child != NULL && !child->is_missing) continue;
     format_child_path(path, folder->path, name);
     remove_tree(path);
   }
@@ -161,8 +173,10 @@ static void prune(int parent, struct entry *entry) {
   if (entry->may_differ && (status.st_mode & rights) != rights) chmod(entry->path, rights);
   if (!S_ISDIR(status.st_mode)) return;
   const int fd = entry->children == NULL ? NO_FD : open(entry->path, O_PATH | O_CLOEXEC);
+  const bool has_same_names = !entry->may_differ;
   for_each(child, entry->children) {
-    prune(fd, child);
+    if (has_same_names && is_placeholder(child)) child->is_missing = child->may_differ = false;
+    else prune(fd, child);
     entry->may_differ |= child->is_missing;
   }
   if (fd > 0) close(fd);

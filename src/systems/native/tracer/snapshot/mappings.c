@@ -59,6 +59,13 @@ static bool is_saved_already(const struct mapping *mapping) {
   return false;
 }
 
+static void save_present_pages(pid_t pid, struct mapping *mapping, uint64_t start, size_t size) {
+  char *copy = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+  require(copy != MAP_FAILED && read_memory(pid, start, copy, size), "read its shared memory");
+  save_memory(&mapping->parts, start, copy, size, mapping->has_holes);
+  munmap(copy, size);
+}
+
 /** Saves at most MAX_PAGES of shared memory. */
 enum { MAX_PAGES = 65536 };
 static void save_pages(pid_t pid, struct mapping *mapping, uint64_t start, size_t count) {
@@ -72,10 +79,9 @@ static void save_pages(pid_t pid, struct mapping *mapping, uint64_t start, size_
   }
   for (size_t first = 0, end = 0; first < count; first = end) {
     while (end < count && (is_present[end] & 1) == (is_present[first] & 1)) end++;
-    struct memory_part *part = append(mapping->parts);
-    part->start = start + first * PAGE_BYTES;
-    part->size = (end - first) * PAGE_BYTES;
-    if (is_present[first] & 1) require(read_memory(pid, part->start, part->bytes = keep(part->size), part->size), "read its shared memory");
+    const uint64_t address = start + first * PAGE_BYTES, size = (end - first) * PAGE_BYTES;
+    if (is_present[first] & 1) save_present_pages(pid, mapping, address, size);
+    else *append(mapping->parts) = (struct memory_part){ NULL, address, size, NULL };
   }
 }
 

@@ -24,6 +24,13 @@ struct contents {
   const char **pages;
 };
 
+/** A range of memory. Without `bytes` it is a hole, which reads as zeros. */
+struct memory_part {
+  struct memory_part *next;
+  uint64_t start, size;
+  char *bytes;
+};
+
 /** A name in the host's folder. */
 struct entry {
   struct entry *next, *children;
@@ -119,12 +126,8 @@ struct mapping {
   bool has_holes;
   /** For a shared mapping of a file in the host's folder. */
   struct entry *entry;
-  /** For other shared memory, in the first process that has it: its parts. Without `bytes`, a part is a hole. */
-  struct memory_part {
-    struct memory_part *next;
-    uint64_t start, size;
-    char *bytes;
-  } *parts;
+  /** For other shared memory, in the first process that has it: its parts. */
+  struct memory_part *parts;
 };
 
 /** A saved process never runs again. It is the template from which each run forks its own. */
@@ -152,7 +155,8 @@ struct snapshot {
   struct storage_chunk *storage;
   /** An estimate of the memory that it takes, in bytes. */
   uint64_t size;
-  struct iovec variables, heap;
+  /** The tracer's variables and heap. */
+  struct memory_part *own_memory;
   struct clock clock;
   off_t error_file_size;
   struct entry *folder, *owners;
@@ -174,6 +178,7 @@ void *keep(size_t size);
 void *keep_copy(const void *bytes, size_t size);
 char *keep_text(const char *text);
 __attribute__((format(printf, 1, 2))) char *read_text(const char *path_format, ...);
+void save_memory(struct memory_part **parts, uint64_t start, const char *bytes, size_t size, bool may_have_holes);
 struct contents save_contents(int fd);
 bool restore_contents(int fd, struct contents contents);
 

@@ -19,7 +19,8 @@ enum command { SAVE = -1, RESTORE = -2, END_RUN = -3, DROP = -4 };
 /** Lies outside of the memory that a restore overwrites. */
 static struct registry {
   struct snapshot *snapshots, *current;
-  bool can_go_on;
+  /** Whether there is a run to clear away, alive or not. */
+  bool has_run, can_go_on;
   jmp_buf on_refusal;
   char reason[PATH_MAX];
 } *registry;
@@ -28,6 +29,7 @@ static struct registry {
 void prepare_for_snapshots(void) {
   registry = mmap(NULL, sizeof *registry, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   if (registry == MAP_FAILED) _exit(1);
+  registry->has_run = true;
   list_permanent_descriptors();
 }
 
@@ -61,16 +63,23 @@ void require(bool has_succeeded, const char *action) {
   if (!has_succeeded) give_up("its tracer could not %s: %s", action, strerror(errno));
 }
 
-static struct iovec save_range(struct range range) {
-  return (struct iovec){ keep_copy(range.start, range.size), range.size };
+/** Most of it is tables that are far from full. A page of the executable's data cannot be a hole. */
+static void save_own_memory(struct snapshot *snapshot) {
+  const struct range ranges[] = { get_initialized_variables(), get_zeroed_variables(), get_heap() };
+  struct memory_part *parts = NULL;
+  for (int i = 0; i < 3; i++) save_memory(&parts, (uint64_t)ranges[i].start, ranges[i].start, ranges[i].size, i > 0);
+  snapshot->own_memory = parts;
 }
 
 static void restore_own_memory(const struct snapshot *snapshot) {
-  memcpy(get_variables().start, snapshot->variables.iov_base, snapshot->variables.iov_len);
-  memcpy(get_heap().start, snapshot->heap.iov_base, snapshot->heap.iov_len);
+  for_each(part, snapshot->own_memory) {
+    if (part->bytes != NULL) memcpy((void *)part->start, part->bytes, part->size);
+    else if (madvise((void *)part->start, part->size, MADV_DONTNEED) != 0) memset((void *)part->start, 0, part->size);
+  }
 }
 
 static void forget_run(void) {
+  registry->has_run = false;
   thread_slot_count = 0;
   close_run_descriptors();
 }
@@ -103,8 +112,7 @@ static void close_cached_descriptors(void) {
 }
 
 static void inspect(struct snapshot *snapshot) {
-  snapshot->heap = save_range(get_heap());
-  snapshot->variables = save_range(get_variables());
+  save_own_memory(snapshot);
   snapshot->clock = *virtual_clock;
   snapshot->error_file_size = lseek(STDERR_FILENO, 0, SEEK_END);
   snapshot->own_descriptors = inspect_descriptors(getpid());
@@ -118,7 +126,7 @@ static void save(int number) {
   registry->can_go_on = true;
   if (setjmp(registry->on_refusal) != 0) {
     registry->can_go_on = false;
-    if (registry->current->variables.iov_base != NULL) restore_own_memory(registry->current);
+    restore_own_memory(registry->current);
     free_snapshot(registry->current);
     return reply("refused", 0, registry->reason, strlen(registry->reason));
   }
@@ -154,6 +162,7 @@ static void renumber(void) {
 /** Replies with a line `OLD NEW` for each file that has another inode number than when it was saved. */
 static void restore(struct snapshot *snapshot) {
   registry->current = snapshot;
+  registry->has_run = true;
   restore_own_memory(snapshot);
   *virtual_clock = snapshot->clock;
   require(ftruncate(STDERR_FILENO, snapshot->error_file_size) == 0, "shorten the file of its standard error");
@@ -189,7 +198,7 @@ static void drop(struct snapshot **link) {
 void serve_snapshot_request(int command, int number) {
   stop_limit_checks();
   if (command == SAVE) return save(number);
-  if (command == RESTORE || command == END_RUN) {
+  if (command != DROP && registry->has_run) {
     kill_run();
     forget_run();
   }

@@ -86,6 +86,24 @@ static bool are_pages_equal(const char *a, const char *b) {
   return (difference[0] | difference[1]) == 0;
 }
 
+/**
+ * Adds the memory at `start` to a list. With `may_have_holes`, pages of zeros become holes, since dropping a page that
+ * a run has not touched costs nothing. `bytes` must be aligned like `start` then.
+ */
+void save_memory(struct memory_part **parts, uint64_t start, const char *bytes, size_t size, bool may_have_holes) {
+  for (size_t first = 0, end = 0; first < size; first = end) {
+    bool is_hole = false;
+    while (end < size) {
+      const size_t room = PAGE_BYTES - (start + end) % PAGE_BYTES, length = room < size - end ? room : size - end;
+      const bool is_empty = may_have_holes && length == PAGE_BYTES && are_pages_equal(bytes + end, zeros);
+      if (end > first && is_empty != is_hole) break;
+      is_hole = is_empty;
+      end += length;
+    }
+    *append(*parts) = (struct memory_part){ NULL, start + first, end - first, is_hole ? NULL : keep_copy(bytes + first, end - first) };
+  }
+}
+
 /** Reads up to BLOCK_BYTES of a file that has `size` bytes, and fills the last page with zeros. */
 static size_t read_block(int fd, char *block, size_t offset, size_t size) {
   const size_t length = size - offset < BLOCK_BYTES ? size - offset : BLOCK_BYTES;

@@ -92,6 +92,9 @@ static void emulate_cpuid(struct user_regs_struct *registers) {
   struct cpuid_answer answer = ask_processor(registers->rax, registers->rcx);
   if (answer.leaf == 1) answer.ecx &= ~rdrand, answer.ebx &= ~apic_id;
   if (answer.leaf == 7 && answer.subleaf == 0) answer.ebx &= ~(hle | rtm | rdseed), answer.ecx &= ~rdpid;
+  // A processor that refers to leaf 4 here makes the C library ask 50 more questions in each process. These descriptors
+  // stand for caches of 32 KiB (data and code), 1 MiB and 8 MiB, with lines of 64 bytes.
+  if (answer.leaf == 2 && answer.eax != 0) answer = (struct cpuid_answer){ .leaf = 2, .eax = 0x01, .ebx = 0x2c307ce4 };
   // The leaves of the topology have the id of the core in edx.
   if (answer.leaf == 0xb || answer.leaf == 0x1f) answer.edx = 0;
   registers->rax = answer.eax, registers->rbx = answer.ebx, registers->rcx = answer.ecx, registers->rdx = answer.edx;
