@@ -17,7 +17,7 @@ const BADGES = { passed: 'holds', failed: 'broken', undecided: 'undecided' };
 const STYLE = '.summary{max-width:96rem}.summary a{color:var(--blue)}pre{font-size:.8rem;overflow-x:auto}';
 
 function toCell(text: string, maxLength = MAX_VALUE_LENGTH): string {
-  return shorten(sanitize(text), maxLength);
+  return shorten(text.replaceAll('\n', '\\n').replaceAll('\r', '\\r').replaceAll('\t', '\\t'), maxLength);
 }
 
 /** Formats a finding: its statements, its outcome beside the right ones, and advice. */

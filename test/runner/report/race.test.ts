@@ -2,7 +2,7 @@ import test from 'ava';
 import { formatRaceFinding } from '../../../src/runner/report/race.ts';
 import { PLAIN } from '../../../src/runner/report/terminal/paint.ts';
 
-test('a finding shows where long values differ, and that a value is empty', (t) => {
+test('a finding shows where long values differ, with their line breaks, and that a value is empty', (t) => {
   const start = '<html>'.repeat(20);
   const lines = formatRaceFinding(
     {
@@ -15,12 +15,12 @@ test('a finding shows where long values differ, and that a value is empty', (t) 
       statements: [],
       outcomes: ['at once', 'once'].map((label) => ({ label, statuses: [200] })),
       differences: [
-        { table: 'pages', label: 'text', found: `${start}old`, right: [`${start}new`] },
+        { table: 'pages', label: 'text', found: `${start}old\n`, right: [`${start}new`] },
         { table: 'pages', label: 'title', found: '', right: ['hello'] },
       ],
       trial: { kind: 'cut', held: 0, point: 0 },
     },
     PLAIN,
   );
-  t.regex(lines.join('\n'), /…tml><html>old +''\n.*…tml><html>new +hello/);
+  t.regex(lines.join('\n'), /…tml><html>old\\n +''\n.*…tml><html>new +hello/);
 });
