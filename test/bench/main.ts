@@ -7,6 +7,7 @@ import { benchBroadcast } from './broadcast.ts';
 import { benchCheck } from './check.ts';
 import { benchCheckFiles } from './check-files.ts';
 import { benchColdStart } from './cold-start.ts';
+import { benchDecoding } from './decoding.ts';
 import { BenchHistory } from './history.ts';
 import { benchKernel } from './kernel.ts';
 import { benchLarge } from './large.ts';
@@ -50,6 +51,7 @@ const BENCHMARKS: Readonly<Record<string, () => readonly Figure[] | Promise<read
   broadcast: benchBroadcast,
   services: benchServices,
   'services-memory': benchServicesMemory,
+  decoding: benchDecoding,
   packages: benchPackages,
   snapshots: benchSnapshots,
   race: benchRace,

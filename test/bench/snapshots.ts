@@ -7,8 +7,8 @@ import { type Figure, millisOf } from './measure.ts';
 
 const OUT = join(repositoryRoot, 'out/bench/snapshots');
 const MEASURED_RUNS = join(repositoryRoot, 'dist/test/bench/snapshots/measured-runs.js');
-const SHOP = join(OUT, 'shop/shop.yaml');
-const MARKET = join(OUT, 'market/market.yaml');
+export const SHOP = join(OUT, 'shop/shop.yaml');
+export const MARKET = join(OUT, 'market/market.yaml');
 /** Only benchmarks need the ORM. The other packages are those of the repository. */
 const MARKET_PACKAGE = { private: true, type: 'module', dependencies: { sequelize: '6.37.8' } };
 const FROM_START = { warmUp: 1, runs: 3, env: { ORRERY_SNAPSHOT: 'off' } };
