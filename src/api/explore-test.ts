@@ -19,16 +19,16 @@ export async function exploreTest(
   { seed, patience }: { readonly seed: number; readonly patience: number },
   runAndCheck: (scenario: Scenario, reproduce: string) => Promise<TestRun>,
 ): Promise<void> {
-  const runTrial = async (trial: Trial) => {
-    const { faults } = toOptional(trial);
-    const scenario = withTrial(build(trial.seed), { ...trial, faults });
+  const runTrial = async (planned: Trial) => {
+    const trial = toOptional(planned);
+    const scenario = withTrial(build(trial.seed), trial);
     const names = nameServiceHosts(scenario.hosts);
-    const entries = JSON.stringify(faults.map((fault) => renameHosts(toAimFields(fault), names)));
+    const entries = JSON.stringify(trial.faults.map((fault) => renameHosts(toAimFields(fault), names)));
     const reproduce = `the options seeds: [${trial.seed}, ${trial.seed}], expect: { 'no-hang': 'holds' }, faults: ${entries}`;
     const survey = createSurvey();
     const { events } = await runAndCheck({ ...scenario, survey }, reproduce);
     // The caller keeps track of goals, those of the test included.
-    return { ...summarize(scenario, survey, events, []), unreached: [] };
+    return { ...summarize(scenario, trial, survey, events, []), unreached: [] };
   };
   const isOutOfBudget = (runCount: number): boolean => runCount >= MAX_RUNS;
   const { doubts } = await exploreFaults({ seed, runners: [runTrial], isOutOfBudget, patience });

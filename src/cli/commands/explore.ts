@@ -28,7 +28,7 @@ export const exploreCommand = defineCommand({
   builder: (parser) =>
     parser
       .positional('testcase', { type: 'string', describe: 'scenario file' })
-      .option('time', textFlagWithDefault('services: time limit, such as 90s or 10m', '2m'))
+      .option('time', textFlagWithDefault('services: time limit, such as 90s or 10m', '5m'))
       .option('workers', textFlag('services: number of worker processes', 'one per core'))
       .option('ignore-status', switchFlag('services: a client may exit with any status after a fault'))
       .option(

@@ -42,8 +42,8 @@ export interface FaultExploration {
   readonly points: Coverage;
   readonly singleFaults: Coverage;
   readonly secondFaults: Coverage;
-  /** How many of the single faults did not happen. */
-  readonly missedFaults: number;
+  /** How many of the single faults were at a message that nobody read. */
+  readonly unreadFaults: number;
   readonly randomRuns: number;
   readonly runs: number;
   /** Why the search cannot pass. */
@@ -77,7 +77,7 @@ class Search {
   readonly #parents: Parent[] = [];
   /** What no run has reached so far. */
   #unreached: readonly string[] | undefined;
-  #missedCount = 0;
+  readonly #missCounts = { unread: 0, unreached: 0 };
   #begunCount = 0;
   #plannedCount = 0;
   #runsSinceNews = 0;
@@ -108,8 +108,14 @@ class Search {
       this.#doubts.add('no service talks to another or writes a file, so no fault could be aimed');
     if (points.done < points.planned)
       this.#doubts.add('the budget ended before each point had all its faults');
-    if (singleFaults.done > 0 && this.#missedCount === singleFaults.done)
-      this.#doubts.add('no fault happened: the runs of this scenario do not repeat');
+    const { unread, unreached } = this.#missCounts;
+    // Up to its fault, such a run is the same as the one that showed the point.
+    if (unreached > 0)
+      this.#doubts.add(
+        `${unreached} of the runs with one fault never came to its point, so the runs of this scenario do not repeat`,
+      );
+    if (unread > 0 && unread === singleFaults.done)
+      this.#doubts.add('no fault happened, since nobody reads the messages');
     for (const goal of this.#unreached ?? []) this.#doubts.add(`no run reached ${goal}`);
     const untriedTimeouts = mergeTimeouts(terrain.timeouts.flat()).filter((ms) => ms > longestMs);
     return this.#conclude({ points, singleFaults, secondFaults, randomRuns, untriedTimeouts });
@@ -125,27 +131,23 @@ class Search {
       .filter(({ length }) => length > 0);
     const trials = interleave(menus);
     const recoveries = new Map<string, readonly Trial[]>();
-    const singleFaults = await this.#runTrials(
-      trials,
-      ({ faults, target }, { recovery, failures, isMissed }) => {
-        if (isMissed && failures.length === 0) this.#missedCount += 1;
-        const { effect, forTicks, host } = must(faults[0], 'a fault');
-        // A message that only comes late leaves nothing to recover from, unless that shows in a new point.
-        const isKnown = ({ likeness }: Target): boolean =>
-          targets.some((known) => known.likeness === likeness);
-        if (failures.some((failure) => this.#findings.has(failure.key))) return;
-        for (const next of recovery) {
-          if ((effect === 'hold' || effect === 'pause') && isKnown(next)) continue;
-          const key = JSON.stringify([effect, forTicks === undefined, host, target.isRoutine, next.likeness]);
-          const seconds = listFaults(next, terrain).slice(0, SECOND_FAULTS_PER_POINT);
-          if (!recoveries.has(key))
-            recoveries.set(
-              key,
-              seconds.map((second) => ({ seed, faults: [...faults, second] })),
-            );
-        }
-      },
-    );
+    const singleFaults = await this.#runTrials(trials, ({ faults, target }, { recovery, failures, miss }) => {
+      if (miss !== undefined && failures.length === 0) this.#missCounts[miss] += 1;
+      const { effect, forTicks, host } = must(faults[0], 'a fault');
+      // A message that only comes late leaves nothing to recover from, unless that shows in a new point.
+      const isKnown = ({ likeness }: Target): boolean => targets.some((known) => known.likeness === likeness);
+      if (failures.some((failure) => this.#findings.has(failure.key))) return;
+      for (const next of recovery) {
+        if ((effect === 'hold' || effect === 'pause') && isKnown(next)) continue;
+        const key = JSON.stringify([effect, forTicks === undefined, host, target.isRoutine, next.likeness]);
+        const seconds = listFaults(next, terrain).slice(0, SECOND_FAULTS_PER_POINT);
+        if (!recoveries.has(key))
+          recoveries.set(
+            key,
+            seconds.map((second) => ({ seed, faults: [...faults, second] })),
+          );
+      }
+    });
     const unfinished = new Set(trials.slice(singleFaults.done).map(({ target }) => target));
     return {
       points: { done: menus.length - unfinished.size, planned: menus.length },
@@ -231,7 +233,7 @@ class Search {
   }
 
   #conclude(
-    coverage: Omit<FaultExploration, 'verdict' | 'findings' | 'runs' | 'doubts' | 'missedFaults'>,
+    coverage: Omit<FaultExploration, 'verdict' | 'findings' | 'runs' | 'doubts' | 'unreadFaults'>,
   ): FaultExploration {
     const findings = [...this.#findings.values()];
     const doubts = [...this.#doubts];
@@ -241,7 +243,7 @@ class Search {
       findings,
       ...coverage,
       runs: this.#begunCount,
-      missedFaults: this.#missedCount,
+      unreadFaults: this.#missCounts.unread,
       doubts,
     };
   }

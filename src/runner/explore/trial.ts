@@ -4,6 +4,7 @@ import { NUMBERS_PER_ENTRY } from '../../sim/scenario/expand/expansion.ts';
 import {
   type AimedFault,
   MAX_SURVEY_POINTS,
+  matchesAim,
   type Survey,
 } from '../../sim/scenario/faults/aimed/aimed-fault.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -35,8 +36,8 @@ export interface TrialResult {
   readonly failures: readonly TrialFailure[];
   /** Why the search cannot pass. */
   readonly doubts: readonly string[];
-  /** Whether a fault has not happened, such as one at a reply that nobody reads. */
-  readonly isMissed: boolean;
+  /** Why a fault of the trial has not happened: nobody read its message, or the run never came to it. */
+  readonly miss: 'unread' | 'unreached' | undefined;
   /** The checkers that had nothing to check, and the `sometimes` assertions that were not reached. */
   readonly unreached: readonly string[];
   readonly targets: readonly Target[];
@@ -83,31 +84,34 @@ export function toOptional(trial: Trial): Trial {
 }
 
 export function createSurvey(): Survey {
-  return { points: [], delaysByHost: new Map(), hits: [] };
+  return { points: [], delaysByHost: new Map(), hits: new Map() };
 }
 
-export function runTrial(base: Scenario, trial: Trial): TrialResult {
+export function runTrial(base: Scenario, planned: Trial): TrialResult {
   const survey = createSurvey();
-  const scenario = withTrial(base, toOptional(trial));
+  const trial = toOptional(planned);
+  const scenario = withTrial(base, trial);
   const events: RareEvent[] = [];
   try {
     simulate({ ...scenario, survey }, { onRareEvent: (event) => void events.push(event) });
   } catch (error) {
     if (!(error instanceof CustomProtocolError)) throw error;
-    return { ...summarize(scenario, survey, events, []), failures: [describeError(error.message)] };
+    return { ...summarize(scenario, trial, survey, events, []), failures: [describeError(error.message)] };
   }
-  return summarize(scenario, survey, events, judge(scenario, events).rows);
+  return summarize(scenario, trial, survey, events, judge(scenario, events).rows);
 }
 
+/** @param trial the very one that `withTrial` has put into the scenario */
 export function summarize(
   scenario: Scenario,
+  trial: Trial,
   survey: Survey,
   events: readonly RareEvent[],
   rows: readonly JudgedRow[],
 ): TrialResult {
   const { points, hits } = survey;
   const targets = listTargets(scenario, points);
-  const lastHit = hits.at(-1) ?? points.length;
+  const lastHit = [...hits.values()].at(-1) ?? points.length;
   const notes = events.flatMap((event) => (event.kind === 'noted' ? [event.note] : []));
   const lines = new Set(notes.flatMap((note) => (note.kind === 'said' ? [note.text] : [])));
   const goals = [
@@ -124,8 +128,8 @@ export function summarize(
         ? []
         : [{ key: fingerprint(row), checker: row.checker, text: row.witness.why }],
     ),
-    doubts: listDoubts(scenario, survey, rows),
-    isMissed: hits.length < scenario.acts.filter(({ kind }) => kind === 'aim').length,
+    doubts: listDoubts(trial, survey, rows),
+    miss: findMiss(trial, survey),
     unreached: [...idleCheckers, ...goals.filter((goal) => !lines.has(goal))],
     targets,
     recovery: listTargets(scenario, points, lastHit, lastHit + RECOVERY_POINTS).filter(
@@ -136,8 +140,14 @@ export function summarize(
   };
 }
 
-function listDoubts({ acts }: Scenario, { points }: Survey, rows: readonly JudgedRow[]): readonly string[] {
-  const isFirstRun = !acts.some((act) => act.kind === 'aim' && act.aimed.isOptional);
+function findMiss({ faults }: Trial, { points, hits }: Survey): TrialResult['miss'] {
+  const aim = faults.find((fault) => !hits.has(fault))?.aim;
+  if (aim === undefined) return undefined;
+  return points.filter((point) => matchesAim(aim, point)).length < aim.nth ? 'unreached' : 'unread';
+}
+
+function listDoubts({ faults }: Trial, { points }: Survey, rows: readonly JudgedRow[]): readonly string[] {
+  const isFirstRun = faults.length === 0;
   // A fault may keep a client from ending in time, or the scenario's own fault from happening.
   const counts = ({ checker, seen }: JudgedRow): boolean =>
     isFirstRun || checker === 'fully-simulated' || seen.includes(ENDLESS_FAULT);

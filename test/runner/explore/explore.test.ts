@@ -133,7 +133,7 @@ for (const name of readdirSync(join(testcases, 'services')).filter((file) => fil
   const text = readFileSync(path, 'utf8');
   if (!text.includes('always: holds') || (!IS_SOAK && NEEDS_SERVER.test(text))) continue;
   test.serial(`${name} has no failure under explore`, (t) => {
-    const budget = IS_SOAK ? ['--time', '15m'] : ['--runs', '8', '--workers', '1'];
+    const budget = IS_SOAK ? [] : ['--runs', '8', '--workers', '1'];
     const { status, stdout } = runApplication(
       ['explore', path, ...budget],
       temporaryFolder(t),
@@ -153,4 +153,13 @@ faults: [{ at: 0, crash: other1 }]\nend: 3000`;
   const { status, stdout } = runApplication(['explore', 'orrery.yaml', '--workers', '1'], folder);
   t.is(status, 2);
   t.regex(stdout, /undecided: exercised: a fault never ends/);
+});
+
+test('an optional fault of the scenario that never happens does not count against the search', (t) => {
+  const scenario = `${SCENARIO}\nfaults: [{ aim: { reply: any, nth: 1000 }, do: reset, optional: true }]`;
+  const files = { 'server.mjs': SERVER, 'client.mjs': createClient('send();') };
+  const folder = dirname(writeProject(t, scenario, files));
+  const { status, stdout } = runApplication(['explore', 'orrery.yaml', '--runs', '60'], folder);
+  t.is(status, 0, stdout);
+  t.regex(stdout, /the budget ended before all second faults were tried/);
 });

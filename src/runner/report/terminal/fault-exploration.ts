@@ -49,11 +49,14 @@ export function formatFaultExploration(exploration: FaultExploration, paint: Pai
     paint.faint(
       `  ${formatCount(runs, 'run')}: ${share(singleFaults)} with one fault, ${share(secondFaults)} with a second, ${randomRuns} random`,
     ),
-    ...(exploration.missedFaults === 0
+    ...(verdict === 'passed' && secondFaults.done < secondFaults.planned
+      ? ['  the budget ended before all second faults were tried; raise --time or --runs for the rest']
+      : []),
+    ...(exploration.unreadFaults === 0
       ? []
       : [
           paint.faint(
-            `  ${exploration.missedFaults} of the single faults did not happen, since nobody read their message`,
+            `  ${exploration.unreadFaults} of the single faults did not happen, since nobody read their message`,
           ),
         ]),
     ...findings.map(({ runCount, places }, index) => {

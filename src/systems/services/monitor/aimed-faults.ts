@@ -90,7 +90,7 @@ export class AimedFaults {
     if (armed.state === 'healed') return openGate();
     armed.state = 'applied';
     this.lastEndTick = Math.max(this.lastEndTick, this.#hosts.now);
-    this.#survey?.hits.push(this.#survey.points.length);
+    this.#survey?.hits.set(armed.fault, this.#survey.points.length);
     const text = describeAimedFault(armed.fault, point, this.#hosts.getName);
     this.#hosts.record(stepHost, { kind: 'fault-hit', text });
     const inStep = (action: () => void) => this.#hosts.inStep(stepHost, action);

@@ -56,7 +56,7 @@ export interface Survey {
   /** The delays of the timers that the programs of each host have set. */
   readonly delaysByHost: Map<number, Set<number>>;
   /** For each aimed fault that has taken effect, how many points came before. */
-  readonly hits: number[];
+  readonly hits: Map<AimedFault, number>;
 }
 
 export function isProcessEffect(effect: Effect): effect is ProcessEffect {
