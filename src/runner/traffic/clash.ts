@@ -121,10 +121,12 @@ class ClashFinder {
         : `Both ${first.lane.host} and ${second.lane.host}`;
     const [seen, alsoSeen] = [describeRead(first), describeRead(second)];
     const data = formatAccess(second.read.reads, first.write.writes);
-    const sentence =
+    const [found, wrote] =
       first.read.result?.rowCount === 0 && second.read.result?.rowCount === 0
-        ? `${subject} found nothing in ${data} before either wrote to it.`
-        : `${subject} read ${seen === alsoSeen ? seen : data} before either wrote it.`;
+        ? [`found nothing in ${data}`, 'wrote to it']
+        : [`read ${seen === alsoSeen ? seen : data}`, 'wrote it'];
+    const isUncommitted = first.commit !== first.write && first.write.id < second.read.id;
+    const sentence = `${subject} ${found} before either ${isUncommitted ? 'committed its write' : wrote}.`;
     const exchanges = [first.read, second.read, first.write, second.write];
     return this.#createClash('both-read-first', sentence, exchanges, { data });
   }

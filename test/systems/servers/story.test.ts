@@ -1,4 +1,5 @@
 /** The story of one race, a lost update, on each real server and from each kind of service. */
+import { existsSync } from 'node:fs';
 import type { ExecutionContext } from 'ava';
 import { load, sendAtOnce, tell } from '../../runner/traffic/tell.ts';
 import { testWith } from './installed.ts';
@@ -106,3 +107,40 @@ if (process.env['SOAK'] !== undefined)
     testWith(store.programs, `a race on ${name} is told with its lines`, (t) =>
       checkRace(t, store, 'command: node app.cjs'),
     );
+
+/** The first request waits between its write and its commit, and the second reads meanwhile. */
+const PYTHON_WALLET = `import psycopg2, time
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+connect = lambda: psycopg2.connect('host=db user=postgres')
+with connect() as db: db.cursor().execute('${CREATE}')
+class Handler(BaseHTTPRequestHandler):
+    def do_POST(self):
+        if self.path == '/b': time.sleep(0.05)
+        with connect() as db:
+            cursor = db.cursor()
+            cursor.execute('SELECT balance FROM wallet')
+            cursor.execute('UPDATE wallet SET balance = %s', [cursor.fetchone()[0] + 1])
+            time.sleep(0.1)
+        self.send_response(200)
+        self.end_headers()
+ThreadingHTTPServer(('', 8080), Handler).serve_forever()`;
+
+const DRIVER = 'python3-psycopg2';
+
+testWith(
+  existsSync(`/usr/share/doc/${DRIVER}`) ? POSTGRES.programs : [DRIVER],
+  'a race on PostgreSQL is told from Python, past an uncommitted write',
+  async (t) => {
+    const { story } = await tell(t, formatScenario(POSTGRES.server, 'command: /usr/bin/python3 app.py'), {
+      'app.py': PYTHON_WALLET,
+      'user.mjs': sendAtOnce('/a', '/b'),
+    });
+    t.regex(story.sentence ?? '', / read balance = 5 before either committed its write\.$/);
+    t.deepEqual(
+      story.rows.flatMap(({ text, weight, column }) =>
+        weight === 'strong' && column !== undefined ? [text] : [],
+      ),
+      [...SQL_STATEMENTS, ...SQL_STATEMENTS],
+    );
+  },
+);
