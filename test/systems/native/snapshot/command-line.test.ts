@@ -1,8 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sweep as sweepInLibrary } from '../../../../src/api/index.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
+import { createFiles } from '../files/run-command.ts';
 import { tracedSerially } from '../tracer/traced.ts';
 import { compileStates, planStates } from './states.ts';
 
@@ -34,6 +35,22 @@ tracedSerially('a sweep tries snapshots unasked, and has the same digest without
     'note: every run starts watcher1 from scratch, without a snapshot: it uses inotify',
   ]);
   t.notRegex(without.stderr, /^note: /m);
+});
+
+tracedSerially('a file that Orrery has inherited does not reach its programs', 'sh -c :', (t) => {
+  const user = { command: "sh -c 'test ! -e /proc/self/fd/40'" };
+  const app = { command: "sh -c 'echo ready; sleep 9'", ready: { output: 'ready' } };
+  const folder = createFiles(t, { 'run.json': JSON.stringify({ services: { app }, clients: { user } }) });
+  const file = openSync(join(folder, 'lock'), 'w');
+  t.teardown(() => closeSync(file));
+  // Node closes only the descriptors up to 15, and those that follow them without a gap.
+  const { status, stdout, stderr } = spawnSync(join(repositoryRoot, 'Application'), ['run', 'run.json'], {
+    cwd: folder,
+    encoding: 'utf8',
+    stdio: [...Array.from({ length: 40 }, (_, fd) => (fd < 3 ? 'pipe' : 'ignore')), file],
+  });
+  t.is(status, 0, stdout);
+  t.notRegex(stderr, /^note: /m);
 });
 
 tracedSerially("the library's sweep says once why a program has no snapshot", 'cc --version', async (t) => {

@@ -107,8 +107,16 @@ static void memory(void) {
                     map(MAP_SHARED, memory_file), map(MAP_PRIVATE | MAP_ANONYMOUS, -1), map(MAP_PRIVATE | MAP_ANONYMOUS, -1) };
   madvise(areas[4], 3 * 4096, MADV_DONTFORK), madvise(areas[5], 3 * 4096, MADV_WIPEONFORK);
   for (int i = 0; i < 6; i++) areas[i][0] = 1;
+  // Pages of zeros that exist, between two that hold more. One area is locked.
+  char *zeroed[2];
+  for (int i = 0; i < 2; i++) {
+    zeroed[i] = memset(mmap(NULL, 12 * 4096, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0), 0, 12 * 4096);
+    zeroed[i][4095] = zeroed[i][11 * 4096] = 1;
+  }
+  mlock(zeroed[1], 12 * 4096);
   await_snapshot();
   printf("memory:");
+  for (int i = 0; i < 2; i++) printf(" %d%d%d", zeroed[i][4095]++, zeroed[i][4096]++, zeroed[i][11 * 4096]++);
   for (int i = 0; i < 6; i++) printf(" %d%d", areas[i][0]++, areas[i][8192]++);
   char byte = 0;
   int status;

@@ -1,5 +1,6 @@
+import { createFiles } from '../files/run-command.ts';
 import { tracedSerially } from '../tracer/traced.ts';
-import { chooseFault, runFromSnapshot, runFromStart } from './runs.ts';
+import { chooseFault, loadVariants, runFromSnapshot, runFromStart } from './runs.ts';
 import { loadStates } from './states.ts';
 
 const EXPECTED = [
@@ -7,7 +8,7 @@ const EXPECTED = [
   'pipes: queued last end nothing 8192 1 0 1',
   'sockets: bye end back reset one two early late /tmp/socket',
   'epoll: 5, ready 2 0 9',
-  'memory: 10 10 10 10 10 10, file 2, wiped 0',
+  'memory: 101 101 10 10 10 10 10 10, file 2, wiped 0',
   'files: cdef gone 640 2 -1 1 1',
   'locks: releasing',
   'locks: granted, 10+5',
@@ -61,6 +62,31 @@ tracedSerially(
         EXPECTED,
       );
     }
+  },
+);
+
+tracedSerially(
+  'files of the project that a run has changed are as before in the next',
+  'sh -c :',
+  async (t) => {
+    const script = `#!/bin/sh
+touch one/new two/new; echo ready; sleep 1
+echo $(cat one/a one/b two/c) $(stat -c '%a %Y' one/b two/c)
+case $(od -An -N1 -tu1 /dev/urandom) in
+  *[0-4]) echo more >> one/a; rm one/b; ln -s a one/b; echo first ;;
+  *) chmod 600 two/c; touch two/c; echo second ;;
+esac`;
+    const folder = createFiles(t, { 'run.sh': script, 'one/a': 'a\n', 'one/b': 'b\n', 'two/c': 'c\n' });
+    const app = { command: './run.sh', ready: { output: 'ready' } };
+    const build = loadVariants(folder, { services: { app }, end: 2000 });
+    const changes = new Set<string | undefined>();
+    for (const seed of [1, 2, 3, 4, 5, 6, 7, 8]) {
+      const { run, notes } = await runFromSnapshot(build(seed));
+      t.is(notes, '');
+      t.regex(run.printed[1] ?? '', /^a b c 6[46]4 1577836800 6[46]4 1577836800$/);
+      changes.add(run.printed[2]);
+    }
+    t.deepEqual([...changes].sort(), ['first', 'second']);
   },
 );
 

@@ -25,7 +25,8 @@ static void add_mapping(struct process *process, struct mapping mapping, const c
   // Without the flag `mw` nothing can be written through it.
   else mapping.is_shared &= strstr(flags, " mw") != NULL && mapping.start != CLOCK_ADDRESS;
   if (mapping.is_shared && mapping.entry == NULL && !(mapping.protection & PROT_WRITE)) give_up("it has write-protected its shared memory");
-  mapping.has_holes &= is_plain_memory(path);
+  // MADV_REMOVE refuses locked memory, and may skip parts of huge pages.
+  mapping.has_holes &= is_plain_memory(path) && strstr(flags, " lo") == NULL && strstr(flags, " ht") == NULL;
   mapping.is_left_out_of_forks = strstr(flags, " dc") != NULL;
   mapping.is_wiped_in_forks = strstr(flags, " wf") != NULL;
   if (mapping.is_shared || mapping.is_left_out_of_forks || mapping.is_wiped_in_forks) *append(process->mappings) = mapping;

@@ -122,7 +122,7 @@ struct mapping {
   uint64_t start, size, offset, inode;
   int protection;
   bool is_shared, is_left_out_of_forks, is_wiped_in_forks;
-  /** Whether a page that is not in memory holds zeros. */
+  /** Whether a page that is not in memory holds zeros, and pages can be taken out. */
   bool has_holes;
   /** For a shared mapping of a file in the host's folder. */
   struct entry *entry;

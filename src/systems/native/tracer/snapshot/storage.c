@@ -8,7 +8,7 @@ struct storage_chunk {
   struct storage_chunk *next;
   size_t size, used;
 };
-enum { CHUNK_BYTES = 4 << 20, ALIGNMENT = 32, BLOCK_BYTES = 64 << 10 };
+enum { CHUNK_BYTES = 4 << 20, ALIGNMENT = 32, BLOCK_BYTES = 64 << 10, MIN_HOLE_BYTES = 32 << 10 };
 /** A larger snapshot would cost more than it saves. */
 static const uint64_t MAX_SNAPSHOT_BYTES = 2ull << 30;
 
@@ -86,21 +86,21 @@ static bool are_pages_equal(const char *a, const char *b) {
   return (difference[0] | difference[1]) == 0;
 }
 
-/**
- * Adds the memory at `start` to a list. With `may_have_holes`, pages of zeros become holes, since dropping a page that
- * a run has not touched costs nothing. `bytes` must be aligned like `start` then.
- */
+/** Returns the size of the whole pages of zeros at the start of some bytes, or 0 if copying them is cheaper than a call. */
+static size_t measure_hole(const char *bytes, size_t size) {
+  size_t length = 0;
+  while ((uintptr_t)bytes % PAGE_BYTES == 0 && size - length >= PAGE_BYTES && are_pages_equal(bytes + length, zeros)) length += PAGE_BYTES;
+  return length < MIN_HOLE_BYTES ? 0 : length;
+}
+
+/** Adds the memory at `start`, of which `bytes` is a copy with the same offset in its page, to a list. */
 void save_memory(struct memory_part **parts, uint64_t start, const char *bytes, size_t size, bool may_have_holes) {
-  for (size_t first = 0, end = 0; first < size; first = end) {
-    bool is_hole = false;
-    while (end < size) {
-      const size_t room = PAGE_BYTES - (start + end) % PAGE_BYTES, length = room < size - end ? room : size - end;
-      const bool is_empty = may_have_holes && length == PAGE_BYTES && are_pages_equal(bytes + end, zeros);
-      if (end > first && is_empty != is_hole) break;
-      is_hole = is_empty;
-      end += length;
-    }
-    *append(*parts) = (struct memory_part){ NULL, start + first, end - first, is_hole ? NULL : keep_copy(bytes + first, end - first) };
+  for (size_t first = 0, end; first < size; first = end) {
+    const size_t hole = may_have_holes ? measure_hole(bytes + first, size - first) : 0;
+    end = may_have_holes ? first + hole : size;
+    while (hole == 0 && end < size && measure_hole(bytes + end, size - end) == 0) end += PAGE_BYTES - (start + end) % PAGE_BYTES;
+    if (end > size) end = size;
+    *append(*parts) = (struct memory_part){ NULL, start + first, end - first, hole > 0 ? NULL : keep_copy(bytes + first, end - first) };
   }
 }
 
