@@ -11,6 +11,8 @@ export interface Difference {
   readonly right: readonly string[];
 }
 
+type Data = readonly Table[];
+
 interface Fact {
   readonly table: string;
   readonly values: string[];
@@ -19,14 +21,38 @@ interface Fact {
 const ID_COLUMNS = ['id', '_id', 'key'];
 
 /** Returns the values that no right outcome has or, if the data is a mixture of those, that some lack. */
-export function listDifferences(
-  tables: readonly Table[],
-  rightData: readonly (readonly Table[])[],
-): readonly Difference[] {
+export function listDifferences(tables: Data, rightData: readonly Data[]): readonly Difference[] {
+  const unique = listValues(tables, rightData).filter(({ found, right }) => !right.includes(found));
+  return unique.length > 0 ? dropMiscounted(unique) : listMixture(tables, rightData);
+}
+
+/** Returns how the data differs from each right outcome in turn, so that the first few values rule them all out. */
+export function listMixture(tables: Data, rightData: readonly Data[]): readonly Difference[] {
+  const values = listValues(tables, rightData);
+  const ranked = rightData.flatMap((_, outcome) =>
+    dropMiscounted(values.filter(({ found, right }) => right[outcome] !== found))
+      .toSorted((a, b) => Number(isRowCount(b.label)) - Number(isRowCount(a.label)))
+      .map((difference, rank) => ({ difference, rank })),
+  );
+  return [...new Set(ranked.sort((a, b) => a.rank - b.rank).map(({ difference }) => difference))];
+}
+
+function isRowCount(label: string): boolean {
+  return label.startsWith('rows of ');
+}
+
+/** One row more or less changes every column of its table. */
+function dropMiscounted(differences: readonly Difference[]): readonly Difference[] {
+  const miscounted = new Set(differences.flatMap(({ table, label }) => (isRowCount(label) ? [table] : [])));
+  return differences.filter(({ table, label }) => !miscounted.has(table) || isRowCount(label));
+}
+
+/** Returns all values that count, whether they differ or not. */
+function listValues(tables: Data, rightData: readonly Data[]): readonly Difference[] {
   const found = listFacts(tables);
   const right = rightData.map(listFacts);
   const format = (label: string, fact: Fact | undefined): string =>
-    fact?.values.toSorted().join(', ') ?? (label.startsWith('rows of ') ? '0' : 'none');
+    fact?.values.toSorted().join(', ') ?? (isRowCount(label) ? '0' : 'none');
   const all = [...new Map([...right.flatMap((facts) => [...facts]), ...found])].map(([label, { table }]) => ({
     table,
     label,
@@ -37,19 +63,9 @@ export function listDifferences(
     [tables, ...rightData].flat().flatMap(({ name, lifetime }) => (lifetime ? [name] : [])),
   );
   // A cached key may be missing, and its values say more than its count.
-  const candidates = all.filter(
+  return all.filter(
     ({ table, label }) => !cached.has(table) || (found.has(label) && !/^rows of |\.key$/.test(label)),
   );
-  const unique = candidates.filter((difference) => !difference.right.includes(difference.found));
-  const differences =
-    unique.length > 0
-      ? unique
-      : candidates.filter(({ found: value, right: values }) => values.some((other) => other !== value));
-  // One row more or less changes every column of its table.
-  const miscounted = new Set(
-    differences.flatMap(({ table, label }) => (label.startsWith('rows of ') ? [table] : [])),
-  );
-  return differences.filter(({ table, label }) => !miscounted.has(table) || label.startsWith('rows of '));
 }
 
 function listFacts(tables: readonly Table[]): ReadonlyMap<string, Fact> {

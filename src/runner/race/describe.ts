@@ -1,14 +1,17 @@
 /** Picks the few statements that explain a finding, and recognizes its pattern. */
 import type { Difference } from '../../check/races/differences.ts';
-import type { Exchange } from '../../sim/traffic/exchange.ts';
+import type { Exchange, ExchangeResult } from '../../sim/traffic/exchange.ts';
+import { toLine } from '../../sim/traffic/values.ts';
 import { describeTraffic } from '../traffic/describe-traffic.ts';
+import { isColumn } from '../traffic/effects.ts';
 import type { RunTraffic, TimedExchange } from '../traffic/run-traffic.ts';
 import { abbreviate } from '../traffic/story-rows.ts';
 import { listTables } from './experiment.ts';
-import type { RaceStatement, TrialRecord } from './finding.ts';
-import type { Trial } from './trial.ts';
+import { MAX_RESULT_LENGTH, type RaceStatement, type TrialRecord } from './finding.ts';
+import { isWrite, type Trial } from './trial.ts';
 
 const MAX_STATEMENTS = 14;
+const MAX_UNSENT = 2;
 const SQL = ['postgres', 'mysql'];
 
 export interface LabeledExchange extends TimedExchange {
@@ -78,6 +81,7 @@ function describeTrial({ session, beganAt }: Trial): RunTraffic {
 export function pickStatements(
   statements: readonly LabeledExchange[],
   readTable?: string,
+  differences: readonly Difference[] = [],
 ): readonly RaceStatement[] {
   const isWriting = ({ writes, protocol }: TimedExchange): boolean =>
     writes.length > 0 || protocol === 'http';
@@ -89,17 +93,40 @@ export function pickStatements(
       listTables(statement.reads).includes(readTable ?? '') ||
       (statement.transactionEnd !== undefined && writing.has(statement.transaction)),
   );
+  const keyColumns = [
+    ...differences.map(({ label }) => label.slice(label.lastIndexOf('.') + 1)),
+    ...picked.flatMap(({ writes }) => writes.flatMap(({ columns = [] }) => columns)),
+  ];
   const lines = picked.slice(0, MAX_STATEMENTS).map((statement) => {
     const { by, result, source, role } = statement;
     return {
       by,
       text: abbreviate(statement),
-      result: role === 'command' || result?.error !== undefined ? (result?.summary ?? 'no reply') : '',
+      result: role === 'command' || result?.error !== undefined ? summarizeResult(result, keyColumns) : '',
       ...(source !== undefined && { source }),
     };
   });
   const omitted = picked.length - lines.length;
   return omitted === 0 ? lines : [...lines, { by: '', text: `… and ${omitted} more`, result: '' }];
+}
+
+/** A wide row gets cut, so it begins with `keyColumns`. */
+function summarizeResult(result: ExchangeResult | undefined, keyColumns: readonly string[]): string {
+  const { summary = 'no reply', columns = [], rows: [row] = [], rowCount } = result ?? {};
+  if (rowCount !== 1 || row === undefined || row.length < 2 || summary.length <= MAX_RESULT_LENGTH)
+    return summary;
+  const indexes = keyColumns.map((name) => columns.findIndex((column) => isColumn(column, name)));
+  return [...new Set([...indexes.filter((index) => index >= 0), ...columns.keys()])]
+    .map((index) => `${columns[index]} = ${toLine(row[index] ?? 'NULL')}`)
+    .join(', ');
+}
+
+/** Returns the first writes among the statements that a killed process would have gone on to send. */
+export function listUnsent(statements: readonly Exchange[]): readonly RaceStatement[] {
+  return statements
+    .filter(isWrite)
+    .slice(0, MAX_UNSENT)
+    .map((write) => ({ by: '', text: `never sent: ${abbreviate(write)}`, result: '' }));
 }
 
 /** Returns advice if the race has a known pattern. `staleRead` is what the held request read too early. */

@@ -98,6 +98,7 @@ class Search {
     const profiles: (Profile | undefined)[] = [];
     let generatedColumns: readonly string[] | undefined;
     const isDone = await this.#runTasks(
+      survey,
       [{ kind: 'generated' } as const, ...requests.map((_, index) => ({ kind: 'profile', index }) as const)],
       (task, result) => {
         if (task.kind === 'profile') profiles[task.index] = result.profile;
@@ -132,6 +133,7 @@ class Search {
     const gaps = this.#gaps;
     const next: PairPlan[] = [];
     const isDone = await this.#runTasks(
+      survey,
       plans.map((plan) => ({ kind: 'try', plan, rules }) as const),
       ({ plan }, { isTried, findings = [], followUps = [], notes = [], error }) => {
         const copiedHost = plan.kind === 'pair' ? plan.copiedHost : undefined;
@@ -159,6 +161,7 @@ class Search {
    * @returns whether there was time for all
    */
   async #runTasks<Task extends RaceTask>(
+    survey: Survey,
     tasks: readonly Task[],
     onResult: (task: Task, result: TaskResult) => void,
   ): Promise<boolean> {
@@ -172,12 +175,8 @@ class Search {
         this.#options.onProgress?.(++this.#doneCount, this.#taskCount);
       },
     });
-    const leftCount = tasks.length - startedCount;
-    if (leftCount > 0)
-      this.#gaps.add(
-        `${leftCount} of ${tasks.length} steps and what follows them, for lack of time; raise the limit`,
-      );
-    return leftCount === 0;
+    if (startedCount < tasks.length) this.#gaps.addLackOfTime(tasks.slice(startedCount), survey);
+    return startedCount === tasks.length;
   }
 
   #add({ record, ...finding }: RecordedFinding): void {

@@ -26,6 +26,9 @@ export interface CutPlan {
 /** One run: `point` is the statement whose reply is held, or after which the process is killed. */
 export type TrialPlan = (PairPlan | CutPlan) & { readonly point: number | undefined };
 
+/** How much of a statement's result is shown. */
+export const MAX_RESULT_LENGTH = 50;
+
 export interface RaceStatement {
   /** `A` and `B` are the requests. Otherwise it is the name of a host, or `?` if the request is not known. */
   readonly by: string;

@@ -33,6 +33,8 @@ export interface Flow {
 const COPY_DELAY_MS = 5000;
 const QUOTED_LINES = 8;
 const MAX_SHOWN_BODY = 60;
+/** Such as a token against CSRF, which would leave no room for the other fields. */
+const LONG_TOKEN = /(?<![\w-])(?=[\w-]*\d)([\w-]{6})[\w-]{18,}/g;
 const MAX_VARIANTS = 4;
 /** The first letter of a text in JSON, or in a form. */
 const TEXT_FIELD = /(?:"([\w-]+)"\s*:\s*"|(?:^|&)([\w%-]+)=)[A-Za-z]/g;
@@ -109,7 +111,9 @@ export function recordFlow(scenario: Scenario): Flow {
 
 function toFlowRequest({ exchange, connection }: LiveExchange, index: number): FlowRequest {
   const { client, server, port, sent } = connection;
-  const body = maskSecrets(exchange.body ?? '', []).replace(/\s+/g, ' ');
+  const body = maskSecrets(exchange.body ?? '', [])
+    .replace(/\s+/g, ' ')
+    .replace(LONG_TOKEN, '$1…');
   const shownBody = body.length > MAX_SHOWN_BODY ? `${body.slice(0, MAX_SHOWN_BODY)}…` : body;
   const bytes = sent.slice(exchange.request.start, exchange.request.end);
   return {

@@ -2,8 +2,11 @@
 import { isRefused } from '../../check/races/compare.ts';
 import type { RacePlan } from '../../sim/scenario/services.ts';
 import type { Profile, Survey } from './experiment.ts';
+import type { CutPlan, PairPlan } from './finding.ts';
+import type { RaceTask } from './tasks.ts';
 
 export const SECOND_HOST = 'second host';
+const MAX_LISTED = 10;
 
 export class Gaps {
   /** Whether a gap may hide a bug, and the owner has not accepted it. */
@@ -37,6 +40,20 @@ export class Gaps {
 
   addError(request: Survey['requests'][number] | undefined, error: string): void {
     this.add(`${request?.summary}: ${error}`, request?.route);
+  }
+
+  /** Records the tasks that were not begun. */
+  addLackOfTime(tasks: readonly RaceTask[], { requests }: Survey): void {
+    const describe = ({ held, ...plan }: PairPlan | CutPlan): string => {
+      const route = requests[held]?.route;
+      if (plan.kind === 'cut') return `${route}, cut off`;
+      if (plan.beside !== held) return `${route}, beside ${requests[plan.beside]?.route}`;
+      return `${route}, twice at once${plan.field === undefined ? '' : ' with a changed field'}`;
+    };
+    const trials = [...new Set(tasks.flatMap((task) => (task.kind === 'try' ? [describe(task.plan)] : [])))];
+    const more = trials.length > MAX_LISTED ? [`and ${trials.length - MAX_LISTED} more`] : [];
+    const what = trials.length === 0 ? 'all trials' : 'these trials and any after them';
+    this.add([`${what}, for lack of time; raise --time`, ...trials.slice(0, MAX_LISTED), ...more].join('\n'));
   }
 
   /** Records the data that is not compared, and the requests that give nothing to try. */

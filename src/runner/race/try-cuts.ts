@@ -1,12 +1,12 @@
 /** Kills a process between the writes of a request, and retries requests whose responses were lost. */
 import type { Table } from '../../base/model/stored-data.ts';
 import { isRefused, matchData } from '../../check/races/compare.ts';
-import { listDifferences } from '../../check/races/differences.ts';
+import { listDifferences, listMixture } from '../../check/races/differences.ts';
 import type { DataRules } from '../../check/races/normalize.ts';
 import { nameServiceHosts } from '../../sim/scenario/services.ts';
 import type { Exchange } from '../../sim/traffic/exchange.ts';
 import { isAcceptedChange, listCommittedWrites } from '../traffic/effects.ts';
-import { adviseOnCut, labelStatements, pickStatements, recordTrial } from './describe.ts';
+import { adviseOnCut, labelStatements, listUnsent, pickStatements, recordTrial } from './describe.ts';
 import { type Experiment, LONG_QUIET_MS, listTables } from './experiment.ts';
 import type { CutPlan, PlanResult, RecordedFinding } from './finding.ts';
 import { type FlowRequest, hasIdempotencyKey } from './flow.ts';
@@ -94,7 +94,7 @@ function tryCut(
   });
   if (matchData(cut.tables, [before, after, late]) !== 'different') return [];
   const isRepaired = matchData(cut.retried, [after, late]) !== 'different';
-  const differences = listDifferences(cut.tables, [before, after]);
+  const differences = listMixture(cut.tables, [before, after]);
   const writes = alone.statements.filter(isWrite);
   const [table = ''] = listTables(writes.flatMap((write) => write.writes));
   const hostName = nameServiceHosts(experiment.scenario.hosts)[cut.host - 1];
@@ -111,7 +111,11 @@ function tryCut(
       title: `${request.summary}, with ${hostName} killed between its writes`,
       effect: `it has happened in part${cut.isDown ? `, and ${hostName} does not start again` : retry}`,
       routes: [request.route],
-      statements: [...cut.statements, { by: '', text: `${hostName} is killed`, result: '' }],
+      statements: [
+        ...cut.statements,
+        { by: '', text: `${hostName} is killed`, result: '' },
+        ...listUnsent(alone.statements.slice(point + 1)),
+      ],
       outcomes: [
         { label: 'cut off', statuses: [cut.status ?? null] },
         { label: 'not at all', statuses: [] },

@@ -218,12 +218,13 @@ function judgeRace(
       damage.join(', ') ||
       formatEffect(
         grade,
-        statuses,
+        // Two copies of a request are interchangeable.
+        a[0] === b[0] ? statuses.toSorted() : statuses,
         serial,
         differences.map(({ label }) => label),
       ),
     routes: [a[0].route, b[0].route],
-    statements: pickStatements(statements, table),
+    statements: pickStatements(statements, table, differences),
     outcomes: [{ statuses }, ...serial].map((outcome, index) => ({
       label: ['at once', 'A, then B', 'B, then A'][index] ?? '',
       statuses: outcome.statuses.map((status) => status ?? null),

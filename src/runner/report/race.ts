@@ -2,7 +2,7 @@
 import { formatCount } from '../../base/lib/words.ts';
 import { sanitize, shorten } from '../../sim/trace/format/name.ts';
 import type { RaceGroup, RaceResult } from '../race/find-races.ts';
-import type { RaceFinding } from '../race/finding.ts';
+import { MAX_RESULT_LENGTH, type RaceFinding } from '../race/finding.ts';
 import { formatDocument, type PageParts } from './html/document.ts';
 import { escapeText } from './html/escape.ts';
 import { escapeXml } from './junit.ts';
@@ -28,7 +28,9 @@ export function formatRaceFinding(finding: RaceFinding, paint: Paint): readonly 
     const statement = toCell(text, MAX_STATEMENT_LENGTH);
     return [
       INDENT_CELL,
-      { text: `${by === '' ? '' : label}${statement}${result === '' ? '' : ` → ${toCell(result, 50)}`}` },
+      {
+        text: `${by === '' ? '' : label}${statement}${result === '' ? '' : ` → ${toCell(result, MAX_RESULT_LENGTH)}`}`,
+      },
       { text: sanitize(source), paint: paint.faint },
     ];
   });
@@ -95,9 +97,11 @@ export function formatRaceSummary(result: RaceResult, paint: Paint): readonly st
   const paintVerdict = { passed: paint.good, failed: paint.bad, undecided: paint.strong }[verdict];
   const work = `${formatCount(requestCount, 'request')}, ${formatCount(triedCount, 'trial')} in ${formatCount(runCount, 'run')}; compared ${stores.join(', ')}`;
   return [
-    ...rows.map(
-      ([label = '', text = '']) =>
-        `  ${paint.faint(label.padEnd(10))}  ${text.split('\n').map(sanitize).join('\n    ')}`,
+    ...new Set(
+      rows.map(
+        ([label = '', text = '']) =>
+          `  ${paint.faint(label.padEnd(10))}  ${text.split('\n').map(sanitize).join('\n    ')}`,
+      ),
     ),
     `  ${paintVerdict(verdict)}: ${triedCount === 0 ? 'nothing could be tried' : `${formatCount(failing.length, 'finding')} from ${work}`}`,
   ];

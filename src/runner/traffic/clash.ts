@@ -11,6 +11,7 @@ import {
   type CommittedWrite,
   hasSucceeded,
   isAcceptedChange,
+  isColumn,
   isReadBefore,
   isSafeMethod,
   listCommittedWrites,
@@ -251,8 +252,7 @@ function listReadValues({ read, write }: Update): readonly string[] {
   const { rows = [], columns = [], rowCount } = read.result ?? {};
   const written = write.writes.flatMap((access) => access.columns ?? []);
   return (rowCount === 1 ? columns : []).flatMap((column, index) => {
-    // An ORM may put the name of the table first.
-    const name = written.find((other) => column === other || column.endsWith(`_${other}`));
+    const name = written.find((other) => isColumn(column, other));
     return name === undefined ? [] : [`${name} = ${cut(rows[0]?.[index] ?? 'NULL', MAX_QUOTED_LENGTH)}`];
   });
 }

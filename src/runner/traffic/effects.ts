@@ -18,6 +18,11 @@ export function overlap(first: readonly DataAccess[], second: readonly DataAcces
   return first.some((a) => second.some((b) => mayOverlap(a, b)));
 }
 
+/** Whether a column of a result is the one of this name. An ORM may put the name of the table first. */
+export function isColumn(column: string, name: string): boolean {
+  return column === name || column.endsWith(`_${name}`);
+}
+
 export function hasSucceeded({ result }: Statement): boolean {
   return result !== undefined && result.error === undefined;
 }

@@ -129,7 +129,7 @@ function draftExchange(exchange: TimedExchange, weight: Draft['weight']): Draft 
 }
 
 /** Makes the statement of an ORM fit: drops its quotes, and the columns that it returns. */
-export function abbreviate({ summary, protocol }: TimedExchange): string {
+export function abbreviate({ summary, protocol }: Pick<TimedExchange, 'summary' | 'protocol'>): string {
   if (summary.length <= MAX_STATEMENT_LENGTH / 2 || (protocol !== 'postgres' && protocol !== 'mysql'))
     return cut(summary, MAX_STATEMENT_LENGTH);
   const plain = summary.replaceAll(/('[^']*')|["`](\w+)["`]/g, '$1$2');

@@ -20,12 +20,12 @@ async function search(change: (number: number, task: RaceTask) => Partial<TaskRe
     ...(change(++count, task) ?? RESULTS[task.kind]),
   });
   const options = { only: {}, budgetMs: 1_000_000, accepted: new Set<string>() };
-  const { verdict } = await findRaces({ ...options, executors: [{ run, close: () => {} }] });
-  return { verdict, count };
+  const { verdict, notTried } = await findRaces({ ...options, executors: [{ run, close: () => {} }] });
+  return { verdict, count, notTried };
 }
 
 test('a search passes only if none of its tasks has an error', async (t) => {
-  t.deepEqual(await search(() => undefined), { verdict: 'passed', count: TASK_COUNT });
+  t.like(await search(() => undefined), { verdict: 'passed', count: TASK_COUNT });
   for (let failing = 1; failing <= TASK_COUNT; failing += 1)
     t.like(await search((number) => (number === failing ? { error: 'no' } : undefined)), {
       verdict: 'undecided',
@@ -47,7 +47,8 @@ test.serial('a search is no pass wherever its time ends before the last task', a
         if (number === last) time = Infinity;
         return undefined;
       });
-      t.deepEqual(result, { verdict: 'undecided', count: last });
+      t.like(result, { verdict: 'undecided', count: last });
+      t.regex(result.notTried.join(), last < 3 ? /^all trials/ : /--time\nPOST \/add, (twice|cut off)/);
     }
   } finally {
     performance.now = now;
