@@ -28,6 +28,8 @@ export interface DatabasePlan extends ProcessFields {
   readonly database?: string;
   readonly user?: string;
   readonly password?: string;
+  /** Makes MongoDB the only member of a replica set of this name. */
+  readonly replicaSet?: string;
   /** Scripts that fill the new database, relative to the scenario's folder. */
   readonly init?: readonly string[];
   /** More arguments of the server. */

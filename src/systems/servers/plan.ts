@@ -44,6 +44,7 @@ export function planDatabase(plan: DatabasePlan, initFiles: readonly InitFile[])
     database,
     user,
     password,
+    replicaSet,
     ...fields
   } = plan;
   const scripts = initFiles.filter(({ source }) => source !== 'nested');

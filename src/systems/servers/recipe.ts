@@ -23,7 +23,10 @@ export interface Recipe {
   readonly readyOutput: string;
 }
 
-export type RecipeSettings = Pick<DatabasePlan, 'database' | 'user' | 'password'> & {
+export type RecipeSettings = Pick<
+  DatabasePlan,
+  'service' | 'database' | 'user' | 'password' | 'replicaSet'
+> & {
   readonly port: number;
   /** The extensions of the init files, such as `.sql`. */
   readonly initKinds: readonly string[];

@@ -152,3 +152,25 @@ test('a missing server gives the command that installs it', (t) => {
       'no-such-server is not installed, or not in PATH; install it with: conda install -c conda-forge such-package',
   });
 });
+
+testWith(['mongod'], 'a replica set of one has transactions, also after a power failure', async (t) => {
+  const user = `const client = new (require('${repositoryRoot}/node_modules/mongodb').MongoClient)('mongodb://me:pw@db:7000/shop?replicaSet=main');
+    const words = client.db().collection('words');
+    client.withSession((session) => session.withTransaction(() => words.insertOne({}, { session })))
+      .then(() => words.countDocuments()).then((count) => { console.log(count); process.exit(0); });`;
+  const db = { use: 'mongodb', replicaSet: 'main', port: 7000, database: 'shop', user: 'me', password: 'pw' };
+  const scenario = {
+    services: { db },
+    clients: { first: { file: 'user.cjs', setup: true }, second: { file: 'user.cjs', start: 20 } },
+    faults: [{ at: 0, crash: 'db1', until: 10 }],
+  };
+  const { met, seen, log } = await runProject(t, JSON.stringify(scenario), { 'user.cjs': user });
+  t.is(met, 'yes', seen);
+  t.true(log.includes('second1 prints 2'));
+});
+
+for (const fields of ['use: postgres', 'use: mongodb, hosts: 3'])
+  test(`replicaSet is refused with ${fields}`, (t) => {
+    const file = writeProject(t, `services: { db: { ${fields}, replicaSet: main } }`, {});
+    t.throws(() => loadTestcase(file), { message: /replicaSet is for mongodb on one host/ });
+  });

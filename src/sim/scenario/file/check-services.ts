@@ -36,6 +36,13 @@ export function checkServiceNames(file: ScenarioFile, reportError: ReportError):
         'a command cannot run on the host of a service with a file',
         '{ path } or { output }',
       );
+    const isSingleMongodb = plan.use === 'mongodb' && (file.services?.[name]?.hosts ?? 1) === 1;
+    if ('replicaSet' in plan && !isSingleMongodb)
+      reportError(
+        [...pathOf(name), 'replicaSet'],
+        'replicaSet is for mongodb on one host',
+        'args: [--replSet, NAME] for several hosts, with a setup client that initiates the set',
+      );
   }
 }
 

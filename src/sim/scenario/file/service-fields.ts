@@ -151,6 +151,7 @@ const databaseService = objectOf({
   database: optional(text(1, 63), 'database to create'),
   user: optional(text(1, 63), 'user to create, who has all privileges'),
   password: optional(text(0, 1000), 'password of that user; without one, none is asked for'),
+  replicaSet: optional(text(1, 63), 'MongoDB: name of a replica set of one host, which transactions need'),
   init: optional(
     oneOrMore(pathOrCommand, 'file'),
     'scripts, or folders of scripts, that fill the new database, in order',
