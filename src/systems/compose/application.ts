@@ -83,6 +83,7 @@ export function readApplication(project: Folder, source: ApplicationSource): App
   const expanded = stack?.expand?.(line) ?? line;
   if (FRONT_END.test(expanded)) return 'it serves a front end, and a client can call the back end itself';
   const migration = procfile.get('release') ?? stack?.migration;
+  const migrate = migration === undefined || MIGRATES.test(expanded) ? undefined : adapt(migration);
   const inherited = readEnvFiles(project, envFiles);
   const variables = new Map([...[...inherited].map(([key, { value }]) => [key, value] as const), ...env]);
   const declaredPort = findPortInCommand(expanded) ?? container.port;
@@ -103,12 +104,12 @@ export function readApplication(project: Folder, source: ApplicationSource): App
     after,
     hosts,
     ready: source.healthCheck === undefined ? undefined : toReadyCheck(source.healthCheck, container, folder),
-    migration: migration === undefined || MIGRATES.test(expanded) ? undefined : adapt(migration).command,
+    migration: migrate?.command,
     limits: COMPILER.test(`${expanded} ${stack?.expand?.(migration ?? '')}`) ? COMPILER_LIMITS : undefined,
     drivers: Object.entries(DRIVERS).flatMap(([kind, pattern]) =>
       pattern.test(stack?.dependencies ?? '') ? [kind as keyof typeof DRIVERS] : [],
     ),
-    missingSteps: stack?.listMissingSteps(line) ?? [],
+    missingSteps: stack?.listMissingSteps(line, migrate?.line) ?? [],
   };
 }
 

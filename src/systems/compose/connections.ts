@@ -83,6 +83,7 @@ export function connect(application: Application, servers: readonly Server[]): v
     const own = settings.filter((setting) => findServer(setting, settings, servers) === server);
     // A server with scripts has its own idea of what exists.
     if (server.init.length === 0) adoptAccount(server, own);
+    if (server.kind === 'mongodb') server.replicaSet ??= findReplicaSet(own);
     for (const setting of own) {
       const value = chooseValue(setting, server);
       if (value !== undefined && (value !== setting.value || !setting.isExact))
@@ -131,6 +132,13 @@ function adoptAccount(server: Server, settings: readonly Setting[]): void {
   // Many images of MongoDB run without accounts, and their clients are then given none.
   server.user ??= get('user');
   if (server.kind !== 'mongodb' || server.user !== undefined) server.password ??= get('password');
+}
+
+/** A cluster of Atlas is a replica set too, so its applications may use transactions. */
+function findReplicaSet(settings: readonly Setting[]): string | undefined {
+  const urls = settings.flatMap(({ value }) => parseUrl(value) ?? []);
+  const [named] = urls.flatMap(({ query }) => /\breplicaSet=([\w-]+)/i.exec(query)?.[1] ?? []);
+  return named ?? (urls.some(({ scheme }) => scheme.endsWith('+srv')) ? 'rs0' : undefined);
 }
 
 /** Returns undefined if the variable may stay as it is. */

@@ -23,6 +23,7 @@ export interface Server extends Service {
   database?: string | undefined;
   user?: string | undefined;
   password?: string | undefined;
+  replicaSet?: string | undefined;
   init: readonly string[];
 }
 

@@ -83,7 +83,7 @@ function toClientEntry({ name, url, after }: FirstClient): Entry {
   return { name, comments, fields: { command: `curl -sS -o /dev/null -w '%{http_code}' ${url}`, after } };
 }
 
-function toServerFields({ kind, port, database, user, password, init, aliases }: Server): Fields {
+function toServerFields({ kind, port, database, user, password, replicaSet, init, aliases }: Server): Fields {
   if (kind === 'redis' && isInstalled('redis-server')) {
     const ownPort = port ?? SERVER_PORTS.redis;
     const words = [
@@ -95,7 +95,8 @@ function toServerFields({ kind, port, database, user, password, init, aliases }:
     return { command: joinWords(words), port: ownPort, aliases };
   }
   const isUsual = kind === 'postgres' && (user ?? kind) === kind && database === kind;
-  const account = kind === 'redis' ? {} : { ...(isUsual ? {} : { database, user }), password, init };
+  const account =
+    kind === 'redis' ? {} : { ...(isUsual ? {} : { database, user }), password, replicaSet, init };
   return { use: kind, port: port === SERVER_PORTS[kind] ? undefined : port, ...account, aliases };
 }
 

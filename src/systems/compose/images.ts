@@ -78,7 +78,7 @@ function readAccount(
   kind: ServerName,
   get: (...names: readonly string[]) => string | undefined,
   command: string,
-): Pick<Server, 'database' | 'user' | 'password'> {
+): Pick<Server, 'database' | 'user' | 'password' | 'replicaSet'> {
   switch (kind) {
     case 'postgres': {
       const user = get('POSTGRES_USER', 'POSTGRESQL_USERNAME');
@@ -96,6 +96,7 @@ function readAccount(
         database: get('MONGO_INITDB_DATABASE', 'MONGODB_DATABASE'),
         user: get('MONGO_INITDB_ROOT_USERNAME', 'MONGODB_USERNAME'),
         password: get('MONGO_INITDB_ROOT_PASSWORD', 'MONGODB_PASSWORD'),
+        replicaSet: /--replSet[ =]\W?([\w-]+)/.exec(command)?.[1] ?? get('MONGODB_REPLICA_SET_NAME'),
       };
     case 'redis':
       return { password: /--requirepass[ =]["']?([^\s"'$]+)/.exec(command)?.[1] ?? get('REDIS_PASSWORD') };

@@ -8,6 +8,7 @@ import type { Application, Draft } from './draft.ts';
 import type { Folder } from './folder.ts';
 import { explainImage, findImageCommand, isProxy, readServer } from './images.ts';
 import { toCommand } from './shell-line.ts';
+import { listWorkspaceMembers } from './stacks/node.ts';
 import { findEnvFile, getStandIn, KEY } from './variables.ts';
 
 /** @throws UserError if a file is invalid, or nothing is found that could be started */
@@ -147,8 +148,11 @@ function listExampleFile(folder: Folder): readonly string[] {
 /** Adds the application that its owner starts outside of any container, and the servers that it lacks. */
 function addLocalApplication(draft: Draft, project: Folder, services: readonly ComposeService[]): void {
   const below = project.listSourceFolders().map((name) => project.open(name));
-  const likely = below.filter(({ path }) => /api|server|back/.test(path));
-  for (const folder of new Set([project, ...likely, ...below])) {
+  const pickLikely = (folders: readonly Folder[]) =>
+    folders.filter(({ path }) => /api|server|back/.test(path));
+  // The scripts at the root of a workspace start all its members, front ends included.
+  const members = project.find('Dockerfile', 'Procfile') === undefined ? listWorkspaceMembers(project) : [];
+  for (const folder of [...pickLikely(members), project, ...pickLikely(below), ...below, ...members]) {
     const built = readDockerfile(folder.read('Dockerfile'), folder);
     const source = {
       name: chooseFreeName(draft, 'app'),

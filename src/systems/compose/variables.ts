@@ -24,7 +24,8 @@ const SECRET_NAME = /PASS|PWD|SECRET|TOKEN|KEY|SALT|CREDENTIAL|PRIVATE|AUTH|(^|_
 /** A value counts as a secret unless its name is known to be harmless. */
 const HARMLESS_NAME =
   /(PORT|HOST|SERVER|ADDR|USER|NAME|DB|DATABASE|SCHEMA|DIALECT|DRIVER|ENGINE|ENV|ENVIRONMENT|MODE|LEVEL|VERSION|TAG|IMAGE|DIR|PATH|FILE|TZ)$/i;
-const HARMLESS_PARAMETER = /^(schema|ssl|sslmode|charset|authSource|parseTime|retryWrites|w)=[\w-]*$/;
+const HARMLESS_PARAMETER =
+  /^(schema|ssl|sslmode|charset|authSource|replicaSet|directConnection|parseTime|retryWrites|w)=[\w-]*$/;
 
 const EXAMPLE_FILE =
   /^(\.?env(\.local)?[._-](example|sample|template|dist|defaults?)|\.?(example|sample)\.env)$/;

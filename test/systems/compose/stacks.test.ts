@@ -109,6 +109,35 @@ const CASES: readonly (readonly [string, Files, object, ...string[]])[] = [
     { command: "sh -c 'bin/rails db:prepare && exec bin/rails server -b 0.0.0.0 -p 3000'" },
     'bundle install',
   ],
+  [
+    'a tool that npx would download is installed first',
+    { ...nodeProject({ start: 'node .' }, 'pg'), '.sequelizerc': '' },
+    { after: 'migrate' },
+    'npm install -D sequelize-cli',
+  ],
+  [
+    'a tool of the development packages is installed with them',
+    { 'package.json': { scripts: { start: 'npx tsx a.ts' }, devDependencies: { tsx: '*' } } },
+    { command: 'npm start' },
+    'npm install',
+  ],
+  [
+    'the back end of a workspace is started, and not its root',
+    {
+      'package.json': { workspaces: ['web', 'backend'], scripts: { dev: 'concurrently a b' } },
+      'backend/package.json': { scripts: { start: 'node .' } },
+    },
+    { command: 'npm start', cwd: 'backend' },
+  ],
+  [
+    'a workspace of pnpm is searched by its patterns',
+    {
+      ...nodeProject({ dev: 'turbo dev' }),
+      'pnpm-workspace.yaml': "packages:\n  - 'apps/*'\n",
+      'apps/api/package.json': { scripts: { start: 'node .' } },
+    },
+    { command: 'npm start', cwd: 'apps/api' },
+  ],
   ['Go runs from a binary', GO, { command: 'bin/api', port: 8010 }, 'go build -o bin/api ./cmd/api'],
   [
     'a binary of an image is built here',

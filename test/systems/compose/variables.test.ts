@@ -65,7 +65,7 @@ test('a database in a cloud becomes a simulated one', (t) => {
     '.env': 'MONGO_URI=mongodb+srv://me:hunter/2@cluster0.example.net/blog?retryWrites=true\nPORT=5000',
   });
   t.deepEqual(services, {
-    db: { use: 'mongodb', database: 'blog', user: 'me', password: 'simulated' },
+    db: { use: 'mongodb', database: 'blog', user: 'me', password: 'simulated', replicaSet: 'rs0' },
     app: {
       command: 'npm start',
       port: 5000,
@@ -93,4 +93,14 @@ test('a driver alone asks for a server, unless there is one for SQLite too', (t)
   t.deepEqual(services['db'], { use: 'postgres' });
   t.deepEqual(services['app']?.['env'], { DATABASE_URL: 'postgres://postgres@db/postgres' });
   t.deepEqual(Object.keys(draft(t, nodeProject({ start: 'node .' }, 'mysql2', 'sqlite3')).services), ['app']);
+});
+
+test('MongoDB becomes the replica set that a URL or its command names', (t) => {
+  const project = nodeProject({ start: 'node .' }, 'mongoose');
+  t.like(draft(t, { ...project, '.env': 'DB_URL=mongodb://localhost/pay?replicaSet=main' }).services, {
+    db: { replicaSet: 'main' },
+    app: { env: { DB_URL: 'mongodb://db/pay?replicaSet=main' } },
+  });
+  const compose = 'services: { db: { image: mongo, command: ["--replSet", "one"] } }';
+  t.like(draft(t, { ...project, 'compose.yaml': compose }).services, { db: { replicaSet: 'one' } });
 });

@@ -7,6 +7,8 @@ interface Manifest {
   readonly main?: string;
   readonly scripts?: Readonly<Record<string, string>>;
   readonly dependencies?: Readonly<Record<string, string>>;
+  readonly devDependencies?: Readonly<Record<string, string>>;
+  readonly workspaces?: readonly string[] | { readonly packages?: readonly string[] };
 }
 
 /** `npm start`, `yarn dev`, `pnpm run x`. */
@@ -35,7 +37,7 @@ const INSTALL_COMMANDS = [
 
 export function readNodeStack(folder: Folder): Stack | undefined {
   if (!folder.hasFile('package.json')) return undefined;
-  const { main, scripts = {}, dependencies = {} } = readManifest(folder);
+  const { main, scripts = {}, dependencies = {}, devDependencies = {} } = readManifest(folder);
   const expand = (line: string, depth = 0): string =>
     line.replace(SCRIPT_CALL, (call, name: string) => {
       const steps = [scripts[`pre${name}`], scripts[name]].filter((step) => step !== undefined);
@@ -84,16 +86,38 @@ export function readNodeStack(folder: Folder): Stack | undefined {
       if (!programs.some((name) => hasProgram(name) && name !== 'node' && name !== 'npm')) return adapted;
       return preferPrograms(adapted, 'node_modules/.bin', hasProgram);
     },
-    listMissingSteps(line) {
+    listMissingSteps(line, migration = '') {
       const install = INSTALL_COMMANDS.find(([file]) => folder.hasFile(file))?.[1] ?? 'npm install';
-      const isComplete = Object.keys(dependencies).every((name) => findInPackages(folder, name));
+      // Inside the simulation, npx cannot download what is missing.
+      const tools = [...expand(`${line} && ${migration}`).matchAll(/\bnpx (?:-y |--yes )?(\w[\w-]*)/g)]
+        .map(([, name = '']) => name)
+        .filter((name) => !findInPackages(folder, name) && !findInPackages(folder, `.bin/${name}`));
+      const isComplete =
+        Object.keys(dependencies).every((name) => findInPackages(folder, name)) &&
+        !tools.some((name) => name in devDependencies);
+      const undeclared = tools.filter((name) => !(name in dependencies || name in devDependencies));
       const build = scripts['build'] === undefined ? 'npx tsc' : 'npm run build';
       return [
         ...(isComplete ? [] : [isInstalled(install.replace(/ .*/, '')) ? install : 'npm install']),
+        ...(isComplete ? undeclared.map((name) => `npm install -D ${name}`) : []),
         ...(needsBuild(expand(line), folder) ? [build] : []),
       ];
     },
   };
+}
+
+/** Lists the members of a workspace of npm, Yarn or pnpm. */
+export function listWorkspaceMembers(folder: Folder): readonly Folder[] {
+  const { workspaces = [] } = folder.hasFile('package.json') ? readManifest(folder) : {};
+  const ofPnpm = [...folder.read('pnpm-workspace.yaml').matchAll(/^\s*- *['"]?([\w./*-]+)/gm)];
+  const patterns = [
+    ...('length' in workspaces ? workspaces : (workspaces.packages ?? [])),
+    ...ofPnpm.map(([, pattern = '']) => pattern),
+  ];
+  return patterns.flatMap((pattern) => {
+    const parent = folder.open(pattern.replace(/\*.*/, ''));
+    return pattern.includes('*') ? parent.listSourceFolders().map((name) => parent.open(name)) : [parent];
+  });
 }
 
 function readManifest(folder: Folder): Manifest {

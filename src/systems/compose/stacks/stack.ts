@@ -15,8 +15,8 @@ export interface Stack {
   adapt(line: string): string;
   /** Returns what an adapted line runs in the end, if it only names a script. */
   expand?(line: string): string;
-  /** Lists the commands that must install or build something before an adapted line can run. */
-  listMissingSteps(line: string): readonly string[];
+  /** Lists the commands that must install or build something before an adapted line and migration can run. */
+  listMissingSteps(line: string, migration?: string): readonly string[];
 }
 
 /** Returns undefined for a folder in another language. */
