@@ -122,3 +122,11 @@ test('everything drawn ends by heal', (t) => {
     t.is(endTick, 2500);
   }
 });
+
+test('the acts of a flapping partition have numbers of their own', (t) => {
+  const draw = drawer('swarm: { nodes: 5, majority: false, most: 3, faults: [flapping] }');
+  for (let seed = 0; seed < 600; seed += 1) {
+    const numbers = draw(seed).acts.map(({ number }) => number);
+    t.is(new Set(numbers).size, numbers.length, `seed ${seed}`);
+  }
+});

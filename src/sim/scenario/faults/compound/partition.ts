@@ -2,7 +2,7 @@ import { joinWithOr } from '../../../../base/lib/words.ts';
 import type { Key } from '../../../../base/model/ids.ts';
 import { createSelector, listHosts } from '../../expand/choose-hosts.ts';
 import type { ExpansionContext, NetworkFault, Period } from '../../expand/expansion.ts';
-import { createFaultActs } from '../../expand/expansion.ts';
+import { createFaultActs, NUMBERS_PER_ENTRY } from '../../expand/expansion.ts';
 import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
 import type { ReportError } from '../../file/with-check.ts';
 import type { DrawnEntry, FaultGenerator, GeneratorContext } from '../../swarm/fault-generator.ts';
@@ -125,8 +125,17 @@ export const drawPartition = withRandomVictim((context) => [drawPartitionEntry(c
 
 /** A flapping partition that is active half of the time. */
 export const drawFlapping = withRandomVictim((context) => {
-  const halfPeriod = drawDelayTicks(context);
-  return [{ ...drawPartitionEntry(context), flapping: { every: 2 * halfPeriod, for: halfPeriod } }];
+  const { victims, period } = context;
+  const entry = drawPartitionEntry(context);
+  // Each round installs and removes its faults, of which the ring has one for each host, and all acts need numbers.
+  const faultCount =
+    entry['partition'] === 'ring-of-majorities' ? victims.length + context.newcomers.length : 1;
+  const maxRounds = Math.max(1, Math.floor(NUMBERS_PER_ENTRY / (2 * faultCount)));
+  const halfPeriod = Math.max(
+    drawDelayTicks(context),
+    Math.ceil((period.until - period.at) / (2 * maxRounds)),
+  );
+  return [{ ...entry, flapping: { every: 2 * halfPeriod, for: halfPeriod } }];
 });
 
 /** Cuts one host off from all others. */
