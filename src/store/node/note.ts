@@ -2,6 +2,7 @@ import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
 import type { OperationKind } from '../../base/model/operation.ts';
 import type { StoredRecord } from '../../base/model/record.ts';
 import type { Version } from '../../base/model/version.ts';
+import type { Epoch } from './ownership/epoch.ts';
 
 /** A change in a member's status according to the failure detector. `cleared` means no longer suspected. */
 export type MemberChange = 'joined' | 'suspected' | 'cleared' | 'removed';
@@ -127,3 +128,12 @@ export const MEMBER_NOTE_KINDS = {
   cleared: 'member-cleared',
   removed: 'member-removed',
 } as const satisfies Record<MemberChange, Note['kind']>;
+
+export function createAdoptionNote({ number, owners, target }: Epoch): Note {
+  return {
+    kind: 'epoch-adopted',
+    epoch: number,
+    owners: owners.map(({ id }) => id),
+    ...(target === undefined ? {} : { target: target.map(({ id }) => id) }),
+  };
+}

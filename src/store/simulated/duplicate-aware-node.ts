@@ -7,7 +7,7 @@ import type { GatedNode } from '../node/identity/gated-node.ts';
 import type { Message } from '../node/message.ts';
 import type { Note } from '../node/note.ts';
 import type { DuplicateArbiter, StoreProcess } from './duplicate-arbiter.ts';
-import { StoreEffects } from './store-effects.ts';
+import { type NotedEpochs, StoreEffects } from './store-effects.ts';
 import { StoreNode } from './store-node.ts';
 
 /**
@@ -58,13 +58,14 @@ export class DuplicateAwareEffects extends StoreEffects {
     readonly host: Host<StoreNode>;
     readonly world: World<StoreNode>;
     readonly requests: RequestQueue;
+    readonly notedEpochs: NotedEpochs;
     readonly arbiter: DuplicateArbiter;
     readonly self: StoreProcess;
     readonly random: RandomStream;
     /** Whether the peers have accepted another process for this node ID. */
     readonly isTaken: () => boolean;
   }) {
-    super(options.host, options.world.effects, options.requests);
+    super(options.host, options.world.effects, options.requests, options.notedEpochs);
     this.#arbiter = options.arbiter;
     this.#self = options.self;
     this.#host = options.host;

@@ -9,7 +9,11 @@ import type { HostEffects } from '../../sim/world/hosted-node.ts';
 import type { Effects } from '../node/effect.ts';
 import type { LogEntry } from '../node/log-entry.ts';
 import type { Message } from '../node/message.ts';
-import type { Note } from '../node/note.ts';
+import { createAdoptionNote, type Note } from '../node/note.ts';
+import type { Epoch } from '../node/ownership/epoch.ts';
+
+/** The number of the last epoch that the trace shows for each host. It outlasts the host's processes. */
+export type NotedEpochs = Map<Host, number>;
 
 /**
  * Carries out a store node's side effects in the simulator. Network, timer, disk and trace effects go to the
@@ -19,11 +23,13 @@ export class StoreEffects implements Effects {
   readonly #host: Host;
   readonly #effects: HostEffects;
   readonly #requests: RequestQueue;
+  readonly #notedEpochs: NotedEpochs;
 
-  constructor(host: Host, effects: HostEffects, requests: RequestQueue) {
+  constructor(host: Host, effects: HostEffects, requests: RequestQueue, notedEpochs: NotedEpochs) {
     this.#host = host;
     this.#effects = effects;
     this.#requests = requests;
+    this.#notedEpochs = notedEpochs;
   }
 
   send(to: NodeId, message: Message): void {
@@ -51,7 +57,14 @@ export class StoreEffects implements Effects {
   }
 
   note(note: Note): void {
+    if (note.kind === 'epoch-adopted') this.#notedEpochs.set(this.#host, note.epoch);
     this.#effects.note(note);
+  }
+
+  /** A process can end when an epoch is on its disk but not yet in the trace, from which checkers take the ring. */
+  noteRecoveredEpoch(epoch: Epoch): void {
+    // A founder knows epoch 1 before it is on its disk.
+    if (epoch.number > (this.#notedEpochs.get(this.#host) ?? 1)) this.note(createAdoptionNote(epoch));
   }
 
   reply(request: RequestId, result: OperationResult): void {

@@ -22,7 +22,7 @@ import type { Settings } from '../node/settings.ts';
 import { assignSeats } from './assign-seats.ts';
 import { DuplicateArbiter, type StoreProcess } from './duplicate-arbiter.ts';
 import { DuplicateAwareEffects, DuplicateAwareNode } from './duplicate-aware-node.ts';
-import { StoreEffects } from './store-effects.ts';
+import { type NotedEpochs, StoreEffects } from './store-effects.ts';
 import { StoreNode } from './store-node.ts';
 
 type StoreHost = Host<StoreNode>;
@@ -45,6 +45,7 @@ export class StoreHosting implements Hosting<StoreNode> {
   readonly #joiningHosts: ReadonlySet<number>;
   /** Only set if the scenario copies a disk, so that two processes can claim the same node ID. */
   readonly #arbiter: DuplicateArbiter | undefined;
+  readonly #notedEpochs: NotedEpochs = new Map();
 
   constructor(scenario: Scenario, world: World<StoreNode>, requests: RequestQueue) {
     this.#world = world;
@@ -84,7 +85,10 @@ export class StoreHosting implements Hosting<StoreNode> {
     const gatedNode = new GatedNode(options, now);
     if (this.#arbiter !== undefined)
       return this.#createDuplicateAwareNode(host, gatedNode, options, this.#arbiter);
-    return new StoreNode(gatedNode, new StoreEffects(host, this.#world.effects, this.requests));
+    return new StoreNode(
+      gatedNode,
+      new StoreEffects(host, this.#world.effects, this.requests, this.#notedEpochs),
+    );
   }
 
   /** Returns the owners of a cluster's initial ring: all of its hosts except those that join later. */
@@ -118,6 +122,7 @@ export class StoreHosting implements Hosting<StoreNode> {
       host,
       world,
       requests: this.requests,
+      notedEpochs: this.#notedEpochs,
       arbiter,
       self,
       // Decides when the process backs off, or yields, to a duplicate.

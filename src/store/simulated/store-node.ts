@@ -2,20 +2,20 @@ import type { NodeId, Tick } from '../../base/lib/numbers.ts';
 import type { ClientInput } from '../../base/model/client-input.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { HostedNode, HostInput, NodeView } from '../../sim/world/hosted-node.ts';
-import type { Effects } from '../node/effect.ts';
 import type { GatedNode } from '../node/identity/gated-node.ts';
 import type { Message } from '../node/message.ts';
 import type { Node } from '../node/node.ts';
 import type { Epoch } from '../node/ownership/epoch.ts';
 import type { RingChangeRequest } from '../node/ownership/ring-change-request.ts';
+import type { StoreEffects } from './store-effects.ts';
 
 /** Adapts a node of the built-in store (`store/node`) to the simulator, passing it each input and the effects. */
 export class StoreNode implements ServingNode {
   /** The store node behind a gate, which opens once the peers have confirmed the process's identity. */
   readonly #gatedNode: GatedNode;
-  readonly #effects: Effects;
+  readonly #effects: StoreEffects;
 
-  constructor(gatedNode: GatedNode, effects: Effects) {
+  constructor(gatedNode: GatedNode, effects: StoreEffects) {
     this.#gatedNode = gatedNode;
     this.#effects = effects;
   }
@@ -31,6 +31,7 @@ export class StoreNode implements ServingNode {
   }
 
   step(input: HostInput): void {
+    if (input.kind === 'started' && this.epoch !== undefined) this.#effects.noteRecoveredEpoch(this.epoch);
     this.#gatedNode.step(input, this.#effects);
   }
 

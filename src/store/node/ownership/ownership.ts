@@ -6,6 +6,7 @@ import type { Effects } from '../effect.ts';
 import type { Identity } from '../identity/identity.ts';
 import type { Seat } from '../membership/seat.ts';
 import type { Message } from '../message.ts';
+import { createAdoptionNote } from '../note.ts';
 import type { Ring } from '../ring/ring.ts';
 import type { Settings } from '../settings.ts';
 import { createTimerId } from '../timer.ts';
@@ -279,12 +280,7 @@ export class Ownership {
       if (wasJoinRolledBack) this.#joinNotBefore = now + settings.joinPatienceTicks;
       // An even newer epoch may have been appended in the meantime.
       if (this.#epochBeingAdopted === epoch) this.#epochBeingAdopted = undefined;
-      effects.note({
-        kind: 'epoch-adopted',
-        epoch: epoch.number,
-        owners: epoch.owners.map((owner) => owner.id),
-        ...(epoch.target === undefined ? {} : { target: epoch.target.map((owner) => owner.id) }),
-      });
+      effects.note(createAdoptionNote(epoch));
       onEpochAdopted(mustDiscardData);
     });
   }
