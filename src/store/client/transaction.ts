@@ -35,8 +35,11 @@ export interface TransactOptions {
 
 const DEFAULT_TIMEOUT_MS = 30_000;
 /** The pause after the first conflict is up to this many times as long as the attempt. */
-const FIRST_PAUSE_FACTOR = 8;
-const MAX_PAUSE_MS = 1_000;
+const FIRST_PAUSE_FACTOR = 16;
+/** Each further conflict divides the pause by this, until it is `LAST_PAUSE_FACTOR` times as long as the attempt. */
+const PAUSE_DIVISOR = 4;
+const LAST_PAUSE_FACTOR = 0.5;
+const MAX_PAUSE_MS = 2_000;
 
 /**
  * Returns the pause after a conflict. It grows with the length of the attempt, and so with the load. It shrinks with
@@ -46,7 +49,10 @@ const MAX_PAUSE_MS = 1_000;
  * @param random from 0 to 1
  */
 export function getConflictPauseMs(attempt: number, attemptMs: number, random = Math.random()): number {
-  const longestMs = Math.min(MAX_PAUSE_MS, attemptMs * Math.max(1, FIRST_PAUSE_FACTOR / 2 ** attempt));
+  // Limited before it is divided, or slow attempts would all pause alike, however old their transactions are.
+  const firstMs = Math.min(MAX_PAUSE_MS, attemptMs * FIRST_PAUSE_FACTOR);
+  const lastMs = Math.min(MAX_PAUSE_MS, attemptMs * LAST_PAUSE_FACTOR);
+  const longestMs = Math.max(lastMs, firstMs / PAUSE_DIVISOR ** attempt);
   return (longestMs * (1 + random)) / 2;
 }
 
@@ -82,7 +88,8 @@ export async function transact<Result>(
     if (ended.status === 'fulfilled' && (answer === undefined || answer.status === 200)) return ended.value;
     if (check?.lock !== undefined) throw new LockLostError(check.lock, 'the transaction did not commit');
     if (answer !== undefined && (!isConflict || performance.now() > deadline)) throw toAtomicError(answer);
-    await sleep(getConflictPauseMs(attempt, performance.now() - startedAt));
+    const now = performance.now();
+    await sleep(Math.max(0, Math.min(getConflictPauseMs(attempt, now - startedAt), deadline - now)));
   }
 }
 

@@ -31,9 +31,12 @@ class Cluster {
   /** The next one last. */
   readonly #events: { readonly at: number; readonly run: () => void }[] = [];
   readonly #coordinators: readonly AtomicCoordinator[];
+  readonly #slowdown: number;
   #busyUntil = 0;
 
-  constructor(seed: number) {
+  /** @param slowdown multiplies all `COSTS` */
+  constructor(seed: number, slowdown = 1) {
+    this.#slowdown = slowdown;
     this.dice = new Dice(openStream(seed, 'test'), 0, 0);
     const settings = { ...PROTECTED, operationTimeoutTicks: TIMEOUT };
     this.#coordinators = ['p0', 'p1', 'p2'].map(
@@ -87,8 +90,9 @@ class Cluster {
 
   #work(kind: keyof typeof COSTS, onDone: () => void): void {
     this.counts[kind] += 1;
-    this.#busyUntil = Math.max(this.#busyUntil, this.now) + COSTS[kind].cpu;
-    this.after(this.#busyUntil - this.now + COSTS[kind].wait * (0.5 + this.drawShare()), onDone);
+    this.#busyUntil = Math.max(this.#busyUntil, this.now) + COSTS[kind].cpu * this.#slowdown;
+    const wait = COSTS[kind].wait * this.#slowdown * (0.5 + this.drawShare());
+    this.after(this.#busyUntil - this.now + wait, onDone);
   }
 
   #apply(operation: Operation): OperationResult {
@@ -104,8 +108,8 @@ class Cluster {
 const write = (...accounts: number[]) => accounts.map((account) => ({ key: `a${account}`, value: '1' }));
 
 /** Lets clients write pairs of accounts, with or without reading and checking them first. */
-function contend(seed: number, mode: 'checked' | 'blind') {
-  const cluster = new Cluster(seed);
+function contend(seed: number, mode: 'checked' | 'blind', slowdown = 1) {
+  const cluster = new Cluster(seed, slowdown);
   const commits = Array.from({ length: CLIENTS }, () => 0);
   const kinds = new Set<string>();
   const begin = (client: number): void => {
@@ -145,6 +149,17 @@ test('twenty clients that transfer between ten accounts all commit, and waste li
     t.true(fewest > 0 && reads < 30 && swaps < 10, `seed ${seed}: ${fewest}, ${reads}, ${swaps}`);
     t.deepEqual(kinds, ['committed', 'conflict']);
   }
+});
+
+test('on a busy machine, with time for four transfers each, a client without any is rare', (t) => {
+  const seeds = Array.from({ length: 24 }, (_, index) => index + 1);
+  const starvedSeeds = seeds.filter((seed) => contend(seed, 'checked', 1.6).fewest === 0);
+  t.true(starvedSeeds.length <= 4, `seeds ${starvedSeeds}`);
+});
+
+test('the pause shrinks with the second conflict, however slow the attempts are', (t) => {
+  for (const attemptMs of [1, 30, 300, 1_000])
+    t.true(getConflictPauseMs(1, attemptMs, 1) < getConflictPauseMs(0, attemptMs, 0), `${attemptMs} ms`);
 });
 
 test('twenty clients that overwrite pairs of ten keys all commit, and none runs out of time', (t) => {
