@@ -27,7 +27,7 @@ const HELP = `make bench-live BENCH='…': a cluster of three beside what else i
 --connections 50,200   of the closed loops
 --rounds 3 --seconds 2 how often each is measured in turn with the bare server, and how long
 --soak 1h              s, m or h
---keys 1000000        how many the cluster holds while its ring changes; 5000 or more
+--keys 100000,1000000  how many the cluster holds while its ring changes; each 5000 or more
 --for 2h               how long the year lasts: s, m or h
 --node-flags=…         of our nodes, such as --cpu-prof; they are then measured by rates only
 `;
@@ -38,7 +38,7 @@ const { values: options } = parseArgs({
     rounds: { type: 'string', default: '3' },
     only: { type: 'string', default: Object.keys(CONTESTANTS).join() },
     parts: { type: 'string', default: 'rates,times,txn,kill,open,soak,ring,disk' },
-    keys: { type: 'string', default: '1000000' },
+    keys: { type: 'string', default: '100000,1000000' },
     soak: { type: 'string', default: '30s' },
     for: { type: 'string', default: '10m' },
     'node-flags': { type: 'string', default: '' },
@@ -48,6 +48,7 @@ const { values: options } = parseArgs({
 
 const nodeFlags = options['node-flags'].split(' ').filter((flag) => flag !== '');
 const parts = options.parts.split(',');
+const keyCounts = options.keys.split(',').map(Number);
 const measuredMs = 1_000 * Number(options.seconds);
 const ratePlan = {
   connections: options.connections.split(',').map(Number),
@@ -64,6 +65,7 @@ const soaks: Soak[] = [];
 const ringChanges: RingChange[] = [];
 const diskUses: DiskUse[] = [];
 const releasedRates: Rate[] = [];
+const releasedRingChanges: RingChange[] = [];
 
 if (options.help) print(HELP);
 else if (parts.includes('year'))
@@ -96,8 +98,9 @@ async function measureAll(): Promise<void> {
     );
   if (parts.includes('ring') && names.includes('log')) {
     print(`\n${table.HEADERS.ringChanges}`);
-    for await (const change of measureRingChanges(BUNDLE, Number(options.keys), load))
-      addRow(ringChanges, change, table.ringChangeLine);
+    for (const keyCount of keyCounts)
+      for await (const change of measureRingChanges(BUNDLE, keyCount, load))
+        addRow(ringChanges, change, table.ringChangeLine);
   }
   if (parts.includes('disk') && names.includes('log'))
     await printTable(table.HEADERS.diskUses, ['log'], async (contestant) => {
@@ -109,7 +112,11 @@ async function measureAll(): Promise<void> {
       for await (const rate of compareRates(storage, load, ratePlan))
         addRow(releasedRates, rate, table.rateLine);
   }
-  const releasedRingChanges = parts.includes('released-ring') ? await printRingComparison() : [];
+  if (parts.includes('released-ring')) {
+    print(`\n${table.HEADERS.ringChanges}`);
+    for await (const change of compareRingChanges(Math.min(...keyCounts), load))
+      addRow(releasedRingChanges, change, table.ringChangeLine);
+  }
   report({
     rates,
     times,
@@ -122,11 +129,6 @@ async function measureAll(): Promise<void> {
     releasedRates,
     releasedRingChanges,
   });
-}
-
-function printRingComparison(): Promise<Results['releasedRingChanges']> {
-  print(`\n${table.HEADERS.ringChanges}`);
-  return compareRingChanges(Number(options.keys), load, (change) => print(table.ringChangeLine(change)));
 }
 
 /** Prints a table: starts, measures and stops one contestant after the other. */

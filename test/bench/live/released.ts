@@ -1,5 +1,4 @@
 /** Measures this build beside the last release. */
-import { must } from '../../../src/base/lib/assert.ts';
 import { buildReleased, RELEASED_VERSION } from '../../store/server/build-released.ts';
 import type { Contestant } from './contestant.ts';
 import { BUNDLE, openOrrery } from './contestants.ts';
@@ -9,11 +8,6 @@ import { measureRingChanges, type RingChange } from './ring-change.ts';
 
 /** The release is not able to change its ring with many more. */
 const MAX_KEYS = 100_000;
-
-export interface ComparedRingChange {
-  readonly ours: RingChange;
-  readonly released: RingChange;
-}
 
 /** Yields rates at level `quorum` for which the release takes the place of the bare server. */
 export async function* compareRates(
@@ -32,23 +26,10 @@ export async function* compareRates(
   await Promise.all([released.close(), ours.close()]);
 }
 
-/** @param onChange gets each change as soon as it has ended */
-export async function compareRingChanges(
-  keyCount: number,
-  load: LoadProcess,
-  onChange: (change: RingChange) => void,
-): Promise<readonly ComparedRingChange[]> {
-  const measure = async (program: string, suffix: string) => {
-    const changes: RingChange[] = [];
-    for await (const change of measureRingChanges(program, Math.min(keyCount, MAX_KEYS), load)) {
-      changes.push(change);
-      onChange({ ...change, name: change.name + suffix });
-    }
-    return changes;
-  };
-  const [ours, released] = [
-    await measure(BUNDLE, ''),
-    await measure(buildReleased(), `, ${RELEASED_VERSION}`),
-  ];
-  return ours.map((change, index) => ({ ours: change, released: must(released[index], 'change') }));
+/** Yields the changes of this build, and then those of the release. */
+export async function* compareRingChanges(keyCount: number, load: LoadProcess): AsyncGenerator<RingChange> {
+  const comparedCount = Math.min(keyCount, MAX_KEYS);
+  yield* measureRingChanges(BUNDLE, comparedCount, load);
+  for await (const change of measureRingChanges(buildReleased(), comparedCount, load))
+    yield { ...change, name: `${change.name}, ${RELEASED_VERSION}` };
 }

@@ -16,6 +16,8 @@ import type { LoadProcess } from './load-process.ts';
 /** What a change of the ring costs a cluster that holds many keys and serves a steady load. */
 export interface RingChange {
   readonly name: string;
+  readonly kind: 'join' | 'removal';
+  readonly keyCount: number;
   /** Until the ring has its new owners, and each key has exactly three replicas. */
   readonly seconds: number;
   /** Processor time of all nodes in those seconds, including that for the load. */
@@ -49,7 +51,7 @@ export async function* measureRingChanges(
     const restMs = 3_000 + keyCount * AFTERMATH_MS_PER_KEY;
     await runLoad(load, cluster.ports, sleep(restMs));
     const restBytes = median(cluster.residentBytes());
-    for (const [name, ownerCount, begin] of [
+    for (const [kind, ownerCount, begin] of [
       ['join', REPLICAS + 1, () => cluster.start()],
       ['removal', REPLICAS, () => cluster.removeLast()],
     ] as const) {
@@ -66,7 +68,9 @@ export async function* measureRingChanges(
       );
       clearInterval(sampler);
       yield {
-        name: `${name}, ${keyCount} keys`,
+        name: `${kind}, ${keyCount} keys`,
+        kind,
+        keyCount,
         ...(await change),
         longestTurnMs: cluster.findLongestTurnMs(startedAt),
         memoryOfRest: mostBytes / restBytes,

@@ -3,7 +3,6 @@ import type { DiskUse } from './disk-use.ts';
 import type { Kill } from './kill.ts';
 import type { OpenLoop } from './overload.ts';
 import type { Rate } from './rates.ts';
-import type { ComparedRingChange } from './released.ts';
 import type { RingChange } from './ring-change.ts';
 import type { SingleTime } from './single-times.ts';
 import type { Soak } from './soak.ts';
@@ -21,7 +20,8 @@ export interface Results {
   readonly diskUses: readonly DiskUse[];
   /** `…OfBare` is the ratio to the last release. */
   readonly releasedRates: readonly Rate[];
-  readonly releasedRingChanges: readonly ComparedRingChange[];
+  /** Of this build and of the last release. They have no target. */
+  readonly releasedRingChanges: readonly RingChange[];
 }
 
 /** A measured figure, and the bounds that it should keep. */
@@ -64,7 +64,7 @@ export function listTargets(results: Results): readonly Target[] {
       value: growth,
       max: 0.1,
     })),
-    ...results.ringChanges.flatMap(listRingChangeTargets),
+    ...results.ringChanges.flatMap((change) => listRingChangeTargets(change, results.ringChanges)),
     ...results.diskUses.map(({ name, liveMegabytes, usedMegabytes }) => ({
       what: `${name}: MB on disk`,
       value: usedMegabytes,
@@ -73,15 +73,16 @@ export function listTargets(results: Results): readonly Target[] {
     ...results.releasedRates.flatMap((row) =>
       compareWithBare(`${row.name}: ${row.verb} at ${row.connections}, of ${RELEASED_VERSION}`, row, 0.95),
     ),
-    ...results.releasedRingChanges.map(({ ours, released }) => ({
-      what: `${ours.name}: cpu, of ${RELEASED_VERSION}`,
-      value: ours.cpuSeconds / released.cpuSeconds,
-      max: 0.2,
-    })),
   ];
 }
 
-function listRingChangeTargets({ name, ...row }: RingChange): readonly Target[] {
+/** A change that was also measured with ten times the keys only shows whether the cost grows with their number. */
+function listRingChangeTargets({ name, ...row }: RingChange, all: readonly RingChange[]): readonly Target[] {
+  const tenfold = all.find(({ kind, keyCount }) => kind === row.kind && keyCount === 10 * row.keyCount);
+  if (tenfold !== undefined)
+    return [
+      { what: `${name}: cpu, of ten times the keys`, value: row.cpuSeconds / tenfold.cpuSeconds, max: 0.2 },
+    ];
   return [
     { what: `${name}: seconds`, value: row.seconds, max: 300 },
     { what: `${name}: longest turn, ms of cpu`, value: row.longestTurnMs, max: 250 },
