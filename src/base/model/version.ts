@@ -39,8 +39,11 @@ export function listVersions(
   keys: readonly Key[],
   getVersion: (key: Key) => Version | undefined,
 ): readonly KeyVersion[] {
-  return keys.flatMap((key) => {
+  // Not `flatMap`, which is several times slower. A ring change lists millions of keys.
+  const entries: KeyVersion[] = [];
+  for (const key of keys) {
     const version = getVersion(key);
-    return version === undefined ? [] : [{ key, version }];
-  });
+    if (version !== undefined) entries.push({ key, version });
+  }
+  return entries;
 }

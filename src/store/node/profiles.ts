@@ -107,9 +107,9 @@ export const LAN: Settings = {
   joinPatienceTicks: ticks(20_000),
   // One, so that a single node can serve.
   expectedOwners: 1,
-  // This many records make an offer of a few tens of KB, and at most about 4 MB of values. A step that handles
-  // them takes milliseconds.
-  offersAtOnce: 1_024,
+  // This many records make an offer of a few tens of KB, and at most about 2 MB of values. A step that handles
+  // them takes milliseconds. With more, offers outlive young collections, and full ones become frequent.
+  offersAtOnce: 512,
   // An even number tolerates no more failures than the odd one below it.
   replicas: 3,
   // ⌊replicas / 2⌋ + 1, so that R + W > N and any two quorums overlap.

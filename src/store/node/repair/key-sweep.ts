@@ -2,6 +2,7 @@ import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import type { ReplicaPlacement } from '../ring/joint-ring.ts';
 import type { Settings } from '../settings.ts';
+import type { OfferPlan } from './plan-offers.ts';
 
 /** Looking at a key costs less than offering it, so a step looks at this many keys for each offer it may make. */
 const KEYS_PER_OFFER = 4;
@@ -22,6 +23,11 @@ export class KeySweep {
   readonly startedAt: Tick;
   /** When the cursor last moved forward. */
   movedAt: Tick;
+  /** The plans for the last record of each arc of `ring`. They hold for all with the same earlier replicas. */
+  readonly plansByArc = new Map<
+    number,
+    { readonly earlierReplicas: readonly NodeId[]; readonly plans: readonly OfferPlan[] }
+  >();
   /** The last ring whose sweep was completed, and the rings since whose sweeps were not. */
   readonly #earlierRings: readonly ReplicaPlacement[];
   /** The next key is the first at or after this text. Undefined at the end. */
@@ -52,9 +58,12 @@ export class KeySweep {
 
   /** Returns the nodes that were replicas of the key in all earlier rings, and so should have it. */
   getEarlierReplicas(key: Key, replicaCount: number): readonly NodeId[] {
-    return this.#earlierRings
-      .map((ring) => ring.preferenceList(key, replicaCount))
-      .reduce((common, replicas) => common.filter((replica) => replicas.includes(replica)));
+    let common: readonly NodeId[] | undefined;
+    for (const ring of this.#earlierRings) {
+      const replicas = ring.preferenceList(key, replicaCount);
+      common = common?.filter((replica) => replicas.includes(replica)) ?? replicas;
+    }
+    return common ?? [];
   }
 
   /** Whether the key has been offered to each of these replicas, if it needs it. */

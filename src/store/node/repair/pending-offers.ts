@@ -23,6 +23,7 @@ export function getRetryFactor(openWeight: number, windowSize: number): number {
 }
 
 interface Offer {
+  readonly key: Key;
   dueAt: number;
   readonly weight: number;
   /** The version that the key had when the offer was last asked for; undefined if it had only a promise. */
@@ -75,7 +76,7 @@ export class PendingOffers {
       return;
     }
     const weight = weighOffer(record);
-    window.offers.set(key, { dueAt, weight, neededVersion: record?.version, outdatedCount: 0 });
+    window.offers.set(key, { key, dueAt, weight, neededVersion: record?.version, outdatedCount: 0 });
     window.weight += weight;
     this.#size += 1;
     this.#newOffers.push([replica, key]);
@@ -151,23 +152,27 @@ export class PendingOffers {
   }
 
   #takeDueOf({ offers, weight }: Window, now: Tick, retryAfter: number): Key[] {
-    const batch: [Key, Offer][] = [];
+    const batch: Offer[] = [];
     let batchWeight = 0;
-    for (const [key, offer] of offers.entries()) {
-      if (batchWeight >= this.#windowSize) break;
-      if (offer.dueAt > now) continue;
-      batch.push([key, offer]);
-      batchWeight += offer.weight;
+    let isBatchLast = true;
+    for (const offer of offers.values()) {
+      const isFull = batchWeight >= this.#windowSize;
+      if (!isFull && offer.dueAt <= now) {
+        batch.push(offer);
+        batchWeight += offer.weight;
+      } else if (batch.length > 0) isBatchLast = false;
+      if (isFull) break;
     }
     // One large value can weigh several windows.
     const delay =
       retryAfter * getRetryFactor(weight, this.#windowSize) * Math.ceil(batchWeight / this.#windowSize);
-    for (const [key, offer] of batch) {
+    for (const offer of batch) {
       offer.dueAt = now + delay;
-      // Reinsert the key to move it to the end of the map's iteration order.
-      offers.delete(key);
-      offers.set(key, offer);
+      // Move the batch to the end of the map's iteration order, where new offers are already.
+      if (isBatchLast) continue;
+      offers.delete(offer.key);
+      offers.set(offer.key, offer);
     }
-    return batch.map(([key]) => key);
+    return batch.map(({ key }) => key);
   }
 }

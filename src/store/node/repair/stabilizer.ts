@@ -209,7 +209,7 @@ export class Stabilizer {
   /** Adds the offers of one key. Returns false, and adds none, if the sweep must wait for room in a window. */
   #planKey(sweep: KeySweep, key: Key): boolean {
     const record = this.#store.getNewest(key);
-    const plans = this.#listPlans(sweep, key, record);
+    const plans = record === undefined ? this.#listPromisePlans(key) : this.#listRecordPlans(sweep, key);
     const fullTargets: NodeId[] = [];
     for (const { targets } of plans)
       for (const target of targets) if (!this.#offers.hasRoom(target)) fullTargets.push(target);
@@ -224,20 +224,25 @@ export class Stabilizer {
     return true;
   }
 
-  /** Returns the offers that a key needs because the ring has changed, and because a change is pending. */
-  #listPlans(sweep: KeySweep, key: Key, record: StoredRecord | undefined): readonly OfferPlan[] {
-    const plans: OfferPlan[] = [];
-    const hasRecord = record !== undefined;
-    if (hasRecord) {
-      const earlierReplicas = sweep.getEarlierReplicas(key, this.#settings.replicas);
-      plans.push(planOffersAfterChange(this.#self, earlierReplicas, this.#view.getReplicas(key)));
-    }
+  /** Returns the offers that a record needs because the ring has changed, and because a change is pending. */
+  #listRecordPlans(sweep: KeySweep, key: Key): readonly OfferPlan[] {
+    const earlierReplicas = sweep.getEarlierReplicas(key, this.#settings.replicas);
+    const arc = sweep.ring.findArc(key);
+    const cached = sweep.plansByArc.get(arc);
+    if (cached?.earlierReplicas === earlierReplicas) return cached.plans;
+    const plans = [planOffersAfterChange(this.#self, earlierReplicas, this.#view.getReplicas(key))];
     const [currentSet, nextSet] = this.#view.getReplicaSets(key);
-    if (currentSet === undefined || nextSet === undefined) return plans;
-    // Only current replicas hand over a promise without a record. Other nodes may have a stale one.
-    if (hasRecord || currentSet.replicas.includes(this.#self))
+    if (currentSet !== undefined && nextSet !== undefined)
       plans.push(planOffersBeforeChange(this.#self, currentSet.replicas, nextSet.replicas));
+    sweep.plansByArc.set(arc, { earlierReplicas, plans });
     return plans;
+  }
+
+  /** Only current replicas hand over a promise without a record. Other nodes may have a stale one. */
+  #listPromisePlans(key: Key): readonly OfferPlan[] {
+    const [currentSet, nextSet] = this.#view.getReplicaSets(key);
+    if (nextSet === undefined || currentSet?.replicas.includes(this.#self) !== true) return [];
+    return [planOffersBeforeChange(this.#self, currentSet.replicas, nextSet.replicas)];
   }
 
   /** Replicas may be left out if they are down, and a quorum of the key's next replicas remains. */

@@ -1,5 +1,6 @@
 import test from 'ava';
 import { key, nodeId } from '../../../../src/base/model/ids.ts';
+import type { Tick } from '../../../../src/base/model/time.ts';
 import { PendingOffers } from '../../../../src/store/node/repair/pending-offers.ts';
 
 test('only new offers are checked while nothing has changed for the others', (t) => {
@@ -18,4 +19,19 @@ test('only new offers are checked while nothing has changed for the others', (t)
   t.is(offers.size, 1_000);
   offers.filterNew(isNeeded);
   t.deepEqual(checked, []);
+});
+
+test('offers that were sent go behind those that have waited longer', (t) => {
+  const offers = new PendingOffers(2);
+  const add = (name: string, dueAt: number) => offers.add(nodeId(2), key(name), dueAt, undefined);
+  const take = (now: number) => offers.takeDue(now as Tick, 1).flatMap(([, keys]) => keys);
+  add('a', 0);
+  add('b', 50);
+  t.deepEqual(take(0), ['a']);
+  add('c', 0);
+  t.deepEqual([100, 200, 300].map(take), [
+    ['a', 'b'],
+    ['b', 'c'],
+    ['a', 'c'],
+  ]);
 });
