@@ -42,9 +42,12 @@ export class CacheRouter {
     // The directory must see every change of a record, and be able to delay replies about a leased key.
     log.interceptAcknowledgement = (acknowledgement) => this.directory.delayIfRevoking(acknowledgement);
     store.onAppended = (record) => this.directory.onRecordAppended(record, now(), effects);
-    store.addListener((_key, _previousRecord, record) => {
-      if (record !== undefined) this.directory.onRecordDurable(record, now(), effects);
-    });
+    store.addListener(
+      (_key, _previousRecord, record) => {
+        if (record !== undefined) this.directory.onRecordDurable(record, now(), effects);
+      },
+      /* onCleared */ () => {},
+    );
     this.#view = view;
     this.#store = store;
   }

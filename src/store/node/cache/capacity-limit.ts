@@ -14,23 +14,31 @@ import type { Settings } from '../settings.ts';
 export class CapacityLimit {
   readonly #store: RecordStore;
   /** The keys of all values, in LRU order. */
-  readonly #lru: Lru<Key, true>;
+  #lru: Lru<Key, true>;
   /** The keys over the limit, which the next call to `evict` drops. */
   readonly #keysToEvict = new Set<Key>();
 
   constructor(settings: Settings, store: RecordStore) {
     const { capacityEntries, capacityBytes } = settings;
     const toLimit = (setting: number) => (setting === 0 ? Number.POSITIVE_INFINITY : setting);
-    this.#lru = new Lru({ entries: toLimit(capacityEntries), bytes: toLimit(capacityBytes) });
+    const createLru = () =>
+      new Lru<Key, true>({ entries: toLimit(capacityEntries), bytes: toLimit(capacityBytes) });
+    this.#lru = createLru();
     this.#store = store;
     const recoveredRecords = [...store.durableRecords()].sort((a, b) => compareText(a.key, b.key));
     for (const record of recoveredRecords) this.#add(record);
-    store.addListener((key, _, record) => {
-      if (record === undefined || record.value === null) {
-        this.#lru.delete(key);
-        this.#keysToEvict.delete(key);
-      } else this.#add(record);
-    });
+    store.addListener(
+      (key, _, record) => {
+        if (record === undefined || record.value === null) {
+          this.#lru.delete(key);
+          this.#keysToEvict.delete(key);
+        } else this.#add(record);
+      },
+      () => {
+        this.#lru = createLru();
+        this.#keysToEvict.clear();
+      },
+    );
   }
 
   /** Marks a key as recently used. */

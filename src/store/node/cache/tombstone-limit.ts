@@ -53,7 +53,13 @@ export class TombstoneLimit implements PurgeGuard {
     this.#view = view;
     this.#store = store;
     for (const key of store.keys()) this.#onRecordChanged(key, store.getDurable(key));
-    store.addListener((key, _before, after) => this.#onRecordChanged(key, after));
+    store.addListener(
+      (key, _before, after) => this.#onRecordChanged(key, after),
+      () => {
+        this.#tombstones.clear();
+        this.#bytes = 0;
+      },
+    );
   }
 
   getFloor({ key, version }: KeyVersion): Version | undefined {

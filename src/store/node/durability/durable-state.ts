@@ -63,14 +63,14 @@ export class DurableState {
   #contentBytes = 0;
   readonly #listeners: {
     readonly onChanged: RecordListener;
-    readonly onCleared: (() => void) | undefined;
+    readonly onCleared: () => void;
   }[] = [];
 
   /**
    * @param onChanged called after each change of a record
-   * @param onCleared called when all records are discarded, instead of `onChanged` for each of them
+   * @param onCleared called when all records are discarded, since `onChanged` for each would block the node
    */
-  addListener(onChanged: RecordListener, onCleared?: () => void): void {
+  addListener(onChanged: RecordListener, onCleared: () => void): void {
     this.#listeners.push({ onChanged, onCleared });
   }
 
@@ -180,12 +180,8 @@ export class DurableState {
     this.promises.clear();
     this.hints = new HintStore();
     this.#contentBytes = 0;
-    const records = this.records.values();
     this.records.clear();
-    for (const { onChanged, onCleared } of this.#listeners) {
-      if (onCleared !== undefined) onCleared();
-      else for (const record of records) onChanged(record.key, record, undefined);
-    }
+    for (const { onCleared } of this.#listeners) onCleared();
   }
 
   /**

@@ -1,5 +1,4 @@
 import type { Key, NodeId } from '../../../base/model/ids.ts';
-import type { StoredRecord } from '../../../base/model/record.ts';
 import { type Tick, ticks } from '../../../base/model/time.ts';
 import { compareVersion, type KeyVersion, type Version } from '../../../base/model/version.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
@@ -94,18 +93,12 @@ export class AntiEntropy {
     this.#fullMembership = new FullMembership(view, log, settings.agreedRing);
     this.#purgeFloors = new PurgeFloors(self, settings, this.#fullMembership, log.state);
     this.#tombstonePurge = new TombstonePurge(settings, store, this.#purgeFloors);
-    for (const key of store.keys()) this.#onRecordChanged(key, store.getDurable(key));
-    store.addListener((key, _, after) => this.#onRecordChanged(key, after));
   }
 
   start(effects: Effects): void {
     this.#fullMembership.add(this.#self, effects);
     this.#fullMembership.rememberRingIfComplete();
     this.#scheduleTimer(effects);
-  }
-
-  #onRecordChanged(key: Key, after: StoredRecord | undefined): void {
-    this.#tombstonePurge.onRecordChanged(key, after);
   }
 
   /** Lets the replica refuse records that would resurrect a purged key. */

@@ -49,10 +49,13 @@ export class Expiry {
     this.#stabilizer = stabilizer;
     this.#repropose = repropose;
     for (const key of store.keys()) this.#track(store.getDurable(key));
-    store.addListener((_key, before, after) => {
-      this.#untrack(before);
-      this.#track(after);
-    });
+    store.addListener(
+      (_key, before, after) => {
+        this.#untrack(before);
+        this.#track(after);
+      },
+      () => this.#keysByInterval.clear(),
+    );
   }
 
   /** Called at startup and after records have become durable. The timer runs only while a value can expire. */

@@ -34,10 +34,18 @@ export class TombstonePurge {
     this.#settings = settings;
     this.#store = store;
     this.#floors = floors;
+    for (const key of store.keys()) this.#onRecordChanged(key, store.getDurable(key));
+    store.addListener(
+      (key, _, after) => this.#onRecordChanged(key, after),
+      () => {
+        this.#seenAt.clear();
+        this.#newTombstones.clear();
+      },
+    );
   }
 
   /** Tracks the tombstones among the durable records. Any change of a key restarts its wait. */
-  onRecordChanged(key: Key, record: StoredRecord | undefined): void {
+  #onRecordChanged(key: Key, record: StoredRecord | undefined): void {
     // The size checks skip a hash lookup per write in the common case of no tombstones.
     if (this.#seenAt.size > 0) this.#seenAt.delete(key);
     if (record?.value === null) this.#newTombstones.add(key);

@@ -70,7 +70,7 @@ export class RecordStore implements StorageSize {
   }
 
   /** Registers a listener that is called after each change to a durable record. See `DurableState.addListener`. */
-  addListener(listener: RecordListener, onCleared?: () => void): void {
+  addListener(listener: RecordListener, onCleared: () => void): void {
     this.log.state.addListener(listener, onCleared);
   }
 

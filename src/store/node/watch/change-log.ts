@@ -44,6 +44,12 @@ export class ChangeLog {
     this.#latestNumberByKey.delete(key);
   }
 
+  /** Forgets all keys. The numbers go on rising. */
+  clear(): void {
+    this.#latestNumberByKey.clear();
+    this.#changes = [];
+  }
+
   /**
    * Returns up to `limit` selected keys that changed after change number `after`, and the change number up to
    * which the result is complete.

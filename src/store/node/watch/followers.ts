@@ -93,10 +93,13 @@ export class Followers {
   get #changeLog(): ChangeLog {
     if (this.#cachedChangeLog !== undefined) return this.#cachedChangeLog;
     const changeLog = new ChangeLog(this.#store.keys());
-    this.#store.addListener((key, _previousRecord, newRecord) => {
-      if (newRecord === undefined) changeLog.remove(key);
-      else changeLog.add(key);
-    });
+    this.#store.addListener(
+      (key, _previousRecord, newRecord) => {
+        if (newRecord === undefined) changeLog.remove(key);
+        else changeLog.add(key);
+      },
+      () => changeLog.clear(),
+    );
     this.#cachedChangeLog = changeLog;
     return changeLog;
   }

@@ -2,6 +2,7 @@
 import test from 'ava';
 import { SortedTexts } from '../../../../src/base/lib/sorted-texts.ts';
 import { simulate } from '../../../../src/runner/run/simulate.ts';
+import { DurableState } from '../../../../src/store/node/durability/durable-state.ts';
 import { Node } from '../../../../src/store/node/node.ts';
 import { RecordStore } from '../../../../src/store/node/replication/record-store.ts';
 import { RingView } from '../../../../src/store/node/ring/ring-view.ts';
@@ -40,6 +41,14 @@ const endStep = () => {
 observe(RecordStore.prototype, 'getDurable', countLookup);
 observe(RingView.prototype, 'getReplicas', countLookup);
 observe(SortedTexts.prototype, 'delete', countLookup);
+const { addListener } = DurableState.prototype;
+DurableState.prototype.addListener = function (onChanged, onCleared) {
+  const countChange: typeof onChanged = (key, before, after) => {
+    if (after === undefined) countLookup();
+    onChanged(key, before, after);
+  };
+  addListener.call(this, countChange, onCleared);
+};
 for (const name of ['step', 'receive']) observe(Node.prototype, name, beginStep, endStep);
 
 const CHANGES: Readonly<Record<string, { readonly owners: number; readonly drafts: readonly Draft[] }>> = {
