@@ -52,7 +52,7 @@ function listValues(tables: Data, rightData: readonly Data[]): readonly Differen
   const found = listFacts(tables);
   const right = rightData.map(listFacts);
   const format = (label: string, fact: Fact | undefined): string =>
-    fact?.values.toSorted().join(', ') ?? (isRowCount(label) ? '0' : 'none');
+    fact?.values.toSorted().join(', ') ?? (isRowCount(label) ? '0' : '(no row)');
   const all = [...new Map([...right.flatMap((facts) => [...facts]), ...found])].map(([label, { table }]) => ({
     table,
     label,

@@ -13,6 +13,7 @@ import type { RareEvent } from '../../sim/trace/event.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { SOMETIMES_PREFIX } from '../../systems/sandbox/globals/define-assertions.ts';
 import { ENDLESS_FAULT } from '../../systems/services/monitor/hang-judge.ts';
+import { findErrorLine } from '../run/error-line.ts';
 import { withoutIdleRows } from '../run/idle-rows.ts';
 import { fingerprint, type JudgedRow, judge } from '../run/judge.ts';
 import { simulate } from '../run/simulate.ts';
@@ -51,8 +52,6 @@ export interface TrialResult {
 /** How many points after a fault count as the recovery from it. */
 const RECOVERY_POINTS = 40;
 const MAX_FEATURE_LENGTH = 60;
-/** The line of a program's output that says why it ended. */
-const ERROR_LINE = /^.*(?:Error|Exception|panic|FATAL)\b.*$/m;
 
 /** An uncaught error of these kinds comes up at every line that uses the network, and has one cause. */
 const CONNECTION_ERROR =
@@ -163,7 +162,7 @@ function listDoubts({ faults }: Trial, { points }: Survey, rows: readonly Judged
 function describeError(message: string): TrialFailure {
   const [firstLine = '', ...rest] = message.split('\n');
   // The first line on a command only has its exit status.
-  const cause = firstLine.includes(': it ended: ') ? ERROR_LINE.exec(rest.join('\n'))?.[0].trim() : undefined;
+  const cause = firstLine.includes(': it ended: ') ? findErrorLine(rest.join('\n')) : undefined;
   const text = cause === undefined ? firstLine : `${firstLine}: ${cause}`;
   const [, service = ''] = /^(.*?)-?\d+ at \d+ ms: /.exec(text) ?? [];
   const key = CONNECTION_ERROR.test(text)

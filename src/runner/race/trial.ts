@@ -2,11 +2,14 @@ import type { Table } from '../../base/model/stored-data.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../../sim/scenario/services.ts';
 import type { Exchange } from '../../sim/traffic/exchange.ts';
+import { cut, toLine } from '../../sim/traffic/values.ts';
+import { findErrorLine } from '../run/error-line.ts';
 import { hasChangedData, indexTransactionEnds, isAcceptedChange, LOCKING_READ } from '../traffic/effects.ts';
 import { type FlowRequest, isFlowRequest, requireFlowPassed, UntestableError } from './flow.ts';
 import { readStores, type Store } from './read-stores.ts';
 import { type LiveExchange, Session } from './session.ts';
 
+const MAX_ERROR_LENGTH = 160;
 /** A request without a response after this long never gets one. */
 const RESPONSE_TIMEOUT_MS = 60_000;
 /** An application that stays busy for this long beyond the quiet time is taken as it is. */
@@ -181,7 +184,7 @@ export class Trial {
     const dead = exits
       .slice(this.#earlierExits)
       .filter((host) => scenario.hosts[host - 1]?.process?.role === undefined);
-    if (dead.length > 0) return dead.map((host) => `${names[host - 1]} dies`);
+    if (dead.length > 0) return dead.map((host) => `${names[host - 1]} dies${this.#describeDeath(host)}`);
     const ended = indexTransactionEnds(this.statements.map(({ exchange }) => exchange));
     const isLeftOpen = ({ exchange, connection }: LiveExchange): boolean =>
       connection.isOpen &&
@@ -193,6 +196,16 @@ export class Trial {
       ...(requests.some(({ hasEnded }) => !hasEnded) ? ['a request never ends'] : []),
       ...(this.statements.some(isLeftOpen) ? ['a transaction is left open'] : []),
     ];
+  }
+
+  #describeDeath(host: number): string {
+    const last = this.session.rareEvents
+      .flatMap((event) =>
+        event.kind === 'noted' && event.node === host && event.note.kind === 'said' ? [event.note.text] : [],
+      )
+      .findLast((text) => text.startsWith('throws '));
+    const error = last?.slice('throws '.length);
+    return error === undefined ? '' : `: ${cut(findErrorLine(error) ?? toLine(error), MAX_ERROR_LENGTH)}`;
   }
 
   #isStatement({ exchange: { role, shape }, connection }: LiveExchange): boolean {

@@ -1,9 +1,11 @@
 /** Runs two requests at once: the first is held after a statement while the second runs. */
+
 import { must } from '../../base/lib/assert.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import { gradeRace, isRefused, matchData, type Outcome, type RaceGrade } from '../../check/races/compare.ts';
 import { listDifferences } from '../../check/races/differences.ts';
 import type { DataRules } from '../../check/races/normalize.ts';
+import type { Exchange } from '../../sim/traffic/exchange.ts';
 import { adviseOnRace, labelStatements, type Phases, pickStatements, recordTrial } from './describe.ts';
 import { type Call, type Experiment, LONG_QUIET_MS, listTables, type Start } from './experiment.ts';
 import type { PairPlan, PlanResult, RecordedFinding } from './finding.ts';
@@ -103,14 +105,22 @@ export function tryPair(experiment: Experiment, rules: DataRules, plan: PairPlan
   const points = [...listPoints(aloneA.statements, otherStatements), ...atOnce];
   const findings: RecordedFinding[] = [];
   const waits = new Map<number, Wait>();
+  let harmlessPoint = -1;
   for (const point of points) {
     if (point !== undefined && isBehindLock(aloneA.statements, waits, point)) continue;
-    let result = judgeRace(experiment, rules, plan, point, start);
+    let result = judgeRace(experiment, rules, plan, { point, harmlessPoint }, start);
     if (point !== undefined) waits.set(point, result.wait);
+    if (
+      point !== undefined &&
+      findings.length === 0 &&
+      result.finding === undefined &&
+      result.wait === 'none'
+    )
+      harmlessPoint = point;
     if (findings.some(({ key, isMild }) => !isMild && key === result.finding?.key)) continue;
     // A poller or a slow worker may not have had its turn yet.
     if (result.finding?.isMild === false)
-      result = judgeRace(experiment, rules, plan, point, { ...start, isPatient: true });
+      result = judgeRace(experiment, rules, plan, { point, harmlessPoint }, { ...start, isPatient: true });
     if (result.finding !== undefined) findings.push(result.finding);
   }
   const hasFailed = findings.some(({ isMild }) => !isMild);
@@ -145,11 +155,12 @@ function countRepeats(experiment: Experiment, rules: DataRules, plan: PairPlan):
   });
 }
 
+/** `harmlessPoint` is an earlier point at which the whole second request did no harm, or -1. */
 function judgeRace(
   experiment: Experiment,
   rules: DataRules,
   plan: PairPlan,
-  point: number | undefined,
+  { point, harmlessPoint }: { readonly point: number | undefined; readonly harmlessPoint: number },
   start: Start,
 ) {
   const [a, b] = getCalls(experiment, plan);
@@ -190,9 +201,11 @@ function judgeRace(
   const early = trial.statements
     .slice(0, point === undefined ? undefined : point + 1)
     .map(({ exchange }) => exchange);
-  const staleReads = early.filter(
-    ({ reads, writes }) => writes.length === 0 && listTables(reads).some((name) => changed.includes(name)),
-  );
+  const isStale = ({ reads, writes }: Exchange): boolean =>
+    writes.length === 0 && listTables(reads).some((name) => changed.includes(name));
+  // The reads up to a harmless point may be stale too, but are not the cause.
+  const suspects = early.slice(harmlessPoint + 1).filter(isStale);
+  const staleReads = suspects.length > 0 ? suspects : early.filter(isStale);
   // The first read of what ends up wrong, so that all holds after it have one cause.
   const wrongTables = tables.flatMap(({ name, lifetime }) =>
     !lifetime && differences.some(({ table }) => table === name) ? [name] : [],

@@ -13,6 +13,7 @@ const MAX_STATEMENT_LENGTH = 90;
 const MAX_VALUE_LENGTH = 40;
 const CONTEXT_LENGTH = 10;
 const MAX_DIFFERENCES = 3;
+const MAX_SAME_CAUSE = 3;
 const BADGES = { passed: 'holds', failed: 'broken', undecided: 'undecided' };
 const STYLE = '.summary{max-width:96rem}.summary a{color:var(--blue)}pre{font-size:.8rem;overflow-x:auto}';
 
@@ -87,7 +88,10 @@ export function formatRaceSummary(result: RaceResult, paint: Paint): readonly st
   const failing = findings.filter(isFailing);
   const rows = [
     ...failing.flatMap(({ key, alsoShownBy }) =>
-      alsoShownBy.map((title) => ['same cause', `${key}: ${title}`]),
+      alsoShownBy.slice(0, MAX_SAME_CAUSE).map((title, index) => {
+        const restCount = index === MAX_SAME_CAUSE - 1 ? alsoShownBy.length - MAX_SAME_CAUSE : 0;
+        return ['same cause', `${key}: ${title}${restCount > 0 ? `; and ${restCount} more` : ''}`];
+      }),
     ),
     ...findings
       .filter((group) => !isFailing(group))

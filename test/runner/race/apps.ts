@@ -23,6 +23,12 @@ export const APPS: readonly App[] = [
     keys: ['race POST /users users'],
   },
   {
+    file: 'posts.cjs',
+    stores: ['postgres'],
+    flow: ['POST /posts {"title":"Hello"}'],
+    keys: ['race POST /posts posts', 'crash POST /posts posts', 'race POST /posts tags'],
+  },
+  {
     file: 'withdraw.cjs',
     stores: ['postgres'],
     flow: ['POST /withdraw {"amount":20}'],

@@ -127,7 +127,7 @@ testWith(['sh'], 'a finding has a scenario, a page and a test, and can be accept
 for (const [method, path, status, message] of [
   ['POST', '/incr', 0, /passed: 0 findings/],
   ['POST', '/hang', 1, /wrong: a request never ends/],
-  ['POST', '/die', 1, /wrong: app1 dies/],
+  ['POST', '/die', 1, /wrong: app1 dies: .*two at once/],
   ['POST', '/two', 1, /CRASH {2}POST \/two, with app1 killed between its writes/],
   ['POST', '/later', 0, /the writes of POST \/later that its response does not wait for/],
   ['GET', '/read', 2, /routes that never wrote: GET \/read\n.*nothing could be tried/],
