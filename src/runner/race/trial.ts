@@ -201,7 +201,12 @@ export class Trial {
   #describeDeath(host: number): string {
     const last = this.session.rareEvents
       .flatMap((event) =>
-        event.kind === 'noted' && event.node === host && event.note.kind === 'said' ? [event.note.text] : [],
+        event.kind === 'noted' &&
+        event.tick >= this.beganAt &&
+        event.node === host &&
+        event.note.kind === 'said'
+          ? [event.note.text]
+          : [],
       )
       .findLast((text) => text.startsWith('throws '));
     const error = last?.slice('throws '.length);

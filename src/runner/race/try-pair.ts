@@ -105,10 +105,10 @@ export function tryPair(experiment: Experiment, rules: DataRules, plan: PairPlan
   const points = [...listPoints(aloneA.statements, otherStatements), ...atOnce];
   const findings: RecordedFinding[] = [];
   const waits = new Map<number, Wait>();
-  let harmlessPoint = -1;
+  let harmless: readonly Exchange[] = [];
   for (const point of points) {
     if (point !== undefined && isBehindLock(aloneA.statements, waits, point)) continue;
-    let result = judgeRace(experiment, rules, plan, { point, harmlessPoint }, start);
+    let result = judgeRace(experiment, rules, plan, { point, harmless }, start);
     if (point !== undefined) waits.set(point, result.wait);
     if (
       point !== undefined &&
@@ -116,11 +116,11 @@ export function tryPair(experiment: Experiment, rules: DataRules, plan: PairPlan
       result.finding === undefined &&
       result.wait === 'none'
     )
-      harmlessPoint = point;
+      harmless = aloneA.statements.slice(0, point + 1);
     if (findings.some(({ key, isMild }) => !isMild && key === result.finding?.key)) continue;
     // A poller or a slow worker may not have had its turn yet.
     if (result.finding?.isMild === false)
-      result = judgeRace(experiment, rules, plan, { point, harmlessPoint }, { ...start, isPatient: true });
+      result = judgeRace(experiment, rules, plan, { point, harmless }, { ...start, isPatient: true });
     if (result.finding !== undefined) findings.push(result.finding);
   }
   const hasFailed = findings.some(({ isMild }) => !isMild);
@@ -155,12 +155,12 @@ function countRepeats(experiment: Experiment, rules: DataRules, plan: PairPlan):
   });
 }
 
-/** `harmlessPoint` is an earlier point at which the whole second request did no harm, or -1. */
+/** `harmless` are the first statements of the held request, after which the whole second one did no harm. */
 function judgeRace(
   experiment: Experiment,
   rules: DataRules,
   plan: PairPlan,
-  { point, harmlessPoint }: { readonly point: number | undefined; readonly harmlessPoint: number },
+  { point, harmless }: { readonly point: number | undefined; readonly harmless: readonly Exchange[] },
   start: Start,
 ) {
   const [a, b] = getCalls(experiment, plan);
@@ -203,8 +203,10 @@ function judgeRace(
     .map(({ exchange }) => exchange);
   const isStale = ({ reads, writes }: Exchange): boolean =>
     writes.length === 0 && listTables(reads).some((name) => changed.includes(name));
-  // The reads up to a harmless point may be stale too, but are not the cause.
-  const suspects = early.slice(harmlessPoint + 1).filter(isStale);
+  // The harmless reads may be stale too, but are not the cause.
+  const suspects = early.filter(
+    (read) => isStale(read) && harmless.every(({ shape }) => shape !== read.shape),
+  );
   const staleReads = suspects.length > 0 ? suspects : early.filter(isStale);
   // The first read of what ends up wrong, so that all holds after it have one cause.
   const wrongTables = tables.flatMap(({ name, lifetime }) =>

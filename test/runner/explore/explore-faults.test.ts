@@ -1,6 +1,8 @@
 import test from 'ava';
 import { exploreFaults } from '../../../src/runner/explore/explore-faults.ts';
-import type { Trial, TrialResult } from '../../../src/runner/explore/trial.ts';
+import { createSurvey, summarize, type Trial, type TrialResult } from '../../../src/runner/explore/trial.ts';
+import { loadTestcase } from '../../../src/runner/open/load.ts';
+import { repositoryRoot } from '../../tidy/repository.ts';
 
 const target = (name: string) => ({
   likeness: name,
@@ -41,4 +43,18 @@ test('a search does not pass if some runs never come to the point of their fault
 
 test('a search does not pass if no fault happened', async (t) => {
   t.is((await explore(() => 'unread')).verdict, 'undecided');
+});
+
+test('a fault is unreached until its point has come, and then unread until it has hit', (t) => {
+  const scenario = loadTestcase(`${repositoryRoot}/testcases/read.conf`).build(1);
+  const { aim, tick } = target('GET');
+  const fault = { aim: { ...aim, nth: 2 }, effect: 'reset', position: 'instead' } as const;
+  const survey = createSurvey();
+  const getMiss = () => summarize(scenario, { seed: 1, faults: [fault] }, survey, [], []).miss;
+  survey.points.push({ ...aim, tick }, { ...aim, name: 'SET', tick });
+  t.is(getMiss(), 'unreached');
+  survey.points.push({ ...aim, tick });
+  t.is(getMiss(), 'unread');
+  survey.hits.set(fault, 3);
+  t.is(getMiss(), undefined);
 });

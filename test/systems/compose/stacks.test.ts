@@ -138,6 +138,20 @@ const CASES: readonly (readonly [string, Files, object, ...string[]])[] = [
     },
     { command: 'npm start', cwd: 'apps/api' },
   ],
+  [
+    'a library of a workspace is not started',
+    {
+      'package.json': { workspaces: ['packages/*', 7], scripts: { start: 'node server.js' } },
+      'packages/api-client/package.json': { main: 'index.js' },
+      'packages/api-client/index.js': '',
+    },
+    { command: 'npm start', cwd: undefined },
+  ],
+  [
+    'a program of npx is not taken for the name of a package',
+    { 'package.json': { workspaces: null, scripts: { start: 'npx serve-it' } } },
+    { command: 'npm start' },
+  ],
   ['Go runs from a binary', GO, { command: 'bin/api', port: 8010 }, 'go build -o bin/api ./cmd/api'],
   [
     'a binary of an image is built here',

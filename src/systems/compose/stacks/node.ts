@@ -8,7 +8,8 @@ interface Manifest {
   readonly scripts?: Readonly<Record<string, string>>;
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly devDependencies?: Readonly<Record<string, string>>;
-  readonly workspaces?: readonly string[] | { readonly packages?: readonly string[] };
+  /** A list of patterns; Yarn also takes it under `packages`. */
+  readonly workspaces?: { readonly packages?: unknown } | null;
 }
 
 /** `npm start`, `yarn dev`, `pnpm run x`. */
@@ -28,6 +29,8 @@ const START_SCRIPTS = [
 ];
 const MIGRATION_SCRIPT =
   /^((db|prisma|typeorm|knex|sequelize)[:-])?(migrate|migrations?[:-](run|up))([:-](deploy|latest|up|run|prod))?$|^db:push$/;
+/** `findMigration` calls these without a script. Of other programs, the package is not known. */
+const MIGRATION_TOOLS = ['knex', 'sequelize-cli'];
 const ENTRY_FILES = ['server.js', 'index.js', 'app.js', 'src/server.js', 'src/index.js', 'src/app.js'];
 const INSTALL_COMMANDS = [
   ['pnpm-lock.yaml', 'pnpm install'],
@@ -92,10 +95,9 @@ export function readNodeStack(folder: Folder): Stack | undefined {
       const tools = [...expand(`${line} && ${migration}`).matchAll(/\bnpx (?:-y |--yes )?(\w[\w-]*)/g)]
         .map(([, name = '']) => name)
         .filter((name) => !findInPackages(folder, name) && !findInPackages(folder, `.bin/${name}`));
-      const isComplete =
-        Object.keys(dependencies).every((name) => findInPackages(folder, name)) &&
-        !tools.some((name) => name in devDependencies);
-      const undeclared = tools.filter((name) => !(name in dependencies || name in devDependencies));
+      const needed = { ...dependencies, ...(tools.length > 0 && devDependencies) };
+      const isComplete = Object.keys(needed).every((name) => findInPackages(folder, name));
+      const undeclared = tools.filter((name) => MIGRATION_TOOLS.includes(name));
       const build = scripts['build'] === undefined ? 'npx tsc' : 'npm run build';
       return [
         ...(isComplete ? [] : [isInstalled(install.replace(/ .*/, '')) ? install : 'npm install']),
@@ -106,23 +108,26 @@ export function readNodeStack(folder: Folder): Stack | undefined {
   };
 }
 
-/** Lists the members of a workspace of npm, Yarn or pnpm. */
+/** Lists the members of a workspace of npm, Yarn or pnpm that have a script to start them. */
 export function listWorkspaceMembers(folder: Folder): readonly Folder[] {
-  const { workspaces = [] } = folder.hasFile('package.json') ? readManifest(folder) : {};
+  const { workspaces } = readManifest(folder);
   const ofPnpm = [...folder.read('pnpm-workspace.yaml').matchAll(/^\s*- *['"]?([\w./*-]+)/gm)];
-  const patterns = [
-    ...('length' in workspaces ? workspaces : (workspaces.packages ?? [])),
-    ...ofPnpm.map(([, pattern = '']) => pattern),
-  ];
-  return patterns.flatMap((pattern) => {
-    const parent = folder.open(pattern.replace(/\*.*/, ''));
-    return pattern.includes('*') ? parent.listSourceFolders().map((name) => parent.open(name)) : [parent];
-  });
+  return [workspaces, workspaces?.packages, ofPnpm.map(([, pattern]) => pattern)]
+    .flat()
+    .filter((pattern) => typeof pattern === 'string')
+    .flatMap((pattern) => {
+      const parent = folder.open(pattern.replace(/\*.*/, ''));
+      return pattern.includes('*') ? parent.listSourceFolders().map((name) => parent.open(name)) : [parent];
+    })
+    .filter((member) => START_SCRIPTS.some((name) => readManifest(member).scripts?.[name] !== undefined));
 }
 
 function readManifest(folder: Folder): Manifest {
   try {
-    return (JSON.parse(folder.read('package.json')) as Manifest | null) ?? {};
+    return (
+      (JSON.parse(folder.hasFile('package.json') ? folder.read('package.json') : '{}') as Manifest | null) ??
+      {}
+    );
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     throw badInput(`${folder.name('package.json')}: ${error.message}; correct the file`);
