@@ -21,6 +21,8 @@ export interface KeyRange {
 
 export interface RangeListing extends Listing {
   readonly range?: KeyRange;
+  /** Marks the keys as cells of transactions in the simulator, which leaves out `RESERVED_PREFIX`. */
+  readonly isOfCells?: true;
 }
 
 /** Returns the order of the keys in a listing. */

@@ -155,7 +155,8 @@ export class AtomicRequests extends RequestQueue implements AtomicClientsWorld {
           listing,
         } as const;
         this.#recorder.recordRare({ ...event, client: COORDINATOR_CLIENT });
-        submit({ kind: 'requested-keys', request, listing, timeout: toTicks(Math.max(0, timeoutTicks)) });
+        const timeout = toTicks(Math.max(0, timeoutTicks));
+        submit({ kind: 'requested-keys', request, listing: { ...listing, isOfCells: true }, timeout });
       },
       sleep: (ticks, onElapsed) => this.schedule(ticks, () => onHost(() => onElapsed())),
     };

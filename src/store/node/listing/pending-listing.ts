@@ -2,6 +2,7 @@ import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { KeyPage, ListedKey, RangeListing } from '../../../base/model/listing.ts';
 import { getKeyOrder } from '../../../base/model/listing.ts';
 import { UNAVAILABLE } from '../../../base/model/operation.ts';
+import { isReserved } from '../../../base/model/reserved-keys.ts';
 import { compareVersion, type Version } from '../../../base/model/version.ts';
 import type { Ring } from '../ring/ring.ts';
 import type { Settings } from '../settings.ts';
@@ -11,6 +12,9 @@ import type { ScannedKeys } from './scan-keys.ts';
  * The coordinator's state for one round of a listing. It is complete once a quorum of replicas has replied
  * for every arc (key range) of the ring. A key is accepted only from its own replicas, and its newest version
  * decides whether it exists, so the result matches a quorum read of each key.
+ *
+ * Cells of transactions need more. A compare-and-set that has failed can leave the newest tombstone at a minority,
+ * and hide a cell that exists. So a cell is listed unless a quorum has its tombstone, and its reader finds out.
  */
 export class PendingListing {
   readonly listing: RangeListing;
@@ -19,7 +23,7 @@ export class PendingListing {
   readonly #settings: Pick<Settings, 'replicas' | 'quorum'>;
   readonly #repliedMembers = new Set<NodeId>();
   readonly #awaitedMembers: Set<NodeId>;
-  readonly #newestByKey = new Map<Key, ListedKey>();
+  readonly #newestByKey = new Map<Key, ListedKey & { readonly replicaCount: number }>();
   /** The earliest key at which a reply was truncated, if any. Results are complete only up to it. */
   #completeUpTo: Key | undefined;
   /** How many leading arcs of the ring already have a quorum of replies. */
@@ -71,9 +75,12 @@ export class PendingListing {
 
   #addKey(from: NodeId, listedKey: ListedKey): void {
     const newestSoFar = this.#newestByKey.get(listedKey.key);
-    if (newestSoFar !== undefined && compareVersion(newestSoFar.version, listedKey.version) >= 0) return;
-    if (this.#ring.preferenceList(listedKey.key, this.#settings.replicas).includes(from))
-      this.#newestByKey.set(listedKey.key, listedKey);
+    const order = newestSoFar === undefined ? 1 : compareVersion(listedKey.version, newestSoFar.version);
+    if (order < 0 || !this.#ring.preferenceList(listedKey.key, this.#settings.replicas).includes(from))
+      return;
+    const { key, version, live } = order === 0 ? (newestSoFar ?? listedKey) : listedKey;
+    const replicaCount = 1 + (order === 0 ? (newestSoFar?.replicaCount ?? 0) : 0);
+    this.#newestByKey.set(key, { key, version, live, replicaCount });
   }
 
   /** Resumes at the first arc that lacked a quorum, since an arc never loses its quorum. */
@@ -94,9 +101,9 @@ export class PendingListing {
     const completeKeys = [...this.#newestByKey.values()]
       .filter(({ key }) => completeUpTo === undefined || this.#compare(key, completeUpTo) <= 0)
       .sort((a, b) => this.#compare(a.key, b.key));
-    const { limit } = this.listing;
+    const { limit, prefix, isOfCells = isReserved(prefix) } = this.listing;
     const keys = completeKeys
-      .filter(({ live }) => live)
+      .filter(({ live, replicaCount }) => live || (isOfCells && replicaCount < this.#settings.quorum))
       .slice(0, limit)
       .map(({ key }) => key);
     const lastKey = keys[limit - 1];
