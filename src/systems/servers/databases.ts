@@ -3,6 +3,7 @@ import { badInput, UserError } from '../../base/os/user-error.ts';
 import { type DatabasePlan, isDatabase, type ProcessPlan } from '../../sim/scenario/services.ts';
 import { type InitFile, readInitFiles } from './init-files.ts';
 import { planDatabase } from './plan.ts';
+import { withPostgresReadiness } from './postgres.ts';
 import { prepareDatabase } from './prepare.ts';
 import { describeTrust } from './tls/offer.ts';
 
@@ -22,14 +23,15 @@ export function readAllInitFiles(plans: readonly ProcessPlan[], scenarioFolder: 
  * @throws UserError if a server is not installed, or an init file fails
  */
 export function resolveDatabases(plans: Plans, initFiles: InitFiles): Plans {
-  if (!Object.values(plans).some(isDatabase)) return plans;
-  const trust = describeTrust();
+  const trust = Object.values(plans).some(isDatabase) ? describeTrust() : undefined;
   const resolve = (plan: ProcessPlan): ProcessPlan => {
     if (isDatabase(plan)) return resolveDatabase(plan, initFiles[plan.service] ?? []);
-    if (plan.command === undefined) return plan;
+    if (plan.command === undefined || trust === undefined) return plan;
     return { ...plan, env: { ...trust.env, ...plan.env }, runFiles: trust.files };
   };
-  return Object.fromEntries(Object.entries(plans).map(([service, plan]) => [service, resolve(plan)]));
+  return Object.fromEntries(
+    Object.entries(plans).map(([service, plan]) => [service, resolve(withPostgresReadiness(plan))]),
+  );
 }
 
 function resolveDatabase(plan: DatabasePlan, initFiles: readonly InitFile[]): ProcessPlan {

@@ -1,5 +1,8 @@
 import { dirname } from 'node:path';
+import type { ProcessPlan } from '../../sim/scenario/services.ts';
 import { findInstalled, type Recipe, type RecipeSettings } from './recipe.ts';
+
+const READY_OUTPUT = 'database system is ready to accept';
 
 const PACKAGE = { apt: 'postgresql', dnf: 'postgresql-server', conda: 'postgresql' };
 
@@ -51,6 +54,12 @@ export function getPostgresRecipe(settings: RecipeSettings): Recipe {
     },
     command: [server, '-D', 'data', '-p', `${port}`],
     // A standby says "read-only connections".
-    readyOutput: 'database system is ready to accept',
+    readyOutput: READY_OUTPUT,
   };
+}
+
+/** PostgreSQL listens before it accepts connections, also where the user's own command starts it. */
+export function withPostgresReadiness(plan: ProcessPlan): ProcessPlan {
+  const isPostgres = plan.command !== undefined && /^(?:\S*\/)?postgres\s/.test(plan.command);
+  return isPostgres && plan.ready === undefined ? { ...plan, ready: { output: READY_OUTPUT } } : plan;
 }

@@ -174,3 +174,12 @@ for (const fields of ['use: postgres', 'use: mongodb, hosts: 3'])
     const file = writeProject(t, `services: { db: { ${fields}, replicaSet: main } }`, {});
     t.throws(() => loadTestcase(file), { message: /replicaSet is for mongodb on one host/ });
   });
+
+testWith(['postgres'], 'what comes after the command postgres finds it accepting connections', async (t) => {
+  const user = `const client = new (require('${repositoryRoot}/node_modules/pg').Client)('postgres://postgres@db');
+    client.connect().then(() => client.end()).then(() => console.log('connected'));`;
+  const scenario = `services: { db: { prepare: initdb -D pgdata -U postgres -A trust, command: postgres -D pgdata } }
+clients: { user: { file: user.cjs, after: db } }`;
+  const { log } = await runProject(t, scenario, { 'user.cjs': user });
+  t.true(log.includes('user1 prints connected'), log.join('\n'));
+});
