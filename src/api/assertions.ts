@@ -4,7 +4,7 @@
  * with a command they write to the simulator. Anywhere else, such as in production, they do nothing.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
+import { CustomProtocolError, NEVER_TRUE } from '../systems/sandbox/custom-protocol-error.ts';
 import {
   createEventuallyPredicate,
   evaluateAlways,
@@ -63,7 +63,7 @@ export function eventually(name: string, condition: () => boolean): void {
     .getStore()
     ?.expectEventually(
       createEventuallyPredicate(name, condition),
-      new CustomProtocolError(`eventually ${name}: the condition never became true`),
+      new CustomProtocolError(`eventually ${name}: ${NEVER_TRUE}`),
     );
 }
 

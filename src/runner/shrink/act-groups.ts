@@ -59,14 +59,22 @@ export function isHealing(group: ActGroup): boolean {
 }
 
 /** Removes as many faults and requests as possible while the scenario still fails. */
-export function removeActGroups(search: ShrinkSearch): void {
+export function removeActGroups(
+  search: ShrinkSearch,
+  isKept: (group: ActGroup) => boolean = isRequired,
+): void {
   const scenario = search.best;
   const groups = groupActs(scenario);
-  const requiredGroups = groups.filter(isRequired);
-  const optionalGroups = groups.filter((group) => !isRequired(group));
+  const requiredGroups = groups.filter(isKept);
+  const optionalGroups = groups.filter((group) => !isKept(group));
   ddmin(optionalGroups, (remaining) =>
     search.keepIfFails(keepGroups(scenario, [...remaining, ...requiredGroups])),
   );
+}
+
+/** Like `removeActGroups`, but keeps the requests. */
+export function removeFaults(search: ShrinkSearch): void {
+  removeActGroups(search, ([act]) => act?.kind === 'heal' || act?.kind === 'call' || act?.kind === 'request');
 }
 
 /** Tries to remove each host from each fault that names it. */

@@ -1,9 +1,10 @@
 /** The entry point of shrinking: repeats all passes until none makes the scenario smaller. */
 import { CHECKER_NAMES, type Expectation } from '../../sim/scenario/expectation.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { isLivenessError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { type Failure, findFailures } from '../run/failures.ts';
 import { parseFingerprint } from '../run/fingerprint.ts';
-import { removeActGroups, removeHostsFromFaults } from './act-groups.ts';
+import { removeActGroups, removeFaults, removeHostsFromFaults } from './act-groups.ts';
 import { removeHosts } from './fewer-hosts.ts';
 import {
   keepWritesWhole,
@@ -61,6 +62,18 @@ const PASSES: readonly ((search: ShrinkSearch) => void)[] = [
   endEarlier,
 ];
 
+/** The passes for an `eventually`, which a correct program fails too if it has less time, work or peers. */
+const FAULT_PASSES: typeof PASSES = [
+  removeFaults,
+  simplifyLatency,
+  keepWritesWhole,
+  removeStalls,
+  replaceRandomFaults,
+  removeHostsFromFaults,
+  weakenFaults,
+  shortenFaults,
+];
+
 /**
  * Reduces a failing scenario to a small one with the same failure fingerprint (the same checker and kind of
  * violation).
@@ -85,11 +98,12 @@ export function shrink(
     onRun: ({ runs, best }) => options.onProgress?.(runs, measureSize(best)),
   });
   if (!search.keepIfFails(scenario)) return undefined;
-  // Drop the other expectations, so that later runs need fewer checkers.
-  search.keepIfFails({ ...scenario, expectations: selectExpectation(scenario, checker) });
+  const isLiveness = isLivenessError(targetFingerprint);
+  // Drop the other expectations, so that later runs need fewer checkers. `no-hang` gives an `eventually` more time.
+  if (!isLiveness) search.keepIfFails({ ...scenario, expectations: selectExpectation(scenario, checker) });
   // The length of the JSON serves as the measure of progress.
   for (let previousLength = Number.POSITIVE_INFINITY; ; ) {
-    for (const pass of PASSES) pass(search);
+    for (const pass of isLiveness ? FAULT_PASSES : PASSES) pass(search);
     const textLength = JSON.stringify(search.best).length;
     if (search.isOutOfBudget || textLength >= previousLength) break;
     previousLength = textLength;

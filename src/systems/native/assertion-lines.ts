@@ -5,7 +5,7 @@
  */
 import * as v from 'valibot';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
-import { CustomProtocolError } from '../sandbox/custom-protocol-error.ts';
+import { CustomProtocolError, NEVER_TRUE } from '../sandbox/custom-protocol-error.ts';
 import { SOMETIMES_PREFIX } from '../sandbox/globals/define-assertions.ts';
 import { PROJECT_MOUNT } from './project.ts';
 
@@ -76,7 +76,7 @@ export class AssertionLines {
       this.#promises.delete(assertion.id);
       kernel.recordOnce({ kind: 'claim-held', claim });
     } else if (type === 'eventually') {
-      const failure = `eventually ${claim}: the condition never became true (${place})`;
+      const failure = `eventually ${claim}: ${NEVER_TRUE} (${place})`;
       const openCount = (this.#openCounts.get(failure) ?? 0) + (condition ? -1 : 1);
       if (openCount > 0) this.#openCounts.set(failure, openCount);
       else this.#openCounts.delete(failure);

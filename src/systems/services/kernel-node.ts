@@ -201,6 +201,10 @@ export class KernelNode implements ServingNode {
     this.#endStep();
   }
 
+  get hasOpenEventually(): boolean {
+    return this.#pollEventually() !== undefined;
+  }
+
   /** Called at the end of the run. Throws a `CustomProtocolError` if an `eventually` never became true. */
   checkEventually(): void {
     const error = this.#pollEventually();

@@ -1,4 +1,4 @@
-import { CustomProtocolError } from '../custom-protocol-error.ts';
+import { CustomProtocolError, NEVER_SETTLED, NEVER_TRUE } from '../custom-protocol-error.ts';
 import type { EventLoop } from './event-loop.ts';
 import { formatValue } from './format-value.ts';
 
@@ -63,7 +63,7 @@ export function watchSettling<T>(promise: T, begin: () => () => void): T {
 export function expectSettling<T>(promise: T, expect: (condition: () => boolean, error: Error) => void): T {
   return watchSettling(promise, () => {
     let hasSettled = false;
-    expect(() => hasSettled, new CustomProtocolError('settles: the promise never settled'));
+    expect(() => hasSettled, new CustomProtocolError(NEVER_SETTLED));
     return () => {
       hasSettled = true;
     };
@@ -97,7 +97,7 @@ export function defineAssertions(loop: EventLoop) {
       // call.
       loop.node.assertions.expectEventually(
         createEventuallyPredicate(name, condition),
-        new CustomProtocolError(`eventually ${name}: the condition never became true`),
+        new CustomProtocolError(`eventually ${name}: ${NEVER_TRUE}`),
       ),
   };
 }

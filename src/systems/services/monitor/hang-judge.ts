@@ -51,6 +51,22 @@ export class HangJudge {
 
   /** Called for each tick from the planned end on. Returns whether something may still finish. */
   needsOvertime(): boolean {
+    return this.#awaitsSuspects() || this.#awaitsEventually();
+  }
+
+  /** An aimed fault can come at any time, so the planned end may leave no time to recover from it. */
+  #awaitsEventually(): boolean {
+    const { now, world } = this.#hosts;
+    return (
+      this.#isExpected &&
+      !this.hasFoundHang &&
+      now < this.#getQuietTick() + PATIENCE_MS &&
+      this.#scenario.acts.some(({ kind }) => kind === 'aim') &&
+      world.hosts.some(({ state, node }) => state === 'up' && node?.hasOpenEventually === true)
+    );
+  }
+
+  #awaitsSuspects(): boolean {
     const { now } = this.#hosts;
     const isCheckDue = this.#leftOver === undefined || now % CHECK_INTERVAL_MS === 0;
     this.#leftOver ??= [...this.#listSuspects()];
