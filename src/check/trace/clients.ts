@@ -12,12 +12,16 @@ export interface ClientHost {
   readonly isNode: (node: NodeId) => boolean;
 }
 
+const UNSETTLED_AWAIT = 13;
+
 /** Checks that the clients of services have exited with status 0. */
 export function checkClients(trace: TraceIndex, clients: readonly ClientHost[]): Judgement {
   for (const { event, note, output } of trace.exits) {
     const client = note.status === 0 ? undefined : clients.find(({ isNode }) => isNode(event.node));
     if (client === undefined) continue;
-    const why = `${client.name} exited with status ${note.status}`;
+    const meaning =
+      note.status === UNSETTLED_AWAIT ? ', as Node does when a top-level await never settles' : '';
+    const why = `${client.name} exited with status ${note.status}${meaning}`;
     const kind = `${client.service} exited with status ${note.status}`;
     return { verdict: broken({ kind, why, events: [...output, event] }), seen: why };
   }

@@ -3,7 +3,7 @@ import { must } from '../../base/lib/assert.ts';
 import { Dice, MAX_SEED, openStream } from '../../base/lib/random.ts';
 import { runInOrder } from '../../base/os/run-in-order.ts';
 import type { AimedFault } from '../../sim/scenario/faults/aimed/aimed-fault.ts';
-import { interleave, listFaults, type Terrain } from './fault-menu.ts';
+import { interleave, isAfterHeal, listFaults, type Terrain } from './fault-menu.ts';
 import { mergeTimeouts, type Target } from './targets.ts';
 import type { Trial, TrialFailure, TrialResult } from './trial.ts';
 
@@ -40,6 +40,8 @@ export interface FaultExploration {
   readonly findings: readonly ExploreFinding[];
   /** A point is done when all its faults have been tried. */
   readonly points: Coverage;
+  /** How many more points get no fault, because they come after `heal`. */
+  readonly healedPoints: number;
   readonly singleFaults: Coverage;
   readonly secondFaults: Coverage;
   /** How many of the single faults were at a message that nobody read. */
@@ -96,6 +98,7 @@ class Search {
     if (this.#findings.size > 0)
       return this.#conclude({
         points: NOTHING,
+        healedPoints: 0,
         singleFaults: NOTHING,
         secondFaults: NOTHING,
         randomRuns: 0,
@@ -104,8 +107,14 @@ class Search {
     const { points, singleFaults, seconds, longestMs } = await this.#trySingleFaults(targets, terrain);
     const secondFaults = await this.#runTrials(seconds);
     const randomRuns = await this.#tryRandomFaults(terrain);
-    if (points.planned === 0)
+    const healedPoints = targets.filter((target) => !target.isRepeat && isAfterHeal(target, terrain)).length;
+    if (healedPoints > 0 && terrain.healedBy === 'swarm')
+      this.#doubts.add(
+        `the swarm heals at ${terrain.healTick} ms by default, before the last points; set heal, or remove swarm`,
+      );
+    if (points.planned + healedPoints === 0)
       this.#doubts.add('no service talks to another or writes a file, so no fault could be aimed');
+    else if (points.planned === 0) this.#doubts.add('no point comes before heal; set a later one');
     if (points.done < points.planned)
       this.#doubts.add('the budget ended before each point had all its faults');
     const { unread, unreached } = this.#missCounts;
@@ -118,7 +127,7 @@ class Search {
       this.#doubts.add('no fault happened, since nobody reads the messages');
     for (const goal of this.#unreached ?? []) this.#doubts.add(`no run reached ${goal}`);
     const untriedTimeouts = mergeTimeouts(terrain.timeouts.flat()).filter((ms) => ms > longestMs);
-    return this.#conclude({ points, singleFaults, secondFaults, randomRuns, untriedTimeouts });
+    return this.#conclude({ points, healedPoints, singleFaults, secondFaults, randomRuns, untriedTimeouts });
   }
 
   async #trySingleFaults(targets: readonly Target[], terrain: Terrain) {

@@ -10,8 +10,8 @@ export interface Terrain {
   readonly killable: readonly number[];
   /** The tick by which long faults must be over, if the run has a fixed end. */
   readonly healTick: number | undefined;
-  /** Whether the scenario itself says so, which also rules out short faults from then on. */
-  readonly isHealStated: boolean;
+  /** Who has set a `heal` at that tick, which also rules out short faults from then on. */
+  readonly healedBy: 'scenario' | 'swarm' | undefined;
 }
 
 /** Long enough for others to overtake, and for a restart to be noticed. */
@@ -21,10 +21,14 @@ const LONG_MS = 65_000;
 /** How many faults of the menu a repeat of a point gets. */
 const FAULTS_OF_REPEAT = 2;
 
+export function isAfterHeal({ tick }: Target, { healTick = Infinity, healedBy }: Terrain): boolean {
+  return healedBy !== undefined && tick >= healTick;
+}
+
 export function listFaults(target: Target, terrain: Terrain): readonly AimedFault[] {
   const { aim, tick, isRepeat } = target;
-  const { killable, healTick = Infinity, isHealStated } = terrain;
-  if (isHealStated && tick >= healTick) return [];
+  const { killable, healTick = Infinity } = terrain;
+  if (isAfterHeal(target, terrain)) return [];
   const { client = 0, server = 0 } = aim;
   const room = Math.max(SHORT_MS, healTick - tick);
   const timeouts = mergeTimeouts([client, server].flatMap((host) => terrain.timeouts[host] ?? []));

@@ -8,6 +8,7 @@ import {
   type Survey,
 } from '../../sim/scenario/faults/aimed/aimed-fault.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { nameServiceHosts } from '../../sim/scenario/services.ts';
 import { FIRST_SWARM_ACT_NUMBER } from '../../sim/scenario/swarm.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
@@ -127,7 +128,10 @@ export function summarize(
         ? []
         : [{ key: fingerprint(row), checker: row.checker, text: row.witness.why }],
     ),
-    doubts: listDoubts(trial, survey, rows),
+    doubts: [
+      ...listDoubts(trial, survey, rows),
+      ...(trial.faults.length === 0 ? listUnconnected(scenario, survey) : []),
+    ],
     miss: findMiss(trial, survey),
     unreached: [...idleCheckers, ...goals.filter((goal) => !lines.has(goal))],
     targets,
@@ -157,6 +161,22 @@ function listDoubts({ faults }: Trial, { points }: Survey, rows: readonly Judged
       ? [`only the first ${MAX_SURVEY_POINTS} messages of a run are looked at; make the scenario shorter`]
       : []),
   ];
+}
+
+/** A client that expects errors also survives a wrong port or name, and then tests nothing. */
+function listUnconnected({ hosts, startup }: Scenario, { points }: Survey): readonly string[] {
+  const names = nameServiceHosts(hosts);
+  return hosts.flatMap(({ number, process }) => {
+    const own = points.filter(({ client, server }) => client === number || server === number);
+    const isClient = startup === undefined || process?.role === 'client';
+    const hasTried = own.some(
+      ({ kind, client }) => (kind === 'connect' && client === number) || kind === 'lookup',
+    );
+    const hasTalked = own.some(({ kind }) => kind === 'request' || kind === 'reply');
+    return isClient && hasTried && !hasTalked
+      ? [`${names[number - 1]} reaches no service even without faults; check the host and port that it uses`]
+      : [];
+  });
 }
 
 function describeError(message: string): TrialFailure {
@@ -190,6 +210,6 @@ function findTerrain(scenario: Scenario, survey: Survey): Terrain {
     timeouts: listTimeouts(scenario, survey),
     killable,
     healTick: heal?.at ?? halfway,
-    isHealStated: heal !== undefined,
+    healedBy: heal && (scenario.hasDefaultHeal ? 'swarm' : 'scenario'),
   };
 }

@@ -175,7 +175,7 @@ export class Kernel implements Machine {
 
   send(to: number, packet: Packet): void {
     if (to === this.host) return this.#loopback.push(packet);
-    this.#hasSent = true;
+    this.#hasSent ||= packet.kind === 'data' || packet.kind === 'datagram';
     const message: PacketMessage = { kind: 'guest', text: JSON.stringify(packet), packet };
     this.#options.effects.send(this.#options.getNodeId(to), message);
   }

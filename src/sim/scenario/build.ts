@@ -52,6 +52,7 @@ export function buildScenario(parsedFile: ScenarioFile, seed: number): Scenario 
     workload: planWorkload(file),
     acts: expandActs(file, context, heal),
     heal: heal === undefined ? undefined : { at: heal.at, convergeTicks: heal.convergeTicks },
+    ...(file.services && file.swarm && file.heal === undefined && { hasDefaultHeal: true }),
     endTick,
     expectations: file.expect,
     remarks: file.remarks,

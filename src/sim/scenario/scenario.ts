@@ -39,6 +39,8 @@ export interface Scenario {
   readonly acts: readonly Act[];
   /** When all faults end, and how many ticks the cluster then has to converge. */
   readonly heal: { readonly at: number; readonly convergeTicks: number } | undefined;
+  /** Whether `heal` is the default of a swarm of services. Not part of a scenario file. */
+  readonly hasDefaultHeal?: true;
   /** The first tick that is not simulated. */
   readonly endTick: number;
   /** Cuts the run short at this tick, counted from its very start. Not part of a scenario file. */

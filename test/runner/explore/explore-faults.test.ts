@@ -22,7 +22,7 @@ function explore(findMiss: (name: string | undefined) => TrialResult['miss']) {
     targets: [target('GET'), target('QUIT')],
     recovery: [],
     features: [],
-    terrain: { timeouts: [], killable: [1], healTick: undefined, isHealStated: false },
+    terrain: { timeouts: [], killable: [1], healTick: undefined, healedBy: undefined },
   });
   return exploreFaults({ seed: 1, runners: [run], isOutOfBudget: () => false, patience: 1 });
 }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
 import { SimulationError, simulate } from '../../../src/api/index.ts';
@@ -162,4 +162,66 @@ test('an optional fault of the scenario that never happens does not count agains
   const { status, stdout } = runApplication(['explore', 'orrery.yaml', '--runs', '60'], folder);
   t.is(status, 0, stdout);
   t.regex(stdout, /the budget ended before all second faults were tried/);
+});
+
+function exploreScenario(t: ExecutionContext, extra: string, client: string, runs: number) {
+  const folder = dirname(
+    writeProject(t, `${SCENARIO}\n${extra}`, { 'server.mjs': SERVER, 'client.mjs': client }),
+  );
+  return {
+    folder,
+    ...runApplication(['explore', 'orrery.yaml', '--workers', '1', '--runs', String(runs)], folder),
+  };
+}
+
+test('a client that never gets through does not pass', (t) => {
+  const client = "import net from 'node:net'; net.connect(81, 'server').on('error', () => {});";
+  const { status, stdout, folder } = exploreScenario(t, '', client, 10);
+  t.regex(
+    runApplication(['orrery.yaml'], folder).stdout,
+    /client1 has succeeded without talking to any service/,
+  );
+  t.is(status, 2);
+  t.regex(stdout, /undecided: client1 reaches no service even without faults/);
+});
+
+test('points after heal are counted, and leave the search undecided if only the swarm has set it', (t) => {
+  const client = `import net from 'node:net';
+const call = () => net.connect(80, 'server').on('error', () => {}).end('#ping').resume();
+call();
+setTimeout(() => fetch('http://server/late').catch(() => {}).then(() => process.exit(0)), 4000);
+setTimeout(() => process.exit(0), 5000);`;
+  const [swarm, stated] = ['swarm: true\nend: 9000', 'heal: 3000\nend: 9000'].map((extra) =>
+    exploreScenario(t, extra, client, 60),
+  );
+  t.regex(swarm?.stdout ?? '', /undecided: the swarm heals at 3000 ms by default/);
+  t.regex(stated?.stdout ?? '', /no fault was tried at \d+ more points?, after heal/);
+  t.deepEqual([swarm?.status, stated?.status], [2, 0]);
+});
+
+/** A client that wants one reply, and calls again a while after its connection has broken. */
+const createPatientClient = (retryMs: number) => `import net from 'node:net';
+import { eventually } from 'orrery-sim';
+let isDone = false;
+eventually('a reply arrives', () => isDone);
+const call = () => net.connect(80, 'server').on('error', () => {}).on('data', () => (isDone = true))
+  .on('close', () => isDone || setTimeout(call, ${retryMs})).setTimeout(5000, function () { this.destroy(); }).write('#ping');
+setTimeout(call, 500);
+setInterval(() => {}, 1e6);`;
+
+test('an eventually gets the time to recover from a fault, also beyond the end', (t) => {
+  const { stdout } = exploreScenario(t, 'end: 2000', createPatientClient(20_000), 60);
+  t.regex(stdout, /(\d+) of \1 points, no failure/);
+});
+
+test('a failed eventually is shrunk to a scenario that the fixed program passes', (t) => {
+  const { stdout, folder } = exploreScenario(t, 'end: 2000', createPatientClient(1e9), 5);
+  t.regex(stdout, /FAILS .* eventually a reply arrives/);
+  const run = () => {
+    const { stdout, stderr } = runApplication([findSaved(folder)], folder);
+    return stdout + stderr;
+  };
+  t.regex(run(), /never became true/);
+  writeFileSync(join(folder, 'client.mjs'), createPatientClient(20_000));
+  t.regex(run(), /passed: 2\/2 expectations met/);
 });

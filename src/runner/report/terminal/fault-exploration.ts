@@ -52,6 +52,9 @@ export function formatFaultExploration(exploration: FaultExploration, paint: Pai
     ...(verdict === 'passed' && secondFaults.done < secondFaults.planned
       ? ['  the budget ended before all second faults were tried; raise --time or --runs for the rest']
       : []),
+    ...(exploration.healedPoints === 0
+      ? []
+      : [`  no fault was tried at ${formatCount(exploration.healedPoints, 'more point')}, after heal`]),
     ...(exploration.unreadFaults === 0
       ? []
       : [
