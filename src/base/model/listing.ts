@@ -21,8 +21,8 @@ export interface KeyRange {
 
 export interface RangeListing extends Listing {
   readonly range?: KeyRange;
-  /** Marks the keys as cells of transactions in the simulator, which leaves out `RESERVED_PREFIX`. */
-  readonly isOfCells?: true;
+  /** Also lists deleted keys: all, or those whose tombstone no quorum has shown. */
+  readonly tombstones?: 'all' | 'undecided' | undefined;
 }
 
 /** Returns the order of the keys in a listing. */

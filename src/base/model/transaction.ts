@@ -84,6 +84,7 @@ export interface AtomicCalls {
       /** Commits were not held back all the time, so the pages may not fit together. */
       | { readonly kind: 'interrupted' };
   };
+  'probe-backup': { request: undefined; result: { readonly kind: 'empty' | 'not-empty' } };
   /** `id` is unique to one acquisition. If the lock is held under it already, that grant is returned again. */
   acquire: {
     request: Omit<HeldLock, 'token'> & { readonly wait: number; readonly id: string };

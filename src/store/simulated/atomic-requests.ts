@@ -156,7 +156,7 @@ export class AtomicRequests extends RequestQueue implements AtomicClientsWorld {
         } as const;
         this.#recorder.recordRare({ ...event, client: COORDINATOR_CLIENT });
         const timeout = toTicks(Math.max(0, timeoutTicks));
-        submit({ kind: 'requested-keys', request, listing: { ...listing, isOfCells: true }, timeout });
+        submit({ kind: 'requested-keys', request, listing, timeout });
       },
       sleep: (ticks, onElapsed) => this.schedule(ticks, () => onHost(() => onElapsed())),
     };

@@ -2,7 +2,6 @@ import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { KeyPage, ListedKey, RangeListing } from '../../../base/model/listing.ts';
 import { getKeyOrder } from '../../../base/model/listing.ts';
 import { UNAVAILABLE } from '../../../base/model/operation.ts';
-import { isReserved } from '../../../base/model/reserved-keys.ts';
 import { compareVersion, type Version } from '../../../base/model/version.ts';
 import type { Ring } from '../ring/ring.ts';
 import type { Settings } from '../settings.ts';
@@ -12,9 +11,6 @@ import type { ScannedKeys } from './scan-keys.ts';
  * The coordinator's state for one round of a listing. It is complete once a quorum of replicas has replied
  * for every arc (key range) of the ring. A key is accepted only from its own replicas, and its newest version
  * decides whether it exists, so the result matches a quorum read of each key.
- *
- * Cells of transactions need more. A compare-and-set that has failed can leave the newest tombstone at a minority,
- * and hide a cell that exists. So a cell is listed unless a quorum has its tombstone, and its reader finds out.
  */
 export class PendingListing {
   readonly listing: RangeListing;
@@ -101,9 +97,11 @@ export class PendingListing {
     const completeKeys = [...this.#newestByKey.values()]
       .filter(({ key }) => completeUpTo === undefined || this.#compare(key, completeUpTo) <= 0)
       .sort((a, b) => this.#compare(a.key, b.key));
-    const { limit, prefix, isOfCells = isReserved(prefix) } = this.listing;
+    const { limit, tombstones = 'none' } = this.listing;
+    // How many replicas must show a tombstone for its key to be left out.
+    const hidingCount = { none: 1, undecided: this.#settings.quorum, all: Infinity }[tombstones];
     const keys = completeKeys
-      .filter(({ live, replicaCount }) => live || (isOfCells && replicaCount < this.#settings.quorum))
+      .filter(({ live, replicaCount }) => live || replicaCount < hidingCount)
       .slice(0, limit)
       .map(({ key }) => key);
     const lastKey = keys[limit - 1];

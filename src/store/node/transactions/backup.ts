@@ -8,10 +8,15 @@
  */
 import { key as toKey } from '../../../base/model/ids.ts';
 import { ticks } from '../../../base/model/time.ts';
-import type { AtomicRequest, AtomicResult, RevisedValue } from '../../../base/model/transaction.ts';
-import { applyDecision, type Cell } from './cell.ts';
+import type {
+  AtomicCalls,
+  AtomicRequest,
+  AtomicResult,
+  RevisedValue,
+} from '../../../base/model/transaction.ts';
+import { applyDecision, type Cell, KEY_CELLS } from './cell.ts';
 import { readCell } from './cell-access.ts';
-import { listValues } from './list-cells.ts';
+import { listNames, listValues } from './list-cells.ts';
 import { backOff, checkTime, operate, type Task, type TaskContext } from './task.ts';
 
 const BARRIER = toKey('barrier');
@@ -34,6 +39,21 @@ export function* readBackupPage(
     if (outcome === 'mismatch') return { kind: 'interrupted' };
     yield* backOff(context, round);
   }
+}
+
+/**
+ * Finds out whether a backup would be empty. Without the barrier, a listing can miss both a key that is deleted and
+ * the one that replaces it. It does find the tombstone, so a cluster that has no transactions gets no barrier.
+ */
+export function* probeBackup(context: TaskContext): Task<AtomicResult<'probe-backup'>> {
+  const first = { prefix: '', after: undefined, limit: 1 };
+  const isEmpty = (page: AtomicCalls['list']['result']) =>
+    page.entries.length === 0 && page.next === undefined;
+  const traces = yield* listNames(context, { ...first, prefix: KEY_CELLS, tombstones: 'all' });
+  if (traces.keys.length === 0 && traces.next === undefined) return { kind: 'empty' };
+  if (!isEmpty(yield* listValues(context, first))) return { kind: 'not-empty' };
+  const page = yield* readBackupPage(context, { ...first, backup: undefined });
+  return { kind: page.kind === 'page' && isEmpty(page) ? 'empty' : 'not-empty' };
 }
 
 /** Waits for other backups. Each try has a new ID, since a barrier that comes late must not pass for this one. */

@@ -1,9 +1,9 @@
 import { drawBelow, type RandomStream } from '../../../base/lib/random.ts';
-import type { KeyPage, Listing } from '../../../base/model/listing.ts';
+import type { KeyPage, RangeListing } from '../../../base/model/listing.ts';
 import type { Operation, OperationResult } from '../../../base/model/operation.ts';
 import type { AtomicKind, AtomicRequest, AtomicResult } from '../../../base/model/transaction.ts';
 import { acquire, inspect, listLocks, release, renew } from '../locks/locks.ts';
-import { readBackupPage } from './backup.ts';
+import { probeBackup, readBackupPage } from './backup.ts';
 import { Caretaker } from './caretaker.ts';
 import type { SeenCell } from './cell.ts';
 import { CellQueue } from './cell-queue.ts';
@@ -20,7 +20,7 @@ export interface AtomicDriver {
   now(): number;
   /** Submits an operation to the node. A reply is of no use after `timeoutTicks`, which may be infinite. */
   operate(operation: Operation, timeoutTicks: number, onResult: (result: OperationResult) => void): void;
-  list(listing: Listing, timeoutTicks: number, onPage: (page: KeyPage) => void): void;
+  list(listing: RangeListing, timeoutTicks: number, onPage: (page: KeyPage) => void): void;
   sleep(ticks: number, onElapsed: () => void): void;
 }
 
@@ -47,6 +47,7 @@ const TASKS: {
   transact,
   list: listValues,
   backup: readBackupPage,
+  'probe-backup': probeBackup,
   acquire,
   renew,
   release,

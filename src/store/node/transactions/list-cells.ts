@@ -1,4 +1,5 @@
 import { key as toKey } from '../../../base/model/ids.ts';
+import type { KeyPage, RangeListing } from '../../../base/model/listing.ts';
 import type { AtomicResult, PageRequest } from '../../../base/model/transaction.ts';
 import { KEY_CELLS, type SeenCell } from './cell.ts';
 import { readCells } from './cell-access.ts';
@@ -24,15 +25,14 @@ export function* listCells<Entry>(
   const entries: Entry[] = [];
   let after = start === undefined ? undefined : toKey(space + start);
   let characterCount = 0;
-  for (let failureCount = 0; ; ) {
-    const listing = { prefix: space + prefix, after, limit: Math.min(limit + 1, CELLS_PER_BATCH) };
-    // Each attempt waits longer, so that a lost message is soon made up for, and a slow replica is heard.
-    const timeoutTicks = context.settings.operationTimeoutTicks * (failureCount + 1);
-    const page = yield* listKeys(listing, Math.min(timeoutTicks, context.deadline - context.now()));
-    if (page.kind === 'failed') {
-      yield* backOff(context, failureCount++);
-      continue;
-    }
+  for (;;) {
+    const page = yield* listNames(context, {
+      prefix: space + prefix,
+      after,
+      limit: Math.min(limit + 1, CELLS_PER_BATCH),
+      // A compare-and-set that has failed can leave the newest tombstone at a minority, above a cell that exists.
+      tombstones: 'undecided',
+    });
     const isFull = () =>
       entries.length >= limit || characterCount > MAX_PAGE_CHARACTERS || context.now() > endBy;
     for (const [index, unsettled] of (yield* readCells(context, page.keys)).entries()) {
@@ -46,6 +46,19 @@ export function* listCells<Entry>(
     }
     after = page.next;
     if (after === undefined || isFull()) return { kind: 'page', entries, next: after?.slice(space.length) };
+  }
+}
+
+export function* listNames(
+  context: TaskContext,
+  listing: RangeListing,
+): Task<Extract<KeyPage, { kind: 'ok' }>> {
+  for (let round = 0; ; round += 1) {
+    // Each attempt waits longer, so that a lost message is soon made up for, and a slow replica is heard.
+    const timeoutTicks = context.settings.operationTimeoutTicks * (round + 1);
+    const page = yield* listKeys(listing, Math.min(timeoutTicks, context.deadline - context.now()));
+    if (page.kind === 'ok') return page;
+    yield* backOff(context, round);
   }
 }
 

@@ -2,14 +2,14 @@
  * Transactions and locks are sequences of operations on single keys, so each is written as a generator: it
  * yields a `Step`, and `AtomicCoordinator` resumes it with the outcome. A task has no other access to the world.
  */
-import type { KeyPage, Listing } from '../../../base/model/listing.ts';
+import type { KeyPage, RangeListing } from '../../../base/model/listing.ts';
 import type { Operation, OperationResult } from '../../../base/model/operation.ts';
 import type { Protections } from '../protections.ts';
 import type { SeenCell } from './cell.ts';
 
 export type Step =
   | { readonly kind: 'operate'; readonly operations: readonly Operation[] }
-  | { readonly kind: 'list'; readonly listing: Listing; readonly timeoutTicks: number }
+  | { readonly kind: 'list'; readonly listing: RangeListing; readonly timeoutTicks: number }
   | { readonly kind: 'sleep'; readonly ticks: number; readonly onAsleep: OnAsleep | undefined };
 
 /** Gets a function that cuts the sleep short. */
@@ -51,7 +51,7 @@ export function* operate(operations: readonly Operation[]): Task<readonly Operat
     : ((yield { kind: 'operate', operations }) as readonly OperationResult[]);
 }
 
-export function* listKeys(listing: Listing, timeoutTicks: number): Task<KeyPage> {
+export function* listKeys(listing: RangeListing, timeoutTicks: number): Task<KeyPage> {
   return (yield { kind: 'list', listing, timeoutTicks }) as KeyPage;
 }
 

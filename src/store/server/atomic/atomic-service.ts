@@ -110,12 +110,13 @@ export class AtomicService {
           reply(UNAVAILABLE);
         }
       },
-      list: ({ prefix, after, limit }, timeoutMs, onPage) => {
+      list: ({ prefix, after, limit, tombstones }, timeoutMs, onPage) => {
         const reply = this.#defer(onPage);
         const listing = {
           prefix: RESERVED_PREFIX + prefix,
           after: after && toKey(RESERVED_PREFIX + after),
           limit,
+          tombstones,
         };
         requestQueue.list(listing, timeoutMs, (page) => reply(removePrefix(page)));
       },

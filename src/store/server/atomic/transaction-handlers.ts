@@ -132,11 +132,11 @@ export const handleList: AtomicHandler = async (call) => {
   return jsonReply({ entries: entries.map(describeEntry), cursor: toCursor(next) });
 };
 
-/** Lets a backup find out without holding back commits, and with the read-only token, that there is nothing. */
+/** Lets a backup find out with the read-only token that there is nothing. */
 export const handleBackupQuery: AtomicHandler = async (call) => {
   const parameters = new QueryParameters(call.query, ['timeout_ms']);
-  const { entries, next } = await run(call, parameters, 'list', { prefix: '', after: undefined, limit: 1 });
-  return jsonReply({ empty: entries.length === 0 && next === undefined });
+  const { kind } = await run(call, parameters, 'probe-backup', undefined);
+  return jsonReply({ empty: kind === 'empty' });
 };
 
 export const handleBackupPage: AtomicHandler = async (call) => {

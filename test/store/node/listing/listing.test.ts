@@ -4,7 +4,6 @@ import { compareText } from '../../../../src/base/lib/order.ts';
 import { type Key, key, type NodeId, nodeId } from '../../../../src/base/model/ids.ts';
 import type { KeyPage, RangeListing } from '../../../../src/base/model/listing.ts';
 import type { StoredRecord } from '../../../../src/base/model/record.ts';
-import { RESERVED_PREFIX } from '../../../../src/base/model/reserved-keys.ts';
 import { tick } from '../../../../src/base/model/time.ts';
 import { PendingListing } from '../../../../src/store/node/listing/pending-listing.ts';
 import { type OrderedRecords, scanKeys } from '../../../../src/store/node/listing/scan-keys.ts';
@@ -211,9 +210,9 @@ test('a scan returns the first live keys, the deleted ones between them, and whe
   );
 });
 
-test('a cell of transactions is listed unless a quorum has its tombstone', (t) => {
-  const list = (prefix: string, tombstoneCount: number) => {
-    const name = key(`${prefix}a`);
+test('a listing can include deleted keys: all, or those whose tombstone no quorum has', (t) => {
+  const list = (tombstones: RangeListing['tombstones'], tombstoneCount: number) => {
+    const name = key('a');
     const replicas = RING.preferenceList(name, SETTINGS.replicas);
     const copies = new Map(
       replicas.map((node, nth) => [
@@ -222,7 +221,7 @@ test('a cell of transactions is listed unless a quorum has its tombstone', (t) =
       ]),
     );
     const answers = [...replicas, ...MEMBERS];
-    return listAllPages({ prefix, after: undefined, limit: 5 }, copies, answers).length;
+    return listAllPages({ prefix: '', after: undefined, limit: 5, tombstones }, copies, answers).length;
   };
-  t.deepEqual([list(RESERVED_PREFIX, 1), list(RESERVED_PREFIX, 2), list('', 1)], [1, 0, 0]);
+  t.deepEqual([list('undecided', 1), list('undecided', 2), list('all', 3), list(undefined, 1)], [1, 0, 1, 0]);
 });
