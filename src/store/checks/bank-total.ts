@@ -15,9 +15,18 @@ export function checkBankTotal(calls: readonly CallRecord[], total: number): Jud
   });
   if (reads.length === 0) return { verdict: vacuous('the accounts were never read'), seen };
   const verdict = judgeModel('bank', reads, { initial: total });
-  if (verdict.kind !== 'broken')
-    return { verdict: count('transfer') === 0 ? vacuous('no transfer succeeded') : verdict, seen };
+  if (verdict.kind !== 'broken') {
+    if (count('transfer') === 0) return { verdict: vacuous('no transfer succeeded'), seen };
+    const backups = calls.filter(({ request }) => request['type'] === 'backup');
+    const isUntested = backups.length > 0 && !backups.some(holdsTransfer);
+    return { verdict: isUntested ? vacuous('no backup held a transfer') : verdict, seen };
+  }
   // `toOperations` sets `line` to the call's 1-based index.
   const witnessCalls = verdict.operations.map(({ line }) => calls[line - 1]);
   return { verdict: broken(createCallWitness(verdict.anomaly, verdict.why, witnessCalls)), seen };
+}
+
+/** An account without a key has the initial balance, so a backup that lacks all keys has the right total too. */
+function holdsTransfer({ reply }: CallRecord): boolean {
+  return new Set(Object.values(reply?.['value'] ?? {})).size > 1;
 }

@@ -15,8 +15,9 @@ import { broken, holds, vacuous } from '../../check/verdict.ts';
  */
 export function checkFencedLock(trace: TraceIndex, calls: readonly CallRecord[]): Judgement {
   const count = (type: string) => calls.filter((call) => isSuccess(call, type)).length;
-  const seen = `${formatCount(count('acquire'), 'grant')}, ${formatCount(count('write'), 'fenced write')}`;
   const clockFault = trace.faultAndMemberEvents.find(({ event }) => event.kind === 'clock-changed');
+  const timed = clockFault === undefined ? '' : `; leases timed until tick ${clockFault.event.tick}`;
+  const seen = `${formatCount(count('acquire'), 'grant')}, ${formatCount(count('write'), 'fenced write')}${timed}`;
   let hasSuccession = false;
   for (const lockCalls of groupBy(calls, ({ request }) => String(request['lock'])).values()) {
     const grants = lockCalls
@@ -37,7 +38,8 @@ export function checkFencedLock(trace: TraceIndex, calls: readonly CallRecord[])
       if (successor === undefined || getEnd(grant) < getEnd(successor)) successor = grant;
     }
   }
-  return { verdict: hasSuccession ? holds : vacuous('no lock was granted twice'), seen };
+  if (!hasSuccession) return { verdict: vacuous('no lock was granted twice'), seen };
+  return { verdict: count('write') > 0 ? holds : vacuous('no fenced write succeeded'), seen };
 }
 
 const isSuccess = ({ request, reply }: CallRecord, type: string) =>

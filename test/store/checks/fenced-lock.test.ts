@@ -32,12 +32,14 @@ function judge(...calls: readonly Call[]): string {
 const FIRST: Call = ['acquire', 5, 0, 10];
 
 test('a lock may change hands after a release or a whole lease, and replies may overtake each other', (t) => {
-  t.is(judge(FIRST, ['release', 5, 20, 50], ['acquire', 6, 15, 30]), 'holds');
+  const write: Call = ['write', 6, 400, 410];
+  t.is(judge(FIRST, ['release', 5, 20, 50], ['acquire', 6, 15, 30], write), 'holds');
   t.is(judge(FIRST, ['write', 5, 90, 120], ['acquire', 6, 15, 100]), 'holds');
-  t.is(judge(['acquire', 5, 0, 300], ['acquire', 6, 150, 160]), 'holds');
+  t.is(judge(['acquire', 5, 0, 300], ['acquire', 6, 150, 160], write), 'holds');
 });
 
-test('a lock that never changes hands shows nothing', (t) => {
+test('a lock that never changes hands, or fences no write, shows nothing', (t) => {
+  t.is(judge(FIRST, ['acquire', 6, 200, 210]), 'undecided');
   t.is(judge(FIRST, ['write', 5, 20, 30]), 'undecided');
 });
 
