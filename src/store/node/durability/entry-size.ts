@@ -1,15 +1,22 @@
 /** Estimates of the space that log entries take on disk, which decide when the log is compacted. */
 import type { StoredRecord } from '../../../base/model/record.ts';
 import type { LogEntry } from '../log-entry.ts';
-import { sizeOfHint } from '../repair/hint-store.ts';
+import { utf8Length } from '../repair/hint-store.ts';
 
 /** The bytes of an entry besides its keys and value: its kind, a version and lengths. */
 export const ENTRY_OVERHEAD_BYTES = 24;
 /** The bytes of one write in a record's lineage. */
 const LINEAGE_ENTRY_BYTES = 64;
 
-export function sizeOfRecord(record: StoredRecord): number {
-  return sizeOfHint(record) + (record.lineage?.recent.length ?? 0) * LINEAGE_ENTRY_BYTES;
+const BEYOND_LATIN_1 = /[^\0-\xff]/;
+
+export function sizeOfRecord({ key, value, lineage }: StoredRecord): number {
+  return sizeOfText(key) + sizeOfText(value ?? '') + (lineage?.recent.length ?? 0) * LINEAGE_ENTRY_BYTES;
+}
+
+/** Counts Latin-1 text as ASCII, because V8 recognizes that without reading it, and every write comes here. */
+function sizeOfText(text: string): number {
+  return BEYOND_LATIN_1.test(text) ? utf8Length(text) : text.length;
 }
 
 /** Returns the bytes of an entry without `ENTRY_OVERHEAD_BYTES`. */

@@ -77,7 +77,7 @@ export function sizeOfHint({ key, value }: StoredRecord): number {
 
 const NOT_ASCII = /[^\0-\x7f]/;
 
-function utf8Length(text: string): number {
+export function utf8Length(text: string): number {
   // Several times faster than the loop.
   if (!NOT_ASCII.test(text)) return text.length;
   // Start with one byte per code unit. Those from U+0080 take a second.

@@ -1,5 +1,5 @@
 import type { RequestId } from '../../../base/model/ids.ts';
-import { type Operation, writtenValue } from '../../../base/model/operation.ts';
+import type { Operation } from '../../../base/model/operation.ts';
 import { type Tick, type Ticks, ticks } from '../../../base/model/time.ts';
 import type { Effects } from '../effect.ts';
 import { createTimerId } from '../timer.ts';
@@ -32,9 +32,8 @@ const CHARACTERS_PER_TICK = 4_096;
 
 /**
  * Returns the extra time that an operation gets for sending and storing a large value.
- * @param storedValue this node's value for the key, which is used to estimate the size of a read
+ * @param value what it writes; for a read, this node's value for the key
  */
-export function getTransferTicks(operation: Operation, storedValue: string | null | undefined): Ticks {
-  const value = writtenValue(operation) ?? storedValue;
+export function getTransferTicks(value: string | null | undefined): Ticks {
   return ticks(Math.floor((value?.length ?? 0) / CHARACTERS_PER_TICK));
 }

@@ -1,7 +1,7 @@
 import { must } from '../../../base/lib/assert.ts';
 import { draw, type RandomStream, scale } from '../../../base/lib/random.ts';
 import type { Key, NodeId, RequestId } from '../../../base/model/ids.ts';
-import type { Operation } from '../../../base/model/operation.ts';
+import { type Operation, writtenValue } from '../../../base/model/operation.ts';
 import { type Tick, type Ticks, ticks } from '../../../base/model/time.ts';
 import { compareVersion, type Version } from '../../../base/model/version.ts';
 import type { Effects } from '../effect.ts';
@@ -222,7 +222,7 @@ export class ConsensusRegister {
     // Double the timeout after each timed-out ballot, so that even a slow majority finally replies in time.
     const timeout =
       settings.ballotPatienceTicks << Math.min(proposal.timedOutBallotCount, MAX_TIMEOUT_DOUBLINGS);
-    const transferTicks = getTransferTicks(proposal.operation, /* storedValue */ null);
+    const transferTicks = getTransferTicks(writtenValue(proposal.operation));
     this.#setTimer(proposal, ticks(timeout + transferTicks), now, effects);
     return true;
   }

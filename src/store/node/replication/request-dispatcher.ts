@@ -1,7 +1,7 @@
 import { unreachable } from '../../../base/lib/assert.ts';
 import type { ClientTimeouts } from '../../../base/model/client-input.ts';
 import type { NodeId, RequestId } from '../../../base/model/ids.ts';
-import type { Operation } from '../../../base/model/operation.ts';
+import { type Operation, writtenValue } from '../../../base/model/operation.ts';
 import type { Tick, Ticks } from '../../../base/model/time.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
@@ -55,7 +55,7 @@ export class RequestDispatcher {
 
   /** The extra time that an operation gets for transferring a large value. */
   getTransferTicks(operation: Operation): Ticks {
-    return getTransferTicks(operation, this.#store.getDurable(operation.key)?.value);
+    return getTransferTicks(writtenValue(operation) ?? this.#store.getDurable(operation.key)?.value);
   }
 
   start(
