@@ -3,13 +3,9 @@ import { EXIT } from './exit-status.ts';
 /** An error that the user can fix, printed without a stack trace. It says what is wrong, and what to do. */
 export class UserError extends Error {
   override readonly name: string = 'UserError';
-  readonly status: typeof EXIT.badInput | typeof EXIT.badUsage;
+  readonly status: (typeof EXIT)['badInput' | 'badUsage' | 'undecided'];
 
-  constructor(
-    status: typeof EXIT.badInput | typeof EXIT.badUsage,
-    message: string,
-    options?: { readonly cause: unknown },
-  ) {
+  constructor(status: UserError['status'], message: string, options?: { readonly cause: unknown }) {
     super(message, options);
     this.status = status;
   }

@@ -2,10 +2,16 @@
 import { readFileSync } from 'node:fs';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { explainFileError } from '../../base/os/system-error.ts';
-import { badInput, badUsage } from '../../base/os/user-error.ts';
+import { badInput, badUsage, UserError } from '../../base/os/user-error.ts';
 import type { Answer } from '../../store/client/answer.ts';
 import { Client } from '../../store/client/client.ts';
-import { type Advice, OptionsError, UnansweredError, UnreachableError } from '../../store/client/errors.ts';
+import {
+  type Advice,
+  isUnansweredWrite,
+  OptionsError,
+  UnansweredError,
+  UnreachableError,
+} from '../../store/client/errors.ts';
 import { LIMITS } from '../../store/server/limits.ts';
 import { findLossyNumber } from '../../store/server/rest/lossy-number.ts';
 import { readEnvironmentVariable } from '../environment.ts';
@@ -66,7 +72,8 @@ export async function withRequestErrors<T>(send: () => Promise<T>): Promise<T> {
   } catch (error) {
     if (!(error instanceof UnreachableError || error instanceof UnansweredError)) throw error;
     const flagAdvice = error.advice && FLAG_ADVICE[error.advice];
-    throw badInput(flagAdvice === undefined ? error.message : `${error.problem}: ${flagAdvice}`);
+    const message = flagAdvice === undefined ? error.message : `${error.problem}: ${flagAdvice}`;
+    throw new UserError(isUnansweredWrite(error) ? EXIT.undecided : EXIT.badInput, message);
   }
 }
 

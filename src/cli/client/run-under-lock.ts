@@ -35,7 +35,7 @@ export async function runUnderLock(
     if (!(error instanceof AtomicError)) throw error;
     if (error.status !== 409 && error.status !== 503)
       throw badInput(formatProblem(error.status, error.message));
-    err.line(error.message.replace(/wait for it with wait_ms$/, 'wait longer with --wait'));
+    err.line(error.status === 409 ? `${error.message} with --wait` : error.message);
     return error.status === 409 ? EXIT.failed : EXIT.undecided;
   }
   try {

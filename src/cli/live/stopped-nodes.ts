@@ -12,11 +12,11 @@ import { type InitialValue, readStoppedNodes, restoreFolder } from '../../store/
 import { readSnapshot, type SavedKey, verifySnapshot, writeSnapshot } from '../backup/snapshot-file.ts';
 import { openSnapshotSource, printSnapshotLine, type SnapshotSource } from '../backup/snapshot-streams.ts';
 import { findTransactionKeys, toStoredCell } from '../backup/transaction-keys.ts';
-import { out } from '../output.ts';
+import { err, out } from '../output.ts';
 
 /** Implements `snapshot --data`: writes a snapshot from the data folders of stopped nodes. */
 export async function snapshotDataFolder(dataFolder: string, file: string): Promise<ExitStatus> {
-  const { records, nodeCount, corruptCount } = await withUserErrors(dataFolder, () =>
+  const { records, nodeCount, missingNodes, corruptCount } = await withUserErrors(dataFolder, () =>
     readStoppedNodes(dataFolder),
   );
   // Sorted by key, like a snapshot of a running cluster, so that the same data gives the same file.
@@ -39,6 +39,10 @@ export async function snapshotDataFolder(dataFolder: string, file: string): Prom
     printSnapshotLine(
       file,
       `${corruptCount} entries are damaged; those that no other node holds are missing in the snapshot`,
+    );
+  if (missingNodes.length > 0 && records.some(({ key }) => isReserved(key)))
+    err.line(
+      `warning: ${dataFolder} lacks the data of node ${missingNodes.join(', ')}, so the snapshot may hold part of a transaction: put the folders of all nodes into one, and name that`,
     );
   return EXIT.ok;
 }

@@ -36,6 +36,12 @@ export class UnansweredError extends RequestError {
   override readonly name = 'UnansweredError';
 }
 
+const MAY_HAVE_HAPPENED = '; the change may have happened';
+
+export function isUnansweredWrite(error: unknown): boolean {
+  return error instanceof UnansweredError && error.problem.endsWith(MAY_HAVE_HAPPENED);
+}
+
 /** Thrown for invalid client options. The message lists what is allowed. */
 export class OptionsError extends Error {
   override readonly name = 'OptionsError';
@@ -80,7 +86,7 @@ export function createUnansweredError(
   cause: unknown,
   { isWrite, mayNeedTls }: { readonly isWrite: boolean; readonly mayNeedTls: boolean },
 ): UnansweredError {
-  const warning = isWrite ? '; the change may have happened' : '';
+  const warning = isWrite ? MAY_HAVE_HAPPENED : '';
   return mayNeedTls && CLOSED_CODE.test(getCode(cause))
     ? new UnansweredError(`the connection was closed without an answer${warning}`, {
         cause,

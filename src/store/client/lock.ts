@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Answer } from './answer.ts';
-import { LockLostError, type SendRepeatable, toAtomicError } from './atomic-request.ts';
+import { AtomicError, LockLostError, type SendRepeatable, toAtomicError } from './atomic-request.ts';
 import { UnansweredError } from './errors.ts';
 import type { Change } from './events.ts';
 
@@ -44,6 +44,8 @@ const RENEWAL_SHARE = 0.25;
 const RETRY_MS = 50;
 /** A client takes a node for unresponsive after a second, so it waits in shorter requests. */
 const WAIT_PER_REQUEST_MS = 500;
+const MAY_BE_HELD =
+  'the lock may have been granted to an earlier request; if so, it ends after its time to live';
 
 const getPath = (name: string) => `/locks/${encodeURIComponent(name)}`;
 
@@ -62,6 +64,8 @@ export async function acquireLock(
   } = options;
   const deadline = performance.now() + waitMs;
   const request = { method: 'POST', path: getPath(name), routingKey: name, idempotencyKey: randomUUID() };
+  // Whether an earlier request may have got the lock. Only another holder shows that it has not.
+  let isInDoubt = false;
   for (let wasGranted = false; ; ) {
     if (!wasGranted) signal?.throwIfAborted();
     const sentAt = performance.now();
@@ -74,6 +78,7 @@ export async function acquireLock(
     // The lease counts from the request. If that has waited for long, repeating it renews the lease.
     const isFresh: boolean = wasGranted || performance.now() - sentAt < RENEWAL_SHARE * ttlMs;
     wasGranted = answer?.status === 200;
+    isInDoubt ||= answer === undefined || wasGranted;
     if (answer === undefined || (wasGranted && !isFresh)) continue;
     if (wasGranted) {
       const lease = new RenewedLease(
@@ -85,8 +90,12 @@ export async function acquireLock(
       signal?.throwIfAborted();
       return lease;
     }
-    if ((answer.status !== 409 && answer.status !== 503) || performance.now() >= deadline)
-      throw toAtomicError(answer);
+    const error = toAtomicError(answer);
+    isInDoubt = answer.status !== 409 && (isInDoubt || error.outcome === 'unknown');
+    if ((answer.status === 409 || answer.status === 503) && performance.now() < deadline) continue;
+    throw isInDoubt && error.outcome === 'failed'
+      ? new AtomicError(MAY_BE_HELD, answer.status, 'unknown')
+      : error;
   }
 }
 

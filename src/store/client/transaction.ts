@@ -104,6 +104,7 @@ class OptimisticTransaction implements Transaction {
   /** `value` is undefined for a deletion. */
   readonly #writes = new Map<string, { readonly value: unknown; readonly ttlMs?: number | undefined }>();
   readonly #fences: { readonly lock: string; readonly token: number }[] = [];
+  #pendingReadCount = 0;
   #isOver = false;
 
   constructor(send: SendRepeatable) {
@@ -118,8 +119,11 @@ class OptimisticTransaction implements Transaction {
     return structuredClone((written ?? (await this.#reads.get(key)))?.value) as Value | undefined;
   }
 
-  put(key: string, value: unknown, { ttlMs }: { readonly ttlMs?: number | undefined } = {}): void {
+  put(key: string, value: unknown, { ttlMs, ...others }: { readonly ttlMs?: number | undefined } = {}): void {
     this.#checkOpen();
+    const [option] = Object.keys(others);
+    if (option !== undefined) throw new TypeError(`put has no option ${option}; allowed: ttlMs`);
+    if (value instanceof Promise) throw new TypeError(`the value of ${key} is a promise: await it first`);
     if (value === undefined) throw new TypeError(`JSON has no undefined: write null to ${key}, or delete it`);
     this.#writes.set(key, { value, ttlMs });
   }
@@ -131,12 +135,19 @@ class OptimisticTransaction implements Transaction {
 
   fence({ name, token }: { readonly name: string; readonly token: number }): void {
     this.#checkOpen();
+    if (name === undefined)
+      throw new TypeError('fence takes the lease, or its name and token as { name, token }');
     this.#fences.push({ lock: name, token });
   }
 
   /** Sends the checks, and for `commit` the writes. Returns undefined if there is no need to. */
   async end(mode: 'commit' | 'validate'): Promise<Answer | undefined> {
     this.#isOver = true;
+    // The writes that depend on such a read would be left out.
+    if (mode === 'commit' && this.#pendingReadCount > 0)
+      throw new Error(
+        'the function of transact has returned during a get, so nothing was changed: await every get',
+      );
     const revs = await Promise.all(
       [...this.#reads].map(async ([key, read]) => ({ key, rev: (await read).rev ?? null })),
     );
@@ -154,11 +165,14 @@ class OptimisticTransaction implements Transaction {
   }
 
   async #read(key: string): Promise<ReadValue> {
+    this.#pendingReadCount += 1;
     const answer = await this.#send({
       method: 'GET',
       path: `/txn/kv/${encodeURIComponent(key)}`,
       routingKey: key,
       isRead: true,
+    }).finally(() => {
+      this.#pendingReadCount -= 1;
     });
     const body = answer.body as (ReadValue & { readonly found?: boolean }) | undefined;
     if (body?.found === undefined) throw toAtomicError(answer);

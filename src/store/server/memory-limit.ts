@@ -27,6 +27,8 @@ const MIN_LIMIT_BYTES = MEGABYTE;
 const BACKLOG_SHARE = 0.25;
 /** Client writes are refused at this fraction of the limit, to leave room for writes in flight. */
 const REFUSAL_SHARE = 0.95;
+/** Cells of transactions are dropped only at this fraction of the limit, since even a deletion first makes them grow. */
+const CELL_SHARE = 1.1;
 /** How often the node checks whether it is near the limit, and tells its peers about a change. */
 const CHECK_INTERVAL_MS = 200;
 /** How long a deleted key is remembered. One tick is one millisecond. */
@@ -122,12 +124,12 @@ export class MemoryLimit {
       );
     // Transactions and locks are checked as a whole. Their steps need room even to delete, commit or renew.
     if (operation.kind === 'cas' && isReserved(operation.key)) return;
-    // Reads, deletes and writes that do not grow a value need no memory.
-    if (value === null || core === undefined || !this.#growsValue(operation.key, value)) return;
+    if (value === null || core === undefined) return;
     const isOutOfMemory = (replica: NodeId) =>
       replica === this.#node.id ? this.#isNearLimit : this.#node.mesh.isPeerOutOfMemory(replica);
     const fullReplica = core.getReplicas(operation.key).find(isOutOfMemory);
-    if (fullReplica === undefined) return;
+    // Like reads and deletes, writes that do not grow a value need no memory.
+    if (fullReplica === undefined || !this.#growsValue(operation.key, value)) return;
     throw new Problem(
       507,
       'No memory left',
@@ -165,7 +167,9 @@ export class MemoryLimit {
   }
 
   #shouldDrop({ key, value }: StoredRecord): boolean {
-    return this.#isBacklogFull || (value !== null && this.#growsValue(key, value));
+    if (this.#isBacklogFull) return true;
+    if (isReserved(key) && this.#usedBytes < CELL_SHARE * this.limitBytes) return false;
+    return value !== null && this.#growsValue(key, value);
   }
 
   /** Whether storing `value` would take more memory: the key is new, or its current value is shorter. */

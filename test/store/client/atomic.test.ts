@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { Client } from '../../../src/store/client/client.ts';
+import { acquireLock } from '../../../src/store/client/lock.ts';
 import { openLoneServer } from '../server/lone-server.ts';
 
 async function open(t: ExecutionContext, timeoutMs = 60_000) {
@@ -99,4 +100,35 @@ test.serial('observers follow an election, also when a leader dies without a wor
   t.is(await next(), undefined);
   await client.ask('POST', '/locks/primary', { holder: 'cy', value: 'cy', ttl_ms: 1_500 });
   t.deepEqual([await next(), await next()], ['cy', undefined]);
+});
+
+test.serial('a forgotten await or a misspelt option changes nothing', async (t) => {
+  const { client } = await open(t);
+  await t.throwsAsync(
+    client.transact((tx) => tx.put('a', tx.get('b'))),
+    { message: /is a promise: await it/ },
+  );
+  await t.throwsAsync(
+    client.transact((tx) => tx.put('a', 1, { ttl_ms: 5 } as never)),
+    { message: /allowed: ttlMs/ },
+  );
+  const hasty = client.transact((tx) => {
+    tx.put('a', 1);
+    void tx.get('b');
+  });
+  await t.throwsAsync(hasty, { message: /await every get/ });
+  t.is(await client.transact((tx) => tx.get('a')), undefined);
+});
+
+test('an acquisition stays unknown after a request of unknown fate, until another holder is seen', async (t) => {
+  const getOutcome = (...replies: (readonly [status: number, outcome?: string])[]) => {
+    const send = async () => {
+      const [status, outcome] = replies.shift() ?? [400];
+      return { status, body: { title: 'No', outcome }, address: 'node' } as never;
+    };
+    return acquireLock(send, 'door', null, {}).catch((error) => error.outcome);
+  };
+  t.is(await getOutcome([503, 'failed']), 'failed');
+  t.is(await getOutcome([503, 'unknown'], [503, 'failed']), 'unknown');
+  t.is(await getOutcome([503, 'unknown'], [409]), 'failed');
 });

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import test from 'ava';
 import { key, nodeId, requestId } from '../../../src/base/model/ids.ts';
+import { RESERVED_PREFIX } from '../../../src/base/model/reserved-keys.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 import { send } from './clients.ts';
 import { openLoneServer } from './lone-server.ts';
@@ -91,6 +92,25 @@ test.serial('a full node accepts those of several records that fit', async (t) =
   });
   t.is(node.mesh.filterMessage({ ...store, request: requestId(1) }), undefined);
 });
+
+test.serial(
+  'a full node has some more room for the intents that deleting in a transaction needs',
+  async (t) => {
+    const { address, node } = await openLoneServer(t, { maxMemory: '1MB' });
+    const version = { counter: 9_999, writer: nodeId(2), incarnation: 1 };
+    const isAccepted = (name: string) => {
+      const records = [{ key: key(name), value: '"x"', version }];
+      return node.mesh.filterMessage({ kind: 'store', request: undefined, records }) !== undefined;
+    };
+    const write = (name: string, length: number) =>
+      send('PUT', `http://${address}/kv/${name}`, JSON.stringify({ value: 'x'.repeat(length) }));
+    for (const name of ['a', 'b', 'c', 'd']) await write(name, 270_000);
+    t.deepEqual([isAccepted('plain'), isAccepted(`${RESERVED_PREFIX}txn/a`)], [false, true]);
+    await send('DELETE', `http://${address}/kv/d`);
+    await write('d', 400_000);
+    t.false(isAccepted(`${RESERVED_PREFIX}txn/a`));
+  },
+);
 
 test.serial('a node whose disk is stuck takes no more writes than it has memory for', async (t) => {
   const { address, node, faultInjection } = await openLoneServer(t, { maxMemory: '1MB', drill: '{}' });

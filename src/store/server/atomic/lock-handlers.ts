@@ -30,7 +30,7 @@ export const handleAcquire: AtomicHandler = async (call) => {
   call.atomics.checkRoom(LOCK_CELLS + name, request.value);
   const result = await run(call, parameters, 'acquire', request, request.wait);
   if (result.kind === 'granted') return jsonReply({ token: result.token });
-  const detail = `${result.lock.holder} holds the lock ${name}: try again later, or wait for it with wait_ms`;
+  const detail = `${result.lock.holder} holds the lock ${name}: try again later, or wait longer`;
   throw new DetailedProblem(409, 'Lock is held', detail, { lock: describeLock(result.lock) });
 };
 

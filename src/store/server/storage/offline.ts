@@ -5,6 +5,7 @@ import { isNewer, type StoredRecord } from '../../../base/model/record.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import { DurableState } from '../../node/durability/durable-state.ts';
 import type { LogEntry } from '../../node/log-entry.ts';
+import type { Epoch } from '../../node/ownership/epoch.ts';
 import { DEFAULT_STORAGE, type StorageName } from './engine.ts';
 import { openEngine } from './engines.ts';
 import { DataFolder } from './folder.ts';
@@ -19,6 +20,8 @@ export interface OfflineData {
   readonly records: readonly StoredRecord[];
   /** The number of node folders that were read. */
   readonly nodeCount: number;
+  /** The owners of the newest ring whose folders are not among them. */
+  readonly missingNodes: readonly number[];
   /** The number of unreadable log entries. */
   readonly corruptCount: number;
 }
@@ -39,13 +42,17 @@ export async function readStoppedNodes(path: string): Promise<OfflineData> {
     );
   const newestRecords = new Map<string, StoredRecord>();
   let corruptCount = 0;
+  let epoch: Epoch | undefined;
   for (const folder of folders) {
     const state = await readNode(folder);
     corruptCount += state.lostEntryCount;
+    if ((state.epoch?.number ?? 0) > (epoch?.number ?? 0)) epoch = state.epoch;
     for (const record of state.records.values())
       if (isNewer(record, newestRecords.get(record.key))) newestRecords.set(record.key, record);
   }
-  return { records: [...newestRecords.values()], nodeCount: folders.length, corruptCount };
+  const nodes = folders.map((folder) => readIdentity(folder)?.node);
+  const missingNodes = (epoch?.owners ?? []).map(({ id }) => id).filter((id) => !nodes.includes(id));
+  return { records: [...newestRecords.values()], nodeCount: folders.length, missingNodes, corruptCount };
 }
 
 async function readNode(folder: string): Promise<DurableState> {

@@ -1,4 +1,6 @@
-import { readFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { mkdirSync, readFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
@@ -176,3 +178,40 @@ test.serial(
     await until('a commit', async () => ((await transact()).status === 200 ? true : undefined));
   },
 );
+
+test.serial('a write without an answer exits as unknown, and a read as unreachable', async (t) => {
+  const server = createServer((socket) => socket.once('data', () => socket.destroy())).listen(0, '127.0.0.1');
+  t.teardown(() => server.close());
+  await once(server, 'listening');
+  const at = ['--at', `127.0.0.1:${(server.address() as AddressInfo).port}`];
+  const { store } = openShell(t);
+  const ends = await Promise.all([
+    store('txn', '{"delete":["a"]}', ...at),
+    store('put', 'a', '1', ...at),
+    store('get', 'a', ...at),
+  ]);
+  t.deepEqual(
+    ends.map(({ status }) => status),
+    [2, 2, 3],
+  );
+});
+
+test.serial('a snapshot of stopped nodes warns if it may lack a part of a transaction', async (t) => {
+  const { folder, store } = openShell(t);
+  mkdirSync(join(folder, 'all'));
+  const first = await openLoneServer(t, { data: join(folder, 'all/first') });
+  const second = await openLoneServer(t, { data: join(folder, 'all/second'), join: first.address });
+  await until('two owners', async () =>
+    (await get(second.address, '/ring')).members.filter(({ state }: { state: string }) => state === 'owner')
+      .length === 2
+      ? true
+      : undefined,
+  );
+  t.like(await store('txn', '{"put":[{"key":"a","value":1}]}', '--at', first.address), { status: 0 });
+  await Promise.all([first.close(), second.close()]);
+  t.like(await store('snapshot', 'whole', '--data', 'all'), { status: 0, stderr: '' });
+  t.regex(
+    (await store('snapshot', 'part', '--data', 'all/first')).stderr,
+    /^warning: .* lacks the data of node \d+/,
+  );
+});
