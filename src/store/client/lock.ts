@@ -3,7 +3,7 @@ import { hostname } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Answer } from './answer.ts';
 import { AtomicError, LockLostError, type SendRepeatable, toAtomicError } from './atomic-request.ts';
-import { UnansweredError } from './errors.ts';
+import { UnansweredError, UnreachableError } from './errors.ts';
 import type { Change } from './events.ts';
 
 export interface LockOptions {
@@ -72,6 +72,8 @@ export async function acquireLock(
     const wait = Math.ceil(Math.max(0, Math.min(WAIT_PER_REQUEST_MS, deadline - sentAt)));
     const answer = await send({ ...request, body: { holder, value, ttl_ms: ttlMs, wait_ms: wait } }).catch(
       (error) => {
+        if (isInDoubt && error instanceof UnreachableError)
+          throw new AtomicError(MAY_BE_HELD, 503, 'unknown');
         if (!(error instanceof UnansweredError) || performance.now() >= deadline) throw error;
       },
     );

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { Client } from '../../../src/store/client/client.ts';
+import { UnreachableError } from '../../../src/store/client/errors.ts';
 import { acquireLock } from '../../../src/store/client/lock.ts';
 import { openLoneServer } from '../server/lone-server.ts';
 
@@ -124,11 +125,13 @@ test('an acquisition stays unknown after a request of unknown fate, until anothe
   const getOutcome = (...replies: (readonly [status: number, outcome?: string])[]) => {
     const send = async () => {
       const [status, outcome] = replies.shift() ?? [400];
+      if (status === 0) throw new UnreachableError();
       return { status, body: { title: 'No', outcome }, address: 'node' } as never;
     };
     return acquireLock(send, 'door', null, {}).catch((error) => error.outcome);
   };
   t.is(await getOutcome([503, 'failed']), 'failed');
   t.is(await getOutcome([503, 'unknown'], [503, 'failed']), 'unknown');
+  t.is(await getOutcome([503, 'unknown'], [0]), 'unknown');
   t.is(await getOutcome([503, 'unknown'], [409]), 'failed');
 });

@@ -53,7 +53,9 @@ export function* probeBackup(context: TaskContext): Task<AtomicResult<'probe-bac
   if (traces.keys.length === 0 && traces.next === undefined) return { kind: 'empty' };
   if (!isEmpty(yield* listValues(context, first))) return { kind: 'not-empty' };
   const page = yield* readBackupPage(context, { ...first, backup: undefined });
-  return { kind: page.kind === 'page' && isEmpty(page) ? 'empty' : 'not-empty' };
+  if (page.kind !== 'page') return { kind: 'not-empty' };
+  if (page.next !== undefined) yield* swapBarrier(context, page.backup, null);
+  return { kind: isEmpty(page) ? 'empty' : 'not-empty' };
 }
 
 /** Waits for other backups. Each try has a new ID, since a barrier that comes late must not pass for this one. */

@@ -37,3 +37,10 @@ test('a backup is empty without a barrier only if no key was deleted lately', as
   t.deepEqual(await probe({ deleted: ['txn/a'] }), { kind: 'empty', swapCount: 2 });
   t.deepEqual(await probe({ deleted: ['txn/a'], hidden: ['txn/b'] }), { kind: 'not-empty', swapCount: 2 });
 });
+
+test('a probe that finds more than one page takes its barrier down', async (t) => {
+  t.deepEqual(await probe({ deleted: ['txn/a'], hidden: ['txn/b', 'txn/c'] }), {
+    kind: 'not-empty',
+    swapCount: 3,
+  });
+});
