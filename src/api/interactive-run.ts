@@ -185,7 +185,12 @@ export class InteractiveRun {
     // A run has at least one tick, even if the test never waited.
     this.#playUntil(() => this.now > 0);
     const { supervisor } = this.#simulation.world.hosting;
-    this.#playUntil(() => supervisor === undefined || supervisor.hasFoundHang || !supervisor.needsOvertime());
+    this.#playUntil(
+      () =>
+        supervisor === undefined ||
+        supervisor.hasFoundHang ||
+        !supervisor.needsOvertime(this.#pendingConditions.length > 0),
+    );
     endSimulation(this.#simulation);
     this.#dropFulfilledConditions();
     const [unfulfilled] = this.#pendingConditions;

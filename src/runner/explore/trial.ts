@@ -130,7 +130,7 @@ export function summarize(
     ),
     doubts: [
       ...listDoubts(trial, survey, rows),
-      ...(trial.faults.length === 0 ? listUnconnected(scenario, survey) : []),
+      ...(trial.faults.length === 0 ? listUnconnected(scenario, survey, events) : []),
     ],
     miss: findMiss(trial, survey),
     unreached: [...idleCheckers, ...goals.filter((goal) => !lines.has(goal))],
@@ -164,19 +164,29 @@ function listDoubts({ faults }: Trial, { points }: Survey, rows: readonly Judged
 }
 
 /** A client that expects errors also survives a wrong port or name, and then tests nothing. */
-function listUnconnected({ hosts, startup }: Scenario, { points }: Survey): readonly string[] {
+function listUnconnected(
+  { hosts, startup }: Scenario,
+  { points }: Survey,
+  events: readonly RareEvent[],
+): readonly string[] {
   const names = nameServiceHosts(hosts);
-  return hosts.flatMap(({ number, process }) => {
-    const own = points.filter(({ client, server }) => client === number || server === number);
-    const isClient = startup === undefined || process?.role === 'client';
-    const hasTried = own.some(
-      ({ kind, client }) => (kind === 'connect' && client === number) || kind === 'lookup',
+  const isUnconnected = (host: number): boolean => {
+    const own = points.filter(({ client, server }) => client === host || server === host);
+    if (own.some(({ kind }) => kind !== 'connect' && kind !== 'lookup')) return false;
+    // An unknown name and `localhost` leave no point, only a warning.
+    return (
+      own.some(({ client }) => client === host) ||
+      events.some((event) => event.kind === 'noted' && event.node === host && event.note.kind === 'warned')
     );
-    const hasTalked = own.some(({ kind }) => kind === 'request' || kind === 'reply');
-    return isClient && hasTried && !hasTalked
-      ? [`${names[number - 1]} reaches no service even without faults; check the host and port that it uses`]
-      : [];
-  });
+  };
+  return hosts
+    .filter(
+      ({ number, process }) => (startup === undefined || process?.role === 'client') && isUnconnected(number),
+    )
+    .map(
+      ({ number }) =>
+        `${names[number - 1]} reaches no service even without faults; check the host and port that it uses`,
+    );
 }
 
 function describeError(message: string): TrialFailure {

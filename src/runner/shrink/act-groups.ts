@@ -53,16 +53,18 @@ function isRequired(group: ActGroup): boolean {
   return isHealing(group) || (act?.kind === 'call' && isTopology(act));
 }
 
+function isWork([act]: ActGroup): boolean {
+  return act?.kind === 'call' || act?.kind === 'request';
+}
+
 /** Whether the group is a heal, which ends all faults. */
 export function isHealing(group: ActGroup): boolean {
   return group[0]?.kind === 'heal';
 }
 
 /** Removes as many faults and requests as possible while the scenario still fails. */
-export function removeActGroups(
-  search: ShrinkSearch,
-  isKept: (group: ActGroup) => boolean = isRequired,
-): void {
+export function removeActGroups(search: ShrinkSearch): void {
+  const isKept = (group: ActGroup): boolean => isRequired(group) || (search.isLiveness && isWork(group));
   const scenario = search.best;
   const groups = groupActs(scenario);
   const requiredGroups = groups.filter(isKept);
@@ -70,11 +72,6 @@ export function removeActGroups(
   ddmin(optionalGroups, (remaining) =>
     search.keepIfFails(keepGroups(scenario, [...remaining, ...requiredGroups])),
   );
-}
-
-/** Like `removeActGroups`, but keeps the requests. */
-export function removeFaults(search: ShrinkSearch): void {
-  removeActGroups(search, ([act]) => act?.kind === 'heal' || act?.kind === 'call' || act?.kind === 'request');
 }
 
 /** Tries to remove each host from each fault that names it. */

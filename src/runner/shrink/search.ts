@@ -1,5 +1,6 @@
 import { hashText } from '../../base/lib/hash.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { isLivenessError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { findFailures } from '../run/failures.ts';
 
 /** Which failure shrinking must preserve, and its limits. */
@@ -24,6 +25,8 @@ export interface ShrinkSearchOptions {
  */
 export class ShrinkSearch {
   readonly checker: string;
+  /** Whether the failure is that of an `eventually`. */
+  readonly isLiveness: boolean;
   readonly #options: ShrinkSearchOptions;
   readonly #rejectedHashes = new Set<string>();
   #best: Scenario;
@@ -33,6 +36,7 @@ export class ShrinkSearch {
     this.#best = scenario;
     this.#options = options;
     this.checker = options.checker;
+    this.isLiveness = isLivenessError(options.targetFingerprint);
   }
 
   get best(): Scenario {

@@ -1,10 +1,9 @@
 /** The entry point of shrinking: repeats all passes until none makes the scenario smaller. */
 import { CHECKER_NAMES, type Expectation } from '../../sim/scenario/expectation.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { isLivenessError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { type Failure, findFailures } from '../run/failures.ts';
 import { parseFingerprint } from '../run/fingerprint.ts';
-import { removeActGroups, removeFaults, removeHostsFromFaults } from './act-groups.ts';
+import { removeActGroups, removeHostsFromFaults } from './act-groups.ts';
 import { removeHosts } from './fewer-hosts.ts';
 import {
   keepWritesWhole,
@@ -64,7 +63,7 @@ const PASSES: readonly ((search: ShrinkSearch) => void)[] = [
 
 /** The passes for an `eventually`, which a correct program fails too if it has less time, work or peers. */
 const FAULT_PASSES: typeof PASSES = [
-  removeFaults,
+  removeActGroups,
   simplifyLatency,
   keepWritesWhole,
   removeStalls,
@@ -98,7 +97,7 @@ export function shrink(
     onRun: ({ runs, best }) => options.onProgress?.(runs, measureSize(best)),
   });
   if (!search.keepIfFails(scenario)) return undefined;
-  const isLiveness = isLivenessError(targetFingerprint);
+  const { isLiveness } = search;
   // Drop the other expectations, so that later runs need fewer checkers. `no-hang` gives an `eventually` more time.
   if (!isLiveness) search.keepIfFails({ ...scenario, expectations: selectExpectation(scenario, checker) });
   // The length of the JSON serves as the measure of progress.

@@ -52,8 +52,11 @@ export interface Supervisor {
   playTick(): void;
   heal(): void;
   readonly hasFoundHang: boolean;
-  /** Called for each tick from the planned end on. Returns whether the run must go on, to tell if something hangs. */
-  needsOvertime(): boolean;
+  /**
+   * Called for each tick from the planned end on. Returns whether the run must go on, to tell if something hangs.
+   * @param hasOpenCondition whether a test that drives the run has an `eventually` that is still false
+   */
+  needsOvertime(hasOpenCondition?: boolean): boolean;
   end(): void;
 }
 

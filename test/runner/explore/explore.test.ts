@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
-import { SimulationError, simulate } from '../../../src/api/index.ts';
+import { eventually, SimulationError, simulate } from '../../../src/api/index.ts';
 import { runApplication, temporaryFolder, testcases } from '../../cli/application.ts';
 import { writeProject } from '../../systems/services/run-project.ts';
 
@@ -224,4 +224,44 @@ test('a failed eventually is shrunk to a scenario that the fixed program passes'
   t.regex(run(), /never became true/);
   writeFileSync(join(folder, 'client.mjs'), createPatientClient(20_000));
   t.regex(run(), /passed: 2\/2 expectations met/);
+});
+
+test('a client with a wrong name does not pass beside one that works', (t) => {
+  const scenario = SCENARIO.replace('{ client:', '{ lost: { file: lost.mjs, after: server }, client:');
+  const lost = "import net from 'node:net'; net.connect(80, 'sever').on('error', () => {});";
+  const files = { 'server.mjs': SERVER, 'client.mjs': createClient('send();'), 'lost.mjs': lost };
+  const folder = dirname(writeProject(t, scenario, files));
+  const { stdout } = runApplication(['explore', 'orrery.yaml', '--workers', '1', '--runs', '1'], folder);
+  t.regex(stdout, /undecided: lost1 reaches no service/);
+});
+
+test('the eventually of a host that is paused at the end is checked after the pause', (t) => {
+  const scenario = `${SCENARIO}\nend: 2000\nexpect: { no-hang: holds }
+faults: [{ aim: { reply: any }, do: pause, host: client1, for: 5000 }]`;
+  const client = createPatientClient(1).replace('() => isDone);', '() => false);');
+  const folder = dirname(writeProject(t, scenario, { 'server.mjs': SERVER, 'client.mjs': client }));
+  t.regex(runApplication(['orrery.yaml'], folder).stderr, /never became true/);
+});
+
+test('the eventually of a test function gets the time to recover too', async (t) => {
+  const relay = `import http from 'node:http';
+const ask = () => fetch('http://stock/').then((answer) => answer.text()).catch(() => new Promise((wake) => setTimeout(wake, 200)).then(ask));
+http.createServer(async (_, response) => response.end(await ask())).listen(80);`;
+  const stock =
+    "import http from 'node:http'; http.createServer((_, response) => response.end('tea')).listen(80);";
+  const folder = dirname(writeProject(t, '', { 'relay.mjs': relay, 'stock.mjs': stock }));
+  const services = {
+    stock: { file: 'stock.mjs', port: 80 },
+    relay: { file: 'relay.mjs', port: 80, after: 'stock' },
+  };
+  const faults = [{ aim: { reply: 'any', server: 'stock1' }, do: 'reset' }] as const;
+  const options = { services, folder, faults, seeds: 1, expect: { 'no-hang': 'holds' } } as const;
+  await t.notThrowsAsync(
+    simulate(options, async ({ fetch, sleep }) => {
+      const replies: unknown[] = [];
+      eventually('a reply arrives', () => replies.length > 0);
+      void fetch('http://relay/').then((reply) => replies.push(reply));
+      await sleep(100);
+    }),
+  );
 });

@@ -1,6 +1,7 @@
 /** Decides when a wait is a hang, and keeps the run going until that is known. */
 import { NETWORK_FAULTS } from '../../../sim/scenario/expand/acts.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { isRunning } from '../../../sim/world/host.ts';
 import { type Hangs, PATIENCE_MS, type Suspect } from './hangs.ts';
 import type { MonitoredHosts } from './hosts.ts';
 
@@ -50,19 +51,20 @@ export class HangJudge {
   }
 
   /** Called for each tick from the planned end on. Returns whether something may still finish. */
-  needsOvertime(): boolean {
-    return this.#awaitsSuspects() || this.#awaitsEventually();
+  needsOvertime(hasOpenCondition: boolean): boolean {
+    return this.#awaitsSuspects() || this.#awaitsEventually(hasOpenCondition);
   }
 
   /** An aimed fault can come at any time, so the planned end may leave no time to recover from it. */
-  #awaitsEventually(): boolean {
+  #awaitsEventually(hasOpenCondition: boolean): boolean {
     const { now, world } = this.#hosts;
     return (
       this.#isExpected &&
       !this.hasFoundHang &&
       now < this.#getQuietTick() + PATIENCE_MS &&
       this.#scenario.acts.some(({ kind }) => kind === 'aim') &&
-      world.hosts.some(({ state, node }) => state === 'up' && node?.hasOpenEventually === true)
+      (hasOpenCondition ||
+        world.hosts.some((host) => isRunning(host) && host.node?.hasOpenEventually === true))
     );
   }
 

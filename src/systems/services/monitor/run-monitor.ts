@@ -120,8 +120,8 @@ export class RunMonitor implements Monitor, Supervisor {
     return this.#judge?.hasFoundHang === true;
   }
 
-  needsOvertime(): boolean {
-    return this.#judge?.needsOvertime() === true;
+  needsOvertime(hasOpenCondition = false): boolean {
+    return this.#judge?.needsOvertime(hasOpenCondition) === true;
   }
 
   end(): void {
