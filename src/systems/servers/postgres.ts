@@ -21,6 +21,10 @@ bgwriter_delay = 10s
 /** After a crash, one call syncs the folder, and not one for each of its thousand files. Since version 14. */
 const FAST_RECOVERY = 'recovery_init_sync_method';
 
+/** A power failure during the start can leave the lock file without a line. PostgreSQL then refuses to start. */
+const START =
+  'f=data/postmaster.pid; [ ! -e $f ] || read -r _ <$f || { rm $f; echo removed a damaged postmaster.pid; }; exec "$@"';
+
 /** As in the Docker image, `user` is the superuser, and also names the database by default. */
 export function getPostgresRecipe(settings: RecipeSettings): Recipe {
   const { user = 'postgres', database = user, password = '', port } = settings;
@@ -52,7 +56,7 @@ export function getPostgresRecipe(settings: RecipeSettings): Recipe {
       POSTGRES_DB: database,
       POSTGRES_PASSWORD: password,
     },
-    command: [server, '-D', 'data', '-p', `${port}`],
+    command: ['/bin/sh', '-c', START, 'sh', server, '-D', 'data', '-p', `${port}`],
     // A standby says "read-only connections".
     readyOutput: READY_OUTPUT,
   };

@@ -183,3 +183,18 @@ clients: { user: { file: user.cjs, after: db } }`;
   const { log } = await runProject(t, scenario, { 'user.cjs': user });
   t.true(log.includes('user1 prints connected'), log.join('\n'));
 });
+
+testWith(
+  ['postgres'],
+  'PostgreSQL starts although a power failure has left its lock file empty',
+  async (t) => {
+    const scenario = `services: { db: { use: postgres } }
+clients: { user: { command: sleep 1, after: db } }
+faults:
+  - { at: 0, crash: db1, until: 10 }
+  - { aim: { sync: db1 }, at: 10, do: crash, for: 40 }
+end: 2000`;
+    const { log } = await runProject(t, scenario, {});
+    t.regex(log.join('\n'), /loses power.*removed a damaged postmaster.pid.*ready to accept/s);
+  },
+);
