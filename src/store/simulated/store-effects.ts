@@ -63,6 +63,8 @@ export class StoreEffects implements Effects {
 
   /** A process can end when an epoch is on its disk but not yet in the trace, from which checkers take the ring. */
   noteRecoveredEpoch(epoch: Epoch): void {
+    // The notes of a copy count for its original, which may be running in a later epoch.
+    if (this.#host.copyOf !== undefined) return;
     // A founder knows epoch 1 before it is on its disk.
     if (epoch.number > (this.#notedEpochs.get(this.#host) ?? 1)) this.note(createAdoptionNote(epoch));
   }
