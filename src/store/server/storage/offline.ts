@@ -5,7 +5,7 @@ import { isNewer, type StoredRecord } from '../../../base/model/record.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import { DurableState } from '../../node/durability/durable-state.ts';
 import type { LogEntry } from '../../node/log-entry.ts';
-import type { Epoch } from '../../node/ownership/epoch.ts';
+import { type Epoch, presentAndFutureOwners } from '../../node/ownership/epoch.ts';
 import { DEFAULT_STORAGE, type StorageName } from './engine.ts';
 import { openEngine } from './engines.ts';
 import { DataFolder } from './folder.ts';
@@ -20,7 +20,7 @@ export interface OfflineData {
   readonly records: readonly StoredRecord[];
   /** The number of node folders that were read. */
   readonly nodeCount: number;
-  /** The owners of the newest ring whose folders are not among them. */
+  /** The present and future owners of the newest ring whose folders are not among them. */
   readonly missingNodes: readonly number[];
   /** The number of unreadable log entries. */
   readonly corruptCount: number;
@@ -51,7 +51,9 @@ export async function readStoppedNodes(path: string): Promise<OfflineData> {
       if (isNewer(record, newestRecords.get(record.key))) newestRecords.set(record.key, record);
   }
   const nodes = folders.map((folder) => readIdentity(folder)?.node);
-  const missingNodes = (epoch?.owners ?? []).map(({ id }) => id).filter((id) => !nodes.includes(id));
+  const missingNodes = (epoch === undefined ? [] : presentAndFutureOwners(epoch))
+    .map(({ id }) => id)
+    .filter((id) => !nodes.includes(id));
   return { records: [...newestRecords.values()], nodeCount: folders.length, missingNodes, corruptCount };
 }
 
