@@ -199,8 +199,12 @@ test.serial('a write without an answer exits as unknown, and a read as unreachab
 test.serial('a snapshot of stopped nodes warns if it may lack a part of a transaction', async (t) => {
   const { folder, store } = openShell(t);
   mkdirSync(join(folder, 'all'));
-  const first = await openLoneServer(t, { data: join(folder, 'all/first') });
-  const second = await openLoneServer(t, { data: join(folder, 'all/second'), join: first.address });
+  const first = await openLoneServer(t, { data: join(folder, 'all/first'), replicas: 2 });
+  const second = await openLoneServer(t, {
+    data: join(folder, 'all/second'),
+    replicas: 2,
+    join: first.address,
+  });
   await until('two owners', async () =>
     (await get(second.address, '/ring')).members.filter(({ state }: { state: string }) => state === 'owner')
       .length === 2
