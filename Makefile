@@ -11,9 +11,12 @@ generated := src/api/scenario-fields.ts src/scenario
 src := $(shell find src -mindepth 1 $(patsubst %,-path % -prune -o,src/web $(generated)) -print)
 page := $(shell find src/web -not -name '*.md' -not -path '*/pictures*'; find testcases -name '*.conf' -o -name '*.yaml')
 tests := $(shell find test -name '*.test.ts')
-# Tests that start processes: commands, clusters, servers, browsers and workers.
-real := $(shell find $(patsubst %,test/%,api/sweep-in-workers.test.ts browser cli docs/follow.test.ts package runner/explore runner/open runner/race runner/sweep \
-  store/client store/server store/torture systems/native systems/servers systems/protocol/load systems/sandbox/load) -name '*.test.ts')
+# Tests that start commands, clusters, servers or browsers belong to a suite: all in a folder that has a file
+# SUITE.suite, and those named *.SUITE.test.ts. The rest only compute.
+markers := $(shell find test -name '*.suite')
+suites := $(sort $(basename $(notdir $(markers))))
+tests-of = $(filter %.$(1).test.ts $(addsuffix %,$(dir $(filter %/$(1).suite,$(markers)))),$(tests))
+real := $(sort $(foreach suite,$(suites),$(call tests-of,$(suite))))
 # One test file or folder: `make test FILE=test/core/ring.test.ts`. What ava is told besides: `make test AVA=--tap`.
 FILE ?=
 AVA ?=
@@ -28,7 +31,7 @@ bundle := $(bin)/esbuild --bundle --platform=node --target=node20 --log-level=wa
   --alias:string-width=./src/cli/string-width.ts \
   --external:esbuild --external:undici --external:lmdb --external:bullmq --external:ioredis $(patsubst %,--external:@opentelemetry/%,exporter-trace-otlp-http resources sdk-trace-base)
 
-.PHONY: all test test-real soak site package docs screenshots lint format bench clean help
+.PHONY: all test test-real $(suites:%=test-%) soak site package docs screenshots lint format bench clean help
 
 all: Application ## build ./Application (the default); `make lint` checks the types
 
@@ -37,6 +40,11 @@ test: $(if $(FILE),$(if $(findstring browser,$(FILE)),dist/.site),lint $(batches
 
 test-real: Application dist/.tests dist/.site dist/.package ## run those with real commands, clusters, Redis and Chromium
 	@$(call run-tests,$(call compiled,$(real)))
+
+test-browser test-cli test-store: dist/.site
+test-package: dist/.package
+$(suites:%=test-%): test-%: Application dist/.tests
+	@$(call run-tests,$(call compiled,$(call tests-of,$*)))
 
 soak: $(batches) Application dist/.tests ## run long tests: many seeds, many keys
 	@for swarm in one-or-two-nodes watches-resume bounded-replicas more-keys-than-a-window more-deletions-than-a-window; do ./Application sweep testcases/swarm/$$swarm.yaml --seeds 1..1000 || exit; done
@@ -72,7 +80,8 @@ clean: ## remove all that was built or logged; keeps node_modules
 	rm -rf dist out Application ./*.log $(generated)
 
 help: ## list these targets
-	@sed -n 's/^\([a-z-]*\).*:.*## \(.*\)/make \1|\2/p' Makefile | awk -F'|' '{ printf "%-17s %s\n", $$1, $$2 }'
+	@sed -n 's/^\([a-z][a-z-]*\).*:.*## \(.*\)/make \1|\2/p' Makefile | awk -F'|' '{ printf "%-17s %s\n", $$1, $$2 }'
+	@echo 'make test-SUITE   run a part of test-real: $(suites)'
 
 # The lock file has no addresses, so npm would first fetch the list of all versions of each package. It prefers a
 # shrinkwrap file, which has them for the time of the installation. A registry with other addresses takes the slow way.

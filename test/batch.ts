@@ -19,18 +19,23 @@ const require = createRequire(import.meta.url);
  */
 export async function declareBatch(files: readonly string[]): Promise<void> {
   const test: TestFn = require('ava');
-  const tests: (readonly [title: string, body: Body])[] = [];
+  const { serial, skip } = test;
+  const tests: (() => void)[] = [];
   const hooks: (() => void)[] = [];
   let prefix = '';
-  const collect = (title: string, body: Body) => tests.push([`${prefix} › ${title}`, body]);
+  const collect = (declare: (title: string, body: Body) => void) => (title: string, body: Body) => {
+    const fullTitle = `${prefix} › ${title}`;
+    tests.push(() => declare(fullTitle, body));
+  };
   const collectHook =
     (declare: (body: Body) => void) =>
     (...args: [body: Body]) =>
       hooks.push(() => declare(...args));
 
   // ava wants all tests declared within one tick, and each title once. So the files get a stand-in that collects them.
-  const standIn = Object.assign(collect, {
-    serial: collect,
+  const standIn = Object.assign(collect(serial), {
+    serial: collect(serial),
+    skip: collect(skip),
     before: collectHook(test.before),
     after: { always: collectHook(test.after.always) },
   });
@@ -45,6 +50,5 @@ export async function declareBatch(files: readonly string[]): Promise<void> {
     await import(pathToFileURL(join(repositoryRoot, 'dist', file.replace(/\.ts$/, '.js'))).href);
     assert(tests.length > countBefore, `${file} declares a test`);
   }
-  for (const declare of hooks) declare();
-  for (const [title, body] of tests) test.serial(title, body);
+  for (const declare of [...hooks, ...tests]) declare();
 }

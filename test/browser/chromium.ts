@@ -11,9 +11,6 @@ export const browserPath: string | undefined = (process.env['PATH'] ?? '')
   .flatMap((folder) => NAMES.map((name) => join(folder, name)))
   .find(existsSync);
 
-/** Whether a missing browser is a failure. */
-export const isRequired = process.env['ORRERY_BROWSER'] === 'required';
-
 /**
  * The address line of a window is two pages of its own, which take as long as what is tested, and nobody sees them here.
  * Of the list of Playwright that this one replaces, nothing matters to pages of loopback.

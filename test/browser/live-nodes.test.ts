@@ -1,14 +1,14 @@
 /** The page of a cluster while nodes fail, join and leave. */
 import test from 'ava';
 import { TestCluster } from '../store/server/running.ts';
-import { browserPath, isRequired } from './chromium.ts';
+import { browserPath } from './chromium.ts';
 import { cards, green, PATIENCE, put, SIZE } from './dashboard.ts';
 import { inBrowser, openAt } from './page.ts';
 
 let cluster: TestCluster;
 
 test.before(async () => {
-  if (browserPath !== undefined || isRequired) cluster = await TestCluster.start(SIZE);
+  if (browserPath !== undefined) cluster = await TestCluster.start(SIZE);
 });
 test.after.always(async () => {
   await cluster?.stop();

@@ -2,7 +2,7 @@ import test from 'ava';
 import { send } from '../store/server/clients.ts';
 import { TestCluster } from '../store/server/running.ts';
 import { axe, barriers } from './barriers.ts';
-import { browserPath, isRequired } from './chromium.ts';
+import { browserPath } from './chromium.ts';
 import { cards, green, PATIENCE, put, SIZE } from './dashboard.ts';
 import { inBrowser, openAt } from './page.ts';
 
@@ -11,7 +11,7 @@ const BAIT = '<img src=x onerror="window.hacked=1"><script>window.hacked=1</scri
 let cluster: TestCluster;
 
 test.before(async () => {
-  if (browserPath !== undefined || isRequired) cluster = await TestCluster.start(SIZE);
+  if (browserPath !== undefined) cluster = await TestCluster.start(SIZE);
 });
 test.after.always(async () => {
   await cluster?.stop();

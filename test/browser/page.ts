@@ -1,6 +1,7 @@
 import test from 'ava';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
-import { browserPath, isRequired, launch } from './chromium.ts';
+import { needs } from '../needs.ts';
+import { browserPath, launch } from './chromium.ts';
 import { serveSite } from './site-server.ts';
 
 /** An open page of the player, and what it complained of. */
@@ -72,19 +73,7 @@ async function forget(page: Page, origin: string): Promise<void> {
   await session.detach();
 }
 
-const SKIPPED = `SKIPPED, no browser is installed: 'apt-get install chromium', then 'make test FILE=test/browser'`;
-let told = false;
-
-/** A test that needs a browser: without one it is skipped, and says so loudly, unless one is required. */
-export function inBrowser(title: string, run: (t: import('ava').ExecutionContext) => Promise<void>): void {
-  if (browserPath !== undefined || isRequired) {
-    test.serial(title, run);
-    return;
-  }
-  if (!told) process.stderr.write(`\n*** the tests of the page are ${SKIPPED} ***\n\n`);
-  told = true;
-  test(`${title} (${SKIPPED})`, (t) => t.pass());
-}
+export const inBrowser = needs({ name: 'Chromium', isMet: browserPath !== undefined }).serial;
 
 /** Goes to a moment, in ticks, as somebody does who drags the time. */
 export async function timeIs(page: Page, time: number): Promise<void> {

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
+import { needs } from '../needs.ts';
 import { foldersIn, repositoryRoot } from './repository.ts';
 
 const ALLOWED = new Set([
@@ -19,11 +20,9 @@ const ALLOWED = new Set([
   'CHANGELOG.md',
 ]);
 
-test('the top level holds what it must and nothing more', (t) => {
-  if (!existsSync(join(repositoryRoot, '.git'))) {
-    t.pass('an export without history tracks nothing');
-    return;
-  }
+const CLONE = { name: 'a git clone', isMet: existsSync(join(repositoryRoot, '.git')) };
+
+needs('git', CLONE).test('the top level holds what it must and nothing more', (t) => {
   const tracked = execFileSync('git', ['-c', 'safe.directory=*', 'ls-files', '-z'], {
     cwd: repositoryRoot,
     encoding: 'utf8',

@@ -7,10 +7,13 @@ import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { Broker } from '../../../src/runner/sweep/queue/broker.ts';
 import { SweepRegistry } from '../../../src/runner/sweep/queue/sweep-registry.ts';
+import { needs } from '../../needs.ts';
 import { redisFor } from '../../runner/sweep/redis-server.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { application, temporaryFolder } from '../application.ts';
 import { follow } from '../follow.ts';
+
+const withRedis = needs('redis-server').serial;
 
 /** The register is linearizable in every run, but the scenario expects the opposite. */
 const FAILING = `
@@ -31,9 +34,8 @@ async function hasLines(journal: string, count: number): Promise<void> {
   while (!existsSync(journal) || readFileSync(journal, 'utf8').split('\n').length < count) await pause(5);
 }
 
-test.serial('a sweep whose processes were all killed loses no seed and counts none twice', async (t) => {
+withRedis('a sweep whose processes were all killed loses no seed and counts none twice', async (t) => {
   const redis = await redisFor(t);
-  if (redis === undefined) return;
   const folder = temporaryFolder(t);
   writeFileSync(join(folder, 'failing.yaml'), FAILING);
   const journal = join(folder, 'out/sweep/failing/journal.ndjson');
@@ -56,9 +58,8 @@ test.serial('a sweep whose processes were all killed loses no seed and counts no
   t.is(rest.stdout, whole.stdout);
 });
 
-test.serial('a worker of another build exits with the reason', async (t) => {
+withRedis('a worker of another build exits with the reason', async (t) => {
   const redis = await redisFor(t);
-  if (redis === undefined) return;
   const broker = await Broker.connect(redis.url, () => {});
   t.teardown(() => broker.close());
   const build = { version: '0.0.1', program: 'another', digest: 'd', node: 'n' };

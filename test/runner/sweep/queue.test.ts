@@ -3,9 +3,12 @@ import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
 import { Broker } from '../../../src/runner/sweep/queue/broker.ts';
 import { deleteSweep, fetchStoredResults } from '../../../src/runner/sweep/queue/leftovers.ts';
+import { needs } from '../../needs.ts';
 import { redisFor } from './redis-server.ts';
 import { BUILD, connect, queueExecutor, startQueueWorker } from './scripted-queue.ts';
 import { seedsOf, sweepScripted, upTo } from './scripted-sweep.ts';
+
+const withRedis = needs('redis-server').serial;
 
 /** The keys in Redis after workers had time to notice the end of a sweep. */
 async function keysLeft({ redis }: Broker): Promise<readonly string[]> {
@@ -20,9 +23,8 @@ async function keysLeft({ redis }: Broker): Promise<readonly string[]> {
 
 const SCRIPT = { failAt: [3, 8, 21, 22], runMs: 4 };
 
-test.serial('a sweep through a queue has the same summary as one with local workers', async (t) => {
+withRedis('a sweep through a queue has the same summary as one with local workers', async (t) => {
   const redis = await redisFor(t);
-  if (redis === undefined) return;
   const scripts = [{ ...SCRIPT, crashAt: [5] }, {}];
   const broker = await connect(t, redis.url);
   for (let i = 0; i < 2; i += 1) startQueueWorker(t, await connect(t, redis.url));
@@ -35,9 +37,8 @@ test.serial('a sweep through a queue has the same summary as one with local work
   t.deepEqual(await keysLeft(broker), [], 'nothing is left behind');
 });
 
-test.serial('a worker deletes the keys that it wrote after its queue was deleted', async (t) => {
+withRedis('a worker deletes the keys that it wrote after its queue was deleted', async (t) => {
   const redis = await redisFor(t);
-  if (redis === undefined) return;
   const broker = await connect(t, redis.url);
   // With so short a lease it looks for lost batches between the end of the sweep and noticing it.
   startQueueWorker(t, await connect(t, redis.url), { leaseMs: 50 });
@@ -45,11 +46,10 @@ test.serial('a worker deletes the keys that it wrote after its queue was deleted
   t.deepEqual(await keysLeft(broker), []);
 });
 
-test.serial(
+withRedis(
   'a restart of Redis delays a sweep, and each seed still counts once, even if Redis lost its data',
   async (t) => {
     const redis = await redisFor(t);
-    if (redis === undefined) return;
     const changes: boolean[] = [];
     const broker = await connect(t, redis.url, (isLost) => changes.push(isLost));
     startQueueWorker(t, await connect(t, redis.url));
@@ -75,44 +75,39 @@ test.serial(
   },
 );
 
-test.serial(
-  'the results of an interrupted sweep can be fetched from its queue, each seed once',
-  async (t) => {
-    const redis = await redisFor(t);
-    if (redis === undefined) return;
-    const stopper = new AbortController();
-    const lost = await connect(t, redis.url);
-    const { stop } = startQueueWorker(t, await connect(t, redis.url));
-    const first = await sweepScripted([SCRIPT], {
-      to: 200,
-      executor: queueExecutor(lost, [SCRIPT], 'sweep-a'),
-      stop: stopper.signal,
-      onDone: (done) => void (done >= 40 && stopper.abort()),
-    });
-    t.is(first.summary.ended, 'stopped');
-    await stop();
-    const broker = await connect(t, redis.url);
-    const fetched = await fetchStoredResults(broker, 'sweep-a');
-    t.true(fetched.length > 0, 'workers finished their current batches');
-    await deleteSweep(broker, 'sweep-a');
-    t.deepEqual(await broker.redis.keys('*'), []);
-    const past = [...first.results, ...fetched];
-    startQueueWorker(t, await connect(t, redis.url));
-    const rest = await sweepScripted([SCRIPT], {
-      to: 200,
-      past,
-      executor: queueExecutor(broker, [SCRIPT], 'sweep-b'),
-    });
-    t.deepEqual(seedsOf([...past, ...rest.results]), upTo(200));
-    t.deepEqual(rest.summary, (await sweepScripted([SCRIPT], { to: 200 })).summary);
-  },
-);
+withRedis('the results of an interrupted sweep can be fetched from its queue, each seed once', async (t) => {
+  const redis = await redisFor(t);
+  const stopper = new AbortController();
+  const lost = await connect(t, redis.url);
+  const { stop } = startQueueWorker(t, await connect(t, redis.url));
+  const first = await sweepScripted([SCRIPT], {
+    to: 200,
+    executor: queueExecutor(lost, [SCRIPT], 'sweep-a'),
+    stop: stopper.signal,
+    onDone: (done) => void (done >= 40 && stopper.abort()),
+  });
+  t.is(first.summary.ended, 'stopped');
+  await stop();
+  const broker = await connect(t, redis.url);
+  const fetched = await fetchStoredResults(broker, 'sweep-a');
+  t.true(fetched.length > 0, 'workers finished their current batches');
+  await deleteSweep(broker, 'sweep-a');
+  t.deepEqual(await broker.redis.keys('*'), []);
+  const past = [...first.results, ...fetched];
+  startQueueWorker(t, await connect(t, redis.url));
+  const rest = await sweepScripted([SCRIPT], {
+    to: 200,
+    past,
+    executor: queueExecutor(broker, [SCRIPT], 'sweep-b'),
+  });
+  t.deepEqual(seedsOf([...past, ...rest.results]), upTo(200));
+  t.deepEqual(rest.summary, (await sweepScripted([SCRIPT], { to: 200 })).summary);
+});
 
-test.serial(
+withRedis(
   'a worker of another build, or with another digest of the sample run, is refused with the reason',
   async (t) => {
     const redis = await redisFor(t);
-    if (redis === undefined) return;
     const broker = await connect(t, redis.url);
     const stopper = new AbortController();
     const executor = queueExecutor(broker, [SCRIPT]);
@@ -137,9 +132,8 @@ test.serial(
   },
 );
 
-test.serial('workers serve the oldest sweep first, and skip one without batches', async (t) => {
+withRedis('workers serve the oldest sweep first, and skip one without batches', async (t) => {
   const redis = await redisFor(t);
-  if (redis === undefined) return;
   const broker = await connect(t, redis.url);
   const served: string[] = [];
   const fed = (id: string, since: number) =>
@@ -164,9 +158,8 @@ test.serial('workers serve the oldest sweep first, and skip one without batches'
   );
 });
 
-test.serial('a new worker takes over the batches of a lost one', async (t) => {
+withRedis('a new worker takes over the batches of a lost one', async (t) => {
   const redis = await redisFor(t);
-  if (redis === undefined) return;
   const broker = await connect(t, redis.url);
   const swept = sweepScripted([{}], { to: 3, executor: queueExecutor(broker, [{}]) });
   const lost = broker.openWorker('sweep-a', () => new Promise(() => {}), {
@@ -181,29 +174,24 @@ test.serial('a new worker takes over the batches of a lost one', async (t) => {
   t.like((await swept).summary.testcases[0], { runs: 3, held: 3 });
 });
 
-test.serial(
-  'a queue worker whose processes cannot start fails, and the sweep waits for others',
-  async (t) => {
-    const redis = await redisFor(t);
-    if (redis === undefined) return;
-    const broker = await connect(t, redis.url);
-    const stopper = new AbortController();
-    const script = { exitAtStart: true };
-    const swept = sweepScripted([script], {
-      to: 5,
-      executor: queueExecutor(broker, [script]),
-      stop: stopper.signal,
-    });
-    const { ended } = startQueueWorker(t, await connect(t, redis.url));
-    await t.throwsAsync(ended, { message: /workers exit before they are ready: status 9/ });
-    stopper.abort();
-    t.is((await swept).summary.left, 5);
-  },
-);
-
-test.serial('a seed with which every worker is lost counts as crashed', async (t) => {
+withRedis('a queue worker whose processes cannot start fails, and the sweep waits for others', async (t) => {
   const redis = await redisFor(t);
-  if (redis === undefined) return;
+  const broker = await connect(t, redis.url);
+  const stopper = new AbortController();
+  const script = { exitAtStart: true };
+  const swept = sweepScripted([script], {
+    to: 5,
+    executor: queueExecutor(broker, [script]),
+    stop: stopper.signal,
+  });
+  const { ended } = startQueueWorker(t, await connect(t, redis.url));
+  await t.throwsAsync(ended, { message: /workers exit before they are ready: status 9/ });
+  stopper.abort();
+  t.is((await swept).summary.left, 5);
+});
+
+withRedis('a seed with which every worker is lost counts as crashed', async (t) => {
+  const redis = await redisFor(t);
   const broker = await connect(t, redis.url);
   const silent = broker.openWorker('sweep-a', () => new Promise(() => {}), {
     concurrency: 10,

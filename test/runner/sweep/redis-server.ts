@@ -55,13 +55,8 @@ export class RedisServer {
   }
 }
 
-/** Starts a server for a test. @returns undefined if Redis is not installed, which is printed */
-export async function redisFor(t: ExecutionContext): Promise<RedisServer | undefined> {
-  if (!RedisServer.isInstalled) {
-    process.stderr.write(`NOT TESTED: ${t.title}: redis-server is not installed\n`);
-    t.pass();
-    return undefined;
-  }
+/** Starts a server for a test. */
+export async function redisFor(t: ExecutionContext): Promise<RedisServer> {
   const server = await RedisServer.start();
   t.teardown(() => server.end());
   return server;

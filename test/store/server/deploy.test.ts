@@ -6,6 +6,7 @@ import { parseAllDocuments } from 'yaml';
 import { formatVariableName } from '../../../src/cli/live/configure.ts';
 import { NODE_SETTINGS } from '../../../src/store/server/node-settings.ts';
 import { temporaryFolder } from '../../cli/application.ts';
+import { needs } from '../../needs.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 
 const read = (name: string): string => readFileSync(join(repositoryRoot, name), 'utf8');
@@ -67,12 +68,7 @@ test('all settings in the examples of deployments exist', (t) => {
   );
 });
 
-test('systemd accepts the unit', (t) => {
-  if (spawnSync('systemd-analyze', ['--version']).status !== 0) {
-    process.stderr.write(`NOT TESTED: ${t.title}: systemd is not installed\n`);
-    t.pass();
-    return;
-  }
+needs('systemd-analyze').test('systemd accepts the unit', (t) => {
   const unit = join(temporaryFolder(t), 'orrery.service');
   // The program must exist.
   writeFileSync(

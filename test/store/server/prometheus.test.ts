@@ -6,12 +6,13 @@ import test from 'ava';
 import { parse } from 'yaml';
 import { Client } from '../../../src/store/client/client.ts';
 import { temporaryFolder } from '../../cli/application.ts';
+import { needs } from '../../needs.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { writeCertificate } from './certificate.ts';
 import { send } from './clients.ts';
 import { freePorts, Running, until } from './running.ts';
 
-const isInstalled = spawnSync('prometheus', ['--version']).status === 0;
+const withPrometheus = needs('prometheus', 'promtool').test;
 
 const alerts = join(repositoryRoot, 'docs/store/deploy/alerts.yml');
 
@@ -38,12 +39,7 @@ test('a node serves every metric that the alerts and the Grafana board name', as
   );
 });
 
-test('the alerts fire for what they describe, and not for a healthy cluster', (t) => {
-  if (!isInstalled) {
-    process.stderr.write(`NOT TESTED: ${t.title}: prometheus is not installed\n`);
-    t.pass();
-    return;
-  }
+withPrometheus('the alerts fire for what they describe, and not for a healthy cluster', (t) => {
   const folder = temporaryFolder(t);
   const file = join(folder, 'test.yml');
   const series = (values: Readonly<Record<string, string>>) =>
@@ -98,12 +94,7 @@ test('the alerts fire for what they describe, and not for a healthy cluster', (t
   t.is(status, 0, stdout + stderr);
 });
 
-test('Prometheus can scrape a node with the read-only token, and parses all metrics', async (t) => {
-  if (!isInstalled) {
-    process.stderr.write(`NOT TESTED: ${t.title}: prometheus is not installed\n`);
-    t.pass();
-    return;
-  }
+withPrometheus('Prometheus can scrape a node with the read-only token, and parses all metrics', async (t) => {
   const settings = join(repositoryRoot, 'docker/prometheus.yml');
   t.is(spawnSync('promtool', ['check', 'config', '--syntax-only', settings]).status, 0);
   const folder = mkdtempSync(join(tmpdir(), 'orrery-prometheus-'));

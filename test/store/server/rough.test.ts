@@ -2,7 +2,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 import test from 'ava';
-import { application, runShell, temporaryFolder } from '../../cli/application.ts';
+import { application, temporaryFolder } from '../../cli/application.ts';
+import { needs, succeeds } from '../../needs.ts';
 import { send } from './clients.ts';
 import { openLoneServer } from './lone-server.ts';
 import { freePorts, Running, until } from './running.ts';
@@ -55,14 +56,10 @@ test.serial('invalid HTTP and oversized requests get a problem as reply', async 
   t.is((await send('GET', `http://${address}/kv/k`)).status, 404);
 });
 
-test('ten thousand connections are served in bounded memory', async (t) => {
+const withManyFiles = needs(succeeds('ulimit -n 10500', 'a limit of 10 500 open files')).test;
+
+withManyFiles('ten thousand connections are served in bounded memory', async (t) => {
   const count = 10_000;
-  const limit = Number(runShell('ulimit -Hn', temporaryFolder(t)));
-  if (limit < count + 500) {
-    t.log(`SKIPPED: only ${limit} files may be open here`);
-    t.pass();
-    return;
-  }
   const port = await freePorts(1);
   const node = new Running(['serve', '--listen', `127.0.0.1:${port}`, '--replicas', '1']);
   t.teardown(() => node.stop('SIGKILL'));
@@ -143,13 +140,10 @@ const SMALL_DISK = `mount -t tmpfs -o size=300k none "$0"
 { for i in $(seq 900); do [ -e "$1" ] && break; sleep 0.1; done; mount -o remount,size=8m "$0"; } &
 shift; exec "$@"`;
 
-test('a node with a full disk reports it, waits for space, and loses nothing', async (t) => {
+const withMounts = needs(succeeds('unshare -rm true', 'permission to mount file systems')).test;
+
+withMounts('a node with a full disk reports it, waits for space, and loses nothing', async (t) => {
   const folder = temporaryFolder(t);
-  if (runShell('unshare -rm true && echo yes', folder) !== 'yes\n') {
-    t.log('SKIPPED: no file systems may be mounted here');
-    t.pass();
-    return;
-  }
   const port = await freePorts(1);
   const url = (path: string) => `http://127.0.0.1:${port}${path}`;
   const [disk, enough] = [join(folder, 'disk'), join(folder, 'enough')];

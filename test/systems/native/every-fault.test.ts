@@ -1,5 +1,5 @@
 /** Every fault on every kind of host: it changes what the hosts do, or the scenario is refused. */
-import { spawnSync } from 'node:child_process';
+
 import { join } from 'node:path';
 import test from 'ava';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
@@ -7,11 +7,10 @@ import { prepareTestcase } from '../../../src/runner/open/load.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
 import { ENTRY_TYPES } from '../../../src/sim/scenario/faults/entry-types.ts';
 import { ScenarioError } from '../../../src/sim/scenario/scenario-error.ts';
-import { findTracer } from '../../../src/systems/native/find-tracer.ts';
+import { needs, TRACER } from '../../needs.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 
 const FOLDER = join(repositoryRoot, 'test/systems/native/every-fault');
-const canTrace = findTracer() !== undefined && spawnSync('perl', ['-v']).status === 0;
 const watcher = { client: { file: 'watcher.js', start: 50 } };
 
 /** The first host of each is hit. Each program shows its clock and what it has on disk in what it sends. */
@@ -178,14 +177,10 @@ test('the table has every kind of fault', (t) => {
 });
 
 for (const [kind, { names, fields }] of Object.entries(HOSTS)) {
-  const isSkipped = !canTrace && (kind === 'maelstrom' || kind === 'command');
-  test.serial(
-    `${kind}: each fault has an effect or is refused${isSkipped ? ' (SKIPPED, no tracer or no perl)' : ''}`,
+  const isTraced = kind === 'maelstrom' || kind === 'command';
+  needs(...(isTraced ? [TRACER, 'perl'] : [])).serial(
+    `${kind}: each fault has an effect or is refused`,
     async (t) => {
-      if (isSkipped) {
-        t.pass();
-        return;
-      }
       const program = {};
       const undisturbed = await observe(fields, [], program);
       t.is(await observe(fields, [], program), undisturbed);

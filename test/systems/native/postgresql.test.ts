@@ -1,26 +1,9 @@
 import type { ExecutionContext } from 'ava';
-import test from 'ava';
-import { findProgram } from '../../../src/systems/native/environment.ts';
-import { findTracer } from '../../../src/systems/native/find-tracer.ts';
+import { needs, TRACER } from '../../needs.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { runPrograms } from '../node/run-programs.ts';
 
-function whatIsMissing(): string {
-  if (findTracer() === undefined) return 'the tracer is not built';
-  try {
-    findProgram('initdb', 'initdb');
-    return '';
-  } catch {
-    return 'no initdb: install postgresql';
-  }
-}
-
-const missing = whatIsMissing();
-
-function withPostgresql(title: string, run: (t: ExecutionContext) => Promise<void>): void {
-  if (missing === '') test(title, run);
-  else test(`${title} (SKIPPED, ${missing})`, (t) => t.pass());
-}
+const withPostgresql = needs(TRACER, 'initdb').test;
 
 const PREPARE = 'initdb -D pgdata -U postgres -A trust';
 const PG = `

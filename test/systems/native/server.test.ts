@@ -1,21 +1,9 @@
-import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import type { ExecutionContext } from 'ava';
-import test from 'ava';
-import { findTracer } from '../../../src/systems/native/find-tracer.ts';
+import { needs, TRACER } from '../../needs.ts';
 import { runPrograms } from '../node/run-programs.ts';
 
-const missing =
-  findTracer() === undefined
-    ? 'the tracer is not built'
-    : spawnSync('redis-server', ['--version']).status === 0
-      ? ''
-      : 'no redis-server';
-
-function withRedis(title: string, run: (t: ExecutionContext) => Promise<void>): void {
-  if (missing === '') test(title, run);
-  else test(`${title} (SKIPPED, ${missing})`, (t) => t.pass());
-}
+const withRedis = needs(TRACER, 'redis-server').test;
 
 /** Sends requests in their short form, and prints the replies without their ends. */
 const ASK = `

@@ -1,10 +1,11 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import anyTest, { type TestFn } from 'ava';
+import test from 'ava';
+import { LINUX, needs } from '../../needs.ts';
 import { PRELUDE, PROGRAMS } from './net-programs.ts';
 import { runPrograms } from './run-programs.ts';
 
-const test = anyTest as TestFn<{ real: readonly string[] }>;
+let real: readonly string[];
 
 /** Runs all programs at once, and prints a line for each when it ends. */
 const SCRIPT = `${PRELUDE}
@@ -16,23 +17,20 @@ Promise.all(runs).then(() => process.exit());`;
 test.before(async (t) => {
   const args = ['--input-type=module', '--eval', SCRIPT];
   const { stdout } = await promisify(execFile)(process.execPath, args, { timeout: 60_000 });
-  t.context.real = stdout.trimEnd().split('\n').sort();
-  t.is(t.context.real.length, Object.keys(PROGRAMS).length);
+  real = stdout.trimEnd().split('\n').sort();
+  t.is(real.length, Object.keys(PROGRAMS).length);
 });
 
-const isLinux = process.platform === 'linux';
-
 for (const reads of [undefined, 'whole'])
-  test(`socket programs print the same on Linux and simulated, with ${reads ?? 'seeded'} reads${isLinux ? '' : ' (SKIPPED, not on Linux)'}`, async (t) => {
-    if (!isLinux) {
-      t.pass();
-      return;
-    }
-    const { printed } = await runPrograms(
-      t,
-      { app: SCRIPT },
-      { network: { addresses: 'real', reads }, end: 10_000 },
-    );
-    const lines = printed.map((line) => line.replace('app1: ', ''));
-    t.deepEqual(lines.filter((line) => line !== 'exits with code 0').sort(), t.context.real);
-  });
+  needs(LINUX).test(
+    `socket programs print the same on Linux and simulated, with ${reads ?? 'seeded'} reads`,
+    async (t) => {
+      const { printed } = await runPrograms(
+        t,
+        { app: SCRIPT },
+        { network: { addresses: 'real', reads }, end: 10_000 },
+      );
+      const lines = printed.map((line) => line.replace('app1: ', ''));
+      t.deepEqual(lines.filter((line) => line !== 'exits with code 0').sort(), real);
+    },
+  );

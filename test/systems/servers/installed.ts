@@ -1,7 +1,6 @@
 import { join } from 'node:path';
-import anyTest, { type ExecutionContext } from 'ava';
-import { findTracer } from '../../../src/systems/native/find-tracer.ts';
-import { tryFindInstalled } from '../../../src/systems/servers/recipe.ts';
+import type { ExecutionContext } from 'ava';
+import { anyProgram, needs, TRACER } from '../../needs.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 
 // Tests leave the user's own cache alone.
@@ -13,8 +12,5 @@ export function testWith(
   title: string,
   run: (t: ExecutionContext) => Promise<void>,
 ): void {
-  const missing =
-    findTracer() === undefined ? 'the tracer' : tryFindInstalled(programs) === undefined && programs[0];
-  if (missing) anyTest(`${title} (SKIPPED, ${missing} is not installed)`, (t) => t.pass());
-  else anyTest.serial(title, run);
+  needs(TRACER, anyProgram(...programs)).serial(title, run);
 }

@@ -1,21 +1,18 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import anyTest, { type ExecutionContext } from 'ava';
+import type { ExecutionContext } from 'ava';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { loadTestcase } from '../../../src/runner/open/load.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import { nameServiceHosts } from '../../../src/sim/scenario/services.ts';
-import { findTracer } from '../../../src/systems/native/find-tracer.ts';
+import { needs, TRACER } from '../../needs.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 
 type Files = Readonly<Record<string, string>>;
 
 /** A test that needs the tracer. */
-export function testTraced(title: string, run: (t: ExecutionContext) => Promise<void>): void {
-  if (findTracer() === undefined) anyTest(`${title} (SKIPPED, the tracer is not built)`, (t) => t.pass());
-  else anyTest(title, run);
-}
+export const testTraced = needs(TRACER).test;
 
 /** Writes a project in which `orrery-sim` is installed, and returns the path of its scenario. */
 export function writeProject(t: ExecutionContext, scenario: string, files: Files = {}): string {

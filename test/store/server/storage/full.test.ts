@@ -4,6 +4,7 @@ import { key } from '../../../../src/base/model/ids.ts';
 import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
 import { GroupCommit } from '../../../../src/store/server/storage/group-commit.ts';
 import { runShell, temporaryFolder } from '../../../cli/application.ts';
+import { needs } from '../../../needs.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 import { InMemoryEngine } from './in-memory-engine.ts';
 
@@ -105,13 +106,8 @@ test('writes continue while there is no space for a snapshot, which is retried l
 
 // Without rows, only the state that makes the snapshot valid is written.
 for (const rows of [0, 3])
-  test(`a snapshot of ${rows} rows in LMDB waits for space on the disk`, (t) => {
+  needs('prlimit').test(`a snapshot of ${rows} rows in LMDB waits for space on the disk`, (t) => {
     const folder = temporaryFolder(t);
-    if (runShell('prlimit --version', folder) === '') {
-      t.log('SKIPPED: there is no prlimit here');
-      t.pass();
-      return;
-    }
     const program = join(repositoryRoot, 'dist/test/store/server/storage/snapshot-on-full-disk.js');
     const output = runShell(`'${process.execPath}' '${program}' . ${rows}`, folder);
     t.is(output, 'waits for room\nroom\nkept\n');

@@ -1,4 +1,4 @@
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,14 +10,14 @@ import { LockedEngine, lockFolder } from '../../../../src/store/server/storage/l
 import { readStartTime } from '../../../../src/store/server/storage/machine.ts';
 import { StorageError } from '../../../../src/store/server/storage/storage-error.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
+import { needs, succeeds } from '../../../needs.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 import { createPut } from './create-put.ts';
 import { InMemoryEngine } from './in-memory-engine.ts';
 
 const program = join(repositoryRoot, 'dist/test/store/server/storage/hold-folder.js');
-const UNSHARE = ['unshare', '--pid', '--fork', '--kill-child', '--mount-proc'];
-const [unshare = '', ...flags] = UNSHARE;
-const hasContainers = spawnSync(unshare, [...flags, 'true']).status === 0;
+const UNSHARE = ['unshare', '--map-root-user', '--pid', '--fork', '--kill-child', '--mount-proc'];
+const CONTAINERS = succeeds(`${UNSHARE.join(' ')} true`, 'permission to create PID namespaces');
 
 /** Runs a process that locks the folder. @returns it, and what it printed */
 async function hold(t: ExecutionContext, args: readonly string[]): Promise<[ChildProcess, string]> {
@@ -28,16 +28,15 @@ async function hold(t: ExecutionContext, args: readonly string[]): Promise<[Chil
   return [holder, String(said).trim()];
 }
 
-for (const [who, inContainer] of [
-  ['a process of the same number', (folder: string) => [process.execPath, program, folder, '1']],
-  ['process 1 of another container', (folder: string) => [...UNSHARE, process.execPath, program, folder]],
+for (const [who, needed, inContainer] of [
+  ['a process of the same number', [], (folder: string) => [process.execPath, program, folder, '1']],
+  [
+    'process 1 of another container',
+    [CONTAINERS],
+    (folder: string) => [...UNSHARE, process.execPath, program, folder],
+  ],
 ] as const)
-  test(`a folder is locked against ${who}, and free once its owner is killed`, async (t) => {
-    if (who.includes('container') && !hasContainers) {
-      t.log('SKIPPED: unshare may not make containers here');
-      t.pass();
-      return;
-    }
+  needs(...needed).test(`a folder is locked against ${who}, and free once its owner is killed`, async (t) => {
     const folder = temporaryFolder(t);
     const [first, said] = await hold(t, inContainer(folder));
     t.is(said, 'held');
