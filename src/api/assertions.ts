@@ -4,12 +4,12 @@
  * with a command they write to the simulator. Anywhere else, such as in production, they do nothing.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { toGoal } from '../sim/scenario/goal.ts';
 import { CustomProtocolError, NEVER_TRUE } from '../systems/sandbox/custom-protocol-error.ts';
 import {
   createEventuallyPredicate,
   evaluateAlways,
   expectSettling,
-  SOMETIMES_PREFIX,
   watchSettling,
 } from '../systems/sandbox/globals/define-assertions.ts';
 import { listGoals } from '../systems/sandbox/load/find-assertions.ts';
@@ -17,7 +17,7 @@ import { isSimulatedCommand, reportPromise, watchCondition, writeAssertion } fro
 
 /** Receives the assertions made during one run of `simulate`. */
 export interface AssertionRecorder {
-  /** Called when a `sometimes` is reached. A goal is its name, prefixed with `SOMETIMES_PREFIX`. */
+  /** Called when a `sometimes` is reached. See `toGoal`. */
   recordGoal(goal: string): void;
   /** Called when an `always` condition is true. */
   recordAlwaysPassed(): void;
@@ -50,7 +50,7 @@ export function always(name: string, condition: boolean): void {
  */
 export function sometimes(name: string): void {
   if (isSimulatedCommand()) writeAssertion('sometimes', name, true, sometimes);
-  currentRecorder.getStore()?.recordGoal(`${SOMETIMES_PREFIX}${name}`);
+  currentRecorder.getStore()?.recordGoal(toGoal(name));
 }
 
 /**
@@ -63,7 +63,7 @@ export function eventually(name: string, condition: () => boolean): void {
     .getStore()
     ?.expectEventually(
       createEventuallyPredicate(name, condition),
-      new CustomProtocolError(`eventually ${name}: ${NEVER_TRUE}`),
+      new CustomProtocolError(`eventually ${name}: ${NEVER_TRUE}`, { kind: 'liveness' }),
     );
 }
 

@@ -9,6 +9,7 @@ import { formatTrafficStory } from '../runner/report/terminal/traffic-story.ts';
 import type { JudgedRow } from '../runner/run/judge.ts';
 import { createRenamer } from '../runner/run/program-names.ts';
 import type { StoryLine } from '../runner/steps/line.ts';
+import { CHECKER_NAMES } from '../sim/scenario/expectation.ts';
 import type { TraceEvent } from '../sim/trace/event.ts';
 import type { Check, RunResult } from './result.ts';
 
@@ -45,7 +46,7 @@ function formatCheck({ name, expected, verdict, why }: Check): string {
   if (verdict === 'undecided') return `${name} is undecided: ${why}`;
   if (expected === 'broken') return `${name} was expected to find a violation, but found none`;
   // The `expected` of a grading criterion is its number of points, which would read oddly below.
-  return expected === 'holds' || name.startsWith('points')
+  return expected === 'holds' || !CHECKER_NAMES.some((checker) => checker === name)
     ? `${name} failed: ${why}`
     : `${name} should be ${expected}: ${why}`;
 }

@@ -122,8 +122,7 @@ export async function runWithTest(
   const replyHandlers = new Map<number, (outcome: OperationResult) => void>();
   const run = new InteractiveRun(scenario, (event: RareEvent) => {
     if (keepsEvents) events.push(event);
-    // A `sometimes` in a node shows up in the trace as a `said` note.
-    if (event.kind === 'noted' && event.note.kind === 'said') recorder.recordGoal(event.note.text);
+    if (event.kind === 'noted' && event.note.kind === 'goal-reached') recorder.recordGoal(event.note.goal);
     if (event.kind === 'replied') replyHandlers.get(event.request)?.(event.outcome);
   });
   let isTestDone = false;

@@ -9,8 +9,8 @@ import type { ShrinkPolicy, ShrunkFailure } from '../runner/sweep/shrink-failure
 import type { FailureGroup, TestcaseSummary } from '../runner/sweep/summary.ts';
 import { STUCK_WORKER } from '../runner/sweep/worker-pool.ts';
 import { readYaml } from '../sim/scenario/file/yaml-text.ts';
+import { isGoal } from '../sim/scenario/goal.ts';
 import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
-import { SOMETIMES_PREFIX } from '../systems/sandbox/globals/define-assertions.ts';
 import { formatFailureEvents } from './explain.ts';
 import { DEFAULT_FILE_NAME, type OpenedScenario, openScenario } from './open.ts';
 import type { Scenario } from './scenario.ts';
@@ -75,7 +75,7 @@ function describeIdleCheck(
   name: string,
   count: number,
 ): SweepFailure {
-  const why = name.startsWith(SOMETIMES_PREFIX)
+  const why = isGoal(name)
     ? `${name}: no run reached it`
     : `${name} is undecided: there was nothing to check under any seed`;
   const command = commandFor(testcase.seed);

@@ -144,8 +144,8 @@ function findOptionProblem(
   if (initialType === undefined) return 'takes no initial value';
   const isAccepted =
     initialType === 'any value' ||
-    (typeof givenValue === 'number' && initialType.includes('number')) ||
-    (isObject(givenValue) && initialType.includes('object'));
+    typeof givenValue === 'number' ||
+    (isObject(givenValue) && initialType === 'a number or an object');
   return isAccepted ? undefined : `cannot begin with ${JSON.stringify(givenValue)}; expected ${initialType}`;
 }
 

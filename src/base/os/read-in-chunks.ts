@@ -1,7 +1,7 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import { type FileDecoder, NotTextError, TextFileDecoder } from './decode-text.ts';
 import { describeSystemError, isSystemError } from './system-error.ts';
-import { badInput } from './user-error.ts';
+import { FileError } from './user-error.ts';
 import { waitForPipe } from './wait-for-pipe.ts';
 
 const CHUNK_BYTES = 1 << 16;
@@ -35,9 +35,9 @@ export function readInChunks(
     }
   } catch (error) {
     if (error instanceof NotTextError)
-      throw badInput(`${path}:${error.line}:${error.column}: ${error.message}`, { cause: error });
+      throw new FileError({ path, line: error.line, column: error.column }, error.message, { cause: error });
     if (!isSystemError(error)) throw error;
-    throw badInput(`${path}: ${describeSystemError(error)}; allowed: ${allowed}`);
+    throw new FileError({ path }, `${describeSystemError(error)}; allowed: ${allowed}`);
   }
 }
 

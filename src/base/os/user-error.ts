@@ -11,6 +11,24 @@ export class UserError extends Error {
   }
 }
 
+/** A file that cannot be used. The message is `path:line:column: problem`, or `path: problem`. */
+export class FileError extends UserError {
+  readonly problem: string;
+  /** `line:column`, unless the problem is with the whole file. */
+  readonly position: string | undefined;
+
+  constructor(
+    { path, line, column = 1 }: { readonly path: string; readonly line?: number; readonly column?: number },
+    problem: string,
+    options?: { readonly cause: unknown },
+  ) {
+    const position = line === undefined ? undefined : `${line}:${column}`;
+    super(EXIT.badInput, `${position === undefined ? path : `${path}:${position}`}: ${problem}`, options);
+    this.problem = problem;
+    this.position = position;
+  }
+}
+
 /** Creates the error for an invalid flag or argument. */
 export function badUsage(message: string): UserError {
   return new UserError(EXIT.badUsage, message);

@@ -7,6 +7,7 @@ import type { OperationResult } from '../../base/model/operation.ts';
 import type { Tick } from '../../base/model/time.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { AnyNote } from '../../sim/trace/kinds.ts';
+import { isProcessNote } from '../../sim/trace/process-note.ts';
 
 export type EventOf<Kind extends RareEvent['kind']> = Extract<RareEvent, { readonly kind: Kind }>;
 
@@ -142,6 +143,11 @@ export class TraceIndex {
 
   protected addNote(position: number, event: EventOf<'noted'>): void {
     const { note } = event;
+    if (note.kind === 'said' || isProcessNote(note)) {
+      const lines = this.lastOutput.get(event.node) ?? [];
+      if (lines.push(event) > KEPT_LINES) lines.shift();
+      this.lastOutput.set(event.node, lines);
+    }
     switch (note.kind) {
       case 'decided':
         this.protocolDecisions.push({ position, event, note });
@@ -155,12 +161,6 @@ export class TraceIndex {
       case 'untested':
         this.untested.push({ position, event, note });
         return;
-      case 'said': {
-        const lines = this.lastOutput.get(event.node) ?? [];
-        if (lines.push(event) > KEPT_LINES) lines.shift();
-        this.lastOutput.set(event.node, lines);
-        return;
-      }
       case 'exited':
         this.exits.push({ position, event, note, output: [...(this.lastOutput.get(event.node) ?? [])] });
         return;

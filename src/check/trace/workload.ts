@@ -1,5 +1,6 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { NodeId } from '../../base/model/ids.ts';
+import { formatLogLine } from '../../sim/trace/process-note.ts';
 import { holds, undecided } from '../verdict.ts';
 import { getReadValue, type RequestEvents, type TraceIndex } from './trace-index.ts';
 import type { Judgement } from './witness.ts';
@@ -14,8 +15,7 @@ export function checkWorkload({ requests, lastOutput }: TraceIndex, hosts: Hosts
   // A workload's host logs each error.
   const host = hosts.find(({ process }) => process?.use === 'workload');
   const lastLine = lastOutput.get(host?.number as NodeId)?.at(-1);
-  const hint =
-    lastLine?.kind === 'noted' && lastLine.note.kind === 'said' ? `; last: ${lastLine.note.text}` : '';
+  const hint = lastLine?.kind === 'noted' ? `; last: ${formatLogLine(lastLine.note)}` : '';
   const all = [...requests.values()].filter(({ requested }) => requested[0]?.event.client !== undefined);
   const writes = all.filter((request) => !isRead(request));
   const successCount = all.filter(hasSucceeded).length;

@@ -1,6 +1,6 @@
 /** Reads and checks the input files of `check`, either as one merged history or one by one. */
 
-import { UserError } from '../../base/os/user-error.ts';
+import { FileError, UserError } from '../../base/os/user-error.ts';
 import type { EventTable } from '../../check/history/event-table.ts';
 import { judgeEvents } from '../../check/judge-events.ts';
 import type { CheckOptions } from '../../check/judged-events.ts';
@@ -47,8 +47,7 @@ export function checkSeparately(inputs: readonly InputFile[], options: CheckOpti
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
       if (isFromFolder && !reader.hasHistory) emptyFiles.push(path);
-      // The summary prints the path in its own column, so drop it from the message.
-      else unreadableFiles.push({ file: path, problem: error.message.replace(`${path}:`, '').trim() });
+      else unreadableFiles.push({ file: path, problem: formatWithoutPath(error) });
     }
   }
   const isOneRun = unreadableFiles.length === 0 && areOneRun(activities);
@@ -74,4 +73,10 @@ function areOneRun(activities: readonly ClientActivity[]): boolean {
   const latestStart = Math.max(...activities.map(({ firstTime }) => firstTime));
   const earliestEnd = Math.min(...activities.map(({ lastTime }) => lastTime));
   return activities.length > 1 && distinctClients.size === clientCount && latestStart <= earliestEnd;
+}
+
+/** The summary prints the path in its own column. */
+function formatWithoutPath(error: UserError): string {
+  if (!(error instanceof FileError)) return error.message;
+  return error.position === undefined ? error.problem : `${error.position}: ${error.problem}`;
 }

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { GzipTextDecoder } from '../../base/os/decode-gzip.ts';
 import { readInChunks } from '../../base/os/read-in-chunks.ts';
-import { badInput, type UserError } from '../../base/os/user-error.ts';
+import { FileError, type UserError } from '../../base/os/user-error.ts';
 import { EventReader, looksLikeHistory } from '../../check/formats/event-reader.ts';
 import { EventTable } from '../../check/history/event-table.ts';
 import { HistoryError } from '../../check/history/history-error.ts';
@@ -75,8 +75,7 @@ export class HistoryReader {
   /** Converts a `HistoryError` to a `UserError` with file and line. Rethrows any other error. */
   toUserError(error: unknown): UserError {
     if (!(error instanceof HistoryError)) throw error;
-    const { path, line } = this.#locate(error.line);
-    return badInput(`${path}:${line}:1: ${error.problem}`);
+    return new FileError(this.#locate(error.line), error.problem);
   }
 
   #locate(tableLine: number): { readonly path: string; readonly line: number } {

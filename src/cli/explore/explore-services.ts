@@ -79,7 +79,7 @@ export async function exploreServices(
       ([{ trial, checker }, outputPath]: readonly [ExploreFinding, string]) =>
         worker.shrink(trial, { checker, outputPath, ...SHRINK_LIMITS });
     // An endless loop is found by the real clock, so it takes long and need not repeat.
-    const shrinkable = [...paths].filter(([{ text }]) => !text.includes('it is in an endless loop'));
+    const shrinkable = [...paths].filter(([{ isEndlessLoop }]) => !isEndlessLoop);
     await runInOrder(shrinkable, {
       workers: workers.map(shrink),
       shouldStop: () => false,

@@ -6,7 +6,6 @@ import type { Verdict } from '../../runner/run/verdict.ts';
 import { CourseGrader } from '../../store/course/points/course/course-grader.ts';
 import { findTestcaseKind } from '../../store/course/points/subject.ts';
 import type { LogResult } from './grade-log.ts';
-import { withoutPosition } from './read-log-file.ts';
 
 export interface GradedCourse {
   /** The detailed result for each log, for JSON output. */
@@ -43,7 +42,7 @@ export interface Remark {
 }
 
 export function createResult(log: LogResult): TestcaseResult {
-  if ('error' in log) return createUnreadableResult(log.testcase, withoutPosition(log.error, log.path));
+  if ('error' in log) return createUnreadableResult(log.testcase, log.problem ?? log.error);
   const { testcase, verdict, points } = log;
   const remarks = [...log.remarks.map((text) => ({ text })), ...listMissedPoints(points)];
   return { testcase, verdict, points, remarks };

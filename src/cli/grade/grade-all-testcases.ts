@@ -13,7 +13,7 @@ import { TESTCASE_KIND_BY_FILE_NAME } from '../../store/course/points/subject.ts
 import type { GradedCourse, TestcaseResult } from './course-table.ts';
 import { createMissingResult, createResult, createUnreadableResult } from './course-table.ts';
 import { findStudentFolder, type LogFolder } from './find-logs.ts';
-import { type GradingRules, type LogResult, tryGradeLog } from './grade-log.ts';
+import { type GradingRules, type LogResult, tryGradeLog, toUnreadableLog } from './grade-log.ts';
 import { findStudentInPath, findTestcaseInPath, NO_STUDENT } from './log-path.ts';
 import { notALogError } from './read-log-file.ts';
 import { findRuns, gradeUnnamedRuns, listCandidateTestcases, type UnnamedRun } from './unnamed-runs.ts';
@@ -82,7 +82,7 @@ function findLogs(
   const guessedLog = gradeUnnamedRuns(testcase, runs, assignedTestcases, rules);
   if (guessedLog !== undefined) return [guessedLog];
   // A file such as `read.txt` that is not a log explains more than "no log" would.
-  return namedFiles.slice(0, 1).map(({ path }) => ({ path, testcase, error: notALogError(path).message }));
+  return namedFiles.slice(0, 1).map(({ path }) => toUnreadableLog({ path, testcase }, notALogError(path)));
 }
 
 /** Turns a student's logs for a testcase, of which there should be exactly one, into a result. */

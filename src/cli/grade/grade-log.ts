@@ -15,7 +15,7 @@ import type { LoggedRun } from '../../store/course/logs/run-finder.ts';
 import { CourseGrader } from '../../store/course/points/course/course-grader.ts';
 import { Grader } from '../../store/course/points/grader.ts';
 import { findTestcaseKind } from '../../store/course/points/subject.ts';
-import { mayBeOtherText, notALogError, readLogFile } from './read-log-file.ts';
+import { mayBeOtherText, notALogError, readLogFile, withoutPosition } from './read-log-file.ts';
 
 /** A log, and the name of the testcase that it is graded as. */
 export interface SubmittedLog {
@@ -33,7 +33,13 @@ export interface GradedLog extends SubmittedLog {
 }
 
 /** The grade of a log, or the message that tells the student why it has none. */
-export type LogResult = GradedLog | (SubmittedLog & { readonly error: string });
+export type LogResult =
+  | GradedLog
+  | (SubmittedLog & {
+      readonly error: string;
+      /** The error without the file and position, if it has them. */
+      readonly problem?: string;
+    });
 
 export interface GradingRules {
   /** The number of nodes that the assignment requires. */
@@ -56,7 +62,7 @@ export function tryGradeLog(log: SubmittedLog, rules: GradingRules, lines?: RunL
     return gradeLog(log, rules, lines);
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
-    return mayBeOtherText(log.path) ? undefined : { ...log, error: error.message };
+    return mayBeOtherText(log.path) ? undefined : toUnreadableLog(log, error);
   }
 }
 
@@ -106,4 +112,8 @@ function readIntoGrader({ path, testcase }: SubmittedLog, rules: GradingRules, l
     if (reader.recordCount === 0) throw notALogError(path);
     return { grader: partialGrader ?? Grader.fromRecords(subject, records), reader, lastTick };
   });
+}
+
+export function toUnreadableLog(log: SubmittedLog, error: UserError): LogResult {
+  return { ...log, error: error.message, problem: withoutPosition(error) };
 }

@@ -1,7 +1,7 @@
 /** Reads a `dbg.log`, the log of a student's program, in whatever encoding it was handed in. */
 import { type FileDecoder, NotTextError, TextFileDecoder } from '../../base/os/decode-text.ts';
 import { readInChunks } from '../../base/os/read-in-chunks.ts';
-import { badInput, UserError } from '../../base/os/user-error.ts';
+import { FileError, UserError } from '../../base/os/user-error.ts';
 
 /** Decodes each byte as one character, and so never fails. */
 const LATIN1_DECODER: FileDecoder = { write: (chunk: Buffer) => chunk.toString('latin1'), end: () => {} };
@@ -36,10 +36,10 @@ export function mayBeOtherText(path: string): boolean {
 }
 
 export function notALogError(path: string): UserError {
-  return badInput(`${path}:1:1: not a dbg.log; allowed: lines like ' 1.0.0.0:0 [0] APP'`);
+  return new FileError({ path, line: 1 }, `not a dbg.log; allowed: lines like ' 1.0.0.0:0 [0] APP'`);
 }
 
-/** Strips the file position from a message: `read.log:1:1: not a dbg.log` becomes `not a dbg.log`. */
-export function withoutPosition(message: string, path: string): string {
-  return message.startsWith(path) ? message.slice(path.length).replace(/^(:\d+)*: /, '') : message;
+/** Returns `not a dbg.log` for the error `read.log:1:1: not a dbg.log`. */
+export function withoutPosition(error: UserError): string {
+  return error instanceof FileError ? error.problem : error.message;
 }

@@ -31,7 +31,7 @@ export function findRuns(path: string, relativePath: string): readonly UnnamedRu
     return runs.map((run) => ({ path, relativePath, candidates: guessTestcases(run), lines: run }));
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
-    const readError = `in ${relativePath}: ${withoutPosition(error.message, path)}`;
+    const readError = `in ${relativePath}: ${withoutPosition(error)}`;
     return mayBeOtherText(path) ? [] : [{ path, relativePath, candidates: [], readError }];
   }
 }

@@ -4,6 +4,7 @@ import { loadTestcase } from '../../runner/open/load.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import { runTestcase } from '../../runner/open/run-testcase.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import { formatLogLine } from '../../sim/trace/process-note.ts';
 import type { FirstClient } from '../../systems/compose/format.ts';
 import { err, out } from '../output.ts';
 
@@ -15,6 +16,8 @@ export async function startOnce(file: string, client: FirstClient | undefined): 
     const testcase = loadTestcase(file);
     const scenario = testcase.build(testcase.seed);
     const outputs = new Map<string, string[]>();
+    // The client prints the status of the response, or what curl has to say.
+    let response: string | undefined;
     const onRareEvent = (event: RareEvent): void => {
       if (event.kind !== 'noted' || event.node === undefined) return;
       const { service = '', port } = scenario.hosts[event.node - 1]?.process ?? {};
@@ -22,15 +25,16 @@ export async function startOnce(file: string, client: FirstClient | undefined): 
       if (note.kind === 'ready')
         out.line(`  ${service} is ready${port === undefined ? '' : `, on port ${port}`}`);
       if (note.kind === 'warned' || note.kind === 'not-simulated') out.line(`  warning: ${note.text}`);
-      if (note.kind === 'said')
-        outputs.set(service, [...(outputs.get(service) ?? []), note.text.trimEnd()].slice(-LAST_LINES));
+      if (note.kind === 'said' && service === client?.name) response ??= note.text.trimEnd();
+      const line = formatLogLine(note);
+      if (line !== undefined)
+        outputs.set(service, [...(outputs.get(service) ?? []), line.trimEnd()].slice(-LAST_LINES));
     };
     const { verdict } = await runGuarded(formatRunCommand(file, testcase.seed), () =>
       runTestcase({ testcase, scenario, folder: undefined, onRareEvent }),
     );
     if (client === undefined) return EXIT_BY_VERDICT[verdict];
-    // The client prints the status of the response, or what curl has to say.
-    const response = outputs.get(client.name)?.[0] ?? 'no response';
+    response ??= 'no response';
     out.line(`  GET ${client.url}: ${response}`);
     if (/^[1-4]\d\d$/.test(response)) return EXIT_BY_VERDICT[verdict];
     const lastLines = outputs.get(client.after) ?? [];

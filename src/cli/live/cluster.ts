@@ -122,7 +122,8 @@ let isStartupComplete = false;
 
 /** Logs a node's lifecycle event. Skips `is up` during startup, since the first table lists all nodes. */
 function printWorkerEvent(worker: Worker, event: string): void {
-  if (isStartupComplete || event !== 'is up') out.line(`${formatTimeOfDay()}  n${worker.number} ${event}`);
+  if (isStartupComplete || worker.state !== 'up')
+    out.line(`${formatTimeOfDay()}  n${worker.number} ${event}`);
 }
 
 /** Prints the node table, the URLs and some example requests, and returns the table's lines. */

@@ -4,6 +4,7 @@ import { tick } from '../../base/model/time.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
+import { isCommonNote } from '../../sim/trace/trace-format.ts';
 import type { Node } from '../../store/node/node.ts';
 import type { Note } from '../../store/node/note.ts';
 import { CorruptDataError } from '../../store/server/codec/reader.ts';
@@ -41,13 +42,8 @@ export function replayFlightFile(
       onRareEvent: (event) => {
         if (event.kind !== 'noted') return;
         const { note } = event;
-        // These notes come from custom protocols, which never run on real nodes.
-        if (note.kind === 'said' || note.kind === 'decided') return;
-        if (note.kind === 'claim-held' || note.kind === 'claim-failed') return;
-        if (note.kind === 'not-simulated' || note.kind === 'warned') return;
-        if (note.kind === 'ready' || note.kind === 'set-up-ended') return;
-        if (note.kind === 'exited' || note.kind === 'goal-declared') return;
-        if (note.kind === 'fault-hit' || note.kind === 'hung' || note.kind === 'untested') return;
+        // The other common notes come from users' systems, which never run on real nodes.
+        if (isCommonNote(note) && note.kind !== 'member-joined' && note.kind !== 'member-removed') return;
         notes.push({ at: lastInputAt, note });
       },
       ...(onEvent === undefined

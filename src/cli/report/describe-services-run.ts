@@ -6,6 +6,7 @@ import { listFaultActs } from '../../runner/recording/change-scenario.ts';
 import { listSecrets, maskSecrets } from '../../runner/recording/services/mask-secrets.ts';
 import type { ServicesRun } from '../../runner/recording/services/services-run.ts';
 import { labelVerdict } from '../../runner/report/terminal/verdict-label.ts';
+import { findErrorSource } from '../../runner/run/error-line.ts';
 import { withoutIdleRows } from '../../runner/run/idle-rows.ts';
 import { createRenamer } from '../../runner/run/program-names.ts';
 import { getScenarioVerdict } from '../../runner/run/verdict.ts';
@@ -16,10 +17,6 @@ import type { Act } from '../../sim/scenario/act.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { withEnvFiles } from '../../systems/services/load/env-files.ts';
 import { readSourceExcerpts } from './source-excerpts.ts';
-
-/** A message such as `shop1, tick 11: no stock (shop.js:6:1)`. The page shows host and time by itself. */
-const ERROR_PREFIX = /^\S+ at \d+ ms: /;
-const ERROR_PLACE = /\(([^()\n]+:\d+):\d+\)$/m;
 
 /** Which failure the page opens at. By default, it is the one most worth explaining. */
 export interface ShownFailure {
@@ -32,8 +29,9 @@ export interface ShownFailure {
 export function recordServices(scenario: Scenario): ShownFailure & { readonly recording: Recording } {
   const { outcome, ...run } = observeRun(scenario);
   if (!(outcome instanceof Error)) return { recording: { ...run, ...outcome } };
-  const traffic = describeTraffic(run, outcome.message.replace(ERROR_PREFIX, ''));
-  const source = ERROR_PLACE.exec(outcome.message)?.[1];
+  // The page shows host and time by itself.
+  const traffic = describeTraffic(run, outcome.problem);
+  const source = findErrorSource(outcome.facts);
   return {
     recording: { ...run, judged: { rows: [], met: 'no' }, points: undefined, digest: '' },
     traffic: source && traffic.failure ? { ...traffic, failure: { ...traffic.failure, source } } : traffic,

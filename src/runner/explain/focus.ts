@@ -2,6 +2,7 @@ import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { AnyNote } from '../../sim/trace/kinds.ts';
+import { formatLogLine } from '../../sim/trace/process-note.ts';
 import { isMembershipMessage } from '../../store/node/membership/membership-message.ts';
 import type { SingleMessage } from '../../store/node/message.ts';
 import { isOwnershipMessage } from '../../store/node/ownership/ownership-message.ts';
@@ -129,8 +130,9 @@ function isNoteRelevant(note: AnyNote, node: NodeId, focus: Focus): boolean {
   // Custom protocols and services report failed assertions (`claim-failed`), log lines (`said`) and
   // decisions.
   if (note.kind === 'claim-failed') return focus.isAboutAssertion;
-  if (note.kind === 'said')
-    return focus.isAboutAssertion || focus.nodes.has(node) || mentionsAnyKey(focus.keys, note.text);
+  const logLine = formatLogLine(note);
+  if (logLine !== undefined)
+    return focus.isAboutAssertion || focus.nodes.has(node) || mentionsAnyKey(focus.keys, logLine);
   if (note.kind === 'decided') return focus.nodes.has(node);
   return 'key' in note && focus.keys.has(note.key);
 }

@@ -2,11 +2,8 @@ import type { NodeId } from '../../base/model/ids.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { nodeName } from '../../sim/trace/format/name.ts';
 import type { AnyNote } from '../../sim/trace/kinds.ts';
+import { formatLogLine, isProcessNote } from '../../sim/trace/process-note.ts';
 import { draftLine, draftMergeableLine, type LineDraft } from '../steps/line.ts';
-
-// The log lines that `ServiceProcess` writes when a service waits, such as `waits (500 ms)`, and when it exits.
-const WAIT_NOTE = /^waits \(/;
-const EXIT_NOTE = /^exits\b/;
 
 /**
  * Drafts the lines of a failure explanation for what custom protocol nodes report: log lines (`said`),
@@ -25,18 +22,18 @@ export function draftNoteLines(
     if (event?.kind !== 'noted' || event.tick < fromTick) return [];
     const { tick, node, note } = event;
     const startNotes = verboseStarts.get(node);
-    if (note.kind === 'said' && startNotes?.tick === tick)
+    if (isLogLine(note) && startNotes?.tick === tick)
       return startNotes.eventIndex === eventIndex ? [draftStartSummary(node, startNotes)] : [];
     const text = formatNote(note);
     if (text === undefined) return [];
     const draft = draftMergeableLine(
       { tick, eventIndex, node },
-      `said ${tick} ${text}`,
+      `${note.kind} ${tick} ${text}`,
       (nodes, isPlural) => `${isPlural ? 'each of ' : ''}${nodes}: ${text}`,
     );
     // Decisions and failed assertions are what the failure is about. What a wait is for shows at other nodes.
-    if (note.kind !== 'said') return [{ ...draft, weight: 'strong' }];
-    return [WAIT_NOTE.test(text) ? { ...draft, weight: 'slight' } : draft];
+    if (!isLogLine(note)) return [{ ...draft, weight: 'strong' }];
+    return [note.kind === 'process-waits' ? { ...draft, weight: 'slight' } : draft];
   });
 }
 
@@ -68,12 +65,12 @@ function findVerboseStarts(events: readonly TraceEvent[]): ReadonlyMap<number, S
   const startNotesByNode = new Map<number, StartNotes>();
   for (const [eventIndex, event] of events.entries()) {
     if (event.kind === 'host-started') startTickByNode.set(event.node, event.tick);
-    const isLogLine = event.kind === 'noted' && event.note.kind === 'said';
-    if (!isLogLine || startTickByNode.get(event.node) !== event.tick) continue;
+    if (event.kind !== 'noted' || !isLogLine(event.note) || startTickByNode.get(event.node) !== event.tick)
+      continue;
     const startNotes = startNotesByNode.get(event.node);
     if (startNotes?.tick === event.tick) {
       startNotes.noteCount += 1;
-      startNotes.hasExited ||= EXIT_NOTE.test(formatNote(event.note) ?? '');
+      startNotes.hasExited ||= event.note.kind === 'process-exited';
     } else {
       startNotesByNode.set(event.node, { tick: event.tick, eventIndex, noteCount: 1, hasExited: false });
     }
@@ -88,5 +85,9 @@ function formatNote(note: AnyNote): string | undefined {
   if (note.kind === 'claim-failed') return `fails the assertion '${note.claim}' (${note.place})`;
   if (note.kind === 'warned') return `warning: ${note.text}`;
   if (note.kind === 'fault-hit' || note.kind === 'hung') return note.text;
-  return note.kind === 'said' || note.kind === 'not-simulated' ? note.text : undefined;
+  return note.kind === 'not-simulated' ? note.text : formatLogLine(note);
+}
+
+function isLogLine(note: AnyNote): boolean {
+  return note.kind === 'said' || isProcessNote(note);
 }

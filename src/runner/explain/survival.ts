@@ -2,7 +2,7 @@ import { formatCount, joinWithAnd } from '../../base/lib/words.ts';
 import { FaultTimeline } from '../../check/trace/fault-timeline.ts';
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
-import { findSignal } from '../steps/signal-note.ts';
+import { findSignal } from '../../sim/trace/process-note.ts';
 
 /**
  * Summarizes a run without failures in one sentence: how many operations were answered, and which faults it

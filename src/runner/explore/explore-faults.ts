@@ -232,8 +232,7 @@ class Search {
       };
       this.#findings.set(failure.key, finding);
       finding.runCount += 1;
-      const [, place] = /\(([^()]+?:\d+)(?::\d+)?\)$/.exec(failure.text) ?? [];
-      if (place !== undefined) finding.places.add(place);
+      if (failure.place !== undefined) finding.places.add(failure.place);
       if (finding.runCount === 1) onFinding?.(finding);
     }
     const isNew = this.#features.size + this.#findings.size > knownCount;

@@ -11,10 +11,10 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../../sim/scenario/services.ts';
 import { FIRST_SWARM_ACT_NUMBER } from '../../sim/scenario/swarm.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import type { AnyNote } from '../../sim/trace/kinds.ts';
+import { formatLogLine } from '../../sim/trace/process-note.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
-import { SOMETIMES_PREFIX } from '../../systems/sandbox/globals/define-assertions.ts';
-import { ENDLESS_FAULT } from '../../systems/services/monitor/hang-judge.ts';
-import { findErrorLine } from '../run/error-line.ts';
+import { findErrorLine, toFileAndLine } from '../run/error-line.ts';
 import { withoutIdleRows } from '../run/idle-rows.ts';
 import { fingerprint, type JudgedRow, judge } from '../run/judge.ts';
 import { simulate } from '../run/simulate.ts';
@@ -32,6 +32,9 @@ export interface TrialFailure {
   /** `protocol` for an error that has ended the run. */
   readonly checker: string;
   readonly text: string;
+  /** `file:line` of the assertion or error. */
+  readonly place?: string | undefined;
+  readonly isEndlessLoop?: boolean;
 }
 
 export interface TrialResult {
@@ -96,7 +99,7 @@ export function runTrial(base: Scenario, planned: Trial): TrialResult {
     simulate({ ...scenario, survey }, { onRareEvent: (event) => void events.push(event) });
   } catch (error) {
     if (!(error instanceof CustomProtocolError)) throw error;
-    return { ...summarize(scenario, trial, survey, events, []), failures: [describeError(error.message)] };
+    return { ...summarize(scenario, trial, survey, events, []), failures: [describeError(error, scenario)] };
   }
   return summarize(scenario, trial, survey, events, judge(scenario, events).rows);
 }
@@ -113,32 +116,29 @@ export function summarize(
   const targets = listTargets(scenario, points);
   const lastHit = [...hits.values()].at(-1) ?? points.length;
   const notes = events.flatMap((event) => (event.kind === 'noted' ? [event.note] : []));
-  const lines = new Set(notes.flatMap((note) => (note.kind === 'said' ? [note.text] : [])));
+  const reachedGoals = new Set(notes.flatMap((note) => (note.kind === 'goal-reached' ? [note.goal] : [])));
   const goals = [
     ...(scenario.protocol?.program?.goals ?? []),
     ...notes.flatMap((note) => (note.kind === 'goal-declared' ? [note.goal] : [])),
   ];
   const idleCheckers = withoutIdleRows(rows).flatMap(({ checker, vacuous }) => (vacuous ? [checker] : []));
-  const lineFeatures = [...lines].map((line) =>
-    line.startsWith(SOMETIMES_PREFIX) ? line : withoutValues(line).slice(0, MAX_FEATURE_LENGTH),
+  const lines = new Set(
+    notes.flatMap((note) => (note.kind === 'goal-reached' ? [] : (formatLogLine(note) ?? []))),
   );
+  const lineFeatures = [...lines].map((line) => withoutValues(line).slice(0, MAX_FEATURE_LENGTH));
   return {
-    failures: rows.flatMap((row) =>
-      row.witness === undefined
-        ? []
-        : [{ key: fingerprint(row), checker: row.checker, text: row.witness.why }],
-    ),
+    failures: rows.flatMap((row) => describeViolation(row) ?? []),
     doubts: [
-      ...listDoubts(trial, survey, rows),
+      ...listDoubts(trial, survey, rows, notes),
       ...(trial.faults.length === 0 ? listUnconnected(scenario, survey, events) : []),
     ],
     miss: findMiss(trial, survey),
-    unreached: [...idleCheckers, ...goals.filter((goal) => !lines.has(goal))],
+    unreached: [...idleCheckers, ...goals.filter((goal) => !reachedGoals.has(goal))],
     targets,
     recovery: listTargets(scenario, points, lastHit, lastHit + RECOVERY_POINTS).filter(
       ({ isRepeat }) => !isRepeat,
     ),
-    features: [...new Set([...targets.map(({ likeness }) => likeness), ...lineFeatures])],
+    features: [...new Set([...targets.map(({ likeness }) => likeness), ...reachedGoals, ...lineFeatures])],
     terrain: findTerrain(scenario, survey),
   };
 }
@@ -149,11 +149,17 @@ function findMiss({ faults }: Trial, { points, hits }: Survey): TrialResult['mis
   return points.filter((point) => matchesAim(aim, point)).length < aim.nth ? 'unreached' : 'unread';
 }
 
-function listDoubts({ faults }: Trial, { points }: Survey, rows: readonly JudgedRow[]): readonly string[] {
+function listDoubts(
+  { faults }: Trial,
+  { points }: Survey,
+  rows: readonly JudgedRow[],
+  notes: readonly AnyNote[],
+): readonly string[] {
   const isFirstRun = faults.length === 0;
+  const hasEndlessFault = notes.some((note) => note.kind === 'untested' && note.cause === 'endless-fault');
   // A fault may keep a client from ending in time, or the scenario's own fault from happening.
-  const counts = ({ checker, seen }: JudgedRow): boolean =>
-    isFirstRun || checker === 'fully-simulated' || seen.includes(ENDLESS_FAULT);
+  const counts = ({ checker }: JudgedRow): boolean =>
+    isFirstRun || checker === 'fully-simulated' || (checker === 'exercised' && hasEndlessFault);
   const unmet = rows.filter((row) => !row.met && row.witness === undefined && !row.vacuous && counts(row));
   return [
     ...unmet.map(({ checker, seen }) => `${checker}: ${seen}`),
@@ -176,7 +182,13 @@ function listUnconnected(
     // An unknown name and `localhost` leave no point, only a warning.
     return (
       own.some(({ client }) => client === host) ||
-      events.some((event) => event.kind === 'noted' && event.node === host && event.note.kind === 'warned')
+      events.some(
+        (event) =>
+          event.kind === 'noted' &&
+          event.node === host &&
+          event.note.kind === 'warned' &&
+          event.note.cause === 'no-peer',
+      )
     );
   };
   return hosts
@@ -189,16 +201,30 @@ function listUnconnected(
     );
 }
 
-function describeError(message: string): TrialFailure {
-  const [firstLine = '', ...rest] = message.split('\n');
+function describeViolation(row: JudgedRow): TrialFailure | undefined {
+  const { checker, witness } = row;
+  if (witness === undefined) return undefined;
+  const [event] = witness.events;
+  const place = event?.kind === 'noted' && event.note.kind === 'claim-failed' ? event.note.place : undefined;
+  return { key: fingerprint(row), checker, text: witness.why, place: toFileAndLine(place) };
+}
+
+function describeError({ message, facts }: CustomProtocolError, { hosts }: Scenario): TrialFailure {
+  const [firstLine = ''] = message.split('\n');
   // The first line on a command only has its exit status.
-  const cause = firstLine.includes(': it ended: ') ? findErrorLine(rest.join('\n')) : undefined;
+  const cause = findErrorLine(facts.errorOutput ?? '');
   const text = cause === undefined ? firstLine : `${firstLine}: ${cause}`;
-  const [, service = ''] = /^(.*?)-?\d+ at \d+ ms: /.exec(text) ?? [];
+  const service = hosts.find(({ number }) => number === facts.origin?.host)?.process?.service ?? '';
   const key = CONNECTION_ERROR.test(text)
     ? `${service} ends at a broken connection`
     : `${service} ${withoutValues(text)}`;
-  return { key, checker: 'protocol', text };
+  return {
+    key,
+    checker: 'protocol',
+    text,
+    place: toFileAndLine(facts.place),
+    isEndlessLoop: facts.kind === 'endless-loop',
+  };
 }
 
 /** Replaces each word with a digit, but keeps the position that ends a line. */

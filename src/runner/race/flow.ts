@@ -1,6 +1,7 @@
 /** Records the requests that the clients of a scenario make, and what the application does without any. */
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../../sim/scenario/services.ts';
+import { formatLogLine } from '../../sim/trace/process-note.ts';
 import { maskSecrets } from '../recording/services/mask-secrets.ts';
 import { judge } from '../run/judge.ts';
 import { listStores, type Store } from './read-stores.ts';
@@ -78,7 +79,7 @@ export function requireFlowPassed(session: Session): void {
   const failure = judge(scenario, session.rareEvents).rows.find(({ checker }) => checker === 'clients');
   if (failure?.met !== true) {
     const output = failure?.witness?.events.flatMap((event) =>
-      event.kind === 'noted' && event.note.kind === 'said' ? [event.note.text] : [],
+      event.kind === 'noted' ? (formatLogLine(event.note) ?? []) : [],
     );
     const lines = [
       `the flow fails without any race: ${failure?.seen}`,

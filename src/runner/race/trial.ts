@@ -199,17 +199,16 @@ export class Trial {
   }
 
   #describeDeath(host: number): string {
-    const last = this.session.rareEvents
+    const error = this.session.rareEvents
       .flatMap((event) =>
         event.kind === 'noted' &&
         event.tick >= this.beganAt &&
         event.node === host &&
-        event.note.kind === 'said'
-          ? [event.note.text]
+        event.note.kind === 'process-threw'
+          ? [event.note.message]
           : [],
       )
-      .findLast((text) => text.startsWith('throws '));
-    const error = last?.slice('throws '.length);
+      .at(-1);
     return error === undefined ? '' : `: ${cut(findErrorLine(error) ?? toLine(error), MAX_ERROR_LENGTH)}`;
   }
 

@@ -13,6 +13,8 @@ export interface Failure {
   readonly fingerprint: string;
   /** The failed checker's result. Undefined if an assertion or a custom protocol error aborted the run. */
   readonly row: JudgedRow | undefined;
+  /** Set if something had not happened yet when the run ended, such as the condition of an `eventually`. */
+  readonly isLiveness?: true;
 }
 
 /**
@@ -43,6 +45,11 @@ export function runUntilFailure(run: () => void): Failure | undefined {
     // Strip numbers, which vary between runs that fail in the same way.
     const reason = error.message.replaceAll(/\d+/g, '#');
     const checker = isAssertion ? 'assertion' : 'protocol';
-    return { fingerprint: formatFingerprint({ checker, reason }), row: undefined };
+    const isLiveness = error instanceof CustomProtocolError && error.facts.kind === 'liveness';
+    return {
+      fingerprint: formatFingerprint({ checker, reason }),
+      row: undefined,
+      ...(isLiveness && { isLiveness }),
+    };
   }
 }

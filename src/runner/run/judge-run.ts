@@ -3,7 +3,6 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { SocketObserver } from '../../sim/trace/socket-event.ts';
 import { RunGrader } from '../../store/course/run-grader.ts';
-import { SOMETIMES_PREFIX } from '../../systems/sandbox/globals/define-assertions.ts';
 import { Judge, type JudgedRun } from './judge.ts';
 import { simulate } from './simulate.ts';
 
@@ -48,9 +47,8 @@ export function runAndJudge(
   const { digest } = simulate(scenario, {
     // Gets every event but the high-volume ones, such as packets and timers.
     onRareEvent: (event) => {
-      // A protocol reports a goal that it has reached as a log line.
       const note = event.kind === 'noted' ? event.note : undefined;
-      if (note?.kind === 'said' && note.text.startsWith(SOMETIMES_PREFIX)) reachedGoals.add(note.text);
+      if (note?.kind === 'goal-reached') reachedGoals.add(note.goal);
       if (note?.kind === 'goal-declared') goals.add(note.goal);
       // Faults that came after the clients had ended.
       if (event.kind === 'act-skipped' && scenario.startup?.endsWithClients === true) goals.add(event.act);

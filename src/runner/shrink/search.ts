@@ -1,6 +1,5 @@
 import { hashText } from '../../base/lib/hash.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { isLivenessError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { findFailures } from '../run/failures.ts';
 
 /** Which failure shrinking must preserve, and its limits. */
@@ -25,18 +24,21 @@ export interface ShrinkSearchOptions {
  */
 export class ShrinkSearch {
   readonly checker: string;
-  /** Whether the failure is that of an `eventually`. */
-  readonly isLiveness: boolean;
   readonly #options: ShrinkSearchOptions;
   readonly #rejectedHashes = new Set<string>();
   #best: Scenario;
   #runs = 0;
+  #isLiveness = false;
 
   constructor(scenario: Scenario, options: ShrinkSearchOptions) {
     this.#best = scenario;
     this.#options = options;
     this.checker = options.checker;
-    this.isLiveness = isLivenessError(options.targetFingerprint);
+  }
+
+  /** Whether the failure is that of an `eventually`. Known once a run has reproduced it. */
+  get isLiveness(): boolean {
+    return this.#isLiveness;
   }
 
   get best(): Scenario {
@@ -63,9 +65,9 @@ export class ShrinkSearch {
     if (this.isOutOfBudget || this.#rejectedHashes.has(candidateHash)) return false;
     this.#runs += 1;
     const { targetFingerprint, admits, onRun } = this.#options;
-    const failures = findFailures(candidate);
-    const isAccepted =
-      failures.some(({ fingerprint }) => fingerprint === targetFingerprint) && (admits?.(candidate) ?? true);
+    const failure = findFailures(candidate).find(({ fingerprint }) => fingerprint === targetFingerprint);
+    this.#isLiveness ||= failure?.isLiveness === true;
+    const isAccepted = failure !== undefined && (admits?.(candidate) ?? true);
     if (isAccepted) this.#best = candidate;
     else this.#rejectedHashes.add(candidateHash);
     onRun?.(this);

@@ -3,11 +3,11 @@ import type { TraceWitness } from '../../check/trace/witness.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../../sim/scenario/services.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
+import { findSignal, isProcessNote, toSaidNote } from '../../sim/trace/process-note.ts';
 import type { SocketEvent } from '../../sim/trace/socket-event.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import { createRenamer } from '../run/program-names.ts';
 import { formatFault } from '../steps/format-faults.ts';
-import { findSignal } from '../steps/signal-note.ts';
 import { findClash } from './clash.ts';
 import { ConnectionRecord } from './decode-connections.ts';
 import { addLockWaits } from './effects.ts';
@@ -102,7 +102,9 @@ class Timeline {
     }
     if (event.kind === 'noted' && event.note.kind === 'exited')
       this.logs.push({ at, host, text: `exits with code ${event.note.status}` });
-    if (
+    if (event.kind === 'noted' && isProcessNote(event.note))
+      this.logs.push({ at, host, text: removeTerminalCodes(toSaidNote(event.note).text) });
+    else if (
       event.kind === 'noted' &&
       'text' in event.note &&
       event.note.kind !== 'fault-hit' &&

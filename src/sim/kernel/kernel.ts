@@ -83,8 +83,8 @@ export class Kernel implements Machine {
   readonly disk: DiskLog;
   readonly tcp: TcpStack;
   readonly udp: UdpStack;
-  /** Called with each line that a process prints. */
-  readonly onOutput = new Set<(line: string) => void>();
+  /** Listeners for all that this kernel records. */
+  readonly onNote = new Set<(note: CommonNote) => void>();
   /** Set by the host before each step. */
   now = 0;
   readonly #options: KernelOptions;
@@ -210,6 +210,7 @@ export class Kernel implements Machine {
         : `${names} use that port; connect to one by name or, if the program learned this address from a client, set network: { addresses: real }`;
     this.recordOnce({
       kind: 'warned',
+      cause: 'no-peer',
       text: `${this.hostName} connects to ${address}:${port}, where nobody listens; ${advice}`,
     });
     return route;
@@ -217,7 +218,7 @@ export class Kernel implements Machine {
 
   record(note: CommonNote): void {
     this.#options.effects.note(note);
-    if (note.kind === 'said') for (const listener of this.onOutput) listener(note.text);
+    for (const listener of this.onNote) listener(note);
   }
 
   /** Ends the process of the host's service, which has exited by itself. */
@@ -225,8 +226,12 @@ export class Kernel implements Machine {
     // A parent only gets the low byte.
     process.exitStatus = status & 0xff;
     if (this.plan.role === 'client' && status === 0 && !this.#hasSent)
-      this.record({ kind: 'warned', text: `${this.hostName} has succeeded without talking to any service` });
-    if (this.plan.role === undefined) this.record({ kind: 'said', text: `exits with code ${status}` });
+      this.record({
+        kind: 'warned',
+        cause: 'no-peer',
+        text: `${this.hostName} has succeeded without talking to any service`,
+      });
+    if (this.plan.role === undefined) this.record({ kind: 'process-exited', status });
     else this.record({ kind: 'exited', status: process.exitStatus });
     process.end();
   }
@@ -237,6 +242,7 @@ export class Kernel implements Machine {
     if (hosts.length === 0)
       this.recordOnce({
         kind: 'warned',
+        cause: 'no-peer',
         text: `${this.plan.service} looks up ${name}, which no service has; to stand in for it, give a service aliases: [${name}]`,
       });
     const isOther = hosts.some((host) => host !== this.host);

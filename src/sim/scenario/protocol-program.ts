@@ -63,6 +63,7 @@ export interface NodeRuntime {
   note(text: string): void;
   readonly assertions: {
     recordPassed(assertion: string): void;
+    recordReached(assertion: string): void;
     /** Requires `condition` to become true before the run ends, and throws `error` otherwise. */
     expectEventually(condition: () => unknown, error: Error): void;
   };

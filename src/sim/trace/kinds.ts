@@ -16,8 +16,25 @@ export interface CustomMessage {
   readonly inEpoch?: never;
 }
 
+/** What happens to a user's process. */
+export type ProcessNote =
+  | { readonly kind: 'signal-received'; readonly signal: string }
+  /** A service has exited by itself. For a client, see `exited`. */
+  | { readonly kind: 'process-exited'; readonly status: number }
+  | { readonly kind: 'process-killed'; readonly signal: string }
+  /** An error has ended the process, and the scenario allows for that. */
+  | { readonly kind: 'process-threw'; readonly message: string }
+  /** The user's code starts to wait at this source position. */
+  | { readonly kind: 'process-waits'; readonly place: string }
+  /** Anything else that is only there to be read, such as a refused system call. */
+  | { readonly kind: 'process-remark'; readonly text: string }
+  /** The process has reached a `sometimes` assertion. */
+  | { readonly kind: 'goal-reached'; readonly goal: string };
+
 /** What any system can add to the trace: free text, members, decisions and assertion results. */
 export type CommonNote =
+  | ProcessNote
+  /** A line that the user's code has printed. */
   | { readonly kind: 'said'; readonly text: string }
   | { readonly kind: 'member-joined'; readonly member: NodeId }
   | { readonly kind: 'member-removed'; readonly member: NodeId }
@@ -25,19 +42,19 @@ export type CommonNote =
   | { readonly kind: 'decided'; readonly matter: string; readonly outcome: string }
   /** A program has made a call that is not simulated. `text` names it, and says what to do. */
   | { readonly kind: 'not-simulated'; readonly text: string }
-  /** Something that the user should know, although it changes no verdict. */
-  | { readonly kind: 'warned'; readonly text: string }
+  /** Something that the user should know, although it changes no verdict. `no-peer`: the host reached nobody. */
+  | { readonly kind: 'warned'; readonly text: string; readonly cause?: 'no-peer' }
   /** An aimed fault has taken effect. */
   | { readonly kind: 'fault-hit'; readonly text: string }
   /** A request, promise or client never finishes. `what` is the same for hangs that are alike. */
   | { readonly kind: 'hung'; readonly what: string; readonly text: string }
   /** The run has not tested something that its scenario asks for. */
-  | { readonly kind: 'untested'; readonly text: string }
+  | { readonly kind: 'untested'; readonly text: string; readonly cause?: 'endless-fault' }
   /** A host that others wait for has passed its check. */
   | { readonly kind: 'ready' }
   /** All services are ready and the set-up clients have ended. The host that came last records it. */
   | { readonly kind: 'set-up-ended' }
-  /** A client has exited. Other processes say so in free text. */
+  /** A client has exited. Its status is its verdict. */
   | { readonly kind: 'exited'; readonly status: number }
   /** A program has announced a `sometimes` assertion, which some run should reach. */
   | { readonly kind: 'goal-declared'; readonly goal: string }

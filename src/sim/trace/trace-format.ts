@@ -1,10 +1,12 @@
-import { text, uint } from '../../base/codec/basic.ts';
+import { oneOf, text, uint } from '../../base/codec/basic.ts';
+import { optional } from '../../base/codec/compound.ts';
 import type { VariantTable } from '../../base/codec/table.ts';
 import { hashText } from '../../base/lib/hash.ts';
 import type { Timer } from '../../base/lib/numbers.ts';
 import { node } from './fields/ids.ts';
 import { nodeName } from './format/name.ts';
 import type { AnyMessage, AnyNote, CommonNote, CustomMessage } from './kinds.ts';
+import { PROCESS_NOTES } from './process-note.ts';
 
 /** How the open kinds of `kinds.ts` and the IDs of timers are hashed, and written as text and as JSON. */
 export interface TraceFormat {
@@ -47,6 +49,7 @@ export const COMMON_NOTES: VariantTable<CommonNote> = {
     fields: { member: node },
     format: ({ member }) => `${nodeName(member)} is removed`,
   },
+  ...PROCESS_NOTES,
   said: { code: 0x60, fields: { text }, format: (note) => note.text },
   decided: {
     code: 0x61,
@@ -55,10 +58,18 @@ export const COMMON_NOTES: VariantTable<CommonNote> = {
     format: ({ matter, outcome }) => `decides ${matter}: ${outcome}`,
   },
   'not-simulated': { code: 0x70, fields: { text }, format: (note) => note.text },
-  warned: { code: 0x71, fields: { text }, format: (note) => `warning: ${note.text}` },
+  warned: {
+    code: 0x71,
+    fields: { text, cause: optional(oneOf(['no-peer'])) },
+    format: (note) => `warning: ${note.text}`,
+  },
   'fault-hit': { code: 0x76, fields: { text }, format: (note) => `fault: ${note.text}` },
   hung: { code: 0x77, fields: { what: text, text }, format: (note) => `hang: ${note.text}` },
-  untested: { code: 0x78, fields: { text }, format: (note) => `not tested: ${note.text}` },
+  untested: {
+    code: 0x78,
+    fields: { text, cause: optional(oneOf(['endless-fault'])) },
+    format: (note) => `not tested: ${note.text}`,
+  },
   ready: { code: 0x72, fields: {}, format: () => 'is ready' },
   'set-up-ended': { code: 0x75, fields: {}, format: () => 'completes the set-up' },
   exited: { code: 0x73, fields: { status: uint }, format: ({ status }) => `exits with code ${status}` },
@@ -70,3 +81,7 @@ export const COMMON_NOTES: VariantTable<CommonNote> = {
     format: ({ claim, place }) => `assertion '${claim}' fails (${place})`,
   },
 };
+
+export function isCommonNote(note: AnyNote): note is CommonNote {
+  return Object.hasOwn(COMMON_NOTES, note.kind);
+}

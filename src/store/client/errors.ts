@@ -10,16 +10,18 @@ const ADVICE_TEXTS = {
 
 export type Advice = keyof typeof ADVICE_TEXTS;
 
+interface RequestErrorOptions {
+  readonly cause?: unknown;
+  readonly advice?: Advice | undefined;
+}
+
 /** A request that got no response. The message is `problem` followed by the text of `advice`, if any. */
 class RequestError extends Error {
   readonly problem: string;
   /** Lets a program, such as the CLI, give the same advice in its own terms. */
   readonly advice: Advice | undefined;
 
-  constructor(
-    problem = '',
-    options: { readonly cause?: unknown; readonly advice?: Advice | undefined } = {},
-  ) {
+  constructor(problem = '', options: RequestErrorOptions = {}) {
     super(options.advice === undefined ? problem : `${problem}: ${ADVICE_TEXTS[options.advice]}`, options);
     this.problem = problem;
     this.advice = options.advice;
@@ -34,12 +36,17 @@ export class UnreachableError extends RequestError {
 /** Thrown when a node may have received the request but did not respond. A write may still take effect. */
 export class UnansweredError extends RequestError {
   override readonly name = 'UnansweredError';
+  /** Whether the request was to change something. */
+  readonly isWrite: boolean;
+
+  constructor(problem = '', options: RequestErrorOptions & { readonly isWrite?: boolean } = {}) {
+    super(problem, options);
+    this.isWrite = options.isWrite ?? false;
+  }
 }
 
-const MAY_HAVE_HAPPENED = '; the change may have happened';
-
 export function isUnansweredWrite(error: unknown): boolean {
-  return error instanceof UnansweredError && error.problem.endsWith(MAY_HAVE_HAPPENED);
+  return error instanceof UnansweredError && error.isWrite;
 }
 
 /** Thrown for invalid client options. The message lists what is allowed. */
@@ -86,13 +93,14 @@ export function createUnansweredError(
   cause: unknown,
   { isWrite, mayNeedTls }: { readonly isWrite: boolean; readonly mayNeedTls: boolean },
 ): UnansweredError {
-  const warning = isWrite ? MAY_HAVE_HAPPENED : '';
+  const warning = isWrite ? '; the change may have happened' : '';
   return mayNeedTls && CLOSED_CODE.test(getCode(cause))
     ? new UnansweredError(`the connection was closed without an answer${warning}`, {
         cause,
+        isWrite,
         advice: 'needsTls',
       })
-    : new UnansweredError(`no answer in time${warning}`, { cause });
+    : new UnansweredError(`no answer in time${warning}`, { cause, isWrite });
 }
 
 function adviseOnCertificate(code: string): Advice {

@@ -121,4 +121,6 @@ export const LEGACY_NOTE_HASHES: LegacyHashLayouts<AnyNote> = {
   'owners-given-up': [0x46, 'arcs', 'owners'],
   'lease-waited-out': [0x48, 'holder', 'key'],
   'copy-kept': [0x4a, 'prefetched', 'key'],
+  warned: [0x71, 'text'],
+  untested: [0x78, 'text'],
 };

@@ -1,5 +1,6 @@
 /** Adds the store's messages, notes and log entries to the kinds that the simulator and its trace carry. */
 import { formatByTable } from '../../base/codec/table.ts';
+import { isProcessNote, toSaidNote } from '../../sim/trace/process-note.ts';
 import type { TraceFormat } from '../../sim/trace/trace-format.ts';
 import type { LogEntry } from '../node/log-entry.ts';
 import type { Message } from '../node/message.ts';
@@ -25,9 +26,10 @@ export const STORE_TRACE_FORMAT: TraceFormat = {
   hashMessage,
   formatMessage,
   messageToJson,
-  hashNote,
+  hashNote: (note) => hashNote(isProcessNote(note) ? toSaidNote(note) : note),
   formatNote: (note) => formatByTable(NOTES, note),
-  noteToJson: noteField.toJson,
+  noteToJson: (note) =>
+    isProcessNote(note) ? { ...toSaidNote(note), event: noteField.toJson(note) } : noteField.toJson(note),
   isFrequentNote: ({ kind }) => kind === 'member-suspected' || kind === 'member-cleared',
   getTimerPurpose: timerPurpose,
   getTimerInstance: timerInstance,

@@ -153,7 +153,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
       const hint = errorOutput === '' ? '' : `\nIt wrote last to its standard error:\n${errorOutput}`;
       throw new CustomProtocolError(`${name}, tick ${now}: ${problem}${hint}`);
     }
-    this.#world.effects.note({ kind: 'said', text: `fails: ${problem}` });
+    this.#world.effects.note({ kind: 'process-remark', text: `fails: ${problem}` });
     this.#world.crash(host);
     if (typeof this.#onError === 'object') this.#world.startLater(host, this.#onError.restart);
   }

@@ -5,8 +5,8 @@
  */
 import * as v from 'valibot';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
+import { toGoal } from '../../sim/scenario/goal.ts';
 import { CustomProtocolError, NEVER_TRUE } from '../sandbox/custom-protocol-error.ts';
-import { SOMETIMES_PREFIX } from '../sandbox/globals/define-assertions.ts';
 import { PROJECT_MOUNT } from './project.ts';
 
 const assertionSchema = v.object({
@@ -34,7 +34,7 @@ const EXAMPLE = '{"antithesis_assert":{"assert_type":"always","message":"stock i
 export class AssertionLines {
   readonly #kernel: Kernel;
   /** How many `eventually` conditions have not been true yet, by the message of their failure. */
-  readonly #openCounts = new Map<string, number>();
+  readonly #open = new Map<string, { readonly count: number; readonly place: string }>();
   /** The `always` assertions that some run must reach. */
   readonly #declared = new Set<string>();
   /** For each pending promise, what reports that it has settled. */
@@ -59,8 +59,10 @@ export class AssertionLines {
   }
 
   pollEventually(): Error | undefined {
-    const [failure] = this.#openCounts.keys();
-    return failure === undefined ? undefined : new CustomProtocolError(failure);
+    const [first] = this.#open;
+    if (first === undefined) return undefined;
+    const [failure, { place }] = first;
+    return new CustomProtocolError(failure, { kind: 'liveness', place });
   }
 
   #record(assertion: v.InferOutput<typeof assertionSchema>): void {
@@ -77,19 +79,19 @@ export class AssertionLines {
       kernel.recordOnce({ kind: 'claim-held', claim });
     } else if (type === 'eventually') {
       const failure = `eventually ${claim}: ${NEVER_TRUE} (${place})`;
-      const openCount = (this.#openCounts.get(failure) ?? 0) + (condition ? -1 : 1);
-      if (openCount > 0) this.#openCounts.set(failure, openCount);
-      else this.#openCounts.delete(failure);
+      const count = (this.#open.get(failure)?.count ?? 0) + (condition ? -1 : 1);
+      if (count > 0) this.#open.set(failure, { count, place });
+      else this.#open.delete(failure);
     } else if (type === 'sometimes' || (type === 'reachability' && must_hit)) {
-      const goal = `${SOMETIMES_PREFIX}${claim}`;
+      const goal = toGoal(claim);
       const isReached = hit && (condition || type === 'reachability');
-      kernel.recordOnce(isReached ? { kind: 'said', text: goal } : { kind: 'goal-declared', goal });
+      kernel.recordOnce({ kind: isReached ? 'goal-reached' : 'goal-declared', goal });
     } else if (!hit) {
       if (!must_hit) return;
       this.#declared.add(claim);
-      kernel.recordOnce({ kind: 'goal-declared', goal: `${SOMETIMES_PREFIX}${claim}` });
+      kernel.recordOnce({ kind: 'goal-declared', goal: toGoal(claim) });
     } else {
-      if (this.#declared.has(claim)) kernel.recordOnce({ kind: 'said', text: `${SOMETIMES_PREFIX}${claim}` });
+      if (this.#declared.has(claim)) kernel.recordOnce({ kind: 'goal-reached', goal: toGoal(claim) });
       const holds = type === 'always' && condition;
       kernel.recordOnce(holds ? { kind: 'claim-held', claim } : { kind: 'claim-failed', claim, place });
     }

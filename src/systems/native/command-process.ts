@@ -7,9 +7,10 @@ import type { RunningProgram, SnapshotPoint } from '../../sim/kernel/program.ts'
 import type { TcpSocket } from '../../sim/kernel/tcp-socket.ts';
 import type { Listener } from '../../sim/kernel/tcp-stack.ts';
 import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
+import { ProcessEndError } from '../sandbox/custom-protocol-error.ts';
 import { type CommandDisk, getCommandDisk } from './command-disk.ts';
-import { adviseOnLimit } from './describe-end.ts';
 import { withOriginScript } from './origin-lines.ts';
+import { isCleanExit, type ProgramEnd } from './program-end.ts';
 import { ProgramLog } from './program-log.ts';
 import { ProgramUdpPorts } from './program-udp-ports.ts';
 import type {
@@ -172,27 +173,23 @@ export class CommandProcess implements RunningProgram {
     throw new Error(`it went on ${MAX_STEPS_PER_TICK} times within one millisecond`);
   }
 
-  #handleEnd(reason: string): void {
+  #handleEnd(end: ProgramEnd): void {
     this.#log.end();
     if (this.#onProbeEnd !== undefined)
-      return this.#onProbeEnd(
-        reason === 'exit status 0' ? undefined : `${reason} ${this.#log.lastLine}`.trim(),
-      );
-    const [, status] = /^exit status (\d+)$/.exec(reason) ?? [];
+      return this.#onProbeEnd(isCleanExit(end) ? undefined : `${end.text} ${this.#log.lastLine}`.trim());
     const signal = this.#lastSignal;
-    if (signal !== undefined && reason === `signal ${constants.signals[signal]}`) {
-      this.#kernel.record({ kind: 'said', text: `is ended by ${signal}` });
+    if (signal !== undefined && end.kind === 'signal' && end.signal === constants.signals[signal]) {
+      this.#kernel.record({ kind: 'process-killed', signal });
       return this.#process.end();
     }
     // The status of a client is its verdict.
     const mayFail = signal === 'SIGTERM' || signal === 'SIGINT' || this.#kernel.plan.role !== undefined;
-    if (status === '0' || (mayFail && status !== undefined))
-      return this.#kernel.exit(this.#process, Number(status));
-    const errorOutput = this.#program.lastErrorOutput();
-    const details = errorOutput === '' ? '' : `\nIt wrote last to its standard error:\n${errorOutput}`;
+    if (end.kind === 'exit' && (end.status === 0 || mayFail))
+      return this.#kernel.exit(this.#process, end.status);
     const thread = this.#log.hangingThread;
     const place = thread === undefined ? '' : `, last in ${thread}`;
-    throw new Error(`it ended: ${reason}${place}${adviseOnLimit(reason)}${details}`);
+    const advice = end.kind === 'limit' ? `; if it needs more, raise limits.${end.field}` : '';
+    throw new ProcessEndError(`${end.text}${place}${advice}`, this.#program.lastErrorOutput());
   }
 
   #handleOutput({ kind, connection: id, number, bytes, change }: ServerOutput): void {

@@ -47,9 +47,3 @@ export function describeEnd({ kind, detail }: TracerReply, { command, limits }: 
       return 'its tracer has ended';
   }
 }
-
-/** Says which field of a service raises the limit that a message of `describeEnd` names, if any. */
-export function adviseOnLimit(reason: string): string {
-  if (reason.endsWith('MiB of memory')) return '; if it needs more, raise limits.memoryMb';
-  return reason.startsWith('it went on for') ? '; if it needs more, raise limits.cpuSeconds' : '';
-}

@@ -32,7 +32,7 @@ export class LineProgram implements SteppedProgram {
     this.startStep(now);
     const { records, wakeAt, ended } = this.#program.finishStep();
     const lines = records.flatMap(({ kind, bytes }) => (kind === 'output' ? this.#stdout.write(bytes) : []));
-    if (ended !== undefined) return { lines, wakeAt, ended };
+    if (ended !== undefined) return { lines, wakeAt, ended: ended.text };
     if (this.#input === '') return { lines, wakeAt };
     // Input was queued after `startStep`, so run another step to deliver it.
     const next = this.run(now);

@@ -3,7 +3,8 @@ import { lstatSync, readFileSync, type Stats, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { HostFolder } from './host-folder.ts';
 import { LoneNetwork } from './lone-network.ts';
-import { ProgramError } from './program-error.ts';
+import { isCleanExit } from './program-end.ts';
+import { PrepareError } from './program-error.ts';
 import { lastLines } from './program-runner.ts';
 import { listPossiblePaths } from './project.ts';
 import type { ServerCommand } from './server-command.ts';
@@ -78,7 +79,7 @@ export class PreparedFolder {
 
   /**
    * Returns the folder, running the command first if necessary.
-   * @throws ProgramError if the command fails
+   * @throws PrepareError if the command fails
    */
   fill(): HostFolder {
     if (this.#isFilled) return this.#folder;
@@ -89,7 +90,7 @@ export class PreparedFolder {
       (this.#dataFolders.length === 0 || this.#run(this.#dataFolders) !== undefined)
     ) {
       this.#folder.remove();
-      throw new ProgramError(`prepare: ${this.#command.words.join(' ')}: ${failure}`.trim());
+      throw new PrepareError(this.#command.words, failure.trim());
     }
     this.#folder.clearMemory();
     this.#isFilled = true;
@@ -107,10 +108,9 @@ export class PreparedFolder {
     for (const path of outermost) folder.hide(project, path);
     folder.writeFiles(project, this.#inputs.files);
     const program = this.#command.start(folder, { ...OPTIONS, environment: this.#inputs.env ?? {} });
-    const exitReason = runToEnd(program);
+    const failure = runToEnd(program);
     program.kill();
-    if (exitReason !== 'exit status 0')
-      return `${exitReason}\n${lastLines(readFileSync(folder.errorFile, 'utf8'))}`;
+    if (failure !== undefined) return `${failure}\n${lastLines(readFileSync(folder.errorFile, 'utf8'))}`;
     for (const path of outermost) folder.reveal(project, path);
     return undefined;
   }
@@ -118,14 +118,14 @@ export class PreparedFolder {
 
 /**
  * Runs a program until it exits. Its syncs end at once, and it can connect only to itself.
- * @returns a description of how it ended
+ * @returns why it failed, if it did
  */
-function runToEnd(program: TracedProgram): string {
+function runToEnd(program: TracedProgram): string | undefined {
   const network = new LoneNetwork();
   let replies: readonly ProgramInput[] = [];
   for (let now = 0; ; ) {
     const { records, wakeAt, ended } = program.run(now, replies);
-    if (ended !== undefined) return ended;
+    if (ended !== undefined) return isCleanExit(ended) ? undefined : ended.text;
     replies = records.flatMap((record): readonly ProgramInput[] => {
       if (record.kind !== 'sync' && record.kind !== 'map') return network.answer(record);
       return [{ kind: 'synced', connection: record.connection, number: 0, bytes: new Uint8Array() }];

@@ -44,7 +44,10 @@ export class ProgramLog {
           if (!this.origins?.take(line)) this.assertions.add(line);
         return true;
       case 'refused':
-        this.#printLines([`is refused the system call ${readText()}: ${getSystemErrorName(-number)}`]);
+        this.#addLine(
+          'process-remark',
+          `is refused the system call ${readText()}: ${getSystemErrorName(-number)}`,
+        );
         return true;
       case 'not-simulated':
         kernel.refuseCall(
@@ -72,9 +75,11 @@ export class ProgramLog {
   }
 
   #printLines(lines: readonly string[]): void {
-    for (const text of lines.filter((line) => line.trim() !== '')) {
-      this.lastLine = text;
-      if (!this.#isQuiet) this.#kernel.record({ kind: 'said', text });
-    }
+    for (const line of lines) if (line.trim() !== '') this.#addLine('said', line);
+  }
+
+  #addLine(kind: 'said' | 'process-remark', text: string): void {
+    this.lastLine = text;
+    if (!this.#isQuiet) this.#kernel.record({ kind, text });
   }
 }

@@ -1,4 +1,5 @@
 import type { HostFolder } from './host-folder.ts';
+import { KILLED, type ProgramEnd } from './program-end.ts';
 import { readLastLines } from './program-runner.ts';
 import type { ServerCommand } from './server-command.ts';
 import type { CommandOptions, ServerFiles, ServerProgram } from './server-program.ts';
@@ -30,7 +31,7 @@ export class ServerHost implements ServerFiles {
     replay.call({ kind: 'process', details: ['start', command.words, options] }, (host) => {
       host.programs.set(program, command.start(host.folder, options));
     });
-    let endReason: string | undefined;
+    let endReason: ProgramEnd | undefined;
     return {
       files: this,
       run: (now, inputs) => {
@@ -47,11 +48,11 @@ export class ServerHost implements ServerFiles {
       kill: () => {
         if (endReason === undefined)
           replay.call({ kind: 'process', details: ['kill', program] }, (host) => host.kill(program));
-        endReason ??= 'killed';
+        endReason ??= KILLED;
       },
       saveSnapshot: (point) => replay.save(point),
       endRun: () => {
-        endReason ??= 'killed';
+        endReason ??= KILLED;
         replay.end();
       },
     };

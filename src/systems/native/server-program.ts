@@ -1,5 +1,6 @@
 import type { SnapshotPoint } from '../../sim/kernel/program.ts';
 import type { HostIdentity } from './host-folder.ts';
+import type { ProgramEnd } from './program-end.ts';
 import type { FileChange, PowerLoss } from './undo-log.ts';
 
 /** A socket event or a piece of output, exchanged with an external program. It mirrors the pipe's format. */
@@ -104,8 +105,8 @@ export interface ServerStep {
   readonly records: readonly ServerOutput[];
   /** When the program must run next, in nanoseconds; undefined if it waits only for input. */
   readonly wakeAt: number | undefined;
-  /** Why the program has ended, such as `exit status 1`. Undefined while it is alive. */
-  readonly ended?: string;
+  /** Undefined while the program is alive. */
+  readonly ended?: ProgramEnd;
 }
 
 /** The files of a host that its programs have changed or mapped, by their inodes. */

@@ -1,4 +1,4 @@
-import { describeEnd } from './describe-end.ts';
+import { KILLED, type ProgramEnd, toProgramEnd } from './program-end.ts';
 import type { NetworkedPlan, ProgramPlan } from './program-plan.ts';
 import type { ProgramInput, ProgramOutput } from './server-program.ts';
 import { startTracer } from './start-tracer.ts';
@@ -11,7 +11,7 @@ export interface TracedStep {
   /** The virtual time at which the program must run next; undefined if it waits for input or has ended. */
   readonly wakeAt: number | undefined;
   /** Set once the program has ended: a message such as `exit status 1` or `more than 1024 MiB of memory`. */
-  readonly ended?: string;
+  readonly ended?: ProgramEnd;
 }
 
 /** Sent in place of a time. Must match `tracer/snapshot/snapshot.c`. */
@@ -28,7 +28,7 @@ export class TracedProgram {
   #hasReadStartupReply = false;
   #isInStep = false;
   #stepTime = 0;
-  #endReason = 'killed';
+  #endReason = KILLED;
   /** Whether the tracer has a program that can be stepped. With snapshots, it outlives that. */
   #isAlive = true;
   readonly #snapshots = new Set<number>();
@@ -39,7 +39,10 @@ export class TracedProgram {
     try {
       this.#tracer = startTracer(tracerPath, plan);
     } catch (error) {
-      this.#endReason = `it could not be traced: ${error instanceof Error ? error.message : error}`;
+      this.#endReason = {
+        kind: 'other',
+        text: `it could not be traced: ${error instanceof Error ? error.message : error}`,
+      };
     }
   }
 
@@ -74,7 +77,7 @@ export class TracedProgram {
     const records = parseRecords(reply.output);
     // With `wait`, `detail` is the wake time, or -1. Any other kind says how the program ended.
     if (reply.kind === 'wait') return { records, wakeAt: reply.detail < 0 ? undefined : reply.detail };
-    this.#endReason = describeEnd(reply, this.#plan);
+    this.#endReason = toProgramEnd(reply, this.#plan);
     this.kill();
     return { records, wakeAt: undefined, ended: this.#endReason };
   }

@@ -101,7 +101,7 @@ export class ProtocolNode implements ServingNode {
     const { crash } = this.#options;
     if (crash === undefined || !isProgramError(error)) throw error;
     // Omit the source location: its path depends on the machine, and would change the run's digest.
-    this.#runtime.note(`throws ${getMessage(error.cause)}`);
+    this.#options.effects.note({ kind: 'process-threw', message: getMessage(error.cause) });
     crash();
   }
 
@@ -116,11 +116,10 @@ export class ProtocolNode implements ServingNode {
     try {
       return callback();
     } catch (error) {
-      throw addErrorContext(
-        error,
-        this.#program,
-        `node ${this.#options.host.number}, tick ${this.#runtime.now}`,
-      );
+      throw addErrorContext(error, this.#program, {
+        host: this.#options.host.number,
+        hostAndTime: `node ${this.#options.host.number}, tick ${this.#runtime.now}`,
+      });
     }
   }
 

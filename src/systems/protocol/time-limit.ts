@@ -41,8 +41,8 @@ interface HungTick {
   readonly tick: Tick;
   /** Total number of node steps before the tick. */
   readonly steps: number;
-  /** The error message. Undefined until the endless loop has been located. */
-  readonly message?: string;
+  /** Undefined until the endless loop has been located. */
+  readonly error?: CustomProtocolError;
 }
 
 const lastHungTicks = new WeakMap<LoadedCode, HungTick>();
@@ -62,10 +62,10 @@ export function simulateWithTimeLimit(
   const timedRun = { simulation, program, seed, playTick: () => simulation.playTick() };
   const hungTick = playUntilOverOrHung(timedRun, () => simulation.isOver);
   if (hungTick === undefined) return simulation;
-  const message =
-    hungTick.message ?? describeLoop(openSimulation(), program, hungTick, getHosting(simulation).progress);
-  lastHungTicks.set(program, { ...hungTick, message });
-  throw new CustomProtocolError(message);
+  const error =
+    hungTick.error ?? locateLoop(openSimulation(), program, hungTick, getHosting(simulation).progress);
+  lastHungTicks.set(program, { ...hungTick, error });
+  throw error;
 }
 
 interface TimedRun {
@@ -121,19 +121,20 @@ function runWithoutTimeLimit(play: (isSliceOver: () => boolean) => void): boolea
   return true;
 }
 
-/** Replays a fresh simulation through the hung tick, and returns a message that locates the endless loop. */
-function describeLoop(
+/** Replays a fresh simulation through the hung tick, and returns an error that locates the endless loop. */
+function locateLoop(
   replay: Simulation<ServingNode>,
   { locateEndlessLoop }: LoadedCode,
   { tick }: HungTick,
   { host, now }: Progress,
-): string {
+): CustomProtocolError {
   while (replay.world.now < tick) replay.playTick();
-  const hostAndTick = getHosting(replay).formatHostAndTime(host, now);
+  const origin = { host, hostAndTime: getHosting(replay).formatHostAndTime(host, now) };
   const location = locateEndlessLoop?.(() => replay.playTick());
   // Undefined means that the replayed tick finished. An empty string is a loop at an unknown location.
-  if (location === undefined) return `${hostAndTick}: ${MACHINE_BUSY_MESSAGE}`;
-  return `${hostAndTick}: it is in an endless loop${location === '' ? '' : ` (${location})`}`;
+  if (location === undefined) return new CustomProtocolError(MACHINE_BUSY_MESSAGE, { origin });
+  const problem = `it is in an endless loop${location === '' ? '' : ` (${location})`}`;
+  return new CustomProtocolError(problem, { kind: 'endless-loop', origin, place: location });
 }
 
 function getHosting({ world: { hosting } }: Simulation<ServingNode>): WatchedHosting {

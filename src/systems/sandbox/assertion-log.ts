@@ -1,6 +1,7 @@
+import { toGoal } from '../../sim/scenario/goal.ts';
 import type { HostEffects } from '../../sim/world/hosted-node.ts';
 
-/** Records the `always` assertions of one node or process, and keeps its `eventually` conditions. */
+/** Records the `always` and `sometimes` assertions of one node or process, and keeps its `eventually` conditions. */
 export class AssertionLog {
   readonly #getTrace: () => Pick<HostEffects, 'note'> | undefined;
   /** Each is traced only the first time that it passes. */
@@ -17,6 +18,10 @@ export class AssertionLog {
     if (trace === undefined) return;
     this.#passed.add(assertion);
     trace.note({ kind: 'claim-held', claim: assertion });
+  }
+
+  recordReached(assertion: string): void {
+    this.#getTrace()?.note({ kind: 'goal-reached', goal: toGoal(assertion) });
   }
 
   /** @param place the assertion's position in the user's files */

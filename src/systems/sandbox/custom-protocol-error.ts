@@ -1,15 +1,58 @@
+/** What is known about an error besides its text. */
+export interface ErrorFacts {
+  /**
+   * `liveness`: something had not happened yet when the run ended. `endless-loop`: the watchdog, which goes by the
+   * real clock, has interrupted a loop.
+   */
+  readonly kind?: 'liveness' | 'endless-loop' | undefined;
+  readonly origin?: ErrorOrigin;
+  /** The position in the user's code, such as `shop.js:6:1`. */
+  readonly place?: string | undefined;
+  /** If a command has ended: the last lines of its standard error. */
+  readonly errorOutput?: string | undefined;
+}
+
+export interface ErrorOrigin {
+  readonly host: number;
+  /** The start of the message, such as `node 3, tick 120`. */
+  readonly hostAndTime: string;
+}
+
 /**
  * An error in a user's custom protocol: it threw, or did something that the simulator does not allow. By the
  * time it is reported, the message names the node, the tick and the source location.
  */
 export class CustomProtocolError extends Error {
   override readonly name = 'CustomProtocolError';
+  // Private, so that test runners do not print them below the message.
+  readonly #problem: string;
+  readonly #facts: ErrorFacts;
+
+  constructor(problem: string, facts: ErrorFacts = {}, options?: ErrorOptions) {
+    super(facts.origin === undefined ? problem : `${facts.origin.hostAndTime}: ${problem}`, options);
+    this.#problem = problem;
+    this.#facts = facts;
+  }
+
+  /** The message without host and time. */
+  get problem(): string {
+    return this.#problem;
+  }
+
+  get facts(): ErrorFacts {
+    return this.#facts;
+  }
+}
+
+/** The process of a command has failed. Like an error that a program throws, `onError` can allow for it. */
+export class ProcessEndError extends Error {
+  readonly facts: ErrorFacts;
+
+  constructor(reason: string, errorOutput: string) {
+    const details = errorOutput === '' ? '' : `\nIt wrote last to its standard error:\n${errorOutput}`;
+    super(`it ended: ${reason}${details}`);
+    this.facts = { errorOutput };
+  }
 }
 
 export const NEVER_TRUE = 'the condition never became true';
-export const NEVER_SETTLED = 'settles: the promise never settled';
-
-/** Whether the message of an error says that something had not happened yet when the run ended. */
-export function isLivenessError(message: string): boolean {
-  return message.includes(NEVER_TRUE) || message.includes(NEVER_SETTLED);
-}

@@ -1,7 +1,7 @@
 /** Turns what a user's code has thrown into an error that says where and when that happened. */
 import { InvariantError } from '../../base/lib/assert.ts';
 import type { LoadedCode } from '../../sim/scenario/protocol-program.ts';
-import { CustomProtocolError } from './custom-protocol-error.ts';
+import { CustomProtocolError, type ErrorOrigin, ProcessEndError } from './custom-protocol-error.ts';
 import { formatValue } from './globals/format-value.ts';
 
 const MAX_FRAMES = 6;
@@ -32,11 +32,10 @@ export function listErrorDetails(error: unknown): readonly string[] {
   ];
 }
 
-/** @param hostAndTick such as `node 3, tick 120` */
 export function addErrorContext(
   error: unknown,
   code: LoadedCode,
-  hostAndTick: string,
+  origin: ErrorOrigin,
   lines: readonly string[] = [],
 ): Error {
   // A bug in the simulator must not be blamed on the user's code.
@@ -47,8 +46,13 @@ export function addErrorContext(
   const description = isError(error)
     ? [getMessage(error), ...new Set(innerErrors.map(getMessage))].join('; ')
     : `it threw, or rejected a promise with, ${formatValue(error)}; an Error would name its line`;
-  const message = [`${hostAndTick}: ${description}${locationText}`, ...lines].join('\n  ');
-  return new CustomProtocolError(message, { cause: error });
+  const problem = [`${description}${locationText}`, ...lines].join('\n  ');
+  const facts = error instanceof CustomProtocolError || error instanceof ProcessEndError ? error.facts : {};
+  return new CustomProtocolError(
+    problem,
+    { ...facts, origin, place: location ?? facts.place },
+    { cause: error },
+  );
 }
 
 /** Whether an error from `addErrorContext` is the program's own, and not misuse or a failed assertion. */

@@ -13,7 +13,7 @@ import { findTracer } from '../native/find-tracer.ts';
 import { removeTree } from '../native/host-folder.ts';
 import { getLauncher } from '../native/launcher.ts';
 import { PreparedFolder } from '../native/prepared-folder.ts';
-import { ProgramError } from '../native/program-error.ts';
+import { PrepareError, ProgramError } from '../native/program-error.ts';
 import { PROJECT_MOUNT, ROOT_MARK } from '../native/project.ts';
 import { ServerCommand } from '../native/server-command.ts';
 import { FolderCache } from './folder-cache.ts';
@@ -87,7 +87,7 @@ function runPrepare(
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error;
     throw badInput(
-      error.message.replace(/^prepare: .*?prepare\.sh: /, 'the database could not be prepared: '),
+      error instanceof PrepareError ? `the database could not be prepared: ${error.failure}` : error.message,
     );
   } finally {
     removeTree(input);

@@ -11,6 +11,7 @@ import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.t
 import type { Answer, ClientRequest } from '../../sim/scenario/protocol.ts';
 import type { CustomProtocol } from '../../sim/scenario/protocol-program.ts';
 import type { AnyLogEntry, AnyMessage, CommonNote } from '../../sim/trace/kinds.ts';
+import { formatLogLine } from '../../sim/trace/process-note.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { HostInput, NodeView } from '../../sim/world/hosted-node.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
@@ -55,8 +56,9 @@ export class KernelNode implements ServingNode {
   constructor(kernel: Kernel, options: KernelNodeOptions) {
     this.#kernel = kernel;
     this.#options = options;
-    kernel.onOutput.add((line) => {
-      if (this.#lastLines.push(line) > QUOTED_LINES) this.#lastLines.shift();
+    kernel.onNote.add((note) => {
+      const line = formatLogLine(note);
+      if (line !== undefined && this.#lastLines.push(line) > QUOTED_LINES) this.#lastLines.shift();
     });
   }
 
@@ -171,9 +173,9 @@ export class KernelNode implements ServingNode {
     if (this.#process === undefined || this.#process.hasEnded) return;
     this.#beginStep(now);
     this.#wasSignalled = true;
-    this.#kernel.record({ kind: 'said', text: `gets ${name}` });
+    this.#kernel.record({ kind: 'signal-received', signal: name });
     if (name === 'SIGKILL') {
-      this.#kernel.record({ kind: 'said', text: 'is ended by SIGKILL' });
+      this.#kernel.record({ kind: 'process-killed', signal: name });
       this.#end();
     } else this.#process.post(() => this.#program?.signal(name));
     this.#endStep();
@@ -259,7 +261,7 @@ export class KernelNode implements ServingNode {
     // After a call that is not simulated the run is undecided anyway, and the error may come from that call.
     if (!isProgramError(error) || (onError === undefined && !this.#kernel.hasRefusedCall)) throw error;
     // Omit the source location: its path depends on the machine, and would change the run's digest.
-    this.#kernel.record({ kind: 'said', text: `throws ${getMessage(thrown)}` });
+    this.#kernel.record({ kind: 'process-threw', message: getMessage(thrown) });
     this.#end();
     this.#hasFailed = true;
     if (typeof onError === 'object')
@@ -309,7 +311,7 @@ export class KernelNode implements ServingNode {
     return addErrorContext(
       error,
       this.#options.code,
-      `${this.#kernel.hostName} at ${this.#kernel.now} ms`,
+      { host: this.#kernel.host, hostAndTime: `${this.#kernel.hostName} at ${this.#kernel.now} ms` },
       lines,
     );
   }

@@ -1,6 +1,7 @@
 /** Finds out when the service of a host is ready, as a health check of a container does. */
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../sim/kernel/process.ts';
+import type { CommonNote } from '../../sim/trace/kinds.ts';
 
 const FIRST_RETRY_MS = 10;
 const MAX_RETRY_MS = 500;
@@ -33,11 +34,11 @@ export class Readiness {
     this.#onError = onError;
     const { ready } = kernel.plan;
     if (ready === undefined || !('output' in ready)) return;
-    const match = (line: string): void => {
-      this.#hasPassed ||= line.includes(ready.output);
+    const match = (note: CommonNote): void => {
+      this.#hasPassed ||= note.kind === 'said' && note.text.includes(ready.output);
     };
-    kernel.onOutput.add(match);
-    service.hold(() => kernel.onOutput.delete(match));
+    kernel.onNote.add(match);
+    service.hold(() => kernel.onNote.delete(match));
   }
 
   get isReady(): boolean {

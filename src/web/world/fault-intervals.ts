@@ -1,6 +1,6 @@
 import { getNodeName, type Playback } from '../../runner/recording/playback.ts';
-import { findSignal } from '../../runner/steps/signal-note.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import { findSignal } from '../../sim/trace/process-note.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 
 /**

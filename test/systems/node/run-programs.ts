@@ -9,6 +9,7 @@ import { createRecorder } from '../../../src/runner/run/trace.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../../../src/sim/scenario/services.ts';
 import type { RareEvent } from '../../../src/sim/trace/event.ts';
+import { formatLogLine } from '../../../src/sim/trace/process-note.ts';
 
 /** What the hosts of a run have printed, as `client1: text`. */
 export interface PrintedRun {
@@ -51,10 +52,10 @@ export async function runScenario(scenario: Scenario): Promise<PrintedRun> {
   const printed: string[] = [];
   const onRareEvent = (event: RareEvent): void => {
     if (event.kind !== 'noted') return;
-    if (event.note.kind !== 'said' && event.note.kind !== 'not-simulated' && event.note.kind !== 'warned')
-      return;
-    if (!/^(asks|asked|waits) /.test(event.note.text))
-      printed.push(`${names[event.node - 1]}: ${event.note.text}`);
+    const { note } = event;
+    const text = note.kind === 'not-simulated' || note.kind === 'warned' ? note.text : formatLogLine(note);
+    if (text !== undefined && !/^(asks|asked|waits) /.test(text))
+      printed.push(`${names[event.node - 1]}: ${text}`);
   };
   const recorder = createRecorder({ onRareEvent });
   await runInMacrotask(() => playSimulation(scenario, recorder));

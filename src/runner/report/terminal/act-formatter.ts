@@ -112,9 +112,7 @@ export class ActFormatter {
 
   /** Of the notes that nodes record, only the start-up, exits of clients, warnings, received signals and changes of the ring are printed. */
   #addNote({ tick, node, note }: Extract<RareEvent, { kind: 'noted' }>): void {
-    // Signals have no kind of their own: systems/services/kernel-node.ts records them as a text note.
-    if (note.kind === 'said' && /^gets SIG[A-Z\d]+$/.test(note.text))
-      return this.#addText(tick, `node ${node} ${note.text}`);
+    if (note.kind === 'signal-received') return this.#addText(tick, `node ${node} gets ${note.signal}`);
     if (note.kind === 'ready') return this.#addText(tick, `node ${node} is ready`);
     if (note.kind === 'set-up-ended')
       return this.#addText(tick, this.#paint.strong('all services are ready'));

@@ -1,5 +1,6 @@
 import { MAX_SEED } from '../../../base/lib/random.ts';
 import { formatCount } from '../../../base/lib/words.ts';
+import { isGoal } from '../../../sim/scenario/goal.ts';
 import { VERDICT_NAMES } from '../../run/verdict.ts';
 import { type FailureGroup, formatRepeatWarning } from '../../sweep/summary.ts';
 import type { SweepProgress } from '../../sweep/sweep.ts';
@@ -142,7 +143,7 @@ function formatVacuous(report: SweptTestcaseReport, paint: Paint): readonly stri
       ? `any of ${formatCount(runCount, 'seed')}`
       : `${seedCount} of ${formatCount(runCount, 'seed')}`;
     // A `sometimes` claim marks a place in a custom protocol that at least one run should reach.
-    const reason = claim.startsWith('sometimes: ') ? 'not reached' : 'nothing to check';
+    const reason = isGoal(claim) ? 'not reached' : 'nothing to check';
     return `  ${paint.faint(mark)}  ${testcase}: ${claim}: ${reason} in ${seedShare}`;
   });
 }

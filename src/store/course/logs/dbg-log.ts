@@ -2,6 +2,7 @@ import type { Operation } from '../../../base/model/operation.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import type { AnyNote } from '../../../sim/trace/kinds.ts';
 import { LineBuffer } from '../../../sim/trace/line-buffer.ts';
+import { formatLogLine as formatProcessLine } from '../../../sim/trace/process-note.ts';
 import type { Note } from '../../node/note.ts';
 import { formatAddress, formatLogLine, MAX_DETAILED_GROUP } from './log-line.ts';
 import { HEADER } from './read-log.ts';
@@ -70,8 +71,6 @@ function formatNote(note: AnyNote, tick: number): string | undefined {
       return `Node ${formatAddress(note.member)} joined at time ${tick}`;
     case 'member-removed':
       return `Node ${formatAddress(note.member)} removed at time ${tick}`;
-    case 'said':
-      return note.text;
     case 'decided':
       return `decides ${note.matter}: ${note.outcome}`;
     case 'operation-judged':
@@ -79,7 +78,7 @@ function formatNote(note: AnyNote, tick: number): string | undefined {
     case 'operation-decided':
       return `coordinator: ${formatResult(note, tick)}`;
     default:
-      return undefined;
+      return formatProcessLine(note);
   }
 }
 

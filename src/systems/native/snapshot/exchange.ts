@@ -30,7 +30,7 @@ export function isSameRequest(a: HostRequest, b: HostRequest): boolean {
 export function isSameResult({ request, result }: Exchange, second: unknown): boolean {
   if (request.kind !== 'step') return isDeepStrictEqual(result, second);
   const [a, b] = [result, second] as [ServerStep, ServerStep];
-  return a.wakeAt === b.wakeAt && a.ended === b.ended && areSameRecords(a.records, b.records);
+  return a.wakeAt === b.wakeAt && isDeepStrictEqual(a.ended, b.ended) && areSameRecords(a.records, b.records);
 }
 
 type AnyRecord = ProgramInput | ServerOutput;

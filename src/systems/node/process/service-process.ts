@@ -205,7 +205,10 @@ export class ServiceProcess {
     this.kernel.monitor?.onIdleExit(this.kernel.host);
     this.#runJobs(() => {
       if (!this.isEvaluating) this.exit(getCode());
-      this.note('has nothing left to do, but its top-level await has not settled');
+      this.record({
+        kind: 'process-remark',
+        text: 'has nothing left to do, but its top-level await has not settled',
+      });
       this.exit(UNSETTLED_AWAIT_STATUS);
     });
   }
@@ -215,9 +218,13 @@ export class ServiceProcess {
     return this.kernel.programDice.below(bound);
   }
 
-  /** Writes a line to the simulation's trace. */
+  /** Writes a line of the service's output to the simulation's trace. */
   note(text: string): void {
-    if (!this.#isOutsideStep && !this.hasExited) this.kernel.record({ kind: 'said', text });
+    this.record({ kind: 'said', text });
+  }
+
+  record(note: CommonNote): void {
+    if (!this.#isOutsideStep && !this.hasExited) this.kernel.record(note);
   }
 
   /**
@@ -248,7 +255,7 @@ export class ServiceProcess {
   /** Traces where the user's code starts to wait. Explanations show there how other events interleaved. */
   traceWait(): void {
     const position = this.findUserPosition();
-    if (position !== '') this.note(`waits (${position})`);
+    if (position !== '') this.record({ kind: 'process-waits', place: position });
   }
 
   /** Emits `exit`, ends the process, and throws `EXIT_SENTINEL` to unwind the service's code. */
@@ -266,7 +273,7 @@ export class ServiceProcess {
     const signalNumber = constants.signals[name];
     if (name !== 'SIGKILL' && this.emitter.emit(name, name, signalNumber)) return;
     if (HARMLESS_SIGNALS.includes(name)) return;
-    this.note(`is ended by ${name}`);
+    this.record({ kind: 'process-killed', signal: name });
     if (!this.#isOutsideStep) this.kernelProcess.end();
     throw EXIT_SENTINEL;
   }

@@ -46,7 +46,10 @@ export class AdapterCalls {
     void new Promise((resolve) => resolve(run.call(functions, { ...fields, ...route }))).then(
       (result) => reply(toAnswer(operation, result)),
       (error: unknown) => {
-        this.#process.note(`${kind} ${operation.key} throws ${getMessage(error)}`);
+        this.#process.record({
+          kind: 'process-remark',
+          text: `${kind} ${operation.key} throws ${getMessage(error)}`,
+        });
         reply(
           kind === 'read'
             ? { kind: 'failed', reason: 'unavailable' }

@@ -1,9 +1,6 @@
-import { CustomProtocolError, NEVER_SETTLED, NEVER_TRUE } from '../custom-protocol-error.ts';
+import { CustomProtocolError, NEVER_TRUE } from '../custom-protocol-error.ts';
 import type { EventLoop } from './event-loop.ts';
 import { formatValue } from './format-value.ts';
-
-/** Prefix of the trace note that is recorded when a node reaches a `sometimes` call. */
-export const SOMETIMES_PREFIX = 'sometimes: ';
 
 const NAME_EXPECTED = 'the first argument is the name of the condition, such as "one leader"';
 
@@ -63,7 +60,10 @@ export function watchSettling<T>(promise: T, begin: () => () => void): T {
 export function expectSettling<T>(promise: T, expect: (condition: () => boolean, error: Error) => void): T {
   return watchSettling(promise, () => {
     let hasSettled = false;
-    expect(() => hasSettled, new CustomProtocolError(NEVER_SETTLED));
+    expect(
+      () => hasSettled,
+      new CustomProtocolError('settles: the promise never settled', { kind: 'liveness' }),
+    );
     return () => {
       hasSettled = true;
     };
@@ -89,7 +89,7 @@ export function defineAssertions(loop: EventLoop) {
         throw new CustomProtocolError(`always ${name}: the condition is false`);
       loop.node.assertions.recordPassed(name);
     },
-    sometimes: (name: string): void => loop.node.note(`${SOMETIMES_PREFIX}${name}`),
+    sometimes: (name: string): void => loop.node.assertions.recordReached(name),
     settles: <T>(promise: T): T =>
       expectSettling(promise, (condition, error) => loop.node.assertions.expectEventually(condition, error)),
     eventually: (name: string, condition: () => unknown): void =>
@@ -97,7 +97,7 @@ export function defineAssertions(loop: EventLoop) {
       // call.
       loop.node.assertions.expectEventually(
         createEventuallyPredicate(name, condition),
-        new CustomProtocolError(`eventually ${name}: ${NEVER_TRUE}`),
+        new CustomProtocolError(`eventually ${name}: ${NEVER_TRUE}`, { kind: 'liveness' }),
       ),
   };
 }

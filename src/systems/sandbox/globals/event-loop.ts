@@ -9,7 +9,7 @@ const NO_NODE: NodeRuntime = {
   startTimer: () => 0,
   stopTimer: () => {},
   note: () => {},
-  assertions: { recordPassed: () => {}, expectEventually: () => {} },
+  assertions: { recordPassed: () => {}, recordReached: () => {}, expectEventually: () => {} },
 };
 
 /** A rejected promise. */

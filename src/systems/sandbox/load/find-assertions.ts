@@ -1,4 +1,4 @@
-import { SOMETIMES_PREFIX } from '../globals/define-assertions.ts';
+import { toGoal } from '../../../sim/scenario/goal.ts';
 
 /**
  * The assertions that a protocol or service contains. `always(name, condition)` must hold in every run, and
@@ -34,6 +34,6 @@ export function listGoals(code: string, pattern: RegExp): readonly string[] {
     // A name containing `${…}` is only known at run time.
     if (name === undefined || name.includes('${')) return [];
     const unescapedName = name.replace(/\\(.)/g, '$1');
-    return [SOMETIMES_PREFIX + unescapedName];
+    return [toGoal(unescapedName)];
   });
 }

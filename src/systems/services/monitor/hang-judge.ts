@@ -10,7 +10,6 @@ const CHECK_INTERVAL_MS = 1000;
 /** Where a hang is only a warning, the run is not made longer, and a shorter wait is worth it. */
 const WARNING_MS = 10_000;
 const MAX_REPORTED = 5;
-export const ENDLESS_FAULT = 'a fault never ends';
 
 export class HangJudge {
   readonly #scenario: Scenario;
@@ -92,11 +91,13 @@ export class HangJudge {
     if (!this.#isHealed) {
       const open = this.#leftOver?.find((suspect) => suspect.isPending());
       if (open === undefined) return;
-      const text = `${ENDLESS_FAULT}, so it cannot be told whether ${open.what}`;
-      return this.#hosts.record(open.host, {
-        kind: open.isPromise || this.#isExpected ? 'untested' : 'warned',
-        text,
-      });
+      const text = `a fault never ends, so it cannot be told whether ${open.what}`;
+      return this.#hosts.record(
+        open.host,
+        open.isPromise || this.#isExpected
+          ? { kind: 'untested', cause: 'endless-fault', text }
+          : { kind: 'warned', text },
+      );
     }
     // A search says itself whether it had anything to try.
     if (this.#isExpected && !hasSeenWork && this.#scenario.survey === undefined)

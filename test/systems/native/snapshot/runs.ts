@@ -5,6 +5,7 @@ import { prepareTestcase } from '../../../../src/runner/open/load.ts';
 import { simulate } from '../../../../src/runner/run/simulate.ts';
 import type { Scenario } from '../../../../src/sim/scenario/scenario.ts';
 import type { RareEvent } from '../../../../src/sim/trace/event.ts';
+import { isProcessNote, toSaidNote } from '../../../../src/sim/trace/process-note.ts';
 import { withoutSnapshots } from '../../../../src/systems/native/snapshot/host-snapshots.ts';
 import { observeSteps } from '../../../../src/systems/native/step-observer.ts';
 
@@ -48,7 +49,9 @@ export async function runFromStart(scenario: Scenario): Promise<Run> {
 function observe(scenario: Scenario): ObservedRun {
   const printed: string[] = [];
   const onRareEvent = (event: RareEvent): void => {
-    if (event.kind === 'noted' && 'text' in event.note) printed.push(event.note.text);
+    if (event.kind !== 'noted') return;
+    const note = isProcessNote(event.note) ? toSaidNote(event.note) : event.note;
+    if ('text' in note) printed.push(note.text);
   };
   let [firstStepNs, notes] = [Infinity, ''];
   const { write } = process.stderr;

@@ -33,7 +33,7 @@ function runServer(words: readonly string[], stepMs = 60_000): readonly string[]
   for (let now: number | undefined = 0; now !== undefined; ) {
     const { records, wakeAt, ended } = server.run(now, []);
     lines.push(...records.map(({ kind, bytes }) => `${kind} ${Buffer.from(bytes)}`));
-    if (ended !== undefined) lines.push(ended);
+    if (ended !== undefined) lines.push(ended.text);
     now = wakeAt;
   }
   server.kill();

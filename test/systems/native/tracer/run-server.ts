@@ -5,5 +5,7 @@ import { planServer } from './record-program.ts';
 const [tracerPath = '', inputBytes] = process.argv.slice(2);
 const server = new TracedProgram(tracerPath, planServer(['sleep', '1']));
 const bytes = Buffer.alloc(Number(inputBytes));
-process.stdout.write(server.run(0, [{ kind: 'data', connection: 1, number: 0, bytes }]).ended ?? 'running');
+process.stdout.write(
+  server.run(0, [{ kind: 'data', connection: 1, number: 0, bytes }]).ended?.text ?? 'running',
+);
 server.kill();

@@ -4,6 +4,7 @@ import type { ExecutionContext } from 'ava';
 import { prepareTestcase } from '../../../../src/runner/open/load.ts';
 import { playSimulation } from '../../../../src/runner/run/simulation.ts';
 import { createRecorder } from '../../../../src/runner/run/trace.ts';
+import { formatLogLine } from '../../../../src/sim/trace/process-note.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 
@@ -40,8 +41,8 @@ export function runFiles(
   const said: string[] = [];
   const recorder = createRecorder({
     onEvent: (event) => {
-      if (event.kind === 'noted' && event.note.kind === 'said')
-        said.push(`${event.tick} n${event.node} ${event.note.text}`);
+      if (event.kind === 'noted' && formatLogLine(event.note) !== undefined)
+        said.push(`${event.tick} n${event.node} ${formatLogLine(event.note)}`);
     },
   });
   playSimulation(testcase.build(seed), recorder);

@@ -1,0 +1,36 @@
+import { describeEnd } from './describe-end.ts';
+import type { ProgramPlan } from './program-plan.ts';
+import type { TracerReply } from './tracer-pipes.ts';
+
+/** How a traced program has ended. `text` says so for people, such as `exit status 1`. */
+export type ProgramEnd = { readonly text: string } & (
+  | { readonly kind: 'exit'; readonly status: number }
+  | { readonly kind: 'signal'; readonly signal: number }
+  /** `field` is the one of a service's `limits` that raises the limit. */
+  | { readonly kind: 'limit'; readonly field: 'memoryMb' | 'cpuSeconds' }
+  | { readonly kind: 'other' }
+);
+
+/** The simulator has killed the program. */
+export const KILLED: ProgramEnd = { kind: 'other', text: 'killed' };
+
+/** Converts the tracer's final reply. */
+export function toProgramEnd(reply: TracerReply, plan: ProgramPlan): ProgramEnd {
+  const text = describeEnd(reply, plan);
+  switch (reply.kind) {
+    case 'exit':
+      return { kind: 'exit', status: reply.detail, text };
+    case 'signal':
+      return { kind: 'signal', signal: reply.detail, text };
+    case 'memory-limit':
+      return { kind: 'limit', field: 'memoryMb', text };
+    case 'time-limit':
+      return { kind: 'limit', field: 'cpuSeconds', text };
+    default:
+      return { kind: 'other', text };
+  }
+}
+
+export function isCleanExit(end: ProgramEnd): boolean {
+  return end.kind === 'exit' && end.status === 0;
+}
