@@ -6,8 +6,8 @@ import { explainFailure, type Story } from '../runner/explain/story.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
 import { formatSteps, wrapText } from '../runner/report/terminal/story.ts';
 import { formatTrafficStory } from '../runner/report/terminal/traffic-story.ts';
+import { createWording } from '../runner/run/create-wording.ts';
 import type { JudgedRow } from '../runner/run/judge.ts';
-import { createRenamer } from '../runner/run/program-names.ts';
 import type { StoryLine } from '../runner/steps/line.ts';
 import { CHECKER_NAMES } from '../sim/scenario/expectation.ts';
 import type { TraceEvent } from '../sim/trace/event.ts';
@@ -101,11 +101,11 @@ function formatAbridgedStory(
   while (true) {
     const omittedCount = steps.length - keptSteps.length;
     const lines = [
-      ...formatSteps(keptSteps, PLAIN),
+      ...formatSteps(keptSteps, PLAIN, createWording(scenario)),
       ...(omittedCount === 0 ? [] : [`  (${formatCount(omittedCount, 'step')} left out)`]),
     ];
     const omittableIndex = keptSteps.findIndex((step) => canOmit(step, lines.length));
-    if (lines.length <= maxLines || omittableIndex === -1) return lines.map(createRenamer(scenario));
+    if (lines.length <= maxLines || omittableIndex === -1) return lines;
     keptSteps.splice(omittableIndex, 1);
   }
 }

@@ -9,21 +9,26 @@ import type { Field } from './field.ts';
 import { type Fields, object, type Tagged, unionByCode, type Variant } from './object.ts';
 
 /** Describes one variant of a discriminated union, such as one kind of message. */
-interface VariantDefinition<T extends Tagged, Omitted extends PropertyKey = 'kind'> {
+interface VariantDefinition<T extends Tagged, Omitted extends PropertyKey, Context extends unknown[]> {
   /** Identifies the variant in the binary encoding. Never reuse a code, even of a removed variant. */
   readonly code: number;
   /** The codec of each property, in the order in which the properties are encoded and hashed. */
   readonly fields: Fields<Omit<T, Omitted>>;
   /** Formats a value for people. */
-  readonly format: (value: T) => string;
+  readonly format: (value: T, ...context: Context) => string;
 }
 
 /**
  * A definition for every variant of the union `T`, by kind.
  * @template Omitted properties that the caller handles itself, and that have no entry in `fields`
+ * @template Context the further arguments of `format`
  */
-export type VariantTable<T extends Tagged, Omitted extends PropertyKey = 'kind'> = {
-  readonly [K in T['kind']]: VariantDefinition<Variant<T, K>, Omitted>;
+export type VariantTable<
+  T extends Tagged,
+  Omitted extends PropertyKey = 'kind',
+  Context extends unknown[] = [],
+> = {
+  readonly [K in T['kind']]: VariantDefinition<Variant<T, K>, Omitted, Context>;
 };
 
 /** Overrides how older variants are hashed. Frozen, because recorded digests and flight records depend on it. */
@@ -41,8 +46,8 @@ type HashLayout<T, FieldName = string> =
   | ((value: T) => number);
 
 /** Builds the codec of a union: the variant's code, then its fields. */
-export function unionFromTable<T extends Tagged, Omitted extends PropertyKey>(
-  table: VariantTable<T, Omitted>,
+export function unionFromTable<T extends Tagged, Omitted extends PropertyKey, Context extends unknown[]>(
+  table: VariantTable<T, Omitted, Context>,
 ): Field<T> {
   const definitions = Object.entries(eraseVariantTypes(table));
   return unionByCode(definitions.map(([kind, { code, fields }]) => ({ kind, code, fields })));
@@ -53,8 +58,8 @@ export function unionFromTable<T extends Tagged, Omitted extends PropertyKey>(
  * @param legacyLayouts the variants that are hashed differently
  * @param seedOffset is added to the default seeds, to keep them apart from the legacy seeds
  */
-export function createUnionHasher<T extends Tagged, Omitted extends PropertyKey>(
-  table: VariantTable<T, Omitted>,
+export function createUnionHasher<T extends Tagged, Omitted extends PropertyKey, Context extends unknown[]>(
+  table: VariantTable<T, Omitted, Context>,
   legacyLayouts: LegacyHashLayouts<T, Omitted>,
   seedOffset = 0,
 ): (value: T) => number {
@@ -79,17 +84,20 @@ function createHasher<T extends Tagged>(
 }
 
 /** Formats a value with the `format` function of its variant. */
-export function formatByTable<T extends Tagged, Omitted extends PropertyKey>(
-  table: VariantTable<T, Omitted>,
+export function formatByTable<T extends Tagged, Omitted extends PropertyKey, Context extends unknown[]>(
+  table: VariantTable<T, Omitted, Context>,
   value: T,
+  ...context: Context
 ): string {
-  return (eraseVariantTypes(table)[value.kind] ?? missing('kind', value.kind)).format(value);
+  return (eraseVariantTypes(table)[value.kind] ?? missing('kind', value.kind)).format(value, ...context);
 }
 
 /**
  * Types each definition as if it accepted the whole union, because TypeScript cannot correlate a value's `kind`
  * with the matching definition. Safe as long as a definition is only given values of its own kind.
  */
-function eraseVariantTypes<T extends Tagged, Omitted extends PropertyKey>(table: VariantTable<T, Omitted>) {
-  return table as unknown as Readonly<Record<string, VariantDefinition<T>>>;
+function eraseVariantTypes<T extends Tagged, Omitted extends PropertyKey, Context extends unknown[]>(
+  table: VariantTable<T, Omitted, Context>,
+) {
+  return table as unknown as Readonly<Record<string, VariantDefinition<T, 'kind', Context>>>;
 }

@@ -19,9 +19,9 @@ import { formatMissedPoints } from '../../runner/report/terminal/points.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
 import { formatStory } from '../../runner/report/terminal/story.ts';
 import { formatLabeledRows } from '../../runner/report/terminal/table.ts';
+import { createWording } from '../../runner/run/create-wording.ts';
 import { fingerprint, type JudgedRow } from '../../runner/run/judge.ts';
 import { runAndJudge } from '../../runner/run/judge-run.ts';
-import { createRenamer } from '../../runner/run/program-names.ts';
 import { runsMaelstrom, runsServices } from '../../runner/run/scenario-kind.ts';
 import { getScenarioVerdict } from '../../runner/run/verdict.ts';
 import { shrink } from '../../runner/shrink/shrink.ts';
@@ -174,8 +174,8 @@ function printExplanation(
   paint: Paint,
 ): { readonly story: Story; readonly estimate: OddsEstimate | undefined } {
   const story = explainFailure(recording, checkerResult, witness);
-  const renameHosts = createRenamer(recording.scenario);
-  out.lines(formatStory(story, paint, renameHosts));
+  const wording = createWording(recording.scenario);
+  out.lines(formatStory(story, paint, wording));
   const runsExternalPrograms = runsMaelstrom(recording.scenario) || runsServices(recording.scenario);
   const { futureCount, remark } = planFutures(
     requestedFutureCount,
@@ -186,7 +186,7 @@ function printExplanation(
   if (futureCount > 0) {
     out.line();
     const odds = simulateFutures(recording.scenario, checkerResult, { futureCount, lastTick: story.to });
-    out.lines(formatOdds(odds, findSteepestRise(odds), story.lines, paint).map(renameHosts));
+    out.lines(formatOdds(odds, findSteepestRise(odds), story.lines, paint, wording));
     estimate = { odds, remark };
   }
   if (remark !== undefined) out.line(paint.faint(`  ${remark}`));

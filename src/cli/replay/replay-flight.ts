@@ -5,6 +5,7 @@ import { badInput, badUsage } from '../../base/os/user-error.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatEventLine, formatNodeState } from '../../runner/report/terminal/replay.ts';
 import { type EventFilter, EventSelection } from '../../runner/run/select-events.ts';
+import { describeEvent } from '../../runner/run/trace.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { ReplayedIncarnation } from '../../store/torture/replayed-incarnation.ts';
 import { withLiveBundle } from '../live/live-bundle.ts';
@@ -39,7 +40,7 @@ export async function replayFlight(options: FlightOptions, paint: Paint): Promis
   if (replayed === undefined) throw badInput(`${recordFile}: no such file${suggestFile(recordFile)}`);
   if (requestedNode !== undefined && requestedNode !== replayed.node)
     throw badUsage(`--node is n${requestedNode}; allowed: n${replayed.node}, which wrote this record`);
-  printAll(events, (event) => formatEventLine(event, paint), paint);
+  printAll(events, (event) => formatEventLine(event, paint, describeEvent(event)), paint);
   // `--node` also asks for the node's state.
   if (requestedNode !== undefined) {
     const lastTick = replayed.endedAt - replayed.startedAt;

@@ -8,11 +8,12 @@ import { formatRunCommand } from '../../runner/open/run-command.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatEventLine, formatNodeState } from '../../runner/report/terminal/replay.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
+import { createWording } from '../../runner/run/create-wording.ts';
 import { EVENT_KINDS } from '../../runner/run/event-kinds.ts';
 import { type HostState, simulateHostState } from '../../runner/run/host-state.ts';
-import { createRenamer } from '../../runner/run/program-names.ts';
 import { type EventFilter, EventSelection } from '../../runner/run/select-events.ts';
 import { simulate } from '../../runner/run/simulate.ts';
+import { describeEvent } from '../../runner/run/trace.ts';
 import { listHostNames } from '../../sim/scenario/host-names.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { getLastTick } from '../../sim/scenario/scenario.ts';
@@ -65,17 +66,17 @@ async function replaySimulation(options: ReplayOptions, paint: Paint): Promise<E
   const { events, lastTick } = await runGuarded(command, () =>
     simulateAndCollect(run, { ...options, node, until }, errors),
   );
+  const wording = createWording(scenario);
   const describeNodeAt = (tick: number): readonly string[] => {
     if (node === undefined || lastTick < 0) return [];
     const completeTick = Math.min(tick, lastTick);
     const state = InternalError.guard(command, () => simulateUntil(completeTick, node, scenario, errors));
-    return state === undefined ? [] : formatNodeState(state, completeTick, paint);
+    return state === undefined ? [] : formatNodeState(state, completeTick, paint, wording);
   };
   const finalState = await runGuarded(command, () => describeNodeAt(until));
 
   out.line(formatHeadline(name, scenario.title, scenario.seed, paint));
-  const renameHosts = createRenamer(scenario);
-  const format = (event: TraceEvent) => renameHosts(formatEventLine(event, paint));
+  const format = (event: TraceEvent) => formatEventLine(event, paint, describeEvent(event, wording));
   if (process.stdin.isTTY === true && out.isTerminal)
     await stepThrough(events, format, describeNodeAt, paint);
   else printAll(events, format, paint);

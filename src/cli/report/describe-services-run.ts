@@ -8,7 +8,6 @@ import type { ServicesRun } from '../../runner/recording/services/services-run.t
 import { labelVerdict } from '../../runner/report/terminal/verdict-label.ts';
 import { findErrorSource } from '../../runner/run/error-line.ts';
 import { withoutIdleRows } from '../../runner/run/idle-rows.ts';
-import { createRenamer } from '../../runner/run/program-names.ts';
 import { getScenarioVerdict } from '../../runner/run/verdict.ts';
 import { describeTraffic } from '../../runner/traffic/describe-traffic.ts';
 import type { RunTraffic } from '../../runner/traffic/run-traffic.ts';
@@ -49,7 +48,6 @@ export function describeServicesRun(recording: Recording, file: string, shown: S
   const isOfWorkload = row?.witness?.events.some(({ kind }) => kind === 'requested' || kind === 'called');
   const story = row?.witness && isOfWorkload ? explainFailure(recording, row, row.witness) : undefined;
   const folder = dirname(file);
-  const rename = createRenamer(scenario);
   const { style } = labelVerdict({ verdict: getScenarioVerdict(judged, undefined), rows: judged.rows });
   const run: ServicesRun = {
     title: scenario.title,
@@ -59,12 +57,12 @@ export function describeServicesRun(recording: Recording, file: string, shown: S
     // The caller may have found a failure that no checker knows.
     verdict: traffic.failure !== undefined && style !== 'intended' ? 'broken' : style,
     checks: withoutIdleRows(judged.rows).map(({ checker, wanted, verdict, met, seen, witness }) => {
-      return { checker, wanted, verdict, met, seen, why: rename(witness?.why ?? '') };
+      return { checker, wanted, verdict, met, seen, why: witness?.why ?? '' };
     }),
     remarks: [...scenario.remarks, ...noteLostOrigins(traffic)],
     endMs: events.at(-1)?.tick ?? 0,
     traffic,
-    evidence: story?.lines.map(({ tick, text }) => ({ tick, text: rename(text) })) ?? [],
+    evidence: story?.lines.map(({ tick, text }) => ({ tick, text })) ?? [],
     excerpts: readSourceExcerpts(traffic, scenario.hosts, folder),
     ...createRemoval(listFaultActs(scenario)),
   };

@@ -13,11 +13,7 @@ import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import { formatPathFromRun } from '../../runner/open/saved-run.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
-import {
-  describeFindings,
-  describeRecording,
-  renameNodesInStory,
-} from '../../runner/recording/describe-recording.ts';
+import { describeFindings, describeRecording } from '../../runner/recording/describe-recording.ts';
 import { formatRecordedRun, type RecordedRun } from '../../runner/recording/recorded-run.ts';
 import { simulateStoredRecords } from '../../runner/recording/stored-records.ts';
 import {
@@ -30,7 +26,6 @@ import { formatServicesPage } from '../../runner/report/html/services-page.ts';
 import { formatTotal } from '../../runner/report/terminal/points.ts';
 import { withoutIdleRows } from '../../runner/run/idle-rows.ts';
 import type { JudgedRow } from '../../runner/run/judge.ts';
-import { createRenamer } from '../../runner/run/program-names.ts';
 import { runsServices } from '../../runner/run/scenario-kind.ts';
 import { getScenarioVerdict, VERDICT_NAMES } from '../../runner/run/verdict.ts';
 import type { RunTraffic } from '../../runner/traffic/run-traffic.ts';
@@ -118,7 +113,6 @@ function createContent(report: RunReport, folder: string): ReportContent {
   const headline = firstFailure
     ? [firstFailure.what, firstFailure.why].filter(Boolean).join(': ')
     : summary.survival;
-  const renameHosts = createRenamer(scenario);
   return {
     ...createFrame(report, folder, playerRun && formatRecordedRun(playerRun)),
     title: scenario.title,
@@ -126,13 +120,10 @@ function createContent(report: RunReport, folder: string): ReportContent {
     source: scenario.source,
     verdict: getScenarioVerdict(judged, points),
     points: points === undefined ? '' : formatTotal(points),
-    rows: [
-      ...(points?.rows ?? []).map(createPointsRow),
-      ...withoutIdleRows(judged.rows).map((row) => createClaimRow(row, renameHosts)),
-    ],
+    rows: [...(points?.rows ?? []).map(createPointsRow), ...withoutIdleRows(judged.rows).map(createClaimRow)],
     remarks: scenario.remarks,
     headline,
-    story: story === undefined ? stories[0] : renameNodesInStory(story, renameHosts),
+    story: story ?? stories[0],
   };
 }
 
@@ -159,12 +150,9 @@ function createPointsRow({ claim, points, earned, gradable, seen }: PointsRow): 
   return { claim, wanted: formatCount(points, 'point'), found: resultText, verdict, met, seen, why: '' };
 }
 
-function createClaimRow(
-  { checker, wanted, verdict, met, seen, witness }: JudgedRow,
-  renameHosts: (text: string) => string,
-): ReportRow {
+function createClaimRow({ checker, wanted, verdict, met, seen, witness }: JudgedRow): ReportRow {
   const expected = wanted === 'holds' || wanted === 'broken' ? VERDICT_NAMES[wanted] : wanted;
-  const why = renameHosts(witness?.why ?? '');
+  const why = witness?.why ?? '';
   return { claim: checker, wanted: expected, found: VERDICT_NAMES[verdict], verdict, met, seen, why };
 }
 

@@ -1,10 +1,8 @@
-import { formatRanges } from '../../base/lib/words.ts';
 import type { ActDetails } from '../../runner/report/terminal/act-formatter.ts';
-import { runsServices } from '../../runner/run/scenario-kind.ts';
+import { createWording } from '../../runner/run/create-wording.ts';
 import { describeFault } from '../../runner/steps/describe-fault.ts';
 import { formatSelector } from '../../sim/scenario/faults/format-fault.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { rewordTicks } from '../../sim/scenario/services.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 
@@ -13,21 +11,14 @@ import { hostNumber } from '../../sim/world/node-ids.ts';
  * with details that are in the scenario but not in the trace.
  */
 export function createActDetails(scenario: Scenario): ActDetails {
-  const hasServices = runsServices(scenario);
+  const wording = createWording(scenario);
   return {
-    runsServices: hasServices,
     hostOf: (node) => hostNumber(node, scenario.hosts.length),
     detailOf: (event) => {
       if (event.kind === 'host-crashed') return describeCrashTarget(event, scenario);
-      const detail = describeFault(event, scenario, formatNodes);
-      return detail !== undefined && hasServices ? rewordTicks(detail) : detail;
+      return describeFault(event, scenario, { ...wording, names: wording.labels });
     },
   };
-}
-
-/** Formats node numbers as `node 3` or `nodes 1–3 and 5`. */
-function formatNodes(numbers: readonly number[]): string {
-  return `node${numbers.length === 1 ? '' : 's'} ${formatRanges(numbers)}`;
 }
 
 /** Explains how the target of a crash was selected; undefined if the scenario simply named it. */

@@ -13,6 +13,7 @@ import {
   formatScenarioResult,
   formatScore,
 } from '../../runner/report/terminal/scenario.ts';
+import { createWording } from '../../runner/run/create-wording.ts';
 import type { ScenarioResult } from '../../runner/run/result.ts';
 import { getLastOperationTick } from '../../sim/clients/clients.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -60,7 +61,13 @@ const scenarioFormatter: RunFormatter = {
       lastTick: getLastOperationTick(scenario),
     };
     const clientLoad = { clientCount: workload?.clients ?? 0, planned: plannedRequests };
-    return formatScenarioResult(result, clientLoad, { files: folder, command }, paint);
+    return formatScenarioResult(
+      result,
+      clientLoad,
+      { files: folder, command },
+      paint,
+      createWording(scenario),
+    );
   },
 
   formatScore,

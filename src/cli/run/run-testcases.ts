@@ -10,8 +10,8 @@ import type { Testcase } from '../../runner/open/testcase.ts';
 import { ActFormatter } from '../../runner/report/terminal/act-formatter.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatSummary, type RunSummary } from '../../runner/report/terminal/run.ts';
-import { createRenamer, isServiceHostEvent } from '../../runner/run/program-names.ts';
-import { runsServices } from '../../runner/run/scenario-kind.ts';
+import { createWording } from '../../runner/run/create-wording.ts';
+import { isService, runsServices } from '../../runner/run/scenario-kind.ts';
 import { dropSnapshots } from '../../runner/run/snapshots.ts';
 import { VERDICT_NAMES } from '../../runner/run/verdict.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
@@ -106,21 +106,20 @@ function runAndPrint(testcase: Testcase, context: RunContext): RunSummary {
   const scenario = testcase.build(seed);
   const formatter = RUN_FORMATTERS[testcase.kind];
   print(formatter.formatHead(testcase.name, scenario, paint));
-  const renameHosts = createRenamer(scenario);
-  const actFormatter = new ActFormatter(createActDetails(scenario), paint);
+  const actFormatter = new ActFormatter(createActDetails(scenario), paint, createWording(scenario));
   const progress = new RunProgress(scenario.endTick);
   const onRareEvent = (event: RareEvent): void => {
     // Maelstrom's built-in services run from the first tick to the last, so there is nothing to tell.
-    const lines = isServiceHostEvent(event, scenario) ? [] : actFormatter.add(event);
+    const lines = 'node' in event && isService(event.node, scenario) ? [] : actFormatter.add(event);
     if (lines.length > 0) progress.clear();
-    print(lines.map(renameHosts));
+    print(lines);
   };
   const result = progress.showDuring(() =>
     context.run({ testcase, scenario, folder, isTraced, onRareEvent }),
   );
-  print(actFormatter.end().map(renameHosts));
+  print(actFormatter.end());
   const copiedLogs = testcase.kind === 'classic' ? copyLogs(folder) : [];
-  print(formatter.formatResult({ scenario, result, folder, copiedLogs, command }, paint).map(renameHosts));
+  print(formatter.formatResult({ scenario, result, folder, copiedLogs, command }, paint));
   const hasFailed = result.rows.some(({ met, witness }) => !met && witness !== undefined);
   if (hasFailed && runsServices(scenario)) print(context.explain?.(testcase, scenario, paint) ?? []);
   return { ...result, score: formatter.formatScore(result) };

@@ -14,14 +14,15 @@ import { openRun, warnIfRunDiffers } from '../../runner/open/open-run.ts';
 import { formatExplainHint, formatRunCommand } from '../../runner/open/run-command.ts';
 import { formatShrunk, formatSize } from '../../runner/report/terminal/shrink.ts';
 import { formatDuration } from '../../runner/report/terminal/sweep.ts';
+import { createWording } from '../../runner/run/create-wording.ts';
 import { type Failure, findFailures } from '../../runner/run/failures.ts';
 import { parseFingerprint } from '../../runner/run/fingerprint.ts';
 import { gradeRun } from '../../runner/run/judge-run.ts';
-import { createRenamer } from '../../runner/run/program-names.ts';
 import { simulate } from '../../runner/run/simulate.ts';
 import { formatRegressionName } from '../../runner/shrink/regression.ts';
 import type { ShrinkOptions } from '../../runner/shrink/shrink.ts';
 import { shrinkFailure } from '../../runner/sweep/shrink-run.ts';
+import type { Wording } from '../../sim/trace/format/wording.ts';
 import { err, out, warn } from '../output.ts';
 import { ProgressLine } from '../progress-line.ts';
 
@@ -52,13 +53,14 @@ export async function runShrinkCommand(options: ShrinkCommandOptions): Promise<E
   // A fingerprint describes a failure without its particular numbers, so that it survives shrinking.
   out.line(`${testcase}  seed ${scenario.seed}: ${failure.fingerprint}`);
 
+  const wording = createWording(scenario);
   const progress = new ProgressLine(options.maxRuns);
   const shrunk = await runGuarded(command, () =>
-    shrinkFailure(run, failure, file, createLimits(options, progress)),
+    shrinkFailure(run, failure, file, createLimits(options, progress, wording)),
   );
   progress.clear();
 
-  out.lines([...formatShrunk(shrunk).map(createRenamer(scenario)), '']);
+  out.lines([...formatShrunk(shrunk, wording), '']);
   out.write(shrunk.text);
   writeFile(file, shrunk.text, FILE_ADVICE, 'wx');
   out.lines(['', `  file       ${file}`, `  reproduce  ${applicationCommand()} ${quotePath(file)}`]);
@@ -71,14 +73,20 @@ export async function runShrinkCommand(options: ShrinkCommandOptions): Promise<E
   return EXIT.ok;
 }
 
-function createLimits({ maxRuns, timeLimitMs }: ShrinkCommandOptions, progress: ProgressLine): ShrinkOptions {
+function createLimits(
+  { maxRuns, timeLimitMs }: ShrinkCommandOptions,
+  progress: ProgressLine,
+  wording: Wording,
+): ShrinkOptions {
   const deadline = performance.now() + timeLimitMs;
   return {
     runs: maxRuns,
     shouldStop: () => performance.now() > deadline,
     onProgress: (_, size) => {
       const remainingMs = Math.max(0, deadline - performance.now());
-      progress.step(`runs, up to ${formatDuration(remainingMs)} left; smallest so far: ${formatSize(size)}`);
+      progress.step(
+        `runs, up to ${formatDuration(remainingMs)} left; smallest so far: ${formatSize(size, wording)}`,
+      );
     },
   };
 }

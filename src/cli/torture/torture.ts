@@ -21,6 +21,7 @@ import { createRecorder } from '../../runner/run/trace.ts';
 import type { Verdict } from '../../runner/run/verdict.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import { NODE_WORDING } from '../../sim/trace/format/wording.ts';
 import { DEFAULT_STORAGE } from '../../store/server/storage/engine.ts';
 import { mergeTraces, type ReplayedProcessRun } from '../../store/torture/merge-traces.ts';
 import { planTorture } from '../../store/torture/plan.ts';
@@ -84,7 +85,7 @@ export async function runTorture(flags: TortureFlags): Promise<Verdict> {
   const faultsPath = quotePath(join(folder, INJECTED_FAULTS_FILE));
   out.line(paint.faint(`  to simulate the same faults: ${applicationCommand()} ${faultsPath}`));
   const clientLoad = { clientCount: scenario.workload?.clients ?? 0 };
-  out.lines(formatScenarioResult(result, clientLoad, { files: folder, command }, paint));
+  out.lines(formatScenarioResult(result, clientLoad, { files: folder, command }, paint, NODE_WORDING));
   if (flags.compare) compareWithSimulation(scenario, run, result, paint);
 
   const verdict = problems.length > 0 ? 'broken' : result.verdict;

@@ -3,7 +3,9 @@ import type { MessageBody } from '../../check/calls/call-history.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { DropReason, TraceEvent } from '../../sim/trace/event.ts';
-import { formatProgramBody, nodeName, sanitize } from '../../sim/trace/format/name.ts';
+import { formatProgramBody, sanitize } from '../../sim/trace/format/name.ts';
+import type { Wording } from '../../sim/trace/format/wording.ts';
+import { createWording } from '../run/create-wording.ts';
 import { isService } from '../run/scenario-kind.ts';
 import { draftLine, type LineDraft } from '../steps/line.ts';
 import { draftServiceReplyLines } from './format-maelstrom-services.ts';
@@ -38,13 +40,14 @@ export function draftCallLines(
   witness: TraceWitness,
   scenario: Scenario,
 ): CallLines | undefined {
+  const wording = createWording(scenario);
   const witnessEvents = new Set<TraceEvent>(witness.events);
   const calls = witness.events.flatMap((event) => (event.kind === 'called' ? [event] : []));
   const [firstCall] = calls;
   if (firstCall === undefined) return undefined;
   const subjects = new Set(calls.flatMap(({ text }) => listSubjects(JSON.parse(text) as MessageBody)));
   const callLines = events.flatMap((event, eventIndex) => {
-    const text = witnessEvents.has(event) ? formatCall(event) : undefined;
+    const text = witnessEvents.has(event) ? formatCall(event, wording) : undefined;
     return text === undefined ? [] : [draftLine({ tick: event.tick, eventIndex }, text)];
   });
   const span = { from: firstCall.tick, to: Math.max(...witness.events.map(({ tick }) => tick)) };
@@ -69,22 +72,23 @@ function draftMessageLines(
   subjects: ReadonlySet<string>,
   scenario: Scenario,
 ): readonly LineDraft[] {
+  const wording = createWording(scenario);
   const seenTexts = new Set<string>();
   return events.flatMap((event, eventIndex) => {
-    const text = event.tick < fromTick ? undefined : formatMessage(event, subjects, scenario);
+    const text = event.tick < fromTick ? undefined : formatMessage(event, subjects, scenario, wording);
     if (text === undefined || seenTexts.has(text)) return [];
     seenTexts.add(text);
     return [draftLine({ tick: event.tick, eventIndex }, text, event.kind === 'dropped' ? 'strong' : 'plain')];
   });
 }
 
-function formatCall(event: TraceEvent): string | undefined {
+function formatCall(event: TraceEvent, wording: Wording): string | undefined {
   if (event.kind === 'called')
-    return `client ${event.client} to ${nodeName(event.node)}: ${formatProgramBody(event.text)}`;
+    return `client ${event.client} to ${wording.name(event.node)}: ${formatProgramBody(event.text)}`;
   if (event.kind !== 'returned') return undefined;
   return event.text === undefined
-    ? `client ${event.client} gives up on ${nodeName(event.node)}`
-    : `${nodeName(event.node)} to client ${event.client}: ${formatProgramBody(event.text)}`;
+    ? `client ${event.client} gives up on ${wording.name(event.node)}`
+    : `${wording.name(event.node)} to client ${event.client}: ${formatProgramBody(event.text)}`;
 }
 
 /** Describes the delivery or loss of a message that mentions one of the subjects. */
@@ -92,6 +96,7 @@ function formatMessage(
   event: TraceEvent,
   subjects: ReadonlySet<string>,
   scenario: Scenario,
+  wording: Wording,
 ): string | undefined {
   // Maelstrom's messages appear in the trace as `guest` messages, with their JSON as text.
   if ((event.kind !== 'received' && event.kind !== 'dropped') || event.message.kind !== 'guest')
@@ -102,8 +107,9 @@ function formatMessage(
   const { body } = JSON.parse(event.message.text) as { readonly body: MessageBody };
   if (!mentions(body, subjects)) return undefined;
   const type = sanitize(String(body['type'] ?? 'a message'));
-  if (event.kind === 'received') return `${nodeName(event.node)} gets ${type} from ${nodeName(event.from)}`;
-  return `${type} from ${nodeName(event.node)} to ${nodeName(event.to)} does not arrive: ${LOSS_REASONS[event.reason]}`;
+  if (event.kind === 'received')
+    return `${wording.name(event.node)} gets ${type} from ${wording.name(event.from)}`;
+  return `${type} from ${wording.name(event.node)} to ${wording.name(event.to)} does not arrive: ${LOSS_REASONS[event.reason]}`;
 }
 
 /** Returns the subjects of a request as canonical JSON, including the keys of a transaction. */

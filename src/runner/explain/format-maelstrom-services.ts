@@ -1,7 +1,8 @@
 import type { MessageBody } from '../../check/calls/call-history.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
-import { formatProgramBody, nodeName } from '../../sim/trace/format/name.ts';
+import { formatProgramBody } from '../../sim/trace/format/name.ts';
+import { createWording } from '../run/create-wording.ts';
 import { isService } from '../run/scenario-kind.ts';
 import { draftLine, type LineDraft } from '../steps/line.ts';
 
@@ -21,6 +22,7 @@ export function draftServiceReplyLines(
   { from: fromTick, to: toTick }: { readonly from: number; readonly to: number },
   isRelevant: (body: MessageBody) => boolean,
 ): readonly LineDraft[] {
+  const wording = createWording(scenario);
   // Keyed by service, client and message ID, since each client numbers its own messages.
   const requestsById = new Map<string, MessageBody>();
   const drafts: LineDraft[] = [];
@@ -37,7 +39,7 @@ export function draftServiceReplyLines(
     const request = requestsById.get(`${event.node} ${event.to} ${String(body['in_reply_to'])}`);
     if (event.tick < fromTick || request === undefined || !(isRelevant(request) || isRelevant(body)))
       continue;
-    const text = `${nodeName(event.node)} replies to ${nodeName(event.to)}: ${formatBody(request)} → ${formatBody(body)}`;
+    const text = `${wording.name(event.node)} replies to ${wording.name(event.to)}: ${formatBody(request)} → ${formatBody(body)}`;
     drafts.push(draftLine({ tick: event.tick, eventIndex }, text));
   }
   return truncateToLatest(drafts);

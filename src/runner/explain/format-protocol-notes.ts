@@ -1,6 +1,6 @@
 import type { NodeId } from '../../base/model/ids.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
-import { nodeName } from '../../sim/trace/format/name.ts';
+import type { Wording } from '../../sim/trace/format/wording.ts';
 import type { AnyNote } from '../../sim/trace/kinds.ts';
 import { formatLogLine, isProcessNote } from '../../sim/trace/process-note.ts';
 import { draftLine, draftMergeableLine, type LineDraft } from '../steps/line.ts';
@@ -15,6 +15,7 @@ export function draftNoteLines(
   events: readonly TraceEvent[],
   relevantIndexes: readonly number[],
   fromTick: number,
+  wording: Wording,
 ): readonly LineDraft[] {
   const verboseStarts = findVerboseStarts(events);
   return relevantIndexes.flatMap((eventIndex): readonly LineDraft[] => {
@@ -23,7 +24,7 @@ export function draftNoteLines(
     const { tick, node, note } = event;
     const startNotes = verboseStarts.get(node);
     if (isLogLine(note) && startNotes?.tick === tick)
-      return startNotes.eventIndex === eventIndex ? [draftStartSummary(node, startNotes)] : [];
+      return startNotes.eventIndex === eventIndex ? [draftStartSummary(node, startNotes, wording)] : [];
     const text = formatNote(note);
     if (text === undefined) return [];
     const draft = draftMergeableLine(
@@ -38,8 +39,8 @@ export function draftNoteLines(
 }
 
 /** Collapses a noisy startup into a single line. */
-function draftStartSummary(node: NodeId, startNotes: StartNotes): LineDraft {
-  const text = `${nodeName(node)}: prints ${startNotes.noteCount} lines when it starts; replay shows them`;
+function draftStartSummary(node: NodeId, startNotes: StartNotes, wording: Wording): LineDraft {
+  const text = `${wording.name(node)}: prints ${startNotes.noteCount} lines when it starts; replay shows them`;
   return draftLine(startNotes, text, 'slight');
 }
 

@@ -5,6 +5,7 @@ import { compareVersion } from '../../base/model/version.ts';
 import { addToList } from '../../check/collections.ts';
 import { formatDrop } from '../../sim/trace/format/event.ts';
 import { formatValue, nodeName } from '../../sim/trace/format/name.ts';
+import type { Wording } from '../../sim/trace/format/wording.ts';
 import { draftLine, draftMergeableLine, formatNodes, type LineDraft } from '../steps/line.ts';
 import {
   draftLossLine,
@@ -37,15 +38,16 @@ interface ReplicaAnswer {
 export function draftReadLines(
   trace: OperationTrace,
   writes: readonly OperationTrace[],
+  wording: Wording,
 ): readonly LineDraft[] {
   const answers = listAnswers(trace);
   return [
-    draftRequestLine(trace, formatAskedReplicas(trace)),
+    draftRequestLine(trace, formatAskedReplicas(trace), wording),
     ...draftLostRequestLines(trace),
     ...draftLostReplyLines(trace),
     ...answers.flatMap((answer) => draftOutdatedAnswerLine(answer, writes)),
     ...draftRepairLines(trace),
-    ...draftEndLines(trace, answers),
+    ...draftEndLines(trace, answers, wording),
   ];
 }
 
@@ -155,7 +157,11 @@ function draftRepairLines({ repairs, id, coordinator }: OperationTrace): readonl
 }
 
 /** Describes the reply to the client, or the client's timeout. */
-function draftEndLines(trace: OperationTrace, answers: readonly ReplicaAnswer[]): readonly LineDraft[] {
+function draftEndLines(
+  trace: OperationTrace,
+  answers: readonly ReplicaAnswer[],
+  wording: Wording,
+): readonly LineDraft[] {
   const { coordinator, replied, gaveUp, decided, id } = trace;
   const drafts: LineDraft[] = [];
   if (replied !== undefined) {
@@ -165,7 +171,7 @@ function draftEndLines(trace: OperationTrace, answers: readonly ReplicaAnswer[])
     const cacheText = decided?.event.cached === true ? ' from a copy that it kept' : '';
     const clauses = [`replies to ${formatClient(trace)}${cacheText}: ${outcomeText}`];
     if (answers.length > 0) clauses.unshift(`has heard ${formatAnswers(answers, coordinator)}`);
-    drafts.push(draftLine(replied, `${nodeName(coordinator)} ${clauses.join(' and ')}`));
+    drafts.push(draftLine(replied, `${wording.name(coordinator)} ${clauses.join(' and ')}`));
   }
   if (gaveUp !== undefined)
     drafts.push(draftLine(gaveUp, `${formatClient(trace)} gives up on operation ${id}`));

@@ -8,6 +8,7 @@ import { majorityOfReplicas } from '../../store/node/ownership/owner-count.ts';
 import { resolveSettings } from '../../store/node/profiles.ts';
 import type { Protections } from '../../store/node/protections.ts';
 import type { Settings } from '../../store/node/settings.ts';
+import { createWording } from '../run/create-wording.ts';
 
 /** The consequence of disabling each protection of records, versions and acknowledgments. */
 const DISABLED_PROTECTION_NOTES: readonly (readonly [
@@ -53,7 +54,7 @@ const CACHE_DESCRIPTIONS: Readonly<Partial<Record<Coherence, (settings: Settings
  * @param levels the consistency levels of the operations in the explanation
  */
 export function formatSettings(scenario: Scenario, levels: ReadonlySet<Level>): readonly string[] {
-  const latencyText = `a packet takes ${describeLatency(scenario.network.latency)}`;
+  const latencyText = `a packet takes ${describeLatency(scenario.network.latency, createWording(scenario))}`;
   const programs = new Set(
     scenario.hosts.flatMap(({ process }) =>
       process?.use === 'workload'

@@ -1,7 +1,7 @@
-import { joinWithAnd } from '../../base/lib/words.ts';
 import { formatDrop } from '../../sim/trace/format/event.ts';
 import { nodeName } from '../../sim/trace/format/name.ts';
 import { formatOperation } from '../../sim/trace/format/operation.ts';
+import type { Wording } from '../../sim/trace/format/wording.ts';
 import { draftLine, formatNodes, type LineDraft } from '../steps/line.ts';
 import type { Durability } from './format-replica.ts';
 import { draftRefusedBallotLines, draftReplicaLine, formatRequestName } from './format-replica.ts';
@@ -11,25 +11,32 @@ import type { Delivery, OperationTrace } from './operation-trace.ts';
 import { isStoreResult, parseReplicaRequest } from './replica-request.ts';
 
 /** Drafts the lines that explain a client write: the request, the replicas, lost packets and the reply. */
-export function draftWriteLines(trace: OperationTrace, durability: Durability): readonly LineDraft[] {
+export function draftWriteLines(
+  trace: OperationTrace,
+  durability: Durability,
+  wording: Wording,
+): readonly LineDraft[] {
   return [
-    draftRequestLine(trace, formatFirstPhase(trace)),
+    draftRequestLine(trace, formatFirstPhase(trace), wording),
     ...draftLaterPhaseLines(trace),
     ...draftLostRequestLines(trace),
     ...trace.replicaResults.map((result) => draftReplicaLine(trace, result, durability)),
     ...draftRefusedBallotLines(trace),
     ...draftLostReplyLines(trace),
-    ...draftEndLines(trace),
+    ...draftEndLines(trace, wording),
   ];
 }
 
 /** Describes the client's request, followed by a clause about the replicas. */
-export function draftRequestLine(trace: OperationTrace, replicasClause: string): LineDraft {
-  return draftLine(trace.requested, `${formatRequest(trace)} (operation ${trace.id})${replicasClause}`);
+export function draftRequestLine(trace: OperationTrace, replicasClause: string, wording: Wording): LineDraft {
+  return draftLine(
+    trace.requested,
+    `${formatRequest(trace, wording)} (operation ${trace.id})${replicasClause}`,
+  );
 }
 
-function formatRequest(trace: OperationTrace): string {
-  return `${formatClient(trace)} calls ${nodeName(trace.coordinator)}: ${formatOperation(trace.operation)}`;
+function formatRequest(trace: OperationTrace, wording: Wording): string {
+  return `${formatClient(trace)} calls ${wording.name(trace.coordinator)}: ${formatOperation(trace.operation)}`;
 }
 
 export function draftLostRequestLines(trace: OperationTrace): readonly LineDraft[] {
@@ -53,7 +60,7 @@ export function draftLossLine({ sent, fate }: Delivery, subject: string): readon
 }
 
 /** Describes the reply to the client, or the client's timeout. */
-function draftEndLines(trace: OperationTrace): readonly LineDraft[] {
+function draftEndLines(trace: OperationTrace, wording: Wording): readonly LineDraft[] {
   const { coordinator, replied, gaveUp, id } = trace;
   const client = formatClient(trace);
   const value = formatWrittenValue(trace);
@@ -65,7 +72,7 @@ function draftEndLines(trace: OperationTrace): readonly LineDraft[] {
     const clauses = [`replies to ${client}: ${value} ${outcomeText}`];
     if (acknowledgers.length > 0)
       clauses.unshift(`has the acknowledgement of ${formatNodes(acknowledgers, coordinator)}`);
-    drafts.push(draftLine(replied, `${nodeName(coordinator)} ${clauses.join(' and ')}`));
+    drafts.push(draftLine(replied, `${wording.name(coordinator)} ${clauses.join(' and ')}`));
   }
   if (gaveUp !== undefined)
     drafts.push(
@@ -75,14 +82,15 @@ function draftEndLines(trace: OperationTrace): readonly LineDraft[] {
 }
 
 /** Summarizes in one line a write that is not part of the failure, but explains where a value came from. */
-export function draftEarlierWriteLine(trace: OperationTrace): LineDraft {
+export function draftEarlierWriteLine(trace: OperationTrace, wording: Wording): LineDraft {
   const { requested, replicaResults, id, replied } = trace;
   const storeResults = replicaResults.filter((result) => result.note.success && isStoreResult(trace, result));
   const holders = [...new Set(storeResults.map((result) => result.node))].sort((a, b) => a - b);
-  const replyText = replied === undefined ? '' : `, answered at tick ${replied.tick}`;
+  const replyText = replied === undefined ? '' : `, answered at ${wording.time(replied.tick)}`;
   const holdersText =
-    holders.length === 0
-      ? ''
-      : `; ${joinWithAnd(holders.map(nodeName))} ${holders.length > 1 ? 'hold' : 'holds'} it`;
-  return draftLine(requested, `first, ${formatRequest(trace)} (operation ${id}${replyText})${holdersText}`);
+    holders.length === 0 ? '' : `; ${wording.names(holders)} ${holders.length > 1 ? 'hold' : 'holds'} it`;
+  return draftLine(
+    requested,
+    `first, ${formatRequest(trace, wording)} (operation ${id}${replyText})${holdersText}`,
+  );
 }

@@ -4,7 +4,8 @@ import { addToList } from '../../check/collections.ts';
 import { type FaultInterval, FaultTimeline } from '../../check/trace/fault-timeline.ts';
 import { cutsLink } from '../../sim/scenario/faults/links/partition.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
-import { formatKey, nodeName } from '../../sim/trace/format/name.ts';
+import { formatKey } from '../../sim/trace/format/name.ts';
+import type { Wording } from '../../sim/trace/format/wording.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import type { StoreRequest, StoreTrace } from '../../store/checks/store-trace.ts';
 import { formatNodes } from '../steps/line.ts';
@@ -31,10 +32,14 @@ const RECENT_TICKS = 20;
 const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
 
 /** Explains each operation that was unavailable, timed out or has an unknown result, in request order. */
-export function explainOperationFailures(trace: StoreTrace, hostCount: number): readonly OperationFailure[] {
+export function explainOperationFailures(
+  trace: StoreTrace,
+  hostCount: number,
+  wording: Wording,
+): readonly OperationFailure[] {
   const timeline = new FaultTimeline(trace);
   return [...trace.requests.values()].flatMap(
-    (requestEvents) => explainFailure(requestEvents, timeline, hostCount) ?? [],
+    (requestEvents) => explainFailure(requestEvents, timeline, hostCount, wording) ?? [],
   );
 }
 
@@ -42,9 +47,10 @@ function explainFailure(
   requestEvents: StoreRequest,
   timeline: FaultTimeline,
   hostCount: number,
+  wording: Wording,
 ): OperationFailure | undefined {
   const [request] = requestEvents.requested;
-  const ending = describeEnding(requestEvents);
+  const ending = describeEnding(requestEvents, wording);
   if (request === undefined || ending === undefined) return undefined;
   const { id, replied, gaveUp, decided } = requestEvents;
   const { tick, node: coordinator, operation } = request.event;
@@ -52,7 +58,13 @@ function explainFailure(
   const attempt = { coordinator, startTick: tick, endTick: endEvent?.tick ?? Number.POSITIVE_INFINITY };
   // The replicas are known only if the coordinator got as far as deciding on a result.
   const replicas = decided[0]?.note.replicas ?? [];
-  const unavailabilityByNode = findUnavailable([coordinator, ...replicas], attempt, timeline, hostCount);
+  const unavailabilityByNode = findUnavailable(
+    [coordinator, ...replicas],
+    attempt,
+    timeline,
+    hostCount,
+    wording,
+  );
   // A pending operation is no failure unless a fault hit it: the run may simply have ended first.
   if (endEvent === undefined && unavailabilityByNode.size === 0) return undefined;
 
@@ -63,12 +75,12 @@ function explainFailure(
     request: id,
     key: operation.key,
     tick,
-    symptom: `${article} ${operation.kind} of ${formatKey(operation.key)}, sent at tick ${tick}, ${ending}`,
+    symptom: `${article} ${operation.kind} of ${formatKey(operation.key)}, sent at ${wording.time(tick)}, ${ending}`,
     // An unavailable coordinator explains the failure by itself, whatever the state of the replicas.
     cause:
       coordinatorReason === undefined
         ? describeReplicas(replicas, unavailabilityByNode)
-        : `${nodeName(coordinator)}, which was asked, ${coordinatorReason}`,
+        : `${wording.name(coordinator)}, which was asked, ${coordinatorReason}`,
     unavailableNodes: [...unavailabilityByNode.keys()],
     hostFaults: unavailabilities.flatMap(({ hostFault }) => hostFault ?? []),
     linkFaultIds: [...new Set(unavailabilities.flatMap(({ linkFaultId }) => linkFaultId ?? []))],
@@ -76,15 +88,17 @@ function explainFailure(
 }
 
 /** Returns undefined if the operation succeeded or was rejected, as a compare-and-set may be. */
-function describeEnding({ replied, gaveUp }: StoreRequest): string | undefined {
+function describeEnding({ replied, gaveUp }: StoreRequest, wording: Wording): string | undefined {
   const [reply] = replied;
   const [gaveUpEvent] = gaveUp;
   // A reply after the client's timeout does not count.
   if (reply === undefined || (gaveUpEvent !== undefined && gaveUpEvent.position < reply.position))
     return 'got no reply';
   const { outcome, tick } = reply.event;
-  if (outcome.kind === 'unknown') return `ended without a known result at tick ${tick}`;
-  return outcome.kind === 'failed' && outcome.reason === 'unavailable' ? `failed at tick ${tick}` : undefined;
+  if (outcome.kind === 'unknown') return `ended without a known result at ${wording.time(tick)}`;
+  return outcome.kind === 'failed' && outcome.reason === 'unavailable'
+    ? `failed at ${wording.time(tick)}`
+    : undefined;
 }
 
 /** Why a node could not take part in an operation. */
@@ -110,6 +124,7 @@ function findUnavailable(
   { coordinator, startTick, endTick }: Attempt,
   timeline: FaultTimeline,
   hostCount: number,
+  wording: Wording,
 ): ReadonlyMap<NodeId, Unavailability> {
   const unavailabilityByNode = new Map<NodeId, Unavailability>();
   // Earliest first. A fault that ends in the tick of the request is gone before the request is sent.
@@ -127,22 +142,31 @@ function findUnavailable(
     // The fault that hit the attempt first is the cause, and a crash or pause if both did at once.
     const cutTick = partition === undefined ? Infinity : Math.max(partition.from, startTick);
     if (fault !== undefined && fault.from <= cutTick)
-      unavailabilityByNode.set(node, { reason: describeNodeFault(fault, startTick), hostFault: fault.cause });
+      unavailabilityByNode.set(node, {
+        reason: describeNodeFault(fault, startTick, wording),
+        hostFault: fault.cause,
+      });
     else if (partition !== undefined)
       unavailabilityByNode.set(node, {
-        reason: `could not be reached from ${nodeName(coordinator)}`,
+        reason: `could not be reached from ${wording.name(coordinator)}`,
         linkFaultId: partition.fault,
       });
   }
   return unavailabilityByNode;
 }
 
-function describeNodeFault({ kind, from: faultTick, cause }: FaultInterval, requestTick: number): string {
+function describeNodeFault(
+  { kind, from: faultTick, cause }: FaultInterval,
+  requestTick: number,
+  wording: Wording,
+): string {
   // The downtime before a node's first start is the only fault that no event causes.
   if (cause === undefined) return 'had not started';
   const verb = kind === 'paused' ? 'paused' : 'crashed';
-  if (faultTick > requestTick) return `${verb} at tick ${faultTick}`;
-  return requestTick - faultTick <= RECENT_TICKS ? `had just ${verb}` : `had ${verb} at tick ${faultTick}`;
+  if (faultTick > requestTick) return `${verb} at ${wording.time(faultTick)}`;
+  return requestTick - faultTick <= RECENT_TICKS
+    ? `had just ${verb}`
+    : `had ${verb} at ${wording.time(faultTick)}`;
 }
 
 /** Describes the unavailable replicas, with one clause for each distinct reason. */

@@ -3,9 +3,11 @@ import type { Level } from '../../base/model/operation.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
 import { CHECKER_MEANINGS } from '../../sim/scenario/expectation.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
+import type { Wording } from '../../sim/trace/format/wording.ts';
 import { resolveSettings } from '../../store/node/profiles.ts';
 import type { Settings } from '../../store/node/settings.ts';
 import { mentionsAnyKey } from '../../store/simulated/split-message.ts';
+import { createWording } from '../run/create-wording.ts';
 import type { JudgedRow } from '../run/judge.ts';
 import { runsServices } from '../run/scenario-kind.ts';
 import { draftEarlierCrashLines, draftFaultLines, formatActiveLinkFaults } from '../steps/format-faults.ts';
@@ -89,6 +91,7 @@ function tellByTraffic(recording: Recording, witness: TraceWitness): Steps | und
  */
 function tellByEvents(recording: Recording, witness: TraceWitness): Steps {
   const { events, scenario } = recording;
+  const wording = createWording(scenario);
   const graph = new CausalGraph(events);
   const witnessIndexes = findWitnessIndexes(graph, witness.events);
   const ticks = witnessIndexes.map((eventIndex) => events[eventIndex]?.tick ?? 0);
@@ -98,14 +101,14 @@ function tellByEvents(recording: Recording, witness: TraceWitness): Steps {
   const toTick = focus.isAboutStoredRecords ? (events.at(-1)?.tick ?? 0) : Math.max(...ticks);
   const storyPart = focus.isAboutMembership
     ? buildMembershipPart(graph, witness, witnessIndexes, focus)
-    : buildOperationsPart(graph, witnessIndexes, focus, resolveSettings(scenario));
+    : buildOperationsPart(graph, witnessIndexes, focus, resolveSettings(scenario), wording);
   const maelstromCalls = draftCallLines(events, witness, scenario);
   // The ticks whose faults get lines of their own. Faults from before then are listed as conditions.
   const faultTicks = { from: focus.isAboutMembership ? 0 : fromTick, to: maelstromCalls?.lastTick ?? toTick };
   const drafts = [
     ...storyPart.drafts,
     ...(maelstromCalls?.drafts ?? []),
-    ...draftNoteLines(events, storyPart.relevantIndexes, fromTick),
+    ...draftNoteLines(events, storyPart.relevantIndexes, fromTick, wording),
     ...draftFaultLines(events, storyPart.relevantIndexes, faultTicks, scenario),
     ...(focus.includesAllHosts ? draftEarlierCrashLines(events, faultTicks.from, scenario) : []),
   ];
@@ -115,7 +118,7 @@ function tellByEvents(recording: Recording, witness: TraceWitness): Steps {
       ...formatActiveLinkFaults(events, faultTicks.from, scenario),
       ...formatActiveHostFaults(events, faultTicks.from, scenario, storyPart.nodes),
     ],
-    lines: composeLines([...drafts, ...draftStaleReadLine(graph, storyPart.relevantIndexes)]),
+    lines: composeLines([...drafts, ...draftStaleReadLine(graph, storyPart.relevantIndexes)], wording),
     from: fromTick,
     to: toTick,
     slice: storyPart.relevantIndexes,
@@ -159,6 +162,7 @@ function buildOperationsPart(
   witnessIndexes: readonly number[],
   focus: Focus,
   settings: Settings,
+  wording: Wording,
 ): StoryPart {
   const { events } = graph;
   const wideFocus = widenFocus(events, focus, witnessIndexes);
@@ -169,9 +173,11 @@ function buildOperationsPart(
   const listWrites = (key: Key) =>
     witnessTraces.filter(({ operation }) => operation.kind !== 'read' && operation.key === key);
   const operationLines = traces.flatMap((trace) => {
-    if (!focus.requests.has(trace.id)) return [draftEarlierWriteLine(trace)];
+    if (!focus.requests.has(trace.id)) return [draftEarlierWriteLine(trace, wording)];
     const { kind, key } = trace.operation;
-    return kind === 'read' ? draftReadLines(trace, listWrites(key)) : draftWriteLines(trace, settings);
+    return kind === 'read'
+      ? draftReadLines(trace, listWrites(key), wording)
+      : draftWriteLines(trace, settings, wording);
   });
   const copyLines = focus.isAboutStoredRecords ? draftCopyLines(graph, relevantIndexes, wideFocus) : [];
   return {

@@ -4,9 +4,8 @@
  */
 
 import type { Recording } from '../explain/recording.ts';
-import type { Story } from '../explain/story.ts';
 import { describeSurvival } from '../explain/survival.ts';
-import { createRenamer } from '../run/program-names.ts';
+import { createWording } from '../run/create-wording.ts';
 import { describeEvent } from '../run/trace.ts';
 import { findFailures } from './find-failures.ts';
 import { explainFinding } from './finding-story.ts';
@@ -22,13 +21,11 @@ const MAX_SCANNED_EVENTS = 4_000_000;
  */
 export function describeRecording(recording: Recording, scenarioText: string): RecordedRun {
   const run = convertWithEvents(recording);
-  const renameNodes = createRenamer(recording.scenario);
-  const operations = run.playback.operations.map((bar) => ({ ...bar, text: renameNodes(bar.text) }));
   return {
-    playback: { ...run.playback, operations },
+    playback: run.playback,
     ...describeFindings(recording, run),
     scenario: scenarioText,
-    ...internEventTexts(recording, renameNodes),
+    ...internEventTexts(recording),
   };
 }
 
@@ -42,45 +39,28 @@ export function describeFindings(
   recording: Recording,
   run = convertWithEvents(recording),
 ): Pick<RecordedRun, 'findings' | 'stories'> {
-  const renameNodes = createRenamer(recording.scenario);
   const findings = findFailures(run);
   const maxStories = Math.max(1, Math.floor(MAX_SCANNED_EVENTS / Math.max(1, recording.events.length)));
   const stories = findings.slice(0, maxStories).flatMap((finding) => explainFinding(run, finding) ?? []);
   return {
     findings: {
       // The events that prove a failure are left out, since the stories already describe them.
-      findings: findings.map(({ events: _, ...finding }) => ({
-        ...finding,
-        what: renameNodes(finding.what),
-        why: renameNodes(finding.why),
-      })),
+      findings: findings.map(({ events: _, ...finding }) => finding),
       survival: describeSurvival(run.trace, run.playback.worldEvents),
     },
-    stories: stories.map((story) => renameNodesInStory(story, renameNodes)),
-  };
-}
-
-/** Applies `renameNodes` to all text in a story. */
-export function renameNodesInStory(story: Story, renameNodes: (text: string) => string): Story {
-  return {
-    ...story,
-    why: renameNodes(story.why),
-    conditions: story.conditions.map(renameNodes),
-    lines: story.lines.map((line) => ({ ...line, text: renameNodes(line.text) })),
+    stories,
   };
 }
 
 /** Formats every event, and stores each distinct text only once. */
-function internEventTexts(
-  { events }: Recording,
-  renameNodes: (text: string) => string,
-): Pick<RecordedRun, 'texts' | 'textOf'> {
+function internEventTexts({ events, scenario }: Recording): Pick<RecordedRun, 'texts' | 'textOf'> {
+  const wording = createWording(scenario);
   const indexByText = new Map<string, number>();
   const textIndexByEvent = Int32Array.from(events, (event) => {
-    const text = describeEvent(event);
+    const text = describeEvent(event, wording);
     const textIndex = indexByText.get(text) ?? indexByText.size;
     indexByText.set(text, textIndex);
     return textIndex;
   });
-  return { texts: [...indexByText.keys()].map(renameNodes), textOf: textIndexByEvent };
+  return { texts: [...indexByText.keys()], textOf: textIndexByEvent };
 }

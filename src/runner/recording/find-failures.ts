@@ -4,10 +4,12 @@ import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import type { Act } from '../../sim/scenario/act.ts';
 import type { RareEvent, TraceEvent } from '../../sim/trace/event.ts';
 import { formatKey, formatValue, nodeName } from '../../sim/trace/format/name.ts';
+import type { Wording } from '../../sim/trace/format/wording.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import { explainOperationFailures, type OperationFailure } from '../explain/operation-failure.ts';
 import type { Recording } from '../explain/recording.ts';
 import { explainFailure, type Story } from '../explain/story.ts';
+import { createWording } from '../run/create-wording.ts';
 import type { JudgedRow } from '../run/judge.ts';
 import { listFaultActs } from './change-scenario.ts';
 import type { Finding } from './finding.ts';
@@ -18,8 +20,11 @@ import { type PlayedRun, toRecording } from './played-run.ts';
  * checker violations come first, then expected ones, then failed operations.
  */
 export function findFailures(run: PlayedRun): readonly Finding[] {
-  const violations = run.judged.rows.flatMap((row, rowIndex) => toViolationFinding(run, row, rowIndex) ?? []);
-  const operationFailures = explainOperationFailures(run.trace, run.scenario.hosts.length);
+  const wording = createWording(run.scenario);
+  const violations = run.judged.rows.flatMap(
+    (row, rowIndex) => toViolationFinding(run, row, rowIndex, wording) ?? [],
+  );
+  const operationFailures = explainOperationFailures(run.trace, run.scenario.hosts.length, wording);
   const isExpected = ({ row: rowIndex }: Finding) =>
     rowIndex !== undefined && run.judged.rows[rowIndex]?.met === true;
   return [
@@ -33,7 +38,12 @@ export function findFailures(run: PlayedRun): readonly Finding[] {
  * Describes a checker violation. The headline defaults to the checker's own message, and is replaced by a
  * more specific one where possible. Returns undefined if the checker found no violation.
  */
-function toViolationFinding(run: PlayedRun, row: JudgedRow, rowIndex: number): Finding | undefined {
+function toViolationFinding(
+  run: PlayedRun,
+  row: JudgedRow,
+  rowIndex: number,
+  wording: Wording,
+): Finding | undefined {
   const { witness } = row;
   if (witness === undefined) return undefined;
   const eventIndexes = witness.events
@@ -62,19 +72,19 @@ function toViolationFinding(run: PlayedRun, row: JudgedRow, rowIndex: number): F
   const staleRead = getStaleReadHeadline(recording, run.trace, explainFailure(recording, row, witness));
   return {
     ...finding,
-    ...(row.checker === 'register' ? getOverwrittenReadHeadline(witness.events) : {}),
-    ...getAssertionHeadline(witness.events),
+    ...(row.checker === 'register' ? getOverwrittenReadHeadline(witness.events, wording) : {}),
+    ...getAssertionHeadline(witness.events, wording),
     ...staleRead,
   };
 }
 
 /** For a failed assertion (a "claim"). Its message states what should have held, so it is quoted. */
-function getAssertionHeadline(witness: readonly RareEvent[]): Partial<Finding> {
+function getAssertionHeadline(witness: readonly RareEvent[], wording: Wording): Partial<Finding> {
   const [event] = witness;
   if (event?.kind !== 'noted' || event.note.kind !== 'claim-failed') return {};
   const { claim, place } = event.note;
   return {
-    what: `${nodeName(event.node)} failed the assertion “${claim}” at tick ${event.tick}${place === '' ? '' : ` (${place})`}`,
+    what: `${wording.name(event.node)} failed the assertion “${claim}” at ${wording.time(event.tick)}${place === '' ? '' : ` (${place})`}`,
   };
 }
 
@@ -90,7 +100,7 @@ function listSuccessfulOperations(events: readonly RareEvent[]) {
 }
 
 /** For a read of a value that a completed write had overwritten, judged by what the clients saw. */
-function getOverwrittenReadHeadline(events: readonly RareEvent[]): Partial<Finding> {
+function getOverwrittenReadHeadline(events: readonly RareEvent[], wording: Wording): Partial<Finding> {
   const completedOperations = listSuccessfulOperations(events);
   for (const { requested, replied, outcome } of completedOperations) {
     const { kind, key } = requested.operation;
@@ -106,7 +116,7 @@ function getOverwrittenReadHeadline(events: readonly RareEvent[]): Partial<Findi
     );
     if (writesOfReadValue.some((source) => source.replied.tick >= newerWrite.requested.tick)) continue;
     return {
-      what: `A read of ${formatKey(key)} returned ${formatValue(outcome.value)} at tick ${replied.tick}, after ${formatValue(value)} had been written`,
+      what: `A read of ${formatKey(key)} returned ${formatValue(outcome.value)} at ${wording.time(replied.tick)}, after ${formatValue(value)} had been written`,
     };
   }
   return {};

@@ -4,8 +4,9 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { findEventsBeforeError } from '../explain/before-error.ts';
 import { observeRun } from '../explain/observe-run.ts';
-import { createRenamer } from '../run/program-names.ts';
+import { createWording } from '../run/create-wording.ts';
 import { runsServices } from '../run/scenario-kind.ts';
+import { describeEvent } from '../run/trace.ts';
 import { formatFault } from '../steps/format-faults.ts';
 import { describeTraffic } from '../traffic/describe-traffic.ts';
 import { tellTraffic } from '../traffic/traffic-story.ts';
@@ -43,12 +44,11 @@ export function formatEvents(
   scenario: Scenario,
   paint: Paint,
 ): readonly string[] {
-  const lines = events.flatMap((event) => {
-    const isFault = FAULT_EVENTS.includes(event.kind);
-    // Replaces the event's default description, unless it is undefined.
-    const description = isFault ? formatFault(event, scenario) : undefined;
-    return isFault && description === undefined ? [] : [formatEventLine(event, paint, description)];
+  const wording = createWording(scenario);
+  return events.flatMap((event) => {
+    const text = FAULT_EVENTS.includes(event.kind)
+      ? formatFault(event, scenario)
+      : describeEvent(event, wording);
+    return text === undefined ? [] : [formatEventLine(event, paint, text)];
   });
-  // Show hosts under the names that the user knows, such as shop1 instead of n1.
-  return lines.map(createRenamer(scenario));
 }

@@ -61,6 +61,7 @@ import {
 } from '../../store/simulated/detector-limits.ts';
 import { hasIntactMajority } from '../../store/simulated/intact-majority.ts';
 import type { CheckerInput } from './checker-input.ts';
+import { createWording } from './create-wording.ts';
 import { checkSuccessfulCalls, collectCalls, createWorkloadCheckers } from './judge-calls.ts';
 import { listClientHosts } from './judge-clients.ts';
 import { checkRegister, toTraceVerdict } from './judge-register.ts';
@@ -126,7 +127,8 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
   idempotency: ({ trace, scenario }) =>
     // With 0, tombstones are never purged.
     checkIdempotency(trace, { memoryTicks: resolveSettings(scenario).hintLifeTicks || Infinity }),
-  'bounded-stall': ({ trace }) => checkBoundedStall(trace, { maxTicks: MAX_STALL_TICKS }),
+  'bounded-stall': ({ trace, scenario }) =>
+    checkBoundedStall(trace, { maxTicks: MAX_STALL_TICKS }, createWording(scenario)),
   staleness: ({ trace, wanted }) => checkStaleness(trace, { maxAgeTicks: parseTickLimit(wanted) }),
   convergence: ({ trace }) => checkConvergence(trace),
   bank: ({ trace, scenario }) =>

@@ -1,6 +1,7 @@
 /** Records and formats the events of a run, whichever system its hosts run. */
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { formatEvent } from '../../sim/trace/format/event.ts';
+import { NODE_WORDING } from '../../sim/trace/format/wording.ts';
 import { formatEventLine } from '../../sim/trace/ndjson.ts';
 import { Recorder, type RecorderOptions } from '../../sim/trace/recorder.ts';
 import type { TraceFormat } from '../../sim/trace/trace-format.ts';
@@ -14,8 +15,8 @@ export function createRecorder(options?: RecorderOptions): Recorder {
 }
 
 /** Formats an event for people, without its tick. */
-export function describeEvent(event: TraceEvent): string {
-  return formatEvent(event, TRACE_FORMAT);
+export function describeEvent(event: TraceEvent, wording = NODE_WORDING): string {
+  return formatEvent(event, TRACE_FORMAT, wording);
 }
 
 /** Formats an event as a line of `trace.ndjson`. */

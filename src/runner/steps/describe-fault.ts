@@ -1,12 +1,14 @@
 import { addToList } from '../../check/collections.ts';
 import type { Act } from '../../sim/scenario/act.ts';
-import { type FormatHosts, formatSelector } from '../../sim/scenario/faults/format-fault.ts';
+import { formatSelector } from '../../sim/scenario/faults/format-fault.ts';
 import { getHostFault } from '../../sim/scenario/faults/host-faults.ts';
 import { getLinkFault } from '../../sim/scenario/faults/link-faults.ts';
 import type { HostSelector } from '../../sim/scenario/host-selector.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
+import type { Wording } from '../../sim/trace/format/wording.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
+import { createWording } from '../run/create-wording.ts';
 
 /**
  * Describes the fault that a trace event refers to. Events carry few details, so this looks up the act (the
@@ -16,16 +18,17 @@ import { hostNumber } from '../../sim/world/node-ids.ts';
 export function describeFault(
   event: TraceEvent,
   scenario: Scenario,
-  formatHostNames: FormatHosts,
+  wording = createWording(scenario),
 ): string | undefined {
   if (event.kind === 'fault-installed' || event.kind === 'fault-removed')
-    return describeLinkFault(event.fault, scenario, formatHostNames);
-  return 'node' in event ? describeHostFault(event, scenario) : undefined;
+    return describeLinkFault(event.fault, scenario, wording);
+  return 'node' in event ? describeHostFault(event, scenario, wording) : undefined;
 }
 
 function describeHostFault(
   event: Extract<TraceEvent, { node: unknown }>,
   scenario: Scenario,
+  wording: Wording,
 ): string | undefined {
   const faultName = 'fault' in event ? event.fault : undefined;
   // `sound` means that the component works normally again.
@@ -37,7 +40,7 @@ function describeHostFault(
     if (!('hosts' in act) || act.kind === 'isolate') continue;
     const definition = getHostFault(act);
     if (mayAffect(act.hosts, host) && hasFields(event, definition.traceEventFields?.(act)))
-      return definition.describe?.(act);
+      return definition.describe?.(act, wording);
   }
   return faultName;
 }
@@ -55,18 +58,13 @@ function mayAffect(selector: HostSelector, host: number): boolean {
   return selector.kind !== 'numbers' || selector.numbers.includes(host);
 }
 
-function describeLinkFault(
-  faultId: number,
-  { acts }: Scenario,
-  formatHostNames: FormatHosts,
-): string | undefined {
+function describeLinkFault(faultId: number, { acts }: Scenario, wording: Wording): string | undefined {
   const act = indexActs(acts).byFaultId.get(faultId);
   if (act === undefined) return undefined;
-  if (act.kind === 'install-fault')
-    return getLinkFault(act.linkFault).describe(act.linkFault, formatHostNames);
+  if (act.kind === 'install-fault') return getLinkFault(act.linkFault).describe(act.linkFault, wording);
   // The act is an `isolate`.
   const hostText =
-    act.hosts.kind === 'numbers' ? formatHostNames(act.hosts.numbers) : formatSelector(act.hosts);
+    act.hosts.kind === 'numbers' ? wording.names(act.hosts.numbers) : formatSelector(act.hosts);
   return act.oneWay
     ? `links cut one way, from ${hostText} to all others`
     : `${hostText} cut off from all others`;

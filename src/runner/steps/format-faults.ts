@@ -1,13 +1,13 @@
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
-import { nodeName } from '../../sim/trace/format/name.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
+import { createWording } from '../run/create-wording.ts';
 import { runsMaelstrom } from '../run/scenario-kind.ts';
 import { describeEvent } from '../run/trace.ts';
 import { describeFault } from './describe-fault.ts';
 import { findHostFault, formatHostFault } from './host-faults.ts';
-import { draftLine, draftMergeableLine, formatHosts, type LineDraft, type NodePosition } from './line.ts';
+import { draftLine, draftMergeableLine, type LineDraft, type NodePosition } from './line.ts';
 
 /** Drafts a line of a failure explanation for each relevant host or link fault within a tick range. */
 export function draftFaultLines(
@@ -37,32 +37,37 @@ export function draftFaultLines(
 }
 
 /** A restart after disk loss shows in a node ID above the number of hosts. Other starts merge into one line. */
-function draftStartLine(start: NodePosition, { hosts }: Scenario): LineDraft {
+function draftStartLine(start: NodePosition, scenario: Scenario): LineDraft {
+  const wording = createWording(scenario);
   const { tick, node } = start;
-  if (node <= hosts.length)
+  if (node <= scenario.hosts.length)
     return draftMergeableLine(
       start,
       `starts ${tick}`,
       (nodes, isPlural) => `${nodes} ${isPlural ? 'start' : 'starts'}`,
     );
-  const host = nodeName(hostNumber(node, hosts.length));
-  return draftLine(start, `${host} comes back with an empty disk, and so as a new node, ${nodeName(node)}`);
+  const host = wording.name(hostNumber(node, scenario.hosts.length));
+  return draftLine(
+    start,
+    `${host} comes back with an empty disk, and so as a new node, ${wording.name(node)}`,
+  );
 }
 
 /** Describes the crashes and restarts before `endTick`, since lost state can matter much later. */
 export function draftEarlierCrashLines(
   events: readonly TraceEvent[],
   endTick: number,
-  { hosts }: Scenario,
+  scenario: Scenario,
 ): readonly LineDraft[] {
+  const wording = createWording(scenario);
   const crashedHosts = new Set<number>();
   return [...events.entries()].flatMap(([eventIndex, event]): LineDraft[] => {
     if (event.tick >= endTick || (event.kind !== 'host-crashed' && event.kind !== 'host-started')) return [];
-    const host = hostNumber(event.node, hosts.length);
+    const host = hostNumber(event.node, scenario.hosts.length);
     if (event.kind === 'host-crashed') crashedHosts.add(host);
     // The first start of a host is no restart.
     else if (!crashedHosts.has(host)) return [];
-    return [draftLine({ tick: event.tick, eventIndex }, describeEvent(event), 'strong')];
+    return [draftLine({ tick: event.tick, eventIndex }, describeEvent(event, wording), 'strong')];
   });
 }
 
@@ -72,11 +77,15 @@ export function formatActiveLinkFaults(
   startTick: number,
   scenario: Scenario,
 ): readonly string[] {
+  const wording = createWording(scenario);
   const activeFaults = new Map<number, string>();
   for (const event of events) {
     if (event.tick >= startTick) break;
     if (event.kind === 'fault-installed')
-      activeFaults.set(event.fault, `since tick ${event.tick}: ${describeLinkFault(event, scenario)}`);
+      activeFaults.set(
+        event.fault,
+        `since ${wording.time(event.tick)}: ${describeLinkFault(event, scenario)}`,
+      );
     if (event.kind === 'fault-removed') activeFaults.delete(event.fault);
     if (event.kind === 'healed') activeFaults.clear();
   }
@@ -98,7 +107,7 @@ export function formatFault(event: TraceEvent, scenario: Scenario): string | und
       const fault = findHostFault(event, scenario);
       return fault?.description === undefined
         ? undefined
-        : `from now on: ${formatHostFault(fault, [event.node])}`;
+        : `from now on: ${formatHostFault(fault, [event.node], createWording(scenario))}`;
     }
     case 'host-crashed':
     case 'host-started':
@@ -109,7 +118,7 @@ export function formatFault(event: TraceEvent, scenario: Scenario): string | und
     case 'disk-damaged':
     case 'healed':
     case 'loss-changed':
-      return describeEvent(event);
+      return describeEvent(event, createWording(scenario));
     default:
       return undefined;
   }
@@ -119,5 +128,5 @@ function describeLinkFault(
   event: Extract<TraceEvent, { readonly kind: 'fault-installed' | 'fault-removed' }>,
   scenario: Scenario,
 ): string {
-  return describeFault(event, scenario, formatHosts) ?? `fault ${event.fault}`;
+  return describeFault(event, scenario) ?? `fault ${event.fault}`;
 }

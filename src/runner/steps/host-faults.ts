@@ -1,9 +1,10 @@
 import type { NodeId } from '../../base/model/ids.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
+import type { Wording } from '../../sim/trace/format/wording.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
+import { createWording } from '../run/create-wording.ts';
 import { describeFault } from './describe-fault.ts';
-import { formatHosts, formatNodes } from './line.ts';
 
 /** The part of a host that a fault affects. `pace` is its processing speed. */
 type Component = 'process' | 'pace' | 'clock' | 'disk';
@@ -27,6 +28,7 @@ export function formatActiveHostFaults(
   scenario: Scenario,
   nodes: ReadonlySet<NodeId>,
 ): readonly string[] {
+  const wording = createWording(scenario);
   const faultsByComponent = new Map<string, HostFault>();
   for (const event of events) {
     if (event.tick >= startTick) break;
@@ -44,14 +46,18 @@ export function formatActiveHostFaults(
       ({ tick, description }) => tick === fault.tick && description === fault.description,
     );
     const affectedNodes = sameFaults.map(({ node }) => node);
-    return `since tick ${fault.tick}: ${formatHostFault(fault, affectedNodes)}`;
+    return `since ${wording.time(fault.tick)}: ${formatHostFault(fault, affectedNodes, wording)}`;
   });
   // Nodes that share a fault have produced the same line.
   return [...new Set(lines)];
 }
 
-export function formatHostFault({ component, description }: HostFault, nodes: readonly NodeId[]): string {
-  const nodesText = formatNodes(nodes);
+export function formatHostFault(
+  { component, description }: HostFault,
+  nodes: readonly NodeId[],
+  wording: Wording,
+): string {
+  const nodesText = wording.names(nodes);
   return component === 'clock' || component === 'disk'
     ? `${component} of ${nodesText} ${description}`
     : `${nodesText} ${description}`;
@@ -76,13 +82,13 @@ export function findHostFault(event: TraceEvent, scenario: Scenario): HostFault 
     case 'host-resumed':
       return create('process', undefined);
     case 'host-slowed': {
-      const delay = describeFault(event, scenario, formatHosts);
+      const delay = describeFault(event, scenario);
       return create('pace', delay === undefined ? undefined : `slow: ${delay}`);
     }
     case 'clock-changed':
-      return create('clock', describeFault(event, scenario, formatHosts));
+      return create('clock', describeFault(event, scenario));
     case 'disk-changed':
-      return create('disk', describeFault(event, scenario, formatHosts));
+      return create('disk', describeFault(event, scenario));
     default:
       return undefined;
   }

@@ -1,6 +1,7 @@
 import { joinWithAnd } from '../../base/lib/words.ts';
 import type { NodeId } from '../../base/model/ids.ts';
 import { nodeName } from '../../sim/trace/format/name.ts';
+import type { Wording } from '../../sim/trace/format/wording.ts';
 
 /** One step of a story, the numbered explanation of a failure that `explain` prints. */
 export interface StoryLine {
@@ -48,7 +49,7 @@ export function draftMergeableLine(
 }
 
 /** Sorts the drafts, and merges adjacent ones of the same group. */
-export function composeLines(drafts: readonly LineDraft[]): readonly StoryLine[] {
+export function composeLines(drafts: readonly LineDraft[], wording: Wording): readonly StoryLine[] {
   const sortedDrafts = [...drafts].sort((a, b) => a.eventIndex - b.eventIndex);
   const lines: StoryLine[] = [];
   for (let start = 0; start < sortedDrafts.length; ) {
@@ -58,7 +59,7 @@ export function composeLines(drafts: readonly LineDraft[]): readonly StoryLine[]
     while (firstDraft.group !== undefined && sortedDrafts[end]?.group === firstDraft.group) end += 1;
     const names = sortedDrafts
       .slice(start, end)
-      .flatMap(({ node }) => (node === undefined ? [] : [nodeName(node)]));
+      .flatMap(({ node }) => (node === undefined ? [] : [wording.name(node)]));
     const nodes = [...new Set(names)];
     const { tick, eventIndex, weight } = firstDraft;
     lines.push({ tick, eventIndex, weight, text: firstDraft.format(joinWithAnd(nodes), nodes.length > 1) });
@@ -70,9 +71,4 @@ export function composeLines(drafts: readonly LineDraft[]): readonly StoryLine[]
 /** Formats nodes as `n1, itself and n4`, where `itself` stands for `self`. */
 export function formatNodes(nodes: readonly NodeId[], self?: NodeId): string {
   return joinWithAnd(nodes.map((node) => (node === self ? 'itself' : nodeName(node))));
-}
-
-/** Formats hosts as `n1, n2 and n4`. */
-export function formatHosts(hosts: readonly number[]): string {
-  return joinWithAnd(hosts.map((host) => `n${host}`));
 }

@@ -6,7 +6,6 @@ import type { TraceEvent } from '../../sim/trace/event.ts';
 import { findSignal, isProcessNote, toSaidNote } from '../../sim/trace/process-note.ts';
 import type { SocketEvent } from '../../sim/trace/socket-event.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
-import { createRenamer } from '../run/program-names.ts';
 import { formatFault } from '../steps/format-faults.ts';
 import { findClash } from './clash.ts';
 import { ConnectionRecord } from './decode-connections.ts';
@@ -76,14 +75,12 @@ class Timeline {
   readonly logs: LogLine[] = [];
   readonly #scenario: Scenario;
   readonly #names: readonly string[];
-  readonly #rename: (text: string) => string;
   readonly #startedHosts = new Set<string>();
   #order = 0;
 
   constructor(scenario: Scenario) {
     this.#scenario = scenario;
     this.#names = nameServiceHosts(scenario.hosts);
-    this.#rename = createRenamer(scenario);
   }
 
   createMoment(tick: number, eventIndex: number): Moment {
@@ -117,8 +114,7 @@ class Timeline {
       return at;
     }
     const text = formatFault(event, this.#scenario);
-    if (text !== undefined)
-      this.#addFault(at, event.kind === 'host-crashed' ? 'stop' : 'other', host, this.#rename(text));
+    if (text !== undefined) this.#addFault(at, event.kind === 'host-crashed' ? 'stop' : 'other', host, text);
     return at;
   }
 
@@ -155,7 +151,7 @@ class Timeline {
         : {};
     if (typeof failure === 'string') return { at, ...host, text: failure };
     if (event?.kind !== 'noted' || event.note.kind !== 'claim-failed')
-      return { at, ...host, text: this.#rename(failure.why) };
+      return { at, ...host, text: failure.why };
     const { claim, place } = event.note;
     // The column adds nothing for a reader.
     return {

@@ -134,35 +134,6 @@ export interface ServiceHost {
   readonly process?: ProcessPlan;
 }
 
-/** Matches `n3` or `node 3`, but not the escape sequence `\n3`. */
-const DEFAULT_HOST_NAME = /(?<!\\)\bn(?:ode )?(\d+)\b/g;
-/**
- * Matches " notes: " before a note that `src/systems` wrote about a process; keep the
- * verbs in sync with those notes. Any other note is the program's own output.
- */
-const RUNTIME_NOTE_PREFIX =
-  / notes: (?=(?:breaks|exits|keeps|waits) |gets SIG|is ended by SIG|is ready$|completes the set-up$|declares sometimes: )/;
-
-/** The part of a line before anything that a program can have printed or sent. */
-const LINE_HEAD = /^[^:{"']*/;
-
-/** Gives the times in a text in milliseconds. `tick` may follow a color code, which ends with `m`. */
-export function rewordTicks(text: string): string {
-  return text.replace(/(?<=^|\W|\dm)tick ( *\d+(?:\u2013\d+)?)/g, '$1 ms').replace(/(\d) ticks?\b/g, '$1 ms');
-}
-
-/** Rewords a human-readable trace line for services: `n3 notes: hello` becomes `shop1 prints: hello`. */
-export function rewordForServices(line: string, hosts: readonly ServiceHost[]): string {
-  const runsServices = hosts[0]?.process !== undefined;
-  if (!runsServices) return line;
-  const names = nameServiceHosts(hosts);
-  return line
-    .replace(LINE_HEAD, rewordTicks)
-    .replace(DEFAULT_HOST_NAME, (defaultName, number) => names[Number(number) - 1] ?? defaultName)
-    .replace(RUNTIME_NOTE_PREFIX, ' ')
-    .replace(' notes: ', ' prints: ');
-}
-
 /** Names the hosts of a service `shop` shop1, shop2, …, and hosts without a service n1, n2, … */
 export function nameServiceHosts(hosts: readonly ServiceHost[]): readonly string[] {
   const counts = new Map<string, number>();

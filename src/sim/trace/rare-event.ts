@@ -9,8 +9,9 @@ import { listing, selection, watchPosition } from './fields/listing.ts';
 import { keyPage, operation, outcome, watchEvent } from './fields/operation.ts';
 import { RECORD_FIELDS, value } from './fields/record.ts';
 import { formatListing, formatSelection } from './format/listing.ts';
-import { formatProgramBody, nodeName } from './format/name.ts';
+import { formatProgramBody } from './format/name.ts';
 import { formatOperation, formatOutcome, formatWatchEvent } from './format/operation.ts';
+import type { Wording } from './format/wording.ts';
 import { LEGACY_EVENT_HASHES } from './legacy-hashes.ts';
 
 const ratio = object<Ratio>(
@@ -25,40 +26,41 @@ const surveyedRecord = object<PlacedRecord>({ ...RECORD_FIELDS, replicas: list(n
  * `tick` and `node` are handled separately. Digests depend on the codes, so a new kind takes one above the
  * highest.
  */
-export const RARE_EVENTS: VariantTable<SimulatorEvent, 'kind' | 'tick' | 'node'> = {
-  'host-created': { code: 1, fields: {}, format: ({ node }) => `${nodeName(node)} is set up` },
-  'host-started': { code: 2, fields: {}, format: ({ node }) => `${nodeName(node)} starts` },
+export const RARE_EVENTS: VariantTable<SimulatorEvent, 'kind' | 'tick' | 'node', [Wording]> = {
+  'host-created': { code: 1, fields: {}, format: ({ node }, wording) => `${wording.name(node)} is set up` },
+  'host-started': { code: 2, fields: {}, format: ({ node }, wording) => `${wording.name(node)} starts` },
   'node-copied': {
     code: 29,
     fields: { of: node },
-    format: (event) => `${nodeName(event.node)} runs a second process of ${nodeName(event.of)}`,
+    format: (event, wording) =>
+      `${wording.name(event.node)} runs a second process of ${wording.name(event.of)}`,
   },
-  'host-crashed': { code: 3, fields: {}, format: ({ node }) => `${nodeName(node)} crashes` },
-  'host-paused': { code: 4, fields: {}, format: ({ node }) => `${nodeName(node)} is paused` },
-  'host-resumed': { code: 5, fields: {}, format: ({ node }) => `${nodeName(node)} resumes` },
+  'host-crashed': { code: 3, fields: {}, format: ({ node }, wording) => `${wording.name(node)} crashes` },
+  'host-paused': { code: 4, fields: {}, format: ({ node }, wording) => `${wording.name(node)} is paused` },
+  'host-resumed': { code: 5, fields: {}, format: ({ node }, wording) => `${wording.name(node)} resumes` },
   'host-slowed': {
     code: 19,
     fields: { byTicks: uint },
-    format: ({ node, byTicks }) =>
+    format: ({ node, byTicks }, wording) =>
       byTicks === 0
-        ? `${nodeName(node)} is no longer slow`
-        : `${nodeName(node)} is slow: every input waits ${byTicks} ticks`,
+        ? `${wording.name(node)} is no longer slow`
+        : `${wording.name(node)} is slow: every input waits ${wording.duration(byTicks)}`,
   },
   'clock-changed': {
     code: 6,
     fields: { fault: text },
-    format: ({ node, fault }) => `${nodeName(node)} clock: ${fault}`,
+    format: ({ node, fault }, wording) => `${wording.name(node)} clock: ${fault}`,
   },
   'disk-changed': {
     code: 7,
     fields: { fault: text },
-    format: ({ node, fault }) => `${nodeName(node)} disk: ${fault}`,
+    format: ({ node, fault }, wording) => `${wording.name(node)} disk: ${fault}`,
   },
   'disk-damaged': {
     code: 8,
     fields: { torn: uint, rotten: uint },
-    format: ({ node, torn, rotten }) =>
-      `${nodeName(node)} disk: ${torn} entries half written, ${rotten} unreadable`,
+    format: ({ node, torn, rotten }, wording) =>
+      `${wording.name(node)} disk: ${torn} entries half written, ${rotten} unreadable`,
   },
   'fault-installed': {
     code: 9,
@@ -76,9 +78,9 @@ export const RARE_EVENTS: VariantTable<SimulatorEvent, 'kind' | 'tick' | 'node'>
   requested: {
     code: 14,
     fields: { client: optional(uint), request, operation, expected: value },
-    format: (event) => {
+    format: (event, wording) => {
       const sender = event.client === undefined ? 'the scenario' : `client ${event.client}`;
-      return `${sender} calls ${nodeName(event.node)}: ${formatOperation(event.operation)} (operation ${event.request})`;
+      return `${sender} calls ${wording.name(event.node)}: ${formatOperation(event.operation)} (operation ${event.request})`;
     },
   },
   'gave-up': {
@@ -89,8 +91,8 @@ export const RARE_EVENTS: VariantTable<SimulatorEvent, 'kind' | 'tick' | 'node'>
   replied: {
     code: 16,
     fields: { request, outcome },
-    format: (event) =>
-      `${nodeName(event.node)} replies to operation ${event.request}: ${formatOutcome(event.outcome)}`,
+    format: (event, wording) =>
+      `${wording.name(event.node)} replies to operation ${event.request}: ${formatOutcome(event.outcome)}`,
   },
   'act-skipped': {
     code: 17,
@@ -100,52 +102,53 @@ export const RARE_EVENTS: VariantTable<SimulatorEvent, 'kind' | 'tick' | 'node'>
   surveyed: {
     code: 18,
     fields: { members: list(uint), records: list(surveyedRecord) },
-    format: ({ node, members, records }) =>
-      `${nodeName(node)} is surveyed: members ${members.map(nodeName).join(', ')}; ${records.length} records`,
+    format: ({ node, members, records }, wording) =>
+      `${wording.name(node)} is surveyed: members ${members.map(wording.name).join(', ')}; ${records.length} records`,
   },
   'keys-requested': {
     code: 24,
     fields: { client: uint, request, listing },
-    format: (event) =>
-      `client ${event.client} calls ${nodeName(event.node)}: ${formatListing(event.listing)} (listing ${event.request})`,
+    format: (event, wording) =>
+      `client ${event.client} calls ${wording.name(event.node)}: ${formatListing(event.listing)} (listing ${event.request})`,
   },
   'keys-replied': {
     code: 25,
     fields: { request, page: keyPage },
-    format: (event) => {
+    format: (event, wording) => {
       const resultText = event.page.kind === 'ok' ? `${event.page.keys.length} keys` : event.page.reason;
-      return `${nodeName(event.node)} replies to listing ${event.request}: ${resultText}`;
+      return `${wording.name(event.node)} replies to listing ${event.request}: ${resultText}`;
     },
   },
   'watch-opened': {
     code: 26,
     fields: { client: uint, watch: request, selection, after: optional(watchPosition) },
-    format: (event) =>
-      `client ${event.client} watches ${formatSelection(event.selection)} at ${nodeName(event.node)} (watch ${event.watch})`,
+    format: (event, wording) =>
+      `client ${event.client} watches ${formatSelection(event.selection)} at ${wording.name(event.node)} (watch ${event.watch})`,
   },
   'watch-told': {
     code: 27,
     fields: { watch: request, told: watchEvent },
-    format: ({ node, watch, told }) => `${nodeName(node)} sends to watch ${watch}: ${formatWatchEvent(told)}`,
+    format: ({ node, watch, told }, wording) =>
+      `${wording.name(node)} sends to watch ${watch}: ${formatWatchEvent(told)}`,
   },
   'watch-closed': {
     code: 28,
     fields: { watch: request },
-    format: ({ node, watch }) => `watch ${watch} at ${nodeName(node)} has ended`,
+    format: ({ node, watch }, wording) => `watch ${watch} at ${wording.name(node)} has ended`,
   },
   called: {
     code: 30,
     fields: { client: uint, call: uint, text, isFinal: optional(trueIfPresent) },
-    format: (event) =>
-      `client ${event.client} calls ${nodeName(event.node)}: ${formatProgramBody(event.text)} (call ${event.call})`,
+    format: (event, wording) =>
+      `client ${event.client} calls ${wording.name(event.node)}: ${formatProgramBody(event.text)} (call ${event.call})`,
   },
   returned: {
     code: 31,
     fields: { client: uint, call: uint, text: optional(text) },
-    format: (event) =>
+    format: (event, wording) =>
       event.text === undefined
-        ? `client ${event.client} gives up on call ${event.call} to ${nodeName(event.node)}`
-        : `${nodeName(event.node)} replies to call ${event.call}: ${formatProgramBody(event.text)}`,
+        ? `client ${event.client} gives up on call ${event.call} to ${wording.name(event.node)}`
+        : `${wording.name(event.node)} replies to call ${event.call}: ${formatProgramBody(event.text)}`,
   },
 };
 

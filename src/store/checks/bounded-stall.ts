@@ -3,6 +3,7 @@ import { type FaultInterval, FaultTimeline } from '../../check/trace/fault-timel
 import { isDefiniteAnswer } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds, undecided, type Verdict } from '../../check/verdict.ts';
+import { NODE_WORDING, type Wording } from '../../sim/trace/format/wording.ts';
 import type { StoreRequest, StoreTrace } from './store-trace.ts';
 
 export interface StallOptions {
@@ -19,7 +20,11 @@ const COORDINATOR_FAULTS: readonly FaultInterval['kind'][] = ['down', 'paused', 
  * not `unknown` or `unavailable`. Skips operations still within their limit when the run ends, and those sent
  * to a new node that does not know the ring yet.
  */
-export function checkBoundedStall(trace: StoreTrace, { maxTicks }: StallOptions): Judgement {
+export function checkBoundedStall(
+  trace: StoreTrace,
+  { maxTicks }: StallOptions,
+  wording = NODE_WORDING,
+): Judgement {
   const timeline = new FaultTimeline(trace);
   // Reversed, so that each node's first epoch wins. Empty if the protocol has no epochs.
   const firstEpochTicks = new Map(
@@ -42,23 +47,25 @@ export function checkBoundedStall(trace: StoreTrace, { maxTicks }: StallOptions)
     if (fault !== undefined) continue;
     checkedCount += 1;
     if (replyTick !== undefined) slowestTicks = Math.max(slowestTicks, replyTick - requestTick);
-    if (verdict.kind === 'holds') verdict = checkRequest(request, maxTicks);
+    if (verdict.kind === 'holds') verdict = checkRequest(request, maxTicks, wording);
   }
   const seen = `${formatCount(checkedCount, 'operation')} at survivors`;
   if (checkedCount === 0) return { verdict: undecided('no coordinator that stayed up got a request'), seen };
-  return { verdict, seen: `${seen}, the slowest took ${formatCount(slowestTicks, 'tick')}` };
+  return { verdict, seen: `${seen}, the slowest took ${wording.duration(slowestTicks)}` };
 }
 
-function checkRequest(request: StoreRequest, maxTicks: number): Verdict<TraceWitness> {
+function checkRequest(request: StoreRequest, maxTicks: number, wording: Wording): Verdict<TraceWitness> {
   const [requested] = request.requested;
   const [reply] = request.replied;
   if (requested === undefined) return holds;
   const { operation, node, tick } = requested.event;
-  const subject = `operation ${request.id} (${operation.kind} of ${operation.key}), sent to node ${node} at tick ${tick}`;
+  const subject = `operation ${request.id} (${operation.kind} of ${operation.key}), sent to ${wording.label(node)} at ${wording.time(tick)}`;
   const events = [requested.event, ...(reply === undefined ? [] : [reply.event])];
   if (reply === undefined || reply.event.tick - tick > maxTicks) {
     const delay =
-      reply === undefined ? 'was never answered' : `was answered after ${reply.event.tick - tick} ticks`;
+      reply === undefined
+        ? 'was never answered'
+        : `was answered after ${wording.duration(reply.event.tick - tick)}`;
     return broken({ kind: 'a survivor stalls', why: `${subject}, ${delay}`, events });
   }
   const { outcome } = reply.event;

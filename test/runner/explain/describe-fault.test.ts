@@ -21,7 +21,7 @@ test('describing all link faults of a run reads each act once, not once per even
   });
   const descriptions = recordRun(scenario)
     .events.filter(({ kind }) => kind === 'fault-installed')
-    .map((event) => describeFault(event, { ...scenario, acts }, String));
+    .map((event) => describeFault(event, { ...scenario, acts }));
   t.is(descriptions.filter((description) => description?.includes('lost')).length, FAULT_COUNT);
   t.is(actReads, scenario.acts.length);
 });

@@ -2,7 +2,6 @@ import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
 import { chooseRowToExplain } from '../../../src/runner/explain/recording.ts';
 import { explainFailure } from '../../../src/runner/explain/story.ts';
-import { createRenamer } from '../../../src/runner/run/program-names.ts';
 import { replyTo, runScripted, type ScriptedNode } from '../../systems/maelstrom/scripted-runner.ts';
 
 /** A counter that acknowledges additions without storing them in lin-kv. */
@@ -30,7 +29,7 @@ test('an explanation has the requests to services of Maelstrom, and earlier cras
   });
   const row = must(chooseRowToExplain(run.judged), 'a broken row');
   const { lines } = explainFailure(run, row, must(row.witness, 'a witness'));
-  const named = lines.map(({ text }) => createRenamer(run.scenario)(text));
+  const named = lines.map(({ text }) => text);
   const replied =
     'lin-kv replies to n0: {"type":"read","key":"sum"} → {"type":"error","code":20,"text":"key does not exist"}';
   t.true(named.includes(replied), named.join('\n'));

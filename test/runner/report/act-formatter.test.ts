@@ -2,6 +2,7 @@ import test from 'ava';
 import { ActFormatter } from '../../../src/runner/report/terminal/act-formatter.ts';
 import { PLAIN } from '../../../src/runner/report/terminal/paint.ts';
 import type { RareEvent } from '../../../src/sim/trace/event.ts';
+import { NODE_WORDING } from '../../../src/sim/trace/format/wording.ts';
 
 /** Events as plain data: brands are of no interest here. */
 type Plain = { readonly kind: string; readonly tick: number } & Readonly<Record<string, unknown>>;
@@ -33,10 +34,10 @@ const replied = (tick: number, request: number, outcome: object): Plain => ({
 const ok = { kind: 'ok', value: 'v' };
 
 test('hosts of services that start together are listed, so that they can be named', (t) => {
-  const formatter = new ActFormatter(
-    { detailOf: () => undefined, hostOf: (node) => node, runsServices: true },
-    PLAIN,
-  );
+  const formatter = new ActFormatter({ detailOf: () => undefined, hostOf: (node) => node }, PLAIN, {
+    ...NODE_WORDING,
+    isOfServices: true,
+  });
   for (const node of [2, 3]) formatter.add({ kind: 'host-started', tick: 0, node } as unknown as RareEvent);
   t.deepEqual(formatter.end(), ['  tick 0     start nodes 2 and 3']);
 });

@@ -2,7 +2,6 @@ import test from 'ava';
 import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
 import { parseScenario } from '../../../src/runner/open/parse/scenario-file.ts';
 import { buildScenario } from '../../../src/sim/scenario/build.ts';
-import { rewordForServices } from '../../../src/sim/scenario/services.ts';
 import { assertSame } from './assert-same.ts';
 
 const TEXT = `title: a
@@ -49,22 +48,4 @@ faults: [{ at: 10, crash: n0 }]
   );
   t.is(scenario.protocol?.env?.['LEVEL'], 'debug');
   t.regex(formatScenario(scenario), /crash: n0 /);
-});
-
-test('a line break in a message is not taken for the name of a host', (t) => {
-  const { hosts } = buildScenario(parseScenario(TEXT, 'x.yaml'), 1);
-  t.is(
-    rewordForServices(String.raw`n1 → n3  {"data":"$1\r\n3\r\n"}`, hosts),
-    String.raw`shop1 → redis1  {"data":"$1\r\n3\r\n"}`,
-  );
-});
-
-test('times of services are given in ms, and what a program prints stays as it is', (t) => {
-  const { hosts } = buildScenario(parseScenario(TEXT, 'x.yaml'), 1);
-  for (const [line, reworded] of [
-    ['  tick 0–1   latency of 200 ticks', '  0–1 ms   latency of 200 ms'],
-    ['\u001b[2mtick  9\u001b[22m  n1 starts', '\u001b[2m 9 ms\u001b[22m  shop1 starts'],
-    ['tick 9  n1 notes: tick 5 of 7 ticks', '9 ms  shop1 prints: tick 5 of 7 ticks'],
-  ] as const)
-    t.is(rewordForServices(line, hosts), reworded);
 });

@@ -1,7 +1,8 @@
 import type { Ratio } from '../../../base/lib/ratio.ts';
-import { formatCount, formatRanges } from '../../../base/lib/words.ts';
+import { formatCount } from '../../../base/lib/words.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
+import { formatTimeColumn, NODE_WORDING, type Wording } from '../../../sim/trace/format/wording.ts';
 import { formatNodeAction, type NodeAction, type NodeEvent, toNodeAction } from './node-actions.ts';
 import type { Paint } from './paint.ts';
 import { formatRequests, type ScenarioRequest } from './requests.ts';
@@ -13,8 +14,6 @@ export interface ActDetails {
   readonly detailOf: (event: RareEvent) => string | undefined;
   /** Maps a node to its host. They differ after a disk loss, when the host restarts with a new node ID. */
   readonly hostOf: (node: number) => number;
-  /** Whether the hosts run different programs, so that their count alone says little. */
-  readonly runsServices?: boolean;
 }
 
 const MAX_NAMED_HOSTS = 10;
@@ -35,6 +34,7 @@ type LineContent =
 export class ActFormatter {
   readonly #details: ActDetails;
   readonly #paint: Paint;
+  readonly #wording: Wording;
   readonly #pendingLines: PendingLine[] = [];
   /** Requests of the scenario, by request number. */
   readonly #requests = new Map<number, ScenarioRequest>();
@@ -43,9 +43,10 @@ export class ActFormatter {
   /** The tick of the most recent `healed` event. */
   #healedAt: number | undefined;
 
-  constructor(details: ActDetails, paint: Paint) {
+  constructor(details: ActDetails, paint: Paint, wording = NODE_WORDING) {
     this.#details = details;
     this.#paint = paint;
+    this.#wording = wording;
   }
 
   /** Consumes the next event and returns the lines that are now complete. */
@@ -112,11 +113,13 @@ export class ActFormatter {
 
   /** Of the notes that nodes record, only the start-up, exits of clients, warnings, received signals and changes of the ring are printed. */
   #addNote({ tick, node, note }: Extract<RareEvent, { kind: 'noted' }>): void {
-    if (note.kind === 'signal-received') return this.#addText(tick, `node ${node} gets ${note.signal}`);
-    if (note.kind === 'ready') return this.#addText(tick, `node ${node} is ready`);
+    if (note.kind === 'signal-received')
+      return this.#addText(tick, `${this.#wording.label(node)} gets ${note.signal}`);
+    if (note.kind === 'ready') return this.#addText(tick, `${this.#wording.label(node)} is ready`);
     if (note.kind === 'set-up-ended')
       return this.#addText(tick, this.#paint.strong('all services are ready'));
-    if (note.kind === 'exited') return this.#addText(tick, `node ${node} exits with status ${note.status}`);
+    if (note.kind === 'exited')
+      return this.#addText(tick, `${this.#wording.label(node)} exits with status ${note.status}`);
     if (note.kind === 'warned') return this.#addText(tick, `warning: ${note.text}`);
     if (note.kind === 'fault-hit') return this.#addText(tick, this.#paint.strong(sanitize(note.text)));
     const ringChange = note.kind === 'epoch-adopted' ? this.#ringChanges.add(note) : undefined;
@@ -136,7 +139,7 @@ export class ActFormatter {
   #addNodeAction(event: NodeEvent): void {
     const { tick, node } = event;
     const host = this.#details.hostOf(node);
-    const action = toNodeAction(event, host, this.#details.detailOf(event));
+    const action = toNodeAction(event, host, this.#details.detailOf(event), this.#wording);
     // Healing resets every clock and disk, even those without a fault, so do not report each reset.
     if (action === undefined || (action.endsFault && this.#healedAt === tick)) return;
     // A restart is listed under its host; the action's detail names the node ID if that has changed.
@@ -195,7 +198,7 @@ export class ActFormatter {
     if (line === undefined) return [];
     const ticks =
       line.firstTick === line.lastTick ? `${line.firstTick}` : `${line.firstTick}–${line.lastTick}`;
-    const tickLabel = this.#paint.faint(`tick ${ticks.padEnd(5)}`);
+    const tickLabel = this.#paint.faint(formatTimeColumn(ticks, this.#wording));
     return this.#format(line).map((text) => `  ${tickLabel} ${text}`);
   }
 
@@ -204,20 +207,18 @@ export class ActFormatter {
       case 'starts':
         return [`start ${this.#formatStarted(line.nodes)}`];
       case 'action':
-        return [formatNodeAction(line.action, line.nodes, this.#paint)];
+        return [formatNodeAction(line.action, line.nodes, this.#paint, this.#wording)];
       case 'requests':
-        return formatRequests(line.requests, this.#paint);
+        return formatRequests(line.requests, this.#paint, this.#wording);
       case 'text':
         return [line.text];
     }
   }
 
   #formatStarted(nodes: readonly number[]): string {
-    if (nodes.length === 1) return `node ${nodes[0]}`;
-    if (!this.#details.runsServices) return formatCount(nodes.length, 'node');
-    return nodes.length > MAX_NAMED_HOSTS
-      ? formatCount(nodes.length, 'host')
-      : `nodes ${formatRanges(nodes)}`;
+    // Services differ from each other, so their count alone says little.
+    if (nodes.length > 1 && !this.#wording.isOfServices) return formatCount(nodes.length, 'node');
+    return nodes.length > MAX_NAMED_HOSTS ? formatCount(nodes.length, 'host') : this.#wording.labels(nodes);
   }
 }
 

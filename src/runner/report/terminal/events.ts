@@ -3,6 +3,7 @@ import type { RareEvent } from '../../../sim/trace/event.ts';
 import { formatListing, formatSelection } from '../../../sim/trace/format/listing.ts';
 import { formatVersion } from '../../../sim/trace/format/name.ts';
 import { formatWatchEvent } from '../../../sim/trace/format/operation.ts';
+import { formatTimeColumn, type Wording } from '../../../sim/trace/format/wording.ts';
 import { describeEvent, TRACE_FORMAT } from '../../run/trace.ts';
 import { formatDamage } from './node-actions.ts';
 import type { Paint } from './paint.ts';
@@ -17,57 +18,57 @@ type Note = Extract<RareEvent, { kind: 'noted' }>['note'];
  * out here; the others read as in a trace.
  * @param failureText describes the failure; a node's final state lists only the keys mentioned in it
  */
-export function formatEvent(event: RareEvent, failureText: string, paint: Paint): string {
-  const tick = paint.faint(`tick ${`${event.tick}`.padEnd(5)}`);
-  return `${tick} ${formatEventText(event, failureText)}`;
+export function formatEvent(event: RareEvent, failureText: string, paint: Paint, wording: Wording): string {
+  const tick = paint.faint(formatTimeColumn(event.tick, wording));
+  return `${tick} ${formatEventText(event, failureText, wording)}`;
 }
 
-function formatEventText(event: RareEvent, failureText: string): string {
+function formatEventText(event: RareEvent, failureText: string, wording: Wording): string {
   switch (event.kind) {
     case 'requested': {
       const sender = event.client === undefined ? 'the scenario' : `client ${event.client}`;
-      return `${sender} calls node ${event.node}: ${formatOperation(event.operation)} (request ${event.request})`;
+      return `${sender} calls ${wording.label(event.node)}: ${formatOperation(event.operation)} (request ${event.request})`;
     }
     case 'replied':
-      return `node ${event.node} replies to request ${event.request}: ${formatOutcome(event.outcome)}`;
+      return `${wording.label(event.node)} replies to request ${event.request}: ${formatOutcome(event.outcome)}`;
     case 'keys-requested':
-      return `client ${event.client} calls node ${event.node}: ${formatListing(event.listing)} (listing ${event.request})`;
+      return `client ${event.client} calls ${wording.label(event.node)}: ${formatListing(event.listing)} (listing ${event.request})`;
     case 'keys-replied': {
       const { node, request, page } = event;
       const result =
         page.kind === 'ok' ? `${page.keys.join(' ')}, then ${page.next ?? 'no more'}` : page.reason;
-      return `node ${node} replies to listing ${request}: ${result}`;
+      return `${wording.label(node)} replies to listing ${request}: ${result}`;
     }
     case 'watch-opened':
-      return `client ${event.client} watches ${formatSelection(event.selection)} at node ${event.node} (watch ${event.watch})`;
+      return `client ${event.client} watches ${formatSelection(event.selection)} at ${wording.label(event.node)} (watch ${event.watch})`;
     case 'watch-told':
-      return `node ${event.node} notifies watch ${event.watch}: ${formatWatchEvent(event.told)}`;
+      return `${wording.label(event.node)} notifies watch ${event.watch}: ${formatWatchEvent(event.told)}`;
     case 'watch-closed':
-      return `watch ${event.watch} at node ${event.node} is closed`;
+      return `watch ${event.watch} at ${wording.label(event.node)} is closed`;
     case 'gave-up':
       return `client ${event.client} stops waiting for request ${event.request}`;
     case 'noted': {
       // A note is an event that a node reports about its own state.
       const { note } = event;
       const isOperation = note.kind === 'operation-judged' || note.kind === 'operation-decided';
-      return `node ${event.node}: ${isOperation ? formatOperationNote(note) : TRACE_FORMAT.formatNote(note)}`;
+      return `${wording.label(event.node)}: ${isOperation ? formatOperationNote(note) : TRACE_FORMAT.formatNote(note)}`;
     }
     case 'surveyed':
-      return `node ${event.node} at the end: ${formatFinalState(event, failureText)}`;
+      return `${wording.label(event.node)} at the end: ${formatFinalState(event, failureText)}`;
     case 'host-created':
     case 'host-started':
     case 'host-crashed':
     case 'host-paused':
     case 'host-resumed':
-      return `node ${event.node} ${event.kind.slice('host-'.length)}`;
+      return `${wording.label(event.node)} ${event.kind.slice('host-'.length)}`;
     case 'host-slowed':
-      return `node ${event.node} slowed by ${formatCount(event.byTicks, 'tick')}`;
+      return `${wording.label(event.node)} slowed by ${wording.duration(event.byTicks)}`;
     case 'clock-changed':
-      return `clock of node ${event.node}: ${event.fault}`;
+      return `clock of ${wording.label(event.node)}: ${event.fault}`;
     case 'disk-changed':
-      return `disk of node ${event.node}: ${event.fault}`;
+      return `disk of ${wording.label(event.node)}: ${event.fault}`;
     case 'disk-damaged':
-      return `disk of node ${event.node}: ${formatDamage(event.torn, event.rotten)}`;
+      return `disk of ${wording.label(event.node)}: ${formatDamage(event.torn, event.rotten)}`;
     case 'healed':
       return 'all faults end';
     case 'loss-changed':
@@ -75,7 +76,7 @@ function formatEventText(event: RareEvent, failureText: string): string {
     case 'act-skipped':
       return `skipped: ${event.act}, because ${event.reason}`;
     default:
-      return describeEvent(event);
+      return describeEvent(event, wording);
   }
 }
 

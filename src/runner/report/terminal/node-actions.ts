@@ -1,5 +1,6 @@
-import { formatCount, formatRanges, joinWithAnd } from '../../../base/lib/words.ts';
+import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
+import type { Wording } from '../../../sim/trace/format/wording.ts';
 import type { Paint } from './paint.ts';
 
 /** The start or end of a fault on a node, for `ActFormatter`. Equal actions in one tick share a line. */
@@ -22,11 +23,12 @@ export function toNodeAction(
   event: NodeEvent,
   host: number,
   detail: string | undefined,
+  wording: Wording,
 ): NodeAction | undefined {
   switch (event.kind) {
     case 'host-started': {
       // After a disk loss, the host restarts under a new node ID.
-      const newIdNote = event.node === host ? [] : [`it is node ${event.node} now`];
+      const newIdNote = event.node === host ? [] : [`it is ${wording.label(event.node)} now`];
       const details = [...(detail === undefined ? [] : [detail]), ...newIdNote];
       return createAction('restart', details.join(', ') || undefined);
     }
@@ -39,7 +41,7 @@ export function toNodeAction(
     case 'host-slowed':
       return event.byTicks === 0
         ? createRecovery('speed of')
-        : createAction('slow', detail ?? `every input waits ${formatCount(event.byTicks, 'tick')}`);
+        : createAction('slow', detail ?? `every input waits ${wording.duration(event.byTicks)}`);
     case 'clock-changed':
       // `sound` means that the clock or disk works normally again.
       return event.fault === 'sound'
@@ -61,8 +63,9 @@ export function formatNodeAction(
   { prefix, detail }: NodeAction,
   nodes: readonly number[],
   paint: Paint,
+  wording: Wording,
 ): string {
-  const text = `${prefix} node${nodes.length === 1 ? '' : 's'} ${formatRanges(nodes)}`;
+  const text = `${prefix} ${wording.labels(nodes)}`;
   return paint.strong(text) + (detail === undefined ? '' : `: ${detail}`);
 }
 

@@ -1,3 +1,4 @@
+import { NODE_WORDING } from '../../../sim/trace/format/wording.ts';
 import type { FailureOdds, Rise } from '../../explain/futures.ts';
 import type { StoryLine } from '../../steps/line.ts';
 import type { Paint } from './paint.ts';
@@ -20,6 +21,7 @@ export function formatOdds(
   rise: Rise | undefined,
   storyLines: readonly StoryLine[],
   paint: Paint,
+  wording = NODE_WORDING,
 ): readonly string[] {
   const futureCount = odds[0]?.futures ?? 0;
   const tickWidth = odds.reduce((max, { tick }) => Math.max(max, `${tick}`.length), 0);
@@ -31,12 +33,12 @@ export function formatOdds(
     ),
     '',
     ...odds.map((sample) => {
-      const tick = paint.faint(`tick ${`${sample.tick}`.padStart(tickWidth)}`);
+      const tick = paint.faint(wording.time(`${sample.tick}`.padStart(tickWidth)));
       const mark = sample.tick === rise?.to ? '  ◄ rises most' : '';
       return `  ${tick}  ${formatBar(sample)}  ${formatPercent(sample).padStart(4)}${mark}`;
     }),
     '',
-    ...wrapText(formatRise(odds, rise, storyLines), INDENT, INDENT),
+    ...wrapText(formatRise(odds, rise, storyLines, wording), INDENT, INDENT),
   ];
 }
 
@@ -50,12 +52,13 @@ export function formatRise(
   odds: readonly FailureOdds[],
   rise: Rise | undefined,
   storyLines: readonly StoryLine[],
+  wording = NODE_WORDING,
 ): string {
   if (odds.length === 0 || rise === undefined)
     return 'The odds never rise: the failure is caused by the settings and faults of the scenario, not by randomness.';
   const { from, to, before, after } = rise;
   // `to` is exclusive.
-  const ticks = to - from === 1 ? `tick ${from}` : `ticks ${from} to ${to - 1}`;
+  const ticks = to - from === 1 ? wording.time(from) : `ticks ${from} to ${to - 1}`;
   const change = `The random choices in ${ticks} raise the odds from ${formatPercent(before)} to ${formatPercent(after)}`;
   const steps = storyLines.flatMap(({ tick, text }, index) =>
     tick >= from && tick < to ? [`step ${index + 1} (${text})`] : [],

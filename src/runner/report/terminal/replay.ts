@@ -1,8 +1,7 @@
-import { joinWithAnd } from '../../../base/lib/words.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
-import { formatKey, formatValue, formatVersion, nodeName } from '../../../sim/trace/format/name.ts';
+import { formatKey, formatValue, formatVersion } from '../../../sim/trace/format/name.ts';
+import { NODE_WORDING } from '../../../sim/trace/format/wording.ts';
 import type { HostState } from '../../run/host-state.ts';
-import { describeEvent } from '../../run/trace.ts';
 import type { Paint } from './paint.ts';
 
 const TICK_WIDTH = 7;
@@ -11,16 +10,21 @@ const LABEL_WIDTH = 7;
 
 /**
  * Formats a trace event as one line for `orrery replay`, with drops and crashes highlighted.
- * @param text overrides the event's default description
+ * @param text describes the event
  */
-export function formatEventLine(event: TraceEvent, paint: Paint, text = describeEvent(event)): string {
+export function formatEventLine(event: TraceEvent, paint: Paint, text: string): string {
   const tick = paint.faint(`${event.tick}`.padStart(TICK_WIDTH));
   const isFault = event.kind === 'dropped' || event.kind === 'host-crashed';
   return `${tick}  ${isFault ? paint.bad(text) : text}`;
 }
 
 /** Formats a node's state at the end of a tick: its members, records, timers and custom protocol state. */
-export function formatNodeState(hostState: HostState, tick: number, paint: Paint): readonly string[] {
+export function formatNodeState(
+  hostState: HostState,
+  tick: number,
+  paint: Paint,
+  wording = NODE_WORDING,
+): readonly string[] {
   const {
     host,
     identity: nodeId,
@@ -31,10 +35,10 @@ export function formatNodeState(hostState: HostState, tick: number, paint: Paint
     timers,
     clock,
   } = hostState;
-  const name = host === nodeId ? nodeName(nodeId) : `${nodeName(nodeId)}, on host ${host}`;
+  const name = host === nodeId ? wording.name(nodeId) : `${wording.name(nodeId)}, on host ${host}`;
   return [
-    `${paint.strong(name)} at the end of tick ${tick}: ${status}, its clock shows ${clock}`,
-    `  members  ${members.length === 0 ? 'none' : joinWithAnd(members.map(nodeName))}`,
+    `${paint.strong(name)} at the end of ${wording.time(tick)}: ${status}, its clock shows ${clock}`,
+    `  members  ${members.length === 0 ? 'none' : wording.names(members)}`,
     ...(protocolJson === undefined ? [] : formatSection('state', formatFields(protocolJson))),
     ...formatSection(
       'records',

@@ -1,5 +1,6 @@
 import { formatCount } from '../../../base/lib/words.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
+import type { Wording } from '../../../sim/trace/format/wording.ts';
 import type { Paint } from './paint.ts';
 
 type Operation = Extract<RareEvent, { kind: 'requested' }>['operation'];
@@ -19,8 +20,12 @@ export interface ScenarioRequest {
 const MAX_LINES = 3;
 
 /** Formats a batch of requests of the same kind that started in the same tick, for `ActFormatter`. */
-export function formatRequests(requests: readonly ScenarioRequest[], paint: Paint): readonly string[] {
-  if (requests.length <= MAX_LINES) return requests.map((request) => formatRequest(request, paint));
+export function formatRequests(
+  requests: readonly ScenarioRequest[],
+  paint: Paint,
+  wording: Wording,
+): readonly string[] {
+  if (requests.length <= MAX_LINES) return requests.map((request) => formatRequest(request, paint, wording));
   const failed = requests.filter((request) => request.outcome?.kind !== 'ok' && !isMissingKey(request));
   const verb = requests[0]?.operation.kind ?? '';
   const summary = `${verb} ${formatCount(requests.length, 'key')}: ${requests.length - failed.length} ok`;
@@ -32,11 +37,11 @@ export function formatRequests(requests: readonly ScenarioRequest[], paint: Pain
   return [`${summary}, ${failed.length} not: ${failureTexts.join(', ')}${ellipsis}`];
 }
 
-function formatRequest(request: ScenarioRequest, paint: Paint): string {
+function formatRequest(request: ScenarioRequest, paint: Paint, wording: Wording): string {
   const { operation, node, repliedAt } = request;
   const valueSuffix = 'value' in operation ? ` = ${operation.value}` : '';
-  const tickSuffix = repliedAt === undefined ? '' : paint.faint(` (tick ${repliedAt})`);
-  return `${operation.kind} ${operation.key}${valueSuffix} at node ${node}: ${formatOutcome(request, paint)}${tickSuffix}`;
+  const tickSuffix = repliedAt === undefined ? '' : paint.faint(` (${wording.time(repliedAt)})`);
+  return `${operation.kind} ${operation.key}${valueSuffix} at ${wording.label(node)}: ${formatOutcome(request, paint)}${tickSuffix}`;
 }
 
 function formatOutcome(request: ScenarioRequest, paint: Paint): string {

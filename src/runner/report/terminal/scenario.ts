@@ -1,5 +1,6 @@
 import { formatCount } from '../../../base/lib/words.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
+import type { Wording } from '../../../sim/trace/format/wording.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { RequestCounts, ScenarioResult } from '../../run/result.ts';
 import { formatCallStatistics } from './calls.ts';
@@ -43,15 +44,16 @@ export function formatScenarioResult(
   clients: ScenarioClients,
   output: { readonly files: string; readonly command: string },
   paint: Paint,
+  wording: Wording,
 ): readonly string[] {
   const { requestCounts, points, calls, messages } = result;
   const checkerResults = withoutIdleRows(result.rows);
   return [
-    ...(requestCounts.asked === 0 ? [] : [`  ${formatRequestCounts(requestCounts, clients)}`]),
+    ...(requestCounts.asked === 0 ? [] : [`  ${formatRequestCounts(requestCounts, clients, wording)}`]),
     ...(checkerResults.length === 0 ? [] : ['', ...formatVerdicts(checkerResults, paint)]),
     ...(calls === undefined ? [] : ['', ...formatCallStatistics(calls, messages.sent, paint)]),
     ...(points === undefined ? [] : ['', ...formatPointsTable(points, paint)]),
-    ...formatWitnesses(checkerResults, paint),
+    ...formatWitnesses(checkerResults, paint, wording),
     '',
     `  ${paintVerdict(result.verdict, paint)}: ${formatScore(result)}`,
     ...formatRunFooter(result, output.files, output.command, paint),
@@ -69,13 +71,14 @@ export function formatScore({ rows, points }: Pick<ScenarioResult, 'rows' | 'poi
 function formatRequestCounts(
   { asked: requestCount, ok, failed, unknown }: RequestCounts,
   { clientCount, planned }: ScenarioClients,
+  wording: Wording,
 ): string {
   const sender = clientCount === 0 ? 'the scenario' : formatCount(clientCount, 'client');
   // If the run ended before all planned requests were made, show both numbers.
   const countText =
     planned === undefined || requestCount >= planned.operations
       ? formatCount(requestCount, 'request')
-      : `${requestCount} of ${formatCount(planned.operations, 'request')}, up to tick ${planned.lastTick}`;
+      : `${requestCount} of ${formatCount(planned.operations, 'request')}, up to ${wording.time(planned.lastTick)}`;
   return `${sender} sent ${countText}: ${ok} ok, ${failed} failed, ${unknown} unknown`;
 }
 

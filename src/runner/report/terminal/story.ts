@@ -1,4 +1,5 @@
 import { sanitize } from '../../../sim/trace/format/name.ts';
+import type { Wording } from '../../../sim/trace/format/wording.ts';
 import type { Story } from '../../explain/story.ts';
 import type { Paint } from './paint.ts';
 import { formatTrafficStory } from './traffic-story.ts';
@@ -13,11 +14,7 @@ const HANGING_INDENT = '    ';
  * Formats the explanation (story) of a failure for `orrery explain`: the violated claim, the settings in
  * effect, and the steps that led to the failure.
  */
-export function formatStory(
-  story: Story,
-  paint: Paint,
-  renameHosts = (line: string) => line,
-): readonly string[] {
+export function formatStory(story: Story, paint: Paint, wording: Wording): readonly string[] {
   const { checker, meaning, why, conditions, lines, isExpected, traffic } = story;
   if (traffic !== undefined) {
     const heading = `failed${isExpected ? ', as the testcase expects' : ''}: ${sanitize(traffic.failure)}`;
@@ -33,17 +30,17 @@ export function formatStory(
     '',
     ...conditionLines.map((line) => paint.faint(line)),
     '',
-    ...formatSteps(lines, paint),
-  ].map(renameHosts);
+    ...formatSteps(lines, paint, wording),
+  ];
 }
 
 /** Formats the steps of an explanation as a numbered list with aligned ticks. */
-export function formatSteps(steps: Story['lines'], paint: Paint): readonly string[] {
+export function formatSteps(steps: Story['lines'], paint: Paint, wording: Wording): readonly string[] {
   const numberWidth = `${steps.length}`.length;
   const tickWidth = steps.reduce((max, { tick }) => Math.max(max, `${tick}`.length), 0);
   return steps.flatMap(({ tick, text, weight }, index) => {
     const stepNumber = `${index + 1}`.padStart(numberWidth);
-    const tickLabel = `tick ${`${tick}`.padStart(tickWidth)}`;
+    const tickLabel = wording.time(`${tick}`.padStart(tickWidth));
     const prefix = `${INDENT}${stepNumber}. ${paint.faint(tickLabel)}  `;
     // Color codes take no space on the screen, so wrap with blanks in place of the prefix.
     const blankPrefix = ' '.repeat(`${INDENT}${stepNumber}. ${tickLabel}  `.length);

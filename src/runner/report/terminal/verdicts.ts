@@ -1,3 +1,4 @@
+import { NODE_WORDING, type Wording } from '../../../sim/trace/format/wording.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import { VERDICT_NAMES } from '../../run/verdict.ts';
 import { formatEvent } from './events.ts';
@@ -26,10 +27,14 @@ export function formatVerdicts(rows: readonly JudgedRow[], paint: Paint): readon
  * Formats the witness (the events that prove a failure) of each unmet expectation, followed by a one-line reason
  * for each failure that the testcase expects.
  */
-export function formatWitnesses(rows: readonly JudgedRow[], paint: Paint): readonly string[] {
+export function formatWitnesses(
+  rows: readonly JudgedRow[],
+  paint: Paint,
+  wording = NODE_WORDING,
+): readonly string[] {
   const expectedFailures = rows.filter(({ met, witness }) => met && witness !== undefined);
   return [
-    ...rows.filter(({ met }) => !met).flatMap((row) => ['', ...formatUnmetExpectation(row, paint)]),
+    ...rows.filter(({ met }) => !met).flatMap((row) => ['', ...formatUnmetExpectation(row, paint, wording)]),
     ...(expectedFailures.length === 0 ? [] : ['']),
     ...expectedFailures.map(
       ({ checker, witness }) => `  ${paint.strong(checker)} failed as expected: ${witness?.why}`,
@@ -37,7 +42,7 @@ export function formatWitnesses(rows: readonly JudgedRow[], paint: Paint): reado
   ];
 }
 
-function formatUnmetExpectation(row: JudgedRow, paint: Paint): readonly string[] {
+function formatUnmetExpectation(row: JudgedRow, paint: Paint, wording: Wording): readonly string[] {
   const { checker, verdict, witness, seen } = row;
   if (witness === undefined) {
     return verdict === 'undecided'
@@ -47,7 +52,7 @@ function formatUnmetExpectation(row: JudgedRow, paint: Paint): readonly string[]
   const events = witness.events
     // The events of a failed client are its output, whose end matters most.
     .slice(0, checker === 'clients' ? undefined : MAX_EVENTS)
-    .map((event) => `    ${formatEvent(event, witness.why, paint)}`);
+    .map((event) => `    ${formatEvent(event, witness.why, paint, wording)}`);
   const omittedCount = witness.events.length - events.length;
   return [
     `  ${paint.bad(checker)}: ${witness.why}`,

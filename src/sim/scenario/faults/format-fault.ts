@@ -1,22 +1,15 @@
 /** Formatting functions shared by the human-readable descriptions of faults. */
-import { formatCount } from '../../../base/lib/words.ts';
+
+import type { Wording } from '../../trace/format/wording.ts';
 import type { HostSelector } from '../host-selector.ts';
 import type { LinkSet } from './links/link-rule.ts';
 
-/** Formats a list of host numbers, for example as `n1 and n2`. */
-export type FormatHosts = (hosts: readonly number[]) => string;
-
-/** Formats a duration: `1 tick`, `5 ticks`. */
-export function formatTicks(ticks: number): string {
-  return formatCount(ticks, 'tick');
-}
-
 /** Formats a set of links: `from n1 to n2 and n3`, or `everywhere` for all links. */
-export function formatLinks({ from, to }: LinkSet, formatHosts: FormatHosts): string {
+export function formatLinks({ from, to }: LinkSet, wording: Wording): string {
   if (from === undefined && to === undefined) return 'everywhere';
   const parts: string[] = [];
-  if (from !== undefined) parts.push(`from ${formatHosts(from)}`);
-  if (to !== undefined) parts.push(`to ${formatHosts(to)}`);
+  if (from !== undefined) parts.push(`from ${wording.names(from)}`);
+  if (to !== undefined) parts.push(`to ${wording.names(to)}`);
   return parts.join(' ');
 }
 

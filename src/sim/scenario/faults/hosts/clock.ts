@@ -1,5 +1,4 @@
 import { withRandomVictim } from '../../swarm/fault-generator.ts';
-import { formatTicks } from '../format-fault.ts';
 import type { ClockFault } from './host-controls.ts';
 import { defineHostFault } from './host-fault.ts';
 
@@ -48,17 +47,17 @@ export const clock = defineHostFault({
   apply: (controls, host, action) => controls.setClock(host, action.clock),
   endAction: () => setClock({ kind: 'sound' }),
   traceEventFields: (action) => ({ kind: 'clock-changed', fault: action.clock.kind }),
-  describe: ({ clock: fault }) => {
+  describe: ({ clock: fault }, wording) => {
     switch (fault.kind) {
       case 'sound':
         // A healthy clock needs no description.
         return undefined;
       case 'offset':
-        return `${formatTicks(Math.abs(fault.ticks))} ${fault.ticks < 0 ? 'behind' : 'ahead'}`;
+        return `${wording.duration(Math.abs(fault.ticks))} ${fault.ticks < 0 ? 'behind' : 'ahead'}`;
       case 'drift':
         return `at ${fault.numerator}/${fault.denominator} of its rate`;
       case 'step':
-        return `set ${fault.ticks < 0 ? 'back' : 'forward'} by ${formatTicks(Math.abs(fault.ticks))}`;
+        return `set ${fault.ticks < 0 ? 'back' : 'forward'} by ${wording.duration(Math.abs(fault.ticks))}`;
       case 'freeze':
         return 'frozen';
     }

@@ -1,7 +1,6 @@
 import { formatPercent } from '../../../../base/lib/ratio.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
 import { withRandomVictim } from '../../swarm/fault-generator.ts';
-import { formatTicks } from '../format-fault.ts';
 import type { DiskFault } from './host-controls.ts';
 import { defineHostFault } from './host-fault.ts';
 
@@ -54,13 +53,13 @@ export const disk = defineHostFault({
   apply: (controls, host, action) => controls.setDisk(host, action.disk),
   endAction: () => setDisk({ kind: 'sound' }),
   traceEventFields: (action) => ({ kind: 'disk-changed', fault: action.disk.kind }),
-  describe: ({ disk: fault }) => {
+  describe: ({ disk: fault }, wording) => {
     switch (fault.kind) {
       case 'sound':
         // A healthy disk needs no description.
         return undefined;
       case 'slow':
-        return `slow (entries are durable after ${formatTicks(fault.ticks)})`;
+        return `slow (entries are durable after ${wording.duration(fault.ticks)})`;
       case 'stall':
         return 'stalled (nothing becomes durable)';
       case 'full':

@@ -1,3 +1,4 @@
+import type { Wording } from '../../../trace/format/wording.ts';
 import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
 import type { AnyHosts } from '../../file/hosts.ts';
 import type { FieldSchemas } from '../../file/schema-builders.ts';
@@ -38,7 +39,7 @@ export interface HostFault<Fields extends FieldSchemas, Action extends Tagged, E
   /** Returns the fields that identify the action's event in a trace, if they differ from the action's own. */
   readonly traceEventFields?: (action: Action) => Readonly<Record<string, unknown>>;
   /** Describes the new state of the host, clock or disk as a phrase without a verb, such as `5 ticks ahead`. */
-  readonly describe?: (action: Action) => string | undefined;
+  readonly describe?: (action: Action, wording: Wording) => string | undefined;
   /** Lets the shrinker weaken the action. Returns undefined if it has no weaker variants. */
   readonly severity?: (action: Action) => Severity<Action> | undefined;
   /** Buttons that trigger this fault in the dashboard's interactive player. */

@@ -1,6 +1,5 @@
 import { must } from '../../../../base/lib/assert.ts';
 import type { FieldKit } from '../../file/field-kit.ts';
-import { formatTicks } from '../format-fault.ts';
 import type { DiskAtRestart } from './host-controls.ts';
 import { defineHostFault } from './host-fault.ts';
 
@@ -20,19 +19,19 @@ export const restart = defineHostFault({
   apply: (controls, host, { disk }) => controls.restart(host, disk),
   affectsDownHosts: true,
   traceEventFields: () => ({ kind: 'host-started' }),
-  describe: ({ disk }) => {
+  describe: ({ disk }, wording) => {
     switch (disk.kind) {
       case 'kept':
         return undefined;
       case 'lost':
         return 'its disk is lost';
       case 'swapped':
-        return `with the disk of node ${disk.otherHost}`;
+        return `with the disk of ${wording.label(disk.otherHost)}`;
       case 'older':
-        return `with a copy of its disk, made ${formatTicks(disk.ticks)} before it stopped`;
+        return `with a copy of its disk, made ${wording.duration(disk.ticks)} before it stopped`;
       case 'copied': {
-        const age = disk.ticks === 0 ? '' : ` that is ${formatTicks(disk.ticks)} old`;
-        return `as a second process of node ${disk.sourceHost}, from a copy of its disk${age}`;
+        const age = disk.ticks === 0 ? '' : ` that is ${wording.duration(disk.ticks)} old`;
+        return `as a second process of ${wording.label(disk.sourceHost)}, from a copy of its disk${age}`;
       }
     }
   },

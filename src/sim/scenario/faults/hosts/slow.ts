@@ -1,5 +1,4 @@
 import { drawDelayTicks, withRandomVictim } from '../../swarm/fault-generator.ts';
-import { formatTicks } from '../format-fault.ts';
 import { defineHostFault } from './host-fault.ts';
 
 export interface Slow {
@@ -22,7 +21,8 @@ export const slow = defineHostFault({
   apply: (controls, host, { byTicks }) => controls.slow(host, byTicks),
   endAction: (): Slow => ({ kind: 'slow', byTicks: 0 }),
   traceEventFields: ({ byTicks }) => ({ kind: 'host-slowed', byTicks }),
-  describe: ({ byTicks }) => (byTicks === 0 ? undefined : `every input waits ${formatTicks(byTicks)}`),
+  describe: ({ byTicks }, wording) =>
+    byTicks === 0 ? undefined : `every input waits ${wording.duration(byTicks)}`,
   severity: (action) => ({ current: action.byTicks, reduceTo: (byTicks) => ({ ...action, byTicks }) }),
   whyUnsupportedOnRealHosts: () => 'a process cannot be made slow from outside; give its links a latency',
 });

@@ -52,8 +52,8 @@ export const bandwidth = defineLinkFault({
       return 'pass';
     };
   },
-  describe: ({ packetsPerTick, queue, links }, formatHosts) =>
-    `bandwidth of ${packetsPerTick} packets a tick ${formatLinks(links, formatHosts)}, with ${queue} waiting`,
+  describe: ({ packetsPerTick, queue, links }, wording) =>
+    `bandwidth of ${packetsPerTick} packets a tick ${formatLinks(links, wording)}, with ${queue} waiting`,
   canDelayHeartbeats: () => true,
   tcpEffect: ({ packetsPerTick }) => ({ packetsPerTick }),
 });

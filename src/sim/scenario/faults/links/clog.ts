@@ -24,7 +24,7 @@ export const clog = defineLinkFault({
   pipelineStage: () => 'hold',
   // The rule is called only for packets on the fault's links, and holds all of them.
   createRule: () => () => 'hold',
-  describe: ({ links }, formatHosts) => `all packets held ${formatLinks(links, formatHosts)}`,
+  describe: ({ links }, wording) => `all packets held ${formatLinks(links, wording)}`,
   canDelayHeartbeats: () => true,
   // To a real TCP connection, holding packets and cutting the link are the same: the data waits.
   tcpEffect: () => ({ isCut: true }),

@@ -24,7 +24,7 @@ export const corrupt = defineLinkFault({
       return 'pass';
     };
   },
-  describe: (fault, formatHosts) => describeShare(fault, 'damaged', formatHosts),
+  describe: (fault, wording) => describeShare(fault, 'damaged', wording),
   // A damaged heartbeat is discarded, so the receiver waits for the next one.
   canDelayHeartbeats: () => true,
   severity: shareSeverity,

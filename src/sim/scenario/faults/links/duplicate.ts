@@ -21,7 +21,7 @@ export const duplicate = defineLinkFault({
     const isDuplicated = context.createSampler(ratio);
     return (packet) => (isDuplicated(packet) ? 'duplicate' : 'pass');
   },
-  describe: (fault, formatHosts) => describeShare(fault, 'delivered twice', formatHosts),
+  describe: (fault, wording) => describeShare(fault, 'delivered twice', wording),
   canDelayHeartbeats: () => false,
   severity: shareSeverity,
   // Unsupported on real connections, for this reason.

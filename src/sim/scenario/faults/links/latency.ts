@@ -1,7 +1,8 @@
 import { formatPercent } from '../../../../base/lib/ratio.ts';
+import type { Wording } from '../../../trace/format/wording.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
 import { drawDelayTicks, type FaultGenerator } from '../../swarm/fault-generator.ts';
-import { formatLinks, formatTicks } from '../format-fault.ts';
+import { formatLinks } from '../format-fault.ts';
 import type { LatencyShape, Span } from './latency-shape.ts';
 import { defineLinkFault } from './link-fault.ts';
 import type { LinkSet } from './link-rule.ts';
@@ -35,8 +36,8 @@ export const latency = defineLinkFault({
       return 'pass';
     };
   },
-  describe: ({ shape, links }, formatHosts) =>
-    `latency of ${describeLatency(shape)} ${formatLinks(links, formatHosts)}`,
+  describe: ({ shape, links }, wording) =>
+    `latency of ${describeLatency(shape, wording)} ${formatLinks(links, wording)}`,
   canDelayHeartbeats: ({ shape }, suspectAfterTicks) =>
     estimateMaxLatency(shape, MAX_TAIL_FACTOR) >= suspectAfterTicks,
   tcpEffect: ({ shape }) => ({ latency: shape }),
@@ -55,21 +56,21 @@ export function toLatencyField(shape: LatencyShape): unknown {
 }
 
 /** Describes a latency distribution for people, for example as `1 to 5 ticks`. */
-export function describeLatency(shape: LatencyShape): string {
+export function describeLatency(shape: LatencyShape, wording: Wording): string {
   switch (shape.kind) {
     case 'uniform':
-      return describeSpan(shape);
+      return describeSpan(shape, wording);
     case 'exponential':
-      return `${formatTicks(shape.mean)} on average`;
+      return `${wording.duration(shape.mean)} on average`;
     case 'bimodal': {
       const { fast, slow, tail } = shape;
-      return `${describeSpan(fast)}, and ${describeSpan(slow)} for ${formatPercent(tail)}`;
+      return `${describeSpan(fast, wording)}, and ${describeSpan(slow, wording)} for ${formatPercent(tail)}`;
     }
   }
 }
 
-function describeSpan({ min, max }: Span): string {
-  return min === max ? formatTicks(max) : `${min} to ${formatTicks(max)}`;
+function describeSpan({ min, max }: Span, wording: Wording): string {
+  return min === max ? wording.duration(max) : `${min} to ${wording.duration(max)}`;
 }
 
 /**

@@ -1,10 +1,11 @@
 /** The interfaces that network fault definitions implement, and functions that those definitions share. */
 import { formatPercent, type Ratio } from '../../../../base/lib/ratio.ts';
+import type { Wording } from '../../../trace/format/wording.ts';
 import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
 import type { FixedHosts } from '../../file/hosts.ts';
 import type { FieldSchemas } from '../../file/schema-builders.ts';
 import type { ReportError } from '../../file/with-check.ts';
-import { type FormatHosts, formatLinks } from '../format-fault.ts';
+import { formatLinks } from '../format-fault.ts';
 import type { Severity, Tagged } from '../hosts/host-fault.ts';
 import type { LatencyShape } from './latency-shape.ts';
 import type { LinkSet, PacketRule, RuleContext, RuleStage } from './link-rule.ts';
@@ -32,7 +33,7 @@ export interface LinkFaultDefinition<Fault extends Tagged> {
   /** Converts the fault back to an entry of a scenario file. `links` holds its `from` and `to` in file syntax. */
   readonly formatEntry: (fault: Fault, links: object) => Readonly<Record<string, unknown>>;
   /** Describes the fault as a phrase without a verb, such as `5% of packets lost everywhere`. */
-  readonly describe: (fault: Fault, formatHosts: FormatHosts) => string;
+  readonly describe: (fault: Fault, wording: Wording) => string;
   /**
    * Tells the checkers of failure detectors whether the fault can get a healthy node declared dead.
    * @param suspectAfterTicks ticks of silence before a node is suspected
@@ -78,8 +79,8 @@ export interface ShareFault<Kind extends string = string> {
 }
 
 /** Implements `describe` for such a fault. `effect` says what happens to the packets, for example `lost`. */
-export function describeShare(fault: ShareFault, effect: string, formatHosts: FormatHosts): string {
-  return `${formatPercent(fault.ratio)} of packets ${effect} ${formatLinks(fault.links, formatHosts)}`;
+export function describeShare(fault: ShareFault, effect: string, wording: Wording): string {
+  return `${formatPercent(fault.ratio)} of packets ${effect} ${formatLinks(fault.links, wording)}`;
 }
 
 /** Implements `severity` for such a fault: weakens it by lowering the numerator of its ratio. */

@@ -19,7 +19,7 @@ export const loss = defineLinkFault({
     const isLost = context.createSampler(ratio);
     return (packet) => (isLost(packet) ? 'loss' : 'pass');
   },
-  describe: (fault, formatHosts) => describeShare(fault, 'lost', formatHosts),
+  describe: (fault, wording) => describeShare(fault, 'lost', wording),
   // A lost heartbeat leaves the receiver waiting for the next one.
   canDelayHeartbeats: () => true,
   severity: shareSeverity,

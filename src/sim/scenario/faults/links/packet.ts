@@ -1,5 +1,4 @@
 import { assert } from '../../../../base/lib/assert.ts';
-import { formatTicks } from '../format-fault.ts';
 import { defineLinkFault } from './link-fault.ts';
 
 /** The effect of a fault on a single packet. */
@@ -70,9 +69,9 @@ export const packet = defineLinkFault({
       return DECISION_BY_EFFECT[effect.kind];
     };
   },
-  describe: ({ from, to, sentAt, nth, effect }, formatHosts) => {
-    const subject = `packet ${nth} from ${formatHosts([from])} to ${formatHosts([to])} in tick ${sentAt}`;
-    if (effect.kind === 'late') return `${subject} delayed by ${formatTicks(effect.by)}`;
+  describe: ({ from, to, sentAt, nth, effect }, wording) => {
+    const subject = `packet ${nth} from ${wording.names([from])} to ${wording.names([to])} in ${wording.time(sentAt)}`;
+    if (effect.kind === 'late') return `${subject} delayed by ${wording.duration(effect.by)}`;
     return `${subject} ${effect.kind === 'lost' ? 'lost' : 'delivered twice'}`;
   },
   canDelayHeartbeats: ({ effect }) => effect.kind !== 'twice',

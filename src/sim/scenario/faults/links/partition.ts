@@ -41,8 +41,8 @@ export const partition: LinkFaultDefinition<Partition> = {
       return isCut(fromGroup, toGroup, oneWay) ? 'partition' : 'pass';
     };
   },
-  describe: ({ groups, oneWay }, formatHosts) => {
-    const groupNames = groups.map(formatHosts);
+  describe: ({ groups, oneWay }, wording) => {
+    const groupNames = groups.map(wording.names);
     if (oneWay) return `links cut one way, from ${groupNames.join(' to ')}`;
     if (groupNames.length === 2) return `${groupNames[0]} cut off from ${groupNames[1]}`;
     return `cut off from each other: ${groupNames.join(' | ')}`;

@@ -1,7 +1,6 @@
 import { assert } from '../../../../base/lib/assert.ts';
 import { formatRatio } from '../../file/exact-ratio.ts';
 import { drawDelayTicks, drawShare, type FaultGenerator } from '../../swarm/fault-generator.ts';
-import { formatTicks } from '../format-fault.ts';
 import { defineLinkFault, describeShare, type ShareFault, shareSeverity } from './link-fault.ts';
 
 /** Delays the selected packets. The delay is added after any bandwidth queue, so it blocks no other packets. */
@@ -36,8 +35,8 @@ export const reorder = defineLinkFault({
       return 'pass';
     };
   },
-  describe: (fault, formatHosts) =>
-    describeShare(fault, `delayed by up to ${formatTicks(fault.by)}`, formatHosts),
+  describe: (fault, wording) =>
+    describeShare(fault, `delayed by up to ${wording.duration(fault.by)}`, wording),
   canDelayHeartbeats: ({ by: maxDelayTicks }, suspectAfterTicks) => maxDelayTicks >= suspectAfterTicks,
   severity: shareSeverity,
   // Unsupported on real connections, for this reason.
