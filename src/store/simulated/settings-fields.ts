@@ -31,6 +31,7 @@ const ON_OFF_VALUES = new Map<unknown, boolean>([
 ]);
 const onOffValue = scalar<boolean>((input) => ON_OFF_VALUES.get(input), {
   allowed: 'on or off',
+  words: ['on', 'off'],
   json: { enum: ['on', 'off', 1, 0, true, false] },
 });
 

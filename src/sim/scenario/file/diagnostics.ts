@@ -3,6 +3,7 @@ import type * as v from 'valibot';
 import { findSimilarName } from '../../../base/lib/similar-name.ts';
 import type { FieldDiagnostic } from '../scenario-error.ts';
 import { findPlace, type Path, type PositionTree } from './positions.ts';
+import { getHints, type Hints } from './schema-builders.ts';
 import { CUSTOM_PROBLEM } from './with-check.ts';
 
 /** An error in a field of a scenario file. */
@@ -33,21 +34,18 @@ export function convertIssue(
   const lastItem = items.at(-1);
   // `expected: 'never'` is how valibot marks an unknown key.
   if (lastItem?.origin === 'key' && issue.expected === 'never')
-    return findUnknownKeys(lastItem, path.slice(0, -1), issue.message, positions);
+    return findUnknownKeys(lastItem, path.slice(0, -1), issue, positions);
   return [createDiagnostic(issue, path, positions)];
 }
 
-/**
- * Reports every unknown key of a map, since valibot reports only the first.
- * @param allowed the valid keys, separated by commas
- */
+/** Reports every unknown key of a map, since valibot reports only the first. */
 function findUnknownKeys(
   firstUnknown: v.IssuePathItem,
   path: Path,
-  allowed: string,
+  issue: v.BaseIssue<unknown>,
   positions: PositionTree,
 ): readonly SchemaDiagnostic[] {
-  const allowedKeys = allowed.split(', ');
+  const allowedKeys = getHints(issue).words ?? [];
   const keys = new Set([String(firstUnknown.key), ...Object.keys(firstUnknown.input as object)]);
   return [...keys]
     .filter((key) => !allowedKeys.includes(key))
@@ -58,7 +56,7 @@ function findUnknownKeys(
         path: [...path, key],
         place: findPlace(positions, [...path, key], 'key'),
         problem: `unknown name ${truncate(key)}${hint}`,
-        allowed,
+        allowed: issue.message,
         unknownKeyParent: path.join(' '),
       };
     });
@@ -89,7 +87,7 @@ function createDiagnostic(
       missingKeyParent: path.slice(0, -1).join(' '),
     };
   if (issue.input === null) return { path, place, problem: `${name} has no value`, allowed };
-  const hint = suggestCorrection(issue.input, allowed);
+  const hint = suggestCorrection(issue.input, getHints(issue));
   return { path, place, problem: `${name} cannot be ${formatInput(issue.input)}${hint}`, allowed };
 }
 
@@ -103,17 +101,16 @@ const TICKS_PER_UNIT: Readonly<Record<string, number>> = {
 };
 
 /** Returns a hint to append to an error: the tick count for a value like `5s`, or the nearest allowed word. */
-function suggestCorrection(input: unknown, allowed: string): string {
+function suggestCorrection(input: unknown, hints: Hints): string {
   if (typeof input !== 'string') return '';
   // Matches a trailing number with a unit, such as `5s` or `1.5 min`.
   const [, digits = '', unit = ''] = /(?:^|\s)(\d+(?:\.\d+)?) ?([a-z]+)$/.exec(input) ?? [];
   const ticks = Number(digits) * (TICKS_PER_UNIT[unit] ?? Number.NaN);
-  if (allowed.includes('ticks') && Number.isInteger(ticks))
+  if (hints.unit === 'ticks' && Number.isInteger(ticks))
     return ` (write ${ticks}: a tick is one millisecond)`;
-  // Suggest a word only if `allowed` lists alternatives, and the input is long enough to resemble one.
-  const words = allowed.split(/, | or /);
-  if (words.length < 2 || input.length < 3) return '';
-  const similarWord = findSimilarName(input, words);
+  // A shorter input resembles any word.
+  if (input.length < 3) return '';
+  const similarWord = findSimilarName(input, hints.words ?? []);
   return similarWord === undefined ? '' : ` (did you mean ${similarWord}?)`;
 }
 

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { joinWithOr } from '../../../base/lib/words.ts';
 import { CHECKER_NAMES, type Expectation } from '../expectation.ts';
 import { parseShare } from './exact-ratio.ts';
-import { isMap, type Json, type ValueDescription } from './schema-builders.ts';
+import { describeIssue, isMap, type Json, type ValueDescription } from './schema-builders.ts';
 
 /** The verdicts that can be expected of any checker: it passes (`holds`) or finds a violation (`broken`). */
 export const VERDICTS = ['holds', 'broken'];
@@ -73,16 +73,22 @@ export const expectField = v.pipe(
         const path = createIssuePath(name, value, 'key');
         // `convertIssue` takes `expected: 'never'` for an unknown key, and any `message` for the allowed
         // values.
-        addIssue({ input: name, expected: 'never', message: CHECKER_NAMES.join(', '), path });
+        addIssue({
+          input: name,
+          expected: 'never',
+          message: (issue) => describeIssue(issue, CHECKER_NAMES.join(', '), { words: CHECKER_NAMES }),
+          path,
+        });
         continue;
       }
       const listedValues = listAllowedValues(checker);
       const wanted = listedValues.find((listed) => listed === value) ?? parseCustomBound(checker, value);
+      const unit = checker === 'staleness' ? 'ticks' : undefined;
       if (wanted !== undefined) expectations.push({ checker, wanted });
       else
         addIssue({
           input: value,
-          message: joinWithOr(listedValues),
+          message: (issue) => describeIssue(issue, joinWithOr(listedValues), { words: listedValues, unit }),
           path: createIssuePath(name, value, 'value'),
         });
     }

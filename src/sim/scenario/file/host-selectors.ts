@@ -18,6 +18,7 @@ const rank = scalar<number>(
   },
   {
     allowed: `${joinWithOr(RANK_NAMES)}, or an index from 0`,
+    words: RANK_NAMES,
     json: { anyOf: [{ enum: RANK_NAMES }, { type: 'integer', minimum: 0 }] },
   },
 );

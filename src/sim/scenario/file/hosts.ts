@@ -14,6 +14,7 @@ export function createHostSchemas(hostCount: number, customNames: readonly strin
     (input) => parseCustomName(input, customNames) ?? parseDefaultName(input, hostCount),
     {
       allowed: allowedNames,
+      words: customNames,
       json: { type: 'string', pattern: '^[a-z][a-z0-9_-]*[0-9]$' },
     },
   );

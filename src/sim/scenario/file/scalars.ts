@@ -19,7 +19,7 @@ export function integer(min: number, max: number, unit?: 'ticks') {
       typeof input === 'number' && Number.isInteger(input) && input >= min && input <= max
         ? input
         : undefined,
-    { allowed, json: { type: 'integer', minimum: min, maximum: max } },
+    { allowed, unit, json: { type: 'integer', minimum: min, maximum: max } },
   );
 }
 
@@ -63,12 +63,17 @@ export const clockRate = scalar(parseRate, {
 
 export const boolean = scalar<boolean>((input) => (typeof input === 'boolean' ? input : undefined), {
   allowed: 'true or false',
+  words: ['true', 'false'],
   json: { type: 'boolean' },
 });
 
 /** Exactly this keyword or boolean. */
 export function literal<const T extends string | boolean>(value: T, allowed = String(value)) {
-  return scalar<T>((input) => (input === value ? value : undefined), { allowed, json: { const: value } });
+  return scalar<T>((input) => (input === value ? value : undefined), {
+    allowed,
+    words: [`${value}`],
+    json: { const: value },
+  });
 }
 
 /** A flag that is either `true` or omitted. */
@@ -99,5 +104,9 @@ export const consistencyLevel = oneOf(LEVELS);
 
 /** One of the given keywords. */
 export function oneOf<const W extends string>(words: readonly W[], allowed = joinWithOr(words)) {
-  return scalar<W>((input) => words.find((word) => word === input), { allowed, json: { enum: words } });
+  return scalar<W>((input) => words.find((word) => word === input), {
+    allowed,
+    words,
+    json: { enum: words },
+  });
 }

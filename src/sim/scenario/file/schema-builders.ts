@@ -12,8 +12,28 @@ export type FieldSchemas = Readonly<Record<string, Schema>>;
 /** A fragment of a JSON Schema. */
 export type Json = { readonly [name: string]: unknown };
 
+/** What an error can suggest in place of a wrong value or key. */
+export interface Hints {
+  /** The valid keywords or keys. */
+  readonly words?: readonly string[];
+  readonly unit?: 'ticks' | undefined;
+}
+
+/** valibot's issues have no field for data of ours. */
+const hintsByIssue = new WeakMap<object, Hints>();
+
+export function getHints(issue: v.BaseIssue<unknown>): Hints {
+  return hintsByIssue.get(issue) ?? {};
+}
+
+/** Attaches the hints to an issue, and returns its message. */
+export function describeIssue(issue: object, allowed: string, hints: Hints): string {
+  hintsByIssue.set(issue, hints);
+  return allowed;
+}
+
 /** Describes the values that a schema accepts, for people and as a JSON Schema. */
-export interface ValueDescription {
+export interface ValueDescription extends Hints {
   /** Human-readable, such as `true or false`. */
   readonly allowed: string;
   readonly json: Json;
@@ -51,7 +71,7 @@ export function scalar<T>(parse: (input: unknown) => T | undefined, description:
     v.rawTransform<unknown, T>(({ dataset, addIssue, NEVER }) => {
       const value = parse(dataset.value);
       if (value !== undefined) return value;
-      addIssue({ message: description.allowed });
+      addIssue({ message: (issue) => describeIssue(issue, description.allowed, description) });
       return NEVER;
     }),
     v.metadata({ description }),
@@ -67,7 +87,8 @@ export function objectOf<const E extends FieldSchemas>(entries: E) {
     v.custom<object>(isMap, allowed),
     v.strictObject(entries, (issue) => {
       // valibot sets `expected` to `never` for an unknown key, and to the quoted key for a missing one.
-      if (issue.expected === 'never') return fieldNames;
+      if (issue.expected === 'never')
+        return describeIssue(issue, fieldNames, { words: Object.keys(entries) });
       const missingField = /^"(.*)"$/.exec(issue.expected ?? '')?.[1];
       return missingField === undefined ? allowed : (getAllowed(entries[missingField]) ?? fieldNames);
     }),

@@ -53,6 +53,7 @@ function serverName<const Name extends string>(names: readonly Name[]) {
   return scalar<Name>((input) => names.find((name) => name === input), {
     allowed:
       'postgres, mysql or mongodb, as installed, or redis, a small simulated one; any other server has a command, such as redis-server --port 6379',
+    words: names,
     json: { enum: names },
   });
 }
