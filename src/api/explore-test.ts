@@ -5,6 +5,7 @@ import { toAimFields } from '../sim/scenario/faults/aimed/entry.ts';
 import { renameHosts } from '../sim/scenario/format/rename-hosts.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../sim/scenario/services.ts';
+import type { SimulationOptions } from '../sim/world/simulation-options.ts';
 import type { TestRun } from './simulated-world.ts';
 
 /** No clock limits the search, so that a test does the same on every machine. */
@@ -17,7 +18,7 @@ const MAX_RUNS = 5000;
 export async function exploreTest(
   build: (seed: number) => Scenario,
   { seed, patience }: { readonly seed: number; readonly patience: number },
-  runAndCheck: (scenario: Scenario, reproduce: string) => Promise<TestRun>,
+  runAndCheck: (scenario: Scenario, reproduce: string, options: SimulationOptions) => Promise<TestRun>,
 ): Promise<void> {
   const runTrial = async (planned: Trial) => {
     const trial = toOptional(planned);
@@ -26,7 +27,7 @@ export async function exploreTest(
     const entries = JSON.stringify(trial.faults.map((fault) => renameHosts(toAimFields(fault), names)));
     const reproduce = `the options seeds: [${trial.seed}, ${trial.seed}], expect: { 'no-hang': 'holds' }, faults: ${entries}`;
     const survey = createSurvey();
-    const { events } = await runAndCheck({ ...scenario, survey }, reproduce);
+    const { events } = await runAndCheck(scenario, reproduce, { survey });
     // The caller keeps track of goals, those of the test included.
     return { ...summarize(scenario, trial, survey, events, []), unreached: [] };
   };

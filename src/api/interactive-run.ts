@@ -6,6 +6,7 @@ import { createRecorder } from '../runner/run/trace.ts';
 import type { Act, Action } from '../sim/scenario/act.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
+import type { SimulationOptions } from '../sim/world/simulation-options.ts';
 import { MACHINE_BUSY_MESSAGE, playUntilOverOrHung } from '../systems/protocol/time-limit.ts';
 
 /**
@@ -53,12 +54,13 @@ export class InteractiveRun {
   #isClosed = false;
 
   /** @param onEvent called during a tick, before the test function resumes */
-  constructor(scenario: Scenario, onEvent: (event: RareEvent) => void) {
+  constructor(scenario: Scenario, options: SimulationOptions, onEvent: (event: RareEvent) => void) {
     this.#scenario = scenario;
     this.#acts = [...scenario.acts];
     this.#simulation = openSimulation(
       { ...scenario, acts: this.#acts },
       createRecorder({ onRareEvent: onEvent }),
+      options,
     );
   }
 
@@ -92,7 +94,7 @@ export class InteractiveRun {
   }
 
   #scenarioUntil(tick: number): Scenario {
-    const { survey: _, ...scenario } = this.#scenario;
+    const scenario = this.#scenario;
     const { heal } = scenario;
     const endTick = Math.max(1, tick - this.#origin);
     return {

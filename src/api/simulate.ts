@@ -7,6 +7,7 @@ import { dropSnapshots } from '../runner/run/snapshots.ts';
 import { toFileFields } from '../sim/scenario/format/scenario.ts';
 import type { Scenario as InternalScenario } from '../sim/scenario/scenario.ts';
 import { SwarmRandom } from '../sim/scenario/swarm/swarm-random.ts';
+import type { SimulationOptions } from '../sim/world/simulation-options.ts';
 import { findTestGoals } from './assertions.ts';
 import { exploreTest } from './explore-test.ts';
 import { openScenario } from './open.ts';
@@ -85,12 +86,22 @@ export async function simulateSeeds(
   const idleCheckers = new Set(Object.keys(options.expect ?? {}));
   let runs = 0;
   const build = (seed: number): InternalScenario => withoutUnusedParts(testcase.build(seed));
-  const runAndCheck = async (scenario: InternalScenario, reproduce: string): Promise<TestRun> => {
+  const runAndCheck = async (
+    scenario: InternalScenario,
+    reproduce: string,
+    simulationOptions: SimulationOptions = {},
+  ): Promise<TestRun> => {
     const startTick = options.faults === 'swarm' ? drawStartTick(scenario) : 0;
-    const run = await runWithTest(scenario, testFunction, startTick, {
-      recordGoal: (goal) => void reachedGoals.add(goal),
-      recordAlwaysPassed: () => idleCheckers.delete('always'),
-    });
+    const run = await runWithTest(
+      scenario,
+      testFunction,
+      startTick,
+      {
+        recordGoal: (goal) => void reachedGoals.add(goal),
+        recordAlwaysPassed: () => idleCheckers.delete('always'),
+      },
+      simulationOptions,
+    );
     runs += 1;
     for (const event of run.events)
       if (event.kind === 'noted' && event.note.kind === 'goal-declared') goals.add(event.note.goal);

@@ -10,6 +10,7 @@ import { SIGNAL_NAMES } from '../sim/scenario/faults/hosts/host-controls.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../sim/scenario/services.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
+import type { SimulationOptions } from '../sim/world/simulation-options.ts';
 import { type AssertionRecorder, withAssertions } from './assertions.ts';
 import { InteractiveRun, SetUpError } from './interactive-run.ts';
 import { requireInteger } from './options.ts';
@@ -115,12 +116,13 @@ export async function runWithTest(
   testFunction: (world: SimulatedWorld) => unknown,
   startTick: number,
   recorder: Pick<AssertionRecorder, 'recordGoal' | 'recordAlwaysPassed'>,
+  options: SimulationOptions,
 ): Promise<TestRun> {
   const events: RareEvent[] = [];
   const keepsEvents = isJudged(scenario);
   /** Reply callbacks of in-flight requests, by request number. */
   const replyHandlers = new Map<number, (outcome: OperationResult) => void>();
-  const run = new InteractiveRun(scenario, (event: RareEvent) => {
+  const run = new InteractiveRun(scenario, options, (event: RareEvent) => {
     if (keepsEvents) events.push(event);
     if (event.kind === 'noted' && event.note.kind === 'goal-reached') recorder.recordGoal(event.note.goal);
     if (event.kind === 'replied') replyHandlers.get(event.request)?.(event.outcome);

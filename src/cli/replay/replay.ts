@@ -117,11 +117,10 @@ function simulateAndCollect(
   };
   // Stop at --until, unless the full digest is needed for comparison with a saved run.
   const needsFullRun = saved !== undefined || filter.until >= getLastTick(scenario);
-  const scenarioToRun = needsFullRun
-    ? scenario
-    : { ...scenario, stopTick: filter.until + 1, expectations: [] };
+  const scenarioToRun = needsFullRun ? scenario : { ...scenario, expectations: [] };
+  const options = needsFullRun ? {} : { stopTick: filter.until + 1 };
   try {
-    warnIfRunDiffers(run, `${simulate(scenarioToRun, { onEvent }).digest}`, warn);
+    warnIfRunDiffers(run, `${simulate(scenarioToRun, { onEvent }, options).digest}`, warn);
   } catch (error) {
     if (!(error instanceof CustomProtocolError)) throw error;
     warnIfRunDiffers(run, `${digestSoFar}`, warn);

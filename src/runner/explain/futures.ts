@@ -1,8 +1,8 @@
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { fingerprint, type JudgedRow } from '../run/judge.ts';
 import { judgeRun } from '../run/judge-run.ts';
-import { withSnapshotsAt } from '../run/snapshots.ts';
 
 /**
  * How many futures from `tick` on fail in the same way as the original run. A future is a rerun that is
@@ -98,20 +98,20 @@ function countFailures(
   futureCount: number,
   failureFingerprint: string,
 ): number {
-  const branching = withSnapshotsAt(scenario, [fromTick]);
+  const options = { snapshotTicks: new Set([fromTick]) };
   let failureCount = 0;
   for (let futureNumber = 1; futureNumber <= futureCount; futureNumber += 1) {
     // Each future number selects different random choices from that tick on.
     const future = { from: fromTick, number: futureNumber };
-    if (failsLike({ ...branching, future }, failureFingerprint)) failureCount += 1;
+    if (failsLike({ ...scenario, future }, failureFingerprint, options)) failureCount += 1;
   }
   return failureCount;
 }
 
 /** Whether the scenario fails with this fingerprint. A custom protocol error is a different failure. */
-function failsLike(scenario: Scenario, failureFingerprint: string): boolean {
+function failsLike(scenario: Scenario, failureFingerprint: string, options: SimulationOptions): boolean {
   try {
-    return judgeRun(scenario).rows.some((row) => fingerprint(row) === failureFingerprint);
+    return judgeRun(scenario, options).rows.some((row) => fingerprint(row) === failureFingerprint);
   } catch (error) {
     if (error instanceof CustomProtocolError) return false;
     throw error;

@@ -96,7 +96,7 @@ export function runTrial(base: Scenario, planned: Trial): TrialResult {
   const scenario = withTrial(base, trial);
   const events: RareEvent[] = [];
   try {
-    simulate({ ...scenario, survey }, { onRareEvent: (event) => void events.push(event) });
+    simulate(scenario, { onRareEvent: (event) => void events.push(event) }, { survey });
   } catch (error) {
     if (!(error instanceof CustomProtocolError)) throw error;
     return { ...summarize(scenario, trial, survey, events, []), failures: [describeError(error, scenario)] };

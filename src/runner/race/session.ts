@@ -71,10 +71,10 @@ export class Session {
       onEvent: (event) => void this.events.push(event),
       sockets: { record: (event) => this.#observe(event), findsOrigins: true },
     });
-    this.#simulation = openSimulation(
-      { ...scenario, snapshotTicks: this.#snapshotTicks, isDriven: true },
-      this.recorder,
-    );
+    this.#simulation = openSimulation(scenario, this.recorder, {
+      snapshotTicks: this.#snapshotTicks,
+      isDriven: true,
+    });
     this.world = this.#simulation.world as World<KernelNode>;
     this.#controls = new SimulatedHostControls(this.world, this.recorder);
   }

@@ -33,7 +33,7 @@ export interface HostState {
  */
 export function simulateHostState(scenario: Scenario, tick: Tick, node: number): HostState | undefined {
   // `stopTick` is exclusive. Stopping there leaves the hosts as they were at the end of `tick`.
-  const { world } = simulate({ ...scenario, stopTick: tick + 1, expectations: [] });
+  const { world } = simulate({ ...scenario, expectations: [] }, {}, { stopTick: tick + 1 });
   const host = world.hosts.find(({ nodeId, number }) => nodeId === node || number === node);
   if (host === undefined) return undefined;
   const { number, nodeId, state, clock, timers, node: hostedNode } = host;

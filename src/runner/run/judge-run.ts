@@ -2,6 +2,7 @@ import type { PointsTable } from '../../check/points-table.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { SocketObserver } from '../../sim/trace/socket-event.ts';
+import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import { RunGrader } from '../../store/course/run-grader.ts';
 import { Judge, type JudgedRun } from './judge.ts';
 import { simulate } from './simulate.ts';
@@ -21,9 +22,9 @@ export interface RunVerdicts {
  * Simulates a scenario and returns its checker verdicts. The checkers read only the "rare" events (faults,
  * requests, replies and notes), so the far more numerous packets and timers are never allocated.
  */
-export function judgeRun(scenario: Scenario): JudgedRun {
+export function judgeRun(scenario: Scenario, options: SimulationOptions = {}): JudgedRun {
   const judge = new Judge(scenario);
-  simulate(scenario, { onRareEvent: (event) => judge.add(event) });
+  simulate(scenario, { onRareEvent: (event) => judge.add(event) }, options);
   return judge.end();
 }
 

@@ -4,6 +4,7 @@ import type { Digest } from '../../sim/trace/digest.ts';
 import type { RareEvent, TraceEvent } from '../../sim/trace/event.ts';
 import { LineBuffer } from '../../sim/trace/line-buffer.ts';
 import type { SocketObserver } from '../../sim/trace/socket-event.ts';
+import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import type { World } from '../../sim/world/world.ts';
 import { DbgLog } from '../../store/course/logs/dbg-log.ts';
 import { MessageCount } from '../../store/course/logs/message-count.ts';
@@ -48,6 +49,7 @@ export interface SimulatedRun {
 export function simulate(
   scenario: Scenario,
   listeners: RunListeners = {},
+  options: SimulationOptions = {},
 ): SimulatedRun & { readonly world: World<ServingNode> } {
   const { statsLog, messageCountLog, onEvent } = listeners;
   const dbgLog = listeners.dbgLog === undefined ? undefined : new DbgLog(listeners.dbgLog);
@@ -67,7 +69,7 @@ export function simulate(
   });
   let world: World<ServingNode>;
   try {
-    world = playSimulation(scenario, recorder);
+    world = playSimulation(scenario, recorder, options);
   } finally {
     dbgLog?.end();
     stats?.flush();

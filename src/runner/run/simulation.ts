@@ -7,6 +7,7 @@ import { isAtomicWorkload } from '../../sim/scenario/workload.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Hosting } from '../../sim/world/hosting.ts';
 import { Simulation } from '../../sim/world/simulation.ts';
+import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import type { World } from '../../sim/world/world.ts';
 import { AtomicRequests } from '../../store/simulated/atomic-requests.ts';
 import { StoreHosting } from '../../store/simulated/store-hosting.ts';
@@ -28,8 +29,17 @@ import { createRecorder } from './trace.ts';
  * Sets up a simulation that the caller advances tick by tick. Afterward, call `endSimulation` if the run went
  * well, and then `closeSimulation` in any case. `playSimulation` does all of this for a whole run.
  */
-export function openSimulation(scenario: Scenario, recorder: Recorder): Simulation<ServingNode> {
-  return new Simulation<ServingNode>(scenario, recorder, (world) => createHosting(scenario, world, recorder));
+export function openSimulation(
+  scenario: Scenario,
+  recorder: Recorder,
+  options: SimulationOptions = {},
+): Simulation<ServingNode> {
+  return new Simulation<ServingNode>(
+    scenario,
+    recorder,
+    (world) => createHosting(scenario, world, recorder, options),
+    options,
+  );
 }
 
 /** Chooses what the hosts run: the built-in store, a custom protocol, services, or external Maelstrom programs. */
@@ -37,6 +47,7 @@ function createHosting(
   scenario: Scenario,
   world: World<ServingNode>,
   recorder: Recorder,
+  options: SimulationOptions,
 ): Hosting<ServingNode> {
   const { protocol } = scenario;
   const { queue, startWorkload } = createClients(scenario, world, recorder);
@@ -60,15 +71,20 @@ function createHosting(
         queue,
         waitsForReady ? startWorkload : () => {},
         recorder,
+        options,
       )
     : new ProtocolHosting(program as ProtocolProgram, onError, world as World<ProtocolNode>, queue);
 }
 
 /** Runs a scenario to its end and returns the final world. All events are passed to `recorder`. */
-export function playSimulation(scenario: Scenario, recorder: Recorder): World<ServingNode> {
+export function playSimulation(
+  scenario: Scenario,
+  recorder: Recorder,
+  options: SimulationOptions = {},
+): World<ServingNode> {
   const protocolCode = scenario.protocol?.program;
   if (scenario.protocol?.speaks === 'maelstrom' || protocolCode === undefined) {
-    const simulation = openSimulation(scenario, recorder);
+    const simulation = openSimulation(scenario, recorder, options);
     try {
       return simulation.run();
     } finally {
@@ -78,7 +94,7 @@ export function playSimulation(scenario: Scenario, recorder: Recorder): World<Se
   // A custom protocol runs under a watchdog, which opens a second simulation to locate an endless loop.
   const simulations: Simulation<ServingNode>[] = [];
   const openRun = (runRecorder = createRecorder()) => {
-    const simulation = openSimulation(scenario, runRecorder);
+    const simulation = openSimulation(scenario, runRecorder, options);
     simulations.push(simulation);
     return simulation;
   };

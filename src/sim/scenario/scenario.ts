@@ -3,7 +3,6 @@ import type { Profile } from '../../base/model/profile.ts';
 import type { Ticks } from '../../base/model/time.ts';
 import type { Act } from './act.ts';
 import type { Expectation } from './expectation.ts';
-import type { Survey } from './faults/aimed/aimed-fault.ts';
 import type { LatencyShape } from './faults/links/latency-shape.ts';
 import type { ServiceName } from './maelstrom/services.ts';
 import type { CustomProtocol } from './protocol-program.ts';
@@ -43,14 +42,6 @@ export interface Scenario {
   readonly hasDefaultHeal?: true;
   /** The first tick that is not simulated. */
   readonly endTick: number;
-  /** Cuts the run short at this tick, counted from its very start. Not part of a scenario file. */
-  readonly stopTick?: number;
-  /** When commands are saved for later runs, counted like `stopTick`. Not part of a scenario file. */
-  readonly snapshotTicks?: ReadonlySet<number>;
-  /** Gets the places for aimed faults that the run passes. Not part of a scenario file. */
-  readonly survey?: Survey;
-  /** Whether a tool drives the run, and itself decides on delays and hangs. Not part of a scenario file. */
-  readonly isDriven?: true;
   readonly expectations: readonly Expectation[];
   /** Notes for the user, such as settings of a classic testcase that were ignored. */
   readonly remarks: readonly string[];

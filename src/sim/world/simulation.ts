@@ -6,6 +6,7 @@ import { ActRunner } from './act-runner.ts';
 import type { HostedNode } from './hosted-node.ts';
 import type { Hosting } from './hosting.ts';
 import { firstNodeId } from './node-ids.ts';
+import type { SimulationOptions } from './simulation-options.ts';
 import { World } from './world.ts';
 
 /**
@@ -18,6 +19,7 @@ import { World } from './world.ts';
 export class Simulation<Node extends HostedNode> {
   readonly world: World<Node>;
   readonly #scenario: Scenario;
+  readonly #options: SimulationOptions;
   readonly #recorder: Recorder;
   readonly #actRunner: ActRunner<Node>;
   readonly #hostsByStartTick: readonly HostPlan[];
@@ -25,8 +27,14 @@ export class Simulation<Node extends HostedNode> {
   #nextActIndex = 0;
 
   /** @param createHosting creates the software that the hosts run; called once, before the first event */
-  constructor(scenario: Scenario, recorder: Recorder, createHosting: (world: World<Node>) => Hosting<Node>) {
+  constructor(
+    scenario: Scenario,
+    recorder: Recorder,
+    createHosting: (world: World<Node>) => Hosting<Node>,
+    options: SimulationOptions = {},
+  ) {
     this.#scenario = scenario;
+    this.#options = options;
     this.#recorder = recorder;
     this.world = new World(scenario, recorder, createHosting);
     this.#actRunner = new ActRunner(this.world, recorder);
@@ -43,7 +51,7 @@ export class Simulation<Node extends HostedNode> {
   }
 
   get isOver(): boolean {
-    const { stopTick = Infinity } = this.#scenario;
+    const { stopTick = Infinity } = this.#options;
     const { now, hosting } = this.world;
     if (now >= stopTick || hosting.startup?.hasFailed === true || hosting.supervisor?.hasFoundHang)
       return true;
@@ -61,7 +69,7 @@ export class Simulation<Node extends HostedNode> {
   /** Simulates the rest of the current tick, and moves to the next. */
   playTick(): void {
     const { world } = this;
-    if (this.#scenario.snapshotTicks?.has(world.now) === true) world.hosting.saveSnapshot?.();
+    if (this.#options.snapshotTicks?.has(world.now) === true) world.hosting.saveSnapshot?.();
     world.processDueEvents();
     this.#startHosts();
     this.#playActs();
@@ -111,11 +119,11 @@ export class Simulation<Node extends HostedNode> {
 
   /** A fault that came too late to be tested must not pass for one that was survived. */
   #recordUnplayedActs(): void {
-    const { acts, stopTick } = this.#scenario;
+    const { acts } = this.#scenario;
     const [act] = acts
       .slice(this.#nextActIndex)
       .filter((unplayed) => !isFaultEnding(unplayed) && unplayed.kind !== 'heal' && unplayed.kind !== 'aim');
-    if (act === undefined || stopTick !== undefined) return;
+    if (act === undefined || this.#options.stopTick !== undefined) return;
     const { now: tick } = this.world;
     const reason = `the clients had ended at ${tick - (this.origin ?? tick)}; give an earlier tick, or an end`;
     this.#recorder.recordRare({ kind: 'act-skipped', tick, act: `the faults from ${act.at} on`, reason });

@@ -14,6 +14,7 @@ import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Recovery } from '../../sim/world/disk/disk-content.ts';
 import { type Host, isRunning } from '../../sim/world/host.ts';
 import type { Hosting, ProcessControls } from '../../sim/world/hosting.ts';
+import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import type { World } from '../../sim/world/world.ts';
 import type { Progress, WatchedHosting } from '../protocol/time-limit.ts';
 import { KernelNode } from './kernel-node.ts';
@@ -38,6 +39,7 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
     setWallClock: (host, fault) => this.#getWallClock(host).applyFault(fault, this.#world.now),
   };
   readonly #scenario: Scenario;
+  readonly #options: SimulationOptions;
   readonly #code: ServicesCode;
   readonly #world: World<KernelNode>;
   readonly #names: HostNames;
@@ -52,8 +54,10 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
     requests: RequestQueue,
     onReady: () => void,
     recorder: Recorder,
+    options: SimulationOptions,
   ) {
     this.#scenario = scenario;
+    this.#options = options;
     this.#code = code;
     this.#world = world;
     this.requests = requests;
@@ -68,7 +72,12 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
     );
     this.#names = new HostNames(hosts, askedNames);
     const { gates } = this;
-    const monitor = new RunMonitor(scenario, new MonitoredHosts(world, recorder, this.#names), gates);
+    const monitor = new RunMonitor(
+      scenario,
+      new MonitoredHosts(world, recorder, this.#names),
+      gates,
+      options,
+    );
     this.supervisor = monitor;
     this.#shared = {
       hostsByPort: new Map(),
@@ -93,7 +102,7 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
 
   /** @throws CustomProtocolError if the run is over before all was ready */
   checkSetUp(): void {
-    if (this.#scenario.stopTick === undefined) this.startup?.requireReady();
+    if (this.#options.stopTick === undefined) this.startup?.requireReady();
   }
 
   saveSnapshot(): void {
@@ -112,8 +121,7 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
   }
 
   #startStalls(): void {
-    const { network, isDriven } = this.#scenario;
-    if (network.stalls && !isDriven)
+    if (this.#scenario.network.stalls && !this.#options.isDriven)
       this.#shared.stalls = new Stalls(new Dice(this.#world.random.openStream('stalls')));
   }
 

@@ -2,6 +2,7 @@
 import { NETWORK_FAULTS } from '../../../sim/scenario/expand/acts.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { isRunning } from '../../../sim/world/host.ts';
+import type { SimulationOptions } from '../../../sim/world/simulation-options.ts';
 import { type Hangs, PATIENCE_MS, type Suspect } from './hangs.ts';
 import type { MonitoredHosts } from './hosts.ts';
 
@@ -13,6 +14,7 @@ const MAX_REPORTED = 5;
 
 export class HangJudge {
   readonly #scenario: Scenario;
+  readonly #options: SimulationOptions;
   readonly #hosts: MonitoredHosts;
   readonly #hangs: Hangs;
   /** Returns when the last fault has ended or will end, as far as the plan tells. */
@@ -24,8 +26,15 @@ export class HangJudge {
   #leftOver: Suspect[] | undefined;
   #hung: readonly Suspect[] = [];
 
-  constructor(scenario: Scenario, hosts: MonitoredHosts, hangs: Hangs, getQuietTick: () => number) {
+  constructor(
+    scenario: Scenario,
+    hosts: MonitoredHosts,
+    hangs: Hangs,
+    getQuietTick: () => number,
+    options: SimulationOptions,
+  ) {
     this.#scenario = scenario;
+    this.#options = options;
     this.#hosts = hosts;
     this.#hangs = hangs;
     this.#getQuietTick = getQuietTick;
@@ -87,7 +96,7 @@ export class HangJudge {
   /** @param hasSeenWork whether there was any connection or promise */
   end(hasSeenWork: boolean): void {
     const { now } = this.#hosts;
-    if (this.hasFoundHang || this.#scenario.stopTick !== undefined) return;
+    if (this.hasFoundHang || this.#options.stopTick !== undefined) return;
     if (!this.#isHealed) {
       const open = this.#leftOver?.find((suspect) => suspect.isPending());
       if (open === undefined) return;
@@ -100,7 +109,7 @@ export class HangJudge {
       );
     }
     // A search says itself whether it had anything to try.
-    if (this.#isExpected && !hasSeenWork && this.#scenario.survey === undefined)
+    if (this.#isExpected && !hasSeenWork && this.#options.survey === undefined)
       this.#hosts.record(1, { kind: 'untested', text: 'there was no request or promise that could hang' });
     if (this.#isStrict) return this.#report(this.#listEndlessClients());
     for (const request of this.#hangs.listRequests(true).slice(0, MAX_REPORTED))

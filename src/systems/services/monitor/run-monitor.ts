@@ -4,6 +4,7 @@ import { type FaultPoint, MAX_SURVEY_POINTS } from '../../../sim/scenario/faults
 import { hasSharedSetUp, type Scenario } from '../../../sim/scenario/scenario.ts';
 import type { Side } from '../../../sim/traffic/exchange.ts';
 import type { Supervisor } from '../../../sim/world/hosting.ts';
+import type { SimulationOptions } from '../../../sim/world/simulation-options.ts';
 import { AimedFaults, type Hit } from './aimed-faults.ts';
 import { HangJudge } from './hang-judge.ts';
 import { Hangs } from './hangs.ts';
@@ -16,6 +17,7 @@ const MAX_DELAYS = 1000;
 /** Turns what the kernels of a run report into points for aimed faults, and into waits that may be hangs. */
 export class RunMonitor implements Monitor, Supervisor {
   readonly #scenario: Scenario;
+  readonly #options: SimulationOptions;
   readonly #hosts: MonitoredHosts;
   readonly #faults: AimedFaults;
   readonly #hangs: Hangs;
@@ -23,14 +25,15 @@ export class RunMonitor implements Monitor, Supervisor {
   readonly #judge: HangJudge | undefined;
   #hasSeenWork = false;
 
-  constructor(scenario: Scenario, hosts: MonitoredHosts, gates: ReadGates) {
+  constructor(scenario: Scenario, hosts: MonitoredHosts, gates: ReadGates, options: SimulationOptions) {
     this.#scenario = scenario;
+    this.#options = options;
     this.#hosts = hosts;
-    this.#faults = new AimedFaults(scenario.acts, hosts, gates, scenario.survey);
+    this.#faults = new AimedFaults(scenario.acts, hosts, gates, options.survey);
     this.#hangs = new Hangs(hosts, scenario.blocking ?? []);
-    this.#judge = scenario.isDriven
+    this.#judge = options.isDriven
       ? undefined
-      : new HangJudge(scenario, hosts, this.#hangs, () => this.#quietTick);
+      : new HangJudge(scenario, hosts, this.#hangs, () => this.#quietTick, options);
   }
 
   // What the kernels report.
@@ -80,7 +83,7 @@ export class RunMonitor implements Monitor, Supervisor {
   }
 
   onTimer(host: number, ms: number): void {
-    const delaysByHost = this.#scenario.survey?.delaysByHost;
+    const delaysByHost = this.#options.survey?.delaysByHost;
     if (delaysByHost === undefined) return;
     const delays = delaysByHost.get(host) ?? new Set();
     if (delays.size < MAX_DELAYS) delaysByHost.set(host, delays.add(ms));
@@ -126,7 +129,7 @@ export class RunMonitor implements Monitor, Supervisor {
 
   end(): void {
     if (this.#origin === Infinity) return;
-    if (this.#scenario.stopTick === undefined) this.#faults.end();
+    if (this.#options.stopTick === undefined) this.#faults.end();
     this.#judge?.end(this.#hasSeenWork);
   }
 
@@ -142,7 +145,7 @@ export class RunMonitor implements Monitor, Supervisor {
 
   get #needsPoints(): boolean {
     return (
-      this.#scenario.survey !== undefined ||
+      this.#options.survey !== undefined ||
       this.#faults.isWaiting ||
       this.#faults.lastEndTick > this.#hosts.now
     );
@@ -153,7 +156,7 @@ export class RunMonitor implements Monitor, Supervisor {
   }
 
   #count(point: FaultPoint): readonly Hit[] {
-    const points = this.#scenario.survey?.points;
+    const points = this.#options.survey?.points;
     if (points !== undefined && point.tick >= 0 && points.length < MAX_SURVEY_POINTS) points.push(point);
     const hits = this.#faults.count(point);
     // A fault may keep a program from ever connecting.

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { dropSnapshots, withSnapshotsAt } from '../../../../src/runner/run/snapshots.ts';
+import { dropSnapshots } from '../../../../src/runner/run/snapshots.ts';
 import { createFiles } from '../files/run-command.ts';
 import { tracedSerially } from '../tracer/traced.ts';
 import { loadVariants, runFromSnapshot, runFromStart } from './runs.ts';
@@ -12,7 +12,7 @@ const READY_TICK = 50;
 tracedSerially('a run starts from the latest snapshot that it agrees with', 'cc --version', async (t) => {
   const build = loadStates(t);
   const ticks = [100, 175, 205, 300].map((tick) => READY_TICK + tick);
-  const saving = await runFromSnapshot(withSnapshotsAt(build(1), ticks));
+  const saving = await runFromSnapshot(build(1), ticks);
   t.deepEqual(saving.run, await runFromStart(build(1)));
   for (const [at, resumesAt] of [
     [320, 300],
@@ -36,7 +36,7 @@ tracedSerially('a run starts from the latest snapshot that it agrees with', 'cc 
 tracedSerially('a host can be saved again after a power failure', 'cc --version', async (t) => {
   const build = loadStates(t);
   const first = { at: 200, until: 210, crash: 'app1' };
-  await runFromSnapshot(withSnapshotsAt(build(1, { faults: [first] }), [READY_TICK + 205, READY_TICK + 300]));
+  await runFromSnapshot(build(1, { faults: [first] }), [READY_TICK + 205, READY_TICK + 300]);
   for (const second of [
     { at: 350, kill: 'app1', until: 360 },
     { at: 450, crash: 'app1', until: 460 },
@@ -56,7 +56,7 @@ tracedSerially(
     const build = loadStates(t);
     process.env['ORRERY_SNAPSHOT_MB'] = '1';
     t.teardown(() => void Reflect.deleteProperty(process.env, 'ORRERY_SNAPSHOT_MB'));
-    const saving = await runFromSnapshot(withSnapshotsAt(build(1), [READY_TICK + 175, READY_TICK + 205]));
+    const saving = await runFromSnapshot(build(1), [READY_TICK + 175, READY_TICK + 205]);
     t.deepEqual(saving.run, await runFromStart(build(1)));
     const otherSeed = await runFromSnapshot(build(2));
     t.true(otherSeed.firstStepMs < 0);

@@ -6,6 +6,7 @@ import { simulate } from '../../../../src/runner/run/simulate.ts';
 import type { Scenario } from '../../../../src/sim/scenario/scenario.ts';
 import type { RareEvent } from '../../../../src/sim/trace/event.ts';
 import { isProcessNote, toSaidNote } from '../../../../src/sim/trace/process-note.ts';
+import type { SimulationOptions } from '../../../../src/sim/world/simulation-options.ts';
 import { withoutSnapshots } from '../../../../src/systems/native/snapshot/host-snapshots.ts';
 import { observeSteps } from '../../../../src/systems/native/step-observer.ts';
 
@@ -38,15 +39,18 @@ export function loadVariants(folder: string, fields: object): (seed: number, mor
   });
 }
 
-export function runFromSnapshot(scenario: Scenario): Promise<ObservedRun> {
-  return runInMacrotask(() => observe(scenario));
+export function runFromSnapshot(
+  scenario: Scenario,
+  snapshotTicks: readonly number[] = [],
+): Promise<ObservedRun> {
+  return runInMacrotask(() => observe(scenario, { snapshotTicks: new Set(snapshotTicks) }));
 }
 
 export async function runFromStart(scenario: Scenario): Promise<Run> {
   return (await runInMacrotask(() => withoutSnapshots(() => observe(scenario)))).run;
 }
 
-function observe(scenario: Scenario): ObservedRun {
+function observe(scenario: Scenario, options: SimulationOptions = {}): ObservedRun {
   const printed: string[] = [];
   const onRareEvent = (event: RareEvent): void => {
     if (event.kind !== 'noted') return;
@@ -64,7 +68,7 @@ function observe(scenario: Scenario): ObservedRun {
       ({ nowNs }) => {
         firstStepNs = Math.min(firstStepNs, nowNs);
       },
-      () => simulate(scenario, { onRareEvent }),
+      () => simulate(scenario, { onRareEvent }, options),
     );
     const firstStepMs = Math.floor(firstStepNs / 1e6) - (world.hosting.startup?.readyTick ?? Infinity);
     return { run: { printed, digest: `${digest}` }, firstStepMs, notes };

@@ -1,0 +1,16 @@
+import type { Survey } from '../scenario/faults/aimed/aimed-fault.ts';
+
+/** How a tool runs a scenario. None of this is part of the scenario, or saved with it. */
+export interface SimulationOptions {
+  /** Cuts the run short at this tick, counted from its very start, as the ticks of a trace are. */
+  readonly stopTick?: number;
+  /**
+   * Saves the commands for later runs when these ticks begin, counted like `stopTick`. A point that is saved already
+   * costs nothing. Only a scenario with a set-up that all seeds share is saved, and only after that set-up.
+   */
+  readonly snapshotTicks?: ReadonlySet<number>;
+  /** Gets the places for aimed faults that the run passes. */
+  readonly survey?: Survey;
+  /** Whether the tool drives the run, and itself decides on delays and hangs. */
+  readonly isDriven?: true;
+}
