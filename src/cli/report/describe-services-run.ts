@@ -6,8 +6,8 @@ import { listFaultActs } from '../../runner/recording/change-scenario.ts';
 import { listSecrets, maskSecrets } from '../../runner/recording/services/mask-secrets.ts';
 import type { ServicesRun } from '../../runner/recording/services/services-run.ts';
 import { labelVerdict } from '../../runner/report/terminal/verdict-label.ts';
+import { findErrorSource } from '../../runner/run/error-line.ts';
 import { withoutIdleRows } from '../../runner/run/idle-rows.ts';
-import { createRenamer } from '../../runner/run/program-names.ts';
 import { getScenarioVerdict } from '../../runner/run/verdict.ts';
 import { describeTraffic } from '../../runner/traffic/describe-traffic.ts';
 import type { RunTraffic } from '../../runner/traffic/run-traffic.ts';
@@ -16,10 +16,6 @@ import type { Act } from '../../sim/scenario/act.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { withEnvFiles } from '../../systems/services/load/env-files.ts';
 import { readSourceExcerpts } from './source-excerpts.ts';
-
-/** A message such as `shop1, tick 11: no stock (shop.js:6:1)`. The page shows host and time by itself. */
-const ERROR_PREFIX = /^\S+ at \d+ ms: /;
-const ERROR_PLACE = /\(([^()\n]+:\d+):\d+\)$/m;
 
 /** Which failure the page opens at. By default, it is the one most worth explaining. */
 export interface ShownFailure {
@@ -32,8 +28,9 @@ export interface ShownFailure {
 export function recordServices(scenario: Scenario): ShownFailure & { readonly recording: Recording } {
   const { outcome, ...run } = observeRun(scenario);
   if (!(outcome instanceof Error)) return { recording: { ...run, ...outcome } };
-  const traffic = describeTraffic(run, outcome.message.replace(ERROR_PREFIX, ''));
-  const source = ERROR_PLACE.exec(outcome.message)?.[1];
+  // The page shows host and time by itself.
+  const traffic = describeTraffic(run, outcome.problem);
+  const source = findErrorSource(outcome.facts);
   return {
     recording: { ...run, judged: { rows: [], met: 'no' }, points: undefined, digest: '' },
     traffic: source && traffic.failure ? { ...traffic, failure: { ...traffic.failure, source } } : traffic,
@@ -51,7 +48,6 @@ export function describeServicesRun(recording: Recording, file: string, shown: S
   const isOfWorkload = row?.witness?.events.some(({ kind }) => kind === 'requested' || kind === 'called');
   const story = row?.witness && isOfWorkload ? explainFailure(recording, row, row.witness) : undefined;
   const folder = dirname(file);
-  const rename = createRenamer(scenario);
   const { style } = labelVerdict({ verdict: getScenarioVerdict(judged, undefined), rows: judged.rows });
   const run: ServicesRun = {
     title: scenario.title,
@@ -61,12 +57,12 @@ export function describeServicesRun(recording: Recording, file: string, shown: S
     // The caller may have found a failure that no checker knows.
     verdict: traffic.failure !== undefined && style !== 'intended' ? 'broken' : style,
     checks: withoutIdleRows(judged.rows).map(({ checker, wanted, verdict, met, seen, witness }) => {
-      return { checker, wanted, verdict, met, seen, why: rename(witness?.why ?? '') };
+      return { checker, wanted, verdict, met, seen, why: witness?.why ?? '' };
     }),
     remarks: [...scenario.remarks, ...noteLostOrigins(traffic)],
     endMs: events.at(-1)?.tick ?? 0,
     traffic,
-    evidence: story?.lines.map(({ tick, text }) => ({ tick, text: rename(text) })) ?? [],
+    evidence: story?.lines.map(({ tick, text }) => ({ tick, text })) ?? [],
     excerpts: readSourceExcerpts(traffic, scenario.hosts, folder),
     ...createRemoval(listFaultActs(scenario)),
   };
