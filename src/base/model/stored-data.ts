@@ -3,14 +3,68 @@
 /** Values as text. A nested value has a path as its column; the items of a list share one that ends in `[]`. */
 export type Row = readonly (readonly [column: string, value: string | null])[];
 
-export interface Table {
+export interface TableSchema {
   /** A table, a collection, or the shape of keys, such as `session:*`. */
   readonly name: string;
-  readonly rows: readonly Row[];
+  /** What its rows are, if not stored ones. */
+  readonly noun?: 'calls';
   /** The columns that the database numbers by itself. */
   readonly serials?: readonly string[];
-  /** Set for keys that expire, and for plain values of Redis, which may be a cache. */
-  readonly lifetime?: 'expiring' | 'maybe-cached';
+  /** The columns of the primary key. */
+  readonly key?: readonly string[];
+  /** Foreign keys of one column, each with its target as `table.column`. */
+  readonly references?: readonly (readonly [column: string, target: string])[];
+  /** Set for keys that expire within `SOON_MS` or later, and for plain values of Redis, which may be a cache. */
+  readonly lifetime?: 'expires-soon' | 'expires-late' | 'maybe-cached';
+}
+
+export const SOON_MS = 120_000;
+
+export interface Table extends TableSchema {
+  readonly rows: readonly Row[];
+}
+
+/** How a table differs from an earlier state. An updated row is both removed and added. */
+export interface TableChange extends TableSchema {
+  /** How many rows it had then. */
+  readonly earlierCount: number;
+  readonly added: readonly Row[];
+  readonly removed: readonly Row[];
+}
+
+/** The tables that a statement uses, by their names as a `Table`. */
+export interface Footprint {
+  readonly reads: readonly string[];
+  readonly writes: readonly string[];
+  /** Whether it may also read and write anything else. */
+  readonly isUnknown: boolean;
+}
+
+/** Removes one item of `items` for each equal one of `others`. */
+export function subtract<Item>(items: readonly Item[], others: readonly Item[]): readonly Item[] {
+  if (items.length === 0 || others.length === 0) return items;
+  const counts = new Map<string, number>();
+  for (const text of others.map((item) => JSON.stringify(item)))
+    counts.set(text, (counts.get(text) ?? 0) + 1);
+  return items.filter((item) => {
+    const text = JSON.stringify(item);
+    const count = counts.get(text) ?? 0;
+    counts.set(text, count - 1);
+    return count <= 0;
+  });
+}
+
+export function diffTables(earlier: readonly Table[], later: readonly Table[]): readonly TableChange[] {
+  const index = (tables: readonly Table[]): ReadonlyMap<string, Table> =>
+    new Map(tables.map((table) => [`${table.lifetime} ${table.name}`, table]));
+  const [before, after] = [index(earlier), index(later)];
+  return [...new Map([...before, ...after])].flatMap(([id, { rows: _, ...schema }]) => {
+    const [old, now] = [before.get(id)?.rows ?? [], after.get(id)?.rows ?? []];
+    const [added, removed] = [subtract(now, old), subtract(old, now)];
+    return added.length + removed.length === 0
+      ? []
+      : [{ ...schema, earlierCount: old.length, added, removed }];
+  });
 }
 
 /** Appends a value to a row. Lists and objects are taken apart, also those that are text in JSON. */
@@ -20,7 +74,7 @@ export function addValue(row: Row[number][], column: string, value: unknown): vo
   else if (Array.isArray(parsed)) for (const item of parsed) addValue(row, `${column}[]`, item);
   else
     for (const [name, member] of Object.entries(parsed))
-      addValue(row, column === '' ? toKeyShape(name) : `${column}.${toKeyShape(name)}`, member);
+      addValue(row, column === '' ? name : `${column}.${name}`, member);
 }
 
 export function toRow(fields: object): Row {

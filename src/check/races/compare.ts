@@ -1,75 +1,122 @@
-/** Compares the outcome of a trial with the outcomes that are known to be right. All data is normalized. */
-import type { Table } from '../../base/model/stored-data.ts';
+/** Compares the changes of a run with those of runs that are known to be right. */
+import { subtract, type TableChange } from '../../base/model/stored-data.ts';
+import { addToList, getOrAddNumber } from '../collections.ts';
+import { listColumn } from './noise.ts';
+import { type DataRules, NEW, type NormalRow, normalize } from './normalize.ts';
 
-export interface Outcome {
-  /** The status of each request; undefined if it got no response, or was not sent. */
-  readonly statuses: readonly (number | undefined)[];
-  /** Whether each response reports errors in its body. */
-  readonly hasErrors?: readonly boolean[];
-  readonly tables: readonly Table[];
-}
+type Changes = readonly TableChange[];
+type Rows = readonly NormalRow[];
 
-/** `expiring` means that only keys differ which will expire. */
-export type DataMatch = 'equal' | 'expiring' | 'different';
+/** Unless the lasting rows are `different`, this says how long the wrong keys stay, if there are any. */
+export type DataMatch = 'equal' | 'expires-soon' | 'expires-late' | 'different';
 
-/** `status` and `expiring` are mild: the lasting data is right. */
-export type RaceGrade = 'right' | 'status' | 'expiring' | 'data';
+/** Enough to tell rows apart by what the rows that they refer to refer to. */
+const LINK_DEPTH = 3;
 
-/** The serial outcomes. Each costs a run, so it is only asked for when needed. */
-export interface SerialOutcomes {
-  readonly bothOrders: readonly (() => Outcome)[];
-  /** With only the first request, and with only the second. */
-  readonly alone: readonly [() => Outcome, () => Outcome];
-}
-
-export function isRefused(status: number | undefined): boolean {
-  return status === undefined || status >= 400;
-}
-
-/** Returns the names of the tables whose lasting rows differ. */
-export function listChangedTables(a: readonly Table[], b: readonly Table[]): readonly string[] {
-  const [first, second] = [a, b].map(
-    (tables) =>
-      new Map(tables.flatMap((table) => (table.lifetime ? [] : [[table.name, JSON.stringify(table.rows)]]))),
+/**
+ * Lasting rows must be those of one right run. A cached key may be missing, but must not have a value that none of
+ * those runs has.
+ * @param alsoCached more runs whose cached values are right
+ */
+export function matchData(
+  changes: Changes,
+  right: readonly Changes[],
+  rules: DataRules,
+  toleranceMs: number,
+  alsoCached: readonly Changes[] = [],
+): DataMatch {
+  const matching = right.filter((other) => listWrongTables(changes, other, rules, toleranceMs).length === 0);
+  if (matching.length === 0) return 'different';
+  const runs = [changes, ...matching, ...alsoCached];
+  if (runs.flat().every(({ lifetime }) => lifetime === undefined)) return 'equal';
+  const [own = [], ...others] = normalize(runs, rules, toleranceMs);
+  const rightRows = new Set(others.flat().map(({ text }) => text));
+  const lifetimes = new Set(
+    own.flatMap(({ schema, text }) => (rightRows.has(text) ? [] : [schema.lifetime])),
   );
-  const names = new Set([...(first?.keys() ?? []), ...(second?.keys() ?? [])]);
-  return [...names].filter((name) => first?.get(name) !== second?.get(name));
+  if (lifetimes.has('maybe-cached')) return 'different';
+  return (['expires-late', 'expires-soon'] as const).find((lifetime) => lifetimes.has(lifetime)) ?? 'equal';
+}
+
+/** Returns the tables whose lasting rows differ, however generated identifiers are renamed. */
+export function listWrongTables(
+  a: Changes,
+  b: Changes,
+  rules: DataRules,
+  toleranceMs: number,
+): readonly string[] {
+  const [first = [], second = []] = normalize([a, b], rules, toleranceMs).map((rows) =>
+    rows.filter(({ schema }) => schema.lifetime === undefined),
+  );
+  const wrong = listUnmatched(first, second, (rows) => rows.map(({ text }) => [text]));
+  if (wrong.length === 0) return listMislinked(first, second);
+  const counted = listCountedKeys(a, rules);
+  if (counted.size === 0) return wrong;
+  return listUnmatched(first, second, (rows) => rows.map((row) => detachNumbers(row, counted)));
+}
+
+/** @param describe returns the facts about each row that the other side must have too */
+function listUnmatched(
+  first: Rows,
+  second: Rows,
+  describe: (rows: Rows) => readonly (readonly unknown[])[],
+): readonly string[] {
+  const [a = [], b = []] = [first, second].map((rows) =>
+    describe(rows).flatMap((facts, index) => facts.map((fact) => [rows[index]?.table ?? '', fact] as const)),
+  );
+  return [...new Set([...subtract(a, b), ...subtract(b, a)].map(([table]) => table))];
 }
 
 /**
- * Compares data with that of some right outcomes. Lasting rows must be those of one of them. A cached key may be
- * missing, but must not have a value that none of those has.
+ * Colour refinement (Weisfeiler and Leman, 1968): an identifier is described by the rows and places in which it
+ * occurs, and a row by its identifiers. Data that is equal up to a renaming gets equal colours.
  */
-export function matchData(tables: readonly Table[], rightData: readonly (readonly Table[])[]): DataMatch {
-  const matching = rightData.filter((right) => listChangedTables(tables, right).length === 0);
-  if (matching.length === 0) return 'different';
-  const toKeys = ({ name, rows }: Table): readonly string[] => rows.map((row) => JSON.stringify([name, row]));
-  const rightKeys = new Set(
-    matching.flatMap((right) => right.filter(({ lifetime }) => lifetime).flatMap(toKeys)),
-  );
-  const wrong = tables.filter((table) => table.lifetime && toKeys(table).some((key) => !rightKeys.has(key)));
-  if (wrong.length === 0) return 'equal';
-  return wrong.every(({ lifetime }) => lifetime === 'expiring') ? 'expiring' : 'different';
+function listMislinked(first: Rows, second: Rows): readonly string[] {
+  const palette = new Map<string, number>();
+  const toColour = (parts: readonly unknown[]): number =>
+    getOrAddNumber(palette, JSON.stringify(parts.toSorted()));
+  return listUnmatched(first, second, (rows) => {
+    let colours = rows.map(({ text }) => toColour([text]));
+    for (let round = 0; round < LINK_DEPTH; round += 1) {
+      const uses = new Map<string, string[]>();
+      for (const [index, { identifiers }] of rows.entries())
+        for (const { id, place } of identifiers) addToList(uses, id, `${place} ${colours[index]}`);
+      const byId = new Map([...uses].map(([id, places]) => [id, toColour(places)]));
+      colours = rows.map(({ identifiers }, index) =>
+        toColour([colours[index], ...identifiers.map(({ id, place }) => `${place} ${byId.get(id)}`)]),
+      );
+    }
+    return colours.map((colour) => [colour]);
+  });
 }
 
-/** Grades two requests at once. A request that is refused and leaves nothing is right too. */
-export function gradeRace(outcome: Outcome, serial: SerialOutcomes, before: readonly Table[]): RaceGrade {
-  const { statuses, tables } = outcome;
-  const rightData: (readonly Table[])[] = [];
-  for (const getOutcome of serial.bothOrders) {
-    const right = getOutcome();
-    rightData.push(right.tables);
-    if (`${right.statuses}` === `${statuses}` && matchData(tables, [right.tables]) === 'equal')
-      return 'right';
-  }
-  const refused = statuses.map((status, index) => isRefused(status) || outcome.hasErrors?.[index] === true);
-  const withoutLosers = [
-    ...(refused[1] ? [serial.alone[0]().tables] : []),
-    ...(refused[0] ? [serial.alone[1]().tables] : []),
-    ...(refused[0] && refused[1] ? [before] : []),
-  ];
-  const hasServerError = statuses.some((status) => status === undefined || status >= 500);
-  if (!hasServerError && matchData(tables, withoutLosers) === 'equal') return 'right';
-  const match = matchData(tables, [...rightData, ...withoutLosers]);
-  return ({ equal: 'status', expiring: 'expiring', different: 'data' } as const)[match];
+/**
+ * Returns the numbers in new keys that no sequence has given out, such as those of jobs from a counter in Redis.
+ * Nothing shows where they are copied to, and two requests may draw them in either order.
+ */
+function listCountedKeys(changes: Changes, { noise }: DataRules): ReadonlySet<string> {
+  const advanced = new Set(noise.places.flatMap(({ follows }) => follows));
+  return new Set(
+    changes.flatMap(({ name, key: [column, ...more] = [], added, removed }) => {
+      if (column === undefined || more.length > 0 || advanced.has(`${name}.${column}`)) return [];
+      const numbers = subtract(listColumn(added, column), listColumn(removed, column)).flatMap(
+        (value) => /(?:^|:)(\d+)$/.exec(value)?.[1] ?? [],
+      );
+      return numbers.length > 1 ? numbers : [];
+    }),
+  );
+}
+
+/** Makes each of these numbers a fact of its own, so that rows may swap them, but no column may gain or lose one. */
+function detachNumbers({ cells }: NormalRow, numbers: ReadonlySet<string>): readonly string[] {
+  const facts: string[] = [];
+  const rest = cells.map(([column, value]) => {
+    const detach = (number: string): string => {
+      if (!numbers.has(number)) return number;
+      facts.push(`${column} ${number}`);
+      return NEW;
+    };
+    return JSON.stringify([column, value?.replace(/\d+/g, detach)]);
+  });
+  return [`${rest.sort()}`, ...facts];
 }

@@ -1,9 +1,14 @@
-import type { Row, Table } from '../../base/model/stored-data.ts';
-import { NEW } from './normalize.ts';
+/** Picks the few values that show a reader how an outcome differs from the right ones. */
+import type { TableChange } from '../../base/model/stored-data.ts';
+import { getOrAdd } from '../collections.ts';
+import { listWrongTables } from './compare.ts';
+import { type DataRules, NEW, type NormalRow, normalize } from './normalize.ts';
 
 /** A value in which an outcome differs from the right ones. */
 export interface Difference {
   readonly table: string;
+  /** Absent if the number of rows differs. */
+  readonly column?: string;
   /** Such as `wallets[1].balance` or `rows of orders`. */
   readonly label: string;
   readonly found: string;
@@ -11,83 +16,117 @@ export interface Difference {
   readonly right: readonly string[];
 }
 
-type Data = readonly Table[];
+type Changes = readonly TableChange[];
 
-interface Fact {
-  readonly table: string;
-  readonly values: string[];
+interface Fact extends Pick<Difference, 'table' | 'column'> {
+  readonly isCached: boolean;
+  /** By run. */
+  readonly values: readonly string[][];
 }
 
-const ID_COLUMNS = ['id', '_id', 'key'];
+/** Name a row in a table without a key. */
+const ID_COLUMNS = ['id', '_id'];
 
-/** Returns the values that no right outcome has or, if the data is a mixture of those, that some lack. */
-export function listDifferences(tables: Data, rightData: readonly Data[]): readonly Difference[] {
-  const unique = listValues(tables, rightData).filter(({ found, right }) => !right.includes(found));
-  return unique.length > 0 ? dropMiscounted(unique) : listMixture(tables, rightData);
+/**
+ * Returns the values that no right outcome has or, if the data is a mixture of those, that some lack.
+ * @param runs the outcome, and then the right ones
+ * @param focus with `mixture`, it is known to be one
+ */
+export function listDifferences(
+  runs: readonly Changes[],
+  rules: DataRules,
+  toleranceMs: number,
+  focus: 'unique' | 'mixture' = 'unique',
+): readonly Difference[] {
+  const versions = normalize(runs, rules, toleranceMs);
+  const values = listValues(runs, versions);
+  const unique = values.filter(({ found, right }) => !right.includes(found));
+  const shown =
+    focus === 'unique' && unique.length > 0 ? dropMiscounted(unique) : listMixture(values, runs.length - 1);
+  if (shown.length > 0) return shown;
+  // Only the identifiers differ, so they must be shown.
+  const wrong = listWrongTables(runs[0] ?? [], runs[1] ?? [], rules, toleranceMs);
+  const unmasked = versions.map((rows) =>
+    rows
+      .filter(({ table }) => wrong.includes(table))
+      .map((row) => ({ ...row, id: row.cells, cells: row.raw })),
+  );
+  const countDistinct = (text: string): number => new Set(text.split(', ')).size;
+  const isRepeated = ({ found, right: [first = ''] }: Difference): number =>
+    Number(countDistinct(found) !== countDistinct(first));
+  return listMixture(listValues(runs, unmasked), 1).toSorted((a, b) => isRepeated(b) - isRepeated(a));
 }
 
 /** Returns how the data differs from each right outcome in turn, so that the first few values rule them all out. */
-export function listMixture(tables: Data, rightData: readonly Data[]): readonly Difference[] {
-  const values = listValues(tables, rightData);
-  const ranked = rightData.flatMap((_, outcome) =>
+function listMixture(values: readonly Difference[], rightCount: number): readonly Difference[] {
+  const ranked = Array.from({ length: rightCount }, (_, outcome) =>
     dropMiscounted(values.filter(({ found, right }) => right[outcome] !== found))
-      .toSorted((a, b) => Number(isRowCount(b.label)) - Number(isRowCount(a.label)))
+      .toSorted((a, b) => Number(b.column === undefined) - Number(a.column === undefined))
       .map((difference, rank) => ({ difference, rank })),
-  );
+  ).flat();
   return [...new Set(ranked.sort((a, b) => a.rank - b.rank).map(({ difference }) => difference))];
-}
-
-function isRowCount(label: string): boolean {
-  return label.startsWith('rows of ');
 }
 
 /** One row more or less changes every column of its table. */
 function dropMiscounted(differences: readonly Difference[]): readonly Difference[] {
-  const miscounted = new Set(differences.flatMap(({ table, label }) => (isRowCount(label) ? [table] : [])));
-  return differences.filter(({ table, label }) => !miscounted.has(table) || isRowCount(label));
+  const miscounted = new Set(
+    differences.flatMap(({ table, column }) => (column === undefined ? [table] : [])),
+  );
+  return differences.filter(({ table, column }) => !miscounted.has(table) || column === undefined);
 }
+
+/** `id` are the cells that name the row, if those are not the ones to show. */
+type ShownRow = NormalRow & { readonly id?: NormalRow['cells'] };
 
 /** Returns all values that count, whether they differ or not. */
-function listValues(tables: Data, rightData: readonly Data[]): readonly Difference[] {
-  const found = listFacts(tables);
-  const right = rightData.map(listFacts);
-  const format = (label: string, fact: Fact | undefined): string =>
-    fact?.values.toSorted().join(', ') ?? (isRowCount(label) ? '0' : '(no row)');
-  const all = [...new Map([...right.flatMap((facts) => [...facts]), ...found])].map(([label, { table }]) => ({
-    table,
-    label,
-    found: format(label, found.get(label)),
-    right: right.map((facts) => format(label, facts.get(label))),
-  }));
-  const cached = new Set(
-    [tables, ...rightData].flat().flatMap(({ name, lifetime }) => (lifetime ? [name] : [])),
-  );
-  // A cached key may be missing, and its values say more than its count.
-  return all.filter(
-    ({ table, label }) => !cached.has(table) || (found.has(label) && !/^rows of |\.key$/.test(label)),
-  );
-}
-
-function listFacts(tables: readonly Table[]): ReadonlyMap<string, Fact> {
+function listValues(
+  runs: readonly Changes[],
+  versions: readonly (readonly ShownRow[])[],
+): readonly Difference[] {
   const facts = new Map<string, Fact>();
-  for (const { name: table, rows, serials = [] } of tables) {
-    const add = (label: string, value: string): void => {
-      const fact = facts.get(label) ?? { table, values: [] };
-      fact.values.push(value);
-      facts.set(label, fact);
-    };
-    add(`rows of ${table}`, `${rows.length}`);
-    for (const row of rows) {
-      const id = findId(row, [...serials, ...ID_COLUMNS]);
-      for (const [column, value] of row)
-        add(`${table}${id === undefined || id === table ? '' : `[${id}]`}.${column}`, value ?? 'NULL');
+  const rows = versions.flatMap((version, run) => version.map((row) => ({ ...row, run })));
+  for (const row of rows.sort((a, b) => (a.table < b.table ? -1 : Number(a.table > b.table)))) {
+    const { table, schema, cells, run } = row;
+    const isCached = schema.lifetime !== undefined;
+    // A cached key may be missing, and its values say more than its count.
+    if (!isCached)
+      getOrAdd(facts, `${schema.noun ?? 'rows'} of ${table}`, () => {
+        const counts = versions.map(
+          (version) => version.filter((other) => other.table === table && !other.schema.lifetime).length,
+        );
+        const change = runs.flat().find((other) => other === schema);
+        const total =
+          change === undefined ? 0 : change.earlierCount + change.added.length - change.removed.length;
+        const untouched = Math.max(
+          0,
+          total - (counts[runs.findIndex((other) => other.some((one) => one === schema))] ?? 0),
+        );
+        return { table, isCached, values: counts.map((count) => [`${untouched + count}`]) };
+      });
+    const name = nameRow(row);
+    for (const [column, value] of cells) {
+      if (isCached && schema.key?.includes(column)) continue;
+      const create = (): Fact => ({ table, column, isCached, values: versions.map(() => []) });
+      getOrAdd(facts, `${name}.${column}`, create).values[run]?.push(value ?? 'NULL');
     }
   }
-  return facts;
+  return [...facts].flatMap(([label, { isCached, values, ...place }]) => {
+    const [found = '', ...right] = values.map((list) =>
+      list.length === 0 ? '(no row)' : list.toSorted().join(', '),
+    );
+    return isCached && values[0]?.length === 0 ? [] : [{ ...place, label, found, right }];
+  });
 }
 
-function findId(row: Row, columns: readonly string[]): string | undefined {
-  const id = row.find(([column]) => columns.includes(column))?.[1] ?? undefined;
-  if (id === NEW) return undefined;
-  return id !== undefined && id.length > 20 ? `${id.slice(0, 8)}…${id.slice(-6)}` : id;
+function nameRow({
+  table,
+  cells,
+  id: idCells = cells,
+  schema: { key = [], serials = [] },
+}: ShownRow): string {
+  const find = (column: string): readonly string[] =>
+    idCells.flatMap(([name, value]) => (name === column ? (value ?? []) : []));
+  const id = key.flatMap(find).join(', ') || [...serials, ...ID_COLUMNS].flatMap(find)[0];
+  if (id === undefined || id === table || id.includes(NEW)) return table;
+  return `${table}[${id.length > 20 ? `${id.slice(0, 8)}…${id.slice(-6)}` : id}]`;
 }

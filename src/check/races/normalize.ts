@@ -1,112 +1,215 @@
-/** Masks what an application generates, so that the data of two runs can be compared. */
-import type { Row, Table } from '../../base/model/stored-data.ts';
-import { groupBy } from '../collections.ts';
+/** Masks what an application has generated, so that the changes of several runs can be compared. */
+import { type Row, subtract, type TableChange, type TableSchema } from '../../base/model/stored-data.ts';
+import { addToList, getOrAdd, groupBy } from '../collections.ts';
+import { listColumn, listNewNumbers, type Noise, type PlaceNoise } from './noise.ts';
+import { listTokens, mapRow, replaceTokens, type Token } from './tokens.ts';
 
 export const NEW = '(new)';
-/** A time is only set or null. It is not dropped, since `deletedAt` says whether a row counts. */
-const SET = '(a time)';
-
-/** With a time of day, or as seconds, milliseconds or microseconds in the first year of the simulated clock. */
-const TIME = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d|^1(?:5[7-9]|60)\d{7}(?:\d{3}|\d{6})?(?:\.\d+)?$/;
-/** UUIDs, ObjectIds, hashes and tokens. */
-const RANDOM = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$|^[\da-f]{24,}$|^\$(?:2|argon)/i;
-const KEY_COLUMN = /(?:^|[_.])(?:id|ID|key|pk)s?(?:\[\])?$|[a-z]I[dD]s?(?:\[\])?$/;
+/** Shorter texts are often equal by chance: they are not taken for copies of given ones, or for identifiers. */
+export const MIN_GIVEN_LENGTH = 6;
+const MIN_IDENTIFIER_LENGTH = 8;
 
 /** What is known of an application's data from runs without races. */
 export interface DataRules {
-  /** As `table.column`. Their values differ between two plays of one flow. */
-  readonly generatedColumns: readonly string[];
-  /** Tables, and columns as `table.column`, that change without any request. They are not compared. */
-  readonly restless: readonly string[];
+  readonly noise: Noise;
+  /** Tables, and columns as `table.column`, that are not compared. */
+  readonly ignored: readonly string[];
+  /** Whether a text is from the start state or from a request. */
+  readonly isGiven: (text: string) => boolean;
 }
 
-export class Normalizer {
-  readonly #generated: ReadonlySet<string>;
-  readonly #restless: ReadonlySet<string>;
-  readonly #oldValues: ReadonlyMap<string, ReadonlySet<string | null>>;
-  readonly #requestWords: ReadonlySet<string>;
-
-  /**
-   * @param before the data before the requests. Its values are kept
-   * @param requestText the requests, whose values are kept too
-   */
-  constructor(rules: DataRules, before: readonly Table[], requestText: string) {
-    this.#generated = new Set(rules.generatedColumns);
-    this.#restless = new Set(rules.restless);
-    this.#oldValues = new Map([...listValues(before)].map(([column, values]) => [column, new Set(values)]));
-    this.#requestWords = new Set(requestText.match(/[\w@.+-]+/g));
-  }
-
-  /** Returns the tables that have rows, with masked values, and with rows and columns in a fixed order. */
-  normalize(tables: readonly Table[]): readonly Table[] {
-    return tables
-      .filter(({ name, rows }) => rows.length > 0 && !this.#restless.has(name))
-      .map((table) => ({
-        ...table,
-        rows: sortByJson(
-          table.rows.map((row) =>
-            sortByJson(row.map(([column, value]) => [column, this.#mask(table, column, value)] as const)),
-          ),
-        ),
-      }));
-  }
-
-  #mask({ name, serials }: Table, column: string, value: string | null): string | null {
-    const key = `${name}.${column}`;
-    if (value === null || this.#restless.has(key)) return null;
-    if (TIME.test(value)) return SET;
-    if (this.#oldValues.get(key)?.has(value)) return value;
-    // Which request gets which number depends on the order, and a rollback skips one.
-    if (serials?.includes(column) || (KEY_COLUMN.test(column) && /(?:^|:)\d+(?::|$)/.test(value))) return NEW;
-    const isGenerated = this.#generated.has(key) || RANDOM.test(value);
-    // A short number may be in a request by chance.
-    return isGenerated && (value.length < 4 || !this.#requestWords.has(value)) ? NEW : value;
-  }
+export interface NormalRow {
+  readonly schema: TableSchema;
+  readonly raw: Row;
+  /** The name of the table and the cells in a fixed order, with generated parts masked. */
+  readonly table: string;
+  readonly cells: Row;
+  /** Both as one text. */
+  readonly text: string;
+  /** The identifiers behind the masks. */
+  readonly identifiers: readonly { readonly place: string; readonly id: string }[];
 }
 
-function sortByJson<T>(items: readonly T[]): readonly T[] {
-  return items
-    .map((item) => ({ item, json: JSON.stringify(item) }))
-    .sort((a, b) => (a.json < b.json ? -1 : Number(a.json > b.json)))
-    .map(({ item }) => item);
+type Changes = readonly TableChange[];
+type Mask = (token: Token, place: string, bind: (id: string) => void, source: string | undefined) => string;
+
+/** The samples of a place, indexed. */
+interface Place extends PlaceNoise {
+  readonly stableTexts: ReadonlySet<string>;
+  /** One moved token of each kind and length. */
+  readonly forms: readonly Token[];
 }
 
-/** Returns the values of each `table.column`. */
-function listValues(tables: readonly Table[]): ReadonlyMap<string, readonly (string | null)[]> {
-  const cells = tables.flatMap(({ name, rows }) =>
-    rows.flatMap((row: Row) => row.map(([column, value]) => ({ key: `${name}.${column}`, value }))),
-  );
-  return new Map(
-    [...groupBy(cells, ({ key }) => key)].map(([key, group]) => [key, group.map(({ value }) => value)]),
+const indexes = new WeakMap<Noise, NoiseIndex>();
+
+interface NoiseIndex {
+  readonly names: ReadonlySet<string>;
+  readonly places: ReadonlyMap<string, Place>;
+}
+
+function indexNoise(noise: Noise): NoiseIndex {
+  const toPlace = (samples: PlaceNoise): Place => ({
+    ...samples,
+    stableTexts: new Set(samples.stable.map(({ text }) => text)),
+    forms: [...new Map(samples.moved.map((token) => [token.kind + token.text.length, token])).values()],
+  });
+  const index = indexes.get(noise) ?? {
+    names: new Set(noise.names),
+    places: new Map(noise.places.map((samples) => [samples.place, toPlace(samples)])),
+  };
+  indexes.set(noise, index);
+  return index;
+}
+
+export function isIgnored(ignored: readonly string[], table: string, column?: string): boolean {
+  const path = `${table}.${column}`;
+  return ignored.some((name) =>
+    column === undefined
+      ? name === table
+      : name.length > table.length && path.startsWith(name) && /^(?:$|[.[])/.test(path.slice(name.length)),
   );
 }
 
-/** Returns the columns whose values differ between two plays of one flow, with other seeds and times. */
-export function findGeneratedColumns(first: readonly Table[], second: readonly Table[]): readonly string[] {
-  const others = listValues(second);
-  return [...listValues(first)].flatMap(([column, values]) => {
-    const otherValues = new Set(others.get(column));
-    return values.some((value) => value !== null && !TIME.test(value) && !otherValues.has(value))
-      ? [column]
-      : [];
+/**
+ * Returns, for each run, its version of all rows that any of the runs has changed.
+ * @param toleranceMs times that move count as equal within this distance
+ */
+export function normalize(
+  runs: readonly Changes[],
+  rules: DataRules,
+  toleranceMs: number,
+): readonly (readonly NormalRow[])[] {
+  const index = indexNoise(rules.noise);
+  const versions = listVersions(runs, rules.ignored);
+  const times = groupTimes(versions.flat(), index, toleranceMs);
+  const numbers = runs.map(listNewNumbers);
+  return versions.map((rows, run) => {
+    const maskToken = createMask(runs[run] ?? [], numbers, index, rules);
+    return rows.map(({ schema, raw }) => {
+      const identifiers: NormalRow['identifiers'][number][] = [];
+      const { table, row } = mapRow(schema.name, raw, index.names, (value, place, column) => {
+        const samples = index.places.get(place);
+        const isKnown = ({ text }: Token): boolean => samples?.stableTexts.has(text) || rules.isGiven(text);
+        if (samples?.isShapeless && !listTokens(value).every(isKnown)) return NEW;
+        const bind = (id: string): void => void identifiers.push({ place, id });
+        const source =
+          schema.references?.find(([name]) => name === column)?.[1] ?? `${schema.name}.${column}`;
+        return replaceTokens(value, (token) => {
+          const masked = maskToken(token, place, bind, source);
+          return masked === token.text && token.kind === 'time'
+            ? (times.get(place)?.get(masked) ?? masked)
+            : masked;
+        });
+      });
+      const cells = row.toSorted((a, b) => (`${a}` < `${b}` ? -1 : Number(`${a}` > `${b}`)));
+      return { schema, raw, table, cells, text: JSON.stringify([table, cells]), identifiers };
+    });
   });
 }
 
-/** Returns what has changed between two moments: tables that have gained or lost rows, and columns of the others. */
-export function findRestless(earlier: readonly Table[], later: readonly Table[]): readonly string[] {
-  const normalizer = new Normalizer({ generatedColumns: [], restless: [] }, [], '');
-  const [first = [], second = []] = [earlier, later].map((tables) =>
-    normalizer.normalize(tables).filter(({ lifetime }) => lifetime === undefined),
+type Version = Pick<NormalRow, 'schema' | 'raw'>;
+
+function listVersions(runs: readonly Changes[], ignored: readonly string[]): readonly (readonly Version[])[] {
+  const groups = groupBy(
+    runs.flat().filter(({ name }) => !isIgnored(ignored, name)),
+    ({ name, lifetime }) => `${lifetime} ${name}`,
   );
-  const countRows = (tables: readonly Table[], name: string) =>
-    tables.find((table) => table.name === name)?.rows.length;
-  const names = new Set([...first, ...second].map(({ name }) => name));
-  const resized = [...names].filter((name) => countRows(first, name) !== countRows(second, name));
-  return [
-    ...resized,
-    ...findGeneratedColumns(
-      second.filter(({ name }) => !resized.includes(name)),
-      first,
-    ),
-  ];
+  const tables = [...groups.values()].map((changes) => ({
+    changes,
+    old: changes.reduce((all: readonly Row[], { removed }) => all.concat(subtract(removed, all)), []),
+  }));
+  return runs.map((run) =>
+    tables.flatMap(({ changes, old }) => {
+      const own = changes.find((change) => run.includes(change));
+      return changes.slice(0, 1).flatMap((schema) =>
+        [...subtract(old, own?.removed ?? []), ...(own?.added ?? [])].map((row) => ({
+          schema,
+          raw: row.filter(([column]) => !isIgnored(ignored, schema.name, column)),
+        })),
+      );
+    }),
+  );
+}
+
+/** For each place whose times are not known to be fixed, maps a time to the first of those near it. */
+function groupTimes(
+  rows: readonly Version[],
+  { names, places }: NoiseIndex,
+  toleranceMs: number,
+): ReadonlyMap<string, ReadonlyMap<string, string>> {
+  const times = new Map<string, Extract<Token, { kind: 'time' }>[]>();
+  for (const { schema, raw } of rows)
+    mapRow(schema.name, raw, names, (value, place) => {
+      for (const token of listTokens(value)) if (token.kind === 'time') addToList(times, place, token);
+      return value;
+    });
+  const groups = new Map<string, Map<string, string>>();
+  const hasTime = (tokens: readonly Token[] = []): boolean => tokens.some(({ kind }) => kind === 'time');
+  for (const [place, tokens] of times) {
+    if (hasTime(places.get(place)?.stable) && !hasTime(places.get(place)?.forms)) continue;
+    // A time may be rounded to the second, or to the minute.
+    const maxGapMs = Math.max(toleranceMs + 1000, tokens.every(({ ms }) => ms % 60_000 === 0) ? 60_000 : 0);
+    let [first, lastMs] = ['', -Infinity];
+    for (const { text, ms } of tokens.sort((a, b) => a.ms - b.ms)) {
+      if (ms - lastMs > maxGapMs) first = text;
+      lastMs = ms;
+      getOrAdd(groups, place, () => new Map()).set(text, first);
+    }
+  }
+  return groups;
+}
+
+/** @param allNumbers the new numbers of every run that is compared, so that all are masked alike */
+function createMask(
+  changes: Changes,
+  allNumbers: readonly ReadonlyMap<string, readonly string[]>[],
+  { places }: NoiseIndex,
+  { isGiven }: DataRules,
+): Mask {
+  const keys = new Set(
+    changes.flatMap(({ key = [], added }) => key.flatMap((column) => listColumn(added, column))),
+  );
+  const numbersByColumn = new Map<string, ReadonlySet<string>>();
+  const getNumbers = (column = ''): ReadonlySet<string> =>
+    getOrAdd(
+      numbersByColumn,
+      column,
+      () => new Set(allNumbers.flatMap((numbers) => numbers.get(column) ?? [])),
+    );
+  return (token, place, bind, source) => {
+    const { text } = token;
+    const samples = places.get(place);
+    if (getNumbers(source).has(text)) {
+      bind(`${source} ${text}`);
+      return NEW;
+    }
+    if (samples === undefined) return text;
+    const { follows, stableTexts, forms, followsClock } = samples;
+    const followed = follows.find((column) => getNumbers(column).has(text));
+    if (followed !== undefined) {
+      // Otherwise the number may mean something else here.
+      const isSure =
+        follows.length === 1 && ![...getNumbers(followed)].some((other) => stableTexts.has(other));
+      if (isSure) bind(`${followed} ${text}`);
+      return NEW;
+    }
+    const alike = forms.filter((form) => isAlike(token, form));
+    if (alike.length === 0 || stableTexts.has(text) || isGiven(text)) return text;
+    // A link or a file name may contain identifiers.
+    const parts = text.split(/[/.@]/).filter((part) => part !== text && part.length >= MIN_IDENTIFIER_LENGTH);
+    const isIdentifier = forms.every(
+      (form) => form.kind === 'time' || (form.kind === 'word' && form.text.length >= MIN_IDENTIFIER_LENGTH),
+    );
+    if (isIdentifier && (!followsClock || keys.has(text))) bind(text);
+    for (const part of parts) if (keys.has(part)) bind(part);
+    return [NEW, ...parts.filter(isGiven)].join(' ');
+  };
+}
+
+/** Whether a token may come from the generator of a sample. A random word may consist of digits by chance. */
+function isAlike({ kind, text: { length } }: Token, sample: Token): boolean {
+  const distance = Math.abs(length - sample.text.length);
+  if (sample.kind === 'time') return false;
+  if (kind !== sample.kind) return distance === 0 && length >= 4;
+  return distance <= (kind === 'number' ? 3 : 2) + sample.text.length / 3;
 }

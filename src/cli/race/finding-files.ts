@@ -7,7 +7,7 @@ import { explainFailedWrite } from '../../base/os/system-error.ts';
 import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import type { RaceFinding, TrialRecord } from '../../runner/race/finding.ts';
-import { toPlainScenario, withCopiedHost } from '../../runner/race/flow.ts';
+import { toPlainScenario, withCopiedHost } from '../../runner/race/play/flow.ts';
 import type { JudgedRow } from '../../runner/run/judge.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { relocateScenarioPaths } from '../../systems/protocol/load/relocate.ts';
@@ -55,14 +55,19 @@ export class FindingFiles {
   /** Saves a scenario that searches for this finding only, and returns the command that runs it. */
   saveScenario(finding: RaceFinding): string {
     const path = this.#getScenarioPath(finding);
-    const [route = '', beside] = finding.routes;
+    const [route = '', beside] = finding.operations ?? finding.routes;
+    const { schedule } = finding;
     const scenario: Scenario = {
       ...this.#scenario,
       title: (beside === undefined
         ? `${route} happens wholly or not at all`
         : `${route} does not race with ${beside}`
       ).slice(0, MAX_TITLE_LENGTH),
-      race: beside === undefined ? { route, crash: true } : { route, beside },
+      race: {
+        route,
+        ...(beside === undefined ? { crash: true } : { beside }),
+        ...(schedule && { schedule }),
+      },
     };
     // The user may have edited the file that is being run.
     if (!this.#isRunning(path))
@@ -76,10 +81,7 @@ export class FindingFiles {
 
   /** Writes the page of a finding. Returns the path of that from the index. */
   savePage(finding: RaceFinding, { traffic, events, digest }: TrialRecord): string {
-    const { trial } = finding;
-    const scenario = toPlainScenario(
-      withCopiedHost(this.#scenario, trial.kind === 'pair' ? trial.copiedHost : undefined),
-    );
+    const scenario = toPlainScenario(withCopiedHost(this.#scenario, finding.schedule?.from.copiedHost));
     const why = `${finding.title}: ${finding.effect}`;
     const witness = { kind: finding.key, why, events: [] };
     const row: JudgedRow = {
@@ -107,7 +109,7 @@ export class FindingFiles {
       recording,
       isReal: true,
       scenarioFile: this.#testcase.file,
-      traffic: { ...traffic, ...(traffic.failure && { failure: { ...traffic.failure, text: why } }) },
+      traffic,
     });
     return `${name}/${REPORT_FILE}`;
   }

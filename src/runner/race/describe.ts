@@ -1,113 +1,211 @@
-/** Picks the few statements that explain a finding, and recognizes its pattern. */
-import type { Difference } from '../../check/races/differences.ts';
-import type { Exchange, ExchangeResult } from '../../sim/traffic/exchange.ts';
+/** Puts a diagnosis into words, for the terminal and for the page. */
+import { unreachable } from '../../base/lib/assert.ts';
+import type { Cause, Pattern } from '../../check/races/diagnose.ts';
+import type { Violation } from '../../check/races/judge.ts';
+import type { Damage, Observation, Statement } from '../../check/races/observation.ts';
+import type { Schedule } from '../../sim/scenario/race-schedule.ts';
+import type { ExchangeResult, WireProtocol } from '../../sim/traffic/exchange.ts';
 import { toLine } from '../../sim/traffic/values.ts';
-import { describeTraffic } from '../traffic/describe-traffic.ts';
 import { isColumn } from '../traffic/effects.ts';
-import type { RunTraffic, TimedExchange } from '../traffic/run-traffic.ts';
+import type { Clash } from '../traffic/run-traffic.ts';
 import { abbreviate } from '../traffic/story-rows.ts';
-import { listTables } from './experiment.ts';
-import { MAX_RESULT_LENGTH, type RaceStatement, type TrialRecord } from './finding.ts';
-import { isWrite, type Trial } from './trial.ts';
+import {
+  MAX_RESULT_LENGTH,
+  type RaceStatement,
+  type RecordedFinding,
+  type TrialPlan,
+  type TrialRecord,
+} from './finding.ts';
+import type { KnownRequest } from './operations.ts';
+import type { Strategy } from './strategies/strategy.ts';
 
 const MAX_STATEMENTS = 14;
 const MAX_UNSENT = 2;
-const SQL = ['postgres', 'mysql'];
+const LOCK_ADVICE =
+  'Lock the row when reading it (SELECT … FOR UPDATE in a transaction), or put the condition into the UPDATE.';
+const LOST_UPDATE_ADVICE: Partial<Record<WireProtocol, string>> = {
+  postgres: LOCK_ADVICE,
+  mysql: LOCK_ADVICE,
+  mongodb:
+    'Change the document in one command, with the condition in its filter and an operator such as $inc.',
+  redis: 'Change the key in one command, such as INCRBY, or use WATCH or a script.',
+};
+const ADVICE: Readonly<Record<Exclude<Pattern, 'lost-update'>, string>> = {
+  'stale-cache':
+    'The cache is filled with a value that has changed since it was read. Let the key expire soon, or put a version into it.',
+  'both-insert':
+    'Both requests find nothing, and both insert. Add a unique constraint, and handle its error.',
+  'saved-after-delete':
+    'Saving brings back what the other request has deleted. Update without inserting, and check that something was changed.',
+  'two-writes': 'Put these writes into one transaction.',
+  'two-systems':
+    'No transaction spans two systems. Write to one, with an outbox from which a worker does the rest.',
+  repeated: 'Store the key under a unique constraint, in the transaction that has the effect.',
+  'open-transaction':
+    'Commit or roll back on every path, also when the request is refused, and release the connection.',
+};
 
-export interface LabeledExchange extends TimedExchange {
-  readonly by: string;
+interface LabeledRun {
+  readonly label: string;
+  readonly run: Observation;
 }
 
-/** When the second request was sent and answered, and when the first was let go. */
-export interface Phases {
-  readonly secondSentAt: number;
-  readonly secondEndedAt: number;
-  readonly releasedAt: number;
+export interface Diagnosed {
+  readonly strategy: Strategy;
+  readonly schedule: Schedule;
+  /** By actor. */
+  readonly requests: readonly Pick<KnownRequest, 'route' | 'name' | 'summary'>[];
+  /** The judged run, and then the right ones. */
+  readonly outcomes: readonly [LabeledRun, ...LabeledRun[]];
+  readonly violations: readonly Violation[];
+  readonly cause: Cause;
+  readonly record: TrialRecord | undefined;
 }
 
-/** Returns the statements of a trial, each with its request. While one is held, all come from the other. */
-export function labelStatements(trial: Trial, phases?: Phases): readonly LabeledExchange[] {
-  const exchanges = describeTraffic(trial.session).exchanges.filter(({ sent }) => sent.tick >= trial.beganAt);
-  const [first] = exchanges.filter(
-    ({ protocol, shape }) => protocol === 'http' && !trial.background.has(shape),
+export function describeFinding(diagnosed: Diagnosed): RecordedFinding {
+  const { strategy, schedule, requests, outcomes, violations, cause, record } = diagnosed;
+  const [{ run }] = outcomes;
+  const { kind } = strategy;
+  const { pattern, staleRead, table, namedTable, differences, ignorable } = cause;
+  const { name, route } = requests[0] ?? {};
+  const involved = kind === 'race' ? requests : requests.slice(0, 1);
+  const title = strategy.formatTitle(
+    schedule,
+    requests.map(({ summary }) => summary),
+    run,
   );
-  const requests = exchanges.filter(
-    ({ protocol, client }) => protocol === 'http' && client === first?.client,
-  );
-  const byTransaction = new Map<string | undefined, string>();
-  const findRequest = ({ cause, causeIs, client, sent, transaction }: TimedExchange): string => {
-    const position = causeIs === 'reported' ? requests.findIndex(({ id }) => id === cause) : -1;
-    if (position >= 0) return position === 0 || phases === undefined ? 'A' : 'B';
-    if (!requests.some(({ server }) => server === client)) return client;
-    if (phases === undefined || sent.tick < phases.secondSentAt) return 'A';
-    if (sent.tick < phases.releasedAt) return 'B';
-    return byTransaction.get(transaction) ?? (phases.secondEndedAt < sent.tick ? 'A' : '?');
-  };
-  return exchanges.flatMap((exchange) => {
-    const { role, shape, transaction } = exchange;
-    if (requests.includes(exchange) || ['setup', 'prepare', 'push'].includes(role)) return [];
-    if (role === 'command' && trial.background.has(shape)) return [];
-    const by = findRequest(exchange);
-    if (transaction !== undefined) byTransaction.set(transaction, by);
-    return [{ ...exchange, by }];
-  });
-}
-
-export function recordTrial(trial: Trial): TrialRecord {
-  const { events, recorder } = trial.session;
-  return { traffic: describeTrial(trial), events: events.slice(-1), digest: `${recorder.digest}` };
-}
-
-/** Returns the traffic of a trial for its page, which opens at what has happened since the flow was stopped. */
-function describeTrial({ session, beganAt }: Trial): RunTraffic {
-  // The text of the failure is that of the finding, which may take more runs to be known.
-  const { clash, focus: _, ...traffic } = describeTraffic(session, '');
-  const lanes = traffic.lanes.filter(({ from, request }) => from.tick >= beganAt && request !== undefined);
-  const [first] = lanes;
-  if (first === undefined || traffic.failure === undefined) return traffic;
-  const ids = lanes.map(({ id }) => id);
-  const ends = [...lanes.map(({ to }) => to), ...traffic.faults.map(({ at }) => at)];
-  const end = ends.reduce((a, b) => (a.order > b.order ? a : b));
-  const { host: _host, ...failure } = traffic.failure;
+  const effect = violations[0] === undefined ? '' : formatEffect(violations[0], diagnosed);
+  const advice =
+    pattern === 'lost-update'
+      ? LOST_UPDATE_ADVICE[staleRead?.protocol ?? 'unknown']
+      : pattern && ADVICE[pattern];
+  // A transaction that is left open also makes the request race with itself, on whichever of its tables.
+  const races = kind === 'leak' ? ['', ...run.statements.flatMap(({ tables }) => tables.writes)] : [];
   return {
-    ...traffic,
-    failure: { ...failure, at: end },
-    focus: { lanes: ids, from: first.from, to: end },
-    ...(clash?.lanes.every((id) => ids.includes(id)) && { clash }),
+    key: `${kind} ${name} ${table}`.trim(),
+    widerKeys: [
+      `${kind} ${route} ${table}`,
+      `${kind} ${route} ${namedTable}`,
+      ...races.map((other) => `race ${route} ${other}`),
+    ].map((key) => key.trim()),
+    kind,
+    isMild: violations.every(({ isMild }) => isMild),
+    title,
+    effect,
+    routes: involved.map((request) => request.route),
+    operations: involved.map((request) => request.name),
+    statements: listStatements(diagnosed),
+    outcomes: outcomes.map((outcome) => ({ label: outcome.label, statuses: listStatuses(outcome.run) })),
+    differences,
+    ...(advice !== undefined && { advice }),
+    ...(ignorable.length > 0 && { ignorable }),
+    trial: toTrialPlan(diagnosed),
+    schedule,
+    record: record && markCause(record, diagnosed, `${title}: ${effect}`),
   };
 }
 
-/** Returns the reads of `readTable`, all writes, the errors, and the ends of transactions that have written. */
-export function pickStatements(
-  statements: readonly LabeledExchange[],
-  readTable?: string,
-  differences: readonly Difference[] = [],
-): readonly RaceStatement[] {
-  const isWriting = ({ writes, protocol }: TimedExchange): boolean =>
-    writes.length > 0 || protocol === 'http';
-  const writing = new Set(statements.filter(isWriting).map(({ transaction }) => transaction));
-  const picked = statements.filter(
-    (statement) =>
-      isWriting(statement) ||
-      statement.result?.error !== undefined ||
-      listTables(statement.reads).includes(readTable ?? '') ||
-      (statement.transactionEnd !== undefined && writing.has(statement.transaction)),
+function listStatuses({ responses }: Observation): readonly (number | null)[] {
+  return responses.flatMap((response) => (response === null ? [] : [response.status]));
+}
+
+function nameActor(actor: number): string {
+  return String.fromCharCode('A'.charCodeAt(0) + actor);
+}
+
+function formatEffect(violation: Violation, diagnosed: Diagnosed): string {
+  const [{ run }, right] = diagnosed.outcomes;
+  const [a, b] = diagnosed.schedule.actors;
+  const format = (statuses: readonly (number | null)[]): string =>
+    statuses.map((status) => status ?? 'none').join(' and ');
+  // Two copies of a request are interchangeable.
+  const found = format(
+    a?.request === b?.request && b?.field === undefined ? listStatuses(run).toSorted() : listStatuses(run),
   );
-  const keyColumns = [
-    ...differences.map(({ label }) => label.slice(label.lastIndexOf('.') + 1)),
-    ...picked.flatMap(({ writes }) => writes.flatMap(({ columns = [] }) => columns)),
+  const responses = `the responses are ${found}, not ${format(right ? listStatuses(right.run) : [])}`;
+  switch (violation.kind) {
+    case 'damage':
+      return [...new Set(violation.damage.map(formatDamage))].join(', ');
+    case 'data':
+      return formatWrongData(violation, diagnosed);
+    case 'stray-call':
+      return 'the data is right, but a call to another service is missing, or is made without its data';
+    case 'server-error':
+      return violation.isMild
+        ? `the data is right, but ${responses}`
+        : `a request fails as in no serial order: ${responses}`;
+    case 'timeout':
+      return 'the data is right, but a request has timed out during the hold';
+    case 'double-success':
+      return 'both succeed, although every serial order refuses one';
+    case 'foreign-data':
+      return `the response to ${nameActor(violation.actor)} has ${violation.word}, which belongs to the other request`;
+    case 'refusal':
+      return `the data is right, but a request is refused that succeeds in every serial order${violation.isSilent ? '' : `: ${responses}`}`;
+    case 'status':
+      return `the data is right, but ${responses}`;
+    case 'body':
+      return 'the data is right, but no serial order gives the same bodies';
+    default:
+      return unreachable(violation);
+  }
+}
+
+function formatWrongData(
+  { match, isMild }: Extract<Violation, { kind: 'data' }>,
+  { outcomes: [{ run }], cause }: Diagnosed,
+): string {
+  const { killed, retry } = run;
+  if (killed?.isDown) return `it has happened in part, and ${killed.host} does not start again`;
+  if (killed && retry)
+    return `it has happened in part; a retry gets ${retry.status ?? 'no response'} and ${isMild ? 'repairs it' : 'does not repair it'}`;
+  if (killed) return 'it has happened in part';
+  if (cause.pattern === 'repeated') return 'it takes effect twice';
+  const what =
+    cause.differences
+      .slice(0, 3)
+      .map(({ label }) => label)
+      .join(', ') || 'data';
+  if (match === 'different') return `no serial order gives the same ${what}`;
+  return `${what} is wrong until it expires${match === 'expires-late' ? ', which takes minutes or more' : ''}`;
+}
+
+function formatDamage(damage: Damage): string {
+  if (damage.kind === 'death')
+    return `${damage.host} dies${damage.error === undefined ? '' : `: ${damage.error}`}`;
+  if (damage.kind === 'hang') return 'a request never ends';
+  return damage.hasLocks ? 'a transaction is left open' : 'more and more transactions are left open';
+}
+
+function listStatements({ cause, strategy, outcomes: [{ run }] }: Diagnosed): readonly RaceStatement[] {
+  const remark = (text: string): RaceStatement => ({ by: '', text, result: '' });
+  const lines = formatStatements(cause, (actor) => nameActor(strategy.kind === 'race' ? actor : 0));
+  const omittedCount = lines.length - MAX_STATEMENTS;
+  return [
+    ...lines.slice(0, MAX_STATEMENTS),
+    ...(omittedCount > 0 ? [remark(`… and ${omittedCount} more`)] : []),
+    ...(run.killed ? [remark(`${run.killed.host} is killed`)] : []),
+    ...cause.unsent.slice(0, MAX_UNSENT).map((write) => remark(`never sent: ${abbreviate(write)}`)),
   ];
-  const lines = picked.slice(0, MAX_STATEMENTS).map((statement) => {
-    const { by, result, source, role } = statement;
+}
+
+export function formatStatements(
+  { statements, differences }: Pick<Cause, 'statements' | 'differences'>,
+  getName = nameActor,
+): readonly RaceStatement[] {
+  const keyColumns = [
+    ...differences.flatMap(({ column }) => column?.split('.').at(-1) ?? []),
+    ...statements.flatMap(({ writes }) => writes.flatMap(({ columns = [] }) => columns)),
+  ];
+  return statements.map((statement: Statement) => {
+    const { by, hostName, result, source, role } = statement;
     return {
-      by,
+      by: typeof by === 'number' ? getName(by) : { none: hostName, unknown: '?' }[by],
       text: abbreviate(statement),
       result: role === 'command' || result?.error !== undefined ? summarizeResult(result, keyColumns) : '',
       ...(source !== undefined && { source }),
     };
   });
-  const omitted = picked.length - lines.length;
-  return omitted === 0 ? lines : [...lines, { by: '', text: `… and ${omitted} more`, result: '' }];
 }
 
 /** A wide row gets cut, so it begins with `keyColumns`. */
@@ -121,51 +219,51 @@ function summarizeResult(result: ExchangeResult | undefined, keyColumns: readonl
     .join(', ');
 }
 
-/** Returns the first writes among the statements that a killed process would have gone on to send. */
-export function listUnsent(statements: readonly Exchange[]): readonly RaceStatement[] {
-  return statements
-    .filter(isWrite)
-    .slice(0, MAX_UNSENT)
-    .map((write) => ({ by: '', text: `never sent: ${abbreviate(write)}`, result: '' }));
+function toTrialPlan({ strategy, schedule: { from, actors, steps } }: Diagnosed): TrialPlan {
+  const { before: held, ...state } = from;
+  const point = steps.find((step) => 'statement' in step)?.statement;
+  const { request: beside = held, field } = actors[1] ?? {};
+  return strategy.kind === 'race'
+    ? { kind: 'pair', held, beside, ...(field !== undefined && { field }), ...state, point }
+    : { kind: 'cut', held, point };
 }
 
-/** Returns advice if the race has a known pattern. `staleRead` is what the held request read too early. */
-export function adviseOnRace(
-  staleRead: Exchange | undefined,
-  table: string,
-  statements: readonly LabeledExchange[],
-  differences: readonly Difference[],
-): string | undefined {
-  if (staleRead === undefined) return undefined;
-  const writes = statements.filter(({ by, writes: accesses }) => by !== 'B' && accesses.length > 0);
-  const fillsCache =
-    staleRead.protocol !== 'redis' &&
-    writes.length > 0 &&
-    writes.every(({ protocol }) => protocol === 'redis');
-  if (fillsCache)
-    return 'The cache is filled with a value that has changed since it was read. Let the key expire, or put a version into it.';
-  const hasExtraRow = differences.some(({ label }) => label === `rows of ${table}`);
-  if (staleRead.result?.rowCount === 0 && hasExtraRow)
-    return 'Both requests find nothing, and both insert. Add a unique constraint, and handle its error.';
-  const isDeleted = statements.some(
-    ({ by, summary, writes: accesses }) =>
-      by === 'B' && /^DELETE |^\S+\.delete\(/i.test(summary) && listTables(accesses).includes(table),
-  );
-  if (hasExtraRow && isDeleted && writes.some((write) => listTables(write.writes).includes(table)))
-    return 'Saving brings back what the other request has deleted. Update without inserting, and check that something was changed.';
-  if (hasExtraRow || !writes.some((write) => listTables(write.writes).includes(table))) return undefined;
-  if (SQL.includes(staleRead.protocol))
-    return 'Lock the row when reading it (SELECT … FOR UPDATE in a transaction), or put the condition into the UPDATE.';
-  if (staleRead.protocol === 'mongodb')
-    return 'Change the document in one command, with the condition in its filter and an operator such as $inc.';
-  return staleRead.protocol === 'redis'
-    ? 'Change the key in one command, such as INCRBY, or use WATCH or a script.'
-    : undefined;
-}
-
-export function adviseOnCut(writes: readonly Exchange[]): string | undefined {
-  const protocols = new Set(writes.map(({ protocol }) => protocol));
-  if (protocols.size > 1)
-    return 'No transaction spans two systems. Write to one, with an outbox from which a worker does the rest.';
-  return protocols.has('http') ? undefined : 'Put these writes into one transaction.';
+/** Makes the page open at the same statements as the terminal shows. */
+function markCause(
+  record: TrialRecord,
+  { cause, outcomes: [{ run }] }: Diagnosed,
+  text: string,
+): TrialRecord {
+  const { traffic } = record;
+  const { focus } = traffic;
+  if (focus === undefined) return record;
+  const exchanges = cause.statements.flatMap(({ id }) => id ?? []);
+  const { table, staleRead, pattern } = cause;
+  const lanes = traffic.lanes
+    .filter((lane) => focus.lanes.includes(lane.id) || lane.exchanges.some((id) => exchanges.includes(id)))
+    .map(({ id }) => id);
+  const stops = traffic.faults.filter(({ kind, at }) => kind === 'stop' && at.order >= focus.from.order);
+  const [kind, sentence]: readonly [Clash['pattern'], string] = run.killed
+    ? [
+        'stopped-between-writes',
+        `${run.killed.host} stopped after it had written ${table}, and before its other writes.`,
+      ]
+    : pattern === 'repeated'
+      ? ['retried', `The request wrote ${table} both times.`]
+      : [
+          'changed-after-read',
+          staleRead ? `One request read ${table}, and went on after the other had changed it.` : text,
+        ];
+  const clash = {
+    pattern: kind,
+    sentence,
+    ...(table !== '' && { data: table }),
+    lanes,
+    exchanges,
+    faults: stops.map(({ id }) => id),
+  };
+  return {
+    ...record,
+    traffic: { ...traffic, focus: { ...focus, lanes }, failure: { at: focus.to, text }, clash },
+  };
 }

@@ -1,8 +1,12 @@
 /** Where the tasks of a search run: in this process, or in workers. */
+
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
+import type { ServicesCode } from '../../systems/services/services-code.ts';
 import type { Testcase, TestcaseText } from '../open/testcase.ts';
+import { listSecrets } from '../recording/services/mask-secrets.ts';
 import { dropSnapshots } from '../run/snapshots.ts';
-import { type RaceTask, type TaskResult, TaskRunner } from './tasks.ts';
+import { SimulatedPlayer } from './play/player.ts';
+import { type RaceTask, runTask, type TaskResult } from './tasks.ts';
 
 /** Does one task at a time. */
 export interface RaceExecutor {
@@ -20,6 +24,13 @@ export interface RaceRequest {
 
 export function createLocalExecutor(testcase: Testcase, seed: number): RaceExecutor {
   const scenario = testcase.build(seed);
-  const runner = new TaskRunner(scenario);
-  return { run: (task) => runInMacrotask(() => runner.run(task)), close: () => dropSnapshots(scenario) };
+  const code = scenario.protocol?.program as ServicesCode | undefined;
+  const secrets = listSecrets(
+    scenario.hosts.flatMap(({ process }) => (process && code ? [code.resolvePlan(process)] : [])),
+  );
+  const player = new SimulatedPlayer(scenario);
+  return {
+    run: (task) => runInMacrotask(() => runTask(player, task, secrets)),
+    close: () => dropSnapshots(scenario),
+  };
 }

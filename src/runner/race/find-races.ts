@@ -1,13 +1,17 @@
 /** The search of `orrery race`: plays the flow, learns what each request does, and then tries them together. */
 import { runInOrder } from '../../base/os/run-in-order.ts';
-import type { DataRules } from '../../check/races/normalize.ts';
+import type { Cast, Schedule } from '../../sim/scenario/race-schedule.ts';
 import type { RacePlan } from '../../sim/scenario/services.ts';
+import { addPlanned, addTrial, learn, NO_COVERAGE, type RaceCoverage } from './coverage.ts';
 import type { RaceExecutor } from './executors.ts';
-import type { Profile, Survey } from './experiment.ts';
-import type { CutPlan, PairPlan, RaceFinding, RecordedFinding, TrialRecord } from './finding.ts';
+import type { RaceFinding, RecordedFinding, TrialRecord } from './finding.ts';
 import { Gaps, SECOND_HOST } from './gaps.ts';
-import { planTrials } from './plan.ts';
+import { listKnownRequests } from './operations.ts';
+import { isWanted, planTrials } from './plan.ts';
+import type { Survey } from './play/survey.ts';
+import type { Profile } from './profile.ts';
 import type { RaceTask, TaskResult } from './tasks.ts';
+import type { Knowledge, TrialResult } from './trial.ts';
 
 export const DEFAULT_BUDGET_MS = 600_000;
 
@@ -41,6 +45,7 @@ export interface RaceResult {
   readonly stores: readonly string[];
   /** What was left out, each as a sentence. */
   readonly notTried: readonly string[];
+  readonly coverage?: RaceCoverage;
 }
 
 export async function findRaces(options: SearchOptions): Promise<RaceResult> {
@@ -58,7 +63,7 @@ class Search {
   readonly #gaps: Gaps;
   /** By the position of each request that has been tried on two hosts. */
   readonly #copiedHosts = new Map<number, number>();
-  #triedCount = 0;
+  #coverage = NO_COVERAGE;
   #runCount = 0;
   #doneCount = 0;
   #taskCount = 0;
@@ -79,81 +84,98 @@ class Search {
     else await this.#search(survey);
     const findings = [...this.#groups.values()];
     const hasFailed = findings.some(({ isMild, isAccepted }) => !isMild && !isAccepted);
-    const otherVerdict = this.#triedCount === 0 || this.#gaps.isIncomplete ? 'undecided' : 'passed';
+    const otherVerdict = this.#coverage.trials.done === 0 || this.#gaps.isIncomplete ? 'undecided' : 'passed';
     return {
       verdict: hasFailed ? 'failed' : otherVerdict,
       findings,
       requestCount: survey?.requests.length ?? 0,
-      triedCount: this.#triedCount,
+      triedCount: this.#coverage.trials.done,
       runCount: this.#runCount,
-      stores: survey?.stores ?? [],
+      stores: survey?.stores.map(({ name, kind }) => `${name} (${kind})`) ?? [],
       notTried: this.#gaps.lines,
+      coverage: this.#coverage,
     };
   }
 
   async #search(survey: Survey): Promise<void> {
-    const { requests, restless } = survey;
-    const { only } = this.#options;
-    const gaps = this.#gaps;
+    const { only, accepted } = this.#options;
     const profiles: (Profile | undefined)[] = [];
-    let generatedColumns: readonly string[] | undefined;
     const isDone = await this.#runTasks(
-      survey,
-      [{ kind: 'generated' } as const, ...requests.map((_, index) => ({ kind: 'profile', index }) as const)],
-      (task, result) => {
-        if (task.kind === 'profile') profiles[task.index] = result.profile;
-        else generatedColumns = result.generatedColumns;
-        if (result.error === undefined) return;
-        if (task.kind === 'profile') gaps.addError(requests[task.index], result.error);
-        else gaps.add(`the flow under another seed: ${result.error}`);
+      survey.requests.map((_, index) => ({ kind: 'profile', index }) as const),
+      ({ index }, { profile, error }) => {
+        profiles[index] = profile;
+        if (error !== undefined) this.#gaps.addError(survey.requests[index], error);
       },
     );
-    gaps.addSurvey(survey, profiles, only);
-    // Without these columns, generated values would be taken for differences.
-    if (!isDone || generatedColumns === undefined) return;
-    if (generatedColumns.length > 0)
-      gaps.note(`comparing new values of generated columns: ${generatedColumns.join(', ')}`);
-    const rules = { restless, generatedColumns };
-    const { alone, mixed } = planTrials(survey, profiles, only);
-    if (!(await this.#tryPlans(alone, survey, rules))) return;
-    // A request that makes its own copy wait, as in a server with one worker, would make most others wait too.
-    const plans = mixed.map((plan) => {
-      const copiedHost = this.#copiedHosts.get(plan.held);
-      return copiedHost === undefined ? plan : { ...plan, copiedHost };
-    });
-    await this.#tryPlans(plans, survey, rules);
+    if (!isDone) return;
+    const requests = listKnownRequests(survey.requests, profiles);
+    const { knowledge, coverage } = learn(survey, requests, accepted);
+    this.#gaps.addSurvey(survey, requests, only);
+    this.#coverage = coverage;
+    const { schedule } = only;
+    if (
+      schedule !== undefined &&
+      isWanted(schedule, requests, only) &&
+      (await this.#repeat(schedule, knowledge))
+    )
+      return;
+    const { rounds, dropped } = planTrials(requests, only);
+    this.#coverage = addPlanned(coverage, rounds.flat().length, dropped);
+    for (const round of rounds) {
+      // A request that makes its own copy wait, as in a server with one worker, would make most others wait too.
+      const casts = round.map((cast) => {
+        const copiedHost = this.#copiedHosts.get(cast.from.before);
+        return copiedHost === undefined ? cast : { ...cast, from: { ...cast.from, copiedHost } };
+      });
+      if (!(await this.#tryAll(casts, survey, knowledge))) return;
+    }
   }
 
-  /** Tries plans, and then those that they lead to. Returns whether there was time for all. */
-  async #tryPlans(
-    plans: readonly (PairPlan | CutPlan)[],
-    survey: Survey,
-    rules: DataRules,
-  ): Promise<boolean> {
+  /** Returns whether a saved schedule still fails. If not, the code may only have moved, so that is no pass. */
+  async #repeat(schedule: Schedule, knowledge: Knowledge): Promise<boolean> {
+    await this.#runTasks([{ kind: 'repeat', schedule, knowledge }], (_, { trial }) => {
+      if (!trial?.findings.some((finding) => !finding.isMild && !this.#isAccepted(finding))) return;
+      this.#coverage = addPlanned(this.#coverage, 1);
+      this.#addTrial(trial);
+    });
+    return this.#groups.size > 0;
+  }
+
+  /** Makes trials, and then those that they lead to. Returns whether there was time for all. */
+  async #tryAll(casts: readonly Cast[], survey: Survey, knowledge: Knowledge): Promise<boolean> {
     const gaps = this.#gaps;
-    const next: PairPlan[] = [];
+    const next: Cast[] = [];
     const isDone = await this.#runTasks(
-      survey,
-      plans.map((plan) => ({ kind: 'try', plan, rules }) as const),
-      ({ plan }, { isTried, findings = [], followUps = [], notes = [], error }) => {
-        const copiedHost = plan.kind === 'pair' ? plan.copiedHost : undefined;
-        if (error !== undefined && copiedHost === undefined)
-          return gaps.addError(survey.requests[plan.held], error);
-        if (error !== undefined)
+      casts.map((cast) => ({ kind: 'try', cast, knowledge }) as const),
+      ({ cast }, { trial, error = '' }) => {
+        const { before, copiedHost } = cast.from;
+        if (trial === undefined && copiedHost === undefined)
+          return gaps.addError(survey.requests[before], error);
+        if (trial === undefined)
           return gaps.add(
             `a second host, since on one host a request waits for the other: ${error}`,
             SECOND_HOST,
           );
-        if (copiedHost !== undefined) this.#copiedHosts.set(plan.held, copiedHost);
-        if (isTried) this.#triedCount += 1;
-        for (const note of notes) gaps.note(note);
-        for (const finding of findings) this.#add(finding);
-        for (const followUp of followUps)
-          if (followUp.copiedHost !== undefined && gaps.isSkipped(SECOND_HOST)) gaps.note('a second host');
+        if (copiedHost !== undefined) this.#copiedHosts.set(before, copiedHost);
+        this.#addTrial(trial);
+        for (const followUp of trial.followUps ?? [])
+          if (followUp.from.copiedHost !== undefined && gaps.isSkipped(SECOND_HOST))
+            gaps.note('a second host');
           else next.push(followUp);
       },
     );
-    return isDone && (next.length === 0 || this.#tryPlans(next, survey, rules));
+    this.#coverage = addPlanned(this.#coverage, next.length);
+    return isDone && (next.length === 0 || this.#tryAll(next, survey, knowledge));
+  }
+
+  #addTrial(trial: TrialResult): void {
+    this.#coverage = addTrial(this.#coverage, trial);
+    for (const note of trial.notes ?? []) this.#gaps.note(note);
+    for (const finding of trial.findings) this.#add(finding);
+  }
+
+  #isAccepted({ key, widerKeys }: RecordedFinding): boolean {
+    return [key, ...widerKeys].some((one) => this.#options.accepted.has(one));
   }
 
   /**
@@ -161,7 +183,6 @@ class Search {
    * @returns whether there was time for all
    */
   async #runTasks<Task extends RaceTask>(
-    survey: Survey,
     tasks: readonly Task[],
     onResult: (task: Task, result: TaskResult) => void,
   ): Promise<boolean> {
@@ -170,22 +191,23 @@ class Search {
       workers: this.#options.executors.map((executor) => (task: Task) => executor.run(task)),
       shouldStop: () => performance.now() >= this.#deadline,
       onResult: (task, result) => {
-        this.#runCount += result.trialCount;
+        this.#runCount += result.runCount;
         onResult(task, result);
         this.#options.onProgress?.(++this.#doneCount, this.#taskCount);
       },
     });
-    if (startedCount < tasks.length) this.#gaps.addLackOfTime(tasks.slice(startedCount), survey);
+    if (startedCount < tasks.length) this.#gaps.addLackOfTime(tasks.slice(startedCount));
     return startedCount === tasks.length;
   }
 
-  #add({ record, ...finding }: RecordedFinding): void {
+  #add(recorded: RecordedFinding): void {
+    const { record, widerKeys: _, ...finding } = recorded;
     const { key, isMild, title } = finding;
     const group = this.#groups.get(key);
     if (group === undefined || (group.isMild && !isMild)) {
-      const isAccepted = this.#options.accepted.has(key);
+      const isAccepted = this.#isAccepted(recorded);
       this.#groups.set(key, { ...finding, isAccepted, alsoShownBy: [] });
-      if (!isMild && !isAccepted) this.#options.onFinding?.(finding, record);
+      if (!isMild && !isAccepted && record !== undefined) this.#options.onFinding?.(finding, record);
     } else if (group.isMild === isMild && group.title !== title && !group.alsoShownBy.includes(title))
       this.#groups.set(key, { ...group, alsoShownBy: [...group.alsoShownBy, title] });
   }

@@ -1,5 +1,7 @@
 /** What `orrery race` reports. All of it is plain data, and its texts are the application's own. */
+
 import type { Difference } from '../../check/races/differences.ts';
+import type { Schedule } from '../../sim/scenario/race-schedule.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { RunTraffic } from '../traffic/run-traffic.ts';
 
@@ -41,7 +43,7 @@ export interface RaceStatement {
 export interface RaceFinding {
   /** Names the cause by route and table, as in `race POST /withdraw wallets`. It survives unrelated changes. */
   readonly key: string;
-  readonly kind: 'race' | 'crash' | 'retry';
+  readonly kind: 'race' | 'crash' | 'retry' | 'leak';
   /** A mild finding leaves the lasting data right, and does not fail the run. */
   readonly isMild: boolean;
   readonly title: string;
@@ -49,12 +51,19 @@ export interface RaceFinding {
   readonly effect: string;
   /** The routes of the held request, and of the one beside it. */
   readonly routes: readonly string[];
+  /** The same with the procedure or dispatching parameter, as in `POST /graphql#pay`. */
+  readonly operations?: readonly string[];
   readonly statements: readonly RaceStatement[];
   /** The outcome of the trial, and then the right ones, in the order of `Difference.right`. */
   readonly outcomes: readonly { readonly label: string; readonly statuses: readonly (number | null)[] }[];
   readonly differences: readonly Difference[];
   readonly advice?: string;
+  /** Tables or columns that may be mere bookkeeping. With a line `ignore NAME` the outcome would be right. */
+  readonly ignorable?: readonly string[];
+  /** A summary of `schedule`. */
   readonly trial: TrialPlan;
+  /** The run that shows it. */
+  readonly schedule?: Schedule;
 }
 
 /** What the page of a finding shows of its trial. */
@@ -66,15 +75,8 @@ export interface TrialRecord {
 }
 
 export interface RecordedFinding extends RaceFinding {
-  readonly record: TrialRecord;
-}
-
-export interface PlanResult {
-  /** False if the plan has turned out to show nothing, as when its second request is invalid. */
-  readonly isTried: boolean;
-  readonly findings: readonly RecordedFinding[];
-  /** The trials that this one has shown to be worthwhile. */
-  readonly followUps?: readonly PairPlan[];
-  /** What was left out. */
-  readonly notes?: readonly string[];
+  /** Less exact keys that accept it too. */
+  readonly widerKeys: readonly string[];
+  /** A mild finding may have none. */
+  readonly record: TrialRecord | undefined;
 }

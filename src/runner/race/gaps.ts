@@ -1,8 +1,10 @@
 /** What a search has left out, and whether it may still pass. */
-import { isRefused } from '../../check/races/compare.ts';
+import { isRefused } from '../../check/races/observation.ts';
 import type { RacePlan } from '../../sim/scenario/services.ts';
-import type { Profile, Survey } from './experiment.ts';
-import type { CutPlan, PairPlan } from './finding.ts';
+import type { KnownRequest } from './operations.ts';
+import { isNamed } from './plan.ts';
+import type { Survey } from './play/survey.ts';
+import { getStrategy } from './strategies/all-strategies.ts';
 import type { RaceTask } from './tasks.ts';
 
 export const SECOND_HOST = 'second host';
@@ -43,43 +45,40 @@ export class Gaps {
   }
 
   /** Records the tasks that were not begun. */
-  addLackOfTime(tasks: readonly RaceTask[], { requests }: Survey): void {
-    const describe = ({ held, ...plan }: PairPlan | CutPlan): string => {
-      const route = requests[held]?.route;
-      if (plan.kind === 'cut') return `${route}, cut off`;
-      if (plan.beside !== held) return `${route}, beside ${requests[plan.beside]?.route}`;
-      return `${route}, twice at once${plan.field === undefined ? '' : ' with a changed field'}`;
-    };
-    const trials = [...new Set(tasks.flatMap((task) => (task.kind === 'try' ? [describe(task.plan)] : [])))];
+  addLackOfTime(tasks: readonly RaceTask[]): void {
+    const titles = tasks.flatMap((task) => {
+      if (task.kind !== 'try') return [];
+      const names = task.cast.actors.map(({ request }) => task.knowledge.names[request] ?? '');
+      return [getStrategy(task.cast.strategy).formatTitle(task.cast, names)];
+    });
+    const trials = [...new Set(titles)];
     const more = trials.length > MAX_LISTED ? [`and ${trials.length - MAX_LISTED} more`] : [];
     const what = trials.length === 0 ? 'all trials' : 'these trials and any after them';
     this.add([`${what}, for lack of time; raise --time`, ...trials.slice(0, MAX_LISTED), ...more].join('\n'));
   }
 
   /** Records the data that is not compared, and the requests that give nothing to try. */
-  addSurvey(survey: Survey, profiles: readonly (Profile | undefined)[], only: RacePlan): void {
-    const { requests, restless, unreadStores } = survey;
+  addSurvey({ restless, unreadStores }: Survey, requests: readonly KnownRequest[], only: RacePlan): void {
     for (const { name, reason } of unreadStores) this.add(`the data of ${name}: ${reason}`, name);
-    if (restless.length > 0) this.note(`what changes without any request: ${restless.join(', ')}`);
-    const getWrites = (index: number): readonly string[] => profiles[index]?.writes ?? [];
-    // A request without a profile has its own line.
-    const writers = requests.filter((_, index) => profiles[index]?.writes.length !== 0);
-    const idle = new Set(requests.map(({ route }) => route));
-    for (const { route } of writers) idle.delete(route);
+    const writers = requests.filter(({ isWriter }) => isWriter);
+    const idle = new Set(requests.map(({ name }) => name));
+    for (const { name } of writers) idle.delete(name);
     if (idle.size > 0 && only.route === undefined)
       this.note(`routes that never wrote: ${[...idle].join(', ')}`);
     for (const route of new Set([only.route, only.beside ?? only.route])) {
-      const chosen = writers.filter((request) => route === undefined || request.route === route);
-      if (chosen.length === 0 && route !== undefined)
-        this.add(`${route}: the flow has no such request that writes`);
+      const chosen = writers.filter((request) => isNamed(request, route));
+      if (route !== undefined && !requests.some((request) => isNamed(request, route)))
+        this.add(`${route}: the flow has no such request`);
       // Such as a flow with a wrong token, whose requests only reach a log.
       if (chosen.length > 0 && chosen.every(({ status }) => isRefused(status)))
         this.add(`${route ?? 'the flow'}: all requests that write are refused`, 'refused requests');
     }
-    for (const [index, { route }] of requests.entries()) {
-      const isUnseen =
-        getWrites(index).length > 0 && getWrites(index).every((table) => restless.includes(table));
-      if (isUnseen) this.add(`${route}: it only writes what also changes without any request`, route);
+    for (const { route, tables, unseen } of writers) {
+      if (tables.writes.length > 0 && tables.writes.every((table) => restless.includes(table)))
+        this.add(`${route}: it only writes what also changes without any request`, route);
+      // A store that cannot be read at all has its own line.
+      for (const table of unreadStores.length === 0 ? unseen : [])
+        this.add(`the data of ${table}: ${route} has committed rows there, and none can be read`, table);
     }
   }
 }

@@ -1,58 +1,74 @@
+/** Collects the trials of all strategies, and puts them in order. */
+import type { Cast } from '../../sim/scenario/race-schedule.ts';
 import type { RacePlan } from '../../sim/scenario/services.ts';
-import type { Profile, Survey } from './experiment.ts';
-import type { CutPlan, PairPlan } from './finding.ts';
+import type { KnownRequest } from './operations.ts';
+import { STRATEGIES } from './strategies/all-strategies.ts';
+import type { DropReason } from './strategies/strategy.ts';
 
-/** How many trials may have the same routes. So the cost grows with the routes, and not with the length of the flow. */
+/** How many trials may have the same operations. So the cost grows with those, and not with the length of the flow. */
 const MAX_ALIKE = 3;
 
-export interface Plans {
-  /** Each request beside itself, and cut off. These are few, and find the most. */
-  readonly alone: readonly (PairPlan | CutPlan)[];
-  /** Each request beside changed copies, and beside others. */
-  readonly mixed: readonly PairPlan[];
+export interface Plan {
+  /** The trials of each request by itself, and then all others. */
+  readonly rounds: readonly (readonly Cast[])[];
+  /** One for each trial that is not made. */
+  readonly dropped: readonly DropReason[];
 }
 
-/** Returns what to try. `only` may narrow it down to some routes. */
-export function planTrials(
-  { requests }: Survey,
-  profiles: readonly (Profile | undefined)[],
+export function isNamed(
+  request: Pick<KnownRequest, 'route' | 'name'> | undefined,
+  wanted: string | undefined,
+): boolean {
+  return wanted === undefined || request?.route === wanted || request?.name === wanted;
+}
+
+/** Whether a search that `only` narrows down includes a trial. */
+export function isWanted(
+  { strategy, actors }: Cast,
+  requests: readonly KnownRequest[],
   only: RacePlan,
-): Plans {
-  const isWriting = (index: number): boolean => (profiles[index]?.writes.length ?? 0) > 0;
-  const writers = requests.flatMap((_, index) => (isWriting(index) ? [index] : []));
-  const chosen = writers.filter((index) => only.route === undefined || requests[index]?.route === only.route);
-  const conflict = (a: number, b: number): boolean =>
-    profiles[a]?.writes.some(
-      (table) => profiles[b]?.writes.includes(table) || profiles[b]?.reads.includes(table),
-    ) === true;
-  const pair = (held: number, beside: number): PairPlan => ({ kind: 'pair', held, beside });
-  const others = chosen
-    .flatMap((held) =>
-      writers.flatMap((beside) =>
-        beside !== held && (conflict(held, beside) || conflict(beside, held)) ? [pair(held, beside)] : [],
-      ),
-    )
-    .sort((a, b) => Math.abs(a.held - a.beside) - Math.abs(b.held - b.beside));
-  const alone = chosen.flatMap((held): (PairPlan | CutPlan)[] => [pair(held, held), { kind: 'cut', held }]);
-  const variants = chosen.flatMap((held) =>
-    (requests[held]?.fields ?? []).map((field) => ({ ...pair(held, held), field })),
-  );
+): boolean {
+  const [first, second] = actors.map((actor) => requests.find(({ index }) => index === actor.request));
+  const kind = STRATEGIES.find(({ name }) => name === strategy)?.kind;
+  if (!isNamed(first, only.route)) return false;
+  // A request that leaves its locks behind is not reported for each of its partners.
+  return kind === 'race'
+    ? only.crash !== true && isNamed(second, only.beside)
+    : kind === 'leak' || only.beside === undefined;
+}
+
+export function planTrials(requests: readonly KnownRequest[], only: RacePlan): Plan {
+  const operations = new Map(requests.map(({ index, operation }) => [index, operation]));
   const counts = new Map<string, number>();
-  const isWanted = (plan: PairPlan | CutPlan): boolean => {
-    const other =
-      plan.kind === 'pair' ? [requests[plan.beside]?.route, plan.field, plan.held === plan.beside] : [];
-    const key = JSON.stringify([requests[plan.held]?.route, ...other]);
+  const isTooMany = ({ strategy, actors, from }: Cast): boolean => {
+    const key = JSON.stringify([
+      strategy,
+      actors.map(({ request, field }) => [operations.get(request), field, request === from.before]),
+    ]);
     counts.set(key, (counts.get(key) ?? 0) + 1);
-    if ((counts.get(key) ?? 0) > MAX_ALIKE) return false;
-    if (plan.kind === 'cut') return only.beside === undefined;
-    return only.crash !== true && (only.beside === undefined || requests[plan.beside]?.route === only.beside);
+    return (counts.get(key) ?? 0) > MAX_ALIKE;
   };
-  // A request that reads what it then writes is the most promising.
-  const rank = ({ held }: PairPlan): number =>
-    profiles[held]?.writes.some((table) => profiles[held]?.reads.includes(table)) ? 0 : 1;
+  const trials = STRATEGIES.flatMap(({ name, plan }) =>
+    plan(requests).map(({ from, actors, rank, droppedFor }) => ({
+      cast: { strategy: name, from, actors },
+      rank,
+      droppedFor,
+    })),
+  )
+    .filter(({ cast }) => isWanted(cast, requests, only))
+    .map((trial) =>
+      trial.droppedFor === undefined && isTooMany(trial.cast)
+        ? { ...trial, droppedFor: 'alike' as const }
+        : trial,
+    );
   // Trials from one state follow each other, since they share a snapshot and serial runs.
-  const mixed = [...variants, ...others]
-    .filter(isWanted)
-    .sort((a, b) => rank(a) - rank(b) || a.held - b.held);
-  return { alone: alone.filter(isWanted), mixed };
+  const kept = trials
+    .filter(({ droppedFor }) => droppedFor === undefined)
+    .sort((a, b) => a.rank - b.rank || a.cast.from.before - b.cast.from.before);
+  return {
+    rounds: [kept.filter(({ rank }) => rank === 0), kept.filter(({ rank }) => rank > 0)].map((round) =>
+      round.map(({ cast }) => cast),
+    ),
+    dropped: trials.flatMap(({ droppedFor }) => droppedFor ?? []),
+  };
 }

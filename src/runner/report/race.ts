@@ -1,4 +1,5 @@
 /** The result of `orrery race` as text, as a page and as JUnit XML. */
+
 import { formatCount } from '../../base/lib/words.ts';
 import { sanitize, shorten } from '../../sim/trace/format/name.ts';
 import type { RaceGroup, RaceResult } from '../race/find-races.ts';
@@ -6,6 +7,7 @@ import { MAX_RESULT_LENGTH, type RaceFinding } from '../race/finding.ts';
 import { formatDocument, type PageParts } from './html/document.ts';
 import { escapeText } from './html/escape.ts';
 import { escapeXml } from './junit.ts';
+import { listCoverageRows } from './race-coverage.ts';
 import { type Paint, PLAIN } from './terminal/paint.ts';
 import { formatTable, INDENT_CELL } from './terminal/table.ts';
 
@@ -23,7 +25,7 @@ function toCell(text: string, maxLength = MAX_VALUE_LENGTH): string {
 
 /** Formats a finding: its statements, its outcome beside the right ones, and advice. */
 export function formatRaceFinding(finding: RaceFinding, paint: Paint): readonly string[] {
-  const { kind, title, effect, statements, advice } = finding;
+  const { kind, title, effect, statements, advice, ignorable = [] } = finding;
   const rows = statements.map(({ by, text, result, source = '' }) => {
     const label = kind === 'race' || by !== 'A' ? `${by === 'B' ? '     ' : ''}${by}  ` : '';
     const statement = toCell(text, MAX_STATEMENT_LENGTH);
@@ -41,6 +43,10 @@ export function formatRaceFinding(finding: RaceFinding, paint: Paint): readonly 
     ...formatOutcomes(finding, paint),
     `  wrong: ${sanitize(effect)}`,
     ...(advice === undefined ? [] : [`  ${advice}`]),
+    ...ignorable.map(
+      (name) =>
+        `  If that is only bookkeeping, such as a log or a rate limit, accept the line: ignore ${sanitize(name)}`,
+    ),
   ];
 }
 
@@ -55,7 +61,7 @@ function formatValues(values: readonly string[]): readonly string[] {
   );
 }
 
-function formatOutcomes({ outcomes, differences }: RaceFinding, paint: Paint): readonly string[] {
+function formatOutcomes({ kind, outcomes, differences }: RaceFinding, paint: Paint): readonly string[] {
   const shown = differences.slice(0, MAX_DIFFERENCES);
   const columns = shown.map(({ found, right }) => formatValues([found, ...right]));
   const rows = outcomes.map(({ label, statuses }, index) => [
@@ -67,7 +73,7 @@ function formatOutcomes({ outcomes, differences }: RaceFinding, paint: Paint): r
   // The orders of two copies of one request are mirror images.
   const toKey = ([, statuses = '', ...values]: readonly string[]) =>
     `${statuses.split(', ').toSorted()} ${values}`;
-  const isSymmetric = first[0] === 'A, then B' && second !== undefined && toKey(first) === toKey(second);
+  const isSymmetric = kind === 'race' && second !== undefined && toKey(first) === toKey(second);
   const header = ['', 'responses', ...shown.map(({ label }) => toCell(label))];
   return formatTable([
     [INDENT_CELL, ...header.map((text) => ({ text, paint: paint.faint }))],
@@ -84,7 +90,7 @@ export function isFailing({ isMild, isAccepted }: RaceGroup): boolean {
 
 /** Formats what follows the findings: the mild and accepted ones, what was not tried, and the verdict. */
 export function formatRaceSummary(result: RaceResult, paint: Paint): readonly string[] {
-  const { verdict, findings, requestCount, triedCount, runCount, stores, notTried } = result;
+  const { verdict, findings, requestCount, triedCount, runCount, notTried } = result;
   const failing = findings.filter(isFailing);
   const rows = [
     ...failing.flatMap(({ key, alsoShownBy }) =>
@@ -97,9 +103,10 @@ export function formatRaceSummary(result: RaceResult, paint: Paint): readonly st
       .filter((group) => !isFailing(group))
       .map(({ isAccepted, title, effect }) => [isAccepted ? 'accepted' : 'mild', `${title}: ${effect}`]),
     ...notTried.map((text) => ['not tried', text]),
+    ...listCoverageRows(result),
   ];
   const paintVerdict = { passed: paint.good, failed: paint.bad, undecided: paint.strong }[verdict];
-  const work = `${formatCount(requestCount, 'request')}, ${formatCount(triedCount, 'trial')} in ${formatCount(runCount, 'run')}; compared ${stores.join(', ')}`;
+  const work = `${formatCount(requestCount, 'request')}, ${formatCount(triedCount, 'trial')} in ${formatCount(runCount, 'run')}`;
   return [
     ...new Set(
       rows.map(

@@ -8,8 +8,12 @@ import type { ClockFault } from '../scenario/faults/hosts/host-controls.ts';
 export class WallClock {
   /** Since the last fault, the clock follows a line through this point. */
   #faultTick = 0;
-  #readingAtFault = 0;
+  #readingAtFault: number;
   #speed = { numerator: 1, denominator: 1 };
+
+  constructor(offsetMs = 0) {
+    this.#readingAtFault = offsetMs;
+  }
 
   read(tick: number): number {
     const { numerator, denominator } = this.#speed;

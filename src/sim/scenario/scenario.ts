@@ -22,6 +22,8 @@ export interface Scenario {
   readonly seed: number;
   /** Reseeds the run from some tick on, to explore what else could have happened. */
   readonly future?: Future;
+  /** For services: all but the clients get other randomness, in the set-up too, and every clock is ahead. */
+  readonly variation?: { readonly clockMs: number };
   /** The named set of default settings for the nodes, which `settings` overrides. */
   readonly profile: Profile;
   readonly settings: SettingsOverrides;

@@ -1,3 +1,5 @@
+import type { Schedule } from './race-schedule.ts';
+
 /** Stands in for `protocol.file` if hosts run services (ordinary servers), which each name their program. */
 export const SERVICES_PLACEHOLDER = 'services';
 
@@ -105,6 +107,8 @@ export interface RacePlan {
   readonly beside?: string;
   /** Only cut it off. */
   readonly crash?: boolean;
+  /** The run that has shown a finding. The search only takes place if it no longer does. */
+  readonly schedule?: Schedule;
 }
 
 export function isDatabase(plan: ProcessPlan): plan is DatabasePlan {

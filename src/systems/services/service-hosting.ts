@@ -135,7 +135,9 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
     if (host.node !== undefined) this.supervisor.onBoot(host.number);
     const world = this.#world;
     const { effects, random } = world;
-    const boot = `n${host.number}/${host.bootCount}`;
+    const { variation, hosts } = this.#scenario;
+    const isVaried = variation !== undefined && hosts[host.number - 1]?.process?.role === undefined;
+    const boot = `n${host.number}/${host.bootCount}${isVaried ? '/varied' : ''}`;
     const kernel = new Kernel({
       host: host.number,
       names: this.#names,
@@ -168,7 +170,7 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
   }
 
   #getWallClock({ number }: Host<KernelNode>): WallClock {
-    this.#wallClocks[number] ??= new WallClock();
+    this.#wallClocks[number] ??= new WallClock(this.#scenario.variation?.clockMs);
     return this.#wallClocks[number];
   }
 }

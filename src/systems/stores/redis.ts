@@ -1,5 +1,5 @@
 /** Reads the keys of Redis, as one table for each shape of key. Source: its "Serialization protocol". */
-import { addValue, type Row, type Table, toKeyShape, toRow } from '../../base/model/stored-data.ts';
+import { addValue, type Row, SOON_MS, type Table, toKeyShape, toRow } from '../../base/model/stored-data.ts';
 import { type Account, checkRowCount, StoreError, type Wire } from './wire.ts';
 
 type Reply = string | null | readonly Reply[];
@@ -49,7 +49,10 @@ export function readRedis(connect: () => Wire, { greetings }: Account): readonly
       const lasting = type === 'string' ? ({ lifetime: 'maybe-cached' } as const) : {};
       const fields = {
         name: toKeyShape(key),
-        ...(lives[index] === '-1' ? lasting : ({ lifetime: 'expiring' } as const)),
+        key: ['key'],
+        ...(lives[index] === '-1'
+          ? lasting
+          : ({ lifetime: Number(lives[index]) > SOON_MS ? 'expires-late' : 'expires-soon' } as const)),
       };
       const table = tables.get(JSON.stringify(fields)) ?? { ...fields, rows: [] };
       tables.set(JSON.stringify(fields), table);
@@ -66,7 +69,7 @@ function toColumns(type: string, value: Reply): Row {
   if (type === 'list' || type === 'set') return toRow({ items: value });
   const row: Row[number][] = [];
   for (let index = 0; index < value.length; index += 2) {
-    if (type === 'hash') addValue(row, toKeyShape(`${value[index]}`), value[index + 1]);
+    if (type === 'hash') addValue(row, `${value[index]}`, value[index + 1]);
     else addValue(row, 'members[]', { key: value[index], score: value[index + 1] });
   }
   return row;

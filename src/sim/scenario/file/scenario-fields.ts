@@ -8,6 +8,7 @@ import { createEntryField } from './fault-field.ts';
 import { createHostSchemas } from './hosts.ts';
 import { maelstromField } from './maelstrom-fields.ts';
 import { networkField } from './network-fields.ts';
+import { raceField } from './race-fields.ts';
 import { boolean, duration, durationOrZero, integer, oneOf, text, tick } from './scalars.ts';
 import { listOf, objectOf, optional, required, valueOrObject } from './schema-builders.ts';
 import { clientsField, envField, pathOrCommand, servicesField } from './service-fields.ts';
@@ -38,12 +39,6 @@ const onErrorField = valueOrObject(
   oneOf(['crash']),
   objectOf({ restart: required(duration, 'delay from the crash to the restart') }),
 );
-
-const raceField = objectOf({
-  route: optional(text(1, 1000), 'route of the request that is held or cut off, such as POST /carts/?/items'),
-  beside: optional(text(1, 1000), 'only race it with requests of this route'),
-  crash: optional(boolean, 'only cut it off'),
-});
 
 /** The schema of the section `settings`, which belongs to the system that has the settings. */
 export type SettingsField = v.GenericSchema<unknown, SettingsOverrides>;

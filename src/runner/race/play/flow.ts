@@ -1,10 +1,11 @@
-/** Records the requests that the clients of a scenario make, and what the application does without any. */
-import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { nameServiceHosts } from '../../sim/scenario/services.ts';
-import { formatLogLine } from '../../sim/trace/process-note.ts';
-import { maskSecrets } from '../recording/services/mask-secrets.ts';
-import { judge } from '../run/judge.ts';
-import { listStores, type Store } from './read-stores.ts';
+/** Records the requests that the clients of a scenario make. */
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { nameServiceHosts } from '../../../sim/scenario/services.ts';
+import { formatLogLine } from '../../../sim/trace/process-note.ts';
+import { maskSecrets } from '../../recording/services/mask-secrets.ts';
+import { judge } from '../../run/judge.ts';
+import { listStores } from '../stores/read-stores.ts';
+import { Stores } from '../stores/stores.ts';
 import { type LiveExchange, Session } from './session.ts';
 
 /** Why nothing can be tried. */
@@ -20,6 +21,7 @@ export interface FlowRequest {
   /** Of its response in the flow. */
   readonly status: number | undefined;
   readonly bytes: string;
+  readonly response: string;
   readonly client: number;
   readonly server: number;
   readonly port: number;
@@ -27,7 +29,9 @@ export interface FlowRequest {
 
 export interface Flow {
   readonly requests: readonly FlowRequest[];
-  readonly stores: readonly Store[];
+  readonly stores: Stores;
+  /** The services that use a store, or call one that does. */
+  readonly services: ReadonlySet<string>;
 }
 
 /** The copy of a host starts later, since both may create tables when they start. */
@@ -36,7 +40,6 @@ const QUOTED_LINES = 8;
 const MAX_SHOWN_BODY = 60;
 /** Such as a token against CSRF, which would leave no room for the other fields. */
 const LONG_TOKEN = /(?<![\w-])(?=[\w-]*\d)([\w-]{6})[\w-]{18,}/g;
-const MAX_VARIANTS = 4;
 /** The first letter of a text in JSON, or in a form. */
 const TEXT_FIELD = /(?:"([\w-]+)"\s*:\s*"|(?:^|&)([\w%-]+)=)[A-Za-z]/g;
 
@@ -74,7 +77,7 @@ export function isFlowRequest({ hosts }: Scenario, { exchange, connection }: Liv
 }
 
 /** @throws UntestableError unless all clients have succeeded */
-export function requireFlowPassed(session: Session): void {
+function requireFlowPassed(session: Session): void {
   const { scenario } = session;
   const failure = judge(scenario, session.rareEvents).rows.find(({ checker }) => checker === 'clients');
   if (failure?.met !== true) {
@@ -95,19 +98,44 @@ export function recordFlow(scenario: Scenario): Flow {
   try {
     session.playUntil(() => session.isOver);
     requireFlowPassed(session);
-    const dead = session.exits.find(
-      (host) => !scenario.hosts[host - 1]?.process?.role && session.world.host(host).node?.exitStatus !== 0,
-    );
+    const dead = session.exits
+      .map(({ host }) => host)
+      .find(
+        (host) => !scenario.hosts[host - 1]?.process?.role && session.world.host(host).node?.exitStatus !== 0,
+      );
     if (dead !== undefined)
       throw new UntestableError(
         `${nameServiceHosts(scenario.hosts)[dead - 1]} dies without any race; run the scenario to see why`,
       );
     const requests = session.exchanges.filter((live) => isFlowRequest(scenario, live)).map(toFlowRequest);
     if (requests.length === 0) throw new UntestableError('the clients make no request in plain HTTP/1.1');
-    return { requests, stores: listStores(session) };
+    const stores = new Stores(session, listStores(session));
+    if (stores.readable.length === 0)
+      throw new UntestableError(
+        stores.unread.length > 0
+          ? `no store can be read: ${stores.unread.map(({ name, reason }) => `${name}: ${reason}`).join('; ')}`
+          : 'the services use no PostgreSQL, MySQL, MongoDB, Redis or SQLite, so there is no data to compare',
+      );
+    return { requests, stores, services: listOwnServices(session, stores) };
   } finally {
     session.close();
   }
+}
+
+function listOwnServices({ scenario, connections }: Session, { readable }: Stores): ReadonlySet<string> {
+  const getService = (host: number): string => scenario.hosts[host - 1]?.process?.service ?? '';
+  const services = new Set(readable.map(({ host }) => getService(host)));
+  const links = [...connections.values()].map(
+    ({ client, server }) => [getService(client), getService(server)] as const,
+  );
+  // As a provider does that sends webhooks.
+  const callsBack = (client: string): boolean =>
+    links.some(([from, to]) => to === client && services.has(from));
+  const stores = new Set(services);
+  for (const service of services)
+    for (const [client, server] of links)
+      if (server === service && (stores.has(server) || !callsBack(client))) services.add(client);
+  return services;
 }
 
 function toFlowRequest({ exchange, connection }: LiveExchange, index: number): FlowRequest {
@@ -123,6 +151,7 @@ function toFlowRequest({ exchange, connection }: LiveExchange, index: number): F
     summary: `${exchange.summary} ${shownBody}`.trim(),
     status: exchange.result?.status,
     bytes,
+    response: connection.received.slice(exchange.reply?.start ?? 0, exchange.reply?.end ?? 0),
     client,
     server,
     port,
@@ -133,7 +162,7 @@ function toFlowRequest({ exchange, connection }: LiveExchange, index: number): F
 export function listVariants(request: FlowRequest): ReadonlyMap<string, FlowRequest> {
   const { bytes } = request;
   const bodyStart = bytes.indexOf('\r\n\r\n') + 4;
-  const variants = [...bytes.slice(bodyStart).matchAll(TEXT_FIELD)].slice(0, MAX_VARIANTS).map((match) => {
+  const variants = [...bytes.slice(bodyStart).matchAll(TEXT_FIELD)].map((match) => {
     const at = bodyStart + match.index + match[0].length - 1;
     const letter = bytes[at]?.toLowerCase() === 'x' ? 'y' : 'x';
     return [
@@ -142,8 +171,4 @@ export function listVariants(request: FlowRequest): ReadonlyMap<string, FlowRequ
     ] as const;
   });
   return new Map(variants);
-}
-
-export function hasIdempotencyKey({ bytes }: FlowRequest): boolean {
-  return /^(?:x-)?idempotency-key:/im.test(bytes.slice(0, bytes.indexOf('\r\n\r\n')));
 }

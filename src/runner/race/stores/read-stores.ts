@@ -1,14 +1,14 @@
 /** Finds the stores of an application in its traffic and files, and reads them in a running session. */
-import type { Row, Table } from '../../base/model/stored-data.ts';
-import { groupBy } from '../../check/collections.ts';
-import { isDatabase, nameServiceHosts } from '../../sim/scenario/services.ts';
-import { readMongodb } from '../../systems/stores/mongodb.ts';
-import { readMysql } from '../../systems/stores/mysql.ts';
-import { readPostgres } from '../../systems/stores/postgres.ts';
-import { readRedis } from '../../systems/stores/redis.ts';
-import { findSqliteFiles, readSqlite } from '../../systems/stores/sqlite.ts';
-import { StoreError, type Wire } from '../../systems/stores/wire.ts';
-import type { Session } from './session.ts';
+import type { Row, Table } from '../../../base/model/stored-data.ts';
+import { groupBy } from '../../../check/collections.ts';
+import { isDatabase, nameServiceHosts } from '../../../sim/scenario/services.ts';
+import { readMongodb } from '../../../systems/stores/mongodb.ts';
+import { readMysql } from '../../../systems/stores/mysql.ts';
+import { readPostgres } from '../../../systems/stores/postgres.ts';
+import { readRedis } from '../../../systems/stores/redis.ts';
+import { findSqliteFiles, readSqlite } from '../../../systems/stores/sqlite.ts';
+import { StoreError, type Wire } from '../../../systems/stores/wire.ts';
+import type { Session } from '../play/session.ts';
 
 const READERS = { postgres: readPostgres, mysql: readMysql, mongodb: readMongodb, redis: readRedis };
 const READ_TIMEOUT_MS = 10_000;

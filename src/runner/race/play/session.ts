@@ -1,21 +1,21 @@
-import { must } from '../../base/lib/assert.ts';
-import type { Kernel } from '../../sim/kernel/kernel.ts';
-import type { TcpSocket } from '../../sim/kernel/tcp-socket.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { RareEvent, TraceEvent } from '../../sim/trace/event.ts';
-import type { Recorder } from '../../sim/trace/recorder.ts';
-import type { SocketEvent } from '../../sim/trace/socket-event.ts';
-import { ConnectionDecoder } from '../../sim/traffic/decoder.ts';
-import type { Exchange } from '../../sim/traffic/exchange.ts';
-import type { Host } from '../../sim/world/host.ts';
-import { SimulatedHostControls } from '../../sim/world/host-controls.ts';
-import type { World } from '../../sim/world/world.ts';
-import { playUntilOverOrHung } from '../../systems/protocol/time-limit.ts';
-import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
-import type { KernelNode } from '../../systems/services/kernel-node.ts';
-import { closeSimulation, openSimulation } from '../run/simulation.ts';
-import { createRecorder } from '../run/trace.ts';
-import type { PlacedSocketEvent } from '../traffic/describe-traffic.ts';
+import { must } from '../../../base/lib/assert.ts';
+import type { Kernel } from '../../../sim/kernel/kernel.ts';
+import type { TcpSocket } from '../../../sim/kernel/tcp-socket.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { RareEvent, TraceEvent } from '../../../sim/trace/event.ts';
+import type { Recorder } from '../../../sim/trace/recorder.ts';
+import type { SocketEvent } from '../../../sim/trace/socket-event.ts';
+import { ConnectionDecoder } from '../../../sim/traffic/decoder.ts';
+import type { Exchange } from '../../../sim/traffic/exchange.ts';
+import type { Host } from '../../../sim/world/host.ts';
+import { SimulatedHostControls } from '../../../sim/world/host-controls.ts';
+import type { World } from '../../../sim/world/world.ts';
+import { playUntilOverOrHung } from '../../../systems/protocol/time-limit.ts';
+import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
+import type { KernelNode } from '../../../systems/services/kernel-node.ts';
+import { closeSimulation, openSimulation } from '../../run/simulation.ts';
+import { createRecorder } from '../../run/trace.ts';
+import type { PlacedSocketEvent } from '../../traffic/describe-traffic.ts';
 
 export interface Connection {
   readonly key: string;
@@ -26,6 +26,8 @@ export interface Connection {
   readonly decoder: ConnectionDecoder;
   /** All that the client has written. */
   sent: string;
+  /** All that the server has written, if it speaks HTTP. */
+  received: string;
   isOpen: boolean;
 }
 
@@ -53,7 +55,7 @@ export class Session {
   /** In the order in which they began. */
   readonly exchanges: LiveExchange[] = [];
   /** The hosts whose processes have ended, in order. */
-  readonly exits: number[] = [];
+  readonly exits: { readonly host: number; readonly tick: number }[] = [];
   /** Called whenever bytes of an exchange are written. */
   onExchange: (exchange: LiveExchange) => void = () => {};
   readonly recorder: Recorder;
@@ -171,7 +173,7 @@ export class Session {
   }
 
   #observe(event: SocketEvent): void {
-    if (event.kind === 'exit') this.exits.push(event.host);
+    if (event.kind === 'exit') this.exits.push(event);
     else if (event.kind === 'connect') {
       const { connection: key, host: client, server, port } = event;
       // A host that connects to itself is checking its health, or is being read by this session.
@@ -183,6 +185,7 @@ export class Session {
         port,
         decoder: new ConnectionDecoder(key),
         sent: '',
+        received: '',
         isOpen: true,
       });
     } else {
@@ -196,6 +199,7 @@ export class Session {
 
   #decode(connection: Connection, side: 'client' | 'server', bytes: string): void {
     if (side === 'client') connection.sent += bytes;
+    else if (connection.decoder.protocol === 'http') connection.received += bytes;
     for (const exchange of connection.decoder.write(side, bytes)) {
       const live = this.#known.get(exchange) ?? { exchange, connection };
       if (!this.#known.has(exchange)) this.exchanges.push(live);

@@ -1,0 +1,219 @@
+/** Decides whether a run has ended like one of its references. It knows nothing of how the run was made. */
+import type { TableChange } from '../../base/model/stored-data.ts';
+import { type DataMatch, matchData } from './compare.ts';
+import { listLogsInTurn, listLogsOfLoser } from './logs.ts';
+import type { DataRules } from './normalize.ts';
+import { type Damage, type Observation, reportsError } from './observation.ts';
+import {
+  findForeignWord,
+  hasTimedOut,
+  isRefusedInTurn,
+  isSameResponse,
+  isServerError,
+  mayBeRefused,
+} from './responses.ts';
+
+/** A run whose outcome is right. */
+export interface Reference {
+  /** The actors that it runs, in their order. */
+  readonly order: readonly number[];
+  /** It only counts if these actors were refused or killed. */
+  readonly omits: readonly number[];
+  /** Costs a run, so it is only called when needed. */
+  readonly observe: () => Observation;
+}
+
+export interface Standard {
+  /** Without any, only damage counts. */
+  readonly references: readonly Reference[];
+  readonly rules: DataRules;
+  /** The tables that any request of the flow reads. */
+  readonly readTables: readonly string[];
+  /** How many transactions without locks may stay open. Some drivers begin one for each read, and reuse it. */
+  readonly maxOpenTransactions?: number;
+}
+
+export type Violation = { readonly isMild: boolean } & (
+  | { readonly kind: 'damage'; readonly damage: readonly Damage[] }
+  /** `logs` are the tables that this run has shown to be no effect. */
+  | { readonly kind: 'data'; readonly match: DataMatch; readonly logs: readonly string[] }
+  /** After a crash the data is right, and a call is made or missing without it. */
+  | { readonly kind: 'stray-call' }
+  | { readonly kind: 'server-error' | 'timeout' | 'double-success' | 'status' | 'body' }
+  /** `isSilent` if its status is that of a success. */
+  | { readonly kind: 'refusal'; readonly isSilent: boolean }
+  | { readonly kind: 'foreign-data'; readonly actor: number; readonly word: string }
+);
+
+const IDEMPOTENT_METHODS = ['DELETE', 'PUT', 'PATCH'];
+
+export function listEffects({ changes, calls }: Observation): readonly TableChange[] {
+  return [...changes, ...calls];
+}
+
+export function getToleranceMs(...runs: readonly Observation[]): number {
+  return Math.max(...runs.map(({ lengthMs }) => lengthMs));
+}
+
+/** Returns what is wrong with a run, the worst first. */
+export function judge(run: Observation, standard: Standard): readonly Violation[] {
+  const judgeOutcome = run.killed === undefined ? judgeCompleted : judgeKilled;
+  const outcome = standard.references.length === 0 ? undefined : judgeOutcome(run, standard);
+  const damage = listDamage(run, standard);
+  return [
+    ...(damage.length > 0 ? [{ kind: 'damage', damage, isMild: false } as const] : []),
+    ...(outcome ? [outcome] : []),
+  ];
+}
+
+function listDamage(
+  { damage, killed }: Observation,
+  { references, maxOpenTransactions = Infinity }: Standard,
+): readonly Damage[] {
+  if (killed !== undefined) return [];
+  const deaths = damage.filter(({ kind }) => kind === 'death');
+  if (deaths.length > 0) return deaths;
+  const isLeaking = damage.filter(({ kind }) => kind === 'open-transaction').length > maxOpenTransactions;
+  const listed = damage.filter((one) => one.kind !== 'open-transaction' || one.hasLocks || isLeaking);
+  // A request that leaves its locks behind all by itself has a finding of its own.
+  const leaksAlone = ({ order, observe }: Reference): boolean =>
+    order[0] === 0 &&
+    order.length === 1 &&
+    observe().damage.some((one) => one.kind === 'open-transaction' && one.hasLocks);
+  return listed.length > 0 && references.some(leaksAlone) ? [] : listed;
+}
+
+/** A request that is cut off must have happened wholly or not at all. Keys that expire are meant to outlast that. */
+function judgeKilled(run: Observation, { references, rules }: Standard): Violation | undefined {
+  const isAmong = (
+    changes: readonly TableChange[],
+    right: readonly Reference[],
+    list: typeof listEffects,
+  ): boolean => {
+    const runs = right.map(({ observe }) => observe());
+    return (
+      matchData(changes, runs.map(list), rules, run.startMs + getToleranceMs(run, ...runs)) !== 'different'
+    );
+  };
+  const listChanges = ({ changes }: Observation): readonly TableChange[] => changes;
+  if (isAmong(run.changes, references, listChanges))
+    return isAmong(listEffects(run), references, listEffects)
+      ? undefined
+      : { kind: 'stray-call', isMild: true };
+  const whole = references.filter(({ omits }) => omits.length === 0);
+  const isRepaired = run.retry !== undefined && isAmong(run.retry.changes, whole, listChanges);
+  return { kind: 'data', match: 'different', logs: [], isMild: isRepaired };
+}
+
+function judgeCompleted(run: Observation, standard: Standard): Violation | undefined {
+  const { references, rules } = standard;
+  const actors = [...run.responses.keys()];
+  const whole = references.filter(({ omits }) => omits.length === 0);
+  const isAlike = (other: Observation): boolean =>
+    actors.every((actor) => other.responses[actor] === null || isSameResponse(run, other, actor, rules)) &&
+    matchData(listEffects(run), [listEffects(other)], rules, getToleranceMs(run, other)) === 'equal';
+  if (whole.some(({ observe }) => isAlike(observe()))) return undefined;
+  const serial = whole.map(({ observe }) => observe());
+  const inTurn = matchData(listEffects(run), serial.map(listEffects), rules, getToleranceMs(run, ...serial));
+  const losers = actors.filter(
+    (actor) =>
+      reportsError(run.responses[actor]) || (inTurn !== 'equal' && mayBeRefused(run, actor, serial, rules)),
+  );
+  const { match, logs } =
+    inTurn === 'equal' || losers.length === 0
+      ? { match: inTurn, logs: [] }
+      : matchWithout(losers, run, serial, standard);
+  const data: Violation = { kind: 'data', match, logs, isMild: match === 'expires-soon' };
+  if (match !== 'equal' && !data.isMild) return data;
+  const response = whole.every(({ order }) => order.length === actors.length)
+    ? judgeResponses(run, losers, standard)
+    : undefined;
+  return match === 'equal' || response?.isMild === false ? response : data;
+}
+
+/** A request that is refused and leaves nothing is right too. */
+function matchWithout(
+  losers: readonly number[],
+  run: Observation,
+  serial: readonly Observation[],
+  { references, rules, readTables }: Standard,
+): { readonly match: DataMatch; readonly logs: readonly string[] } {
+  const usable = references.filter(({ omits }) => omits.every((actor) => losers.includes(actor)));
+  const logs = usable
+    .flatMap(({ omits: [actor, ...others], observe }) =>
+      actor === undefined || others.length > 0
+        ? []
+        : [
+            ...listLogsOfLoser(run, actor, observe(), serial, rules),
+            ...usable.flatMap((whole) =>
+              whole.omits.length === 0 && whole.order.at(-1) === actor
+                ? listLogsInTurn(whole.observe(), actor, observe())
+                : [],
+            ),
+          ],
+    )
+    .filter((name) => !readTables.includes(name));
+  const match = matchData(
+    listEffects(run),
+    usable.map(({ observe }) => listEffects(observe())),
+    { ...rules, ignored: [...rules.ignored, ...logs] },
+    // It may have renewed a time, or have been counted in a key that expires.
+    run.startMs + getToleranceMs(run, ...serial),
+    serial.map(({ changes }) => changes.filter(({ lifetime }) => lifetime !== 'maybe-cached')),
+  );
+  return { match, logs };
+}
+
+/** Judges the responses of a run whose data is right. */
+function judgeResponses(run: Observation, losers: readonly number[], standard: Standard): Violation {
+  const { references, rules } = standard;
+  const { responses } = run;
+  const actors = [...responses.keys()];
+  const serial = references.flatMap(({ omits, observe }) => (omits.length === 0 ? [observe()] : []));
+  const isNew = (actor: number, test: typeof reportsError): boolean =>
+    test(responses[actor]) && !serial.some((other) => test(other.responses[actor]));
+  const failed = actors.filter((actor) => isNew(actor, isServerError));
+  if (failed.length > 0 && failed.every((actor) => hasTimedOut(run, actor, serial)))
+    return { kind: 'timeout', isMild: true };
+  if (failed.length > 0)
+    return { kind: 'server-error', isMild: losers.length < actors.length && admitsOnlyOne(standard) };
+  // In turn a request may also say that it had nothing to do, and then that is no success.
+  const isAsIfFirst = (actor: number): boolean =>
+    references.every(
+      ({ omits, order, observe }) =>
+        omits.length > 0 || order[0] === actor || !isSameResponse(run, observe(), actor, rules),
+    );
+  if (losers.length === 0 && actors.every(isAsIfFirst) && admitsOnlyOne(standard, run))
+    return {
+      kind: 'double-success',
+      isMild: responses.every((response) => IDEMPOTENT_METHODS.includes(response?.method ?? '')),
+    };
+  for (const actor of actors) {
+    const word = findForeignWord(run, actor, serial, rules);
+    if (word !== undefined) return { kind: 'foreign-data', actor, word, isMild: false };
+  }
+  const isSilent = losers.some((actor) => !reportsError(responses[actor]));
+  if (isSilent || losers.some((actor) => isNew(actor, reportsError)))
+    return { kind: 'refusal', isSilent, isMild: true };
+  const hasUsualStatuses = serial.some((other) =>
+    actors.every((actor) => other.responses[actor]?.status === responses[actor]?.status),
+  );
+  return { kind: hasUsualStatuses ? 'body' : 'status', isMild: true };
+}
+
+/**
+ * Whether every serial order refuses its last request, which succeeds when it is the first.
+ * @param run if given, no request of it may be refused in that way
+ */
+function admitsOnlyOne({ references, rules }: Standard, run?: Observation): boolean {
+  const whole = references.filter(({ omits }) => omits.length === 0);
+  return whole.every(({ order, observe }) => {
+    const last = order.at(-1) ?? 0;
+    const success = whole.find((other) => other.order[0] === last)?.observe();
+    const without = references.find(({ omits }) => omits.length === 1 && omits[0] === last);
+    if (success === undefined || without === undefined || reportsError(success.responses[last])) return false;
+    const isRefusedIn = (other: Observation): boolean =>
+      isRefusedInTurn(other, last, success, without.observe, rules);
+    return isRefusedIn(observe()) && !(run !== undefined && isRefusedIn(run));
+  });
+}

@@ -1,0 +1,97 @@
+/** What one run of a schedule has shown. It is plain data that survives JSON. */
+import type { Footprint, Row, TableChange } from '../../base/model/stored-data.ts';
+import type { Exchange } from '../../sim/traffic/exchange.ts';
+
+export interface Observation {
+  /** By actor; null for one that the schedule does not start. */
+  readonly responses: readonly (Response | null)[];
+  readonly statements: readonly Statement[];
+  /** Of the stores, since the start state. */
+  readonly changes: readonly TableChange[];
+  /** What outside services have been asked to do: a table for each route, with a row for each call. */
+  readonly calls: readonly TableChange[];
+  readonly damage: readonly Damage[];
+  /** The time from the first step to the last statement or response, and the time before that step. */
+  readonly lengthMs: number;
+  readonly startMs: number;
+  /** For each step `wait`, what the actor was waiting for at its end. */
+  readonly waits: readonly Wait[];
+  readonly killed?: Kill;
+  /** What has come of a step `retry`. `changes` above are those before it. */
+  readonly retry?: { readonly status: number | null; readonly changes: readonly TableChange[] };
+}
+
+export type Wait = 'none' | 'for-store' | 'in-memory';
+
+export interface Kill {
+  readonly actor: number;
+  readonly host: string;
+  /** How many statements had been sent by then. */
+  readonly statementCount: number;
+  readonly isDown: boolean;
+}
+
+export interface Response {
+  readonly method: string;
+  /** The position of its request in the flow. */
+  readonly request: number;
+  /** Null if there was none. */
+  readonly status: number | null;
+  /** The body, `Location`, `Retry-After`, and the names of the cookies that it sets. */
+  readonly content: Row;
+  readonly durationMs: number;
+  /** Set if it came while a reply to this actor, or to another, was held. */
+  readonly duringHold?: 'own' | 'other';
+}
+
+/** Something that a service has sent to a store, or to another service. */
+export interface Statement extends Omit<Exchange, 'request' | 'reply'> {
+  readonly host: number;
+  readonly hostName: string;
+  /** The actor on whose behalf it was sent, `none` for a worker, or `unknown`. */
+  readonly by: number | 'none' | 'unknown';
+  readonly tables: Footprint;
+  /** Whether the application also sends its like without any request. */
+  readonly isBackground: boolean;
+  /** Whether it had its reply before the last response. */
+  readonly isAwaited: boolean;
+  /** Whether it has succeeded, and its transaction has committed. */
+  readonly isCommitted: boolean;
+  /** These two are only known in a run that is recorded: its position in the traffic, and its line. */
+  readonly id?: number;
+  readonly source?: string;
+}
+
+/** What is wrong whatever the data is. */
+export type Damage =
+  | { readonly kind: 'death'; readonly host: string; readonly error?: string }
+  | { readonly kind: 'hang' }
+  /** `statement` is the last of the transaction. */
+  | { readonly kind: 'open-transaction'; readonly statement: number; readonly hasLocks: boolean };
+
+export function isRefused(status: number | null | undefined): boolean {
+  return status == null || status >= 400;
+}
+
+/** Whether the status is an error, or the body lists errors, as in GraphQL. */
+export function reportsError(response: Response | null | undefined): boolean {
+  return (
+    isRefused(response?.status) || response?.content.some(([path]) => path.includes('.errors[].')) === true
+  );
+}
+
+/** Whether one of two statements or requests may write what the other uses. */
+export function mayConflict(a: Footprint, b: Footprint): boolean {
+  const mayChange = (writer: Footprint, { reads, writes, isUnknown }: Footprint): boolean =>
+    writer.isUnknown
+      ? isUnknown || reads.length + writes.length > 0
+      : writer.writes.some((table) => reads.includes(table) || writes.includes(table));
+  return mayChange(a, b) || mayChange(b, a);
+}
+
+export const RESPONSE_PREFIX = 'response #';
+
+/** Returns a response as a table, so that its noise is measured and masked like that of data. */
+export function toResponseTable({ request, content }: Response): TableChange {
+  return { name: `${RESPONSE_PREFIX}${request}`, earlierCount: 0, added: [content], removed: [] };
+}

@@ -1,0 +1,79 @@
+/** Splits values into the parts that may be generated, and names the place at which each is stored. */
+import type { Row } from '../../base/model/stored-data.ts';
+
+export type Token =
+  | { readonly kind: 'word' | 'number'; readonly text: string }
+  /** `ms` counts from 1970, or from midnight. */
+  | { readonly kind: 'time'; readonly text: string; readonly ms: number };
+
+const CLOCK = String.raw`(\d\d?):(\d\d)(?::(\d\d(?:\.\d+)?))?`;
+const TIME = String.raw`(?:(\d{4})-(\d\d)-(\d\d)[T ])?${CLOCK}(?!\d)(?:Z|[+-]\d\d(?::?\d\d)?)?`;
+/** A word has all characters of Base64, UUIDs and password hashes, so that none of those falls apart. */
+const TOKEN = new RegExp(String.raw`${TIME}|-?\d+(?=\.(?:\s|$))|[\w+/.$%~@-]+=*`, 'g');
+const NUMBER = /^-?\d+(?:\.\d+)?(?:e[+-]\d+)?$/;
+/** Seconds since 1970 from the simulated years on, or their thousandths, millionths or billionths. */
+const EPOCH = /^((?:1[5-9]|2\d)\d{8})((?:\d{3}){0,3})(?:\.(\d+))?$/;
+const SEGMENT = /([.:])/;
+
+export function replaceTokens(value: string, replace: (token: Token) => string): string {
+  return value.replace(TOKEN, (text, year, month, day, hours, minutes, seconds = 0) => {
+    if (hours !== undefined) {
+      const days = year === undefined ? 0 : countDays(Number(year), Number(month), Number(day));
+      const ms = (((days * 24 + Number(hours)) * 60 + Number(minutes)) * 60 + Number(seconds)) * 1000;
+      return replace({ kind: 'time', text, ms });
+    }
+    if (!NUMBER.test(text)) return replace({ kind: 'word', text });
+    const [, whole, parts, fraction = ''] = EPOCH.exec(text) ?? [];
+    if (whole === undefined) return replace({ kind: 'number', text });
+    return replace({ kind: 'time', text, ms: Number(`${whole}.${parts}${fraction}`) * 1000 });
+  });
+}
+
+export function listTokens(value: string): readonly Token[] {
+  const tokens: Token[] = [];
+  replaceTokens(value, (token) => `${tokens.push(token)}`);
+  return tokens;
+}
+
+/** Days since 1970. Source: Howard Hinnant, `days_from_civil`. */
+function countDays(year: number, month: number, day: number): number {
+  const years = month <= 2 ? year - 1 : year;
+  const leapDays = Math.floor(years / 4) - Math.floor(years / 100) + Math.floor(years / 400);
+  return years * 365 + leapDays + Math.floor((153 * ((month + 9) % 12) + 2) / 5) + day - 719_469;
+}
+
+/** Returns the parts of the name of a table or of a column's path. */
+export function listSegments(path: string): readonly string[] {
+  return path.split(SEGMENT).filter((_, index) => index % 2 === 0);
+}
+
+/**
+ * Rewrites the values of a row, and the names of its table and fields, which may be generated too.
+ * A place is a path such as `users.access.*`, with a star for each part that is not among `names`. That of a
+ * name is the path before it.
+ */
+export function mapRow(
+  table: string,
+  row: Row,
+  names: ReadonlySet<string>,
+  map: (text: string, place: string, column?: string) => string,
+): { readonly table: string; readonly row: Row } {
+  const mapPath = (path: string, parent: string): readonly [path: string, place: string] => {
+    let place = parent;
+    const parts = path.split(SEGMENT).map((part, index) => {
+      const isFixed = index % 2 === 1 || names.has(part);
+      const mapped = isFixed ? part : map(part, place);
+      place += isFixed ? part : '*';
+      return mapped;
+    });
+    return [parts.join(''), place];
+  };
+  const [name, tablePlace] = mapPath(table, '');
+  return {
+    table: name,
+    row: row.map(([column, value]) => {
+      const [path, place] = mapPath(column, `${tablePlace}.`);
+      return [path, value === null ? null : map(value, place, column)];
+    }),
+  };
+}

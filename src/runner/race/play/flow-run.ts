@@ -1,0 +1,114 @@
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { type FlowRequest, isFlowRequest } from './flow.ts';
+import { type LiveExchange, type OwnSocket, Session } from './session.ts';
+
+/** A request without a response after this long never gets one. */
+export const RESPONSE_TIMEOUT_MS = 60_000;
+/** An application that stays busy for this long beyond the quiet time is taken as it is. */
+const MAX_SETTLE_MS = 30_000;
+
+export interface RunSettings {
+  readonly scenario: Scenario;
+  /** The shapes of the statements that the application sends without any request. */
+  readonly background: ReadonlySet<string>;
+  /** The application is quiet when there has been no other statement for this long. */
+  readonly quietMs: number;
+}
+
+export interface SentRequest {
+  readonly request: FlowRequest;
+  readonly socket: OwnSocket;
+  readonly sentAt: number;
+  status: number | undefined;
+  respondedAt: number | undefined;
+}
+
+export function hasEnded({ status, socket }: SentRequest): boolean {
+  return status !== undefined || socket.hasEnded;
+}
+
+/** One run in which the clients play their flow up to a request, and the caller then takes over. */
+export class FlowRun {
+  readonly session: Session;
+  readonly settings: RunSettings;
+  /** What services have sent since `begin`, without greetings. */
+  statements: LiveExchange[] = [];
+  /** Called when a statement is sent, before it can arrive. */
+  onStatement: (statement: LiveExchange) => void = () => {};
+  /** The tick of `begin`, and that of the latest response or statement that was no background work. */
+  beganAt = 0;
+  activeAt = 0;
+  /** Like `activeAt`, but background work counts if it has changed rows. */
+  changedAt = 0;
+  readonly #flowRequests: LiveExchange[] = [];
+  readonly #sent: SentRequest[] = [];
+  readonly #seen = new Set<LiveExchange>();
+
+  constructor(settings: RunSettings) {
+    this.settings = settings;
+    this.session = new Session(settings.scenario);
+    this.session.onExchange = (live) => this.#observe(live);
+  }
+
+  /** Plays the flow until the request of this index is about to arrive, and stops its clients there. */
+  playFlow(index: number): void {
+    const { session } = this;
+    session.playUntil(() => this.#flowRequests.length > index || session.isOver);
+    // Of pipelined requests the first one counts. Its stream ends, since a server with few workers must not keep one waiting.
+    for (const { exchange, connection } of this.#flowRequests.slice(index).reverse())
+      session.hold(connection, 'server', exchange.request.start, true);
+    for (const { number, process } of session.scenario.hosts)
+      if (process?.role === 'client') session.control('pause', number);
+  }
+
+  /** Forgets the statements so far. */
+  begin(): void {
+    this.statements = [];
+    this.beganAt = this.session.now;
+    this.activeAt = this.session.now;
+  }
+
+  /** Sends a request on a new connection. */
+  send(request: FlowRequest): SentRequest {
+    const socket = this.session.connect(request.client, request.server, request.port);
+    socket.write(request.bytes);
+    const sent = { request, socket, sentAt: this.session.now, status: undefined, respondedAt: undefined };
+    this.#sent.push(sent);
+    return sent;
+  }
+
+  awaitResponses(): void {
+    const { session } = this;
+    const lastSentAt = this.#sent.at(-1)?.sentAt ?? 0;
+    session.playUntil(() => this.#sent.every(hasEnded), lastSentAt + RESPONSE_TIMEOUT_MS - session.now);
+  }
+
+  settle(quietMs = this.settings.quietMs): void {
+    const { session } = this;
+    const from = session.now;
+    session.playUntil(() => session.now - Math.max(from, this.activeAt) >= quietMs, quietMs + MAX_SETTLE_MS);
+  }
+
+  #observe(live: LiveExchange): void {
+    const { scenario, background } = this.settings;
+    const { exchange, connection } = live;
+    const isNew = !this.#seen.has(live);
+    if (isFlowRequest(scenario, live)) {
+      this.#seen.add(live);
+      if (isNew) this.#flowRequests.push(live);
+      const sent = this.#sent.find(({ socket }) => socket.key === connection.key);
+      if (sent === undefined || exchange.result === undefined || sent.status !== undefined) return;
+      sent.status = exchange.result.status;
+      sent.respondedAt = this.activeAt = this.session.now;
+    }
+    if (['setup', 'prepare', 'push'].includes(exchange.role)) return;
+    if (scenario.hosts[connection.client - 1]?.process?.role !== undefined) return;
+    if (!background.has(exchange.shape) || (exchange.result?.changedCount ?? 0) > 0)
+      this.changedAt = this.session.now;
+    if (!background.has(exchange.shape)) this.activeAt = this.session.now;
+    if (!isNew) return;
+    this.#seen.add(live);
+    this.statements.push(live);
+    this.onStatement(live);
+  }
+}

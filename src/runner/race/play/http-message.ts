@@ -1,0 +1,83 @@
+/** Reads whole HTTP messages. The decoder keeps only the start of a body, and leaves it compressed. */
+import { brotliDecompressSync, unzipSync } from 'node:zlib';
+import { type Row, toRow } from '../../../base/model/stored-data.ts';
+import type { Header } from '../../../sim/traffic/exchange.ts';
+
+/** More of a body is not compared. */
+const MAX_BODY_LENGTH = 200_000;
+const MAX_UNPACKED_BYTES = 50_000_000;
+
+export interface HttpMessage {
+  readonly firstLine: string;
+  /** With names in lower case. */
+  readonly headers: readonly Header[];
+  readonly body: string;
+}
+
+export function findHeader(headers: readonly Header[] | undefined, name: RegExp): string | undefined {
+  return headers?.find(([other]) => name.test(other))?.[1];
+}
+
+export const IDEMPOTENCY_KEY = /^(?:x-)?idempotency-key$/i;
+
+/** @param bytes one in each character */
+export function parseMessage(bytes: string): HttpMessage {
+  const [head = ''] = bytes.split('\r\n\r\n', 1);
+  const rest = bytes.slice(head.length + 4);
+  if (/^HTTP\/1\.1 10[02-9]/.test(head)) return parseMessage(rest);
+  const [firstLine = '', ...lines] = head.split('\r\n');
+  const headers = lines.map((line): Header => {
+    const colon = line.indexOf(':');
+    return [line.slice(0, colon).toLowerCase(), line.slice(colon + 1).trim()];
+  });
+  const isChunked = /chunked/i.test(findHeader(headers, /^transfer-encoding$/) ?? '');
+  const content = unpack(
+    Buffer.from(isChunked ? joinChunks(rest) : rest, 'latin1'),
+    findHeader(headers, /^content-encoding$/),
+  );
+  return { firstLine, headers, body: content.toString('utf8', 0, MAX_BODY_LENGTH) };
+}
+
+function joinChunks(bytes: string): string {
+  let body = '';
+  for (let offset = 0; ; ) {
+    const start = bytes.indexOf('\n', offset) + 1;
+    const size = Number.parseInt(bytes.slice(offset, start), 16);
+    if (!(size > 0)) return body;
+    body += bytes.slice(start, start + size);
+    offset = start + size + 2;
+  }
+}
+
+function unpack(bytes: Buffer, encoding: string | undefined): Buffer {
+  if (encoding === undefined) return bytes;
+  try {
+    return (encoding === 'br' ? brotliDecompressSync : unzipSync)(bytes, {
+      maxOutputLength: MAX_UNPACKED_BYTES,
+    });
+  } catch {
+    return bytes;
+  }
+}
+
+/** Returns the fields of a request's query and body. */
+export function toRequestRow({ firstLine, headers, body }: HttpMessage): Row {
+  const [path = '', query] = (firstLine.split(' ')[1] ?? '').split(/\?(.*)/);
+  const toFields = (prefix: string, text = ''): Row =>
+    [...new URLSearchParams(text)].map(([name, value]) => [`${prefix}.${name}`, value]);
+  // Clients often send JSON with the type of a form.
+  const isForm = /urlencoded/.test(findHeader(headers, /^content-type$/) ?? '') && !/^[{[]/.test(body);
+  return [
+    ['path', path],
+    ...toFields('query', query),
+    ...(isForm ? toFields('body', body) : toRow({ body })),
+  ];
+}
+
+export function toResponseRow({ headers, body }: HttpMessage): Row {
+  const shown = headers.flatMap(([name, value]): Row => {
+    if (name === 'set-cookie') return [[name, value.split('=', 1)[0] ?? '']];
+    return name === 'location' || name === 'retry-after' ? [[name, value]] : [];
+  });
+  return [...shown, ...(body === '' ? [] : toRow({ body }))];
+}

@@ -1,0 +1,155 @@
+/** Carries out the steps of a schedule. */
+import type { Response, Statement, Wait } from '../../../check/races/observation.ts';
+import { isRefused } from '../../../check/races/observation.ts';
+import type { Step } from '../../../sim/scenario/race-schedule.ts';
+import { type FlowRequest, UntestableError } from './flow.ts';
+import { type FlowRun, hasEnded, RESPONSE_TIMEOUT_MS, type SentRequest } from './flow-run.ts';
+import type { LiveExchange } from './session.ts';
+
+/** Longer than usual polling intervals and the 30 s of usual locks. */
+const LONG_QUIET_MS = 35_000;
+/** After an actor has ended, workers get this long to act on what they see. */
+const WORKER_MS = 50;
+
+/** A schedule names a request, host or statement that the run does not have. */
+export class MisfitError extends UntestableError {}
+
+export class StepRunner {
+  readonly run: FlowRun;
+  /** By actor. */
+  readonly sent = new Map<number, SentRequest>();
+  readonly endedDuringHold = new Map<number, NonNullable<Response['duringHold']>>();
+  readonly senders = new Map<LiveExchange, Statement['by']>();
+  readonly awaited = new Set<LiveExchange>();
+  readonly waits: Wait[] = [];
+  killed: { readonly actor: number; readonly host: number; readonly statementCount: number } | undefined;
+  retried: SentRequest | undefined;
+  readonly #requests: readonly FlowRequest[];
+  readonly #holds = new Map<number, () => void>();
+  readonly #sendersByTransaction = new Map<string | undefined, Statement['by']>();
+  #onStatement: (statement: LiveExchange) => void = () => {};
+
+  constructor(run: FlowRun, requests: readonly FlowRequest[]) {
+    this.run = run;
+    this.#requests = requests;
+    run.onStatement = (statement) => {
+      const { transaction } = statement.exchange;
+      const sender = this.#findSender(statement);
+      if (transaction !== undefined && sender !== 'unknown')
+        this.#sendersByTransaction.set(transaction, sender);
+      this.senders.set(statement, sender);
+      this.#onStatement(statement);
+    };
+  }
+
+  /** @throws MisfitError */
+  take(step: Step): void {
+    if ('start' in step)
+      this.sent.set(step.start, this.run.send(requireNamed(this.#requests[step.start], 'actor')));
+    else if ('hold' in step) this.#hold(step.hold, step.statement);
+    else if ('release' in step) this.#release(step.release);
+    else if ('wait' in step) this.#wait(step.wait, step.ms);
+    else if ('gather' in step) this.#gather(step.gather, step.ms);
+    else if ('kill' in step) this.#kill(step.kill, step.statement);
+    else if ('retry' in step) this.#retry(step.retry);
+    else if ('settle' in step) this.#settle(step.settle);
+    else
+      this.run.session.control(
+        'restart',
+        requireNamed(this.run.session.scenario.hosts[step.restart - 1], 'host').number,
+      );
+  }
+
+  /** While all other actors are held or have ended, a statement is from the one that runs. */
+  #findSender({ exchange: { transaction, shape } }: LiveExchange): Statement['by'] {
+    const known = this.#sendersByTransaction.get(transaction);
+    if (known !== undefined) return known;
+    const free = [...this.sent].filter(([actor]) => !this.#holds.has(actor));
+    const [running, ...others] = free.filter(([, sent]) => !hasEnded(sent));
+    if (running !== undefined) return others.length === 0 ? running[0] : 'unknown';
+    if (this.run.settings.background.has(shape)) return 'none';
+    // Work that goes on after a response.
+    return free.sort(([, a], [, b]) => (b.respondedAt ?? 0) - (a.respondedAt ?? 0))[0]?.[0] ?? 'none';
+  }
+
+  /** Plays until the server has begun its `reply` to a statement, or has told its `result`. */
+  #reach(position: number, stage: 'reply' | 'result'): LiveExchange {
+    const { run } = this;
+    const isReached = (): boolean => run.statements[position]?.exchange[stage] !== undefined;
+    const statement = run.session.playUntil(isReached, RESPONSE_TIMEOUT_MS) && run.statements[position];
+    if (!statement) throw new MisfitError('it does not send the same statements each time');
+    return statement;
+  }
+
+  #hold(actor: number, position: number): void {
+    const { connection, exchange } = this.#reach(position, 'reply');
+    this.#holds.set(actor, this.run.session.hold(connection, 'client', exchange.reply?.start ?? 0));
+  }
+
+  #release(actor: number): void {
+    this.#markEnded((other) => other === actor);
+    requireNamed(this.#holds.get(actor), 'hold')();
+    this.#holds.delete(actor);
+  }
+
+  #markEnded(isHeld: (actor: number) => boolean): void {
+    for (const [actor, sent] of this.sent)
+      if (hasEnded(sent)) this.endedDuringHold.set(actor, isHeld(actor) ? 'own' : 'other');
+  }
+
+  #wait(actor: number, maxMs: number): void {
+    const { session, statements } = this.run;
+    const sent = requireNamed(this.sent.get(actor), 'actor');
+    const earlierCount = statements.length;
+    if (session.playUntil(() => hasEnded(sent), maxMs)) session.play(WORKER_MS);
+    // If no database keeps it waiting, it may be a lock in memory, or the held connection.
+    const isAnswered = statements
+      .slice(earlierCount)
+      .every(
+        ({ exchange }) => exchange.result !== undefined || this.run.settings.background.has(exchange.shape),
+      );
+    this.waits.push(hasEnded(sent) ? 'none' : isAnswered ? 'in-memory' : 'for-store');
+  }
+
+  /** Meanwhile a pool opens the connections that it lacks, so that the statements really overlap. */
+  #gather(shapes: readonly string[], maxMs: number): void {
+    const { session } = this.run;
+    const releases: (() => void)[] = [];
+    this.#onStatement = ({ exchange, connection }) => {
+      if (shapes.includes(exchange.shape))
+        releases.push(session.hold(connection, 'server', exchange.request.start));
+    };
+    const countRunning = (): number => [...this.sent.values()].filter((sent) => !hasEnded(sent)).length;
+    session.playUntil(() => releases.length >= countRunning(), maxMs);
+    this.#onStatement = () => {};
+    // The last of them is still on its way.
+    session.play(2);
+    this.#markEnded(() => false);
+    for (const release of releases) release();
+  }
+
+  #kill(actor: number, position: number): void {
+    const host = this.#reach(position, 'result').connection.client;
+    this.killed = { actor, host, statementCount: this.run.statements.length };
+    this.run.session.control('kill', host);
+  }
+
+  #retry(actor: number): void {
+    const { status, request } = requireNamed(this.sent.get(actor), 'actor');
+    if (isRefused(status)) this.retried = this.run.send(request);
+  }
+
+  #settle(length: 'short' | 'long'): void {
+    const { run } = this;
+    const isRunning = ![...this.sent.values()].every(hasEnded);
+    run.awaitResponses();
+    for (const statement of isRunning ? run.statements : [])
+      if (statement.exchange.result !== undefined) this.awaited.add(statement);
+    run.settle(length === 'long' ? LONG_QUIET_MS : undefined);
+  }
+}
+
+export function requireNamed<Value>(value: Value | undefined, what: string): Value {
+  if (value === undefined) throw new MisfitError(`the run has no such ${what} as its schedule names`);
+  return value;
+}

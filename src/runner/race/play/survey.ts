@@ -1,0 +1,103 @@
+/** What the search knows of a scenario before any trial. It is plain data. */
+import type { Row } from '../../../base/model/stored-data.ts';
+import { maskSecrets } from '../../recording/services/mask-secrets.ts';
+import type { UnreadStore } from '../stores/stores.ts';
+import { type FlowRequest, listVariants } from './flow.ts';
+import { findHeader, IDEMPOTENCY_KEY, parseMessage, toRequestRow } from './http-message.ts';
+
+export interface Survey {
+  readonly requests: readonly SurveyedRequest[];
+  readonly stores: readonly { readonly name: string; readonly kind: string }[];
+  readonly unreadStores: readonly UnreadStore[];
+  /** The tables and columns that change without any request. */
+  readonly restless: readonly string[];
+  /** Whether the application sends statements without any request. */
+  readonly hasPollers: boolean;
+  /** The service of each host, by its number from 1. */
+  readonly services: readonly string[];
+}
+
+export interface SurveyedRequest extends Pick<FlowRequest, 'route' | 'summary' | 'status' | 'server'> {
+  /** The first request of the flow that has the same bytes. */
+  readonly original: number;
+  /** Its text fields, which can be varied. */
+  readonly fields: readonly string[];
+  readonly hasKey: boolean;
+  /** The field of GraphQL, or the method of JSON-RPC or XML-RPC. */
+  readonly procedure: string | undefined;
+  /** The parameters whose values are names, and so may choose what it does. */
+  readonly parameters: readonly (readonly [name: string, value: string])[];
+  /** The earlier requests from whose responses it has taken a generated value. */
+  readonly needs: readonly number[];
+}
+
+/** What a request has taken from the response to another. */
+export interface Secret {
+  readonly text: string;
+  readonly from: number;
+}
+
+const NAME = /^[A-Za-z][A-Za-z_./:-]{1,60}\d?$/;
+/** Too long to guess. */
+const LONG_WORD = /[\w-]{8,}/g;
+/** Up to the first field of an operation, and past its alias. */
+const GRAPHQL_FIELD =
+  /(?:^\s*|\b(?:mutation|query)\b[^({]*(?:\([^)]*\)[^{]*)?)\{\s*(?:\w+\s*:\s*)?([A-Za-z_]\w*)/;
+
+export function describeRequest(
+  request: FlowRequest,
+  requests: readonly FlowRequest[],
+  secrets: readonly Secret[],
+): SurveyedRequest {
+  const { route, summary, status, server, bytes } = request;
+  const message = parseMessage(bytes);
+  const row = toRequestRow(message);
+  const parameters = row.flatMap(([path, value]) => {
+    const [, name, ...deeper] = path.split('.');
+    const text = `${name}=${value}`;
+    const isName = value !== null && NAME.test(value) && maskSecrets(text, []) === text;
+    return name !== undefined && deeper.length === 0 && isName ? [[name, value] as const] : [];
+  });
+  return {
+    route,
+    summary,
+    status,
+    server,
+    original: requests.findIndex((other) => other.bytes === bytes),
+    fields: [...listVariants(request).keys()],
+    hasKey: findHeader(message.headers, IDEMPOTENCY_KEY) !== undefined,
+    procedure: findProcedure(row) ?? /<methodName>([\w.:/]+)/.exec(message.body)?.[1],
+    parameters,
+    needs: [...new Set(secrets.map(({ from }) => from))],
+  };
+}
+
+function findProcedure(row: Row): string | undefined {
+  const find = (name: string): string | undefined =>
+    row.find(([path]) => ['body', 'body[]', 'query'].some((part) => path === `${part}.${name}`))?.[1] ??
+    undefined;
+  if (find('jsonrpc') !== undefined) return find('method');
+  return GRAPHQL_FIELD.exec(find('query') ?? '')?.[1] ?? find('operationName');
+}
+
+/** Returns, for each request, the words that first came in a response, and that the flow lacks under other randomness. */
+export function listSecretsOfFlow(
+  requests: readonly FlowRequest[],
+  control: readonly FlowRequest[],
+): readonly (readonly Secret[])[] {
+  const listWords = (text: string): readonly string[] =>
+    text.replaceAll(/%[\dA-F]{2}/g, ' ').match(LONG_WORD) ?? [];
+  const fixed = new Set(control.flatMap(({ bytes }) => listWords(bytes)));
+  const sources = new Map<string, number | undefined>();
+  return requests.map(({ bytes, response, index }) => {
+    const words = listWords(bytes).filter((word) => !fixed.has(word));
+    const secrets = words.flatMap((text) => {
+      const from = sources.get(text);
+      sources.set(text, from);
+      return from === undefined ? [] : [{ text, from }];
+    });
+    const { headers, body } = parseMessage(response);
+    for (const word of listWords(`${headers} ${body}`)) if (!sources.has(word)) sources.set(word, index);
+    return secrets;
+  });
+}

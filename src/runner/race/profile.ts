@@ -1,0 +1,122 @@
+/** Measures what one request does alone. */
+import type { Footprint } from '../../base/model/stored-data.ts';
+import { listEffects } from '../../check/races/judge.ts';
+import { listLogsInTurn } from '../../check/races/logs.ts';
+import { mergeNoise, type Noise } from '../../check/races/noise.ts';
+import { isIgnored } from '../../check/races/normalize.ts';
+import { isRefused, type Observation } from '../../check/races/observation.ts';
+import { inTurn } from '../../sim/scenario/race-schedule.ts';
+import { isSafeMethod } from '../traffic/effects.ts';
+import { measureSchedule } from './measure.ts';
+import { UntestableError } from './play/flow.ts';
+import type { Player } from './play/player.ts';
+import { requireNamed } from './play/steps.ts';
+import type { SurveyedRequest } from './play/survey.ts';
+import { isPolling } from './strategies/hold-points.ts';
+
+export interface Profile {
+  /** Its writes are the tables that change, and those that its statements name. */
+  readonly tables: Footprint;
+  readonly isWriter: boolean;
+  /** Of its statements, each once, sorted. */
+  readonly shapes: readonly string[];
+  /** The parameters that reach no statement, and so are no data. */
+  readonly switches: SurveyedRequest['parameters'];
+  readonly noise: Noise;
+  /** The tables that it appends to although it is refused. */
+  readonly logs: readonly string[];
+  /** The tables in which it has committed rows that the readers do not see. */
+  readonly unseen: readonly string[];
+  readonly leavesTransaction: boolean;
+}
+
+export function profileRequest(player: Player, index: number): Profile {
+  const { requests, restless } = player.survey();
+  const request = requireNamed(requests[index], 'request');
+  const cast = {
+    strategy: 'profile',
+    from: { before: index },
+    actors: [{ request: index }, { request: index }],
+  };
+  const once = player.play(inTurn(cast, 0));
+  const status = once.responses[0]?.status ?? null;
+  if (status === null) throw new UntestableError('it gets no response when it is sent again');
+  if (isRefused(status) && !isRefused(request.status))
+    throw new UntestableError(
+      `it gets ${request.status} in the flow, but ${status} on a new connection a moment later`,
+    );
+  const statements = once.statements.filter((statement) => !isPolling(statement));
+  const changed = listEffects(once).filter(({ name, added, removed, lifetime }) => {
+    const listCells = (rows: typeof added): string =>
+      `${rows.flat().filter(([column]) => !isIgnored(restless, name, column))}`;
+    return (
+      !isIgnored(restless, name) && listCells(added) !== listCells(removed) && (!lifetime || added.length > 0)
+    );
+  });
+  // A write that changes nothing here may do so beside another request.
+  const mayWrite =
+    changed.length > 0 ||
+    !isSafeMethod(request.route) ||
+    statements.some(({ tables, result }) => tables.writes.length > 0 && result?.changedCount !== 0);
+  const writes = mayWrite
+    ? [...statements.flatMap(({ tables }) => tables.writes), ...changed.map(({ name }) => name)]
+    : [];
+  const isUnknown = statements.some(({ tables }) => tables.isUnknown);
+  const isWriter = writes.length > 0 || (isUnknown && mayWrite);
+  // The second time it is often refused, which takes another path.
+  const repeated = isWriter ? inTurn(cast, 0, 1) : inTurn(cast, 0);
+  const twice = player.play(repeated);
+  const start = player.readStart(cast);
+  const words = new Set(start.words);
+  const measure = (schedule: typeof repeated): Noise | undefined =>
+    measureSchedule(player, schedule, 'all', (text) => words.has(text));
+  const values = statements.flatMap(({ parameters, reads, writes }) => [
+    ...parameters,
+    ...[...reads, ...writes].flatMap(({ where }) => where.map(([, value]) => value)),
+  ]);
+  return {
+    tables: {
+      reads: [...new Set(twice.statements.flatMap((one) => (isPolling(one) ? [] : one.tables.reads)))],
+      writes: [...new Set(writes)],
+      isUnknown,
+    },
+    isWriter,
+    shapes: [
+      ...new Set(statements.flatMap(({ shape, isBackground }) => (isBackground ? [] : [shape]))),
+    ].sort(),
+    switches: request.parameters.filter(([, value]) => !values.includes(value)),
+    noise: measure(repeated) ?? measure(inTurn(cast, 0)) ?? mergeNoise([]),
+    logs: [...listLogsInTurn(once, 0), ...(isWriter ? listLogsInTurn(twice, 1, once) : [])],
+    unseen: listUnseen(once, start.filledTables),
+    leavesTransaction: twice.damage.some(({ kind }) => kind === 'open-transaction'),
+  };
+}
+
+/** The readers' self-check: a table cannot be empty both before and after the only statement that changes its rows. */
+function listUnseen(
+  { statements, changes }: Observation,
+  filledTables: readonly string[],
+): readonly string[] {
+  return statements.flatMap((write) => {
+    const [table, ...others] = write.tables.writes;
+    const isPlain =
+      write.isCommitted &&
+      (write.result?.changedCount ?? 0) > 0 &&
+      write.protocol !== 'redis' &&
+      others.length === 0;
+    if (
+      table === undefined ||
+      !isPlain ||
+      filledTables.includes(table) ||
+      changes.some(({ name }) => name === table)
+    )
+      return [];
+    const mayBeUndone = statements.some(
+      (other) =>
+        other.tables.isUnknown ||
+        /^rollback/i.test(other.shape) ||
+        (other !== write && other.tables.writes.includes(table)),
+    );
+    return mayBeUndone ? [] : [table];
+  });
+}

@@ -1,0 +1,231 @@
+/** Runs two requests at once: the first is held after a statement while the second runs, or both go in step. */
+import { formatCount } from '../../../base/lib/words.ts';
+import {
+  isRefused,
+  mayConflict,
+  reportsError,
+  type Statement,
+  type Wait,
+} from '../../../check/races/observation.ts';
+import { type Cast, inTurn, type Schedule, type Step } from '../../../sim/scenario/race-schedule.ts';
+import { isAcceptedChange } from '../../traffic/effects.ts';
+import type { KnownRequest } from '../operations.ts';
+import { UntestableError } from '../play/flow.ts';
+import {
+  isBehindLock,
+  isPassedOn,
+  isPolling,
+  listPoints,
+  mayHaveWritten,
+  mayWrite,
+  needsSecondHost,
+} from './hold-points.ts';
+import {
+  type Conclusion,
+  endLike,
+  type Outcome,
+  type PlannedTrial,
+  type Strategy,
+  type TrialContext,
+  waitLong,
+} from './strategy.ts';
+
+/** The second request gets its usual time and this much more. A longer hold could outlast a lock. */
+const EXTRA_HOLD_MS = 200;
+const MAX_REPEATS = 6;
+const MAX_VARIED_FIELDS = 4;
+
+export const PAIRS: Strategy = {
+  name: 'pair',
+  kind: 'race',
+  plan: planPairs,
+  search: searchPair,
+  expect(schedule) {
+    const serial = (...order: readonly number[]): Schedule => endLike(schedule, inTurn(schedule, ...order));
+    const references = [
+      { label: 'A, then B', schedule: serial(0, 1) },
+      { label: 'B, then A', schedule: serial(1, 0) },
+      { omits: [1], schedule: serial(0) },
+      { omits: [0], schedule: serial(1) },
+      { omits: [0, 1], schedule: serial() },
+    ];
+    return { label: 'at once', references };
+  },
+  confirm: waitLong,
+  formatTitle({ from: { repeats, copiedHost }, actors: [a, b] }, [first, second]) {
+    const twice = b?.field === undefined ? 'twice at once' : `twice at once, with another ${b.field}`;
+    return [
+      a?.request === b?.request ? `${first}, ${twice}` : `${first}, beside ${second}`,
+      ...(repeats === undefined ? [] : [`once it has succeeded ${formatCount(repeats, 'time')}`]),
+      ...(copiedHost === undefined ? [] : ['on two hosts']),
+    ].join(', ');
+  },
+};
+
+/** Each request beside itself comes first: these trials are few, and find the most. */
+function planPairs(requests: readonly KnownRequest[]): readonly PlannedTrial[] {
+  const writers = requests.filter(({ isWriter }) => isWriter);
+  const pair = (held: KnownRequest, beside: KnownRequest, field?: string): PlannedTrial => {
+    const { reads, writes, isUnknown } = held.tables;
+    // A request that reads what it then writes is the most promising.
+    const rank = isUnknown || writes.some((table) => reads.includes(table)) ? 1 : 2;
+    return {
+      rank: held.isWriter && beside.isWriter ? rank : 3,
+      from: { before: held.index },
+      actors: [
+        { request: held.index },
+        { request: beside.index, elsewhere: true, ...(field !== undefined && { field }) },
+      ],
+      droppedFor: beside.needs.includes(held.index) ? 'secret' : undefined,
+    };
+  };
+  // Two readers can only get at each other through the memory of their code.
+  const mayMeet = (a: KnownRequest, b: KnownRequest): boolean =>
+    a.isWriter || b.isWriter ? mayConflict(a.tables, b.tables) : a.name === b.name && a.original > b.original;
+  const others = requests
+    .flatMap((held) =>
+      requests.flatMap((beside) => (beside !== held && mayMeet(held, beside) ? [{ held, beside }] : [])),
+    )
+    .sort((a, b) => Math.abs(a.held.index - a.beside.index) - Math.abs(b.held.index - b.beside.index));
+  return [
+    ...writers.map((request) => ({ ...pair(request, request), rank: 0 })),
+    ...writers.flatMap((request) =>
+      request.fields.map(
+        (field, index): PlannedTrial => ({
+          ...pair(request, request, field),
+          droppedFor: index < MAX_VARIED_FIELDS ? undefined : 'fields',
+        }),
+      ),
+    ),
+    ...(writers.length === 0 ? [] : others.map(({ held, beside }) => pair(held, beside))),
+  ];
+}
+
+function* searchPair(cast: Cast, context: TrialContext): Generator<Schedule, Conclusion, Outcome> {
+  const { statements } = context.observe(inTurn(cast, 0));
+  const other = listOtherStatements(cast, context);
+  if (other === undefined) return { isTried: false, droppedFor: 'invalid' };
+  const ms = EXTRA_HOLD_MS + (context.observe(inTurn(cast, 1)).responses[1]?.durationMs ?? 0);
+  const points = listPoints(statements, other);
+  const waits = new Map<number, Wait>();
+  let [harmless, isHarmed, hasFailed] = [0, false, false];
+  for (const statement of points) {
+    if (isBehindLock(statements, waits, statement)) continue;
+    const steps: readonly Step[] = [
+      { start: 0 },
+      { hold: 0, statement },
+      { start: 1 },
+      { wait: 1, ms },
+      { release: 0 },
+      { settle: 'short' },
+    ];
+    const { run, violations } = yield { ...cast, steps, ...(harmless > 0 && { harmless }) };
+    const [wait = 'none'] = run.waits;
+    waits.set(statement, wait);
+    hasFailed ||= violations.some(({ isMild }) => !isMild);
+    isHarmed ||= violations.some(({ kind }) => kind !== 'body' && kind !== 'refusal');
+    if (!isHarmed && wait === 'none') harmless = statement + 1;
+  }
+  for (const schedule of hasFailed ? [] : listAtOnce(cast, context, ms)) {
+    const { violations } = yield { ...schedule, ...(harmless > 0 && { harmless }) };
+    hasFailed ||= violations.some(({ isMild }) => !isMild);
+  }
+  return {
+    isTried: true,
+    needlessCount: points.length - waits.size,
+    ...(!hasFailed && followUp(cast, context, waits)),
+  };
+}
+
+/** Returns what the second request may send, or undefined if it cannot succeed from this state. */
+function listOtherStatements(cast: Cast, { observe }: TrialContext): readonly Statement[] | undefined {
+  const alone = observe(inTurn(cast, 1));
+  const status = alone.responses[1]?.status ?? null;
+  // The other host would seem to be free of races, as when sessions are kept in memory.
+  if (isRefused(status) && !isRefused(observe(inTurn(onOneHost(cast), 1)).responses[1]?.status))
+    throw new UntestableError(
+      `a request succeeds on one host, and gets ${status ?? 'no response'} on the other`,
+    );
+  const isInvalid =
+    (status ?? 500) >= 500 || (reportsError(alone.responses[1]) && alone.statements.every(isPolling));
+  if (cast.actors[1]?.field !== undefined && isInvalid) return undefined;
+  // It may do more once the first has run.
+  const both = observe(inTurn(cast, 0, 1));
+  const statements = [...alone.statements, ...both.statements.filter(({ by }) => by !== 0)];
+  const hasEffect = statements.some(
+    (one) => !one.isBackground && (mayHaveWritten(one) || isAcceptedChange(one)),
+  );
+  return isRefused(status) && isRefused(both.responses[1]?.status) && !hasEffect ? undefined : statements;
+}
+
+function onOneHost(cast: Cast): Cast {
+  return { ...cast, actors: cast.actors.map(({ elsewhere: _, ...actor }) => actor) };
+}
+
+function isCopy({ actors: [a, b] }: Cast): boolean {
+  return a?.request === b?.request && b?.field === undefined;
+}
+
+/** Sending both at once finds what no hold can: races inside a statement, in SQLite, and over a variable. */
+function listAtOnce(cast: Cast, { observe, survey }: TrialContext, ms: number): readonly Schedule[] {
+  const [first = [], second = []] = [0, 1].map((actor) =>
+    observe(inTurn(cast, actor)).statements.filter(
+      (one, _, all) => one.isAwaited && !one.isBackground && !isPassedOn(one, all),
+    ),
+  );
+  const [a, b] = cast.actors.map(({ request }) => survey.requests[request]);
+  const isAlike =
+    a?.route === b?.route && a?.procedure === b?.procedure && first[0]?.shape === second[0]?.shape;
+  const isGapless = [first, second].every((own) => own.some(mayWrite) && listPoints(own).length === 0);
+  if (!isAlike && !isGapless && survey.stores.every(({ kind }) => kind !== 'sqlite')) return [];
+  const gather = (...statements: readonly (Statement | undefined)[]): readonly Step[] =>
+    statements.every((one) => one !== undefined)
+      ? [{ gather: [...new Set(statements.map(({ shape }) => shape))], ms }]
+      : [];
+  const writes = [first, second].map((own) => (own.findIndex(mayWrite) > 0 ? own.find(mayWrite) : undefined));
+  const steps: readonly Step[] = [
+    { start: 0 },
+    { start: 1 },
+    ...gather(first[0], second[0]),
+    ...gather(...writes),
+    { settle: 'short' },
+  ];
+  return [{ ...(isAlike && !isCopy(cast) ? onOneHost(cast) : cast), steps }];
+}
+
+/** Tries a pair on two hosts if one has kept it apart, and a request that runs out at its last success. */
+function followUp(cast: Cast, context: TrialContext, waits: ReadonlyMap<number, Wait>): Partial<Conclusion> {
+  const {
+    observe,
+    survey: { requests, services, stores },
+  } = context;
+  const { from, actors } = cast;
+  const [host = 0, otherHost] = actors.map(({ request }) => requests[request]?.server);
+  const hasOneHost =
+    host === otherHost && services.filter((service) => service === services[host]).length === 1;
+  const [once, twice] = [observe(inTurn(cast, 0)), observe(inTurn(cast, 0, 1))];
+  if (hasOneHost && stores.every(({ kind }) => kind !== 'sqlite') && needsSecondHost(once.statements, waits))
+    return { followUps: [{ ...cast, from: { ...from, copiedHost: host } }] };
+  const hasRead =
+    once.statements.length === 0 ||
+    waits.size > 0 ||
+    once.statements.some(({ tables }) => tables.reads.length > 0 || tables.isUnknown);
+  // Nothing runs out if a second request changes nothing more.
+  if (
+    !isCopy(cast) ||
+    from.repeats !== undefined ||
+    !hasRead ||
+    twice.responses.some(reportsError) ||
+    context.isSameData(once, twice)
+  )
+    return {};
+  const copies = Array.from({ length: MAX_REPEATS }, () => ({ request: from.before }));
+  const { responses } = observe(inTurn({ ...cast, actors: copies }, ...copies.keys()));
+  const successCount = responses.findIndex(
+    (response) =>
+      reportsError(response) || (response?.status !== responses[1]?.status && response !== responses[0]),
+  );
+  return successCount > 1
+    ? { followUps: [{ ...cast, from: { ...from, repeats: successCount - 1 } }] }
+    : { droppedFor: 'repeats' };
+}

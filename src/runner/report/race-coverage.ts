@@ -1,0 +1,49 @@
+/** The lines with which every search of `orrery race` says what it has covered. */
+import { formatCount } from '../../base/lib/words.ts';
+import type { RaceResult } from '../race/find-races.ts';
+import type { DropReason } from '../race/strategies/strategy.ts';
+
+const MAX_NAMES = 8;
+const DROPPED: Readonly<Record<DropReason, string>> = {
+  alike: 'like three others',
+  fields: 'with further fields changed',
+  secret: "in which a request needs a secret from the other's response",
+  invalid: 'whose second request cannot succeed',
+  repeats: 'at a limit that six requests do not reach',
+};
+const IGNORED = { restless: 'changes by itself', log: 'a log', accepted: 'accepted' };
+
+function formatNames(names: readonly string[]): string {
+  const restCount = names.length - MAX_NAMES;
+  return `${names.slice(0, MAX_NAMES).join(', ')}${restCount > 0 ? `, and ${restCount} more (see --json)` : ''}`;
+}
+
+export function listCoverageRows({
+  coverage,
+  stores,
+}: RaceResult): readonly (readonly [label: string, text: string])[] {
+  if (coverage === undefined || coverage.trials.planned === 0) return [];
+  const { operations, trials, schedules, dropped, compared, masked, ignored } = coverage;
+  const writerCount = operations.filter(({ isWriter }) => isWriter).length;
+  const covered = [
+    `${formatCount(operations.length, 'operation')}, ${writerCount} with writes`,
+    `${trials.done} of ${formatCount(trials.planned, 'trial')}`,
+    `${schedules.run} of ${formatCount(schedules.planned, 'schedule')}${schedules.run < schedules.planned ? ' (the rest wait for the same lock)' : ''}`,
+  ];
+  const rows: readonly (readonly [string, string])[] = [
+    ['covered', covered.join('; ')],
+    [
+      'dropped',
+      Object.entries(dropped)
+        .map(([reason, count]) => `${formatCount(count, 'trial')} ${DROPPED[reason as DropReason]}`)
+        .join('; '),
+    ],
+    [
+      'compared',
+      `responses, outgoing calls and ${stores.join(', ')}${compared.length > 0 ? `; written: ${formatNames(compared)}` : ''}`,
+    ],
+    ['masked', formatNames(masked)],
+    ['ignored', formatNames(ignored.map(({ name, reason }) => `${name} (${IGNORED[reason]})`))],
+  ];
+  return rows.filter(([, text]) => text !== '');
+}
