@@ -30,7 +30,7 @@ export function readMongodb(connect: () => Wire, account: Account): readonly Tab
       const { cursor } = call(wire, { find: name, batchSize: MAX_ROWS + 1, $db }).reply;
       checkRowCount(name, cursor?.firstBatch.length ?? 0);
       if (cursor?.id !== '0') throw new StoreError(`${name} has more than 16 MB; fill it with less`);
-      return { name, rows: cursor.firstBatch.map(toRow) };
+      return { name, key: ['_id'], rows: cursor.firstBatch.map(toRow) };
     });
   });
 }

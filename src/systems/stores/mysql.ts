@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { type Table, toRow } from '../../base/model/stored-data.ts';
 import { xor } from './scram.ts';
+import { spreadSequences } from './sequences.ts';
 import { type Account, checkRowCount, encodeInt32, MAX_ROWS, StoreError, type Wire } from './wire.ts';
 
 /** LONG_PASSWORD, PROTOCOL_41, SECURE_CONNECTION and PLUGIN_AUTH. */
@@ -14,14 +15,38 @@ const COM_QUERY = 3;
 const LIST_TABLES = `SELECT table_schema AS db, table_name AS name FROM information_schema.tables
 WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema') AND table_type = 'BASE TABLE' ORDER BY 1, 2`;
 
+const LIST_KEYS = `SELECT table_schema AS db, table_name AS name, column_name AS col, constraint_name AS id, concat(referenced_table_name, '.', referenced_column_name) AS target
+FROM information_schema.key_column_usage WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')`;
+const quote = (name: string | null | undefined): string => `\`${name?.replaceAll('`', '``')}\``;
+
+export function advanceMysql(connect: () => Wire, account: Account): void {
+  const wire = connect();
+  logIn(wire, account);
+  const { rows } = query(
+    wire,
+    `SELECT table_schema AS db, table_name AS name, auto_increment AS next, data_type AS type FROM information_schema.tables JOIN information_schema.columns USING (table_schema, table_name) WHERE extra LIKE '%auto_increment%' AND table_schema <> 'mysql' ORDER BY 1, 2`,
+  );
+  const sequences = rows.map(({ db, name, next, type }) => ({
+    path: `${quote(db)}.${quote(name)}`,
+    next: BigInt(next ?? 1),
+    step: 1n,
+    limit: type === 'tinyint' ? 127n : type === 'smallint' ? 32_767n : 8_388_607n,
+  }));
+  for (const { path, next } of spreadSequences(sequences))
+    query(wire, `ALTER TABLE ${path} AUTO_INCREMENT = ${next}`);
+}
+
 export function readMysql(connect: () => Wire, account: Account): readonly Table[] {
   const wire = connect();
   logIn(wire, account);
-  const quote = (name: string | null | undefined): string => `\`${name?.replaceAll('`', '``')}\``;
+  const keys = query(wire, LIST_KEYS).rows;
   return query(wire, LIST_TABLES).rows.map(({ db, name }): Table => {
     const { rows, serials } = query(wire, `SELECT * FROM ${quote(db)}.${quote(name)} LIMIT ${MAX_ROWS + 1}`);
     checkRowCount(`${name}`, rows.length);
-    return { name: `${name}`, rows: rows.map(toRow), serials };
+    const own = keys.filter((row) => row['db'] === db && row['name'] === name);
+    const key = own.flatMap(({ id, col }) => (id === 'PRIMARY' ? [`${col}`] : []));
+    const references = own.flatMap(({ col, target }) => (target ? [[`${col}`, target] as const] : []));
+    return { name: `${name}`, rows: rows.map(toRow), serials, key, references };
   });
 }
 
@@ -70,7 +95,7 @@ function prove(password: string, salt: Buffer): Buffer {
 function query(wire: Wire, statement: string) {
   send(wire, 0, Buffer.of(COM_QUERY), statement);
   // The number of columns.
-  receive(wire);
+  if (receive(wire)[0] === OK) return { rows: [], serials: [] };
   const columns = receiveUntilEof(wire).map((packet) => ({
     name: splitTexts(packet, 5)[4] ?? '',
     // The flags are followed by the decimals and two unused bytes.

@@ -1,6 +1,7 @@
 /** Reads the tables of PostgreSQL. Source: its manual, "Frontend/Backend Protocol". */
 import { type Table, toRow } from '../../base/model/stored-data.ts';
 import { createFinalMessage, createFirstMessage } from './scram.ts';
+import { spreadSequences } from './sequences.ts';
 import { type Account, checkRowCount, encodeInt32, MAX_ROWS, StoreError, type Wire } from './wire.ts';
 
 const PROTOCOL_3 = 0x3_0000;
@@ -8,14 +9,40 @@ const AUTH = { ok: 0, sasl: 10, saslContinue: 11, saslFinal: 12 };
 const LIST_TABLES = `
 SELECT c.oid::regclass::text AS path, c.relname AS name,
   (SELECT string_agg(attname, ',') FROM pg_attribute WHERE attrelid = c.oid AND (attidentity <> '' OR attnum IN
-    (SELECT adnum FROM pg_attrdef WHERE adrelid = c.oid AND pg_get_expr(adbin, adrelid) LIKE 'nextval%'))) AS serials
+    (SELECT adnum FROM pg_attrdef WHERE adrelid = c.oid AND pg_get_expr(adbin, adrelid) LIKE 'nextval%'))) AS serials,
+  (SELECT json_agg(attname) FROM pg_constraint JOIN pg_attribute ON attrelid = conrelid AND attnum = ANY (conkey) WHERE conrelid = c.oid AND contype = 'p') AS key,
+  (SELECT json_agg(ARRAY[a.attname::text, t.relname || '.' || b.attname]) FROM pg_constraint, pg_attribute a, pg_attribute b, pg_class t
+    WHERE conrelid = c.oid AND t.oid = confrelid AND a.attrelid = conrelid AND conkey = ARRAY[a.attnum] AND b.attrelid = confrelid AND b.attnum = confkey[1]) AS refs
 FROM pg_class c WHERE relkind IN ('r', 'p') AND NOT relispartition AND relpersistence <> 't' AND oid >= 16384
   AND oid NOT IN (SELECT objid FROM pg_depend WHERE deptype = 'e') ORDER BY 1`;
 
 type Result = readonly Readonly<Record<string, string | null>>[];
 
-/** Reads each database that the application has connected to, as the user that it was. */
-export function readPostgres(connect: () => Wire, account: Account): readonly Table[] {
+const LIST_SEQUENCES = `
+SELECT seqrelid AS id, seqincrement AS step, coalesce(pg_sequence_last_value(seqrelid)::numeric + seqincrement, seqstart) AS next,
+  CASE WHEN seqincrement > 0 THEN seqmax ELSE seqmin END AS last
+FROM pg_sequence JOIN pg_class c ON c.oid = seqrelid WHERE relpersistence <> 't' ORDER BY 1`;
+
+export function advancePostgres(connect: () => Wire, account: Account): void {
+  for (const wire of openDatabases(connect, account)) {
+    const sequences = query(wire, LIST_SEQUENCES)
+      .flat()
+      .map(({ id, next, step, last }) => ({
+        id,
+        next: BigInt(next ?? 1),
+        step: BigInt(step ?? 1),
+        limit: BigInt(last ?? 1),
+      }));
+    query(
+      wire,
+      spreadSequences(sequences)
+        .map(({ id, next }) => `SELECT setval(${id}, ${next}, false);`)
+        .join(''),
+    );
+  }
+}
+
+function openDatabases(connect: () => Wire, account: Account): readonly Wire[] {
   const logins = new Map(
     account.greetings.flatMap(parseStartup).map((login) => [login.database, login.user]),
   );
@@ -23,15 +50,27 @@ export function readPostgres(connect: () => Wire, account: Account): readonly Ta
   return [...logins].flatMap(([database, user]) => {
     const wire = connect();
     logIn(wire, account.user ?? user, database, account.password);
+    return wire;
+  });
+}
+
+export function readPostgres(connect: () => Wire, account: Account): readonly Table[] {
+  return openDatabases(connect, account).flatMap((wire) => {
     const [tables = []] = query(wire, LIST_TABLES);
     const results = query(
       wire,
       tables.map(({ path }) => `SELECT * FROM ${path} LIMIT ${MAX_ROWS + 1};`).join(''),
     );
-    return tables.map(({ name, serials }, index): Table => {
+    return tables.map(({ name, serials, key, refs }, index): Table => {
       const rows = results[index] ?? [];
       checkRowCount(`${name}`, rows.length);
-      return { name: `${name}`, rows: rows.map(toRow), serials: serials?.split(',') ?? [] };
+      return {
+        name: `${name}`,
+        rows: rows.map(toRow),
+        serials: serials?.split(',') ?? [],
+        key: JSON.parse(key ?? '[]'),
+        references: JSON.parse(refs ?? '[]'),
+      };
     });
   });
 }

@@ -20,7 +20,7 @@ for path in sys.argv[1:]:
             cursor = db.execute('SELECT * FROM "%s" LIMIT ${MAX_ROWS + 1}' % name.replace('"', '""'))
             rows = [{c[0]: v if v is None else v.hex() if isinstance(v, bytes) else str(v) for c, v in zip(cursor.description, row)} for row in cursor]
             keys = db.execute('SELECT name, type FROM pragma_table_info(?) WHERE pk', (name,)).fetchall()
-            tables.append({'name': name, 'rows': rows, 'serials': [n for n, t in keys if len(keys) == 1 and t.upper() == 'INTEGER']})
+            tables.append({'name': name, 'rows': rows, 'key': [n for n, t in keys], 'references': db.execute('''SELECT "from", "table" || '.' || coalesce("to", (SELECT name FROM pragma_table_info("table") WHERE pk), '') FROM pragma_foreign_key_list(?) GROUP BY id HAVING count(*) = 1''', (name,)).fetchall(), 'serials': [n for n, t in keys if len(keys) == 1 and t.upper() == 'INTEGER']})
         db.close()
 print(json.dumps(tables))
 `;

@@ -3,8 +3,8 @@ import type { Row, Table } from '../../../base/model/stored-data.ts';
 import { groupBy } from '../../../check/collections.ts';
 import { isDatabase, nameServiceHosts } from '../../../sim/scenario/services.ts';
 import { readMongodb } from '../../../systems/stores/mongodb.ts';
-import { readMysql } from '../../../systems/stores/mysql.ts';
-import { readPostgres } from '../../../systems/stores/postgres.ts';
+import { advanceMysql, readMysql } from '../../../systems/stores/mysql.ts';
+import { advancePostgres, readPostgres } from '../../../systems/stores/postgres.ts';
 import { readRedis } from '../../../systems/stores/redis.ts';
 import { findSqliteFiles, readSqlite } from '../../../systems/stores/sqlite.ts';
 import { StoreError, type Wire } from '../../../systems/stores/wire.ts';
@@ -55,13 +55,27 @@ function listSqliteFiles({ world }: Session, host: number): readonly string[] {
 }
 
 /** @throws StoreError */
-export function readStore(session: Session, { kind, host, port, greetings }: Store): readonly Table[] {
+export function readStore(session: Session, store: Store): readonly Table[] {
+  const { kind, host, port } = store;
   if (kind === 'unknown') throw new StoreError('its protocol is unknown, or encrypted');
   if (kind === 'sqlite') return readSqlite(listSqliteFiles(session, host));
+  return READERS[kind](() => openWire(session, host, port), getAccount(session, store));
+}
+
+export function advanceStore(session: Session, store: Store): void {
+  const connect = (): Wire => openWire(session, store.host, store.port);
+  if (store.kind === 'postgres') advancePostgres(connect, getAccount(session, store));
+  if (store.kind === 'mysql') advanceMysql(connect, getAccount(session, store));
+}
+
+function getAccount(session: Session, { host, greetings }: Store) {
   const plan = session.scenario.hosts[host - 1]?.process;
-  const { user, password = '' } = plan !== undefined && isDatabase(plan) ? plan : {};
-  const account = { user, password, greetings: greetings.map((bytes) => Buffer.from(bytes, 'latin1')) };
-  return READERS[kind](() => openWire(session, host, port), account);
+  const {
+    use,
+    user = use === 'postgres' ? use : undefined,
+    password = '',
+  } = plan !== undefined && isDatabase(plan) ? plan : {};
+  return { user, password, greetings: greetings.map((bytes) => Buffer.from(bytes, 'latin1')) };
 }
 
 /** Returns the tables of all stores under distinct names. */

@@ -9,7 +9,7 @@ import {
 import type { DataAccess } from '../../../sim/traffic/exchange.ts';
 import { StoreError } from '../../../systems/stores/wire.ts';
 import type { LiveExchange, Session } from '../play/session.ts';
-import { readStore, readStores, type Store } from './read-stores.ts';
+import { advanceStore, readStore, readStores, type Store } from './read-stores.ts';
 
 export interface UnreadStore {
   readonly name: string;
@@ -67,5 +67,7 @@ export class Stores {
   }
 
   /** Lets every sequence skip some numbers, so that no two of them go on with the same. Changes no row. */
-  advanceSequences(_session: Session): void {}
+  advanceSequences(session: Session): void {
+    for (const store of this.readable) advanceStore(session, store);
+  }
 }
