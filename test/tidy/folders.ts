@@ -55,6 +55,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'base/lib': ['seedrandom'],
   'base/os': ['node:'],
   'sim/scenario': ['yaml', 'valibot'],
+  'sim/traffic': ['@ioredis/commands'],
   'systems/compose': ['node:', 'yaml', 'dockerfile-ast'],
   'systems/native': ['node:', 'valibot'],
   'systems/stores': ['node:'],

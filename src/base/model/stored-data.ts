@@ -54,19 +54,6 @@ export function subtract<Item>(items: readonly Item[], others: readonly Item[]):
   });
 }
 
-export function diffTables(earlier: readonly Table[], later: readonly Table[]): readonly TableChange[] {
-  const index = (tables: readonly Table[]): ReadonlyMap<string, Table> =>
-    new Map(tables.map((table) => [`${table.lifetime} ${table.name}`, table]));
-  const [before, after] = [index(earlier), index(later)];
-  return [...new Map([...before, ...after])].flatMap(([id, { rows: _, ...schema }]) => {
-    const [old, now] = [before.get(id)?.rows ?? [], after.get(id)?.rows ?? []];
-    const [added, removed] = [subtract(now, old), subtract(old, now)];
-    return added.length + removed.length === 0
-      ? []
-      : [{ ...schema, earlierCount: old.length, added, removed }];
-  });
-}
-
 /** Appends a value to a row. Lists and objects are taken apart, also those that are text in JSON. */
 export function addValue(row: Row[number][], column: string, value: unknown): void {
   const parsed = typeof value === 'string' ? parseJson(value) : value;
@@ -83,10 +70,20 @@ export function toRow(fields: object): Row {
   return row;
 }
 
+/** A double may not hold this many digits. */
+const LONG_NUMBER = /[\d.]{16}/;
+const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+
 function parseJson(text: string): unknown {
   if (!text.startsWith('{') && !text.startsWith('[')) return text;
   try {
-    return JSON.parse(text);
+    const value: unknown = JSON.parse(text);
+    if (!LONG_NUMBER.test(text)) return value;
+    return JSON.parse(
+      text.replace(JSON_TOKEN, (token) =>
+        token.startsWith('"') || !LONG_NUMBER.test(token) ? token : `"${token}"`,
+      ),
+    );
   } catch {
     return text;
   }

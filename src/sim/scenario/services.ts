@@ -30,6 +30,8 @@ export interface DatabasePlan extends ProcessFields {
   readonly database?: string;
   readonly user?: string;
   readonly password?: string;
+  /** Which server `use: mysql` runs. By default MariaDB, if it is installed. */
+  readonly flavor?: 'mariadb' | 'mysql';
   /** Makes MongoDB the only member of a replica set of this name. */
   readonly replicaSet?: string;
   /** Scripts that fill the new database, relative to the scenario's folder. */

@@ -1,4 +1,4 @@
-/** Reads BSON for display. Source: bsonspec.org. */
+/** Reads BSON. Source: bsonspec.org. */
 import { expectThat, Fields } from './bytes.ts';
 import { cut, decodeUtf8, formatBytes, formatTime, MASK, MAX_TEXT_LENGTH, toHex } from './values.ts';
 
@@ -14,16 +14,18 @@ export type BsonValue = BsonScalar | BsonDocument | BsonValue[];
 const MAX_DEPTH = 200;
 export const MASKED: BsonScalar = { text: MASK, literal: `'${MASK}'` };
 
-export function readDocument(outer: Fields, depth = 0): BsonDocument {
+/** @param extent whether long values are cut for display */
+export function readDocument(outer: Fields, extent: 'cut' | 'whole' = 'cut', depth = 0): BsonDocument {
   expectThat(depth < MAX_DEPTH);
   const fields = new Fields(outer.bytes(outer.signed(4) - 4), 'little-endian');
   const document: BsonDocument = new Map();
   for (let type = fields.unsigned(1); type !== 0; type = fields.unsigned(1))
-    document.set(decodeUtf8(fields.zeroTerminated()), readValue(fields, type, depth));
+    document.set(decodeUtf8(fields.zeroTerminated()), readValue(fields, type, extent, depth));
   return document;
 }
 
-function readValue(fields: Fields, type: number, depth: number): BsonValue {
+function readValue(fields: Fields, type: number, extent: 'cut' | 'whole', depth: number): BsonValue {
+  const format = extent === 'cut' ? formatBytes : decodeUtf8;
   const plain = (value: unknown): BsonScalar => ({ text: `${value}`, literal: `${value}` });
   const wrapped = (name: string, text: string): BsonScalar => ({ text, literal: `${name}('${text}')` });
   switch (type) {
@@ -32,16 +34,18 @@ function readValue(fields: Fields, type: number, depth: number): BsonValue {
     case 0x02:
     case 0x0d:
     case 0x0e: {
-      const text = formatBytes(fields.bytes(fields.signed(4)).slice(0, -1));
+      const text = format(fields.bytes(fields.signed(4)).slice(0, -1));
       return { text, literal: `'${text.replaceAll("'", "\\'")}'` };
     }
     case 0x03:
-      return readDocument(fields, depth + 1);
+      return readDocument(fields, extent, depth + 1);
     case 0x04:
-      return [...readDocument(fields, depth + 1).values()];
-    case 0x05:
+      return [...readDocument(fields, extent, depth + 1).values()];
+    case 0x05: {
       // A subtype precedes the bytes.
-      return wrapped('Binary', cut(toHex(fields.bytes(fields.signed(4) + 1).slice(1, 66)), 128));
+      const bytes = fields.bytes(fields.signed(4) + 1).slice(1);
+      return wrapped('Binary', extent === 'cut' ? cut(toHex(bytes.slice(0, 65)), 128) : toHex(bytes));
+    }
     case 0x07:
       return wrapped('ObjectId', toHex(fields.bytes(12)));
     case 0x08:
@@ -53,8 +57,14 @@ function readValue(fields: Fields, type: number, depth: number): BsonValue {
       return plain(null);
     case 0x0b:
       return new Map([
-        ['$regex', plain(`/${formatBytes(fields.zeroTerminated())}/${formatBytes(fields.zeroTerminated())}`)],
+        ['$regex', plain(`/${format(fields.zeroTerminated())}/${formatBytes(fields.zeroTerminated())}`)],
       ]);
+    case 0x0c:
+      return [readValue(fields, 0x02, extent, depth), readValue(fields, 0x07, extent, depth)];
+    case 0x0f:
+      // The length of the code and its scope.
+      fields.bytes(4);
+      return [readValue(fields, 0x02, extent, depth), readDocument(fields, extent, depth + 1)];
     case 0x10:
       return plain(fields.signed(4));
     case 0x11:
@@ -70,6 +80,7 @@ function readValue(fields: Fields, type: number, depth: number): BsonValue {
 
 /** Source: IEEE 754-2008, decimal128 with a binary significand. */
 function formatDecimal(low: bigint, high: bigint): string {
+  if (((high >> 58n) & 31n) === 30n) return high < 0n ? '-Infinity' : 'Infinity';
   if (((high >> 61n) & 3n) === 3n) return 'NaN';
   const exponent = Number((high >> 49n) & 0x3fffn) - 6176;
   const digits = `${(BigInt.asUintN(49, high) << 64n) | low}`;

@@ -1,6 +1,7 @@
 import { type Parsing, UndecodableError } from './bytes.ts';
 import { Conversation, type ProtocolParser } from './conversation.ts';
 import type { Exchange, Side, WireProtocol } from './exchange.ts';
+import { FASTCGI } from './fastcgi.ts';
 import { HTTP } from './http.ts';
 import { MONGODB } from './mongodb.ts';
 import { MYSQL } from './mysql.ts';
@@ -8,7 +9,7 @@ import { POSTGRES } from './postgres.ts';
 import { REDIS } from './redis.ts';
 import { UnknownTraffic } from './unknown.ts';
 
-const PARSERS: readonly ProtocolParser[] = [HTTP, REDIS, POSTGRES, MONGODB, MYSQL];
+const PARSERS: readonly ProtocolParser[] = [HTTP, REDIS, POSTGRES, FASTCGI, MONGODB, MYSQL];
 const MIN_TO_FORGET = 64;
 
 /**

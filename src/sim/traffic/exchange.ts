@@ -32,6 +32,19 @@ export interface DataAccess {
  */
 export type ExchangeRole = 'command' | 'begin' | 'commit' | 'rollback' | 'setup' | 'prepare' | 'push';
 
+export type RowChange = 'insert' | 'update' | 'delete';
+
+/** All by which SQL may reach data. Each list may have too much. */
+export interface SqlOutline {
+  /** The names that stand where a table could. */
+  readonly sources: readonly string[];
+  /** The names that stand where a function could. */
+  readonly calls: readonly string[];
+  /** The columns that it updates. */
+  readonly assigned: readonly string[];
+  readonly changes: readonly RowChange[];
+}
+
 /** What a client asks for. */
 export interface Command {
   readonly role: ExchangeRole;
@@ -44,6 +57,9 @@ export interface Command {
   readonly shape: string;
   readonly reads: readonly DataAccess[];
   readonly writes: readonly DataAccess[];
+  /** Set if its text does not tell all that it reads and writes, as with a script or unknown syntax. */
+  readonly isOpaque?: true;
+  readonly outline?: SqlOutline;
   /** With `event`, the reply may take any time by design, as that of BLPOP does. */
   readonly expects: 'reply' | 'event' | 'nothing';
   /** These two are for HTTP. */

@@ -42,7 +42,7 @@ function* readRequests(conversation: Conversation, pending: Queue<OpenExchange>)
   }
 }
 
-function describeRequest(method: string, target: string, headers: readonly Header[]): Command {
+export function describeRequest(method: string, target: string, headers: readonly Header[]): Command {
   const text = cut(
     `${method} ${target.replace(/^(\w+:\/\/[^/:@]*:)[^/@]*@/, `$1${MASK}@`)}`,
     MAX_TEXT_LENGTH,
@@ -53,6 +53,17 @@ function describeRequest(method: string, target: string, headers: readonly Heade
     shape: route.replace(ID_SEGMENT, '?'),
     headers,
   });
+}
+
+/** @param statusText such as `404 Not Found` */
+export function describeResponse(statusText: string, headers: readonly Header[]): ExchangeResult {
+  const status = Number(statusText.slice(0, 3));
+  const error = status >= 400 ? { error: `${status}` } : {};
+  return { summary: toLine(decodeUtf8(statusText)), status, headers, ...error };
+}
+
+export function toHeader(name: string, value: string): Header {
+  return [cut(name, MAX_VALUE_LENGTH), SECRET_HEADER.test(name) ? MASK : formatBytes(value.trim())];
 }
 
 function* readResponses(conversation: Conversation, pending: Queue<OpenExchange>): Parsing {
@@ -66,8 +77,7 @@ function* readResponses(conversation: Conversation, pending: Queue<OpenExchange>
     if (status < 200 && status !== 101) continue;
     // A server may answer a request that never came, as with 408.
     const exchange = pending.shift() ?? conversation.addRequest(createCommand('push', 'response'));
-    const error = status >= 400 ? { error: `${status}` } : {};
-    const result: ExchangeResult = { summary: toLine(decodeUtf8(statusText)), status, headers, ...error };
+    const result = describeResponse(statusText, headers);
     conversation.extendReply(exchange, result);
     if (status === 101 || (status < 300 && exchange.text.startsWith('CONNECT '))) return;
     if (STREAM_TYPE.test(findHeader(headers, 'content-type') ?? '')) exchange.expects = 'event';
@@ -86,8 +96,7 @@ function* readHeaders(stream: ByteStream): Parsing<readonly Header[]> {
   for (let line = yield* stream.takeLine(); line !== ''; line = yield* stream.takeLine()) {
     const colon = line.indexOf(':');
     expectThat(colon > 0 && headers.length < MAX_HEADERS);
-    const name = cut(line.slice(0, colon), MAX_VALUE_LENGTH);
-    headers.push([name, SECRET_HEADER.test(name) ? MASK : formatBytes(line.slice(colon + 1).trim())]);
+    headers.push(toHeader(line.slice(0, colon), line.slice(colon + 1)));
   }
   return headers;
 }

@@ -30,6 +30,7 @@ const SETUP_NAME =
   /^(?:hello|ismaster|ping|buildinfo|sasl\w+|authenticate|getnonce|endsessions|killcursors)$/i;
 /** What drivers add to every command. */
 const ROUTINE_FIELD = /^(?:\$.*|lsid|txnNumber|autocommit|startTransaction|ordered|apiVersion)$/;
+const JOINING_STAGE = /^\$(?:lookup|graphLookup|unionWith|merge|out|changeStream)$/;
 const SECRET_FIELDS = ['pwd'];
 
 interface Message {
@@ -144,9 +145,15 @@ function describeCommand(body: BsonDocument): Command {
     shape: format(args, 'shape'),
     reads,
     writes,
+    ...((reads.length + writes.length === 0 || usesOtherData(body.get('pipeline'))) && { isOpaque: true }),
     // The cursor may be that of a change stream.
     expects: name === 'getMore' ? 'event' : 'reply',
   });
+}
+
+function usesOtherData(value: BsonValue | undefined): boolean {
+  if (Array.isArray(value)) return value.some(usesOtherData);
+  return [...asDocument(value)].some(([field, member]) => JOINING_STAGE.test(field) || usesOtherData(member));
 }
 
 interface Analysis {
@@ -199,6 +206,7 @@ function analyze(name: string, collection: string, body: BsonDocument): Analysis
       const writes = limit(changes.map((change) => toAccess(change.get('q'), change.get('u'))));
       return { args: changes.flatMap((change) => pick(change, 'q', 'u')), writes };
     }
+    case 'findandmodify':
     case 'findAndModify':
       return {
         args: pick(body, 'query', 'update'),

@@ -18,7 +18,9 @@ const COMMANDS = {
   longData: 0x18,
   close: 0x19,
   fetch: 0x1c,
+  bulkExecute: 0xfa,
 };
+const STATEMENT_CODES = [COMMANDS.query, COMMANDS.execute, COMMANDS.bulkExecute];
 const CAPABILITIES = {
   notMariaDb: 1,
   compress: 1 << 5,
@@ -140,7 +142,7 @@ class Session {
           ? this.#statements.get(fields.unsigned(4))
           : undefined;
     const exchange = this.#conversation.addRequest(this.#describeCommand(code, fields, statement));
-    if (code === COMMANDS.query || code === COMMANDS.execute) this.#conversation.joinTransaction(exchange);
+    if (STATEMENT_CODES.includes(code)) this.#conversation.joinTransaction(exchange);
     if (exchange.expects === 'reply') this.#pending.push({ code, exchange, statement });
     return exchange;
   }
@@ -179,6 +181,8 @@ class Session {
       const index = fields.unsigned(2);
       statement.longData.set(index, (statement.longData.get(index) ?? '') + fields.rest());
     }
+    if (code === COMMANDS.execute || code === COMMANDS.bulkExecute)
+      return createCommand('command', 'execute a prepared statement', { isOpaque: true });
     const hasReply = ![COMMANDS.quit, COMMANDS.longData, COMMANDS.close].includes(code);
     return createCommand('setup', code === COMMANDS.quit ? 'log out' : `command ${code}`, {
       expects: hasReply ? 'reply' : 'nothing',
@@ -248,7 +252,7 @@ class Session {
 
   *#readReply(pending: Pending): Parsing<ExchangeResult> {
     const { code, statement } = pending;
-    if (code === COMMANDS.query || code === COMMANDS.execute) return yield* this.#readResults(pending);
+    if (STATEMENT_CODES.includes(code)) return yield* this.#readResults(pending);
     const hasRows = code === COMMANDS.fetch || code === COMMANDS.fieldList;
     let packet = yield* this.#next(pending);
     const isLast = (): boolean =>

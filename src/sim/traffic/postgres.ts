@@ -134,14 +134,15 @@ class Frontend {
   #handleMessage(type: string, fields: Fields): void {
     const conversation = this.#conversation;
     if (type === 'X') return this.#addSetup('log out');
-    if (type === 'F') return this.#addSetup('call a function', 'Q');
-    if (type === 'Q') {
+    if (type === 'Q' || type === 'F') {
       const exchange = conversation.addRequest(
-        describeSql(decodeUtf8(fields.zeroTerminated()), [], 'postgres'),
+        type === 'F'
+          ? createCommand('command', 'call a function', { isOpaque: true })
+          : describeSql(decodeUtf8(fields.zeroTerminated()), [], 'postgres'),
       );
       conversation.joinTransaction(exchange);
       this.#current = undefined;
-      return this.#pending.push({ type, exchange, portal: createPortal() });
+      return this.#pending.push({ type: 'Q', exchange, portal: createPortal() });
     }
     if ('PBDECSH'.includes(type)) return this.#handleExtended(type, fields);
     // Passwords, and the data of COPY.
@@ -162,6 +163,7 @@ class Frontend {
     conversation.extendRequest(exchange);
     if ('PBDE'.includes(type)) {
       const command = describeSql(portal.statement.sql, portal.parameters, 'postgres');
+      delete exchange.isOpaque;
       Object.assign(exchange, command, type === 'E' ? {} : { role: 'prepare', reads: [], writes: [] });
     }
     if (type === 'E') {

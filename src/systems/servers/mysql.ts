@@ -1,3 +1,5 @@
+import { basename, dirname } from 'node:path';
+import { badInput } from '../../base/os/user-error.ts';
 import { quoteWord } from '../native/command-words.ts';
 import {
   findInstalled,
@@ -8,6 +10,7 @@ import {
 } from './recipe.ts';
 
 const MARIADB = { apt: 'mariadb-server', dnf: 'mariadb-server', conda: 'mysql-server mysql-client' };
+const MYSQL = { conda: MARIADB.conda };
 
 /** Fewer threads and bytes than by default. InnoDB still syncs each commit. `loose` marks what only some versions know. */
 const SETTINGS = `[mysqld]
@@ -44,12 +47,14 @@ tls_version =
 skip_log_bin
 `;
 
-/** MariaDB, or MySQL if only that is installed. `user` and `root` have all privileges, and the same password. */
-export function getMysqlRecipe({ user = 'root', database, password = '', port }: RecipeSettings): Recipe {
-  const isMariadb =
-    tryFindInstalled(['mariadbd']) !== undefined || tryFindInstalled(['mysqld']) === undefined;
-  const server = findInstalled([isMariadb ? 'mariadbd' : 'mysqld'], MARIADB);
-  const client = findInstalled([isMariadb ? 'mariadb' : 'mysql'], MARIADB);
+/** Without a flavor, MariaDB, or MySQL if only that is installed. `user` and `root` have all privileges, and the same password. */
+export function getMysqlRecipe(settings: RecipeSettings): Recipe {
+  const { user = 'root', database, password = '', port, flavor = findFlavor() } = settings;
+  const isMariadb = flavor === 'mariadb';
+  const server = isMariadb ? findInstalled(['mariadbd'], MARIADB) : findMysql();
+  const client = isMariadb
+    ? findInstalled(['mariadb'], MARIADB)
+    : findInstalled(['mysql'], MYSQL, dirname(server));
   const installer = isMariadb ? findInstalled(['mariadb-install-db'], MARIADB) : server;
   const options = '--defaults-file=/srv/settings';
   const connect = `${quoteWord(client)} --no-defaults --default-character-set=utf8mb4 -S "$MYSQL_UNIX_PORT" -u root`;
@@ -83,6 +88,20 @@ export function getMysqlRecipe({ user = 'root', database, password = '', port }:
     command: [server, '--defaults-file=/srv/data/my.cnf', `--port=${port}`],
     readyOutput: 'ready for connections',
   };
+}
+
+function findFlavor(): 'mariadb' | 'mysql' {
+  return tryFindInstalled(['mariadbd']) === undefined && tryFindInstalled(['mysqld']) !== undefined
+    ? 'mysql'
+    : 'mariadb';
+}
+
+function findMysql(): string {
+  const server = findInstalled(['mysqld'], MYSQL);
+  if (basename(server) !== 'mariadbd') return server;
+  throw badInput(
+    `mysqld is a link to MariaDB; put MySQL before it in PATH, and if it is missing, install it with: conda install -c conda-forge ${MYSQL.conda}`,
+  );
 }
 
 function formatAccounts(users: readonly string[], password: string, database: string | undefined): string {

@@ -44,6 +44,7 @@ export function planDatabase(plan: DatabasePlan, initFiles: readonly InitFile[])
     database,
     user,
     password,
+    flavor,
     replicaSet,
     ...fields
   } = plan;

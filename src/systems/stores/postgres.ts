@@ -1,148 +1,149 @@
-/** Reads the tables of PostgreSQL. Source: its manual, "Frontend/Backend Protocol". */
-import { type Table, toRow } from '../../base/model/stored-data.ts';
-import { createFinalMessage, createFirstMessage } from './scram.ts';
-import { spreadSequences } from './sequences.ts';
-import { type Account, checkRowCount, encodeInt32, MAX_ROWS, StoreError, type Wire } from './wire.ts';
+/** Reads each database of PostgreSQL that the application has connected to. */
+import type { TableSchema } from '../../base/model/stored-data.ts';
+import type { ForeignKey, Relation } from './catalog.ts';
+import {
+  END_BLOCKERS,
+  FIND_SUPERUSER,
+  LIST_FOREIGN_KEYS,
+  LIST_FUNCTIONS,
+  LIST_RELATIONS,
+  LIST_SEQUENCES,
+  LIST_TABLES,
+} from './postgres-catalog.ts';
+import { logIn, logOut, parseRecord, parseStartup, query } from './postgres-client.ts';
+import { BUCKET_COUNT, type StoredTable, type StoreReader, toDigests, zipRow } from './reader.ts';
+import { type Account, StoreError, unlessRefused, type Wire } from './wire.ts';
 
-const PROTOCOL_3 = 0x3_0000;
-const AUTH = { ok: 0, sasl: 10, saslContinue: 11, saslFinal: 12 };
-const LIST_TABLES = `
-SELECT c.oid::regclass::text AS path, c.relname AS name,
-  (SELECT string_agg(attname, ',') FROM pg_attribute WHERE attrelid = c.oid AND (attidentity <> '' OR attnum IN
-    (SELECT adnum FROM pg_attrdef WHERE adrelid = c.oid AND pg_get_expr(adbin, adrelid) LIKE 'nextval%'))) AS serials,
-  (SELECT json_agg(attname) FROM pg_constraint JOIN pg_attribute ON attrelid = conrelid AND attnum = ANY (conkey) WHERE conrelid = c.oid AND contype = 'p') AS key,
-  (SELECT json_agg(ARRAY[a.attname::text, t.relname || '.' || b.attname]) FROM pg_constraint, pg_attribute a, pg_attribute b, pg_class t
-    WHERE conrelid = c.oid AND t.oid = confrelid AND a.attrelid = conrelid AND conkey = ARRAY[a.attnum] AND b.attrelid = confrelid AND b.attnum = confkey[1]) AS refs
-FROM pg_class c WHERE relkind IN ('r', 'p') AND NOT relispartition AND relpersistence <> 't' AND oid >= 16384
-  AND oid NOT IN (SELECT objid FROM pg_depend WHERE deptype = 'e') ORDER BY 1`;
+const ERRORS = { noSuchDatabase: '3D000', lockTimeout: '55P03' };
+/** For each query, since a pooler refuses them in a login. Without `row_security`, a policy gives an error and hides nothing. */
+const SETTINGS = ["transaction_isolation = 'repeatable read'", 'row_security = off', 'lock_timeout = 1000', 'statement_timeout = 0', 'extra_float_digits = 3', 'max_parallel_workers_per_gather = 0', 'jit = off'].map((setting) => `SET LOCAL ${setting}`);
+const ROW_HASH = 'hashtextextended(ROW(t.*)::text, 0)';
 
-type Result = readonly Readonly<Record<string, string | null>>[];
-
-const LIST_SEQUENCES = `
-SELECT seqrelid AS id, seqincrement AS step, coalesce(pg_sequence_last_value(seqrelid)::numeric + seqincrement, seqstart) AS next,
-  CASE WHEN seqincrement > 0 THEN seqmax ELSE seqmin END AS last
-FROM pg_sequence JOIN pg_class c ON c.oid = seqrelid WHERE relpersistence <> 't' ORDER BY 1`;
-
-export function advancePostgres(connect: () => Wire, account: Account): void {
-  for (const wire of openDatabases(connect, account)) {
-    const sequences = query(wire, LIST_SEQUENCES)
-      .flat()
-      .map(({ id, next, step, last }) => ({
-        id,
-        next: BigInt(next ?? 1),
-        step: BigInt(step ?? 1),
-        limit: BigInt(last ?? 1),
-      }));
-    query(
-      wire,
-      spreadSequences(sequences)
-        .map(({ id, next }) => `SELECT setval(${id}, ${next}, false);`)
-        .join(''),
-    );
-  }
+interface ListedTable extends TableSchema {
+  readonly namespace: string;
+  readonly path: string;
+  readonly columns: readonly string[];
 }
 
-function openDatabases(connect: () => Wire, account: Account): readonly Wire[] {
-  const logins = new Map(
-    account.greetings.flatMap(parseStartup).map((login) => [login.database, login.user]),
+export function openPostgres(connect: () => Wire, account: Account): StoreReader {
+  const users = new Map(
+    account.greetings.flatMap(parseStartup).map(({ database, user }) => [database, user]),
   );
-  if (logins.size === 0) throw new StoreError('its connections are encrypted; use: postgres decrypts them');
-  return [...logins].flatMap(([database, user]) => {
-    const wire = connect();
-    logIn(wire, account.user ?? user, database, account.password);
-    return wire;
-  });
-}
-
-export function readPostgres(connect: () => Wire, account: Account): readonly Table[] {
-  return openDatabases(connect, account).flatMap((wire) => {
-    const [tables = []] = query(wire, LIST_TABLES);
-    const results = query(
-      wire,
-      tables.map(({ path }) => `SELECT * FROM ${path} LIMIT ${MAX_ROWS + 1};`).join(''),
+  if (users.size === 0) throw new StoreError('its connections are encrypted; use: postgres decrypts them');
+  // One connection at a time, however many databases there are.
+  let current: { readonly database: string; readonly wire: Wire } | undefined;
+  const close = (): void => {
+    if (current !== undefined) logOut(current.wire);
+    current = undefined;
+  };
+  const use = (database: string): Wire => {
+    if (current?.database !== database) close();
+    current ??= {
+      database,
+      wire: connectAsAdministrator(
+        connect,
+        account.user ?? users.get(database) ?? '',
+        database,
+        account.password,
+      ),
+    };
+    return current.wire;
+  };
+  // The application may create a database later.
+  const collect = <Item>(list: (wire: Wire, database: string) => readonly Item[]): readonly Item[] =>
+    [...users.keys()].flatMap(
+      (database) => unlessRefused(() => list(use(database), database), ERRORS.noSuchDatabase) ?? [],
     );
-    return tables.map(({ name, serials, key, refs }, index): Table => {
-      const rows = results[index] ?? [];
-      checkRowCount(`${name}`, rows.length);
-      return {
-        name: `${name}`,
-        rows: rows.map(toRow),
-        serials: serials?.split(',') ?? [],
-        key: JSON.parse(key ?? '[]'),
-        references: JSON.parse(refs ?? '[]'),
-      };
-    });
-  });
-}
-
-function parseStartup(bytes: Buffer): readonly { readonly user: string; readonly database: string }[] {
-  // A refused request for TLS or GSS takes 8 bytes.
-  if (bytes.length > 8 && bytes.readInt32BE(0) === 8) return parseStartup(bytes.subarray(8));
-  if (bytes.length < 8 || (bytes.readInt32BE(4) & ~0xffff) !== PROTOCOL_3) return [];
-  const words = bytes.toString('utf8', 8, bytes.readInt32BE(0)).split('\0');
-  const find = (name: string) => words.find((_, index) => index % 2 === 1 && words[index - 1] === name);
-  const user = find('user') ?? '';
-  return [{ user, database: find('database') || user }];
-}
-
-function send(wire: Wire, type: string, ...parts: readonly (Buffer | string)[]): void {
-  const body = Buffer.concat(parts.map((part) => Buffer.from(part)));
-  wire.write(Buffer.concat([Buffer.from(type), encodeInt32(body.length + 4, 'BE'), body]));
-}
-
-function receive(wire: Wire): { readonly type: string; readonly body: Buffer } {
-  const head = wire.read(5);
-  const message = { type: head.toString('latin1', 0, 1), body: wire.read(head.readInt32BE(1) - 4) };
-  if (message.type === 'E')
-    throw new StoreError(/\0M([^\0]*)/.exec(message.body.toString())?.[1] ?? 'an error');
-  return message;
-}
-
-function logIn(wire: Wire, user: string, database: string, password: string): void {
-  send(wire, '', encodeInt32(PROTOCOL_3, 'BE'), `user\0${user}\0database\0${database}\0\0`);
-  const first = createFirstMessage('');
-  for (let { type, body } = receive(wire); type !== 'Z'; { type, body } = receive(wire)) {
-    const step = type === 'R' ? body.readInt32BE(0) : AUTH.ok;
-    if (step === AUTH.sasl) send(wire, 'p', 'SCRAM-SHA-256\0', encodeInt32(first.length, 'BE'), first);
-    else if (step === AUTH.saslContinue)
-      send(wire, 'p', createFinalMessage(first, body.toString('utf8', 4), password));
-    else if (step !== AUTH.ok && step !== AUTH.saslFinal)
-      throw new StoreError('it asks for a password, but not by SCRAM');
-  }
-}
-
-/** Returns the rows of each statement. */
-function query(wire: Wire, statements: string): readonly Result[] {
-  send(wire, 'Q', `${statements}\0`);
-  const results: Result[number][][] = [];
-  let columns: readonly string[] = [];
-  for (let { type, body } = receive(wire); type !== 'Z'; { type, body } = receive(wire)) {
-    if (type === 'T') {
-      columns = parseColumns(body);
-      results.push([]);
-    } else if (type === 'D') results.at(-1)?.push(parseRow(body, columns));
-  }
-  return results;
-}
-
-function parseColumns(body: Buffer): readonly string[] {
-  const DESCRIPTION_BYTES = 18;
-  let offset = 2;
-  return Array.from({ length: body.readInt16BE(0) }, () => {
-    const end = body.indexOf(0, offset);
-    const name = body.toString('utf8', offset, end);
-    offset = end + 1 + DESCRIPTION_BYTES;
-    return name;
-  });
-}
-
-function parseRow(body: Buffer, columns: readonly string[]): Result[number] {
-  let offset = 2;
-  return Object.fromEntries(
-    columns.map((column) => {
-      const length = body.readInt32BE(offset);
-      offset += 4 + Math.max(0, length);
-      return [column, length < 0 ? null : body.toString('utf8', offset - length, offset)];
+  const select = ({ database }: StoredTable, sql: string) => queryPastLocks(use(database), [sql]).flat();
+  return {
+    listTables: () => collect(listTables),
+    readRecords(tables, limit) {
+      const results = new Map<StoredTable | undefined, readonly string[]>();
+      for (const database of new Set(tables.map((table) => table.database))) {
+        const own = tables.filter((table) => table.database === database);
+        const statements = own.map(({ path }) => `SELECT * FROM ${path} LIMIT ${limit ?? 'ALL'}`);
+        for (const [index, records] of queryPastLocks(use(database), statements).entries())
+          results.set(own[index], records);
+      }
+      return tables.map((table) => results.get(table) ?? []);
+    },
+    buckets: {
+      digest: (table) => toDigests(select(table, formatDigest(table)).map(parseRecord)),
+      read: (table, buckets) =>
+        select(table, `SELECT * FROM ${table.path} t WHERE ${formatBucket(table)} IN (${buckets})`),
+    },
+    readCatalog: () => ({
+      dialect: 'postgres',
+      relations: collect((wire) => queryObjects<Relation>(wire, LIST_RELATIONS)),
+      foreignKeys: collect((wire) => queryObjects<ForeignKey>(wire, LIST_FOREIGN_KEYS)),
+      functions: collect((wire) => queryObjects<{ name: string }>(wire, LIST_FUNCTIONS)).map(
+        ({ name }) => name,
+      ),
     }),
+    listSequences: () => collect((_, database) => listSequences(() => use(database))),
+    close,
+  };
+}
+
+/** Falls back on `user` if no superuser can log in with the same password. */
+function connectAsAdministrator(connect: () => Wire, user: string, database: string, password: string): Wire {
+  const wire = connect();
+  if (logIn(wire, user, database, password)) return wire;
+  const [superuser] = queryObjects<{ name: string }>(wire, FIND_SUPERUSER);
+  if (superuser === undefined) return wire;
+  const other = connect();
+  const isAccepted = unlessRefused(() => logIn(other, superuser.name, database, password));
+  logOut(isAccepted ? wire : other);
+  return isAccepted ? other : wire;
+}
+
+/** Ends the sessions that keep a table locked. What they have not committed is no data. */
+function queryPastLocks(wire: Wire, statements: readonly string[]): readonly (readonly string[])[] {
+  return (
+    unlessRefused(() => query(wire, [...SETTINGS, ...statements]), ERRORS.lockTimeout) ??
+    query(wire, [...SETTINGS, END_BLOCKERS, ...statements]).slice(1)
   );
+}
+
+function queryObjects<Item>(wire: Wire, sql: string): readonly Item[] {
+  return queryPastLocks(wire, [`SELECT row_to_json(r) FROM (${sql}) r`])
+    .flat()
+    .map((record) => JSON.parse(`${parseRecord(record)[0]}`));
+}
+
+function listTables(wire: Wire, database: string): readonly StoredTable[] {
+  return queryObjects<ListedTable>(wire, LIST_TABLES).map(({ namespace, path, columns, ...schema }) => ({
+    schema,
+    database,
+    path,
+    scope: `${database}.${namespace}`,
+    toRow: zipRow(columns, parseRecord),
+  }));
+}
+
+/** By the key if there is one, so that an updated row stays in its bucket. */
+function formatBucket({ schema: { key = [] } }: StoredTable): string {
+  const columns = key.map((column) => `t."${column.replaceAll('"', '""')}"`);
+  return `(hashtext(ROW(${columns.join() || 't.*'})::text) & ${BUCKET_COUNT - 1})`;
+}
+
+/** The planner expects a group for each row, and would sort them all. */
+function formatDigest(table: StoredTable): string {
+  return `SET LOCAL enable_sort = off; SELECT ${formatBucket(table)}, count(*), sum(${ROW_HASH}) FROM ${table.path} t GROUP BY 1`;
+}
+
+function listSequences(getWire: () => Wire) {
+  const sequences = queryObjects<Record<'id' | 'path' | 'step' | 'limit', string>>(getWire(), LIST_SEQUENCES);
+  const values = query(
+    getWire(),
+    sequences.map(({ path, step }) => `SELECT last_value::numeric + is_called::int * ${step} FROM ${path}`),
+  )
+    .flat()
+    .flatMap(parseRecord);
+  return sequences.map(({ id, step, limit }, index) => ({
+    next: BigInt(values[index] ?? limit),
+    step: BigInt(step),
+    limit: BigInt(limit),
+    restart: (next: bigint) => void query(getWire(), [`SELECT setval(${id}, ${next}, false)`]),
+  }));
 }

@@ -1,6 +1,16 @@
 /** Reads the keys of Redis, as one table for each shape of key. Source: its "Serialization protocol". */
-import { addValue, type Row, SOON_MS, type Table, toKeyShape, toRow } from '../../base/model/stored-data.ts';
-import { type Account, checkRowCount, StoreError, type Wire } from './wire.ts';
+import { isUtf8 } from 'node:buffer';
+import {
+  addValue,
+  type Row,
+  SOON_MS,
+  type TableSchema,
+  toKeyShape,
+  toRow,
+} from '../../base/model/stored-data.ts';
+import { formatBytes } from '../../sim/traffic/values.ts';
+import type { StoredTable, StoreReader } from './reader.ts';
+import { type Account, StoreError, type Wire } from './wire.ts';
 
 type Reply = string | null | readonly Reply[];
 
@@ -11,74 +21,116 @@ const READ_COMMANDS: Readonly<Record<string, (key: string) => readonly string[]>
   set: (key) => ['SMEMBERS', key],
   zset: (key) => ['ZRANGE', key, '0', '-1', 'WITHSCORES'],
   stream: (key) => ['XRANGE', key, '-', '+'],
+  'ReJSON-RL': (key) => ['JSON.GET', key],
 };
 
-export function readRedis(connect: () => Wire, { greetings }: Account): readonly Table[] {
+export function openRedis(connect: () => Wire, { greetings }: Account): StoreReader {
   const wire = connect();
   const sent = greetings.map((bytes) => bytes.toString('latin1')).join('');
   // The application's own password, from AUTH or HELLO: all arguments up to the next command or option.
   const [, login] = /\r\nauth\r\n((?:\$\d+\r\n(?!setname\r).*\r\n){1,2})/i.exec(sent) ?? [];
   if (login !== undefined)
     call(wire, [['AUTH', ...login.split('\r\n').filter((_, index) => index % 2 === 1)]]);
-  const databases = new Set([
-    '0',
-    ...[...sent.matchAll(/\r\nselect\r\n\$\d+\r\n(\d+)/gi)].map(([, number]) => `${number}`),
-  ]);
-  const tables = new Map<string, Table & { readonly rows: Row[] }>();
-  for (const database of databases) {
+  const tables = new Map<string, { readonly table: StoredTable; readonly records: string[] }>();
+  const [keyspace] = call(wire, [['INFO', 'keyspace']]);
+  for (const [, database = ''] of `${keyspace}`.matchAll(/^db(\d+):/gm)) {
     if (database !== '0') call(wire, [['SELECT', database]]);
-    const keys = call(wire, [['KEYS', '*']])
-      .flat()
-      .map(String);
-    checkRowCount('Redis', keys.length);
-    const types = call(
-      wire,
-      keys.map((key) => ['TYPE', key]),
-    ).map(String);
-    const lives = call(
-      wire,
-      keys.map((key) => ['PTTL', key]),
-    );
-    // A key may have expired meanwhile, and a module may have types of its own.
-    const values = call(
-      wire,
-      keys.map((key, index) => READ_COMMANDS[types[index] ?? '']?.(key) ?? ['TYPE', key]),
-    );
-    for (const [index, key] of keys.entries()) {
-      const type = types[index] ?? '';
-      const lasting = type === 'string' ? ({ lifetime: 'maybe-cached' } as const) : {};
-      const fields = {
-        name: toKeyShape(key),
-        key: ['key'],
-        ...(lives[index] === '-1'
-          ? lasting
-          : ({ lifetime: Number(lives[index]) > SOON_MS ? 'expires-late' : 'expires-soon' } as const)),
+    for (const { schema, records } of readKeys(wire)) {
+      const path = `${database} ${schema.lifetime} ${schema.name}`;
+      const entry = tables.get(path) ?? {
+        table: { schema, database, scope: database, path, toRow: parseRecord },
+        records: [],
       };
-      const table = tables.get(JSON.stringify(fields)) ?? { ...fields, rows: [] };
-      tables.set(JSON.stringify(fields), table);
-      table.rows.push([['key', key], ...toColumns(type, values[index] ?? null)]);
+      tables.set(path, entry);
+      for (const record of records) entry.records.push(record);
     }
   }
-  return [...tables.values()];
+  return {
+    listTables: () => [...tables.values()].map(({ table }) => table),
+    readRecords: (wanted) => wanted.map(({ path }) => tables.get(path)?.records ?? []),
+    close: () => wire.write(Buffer.from(encode(['QUIT']))),
+  };
 }
 
-function toColumns(type: string, value: Reply): Row {
-  if (typeof value === 'string' || value === null) return toRow({ value });
-  // What a stream's entries hold depends on timing, such as when a worker found its queue empty.
-  if (type === 'stream') return toRow({ entries: value.length > 0 ? 'some' : 'none' });
-  if (type === 'list' || type === 'set') return toRow({ items: value });
-  const row: Row[number][] = [];
-  for (let index = 0; index < value.length; index += 2) {
-    if (type === 'hash') addValue(row, `${value[index]}`, value[index + 1]);
-    else addValue(row, 'members[]', { key: value[index], score: value[index + 1] });
+function readKeys(
+  wire: Wire,
+): readonly { readonly schema: TableSchema; readonly records: readonly string[] }[] {
+  const keys = call(wire, [['KEYS', '*']])
+    .flat()
+    .map(String);
+  const facts = call(
+    wire,
+    keys.flatMap((key) => [
+      ['TYPE', key],
+      ['PTTL', key],
+    ]),
+  );
+  // A key may have expired meanwhile, and a module may have types of its own.
+  const found = keys
+    .map((key, index) => ({ key, type: `${facts[2 * index]}`, lifeMs: Number(facts[2 * index + 1]) }))
+    .filter(({ type }) => type !== 'none');
+  const values = call(
+    wire,
+    found.map(({ key, type }) => READ_COMMANDS[type]?.(key) ?? ['DUMP', key]),
+  );
+  return found.map(({ key, type, lifeMs }, index) => {
+    const expiring = lifeMs > SOON_MS ? 'expires-late' : 'expires-soon';
+    const lifetime = lifeMs === -1 ? type === 'string' && 'maybe-cached' : expiring;
+    const value = values[index] ?? null;
+    return {
+      schema: { name: toKeyShape(formatBytes(key)), key: ['key'], ...(lifetime && { lifetime }) },
+      records: (type === 'stream' ? listEntries(value) : [sortMembers(type, value)]).map((part) =>
+        JSON.stringify([key, type, part]),
+      ),
+    };
+  });
+}
+
+/** Leaves out the IDs, which are times, and BullMQ's note that a worker has found its queue empty. */
+function listEntries(stream: Reply): readonly Reply[] {
+  return toList(stream)
+    .map((entry) => entry?.[1] ?? null)
+    .filter((fields) => `${fields}` !== 'event,drained');
+}
+
+/** The order in a hash table is no data. */
+function sortMembers(type: string, value: Reply): Reply {
+  if (type === 'set') return toList(value).toSorted();
+  return type === 'hash' ? toPairs(value).toSorted().flat() : value;
+}
+
+function toList(value: Reply): readonly Reply[] {
+  return Array.isArray(value) ? value : [];
+}
+
+function toPairs(value: Reply): readonly (readonly [string, string])[] {
+  return toList(value).flatMap((item, index, items) =>
+    index % 2 === 0 ? [[`${item}`, `${items[index + 1]}`] as const] : [],
+  );
+}
+
+function parseRecord(record: string): Row {
+  const decode = (_: string, item: unknown): unknown => {
+    const bytes = typeof item === 'string' && Buffer.from(item, 'latin1');
+    return bytes && isUtf8(bytes) ? bytes.toString() : item;
+  };
+  const [key, type, value] = JSON.parse(record, decode) as readonly [string, string, Reply];
+  const row: Row[number][] = [['key', key]];
+  if (!Array.isArray(value)) return [...row, ...toRow({ value })];
+  if (type === 'list' || type === 'set') return [...row, ...toRow({ items: value })];
+  for (const [name, item] of toPairs(value)) {
+    if (type === 'zset') addValue(row, 'members[]', { key: name, score: item });
+    else addValue(row, name, item);
   }
   return row;
 }
 
+function encode(words: readonly string[]): string {
+  return `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
+}
+
 /** Sends commands in one go, and returns their replies. */
 function call(wire: Wire, commands: readonly (readonly string[])[]): readonly Reply[] {
-  const encode = (words: readonly string[]): string =>
-    `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
   wire.write(Buffer.from(commands.map(encode).join(''), 'latin1'));
   return commands.map(() => readReply(wire));
 }

@@ -11,12 +11,15 @@ export interface Sequence {
 /** How many numbers of each sequence are kept apart. */
 const SPAN = 23n;
 
-/** Returns the sequences that have room to skip, each with its new `next`. */
-export function spreadSequences<Item extends Sequence>(sequences: readonly Item[]): readonly Item[] {
+/** Returns the sequences that have room to skip, each with its new `next`. They also avoid `others`. */
+export function spreadSequences<Item extends Sequence>(
+  sequences: readonly Item[],
+  others: readonly Sequence[] = [],
+): readonly Item[] {
   const getRange = ({ next, step }: Sequence): readonly [low: bigint, high: bigint] =>
     step > 0n ? [next, next + step * (SPAN - 1n)] : [next + step * (SPAN - 1n), next];
   const getRoom = ({ next, step, limit }: Sequence): bigint => (limit - next) / step;
-  const taken = sequences.map(getRange);
+  const taken = [...sequences, ...others].map(getRange);
   return sequences
     .toSorted((a, b) => Number(getRoom(a) - getRoom(b)))
     .flatMap((sequence) => {

@@ -15,13 +15,25 @@ export interface Account {
 }
 
 /** Why a store cannot be read. */
-export class StoreError extends Error {}
+export class StoreError extends Error {
+  /** The server's code, if it has refused something. */
+  readonly code: string | undefined;
 
-/** Each trial reads all rows, so it is meant for the data of a test. */
-export const MAX_ROWS = 20_000;
+  constructor(message: string | undefined, code?: string) {
+    super(message);
+    this.code = code;
+  }
+}
 
-export function checkRowCount(name: string, count: number): void {
-  if (count > MAX_ROWS) throw new StoreError(`${name} has more than ${MAX_ROWS} rows; fill it with less`);
+/** Returns undefined if the server refuses: with this code, if one is given. */
+export function unlessRefused<Result>(ask: () => Result, code?: string): Result | undefined {
+  try {
+    return ask();
+  } catch (error) {
+    if (error instanceof StoreError && error.code !== undefined && error.code === (code ?? error.code))
+      return undefined;
+    throw error;
+  }
 }
 
 export function encodeInt32(value: number, order: 'BE' | 'LE'): Buffer {

@@ -1,17 +1,17 @@
-/** Finds the stores of an application in its traffic and files, and reads them in a running session. */
-import type { Row, Table } from '../../../base/model/stored-data.ts';
+/** Finds the stores of an application in its traffic and files, and opens them in a running session. */
 import { groupBy } from '../../../check/collections.ts';
 import { isDatabase, nameServiceHosts } from '../../../sim/scenario/services.ts';
-import { readMongodb } from '../../../systems/stores/mongodb.ts';
-import { advanceMysql, readMysql } from '../../../systems/stores/mysql.ts';
-import { advancePostgres, readPostgres } from '../../../systems/stores/postgres.ts';
-import { readRedis } from '../../../systems/stores/redis.ts';
-import { findSqliteFiles, readSqlite } from '../../../systems/stores/sqlite.ts';
+import { openMongodb } from '../../../systems/stores/mongodb.ts';
+import { openMysql } from '../../../systems/stores/mysql.ts';
+import { openPostgres } from '../../../systems/stores/postgres.ts';
+import type { StoreReader } from '../../../systems/stores/reader.ts';
+import { openRedis } from '../../../systems/stores/redis.ts';
+import { findSqliteFiles, openSqlite } from '../../../systems/stores/sqlite.ts';
 import { StoreError, type Wire } from '../../../systems/stores/wire.ts';
 import type { Session } from '../play/session.ts';
 
-const READERS = { postgres: readPostgres, mysql: readMysql, mongodb: readMongodb, redis: readRedis };
-const READ_TIMEOUT_MS = 10_000;
+const READERS = { postgres: openPostgres, mysql: openMysql, mongodb: openMongodb, redis: openRedis };
+const READ_TIMEOUT_MS = 60_000;
 /** Enough for a login and the choice of a database. */
 const GREETING_BYTES = 2000;
 
@@ -55,60 +55,41 @@ function listSqliteFiles({ world }: Session, host: number): readonly string[] {
 }
 
 /** @throws StoreError */
-export function readStore(session: Session, store: Store): readonly Table[] {
-  const { kind, host, port } = store;
+export function withReader<Result>(
+  session: Session,
+  store: Store,
+  use: (reader: StoreReader) => Result,
+): Result {
+  const reader = openReader(session, store);
+  try {
+    return use(reader);
+  } finally {
+    reader.close?.();
+  }
+}
+
+function openReader(session: Session, { kind, host, port, greetings }: Store): StoreReader {
   if (kind === 'unknown') throw new StoreError('its protocol is unknown, or encrypted');
-  if (kind === 'sqlite') return readSqlite(listSqliteFiles(session, host));
-  return READERS[kind](() => openWire(session, host, port), getAccount(session, store));
-}
-
-export function advanceStore(session: Session, store: Store): void {
-  const connect = (): Wire => openWire(session, store.host, store.port);
-  if (store.kind === 'postgres') advancePostgres(connect, getAccount(session, store));
-  if (store.kind === 'mysql') advanceMysql(connect, getAccount(session, store));
-}
-
-function getAccount(session: Session, { host, greetings }: Store) {
+  if (kind === 'sqlite') return openSqlite(session.world.host(host).node?.folderPath);
   const plan = session.scenario.hosts[host - 1]?.process;
   const {
     use,
     user = use === 'postgres' ? use : undefined,
     password = '',
   } = plan !== undefined && isDatabase(plan) ? plan : {};
-  return { user, password, greetings: greetings.map((bytes) => Buffer.from(bytes, 'latin1')) };
-}
-
-/** Returns the tables of all stores under distinct names. */
-export function readStores(session: Session, stores: readonly Store[]): readonly Table[] {
-  const hasOnlyRedis = stores.every(({ kind }) => kind === 'redis');
-  return stores.flatMap((store) => {
-    const isFirstOfKind =
-      stores.find(({ kind }) => (kind === 'redis') === (store.kind === 'redis')) === store;
-    return mergeTables(readStore(session, store)).map(({ lifetime, ...table }) => ({
-      ...table,
-      name: isFirstOfKind ? table.name : `${store.name}.${table.name}`,
-      // Redis is no cache if there is nothing behind it.
-      ...(lifetime !== undefined && !(hasOnlyRedis && lifetime === 'maybe-cached') && { lifetime }),
-    }));
+  // This run may have used a database that the flow has not.
+  const own = [...session.connections.values()].flatMap((connection) =>
+    connection.server === host && connection.port === port ? [connection.sent.slice(0, GREETING_BYTES)] : [],
+  );
+  return READERS[kind](() => openWire(session, host, port), {
+    user,
+    password,
+    greetings: [...new Set([...greetings, ...own])].map((bytes) => Buffer.from(bytes, 'latin1')),
   });
 }
 
-/** Several schemas or databases may have a table of one name. Its rows then say which of them they are from. */
-function mergeTables(tables: readonly Table[]): readonly Table[] {
-  return [...groupBy(tables, ({ name, lifetime }) => `${lifetime} ${name}`).values()].flatMap(
-    ([first, ...others]) => {
-      if (first === undefined) return [];
-      const rows = others.flatMap((table, index) =>
-        table.rows.map((row): Row => [...row, ['(schema)', `${index + 2}`]]),
-      );
-      return [{ ...first, rows: [...first.rows, ...rows] }];
-    },
-  );
-}
-
-function openWire(session: Session, host: number, port: number): Wire {
-  const socket = session.connect(host, host, port);
-  let offset = 0;
+export function openWire(session: Session, host: number, port: number, from = host): Wire {
+  const socket = session.connect(from, host, port);
   /** @param findEnd returns where the wanted bytes end, if they have come */
   const take = (findEnd: () => number | undefined): string => {
     if (findEnd() === undefined)
@@ -116,17 +97,17 @@ function openWire(session: Session, host: number, port: number): Wire {
     const end = findEnd();
     if (end === undefined)
       throw new StoreError(socket.hasEnded ? 'it closes the connection' : 'it does not reply');
-    const bytes = socket.received.slice(offset, end);
-    offset = end;
+    const bytes = socket.received.slice(0, end);
+    socket.received = socket.received.slice(end);
     return bytes;
   };
   return {
     write: (bytes) => socket.write(bytes.toString('latin1')),
     read: (count) =>
       Buffer.from(
-        take(() => (socket.received.length >= offset + count ? offset + count : undefined)),
+        take(() => (socket.received.length >= count ? count : undefined)),
         'latin1',
       ),
-    readLine: () => take(() => socket.received.indexOf('\n', offset) + 1 || undefined).trimEnd(),
+    readLine: () => take(() => socket.received.indexOf('\n') + 1 || undefined).trimEnd(),
   };
 }

@@ -1,15 +1,23 @@
 /** All that a search needs from the stores of an application. */
 import {
-  diffTables,
   type Footprint,
   type Table,
   type TableChange,
+  type TableSchema,
   toKeyShape,
 } from '../../../base/model/stored-data.ts';
-import type { DataAccess } from '../../../sim/traffic/exchange.ts';
-import { StoreError } from '../../../systems/stores/wire.ts';
+import { getOrAdd } from '../../../check/collections.ts';
+import type { DataAccess, Exchange } from '../../../sim/traffic/exchange.ts';
+import { FootprintResolver } from '../../../systems/stores/footprints.ts';
+import type { StoreReader } from '../../../systems/stores/reader.ts';
+import { type Sequence, spreadSequences } from '../../../systems/stores/sequences.ts';
+import { StoreError, unlessRefused } from '../../../systems/stores/wire.ts';
 import type { LiveExchange, Session } from '../play/session.ts';
-import { advanceStore, readStore, readStores, type Store } from './read-stores.ts';
+import { type Store, withReader } from './read-stores.ts';
+import { type Contents, StoreState, type Writes } from './store-state.ts';
+
+const NOTHING: Footprint = { reads: [], writes: [], isUnknown: false };
+const ANYTHING: Footprint = { ...NOTHING, isUnknown: true };
 
 export interface UnreadStore {
   readonly name: string;
@@ -30,13 +38,20 @@ export interface Baseline {
 export class Stores {
   readonly readable: readonly Store[];
   readonly unread: readonly UnreadStore[];
+  readonly #resolvers = new Map<Store, FootprintResolver>();
+  /** The contents of larger tables after the set-up, which all start states share. */
+  readonly #initial = new Map<Store, Map<string, Contents>>();
 
   /** @param session one that has played the whole flow */
   constructor(session: Session, stores: readonly Store[]) {
     const unread: UnreadStore[] = [];
     this.readable = stores.filter((store) => {
       try {
-        return readStore(session, store);
+        withReader(session, store, (reader) => {
+          reader.readRecords(reader.listTables(), 1);
+          if (reader.readCatalog) this.#resolvers.set(store, new FootprintResolver(reader.readCatalog()));
+        });
+        return true;
       } catch (error) {
         if (!(error instanceof StoreError)) throw error;
         unread.push({ name: store.name, reason: error.message });
@@ -47,27 +62,148 @@ export class Stores {
   }
 
   /** Returns the tables that a statement uses. It may also be one to a server that is no store. */
-  getFootprint({ exchange: { reads, writes, protocol } }: LiveExchange): Footprint {
-    const list = (accesses: readonly DataAccess[]): readonly string[] => [
-      ...new Set(accesses.map(({ name }) => toKeyShape(name))),
-    ];
-    return { reads: list(reads), writes: list(writes), isUnknown: protocol === 'unknown' };
+  getFootprint(live: LiveExchange): Footprint {
+    const store = this.#findStore(live);
+    if (store === undefined) return mayUseData(live.exchange) ? ANYTHING : NOTHING;
+    const { reads, writes, isUnknown } = this.#resolve(store, live.exchange);
+    // It may be a replica of another store, or a proxy.
+    const alike = [store, ...this.readable.filter((other) => other !== store && other.kind === store.kind)];
+    const listCopies = (name: string): readonly string[] =>
+      alike
+        .filter((other) => other === store || this.#resolvers.get(other)?.has(name) !== false)
+        .map((other) => this.#qualify(other, name));
+    return {
+      reads: reads.flatMap(listCopies),
+      writes: writes.map((name) => this.#qualify(store, name)),
+      isUnknown,
+    };
   }
 
   /** @throws StoreError */
   readBaseline(visit: Visit): Baseline {
-    const tables = visit((session) => readStores(session, this.readable));
+    const { isLater, states } = visit((session) => ({
+      isLater: markProgress(session),
+      states: this.readable.map((store) => [store, this.#readState(session, store)] as const),
+    }));
+    let tables: readonly Table[] | undefined;
+    const listTables = () =>
+      states.flatMap(([store, state]) => state.listTables().map((table) => this.#rename(store, table)));
     return {
-      tables,
+      get tables() {
+        tables ??= listTables();
+        return tables;
+      },
       readChanges: (session) => {
-        const later = readStores(session, this.readable);
-        return () => diffTables(tables, later);
+        const readings = states.map(([store, state]) => {
+          const writes = this.#listWrites(session, store, isLater);
+          const finish = withReader(session, store, (reader) => state.readChanges(reader, writes));
+          const revisit = <Result>(use: (reader: StoreReader) => Result): Result =>
+            visit((start) => withReader(start, store, use));
+          return () => finish(revisit).map((change) => this.#rename(store, change));
+        });
+        return () => readings.flatMap((finish) => finish());
       },
     };
   }
 
   /** Lets every sequence skip some numbers, so that no two of them go on with the same. Changes no row. */
   advanceSequences(session: Session): void {
-    for (const store of this.readable) advanceStore(session, store);
+    const others: Sequence[] = [];
+    for (const store of this.readable.filter(isSql))
+      withReader(session, store, (reader) => {
+        const sequences = unlessRefused(() => reader.listSequences?.()) ?? [];
+        const moved = spreadSequences(sequences, others);
+        // A replica refuses, and so does a table that an open transaction has used.
+        for (const { restart, next } of moved) unlessRefused(() => restart(next));
+        others.push(...sequences, ...moved);
+      });
   }
+
+  #readState(session: Session, store: Store): StoreState {
+    const { exchanges, scenario } = session;
+    const start = exchanges.findIndex(
+      ({ connection }) => scenario.hosts[connection.client - 1]?.process?.role === 'client',
+    );
+    const writes = this.#listWrites(
+      session,
+      store,
+      (index) => index >= start || !exchanges[index]?.exchange.result,
+    );
+    const initial = getOrAdd(this.#initial, store, () => new Map());
+    return withReader(session, store, (reader) => new StoreState(reader, initial, writes));
+  }
+
+  /** Returns what later statements, and the transactions that they end, may have changed in a store. */
+  #listWrites({ exchanges }: Session, store: Store, isLater: (index: number) => boolean): Writes {
+    const unknown = { mayChange: () => true, mayCreate: true };
+    // SQLite has no traffic, and keys expire.
+    if (!this.#resolvers.has(store)) return unknown;
+    const transactions = new Set(
+      exchanges.flatMap(({ exchange }, index) => (isLater(index) && exchange.transaction) || []),
+    );
+    const names = new Set<string>();
+    for (const [index, live] of exchanges.entries()) {
+      const { exchange, connection } = live;
+      if (!isLater(index) && !transactions.has(exchange.transaction ?? '')) continue;
+      if (connection.server !== store.host && connection.decoder.protocol !== store.kind) continue;
+      const { writes, isUnknown } = this.#resolve(this.#findStore(live) ?? store, exchange);
+      if (isUnknown) return unknown;
+      for (const name of writes) names.add(name);
+    }
+    return { mayChange: (name) => names.has(name), mayCreate: !isSql(store) && names.size > 0 };
+  }
+
+  #findStore({ connection }: LiveExchange): Store | undefined {
+    return this.readable.find(({ host, port }) => host === connection.server && port === connection.port);
+  }
+
+  #resolve(store: Store, exchange: Exchange): Footprint {
+    const { protocol, reads, writes, isOpaque = false } = exchange;
+    if (protocol === 'unknown') return ANYTHING;
+    if (!mayUseData(exchange)) return NOTHING;
+    const listShapes = (keys: readonly DataAccess[]) => [
+      ...new Set(keys.map(({ name }) => toKeyShape(name))),
+    ];
+    return (
+      this.#resolvers.get(store)?.resolve(exchange) ?? {
+        reads: listShapes(reads),
+        writes: listShapes(writes),
+        isUnknown: isOpaque,
+      }
+    );
+  }
+
+  /** The tables of the first database and of the first Redis have plain names. */
+  #qualify(store: Store, name: string): string {
+    const first = this.readable.find(({ kind }) => (kind === 'redis') === (store.kind === 'redis'));
+    return store === first ? name : `${store.name}.${name}`;
+  }
+
+  #rename<Item extends TableSchema>(store: Store, { name, lifetime, references, ...rest }: Item) {
+    // Redis is no cache if there is nothing behind it.
+    const isPermanent = lifetime === 'maybe-cached' && this.readable.every(({ kind }) => kind === 'redis');
+    return {
+      ...rest,
+      name: this.#qualify(store, name),
+      ...(references && {
+        references: references.map(([column, target]) => [column, this.#qualify(store, target)] as const),
+      }),
+      ...(lifetime !== undefined && !isPermanent && { lifetime }),
+    };
+  }
+}
+
+function isSql({ kind }: Store): boolean {
+  return kind === 'postgres' || kind === 'mysql';
+}
+
+function mayUseData({ protocol, role, isOpaque }: Exchange): boolean {
+  if (protocol === 'http' || role === 'prepare' || role === 'push') return false;
+  return role !== 'setup' || isOpaque === true;
+}
+
+/** Returns a test of whether an exchange, by its index, is still to be answered or sent. */
+function markProgress({ exchanges }: Session): (index: number) => boolean {
+  const isDone = exchanges.map(({ exchange }) => exchange.result !== undefined);
+  return (index) => !isDone[index];
 }

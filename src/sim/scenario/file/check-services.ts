@@ -36,6 +36,8 @@ export function checkServiceNames(file: ScenarioFile, reportError: ReportError):
         'a command cannot run on the host of a service with a file',
         '{ path } or { output }',
       );
+    if ('flavor' in plan && plan.use !== 'mysql')
+      reportError([...pathOf(name), 'flavor'], 'flavor is for mysql', 'use: mysql, or no flavor');
     const isSingleMongodb = plan.use === 'mongodb' && (file.services?.[name]?.hosts ?? 1) === 1;
     if ('replicaSet' in plan && !isSingleMongodb)
       reportError(

@@ -1,7 +1,7 @@
 /** The schemas of a scenario file's `services` and `clients` sections: programs that run on simulated hosts. */
 import * as v from 'valibot';
 import { type DatabaseName, nameServiceHosts, type ProcessPlan, SERVER_PORTS } from '../services.ts';
-import { boolean, integer, text, tick } from './scalars.ts';
+import { boolean, integer, oneOf, text, tick } from './scalars.ts';
 import {
   choice,
   isMap,
@@ -152,6 +152,7 @@ const databaseService = objectOf({
   database: optional(text(1, 63), 'database to create'),
   user: optional(text(1, 63), 'user to create, who has all privileges'),
   password: optional(text(0, 1000), 'password of that user; without one, none is asked for'),
+  flavor: optional(oneOf(['mariadb', 'mysql']), 'MySQL: server to run; by default MariaDB, if installed'),
   replicaSet: optional(text(1, 63), 'MongoDB: name of a replica set of one host, which transactions need'),
   init: optional(
     oneOrMore(pathOrCommand, 'file'),

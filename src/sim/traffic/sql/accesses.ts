@@ -35,6 +35,8 @@ const DEFINITION_WORDS = new Set(['create', 'alter', 'drop', 'truncate']);
 export class AccessFinder {
   readonly reads: DataAccess[] = [];
   readonly writes: DataAccess[] = [];
+  /** Whether a statement may write a table that is not among `writes`. */
+  hasUnclearTarget = false;
   readonly #parameters: readonly ValueText[];
   /** The names that `WITH` defines, which are no tables. */
   readonly #queryNames = new Set<string>();
@@ -47,7 +49,8 @@ export class AccessFinder {
     if (getWord(nodes[0]) === 'with') this.#addQueryNames(nodes);
     let queries: readonly Nodes[] = [nodes];
     for (const operator of SET_OPERATORS) queries = queries.flatMap((query) => splitAt(query, operator));
-    for (const query of queries) this.#addQuery(query);
+    for (const query of queries)
+      this.#addQuery(['all', 'distinct'].includes(getWord(query[0])) ? query.slice(1) : query);
     this.#addSubqueries(nodes);
   }
 
@@ -59,7 +62,7 @@ export class AccessFinder {
 
   #addSubqueries(nodes: Nodes): void {
     for (const node of nodes)
-      if (node.kind === 'group' && QUERY_WORDS.has(getWord(node.nodes[0]))) this.addStatement(node.nodes);
+      if (node.kind === 'group' && isQuery(node.nodes)) this.addStatement(node.nodes);
       else if (node.kind === 'group') this.#addSubqueries(node.nodes);
   }
 
@@ -68,6 +71,7 @@ export class AccessFinder {
     const getClause = (word: string): Nodes => clauses.find(([other]) => other === word)?.[1] ?? [];
     const firstWord = getWord(nodes[0]);
     const verb = firstWord === 'with' ? (clauses[1]?.[0] ?? '') : firstWord;
+    this.hasUnclearTarget ||= firstWord === 'with' && !QUERY_WORDS.has(verb);
     if (verb === 'copy') return this.#addCopy(nodes);
     const targetClause = findTargetClause(verb, clauses);
     const targets = this.#listTables(targetClause ?? [], 'targets');
@@ -84,6 +88,7 @@ export class AccessFinder {
       .flatMap(([, body]) =>
         QUERY_WORDS.has(verb) || verb === 'create' ? this.#listTables(body, 'sources') : [],
       );
+    this.hasUnclearTarget ||= isTargetUnclear(verb, clauses, targets.length);
     const isInsert = verb === 'insert' || verb === 'replace';
     const equalities = this.#listEqualities(getClause('where'));
     const isOnlyTable = sources.length + (isInsert ? 0 : targets.length) === 1;
@@ -132,7 +137,8 @@ export class AccessFinder {
       const { parts = [], rest = [] } = readName(nodes) ?? {};
       const name = parts.at(-1);
       const isFunction = use === 'sources' && rest[0]?.kind === 'group';
-      if (name === undefined || isFunction || this.#queryNames.has(name)) return [];
+      const isDefined = use === 'sources' && parts.length === 1 && this.#queryNames.has(name ?? '');
+      if (name === undefined || isFunction || isDefined) return [];
       const alias = readName(getWord(rest[0]) === 'as' ? rest.slice(1) : rest)?.parts[0];
       const isJoinWord = /^(?:inner|left|right|full|cross|natural)$/.test(alias ?? '');
       return [{ name, alias: alias === undefined || isJoinWord ? name : alias, rest }];
@@ -182,6 +188,27 @@ function splitClauses(nodes: Nodes): readonly Clause[] {
     else clauses.at(-1)?.[1].push(node);
   }
   return clauses;
+}
+
+/** `replace` and `insert` are functions too. */
+function isQuery([first, second]: Nodes): boolean {
+  const word = getWord(first);
+  return word === 'select' || (QUERY_WORDS.has(word) && (second?.kind === 'word' || second?.kind === 'name'));
+}
+
+/** `SELECT INTO` creates a table, and MySQL can update and delete in any table of a join. */
+function isTargetUnclear(verb: string, clauses: readonly Clause[], targetCount: number): boolean {
+  const words = clauses.map(([word]) => word);
+  if (verb === 'select') return words.includes('into');
+  if (!QUERY_WORDS.has(verb)) return false;
+  const index = words.indexOf(verb);
+  const body = clauses[index]?.[1] ?? [];
+  if (
+    verb === 'update' &&
+    (words[index + 1] !== 'set' || body.some((node) => getWord(node) === 'straight_join'))
+  )
+    return true;
+  return targetCount !== 1 || (verb === 'delete' && body.length > 0);
 }
 
 /** Returns the clause that names what a statement writes. */

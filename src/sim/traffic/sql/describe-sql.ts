@@ -1,7 +1,9 @@
 import type { Command, ExchangeRole, ValueText } from '../exchange.ts';
 import { cut, MASK, MAX_TEXT_LENGTH, toLine } from '../values.ts';
 import { AccessFinder } from './accesses.ts';
+import { outlineSql } from './outline.ts';
 import {
+  canNest,
   getWord,
   isSymbol,
   nest,
@@ -17,9 +19,38 @@ const SETUP_WORDS = new Set(['set', 'show', 'use', 'reset', 'discard', 'dealloca
 const MAX_COLUMNS_LENGTH = 30;
 /** Only this much of a statement is examined. */
 const MAX_SQL_LENGTH = 200_000;
+/** The statements that reach data only by the tables and functions that they name. */
+const PLAIN_WORDS = new Set(
+  `select with values table insert replace update delete merge copy savepoint release rollback set lock unlock listen
+  unlisten notify close`.split(/\s+/),
+);
+/** MySQL runs the text of such a comment. PostgreSQL has escapes in such a name, and hides what is in `pg_temp`. */
+const HIDDEN_SYNTAX: Readonly<Record<SqlDialect, RegExp>> = {
+  mysql: /\/\*M?!|\{\s*oj\b/i,
+  postgres: /\bu&"|\bpg_temp\b/i,
+};
+const MAX_REMEMBERED_LENGTH = 4_000_000;
+
+/** The runs of a search repeat the same statements. */
+const remembered = { commands: new Map<string, Command>(), length: 0 };
 
 /** Describes one statement, or several with semicolons between them. */
 export function describeSql(sql: string, parameters: readonly ValueText[], dialect: SqlDialect): Command {
+  if (sql.length > MAX_SQL_LENGTH) return { ...parseSql(sql, parameters, dialect), isOpaque: true };
+  const key = `${dialect}${JSON.stringify(parameters)}${sql}`;
+  const known = remembered.commands.get(key);
+  if (known !== undefined) return known;
+  if (remembered.length > MAX_REMEMBERED_LENGTH) {
+    remembered.commands.clear();
+    remembered.length = 0;
+  }
+  const command = parseSql(sql, parameters, dialect);
+  remembered.commands.set(key, command);
+  remembered.length += key.length;
+  return command;
+}
+
+function parseSql(sql: string, parameters: readonly ValueText[], dialect: SqlDialect): Command {
   const plainTokens = tokenize(sql.slice(0, MAX_SQL_LENGTH), dialect);
   const tokens = maskPasswords(plainTokens);
   const statements = splitAt(nest(tokens), ';').filter((nodes) => nodes.length > 0);
@@ -35,6 +66,11 @@ export function describeSql(sql: string, parameters: readonly ValueText[], diale
   const shape = joinTokens(tokens, ({ kind, source }) =>
     kind === 'literal' || kind === 'parameter' ? '?' : source,
   );
+  const isOpaque =
+    finder.hasUnclearTarget ||
+    !statements.every(isPlain) ||
+    !canNest(tokens) ||
+    HIDDEN_SYNTAX[dialect].test(sql);
   return {
     role: roles.size > 1 ? 'command' : role,
     text: cut(tokens === plainTokens ? sql : joinTokens(tokens, ({ source }) => source), MAX_TEXT_LENGTH),
@@ -44,6 +80,8 @@ export function describeSql(sql: string, parameters: readonly ValueText[], diale
     shape: cut(shape.replaceAll(/(?<=\?)(?:, ?\?)+/g, ''), MAX_TEXT_LENGTH),
     reads: finder.reads,
     writes: finder.writes,
+    outline: outlineSql(statements),
+    ...(isOpaque && { isOpaque }),
     expects: 'reply',
   };
 }
@@ -58,6 +96,19 @@ function omitColumns(tokens: readonly Token[]): readonly Token[] {
   return tokens.toSpliced(1, columns.length, { kind: 'symbol', value: '…', source: '…', isSpaced: true });
 }
 
+function isPlain(nodes: readonly SqlNode[]): boolean {
+  const [first = '', second] = nodes.slice(0, 2).map(getWord);
+  if (second === 'prepared' || (first === 'set' && second === 'statement')) return false;
+  return PLAIN_WORDS.has(first) || nodes[0]?.kind === 'group' || getRole(nodes) !== 'command';
+}
+
+/** Whether a `SET` has a query, calls a function for a user's variable, or is MariaDB's `SET STATEMENT … FOR`. */
+function maySetUseData(nodes: readonly SqlNode[]): boolean {
+  const { sources, calls } = outlineSql([nodes]);
+  const isUserVariable = isSymbol(nodes[1], '@') && !isSymbol(nodes[2], '@');
+  return sources.length > 0 || (isUserVariable && calls.length > 0) || getWord(nodes[1]) === 'statement';
+}
+
 function getRole(nodes: readonly SqlNode[]): ExchangeRole {
   const words = nodes.slice(0, 4).map(getWord);
   const [first = '', second] = words;
@@ -66,7 +117,7 @@ function getRole(nodes: readonly SqlNode[]): ExchangeRole {
   // `ROLLBACK TO` returns to a savepoint.
   if (first === 'rollback' || first === 'abort') return words.includes('to') ? 'command' : 'rollback';
   // The isolation level matters to a race.
-  if (first === 'set' && words.includes('transaction')) return 'command';
+  if (first === 'set' && (words.includes('transaction') || maySetUseData(nodes))) return 'command';
   return SETUP_WORDS.has(first) && nodes[0]?.kind !== 'group' ? 'setup' : 'command';
 }
 

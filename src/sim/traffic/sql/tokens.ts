@@ -17,7 +17,10 @@ export type SqlNode =
   | Token
   | { readonly kind: 'group'; readonly value: ''; readonly nodes: readonly SqlNode[] };
 
-const SPACE = /\s+|--[^\n]*/y;
+const SPACES: Readonly<Record<SqlDialect, RegExp>> = {
+  postgres: /\s+|--[^\n\r]*/y,
+  mysql: /\s+|(?:#|--(?!\S))[^\n]*/y,
+};
 const NUMBER = /0x[\da-f]+|(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?/iy;
 const WORD = /[a-z_\u0080-\uffff][\w$\u0080-\uffff]*/iy;
 const DOLLAR_QUOTE = /\$(?:[a-z_]\w*)?\$/iy;
@@ -69,8 +72,8 @@ export function tokenize(sql: string, dialect: SqlDialect): readonly Token[] {
   };
   for (let isSpaced = false; offset < sql.length; ) {
     const spaceEnd = sql.startsWith('/*', offset)
-      ? findEnd('*/', offset + 2)
-      : offset + (match(SPACE)?.length ?? 0);
+      ? findCommentEnd(sql, offset, dialect)
+      : offset + (match(SPACES[dialect])?.length ?? 0);
     if (spaceEnd > offset) {
       offset = spaceEnd;
       isSpaced = true;
@@ -83,6 +86,28 @@ export function tokenize(sql: string, dialect: SqlDialect): readonly Token[] {
     isSpaced = false;
   }
   return tokens;
+}
+
+/** The comments of PostgreSQL nest. */
+function findCommentEnd(sql: string, start: number, dialect: SqlDialect): number {
+  const mark = dialect === 'postgres' ? /\/\*|\*\//g : /\*\//g;
+  mark.lastIndex = start + 2;
+  for (let depth = 1; depth > 0; ) {
+    const found = mark.exec(sql);
+    if (found === null) return sql.length;
+    depth += found[0] === '/*' ? 1 : -1;
+  }
+  return mark.lastIndex;
+}
+
+/** Whether `nest` keeps the structure: the parentheses match, and are not too deep. */
+export function canNest(tokens: readonly Token[]): boolean {
+  let depth = 0;
+  for (const token of tokens) {
+    depth += Number(isSymbol(token, '(')) - Number(isSymbol(token, ')'));
+    if (depth < 0 || depth > MAX_DEPTH) return false;
+  }
+  return depth === 0;
 }
 
 /** Returns the length of a quoted text with its prefix, and its value. A doubled quote stands for one. */

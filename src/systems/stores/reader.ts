@@ -1,0 +1,58 @@
+/** What the readers of all stores offer. A record is a row in the reader's own encoding, and is parsed only if needed. */
+import { addValue, type Row, type TableSchema } from '../../base/model/stored-data.ts';
+import type { Catalog } from './catalog.ts';
+import type { Sequence } from './sequences.ts';
+
+/** A table with more rows is compared by buckets. */
+export const MAX_KEPT_ROWS = 5000;
+/** A power of two. */
+export const BUCKET_COUNT = 1024;
+
+/** It may be passed to a later reader of the same store. */
+export interface StoredTable {
+  readonly schema: TableSchema;
+  /** These two identify it. */
+  readonly database: string;
+  readonly path: string;
+  /** Tells people which of the tables of its name it is. */
+  readonly scope: string;
+  /** The expressions that select its values, if the reader needs them. */
+  readonly expressions?: readonly string[];
+  toRow(record: string): Row;
+}
+
+/** For each bucket that has rows, their number and the sum of their hashes. */
+export type Digests = ReadonlyMap<number, { readonly count: number; readonly sum: string }>;
+
+/** Each method may throw a `StoreError`. */
+export interface StoreReader {
+  listTables(): readonly StoredTable[];
+  /** @param limit how many records of each table are enough */
+  readRecords(tables: readonly StoredTable[], limit?: number): readonly (readonly string[])[];
+  /** For a store that can hash its rows. */
+  readonly buckets?: {
+    digest(table: StoredTable): Digests;
+    read(table: StoredTable, buckets: readonly number[]): readonly string[];
+  };
+  readCatalog?(): Catalog;
+  listSequences?(): readonly (Sequence & { restart(next: bigint): void })[];
+  close?(): void;
+}
+
+/** @param rows each with a bucket, a count and a sum */
+export function toDigests(rows: readonly (readonly (string | null)[])[]): Digests {
+  return new Map(
+    rows.map(([bucket, count, sum]) => [Number(bucket), { count: Number(count), sum: `${sum}` }]),
+  );
+}
+
+export function zipRow(
+  columns: readonly string[],
+  parse: (record: string) => readonly (string | null)[],
+): StoredTable['toRow'] {
+  return (record) => {
+    const row: Row[number][] = [];
+    for (const [index, value] of parse(record).entries()) addValue(row, columns[index] ?? '', value);
+    return row;
+  };
+}
