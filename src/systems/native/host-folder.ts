@@ -97,9 +97,19 @@ export class HostFolder {
     for (const path of namedPaths) {
       const folder = OWN_FOLDERS.find((own) => path.startsWith(`${own}/`));
       if (folder === undefined || (isWithin(path, project.root) && project.root !== folder)) continue;
-      const top = join(folder, relative(folder, path).split('/')[0] ?? '');
-      if (!isWithin(this.path, top)) this.#addPlaceholder(top, top);
+      this.#expose(folder, resolve(path));
     }
+  }
+
+  /** Shows the entry of one of the host's own folders in which a real path lies, as `tracer/fs/outside.c` does. */
+  #expose(folder: string, path: string): void {
+    if (!path.startsWith(`${folder}/`)) return;
+    const top = join(folder, relative(folder, path).split('/')[0] ?? '');
+    if (!isWithin(this.path, top)) return this.#addPlaceholder(top, top);
+    // The folders of the hosts stay hidden, so one that holds them shows only the next name.
+    const own = join(this.path, top);
+    if (lstatSync(own, { throwIfNoEntry: false }) === undefined) mkdirSync(own);
+    if (lstatSync(own).isDirectory()) this.#expose(top, path);
   }
 
   /** Shows a real folder at a path of the view, in place of what is there. */

@@ -5,6 +5,8 @@ import { ProgramError } from './program-error.ts';
 
 /** Where a program sees its project. Must match `tracer/fs/mounts.c`. */
 export const PROJECT_MOUNT = '/srv';
+/** Where a program sees the machine's own `/srv`. Must match `tracer/fs/mounts.c`. */
+const DISPLACED_MOUNT = '/.srv';
 
 /** A folder with this file is a whole project, whatever lies above it. */
 export const ROOT_MARK = '.orrery-root';
@@ -61,7 +63,9 @@ export function isWithin(path: string, folder: string): boolean {
 
 /** Returns the path under which a program sees a real file. */
 export function toViewPath({ root }: Project, path: string): string {
-  return root !== '/' && isWithin(path, root) ? toMountedPath(root, path) : path;
+  if (root !== '/' && isWithin(path, root)) return toMountedPath(root, path);
+  const isDisplaced = isWithin(path, PROJECT_MOUNT) && existsSync(path);
+  return isDisplaced ? join(DISPLACED_MOUNT, relative(PROJECT_MOUNT, path)) : path;
 }
 
 export function toMountedPath(root: string, path: string): string {

@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import type { CommandPlan } from '../../sim/scenario/services.ts';
 import { findProgram, serverEnvironment } from './environment.ts';
 import type { HostFolder } from './host-folder.ts';
+import { listLinkedPackages } from './linked-packages.ts';
 import type { ProgramLimits } from './program-plan.ts';
 import { LIMITS } from './program-runner.ts';
 import { listPossiblePaths, type Project, toMountedPath, toViewPath } from './project.ts';
@@ -27,6 +28,7 @@ export class ServerCommand {
   /** The real path of the program. */
   readonly #program: string;
   #searchPath: SearchPath | undefined;
+  #linkedPackages: readonly string[] | undefined;
 
   /**
    * @throws ProgramError if there is no such program
@@ -58,7 +60,9 @@ export class ServerCommand {
     const { text, scriptsFolder, usedFolders } = this.#searchPath;
     const environment = serverEnvironment(options.seed, options.environment, text);
     const target = existsSync(this.#program) ? realpathSync(this.#program) : '';
+    this.#linkedPackages ??= listLinkedPackages(project);
     folder.complete(options, project, [
+      ...this.#linkedPackages,
       ...usedFolders,
       ...listPossiblePaths([this.#program, target, ...args, ...Object.values(options.environment)]),
     ]);

@@ -106,11 +106,13 @@ function undoName(hostFolder: string, ids: InodeIds, change: NameChange): void {
     if (isFolder(mode)) mkdirSync(locate(path), mode & 0o7777);
     else linkSync(getKeptPath(hostFolder, ids, inode), locate(path));
   };
+  // A name that was freed may have got a placeholder since, which is not in the log; see `tracer/fs/outside.c`.
+  removeTree(locate(change.path));
   if (change.kind === 'unlink') restore(change.path, change);
   else if (change.kind === 'rename') {
     renameSync(locate(change.toPath), locate(change.path));
     if (change.replaced !== undefined) restore(change.toPath, change.replaced);
-  } else removeTree(locate(change.path));
+  }
 }
 
 /** Takes back the changes to one file, and makes those again that survive. */

@@ -22,7 +22,7 @@ static void for_each_entry(const char *folder, void (*visit)(const char *, const
 }
 
 /** Adds a placeholder for `original` to a folder. A symbolic link is copied, to be resolved in the view. */
-static void add_placeholder(const char *original, const char *name, const char *folder) {
+void add_placeholder(const char *original, const char *name, const char *folder) {
   char target[PATH_MAX] = "", path[PATH_MAX];
   if (readlink(original, target, sizeof target - 1) < 0) require(join_path(target, PLACEHOLDER, original));
   require(join_path(path, folder, name) && symlink(target, path) == 0);

@@ -3,11 +3,28 @@
  * interpreter of a script. So that path gets a fixed length, and is then overwritten with the program's own.
  */
 #include "fs.h"
+#include "outside.h"
 
 enum { PADDED_SIZE = 1024 };
 
 /** The name that the latest call gave, if the kernel got another. */
 static char given_name[PATH_MAX];
+
+/** The kernel finds the interpreter of a script on the machine, but that then looks for its own files in the view. */
+static void expose_interpreter(struct thread *thread, const char *script) {
+  // The limit of the first line; see execve(2).
+  char line[256] = "", name[sizeof line];
+  struct stat status;
+  const int fd = stat(script, &status) == 0 && S_ISREG(status.st_mode) ? open(script, O_RDONLY | O_CLOEXEC) : -1;
+  if (fd < 0) return;
+  const bool is_script = read(fd, line, sizeof line - 1) > 0 && sscanf(line, "#!%255s", name) == 1;
+  close(fd);
+  if (!is_script) return;
+  expose_path(name);
+  // The lookup exposes the targets of the links on the way.
+  struct place interpreter;
+  resolve_name(thread, AT_FDCWD, name, 0, &interpreter);
+}
 
 /** execveat(folder, path, argv, envp, flags) */
 enum action before_exec(struct thread *thread) {
@@ -16,6 +33,7 @@ enum action before_exec(struct thread *thread) {
   given_name[0] = 0;
   int error = resolve_existing(thread, call.a1, call.a2, call.a5, &place);
   if (error != 0) return finish_lookup(thread, error);
+  expose_interpreter(thread, place.real);
   if (!place.is_translated || place.is_descriptor) return CONTINUE;
   read_string(thread->tid, call.a2, given_name, sizeof given_name);
   if ((int)call.a1 != AT_FDCWD) strcpy(given_name, place.path);

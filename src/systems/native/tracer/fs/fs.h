@@ -51,6 +51,9 @@ bool is_on_disk(const char *path);
 bool is_installed(const char *path);
 bool is_mount_point(const char *path);
 bool leads_to_project(char *path);
+bool is_in_project(const char *real);
+bool is_moved(const char *real);
+bool to_original(const char *path, char *real);
 bool to_real(const char *path, char *real);
 void to_view(char *path);
 bool join_path(char *to, const char *start, const char *rest);
@@ -60,11 +63,14 @@ int resolve_name(struct thread *thread, int folder, const char *name, int flags,
 int resolve(struct thread *thread, int folder, uint64_t address, int flags, struct place *place);
 int resolve_existing(struct thread *thread, int folder, uint64_t address, int flags, struct place *place);
 int read_link(struct thread *thread, struct place *place, char *target);
+bool read_real_link(const char *link, char *target);
+void remove_last_name(char *path);
 bool read_descriptor_path(struct thread *thread, int descriptor, char *real);
 void read_proc_file(struct thread *thread, const char *name, char *text, size_t capacity);
 void read_position(struct thread *thread, int descriptor, off_t *position, int *flags);
 
 /* copy_up.c */
+void add_placeholder(const char *original, const char *name, const char *folder);
 int make_private(struct place *place);
 int make_folder_private(struct place *place);
 void make_tree_private(const char *real);

@@ -47,7 +47,7 @@ static struct buffer read_entries(const struct place *folder, DIR *stream, off_t
     entry.hash = hash_name(entry.name);
     if (entry.hash > position) memcpy(extend_buffer(&entries, sizeof entry), &entry, sizeof entry);
   }
-  qsort(entries.bytes, entries.size / sizeof(struct entry), sizeof(struct entry), compare_entries);
+  if (entries.size > 0) qsort(entries.bytes, entries.size / sizeof(struct entry), sizeof(struct entry), compare_entries);
   return entries;
 }
 

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 
 #define PROJECT "/srv"
+/** Where the view has the machine's own /srv, read-only. Must match ../../project.ts. */
+#define DISPLACED "/.srv"
 
 enum access { READ_ONLY, IN_MEMORY, ON_DISK };
 
@@ -94,8 +96,26 @@ static bool convert_ids(const char *path, char *to, int (*convert)(int)) {
   return join_path(to, start, path + size + task_size);
 }
 
+bool is_in_project(const char *real) {
+  return skip_folder(real, project) != NULL;
+}
+
+/** Whether the view shows a real file under another path. */
+bool is_moved(const char *real) {
+  return is_in_project(real) || skip_folder(real, PROJECT) != NULL;
+}
+
+/** Finds where the machine has the file of which a path may show a copy. Returns false if that is too long. */
+bool to_original(const char *path, char *real) {
+  const char *rest = skip_folder(path, PROJECT);
+  if (rest != NULL) return join_path(real, project, rest);
+  rest = skip_folder(path, DISPLACED);
+  return rest != NULL ? join_path(real, PROJECT, rest) : join_path(real, path, "");
+}
+
 /** The result may pass through placeholders, or be one. Returns false if it is too long. */
 bool to_real(const char *path, char *real) {
+  if (skip_folder(path, DISPLACED) != NULL) return to_original(path, real);
   return find_mount(path) >= 0 ? join_path(real, host_folder, path) : convert_ids(path, real, to_real_id);
 }
 
@@ -104,5 +124,6 @@ void to_view(char *path) {
   const char *rest = skip_folder(path, host_folder);
   if (rest != NULL) join_path(path, rest, "");
   else if ((rest = skip_folder(path, project)) != NULL) join_path(path, PROJECT, rest);
+  else if ((rest = skip_folder(path, PROJECT)) != NULL) join_path(path, DISPLACED, rest);
   else convert_ids(path, path, to_virtual_id);
 }

@@ -1,10 +1,11 @@
 /** Looks up a path in the view, as path_resolution(7) describes it. */
 #include "fs.h"
+#include "outside.h"
 
 /** Source: path_resolution(7). */
 enum { MAX_LINKS = 40 };
 
-static bool read_real_link(const char *link, char *target) {
+bool read_real_link(const char *link, char *target) {
   ssize_t size = readlink(link, target, PATH_MAX - 1);
   target[size < 0 ? 0 : size] = 0;
   return size >= 0;
@@ -72,11 +73,11 @@ int read_link(struct thread *thread, struct place *place, char *target) {
   if (skip_folder(place->path, "/proc") != NULL && strchr(place->path + strlen("/proc/"), '/') != NULL) {
     place->is_descriptor = has_no_path(place->real, target);
     to_view(target);
-  }
+  } else expose_link_target(place->path, target);
   return strlen(target);
 }
 
-static void remove_last_name(char *path) {
+void remove_last_name(char *path) {
   char *slash = strrchr(path, '/');
   if (slash != NULL) *slash = 0;
 }
