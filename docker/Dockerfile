@@ -1,19 +1,34 @@
 # One image for nodes, controllers and simulations, which write to /data: `cluster --data /data`, `testcases/read.conf --out /data`.
 # Build it from the top folder: docker build -f docker/Dockerfile -t orrery .
+# With `--target race` it has databases too, to test the project in /project: see docs/reference/installation.md.
 # Node.js 24 gets updates until April 2028.
 FROM node:24-slim AS build
-RUN apt-get update && apt-get install -y --no-install-recommends make && rm -rf /var/lib/apt/lists/*
+RUN apt-get update && apt-get install -y --no-install-recommends make gcc libc6-dev musl-tools && rm -rf /var/lib/apt/lists/*
 WORKDIR /build
 COPY package.json package-lock.json ./
 RUN npm ci --ignore-scripts --no-audit --no-fund
 COPY . .
-RUN make package && mkdir /package && npm pack --ignore-scripts --pack-destination /package
+RUN npm run prepare && mkdir /package && npm pack --ignore-scripts --pack-destination /package
 # Packages that one feature alone needs: an image has them all.
-RUN node -p 'Object.entries(require("./package.json").peerDependencies).map((one) => one.join("@")).join(" ")' >/package/peers
+RUN node -p 'const p = require("./package.json"); Object.keys(p.peerDependenciesMeta).map((name) => name + "@" + p.devDependencies[name]).join(" ")' >/package/peers
 
-FROM node:24-slim
+FROM node:24-slim AS installed
 COPY --from=build /package /package
 RUN npm install --global --no-audit --no-fund /package/*.tgz $(cat /package/peers) && rm -r /package
+
+FROM installed AS race
+# The tracer is built only for linux/amd64, and this image is of no use without it.
+RUN test -x "$(npm root --global)/orrery-sim/dist/pace"
+RUN apt-get update && apt-get install -y --no-install-recommends curl mariadb-server postgresql redis-server && rm -rf /var/lib/apt/lists/*
+# Writable for whichever user `docker run --user` names.
+ENV XDG_CACHE_HOME=/var/tmp
+USER 1000:1000
+WORKDIR /project
+ENTRYPOINT ["orrery"]
+CMD ["race"]
+
+# The last stage is the default.
+FROM installed AS store
 # The user `node`. Kubernetes can check that it is not root only if it is a number.
 RUN mkdir /data && chown 1000:1000 /data
 USER 1000:1000

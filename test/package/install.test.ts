@@ -74,7 +74,7 @@ const COMMANDS: readonly (readonly [line: string, status: number, says: RegExp])
   ['sweep counted.yaml --seeds 1..20', 0, /20 runs/],
   ['mutants', 3, /checkout/],
   ['help --all', 0, /^(?!.*mutants).*\n {2}serve /s],
-  ['worker --queue redis://127.0.0.1:1', 3, /npm install bullmq ioredis/],
+  ['worker --queue redis://127.0.0.1:1', 3, /npm install bullmq@6 ioredis@6/],
   ['serve --data n1 --storage lmdb --listen 127.0.0.1:0', 3, /npm install lmdb/],
   ['help scenario', 0, /faults/],
   ['schema', 0, /"\$schema"/],
@@ -92,7 +92,10 @@ test.serial('below the project, a missing package is to be installed into the pr
   mkdirSync(below);
   const words = [installed.command, 'worker', '--queue', 'redis://127.0.0.1:1'];
   const { stderr } = spawnSync(process.execPath, words, { cwd: below, encoding: 'utf8' });
-  t.true(stderr.includes(`npm install --prefix ${realpathSync(installed.folder)} bullmq ioredis`), stderr);
+  t.true(
+    stderr.includes(`npm install --prefix ${realpathSync(installed.folder)} bullmq@6 ioredis@6`),
+    stderr,
+  );
 });
 
 test.serial('a node that lacks the packages for tracing says so, and leaves no lock in its folder', (t) => {

@@ -10,13 +10,13 @@ export class InstalledPackage {
   readonly folder = mkdtempSync(join(tmpdir(), 'orrery-project-'));
   readonly command = join(this.folder, 'node_modules/.bin/orrery');
 
-  constructor() {
+  constructor(dependencies: Readonly<Record<string, string>> = {}) {
     const packed = execFileSync(
       'npm',
       ['pack', '--ignore-scripts', '--silent', '--pack-destination', this.folder],
       { cwd: repositoryRoot, encoding: 'utf8' },
     );
-    this.write('package.json', '{ "private": true, "type": "module" }');
+    this.write('package.json', JSON.stringify({ private: true, type: 'module', dependencies }));
     execFileSync('npm', ['install', '--no-audit', '--no-fund', '--silent', `./${packed.trim()}`], {
       cwd: this.folder,
     });

@@ -1,15 +1,28 @@
 /**
- * Writes the third-party notices, with the licence text of every bundled package, as those licences require.
+ * Writes the third-party notices, with the licence text of every bundled package and of the C library in the tracer
+ * beside the output file, as those licences require.
  * Usage: `node notices.js <esbuild metafile> <output file>`
  */
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { must } from '../../base/lib/assert.ts';
 import { compareText } from '../../base/lib/order.ts';
 
 interface EsbuildMetafile {
   readonly inputs: Readonly<Record<string, unknown>>;
 }
+
+/** The C libraries that `build.sh` may link, and where distributions keep their licences. */
+const MUSL = {
+  title: 'musl libc (MIT)',
+  source: 'https://musl.libc.org',
+  licenceFiles: ['/usr/share/doc/musl/copyright', '/usr/share/licenses/musl/COPYRIGHT'],
+};
+const GLIBC = {
+  title: 'GNU C Library (LGPL-2.1-or-later)',
+  source: 'https://www.gnu.org/software/libc',
+  licenceFiles: ['/usr/share/common-licenses/LGPL-2.1', '/usr/share/licenses/glibc/COPYING.LIB'],
+};
 
 const [, , metafile, noticesFile] = process.argv;
 const { inputs } = JSON.parse(readFileSync(must(metafile, 'a metafile'), 'utf8')) as EsbuildMetafile;
@@ -18,6 +31,8 @@ const packageFolders = new Set(
   Object.keys(inputs).flatMap((path) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []),
 );
 const notices = [...packageFolders].sort(compareText).map(readNotice);
+const tracer = join(dirname(must(noticesFile, 'a file')), 'pace');
+if (existsSync(tracer)) notices.push(readLibcNotice(tracer));
 writeFileSync(must(noticesFile, 'a file'), `${notices.join('\n\n')}\n`);
 
 function readNotice(folder: string): string {
@@ -27,4 +42,15 @@ function readNotice(folder: string): string {
   return [`# ${manifest['name']} ${manifest['version']} (${manifest['license']})`, ...licenceTexts].join(
     '\n\n',
   );
+}
+
+function readLibcNotice(executable: string): string {
+  // Every program with glibc reads this variable when it starts.
+  const { title, source, licenceFiles } = readFileSync(executable).includes('GLIBC_TUNABLES') ? GLIBC : MUSL;
+  return [
+    `# ${title}`,
+    `Statically linked into the tracer, dist/pace. Source and licence: ${source}`,
+    'src/systems/native/build.sh links the tracer anew, from its sources in this package.',
+    ...licenceFiles.filter(existsSync).map((file) => readFileSync(file, 'utf8').trim()),
+  ].join('\n\n');
 }

@@ -36,6 +36,8 @@ export function formatInstallCommand(packages: string): string {
   if (project === undefined) return `npm ci --prefix ${quotePath(INSTALL_ROOT)}`;
   // The folder of global packages has no package.json.
   if (!existsSync(join(project, 'package.json'))) return `npm install --global ${packages}`;
+  // npm cannot change a `node_modules` that pnpm has laid out.
+  if (INSTALL_ROOT.includes(`${sep}.pnpm${sep}`)) return `pnpm add --dir ${quotePath(project)} ${packages}`;
   return `npm install ${project === process.cwd() ? '' : `--prefix ${quotePath(project)} `}${packages}`;
 }
 

@@ -1,12 +1,36 @@
-import { existsSync } from 'node:fs';
+/** Finds the executable that runs programs in virtual time, and builds it if the package came without one. */
+import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { badInput } from '../../base/os/user-error.ts';
+import { buildTracer, type TracerLookup } from './build-tracer.ts';
+import { isExecutable } from './search-path.ts';
 
 /** `make` builds the tracer next to the compiled code, and the npm package ships it there. */
 const TRACER_PATH = fileURLToPath(new URL('./pace', import.meta.url));
 
-/** Returns the path of the executable that runs programs in virtual time, if this machine can run it. */
+let lookup: TracerLookup | undefined;
+
+/** Returns the path of the tracer, or why this machine has none. */
+export function lookUpTracer(): TracerLookup {
+  lookup ??= search();
+  return lookup;
+}
+
+/** Returns the path of the tracer, if this machine can have one. */
 export function findTracer(): string | undefined {
-  return process.platform === 'linux' && process.arch === 'x64' && existsSync(TRACER_PATH)
-    ? TRACER_PATH
-    : undefined;
+  const tracer = lookUpTracer();
+  return tracer.kind === 'found' ? tracer.path : undefined;
+}
+
+function search(): TracerLookup {
+  if (process.platform !== 'linux' || process.arch !== 'x64')
+    return {
+      kind: 'missing',
+      reason: 'runs only on Linux on x86-64; use a virtual machine or CI runner of that kind',
+    };
+  const chosen = process.env['ORRERY_TRACER'];
+  if (!chosen) return isExecutable(TRACER_PATH) ? { kind: 'found', path: TRACER_PATH } : buildTracer();
+  if (!isExecutable(chosen))
+    throw badInput(`ORRERY_TRACER: ${chosen} is no executable file; correct or unset it`);
+  return { kind: 'found', path: resolve(chosen) };
 }

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { must } from '../../base/lib/assert.ts';
 import type { CommandPlan } from '../../sim/scenario/services.ts';
 import { splitCommand } from './command-words.ts';
-import { findTracer } from './find-tracer.ts';
+import { lookUpTracer } from './find-tracer.ts';
 import type { HostFolder } from './host-folder.ts';
 import { getPreparedFolder, type PreparedFolder } from './prepared-folder.ts';
 import { ProgramError } from './program-error.ts';
@@ -30,18 +30,16 @@ export class ServerRunner {
    */
   constructor(plan: CommandPlan, scenarioFolder: string) {
     const { command, prepare, cwd = '.', files = {}, env = {}, limits } = plan;
-    const tracerPath = findTracer();
-    if (tracerPath === undefined)
-      throw new ProgramError(
-        `${command}: a service with a command needs the tracer, which runs only on Linux on x86-64`,
-      );
+    const tracer = lookUpTracer();
+    if (tracer.kind === 'missing')
+      throw new ProgramError(`${command}: a service with a command needs the tracer, which ${tracer.reason}`);
     const words = splitCommand(command);
     const prepareWords = prepare === undefined ? undefined : splitCommand(prepare);
     const project = findProject(resolve(scenarioFolder, cwd), [...words, ...(prepareWords ?? [])]);
     const mayBeBuilt = prepare !== undefined || Object.keys(files).length > 0;
     this.#files = files;
     this.#createCommand = (line, beside) =>
-      new ServerCommand(line, project, tracerPath, { mayBeBuilt, limits, beside });
+      new ServerCommand(line, project, tracer.path, { mayBeBuilt, limits, beside });
     this.#command = this.#createCommand(words);
     this.#preparedFolder =
       prepareWords && getPreparedFolder(this.#createCommand(prepareWords), words, { files, env });

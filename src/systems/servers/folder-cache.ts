@@ -8,8 +8,8 @@
 import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readdirSync, renameSync, rmSync, statSync, utimesSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
+import { findCacheFolder } from '../../base/os/cache-folder.ts';
 import { removeTree } from '../native/host-folder.ts';
 
 const MAX_BYTES = 256 << 20;
@@ -20,7 +20,7 @@ export class FolderCache {
   readonly #folder: string;
   readonly #maxBytes: number;
 
-  constructor(folder = findCacheFolder(), maxBytes = MAX_BYTES) {
+  constructor(folder = findCacheFolder('databases'), maxBytes = MAX_BYTES) {
     this.#folder = folder;
     this.#maxBytes = maxBytes;
   }
@@ -71,11 +71,6 @@ export class FolderCache {
       else rmSync(path, { force: true });
     }
   }
-}
-
-function findCacheFolder(): string {
-  const { ORRERY_CACHE, XDG_CACHE_HOME } = process.env;
-  return resolve(ORRERY_CACHE || join(XDG_CACHE_HOME || join(homedir(), '.cache'), 'orrery'), 'databases');
 }
 
 function runTar(args: readonly string[]): void {

@@ -9,7 +9,7 @@ import { version } from '../../base/os/home.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import type { CommandPlan } from '../../sim/scenario/services.ts';
 import { splitCommand } from '../native/command-words.ts';
-import { findTracer } from '../native/find-tracer.ts';
+import { lookUpTracer } from '../native/find-tracer.ts';
 import { removeTree } from '../native/host-folder.ts';
 import { getLauncher } from '../native/launcher.ts';
 import { PreparedFolder } from '../native/prepared-folder.ts';
@@ -31,11 +31,10 @@ const folders = new Map<string, string>();
  */
 export function prepareDatabase(database: DatabaseCommand): CommandPlan {
   const { prepare, files, initFiles, programs, ...plan } = database;
-  const tracerPath = findTracer();
-  if (tracerPath === undefined)
-    throw badInput('a real database needs the tracer, which runs only on Linux on x86-64');
-  const key = computeKey(database, tracerPath);
-  const cwd = folders.get(key) ?? createFolder(key, database, tracerPath);
+  const tracer = lookUpTracer();
+  if (tracer.kind === 'missing') throw badInput(`a real database needs the tracer, which ${tracer.reason}`);
+  const key = computeKey(database, tracer.path);
+  const cwd = folders.get(key) ?? createFolder(key, database, tracer.path);
   folders.set(key, cwd);
   return { ...plan, cwd };
 }

@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import type * as BullMq from 'bullmq';
 import type * as IoRedis from 'ioredis';
-import { formatInstallCommand } from '../../../base/os/home.ts';
+import { checkOptionalPackages } from '../../../base/os/optional-packages.ts';
 
 /** Thrown if Redis is unreachable or its client packages are not installed. The message says what to do. */
 export class QueueError extends Error {
@@ -36,8 +36,11 @@ export class Broker {
    * @throws QueueError if the packages are missing or Redis does not respond
    */
   static async connect(url: string, onConnectionChange: (isLost: boolean) => void): Promise<Broker> {
-    const bullmq = loadPackage<typeof BullMq>('bullmq');
-    const { Redis } = loadPackage<typeof IoRedis>('ioredis');
+    const problem = checkOptionalPackages('--queue', ['bullmq', 'ioredis']);
+    if (problem !== undefined) throw new QueueError(problem);
+    const loadPackage = createRequire(import.meta.url);
+    const bullmq = loadPackage('bullmq') as typeof BullMq;
+    const { Redis } = loadPackage('ioredis') as typeof IoRedis;
     const { protocol, host } = new URL(url);
     const address = `${protocol}//${host}`;
     let wasConnected = false;
@@ -111,17 +114,5 @@ export class Broker {
     // Closing on purpose must not be reported as a lost connection.
     this.redis.removeAllListeners('close');
     this.redis.disconnect();
-  }
-}
-
-/** Lazily loads an optional dependency. */
-function loadPackage<Module>(name: string): Module {
-  try {
-    return createRequire(import.meta.url)(name) as Module;
-  } catch (error) {
-    if (!(error instanceof Error && 'code' in error && error.code === 'MODULE_NOT_FOUND')) throw error;
-    throw new QueueError(
-      `--queue needs packages that are not installed: ${formatInstallCommand('bullmq ioredis')}`,
-    );
   }
 }
