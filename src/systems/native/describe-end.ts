@@ -9,7 +9,8 @@ const { ENOENT, EACCES } = constants.errno;
  * Turns the tracer's final reply into a message about how the program ended, such as `exit status 1`.
  * Depending on the kind, `detail` is an exit status, a signal, the exceeded limit or an errno.
  */
-export function describeEnd({ kind, detail }: TracerReply, { command, limits }: ProgramPlan): string {
+export function describeEnd(reply: TracerReply, { command, limits }: ProgramPlan): string {
+  const { kind, detail } = reply;
   switch (kind) {
     case 'exit':
       return `exit status ${detail}`;
@@ -42,10 +43,18 @@ export function describeEnd({ kind, detail }: TracerReply, { command, limits }: 
         return `there is no program ${command}: give its path, or a name that PATH leads to`;
       if (detail === EACCES) return `${command} is no executable file: try chmod +x ${command}`;
       return `${command} does not start (error ${detail})`;
+    case 'tracer-crashed':
+      return describeCrash(reply);
     // `tracer-failed`: the tracer was killed, or one of its own system calls failed.
     default:
       return 'its tracer has ended';
   }
+}
+
+/** Formats the reply `tracer-crashed` of `tracer/crash.c`. */
+export function describeCrash({ detail, output }: TracerReply): string {
+  const [signal] = Object.entries(constants.signals).find(([, number]) => number === detail) ?? [detail];
+  return `its tracer crashed with ${signal} (${output}); please report this bug in Orrery`;
 }
 
 /** Says which field of a service raises the limit that a message of `describeEnd` names, if any. */

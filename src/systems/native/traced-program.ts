@@ -71,7 +71,7 @@ export class TracedProgram {
     if (tracer === undefined || !this.#isAlive)
       return { records: [], wakeAt: undefined, ended: this.#endReason };
     const reply = measureStep(this.#plan.hostName, this.#stepTime, () => this.#readReply(tracer));
-    const records = parseRecords(reply.output);
+    const records = reply.kind === 'tracer-crashed' ? [] : parseRecords(reply.output);
     // With `wait`, `detail` is the wake time, or -1. Any other kind says how the program ended.
     if (reply.kind === 'wait') return { records, wakeAt: reply.detail < 0 ? undefined : reply.detail };
     this.#endReason = describeEnd(reply, this.#plan);
@@ -134,6 +134,7 @@ export class TracedProgram {
     const startupReply = tracer.read();
     if (startupReply.kind !== 'wait') return startupReply;
     const reply = tracer.read();
+    if (reply.kind === 'tracer-crashed') return reply;
     return { ...reply, output: Buffer.concat([startupReply.output, reply.output]) };
   }
 }

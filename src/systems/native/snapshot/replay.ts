@@ -6,6 +6,7 @@
  * passed, or else started anew, and is then given the requests since.
  */
 import type { SnapshotPoint } from '../../../sim/kernel/program.ts';
+import { describeCrash } from '../describe-end.ts';
 import { HostFolder } from '../host-folder.ts';
 import { RealHost } from '../real-host.ts';
 import type { TracerReply } from '../tracer-pipes.ts';
@@ -192,6 +193,7 @@ export class Replay {
   }
 }
 
-function describeFailure({ output }: TracerReply): string {
-  return output.length === 0 ? 'its tracer has ended' : output.toString();
+function describeFailure(reply: TracerReply): string {
+  if (reply.kind === 'tracer-crashed') return describeCrash(reply);
+  return reply.output.length === 0 ? 'its tracer has ended' : reply.output.toString();
 }

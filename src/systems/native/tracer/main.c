@@ -19,6 +19,8 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
+#include "crash.h"
+
 /** Arranges for this process to die with its parent, and exits if the parent is already gone. */
 static void die_with_parent(pid_t parent) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -49,6 +51,7 @@ static void start_tracer(char *request, size_t size) {
     close(requests[1]);
     close(replies[0]);
     use_pipes(requests[0], replies[1]);
+    report_crashes();
     trace_program(request, size); // Never returns.
   }
   close(requests[0]);

@@ -33,7 +33,7 @@ static int step(const struct thread *thread, struct processor_state *state) {
   if (may_be_call_instruction(thread->tid, state->general.instruction_pointer)) return COMPUTES;
   ptrace(PTRACE_SINGLESTEP, thread->tid, 0, 0);
   const int status = await_stop(thread);
-  if (!WIFSTOPPED(status) || status >> 8 != SIGTRAP) return status;
+  if (!is_stop_status(status) || status >> 8 != SIGTRAP) return status;
   read_processor_state(thread->tid, state);
   return SPINS;
 }

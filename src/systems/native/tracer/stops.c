@@ -8,10 +8,16 @@
 #include <sys/ptrace.h>
 #include <sys/wait.h>
 
+#include "crash.h"
 #include "signals.h"
 #include "spins.h"
 
 bool has_any_thread_run;
+
+/** musl's WIFSTOPPED multiplies the status, which overflows an int at a system call stop. */
+bool is_stop_status(int status) {
+  return WIFSTOPPED((unsigned)status);
+}
 
 /** @param request PTRACE_CONT, or PTRACE_SYSCALL to stop again when the current system call returns */
 void resume_thread(struct thread *thread, int request, int signal) {
@@ -49,6 +55,7 @@ static bool is_turn_over(const struct thread *thread) {
 /** Charges virtual time for an intercepted system call, and runs its `before` handler from calls.c. */
 static enum action handle_call_entry(struct thread *thread) {
   read_registers(thread->tid, &thread->call);
+  record_handled_call(thread->call.number);
   // Retries take no virtual time, since their number is an artifact of the tracer.
   if (!thread->is_retry) virtual_clock->now += CALL_TIME;
   // The program may not run further ahead of the simulator. It makes the call again once time has caught up.
@@ -76,6 +83,7 @@ static enum action handle_call_return(struct thread *thread, bool was_interrupte
   read_registers(thread->tid, &registers);
   int64_t result = registers.result;
   uint64_t number = thread->call.number;
+  record_handled_call(number);
   after_handler *handler = number < CALL_TABLE_SIZE ? calls[number].after : NULL;
   if (!is_restart(result)) return handler != NULL ? handler(thread, result) : CONTINUE;
   // Restores the original arguments, which a handler may have replaced.
@@ -143,7 +151,7 @@ static void apply_action(struct thread *thread, enum action action, int signal) 
 
 /** Handles what waitpid(2) has reported of a thread. */
 static void handle_status(pid_t tid, int status) {
-  if (!WIFSTOPPED(status)) return end_thread(tid, status);
+  if (!is_stop_status(status)) return end_thread(tid, status);
   struct thread *stopped = find_thread(tid);
   if (stopped == NULL) stopped = add_thread(tid);
   int signal = 0;

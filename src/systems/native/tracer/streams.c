@@ -24,9 +24,9 @@ static struct buffer pending_input, pending_output;
 /** What has been read from the pipes. It joins the reply only at points that real time has no part in. */
 static struct buffer piped_stdout, piped_stderr;
 
-/** Grows a buffer by `size` bytes, and returns a pointer to the new bytes. */
+/** Grows a buffer by `size` bytes, and returns a pointer to the new bytes. It is never NULL, which memcpy forbids. */
 char *extend_buffer(struct buffer *buffer, size_t size) {
-  if (buffer->size + size > buffer->capacity) {
+  if (buffer->bytes == NULL || buffer->size + size > buffer->capacity) {
     buffer->capacity = 2 * (buffer->size + size);
     buffer->bytes = realloc(buffer->bytes, buffer->capacity);
     // A reply would need memory too. Without one, the simulator reports that the tracer has ended.

@@ -141,6 +141,7 @@ nanoseconds run_until_idle(void);
 static const nanoseconds CALL_TIME = 100;
 /** Whether any thread has run since the output was last read. */
 extern bool has_any_thread_run;
+bool is_stop_status(int status);
 void resume_thread(struct thread *thread, int request, int signal);
 void run_thread(struct thread *thread);
 void await_start(struct thread *first);

@@ -57,6 +57,7 @@ static size_t get_record_size(const struct entry *entry) {
 
 static void append_record(struct thread *thread, const struct place *folder, const struct entry *entry, struct buffer *output) {
   struct place place;
+  place.is_translated = false;
   struct stat status = { 0 };
   char target[PATH_MAX];
   if (join_path(place.path, folder->path, folder->path[1] == 0 ? "" : "/") && join_path(place.path, place.path, entry->name) &&

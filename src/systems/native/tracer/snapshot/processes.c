@@ -136,7 +136,7 @@ void start_processes(void) {
 }
 
 static void wait_for_end(pid_t tid) {
-  for (int status; waitpid(tid, &status, __WALL) < 0 ? errno == EINTR : WIFSTOPPED(status);) continue;
+  for (int status; waitpid(tid, &status, __WALL) < 0 ? errno == EINTR : is_stop_status(status);) continue;
 }
 
 void kill_templates(const struct snapshot *snapshot) {

@@ -28,7 +28,7 @@ static bool has_run;
 int wait_for_ptrace_stop(pid_t tid) {
   int status;
   while (waitpid(tid, &status, __WALL) < 0) require(errno == EINTR, "wait for a process");
-  if (!WIFSTOPPED(status)) give_up("one of its saved processes was killed");
+  if (!is_stop_status(status)) give_up("one of its saved processes was killed");
   return status;
 }
 

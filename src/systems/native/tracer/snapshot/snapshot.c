@@ -96,7 +96,7 @@ void kill_run(void) {
     const pid_t tid = waitpid(-1, &status, __WALL);
     if (tid < 0 && errno != EINTR) _exit(1);
     // A limit may have ended the run before a new process was in the table.
-    if (tid > 0 && WIFSTOPPED(status)) kill(tid, SIGKILL);
+    if (tid > 0 && is_stop_status(status)) kill(tid, SIGKILL);
     else if (tid > 0 && find_thread(tid) != NULL) count--;
   }
   thread_slot_count = 0;
