@@ -53,7 +53,7 @@ soak: $(batches) Application dist/.tests ## run long tests: many seeds, many key
 	@$(bin)/ava --timeout=10m dist/test/store/server/mixed-versions.soak.js
 	@SOAK=1 $(bin)/ava --timeout=60m dist/test/systems/native/files/power-failure.test.js dist/test/systems/native/servers/servers.test.js
 	@SOAK=1 $(bin)/ava --timeout=60m $(patsubst %,dist/test/systems/native/snapshot/%.test.js,servers leaks)
-	@SOAK=1 $(bin)/ava --timeout=30m dist/test/runner/race/race.test.js
+	@SOAK=1 $(bin)/ava --timeout=30m $(patsubst %,dist/test/runner/race/%.test.js,apps spellings/spellings)
 	@SOAK=1 $(bin)/ava --timeout=30m dist/test/runner/explore/explore.test.js
 	@SOAK=1 $(bin)/ava --timeout=20m $(patsubst %,dist/test/%.test.js,sim/traffic/decoder systems/servers/traffic systems/servers/story)
 	@for swarm in transactions bank locks transactions-on-lost-disks; do ./Application sweep testcases/swarm/$$swarm.yaml --seeds 1..10000 || exit; done

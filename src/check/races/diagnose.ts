@@ -74,12 +74,17 @@ export function diagnose(given: Evidence): Cause {
   const sent = run.statements.slice(0, run.killed?.statementCount);
   return {
     ...origin,
+    // The other request may only have read what this one had half written.
+    table: origin.table || (run.statements.find(isWriting)?.tables.writes[0] ?? ''),
     namedTable: named.table,
     statements: pickStatements(sent, origin, evidence),
     unsent: run.killed ? (shown.at(-1)?.statements.slice(sent.length).filter(isWriting) ?? []) : [],
     differences,
     // What a request has read and acted on is more than bookkeeping.
-    ignorable: data === undefined || (origin.staleRead && !run.responses.some(reportsError)) ? [] : listIgnorable(evidence),
+    ignorable:
+      data === undefined || (origin.staleRead && !run.responses.some(reportsError))
+        ? []
+        : listIgnorable(evidence),
   };
 }
 

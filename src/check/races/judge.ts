@@ -33,10 +33,13 @@ export interface Standard {
   readonly maxOpenTransactions?: number;
 }
 
-export type Violation = { readonly isMild: boolean } & (
+export type Violation = {
+  readonly isMild: boolean;
+  /** The tables that this run has shown to be no effect. */
+  readonly logs?: readonly string[];
+} & (
   | { readonly kind: 'damage'; readonly damage: readonly Damage[] }
-  /** `logs` are the tables that this run has shown to be no effect. */
-  | { readonly kind: 'data'; readonly match: DataMatch; readonly logs: readonly string[] }
+  | { readonly kind: 'data'; readonly match: DataMatch }
   /** After a crash the data is right, and a call is made or missing without it. */
   | { readonly kind: 'stray-call' }
   | { readonly kind: 'server-error' | 'timeout' | 'double-success' | 'status' | 'body' }
@@ -102,7 +105,7 @@ function judgeKilled(run: Observation, { references, rules }: Standard): Violati
       : { kind: 'stray-call', isMild: true };
   const whole = references.filter(({ omits }) => omits.length === 0);
   const isRepaired = run.retry !== undefined && isAmong(run.retry.changes, whole, listChanges);
-  return { kind: 'data', match: 'different', logs: [], isMild: isRepaired };
+  return { kind: 'data', match: 'different', isMild: isRepaired };
 }
 
 function judgeCompleted(run: Observation, standard: Standard): Violation | undefined {
@@ -128,7 +131,7 @@ function judgeCompleted(run: Observation, standard: Standard): Violation | undef
   const response = whole.every(({ order }) => order.length === actors.length)
     ? judgeResponses(run, losers, standard)
     : undefined;
-  return match === 'equal' || response?.isMild === false ? response : data;
+  return match === 'equal' || response?.isMild === false ? response && { ...response, logs } : data;
 }
 
 /** A request that is refused and leaves nothing is right too. */

@@ -85,8 +85,9 @@ export function addPlanned(
 
 export function addTrial(
   coverage: RaceCoverage,
-  { scheduleCount, needlessCount = 0, droppedFor, masked, isTried }: TrialResult,
+  { scheduleCount, needlessCount = 0, droppedFor, masked, logs, isTried }: TrialResult,
 ): RaceCoverage {
+  const newLogs = logs.filter((log) => coverage.ignored.every(({ name }) => name !== log));
   // One that has turned out to be pointless is no longer planned.
   const { trials, schedules, ...rest } = addPlanned(coverage, isTried ? 0 : -1, droppedFor && [droppedFor]);
   return {
@@ -97,5 +98,6 @@ export function addTrial(
       run: schedules.run + scheduleCount,
     },
     masked: [...new Set([...coverage.masked, ...masked])],
+    ignored: [...coverage.ignored, ...newLogs.map((name) => ({ name, reason: 'log' }) as const)],
   };
 }

@@ -31,6 +31,8 @@ export interface TrialResult extends Conclusion {
   readonly scheduleCount: number;
   /** The places at which it has found more noise. */
   readonly masked: readonly string[];
+  /** The tables that a refused request has shown to be logs. */
+  readonly logs: readonly string[];
 }
 
 export class Trial {
@@ -39,6 +41,7 @@ export class Trial {
   readonly #cast: Cast;
   readonly #strategy: Strategy;
   readonly #context: TrialContext;
+  readonly #logs = new Set<string>();
   readonly #findings: RecordedFinding[] = [];
   /** What a trial learns stays in it, so that no result depends on the worker that gets it. */
   #rules: DataRules;
@@ -77,7 +80,13 @@ export class Trial {
   #conclude(conclusion: Conclusion): TrialResult {
     const { noise } = this.#rules;
     const masked = noise === this.#knowledge.noise ? [] : listMasked(noise);
-    return { ...conclusion, findings: this.#findings, scheduleCount: this.#scheduleCount, masked };
+    return {
+      ...conclusion,
+      findings: this.#findings,
+      scheduleCount: this.#scheduleCount,
+      masked,
+      logs: [...this.#logs],
+    };
   }
 
   #test(schedule: Schedule): Outcome {
@@ -85,6 +94,7 @@ export class Trial {
     const run = this.#player.play(schedule);
     const violations = this.#judgeWithControls(schedule, run);
     if (violations.length === 0) return { run, violations };
+    for (const name of violations.flatMap(({ logs = [] }) => logs)) this.#logs.add(name);
     const finding = this.#describe(schedule, { run, violations });
     if (finding.isMild) this.#findings.push(finding);
     if (finding.isMild || this.#hasFailed(finding)) return { run, violations };

@@ -1,23 +1,52 @@
 import test from 'ava';
-import { toRow } from '../../../src/base/model/stored-data.ts';
-import { listDifferences, listMixture } from '../../../src/check/races/differences.ts';
+import { listDifferences } from '../../../src/check/races/differences.ts';
+import { change, measure } from './changes.ts';
 
 const data = (accounts: object[], payments: object[]) => [
-  { name: 'accounts', rows: accounts.map(toRow) },
-  { name: 'payments', rows: payments.map(toRow) },
+  change('accounts', accounts),
+  change('payments', payments),
 ];
 const OLD = { id: 1, a: 0, b: 0, c: 0 };
 const NEW = { id: 1, a: 1, b: 1, c: 1 };
 
 test('the first differences of a mixture tell it from each right outcome', (t) => {
-  const [first, second] = listDifferences(data([NEW], []), [data([OLD], []), data([NEW], [{ id: 1 }])]);
+  const [first, second] = listDifferences(
+    [data([NEW], []), data([OLD], []), data([NEW], [{ id: 1 }])],
+    measure(),
+    0,
+  );
   t.deepEqual([first?.label, second?.label], ['accounts[1].a', 'rows of payments']);
 });
 
 test('a missing row of half a request comes before a value of a new row', (t) => {
-  const differences = listMixture(data([OLD], []), [data([], []), data([NEW], [{ id: 1 }])]);
+  const differences = listDifferences(
+    [data([OLD], []), data([], []), data([NEW], [{ id: 1 }])],
+    measure(),
+    0,
+    'mixture',
+  );
   t.deepEqual(
     differences.slice(0, 2).map(({ label }) => label),
     ['rows of accounts', 'rows of payments'],
   );
+});
+
+test('a number of rows includes those that no run has touched', (t) => {
+  const add = (...rows: object[]) => [change('users', rows, [], { earlierCount: 70 })];
+  t.like(listDifferences([add(OLD, OLD), add(OLD), []], measure(), 0), [
+    { found: '72', right: ['71', '70'] },
+  ]);
+});
+
+test('an identifier that is used twice is shown', (t) => {
+  const codes = (...values: string[]) => [
+    change(
+      'gifts',
+      values.map((code) => ({ code })),
+    ),
+  ];
+  const rules = measure(codes('k3j4h5g6'), codes('p0o9i8u7'));
+  t.like(listDifferences([codes('a1s2d3f4', 'a1s2d3f4'), codes('a1s2d3f4', 'z1x2c3v4')], rules, 0), [
+    { label: 'gifts.code', found: 'a1s2d3f4, a1s2d3f4' },
+  ]);
 });

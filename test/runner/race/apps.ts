@@ -1,15 +1,25 @@
-/** Small applications that each have one bug, which the variable FIXED removes. */
+/** Small applications with bugs that the variable FIXED removes. */
 import { join } from 'node:path';
 import { quoteWord } from '../../../src/systems/native/command-words.ts';
+import { anyProgram } from '../../needs.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 
 export const APPS_FOLDER = join(repositoryRoot, 'test/runner/race/apps');
+
+export const SERVERS = {
+  postgres: 'postgres',
+  mysql: anyProgram('mariadbd', 'mysqld'),
+  mongodb: 'mongod',
+  redis: 'redis-server',
+};
 
 const INTERPRETERS: Record<string, string> = { cjs: 'node', py: '/usr/bin/python3', rb: 'ruby' };
 
 export interface App {
   readonly file: string;
   readonly stores: readonly ('postgres' | 'mysql' | 'mongodb' | 'redis')[];
+  /** Whether it calls an outside service. */
+  readonly hasProvider?: true;
   readonly flow: readonly string[];
   /** The findings that fail the search. */
   readonly keys: readonly string[];
@@ -80,9 +90,56 @@ export const APPS: readonly App[] = [
   { file: 'coupons.py', stores: ['mysql'], flow: ['POST /redeem {}'], keys: ['race POST /redeem coupons'] },
   { file: 'stock.py', stores: [], flow: ['POST /sell {}'], keys: ['race POST /sell stock'] },
   { file: 'visits.rb', stores: ['redis'], flow: ['POST /visit {}'], keys: ['race POST /visit visits'] },
+  {
+    file: 'outcomes.cjs',
+    stores: ['postgres'],
+    hasProvider: true,
+    flow: [
+      'POST /renew',
+      'POST /tickets',
+      'POST /login',
+      'POST /pay',
+      'POST /claim',
+      'POST /join',
+      'POST /builds {"source":"first"}',
+    ],
+    keys: [
+      'race POST /renew plans',
+      'race POST /tickets tickets',
+      'race POST /login codes',
+      'race POST /pay orders',
+      'leak POST /claim prizes',
+      'race POST /join members',
+      'race POST /builds builds',
+    ],
+  },
+  {
+    file: 'partners.cjs',
+    stores: ['postgres', 'redis'],
+    flow: ['GET /run', 'DELETE /bundle', 'POST /claim', 'POST /attach', 'GET /role', 'PUT /role'],
+    keys: [
+      'race POST /claim steps',
+      'race POST /attach tasks',
+      'race GET /role members',
+      'race GET /run runs',
+      'race DELETE /bundle bundles',
+    ],
+  },
+  {
+    file: 'habits.cjs',
+    stores: ['postgres'],
+    flow: [
+      'POST /form',
+      'POST /cart',
+      'POST /cards',
+      'POST /users',
+      ...['a', 'b', 'c', 'sell'].map((field) => `POST /graphql {"query":"mutation{${field}}"}`),
+    ],
+    keys: ['race POST /graphql#sell stock'],
+  },
 ];
 
-export function createScenario({ file, stores, flow }: App, isFixed: boolean) {
+export function createScenario({ file, stores, flow, hasProvider }: App, isFixed: boolean) {
   const servers = Object.fromEntries(
     stores.map((use) =>
       use === 'redis'
@@ -95,6 +152,7 @@ export function createScenario({ file, stores, flow }: App, isFixed: boolean) {
     title: `${file} has no race`,
     services: {
       ...servers,
+      ...(hasProvider && { provider: { file: join(APPS_FOLDER, 'provider.cjs'), port: 80 } }),
       app: { command, cwd: APPS_FOLDER, port: 3000, after: Object.keys(servers), env: { FIXED: isFixed } },
     },
     clients: { user: { command: `sh flow.sh ${flow.map(quoteWord).join(' ')}`, cwd: APPS_FOLDER } },

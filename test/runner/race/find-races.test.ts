@@ -2,26 +2,62 @@ import test from 'ava';
 import { findRaces } from '../../../src/runner/race/find-races.ts';
 import type { RaceTask, TaskResult } from '../../../src/runner/race/tasks.ts';
 
-const REQUEST = { route: 'POST /add', summary: 'POST /add', status: 200, fields: ['name'], hasKey: false };
-const RESULTS: Readonly<Record<RaceTask['kind'], Partial<TaskResult>>> = {
-  survey: { survey: { requests: [REQUEST], stores: ['db1'], unreadStores: [], restless: [] } },
-  generated: { generatedColumns: [] },
-  profile: { profile: { reads: [], writes: ['counts'] } },
-  try: { isTried: true },
+const REQUEST = {
+  route: 'POST /add',
+  summary: 'POST /add',
+  status: 200,
+  server: 1,
+  original: 0,
+  fields: ['name'],
+  hasKey: false,
+  procedure: undefined,
+  parameters: [],
+  needs: [],
 };
-/** The survey, the generated columns, a profile, a pair, a cut, and a pair with a changed field. */
-const TASK_COUNT = 6;
+const PROFILE = {
+  tables: { reads: [], writes: ['counts'], isUnknown: false },
+  isWriter: true,
+  shapes: [],
+  switches: [],
+  noise: { names: [], places: [] },
+  logs: [],
+  unseen: [],
+  leavesTransaction: false,
+};
+const TRIAL = { isTried: true, findings: [], scheduleCount: 1, masked: [], logs: [] };
+const SURVEY = {
+  requests: [REQUEST],
+  stores: [],
+  unreadStores: [],
+  restless: [],
+  hasPollers: false,
+  services: [],
+};
+const RESULTS: Readonly<Record<RaceTask['kind'], Partial<TaskResult>>> = {
+  survey: { survey: SURVEY },
+  profile: { profile: PROFILE },
+  try: { trial: TRIAL },
+  repeat: { trial: TRIAL },
+};
+/** The survey, a profile, a pair, a cut, and a pair with a changed field. */
+const TASK_COUNT = 5;
 
 /** Searches with an executor whose results `change` may replace. Tasks count from 1. */
-async function search(change: (number: number, task: RaceTask) => Partial<TaskResult> | undefined) {
+async function search(
+  change: (number: number, task: RaceTask) => Partial<TaskResult> | undefined,
+  only = {},
+) {
   let count = 0;
   const run = async (task: RaceTask): Promise<TaskResult> => ({
-    trialCount: 1,
+    runCount: 1,
     ...(change(++count, task) ?? RESULTS[task.kind]),
   });
-  const options = { only: {}, budgetMs: 1_000_000, accepted: new Set<string>() };
-  const { verdict, notTried } = await findRaces({ ...options, executors: [{ run, close: () => {} }] });
-  return { verdict, count, notTried };
+  const options = { only, budgetMs: 1_000_000, accepted: new Set<string>() };
+  const { verdict, notTried, coverage } = await findRaces({
+    ...options,
+    executors: [{ run, close: () => {} }],
+  });
+  return { verdict, count, notTried, coverage };
 }
 
 test('a search passes only if none of its tasks has an error', async (t) => {
@@ -33,9 +69,12 @@ test('a search passes only if none of its tasks has an error', async (t) => {
 });
 
 test('a search in which no plan shows anything is no pass', async (t) =>
-  t.like(await search((_, { kind }) => (kind === 'try' ? { isTried: false } : undefined)), {
-    verdict: 'undecided',
-  }));
+  t.like(
+    await search((_, { kind }) => (kind === 'try' ? { trial: { ...TRIAL, isTried: false } } : undefined)),
+    {
+      verdict: 'undecided',
+    },
+  ));
 
 test.serial('a search is no pass wherever its time ends before the last task', async (t) => {
   const now = performance.now;
@@ -48,9 +87,59 @@ test.serial('a search is no pass wherever its time ends before the last task', a
         return undefined;
       });
       t.like(result, { verdict: 'undecided', count: last });
-      t.regex(result.notTried.join(), last < 3 ? /^all trials/ : /--time\nPOST \/add, (twice|cut off)/);
+      t.regex(result.notTried.join(), last < 2 ? /^all trials/ : /--time\nPOST \/add, (twice|cut off)/);
     }
   } finally {
     performance.now = now;
   }
+});
+
+test('a saved schedule that does not fit or no longer fails leads to the search', async (t) => {
+  const schedule = { strategy: 'cut', from: { before: 0 }, actors: [{ request: 0 }], steps: [] };
+  for (const result of [{ error: 'no such statement' }, undefined])
+    t.like(await search((_, { kind }) => (kind === 'repeat' ? result : undefined), { schedule }), {
+      count: TASK_COUNT + 1,
+    });
+});
+
+test('a committed write that no reader sees is a gap', async (t) => {
+  const { verdict, notTried } = await search((_, { kind }) =>
+    kind === 'profile' ? { profile: { ...PROFILE, unseen: ['counts'] } } : undefined,
+  );
+  t.is(verdict, 'undecided');
+  t.regex(notTried.join(), /accept the key: skip counts/);
+});
+
+test('trials that a cap or a secret rules out are counted', async (t) => {
+  const requests = [
+    { ...REQUEST, fields: [...'abcdef'] },
+    { ...REQUEST, fields: [], needs: [0] },
+    { ...REQUEST, fields: [] },
+  ];
+  const { coverage } = await search((_, { kind }) =>
+    kind === 'survey' ? { survey: { ...SURVEY, requests } } : undefined,
+  );
+  t.deepEqual(coverage?.dropped, { fields: 2, secret: 1, alike: 2 });
+});
+
+test('a parameter that chooses the statements names the operation', async (t) => {
+  const { coverage } = await search((_, task) => {
+    if (task.kind === 'survey') return { survey: { ...SURVEY, requests: [REQUEST, REQUEST] } };
+    if (task.kind !== 'profile') return undefined;
+    const action = ['like', 'vote'][task.index] ?? '';
+    return {
+      profile: {
+        ...PROFILE,
+        shapes: [action],
+        switches: [
+          ['language', 'en'],
+          ['do', action],
+        ],
+      },
+    };
+  });
+  t.deepEqual(
+    coverage?.operations.map(({ name }) => name),
+    ['POST /add#do=like', 'POST /add#do=vote'],
+  );
 });

@@ -1,48 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { race } from '../../../src/api/index.ts';
 import { APPLICATION_FILE } from '../../../src/base/os/home.ts';
 import { testWith } from '../../systems/servers/installed.ts';
 import { writeProject } from '../../systems/services/run-project.ts';
-import { APPS, type App, createScenario } from './apps.ts';
-
-/** One for each language and store. `make soak` runs all. */
-const QUICK = ['prices.cjs', 'likes.cjs', 'profile.cjs', 'members.py', 'stock.py', 'visits.rb'];
-const PROGRAMS = {
-  postgres: ['postgres'],
-  mysql: ['mariadbd', 'mysqld'],
-  mongodb: ['mongod'],
-  redis: ['redis-server'],
-  sqlite: ['python3'],
-};
-const LIBRARY_CHECKS: Record<string, string[]> = {
-  'members.py': ['/usr/bin/python3', '-c', 'import psycopg2'],
-  'coupons.py': ['/usr/bin/python3', '-c', 'import pymysql'],
-  'visits.rb': ['ruby', '-rredis', '-rwebrick', '-e', ''],
-};
-
-async function findKeys(app: App, isFixed: boolean) {
-  const result = await race(createScenario(app, isFixed), { workers: 1 });
-  const keys = result.findings.flatMap(({ key, isMild }) => (isMild ? [] : [key]));
-  return { verdict: result.verdict, keys, text: result.explain() };
-}
-
-for (const app of APPS.filter(({ file }) => process.env['SOAK'] !== undefined || QUICK.includes(file))) {
-  const [store] = app.stores;
-  const [program = '', ...args] = LIBRARY_CHECKS[app.file] ?? ['true'];
-  const hasLibraries = spawnSync(program, args).status === 0;
-  testWith(
-    hasLibraries ? PROGRAMS[store ?? 'sqlite'] : [`what ${app.file} imports`],
-    `the bug of ${app.file} is found, and its fix passes`,
-    async (t) => {
-      const { text, ...buggy } = await findKeys(app, false);
-      t.deepEqual(buggy, { verdict: 'failed', keys: app.keys }, text);
-      const fixed = await findKeys(app, true);
-      t.is(fixed.verdict, 'passed', fixed.text);
-    },
-  );
-}
 
 const COUNTER = {
   'app.js': `

@@ -103,6 +103,10 @@ function planPairs(requests: readonly KnownRequest[]): readonly PlannedTrial[] {
 
 function* searchPair(cast: Cast, context: TrialContext): Generator<Schedule, Conclusion, Outcome> {
   const { statements } = context.observe(inTurn(cast, 0));
+  const [a, b] = cast.actors.map(({ request }) => context.survey.requests[request]?.route);
+  // A single read has no gap for the other request.
+  if (a !== b && statements.length > 0 && !statements.some(mayWrite) && listPoints(statements).length === 0)
+    return { isTried: true };
   const other = listOtherStatements(cast, context);
   if (other === undefined) return { isTried: false, droppedFor: 'invalid' };
   const ms = EXTRA_HOLD_MS + (context.observe(inTurn(cast, 1)).responses[1]?.durationMs ?? 0);

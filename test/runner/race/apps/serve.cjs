@@ -1,19 +1,21 @@
-// Serves routes such as 'POST /join'. A handler gets the JSON body and the headers, and returns the status.
+// Serves routes such as 'POST /join'. A handler gets the JSON body and the headers, and returns the status, or that and a body.
 exports.serve = (routes) =>
   require('node:http')
     .createServer(async (request, response) => {
       let text = '';
       for await (const chunk of request) text += chunk;
+      let body;
       try {
-        response.statusCode = await routes[`${request.method} ${request.url}`](
+        const result = await routes[`${request.method} ${request.url}`](
           JSON.parse(text || '{}'),
           request.headers,
         );
+        [response.statusCode, body] = [result].flat();
       } catch (error) {
         console.log(error.message);
         response.statusCode = 500;
       }
-      response.end();
+      response.end(JSON.stringify(body));
     })
     .listen(process.env.PORT);
 

@@ -1,0 +1,113 @@
+import test from 'ava';
+import { toRow } from '../../../src/base/model/stored-data.ts';
+import { judge } from '../../../src/check/races/judge.ts';
+import type { Observation, Response, Statement } from '../../../src/check/races/observation.ts';
+import { change, measure } from './changes.ts';
+
+type Reply = number | null | (Partial<Response> & { readonly body?: object });
+
+function observe(replies: readonly Reply[], count: number, method = 'POST'): Observation {
+  const toResponse = (reply: NonNullable<Reply>): Response => {
+    const { body = {}, ...fields } = typeof reply === 'number' ? { status: reply } : reply;
+    return { method, request: 0, status: 200, durationMs: 5, content: toRow({ body }), ...fields };
+  };
+  return {
+    responses: replies.map((reply) => (reply === null ? null : toResponse(reply))),
+    changes: count === 0 ? [] : [change('counts', [{ count }], [{ count: 0 }])],
+    statements: [],
+    calls: [],
+    damage: [],
+    waits: [],
+    lengthMs: 10,
+    startMs: 0,
+  };
+}
+
+const write = (by: number, table: string, changedCount = 1) =>
+  ({
+    by,
+    isCommitted: true,
+    result: { changedCount },
+    tables: { reads: [], writes: [table], isUnknown: false },
+  }) as unknown as Statement;
+
+/** Judges a run of two copies, which in turn get `first` and `second`, and leave `count`. */
+function grade(
+  run: Observation,
+  first: Reply,
+  second: Reply,
+  count: number,
+  readTables: string[] = [],
+): string {
+  const reference = (order: number[], replies: Reply[], total: number) => ({
+    order,
+    omits: [0, 1].filter((actor) => !order.includes(actor)),
+    observe: () => ({ ...observe(replies, total), statements: order.map((actor) => write(actor, 'counts')) }),
+  });
+  const references = [
+    reference([0, 1], [first, second], count),
+    reference([1, 0], [second, first], count),
+    reference([0], [first, null], 1),
+    reference([1], [null, first], 1),
+    reference([], [null, null], 0),
+  ];
+  const [worst] = judge(run, { references, rules: measure(), readTables });
+  return worst === undefined ? 'right' : `${worst.isMild ? 'mild ' : ''}${worst.kind}`;
+}
+
+for (const [replies, count, expected] of [
+  [[200, 200], 2, 'right'],
+  [[200, 200], 1, 'data'],
+  [[409, 200], 1, 'mild refusal'],
+  [[409, 409], 0, 'mild refusal'],
+  [[409, 200], 3, 'data'],
+  [[500, 200], 1, 'server-error'],
+  [[{ status: null }, 200], 1, 'server-error'],
+  [[{ status: 503, content: [['retry-after', '1']] }, 200], 1, 'mild refusal'],
+  [[{ status: 504, duringHold: 'own' }, 200], 1, 'mild timeout'],
+  [[200, { status: 500, duringHold: 'other', durationMs: 105 }], 1, 'mild timeout'],
+  [[200, { status: 500, duringHold: 'other' }], 1, 'server-error'],
+  [[{ body: { saved: false } }, 200], 1, 'mild refusal'],
+  [[{ body: { errors: [{ message: 'conflict' }] } }, 200], 1, 'mild refusal'],
+  [[{ body: { total: 2 } }, 200], 2, 'mild body'],
+] as const)
+  test(`two increments with ${JSON.stringify(replies)} and a count of ${count} are graded ${expected}`, (t) =>
+    t.is(grade(observe(replies, count), 200, 200, 2), expected));
+
+test('an unusual response does not excuse an update that is lost', (t) => {
+  const run = {
+    ...observe([{ body: { total: 9 } }, 200], 1),
+    statements: [write(1, 'counts'), write(0, 'counts')],
+  };
+  t.is(grade(run, 200, 200, 2), 'data');
+});
+
+test('where every order refuses one, two successes fail, unless their method is idempotent', (t) => {
+  t.is(grade(observe([200, 200], 1), 200, 401, 1), 'double-success');
+  t.is(grade(observe([200, 200], 1, 'DELETE'), 200, 404, 1), 'mild double-success');
+  t.is(grade(observe([500, 200], 1), 200, 409, 1), 'mild server-error');
+});
+
+test('a refusal in turn may have status 200, but returning the same object is none', (t) => {
+  const [granted, created] = [
+    { body: { token: 'signed' } },
+    { status: 201, body: { name: 'tea', created: true } },
+  ];
+  t.is(grade(observe([granted, granted], 1), granted, { body: { error: 'used' } }, 1), 'double-success');
+  t.is(
+    grade(observe([created, created], 1), created, { body: { name: 'tea', created: false } }, 1),
+    'mild status',
+  );
+});
+
+test('what a loser appends is a log only if it comes after the loss, and nothing reads it', (t) => {
+  const lost = observe([409, 200], 1);
+  const run = (...statements: Statement[]) => ({
+    ...lost,
+    statements,
+    changes: [...lost.changes, change('extra', [{ n: 1 }])],
+  });
+  t.is(grade(run(write(0, 'counts', 0), write(0, 'extra')), 200, 200, 2), 'mild refusal');
+  t.is(grade(run(write(0, 'counts', 0), write(0, 'extra')), 200, 200, 2, ['extra']), 'data');
+  t.is(grade(run(write(0, 'extra'), write(0, 'counts', 0)), 200, 200, 2), 'data');
+});

@@ -1,0 +1,45 @@
+// Bugs between two routes: a reader sees half a deletion, locks are taken in two orders, and a cache is wrong for a day.
+const { create, query, transact } = require('./postgres.cjs');
+const { serve, isFixed } = require('./serve.cjs');
+
+const redis = new (require('ioredis'))({ host: 'redis' });
+
+const together = (work, level) => (isFixed ? transact(work, level) : work(query));
+
+const touch = (tables) =>
+  transact(async (sql) => {
+    for (const table of isFixed ? tables.sort() : tables) await sql(`UPDATE ${table} SET touched = true`);
+    return 200;
+  });
+
+const routes = {
+  'GET /run': () =>
+    together(async (sql) => {
+      const [{ bundle }] = await sql('SELECT * FROM runs');
+      return [200, bundle && (await sql('SELECT * FROM bundles'))[0].id];
+    }, 'ISOLATION LEVEL REPEATABLE READ'),
+  'DELETE /bundle': () =>
+    together(async (sql) => {
+      await sql('DELETE FROM bundles');
+      await sql('UPDATE runs SET bundle = NULL');
+      return 200;
+    }),
+  'POST /claim': () => touch(['tasks', 'steps']),
+  'POST /attach': () => touch(['steps', 'tasks']),
+  'GET /role': () =>
+    transact(async (sql) => {
+      const [{ role }] = await sql(`SELECT role FROM members ${isFixed ? 'FOR SHARE' : ''}`);
+      await redis.set('role', role, 'EX', 86_400);
+      return 200;
+    }),
+  'PUT /role': () =>
+    transact(async (sql) => {
+      await sql("UPDATE members SET role = 'guest'");
+      await redis.del('role');
+      return 200;
+    }),
+};
+
+create(`CREATE TABLE bundles AS SELECT 1 AS id; CREATE TABLE runs AS SELECT 1 AS bundle;
+  CREATE TABLE tasks AS SELECT false AS touched; CREATE TABLE steps AS SELECT false AS touched;
+  CREATE TABLE members AS SELECT 'admin' AS role`).then(() => serve(routes));
