@@ -88,7 +88,7 @@ test('an unmet expectation is printed with its evidence, and an expected failure
     '    tick 40    client 1 calls node 3: put k1 = v (request 5)',
     '    tick 44    node 3: decides request 5, put k1 = v as 7@n2.1: success, replicas 3, 1 and 2',
     '    tick 44    node 3 replies to request 5: ok, no value',
-    '    tick 900   node 1 at the end: holds k1 = deleted (7@n2.1), sees nodes 1–3',
+    '    tick 900   node 1 at the end: holds k1 = deleted (7@n2.1) and k2 = deleted (7@n2.1), sees nodes 1–3',
     '',
     '  register was expected to fail, but passed',
     '',

@@ -1,4 +1,4 @@
-import { formatCount, formatRanges, joinWithAnd } from '../../../base/lib/words.ts';
+import { formatRanges, joinWithAnd } from '../../../base/lib/words.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { formatListing, formatSelection } from '../../../sim/trace/format/listing.ts';
 import { formatVersion } from '../../../sim/trace/format/name.ts';
@@ -16,14 +16,13 @@ type Note = Extract<RareEvent, { kind: 'noted' }>['note'];
  * Formats an event of a witness (the evidence for a failed check) as one line of terminal output. Witnesses
  * hold only rare events: faults, requests, replies and notes. Events about clients and hosts are spelled
  * out here; the others read as in a trace.
- * @param failureText describes the failure; a node's final state lists only the keys mentioned in it
  */
-export function formatEvent(event: RareEvent, failureText: string, paint: Paint, wording: Wording): string {
+export function formatEvent(event: RareEvent, paint: Paint, wording: Wording): string {
   const tick = paint.faint(formatTimeColumn(event.tick, wording));
-  return `${tick} ${formatEventText(event, failureText, wording)}`;
+  return `${tick} ${formatEventText(event, wording)}`;
 }
 
-function formatEventText(event: RareEvent, failureText: string, wording: Wording): string {
+function formatEventText(event: RareEvent, wording: Wording): string {
   switch (event.kind) {
     case 'requested': {
       const sender = event.client === undefined ? 'the scenario' : `client ${event.client}`;
@@ -54,7 +53,7 @@ function formatEventText(event: RareEvent, failureText: string, wording: Wording
       return `${wording.label(event.node)}: ${isOperation ? formatOperationNote(note) : TRACE_FORMAT.formatNote(note)}`;
     }
     case 'surveyed':
-      return `${wording.label(event.node)} at the end: ${formatFinalState(event, failureText)}`;
+      return `${wording.label(event.node)} at the end: ${formatFinalState(event)}`;
     case 'host-created':
     case 'host-started':
     case 'host-crashed':
@@ -80,20 +79,12 @@ function formatEventText(event: RareEvent, failureText: string, wording: Wording
   }
 }
 
-/**
- * Formats the state that a node is `surveyed` in at the end: its records of the keys in `failureText`, or
- * else its key count.
- */
-function formatFinalState(
-  { records, members }: Extract<RareEvent, { kind: 'surveyed' }>,
-  failureText: string,
-): string {
-  // Split into words, keeping the hyphens that keys may contain.
-  const mentionedWords = new Set(failureText.split(/[^\w-]+/));
-  const matches = records
-    .filter(({ key }) => mentionedWords.has(key))
-    .map(({ key, value, version }) => `${key} = ${value ?? 'deleted'} (${formatVersion(version)})`);
-  const stored = matches.length > 0 ? joinWithAnd(matches) : formatCount(records.length, 'key');
+/** Formats the state that a node is `surveyed` in at the end. A witness has only the records that matter. */
+function formatFinalState({ records, members }: Extract<RareEvent, { kind: 'surveyed' }>): string {
+  const copies = records.map(
+    ({ key, value, version }) => `${key} = ${value ?? 'deleted'} (${formatVersion(version)})`,
+  );
+  const stored = copies.length > 0 ? joinWithAnd(copies) : '0 keys';
   return `holds ${stored}, sees nodes ${formatRanges(members)}`;
 }
 

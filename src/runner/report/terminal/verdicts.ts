@@ -52,7 +52,7 @@ function formatUnmetExpectation(row: JudgedRow, paint: Paint, wording: Wording):
   const events = witness.events
     // The events of a failed client are its output, whose end matters most.
     .slice(0, checker === 'clients' ? undefined : MAX_EVENTS)
-    .map((event) => `    ${formatEvent(event, witness.why, paint, wording)}`);
+    .map((event) => `    ${formatEvent(event, paint, wording)}`);
   const omittedCount = witness.events.length - events.length;
   return [
     `  ${paint.bad(checker)}: ${witness.why}`,
