@@ -13,7 +13,7 @@ import { TESTCASE_KIND_BY_FILE_NAME } from '../../store/course/points/subject.ts
 import type { GradedCourse, TestcaseResult } from './course-table.ts';
 import { createMissingResult, createResult, createUnreadableResult } from './course-table.ts';
 import { findStudentFolder, type LogFolder } from './find-logs.ts';
-import { type GradingRules, type LogResult, tryGradeLog, toUnreadableLog } from './grade-log.ts';
+import { type GradingRules, type LogResult, toUnreadableLog, tryGradeLog } from './grade-log.ts';
 import { findStudentInPath, findTestcaseInPath, NO_STUDENT } from './log-path.ts';
 import { notALogError } from './read-log-file.ts';
 import { findRuns, gradeUnnamedRuns, listCandidateTestcases, type UnnamedRun } from './unnamed-runs.ts';
