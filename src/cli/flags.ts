@@ -62,6 +62,8 @@ export const snapshotFlag = {
   describe: 'set up real services only once',
 } as const;
 
+export const lossFlag = textFlag('share of messages to lose in a .conf, like 0.1');
+
 /** The default for `--out`, the output folder of runs. */
 export const DEFAULT_OUT = 'out';
 

@@ -1,6 +1,6 @@
 import { parseInteger } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from '../flags.ts';
+import { defineCommand, formatExamples, lossFlag, textFlag, textFlagWithDefault } from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
 
 /** The `replay` command: prints the events of a simulated run, or of a real node's recorded inputs. */
@@ -14,6 +14,7 @@ export const replayCommand = defineCommand({
         describe: 'folder of a run, testcase file, or flight record (.rec)',
       })
       .option('seed', textFlag('random seed', 'seed of the run or testcase'))
+      .option('loss', lossFlag)
       .option('from', textFlagWithDefault('first tick to show', '0'))
       .option('until', textFlag('last tick to show', 'end of the run'))
       .option('node', textFlag('show only this node or host, such as n3 or shop1, and its final state'))
@@ -26,13 +27,14 @@ export const replayCommand = defineCommand({
           ['replay n3.1.rec --node n3', 'replay what a real node recorded'],
         ),
       ),
-  run: async ({ run, seed, from, until, node, kind, key, color }) => {
+  run: async ({ run, seed, loss, from, until, node, kind, key, color }) => {
     if (run === undefined)
       throw badUsage('missing argument: the folder of a run, a testcase file, or a flight record');
     const parseTick = (text: string, flag: string) => parseInteger(text, flag, 0, Number.MAX_SAFE_INTEGER);
     const { replay } = await import('../replay/replay.ts');
     return replay({
       target: run,
+      loss,
       seed: seed === undefined ? undefined : parseSeed(seed),
       from: parseTick(from, '--from'),
       until: until === undefined ? undefined : parseTick(until, '--until'),

@@ -5,6 +5,7 @@ import {
   DEFAULT_OUT,
   defineCommand,
   formatExamples,
+  lossFlag,
   snapshotFlag,
   switchFlag,
   textFlag,
@@ -24,6 +25,7 @@ export const runCommand = defineCommand({
         describe: 'testcase files, or folders of them',
       })
       .option('seed', textFlag('random seed, 0 to 2^53 - 1', `the file's or ${DEFAULT_SEED}`))
+      .option('loss', lossFlag)
       .option('out', textFlagWithDefault('folder to hold <testcase>/<seed>/', DEFAULT_OUT))
       .option('quiet', switchFlag('print failures only'))
       .option('trace', switchFlag('write each event to trace.ndjson'))
@@ -36,16 +38,17 @@ export const runCommand = defineCommand({
           ['testcases --seed 7', 'run all testcases of a folder under another seed'],
         ),
       ),
-  run: async ({ testcases = [], seed, out, quiet, trace, report, live, color }) => {
+  run: async ({ testcases = [], seed, loss, out, quiet, trace, report, live, color }) => {
     if (testcases.length === 0)
       throw badUsage(`missing argument: testcase files, or folders of them\n${formatFirstSteps()}`);
     const seedNumber = seed === undefined ? undefined : parseSeed(seed);
     if (live) {
+      if (loss !== undefined) throw badUsage('--loss is for simulated runs; leave out --live');
       const { tortureAll } = await import('../torture/torture.ts');
       return tortureAll(testcases, { seed: seedNumber, outFolder: out, color });
     }
     const { run } = await import('../run/run.ts');
-    return run({ paths: testcases, seed: seedNumber, outFolder: out, quiet, trace, report, color });
+    return run({ paths: testcases, loss, seed: seedNumber, outFolder: out, quiet, trace, report, color });
   },
 });
 

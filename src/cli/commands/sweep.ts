@@ -6,6 +6,7 @@ import {
   DEFAULT_RUN_TIMEOUT,
   defineCommand,
   formatExamples,
+  lossFlag,
   snapshotFlag,
   switchFlag,
   textFlag,
@@ -29,6 +30,7 @@ export const sweepCommand = defineCommand({
         textFlag('range of seeds like 1..1000, or a count', '1..1000, or unlimited with --time'),
       )
       .option('workers', textFlag('number of worker processes', 'one per core'))
+      .option('loss', lossFlag)
       .option('queue', textFlag('URL of Redis, redis://host:6379, to share the work with other machines'))
       .option('time', textFlag('time limit, such as 90s, 10m or 8h'))
       .option('patience', textFlagWithDefault('timeout of a single run', DEFAULT_RUN_TIMEOUT))

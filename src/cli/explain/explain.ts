@@ -41,6 +41,8 @@ export interface ExplainOptions {
   /** A run's output folder, or a testcase file. */
   readonly target: string;
   readonly seed: number | undefined;
+  /** The value of `--loss`. */
+  readonly loss?: string | undefined;
   readonly checker: string | undefined;
   /** Number of futures to simulate from each sampled tick. If `undefined`, `planFutures` chooses. */
   readonly futureCount: number | undefined;
@@ -57,14 +59,14 @@ export interface ExplainOptions {
  * different randomness afterwards. Also writes an HTML report.
  */
 export async function explain(options: ExplainOptions): Promise<ExitStatus> {
-  const opened = openRun(options.target, options.seed, warn);
+  const opened = openRun(options.target, options.seed, warn, options.loss);
   const paint = await choosePaint(options.color);
   return runInMacrotask(() => explainAndWriteReport(opened, options, paint));
 }
 
 function explainAndWriteReport(opened: OpenedRun, options: ExplainOptions, paint: Paint): ExitStatus {
-  const { scenario, file, name } = opened;
-  const command = formatRunCommand(file, scenario.seed, 'explain');
+  const { scenario, name } = opened;
+  const command = formatRunCommand(opened, scenario.seed, 'explain');
   const folder = options.reportFolder ?? opened.folder ?? join(DEFAULT_OUT, name, `${scenario.seed}`);
   const { recording, original, shrunkFile } = InternalError.guard(command, () =>
     printErrors(opened, folder, paint, () => recordSmallestRun(opened, folder, options)),
@@ -92,7 +94,7 @@ function explainAndWriteReport(opened: OpenedRun, options: ExplainOptions, paint
   const reportPath = writeReport(folder, {
     testcase: opened,
     command,
-    playCommand: formatRunCommand(shrunkFile ?? file, scenario.seed, 'play'),
+    playCommand: formatRunCommand(shrunkFile ?? opened, scenario.seed, 'play'),
     recording,
     ...explanation,
   });

@@ -6,6 +6,7 @@ import { readTestcaseText } from '../../base/os/read-text.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput, UserError } from '../../base/os/user-error.ts';
 import { type OpenedRun, openRun } from '../../runner/open/open-run.ts';
+import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
 import type { ScenarioChange } from '../../runner/recording/change.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import { serveFile } from '../../store/server/static-folder.ts';
@@ -19,6 +20,8 @@ export interface PlayOptions {
   /** A run's output folder, or a testcase file. If `undefined`, the player opens an example. */
   readonly target: string | undefined;
   readonly seed: number | undefined;
+  /** The value of `--loss`. */
+  readonly loss?: string | undefined;
   /** Faults to add to the run, as entries of the scenario's `faults`. */
   readonly changes: readonly ScenarioChange[];
   /** 0 picks any free port. */
@@ -33,8 +36,8 @@ const PROTOCOL_PATH = '/protocol.js';
  * passed in the URL fragment and simulated in the browser. Those that need Node are simulated here.
  * @throws UserError, ScenarioError
  */
-export async function playInBrowser({ target, seed, changes, port }: PlayOptions): Promise<ExitStatus> {
-  const run = target === undefined ? undefined : openRun(target, seed, warn);
+export async function playInBrowser({ target, seed, loss, changes, port }: PlayOptions): Promise<ExitStatus> {
+  const run = target === undefined ? undefined : openRun(target, seed, warn, loss);
   const pagePath = choosePagePath(run, changes);
   const server = createServer(createRequestHandler(run, changes, findOrBuildSite()));
   const stopped = new Promise<void>((resolve) => {
@@ -103,10 +106,15 @@ function bundleProtocolModule({ file, scenario: { protocol } }: OpenedRun): stri
   }
 }
 
-function formatRunFragment({ file, name, scenario, saved }: OpenedRun, changes: readonly object[]): string {
+function formatRunFragment(
+  { file, loss, name, scenario, saved }: OpenedRun,
+  changes: readonly object[],
+): string {
   return formatFragment({
-    file: name + extname(file),
-    text: readTestcaseText(file),
+    // A `.conf` file cannot express `--loss`, so such a run is written out as a scenario.
+    ...(loss === undefined
+      ? { file: name + extname(file), text: readTestcaseText(file) }
+      : { file: `${name}.yaml`, text: formatScenario(scenario) }),
     seed: scenario.seed,
     // Changes alter the digest, so there is nothing to compare.
     digest: changes.length === 0 ? saved?.digest : undefined,

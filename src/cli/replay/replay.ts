@@ -30,6 +30,8 @@ export interface ReplayOptions {
   /** A run's output folder, a testcase file, or a flight record. */
   readonly target: string;
   readonly seed: number | undefined;
+  /** The value of `--loss`. */
+  readonly loss?: string | undefined;
   readonly from: number;
   readonly until: number | undefined;
   /** Name or number of a node. Only its events are printed, followed by its state. */
@@ -55,9 +57,9 @@ export async function replay(options: ReplayOptions): Promise<ExitStatus> {
 }
 
 async function replaySimulation(options: ReplayOptions, paint: Paint): Promise<ExitStatus> {
-  const run = openRun(options.target, options.seed, warn);
-  const { scenario, file, name } = run;
-  const command = formatRunCommand(file, scenario.seed, 'replay');
+  const run = openRun(options.target, options.seed, warn, options.loss);
+  const { scenario, name } = run;
+  const command = formatRunCommand(run, scenario.seed, 'replay');
   const until = Math.min(options.until ?? Infinity, getLastTick(scenario));
   const node = options.node === undefined ? undefined : findNode(options.node, scenario);
   // The protocol's errors are thrown at the end, so that the events before them are still printed.

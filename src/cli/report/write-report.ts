@@ -39,7 +39,7 @@ import { describeServicesRun, recordServices } from './describe-services-run.ts'
 import { pageParts } from './page-parts.ts';
 
 export interface RunReport {
-  readonly testcase: Pick<Testcase, 'name' | 'file'>;
+  readonly testcase: Pick<Testcase, 'name' | 'file' | 'loss'>;
   /** The file from which the paths in the recording's scenario count, if it is not the testcase's. */
   readonly scenarioFile?: string;
   /** The command that reproduces the run. */
@@ -91,6 +91,7 @@ function createFrame(report: RunReport, folder: string, runJson: string | undefi
     testcase: testcase.name,
     file: formatPathFromRun(testcase.file, folder),
     seed: recording.scenario.seed,
+    loss: testcase.loss,
     version,
     digest: recording.digest,
     odds: estimate && { ...estimate, rise: findSteepestRise(estimate.odds) },
@@ -175,7 +176,7 @@ export function runAndWriteReport(
   folder: string,
   command: string,
 ): string {
-  const common = { testcase, command, playCommand: formatRunCommand(testcase.file, scenario.seed, 'play') };
+  const common = { testcase, command, playCommand: formatRunCommand(testcase, scenario.seed, 'play') };
   if (runsServices(scenario)) return writeReport(folder, { ...common, ...recordServices(scenario) });
   const recording = recordRun(scenario);
   const row = chooseRowToExplain(recording.judged);

@@ -6,7 +6,7 @@ import { describeSystemError, isSystemError } from '../../base/os/system-error.t
 import { runGuarded } from '../../runner/open/internal-error.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import type { runTestcase } from '../../runner/open/run-testcase.ts';
-import type { Testcase } from '../../runner/open/testcase.ts';
+import { hasClassicLogs, type Testcase } from '../../runner/open/testcase.ts';
 import { ActFormatter } from '../../runner/report/terminal/act-formatter.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatSummary, type RunSummary } from '../../runner/report/terminal/run.ts';
@@ -52,7 +52,7 @@ export async function runTestcases(testcases: readonly Testcase[], options: RunO
   const results: RunSummary[] = [];
   for (const testcase of testcases) {
     const { seed = testcase.seed } = options;
-    const command = formatRunCommand(testcase.file, seed);
+    const command = formatRunCommand(testcase, seed);
     const folder = join(options.outFolder, testcase.name, `${seed}`);
     const explain = options.quiet ? undefined : options.explain;
     const context = {
@@ -119,7 +119,7 @@ function runAndPrint(testcase: Testcase, context: RunContext): RunSummary {
     context.run({ testcase, scenario, folder, isTraced, onRareEvent }),
   );
   print(actFormatter.end().map(renameHosts));
-  const copiedLogs = testcase.kind === 'classic' ? copyLogs(folder) : [];
+  const copiedLogs = hasClassicLogs(testcase) ? copyLogs(folder) : [];
   print(formatter.formatResult({ scenario, result, folder, copiedLogs, command }, paint).map(renameHosts));
   const hasFailed = result.rows.some(({ met, witness }) => !met && witness !== undefined);
   if (hasFailed && runsServices(scenario)) print(context.explain?.(testcase, scenario, paint) ?? []);

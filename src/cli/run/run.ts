@@ -10,13 +10,15 @@ import { type RunOptions, runTestcases } from './run-testcases.ts';
 export interface RunFlags extends Omit<RunOptions, 'run' | 'explain' | 'writeReport'> {
   /** Testcase files and folders, as given on the command line. */
   readonly paths: readonly string[];
+  /** The value of `--loss`. */
+  readonly loss?: string | undefined;
   /** Whether to write report.html for each run. */
   readonly report?: boolean;
 }
 
 /** Implements the default command. */
-export async function run({ paths, report, ...options }: RunFlags): Promise<ExitStatus> {
-  const testcases = await loadOnlyWhatIsNeeded(paths);
+export async function run({ paths, loss, report, ...options }: RunFlags): Promise<ExitStatus> {
+  const testcases = await loadOnlyWhatIsNeeded(paths, loss);
   const searches = testcases.filter(
     ({ kind, build, seed }) => kind === 'scenario' && build(seed).race !== undefined,
   );
@@ -35,10 +37,13 @@ export async function run({ paths, report, ...options }: RunFlags): Promise<Exit
 }
 
 /** Loads the testcases. Importing what scenario files need takes as long as a whole classic run. */
-async function loadOnlyWhatIsNeeded(paths: readonly string[]): Promise<readonly Testcase[]> {
-  const files = findTestcases(paths, FOLDER_SCAN_EXTENSIONS);
-  if (files.every((file) => CLASSIC_EXTENSIONS.includes(extname(file))))
+async function loadOnlyWhatIsNeeded(
+  paths: readonly string[],
+  loss: string | undefined,
+): Promise<readonly Testcase[]> {
+  const files = findTestcases(paths, loss === undefined ? FOLDER_SCAN_EXTENSIONS : CLASSIC_EXTENSIONS);
+  if (loss === undefined && files.every((file) => CLASSIC_EXTENSIONS.includes(extname(file))))
     return loadAll(files, loadClassicTestcase);
   const { loadTestcase } = await import('../../runner/open/load.ts');
-  return loadAll(files, loadTestcase);
+  return loadAll(files, (file) => loadTestcase(file, loss));
 }

@@ -31,6 +31,8 @@ export interface ShrinkCommandOptions {
   /** A run's output folder, or a testcase file. */
   readonly target: string;
   readonly seed: number | undefined;
+  /** The value of `--loss`. */
+  readonly loss?: string | undefined;
   /** The file to write. Default: a generated name in testcases/regression/. */
   readonly outFile: string | undefined;
   /** The checker that must keep failing. Default: the first one that fails unexpectedly. */
@@ -42,9 +44,9 @@ export interface ShrinkCommandOptions {
 }
 
 export async function runShrinkCommand(options: ShrinkCommandOptions): Promise<ExitStatus> {
-  const run = openRun(options.target, options.seed, warn);
+  const run = openRun(options.target, options.seed, warn, options.loss);
   const { name: testcase, scenario } = run;
-  const command = formatRunCommand(options.target, scenario.seed, 'shrink');
+  const command = formatRunCommand({ file: options.target, loss: options.loss }, scenario.seed, 'shrink');
   const failure = await runGuarded(command, () => chooseFailure(run, options.checker));
   const defaultName = formatRegressionName(failure, { testcase, seed: scenario.seed });
   const file = options.outFile ?? join('testcases', 'regression', `${defaultName}.yaml`);
@@ -84,12 +86,12 @@ function createLimits({ maxRuns, timeLimitMs }: ShrinkCommandOptions, progress: 
 }
 
 /** Explains why there is nothing to shrink, and what to do instead. */
-function explainNoFailure({ name, file, scenario }: OpenedRun, checker: string | undefined): string {
+function explainNoFailure({ name, file, loss, scenario }: OpenedRun, checker: string | undefined): string {
   const run = `${name} with seed ${scenario.seed}`;
   const allowed = 'allowed: a run that fails, or --checker with a checker that the testcase expects to fail';
   if (checker !== undefined) return `${run} does not fail ${checker}; ${allowed}`;
   if (!gradeRun(scenario).points?.rows.some(isMissed)) return `${run} meets all its expectations; ${allowed}`;
-  return `${run} misses points, which cannot be shrunk; ${formatExplainHint(file, scenario.seed)}`;
+  return `${run} misses points, which cannot be shrunk; ${formatExplainHint({ file, loss }, scenario.seed)}`;
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { applicationCommand } from '../../base/os/home.ts';
 import { quote, quotePath } from '../../base/os/quote.ts';
+import { formatLossFlag } from '../../runner/open/run-command.ts';
 import type { SeedRange } from '../../runner/sweep/seed-range.ts';
 import { formatPasswordNote, maskPassword } from './redis.ts';
 
@@ -10,6 +11,8 @@ export interface SweepFlags {
   readonly paths: readonly string[];
   /** If `undefined`, taken from the resumed journal or from `defaultSeeds`. */
   readonly seeds: SeedRange | undefined;
+  /** The value of `--loss`. */
+  readonly loss?: string | undefined;
   /** Redis URL for distributing the runs to other machines. If `undefined`, they run locally. */
   readonly queueUrl: string | undefined;
   /** Number of worker processes on this machine. */
@@ -57,6 +60,7 @@ export function formatResumeCommand(flags: SweepFlags, defaults: SweepDefaults):
     applicationCommand(),
     'sweep',
     ...paths.map(quotePath),
+    ...formatLossFlag(flags.loss),
     ...(seeds === undefined ? [] : ['--seeds', `${seeds.from}..${seeds.to}`]),
     ...(timeLimitMs === undefined ? [] : ['--time', formatExactDuration(timeLimitMs)]),
     ...(queueUrl === undefined ? ['--workers', `${workers}`] : ['--queue', quote(maskPassword(queueUrl))]),

@@ -11,8 +11,13 @@ import type { SweepSummary } from '../../runner/sweep/sweep.ts';
 export function createSweepReport(summary: SweepSummary, loadedTestcases: readonly Testcase[]): SweepReport {
   const { seeds, ended, left: remainingRuns } = summary;
   const testcases = summary.testcases.map((counts, index) => {
-    const { file, name } = must(loadedTestcases[index], `testcase ${index}`);
-    return { testcase: name, file, ...counts, commandFor: (seed: number) => formatRunCommand(file, seed) };
+    const { file, loss, name } = must(loadedTestcases[index], `testcase ${index}`);
+    return {
+      testcase: name,
+      file,
+      ...counts,
+      commandFor: (seed: number) => formatRunCommand({ file, loss }, seed),
+    };
   });
   return {
     version,

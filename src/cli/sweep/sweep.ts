@@ -5,7 +5,7 @@ import { describeSystemError, isSystemError } from '../../base/os/system-error.t
 import { badInput, badUsage } from '../../base/os/user-error.ts';
 import { findTestcases } from '../../runner/open/find.ts';
 import { loadTestcase } from '../../runner/open/load.ts';
-import { FOLDER_SCAN_EXTENSIONS, isScenarioFile } from '../../runner/open/parse/testcase.ts';
+import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
 import { formatExplainHint } from '../../runner/open/run-command.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatJUnit } from '../../runner/report/junit.ts';
@@ -73,8 +73,9 @@ interface PreparedSweep {
 
 /** Loads the testcases and connects to Redis, so that anything unusable fails before the first run. */
 async function prepareSweep(flags: SweepFlags): Promise<PreparedSweep> {
-  const { paths, junit, queueUrl } = flags;
-  const testcases = findTestcases(paths, FOLDER_SCAN_EXTENSIONS).map(loadTestcase);
+  const { paths, loss, junit, queueUrl } = flags;
+  const files = findTestcases(paths, loss === undefined ? FOLDER_SCAN_EXTENSIONS : CLASSIC_EXTENSIONS);
+  const testcases = files.map((file) => loadTestcase(file, loss));
   const folder = join(flags.outFolder, 'sweep', formatSweepName(paths));
   const resumedJournal = flags.resume ? readJournalToResume(folder) : undefined;
   // The code of a custom protocol is not sent to other machines.
@@ -139,7 +140,7 @@ async function runSweep(
         release();
         const report = createSweepReport(summary, testcases);
         await writeReports(report, folder, flags.junit, progress.throughput.elapsedMs);
-        if (flags.shrink && summary.ended !== 'stopped') printMissedPoints(report);
+        if (flags.shrink && summary.ended !== 'stopped') printMissedPoints(report, testcases);
       },
       shrinking: flags.shrink ? createShrinkPolicy(folder, flags) : undefined,
     });
@@ -172,12 +173,13 @@ function createShrinkPolicy(folder: string, { workers, runTimeoutMs }: SweepFlag
 }
 
 /** Classic testcases fail by missing points, which cannot be shrunk. Points to `explain` instead. */
-function printMissedPoints({ testcases }: SweepReport): void {
-  for (const { file, testcase, groups } of testcases) {
+function printMissedPoints({ testcases }: SweepReport, loaded: readonly Testcase[]): void {
+  for (const [index, { groups }] of testcases.entries()) {
+    const testcase = loaded[index];
     const brokenGroup = groups.find(({ kind }) => kind === 'broken');
-    if (brokenGroup === undefined || isScenarioFile(file)) continue;
+    if (brokenGroup === undefined || testcase?.kind !== 'classic') continue;
     const [seed = 0] = brokenGroup.seeds;
-    err.line(`${testcase}: missed points cannot be shrunk; ${formatExplainHint(file, seed)}`);
+    err.line(`${testcase.name}: missed points cannot be shrunk; ${formatExplainHint(testcase, seed)}`);
   }
 }
 

@@ -14,8 +14,9 @@ export async function printObservedRun(
   file: string,
   seed: number,
   range: EventRange | undefined,
+  loss?: string,
 ): Promise<ExitStatus> {
-  const testcase = loadTestcase(file);
+  const testcase = loadTestcase(file, loss);
   // Services cannot be simulated from inside a promise callback.
   const observed = await runInMacrotask(() => observeRun(testcase.build(seed), range));
   out.line(JSON.stringify(observed));

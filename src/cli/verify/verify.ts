@@ -3,7 +3,7 @@ import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { APPLICATION_FILE } from '../../base/os/home.ts';
 import { runGuarded } from '../../runner/open/internal-error.ts';
 import { loadTestcase } from '../../runner/open/load.ts';
-import { formatRunCommand } from '../../runner/open/run-command.ts';
+import { formatLossFlag, formatRunCommand } from '../../runner/open/run-command.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatVerification, type Verification } from '../../runner/report/terminal/verify.ts';
 import type { EventRange } from '../../runner/run/find-divergence.ts';
@@ -32,11 +32,12 @@ export async function verify(
   file: string,
   requestedSeed: number | undefined,
   color: boolean | undefined,
+  loss?: string,
 ): Promise<ExitStatus> {
-  const testcase = loadTestcase(file);
+  const testcase = loadTestcase(file, loss);
   const seed = requestedSeed ?? testcase.seed;
   const paint = await choosePaint(color);
-  const command = formatRunCommand(file, seed, 'verify');
+  const command = formatRunCommand(testcase, seed, 'verify');
   const verification = await runGuarded(command, () => compareProcesses(testcase, seed));
   const environment = `TZ=${OTHER_ENVIRONMENT.TZ} LC_ALL=${OTHER_ENVIRONMENT.LC_ALL}`;
   out.lines(formatVerification(verification, { testcase: testcase.name, seed, environment, command }, paint));
@@ -45,7 +46,7 @@ export async function verify(
 
 /** Finds a range of events in which the digests diverge, then reruns both processes to collect its events. */
 function compareProcesses(testcase: Testcase, seed: number): Verification {
-  const runs = { here: observeRun(testcase.build(seed)), there: observeInOtherProcess(testcase.file, seed) };
+  const runs = { here: observeRun(testcase.build(seed)), there: observeInOtherProcess(testcase, seed) };
   const range = findDivergingRange(runs.here, runs.there);
   if (range === undefined)
     return {
@@ -55,7 +56,7 @@ function compareProcesses(testcase: Testcase, seed: number): Verification {
       firstTextDifference: undefined,
     };
   const eventsHere = observeRun(testcase.build(seed), range).lines;
-  const eventsThere = observeInOtherProcess(testcase.file, seed, range).lines;
+  const eventsThere = observeInOtherProcess(testcase, seed, range).lines;
   // The first digest that differs may come before the first event that looks different when printed.
   const first = findDigestDivergence(eventsHere, eventsThere);
   return {
@@ -67,9 +68,9 @@ function compareProcesses(testcase: Testcase, seed: number): Verification {
 }
 
 /** Calls `observeRun` in a child process, through the hidden command `witness`. */
-function observeInOtherProcess(file: string, seed: number, range?: EventRange): ObservedRun {
+function observeInOtherProcess({ file, loss }: Testcase, seed: number, range?: EventRange): ObservedRun {
   const bounds = range === undefined ? [] : ['--from', `${range.from}`, '--to', `${range.to}`];
-  const args = [APPLICATION_FILE, 'witness', file, '--seed', `${seed}`, ...bounds];
+  const args = [APPLICATION_FILE, 'witness', file, '--seed', `${seed}`, ...formatLossFlag(loss), ...bounds];
   const child = spawnSync(process.execPath, args, {
     env: { ...process.env, ...OTHER_ENVIRONMENT },
     maxBuffer: MAX_OUTPUT_BYTES,

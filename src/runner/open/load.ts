@@ -16,6 +16,7 @@ import { loadProgram } from '../../systems/protocol/load/load.ts';
 import { bundleServices, loadServices } from '../../systems/services/load/load.ts';
 import { findTestcases } from './find.ts';
 import { isUserError } from './internal-error.ts';
+import { prepareLossyTestcase } from './lossy-testcase.ts';
 import { readScenarioFile } from './parse/scenario-file.ts';
 import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS, isScenarioFile, readTestcase } from './parse/testcase.ts';
 import { loadAll, type Testcase, type TestcaseText } from './testcase.ts';
@@ -37,9 +38,9 @@ const OTHER_INPUTS = [
 ];
 
 /** Reads and parses one testcase file, or throws a `UserError` or `ScenarioError`. */
-export function loadTestcase(file: string): Testcase {
+export function loadTestcase(file: string, loss?: string): Testcase {
   try {
-    return prepareTestcase({ file, text: readTestcaseText(file) });
+    return prepareTestcase({ file, text: readTestcaseText(file), ...(loss !== undefined && { loss }) });
   } catch (error) {
     // A classic testcase may have any extension, so the extension only counts once parsing has failed.
     const input = OTHER_INPUTS.find(({ extensions }) => extensions.includes(extname(file).toLowerCase()));
@@ -56,7 +57,8 @@ export function loadTestcase(file: string): Testcase {
  * @throws UserError, ScenarioError
  */
 export function prepareTestcase(source: TestcaseText, inProcessProtocol?: ProtocolProgram): Testcase {
-  const { file, text } = source;
+  const { file, text, loss } = source;
+  if (loss !== undefined) return prepareLossyTestcase(source, loss);
   const kind = isScenarioFile(file) ? 'scenario' : 'classic';
   const { seed = DEFAULT_SEED, build, ...code } = readTestcase(text, file, readScenarioFile);
   const { protocol, services, command } = code;

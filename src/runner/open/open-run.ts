@@ -13,6 +13,8 @@ import { findTestcaseOfRun, INJECTED_FAULTS_FILE, readSavedRun } from './saved-r
 export interface OpenedRun {
   /** The testcase file. */
   readonly file: string;
+  /** The value of `--loss`. */
+  readonly loss?: string | undefined;
   readonly name: string;
   readonly scenario: Scenario;
   /** Set if the run was opened from an output folder, and its seed was not overridden. */
@@ -29,39 +31,40 @@ const ALLOWED_TARGETS = 'a testcase file, or the folder of a run with its result
 /**
  * Opens a run from a testcase file or from an earlier run's output folder.
  * @param seed overrides the seed of the folder or testcase
+ * @param loss overrides the `--loss` of the folder
  * @throws UserError, ScenarioError
  */
-export function openRun(target: string, seed: number | undefined, warn: Warn): OpenedRun {
+export function openRun(target: string, seed: number | undefined, warn: Warn, loss?: string): OpenedRun {
   const path = locateTestcase(target);
   if (!existsSync(path))
     throw badInput(`${path}: no such file or folder${suggestFile(path)}; allowed: ${ALLOWED_TARGETS}`);
-  if (!statSync(path).isDirectory()) return buildRun(path, seed);
+  if (!statSync(path).isDirectory()) return buildRun(path, seed, loss);
   const saved = readSavedRun(path);
   if (saved === undefined)
     throw badInput(`${path}: no result.json in this folder; allowed: ${ALLOWED_TARGETS}`);
-  if (existsSync(join(path, INJECTED_FAULTS_FILE))) return openRealRun(path, seed ?? saved.seed, warn);
+  if (existsSync(join(path, INJECTED_FAULTS_FILE))) return openRealRun(path, seed ?? saved.seed, warn, loss);
   const file = findTestcaseOfRun(path, saved);
   if (file === undefined)
     throw badInput(
       `${path}: its testcase, ${saved.file ?? saved.testcase}, no longer exists; pass its new path with --seed ${saved.seed}`,
     );
-  const isOtherSeed = seed !== undefined && seed !== saved.seed;
-  return isOtherSeed ? buildRun(file, seed) : { ...buildRun(file, saved.seed), saved, folder: path };
+  const run = buildRun(file, seed ?? saved.seed, loss ?? saved.loss);
+  return run.scenario.seed === saved.seed && run.loss === saved.loss ? { ...run, saved, folder: path } : run;
 }
 
 /** A run on real processes cannot be reproduced, so this says so, and opens a simulation of its faults. */
-function openRealRun(folder: string, seed: number, warn: Warn): OpenedRun {
+function openRealRun(folder: string, seed: number, warn: Warn, loss?: string): OpenedRun {
   const file = join(folder, INJECTED_FAULTS_FILE);
   warn(
     `${folder} is a run on real processes, which cannot be reproduced; its report is ${join(folder, 'report.html')}`,
   );
   warn(`simulating the same faults instead, from ${file}; the outcome may differ`);
-  return { ...buildRun(file, seed), folder: join(folder, 'simulated', `${seed}`) };
+  return { ...buildRun(file, seed, loss), folder: join(folder, 'simulated', `${seed}`) };
 }
 
-function buildRun(file: string, seed: number | undefined): OpenedRun {
-  const testcase = loadTestcase(file);
-  return { file, name: testcase.name, scenario: testcase.build(seed ?? testcase.seed) };
+function buildRun(file: string, seed: number | undefined, loss?: string): OpenedRun {
+  const testcase = loadTestcase(file, loss);
+  return { file, loss, name: testcase.name, scenario: testcase.build(seed ?? testcase.seed) };
 }
 
 /** Warns if `digest`, from rerunning, differs from the digest of the saved run. */

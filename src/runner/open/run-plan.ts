@@ -15,11 +15,11 @@ import { formatTraceLine } from '../run/trace.ts';
 import { getPointsVerdict, getScenarioVerdict } from '../run/verdict.ts';
 import { RunFolder } from './run-folder.ts';
 import { formatPathFromRun } from './saved-run.ts';
-import type { Testcase } from './testcase.ts';
+import { hasClassicLogs, type Testcase } from './testcase.ts';
 
 export interface RunPlan {
   /** A `scenario` is judged by the checkers it expects to pass. A `classic` one is graded by its log. */
-  readonly testcase: Pick<Testcase, 'file' | 'name' | 'kind'>;
+  readonly testcase: Pick<Testcase, 'file' | 'name' | 'kind' | 'loss'>;
   readonly scenario: Scenario;
   /** The output folder of the run; undefined to write no files. */
   readonly folder: string | undefined;
@@ -60,6 +60,7 @@ export function runPlan(plan: RunPlan, judge?: Judge): PlanResult {
   const result = {
     testcase: testcase.name,
     file: folder && formatPathFromRun(testcase.file, folder.path),
+    loss: testcase.loss,
     title,
     why,
     source,
@@ -162,13 +163,13 @@ interface RunFiles {
 
 /** Opens the output files that apply to this kind of run. */
 function openFiles(folder: RunFolder, { testcase, scenario, isTraced }: RunPlan): RunFiles {
-  const isClassic = testcase.kind === 'classic';
+  const isClassic = hasClassicLogs(testcase);
   const hasRequests = scenario.acts.some(({ kind }) => kind === 'request');
   const history = !isClassic || hasRequests ? new LineBuffer(folder.open('history.ndjson')) : undefined;
   const trace = isTraced ? new LineBuffer(folder.open('trace.ndjson')) : undefined;
   return {
     listeners: {
-      ...(scenario.grading && { dbgLog: folder.open('dbg.log') }),
+      ...((isClassic || scenario.grading) && { dbgLog: folder.open('dbg.log') }),
       ...(isClassic && { statsLog: folder.open('stats.log'), messageCountLog: folder.open('msgcount.log') }),
     },
     history,

@@ -15,6 +15,8 @@ export interface SavedRun {
   readonly testcase: string;
   /** The testcase's path, relative to the output folder. `undefined` for a bundled example. */
   readonly file: string | undefined;
+  /** The value of `--loss`. */
+  readonly loss?: string | undefined;
   readonly seed: number;
   readonly digest: string;
   readonly version: string;
@@ -51,10 +53,10 @@ function parseSavedRun(text: string, path: string): SavedRun {
 
 function isSavedRun(content: unknown): content is SavedRun {
   if (typeof content !== 'object' || content === null) return false;
-  const { testcase, file, seed, digest, version } = content as Readonly<Record<string, unknown>>;
+  const { testcase, file, loss, seed, digest, version } = content as Readonly<Record<string, unknown>>;
   const hasStringFields =
     typeof testcase === 'string' && typeof digest === 'string' && typeof version === 'string';
-  if (file !== undefined && typeof file !== 'string') return false;
+  if ([file, loss].some((field) => field !== undefined && typeof field !== 'string')) return false;
   return hasStringFields && typeof seed === 'number' && Number.isSafeInteger(seed) && seed >= 0;
 }
 

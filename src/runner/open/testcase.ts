@@ -9,6 +9,8 @@ import { testcaseName } from './testcase-name.ts';
 export interface TestcaseText {
   readonly file: string;
   readonly text: string;
+  /** The value of `--loss`. */
+  readonly loss?: string | undefined;
   /** The bundled code of its custom protocol or services, if any. */
   readonly program?: string;
 }
@@ -17,9 +19,11 @@ export interface TestcaseText {
 export interface Testcase {
   /** The path as given by the user. */
   readonly file: string;
+  /** The value of `--loss`. */
+  readonly loss?: string | undefined;
   /** The name, which is also its subfolder in the output folder. */
   readonly name: string;
-  /** `classic`: a `*.conf` file, graded in points by its logs. `scenario`: judged by its checkers. */
+  /** `classic`: graded in points by its logs. `scenario`: judged by checkers, as is a key-value `*.conf` with `loss`. */
   readonly kind: 'classic' | 'scenario';
   /** The default seed. */
   readonly seed: number;
@@ -27,6 +31,11 @@ export interface Testcase {
   readonly build: (seed: number) => Scenario;
   /** What a worker process needs to load it: the file's text, and any bundled code (as `program`). */
   readonly source: TestcaseText;
+}
+
+/** Whether its runs write `dbg.log`, `stats.log` and `msgcount.log`. */
+export function hasClassicLogs({ kind, loss }: Pick<Testcase, 'kind' | 'loss'>): boolean {
+  return kind === 'classic' || loss !== undefined;
 }
 
 /**
@@ -48,7 +57,7 @@ export function loadAll(files: readonly string[], load: (file: string) => Testca
     }
     byName.set(testcase.name, testcase);
   }
-  if (errors.length > 0) throw badInput(errors.join('\n'));
+  if (errors.length > 0) throw badInput([...new Set(errors)].join('\n'));
   return [...byName.values()];
 }
 

@@ -28,6 +28,7 @@ import { INITIAL_BALANCE } from '../../sim/scenario/workload.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import { checkAcknowledgedWrites } from '../../store/checks/acknowledged-writes.ts';
 import { checkAgreedRing } from '../../store/checks/agreed-ring.ts';
+import { checkAllAnswered } from '../../store/checks/all-answered.ts';
 import { checkBankTotal } from '../../store/checks/bank-total.ts';
 import { checkBoundedStall } from '../../store/checks/bounded-stall.ts';
 import { checkCompleteListings } from '../../store/checks/complete-listings.ts';
@@ -44,6 +45,7 @@ import { checkNoFabricatedRecord } from '../../store/checks/no-fabricated-record
 import { checkNoResurrection } from '../../store/checks/no-resurrection.ts';
 import { checkOneOutcome } from '../../store/checks/one-outcome.ts';
 import { checkQuorumArithmetic } from '../../store/checks/quorum-arithmetic.ts';
+import { checkQuorumReads } from '../../store/checks/quorum-reads.ts';
 import { checkRingAgreement } from '../../store/checks/ring-agreement.ts';
 import { checkStaleness } from '../../store/checks/staleness.ts';
 import { checkUniqueVersions } from '../../store/checks/unique-versions.ts';
@@ -87,6 +89,9 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
   'unique-versions': ({ trace }) => checkUniqueVersions(trace),
   'one-outcome': ({ trace }) => checkOneOutcome(trace),
   'quorum-arithmetic': checkQuorums,
+  'quorum-reads': ({ trace, scenario }) => checkQuorumReads(trace, resolveSettings(scenario)),
+  'all-answered': ({ trace, scenario }) =>
+    checkAllAnswered(trace, { maxTicks: 2 * resolveSettings(scenario).operationTimeoutTicks }),
   'expected-reads': ({ trace, scenario }) => checkExpectedReads(trace, expectedReads(scenario)),
   counters: ({ trace }) => checkCounters(trace),
   availability: checkCompletedShare,

@@ -20,6 +20,8 @@ export interface CommonResult {
   /** The testcase's path relative to the run's output folder; undefined for a bundled testcase. */
   readonly file: string | undefined;
   readonly title: string;
+  /** The value of `--loss`. */
+  readonly loss?: string | undefined;
   readonly seed: number;
   /** The version of Orrery. */
   readonly version: string;
@@ -114,8 +116,8 @@ export function formatScenarioJson(
 }
 
 /** Returns the fields that identify a run and its verdict. */
-function getRunFields({ seed, version, verdict, digest }: CommonResult): object {
-  return { seed, version, verdict, digest: digest.toString() };
+function getRunFields({ seed, loss, version, verdict, digest }: CommonResult): object {
+  return { seed, loss, version, verdict, digest: digest.toString() };
 }
 
 function getPointsFields({ earned, total, rows }: PointsTable): object {

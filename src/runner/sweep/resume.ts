@@ -40,7 +40,7 @@ export function createHeader(
   previous: StoredJournal | undefined,
 ): JournalHeader {
   const defaultRange = previous?.header.seeds ?? defaultSeeds(timeLimitMs);
-  const testcases = loadedTestcases.map(({ source: { file, text } }) => ({ file, text }));
+  const testcases = loadedTestcases.map(({ source: { program, ...source } }) => source);
   const header: JournalHeader = {
     journal: JOURNAL_FORMAT_VERSION,
     program: hashProgram(),

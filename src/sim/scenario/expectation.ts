@@ -19,6 +19,9 @@ export const CHECKER_MEANINGS = {
   'unique-versions': 'no two writes of a key share a version',
   'one-outcome': 'each operation has one result, and no replica applied a write that failed',
   'quorum-arithmetic': 'an operation succeeds only after a quorum of replicas has replied',
+  'quorum-reads': 'no read misses an acknowledged write, unless a quorum of its replicas has failed',
+  'all-answered':
+    'a node that stays up answers every operation, if only with a failure; undecided if none succeeds',
   'expected-reads': 'a read returns the value that the scenario expects',
   'exact-replicas': 'at the end each key is on its N replicas and nowhere else',
   'ring-agreement':

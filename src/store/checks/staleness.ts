@@ -48,11 +48,17 @@ export function checkStaleness(trace: StoreTrace, { maxAgeTicks }: StalenessOpti
   const seen = `${formatCount(readCount, 'read')}, ${staleReads.length} stale${oldestText}`;
   // A read requested in the tick of the write's acknowledgment has age 0, so the limit 0 is a special case.
   const isTooOld = stalestRead !== undefined && (maxAgeTicks === 0 || stalestRead.ageTicks > maxAgeTicks);
-  return { verdict: isTooOld ? broken(createWitness(stalestRead)) : holds, seen };
+  return { verdict: isTooOld ? broken(createStaleWitness(stalestRead)) : holds, seen };
 }
 
+/** Whether a read that ends at `tick` is allowed to miss the write. */
+type MayBeLost = (write: StoreRequest, tick: number) => boolean;
+
 /** Returns the number of answered reads, and the stale reads among them. */
-export function measureStaleness(trace: StoreTrace): {
+export function measureStaleness(
+  trace: StoreTrace,
+  mayBeLost: MayBeLost = () => false,
+): {
   readonly reads: number;
   readonly stale: readonly StaleRead[];
 } {
@@ -64,7 +70,7 @@ export function measureStaleness(trace: StoreTrace): {
     const outcome = read.replied[0]?.event.outcome;
     if (outcome === undefined || getReadValue(outcome) === undefined) continue;
     reads += 1;
-    const staleRead = measureRead(read, writes, trace);
+    const staleRead = measureRead(read, writes, trace, mayBeLost);
     if (staleRead !== undefined) stale.push(staleRead);
   }
   return { reads, stale };
@@ -98,6 +104,7 @@ function measureRead(
   read: StoreRequest,
   writes: ReadonlyMap<Key, readonly CompletedWrite[]>,
   trace: StoreTrace,
+  mayBeLost: MayBeLost,
 ): StaleRead | undefined {
   const [requested] = read.requested;
   // The coordinator's last decision says which value and version the read returned.
@@ -112,6 +119,7 @@ function measureRead(
   const newerWrites = keyWrites.filter(
     (write) =>
       write.replyPosition < requested.position &&
+      !mayBeLost(write.request, decision.event.tick) &&
       (version === undefined || compareVersions(write.version, version) > 0),
   );
   const newestWrite = findMax(newerWrites, (a, b) => compareVersions(a.version, b.version));
@@ -132,7 +140,7 @@ function mayBeMissing({ purgedTombstones }: StoreTrace, write: CompletedWrite, r
   );
 }
 
-function createWitness({ read, write, ageTicks }: StaleRead): TraceWitness {
+export function createStaleWitness({ read, write, ageTicks }: StaleRead): TraceWitness {
   const readNote = read.decided.at(-1)?.note;
   return {
     kind: 'a stale read',

@@ -12,6 +12,8 @@ export interface ReportFrame {
   readonly testcase: string;
   /** The testcase's path relative to the report's folder; undefined for a bundled testcase. */
   readonly file: string | undefined;
+  /** The value of `--loss`. */
+  readonly loss?: string | undefined;
   readonly seed: number;
   readonly version: string;
   readonly digest: string;
@@ -90,8 +92,8 @@ export function formatPage(content: ReportContent, parts: PageParts): string {
 }
 
 /** Formats the `<meta>` tag from which other commands read the fields that identify the run. */
-export function formatIdentity({ testcase, file, seed, version, digest }: ReportFrame): string {
-  const fields = encodeURIComponent(JSON.stringify({ testcase, file, seed, version, digest }));
+export function formatIdentity({ testcase, file, seed, loss, version, digest }: ReportFrame): string {
+  const fields = encodeURIComponent(JSON.stringify({ testcase, file, seed, loss, version, digest }));
   return `<meta name="orrery-run" content="${fields}">`;
 }
 

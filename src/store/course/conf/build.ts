@@ -1,7 +1,7 @@
 import { must, unreachable } from '../../../base/lib/assert.ts';
 import { compareText } from '../../../base/lib/order.ts';
 import { Dice, openStream } from '../../../base/lib/random.ts';
-import { NEVER } from '../../../base/lib/ratio.ts';
+import { NEVER, type Ratio } from '../../../base/lib/ratio.ts';
 import type { Key } from '../../../base/model/ids.ts';
 import type { Operation } from '../../../base/model/operation.ts';
 import type { Act, UnnumberedAct } from '../../../sim/scenario/act.ts';
@@ -52,17 +52,20 @@ function planHost(index: number): HostPlan {
   return { number: index + 1, startTick: Math.floor(index / STARTS_PER_TICK), introducer: index === 0 };
 }
 
-function createMembershipActs(testcase: ClassicTestcase, seed: number): readonly UnnumberedAct[] {
-  const lossActs: readonly UnnumberedAct[] = [
-    { kind: 'set-loss', at: TIMELINE.lossOpens, loss: testcase.dropProbability },
+export function createLossActs(loss: Ratio): readonly UnnumberedAct[] {
+  return [
+    { kind: 'set-loss', at: TIMELINE.lossOpens, loss },
     { kind: 'set-loss', at: TIMELINE.lossCloses, loss: NEVER },
   ];
+}
+
+function createMembershipActs(testcase: ClassicTestcase, seed: number): readonly UnnumberedAct[] {
   const crashAct: UnnumberedAct = {
     kind: 'crash',
     at: TIMELINE.nodesFail,
     hosts: { kind: 'numbers', numbers: drawVictims(testcase, seed) },
   };
-  const acts = testcase.dropMessages ? [...lossActs, crashAct] : [crashAct];
+  const acts = testcase.dropMessages ? [...createLossActs(testcase.dropProbability), crashAct] : [crashAct];
   return acts.sort((a, b) => a.at - b.at);
 }
 

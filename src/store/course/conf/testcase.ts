@@ -103,7 +103,8 @@ function listWarnings(
 ): readonly string[] {
   if (crud !== undefined)
     return MEMBERSHIP_ONLY.filter((name) => lines.has(name)).map(
-      (name) => `${name} is ignored: with CRUD_TEST the key-value scenario runs`,
+      (name) =>
+        `${name} is ignored: with CRUD_TEST the key-value scenario runs${name === 'SINGLE_FAILURE' ? '' : '; --loss P makes it lose messages'}`,
     );
   const losesNothing = dropMessages && dropProbability.numerator === 0;
   return losesNothing ? ['DROP_MSG has no effect, because MSG_DROP_PROB is 0 or missing'] : [];
