@@ -6,14 +6,14 @@ import { listHunts, MUTANTS } from './subjects.ts';
 
 const bundler = new CoreBundler();
 
-const quick: readonly (readonly [mutant: string, report: RegExp])[] = [
-  ['quorum-of-one', /^quorum-arithmetic: a write without a quorum$/],
+const quick: readonly (readonly [mutant: string, report: RegExp, hunt?: string])[] = [
+  ['quorum-of-one', /^quorum-arithmetic: a write without a quorum$/, 'crud under loss'],
   ['surplus-kept', /^exact-replicas: a surplus copy$/],
   ['partial-write-failed', /^one-outcome: answered as failed/],
   ['acknowledged-before-durable', /^acknowledged-writes: lost$|^register: not linearizable/],
 ];
 
-for (const [name, report] of quick) {
+for (const [name, report, hunt] of quick) {
   test.serial(`the mutant ${name} is caught`, async (t) => {
     const mutant = must(
       MUTANTS.find((one) => one.name === name),
@@ -21,7 +21,7 @@ for (const [name, report] of quick) {
     );
     const findings = await runInWorker(
       await bundler.script(mutant),
-      { kind: 'hunt', hunts: listHunts(mutant), seeds: 10 },
+      { kind: 'hunt', hunts: hunt === undefined ? listHunts(mutant) : [hunt], seeds: 10 },
       (finding) => finding.kind === 'hunted' && finding.catches.length > 0,
     );
     const reports = findings.flatMap((finding) => (finding.kind === 'hunted' ? finding.catches : []));

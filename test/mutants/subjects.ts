@@ -4,6 +4,7 @@ import { CONSISTENCY_MUTANTS } from './consistency-mutants.ts';
 import { DURABILITY_MUTANTS } from './durability-mutants.ts';
 import { HINT_MUTANTS } from './hint-mutants.ts';
 import { LEASES_OVER_RESTARTS, LEASES_UNDER_FAULTS } from './hunts/cache-hunts.ts';
+import { CRUD_UNDER_LOSS } from './hunts/classic-hunts.ts';
 import { LATE_DUPLICATES, ONE_REPLICA_DOWN, STEADY_GROUP } from './hunts/client-hunts.ts';
 import { DISK_ROT, REPEATED_POWER_CUTS } from './hunts/disk-hunts.ts';
 import { HINTS_ONLY } from './hunts/hint-hunts.ts';
@@ -52,6 +53,7 @@ export const SUBJECTS: readonly Subject[] = [
       ONE_REPLICA_DOWN,
       MEMBER_CHURN,
       REPEATED_POWER_CUTS,
+      CRUD_UNDER_LOSS,
     ],
   },
   {

@@ -1,4 +1,4 @@
-import { parseRatio } from '../../base/lib/ratio.ts';
+import { formatPercent, parseRatio } from '../../base/lib/ratio.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import { buildLossy } from '../../store/course/conf/lossy.ts';
 import { parseClassic } from '../../store/course/conf/testcase.ts';
@@ -15,7 +15,7 @@ export function prepareLossyTestcase({ file, text }: TestcaseText, loss: string)
     );
   if (isScenarioFile(file))
     throw badUsage(
-      `${file}: --loss is for classic testcases, *.conf; in a scenario, add to faults: { at: 50, loss: ${loss}, until: 300 }`,
+      `${file}: --loss is for classic testcases, *.conf; in a scenario, add to faults: { at: 50, loss: ${formatPercent(probability)}, until: 300 }`,
     );
   const classic = parseClassic(text, file);
   return {

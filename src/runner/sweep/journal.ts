@@ -9,7 +9,11 @@ export interface JournalHeader {
   readonly journal: 1;
   /** A hash of the program's bundle. */
   readonly program: string;
-  readonly testcases: readonly { readonly file: string; readonly text: string }[];
+  readonly testcases: readonly {
+    readonly file: string;
+    readonly text: string;
+    readonly loss?: string | undefined;
+  }[];
   readonly seeds: SeedRange;
   /** The Redis queue name, if the sweep is distributed. */
   readonly queue?: string;

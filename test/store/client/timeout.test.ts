@@ -9,6 +9,7 @@ import { Client } from '../../../src/store/client/client.ts';
 import { Connections } from '../../../src/store/client/connections.ts';
 import { UnansweredError, UnreachableError } from '../../../src/store/client/errors.ts';
 import { temporaryFolder } from '../../cli/application.ts';
+import { measureWaiting } from '../../waiting-time.ts';
 import { writeCertificate } from '../server/certificate.ts';
 import { listen } from '../server/clients.ts';
 import { openLoneServer } from '../server/lone-server.ts';
@@ -125,9 +126,10 @@ test('an untrusted certificate is reported, and nothing is sent', async (t) => {
 
 test('the timeout of an operation includes the search for the owner of its key', async (t) => {
   const nodes = await Promise.all([1, 2, 3, 4].map(() => openUnresponsiveNode(t)));
-  const since = performance.now();
-  await t.throwsAsync(openClient(t, nodes, 700).put('key', 1), { instanceOf: UnansweredError });
-  t.true(performance.now() - since < 1_400, `${performance.now() - since} ms`);
+  const waitedMs = await measureWaiting(
+    async () => await t.throwsAsync(openClient(t, nodes, 700).put('key', 1), { instanceOf: UnansweredError }),
+  );
+  t.true(waitedMs < 1_400, `${waitedMs} ms`);
 });
 
 test('a value that JSON cannot represent is refused and not sent', async (t) => {

@@ -3,6 +3,7 @@ import test from 'ava';
 import { Client } from '../../../src/store/client/client.ts';
 import { UnreachableError } from '../../../src/store/client/errors.ts';
 import { LIMITS } from '../../../src/store/server/limits.ts';
+import { measureWaiting } from '../../waiting-time.ts';
 import { listen } from '../server/clients.ts';
 import { openLoneServer } from '../server/lone-server.ts';
 import { until } from '../server/running.ts';
@@ -30,9 +31,8 @@ test('a watch continues from its last position at another node when its own beco
   t.teardown(() => client.close());
   const changes = client.watch({ key: 'k' });
   t.like(await changes.next(), { value: { value: 1 } });
-  const since = performance.now();
-  t.like(await changes.next(), { value: { value: 2 } });
-  t.true(performance.now() - since < 15_000);
+  const waitedMs = await measureWaiting(async () => t.like(await changes.next(), { value: { value: 2 } }));
+  t.true(waitedMs < 15_000, `${waitedMs} ms`);
   t.deepEqual([first.begun, second.begun], [[null], ['here']]);
 });
 

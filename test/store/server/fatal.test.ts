@@ -7,19 +7,25 @@ import { send } from './clients.ts';
 import { openLoneServer } from './lone-server.ts';
 import { freePorts, Running, until } from './running.ts';
 
-/** A supervisor waits 2 s; the rest allows for a busy machine. */
-const END_MS = 2_000 + 3_000;
+/**
+ * After SIGWINCH the node has 5 s to end, of which a supervisor waits 2 s. Both are timers of the node, so they keep
+ * their order on a busy machine.
+ */
+const DEADLINE = "process.on('SIGWINCH', () => setTimeout(() => process.exit(99), 5000).unref());";
 
-async function start(t: ExecutionContext, args: readonly string[], environment = {}) {
+async function start(t: ExecutionContext, args: readonly string[], preload = '') {
+  const file = join(temporaryFolder(t), 'preload.cjs');
+  writeFileSync(file, DEADLINE + preload);
+  const environment = { NODE_OPTIONS: `--require "${file}"` };
   const address = `127.0.0.1:${await freePorts(1)}`;
   const node = new Running(['serve', '--listen', address, '--replicas', '1', ...args], environment);
   t.teardown(() => node.stop('SIGKILL'));
   return { address, node };
 }
 
-async function endsIn(node: Running, since: number): Promise<{ status: number | null; isSoon: boolean }> {
-  const status = await node.ended;
-  return { status, isSoon: performance.now() - since < END_MS };
+function endsSoon(node: Running): Promise<number | null> {
+  node.process.kill('SIGWINCH');
+  return node.ended;
 }
 
 test('a node whose folder is deleted reports it, answers 503 and exits with 3', async (t) => {
@@ -33,13 +39,12 @@ test('a node whose folder is deleted reports it, answers 503 and exits with 3', 
     const answer = await send('GET', `http://${address}/health`);
     return answer.status === 200 ? undefined : answer;
   });
-  const since = performance.now();
   t.is(failed.status, 503);
   t.regex(failed.body, /n1 cannot be used: ENOENT/);
   t.is((await send('GET', `http://${address}/ready`)).status, 503);
   t.is((await send('GET', `http://${address}/kv/k`)).status, 503);
   node.process.kill('SIGTERM');
-  t.deepEqual(await endsIn(node, since), { status: 3, isSoon: true });
+  t.is(await endsSoon(node), 3);
   t.regex(node.output, /the node cannot go on/);
 });
 
@@ -55,39 +60,31 @@ test('a node that loses its folder to another process exits, even if nobody writ
 
 test('a node that fails during its start exits, and leaves no port open', async (t) => {
   const folder = temporaryFolder(t);
-  const since = performance.now();
   const { node } = await start(t, ['--flight', join(folder, 'no', 'flight')]);
-  const { status } = await endsIn(node, since);
-  t.is(status, 3);
+  t.is(await node.ended, 3);
   t.regex(node.output, /--flight .*flight cannot be written/);
 });
 
 test('an internal error in a running node ends it with 70', async (t) => {
-  const preload = join(temporaryFolder(t), 'preload.cjs');
-  writeFileSync(preload, "process.on('SIGUSR2', () => { throw new Error('planted'); });");
-  const { node } = await start(t, ['--storage', 'memory'], { NODE_OPTIONS: `--require "${preload}"` });
+  const preload = "process.on('SIGUSR2', () => { throw new Error('planted'); });";
+  const { node } = await start(t, ['--storage', 'memory'], preload);
   await node.says('listening');
-  const since = performance.now();
   node.process.kill('SIGUSR2');
-  t.deepEqual(await endsIn(node, since), { status: 70, isSoon: true });
+  t.is(await endsSoon(node), 70);
   t.regex(node.output, /planted/);
 });
 
 for (const signal of ['SIGTERM', 'SIGINT'] as const)
   test(`${signal} ends a node during a start that never completes`, async (t) => {
     const folder = temporaryFolder(t);
-    const preload = join(folder, 'preload.cjs');
     // Simulates a disk that never completes a write.
-    writeFileSync(
-      preload,
-      "const fs = require('node:fs/promises'); fs.readdir = () => { console.log('stalled'); setInterval(() => {}, 1000); return new Promise(() => {}); };",
-    );
+    const preload =
+      "const fs = require('node:fs/promises'); fs.readdir = () => { console.log('stalled'); setInterval(() => {}, 1000); return new Promise(() => {}); };";
     const args = ['--data', join(folder, 'n1')];
-    const { node } = await start(t, args, { NODE_OPTIONS: `--require "${preload}"` });
+    const { node } = await start(t, args, preload);
     await node.says('stalled');
-    const since = performance.now();
     node.process.kill(signal);
-    t.deepEqual(await endsIn(node, since), { status: 143, isSoon: true });
+    t.is(await endsSoon(node), 143);
   });
 
 test.serial('a node has failed after a step that throws, and processes no further input', async (t) => {

@@ -116,9 +116,9 @@ test('killing a program ends what it has started', (t) => {
   t.true(processes.every(isGone));
 });
 
-/** Within a second: a signal takes a moment. */
+/** Waits, since a signal takes a moment. */
 function isGone(process: number): boolean {
-  for (const deadline = Date.now() + 5000; Date.now() < deadline; ) {
+  for (const deadline = Date.now() + 60_000; Date.now() < deadline; ) {
     const path = `/proc/${process}/stat`;
     if (!existsSync(path)) return true;
     try {

@@ -6,6 +6,7 @@ import { GroupCommit } from '../../../../src/store/server/storage/group-commit.t
 import { runShell, temporaryFolder } from '../../../cli/application.ts';
 import { needs } from '../../../needs.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
+import { measureWaiting } from '../../../waiting-time.ts';
 import { InMemoryEngine } from './in-memory-engine.ts';
 
 /** An engine on a full disk, until there is space. */
@@ -96,11 +97,7 @@ test('writes continue while there is no space for a snapshot, which is retried l
   const [, second = 0, third = 0] = attempts;
   t.true(third - second > 900, 'the second pause takes 1 s, the first one half of that');
   t.deepEqual(reports, ['snapshot: here is full: free some space there']);
-  let isLate = false;
-  const timer = setTimeout(() => (isLate = true), 1_000);
-  await commit.close();
-  clearTimeout(timer);
-  t.false(isLate, 'closing does not wait for the next retry');
+  t.true((await measureWaiting(() => commit.close())) < 1_000, 'closing does not wait for the next retry');
   t.is((await engine.recover()).nextIndex, index);
 });
 

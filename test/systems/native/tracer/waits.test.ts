@@ -1,10 +1,9 @@
 import { join } from 'node:path';
-import { compile, recordProgram } from './record-program.ts';
+import { compile, recordProgram, runUntil, startTraced } from './record-program.ts';
 import { traced } from './traced.ts';
 
 traced('every way to wait takes virtual time', 'cc --version', (t) => {
   const folder = compile('sh', '-c', 'cc -O1 -o "$OUT/waits" waits.c -pthread');
-  const begin = Date.now();
   const record = recordProgram([join(folder, 'waits')]);
   t.deepEqual(
     record.map((line) => line.replace(/^\d+ /, '')),
@@ -22,7 +21,12 @@ traced('every way to wait takes virtual time', 'cc --version', (t) => {
       'exit status 0',
     ],
   );
-  t.true(Date.now() - begin < 5000);
+});
+
+traced('a day of virtual time passes without waiting for it', 'sleep 0', (t) => {
+const program = startTraced(['sleep', '86400']);
+t.teardown(() => program.kill());
+t.is(runUntil(program, 0, 86_401e9).ended, 'exit status 0');
 });
 
 traced('processes of a program are part of it', 'python3 --version', (t) => {

@@ -1,0 +1,15 @@
+import { ratio } from '../../../src/base/lib/ratio.ts';
+import { buildLossy } from '../../../src/store/course/conf/lossy.ts';
+import { parseClassic } from '../../../src/store/course/conf/testcase.ts';
+import type { Hunt } from './hunt-plan.ts';
+
+const CRUD_TESTS = ['CREATE', 'READ', 'UPDATE', 'DELETE'];
+
+/** The four key-value testcases in turn, with `--loss 0.1`. */
+export const CRUD_UNDER_LOSS: Hunt = {
+  name: 'crud under loss',
+  build(seed) {
+    const text = `MAX_NNB: 10\nCRUD_TEST: ${CRUD_TESTS[seed % CRUD_TESTS.length]}`;
+    return buildLossy(parseClassic(text, 'crud.conf'), ratio(1, 10), seed);
+  },
+};
