@@ -21,10 +21,12 @@ real := $(sort $(foreach suite,$(suites),$(call tests-of,$(suite))))
 FILE ?=
 AVA ?=
 compiled = $(patsubst %.ts,dist/%.js,$(1))
-run-tests = $(bin)/ava $(AVA) $(if $(FILE),$(call compiled,$(or $(shell find $(FILE) -name '*.test.ts'),$(error no test in $(FILE)))),$(1))
-# The tests that only compute share one worker for each folder of `test`: see test/batch.ts.
 computing := $(sort $(filter-out $(real),$(tests)))
-batches := $(sort $(foreach file,$(computing),dist/batches/$(word 2,$(subst /, ,$(file))).js))
+# Test files share workers (test/batch.ts), but for those that take long. Arguments: the files; how many share one.
+long := $(call tests-of,race) $(call tests-of,package)
+run-batches = node dist/test/write-batches.js dist/batches/$@ $(2) $(sort $(1)) -- $(long) && $(bin)/ava $(AVA) dist/batches/$@/*.js
+run-files = $(bin)/ava $(AVA) $(call compiled,$(or $(shell find $(FILE) -name '*.test.ts'),$(error no test in $(FILE))))
+run-tests = $(if $(FILE),$(run-files),$(run-batches))
 
 bundle := $(bin)/esbuild --bundle --platform=node --target=node20 --log-level=warning --outdir=dist --out-extension:.js=.cjs \
   --define:import.meta.url=bundleUrl '--banner:js=const bundleUrl = require("node:url").pathToFileURL(__filename).href;' \
@@ -35,21 +37,21 @@ bundle := $(bin)/esbuild --bundle --platform=node --target=node20 --log-level=wa
 
 all: Application ## build ./Application (the default); `make lint` checks the types
 
-test: $(if $(FILE),$(if $(findstring browser,$(FILE)),dist/.site),lint $(batches)) Application dist/.tests ## run the tests that only compute, or some: FILE=test/store/node
-	@$(call run-tests,$(batches))
+test: $(if $(FILE),$(if $(findstring browser,$(FILE)),dist/.site),lint) Application dist/.tests ## run the tests that only compute, or some: FILE=test/store/node
+	@$(call run-tests,$(computing),80)
 
 test-real: Application dist/.tests dist/.site dist/.package ## run those with real commands, clusters, Redis and Chromium
-	@$(call run-tests,$(call compiled,$(real)))
+	@$(call run-tests,$(real),8)
 
 test-browser test-cli test-store: dist/.site
 test-package: dist/.package
 $(suites:%=test-%): test-%: Application dist/.tests
-	@$(call run-tests,$(call compiled,$(call tests-of,$*)))
+	@$(call run-tests,$(call tests-of,$*),8)
 
-soak: $(batches) Application dist/.tests ## run long tests: many seeds, many keys
+soak: Application dist/.tests ## run long tests: many seeds, many keys
 	@for swarm in one-or-two-nodes watches-resume bounded-replicas more-keys-than-a-window more-deletions-than-a-window; do ./Application sweep testcases/swarm/$$swarm.yaml --seeds 1..1000 || exit; done
 	@SOAK=1 $(bin)/ava --timeout=60m dist/test/systems/servers/findings.test.js
-	@SOAK=1 $(bin)/ava --timeout=20m $(batches)
+	@export SOAK=1; $(call run-batches,$(computing),80) --timeout=20m
 	@$(bin)/ava --timeout=10m dist/test/store/server/mixed-versions.soak.js
 	@SOAK=1 $(bin)/ava --timeout=60m dist/test/systems/native/files/power-failure.test.js dist/test/systems/native/servers/servers.test.js
 	@SOAK=1 $(bin)/ava --timeout=60m $(patsubst %,dist/test/systems/native/snapshot/%.test.js,servers leaks)
@@ -149,10 +151,6 @@ Application: dist/.pace dist/report.js dist/.bundles | $(old-paths)
 dist/.tests: dist/.sources test/tsconfig.json $(shell find test -mindepth 1)
 	@$(bin)/tsc -b test
 	@touch $@
-
-dist/batches/%.js: Makefile $(shell find test -mindepth 1 -type d)
-	@mkdir -p $(@D) && echo "import { declareBatch } from '../test/batch.js';" \
-	  "await declareBatch('$(filter test/$*/%,$(computing))'.split(' '));" >$@
 
 dist/.site: dist/.sources $(page)
 	@$(bin)/vue-tsc -p src/web

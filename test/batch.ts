@@ -1,20 +1,25 @@
 /**
  * Runs many test files in one worker of ava. A worker for each file would load and warm up the simulator anew, which
- * takes longer than most tests do. `make test` writes a file for each folder of `test` that calls `declareBatch`.
+ * takes longer than most tests do. `write-batches.ts` writes the files that call `declareBatch`.
  */
+
 import { createRequire, Module } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { setFlagsFromString } from 'node:v8';
 import type { ImplementationFn, TestFn } from 'ava';
 import { assert, must } from '../src/base/lib/assert.ts';
+import { LESS_INLINING } from './less-inlining.ts';
 import { repositoryRoot } from './tidy/repository.ts';
 
 type Body = ImplementationFn<[]>;
 
+setFlagsFromString(LESS_INLINING);
+
 const require = createRequire(import.meta.url);
 
 /**
- * Declares the tests of all files, to run one after another. Their hooks run before or after the whole batch.
+ * Declares the tests of all files, to run one after another. Their hooks run after the whole batch.
  * @param files paths of the sources, such as `test/base/lib/lru.test.ts`
  */
 export async function declareBatch(files: readonly string[]): Promise<void> {
@@ -36,7 +41,6 @@ export async function declareBatch(files: readonly string[]): Promise<void> {
   const standIn = Object.assign(collect(serial), {
     serial: collect(serial),
     skip: collect(skip),
-    before: collectHook(test.before),
     after: { always: collectHook(test.after.always) },
   });
   for (const [id, module] of Object.entries(require.cache))
@@ -44,9 +48,9 @@ export async function declareBatch(files: readonly string[]): Promise<void> {
       require.cache[id] = Object.assign(new Module(id), { exports: standIn, loaded: true });
 
   for (const file of files) {
-    const path = must(/^test\/([^/]+)\/(.+)\.test\.ts$/.exec(file) ?? undefined, 'a test file', file);
+    const path = must(/^test\/(.+)\.test\.ts$/.exec(file) ?? undefined, 'a test file', file);
     const countBefore = tests.length;
-    prefix = must(path[2], 'a name').replaceAll('/', ' › ');
+    prefix = must(path[1], 'a name').replaceAll('/', ' › ');
     await import(pathToFileURL(join(repositoryRoot, 'dist', file.replace(/\.ts$/, '.js'))).href);
     assert(tests.length > countBefore, `${file} declares a test`);
   }

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import test from 'ava';
 import { must } from '../../src/base/lib/assert.ts';
+import { LESS_INLINING } from '../less-inlining.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import type { CommandResult } from './application.ts';
 
@@ -21,7 +22,7 @@ interface PendingCommand {
 const pending: PendingCommand[] = [];
 let relay: ChildProcess | undefined;
 
-/** Does what `runApplication` does, but in one process that all commands of a test file share, which is faster. */
+/** Does what `runApplication` does, but in one process that all commands of a worker share, which is faster. */
 export function follow(
   args: readonly string[],
   cwd: string,
@@ -38,7 +39,10 @@ export function follow(
 function start(): ChildProcess {
   const { PATH = '' } = process.env;
   const script = join(repositoryRoot, 'dist/test/cli/relay.js');
-  const child = spawn(process.execPath, [script], { stdio: ['pipe', 'pipe', 'inherit'], env: { PATH } });
+  const child = spawn(process.execPath, [LESS_INLINING, script], {
+    stdio: ['pipe', 'pipe', 'inherit'],
+    env: { PATH },
+  });
   createInterface(child.stdout).on('line', (line) => {
     must(pending.shift(), 'a pending command').resolve(JSON.parse(line) as CommandResult);
   });

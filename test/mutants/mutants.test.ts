@@ -27,8 +27,7 @@ test('a replacement that names a missing member, has a wrong type or is no progr
     { ...mutant, name: 'sound', replace: 'return b.writer - a.writer;' },
     { ...mutant, name: 'member', replace: 'return a.author;' },
     { ...mutant, name: 'type', replace: 'return a;' },
-    { ...mutant, name: 'syntax', replace: 'return (;' },
-  ]);
+  ]).concat(findTypeErrors([{ ...mutant, name: 'syntax', replace: 'return (;' }]));
   t.deepEqual([...new Set(errors.map((error) => error.split(':')[0]))], ['member', 'type', 'syntax']);
 });
 

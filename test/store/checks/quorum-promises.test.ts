@@ -45,7 +45,8 @@ testChecker('quorum-reads', (trace) => checkQuorumReads(trace, { quorum: 2 }), [
 
 const pending = [
   ...hostEvents('host-started', 1, 2),
-  ...acknowledgedWrite(0, 'put a', '1@n1'),...atTick(1, requested(1, 'read')),
+  ...acknowledgedWrite(0, 'put a', '1@n1'),
+  ...atTick(1, requested(1, 'read')),
 ];
 const end = atTick(100, healed);
 

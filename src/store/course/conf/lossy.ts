@@ -27,7 +27,9 @@ export function buildLossy(testcase: ClassicTestcase, loss: Ratio, seed: number)
   const scenario = buildClassic(testcase, seed);
   const lossActs = createLossActs(loss).map((act) => ({ ...act, at: act.at + getStartDelay(nodeCount) }));
   // The creation of a key may fail, so no read has a value that it must return.
-  const script = scenario.acts.map((act) => (act.kind === 'request' && act.operation.kind === 'read' ? { ...act, expected: null } : act));
+  const script = scenario.acts.map((act) =>
+    act.kind === 'request' && act.operation.kind === 'read' ? { ...act, expected: null } : act,
+  );
   const checkers: readonly CheckerName[] = [
     'all-answered',
     'one-outcome',

@@ -24,9 +24,9 @@ traced('every way to wait takes virtual time', 'cc --version', (t) => {
 });
 
 traced('a day of virtual time passes without waiting for it', 'sleep 0', (t) => {
-const program = startTraced(['sleep', '86400']);
-t.teardown(() => program.kill());
-t.is(runUntil(program, 0, 86_401e9).ended, 'exit status 0');
+  const program = startTraced(['sleep', '86400']);
+  t.teardown(() => program.kill());
+  t.is(runUntil(program, 0, 86_401e9).ended, 'exit status 0');
 });
 
 traced('processes of a program are part of it', 'python3 --version', (t) => {
