@@ -6,6 +6,8 @@ MAKEFLAGS += --no-builtin-rules --no-print-directory --jobs=2
 .DEFAULT_GOAL := all
 
 bin := node_modules/.bin
+# Each checker works out the shared types anew. With two, and fewer collections, tsc takes a third less processor time.
+tsc = GOGC=400 $(bin)/tsc $(1) --checkers 2
 # What the build writes into src; .gitignore lists the same.
 generated := src/api/scenario-fields.ts src/scenario
 src := $(shell find src -mindepth 1 $(patsubst %,-path % -prune -o,src/web $(generated)) -print)
@@ -37,7 +39,7 @@ bundle := $(bin)/esbuild --bundle --platform=node --target=node20 --log-level=wa
 
 all: Application ## build ./Application (the default); `make lint` checks the types
 
-test: $(if $(FILE),$(if $(findstring browser,$(FILE)),dist/.site),lint) Application dist/.tests ## run the tests that only compute, or some: FILE=test/store/node
+test: $(if $(findstring browser,$(FILE)),dist/.site) Application dist/.tests ## run the tests that only compute, or some: FILE=test/store/node
 	@$(call run-tests,$(computing),80)
 
 test-real: Application dist/.tests dist/.site dist/.package ## run those with real commands, clusters, Redis and Chromium
@@ -53,7 +55,7 @@ soak: Application dist/.tests ## run long tests: many seeds, many keys
 	@SOAK=1 $(bin)/ava --timeout=60m dist/test/systems/servers/findings.test.js
 	@export SOAK=1; $(call run-batches,$(computing),80) --timeout=20m
 	@$(bin)/ava --timeout=10m dist/test/store/server/mixed-versions.soak.js
-	@SOAK=1 $(bin)/ava --timeout=60m dist/test/systems/native/files/power-failure.test.js dist/test/systems/native/servers/servers.test.js
+	@SOAK=1 $(bin)/ava --timeout=60m dist/test/systems/native/files/power-failure.test.js dist/test/systems/native/servers/servers.test.js dist/test/systems/native/tracer/kill.test.js
 	@SOAK=1 $(bin)/ava --timeout=60m $(patsubst %,dist/test/systems/native/snapshot/%.test.js,servers leaks)
 	@SOAK=1 $(bin)/ava --timeout=30m dist/test/runner/race/race.test.js
 	@SOAK=1 $(bin)/ava --timeout=30m dist/test/runner/explore/explore.test.js
@@ -111,12 +113,12 @@ dist/src/client/client.js dist/src/client/client.d.ts: Makefile | dist/.client
 sources := node_modules/.package-lock.json tsconfig.json $(src) src/api/scenario-fields.ts
 
 dist/.client: $(sources)
-	@$(bin)/tsc -p src/tsconfig.client.json
+	@$(call tsc,-p src/tsconfig.client.json)
 	@touch $@
 
 # Checks the types, and compiles for the tests. The bundles are made from the sources, and do not wait for it.
 dist/.sources: $(sources)
-	@$(bin)/tsc -b src
+	@$(call tsc,-b src)
 	@cp src/store/server/grpc/*.proto dist/src/store/server/grpc/
 	@touch $@
 
@@ -149,7 +151,7 @@ Application: dist/.pace dist/report.js dist/.bundles | $(old-paths)
 	@rm -r dist/warm-up
 
 dist/.tests: dist/.sources test/tsconfig.json $(shell find test -mindepth 1)
-	@$(bin)/tsc -b test
+	@$(call tsc,-b test)
 	@touch $@
 
 dist/.site: dist/.sources $(page)
@@ -165,5 +167,5 @@ dist/.package: Application dist/.site
 
 dist/.lint: .biome.json dist/.sources $(page) $(shell find test testcases -mindepth 1)
 	@$(bin)/biome check --error-on-warnings
-	@$(bin)/tsc -p testcases/protocols
+	@$(call tsc,-p testcases/protocols)
 	@mkdir -p dist && touch $@

@@ -1,6 +1,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
+import { repositoryRoot } from '../tidy/repository.ts';
 import { filesIn, runApplication, runShell, temporaryFolder, testcases } from './application.ts';
 import { follow } from './follow.ts';
 
@@ -10,7 +11,9 @@ for (const command of [[], ['run'], ['grade'], ['verify']]) {
     const { status, stdout, stderr } = await follow([...command, '--help'], folder);
     t.is(status, 0);
     t.is(stderr, '');
-    const example = /\nExamples:\n {2}\S+\/Application (\S+)/.exec(stdout)?.[1] ?? '';
+    // A long path to the program would be wrapped.
+    const atRoot = await follow([...command, '--help'], repositoryRoot);
+    const example = /\nExamples:\n {2}\S+\/Application (\S+)/.exec(atRoot.stdout)?.[1] ?? '';
     t.true(command.length === 0 || command[0] === 'run' ? example.includes('/') : example === command[0]);
     t.deepEqual(filesIn(folder), {});
   });

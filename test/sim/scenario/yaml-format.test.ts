@@ -8,6 +8,7 @@ import { buildScenario } from '../../../src/sim/scenario/build.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import { buildClassic } from '../../../src/store/course/conf/build.ts';
 import { parseClassic } from '../../../src/store/course/conf/testcase.ts';
+import { IS_SOAK } from '../../soak.ts';
 import { filesUnder, repositoryRoot } from '../../tidy/repository.ts';
 import { anyScenario } from './any-scenario.ts';
 import { assertSame } from './assert-same.ts';
@@ -27,7 +28,7 @@ test('any scenario is read back as it was written', (t) => {
 
 test('whatever a swarm draws is read back as it was written', (t) => {
   const swarm = parseScenario('title: a swarm\nswarm: { majority: false }\n', 'x.yaml');
-  for (let seed = 0; seed < 50; seed += 1) {
+  for (let seed = 0; seed < (IS_SOAK ? 50 : 15); seed += 1) {
     const scenario = buildScenario(swarm, seed);
     assertSame(t, readBack(scenario), scenario);
   }

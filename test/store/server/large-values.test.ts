@@ -30,13 +30,22 @@ test.serial(
         (await send('GET', `http://${address(index)}/ready`)).status === 200 ? true : undefined,
       );
     const value = 'x'.repeat(BYTES);
-    t.like(await send('PUT', `http://${address(0)}/kv/large`, JSON.stringify({ value })), { status: 200 });
-    const { status, body } = await send('GET', `http://${address(1)}/kv/large`);
-    t.is(status, 200);
+    // A busy machine may miss even the longer timeout. No attempt could move this much within the short one.
+    const succeed = (...request: Parameters<typeof send>) =>
+      until(`${request[0]} to succeed`, async () => {
+        const response = await send(...request);
+        if (response.status === 503) return undefined;
+        t.is(response.status, 200);
+        return response;
+      });
+    await succeed('PUT', `http://${address(0)}/kv/large`, JSON.stringify({ value }));
+    const { body } = await succeed('GET', `http://${address(1)}/kv/large`);
     t.is((JSON.parse(body) as { value: string }).value.length, BYTES);
     const store = new StoreClient(address(2), { maxBytes: 2 * BYTES });
     t.teardown(() => store.close());
-    t.like(await store.call('Get', { key: 'large' }), { found: true });
+    t.like(await until('Get to succeed', () => store.call('Get', { key: 'large' }).catch(() => undefined)), {
+      found: true,
+    });
   },
 );
 

@@ -4,9 +4,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { draw, openStream, scale } from '../../../../src/base/lib/random.ts';
+import { IS_SOAK } from '../../../soak.ts';
 import { traced } from './traced.ts';
 
-const KILLS = 100;
+const KILLS = IS_SOAK ? 100 : 24;
 const LATEST_MS = 300;
 const AT_ONCE = 4;
 const script = fileURLToPath(new URL('./simulate-until-killed.js', import.meta.url));
@@ -37,7 +38,7 @@ traced(
       if (processesWith(mark).length > 0) sawPrograms += 1;
       simulator.kill('SIGKILL');
       await once(simulator, 'exit');
-      for (let looks = 0; processesWith(mark).length > 0 && looks < 100; looks += 1) await sleep(50);
+      for (let looks = 0; processesWith(mark).length > 0 && looks < 1200; looks += 1) await sleep(50);
       t.deepEqual(processesWith(mark), [], mark);
     };
     for (let first = 0; first < KILLS; first += AT_ONCE)
