@@ -47,7 +47,7 @@ static struct buffer read_entries(const struct place *folder, DIR *stream, off_t
     entry.hash = hash_name(entry.name);
     if (entry.hash > position) memcpy(extend_buffer(&entries, sizeof entry), &entry, sizeof entry);
   }
-  qsort(entries.bytes, entries.size / sizeof(struct entry), sizeof(struct entry), compare_entries);
+  if (entries.size > 0) qsort(entries.bytes, entries.size / sizeof(struct entry), sizeof(struct entry), compare_entries);
   return entries;
 }
 
@@ -57,6 +57,7 @@ static size_t get_record_size(const struct entry *entry) {
 
 static void append_record(struct thread *thread, const struct place *folder, const struct entry *entry, struct buffer *output) {
   struct place place;
+  place.is_translated = false;
   struct stat status = { 0 };
   char target[PATH_MAX];
   if (join_path(place.path, folder->path, folder->path[1] == 0 ? "" : "/") && join_path(place.path, place.path, entry->name) &&
