@@ -16,7 +16,15 @@ import { type Account, StoreError, unlessRefused, type Wire } from './wire.ts';
 
 const ERRORS = { noSuchDatabase: '3D000', lockTimeout: '55P03' };
 /** For each query, since a pooler refuses them in a login. Without `row_security`, a policy gives an error and hides nothing. */
-const SETTINGS = ["transaction_isolation = 'repeatable read'", 'row_security = off', 'lock_timeout = 1000', 'statement_timeout = 0', 'extra_float_digits = 3', 'max_parallel_workers_per_gather = 0', 'jit = off'].map((setting) => `SET LOCAL ${setting}`);
+const SETTINGS = [
+  "transaction_isolation = 'repeatable read'",
+  'row_security = off',
+  'lock_timeout = 1000',
+  'statement_timeout = 0',
+  'extra_float_digits = 3',
+  'max_parallel_workers_per_gather = 0',
+  'jit = off',
+].map((setting) => `SET LOCAL ${setting}`);
 const ROW_HASH = 'hashtextextended(ROW(t.*)::text, 0)';
 
 interface ListedTable extends TableSchema {

@@ -103,3 +103,16 @@ for (const [sql, summary = sql] of [
 ] as const)
   test(`the summary of ${sql} ${summary === sql ? 'keeps' : 'omits'} its columns`, (t) =>
     t.is(describeSql(sql, [], 'postgres').summary, summary));
+
+test('a statement is opaque if its text does not tell what it uses', (t) => {
+  const statements = [
+    'CALL p()',
+    'EXECUTE p',
+    'SELECT (1',
+    'DELETE b FROM a JOIN b',
+    'SET STATEMENT a = 1 FOR DELETE FROM t',
+    "COMMIT PREPARED 'a'",
+    `SELECT 1 ${' '.repeat(200_000)} FROM t`,
+  ];
+  for (const sql of statements) t.true(describeSql(sql, [], 'mysql').isOpaque, sql.slice(0, 50));
+});

@@ -1,0 +1,46 @@
+import { testWith } from '../../../systems/servers/installed.ts';
+import { type Server, withServer } from './bench.ts';
+
+const SERVER: Server<string> = {
+  service: { command: 'redis-server --protected-mode no', port: 6379 },
+  port: 6379,
+  setUp: ['XADD payouts * amount 50'],
+  connect: (wire) => (command) => {
+    const words = command.split(' ');
+    wire.write(
+      Buffer.from(
+        `*${words.length}\r\n${words.map((word) => `$${Buffer.byteLength(word)}\r\n${word}\r\n`).join('')}`,
+      ),
+    );
+    const line = wire.readLine();
+    return [/^\$\d/.test(line) ? wire.readLine() : line];
+  },
+};
+
+testWith(
+  ['redis-server'],
+  'the streams and all databases of Redis are read, and its scripts may use any key',
+  (t) =>
+    withServer(t, SERVER, ({ listChanges, checkFootprints }) => {
+      checkFootprints([
+        ['get cart:17', 'cart:* >'],
+        ['BITOP AND a b c', 'b c > a'],
+        ['SET café 1', '> café'],
+        ['PUBLISH news 1', '>'],
+        ['EVAL return 1 a', 'a > a ?'],
+        ['EVAL return 99999999999', '> ?'],
+        ['KEYS none*', '> ?'],
+        ['FLUSHDB', '> ?'],
+        ['CONSTRUCTOR a', '> ?'],
+      ]);
+      t.deepEqual(
+        listChanges(
+          'XADD payouts * amount 50',
+          'XADD bull:mail:events * event drained',
+          'HSET café b é a 1',
+          'MOVE café 3',
+        ),
+        ['café + key=café a=1 b=é', 'payouts + key=payouts amount=50'],
+      );
+    }),
+);
