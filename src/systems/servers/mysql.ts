@@ -59,11 +59,24 @@ export function getMysqlRecipe(settings: RecipeSettings): Recipe {
   const options = '--defaults-file=/srv/settings';
   const connect = `${quoteWord(client)} --no-defaults --default-character-set=utf8mb4 -S "$MYSQL_UNIX_PORT" -u root`;
   const variables = { DATABASE: database ?? '', USER: user, PASSWORD: password, ROOT_PASSWORD: password };
+  const users = [...new Set(['root', user])];
+  const command = [server, '--defaults-file=/srv/data/my.cnf', `--port=${port}`];
+  const logins = users.map((name) => [
+    client,
+    '--no-defaults',
+    '--ssl-mode=DISABLED',
+    '--get-server-public-key',
+    '-h127.0.0.1',
+    `-P${port}`,
+    `--user=${name}`,
+    `--password=${password}`,
+    '-eDO 1',
+  ]);
   return {
     programs: [server, client, installer],
     files: {
       settings: SETTINGS + (isMariadb ? MARIADB_SETTINGS : MYSQL_SETTINGS),
-      'accounts.sql': formatAccounts([...new Set(['root', user])], password, database),
+      'accounts.sql': formatAccounts(users, password, database),
     },
     create: [
       `${quoteWord(installer)} ${options} ${isMariadb ? '--auth-root-authentication-method=normal --skip-test-db --skip-name-resolve' : '--initialize-insecure'} >&2`,
@@ -85,9 +98,21 @@ export function getMysqlRecipe(settings: RecipeSettings): Recipe {
         ]),
       ),
     },
-    command: [server, '--defaults-file=/srv/data/my.cnf', `--port=${port}`],
-    readyOutput: 'ready for connections',
+    ...(settings.flavor === 'mysql' && password !== ''
+      ? startWithLogins(command, logins)
+      : { command, readyOutput: 'ready for connections' }),
   };
+}
+
+/** Once a user has logged in, caching_sha2_password accepts a hash, and so asks no client with TLS for the password itself. */
+function startWithLogins(
+  command: readonly string[],
+  logins: readonly (readonly string[])[],
+): Pick<Recipe, 'command' | 'readyOutput'> {
+  const readyOutput = 'ready for logins';
+  const logIn = logins.map((words) => `${words.map(quoteWord).join(' ')}`).join('; ');
+  const script = `f=/run/mysqld/mysqld.sock; rm -f $f; (until [ -e $f ]; do sleep 0.2; done; ${logIn}; echo ${readyOutput}) & exec "$@"`;
+  return { command: ['/bin/sh', '-c', script, 'sh', ...command], readyOutput };
 }
 
 function findFlavor(): 'mariadb' | 'mysql' {

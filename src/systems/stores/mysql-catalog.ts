@@ -149,7 +149,8 @@ export function listSequences(select: Select) {
     `AND extra LIKE '%auto_increment%'`,
   );
   const tables = selectByTable(select, 'table_type, auto_increment', 'tables', 'ORDER BY 1, 2');
-  return [...tables].flatMap(([path, [[kind, counter = ''] = []]]) => {
+  return [...tables].flatMap(([path, rows]) => {
+    const [kind, counter = ''] = rows.flat();
     if (kind === 'SEQUENCE')
       return select(
         `SELECT next_not_cached_value, increment, if(increment < 0, minimum_value, maximum_value) FROM ${path}`,

@@ -26,7 +26,8 @@ const SERVER: Server<string> = {
   },
   port: 3306,
   files: { 'schema.sql': SCHEMA },
-  setUp: [],
+  // MySQL then asks for the password itself, and not for its hash.
+  setUp: ['FLUSH PRIVILEGES'],
   connect(wire) {
     logIn(wire, { user: 'root', password: 'secret', greetings: [] });
     query(wire, ['USE shop']);
