@@ -199,11 +199,11 @@ function pickStatements(
 ): readonly Statement[] {
   if (pattern === 'open-transaction') return listOpen(run);
   const writing = new Set(statements.filter(isWriting).map(({ transaction }) => transaction));
-  // If the data is right, the harm is in what was read.
-  const isAboutData = violations.some(({ kind }) => kind === 'data');
+  // Unless one read explains wrong data, any read of what is written may.
+  const isExplained = staleRead !== undefined && violations.some(({ kind }) => kind === 'data');
   const written = statements.flatMap(({ tables }) => tables.writes);
   const isRelevant = (name: string): boolean =>
-    name === table || (!isAboutData && (written.length === 0 || written.includes(name)));
+    name === table || (!isExplained && (written.length === 0 || written.includes(name)));
   return statements.filter(
     (statement) =>
       isWriting(statement) ||

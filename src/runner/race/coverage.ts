@@ -39,7 +39,11 @@ export function learn(
   const collect = (list: (request: KnownRequest) => readonly string[]): readonly string[] => [
     ...new Set(requests.flatMap(list)),
   ];
-  const readTables = collect(({ tables }) => tables.reads);
+  const mayReadAll = requests.some(({ hasHiddenReads }) => hasHiddenReads);
+  const readTables = collect(({ tables, logs }) => [
+    ...tables.reads,
+    ...(mayReadAll ? [...tables.writes, ...logs] : []),
+  ]);
   const ignored: RaceCoverage['ignored'] = [
     ...survey.restless.map((name) => ({ name, reason: 'restless' }) as const),
     ...collect(({ logs }) => logs).flatMap((name) =>

@@ -18,6 +18,8 @@ export interface Profile {
   /** Its writes are the tables that change, and those that its statements name. */
   readonly tables: Footprint;
   readonly isWriter: boolean;
+  /** Whether it may read tables that `tables` does not list. A script of Redis cannot. */
+  readonly hasHiddenReads: boolean;
   /** Of its statements, each once, sorted. */
   readonly shapes: readonly string[];
   /** The parameters that reach no statement, and so are no data. */
@@ -31,7 +33,7 @@ export interface Profile {
 }
 
 export function profileRequest(player: Player, index: number): Profile {
-  const { requests, restless } = player.survey();
+  const { requests, restless, stores } = player.survey();
   const request = requireNamed(requests[index], 'request');
   const cast = {
     strategy: 'profile',
@@ -63,6 +65,8 @@ export function profileRequest(player: Player, index: number): Profile {
     : [];
   const isUnknown = statements.some(({ tables }) => tables.isUnknown);
   const isWriter = writes.length > 0 || (isUnknown && mayWrite);
+  // Nothing shows what is read in SQLite.
+  const usesFiles = isWriter && stores.some(({ kind }) => kind === 'sqlite');
   // The second time it is often refused, which takes another path.
   const repeated = isWriter ? inTurn(cast, 0, 1) : inTurn(cast, 0);
   const twice = player.play(repeated);
@@ -78,9 +82,11 @@ export function profileRequest(player: Player, index: number): Profile {
     tables: {
       reads: [...new Set(twice.statements.flatMap((one) => (isPolling(one) ? [] : one.tables.reads)))],
       writes: [...new Set(writes)],
-      isUnknown,
+      isUnknown: isUnknown || usesFiles,
     },
     isWriter,
+    hasHiddenReads:
+      usesFiles || statements.some(({ tables, protocol }) => tables.isUnknown && protocol !== 'redis'),
     shapes: [
       ...new Set(statements.flatMap(({ shape, isBackground }) => (isBackground ? [] : [shape]))),
     ].sort(),

@@ -121,6 +121,7 @@ export const APPS: readonly App[] = [
       'race POST /claim steps',
       'race POST /attach tasks',
       'race GET /role members',
+      'race PUT /role role',
       'race GET /run runs',
       'race DELETE /bundle bundles',
     ],

@@ -17,6 +17,7 @@ const REQUEST = {
 const PROFILE = {
   tables: { reads: [], writes: ['counts'], isUnknown: false },
   isWriter: true,
+  hasHiddenReads: false,
   shapes: [],
   switches: [],
   noise: { names: [], places: [] },
