@@ -1,8 +1,7 @@
 /** Decodes the connections of a run, and finds out when each message was written and read, and from where. */
-import { lowerBound } from '../../base/lib/lower-bound.ts';
 import { groupBy } from '../../check/collections.ts';
 import type { Origin, SocketEvent } from '../../sim/trace/socket-event.ts';
-import { ConnectionDecoder } from '../../sim/traffic/decoder.ts';
+import { ConnectionFollower } from '../../sim/traffic/connection-follower.ts';
 import type { Exchange } from '../../sim/traffic/exchange.ts';
 import type { ConnectionChange, Moment, TimedExchange, TrafficConnection } from './run-traffic.ts';
 
@@ -14,31 +13,14 @@ export interface DecodedExchange {
   readonly origin: Origin | undefined;
 }
 
-/** When the bytes of one direction were written, or read. */
-class Progress {
-  readonly #ends: number[] = [];
-  readonly #moments: Moment[] = [];
-
-  add(byteCount: number, at: Moment): void {
-    this.#ends.push((this.#ends.at(-1) ?? 0) + byteCount);
-    this.#moments.push(at);
-  }
-
-  findMoment(offset: number): Moment | undefined {
-    return this.#moments[lowerBound(this.#ends, offset + 1)];
-  }
-}
-
 type Settled = Extract<SocketEvent, { readonly kind: 'settled' }>;
 
 /** Collects the events of one connection. */
 export class ConnectionRecord {
   readonly #key: string;
   readonly #fields: Omit<TrafficConnection, 'protocol' | 'changes'>;
-  readonly #decoder: ConnectionDecoder;
+  readonly #follower: ConnectionFollower<Moment>;
   readonly #changes: ConnectionChange[] = [];
-  readonly #written = { client: new Progress(), server: new Progress() };
-  readonly #read = { client: new Progress(), server: new Progress() };
   /** By the order of the client's write, or read. */
   readonly #writeOrigins = new Map<number, Origin>();
   readonly #settled = new Map<number, Settled[]>();
@@ -51,7 +33,7 @@ export class ConnectionRecord {
   constructor(key: string, fields: Omit<TrafficConnection, 'protocol' | 'changes'>) {
     this.#key = key;
     this.#fields = fields;
-    this.#decoder = new ConnectionDecoder(`${fields.id}`);
+    this.#follower = new ConnectionFollower(`${fields.id}`, 'history');
   }
 
   add(event: Exclude<SocketEvent, { readonly kind: 'exit' }>, at: Moment): void {
@@ -61,13 +43,12 @@ export class ConnectionRecord {
       // The end of the stream settles promises too, which have nothing to do with the last reply.
       if (at.tick === this.#latestReadTick) this.#latestSettled.push(event);
     } else if (event.kind === 'write') {
-      this.#decoder.write(side, event.bytes);
-      this.#written[side].add(event.bytes.length, at);
+      this.#follower.add(side, event.bytes, at);
       if (side === 'server') return;
       if (this.#nextOrigin !== undefined) this.#writeOrigins.set(at.order, this.#nextOrigin);
       this.#nextOrigin = undefined;
     } else if (event.kind === 'read') {
-      this.#read[side].add(event.byteCount, at);
+      this.#follower.addRead(side, event.byteCount, at);
       if (side === 'server') return;
       // A program may take several reads of a millisecond at once.
       if (this.#latestSettled.length > 0 || at.tick !== this.#latestReadTick) this.#latestSettled = [];
@@ -85,11 +66,13 @@ export class ConnectionRecord {
   }
 
   finish(): { readonly connection: TrafficConnection; readonly exchanges: readonly DecodedExchange[] } {
-    this.#decoder.end();
-    const timed = this.#decoder.exchanges.flatMap((exchange) => this.#addTimes(exchange));
+    const { decoder } = this.#follower;
+    this.#follower.decode();
+    decoder.end();
+    const timed = decoder.exchanges.flatMap((exchange) => this.#addTimes(exchange));
     const origins = this.#findOrigins(timed);
     return {
-      connection: { ...this.#fields, protocol: this.#decoder.protocol, changes: this.#changes },
+      connection: { ...this.#fields, protocol: decoder.protocol, changes: this.#changes },
       exchanges: timed.map((fields, index) => ({
         fields:
           !origins.has(fields) && (fields.returned ?? fields.sent).order >= this.#originsLostFrom
@@ -101,22 +84,11 @@ export class ConnectionRecord {
     };
   }
 
-  #addTimes({ request, reply, ...exchange }: Exchange): readonly DecodedExchange['fields'][] {
+  #addTimes(exchange: Exchange): readonly DecodedExchange['fields'][] {
     const { id: connection, client, server } = this.#fields;
-    const lastByte = exchange.result === undefined || reply === undefined ? undefined : reply.end - 1;
-    const answered = lastByte === undefined ? undefined : this.#written.server.findMoment(lastByte);
-    const returned = lastByte === undefined ? undefined : this.#read.client.findMoment(lastByte);
-    const isPush = exchange.role === 'push';
-    const sent = isPush ? answered : this.#written.client.findMoment(request.start);
-    const arrived = isPush ? undefined : this.#read.server.findMoment(request.start);
-    if (sent === undefined) return [];
-    const times = {
-      sent,
-      ...(arrived && { arrived }),
-      ...(answered && { answered }),
-      ...(returned && { returned }),
-    };
-    return [{ ...exchange, connection, client, server, ...times }];
+    const { request: _request, reply: _reply, ...fields } = exchange;
+    const times = this.#follower.findTimes(exchange);
+    return times === undefined ? [] : [{ ...fields, connection, client, server, ...times }];
   }
 
   /**

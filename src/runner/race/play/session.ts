@@ -5,7 +5,7 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { RareEvent, TraceEvent } from '../../../sim/trace/event.ts';
 import type { Recorder } from '../../../sim/trace/recorder.ts';
 import type { SocketEvent } from '../../../sim/trace/socket-event.ts';
-import { ConnectionDecoder } from '../../../sim/traffic/decoder.ts';
+import { ConnectionFollower } from '../../../sim/traffic/connection-follower.ts';
 import type { Exchange } from '../../../sim/traffic/exchange.ts';
 import type { Host } from '../../../sim/world/host.ts';
 import { SimulatedHostControls } from '../../../sim/world/host-controls.ts';
@@ -17,17 +17,11 @@ import { closeSimulation, openSimulation } from '../../run/simulation.ts';
 import { createRecorder } from '../../run/trace.ts';
 import type { PlacedSocketEvent } from '../../traffic/describe-traffic.ts';
 
-export interface Connection {
-  readonly key: string;
+export interface Connection extends ConnectionFollower<number> {
   /** Numbers of hosts. */
   readonly client: number;
   readonly server: number;
   readonly port: number;
-  readonly decoder: ConnectionDecoder;
-  /** All that the client has written. */
-  sent: string;
-  /** All that the server has written, if it speaks HTTP. */
-  received: string;
   isOpen: boolean;
 }
 
@@ -178,33 +172,25 @@ export class Session {
       const { connection: key, host: client, server, port } = event;
       // A host that connects to itself is checking its health, or is being read by this session.
       if (client === server) return;
-      this.connections.set(key, {
-        key,
-        client,
-        server,
-        port,
-        decoder: new ConnectionDecoder(key),
-        sent: '',
-        received: '',
-        isOpen: true,
-      });
+      const follower = new ConnectionFollower<number>(key, 'history');
+      const connection = Object.assign(follower, { client, server, port, isOpen: true });
+      follower.onChange = (exchange) => this.#report(exchange, connection);
+      this.connections.set(key, connection);
     } else {
       const connection = this.connections.get(event.connection);
       if (connection === undefined) return;
-      if (event.kind === 'write') this.#decode(connection, event.side, event.bytes);
+      if (event.kind === 'write') connection.add(event.side, event.bytes, event.tick);
+      if (event.kind === 'read') connection.addRead(event.side, event.byteCount, event.tick);
       if (event.kind === 'close' || event.kind === 'reset') connection.isOpen = false;
+      connection.decode();
     }
     this.sockets.push({ ...event, eventIndex: this.events.length - 1 });
   }
 
-  #decode(connection: Connection, side: 'client' | 'server', bytes: string): void {
-    if (side === 'client') connection.sent += bytes;
-    else if (connection.decoder.protocol === 'http') connection.received += bytes;
-    for (const exchange of connection.decoder.write(side, bytes)) {
-      const live = this.#known.get(exchange) ?? { exchange, connection };
-      if (!this.#known.has(exchange)) this.exchanges.push(live);
-      this.#known.set(exchange, live);
-      this.onExchange(live);
-    }
+  #report(exchange: Exchange, connection: Connection): void {
+    const live = this.#known.get(exchange) ?? { exchange, connection };
+    if (!this.#known.has(exchange)) this.exchanges.push(live);
+    this.#known.set(exchange, live);
+    this.onExchange(live);
   }
 }

@@ -13,9 +13,10 @@ import {
   type Survey,
 } from '../../../sim/scenario/faults/aimed/aimed-fault.ts';
 import { describeAimedFault, describePlace } from '../../../sim/scenario/faults/aimed/describe.ts';
+import type { Message } from '../../../sim/traffic/connection-follower.ts';
 import type { ByteRange } from '../../../sim/traffic/exchange.ts';
 import type { MonitoredHosts } from './hosts.ts';
-import type { Message, WatchedConnection } from './watched-connection.ts';
+import type { WatchedConnection } from './watched-connection.ts';
 
 const MAX_OTHERS = 5;
 

@@ -94,7 +94,7 @@ export class Hangs {
       const request =
         isThorough || connection.lastWriter === 'client' ? connection.findUnanswered() : undefined;
       if (request?.exchange.expects !== 'reply') return [];
-      const { exchange, tick: sentAt } = request;
+      const { exchange, sent: sentAt } = request;
       if (this.#blocking.some((shape) => exchange.shape.toLowerCase().startsWith(shape))) return [];
       const { client, server, key, written } = connection;
       const loss = this.#losses.find(({ host, tick }) => host === server && tick >= sentAt);
@@ -116,7 +116,7 @@ export class Hangs {
         written.server === replyBytes &&
         exchange.expects === 'reply';
       // A server that still sends is not silent, whatever the decoder makes of its bytes.
-      const since = Math.max(sentAt, connection.lastReplyTick);
+      const since = Math.max(sentAt, connection.lastReplyAt ?? 0);
       const idleHost = connection.fate === undefined ? client : undefined;
       const what = `${name} ${verb}`;
       return [{ host: client, since, what, isPromise: false, idleHost, isPending, describe }];

@@ -2,6 +2,7 @@ import type { Monitor, SocketWatcher, WatchedSocket } from '../../../sim/kernel/
 import type { ReadGates } from '../../../sim/kernel/read-gates.ts';
 import { type FaultPoint, MAX_SURVEY_POINTS } from '../../../sim/scenario/faults/aimed/aimed-fault.ts';
 import { hasSharedSetUp, type Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Message } from '../../../sim/traffic/connection-follower.ts';
 import type { Side } from '../../../sim/traffic/exchange.ts';
 import type { Supervisor } from '../../../sim/world/hosting.ts';
 import type { SimulationOptions } from '../../../sim/world/simulation-options.ts';
@@ -9,7 +10,7 @@ import { AimedFaults, type Hit } from './aimed-faults.ts';
 import { HangJudge } from './hang-judge.ts';
 import { Hangs } from './hangs.ts';
 import type { MonitoredHosts } from './hosts.ts';
-import { type Message, WatchedConnection } from './watched-connection.ts';
+import { WatchedConnection } from './watched-connection.ts';
 
 /** A survey keeps this many delays of each host. */
 const MAX_DELAYS = 1000;
@@ -53,9 +54,7 @@ export class RunMonitor implements Monitor, Supervisor {
     }
     return {
       onWrite: (bytes) => this.#handleWrite(connection, isClient ? 'client' : 'server', socket, bytes),
-      onRead: (byteCount) => {
-        if (isClient) connection.clientReadBytes += byteCount;
-      },
+      onRead: (byteCount) => connection.addRead(isClient ? 'client' : 'server', byteCount, this.#hosts.now),
       onEnd: (cause) => isClient && this.#hangs.removeConnection(connection, cause),
     };
   }
