@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
 import test, { type ExecutionContext } from 'ava';
 import type { ServicesRun } from '../../src/runner/recording/services/services-run.ts';
-import { listSteps } from '../../src/runner/recording/services/steps.ts';
+import { listSteps } from '../../src/runner/traffic/steps.ts';
 import { temporaryFolder, testcases } from './application.ts';
 import { follow } from './follow.ts';
 

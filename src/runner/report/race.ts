@@ -71,9 +71,9 @@ function formatOutcomes({ kind, outcomes, differences }: RaceFinding, paint: Pai
   ]);
   const [found = [], first = [], second] = rows;
   // The orders of two copies of one request are mirror images.
-  const toKey = ([, statuses = '', ...values]: readonly string[]) =>
-    `${statuses.split(', ').toSorted()} ${values}`;
-  const isSymmetric = kind === 'race' && second !== undefined && toKey(first) === toKey(second);
+  const toKey = (index: number): string =>
+    JSON.stringify([outcomes[index]?.statuses.toSorted(), columns.map((values) => values[index])]);
+  const isSymmetric = kind === 'race' && second !== undefined && toKey(1) === toKey(2);
   const header = ['', 'responses', ...shown.map(({ label }) => toCell(label))];
   return formatTable([
     [INDENT_CELL, ...header.map((text) => ({ text, paint: paint.faint }))],

@@ -3,7 +3,8 @@ import type { TraceWitness } from '../../check/trace/witness.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../../sim/scenario/services.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
-import { findSignal, isProcessNote, toSaidNote } from '../../sim/trace/process-note.ts';
+import type { AnyNote } from '../../sim/trace/kinds.ts';
+import { findSignal, formatLogLine } from '../../sim/trace/process-note.ts';
 import type { SocketEvent } from '../../sim/trace/socket-event.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import { formatFault } from '../steps/format-faults.ts';
@@ -65,8 +66,16 @@ export function describeTraffic(run: ObservedRun, failure?: TraceWitness | strin
   return { ...failed, ...(focus && { focus }) };
 }
 
-/** What the simulator records right before a process ends. */
-const EXIT_NOTE = /^(?:exits with code \d+|is ended by SIG\w+)$|^throws /;
+function describeNote(note: AnyNote): Pick<LogLine, 'text' | 'fact'> | undefined {
+  if (note.kind === 'exited') return describeNote({ kind: 'process-exited', status: note.status });
+  if (note.kind === 'fault-hit' || note.kind === 'hung') return undefined;
+  const line = 'text' in note ? note.text : formatLogLine(note);
+  if (line === undefined) return undefined;
+  const text = removeTerminalCodes(line);
+  if (note.kind === 'process-exited') return { text, fact: note.status === 0 ? 'success' : 'failure' };
+  if (note.kind === 'process-killed' || note.kind === 'process-threw') return { text, fact: 'failure' };
+  return note.kind === 'process-waits' ? { text, fact: 'wait' } : { text };
+}
 
 /** Puts the events of the trace and of sockets into one order. */
 class Timeline {
@@ -97,17 +106,8 @@ class Timeline {
       if (signal !== 'SIGKILL') this.#addFault(at, 'other', host, `${host} gets ${signal}`);
       return at;
     }
-    if (event.kind === 'noted' && event.note.kind === 'exited')
-      this.logs.push({ at, host, text: `exits with code ${event.note.status}` });
-    if (event.kind === 'noted' && isProcessNote(event.note))
-      this.logs.push({ at, host, text: removeTerminalCodes(toSaidNote(event.note).text) });
-    else if (
-      event.kind === 'noted' &&
-      'text' in event.note &&
-      event.note.kind !== 'fault-hit' &&
-      event.note.kind !== 'hung'
-    )
-      this.logs.push({ at, host, text: removeTerminalCodes(event.note.text) });
+    const line = event.kind === 'noted' ? describeNote(event.note) : undefined;
+    if (line !== undefined) this.logs.push({ at, host, ...line });
     // The first start of a host is no fault.
     if (event.kind === 'host-started' && !this.#startedHosts.has(host)) {
       this.#startedHosts.add(host);
@@ -121,14 +121,7 @@ class Timeline {
   addSocketEvent(event: PlacedSocketEvent): void {
     const at = this.createMoment(event.tick, event.eventIndex);
     const host = this.#getName(event.host);
-    if (event.kind === 'exit') {
-      const note = this.logs.at(-1);
-      const reason =
-        note?.host === host && note.at.tick === at.tick && EXIT_NOTE.test(note.text)
-          ? this.logs.pop()
-          : undefined;
-      return this.#addFault(at, 'stop', host, `${host} ${reason?.text ?? 'ends'}`);
-    }
+    if (event.kind === 'exit') return this.#addExit(at, host);
     if (event.kind === 'connect') {
       const fields = {
         id: this.connections.size,
@@ -160,6 +153,15 @@ class Timeline {
       text: claim,
       ...(place === '' ? {} : { source: place.replace(/(?<=:\d+):\d+$/, '') }),
     };
+  }
+
+  /** The simulator records the reason right before a process ends. */
+  #addExit(at: Moment, host: string): void {
+    const line = this.logs.at(-1);
+    const end =
+      line?.host === host && line.at.tick === at.tick && line.fact !== 'wait' ? line.fact : undefined;
+    const text = `${host} ${end === undefined ? 'ends' : this.logs.pop()?.text}`;
+    this.faults.push({ id: this.faults.length, at, kind: 'stop', host, text, end: end ?? 'no-reason' });
   }
 
   #addFault(at: Moment, kind: FaultMark['kind'], host: string, text: string): void {

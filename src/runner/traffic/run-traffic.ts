@@ -97,6 +97,8 @@ export interface FaultMark {
   readonly at: Moment;
   /** `stop` is a crash, or the end of a process for any reason. */
   readonly kind: 'stop' | 'other';
+  /** For the end of a process. `success` is the status 0; a process that is killed gives no reason. */
+  readonly end?: 'success' | 'failure' | 'no-reason';
   /** Absent for a fault of the network. */
   readonly host?: string;
   /** A sentence, such as `db1 crashes`. */
@@ -107,6 +109,8 @@ export interface LogLine {
   readonly at: Moment;
   readonly host: string;
   readonly text: string;
+  /** Set if the simulator says that the process waits, or how it ends. */
+  readonly fact?: 'wait' | 'success' | 'failure';
 }
 
 export interface FailureMark {

@@ -1,6 +1,14 @@
-/** Selects and words the steps of a story of services: what the lanes in focus did, and what happened to them. */
+/** Words the steps of a story of services for the terminal, and folds repeats. */
 import { cut, toLine } from '../../sim/traffic/values.ts';
-import type { Lane, Moment, RunTraffic, TimedExchange } from './run-traffic.ts';
+import type {
+  ConnectionChange,
+  Moment,
+  RunTraffic,
+  TimedExchange,
+  TrafficConnection,
+} from './run-traffic.ts';
+import { selectStorySteps } from './select-steps.ts';
+import { listSteps, type Step } from './steps.ts';
 
 export interface StoryRow {
   readonly at: Moment;
@@ -20,83 +28,85 @@ const MAX_STATEMENT_LENGTH = 120;
 const MAX_RESULT_LENGTH = 70;
 const MAX_LOG_LENGTH = 160;
 const MIN_FOLDED = 3;
-const MAX_FAULTS = 10;
+const MAX_REFUSALS = 10;
 const MAX_LOG_LINES = 12;
 const MAX_LOG_LINES_BESIDE_CLASH = 4;
-/** The notes of the simulator among the lines that a program prints. */
-const RUNTIME_NOTE = /^(?:waits \(|exits with code \d+$)/;
 
 /** Returns all steps of a failed run, in order. */
 export function listStoryRows(traffic: RunTraffic): readonly StoryRow[] {
-  const { focus, failure } = traffic;
+  const { focus, failure, clash, connections } = traffic;
   if (failure === undefined) return [];
-  const lanes = focus?.lanes.flatMap((id) => traffic.lanes[id] ?? []) ?? [];
-  const isInFocus = ({ order }: Moment): boolean =>
-    order >= (focus?.from.order ?? 0) && order <= failure.at.order;
-  const remarks = failure.source === undefined ? [] : [failure.source];
-  const drafts: readonly Draft[] = [
-    ...lanes.flatMap((lane, column) =>
-      draftLane(traffic, lane, isInFocus).map((draft) => ({ ...draft, column })),
-    ),
-    ...draftSurroundings(traffic, lanes, isInFocus),
-    {
-      at: failure.at,
-      text: `fails${failure.host ? ` on ${failure.host}` : ''}: ${toLine(failure.text.split('\n')[0] ?? '')}`,
-      remarks,
-      weight: 'strong',
-    },
+  const { main, refusals, logs } = selectStorySteps(traffic, listSteps(traffic));
+  const draftRefusal = ({ at, change, connection = -1 }: Step): Draft => {
+    const { client, server, port } = connections[connection] ?? {};
+    return draftLine(at, `${client} cannot connect to ${server}:${port}: ${change?.code}`, 'plain');
+  };
+  const draftLog = ({ at, host, text, fact }: Step): Draft =>
+    draftLine(at, `${host} ${fact ? '' : 'prints: '}${cut(toLine(text), MAX_LOG_LENGTH)}`, 'slight');
+  const drafts = [
+    ...fold(refusals.map(draftRefusal)).slice(-MAX_REFUSALS),
+    ...fold(logs.map(draftLog)).slice(clash === undefined ? -MAX_LOG_LINES : -MAX_LOG_LINES_BESIDE_CLASH),
+    ...main.map((step) => ({
+      ...draftStep(traffic, step),
+      ...(focus && step.lane !== undefined && { column: focus.lanes.indexOf(step.lane) }),
+    })),
   ];
-  return fold(drafts.toSorted((a, b) => a.at.order - b.at.order));
+  return fold(drafts.sort((a, b) => a.at.order - b.at.order));
 }
 
-function draftLane(traffic: RunTraffic, lane: Lane, isInFocus: (at: Moment) => boolean): readonly Draft[] {
-  const isInClash = ({ id }: TimedExchange): boolean => traffic.clash?.exchanges.includes(id) === true;
-  const request = traffic.exchanges[lane.request ?? -1];
-  // A request is shown to its end, but a lane without one may go on for the whole run.
-  const all = lane.exchanges
-    .flatMap((id) => traffic.exchanges[id] ?? [])
-    .filter(({ sent }) => request || isInFocus(sent));
-  const shown = all.filter(
-    ({ role, result }) => (role !== 'setup' && role !== 'prepare') || result?.error !== undefined,
-  );
-  return [
-    ...(request === undefined ? [] : draftRequest(request, isInClash(request) ? 'strong' : 'plain')),
-    ...shown.map((exchange) => draftExchange(exchange, isInClash(exchange) ? 'strong' : 'plain')),
-    ...draftConnectionChanges(traffic, request === undefined ? shown : [request, ...shown], lane).filter(
-      ({ at }) => isInFocus(at),
-    ),
-  ];
+function draftLine(at: Moment, text: string, weight: Draft['weight']): Draft {
+  return { at, text, remarks: [], weight, likeness: text };
 }
 
-function draftRequest(
-  { sent, arrived, answered, returned, body, result }: TimedExchange,
-  weight: Draft['weight'],
-): readonly Draft[] {
-  if (arrived === undefined)
-    return [{ at: sent, text: 'request is sent, and never arrives', remarks: [], weight }];
+function draftStep({ exchanges, connections, clash }: RunTraffic, step: Step): Draft {
+  const { kind, at, host, text, source, change } = step;
+  const [exchange, connection] = [exchanges[step.exchange ?? -1], connections[step.connection ?? -1]];
+  if (exchange !== undefined) {
+    const weight = clash?.exchanges.includes(exchange.id) ? 'strong' : 'plain';
+    return kind === 'statement'
+      ? draftExchange(at, exchange, weight)
+      : { at, ...wordMessage(kind, exchange), weight };
+  }
+  if (connection && change) return draftChange(connection, change);
+  if (kind !== 'failure') return draftLine(at, text, step.isStop ? 'strong' : 'plain');
+  return {
+    at,
+    text: `fails${host ? ` on ${host}` : ''}: ${toLine(text.split('\n')[0] ?? '')}`,
+    remarks: source === undefined ? [] : [source],
+    weight: 'strong',
+  };
+}
+
+function wordMessage(
+  kind: Step['kind'],
+  { arrived, answered, returned, body, result }: TimedExchange,
+): Pick<Draft, 'text' | 'remarks'> {
   const withBody = (text: string, content = ''): string =>
     `${text} ${cut(toLine(content), MAX_RESULT_LENGTH)}`.trim();
-  const arrival = {
-    at: arrived,
-    text: withBody('request', body),
-    remarks: answered ? [] : ['never answered'],
-    weight,
-  };
-  if (answered === undefined || result === undefined) return [arrival];
-  const remarks = returned === undefined ? ['never received'] : [];
-  return [
-    arrival,
-    { at: answered, text: withBody(`response ${result.summary}`, result.body), remarks, weight },
-  ];
+  if (kind === 'response')
+    return {
+      text: withBody(`response ${result?.summary}`, result?.body),
+      remarks: returned ? [] : ['never received'],
+    };
+  if (arrived === undefined) return { text: 'request is sent, and never arrives', remarks: [] };
+  return { text: withBody('request', body), remarks: answered ? [] : ['never answered'] };
 }
 
-function draftExchange(exchange: TimedExchange, weight: Draft['weight']): Draft {
-  const { role, sent, arrived, answered, returned, result, expects, source, lockWaitMs, protocol } = exchange;
-  const isRoutine =
-    result?.error === undefined &&
-    protocol !== 'http' &&
-    /^(?:OK|1 \w+ changed)$/.test(result?.summary ?? '');
-  const outcome = result === undefined || isRoutine ? '' : ` → ${cut(result.summary, MAX_RESULT_LENGTH)}`;
+/** Whether a store only confirms a statement, or that it has changed one row. */
+function isRoutine({ protocol, role, reads, writes, result, transactionEnd }: TimedExchange): boolean {
+  const { error, rows, changedCount } = result ?? {};
+  if (error !== undefined || protocol === 'http' || protocol === 'unknown' || role === 'push') return false;
+  if (role === 'commit' && transactionEnd === 'rolled-back') return false;
+  if (changedCount !== undefined) return changedCount === 1 && rows === undefined;
+  if (reads.length > 0 && writes.length === 0) return false;
+  // Redis confirms with a value.
+  return rows === undefined || (protocol === 'redis' && role !== 'commit' && rows.join() === 'OK');
+}
+
+function draftExchange(at: Moment, exchange: TimedExchange, weight: Draft['weight']): Draft {
+  const { role, arrived, answered, returned, result, expects, source, lockWaitMs, protocol } = exchange;
+  const outcome =
+    result === undefined || isRoutine(exchange) ? '' : ` → ${cut(result.summary, MAX_RESULT_LENGTH)}`;
   const fate =
     !arrived && role !== 'push'
       ? 'never arrived'
@@ -113,8 +123,8 @@ function draftExchange(exchange: TimedExchange, weight: Draft['weight']): Draft 
       ? `${role === 'push' ? 'from' : 'to'} ${exchange.server}: `
       : '';
   return {
-    // The server's order is the one that counts. A commit wakes others before it is answered.
-    at: (role === 'commit' || role === 'rollback' ? arrived : answered) ?? arrived ?? sent,
+    // The row of a call has its response.
+    at: protocol === 'http' ? (answered ?? arrived ?? at) : at,
     text: `${target}${abbreviate(exchange)}${outcome}`,
     remarks,
     weight: role === 'begin' ? 'slight' : weight,
@@ -136,94 +146,14 @@ export function abbreviate({ summary, protocol }: Pick<TimedExchange, 'summary' 
   return cut(plain.replace(/ (RETURNING) [^']{30,}$/i, ' $1 …'), MAX_STATEMENT_LENGTH);
 }
 
-/** Drafts the opening of a database's connection, and each end of a connection that cuts an exchange off. */
-function draftConnectionChanges(
-  { connections }: RunTraffic,
-  exchanges: readonly TimedExchange[],
-  lane: Lane,
-): readonly Draft[] {
-  return [...new Set(exchanges.map(({ connection }) => connection))].flatMap((id) => {
-    const connection = connections[id];
-    if (connection === undefined) return [];
-    const { client, server, protocol, changes } = connection;
-    const cutOff = exchanges.find(
-      ({ connection, expects, returned }) =>
-        connection === id && expects !== 'nothing' && returned === undefined,
-    );
-    const ends = changes.filter(
-      ({ kind, at }) =>
-        kind !== 'connect' && kind !== 'accept' && cutOff !== undefined && at.order > cutOff.sent.order,
-    );
-    const opens = changes.filter(
-      ({ kind, at }) => kind === 'connect' && protocol !== 'http' && at.order > lane.from.order,
-    );
-    return [...opens, ...ends.slice(0, 2)].map(({ at, kind, host, code }): Draft => {
-      if (kind === 'connect') return { at, text: `connects to ${server}`, remarks: [], weight: 'slight' };
-      const action = kind === 'error' ? `gets ${code} on` : `${kind}s`;
-      return {
-        at,
-        text: `${host} ${action} the connection to ${host === client ? server : client}`,
-        remarks: [],
-        weight: 'plain',
-      };
-    });
-  });
-}
-
-/** Drafts the faults up to the failure, and the failed connection attempts and printed lines in focus. */
-function draftSurroundings(
-  traffic: RunTraffic,
-  lanes: readonly Lane[],
-  isInFocus: (at: Moment) => boolean,
-): readonly Draft[] {
-  const { failure, clash, exchanges } = traffic;
-  const hosts = new Set([
-    failure?.host,
-    ...lanes.flatMap(({ host, request }) => [host, exchanges[request ?? -1]?.client]),
-  ]);
-  const isInvolved = (host: string): boolean => lanes.length === 0 || hosts.has(host);
-  const draft = (at: Moment, text: string, weight: Draft['weight']): Draft => ({
-    at,
-    text,
-    remarks: [],
-    weight,
-    likeness: text,
-  });
-  const faults = traffic.faults
-    .filter(({ at }) => at.order < (failure?.at.order ?? 0))
-    // Clients and steps of the set-up end in every run.
-    .filter(
-      ({ text, host, at }) =>
-        !text.endsWith(' exits with code 0') || (isInFocus(at) && lanes.some((lane) => lane.host === host)),
-    )
-    .filter(({ id }, index, { length }) => index >= length - MAX_FAULTS || clash?.faults.includes(id))
-    .map(({ at, text, kind }) => draft(at, text, kind === 'stop' ? 'strong' : 'plain'));
-  const refusals = traffic.connections.flatMap(({ client, server, port, changes }) => {
-    const error = changes.every(({ kind }) => kind !== 'accept')
-      ? changes.find(({ kind }) => kind === 'error')
-      : undefined;
-    return error && isInvolved(client) && isInFocus(error.at)
-      ? [draft(error.at, `${client} cannot connect to ${server}:${port}: ${error.code}`, 'plain')]
-      : [];
-  });
-  const lines = traffic.logs
-    .filter(({ at, host }) => isInvolved(host) && isInFocus(at))
-    // Where a program waits shows a race in its memory.
-    .filter(
-      ({ host, text }) =>
-        !text.startsWith('waits (') ||
-        (clash === undefined &&
-          (host === failure?.host || lanes.some((lane) => lane.host === host && lane.request !== undefined))),
-    )
-    .map(({ at, host, text }) =>
-      draft(
-        at,
-        `${host} ${RUNTIME_NOTE.test(text) ? '' : 'prints: '}${cut(toLine(text), MAX_LOG_LENGTH)}`,
-        'slight',
-      ),
-    );
-  const maxLines = clash === undefined ? MAX_LOG_LINES : MAX_LOG_LINES_BESIDE_CLASH;
-  return [...faults, ...fold(refusals).slice(-MAX_FAULTS), ...fold(lines).slice(-maxLines)];
+function draftChange(
+  { client, server }: TrafficConnection,
+  { at, kind, host, code }: ConnectionChange,
+): Draft {
+  if (kind === 'connect') return { at, text: `connects to ${server}`, remarks: [], weight: 'slight' };
+  const action = kind === 'error' ? `gets ${code} on` : `${kind}s`;
+  const text = `${host} ${action} the connection to ${host === client ? server : client}`;
+  return { at, text, remarks: [], weight: 'plain' };
 }
 
 function fold(drafts: readonly Draft[]): readonly Draft[] {

@@ -2,9 +2,10 @@
  * Draws the lanes against time. From the top: the whole run with the visible part marked; the axis, with the
  * faults; a track for each lane that is shown side by side; thin tracks for all other lanes.
  */
-import type { Step } from '../../runner/recording/services/steps.ts';
+
 import { getLastMoment } from '../../runner/traffic/lanes.ts';
 import type { Lane } from '../../runner/traffic/run-traffic.ts';
+import type { Step } from '../../runner/traffic/steps.ts';
 import { listAxisTicks, type TimeRange } from '../player/time-range.ts';
 import { makeLegible } from '../style/legible.ts';
 import { Palette } from '../style/palette.ts';

@@ -1,9 +1,9 @@
 import { formatCount } from '../../../base/lib/words.ts';
 import { formatServicesHeadline } from '../../recording/services/headline.ts';
-import { foldSteps, type StepRow, selectSteps } from '../../recording/services/select-steps.ts';
 import { type CheckResult, type ServicesRun, VERDICT_WORDS } from '../../recording/services/services-run.ts';
-import { listSteps } from '../../recording/services/steps.ts';
 import type { RunTraffic } from '../../traffic/run-traffic.ts';
+import { foldSteps, type StepRow, selectSteps } from '../../traffic/select-steps.ts';
+import { listSteps } from '../../traffic/steps.ts';
 import { formatDocument, type PageParts } from './document.ts';
 import { escapeJson, escapeText } from './escape.ts';
 import { formatFooter, formatIdentity, formatOddsSection, type ReportFrame } from './page.ts';

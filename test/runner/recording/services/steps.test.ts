@@ -1,6 +1,6 @@
 import test from 'ava';
-import { foldSteps, selectSteps } from '../../../../src/runner/recording/services/select-steps.ts';
-import { listSteps } from '../../../../src/runner/recording/services/steps.ts';
+import { foldSteps, selectSteps } from '../../../../src/runner/traffic/select-steps.ts';
+import { listSteps } from '../../../../src/runner/traffic/steps.ts';
 import { createExampleRun } from './example-run.ts';
 
 const { traffic } = createExampleRun(3, 30);

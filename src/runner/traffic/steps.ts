@@ -1,14 +1,15 @@
-/** Puts the traffic of a run into one list, whose entries are the rows of the page. */
-import { findPartitionPoint } from '../../../base/lib/lower-bound.ts';
-import { groupBy } from '../../../check/collections.ts';
+/** Puts the traffic of a run into one list, whose entries are the rows of the page and of the story. */
+import { findPartitionPoint } from '../../base/lib/lower-bound.ts';
+import { groupBy } from '../../check/collections.ts';
 import type {
   ConnectionChange,
   Lane,
+  LogLine,
   Moment,
   RunTraffic,
   TimedExchange,
   TrafficConnection,
-} from '../../traffic/run-traffic.ts';
+} from './run-traffic.ts';
 
 export interface Step {
   /** The index in the list. */
@@ -24,15 +25,15 @@ export interface Step {
   /** Such as `waited 7 ms for a lock`. */
   readonly remark?: string | undefined;
   readonly source?: string | undefined;
+  readonly change?: ConnectionChange;
+  readonly fact?: NonNullable<LogLine['fact']>;
+  readonly isStop?: boolean;
   readonly isError?: boolean;
   /** Whether it is part of the pattern that the headline names. */
   readonly isClash?: boolean;
 }
 
 type Draft = Omit<Step, 'id'>;
-
-/** Clients and steps of the set-up end in every run. */
-const ORDINARY_EXIT = / (?:ends|exits with code 0)$/;
 
 /** Lists all that has happened, in order. */
 export function listSteps(traffic: RunTraffic): readonly Step[] {
@@ -66,9 +67,11 @@ export function listSteps(traffic: RunTraffic): readonly Step[] {
   const drafts: Draft[] = [
     ...exchanges.flatMap(draftExchange),
     ...connections.flatMap(draftChanges),
-    ...faults.map(({ id, at, host, text }): Draft => {
+    ...faults.map(({ id, at, host, text, kind, end }): Draft => {
       const isClash = clash?.faults.includes(id) ?? false;
-      return { kind: ORDINARY_EXIT.test(text) && !isClash ? 'exit' : 'fault', at, host, text, isClash };
+      // Clients and steps of the set-up end in every run.
+      const isOrdinary = end === 'success' && !isClash;
+      return { kind: isOrdinary ? 'exit' : 'fault', at, host, text, isClash, isStop: kind === 'stop' };
     }),
     ...logs.map((line): Draft => ({ kind: 'log', ...line })),
     ...(failure ? [{ kind: 'failure' as const, ...failure, isError: true }] : []),
@@ -150,5 +153,5 @@ function draftChange({ id, client, server, port }: TrafficConnection, change: Co
     error: `gets ${code} on ${connection}`,
   };
   const isError = kind === 'reset' || kind === 'error';
-  return { kind: 'connection', at, host, connection: id, text: `${host} ${texts[kind]}`, isError };
+  return { kind: 'connection', at, host, connection: id, change, text: `${host} ${texts[kind]}`, isError };
 }
