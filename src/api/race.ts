@@ -1,10 +1,10 @@
 /** Implements the library's `race`. */
 import { availableParallelism } from 'node:os';
 import { MAX_SEED } from '../base/lib/random.ts';
-import { DEFAULT_BUDGET_MS, findRaces, type RaceResult } from '../runner/race/find-races.ts';
+import { DEFAULT_BUDGET_MS, type RaceResult } from '../runner/race/find-races.ts';
 import { formatRaceFinding, formatRaceSummary, isFailing } from '../runner/report/race.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
-import { createRaceExecutors } from '../runner/sweep/race-worker.ts';
+import { searchRaces } from '../runner/shell/race-search.ts';
 import { openScenario, type ScenarioSource } from './open.ts';
 import { rejectUnknownOptions, requireInteger, resolveFolder } from './options.ts';
 
@@ -19,11 +19,15 @@ export interface RaceOptions {
   readonly timeMs?: number | undefined;
   /** The keys of known findings, which do not fail the search. */
   readonly accepted?: readonly string[] | undefined;
+  /** Folder in whose `race/` the pages and scenarios of findings are written. Default: no files. */
+  readonly out?: string | undefined;
 }
 
 export interface RaceSummary extends RaceResult {
   /** Whether the search was complete, and found nothing but mild and accepted findings. */
   readonly passed: boolean;
+  /** The path of the page that lists the findings, if `out` was given. */
+  readonly report?: string;
   /** Returns what the command `race` prints. */
   explain(): string;
 }
@@ -34,6 +38,7 @@ const KNOWN_OPTIONS: Readonly<Record<keyof RaceOptions, true>> = {
   workers: true,
   timeMs: true,
   accepted: true,
+  out: true,
 };
 const MAX_WORKERS = 1024;
 
@@ -44,16 +49,29 @@ export async function raceScenario(source: ScenarioSource, options: RaceOptions)
   requireInteger('seed', seed, 0, MAX_SEED);
   requireInteger('workers', workers, 1, MAX_WORKERS);
   requireInteger('timeMs', timeMs, 1, Number.MAX_SAFE_INTEGER);
-  const result = await findRaces({
-    executors: createRaceExecutors(testcase, seed, workers),
-    only: testcase.build(seed).race ?? {},
-    budgetMs: timeMs,
-    accepted: new Set(options.accepted),
+  const commands = new Map<string, readonly string[]>();
+  const { result, indexPath } = await searchRaces(testcase, seed, {
+    workers,
+    timeLimitMs: timeMs,
+    getAccepted: () => new Set(options.accepted),
+    outFolder: options.out,
+    onSaved: ({ key }, command) => commands.set(key, [`  reproduce  ${command}`]),
   });
   const explain = (): string =>
     [
-      ...result.findings.filter(isFailing).flatMap((finding) => [...formatRaceFinding(finding, PLAIN), '']),
+      ...result.findings
+        .filter(isFailing)
+        .flatMap((finding) => [
+          ...formatRaceFinding(finding, PLAIN),
+          ...(commands.get(finding.key) ?? []),
+          '',
+        ]),
       ...formatRaceSummary(result, PLAIN),
     ].join('\n');
-  return { ...result, passed: result.verdict === 'passed', explain };
+  return {
+    ...result,
+    passed: result.verdict === 'passed',
+    ...(indexPath !== undefined && { report: indexPath }),
+    explain,
+  };
 }

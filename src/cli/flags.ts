@@ -78,3 +78,5 @@ export function formatExamples(...rows: readonly (readonly [args: string, purpos
   const lines = rows.flatMap(([args, purpose]) => [`  $0 ${args}`, `      ${purpose}`]);
   return ['Examples:', ...lines].join('\n');
 }
+
+export const acceptedFlag = textFlag('file with the keys of known findings', 'orrery-accepted.txt');

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import type { ExecutionContext } from 'ava';
 import type { Page } from 'playwright-core';
-import { pageParts } from '../../src/cli/report/page-parts.ts';
+import { pageParts } from '../../src/runner/pages/page-parts.ts';
 import type { ServicesRun } from '../../src/runner/recording/services/services-run.ts';
 import { formatServicesPage } from '../../src/runner/report/html/services-page.ts';
 import { temporaryFolder } from '../cli/application.ts';

@@ -1,6 +1,7 @@
 import { parseDuration, parseInteger } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import {
+  acceptedFlag,
   DEFAULT_OUT,
   defineCommand,
   formatExamples,
@@ -41,6 +42,9 @@ export const exploreCommand = defineCommand({
       .option('seed', textFlag('random seed for all other choices', 'seed of the testcase'))
       .option('out', textFlagWithDefault('folder for the testcase and files of a failing run', DEFAULT_OUT))
       .option('snapshot', snapshotFlag)
+      .option('accepted', acceptedFlag)
+      .option('json', switchFlag('services: print JSON'))
+      .option('junit', textFlag('services: file for a JUnit XML report'))
       .epilogue(
         formatExamples(
           ['explore orrery.yaml', 'break each kind of message of the services in turn'],
@@ -48,9 +52,10 @@ export const exploreCommand = defineCommand({
           ['explore lock.yaml --deviations 3 --late 20', 'try three, each at most 20 ticks late'],
         ),
       ),
-  run: async ({ testcase, deviations, late, from, runs, seed, out, color, time, workers, ignoreStatus }) => {
+  run: async ({ testcase, deviations, late, from, runs, seed, out, time, workers, ...flags }) => {
     if (testcase === undefined) throw badUsage('missing argument: a scenario file');
     const options = {
+      ...flags,
       testcasePath: testcase,
       maxDeviations: parseInteger(
         deviations ?? PACKET_DEFAULTS.deviations,
@@ -63,11 +68,10 @@ export const exploreCommand = defineCommand({
       maxRuns: parseInteger(runs, '--runs', 1, MAX_RUNS),
       seed: seed === undefined ? undefined : parseSeed(seed),
       asksForPackets: (deviations ?? late ?? from) !== undefined,
-      budgetMs: parseDuration(time, '--time'),
+      timeLimitMs: parseDuration(time, '--time'),
       workers: parseWorkerCount(workers),
-      ignoresStatus: ignoreStatus,
+      ignoresStatus: flags.ignoreStatus,
       outFolder: out,
-      color,
     };
     const { explore } = await import('../explore/explore.ts');
     return explore(options);

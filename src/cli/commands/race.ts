@@ -1,5 +1,6 @@
 import { parseDuration } from '../../base/os/parse-number.ts';
 import {
+  acceptedFlag,
   DEFAULT_OUT,
   defineCommand,
   formatExamples,
@@ -22,7 +23,7 @@ export const raceCommand = defineCommand({
       })
       .option('time', textFlagWithDefault('time limit, such as 90s, 10m or 8h', '10m'))
       .option('workers', textFlag('number of worker processes', 'one per core'))
-      .option('accepted', textFlag('file with the keys of known findings', 'orrery-accepted.txt'))
+      .option('accepted', acceptedFlag)
       .option('seed', textFlag('random seed', 'seed of the testcase'))
       .option('out', textFlagWithDefault('folder for the results, in race/', DEFAULT_OUT))
       .option('snapshot', snapshotFlag)
@@ -36,13 +37,13 @@ export const raceCommand = defineCommand({
       ),
   run: async ({ testcase, time, workers, accepted, seed, out, json, junit, color }) => {
     const options = {
-      budgetMs: parseDuration(time, '--time'),
+      timeLimitMs: parseDuration(time, '--time'),
       workers: parseWorkerCount(workers),
       seed: seed === undefined ? undefined : parseSeed(seed),
-      acceptedFile: accepted,
+      accepted,
       outFolder: out,
       json,
-      junitFile: junit,
+      junit,
       color,
     };
     const { raceFile } = await import('../race/race.ts');

@@ -2,6 +2,7 @@ import { parseDuration } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import { parseSeedRange } from '../../runner/sweep/bounds.ts';
 import {
+  acceptedFlag,
   DEFAULT_OUT,
   DEFAULT_RUN_TIMEOUT,
   defineCommand,
@@ -42,6 +43,7 @@ export const sweepCommand = defineCommand({
         describe: 'shrink one run of each kind of failure',
       })
       .option('snapshot', snapshotFlag)
+      .option('accepted', acceptedFlag)
       .option('json', switchFlag('print JSON'))
       .option('junit', textFlag('file for a JUnit XML report'))
       .epilogue(
@@ -82,7 +84,7 @@ export const sweepWorkerCommand = defineCommand({
   command: 'sweep-worker',
   describe: false,
   run: async () => {
-    const { runSweepWorker } = await import('../../runner/sweep/worker-main.ts');
+    const { runSweepWorker } = await import('../../runner/shell/worker-main.ts');
     return runSweepWorker();
   },
 });

@@ -9,10 +9,13 @@ import { findOdds, findSteepestRise, MAX_SAMPLED_TICKS } from '../../runner/expl
 import { chooseRowToExplain, type Recording, recordRun } from '../../runner/explain/recording.ts';
 import { explainFailure, type Story } from '../../runner/explain/story.ts';
 import { InternalError } from '../../runner/open/internal-error.ts';
+import { formatMovedScenario } from '../../runner/open/moved-scenario.ts';
 import { type OpenedRun, openRun, warnIfRunDiffers } from '../../runner/open/open-run.ts';
-import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
+import { type OddsEstimate, runAndWriteReport, writeReport } from '../../runner/pages/write-report.ts';
+import { toRecording } from '../../runner/race/finding-scenario.ts';
 import { formatLeadUp } from '../../runner/report/lead-up.ts';
+import { formatRaceFinding } from '../../runner/report/race.ts';
 import { formatOdds } from '../../runner/report/terminal/odds.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatMissedPoints } from '../../runner/report/terminal/points.ts';
@@ -26,12 +29,12 @@ import { runsMaelstrom, runsServices } from '../../runner/run/scenario-kind.ts';
 import { getScenarioVerdict } from '../../runner/run/verdict.ts';
 import { shrink } from '../../runner/shrink/shrink.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { relocateScenarioPaths } from '../../systems/protocol/load/relocate.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { DEFAULT_OUT } from '../flags.ts';
 import { ERASE_LINE, err, out, warn } from '../output.ts';
 import { choosePaint } from '../paint.ts';
-import { type OddsEstimate, runAndWriteReport, writeReport } from '../report/write-report.ts';
+import { withFinding } from '../race/with-finding.ts';
 
 /** Number of preceding events to print when a custom protocol throws. */
 const MAX_EVENTS_BEFORE_ERROR = 20;
@@ -61,13 +64,51 @@ export interface ExplainOptions {
 export async function explain(options: ExplainOptions): Promise<ExitStatus> {
   const opened = openRun(options.target, options.seed, warn, options.loss);
   const paint = await choosePaint(options.color);
+  if (opened.scenario.race !== undefined) return explainFinding(opened, options, paint);
   return runInMacrotask(() => explainAndWriteReport(opened, options, paint));
+}
+
+function chooseFolder({ folder, name, scenario }: OpenedRun, { reportFolder }: ExplainOptions): string {
+  return reportFolder ?? folder ?? join(DEFAULT_OUT, name, `${scenario.seed}`);
+}
+
+function explainFinding(opened: OpenedRun, options: ExplainOptions, paint: Paint): Promise<ExitStatus> {
+  const { scenario, name } = opened;
+  if (options.futureCount)
+    throw badUsage('a finding of race has a fixed schedule, and so no futures; leave out --futures');
+  return withFinding(opened, { name: 'explain', paint, checker: options.checker }, ({ finding, record }) => {
+    const command = formatRunCommand(opened, scenario.seed, 'explain');
+    out.lines([
+      formatHeadline(name, scenario.title, scenario.seed, paint),
+      '',
+      ...formatRaceFinding(finding, paint),
+      '',
+    ]);
+    const reportPath = writeReport(chooseFolder(opened, options), {
+      testcase: opened,
+      command,
+      playCommand: formatRunCommand(opened, scenario.seed, 'play'),
+      recording: toRecording(scenario, finding, record),
+      traffic: record.traffic,
+    });
+    out.lines(
+      formatLabeledRows(
+        [
+          ['key', sanitize(finding.key)],
+          ['report', reportPath],
+          ['reproduce', command],
+        ],
+        paint,
+      ),
+    );
+    return EXIT_BY_VERDICT.broken;
+  });
 }
 
 function explainAndWriteReport(opened: OpenedRun, options: ExplainOptions, paint: Paint): ExitStatus {
   const { scenario, name } = opened;
   const command = formatRunCommand(opened, scenario.seed, 'explain');
-  const folder = options.reportFolder ?? opened.folder ?? join(DEFAULT_OUT, name, `${scenario.seed}`);
+  const folder = chooseFolder(opened, options);
   const { recording, original, shrunkFile } = InternalError.guard(command, () =>
     printErrors(opened, folder, paint, () => recordSmallestRun(opened, folder, options)),
   );
@@ -138,7 +179,7 @@ function recordSmallestRun(
   // Shrinking keeps only the expectation that fails.
   const smaller = { ...shrunk.scenario, expectations: scenario.expectations };
   const shrunkFile = join(folder, 'shrunk.yaml');
-  const text = formatScenario(relocateScenarioPaths(smaller, file, shrunkFile));
+  const text = formatMovedScenario(smaller, file, shrunkFile);
   writeFile(shrunkFile, text, 'choose another folder with --report DIR');
   return { recording: recordRun(smaller), original, shrunkFile };
 }

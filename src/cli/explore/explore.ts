@@ -1,17 +1,16 @@
 import { join } from 'node:path';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
-import { badInput } from '../../base/os/user-error.ts';
+import { badInput, badUsage } from '../../base/os/user-error.ts';
 import { runGuarded } from '../../runner/open/internal-error.ts';
 import { loadTestcase } from '../../runner/open/load.ts';
+import { formatMovedScenario } from '../../runner/open/moved-scenario.ts';
 import { openRun } from '../../runner/open/open-run.ts';
-import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import { formatExploration } from '../../runner/report/terminal/exploration.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
 import { runsServices } from '../../runner/run/scenario-kind.ts';
 import { exploreSchedules } from '../../runner/search/explore-schedules.ts';
-import { relocateScenarioPaths } from '../../systems/protocol/load/relocate.ts';
 import { out, warn } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { ProgressLine } from '../progress-line.ts';
@@ -42,6 +41,10 @@ export async function explore(options: ExploreOptions): Promise<ExitStatus> {
   const { seed } = scenario;
   if (runsServices(scenario) && !options.asksForPackets)
     return exploreServices(loadTestcase(file), seed, options);
+  if (options.json || (options.junit ?? options.accepted) !== undefined)
+    throw badUsage(
+      '--json, --junit and --accepted are for faults aimed at services; leave them out to explore packets',
+    );
   if (scenario.grading !== undefined)
     throw badInput(
       `${file}: a testcase that is graded by points cannot be explored; allowed: a scenario with expectations, in a .yaml file`,
@@ -65,7 +68,7 @@ export async function explore(options: ExploreOptions): Promise<ExitStatus> {
   if (result.kind === 'explored') return result.met === 'undecided' ? EXIT.undecided : EXIT.ok;
 
   const failingPath = join(outFolder, 'explore', `${name}-${result.scenario.seed}.yaml`);
-  const failingText = formatScenario(relocateScenarioPaths(result.scenario, file, failingPath));
+  const failingText = formatMovedScenario(result.scenario, file, failingPath);
   writeFile(failingPath, failingText, 'choose another folder with --out DIR');
   // Print the path first, because the run below throws if the failure is a protocol error.
   out.line(`  ${paint.faint('testcase')}  ${failingPath}`);

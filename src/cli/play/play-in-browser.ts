@@ -4,16 +4,20 @@ import { extname } from 'node:path';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
-import { badInput, UserError } from '../../base/os/user-error.ts';
+import { badInput, badUsage, UserError } from '../../base/os/user-error.ts';
 import { type OpenedRun, openRun } from '../../runner/open/open-run.ts';
 import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
+import { describeServicesRun } from '../../runner/pages/describe-services-run.ts';
+import { toRecording } from '../../runner/race/finding-scenario.ts';
 import type { ScenarioChange } from '../../runner/recording/change.ts';
+import { PLAIN } from '../../runner/report/terminal/paint.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import { serveFile } from '../../store/server/static-folder.ts';
 import { bundleProtocol, SOURCE_MAP_PREFIX } from '../../systems/protocol/load/bundle.ts';
 import { err, out, warn } from '../output.ts';
+import { withFinding } from '../race/with-finding.ts';
 import { formatFragment } from './link.ts';
-import { RunRoutes } from './run-routes.ts';
+import { NO_CHANGES, RunRoutes } from './run-routes.ts';
 import { findOrBuildSite } from './site.ts';
 
 export interface PlayOptions {
@@ -38,8 +42,24 @@ const PROTOCOL_PATH = '/protocol.js';
  */
 export async function playInBrowser({ target, seed, loss, changes, port }: PlayOptions): Promise<ExitStatus> {
   const run = target === undefined ? undefined : openRun(target, seed, warn, loss);
-  const pagePath = choosePagePath(run, changes);
-  const server = createServer(createRequestHandler(run, changes, findOrBuildSite()));
+  const serveRun = (routes: RunRoutes | undefined): Promise<ExitStatus> =>
+    serve(createRequestHandler(run, routes, findOrBuildSite()), choosePagePath(run, changes), port);
+  if (run?.scenario.race === undefined)
+    return serveRun(run && needsNodeJs(run) ? new RunRoutes(run, changes) : undefined);
+  if (changes.length > 0) throw badUsage(NO_CHANGES);
+  return withFinding(run, { name: 'play', paint: PLAIN }, ({ finding, record }) =>
+    serveRun(
+      new RunRoutes(
+        run,
+        [],
+        describeServicesRun(toRecording(run.scenario, finding, record), run.file, record),
+      ),
+    ),
+  );
+}
+
+async function serve(handler: RequestListener, pagePath: string, port: number): Promise<ExitStatus> {
+  const server = createServer(handler);
   const stopped = new Promise<void>((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
   });
@@ -61,10 +81,9 @@ export async function playInBrowser({ target, seed, loss, changes, port }: PlayO
 /** Serves the routes that simulate the run, its custom protocol, and the player's static files. */
 function createRequestHandler(
   run: OpenedRun | undefined,
-  changes: readonly ScenarioChange[],
+  routes: RunRoutes | undefined,
   siteFolder: string,
 ): RequestListener {
-  const routes = run !== undefined && needsNodeJs(run) ? new RunRoutes(run, changes) : undefined;
   return (request, response) => {
     if (routes?.handle(request, response)) return;
     // Rebundle on every request, so that reloading the page picks up edits to the protocol.

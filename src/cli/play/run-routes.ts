@@ -5,15 +5,18 @@ import { recordRun } from '../../runner/explain/recording.ts';
 import { isUserError } from '../../runner/open/internal-error.ts';
 import type { OpenedRun } from '../../runner/open/open-run.ts';
 import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
+import { describeServicesRun, recordServices } from '../../runner/pages/describe-services-run.ts';
 import type { ScenarioChange } from '../../runner/recording/change.ts';
 import { changeScenario } from '../../runner/recording/change-scenario.ts';
 import { describeRecording } from '../../runner/recording/describe-recording.ts';
 import { withoutExpectedViolations } from '../../runner/recording/played-run.ts';
 import { formatRecordedRun } from '../../runner/recording/recorded-run.ts';
+import type { ServicesRun } from '../../runner/recording/services/services-run.ts';
 import { runsServices } from '../../runner/run/scenario-kind.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { describeServicesRun, recordServices } from '../report/describe-services-run.ts';
 import { parseChanges } from './parse-changes.ts';
+
+export const NO_CHANGES = 'a finding of race runs without faults; edit race.schedule in its scenario instead';
 
 /**
  * HTTP routes of `play` for testcases that the browser cannot simulate, because they use services or external
@@ -24,8 +27,11 @@ export class RunRoutes {
   readonly #run: OpenedRun;
   /** The faults that the user has added on the command line. The page starts with them. */
   readonly #changes: readonly ScenarioChange[];
+  /** The run of a finding of `race`, which the scenario alone does not give. */
+  readonly #finding: ServicesRun | undefined;
 
-  constructor(run: OpenedRun, changes: readonly ScenarioChange[]) {
+  constructor(run: OpenedRun, changes: readonly ScenarioChange[], finding?: ServicesRun) {
+    this.#finding = finding;
     this.#run = run;
     this.#changes = changes;
   }
@@ -47,6 +53,8 @@ export class RunRoutes {
   async #runAndReply(request: IncomingMessage, response: ServerResponse): Promise<void> {
     try {
       const changes = parseChanges(await readText(request));
+      if (this.#finding && changes.length > 0) return reply(response, 422, 'text/plain', NO_CHANGES);
+      if (this.#finding) return reply(response, 200, 'application/json', JSON.stringify(this.#finding));
       const { scenario } = this.#run;
       // With added faults, a violation that the testcase expects may no longer occur, which is not a failure.
       const changedScenario =

@@ -5,6 +5,7 @@ import { badUsage } from '../../base/os/user-error.ts';
 import { InternalError, runGuarded } from '../../runner/open/internal-error.ts';
 import { type OpenedRun, openRun, warnIfRunDiffers } from '../../runner/open/open-run.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
+import { toRecording } from '../../runner/race/finding-scenario.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatEventLine, formatNodeState } from '../../runner/report/terminal/replay.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
@@ -24,6 +25,7 @@ import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error
 import { out, warn } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { parseNodeId } from '../parse-number.ts';
+import { withFinding } from '../race/with-finding.ts';
 import { printAll, stepThrough } from './print-events.ts';
 import { replayFlight } from './replay-flight.ts';
 
@@ -59,7 +61,8 @@ export async function replay(options: ReplayOptions): Promise<ExitStatus> {
 
 async function replaySimulation(options: ReplayOptions, paint: Paint): Promise<ExitStatus> {
   const run = openRun(options.target, options.seed, warn, options.loss);
-  const { scenario, name } = run;
+  const { scenario } = run;
+  if (scenario.race !== undefined) return replayFinding(run, options, paint);
   const command = formatRunCommand(run, scenario.seed, 'replay');
   const until = Math.min(options.until ?? Infinity, getLastTick(scenario));
   const node = options.node === undefined ? undefined : findNode(options.node, scenario);
@@ -77,14 +80,36 @@ async function replaySimulation(options: ReplayOptions, paint: Paint): Promise<E
   };
   const finalState = await runGuarded(command, () => describeNodeAt(until));
 
-  out.line(formatHeadline(name, scenario.title, scenario.seed, paint));
-  const format = (event: TraceEvent) => formatEventLine(event, paint, describeEvent(event, wording));
-  if (process.stdin.isTTY === true && out.isTerminal)
-    await stepThrough(events, format, describeNodeAt, paint);
-  else printAll(events, format, paint);
+  await printEvents(run, events, describeNodeAt, paint);
   out.lines(finalState);
   if (errors[0] !== undefined) throw errors[0];
   return EXIT.ok;
+}
+
+function replayFinding(run: OpenedRun, options: ReplayOptions, paint: Paint): Promise<ExitStatus> {
+  return withFinding(run, { name: 'replay', paint }, async ({ finding, record, schedule }, reproduction) => {
+    // It may have a second host.
+    const { scenario } = toRecording(run.scenario, finding, record);
+    const node = options.node === undefined ? undefined : findNode(options.node, scenario);
+    const selection = new EventSelection({ ...options, node, until: options.until ?? Infinity });
+    const events = (await reproduction.listEvents(schedule)).filter((event) => selection.matches(event));
+    await printEvents({ ...run, scenario }, events, () => [], paint);
+    return EXIT.ok;
+  });
+}
+
+async function printEvents(
+  { name, scenario }: OpenedRun,
+  events: readonly TraceEvent[],
+  describeNodeAt: (tick: number) => readonly string[],
+  paint: Paint,
+): Promise<void> {
+  const wording = createWording(scenario);
+  out.line(formatHeadline(name, scenario.title, scenario.seed, paint));
+  const format = (event: TraceEvent): string => formatEventLine(event, paint, describeEvent(event, wording));
+  if (process.stdin.isTTY === true && out.isTerminal)
+    await stepThrough(events, format, describeNodeAt, paint);
+  else printAll(events, format, paint);
 }
 
 function checkFilters({ from, until, kinds = [] }: ReplayOptions): void {

@@ -23,11 +23,13 @@ export async function run({ paths, loss, report, ...options }: RunFlags): Promis
     ({ kind, build, seed }) => kind === 'scenario' && build(seed).race !== undefined,
   );
   const runs = testcases.filter((testcase) => !searches.includes(testcase));
-  const statuses: ExitStatus[] = [];
-  for (const testcase of searches)
-    statuses.push(await (await import('../race/race.ts')).race(testcase, options));
-  const writeReport = report ? (await import('../report/write-report.ts')).runAndWriteReport : undefined;
-  if (runs.length > 0 || searches.length === 0)
+  const raced =
+    searches.length === 0 ? undefined : await (await import('../race/race.ts')).raceAll(searches, options);
+  const statuses = [...(raced?.statuses ?? [])];
+  const writeReport = report
+    ? (await import('../../runner/pages/write-report.ts')).runAndWriteReport
+    : undefined;
+  if (raced === undefined || (runs.length > 0 && !raced.isStopped))
     statuses.push(
       await runTestcases(runs, { ...options, run: runTestcase, explain: formatFailedRun, writeReport }),
     );

@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { Budget } from '../../base/os/budget.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { applicationCommand } from '../../base/os/home.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
@@ -9,9 +10,14 @@ import { quotePath } from '../../base/os/quote.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import { isMissed } from '../../check/points-table.ts';
 import { runGuarded } from '../../runner/open/internal-error.ts';
+import { formatMovedScenario } from '../../runner/open/moved-scenario.ts';
 import type { OpenedRun } from '../../runner/open/open-run.ts';
 import { openRun, warnIfRunDiffers } from '../../runner/open/open-run.ts';
 import { formatExplainHint, formatRunCommand } from '../../runner/open/run-command.ts';
+import { narrowScenario, toFileName } from '../../runner/race/finding-scenario.ts';
+import { shrinkSchedule } from '../../runner/race/shrink-schedule.ts';
+import { formatScheduleSize } from '../../runner/report/race.ts';
+import { PLAIN } from '../../runner/report/terminal/paint.ts';
 import { formatShrunk, formatSize } from '../../runner/report/terminal/shrink.ts';
 import { formatDuration } from '../../runner/report/terminal/sweep.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
@@ -21,10 +27,13 @@ import { gradeRun } from '../../runner/run/judge-run.ts';
 import { simulate } from '../../runner/run/simulate.ts';
 import { formatRegressionName } from '../../runner/shrink/regression.ts';
 import type { ShrinkOptions } from '../../runner/shrink/shrink.ts';
+import type { ShrinkResult } from '../../runner/sweep/shrink-in-worker.ts';
 import { shrinkFailure } from '../../runner/sweep/shrink-run.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
 import { err, out, warn } from '../output.ts';
 import { ProgressLine } from '../progress-line.ts';
+import { withFinding } from '../race/with-finding.ts';
 
 const FILE_ADVICE = 'choose another file with --out FILE';
 
@@ -47,11 +56,11 @@ export interface ShrinkCommandOptions {
 export async function runShrinkCommand(options: ShrinkCommandOptions): Promise<ExitStatus> {
   const run = openRun(options.target, options.seed, warn, options.loss);
   const { name: testcase, scenario } = run;
+  if (scenario.race !== undefined) return shrinkFinding(run, options);
   const command = formatRunCommand({ file: options.target, loss: options.loss }, scenario.seed, 'shrink');
   const failure = await runGuarded(command, () => chooseFailure(run, options.checker));
   const defaultName = formatRegressionName(failure, { testcase, seed: scenario.seed });
-  const file = options.outFile ?? join('testcases', 'regression', `${defaultName}.yaml`);
-  if (existsSync(file)) throw badInput(`${file}: exists already; ${FILE_ADVICE}`);
+  const file = chooseFile(options, defaultName);
   // A fingerprint describes a failure without its particular numbers, so that it survives shrinking.
   out.line(`${testcase}  seed ${scenario.seed}: ${failure.fingerprint}`);
 
@@ -63,6 +72,39 @@ export async function runShrinkCommand(options: ShrinkCommandOptions): Promise<E
   progress.clear();
 
   out.lines([...formatShrunk(shrunk, wording), '']);
+  return saveShrunk(shrunk, file, options);
+}
+
+function shrinkFinding(run: OpenedRun, options: ShrinkCommandOptions): Promise<ExitStatus> {
+  const { checker, maxRuns, timeLimitMs } = options;
+  const command = { name: 'shrink', paint: PLAIN, checker, statusIfPassed: EXIT.badInput } as const;
+  return withFinding(run, command, async (found, reproduction) => {
+    const file = chooseFile(options, toFileName(found.finding));
+    out.line(`${run.name}  seed ${run.scenario.seed}: ${sanitize(found.finding.key)}`);
+    const [budget, progress] = [new Budget(timeLimitMs), new ProgressLine(maxRuns)];
+    const shrunk = await shrinkSchedule(
+      found,
+      (schedule) => reproduction.judge(schedule).finally(() => progress.step('schedules')),
+      (runs) => runs >= maxRuns || budget.isSpent,
+    );
+    progress.clear();
+    out.lines([
+      `  from  ${formatScheduleSize(found.schedule)}`,
+      `  to    ${formatScheduleSize(shrunk.schedule)}`,
+      '',
+    ]);
+    const text = formatMovedScenario(narrowScenario(run.scenario, shrunk.finding), run.file, file);
+    return saveShrunk({ ...shrunk, text }, file, options);
+  });
+}
+
+function chooseFile({ outFile }: ShrinkCommandOptions, defaultName: string): string {
+  const file = outFile ?? join('testcases', 'regression', `${defaultName}.yaml`);
+  if (existsSync(file)) throw badInput(`${file}: exists already; ${FILE_ADVICE}`);
+  return file;
+}
+
+function saveShrunk(shrunk: ShrinkResult, file: string, options: ShrinkCommandOptions): ExitStatus {
   out.write(shrunk.text);
   writeFile(file, shrunk.text, FILE_ADVICE, 'wx');
   out.lines(['', `  file       ${file}`, `  reproduce  ${applicationCommand()} ${quotePath(file)}`]);

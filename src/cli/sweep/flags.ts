@@ -4,9 +4,10 @@ import { applicationCommand } from '../../base/os/home.ts';
 import { quote, quotePath } from '../../base/os/quote.ts';
 import { formatLossFlag } from '../../runner/open/run-command.ts';
 import type { SeedRange } from '../../runner/sweep/seed-range.ts';
+import type { SearchFlags } from '../search-console.ts';
 import { formatPasswordNote, maskPassword } from './redis.ts';
 
-export interface SweepFlags {
+export interface SweepFlags extends SearchFlags {
   /** Testcase files and folders, as given on the command line. */
   readonly paths: readonly string[];
   /** If `undefined`, taken from the resumed journal or from `defaultSeeds`. */
@@ -17,17 +18,10 @@ export interface SweepFlags {
   readonly queueUrl: string | undefined;
   /** Number of worker processes on this machine. */
   readonly workers: number;
-  /** Time limit for the whole sweep. */
-  readonly timeLimitMs: number | undefined;
   /** Time limit for a single run. */
   readonly runTimeoutMs: number;
-  readonly outFolder: string;
   readonly resume: boolean;
   readonly shrink: boolean;
-  readonly json: boolean;
-  /** Path of the JUnit XML report to write, if any. */
-  readonly junit: string | undefined;
-  readonly color: boolean | undefined;
 }
 
 /** The defaults of flags, which the command to resume a sweep leaves out. */
@@ -67,6 +61,7 @@ export function formatResumeCommand(flags: SweepFlags, defaults: SweepDefaults):
     ...(hasDefaultTimeout ? [] : ['--patience', formatExactDuration(runTimeoutMs)]),
     ...(shrink === shrinksByDefault ? [] : [shrink ? '--shrink' : '--no-shrink']),
     ...(outFolder === defaults.outFolder ? [] : ['--out', quote(outFolder)]),
+    ...(flags.accepted === undefined ? [] : ['--accepted', quote(flags.accepted)]),
     ...(json ? ['--json'] : []),
     ...(junit === undefined ? [] : ['--junit', quote(junit)]),
     ...(color === undefined ? [] : [color ? '--color' : '--no-color']),

@@ -1,4 +1,4 @@
-import { closeSync, existsSync, openSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import { EXIT, EXIT_BY_VERDICT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
@@ -8,9 +8,9 @@ import { loadTestcase } from '../../runner/open/load.ts';
 import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
 import { formatExplainHint } from '../../runner/open/run-command.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
-import { formatJUnit } from '../../runner/report/junit.ts';
-import { formatSweepJson, type SweepReport } from '../../runner/report/sweep-result.ts';
+import { formatSweepJson } from '../../runner/report/sweep-result.ts';
 import { formatSweep } from '../../runner/report/terminal/sweep.ts';
+import { SweepReporter } from '../../runner/shell/sweep-report.ts';
 import type { Executor } from '../../runner/sweep/backlog.ts';
 import type { JournalHeader, StoredJournal } from '../../runner/sweep/journal.ts';
 import type { Broker } from '../../runner/sweep/queue/broker.ts';
@@ -25,20 +25,20 @@ import {
   openJournal,
   readJournalToResume,
   requireNoInterruptedSweep,
-  summaryPath,
 } from '../../runner/sweep/resume.ts';
 import type { ShrinkPolicy } from '../../runner/sweep/shrink-failures.ts';
+import type { SweepSummary } from '../../runner/sweep/sweep.ts';
 import { type SweepOutcome, sweepAndShrink } from '../../runner/sweep/sweep-and-shrink.ts';
 import { formatSweepName } from '../../runner/sweep/sweep-name.ts';
 import { listSettingRemarks } from '../../sim/scenario/setting-remarks.ts';
-import { err, out } from '../output.ts';
+import { err } from '../output.ts';
 import { choosePaint } from '../paint.ts';
+import { SearchConsole } from '../search-console.ts';
 import { formatResumeCommand, formatWorkerCommand, type SweepDefaults, type SweepFlags } from './flags.ts';
-import { ProgressPrinter } from './progress.ts';
 import { connectToRedis } from './redis.ts';
-import { createSweepReport } from './report.ts';
 
 const MAX_SHRUNK_GROUPS = 20;
+const LOG_INTERVAL_MS = 10_000;
 
 /**
  * Implements the `sweep` command: runs testcases under many seeds, in local worker processes or on other
@@ -47,19 +47,20 @@ const MAX_SHRUNK_GROUPS = 20;
  */
 export async function sweepTestcases(flags: SweepFlags, defaults: SweepDefaults): Promise<ExitStatus> {
   const paint = await choosePaint(flags.color);
-  const prepared = await prepareSweep(flags);
-  const { testcases, folder } = prepared;
+  const terminal = new SearchConsole(flags);
+  const prepared = await prepareSweep(flags, terminal);
+  const { testcases, folder, reporter } = prepared;
   for (const { name, seed, build } of testcases)
     for (const remark of listSettingRemarks(build(seed))) err.line(`${name}: ${remark}`);
-  const progress = new ProgressPrinter(flags.timeLimitMs);
-  const { summary, shrunk } = await withIoErrorMessage(folder, () => runSweep(flags, prepared, progress));
+  const { summary, shrunk } = await withIoErrorMessage(folder, () =>
+    terminal.attend(() => runSweep(flags, prepared, terminal), LOG_INTERVAL_MS),
+  );
 
-  const report = createSweepReport(summary, testcases);
+  const report = reporter.createReport(summary);
   // These include the files left by an earlier sweep.
   const shrunkPaths = shrunk.map(({ outputPath }) => outputPath).filter((path) => existsSync(path));
   const hints = { folder, resumeCommand: formatResumeCommand(flags, defaults), shrunkPaths };
-  if (flags.json) out.write(formatSweepJson(report));
-  else out.lines(formatSweep(report, progress.throughput, hints, paint));
+  terminal.printResult(formatSweep(report, reporter.throughput, hints, paint), formatSweepJson(report));
   return report.verdict === 'crashed' ? EXIT.internalError : EXIT_BY_VERDICT[report.verdict];
 }
 
@@ -68,15 +69,17 @@ interface PreparedSweep {
   readonly header: JournalHeader;
   readonly resumedJournal: StoredJournal | undefined;
   readonly folder: string;
+  readonly reporter: SweepReporter;
   readonly broker: Broker | undefined;
 }
 
 /** Loads the testcases and connects to Redis, so that anything unusable fails before the first run. */
-async function prepareSweep(flags: SweepFlags): Promise<PreparedSweep> {
+async function prepareSweep(flags: SweepFlags, { settings }: SearchConsole): Promise<PreparedSweep> {
   const { paths, loss, junit, queueUrl } = flags;
   const files = findTestcases(paths, loss === undefined ? FOLDER_SCAN_EXTENSIONS : CLASSIC_EXTENSIONS);
   const testcases = files.map((file) => loadTestcase(file, loss));
   const folder = join(flags.outFolder, 'sweep', formatSweepName(paths));
+  const reporter = new SweepReporter(testcases, folder, settings);
   const resumedJournal = flags.resume ? readJournalToResume(folder) : undefined;
   // The code of a custom protocol is not sent to other machines.
   const customTestcase = testcases.find(({ source }) => source.program !== undefined);
@@ -91,7 +94,7 @@ async function prepareSweep(flags: SweepFlags): Promise<PreparedSweep> {
   const broker = queueUrl === undefined ? undefined : await connectToRedis(queueUrl);
   // Check that the JUnit file is writable. Mode 'a' keeps its content.
   if (junit !== undefined) await withIoErrorMessage(junit, () => closeSync(openSync(junit, 'a')));
-  return { testcases, header, resumedJournal, folder, broker };
+  return { testcases, header, resumedJournal, folder, broker, reporter };
 }
 
 /**
@@ -101,13 +104,11 @@ async function prepareSweep(flags: SweepFlags): Promise<PreparedSweep> {
 async function runSweep(
   flags: SweepFlags,
   prepared: PreparedSweep,
-  progress: ProgressPrinter,
+  terminal: SearchConsole,
 ): Promise<SweepOutcome> {
-  const { testcases, header, resumedJournal, folder, broker } = prepared;
-  const abortController = new AbortController();
-  const abort = (): void => abortController.abort();
+  const { testcases, header, resumedJournal, folder, broker, reporter } = prepared;
   // What only the runs need is released before shrinking starts, or after an error; each of them once.
-  const cleanups = [() => progress.end(), () => broker?.close()];
+  const cleanups = [() => terminal.release(), () => broker?.close()];
   const release = (): void => {
     for (const cleanUp of cleanups.splice(0)) cleanUp();
   };
@@ -115,11 +116,7 @@ async function runSweep(
     // Read this before the journal gets a new header, which names a new queue.
     const previousQueue = readQueueName(folder);
     const journal = openJournal(folder, header, resumedJournal);
-    process.once('SIGINT', abort).once('SIGTERM', abort);
-    cleanups.push(
-      () => process.off('SIGINT', abort).off('SIGTERM', abort),
-      () => journal.close(),
-    );
+    cleanups.push(() => journal.close());
     const previous =
       broker !== undefined && previousQueue !== undefined
         ? await drainAndDeleteQueue(broker, previousQueue, journal, resumedJournal)
@@ -133,31 +130,20 @@ async function runSweep(
       target:
         broker === undefined
           ? { kind: 'workers', workers: flags.workers, runTimeoutMs: flags.runTimeoutMs }
-          : { kind: 'queue', executor: startQueueExecutor(flags, header, broker, progress) },
-      signal: abortController.signal,
-      onProgress: (state) => progress.update(state),
-      onSwept: async (summary) => {
+          : { kind: 'queue', executor: startQueueExecutor(flags, header, broker, reporter) },
+      signal: terminal.settings.signal,
+      onProgress: (state) => reporter.addProgress(state),
+      onFinding: (soFar) => reporter.update(soFar),
+      onSwept: (summary) => {
         release();
-        const report = createSweepReport(summary, testcases);
-        await writeReports(report, folder, flags.junit, progress.throughput.elapsedMs);
-        if (flags.shrink && summary.ended !== 'stopped') printMissedPoints(report, testcases);
+        reporter.finish(summary);
+        if (flags.shrink && summary.ended !== 'stopped') printMissedPoints(summary, testcases);
       },
       shrinking: flags.shrink ? createShrinkPolicy(folder, flags) : undefined,
     });
   } finally {
     release();
   }
-}
-
-async function writeReports(
-  report: SweepReport,
-  folder: string,
-  junit: string | undefined,
-  elapsedMs: number,
-): Promise<void> {
-  const write = (path: string, text: string) => withIoErrorMessage(path, () => writeFileSync(path, text));
-  await write(summaryPath(folder), formatSweepJson(report));
-  if (junit !== undefined) await write(junit, formatJUnit(report, elapsedMs));
 }
 
 /** `--shrink` writes a minimal testcase for each group of similar failures to `shrunk/` in the sweep's folder. */
@@ -173,7 +159,7 @@ function createShrinkPolicy(folder: string, { workers, runTimeoutMs }: SweepFlag
 }
 
 /** Classic testcases fail by missing points, which cannot be shrunk. Points to `explain` instead. */
-function printMissedPoints({ testcases }: SweepReport, loaded: readonly Testcase[]): void {
+function printMissedPoints({ testcases }: SweepSummary, loaded: readonly Testcase[]): void {
   for (const [index, { groups }] of testcases.entries()) {
     const testcase = loaded[index];
     const brokenGroup = groups.find(({ kind }) => kind === 'broken');
@@ -188,12 +174,17 @@ function startQueueExecutor(
   flags: SweepFlags,
   header: JournalHeader,
   broker: Broker,
-  progress: ProgressPrinter,
+  reporter: SweepReporter,
 ): Executor {
   err.line(`workers: ${formatWorkerCommand(flags)}`);
   const { runTimeoutMs } = flags;
-  return createQueueExecutor(broker, header, { name: formatSweepName(flags.paths), runTimeoutMs }, (count) =>
-    progress.updateWorkers(count),
+  return createQueueExecutor(
+    broker,
+    header,
+    { name: formatSweepName(flags.paths), runTimeoutMs },
+    (count) => {
+      reporter.workerCount = count;
+    },
   );
 }
 

@@ -11,6 +11,7 @@ import { formatRunCommand } from '../../runner/open/run-command.ts';
 import { runTestcase } from '../../runner/open/run-testcase.ts';
 import { INJECTED_FAULTS_FILE } from '../../runner/open/saved-run.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
+import { writeReport } from '../../runner/pages/write-report.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatComparison } from '../../runner/report/terminal/run-comparison.ts';
 import { formatScenarioHeader, formatScenarioResult } from '../../runner/report/terminal/scenario.ts';
@@ -30,7 +31,6 @@ import { TortureError } from '../../store/torture/torture-error.ts';
 import { withLiveBundle } from '../live/live-bundle.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
-import { writeReport } from '../report/write-report.ts';
 import { TortureProgress } from './progress.ts';
 
 export interface TortureFlags {

@@ -1,5 +1,6 @@
 /** The search of `orrery explore` for services: one fault at each point, then two, then random ones. */
 import { must } from '../../base/lib/assert.ts';
+import { hashText } from '../../base/lib/hash.ts';
 import { Dice, MAX_SEED, openStream } from '../../base/lib/random.ts';
 import { runInOrder } from '../../base/os/run-in-order.ts';
 import type { AimedFault } from '../../sim/scenario/faults/aimed/aimed-fault.ts';
@@ -18,13 +19,18 @@ export interface ExploreOptions {
   /** How many random runs in a row may show nothing new. */
   readonly patience: number;
   readonly ignores?: (failure: TrialFailure) => boolean;
-  readonly onFinding?: (finding: ExploreFinding) => void;
-  readonly onProgress?: (plannedCount: number) => void;
+  /** The names of failures that do not fail the search. */
+  readonly accepted?: ReadonlySet<string>;
+  readonly signal?: AbortSignal | undefined;
+  /** Not called for an accepted failure. `soFar` is the result if the search were stopped now. */
+  readonly onFinding?: (finding: ExploreFinding, soFar: FaultExploration) => void;
+  readonly onProgress?: (doneCount: number, plannedCount: number) => void;
 }
 
 export interface ExploreFinding extends TrialFailure {
   /** The first run that showed it. */
   readonly trial: Trial;
+  readonly isAccepted: boolean;
   runCount: number;
   /** The source positions of all its runs. */
   readonly places: Set<string>;
@@ -67,6 +73,11 @@ const MAX_RANDOM_FAULTS = 3;
 const MAX_DOUBTS = 5;
 const NOTHING: Coverage = { done: 0, planned: 0 };
 
+/** A failure gets the same name in every search, for its file and for the line that accepts it. */
+export function nameFailure({ checker, key }: TrialFailure): string {
+  return `${checker}-${(hashText(key, 0) >>> 0).toString(16).padStart(8, '0')}`;
+}
+
 export function exploreFaults(options: ExploreOptions): Promise<FaultExploration> {
   return new Search(options).run();
 }
@@ -80,6 +91,16 @@ class Search {
   /** What no run has reached so far. */
   #unreached: readonly string[] | undefined;
   readonly #missCounts = { unread: 0, unreached: 0 };
+  /** Of the phases that have ended. */
+  #coverage = {
+    points: NOTHING,
+    healedPoints: 0,
+    singleFaults: NOTHING,
+    secondFaults: NOTHING,
+    randomRuns: 0,
+    untriedTimeouts: [] as readonly number[],
+  };
+  #doneCount = 0;
   #begunCount = 0;
   #plannedCount = 0;
   #runsSinceNews = 0;
@@ -93,19 +114,14 @@ class Search {
     await this.#runTrials([{ seed: this.#options.seed, faults: [] }], (_, result) => {
       baseline = result;
     });
-    const { targets, terrain } = must(baseline, 'the run without faults');
+    if (this.#findings.size > 0) this.#doubts.add('the scenario fails as it is, so no fault was tried');
     // Every fault would seem to cause this failure.
-    if (this.#findings.size > 0)
-      return this.#conclude({
-        points: NOTHING,
-        healedPoints: 0,
-        singleFaults: NOTHING,
-        secondFaults: NOTHING,
-        randomRuns: 0,
-        untriedTimeouts: [],
-      });
+    if (baseline === undefined || this.#findings.size > 0) return this.#conclude();
+    const { targets, terrain } = baseline;
     const { points, singleFaults, seconds, longestMs } = await this.#trySingleFaults(targets, terrain);
+    this.#coverage = { ...this.#coverage, points, singleFaults };
     const secondFaults = await this.#runTrials(seconds);
+    this.#coverage = { ...this.#coverage, secondFaults };
     const randomRuns = await this.#tryRandomFaults(terrain);
     const healedPoints = targets.filter((target) => !target.isRepeat && isAfterHeal(target, terrain)).length;
     if (healedPoints > 0 && terrain.healedBy === 'swarm')
@@ -127,7 +143,8 @@ class Search {
       this.#doubts.add('no fault happened, since nobody reads the messages');
     for (const goal of this.#unreached ?? []) this.#doubts.add(`no run reached ${goal}`);
     const untriedTimeouts = mergeTimeouts(terrain.timeouts.flat()).filter((ms) => ms > longestMs);
-    return this.#conclude({ points, healedPoints, singleFaults, secondFaults, randomRuns, untriedTimeouts });
+    this.#coverage = { ...this.#coverage, healedPoints, randomRuns, untriedTimeouts };
+    return this.#conclude();
   }
 
   async #trySingleFaults(targets: readonly Target[], terrain: Terrain) {
@@ -195,25 +212,27 @@ class Search {
     trials: readonly T[],
     onResult?: (trial: T, result: TrialResult) => void,
   ): Promise<Coverage> {
-    const { runners, isOutOfBudget, onProgress } = this.#options;
+    const { runners, isOutOfBudget, signal, onProgress } = this.#options;
     this.#plannedCount += trials.length;
     const done = await runInOrder(trials, {
       workers: runners.map((run) => ({ seed, faults }: T) => {
         this.#begunCount += 1;
         return run({ seed, faults });
       }),
+      signal,
       shouldStop: () => this.#begunCount > 0 && isOutOfBudget(this.#begunCount),
       onResult: (trial, result) => {
+        this.#doneCount += 1;
         this.#add({ seed: trial.seed, faults: trial.faults }, result);
         onResult?.(trial, result);
-        onProgress?.(this.#plannedCount);
+        onProgress?.(this.#doneCount, this.#plannedCount);
       },
     });
     return { done, planned: trials.length };
   }
 
   #add(trial: Trial, result: TrialResult): void {
-    const { ignores, onFinding } = this.#options;
+    const { ignores, accepted, onFinding } = this.#options;
     const { features, targets, doubts, unreached } = result;
     const failures = result.failures.filter(
       (failure) => trial.faults.length === 0 || ignores?.(failure) !== true,
@@ -227,30 +246,31 @@ class Search {
       const finding = this.#findings.get(failure.key) ?? {
         ...failure,
         trial,
+        isAccepted: accepted?.has(nameFailure(failure)) === true,
         runCount: 0,
         places: new Set(),
       };
       this.#findings.set(failure.key, finding);
       finding.runCount += 1;
       if (failure.place !== undefined) finding.places.add(failure.place);
-      if (finding.runCount === 1) onFinding?.(finding);
+      if (finding.runCount === 1 && !finding.isAccepted)
+        onFinding?.(finding, this.#conclude({ isStopped: true }));
     }
     const isNew = this.#features.size + this.#findings.size > knownCount;
     this.#runsSinceNews = isNew ? 0 : this.#runsSinceNews + 1;
     if (isNew && failures.length === 0 && targets.length > 0) this.#parents.push({ trial, targets });
   }
 
-  #conclude(
-    coverage: Omit<FaultExploration, 'verdict' | 'findings' | 'runs' | 'doubts' | 'unreadFaults'>,
-  ): FaultExploration {
+  #conclude({ isStopped } = { isStopped: this.#options.signal?.aborted }): FaultExploration {
     const findings = [...this.#findings.values()];
-    const doubts = [...this.#doubts];
-    const verdict = findings.length > 0 ? 'failed' : doubts.length > 0 ? 'undecided' : 'passed';
+    const doubts = [...this.#doubts, ...(isStopped ? ['the search was stopped'] : [])];
+    const hasFailed = findings.some(({ isAccepted }) => !isAccepted);
+    const verdict = hasFailed ? 'failed' : doubts.length > 0 ? 'undecided' : 'passed';
     return {
       verdict,
       findings,
-      ...coverage,
-      runs: this.#begunCount,
+      ...this.#coverage,
+      runs: this.#doneCount,
       unreadFaults: this.#missCounts.unread,
       doubts,
     };

@@ -1,11 +1,12 @@
-/** Where the tasks of a search run: in this process, or in workers. */
+/** Runs the tasks of a search in this process, which may be a worker. */
 
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { ServicesCode } from '../../systems/services/services-code.ts';
-import type { Testcase, TestcaseText } from '../open/testcase.ts';
+import type { Testcase } from '../open/testcase.ts';
 import { listSecrets } from '../recording/services/mask-secrets.ts';
 import { dropSnapshots } from '../run/snapshots.ts';
-import { SimulatedPlayer } from './play/player.ts';
+import { type Player, SimulatedPlayer } from './play/player.ts';
 import { type RaceTask, runTask, type TaskResult } from './tasks.ts';
 
 /** Does one task at a time. */
@@ -14,21 +15,16 @@ export interface RaceExecutor {
   close(): void;
 }
 
-/** What a worker is sent. It replies with a `TaskResult`. */
-export interface RaceRequest {
-  readonly kind: 'race';
-  /** Only in the first request. */
-  readonly start?: { readonly source: TestcaseText; readonly seed: number };
-  readonly task: RaceTask;
-}
-
 export function createLocalExecutor(testcase: Testcase, seed: number): RaceExecutor {
   const scenario = testcase.build(seed);
+  return createExecutor(scenario, new SimulatedPlayer(scenario));
+}
+
+export function createExecutor(scenario: Scenario, player: Player): RaceExecutor {
   const code = scenario.protocol?.program as ServicesCode | undefined;
   const secrets = listSecrets(
     scenario.hosts.flatMap(({ process }) => (process && code ? [code.resolvePlan(process)] : [])),
   );
-  const player = new SimulatedPlayer(scenario);
   return {
     run: (task) => runInMacrotask(() => runTask(player, task, secrets)),
     close: () => dropSnapshots(scenario),

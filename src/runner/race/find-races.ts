@@ -1,9 +1,12 @@
 /** The search of `orrery race`: plays the flow, learns what each request does, and then tries them together. */
+
+import { Budget } from '../../base/os/budget.ts';
 import { runInOrder } from '../../base/os/run-in-order.ts';
 import type { Cast, Schedule } from '../../sim/scenario/race-schedule.ts';
 import type { RacePlan } from '../../sim/scenario/services.ts';
 import { addPlanned, addTrial, learn, NO_COVERAGE, type RaceCoverage } from './coverage.ts';
 import type { RaceExecutor } from './executors.ts';
+import { hasFairSteps, isPlannedCast } from './fair-schedule.ts';
 import type { RaceFinding, RecordedFinding, TrialRecord } from './finding.ts';
 import { Gaps, SECOND_HOST } from './gaps.ts';
 import { listKnownRequests } from './operations.ts';
@@ -14,16 +17,21 @@ import type { RaceTask, TaskResult } from './tasks.ts';
 import type { Knowledge, TrialResult } from './trial.ts';
 
 export const DEFAULT_BUDGET_MS = 600_000;
+const STOPPED = 'all further trials, since the search was stopped';
 
 export interface SearchOptions {
   readonly executors: readonly RaceExecutor[];
   readonly only: RacePlan;
   /** No task is begun after this much real time. */
   readonly budgetMs: number;
+  readonly signal?: AbortSignal | undefined;
   /** The keys of findings that do not fail the run, and of gaps that do not keep it from passing. */
   readonly accepted: ReadonlySet<string>;
-  /** Called with the first finding of each cause that is not mild, as soon as all earlier tasks are done. */
-  readonly onFinding?: (finding: RaceFinding, record: TrialRecord) => void;
+  /**
+   * Called with the first finding of each cause that is not mild, as soon as all earlier tasks are done.
+   * @param soFar the result if the search were stopped now
+   */
+  readonly onFinding?: (finding: RaceFinding, record: TrialRecord, soFar: RaceResult) => void;
   readonly onProgress?: (doneCount: number, taskCount: number) => void;
 }
 
@@ -58,11 +66,12 @@ export async function findRaces(options: SearchOptions): Promise<RaceResult> {
 
 class Search {
   readonly #options: SearchOptions;
-  readonly #deadline: number;
+  readonly #budget: Budget;
   readonly #groups = new Map<string, RaceGroup>();
   readonly #gaps: Gaps;
   /** By the position of each request that has been tried on two hosts. */
   readonly #copiedHosts = new Map<number, number>();
+  #survey: Survey | undefined;
   #coverage = NO_COVERAGE;
   #runCount = 0;
   #doneCount = 0;
@@ -71,20 +80,27 @@ class Search {
   constructor(options: SearchOptions) {
     this.#options = options;
     this.#gaps = new Gaps(options.accepted);
-    this.#deadline = performance.now() + options.budgetMs;
+    this.#budget = new Budget(options.budgetMs, options.signal);
   }
 
   async run(): Promise<RaceResult> {
+    const { executors, signal } = this.#options;
     // Each executor needs the flow, so all play it at the same time.
-    const [first] = await Promise.all(
-      this.#options.executors.map((executor) => executor.run({ kind: 'survey' })),
+    const [first] = await Promise.all(executors.map((executor) => executor.run({ kind: 'survey' }))).catch(
+      (error: unknown) => (signal?.aborted ? [] : Promise.reject(error)),
     );
-    const survey = first?.survey;
-    if (survey === undefined) this.#gaps.add(first?.error ?? '');
-    else await this.#search(survey);
+    this.#survey = first?.survey;
+    if (first?.error !== undefined) this.#gaps.add(first.error);
+    if (this.#survey !== undefined) await this.#search(this.#survey);
+    return this.#conclude(this.#budget);
+  }
+
+  #conclude({ isStopped }: { readonly isStopped: boolean }): RaceResult {
+    const survey = this.#survey;
     const findings = [...this.#groups.values()];
     const hasFailed = findings.some(({ isMild, isAccepted }) => !isMild && !isAccepted);
-    const otherVerdict = this.#coverage.trials.done === 0 || this.#gaps.isIncomplete ? 'undecided' : 'passed';
+    const otherVerdict =
+      isStopped || this.#coverage.trials.done === 0 || this.#gaps.isIncomplete ? 'undecided' : 'passed';
     return {
       verdict: hasFailed ? 'failed' : otherVerdict,
       findings,
@@ -92,7 +108,7 @@ class Search {
       triedCount: this.#coverage.trials.done,
       runCount: this.#runCount,
       stores: survey?.stores.map(({ name, kind }) => `${name} (${kind})`) ?? [],
-      notTried: this.#gaps.lines,
+      notTried: [...this.#gaps.lines, ...(isStopped ? [STOPPED] : [])],
       coverage: this.#coverage,
     };
   }
@@ -113,12 +129,15 @@ class Search {
     this.#gaps.addSurvey(survey, requests, only);
     this.#coverage = coverage;
     const { schedule } = only;
-    if (
-      schedule !== undefined &&
-      isWanted(schedule, requests, only) &&
-      (await this.#repeat(schedule, knowledge))
-    )
-      return;
+    if (schedule !== undefined) {
+      if (
+        !isWanted(schedule, requests, only) ||
+        !isPlannedCast(schedule, requests, survey) ||
+        !hasFairSteps(schedule)
+      )
+        this.#gaps.note('the saved schedule, which does not fit this flow or is incomplete');
+      else if (await this.#repeat(schedule, knowledge)) return;
+    }
     const { rounds, dropped } = planTrials(requests, only);
     this.#coverage = addPlanned(coverage, rounds.flat().length, dropped);
     for (const round of rounds) {
@@ -187,17 +206,18 @@ class Search {
     onResult: (task: Task, result: TaskResult) => void,
   ): Promise<boolean> {
     this.#taskCount += tasks.length;
-    const startedCount = await runInOrder(tasks, {
+    const doneCount = await runInOrder(tasks, {
       workers: this.#options.executors.map((executor) => (task: Task) => executor.run(task)),
-      shouldStop: () => performance.now() >= this.#deadline,
+      signal: this.#options.signal,
+      shouldStop: () => this.#budget.isSpent,
       onResult: (task, result) => {
         this.#runCount += result.runCount;
         onResult(task, result);
         this.#options.onProgress?.(++this.#doneCount, this.#taskCount);
       },
     });
-    if (startedCount < tasks.length) this.#gaps.addLackOfTime(tasks.slice(startedCount));
-    return startedCount === tasks.length;
+    if (doneCount < tasks.length && !this.#budget.isStopped) this.#gaps.addLackOfTime(tasks.slice(doneCount));
+    return doneCount === tasks.length;
   }
 
   #add(recorded: RecordedFinding): void {
@@ -207,7 +227,8 @@ class Search {
     if (group === undefined || (group.isMild && !isMild)) {
       const isAccepted = this.#isAccepted(recorded);
       this.#groups.set(key, { ...finding, isAccepted, alsoShownBy: [] });
-      if (!isMild && !isAccepted && record !== undefined) this.#options.onFinding?.(finding, record);
+      if (!isMild && !isAccepted && record !== undefined)
+        this.#options.onFinding?.(finding, record, this.#conclude({ isStopped: true }));
     } else if (group.isMild === isMild && group.title !== title && !group.alsoShownBy.includes(title))
       this.#groups.set(key, { ...group, alsoShownBy: [...group.alsoShownBy, title] });
   }

@@ -71,6 +71,8 @@ export interface TrialRecord {
   readonly traffic: RunTraffic;
   /** Only the last one. */
   readonly events: readonly TraceEvent[];
+  /** All events, also after the page ends. The result of a task leaves them out. */
+  readonly trace?: readonly TraceEvent[] | undefined;
   readonly digest: string;
 }
 

@@ -30,13 +30,22 @@ export function runTask(player: Player, task: RaceTask, secrets: readonly string
   const result = catchGap(() => {
     if (task.kind === 'survey') return { survey: player.survey() };
     if (task.kind === 'profile') return { profile: profileRequest(player, task.index) };
-    if (task.kind === 'try') return { trial: new Trial(player, task.knowledge, task.cast).search() };
-    return { trial: new Trial(player, task.knowledge, task.schedule).repeat(task.schedule) };
+    if (task.kind === 'try')
+      return { trial: withoutTraces(new Trial(player, task.knowledge, task.cast).search()) };
+    return { trial: withoutTraces(new Trial(player, task.knowledge, task.schedule).repeat(task.schedule)) };
   });
   return {
     ...(result.profile ? result : maskSecrets(result, secrets)),
     runCount: player.runCount - earlierCount,
   };
+}
+
+function withoutTraces(trial: TrialResult): TrialResult {
+  const findings = trial.findings.map(({ record, ...finding }) => ({
+    ...finding,
+    record: record && { ...record, trace: undefined },
+  }));
+  return { ...trial, findings };
 }
 
 function catchGap(run: () => Omit<TaskResult, 'runCount'>): Omit<TaskResult, 'runCount'> {

@@ -1,12 +1,13 @@
 /** The result of `orrery race` as text, as a page and as JUnit XML. */
 
 import { formatCount } from '../../base/lib/words.ts';
+import type { Schedule } from '../../sim/scenario/race-schedule.ts';
 import { sanitize, shorten } from '../../sim/trace/format/name.ts';
 import type { RaceGroup, RaceResult } from '../race/find-races.ts';
 import { MAX_RESULT_LENGTH, type RaceFinding } from '../race/finding.ts';
 import { formatDocument, type PageParts } from './html/document.ts';
 import { escapeText } from './html/escape.ts';
-import { escapeXml } from './junit.ts';
+import { createFindingTest, createSearchTest, formatJUnitSuites } from './junit.ts';
 import { listCoverageRows } from './race-coverage.ts';
 import { type Paint, PLAIN } from './terminal/paint.ts';
 import { formatTable, INDENT_CELL } from './terminal/table.ts';
@@ -84,6 +85,16 @@ function formatOutcomes({ kind, outcomes, differences }: RaceFinding, paint: Pai
   ]);
 }
 
+export function formatScheduleSize({ from, actors, steps }: Schedule): string {
+  return [
+    formatCount(from.before + (from.repeats ?? 0), 'earlier request'),
+    formatCount(actors.length, 'actor'),
+    formatCount(steps.length, 'step'),
+    ...(from.copiedHost === undefined ? [] : ['a second host']),
+    ...(actors.some(({ field }) => field !== undefined) ? ['a varied field'] : []),
+  ].join(', ');
+}
+
 export function isFailing({ isMild, isAccepted }: RaceGroup): boolean {
   return !isMild && !isAccepted;
 }
@@ -147,31 +158,15 @@ export function formatRacePage(
 
 /** One test for each finding, named by its key, and one for the search. */
 export function formatRaceJUnit(name: string, result: RaceResult): string {
-  const toTest = (title: string, content: string): string =>
-    `    <testcase classname="${escapeXml(name)}" name="${escapeXml(title)}">${content}</testcase>`;
-  const tests = result.findings.map((finding) => {
-    const message = `message="${escapeXml(finding.effect)}"`;
-    const text = escapeXml(formatRaceFinding(finding, PLAIN).join('\n'));
-    return toTest(
-      finding.key,
-      isFailing(finding) ? `<failure ${message}>${text}</failure>` : `<skipped ${message}/>`,
-    );
-  });
-  const errorCount = result.verdict === 'undecided' ? 1 : 0;
-  const search = toTest(
-    'the search is complete',
-    errorCount === 0 ? '' : `<error message="${escapeXml(result.notTried.join('; '))}"/>`,
+  const tests = result.findings.map((finding) =>
+    createFindingTest({
+      key: finding.key,
+      isFailing: isFailing(finding),
+      message: finding.effect,
+      text: formatRaceFinding(finding, PLAIN).join('\n'),
+    }),
   );
-  const failureCount = result.findings.filter(isFailing).length;
-  const counts = `tests="${tests.length + 1}" failures="${failureCount}" errors="${errorCount}" skipped="${tests.length - failureCount}"`;
-  return [
-    '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuites name="orrery race" ${counts}>`,
-    `  <testsuite name="${escapeXml(name)}" ${counts}>`,
-    ...tests,
-    search,
-    '  </testsuite>',
-    '</testsuites>',
-    '',
-  ].join('\n');
+  return formatJUnitSuites('race', [
+    { name, tests: [...tests, createSearchTest(result.verdict, result.notTried)] },
+  ]);
 }

@@ -16,7 +16,7 @@ import type { SeedRange } from './seed-range.ts';
 
 const JOURNAL_FORMAT_VERSION = 1;
 
-/** Returns the path of the summary, which is written next to the journal when a sweep ends. */
+/** Returns the path of the summary, which is written next to the journal. */
 export function summaryPath(folder: string): string {
   return join(folder, 'summary.json');
 }
@@ -58,7 +58,7 @@ export function openJournal(
   resumed: StoredJournal | undefined,
 ): Journal {
   makeFolder(folder);
-  // A summary marks the sweep as ended, so remove the one from an earlier sweep.
+  // A summary may mark the sweep as ended, so remove the one from an earlier sweep.
   rmSync(summaryPath(folder), { force: true });
   return resumed === undefined ? Journal.create(folder, header) : Journal.resume(folder, resumed, header);
 }

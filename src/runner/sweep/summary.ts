@@ -11,6 +11,8 @@ export interface FailureGroup {
   readonly count: number;
   /** The smallest `MAX_SEEDS_PER_GROUP` failing seeds, in ascending order. */
   readonly seeds: readonly number[];
+  /** Set in a report if the failure is known, and does not fail the sweep. */
+  readonly isAccepted?: true;
 }
 
 /** The results for one testcase, named as in the JSON output. Workers and interruptions do not affect them. */
@@ -58,6 +60,10 @@ export class TestcaseTally {
       const firstSeeds = mergeSeeds(earlier.seeds, seeds);
       this.#groups.set(key, { kind, failure, count: earlier.count + seeds.length, seeds: firstSeeds });
     }
+  }
+
+  get groupCount(): number {
+    return this.#groups.size;
   }
 
   get failedCount(): number {

@@ -1,4 +1,5 @@
-import { Backlog, type Execution, type Executor } from './backlog.ts';
+import { Budget } from '../../base/os/budget.ts';
+import { Backlog, type Executor } from './backlog.ts';
 import type { BatchResult } from './batch.ts';
 import type { Journal, StoredJournal } from './journal.ts';
 import { countSeeds, findGaps, type SeedRange, withoutOverlaps } from './seed-range.ts';
@@ -20,6 +21,8 @@ export interface SweepOptions {
   /** The journal of an interrupted sweep. Seeds that it covers are skipped. */
   readonly resumedJournal: StoredJournal | undefined;
   readonly onProgress: (progress: SweepProgress) => void;
+  /** Called at each new kind of failure, with the summary that the sweep would have if it were stopped now. */
+  readonly onFinding?: (soFar: SweepSummary) => void;
 }
 
 export interface SweepProgress {
@@ -63,41 +66,27 @@ export async function sweep(options: SweepOptions): Promise<SweepSummary> {
     storedResults.map((results) => findGaps(seeds, results)),
     workerCount,
   );
-  let endReason: SweepSummary['ended'] = 'finished';
-  if (backlog.remainingRuns > 0 && !signal.aborted) {
-    const execution = options.executor(backlog, (result, durationMs) => {
-      backlog.recordDuration(result.testcase, countSeeds(result), durationMs);
-      journal.add(result);
-      addToTally(result);
-      reportProgress();
-    });
-    endReason = await waitForEnd(execution, options);
-  }
-  const { done } = sumProgress(tallies, planned);
-  const testcases = tallies.map((tally) => tally.summary());
-  return { ended: endReason, seeds, planned, left: planned - done, testcases };
-}
-
-/** Waits for an execution, stopping it at the time limit or on abort, and returns why it ended. */
-async function waitForEnd(
-  execution: Execution,
-  { signal, timeLimitMs }: SweepOptions,
-): Promise<SweepSummary['ended']> {
-  let endReason: SweepSummary['ended'] = 'finished';
-  const stopFor = (reason: SweepSummary['ended']): void => {
-    endReason = reason;
-    execution.stop();
+  const summarize = (ended: SweepSummary['ended']): SweepSummary => {
+    const left = planned - sumProgress(tallies, planned).done;
+    return { ended, seeds, planned, left, testcases: tallies.map((tally) => tally.summary()) };
   };
-  const onAbort = (): void => stopFor('stopped');
-  signal.addEventListener('abort', onAbort);
-  const timer = timeLimitMs === undefined ? undefined : setTimeout(() => stopFor('time'), timeLimitMs);
-  try {
-    await execution.ended;
-    return endReason;
-  } finally {
-    clearTimeout(timer);
-    signal.removeEventListener('abort', onAbort);
-  }
+  if (backlog.remainingRuns === 0) return summarize('finished');
+  if (signal.aborted) return summarize('stopped');
+  const execution = options.executor(backlog, (result, durationMs) => {
+    const groupCount = tallies[result.testcase]?.groupCount;
+    backlog.recordDuration(result.testcase, countSeeds(result), durationMs);
+    journal.add(result);
+    addToTally(result);
+    reportProgress();
+    if (tallies[result.testcase]?.groupCount !== groupCount) options.onFinding?.(summarize('stopped'));
+  });
+  const budget = new Budget(options.timeLimitMs, signal);
+  let endReason: SweepSummary['ended'] = 'finished';
+  await budget.watch(execution.ended, () => {
+    endReason = budget.isStopped ? 'stopped' : 'time';
+    execution.stop();
+  });
+  return summarize(endReason);
 }
 
 /** Returns the stored results of one testcase, dropping overlaps so that no seed is counted twice. */

@@ -161,7 +161,7 @@ class Timeline {
     const end =
       line?.host === host && line.at.tick === at.tick && line.fact !== 'wait' ? line.fact : undefined;
     const text = `${host} ${end === undefined ? 'ends' : this.logs.pop()?.text}`;
-    this.faults.push({ id: this.faults.length, at, kind: 'stop', host, text, end: end ?? 'no-reason' });
+    this.faults.push({ id: this.faults.length, at, kind: 'stop', host, text, isSuccess: end === 'success' });
   }
 
   #addFault(at: Moment, kind: FaultMark['kind'], host: string, text: string): void {

@@ -97,8 +97,8 @@ export interface FaultMark {
   readonly at: Moment;
   /** `stop` is a crash, or the end of a process for any reason. */
   readonly kind: 'stop' | 'other';
-  /** For the end of a process. `success` is the status 0; a process that is killed gives no reason. */
-  readonly end?: 'success' | 'failure' | 'no-reason';
+  /** Whether a process has exited with status 0. */
+  readonly isSuccess?: boolean;
   /** Absent for a fault of the network. */
   readonly host?: string;
   /** A sentence, such as `db1 crashes`. */

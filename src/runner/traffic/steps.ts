@@ -67,10 +67,10 @@ export function listSteps(traffic: RunTraffic): readonly Step[] {
   const drafts: Draft[] = [
     ...exchanges.flatMap(draftExchange),
     ...connections.flatMap(draftChanges),
-    ...faults.map(({ id, at, host, text, kind, end }): Draft => {
+    ...faults.map(({ id, at, host, text, kind, isSuccess }): Draft => {
       const isClash = clash?.faults.includes(id) ?? false;
       // Clients and steps of the set-up end in every run.
-      const isOrdinary = end === 'success' && !isClash;
+      const isOrdinary = isSuccess && !isClash;
       return { kind: isOrdinary ? 'exit' : 'fault', at, host, text, isClash, isStop: kind === 'stop' };
     }),
     ...logs.map((line): Draft => ({ kind: 'log', ...line })),

@@ -63,6 +63,44 @@ test('a forgotten call is one failure, shrunk to a scenario that shows it, with 
   t.is(findSaved(folder), saved, 'a search without the failure keeps its file');
 });
 
+test('explore and sweep report a failure as JSON and JUnit, and accept it by its key', (t) => {
+  const flags = ['--json', '--junit', 'result.xml'];
+  const { stdout, folder } = explore(t, createClient(''), '--runs', '20', ...flags);
+  const read = (name: string) => readFileSync(join(folder, name), 'utf8');
+  const [{ key }] = JSON.parse(stdout).findings;
+  t.is(read('out/explore/orrery.json'), stdout);
+  t.true(read('result.xml').includes(`name="${key}"><failure`));
+  const rerun = (...words: string[]) =>
+    JSON.parse(
+      runApplication([...words, '--workers', '1', '--accepted', 'known.txt', ...flags], folder).stdout,
+    );
+  writeFileSync(join(folder, 'known.txt'), key);
+  t.like(rerun('explore', 'orrery.yaml', '--runs', '20'), {
+    verdict: 'undecided',
+    findings: [{ key, isAccepted: true }],
+  });
+  writeFileSync(
+    join(folder, 'client.mjs'),
+    createClient('').replace('exit(0)', 'exit(Math.random() < 0.5 ? 1 : 0)'),
+  );
+  const swept = rerun('sweep', 'orrery.yaml', '--seeds', '8');
+  const [
+    {
+      failure,
+      seeds: [seed],
+    },
+  ] = swept.testcases[0].groups;
+  t.is(swept.verdict, 'broken');
+  writeFileSync(join(folder, 'known.txt'), failure);
+  t.is(rerun('sweep', 'orrery.yaml', '--seeds', '8').verdict, 'holds');
+  t.regex(read('result.xml'), /failures="0" errors="0" skipped="1"/);
+  t.is(
+    rerun('sweep', 'orrery.yaml', '--seeds', `${seed}..${seed}`).verdict,
+    'undecided',
+    'no seed has passed',
+  );
+});
+
 test('a client that gives up is found by a long outage, which is shrunk to what it takes', (t) => {
   const { stdout, folder } = explore(t, createClient('if (failures < 8) send();'), '--runs', '40');
   t.regex(stdout, /never settles/);

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { formatJUnit } from '../../../src/runner/report/junit.ts';
+import { formatJUnit } from '../../../src/runner/report/sweep-junit.ts';
 import type { SweepReport } from '../../../src/runner/report/sweep-result.ts';
 import { PLAIN } from '../../../src/runner/report/terminal/paint.ts';
 import { formatSweep } from '../../../src/runner/report/terminal/sweep.ts';

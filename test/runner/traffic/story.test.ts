@@ -166,3 +166,18 @@ test('without origins, a request is inferred only where no other is possible', a
   };
   t.deepEqual(['GET /b', 'GET late'].map(describeCause), ['unknown', 'inferred POST /b']);
 });
+
+test('a printed line is not taken for a fact of the simulator', async (t) => {
+  const { steps } = await tell(
+    t,
+    'clients: { user: { file: user.mjs, after: app } }\nservices: { app: { file: app.js, port: 8080 } }',
+    {
+      'app.js': `require('node:http').createServer((_, response) => { console.log('waits (here)'); console.log('exits with code 0'); response.end(); }).listen(8080);`,
+      'user.mjs': sendAtOnce('/'),
+    },
+  );
+  t.deepEqual(
+    steps.filter((step) => step.startsWith('app1 prints')),
+    ['app1 prints: waits (here)', 'app1 prints: exits with code 0'],
+  );
+});

@@ -38,6 +38,7 @@ export function recordRun({ run, sent }: StepRunner): Recording {
   const record = {
     traffic: focusFrom(traffic, run.beganAt),
     events: session.events.slice(-1),
+    trace: session.events,
     digest: `${session.recorder.digest}`,
   };
   return { record, origins };

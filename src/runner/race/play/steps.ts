@@ -53,6 +53,8 @@ export class StepRunner {
     else if ('kill' in step) this.#kill(step.kill, step.statement);
     else if ('retry' in step) this.#retry(step.retry);
     else if ('settle' in step) this.#settle(step.settle);
+    else if (this.killed && this.killed.host !== step.restart)
+      throw new MisfitError('another host was killed than its schedule restarts');
     else
       this.run.session.control(
         'restart',

@@ -10,7 +10,7 @@ import type { Paint } from './paint.ts';
 const MAX_PLACES = 10;
 
 /** Says what each fault of a trial does. */
-function describeTrial({ faults }: Trial, { hosts }: Scenario): readonly string[] {
+export function describeTrial({ faults }: Trial, { hosts }: Scenario): readonly string[] {
   const names = nameServiceHosts(hosts);
   return faults.map((fault) => {
     const text = describeAimedFault(fault, fault.aim, (host) => names[host - 1] ?? '');
@@ -36,8 +36,9 @@ export function formatExploreFinding(
 
 /** Says what an exploration has covered, and its verdict. */
 export function formatFaultExploration(exploration: FaultExploration, paint: Paint): readonly string[] {
-  const { verdict, findings, points, singleFaults, secondFaults, randomRuns, runs, doubts, untriedTimeouts } =
+  const { verdict, points, singleFaults, secondFaults, randomRuns, runs, doubts, untriedTimeouts } =
     exploration;
+  const findings = exploration.findings.filter(({ isAccepted }) => !isAccepted);
   if (verdict === 'failed' && points.planned === 0)
     return [`  ${paint.bad('the scenario fails as it is')}, so no fault was tried`];
   const share = ({ done, planned }: Coverage): string => `${done} of ${planned}`;
@@ -66,6 +67,9 @@ export function formatFaultExploration(exploration: FaultExploration, paint: Pai
       const where = places.size > 1 ? `, at ${[...places].slice(0, MAX_PLACES).join(', ')}` : '';
       return paint.faint(`  failure ${index + 1}: ${formatCount(runCount, 'run')}${sanitize(where)}`);
     }),
+    ...exploration.findings.flatMap(({ isAccepted, text }) =>
+      isAccepted ? [`  accepted: ${sanitize(text)}`] : [],
+    ),
     ...(timeouts === ''
       ? []
       : [

@@ -99,10 +99,10 @@ function createRow(
   { testcase, runs: runCount, held: passedCount, digest, groups, unjudged }: SweptTestcaseReport,
   paint: Paint,
 ): readonly Cell[] {
-  const verdict = runCount === 0 || unjudged.length > 0 ? 'undecided' : 'held';
+  const verdict = passedCount === 0 || unjudged.length > 0 ? 'undecided' : 'held';
   return [
     INDENT_CELL,
-    createMark(groups[0]?.kind ?? verdict, paint),
+    createMark(groups.find(({ isAccepted }) => !isAccepted)?.kind ?? verdict, paint),
     { text: testcase },
     { text: `${passedCount} of ${formatCount(runCount, 'seed')} passed`, right: true },
     { text: digest, paint: paint.faint },
@@ -117,12 +117,16 @@ function createMark(verdict: FailureGroup['kind'] | 'held', paint: Paint): Cell 
 
 /** Formats the seeds that failed in the same way, with commands that reproduce the first few. */
 function formatGroup(
-  { kind, failure, count: seedCount, seeds }: FailureGroup,
+  { kind, failure, count: seedCount, seeds, isAccepted }: FailureGroup,
   { testcase, commandFor }: SweptTestcaseReport,
   paint: Paint,
 ): readonly string[] {
   const printedSeeds = seeds.slice(0, MAX_COMMANDS);
   const seedList = seedCount > seeds.length ? `${seeds.join(', ')} …` : seeds.join(', ');
+  if (isAccepted)
+    return [
+      `  ${paint.faint('–')}  ${testcase}: ${failure}; accepted, ${formatCount(seedCount, 'seed')}: ${seedList}`,
+    ];
   const mark = createMark(kind, paint);
   return [
     `  ${mark.paint?.(mark.text)}  ${testcase}: ${failure}; ${formatCount(seedCount, 'seed')}: ${seedList}`,

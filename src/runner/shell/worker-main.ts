@@ -4,15 +4,12 @@ import { EXIT } from '../../base/os/exit-status.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import { redirectNotes } from '../../systems/native/snapshot/host-snapshots.ts';
 import { prepareTestcase } from '../open/load.ts';
-import type { RaceRequest } from '../race/executors.ts';
-import type { TaskResult } from '../race/tasks.ts';
-import { type ExploreReply, type ExploreRequest, handleExploreRequest } from './explore-worker.ts';
-import { handleRaceRequest } from './race-worker.ts';
-import { createSeedRunner } from './seed-runner.ts';
-import { handleShrinkRequest, type ShrinkRequest, type ShrinkResult } from './shrink-in-worker.ts';
-import { serveRequests, type WorkerReport, type WorkerRequest } from './worker.ts';
+import { createSeedRunner } from '../sweep/seed-runner.ts';
+import { handleShrinkRequest, type ShrinkRequest, type ShrinkResult } from '../sweep/shrink-in-worker.ts';
+import { serveRequests, type WorkerReport, type WorkerRequest } from '../sweep/worker.ts';
+import { handleTaskRequest, type TaskReply, type TaskRequest } from './task-workers.ts';
 
-/** Main function of a process spawned by `sweep` or `worker`: serves requests until its parent is gone. */
+/** Main function of a process spawned by a search or by `worker`: serves requests until its parent is gone. */
 export async function runSweepWorker(): Promise<never> {
   const send = process.send?.bind(process);
   if (send === undefined) throw badUsage('sweep-worker is internal; the commands sweep and worker start it');
@@ -21,13 +18,12 @@ export async function runSweepWorker(): Promise<never> {
   process.on('SIGINT', () => {});
   const channel = {
     // `null` says that shrinking found nothing. Send errors are ignored: a dead parent causes `disconnect`.
-    send: (report: WorkerReport | ShrinkResult | TaskResult | ExploreReply | null) =>
+    send: (report: WorkerReport | ShrinkResult | TaskReply | null) =>
       void send(report, undefined, undefined, () => {}),
     onRequest: (handle: (request: WorkerRequest) => void) =>
-      process.on('message', (request: WorkerRequest | ShrinkRequest | RaceRequest | ExploreRequest) => {
+      process.on('message', (request: WorkerRequest | ShrinkRequest | TaskRequest) => {
         if (request.kind === 'shrink') channel.send(handleShrinkRequest(request));
-        else if (request.kind === 'race') void handleRaceRequest(request).then(channel.send);
-        else if (request.kind === 'explore') void handleExploreRequest(request).then(channel.send);
+        else if (request.kind === 'task') void handleTaskRequest(request).then(channel.send);
         else handle(request);
       }),
   };

@@ -1,20 +1,20 @@
 import { dirname } from 'node:path';
-import { observeRun } from '../../runner/explain/observe-run.ts';
-import { chooseRowToExplain, type Recording } from '../../runner/explain/recording.ts';
-import { explainFailure } from '../../runner/explain/story.ts';
-import { listFaultActs } from '../../runner/recording/change-scenario.ts';
-import { listSecrets, maskSecrets } from '../../runner/recording/services/mask-secrets.ts';
-import type { ServicesRun } from '../../runner/recording/services/services-run.ts';
-import { labelVerdict } from '../../runner/report/terminal/verdict-label.ts';
-import { findErrorSource } from '../../runner/run/error-line.ts';
-import { withoutIdleRows } from '../../runner/run/idle-rows.ts';
-import { getScenarioVerdict } from '../../runner/run/verdict.ts';
-import { describeTraffic } from '../../runner/traffic/describe-traffic.ts';
-import type { RunTraffic } from '../../runner/traffic/run-traffic.ts';
-import { noteLostOrigins } from '../../runner/traffic/traffic-story.ts';
 import type { Act } from '../../sim/scenario/act.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { withEnvFiles } from '../../systems/services/load/env-files.ts';
+import { observeRun } from '../explain/observe-run.ts';
+import { chooseRowToExplain, type Recording } from '../explain/recording.ts';
+import { explainFailure } from '../explain/story.ts';
+import { listFaultActs } from '../recording/change-scenario.ts';
+import { listSecrets, maskSecrets } from '../recording/services/mask-secrets.ts';
+import type { ServicesRun } from '../recording/services/services-run.ts';
+import { labelVerdict } from '../report/terminal/verdict-label.ts';
+import { findErrorSource } from '../run/error-line.ts';
+import { withoutIdleRows } from '../run/idle-rows.ts';
+import { getScenarioVerdict } from '../run/verdict.ts';
+import { describeTraffic } from '../traffic/describe-traffic.ts';
+import type { RunTraffic } from '../traffic/run-traffic.ts';
+import { noteLostOrigins } from '../traffic/traffic-story.ts';
 import { readSourceExcerpts } from './source-excerpts.ts';
 
 /** Which failure the page opens at. By default, it is the one most worth explaining. */

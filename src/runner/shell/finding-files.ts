@@ -4,23 +4,20 @@ import { applicationCommand } from '../../base/os/home.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { explainFailedWrite } from '../../base/os/system-error.ts';
-import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
-import type { Testcase } from '../../runner/open/testcase.ts';
-import type { RaceFinding, TrialRecord } from '../../runner/race/finding.ts';
-import { toPlainScenario, withCopiedHost } from '../../runner/race/play/flow.ts';
-import type { JudgedRow } from '../../runner/run/judge.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { relocateScenarioPaths } from '../../systems/protocol/load/relocate.ts';
-import { REPORT_FILE, writeReport } from '../report/write-report.ts';
+import { formatMovedScenario } from '../open/moved-scenario.ts';
+import { formatRunCommand } from '../open/run-command.ts';
+import type { Testcase } from '../open/testcase.ts';
+import { REPORT_FILE, writeReport } from '../pages/write-report.ts';
+import type { RaceFinding, TrialRecord } from '../race/finding.ts';
+import { narrowScenario, toFileName, toRecording } from '../race/finding-scenario.ts';
+import { OUT_ADVICE } from './result-files.ts';
 
-const ADVICE = 'choose another folder with --out DIR';
 const INDEX_FILE = 'index.html';
+const JSON_FILE = 'summary.json';
 /** Marks the scenarios that may be removed. */
 const HEADER =
   '# Written by `orrery race`. The next search in this folder removes it, unless you delete this line.\n';
-const MAX_NAME_LENGTH = 80;
-/** That of the field `title`. */
-const MAX_TITLE_LENGTH = 200;
 
 /** Writes the scenario and the page of each finding. */
 export class FindingFiles {
@@ -35,11 +32,11 @@ export class FindingFiles {
     this.#folder = folder;
   }
 
-  /** Removes the index, and the scenarios and pages of an earlier search. Other files stay. */
+  /** Removes the index, the JSON, and the scenarios and pages of an earlier search. Other files stay. */
   removeOld(): void {
     if (!existsSync(this.#folder)) return;
-    explainFailedWrite(this.#folder, ADVICE, () => {
-      rmSync(join(this.#folder, INDEX_FILE), { force: true });
+    explainFailedWrite(this.#folder, OUT_ADVICE, () => {
+      for (const path of [this.indexPath, this.jsonPath]) rmSync(path, { force: true });
       for (const entry of readdirSync(this.#folder, { withFileTypes: true })) {
         const path = join(this.#folder, entry.name);
         if (!entry.isFile() || !path.endsWith('.yaml') || !readFileSync(path, 'utf8').startsWith(HEADER))
@@ -55,69 +52,34 @@ export class FindingFiles {
   /** Saves a scenario that searches for this finding only, and returns the command that runs it. */
   saveScenario(finding: RaceFinding): string {
     const path = this.#getScenarioPath(finding);
-    const [route = '', beside] = finding.operations ?? finding.routes;
-    const { schedule } = finding;
-    const scenario: Scenario = {
-      ...this.#scenario,
-      title: (beside === undefined
-        ? `${route} happens wholly or not at all`
-        : `${route} does not race with ${beside}`
-      ).slice(0, MAX_TITLE_LENGTH),
-      race: {
-        route,
-        ...(beside === undefined ? { crash: true } : { beside }),
-        ...(schedule && { schedule }),
-      },
-    };
+    const scenario = narrowScenario(this.#scenario, finding);
     // The user may have edited the file that is being run.
     if (!this.#isRunning(path))
-      writeFile(
-        path,
-        HEADER + formatScenario(relocateScenarioPaths(scenario, this.#testcase.file, path)),
-        ADVICE,
-      );
+      writeFile(path, HEADER + formatMovedScenario(scenario, this.#testcase.file, path), OUT_ADVICE);
     return this.#getCommand(finding);
   }
 
   /** Writes the page of a finding. Returns the path of that from the index. */
-  savePage(finding: RaceFinding, { traffic, events, digest }: TrialRecord): string {
-    const scenario = toPlainScenario(withCopiedHost(this.#scenario, finding.schedule?.from.copiedHost));
-    const why = `${finding.title}: ${finding.effect}`;
-    const witness = { kind: finding.key, why, events: [] };
-    const row: JudgedRow = {
-      checker: 'races',
-      wanted: 'holds',
-      verdict: 'broken',
-      met: false,
-      seen: why,
-      witness,
-    };
-    const recording = {
-      scenario,
-      events,
-      judged: { rows: [row], met: 'no' as const },
-      points: undefined,
-      digest,
-    };
+  savePage(finding: RaceFinding, record: TrialRecord): string {
     const name = this.#getName(finding);
     const testcase = { name, file: this.#getScenarioPath(finding) };
-    // `isReal`: the scenario alone does not repeat this run.
     writeReport(join(this.#folder, name), {
       testcase,
       command: this.#getCommand(finding),
-      playCommand: '',
-      recording,
-      isReal: true,
+      playCommand: formatRunCommand(testcase, this.#scenario.seed, 'play'),
+      recording: toRecording(this.#scenario, finding, record),
       scenarioFile: this.#testcase.file,
-      traffic,
+      traffic: record.traffic,
     });
     return `${name}/${REPORT_FILE}`;
   }
 
-  saveIndex(page: string): string {
-    const path = join(this.#folder, INDEX_FILE);
-    writeFile(path, page, ADVICE);
-    return path;
+  get indexPath(): string {
+    return join(this.#folder, INDEX_FILE);
+  }
+
+  get jsonPath(): string {
+    return join(this.#folder, JSON_FILE);
   }
 
   #isRunning(path: string): boolean {
@@ -132,10 +94,11 @@ export class FindingFiles {
     return join(this.#folder, `${this.#getName(finding)}.yaml`);
   }
 
-  #getName({ key }: RaceFinding): string {
+  #getName(finding: RaceFinding): string {
+    const { key } = finding;
     const known = this.#names.get(key);
     if (known !== undefined) return known;
-    const slug = (key.toLowerCase().match(/[a-z0-9]+/g) ?? []).join('-').slice(0, MAX_NAME_LENGTH);
+    const slug = toFileName(finding);
     const name = [...this.#names.values()].includes(slug) ? `${slug}-${this.#names.size + 1}` : slug;
     this.#names.set(key, name);
     return name;

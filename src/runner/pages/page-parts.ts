@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { INSTALL_ROOT } from '../../base/os/home.ts';
-import type { PageParts } from '../../runner/report/html/document.ts';
+import type { PageParts } from '../report/html/document.ts';
 
 /** Returns what every HTML report needs: its inline script, and a hash for its Content Security Policy. */
 export function pageParts(): PageParts {

@@ -3,11 +3,11 @@ import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { isSystemError } from '../../base/os/system-error.ts';
 import { getOrAdd, groupBy } from '../../check/collections.ts';
-import type { SourceExcerpt } from '../../runner/recording/services/services-run.ts';
-import type { RunTraffic } from '../../runner/traffic/run-traffic.ts';
 import { nameServiceHosts, type ProcessPlan, type ServiceHost } from '../../sim/scenario/services.ts';
 import { cut } from '../../sim/traffic/values.ts';
 import { findProject, isWithin } from '../../systems/native/project.ts';
+import type { SourceExcerpt } from '../recording/services/services-run.ts';
+import type { RunTraffic } from '../traffic/run-traffic.ts';
 
 const CONTEXT_LINES = 4;
 const MAX_LINE_LENGTH = 200;

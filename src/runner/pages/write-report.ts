@@ -6,30 +6,25 @@ import { formatCount } from '../../base/lib/words.ts';
 import { version } from '../../base/os/home.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
 import type { PointsRow } from '../../check/points-table.ts';
-import { type FailureOdds, findSteepestRise } from '../../runner/explain/futures.ts';
-import { chooseRowToExplain, type Recording, recordRun } from '../../runner/explain/recording.ts';
-import { explainFailure, type Story } from '../../runner/explain/story.ts';
-import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
-import { formatRunCommand } from '../../runner/open/run-command.ts';
-import { formatPathFromRun } from '../../runner/open/saved-run.ts';
-import type { Testcase } from '../../runner/open/testcase.ts';
-import { describeFindings, describeRecording } from '../../runner/recording/describe-recording.ts';
-import { formatRecordedRun, type RecordedRun } from '../../runner/recording/recorded-run.ts';
-import { simulateStoredRecords } from '../../runner/recording/stored-records.ts';
-import {
-  formatPage,
-  type ReportContent,
-  type ReportFrame,
-  type ReportRow,
-} from '../../runner/report/html/page.ts';
-import { formatServicesPage } from '../../runner/report/html/services-page.ts';
-import { formatTotal } from '../../runner/report/terminal/points.ts';
-import { withoutIdleRows } from '../../runner/run/idle-rows.ts';
-import type { JudgedRow } from '../../runner/run/judge.ts';
-import { runsServices } from '../../runner/run/scenario-kind.ts';
-import { getScenarioVerdict, VERDICT_NAMES } from '../../runner/run/verdict.ts';
-import type { RunTraffic } from '../../runner/traffic/run-traffic.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { type FailureOdds, findSteepestRise } from '../explain/futures.ts';
+import { chooseRowToExplain, type Recording, recordRun } from '../explain/recording.ts';
+import { explainFailure, type Story } from '../explain/story.ts';
+import { formatScenario } from '../open/parse/format-scenario.ts';
+import { formatRunCommand } from '../open/run-command.ts';
+import { formatPathFromRun } from '../open/saved-run.ts';
+import type { Testcase } from '../open/testcase.ts';
+import { describeFindings, describeRecording } from '../recording/describe-recording.ts';
+import { formatRecordedRun, type RecordedRun } from '../recording/recorded-run.ts';
+import { simulateStoredRecords } from '../recording/stored-records.ts';
+import { formatPage, type ReportContent, type ReportFrame, type ReportRow } from '../report/html/page.ts';
+import { formatServicesPage } from '../report/html/services-page.ts';
+import { formatTotal } from '../report/terminal/points.ts';
+import { withoutIdleRows } from '../run/idle-rows.ts';
+import type { JudgedRow } from '../run/judge.ts';
+import { runsServices } from '../run/scenario-kind.ts';
+import { getScenarioVerdict, VERDICT_NAMES } from '../run/verdict.ts';
+import type { RunTraffic } from '../traffic/run-traffic.ts';
 import { describeServicesRun, recordServices } from './describe-services-run.ts';
 import { pageParts } from './page-parts.ts';
 

@@ -1,0 +1,82 @@
+import { availableParallelism } from 'node:os';
+import { EXIT } from '../base/os/exit-status.ts';
+import { getOrAdd } from '../check/collections.ts';
+import { readAcceptedKeys } from '../runner/shell/accepted.ts';
+import type { SearchSettings } from '../runner/shell/settings.ts';
+import { ERASE_LINE, err, out } from './output.ts';
+
+/** The flags that `sweep`, `explore` and `race` share. */
+export interface SearchFlags {
+  readonly workers?: number | undefined;
+  readonly timeLimitMs?: number | undefined;
+  /** The file with the keys of known findings. */
+  readonly accepted?: string | undefined;
+  readonly outFolder: string;
+  readonly json?: boolean | undefined;
+  readonly junit?: string | undefined;
+  readonly color?: boolean | undefined;
+}
+
+export const EXIT_BY_SEARCH_VERDICT = { passed: EXIT.ok, failed: EXIT.failed, undecided: EXIT.undecided };
+const TERMINAL_INTERVAL_MS = 200;
+
+/** Connects a search to its user: output, progress on stderr, and Ctrl-C. A second Ctrl-C kills the process. */
+export class SearchConsole {
+  readonly settings: SearchSettings & { readonly signal: AbortSignal };
+  readonly #isJson: boolean;
+  readonly #isTerminal = err.isTerminal;
+  readonly #controller = new AbortController();
+  readonly #stop = (): void => this.#controller.abort();
+  #timer: NodeJS.Timeout | undefined;
+  #formatProgress: (() => string) | undefined;
+
+  constructor({ workers = availableParallelism(), timeLimitMs, accepted, json = false, junit }: SearchFlags) {
+    const keys = new Map<string, ReadonlySet<string>>();
+    this.#isJson = json;
+    this.settings = {
+      workers,
+      timeLimitMs,
+      signal: this.#controller.signal,
+      getAccepted: (file) => getOrAdd(keys, accepted ?? file, () => readAcceptedKeys(file, accepted)),
+      junitFile: junit,
+      onProgress: (format) => {
+        this.#formatProgress = format;
+      },
+    };
+  }
+
+  /** @param logIntervalMs how often progress is printed if stderr is no terminal; by default never */
+  async attend<Result>(search: () => Promise<Result>, logIntervalMs?: number): Promise<Result> {
+    const intervalMs = this.#isTerminal ? TERMINAL_INTERVAL_MS : logIntervalMs;
+    if (intervalMs !== undefined) this.#timer = setInterval(() => this.#printProgress(), intervalMs).unref();
+    process.once('SIGINT', this.#stop).once('SIGTERM', this.#stop);
+    try {
+      return await search();
+    } finally {
+      this.release();
+    }
+  }
+
+  /** Ends the progress, and lets signals kill the process again. */
+  release(): void {
+    clearInterval(this.#timer);
+    process.off('SIGINT', this.#stop).off('SIGTERM', this.#stop);
+    this.print([]);
+    this.#formatProgress = undefined;
+  }
+
+  print(lines: readonly string[]): void {
+    if (this.#isTerminal && this.#formatProgress) err.write(ERASE_LINE);
+    if (!this.#isJson) out.lines(lines);
+  }
+
+  printResult(lines: readonly string[], json: string): void {
+    if (this.#isJson) out.write(json);
+    else out.lines(lines);
+  }
+
+  #printProgress(): void {
+    const text = this.#formatProgress?.();
+    if (text !== undefined) err.write(this.#isTerminal ? `${ERASE_LINE}${text}` : `${text}\n`);
+  }
+}

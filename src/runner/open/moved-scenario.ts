@@ -1,0 +1,8 @@
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { relocateScenarioPaths } from '../../systems/protocol/load/relocate.ts';
+import { formatScenario } from './parse/format-scenario.ts';
+
+/** Formats the scenario of one file for saving as another, from which its paths then count. */
+export function formatMovedScenario(scenario: Scenario, fromFile: string, toFile: string): string {
+  return formatScenario(relocateScenarioPaths(scenario, fromFile, toFile));
+}

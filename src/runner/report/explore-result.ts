@@ -1,0 +1,49 @@
+/** The result of `orrery explore` for programs. */
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { type ExploreFinding, type FaultExploration, nameFailure } from '../explore/explore-faults.ts';
+import { createFindingTest, createSearchTest, formatJUnitSuites } from './junit.ts';
+import { describeTrial } from './terminal/fault-exploration.ts';
+
+interface ReportedFailure extends Pick<ExploreFinding, 'checker' | 'text' | 'runCount' | 'isAccepted'> {
+  /** The line that accepts it. */
+  readonly key: string;
+  readonly seed: number;
+  readonly faults: readonly string[];
+  readonly places: readonly string[];
+  /** Explains its scenario. An accepted failure has none. */
+  readonly command?: string;
+}
+
+/** What `--json` prints. */
+export interface ExploreReport extends Omit<FaultExploration, 'findings'> {
+  readonly findings: readonly ReportedFailure[];
+}
+
+export function createExploreReport(
+  exploration: FaultExploration,
+  scenario: Scenario,
+  getCommand: (finding: ExploreFinding) => string,
+): ExploreReport {
+  const findings = exploration.findings.map((finding): ReportedFailure => {
+    const { checker, text, runCount, isAccepted, trial, places } = finding;
+    return {
+      key: nameFailure(finding),
+      checker,
+      text,
+      runCount,
+      isAccepted,
+      seed: trial.seed,
+      faults: describeTrial(trial, scenario),
+      places: [...places],
+      ...(!isAccepted && { command: getCommand(finding) }),
+    };
+  });
+  return { ...exploration, findings };
+}
+
+export function formatExploreJUnit(name: string, { findings, verdict, doubts }: ExploreReport): string {
+  const tests = findings.map(({ key, isAccepted, text, faults, command }) =>
+    createFindingTest({ key, isFailing: !isAccepted, message: text, text: [...faults, command].join('\n') }),
+  );
+  return formatJUnitSuites('explore', [{ name, tests: [...tests, createSearchTest(verdict, doubts)] }]);
+}

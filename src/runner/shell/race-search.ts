@@ -1,0 +1,56 @@
+/** `race` with its workers and files, for the command line and the library. */
+import { join } from 'node:path';
+import type { Testcase } from '../open/testcase.ts';
+import { pageParts } from '../pages/page-parts.ts';
+import { DEFAULT_BUDGET_MS, findRaces, type RaceResult } from '../race/find-races.ts';
+import type { RaceFinding } from '../race/finding.ts';
+import { formatRaceJUnit, formatRacePage } from '../report/race.ts';
+import { FindingFiles } from './finding-files.ts';
+import { formatJson, ResultFiles } from './result-files.ts';
+import type { SearchSettings } from './settings.ts';
+import { createWorkers } from './task-workers.ts';
+
+export interface RaceSearch extends SearchSettings {
+  /** Without it, findings are not saved. */
+  readonly outFolder: string | undefined;
+  /** @param command runs the saved scenario */
+  readonly onSaved: (finding: RaceFinding, command: string) => void;
+}
+
+export async function searchRaces(
+  testcase: Testcase,
+  seed: number,
+  search: RaceSearch,
+): Promise<{ readonly result: RaceResult; readonly indexPath: string | undefined }> {
+  const { outFolder, signal } = search;
+  const scenario = testcase.build(seed);
+  const accepted = search.getAccepted(testcase.file);
+  // The search for one finding leaves the list of all as it is.
+  const name = scenario.race === undefined ? 'race' : testcase.name;
+  const saved =
+    outFolder === undefined ? undefined : new FindingFiles(testcase, scenario, join(outFolder, name));
+  const links = new Map<string, string>();
+  const formatIndex = (result: RaceResult): string =>
+    formatRacePage(scenario.title, result, (key) => links.get(key), pageParts());
+  const files = new ResultFiles<RaceResult>(
+    saved ? { [saved.indexPath]: formatIndex, [saved.jsonPath]: formatJson } : {},
+    search.junitFile,
+    (result) => formatRaceJUnit(testcase.name, result),
+  );
+  saved?.removeOld();
+  const result = await findRaces({
+    executors: createWorkers('race', testcase, seed, search),
+    only: scenario.race ?? {},
+    budgetMs: search.timeLimitMs ?? DEFAULT_BUDGET_MS,
+    signal,
+    accepted,
+    onProgress: (done, planned) => search.onProgress?.(() => `${done} of ${planned}  steps`),
+    onFinding: (finding, record, soFar) => {
+      if (saved) links.set(finding.key, saved.savePage(finding, record));
+      files.update(soFar);
+      if (saved) search.onSaved(finding, saved.saveScenario(finding));
+    },
+  });
+  files.finish(result);
+  return { result, indexPath: saved?.indexPath };
+}

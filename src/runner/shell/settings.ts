@@ -1,0 +1,13 @@
+/** What `sweep`, `explore` and `race` are all given. */
+export interface SearchSettings {
+  /** The number of processes. */
+  readonly workers: number;
+  readonly timeLimitMs: number | undefined;
+  /** Ends the search at once, with what it has found. */
+  readonly signal?: AbortSignal | undefined;
+  /** Returns the keys of the known findings of a scenario. */
+  readonly getAccepted: (scenarioFile: string) => ReadonlySet<string>;
+  readonly junitFile?: string | undefined;
+  /** Gets a function that words the progress, since little of it is ever shown. */
+  readonly onProgress?: (format: () => string) => void;
+}
