@@ -18,6 +18,8 @@ export interface SweepFlags extends SearchFlags {
   readonly queueUrl: string | undefined;
   /** Number of worker processes on this machine. */
   readonly workers: number;
+  /** Time limit for the whole sweep. */
+  readonly timeLimitMs: number | undefined;
   /** Time limit for a single run. */
   readonly runTimeoutMs: number;
   readonly resume: boolean;

@@ -1,7 +1,10 @@
-import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { appendFileSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { ExecutionContext } from 'ava';
 import { APPLICATION_FILE } from '../../../src/base/os/home.ts';
+import type { Schedule } from '../../../src/sim/scenario/race-schedule.ts';
 import { writeProject } from '../../systems/services/run-project.ts';
 
 const COUNTER = {
@@ -65,4 +68,31 @@ ${first} await send("${path}");`,
   const run = (...words: string[]) =>
     spawnSync(process.execPath, [APPLICATION_FILE, ...words], { cwd, encoding: 'utf8' });
   return { cwd, run, read: (name: string) => readFileSync(join(cwd, name), 'utf8') };
+}
+
+/** Writes the scenario of a finding in the second request of a flow. */
+export function saveFinding(t: ExecutionContext, path: string, schedule?: Schedule) {
+  const project = raceCounter(t, 'POST', path, ['/read']);
+  const route = `POST ${path}`;
+  appendFileSync(
+    join(project.cwd, 'orrery.yaml'),
+    `\nrace: ${JSON.stringify({ route, beside: route, schedule })}`,
+  );
+  return project;
+}
+
+/** Starts a command, and waits until it has printed `text`. */
+export async function startUntil(t: ExecutionContext, cwd: string, words: readonly string[], text: string) {
+  const child = spawn(process.execPath, [APPLICATION_FILE, ...words], { cwd });
+  t.teardown(() => void child.kill());
+  const closed = once(child, 'close');
+  let output = '';
+  const printed = new Promise<void>((resolve) =>
+    child.stdout.on('data', (chunk) => {
+      output += chunk;
+      if (output.includes(text)) resolve();
+    }),
+  );
+  await Promise.race([printed, closed]);
+  return { child, closed, getOutput: () => output };
 }

@@ -95,7 +95,8 @@ test.serial('a search is no pass wherever its time ends before the last task', a
 });
 
 test('a saved schedule that does not fit or no longer fails leads to the search', async (t) => {
-  const schedule = { strategy: 'cut', from: { before: 0 }, actors: [{ request: 0 }], steps: [] };
+  const steps = [{ start: 0 }, { start: 1 }, { settle: 'long' }];
+  const schedule = { strategy: 'pair', from: { before: 0 }, actors: [{ request: 0 }, { request: 0 }], steps };
   for (const result of [{ error: 'no such statement' }, undefined])
     t.like(await search((_, { kind }) => (kind === 'repeat' ? result : undefined), { schedule }), {
       count: TASK_COUNT + 1,

@@ -1,14 +1,10 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { appendFileSync, existsSync, writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import test, { type ExecutionContext } from 'ava';
+import test from 'ava';
 import { race } from '../../../src/api/index.ts';
-import { APPLICATION_FILE } from '../../../src/base/os/home.ts';
 import { hasFairSteps } from '../../../src/runner/race/fair-schedule.ts';
-import type { ServicesRun } from '../../../src/runner/recording/services/services-run.ts';
 import type { Schedule, Step } from '../../../src/sim/scenario/race-schedule.ts';
-import { raceCounter } from './counter.ts';
+import { raceCounter, saveFinding, startUntil } from './counter.ts';
 
 const STEPS: readonly Step[] = [
   { start: 0 },
@@ -25,33 +21,6 @@ const PAIR: Schedule = {
   actors: [{ request: 1 }, { request: 1, elsewhere: true }],
   steps: STEPS,
 };
-
-/** Writes the scenario of a finding in the second request of a flow. */
-function saveFinding(t: ExecutionContext, path: string, schedule?: Schedule) {
-  const project = raceCounter(t, 'POST', path, ['/read']);
-  const route = `POST ${path}`;
-  appendFileSync(
-    join(project.cwd, 'orrery.yaml'),
-    `\nrace: ${JSON.stringify({ route, beside: route, schedule })}`,
-  );
-  return project;
-}
-
-/** Starts a command, and waits until it has printed `text`. */
-async function startUntil(t: ExecutionContext, cwd: string, words: readonly string[], text: string) {
-  const child = spawn(process.execPath, [APPLICATION_FILE, ...words], { cwd });
-  t.teardown(() => void child.kill());
-  const closed = once(child, 'close');
-  let output = '';
-  const printed = new Promise<void>((resolve) =>
-    child.stdout.on('data', (chunk) => {
-      output += chunk;
-      if (output.includes(text)) resolve();
-    }),
-  );
-  await Promise.race([printed, closed]);
-  return { child, closed, getOutput: () => output };
-}
 
 for (const [what, schedule, isStale] of [
   ['its schedule', PAIR, false],
@@ -77,26 +46,6 @@ test.serial('replay filters the events of a finding, also by its second host', (
     stdout,
   );
   t.regex(stdout, /POST \/add/);
-});
-
-test.serial('play serves the run of a finding', async (t) => {
-  const { getOutput } = await startUntil(
-    t,
-    saveFinding(t, '/add', PAIR).cwd,
-    ['play', 'orrery.yaml', '--port', '0'],
-    'Ctrl-C',
-  );
-  const { origin } = new URL(getOutput().split('\n')[0] ?? '');
-  const response = await fetch(`${origin}/run`, {
-    method: 'POST',
-    headers: { origin, 'content-type': 'application/json' },
-    body: '[]',
-  });
-  const { traffic } = (await response.json()) as ServicesRun;
-  t.deepEqual(
-    traffic.clash?.exchanges.map((id) => traffic.exchanges[id]?.summary),
-    ['GET count', 'GET count', 'SET count 1', 'SET count 1'],
-  );
 });
 
 test.serial('shrink leaves a smaller schedule, which fails until the bug is fixed', (t) => {

@@ -1,0 +1,23 @@
+import test from 'ava';
+import type { ServicesRun } from '../../src/runner/recording/services/services-run.ts';
+import { saveFinding, startUntil } from '../runner/race/counter.ts';
+
+test('play serves the run of a finding', async (t) => {
+  const { getOutput } = await startUntil(
+    t,
+    saveFinding(t, '/add').cwd,
+    ['play', 'orrery.yaml', '--port', '0'],
+    'Ctrl-C',
+  );
+  const { origin } = new URL(getOutput().split('\n')[0] ?? '');
+  const response = await fetch(`${origin}/run`, {
+    method: 'POST',
+    headers: { origin, 'content-type': 'application/json' },
+    body: '[]',
+  });
+  const { traffic } = (await response.json()) as ServicesRun;
+  t.deepEqual(
+    traffic.clash?.exchanges.map((id) => traffic.exchanges[id]?.summary),
+    ['GET count', 'GET count', 'SET count 1', 'SET count 1'],
+  );
+});
