@@ -1,42 +1,43 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { runApplication, temporaryFolder } from './application.ts';
+import { temporaryFolder } from './application.ts';
+import { follow } from './follow.ts';
 
-test('a run with --loss writes its logs, and is reproduced by its command and from its folder', (t) => {
+test('a run with --loss writes its logs, and is reproduced by its command and from its folder', async (t) => {
   const folder = temporaryFolder(t);
-  const run = (line: string) => runApplication(line.split(' '), folder);
-  const { status, stdout } = run('read.conf --loss 0.1');
+  const run = (line: string) => follow(line.split(' '), folder);
+  const { status, stdout } = await run('read.conf --loss 0.1');
   t.is(status, 0);
   t.regex(stdout, /tick 50 +lose 10%.*tick 300 .* 93 of 106 operations succeeded.* --seed 1 --loss 0\.1\n/s);
   t.regex(readFileSync(join(folder, 'dbg.log'), 'utf8'), /coordinator: create fail/);
   // The second folder holds only the report that the first command writes.
   for (const line of ['explain out/read/1 --report page', 'explain page']) {
-    const explained = run(line);
+    const explained = await run(line);
     t.like(explained, { status: 0, stderr: '' });
     t.regex(explained.stdout, /loses 10%.* --loss 0\.1\n/s);
   }
-  t.regex(run('replay read.conf --loss 0.1 --until 1').stdout, /loses 10%/);
-  t.is(run('verify read.conf --loss 0.1').status, 0);
+  t.regex((await run('replay read.conf --loss 0.1 --until 1')).stdout, /loses 10%/);
+  t.is((await run('verify read.conf --loss 0.1')).status, 0);
 });
 
-test('a sweep passes --loss to its workers, and cannot be resumed without it', (t) => {
+test('a sweep passes --loss to its workers, and cannot be resumed without it', async (t) => {
   const folder = temporaryFolder(t);
   const sweep = ['sweep', 'create.conf', '--seeds', '1', '--workers', '1'];
-  const { status, stdout } = runApplication([...sweep, '--loss', '1'], folder);
+  const { status, stdout } = await follow([...sweep, '--loss', '1'], folder);
   t.is(status, 2);
   t.regex(stdout, /--seed 1 --loss 1/);
-  t.regex(runApplication([...sweep, '--resume'], folder).stderr, /belongs to other testcases/);
+  t.regex((await follow([...sweep, '--resume'], folder)).stderr, /belongs to other testcases/);
 });
 
-test('--loss takes a probability and a classic testcase, and the note on DROP_MSG names it', (t) => {
+test('--loss takes a probability and a classic testcase, and the note on DROP_MSG names it', async (t) => {
   const folder = temporaryFolder(t);
   writeFileSync(join(folder, 'a.yaml'), 'title: a');
   writeFileSync(join(folder, 'a.conf'), 'MAX_NNB: 3\nCRUD_TEST: CREATE\nDROP_MSG: 1');
   t.regex(
-    runApplication(['a.conf', '--loss', '10'], folder).stderr,
+    (await follow(['a.conf', '--loss', '10'], folder)).stderr,
     /--loss is '10'; allowed: a probability/,
   );
-  t.regex(runApplication(['a.yaml', '--loss', '0.1'], folder).stderr, /--loss is for classic testcases/);
-  t.regex(runApplication(['a.conf'], folder).stdout, /DROP_MSG is ignored.*--loss P/);
+  t.regex((await follow(['a.yaml', '--loss', '0.1'], folder)).stderr, /--loss is for classic testcases/);
+  t.regex((await follow(['a.conf'], folder)).stdout, /DROP_MSG is ignored.*--loss P/);
 });

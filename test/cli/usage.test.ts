@@ -8,7 +8,7 @@ import { follow } from './follow.ts';
 for (const command of [[], ['run'], ['grade'], ['verify']]) {
   test(`the help of ${command.join() || 'the Application'} shows an example of it`, async (t) => {
     const folder = temporaryFolder(t);
-    const { status, stdout, stderr } = await follow([...command, '--help'], folder);
+    const { status, stderr } = await follow([...command, '--help'], folder);
     t.is(status, 0);
     t.is(stderr, '');
     // A long path to the program would be wrapped.

@@ -41,8 +41,13 @@ test.serial('a client can watch as many keys as a node allows, and still send re
   const client = new Client({ nodes: [address], connections: 2, timeoutMs: 60_000 });
   t.teardown(() => client.close());
   const keys = Array.from({ length: LIMITS.watchers }, (_, nth) => `k${nth}`);
-  const watches = keys.map((key) => client.watch({ key }).next());
-  await until('all watches', async () => node.watchers.count === keys.length || undefined);
+  const watchAll = (some: readonly string[]) => some.map((key) => client.watch({ key }).next());
+  const watches: ReturnType<typeof watchAll> = [];
+  // In groups, since on a busy machine a thousand at once time out, and all begin again.
+  while (watches.length < keys.length) {
+    watches.push(...watchAll(keys.slice(watches.length, watches.length + 50)));
+    await until('the watches', async () => node.watchers.count === watches.length || undefined);
+  }
   const written = await Promise.all(keys.map((key, nth) => client.put(key, nth)));
   t.true(written.every(({ status }) => status === 200));
   const changes = await Promise.all(watches);
