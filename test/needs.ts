@@ -30,9 +30,9 @@ export function succeeds(command: string, name = `\`${command}\` to succeed`): N
 }
 
 /**
- * Declares tests that not every machine can run: `needs(TRACER, 'redis-server').test(title, body)`. A string names a
- * program. If something is missing, the test is skipped and its title says why. With `NO_SKIPS=1`, as in `.ci/run`, it
- * fails instead.
+ * Declares tests that not every machine can run: `needs(TRACER, 'redis-server').test(title, body)`. A string is short for
+ * `anyProgram`. If something is missing, the test is skipped and its title says why. With `NO_SKIPS=1`, as in
+ * `.ci/run`, it fails instead.
  */
 export function needs(...all: readonly (Need | string)[]): { test: Declare; serial: Declare } {
   const missing = all

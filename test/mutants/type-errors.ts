@@ -20,6 +20,8 @@ const compilerOptions = {
   rootDirs: ['.', repositoryRoot],
 };
 
+const include = ['.', join(repositoryRoot, 'src/base/**/*.d.ts')];
+
 /**
  * Returns the compiler's errors in the mutated files, each as `name of the mutant: message`. The bundler checks
  * no types, so a replacement with an outdated name would throw, and that would count as catching the mutant.
@@ -35,7 +37,7 @@ export function findTypeErrors(mutants: readonly Mutant[]): readonly string[] {
       mkdirSync(dirname(path), { recursive: true });
       writeFileSync(path, must(text, 'text of', mutant.name));
     }
-    writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
+    writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, include }));
     const tsc = join(repositoryRoot, 'node_modules/.bin/tsc');
     const { status, stdout, stderr } = spawnSync(tsc, ['--singleThreaded', '--pretty', 'false'], {
       cwd: folder,

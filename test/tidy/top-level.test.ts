@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { needs } from '../needs.ts';
+import { needs, succeeds } from '../needs.ts';
 import { foldersIn, repositoryRoot } from './repository.ts';
 
 const ALLOWED = new Set([
@@ -22,18 +22,21 @@ const ALLOWED = new Set([
 
 const CLONE = { name: 'a git clone', isMet: existsSync(join(repositoryRoot, '.git')) };
 
-needs('git', CLONE).test('the top level holds what it must and nothing more', (t) => {
-  const tracked = execFileSync('git', ['-c', 'safe.directory=*', 'ls-files', '-z'], {
-    cwd: repositoryRoot,
-    encoding: 'utf8',
-  });
-  const entries = new Set(tracked.split('\0').flatMap((path) => path.split('/')[0] || []));
-  t.true(entries.has('src'));
-  t.deepEqual(
-    [...entries].filter((entry) => !ALLOWED.has(entry) && !entry.startsWith('.')),
-    [],
-  );
-});
+needs(succeeds('git --version', 'git'), CLONE).test(
+  'the top level holds what it must and nothing more',
+  (t) => {
+    const tracked = execFileSync('git', ['-c', 'safe.directory=*', 'ls-files', '-z'], {
+      cwd: repositoryRoot,
+      encoding: 'utf8',
+    });
+    const entries = new Set(tracked.split('\0').flatMap((path) => path.split('/')[0] || []));
+    t.true(entries.has('src'));
+    t.deepEqual(
+      [...entries].filter((entry) => !ALLOWED.has(entry) && !entry.startsWith('.')),
+      [],
+    );
+  },
+);
 
 test('every top folder has its README', (t) => {
   t.deepEqual(

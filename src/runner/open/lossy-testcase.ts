@@ -1,8 +1,6 @@
 import { formatPercent, parseRatio } from '../../base/lib/ratio.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { buildLossy } from '../../store/course/conf/lossy.ts';
-import { parseClassic } from '../../store/course/conf/testcase.ts';
-import { DEFAULT_SEED, isScenarioFile } from './parse/testcase.ts';
+import { DEFAULT_SEED, isScenarioFile, readLossyClassic } from './parse/testcase.ts';
 import type { Testcase, TestcaseText } from './testcase.ts';
 import { testcaseName } from './testcase-name.ts';
 
@@ -17,14 +15,14 @@ export function prepareLossyTestcase({ file, text }: TestcaseText, loss: string)
     throw badUsage(
       `${file}: --loss is for classic testcases, *.conf; in a scenario, add to faults: { at: 50, loss: ${formatPercent(probability)}, until: 300 }`,
     );
-  const classic = parseClassic(text, file);
+  const { build } = readLossyClassic(text, file, probability);
   return {
     file,
     loss,
     name: testcaseName(file),
-    kind: classic.crud === undefined ? 'classic' : 'scenario',
+    kind: build().grading === undefined ? 'scenario' : 'classic',
     seed: DEFAULT_SEED,
-    build: (seed) => buildLossy(classic, probability, seed),
+    build,
     source: { file, text, loss },
   };
 }

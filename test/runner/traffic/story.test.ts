@@ -4,6 +4,7 @@ import { PLAIN } from '../../../src/runner/report/terminal/paint.ts';
 import { formatTrafficStory } from '../../../src/runner/report/terminal/traffic-story.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import { describeTraffic } from '../../../src/runner/traffic/describe-traffic.ts';
+import { needs, TRACER } from '../../needs.ts';
 import { load, sendAtOnce, tell } from './tell.ts';
 
 const SCENARIO = `services:
@@ -124,7 +125,7 @@ for (const path of ['/ping', '/ping', '/charge', '/charge']) {
   t.is(story.sentence, 'user1 got no reply to POST /charge although app1 had handled it, and sent it again.');
 });
 
-test('a note says when the run that finds source lines takes another course', async (t) => {
+needs(TRACER).test('a note says when the run that finds source lines takes another course', async (t) => {
   // Only that run has NODE_OPTIONS.
   const app = serve(
     `await sleep(process.env.NODE_OPTIONS?.includes('origins') ? 20 : 0); await redis.get('late');`,

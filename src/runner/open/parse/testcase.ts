@@ -1,8 +1,10 @@
 /** Parses a testcase, choosing the format by file extension: classic (`.conf`) or scenario (YAML or JSON). */
 
+import type { Ratio } from '../../../base/lib/ratio.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { ProcessPlan } from '../../../sim/scenario/services.ts';
 import { buildClassic } from '../../../store/course/conf/build.ts';
+import { buildLossy } from '../../../store/course/conf/lossy.ts';
 import { parseClassic } from '../../../store/course/conf/testcase.ts';
 
 /** A validated testcase, which can build a scenario for any seed. */
@@ -48,4 +50,9 @@ export function readTestcase(text: string, file: string, parseScenarioFile: Test
 export function readClassic(text: string, file: string): ParsedTestcase {
   const testcase = parseClassic(text, file);
   return { seed: undefined, build: (seed = DEFAULT_SEED) => buildClassic(testcase, seed) };
+}
+
+export function readLossyClassic(text: string, file: string, loss: Ratio): ParsedTestcase {
+  const testcase = parseClassic(text, file);
+  return { seed: undefined, build: (seed = DEFAULT_SEED) => buildLossy(testcase, loss, seed) };
 }
