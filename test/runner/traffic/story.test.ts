@@ -4,6 +4,7 @@ import { PLAIN } from '../../../src/runner/report/terminal/paint.ts';
 import { formatTrafficStory } from '../../../src/runner/report/terminal/traffic-story.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import { describeTraffic } from '../../../src/runner/traffic/describe-traffic.ts';
+import { needs, TRACER } from '../../needs.ts';
 import { load, sendAtOnce, tell } from './tell.ts';
 
 const SCENARIO = `services:
@@ -124,7 +125,7 @@ for (const path of ['/ping', '/ping', '/charge', '/charge']) {
   t.is(story.sentence, 'user1 got no reply to POST /charge although app1 had handled it, and sent it again.');
 });
 
-test('a note says when the run that finds source lines takes another course', async (t) => {
+needs(TRACER).test('a note says when the run that finds source lines takes another course', async (t) => {
   // Only that run has NODE_OPTIONS.
   const app = serve(
     `await sleep(process.env.NODE_OPTIONS?.includes('origins') ? 20 : 0); await redis.get('late');`,
@@ -165,4 +166,19 @@ test('without origins, a request is inferred only where no other is possible', a
     return `${causeIs} ${exchanges[cause]?.summary ?? ''}`.trim();
   };
   t.deepEqual(['GET /b', 'GET late'].map(describeCause), ['unknown', 'inferred POST /b']);
+});
+
+test('a printed line is not taken for a fact of the simulator', async (t) => {
+  const { steps } = await tell(
+    t,
+    'clients: { user: { file: user.mjs, after: app } }\nservices: { app: { file: app.js, port: 8080 } }',
+    {
+      'app.js': `require('node:http').createServer((_, response) => { console.log('waits (here)'); console.log('exits with code 0'); response.end(); }).listen(8080);`,
+      'user.mjs': sendAtOnce('/'),
+    },
+  );
+  t.deepEqual(
+    steps.filter((step) => step.startsWith('app1 prints')),
+    ['app1 prints: waits (here)', 'app1 prints: exits with code 0'],
+  );
 });
