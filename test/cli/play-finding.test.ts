@@ -16,6 +16,7 @@ test('play serves the run of a finding', async (t) => {
     body: '[]',
   });
   const { traffic } = (await response.json()) as ServicesRun;
+  t.deepEqual(traffic.faults, []);
   t.deepEqual(
     traffic.clash?.exchanges.map((id) => traffic.exchanges[id]?.summary),
     ['GET count', 'GET count', 'SET count 1', 'SET count 1'],

@@ -35,8 +35,12 @@ export function recordRun({ run, sent }: StepRunner): Recording {
     const by = servers.has(client) ? reported : ('none' as const);
     return { id, ...(source !== undefined && { source }), ...(by !== undefined && { by }) };
   });
+  // The clients are paused only to stop the flow, which is no fault.
+  const faults = traffic.faults
+    .filter(({ kind, at }) => kind === 'stop' || at.tick >= run.beganAt)
+    .map((fault, id) => ({ ...fault, id }));
   const record = {
-    traffic: focusFrom(traffic, run.beganAt),
+    traffic: focusFrom({ ...traffic, faults }, run.beganAt),
     events: session.events.slice(-1),
     trace: session.events,
     digest: `${session.recorder.digest}`,
