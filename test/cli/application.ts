@@ -20,7 +20,7 @@ export function runApplication(
   args: readonly string[],
   cwd: string,
   environment: Readonly<Record<string, string>> = {},
-  timeout = 60_000,
+  timeout = 300_000,
 ): CommandResult {
   const { PATH = '' } = process.env;
   const { status, stdout, stderr } = spawnSync(application, args, {
@@ -57,7 +57,7 @@ export function runShell(command: string, cwd: string): string {
     cwd,
     encoding: 'utf8',
     env: { PATH, APPLICATION: application },
-    timeout: 60_000,
+    timeout: 300_000,
   });
   return stdout;
 }

@@ -32,7 +32,7 @@ export const runCommand = defineCommand({
       .option('report', switchFlag('write report.html for each run'))
       .option('snapshot', snapshotFlag)
       .option('live', switchFlag('compare with real processes'))
-      .epilogue(formatExamples(['testcases/read.conf --seed 7', 'run one testcase under another seed'])),
+      .epilogue(formatExamples(['testcases/read.conf', 'run one testcase, or all in a folder'])),
   run: async ({ testcases = [], seed, loss, out, quiet, trace, report, live, color }) => {
     if (testcases.length === 0)
       throw badUsage(`missing argument: testcase files, or folders of them\n${formatFirstSteps()}`);

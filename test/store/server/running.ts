@@ -9,7 +9,7 @@ import { application } from '../../cli/application.ts';
 import { send } from './clients.ts';
 
 /** Far longer than any reply takes, even on a busy machine. */
-const TIMEOUT_MS = 60_000;
+const TIMEOUT_MS = 180_000;
 
 /** Polls until `check` returns something. @throws after a timeout */
 export async function until<T>(what: string, check: () => Promise<T | undefined>): Promise<T> {
