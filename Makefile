@@ -40,7 +40,7 @@ bundle := $(bin)/esbuild --bundle --platform=node --target=node20 --log-level=wa
 all: Application ## build ./Application (the default); `make lint` checks the types
 
 test: $(if $(findstring browser,$(FILE)),dist/.site) Application dist/.tests ## run the tests that only compute, or some: FILE=test/store/node
-	@$(call run-tests,$(computing),80)
+	@$(call run-tests,$(computing),100)
 
 test-real: Application dist/.tests dist/.site dist/.package ## run those with real commands, clusters, Redis and Chromium
 	@$(call run-tests,$(real),8)

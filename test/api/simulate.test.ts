@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import test from 'ava';
+import test, { type ExecutionContext } from 'ava';
 import { always, eventually, run, SimulationError, simulate, sometimes } from '../../src/api/index.ts';
 import type { SimulatedWorld } from '../../src/api/simulated-world.ts';
 import type { Protocol } from '../../src/sim/scenario/protocol.ts';
@@ -103,26 +103,37 @@ test('the scenario of a run that the protocol ended fails in the same way', asyn
   await t.throwsAsync(run(error.scenario, { folder }), { message: /no more/ });
 });
 
-test('checks judge what the clients of a test saw, and tell the smallest run that fails', async (t) => {
-  const error = await t.throwsAsync(
-    simulate(
-      { nodes: 5, protocol: Replica, faults: 'swarm', seeds: 50, expect: { register: 'linearizable' } },
-      async ({ client, sleep }) => {
-        const walk = async (name: string): Promise<void> => {
-          for (let turn = 0; turn < 20; turn += 1) {
-            await client.put('k', `${name}${turn}`);
-            await sleep(30);
-            await client.read('k');
-          }
-        };
-        await Promise.all([walk('a'), walk('b')]);
-      },
-    ),
-    { instanceOf: SimulationError },
-  );
-  t.regex(error.message, /register: not linearizable/);
-  t.regex(error.message, /the smallest scenario that fails in the same way/);
-});
+/** Shrinking has a budget of real time, in which a busy machine would get nowhere. */
+function stopClock(t: ExecutionContext): void {
+  const now = performance.now();
+  performance.now = () => now;
+  t.teardown(() => void Reflect.deleteProperty(performance, 'now'));
+}
+
+test.serial(
+  'checks judge what the clients of a test saw, and tell the smallest run that fails',
+  async (t) => {
+    stopClock(t);
+    const error = await t.throwsAsync(
+      simulate(
+        { nodes: 5, protocol: Replica, faults: 'swarm', seeds: 50, expect: { register: 'linearizable' } },
+        async ({ client, sleep }) => {
+          const walk = async (name: string): Promise<void> => {
+            for (let turn = 0; turn < 20; turn += 1) {
+              await client.put('k', `${name}${turn}`);
+              await sleep(30);
+              await client.read('k');
+            }
+          };
+          await Promise.all([walk('a'), walk('b')]);
+        },
+      ),
+      { instanceOf: SimulationError },
+    );
+    t.regex(error.message, /register: not linearizable/);
+    t.regex(error.message, /the smallest scenario that fails in the same way/);
+  },
+);
 
 test('a failure says who was cut off from whom, and nothing of what was sound', async (t) => {
   const error = await t.throwsAsync(
@@ -153,22 +164,26 @@ reproduce: the same test with the option seeds: [1, 1]`,
   );
 });
 
-test('a failure of a check shows the smallest scenario with its title, and one way to reproduce it', async (t) => {
-  const error = await t.throwsAsync(
-    simulate(
-      { title: 'Two writers', protocol: Replica, seeds: 1, expect: { register: 'linearizable' } },
-      async ({ client, sleep }) => {
-        await sleep(10);
-        await Promise.all([client.at(1).put('k', 'a'), client.at(2).put('k', 'b')]);
-        for (const node of [1, 2, 3]) await client.at(node).read('k');
-      },
-    ),
-  );
-  const { message = '' } = error ?? {};
-  t.regex(message, /^the smallest scenario that fails in the same way:\n {2}title: Two writers$/m);
-  t.is(message.match(/reproduce/g)?.length, 1);
-  t.notRegex(message, /what happened last/);
-});
+test.serial(
+  'a failure of a check shows the smallest scenario with its title, and one way to reproduce it',
+  async (t) => {
+    stopClock(t);
+    const error = await t.throwsAsync(
+      simulate(
+        { title: 'Two writers', protocol: Replica, seeds: 1, expect: { register: 'linearizable' } },
+        async ({ client, sleep }) => {
+          await sleep(10);
+          await Promise.all([client.at(1).put('k', 'a'), client.at(2).put('k', 'b')]);
+          for (const node of [1, 2, 3]) await client.at(node).read('k');
+        },
+      ),
+    );
+    const { message = '' } = error ?? {};
+    t.regex(message, /^the smallest scenario that fails in the same way:\n {2}title: Two writers$/m);
+    t.is(message.match(/reproduce/g)?.length, 1);
+    t.notRegex(message, /what happened last/);
+  },
+);
 
 test('a test claims what every run must keep, what some must reach, and what comes true in time', async (t) => {
   const simulateWith = (act: (world: SimulatedWorld) => unknown) =>
