@@ -35,6 +35,8 @@ export function encodeBatch({ firstIndex, entries }: Batch): Buffer {
   return encoded;
 }
 
+const ZEROS = Buffer.alloc(4096);
+
 /**
  * Yields the intact batches of a file in order. After corrupt data, it scans forward byte by byte for the
  * next valid batch. Memory use is bounded by `windowBytes`, or by one batch if that is larger.
@@ -67,7 +69,9 @@ export async function* readBatches(
     const batch = isCandidate ? await loadBatch(window, offset, batchEnd - offset) : undefined;
     if (batch === undefined) {
       isTorn ||= isNonZero;
-      offset += 1;
+      // No batch has a header of zeros, so preallocated space is skipped in blocks.
+      const isBlank = payloadBytes === 0 && window.peek(offset, ZEROS.length)?.equals(ZEROS);
+      offset += isBlank ? ZEROS.length - HEADER_BYTES : 1;
       continue;
     }
     yield batch;
