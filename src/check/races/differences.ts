@@ -1,4 +1,5 @@
 /** Picks the few values that show a reader how an outcome differs from the right ones. */
+import { listColumn } from './noise.ts';
 import type { TableChange } from '../../base/model/stored-data.ts';
 import { getOrAdd } from '../collections.ts';
 import { listWrongTables } from './compare.ts';
@@ -26,6 +27,8 @@ interface Fact extends Pick<Difference, 'table' | 'column'> {
 
 /** Name a row in a table without a key. */
 const ID_COLUMNS = ['id', '_id'];
+/** Each costs a comparison. */
+const MAX_SUSPECTS = 50;
 
 /**
  * Returns the values that no right outcome has or, if the data is a mixture of those, that some lack.
@@ -40,21 +43,51 @@ export function listDifferences(
 ): readonly Difference[] {
   const versions = normalize(runs, rules, toleranceMs);
   const values = listValues(runs, versions);
+  const [own = [], ...right] = runs;
+  const twin = right.find((_, outcome) => values.every((value) => value.found === value.right[outcome]));
+  const misplaced =
+    twin === undefined
+      ? []
+      : findMisplaced(versions, (name) => {
+          const ignored = name === undefined ? rules.ignored : [...rules.ignored, name];
+          return listWrongTables(own, twin, { ...rules, ignored }, toleranceMs);
+        });
+  if (misplaced.length > 0) return misplaced;
   const unique = values.filter(({ found, right }) => !right.includes(found));
-  const shown =
-    focus === 'unique' && unique.length > 0 ? dropMiscounted(unique) : listMixture(values, runs.length - 1);
-  if (shown.length > 0) return shown;
-  // Only the identifiers differ, so they must be shown.
-  const wrong = listWrongTables(runs[0] ?? [], runs[1] ?? [], rules, toleranceMs);
-  const unmasked = versions.map((rows) =>
-    rows
-      .filter(({ table }) => wrong.includes(table))
-      .map((row) => ({ ...row, id: row.cells, cells: row.raw })),
+  return focus === 'unique' && unique.length > 0
+    ? dropMiscounted(unique)
+    : listMixture(values, runs.length - 1);
+}
+
+/**
+ * For data whose every column looks right, finds one whose values are in the wrong rows, or link them wrongly.
+ * @param listWrong returns the tables that differ if a column is ignored
+ */
+function findMisplaced(
+  versions: readonly (readonly NormalRow[])[],
+  listWrong: (ignored?: string) => readonly string[],
+): readonly Difference[] {
+  const wrong = listWrong();
+  const places = (versions[0] ?? []).flatMap(({ table, schema, raw }) =>
+    wrong.includes(table)
+      ? raw.map(([column]) => [`${schema.name}.${column}`, { table, column }] as const)
+      : [],
   );
-  const countDistinct = (text: string): number => new Set(text.split(', ')).size;
-  const isRepeated = ({ found, right: [first = ''] }: Difference): number =>
-    Number(countDistinct(found) !== countDistinct(first));
-  return listMixture(listValues(runs, unmasked), 1).toSorted((a, b) => isRepeated(b) - isRepeated(a));
+  const candidates = [...new Map(places)].slice(-MAX_SUSPECTS);
+  const [label, place] =
+    candidates.findLast(([name]) => listWrong(name).length === 0) ?? candidates.at(-1) ?? [];
+  if (label === undefined || place === undefined) return [];
+  const toOthers = ({ cells }: NormalRow): string => `${cells.filter(([column]) => column !== place.column)}`;
+  const [found = '', ...right] = versions.map((rows) => {
+    const sorted = rows
+      .filter(({ table }) => table === place.table)
+      .sort((a, b) => (toOthers(a) < toOthers(b) ? -1 : Number(toOthers(a) > toOthers(b))));
+    return listColumn(
+      sorted.map(({ raw }) => raw),
+      place.column,
+    ).join(', ');
+  });
+  return [{ ...place, label, found, right }];
 }
 
 /** Returns how the data differs from each right outcome in turn, so that the first few values rule them all out. */
@@ -75,13 +108,10 @@ function dropMiscounted(differences: readonly Difference[]): readonly Difference
   return differences.filter(({ table, column }) => !miscounted.has(table) || column === undefined);
 }
 
-/** `id` are the cells that name the row, if those are not the ones to show. */
-type ShownRow = NormalRow & { readonly id?: NormalRow['cells'] };
-
 /** Returns all values that count, whether they differ or not. */
 function listValues(
   runs: readonly Changes[],
-  versions: readonly (readonly ShownRow[])[],
+  versions: readonly (readonly NormalRow[])[],
 ): readonly Difference[] {
   const facts = new Map<string, Fact>();
   const rows = versions.flatMap((version, run) => version.map((row) => ({ ...row, run })));
@@ -121,11 +151,11 @@ function listValues(
 function nameRow({
   table,
   cells,
-  id: idCells = cells,
+
   schema: { key = [], serials = [] },
-}: ShownRow): string {
+}: NormalRow): string {
   const find = (column: string): readonly string[] =>
-    idCells.flatMap(([name, value]) => (name === column ? (value ?? []) : []));
+    cells.flatMap(([name, value]) => (name === column ? (value ?? []) : []));
   const id = key.flatMap(find).join(', ') || [...serials, ...ID_COLUMNS].flatMap(find)[0];
   if (id === undefined || id === table || id.includes(NEW)) return table;
   return `${table}[${id.length > 20 ? `${id.slice(0, 8)}…${id.slice(-6)}` : id}]`;

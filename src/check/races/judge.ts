@@ -1,5 +1,5 @@
 /** Decides whether a run has ended like one of its references. It knows nothing of how the run was made. */
-import type { TableChange } from '../../base/model/stored-data.ts';
+import { SOON_MS, type TableChange } from '../../base/model/stored-data.ts';
 import { type DataMatch, matchData } from './compare.ts';
 import { listLogsInTurn, listLogsOfLoser } from './logs.ts';
 import type { DataRules } from './normalize.ts';
@@ -31,6 +31,8 @@ export interface Standard {
   readonly readTables: readonly string[];
   /** How many transactions without locks may stay open. Some drivers begin one for each read, and reuse it. */
   readonly maxOpenTransactions?: number;
+  /** An actor that comes after all others, to see what they have left in memory. Only its response counts. */
+  readonly witness?: number;
 }
 
 export type Violation = {
@@ -42,7 +44,7 @@ export type Violation = {
   | { readonly kind: 'data'; readonly match: DataMatch }
   /** After a crash the data is right, and a call is made or missing without it. */
   | { readonly kind: 'stray-call' }
-  | { readonly kind: 'server-error' | 'timeout' | 'double-success' | 'status' | 'body' }
+  | { readonly kind: 'server-error' | 'timeout' | 'double-success' | 'stale-response' | 'status' | 'body' }
   /** `isSilent` if its status is that of a success. */
   | { readonly kind: 'refusal'; readonly isSilent: boolean }
   | { readonly kind: 'foreign-data'; readonly actor: number; readonly word: string }
@@ -60,6 +62,7 @@ export function getToleranceMs(...runs: readonly Observation[]): number {
 
 /** Returns what is wrong with a run, the worst first. */
 export function judge(run: Observation, standard: Standard): readonly Violation[] {
+  if (standard.witness !== undefined) return judgeWitness(run, standard.witness, standard);
   const judgeOutcome = run.killed === undefined ? judgeCompleted : judgeKilled;
   const outcome = standard.references.length === 0 ? undefined : judgeOutcome(run, standard);
   const damage = listDamage(run, standard);
@@ -67,6 +70,15 @@ export function judge(run: Observation, standard: Standard): readonly Violation[
     ...(damage.length > 0 ? [{ kind: 'damage', damage, isMild: false } as const] : []),
     ...(outcome ? [outcome] : []),
   ];
+}
+
+function judgeWitness(
+  run: Observation,
+  witness: number,
+  { references, rules }: Standard,
+): readonly Violation[] {
+  if (references.some(({ observe }) => isSameResponse(run, observe(), witness, rules))) return [];
+  return [{ kind: 'stale-response', isMild: run.lengthMs < SOON_MS }];
 }
 
 function listDamage(

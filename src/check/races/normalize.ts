@@ -193,6 +193,8 @@ function createMask(
       if (isSure) bind(`${followed} ${text}`);
       return NEW;
     }
+    // One that has not moved was equal by chance.
+    if (token.kind === 'duration' && forms.some(({ kind }) => kind === 'duration')) return NEW;
     const alike = forms.filter((form) => isAlike(token, form));
     if (alike.length === 0 || stableTexts.has(text) || isGiven(text)) return text;
     // A link or a file name may contain identifiers.
@@ -209,7 +211,7 @@ function createMask(
 /** Whether a token may come from the generator of a sample. A random word may consist of digits by chance. */
 function isAlike({ kind, text: { length } }: Token, sample: Token): boolean {
   const distance = Math.abs(length - sample.text.length);
-  if (sample.kind === 'time') return false;
+  if (sample.kind === 'time' || sample.kind === 'duration') return false;
   if (kind !== sample.kind) return distance === 0 && length >= 4;
   return distance <= (kind === 'number' ? 3 : 2) + sample.text.length / 3;
 }

@@ -2,7 +2,7 @@
 import type { Row } from '../../base/model/stored-data.ts';
 
 export type Token =
-  | { readonly kind: 'word' | 'number'; readonly text: string }
+  | { readonly kind: 'word' | 'number' | 'duration'; readonly text: string }
   /** `ms` counts from 1970, or from midnight. */
   | { readonly kind: 'time'; readonly text: string; readonly ms: number };
 
@@ -13,6 +13,7 @@ const TOKEN = new RegExp(String.raw`${TIME}|-?\d+(?=\.(?:\s|$))|[\w+/.$%~@-]+=*`
 const NUMBER = /^-?\d+(?:\.\d+)?(?:e[+-]\d+)?$/;
 /** Seconds since 1970 from the simulated years on, or their thousandths, millionths or billionths. */
 const EPOCH = /^((?:1[5-9]|2\d)\d{8})((?:\d{3}){0,3})(?:\.(\d+))?$/;
+const DURATION = /^\d+(?:\.\d+)?[mun]?s\.?$/;
 const SEGMENT = /([.:])/;
 
 export function replaceTokens(value: string, replace: (token: Token) => string): string {
@@ -22,7 +23,7 @@ export function replaceTokens(value: string, replace: (token: Token) => string):
       const ms = (((days * 24 + Number(hours)) * 60 + Number(minutes)) * 60 + Number(seconds)) * 1000;
       return replace({ kind: 'time', text, ms });
     }
-    if (!NUMBER.test(text)) return replace({ kind: 'word', text });
+    if (!NUMBER.test(text)) return replace({ kind: DURATION.test(text) ? 'duration' : 'word', text });
     const [, whole, parts, fraction = ''] = EPOCH.exec(text) ?? [];
     if (whole === undefined) return replace({ kind: 'number', text });
     return replace({ kind: 'time', text, ms: Number(`${whole}.${parts}${fraction}`) * 1000 });

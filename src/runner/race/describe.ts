@@ -68,7 +68,7 @@ export function describeFinding(diagnosed: Diagnosed): RecordedFinding {
   const { kind } = strategy;
   const { pattern, staleRead, table, namedTable, differences, ignorable } = cause;
   const { name, route } = requests[0] ?? {};
-  const involved = kind === 'race' ? requests : requests.slice(0, 1);
+  const involved = requests.slice(0, kind === 'race' ? 2 : 1);
   const title = strategy.formatTitle(
     schedule,
     requests.map(({ summary }) => summary),
@@ -142,6 +142,8 @@ function formatEffect(violation: Violation, diagnosed: Diagnosed): string {
       return `the response to ${nameActor(violation.actor)} has ${violation.word}, which belongs to the other request`;
     case 'refusal':
       return `the data is right, but a request is refused that succeeds in every serial order${violation.isSilent ? '' : `: ${responses}`}`;
+    case 'stale-response':
+      return `a cache in memory gives a response that no serial order gives, ${violation.isMild ? 'for less than two minutes' : 'also minutes later'}`;
     case 'status':
       return `the data is right, but ${responses}`;
     case 'body':

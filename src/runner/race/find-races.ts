@@ -78,8 +78,9 @@ class Search {
   #taskCount = 0;
 
   constructor(options: SearchOptions) {
-    this.#options = options;
-    this.#gaps = new Gaps(options.accepted);
+    const accepted = new Set([...options.accepted, ...(options.only.accepted ?? [])]);
+    this.#options = { ...options, accepted };
+    this.#gaps = new Gaps(accepted);
     this.#budget = new Budget(options.budgetMs, options.signal);
   }
 

@@ -16,6 +16,7 @@ export function toFileName({ key }: RaceFinding): string {
 export function narrowScenario(scenario: Scenario, finding: RaceFinding): Scenario {
   const [route = '', beside] = finding.operations ?? finding.routes;
   const { schedule } = finding;
+  const accepted = scenario.race?.accepted ?? [];
   return {
     ...scenario,
     title: (beside === undefined
@@ -25,6 +26,7 @@ export function narrowScenario(scenario: Scenario, finding: RaceFinding): Scenar
     race: {
       route,
       ...(beside === undefined ? { crash: true } : { beside }),
+      ...(accepted.length > 0 && { accepted }),
       ...(schedule && { schedule }),
     },
   };

@@ -30,6 +30,8 @@ export interface Profile {
   /** The tables in which it has committed rows that the readers do not see. */
   readonly unseen: readonly string[];
   readonly leavesTransaction: boolean;
+  /** Whether it writes nothing, and yet reads less the second time. */
+  readonly fillsMemory: boolean;
 }
 
 export function profileRequest(player: Player, index: number): Profile {
@@ -67,8 +69,8 @@ export function profileRequest(player: Player, index: number): Profile {
   const isWriter = writes.length > 0 || (isUnknown && mayWrite);
   // Nothing shows what is read in SQLite.
   const usesFiles = isWriter && stores.some(({ kind }) => kind === 'sqlite');
-  // The second time it is often refused, which takes another path.
-  const repeated = isWriter ? inTurn(cast, 0, 1) : inTurn(cast, 0);
+  // The second time it is often refused, or answered from a cache, which takes another path.
+  const repeated = isWriter || statements.length > 0 ? inTurn(cast, 0, 1) : inTurn(cast, 0);
   const twice = player.play(repeated);
   const start = player.readStart(cast);
   const words = new Set(start.words);
@@ -94,8 +96,16 @@ export function profileRequest(player: Player, index: number): Profile {
     noise: measure(repeated) ?? measure(inTurn(cast, 0)) ?? mergeNoise([]),
     logs: [...listLogsInTurn(once, 0), ...(isWriter ? listLogsInTurn(twice, 1, once) : [])],
     unseen: listUnseen(once, start.filledTables),
+    fillsMemory: !isWriter && countReads(twice, 1) < countReads(twice, 0),
     leavesTransaction: twice.damage.some(({ kind }) => kind === 'open-transaction'),
   };
+}
+
+function countReads({ statements }: Observation, actor: number): number {
+  return statements.filter(
+    ({ by, tables, isBackground }) =>
+      by === actor && !isBackground && (tables.reads.length > 0 || tables.isUnknown),
+  ).length;
 }
 
 /** The readers' self-check: a table cannot be empty both before and after the only statement that changes its rows. */

@@ -144,7 +144,12 @@ export class Trial {
   #mayBeNoise(schedule: Schedule, outcome: Outcome, measured: readonly string[] | undefined): boolean {
     const [worst] = outcome.violations;
     if (worst?.kind === 'refusal') return worst.isSilent;
-    if (worst?.kind === 'foreign-data' || worst?.kind === 'double-success') return measured === undefined;
+    if (
+      worst?.kind === 'foreign-data' ||
+      worst?.kind === 'double-success' ||
+      worst?.kind === 'stale-response'
+    )
+      return measured === undefined;
     if (worst?.kind !== 'data' || worst.isMild) return false;
     const finding = this.#describe(schedule, outcome);
     return !this.#hasFailed(finding) && !finding.differences.some(({ label }) => measured?.includes(label));

@@ -27,8 +27,13 @@ export async function searchRaces(
   const accepted = search.getAccepted(testcase.file);
   // The search for one finding leaves the list of all as it is.
   const name = scenario.race === undefined ? 'race' : testcase.name;
+  // A saved scenario lies in another folder than the file of accepted keys, and must judge as this search does.
+  const lines = [...new Set([...accepted, ...(scenario.race?.accepted ?? [])])].filter((line) =>
+    /^(?:ignore|skip)\s/.test(line),
+  );
+  const searched = { ...scenario, race: { ...scenario.race, accepted: lines } };
   const saved =
-    outFolder === undefined ? undefined : new FindingFiles(testcase, scenario, join(outFolder, name));
+    outFolder === undefined ? undefined : new FindingFiles(testcase, searched, join(outFolder, name));
   const links = new Map<string, string>();
   const formatIndex = (result: RaceResult): string =>
     formatRacePage(scenario.title, result, (key) => links.get(key), pageParts());

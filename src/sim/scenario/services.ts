@@ -109,6 +109,8 @@ export interface RacePlan {
   readonly beside?: string;
   /** Only cut it off. */
   readonly crash?: boolean;
+  /** More lines like those of `orrery-accepted.txt`. */
+  readonly accepted?: readonly string[];
   /** The run that has shown a finding. The search only takes place if it no longer does. */
   readonly schedule?: Schedule;
 }

@@ -136,8 +136,9 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
     const world = this.#world;
     const { effects, random } = world;
     const { variation, hosts } = this.#scenario;
-    const isVaried = variation !== undefined && hosts[host.number - 1]?.process?.role === undefined;
-    const boot = `n${host.number}/${host.bootCount}${isVaried ? '/varied' : ''}`;
+    const boot = `n${host.number}/${host.bootCount}`;
+    const varied = variation === undefined ? boot : `${boot}/varied`;
+    const isClient = hosts[host.number - 1]?.process?.role !== undefined;
     const kernel = new Kernel({
       host: host.number,
       names: this.#names,
@@ -145,8 +146,8 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
       effects,
       disk: new DiskLog(host.disk, recovered, effects),
       wallClock: this.#getWallClock(host),
-      dice: new Dice(random.openStream(`kernel/${boot}`)),
-      programDice: new Dice(random.openStream(`guest/${boot}`)),
+      dice: new Dice(random.openStream(`kernel/${varied}`)),
+      programDice: new Dice(random.openStream(`guest/${isClient ? boot : varied}`)),
       getNodeId: (otherHost) => world.host(otherHost).nodeId,
       shared: this.#shared,
       hasSharedSetUp: hasSharedSetUp(this.#scenario),

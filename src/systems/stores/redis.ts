@@ -1,4 +1,5 @@
 /** Reads the keys of Redis, as one table for each shape of key. Source: its "Serialization protocol". */
+import { dropInternalFields, findQueuePrefix, isBookkeeping } from './bullmq.ts';
 import { isUtf8 } from 'node:buffer';
 import {
   addValue,
@@ -73,24 +74,24 @@ function readKeys(
     wire,
     found.map(({ key, type }) => READ_COMMANDS[type]?.(key) ?? ['DUMP', key]),
   );
+  const queues = found.flatMap(({ key }, index) => findQueuePrefix(key, values[index]) ?? []);
   return found.map(({ key, type, lifeMs }, index) => {
+    const queue = queues.find((prefix) => key.startsWith(prefix));
     const expiring = lifeMs > SOON_MS ? 'expires-late' : 'expires-soon';
     const lifetime = lifeMs === -1 ? type === 'string' && 'maybe-cached' : expiring;
     const value = values[index] ?? null;
     return {
       schema: { name: toKeyShape(formatBytes(key)), key: ['key'], ...(lifetime && { lifetime }) },
-      records: (type === 'stream' ? listEntries(value) : [sortMembers(type, value)]).map((part) =>
-        JSON.stringify([key, type, part]),
-      ),
+      records: (type === 'stream' ? listEntries(value) : [sortMembers(type, value)])
+        .filter((part) => queue === undefined || !isBookkeeping(key.slice(queue.length), part))
+        .map((part) => JSON.stringify([key, type, part, queue !== undefined])),
     };
   });
 }
 
-/** Leaves out the IDs, which are times, and BullMQ's note that a worker has found its queue empty. */
+/** Leaves out the IDs, which are times. */
 function listEntries(stream: Reply): readonly Reply[] {
-  return toList(stream)
-    .map((entry) => entry?.[1] ?? null)
-    .filter((fields) => `${fields}` !== 'event,drained');
+  return toList(stream).map((entry) => entry?.[1] ?? null);
 }
 
 /** The order in a hash table is no data. */
@@ -114,7 +115,12 @@ function parseRecord(record: string): Row {
     const bytes = typeof item === 'string' && Buffer.from(item, 'latin1');
     return bytes && isUtf8(bytes) ? bytes.toString() : item;
   };
-  const [key, type, value] = JSON.parse(record, decode) as readonly [string, string, Reply];
+  const [key, type, value, isOfQueue] = JSON.parse(record, decode) as readonly [
+    string,
+    string,
+    Reply,
+    boolean,
+  ];
   const row: Row[number][] = [['key', key]];
   if (!Array.isArray(value)) return [...row, ...toRow({ value })];
   if (type === 'list' || type === 'set') return [...row, ...toRow({ items: value })];
@@ -122,7 +128,7 @@ function parseRecord(record: string): Row {
     if (type === 'zset') addValue(row, 'members[]', { key: name, score: item });
     else addValue(row, name, item);
   }
-  return row;
+  return isOfQueue ? dropInternalFields(row) : row;
 }
 
 function encode(words: readonly string[]): string {

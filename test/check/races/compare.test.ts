@@ -207,3 +207,10 @@ test('the shape of a key has no numbers, addresses or tokens', (t) => {
   const keys = ['cart:17:items', 'user:a@b.example', 'sess:Zk3-aB9xQ1mN7pLw2', 'lastSuccessfulLoginAt'];
   t.deepEqual(keys.map(toKeyShape), ['cart:*:items', 'user:*', 'sess:*', 'lastSuccessfulLoginAt']);
 });
+
+test('a duration in a text is masked even if both runs have it, and the rest of the text is not', (t) => {
+  const log = (...lines: string[]) => users(...lines.map((note) => ({ note })));
+  const rules = measure(log('paid in 8ms', 'paid in 4ms'), log('paid in 16ms', 'paid in 8ms'));
+  t.true(isSame(log('paid in 8ms'), log('paid in 230ms'), rules));
+  t.false(isSame(log('lost in 8ms'), log('open in 8ms'), rules));
+});

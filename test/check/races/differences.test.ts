@@ -50,3 +50,15 @@ test('an identifier that is used twice is shown', (t) => {
     { label: 'gifts.code', found: 'a1s2d3f4, a1s2d3f4' },
   ]);
 });
+
+test('values that are only in the wrong rows are shown in the order of those', (t) => {
+  const seats = (ann: number, bob: number) => [
+    change('tickets', [
+      { guest: 'ann', seat: ann },
+      { guest: 'bob', seat: bob },
+    ]),
+  ];
+  t.like(listDifferences([seats(2, 1), seats(1, 2)], measure(), 0), [
+    { label: 'tickets.seat', found: '2, 1', right: ['1, 2'] },
+  ]);
+});

@@ -116,7 +116,16 @@ export const APPS: readonly App[] = [
   {
     file: 'partners.cjs',
     stores: ['postgres', 'redis'],
-    flow: ['GET /run', 'DELETE /bundle', 'POST /claim', 'POST /attach', 'GET /role', 'PUT /role'],
+    flow: [
+      'GET /run',
+      'DELETE /bundle',
+      'POST /claim',
+      'POST /attach',
+      'GET /role',
+      'PUT /role',
+      'GET /theme',
+      'PUT /theme',
+    ],
     keys: [
       'race POST /claim steps',
       'race POST /attach tasks',
@@ -124,6 +133,7 @@ export const APPS: readonly App[] = [
       'race PUT /role role',
       'race GET /run runs',
       'race DELETE /bundle bundles',
+      'race GET /theme themes',
     ],
   },
   {

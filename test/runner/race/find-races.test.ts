@@ -17,6 +17,7 @@ const REQUEST = {
 const PROFILE = {
   tables: { reads: [], writes: ['counts'], isUnknown: false },
   isWriter: true,
+  fillsMemory: false,
   hasHiddenReads: false,
   shapes: [],
   switches: [],

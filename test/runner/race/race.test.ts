@@ -93,3 +93,16 @@ for (const workers of ['1', '2'])
     t.regex(stdout, /for lack of time/);
     t.is(status, 2);
   });
+
+testWith(
+  ['sh'],
+  'a line that a finding offers makes the search pass, and is kept in saved scenarios',
+  async (t) => {
+    const { cwd, run, read } = raceCounter(t, 'POST', '/two');
+    writeFileSync(join(cwd, 'orrery-accepted.txt'), 'ignore other\n');
+    t.regex(run('race', '--workers', '1').stdout, /accept the line: ignore a\n/);
+    t.regex(read('out/race/crash-post-two-a.yaml'), /accepted:\s+- ignore other/);
+    writeFileSync(join(cwd, 'orrery.yaml'), `${read('orrery.yaml')}\nrace: { accepted: [ignore a] }`);
+    t.regex(run('race', '--workers', '1').stdout, /ignored +other \(accepted\), a \(accepted\)\n +passed/);
+  },
+);

@@ -1,3 +1,4 @@
+import { CACHES } from './caches.ts';
 import { requireNamed } from '../play/steps.ts';
 import { CUTS } from './cuts.ts';
 import { LEAKS } from './leaks.ts';
@@ -5,7 +6,7 @@ import { PAIRS } from './pairs.ts';
 import { RETRIES } from './retries.ts';
 import type { Strategy } from './strategy.ts';
 
-export const STRATEGIES: readonly Strategy[] = [PAIRS, RETRIES, CUTS, LEAKS];
+export const STRATEGIES: readonly Strategy[] = [PAIRS, RETRIES, CUTS, LEAKS, CACHES];
 
 export function getStrategy(name: string): Strategy {
   return requireNamed(

@@ -1,4 +1,5 @@
 /** Runs two requests at once: the first is held after a statement while the second runs, or both go in step. */
+import { getHoldMs, holdBeside } from './hold.ts';
 import { formatCount } from '../../../base/lib/words.ts';
 import {
   isRefused,
@@ -30,8 +31,6 @@ import {
   waitLong,
 } from './strategy.ts';
 
-/** The second request gets its usual time and this much more. A longer hold could outlast a lock. */
-const EXTRA_HOLD_MS = 200;
 const MAX_REPEATS = 6;
 const MAX_VARIED_FIELDS = 4;
 
@@ -109,20 +108,13 @@ function* searchPair(cast: Cast, context: TrialContext): Generator<Schedule, Con
     return { isTried: true };
   const other = listOtherStatements(cast, context);
   if (other === undefined) return { isTried: false, droppedFor: 'invalid' };
-  const ms = EXTRA_HOLD_MS + (context.observe(inTurn(cast, 1)).responses[1]?.durationMs ?? 0);
+  const ms = getHoldMs(context.observe(inTurn(cast, 1)));
   const points = listPoints(statements, other);
   const waits = new Map<number, Wait>();
   let [harmless, isHarmed, hasFailed] = [0, false, false];
   for (const statement of points) {
     if (isBehindLock(statements, waits, statement)) continue;
-    const steps: readonly Step[] = [
-      { start: 0 },
-      { hold: 0, statement },
-      { start: 1 },
-      { wait: 1, ms },
-      { release: 0 },
-      { settle: 'short' },
-    ];
+    const steps = holdBeside(statement, ms);
     const { run, violations } = yield { ...cast, steps, ...(harmless > 0 && { harmless }) };
     const [wait = 'none'] = run.waits;
     waits.set(statement, wait);

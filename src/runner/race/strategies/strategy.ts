@@ -1,5 +1,5 @@
 /** What a strategy is. `all-strategies.ts` lists them. */
-import type { Reference, Violation } from '../../../check/races/judge.ts';
+import type { Reference, Standard, Violation } from '../../../check/races/judge.ts';
 import type { Observation } from '../../../check/races/observation.ts';
 import type { Cast, Schedule } from '../../../sim/scenario/race-schedule.ts';
 import type { RaceFinding } from '../finding.ts';
@@ -42,7 +42,7 @@ export interface Outcome {
   readonly violations: readonly Violation[];
 }
 
-export interface Expectation {
+export interface Expectation extends Pick<Standard, 'maxOpenTransactions' | 'witness'> {
   /** Names the judged run in the table of outcomes. */
   readonly label: string;
   /** Those with a `label` are shown beside it. */
@@ -51,7 +51,6 @@ export interface Expectation {
     readonly omits?: Reference['omits'];
     readonly label?: string;
   }[];
-  readonly maxOpenTransactions?: number;
 }
 
 export interface Conclusion {

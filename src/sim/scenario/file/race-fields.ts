@@ -52,5 +52,9 @@ export const raceField = objectOf({
   route: optional(text(1, 1000), 'route of the request that is held or cut off, such as POST /carts/?/items'),
   beside: optional(text(1, 1000), 'only race it with requests of this route'),
   crash: optional(boolean, 'only cut it off'),
+  accepted: optional(
+    listOf(text(1, 1000), 'a list of lines'),
+    'more lines like those of orrery-accepted.txt',
+  ),
   schedule: optional(schedule, 'run of a finding, which is tried before the search'),
 });

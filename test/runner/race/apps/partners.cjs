@@ -1,4 +1,4 @@
-// Bugs between two routes: a reader sees half a deletion, locks are taken in two orders, and a cache is wrong for a day.
+// Bugs between two routes: a reader sees half a deletion, locks are taken in two orders, and caches in Redis and in memory stay wrong.
 const { create, query, transact } = require('./postgres.cjs');
 const { serve, isFixed } = require('./serve.cjs');
 
@@ -12,7 +12,20 @@ const touch = (tables) =>
     return 200;
   });
 
+let cache = {};
+
 const routes = {
+  'GET /theme': async () => {
+    const own = cache;
+    const rows = own.rows ?? (await query('SELECT * FROM themes'));
+    (isFixed ? own : cache).rows = rows;
+    return [200, rows[0]];
+  },
+  'PUT /theme': async () => {
+    await query("UPDATE themes SET name = 'dark'");
+    cache = {};
+    return 200;
+  },
   'GET /run': () =>
     together(async (sql) => {
       const [{ bundle }] = await sql('SELECT * FROM runs');
@@ -42,4 +55,6 @@ const routes = {
 
 create(`CREATE TABLE bundles AS SELECT 1 AS id; CREATE TABLE runs AS SELECT 1 AS bundle;
   CREATE TABLE tasks AS SELECT false AS touched; CREATE TABLE steps AS SELECT false AS touched;
-  CREATE TABLE members AS SELECT 'admin' AS role`).then(() => serve(routes));
+  CREATE TABLE members AS SELECT 'admin' AS role; CREATE TABLE themes AS SELECT 'light' AS name`).then(() =>
+  serve(routes),
+);

@@ -36,11 +36,19 @@ testWith(
       t.deepEqual(
         listChanges(
           'XADD payouts * amount 50',
+          'HSET bull:mail:meta opts.maxLenEvents 9',
+          'INCR bull:mail:id',
+          'XADD bull:mail:events * event added',
           'XADD bull:mail:events * event drained',
           'HSET café b é a 1',
           'MOVE café 3',
         ),
-        ['café + key=café a=1 b=é', 'payouts + key=payouts amount=50'],
+        [
+          'bull:mail:events + key=bull:mail:events event=added',
+          'bull:mail:meta + key=bull:mail:meta opts.maxLenEvents=9',
+          'café + key=café a=1 b=é',
+          'payouts + key=payouts amount=50',
+        ],
       );
     }),
 );
