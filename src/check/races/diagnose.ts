@@ -4,8 +4,8 @@ import type { DataAccess } from '../../sim/traffic/exchange.ts';
 import { listWrongTables } from './compare.ts';
 import { type Difference, listDifferences } from './differences.ts';
 import { getToleranceMs, listEffects, type Violation } from './judge.ts';
-import type { DataRules } from './normalize.ts';
-import { type Observation, reportsError, type Statement } from './observation.ts';
+import { type DataRules, ignoring } from './normalize.ts';
+import { isRefused, type Observation, reportsError, type Statement } from './observation.ts';
 
 export type Pattern =
   | 'lost-update'
@@ -20,8 +20,8 @@ export type Pattern =
 export interface Cause {
   /** The table of the read that came too early, or else of the damage. */
   readonly table: string;
-  /** The same by the names in the statements alone, without what the catalogue adds. */
-  readonly namedTable: string;
+  /** What it could be by the names in the statements alone, without what the catalogue adds. */
+  readonly namedTables: readonly string[];
   readonly pattern?: Pattern | undefined;
   readonly staleRead?: Statement | undefined;
   /** The statements that show it, in order. */
@@ -52,7 +52,7 @@ type GetTables = (statement: Statement) => Pick<Footprint, 'reads' | 'writes'>;
 export function diagnose(given: Evidence): Cause {
   const { run, violations, shown } = given;
   const data = violations.find((violation) => violation.kind === 'data');
-  const rules = { ...given.rules, ignored: [...given.rules.ignored, ...(data?.logs ?? [])] };
+  const rules = ignoring(given.rules, ...(data?.logs ?? []));
   const evidence = { ...given, rules };
   const differences =
     data === undefined
@@ -76,15 +76,14 @@ export function diagnose(given: Evidence): Cause {
     ...origin,
     // The other request may only have read what this one had half written.
     table: origin.table || (run.statements.find(isWriting)?.tables.writes[0] ?? ''),
-    namedTable: named.table,
+    namedTables: [
+      named.table,
+      ...(named.staleRead || run.killed ? [] : differences.map(({ table }) => table)),
+    ],
     statements: pickStatements(sent, origin, evidence),
     unsent: run.killed ? (shown.at(-1)?.statements.slice(sent.length).filter(isWriting) ?? []) : [],
     differences,
-    // What a request has read and acted on is more than bookkeeping.
-    ignorable:
-      data === undefined || (origin.staleRead && !run.responses.some(reportsError))
-        ? []
-        : listIgnorable(evidence),
+    ignorable: data === undefined ? [] : listIgnorable(evidence, origin),
   };
 }
 
@@ -153,7 +152,11 @@ function findPattern(
       /^DELETE |^\S+\.delete\(/i.test(statement.shape) &&
       statement.tables.writes.includes(table),
   );
-  return isDeleted ? 'saved-after-delete' : undefined;
+  const isBack = differences.some(
+    ({ table: name, column, found, right }) =>
+      name === table && column === undefined && right.every((count) => Number(found) > Number(count)),
+  );
+  return isDeleted && isBack ? 'saved-after-delete' : undefined;
 }
 
 function findHalfWrite(
@@ -216,7 +219,14 @@ function pickStatements(
 }
 
 /** Returns the least that must be ignored for the run to be right, if something is then left to compare. */
-function listIgnorable({ run, right, rules, isConcurrent }: Evidence): readonly string[] {
+function listIgnorable(
+  { run, right, rules, isConcurrent }: Evidence,
+  { staleRead }: Origin,
+): readonly string[] {
+  // What a request has read and acted on, or what makes its retry fail, is more than bookkeeping.
+  const isActedOn = run.retry
+    ? isRefused(run.retry.status)
+    : staleRead !== undefined && !run.responses.some(reportsError);
   const list = run.killed ? ({ changes }: Observation) => changes : listEffects;
   const toleranceMs = run.startMs + getToleranceMs(run, ...right);
   const changed = new Set(right.flatMap((other) => listWrongTables(list(other), [], rules, 0)));
@@ -224,6 +234,13 @@ function listIgnorable({ run, right, rules, isConcurrent }: Evidence): readonly 
     const differences = listDifferences([list(run), list(other)], rules, toleranceMs);
     const [table, ...more] = new Set(differences.map((difference) => difference.table));
     if (table === undefined || more.length > 0) continue;
+    // A call may only ask for something, such as a token.
+    if (run.calls.some(({ name }) => name === table)) return [table];
+    const shapes = new Set(
+      run.statements.flatMap(({ tables, shape }) => (tables.writes.includes(table) ? [shape] : [])),
+    );
+    // Requests keep a log or a counter in one way.
+    if (isActedOn || (isConcurrent && shapes.size > 1 && !run.responses.some(reportsError))) continue;
     const columns = new Set(differences.map(({ column }) => column?.split(/[.[]/)[0]));
     const [column] = columns;
     if (

@@ -1,9 +1,11 @@
 /** Picks the few values that show a reader how an outcome differs from the right ones. */
-import { listColumn } from './noise.ts';
+
 import type { TableChange } from '../../base/model/stored-data.ts';
 import { getOrAdd } from '../collections.ts';
 import { listWrongTables } from './compare.ts';
-import { type DataRules, NEW, type NormalRow, normalize } from './normalize.ts';
+import { listColumn } from './noise.ts';
+import { type DataRules, ignoring, NEW, type NormalRow, normalize } from './normalize.ts';
+import { sortByText } from './tokens.ts';
 
 /** A value in which an outcome differs from the right ones. */
 export interface Difference {
@@ -49,8 +51,7 @@ export function listDifferences(
     twin === undefined
       ? []
       : findMisplaced(versions, (name) => {
-          const ignored = name === undefined ? rules.ignored : [...rules.ignored, name];
-          return listWrongTables(own, twin, { ...rules, ignored }, toleranceMs);
+          return listWrongTables(own, twin, name === undefined ? rules : ignoring(rules, name), toleranceMs);
         });
   if (misplaced.length > 0) return misplaced;
   const unique = values.filter(({ found, right }) => !right.includes(found));
@@ -79,9 +80,10 @@ function findMisplaced(
   if (label === undefined || place === undefined) return [];
   const toOthers = ({ cells }: NormalRow): string => `${cells.filter(([column]) => column !== place.column)}`;
   const [found = '', ...right] = versions.map((rows) => {
-    const sorted = rows
-      .filter(({ table }) => table === place.table)
-      .sort((a, b) => (toOthers(a) < toOthers(b) ? -1 : Number(toOthers(a) > toOthers(b))));
+    const sorted = sortByText(
+      rows.filter(({ table }) => table === place.table),
+      toOthers,
+    );
     return listColumn(
       sorted.map(({ raw }) => raw),
       place.column,
@@ -115,7 +117,8 @@ function listValues(
 ): readonly Difference[] {
   const facts = new Map<string, Fact>();
   const rows = versions.flatMap((version, run) => version.map((row) => ({ ...row, run })));
-  for (const row of rows.sort((a, b) => (a.table < b.table ? -1 : Number(a.table > b.table)))) {
+  // Stored data comes before calls.
+  for (const row of sortByText(rows, ({ schema, table }) => `${schema.noun ?? ''} ${table}`)) {
     const { table, schema, cells, run } = row;
     const isCached = schema.lifetime !== undefined;
     // A cached key may be missing, and its values say more than its count.

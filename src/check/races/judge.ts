@@ -2,11 +2,12 @@
 import { SOON_MS, type TableChange } from '../../base/model/stored-data.ts';
 import { type DataMatch, matchData } from './compare.ts';
 import { listLogsInTurn, listLogsOfLoser } from './logs.ts';
-import type { DataRules } from './normalize.ts';
+import { type DataRules, ignoring } from './normalize.ts';
 import { type Damage, type Observation, reportsError } from './observation.ts';
 import {
   findForeignWord,
   hasTimedOut,
+  isLogout,
   isRefusedInTurn,
   isSameResponse,
   isServerError,
@@ -107,7 +108,12 @@ function judgeKilled(run: Observation, { references, rules }: Standard): Violati
   ): boolean => {
     const runs = right.map(({ observe }) => observe());
     return (
-      matchData(changes, runs.map(list), rules, run.startMs + getToleranceMs(run, ...runs)) !== 'different'
+      matchData(
+        changes,
+        runs.map(list),
+        ignoring(rules, ...rules.logs),
+        run.startMs + getToleranceMs(run, ...runs),
+      ) !== 'different'
     );
   };
   const listChanges = ({ changes }: Observation): readonly TableChange[] => changes;
@@ -117,7 +123,7 @@ function judgeKilled(run: Observation, { references, rules }: Standard): Violati
       : { kind: 'stray-call', isMild: true };
   const whole = references.filter(({ omits }) => omits.length === 0);
   const isRepaired = run.retry !== undefined && isAmong(run.retry.changes, whole, listChanges);
-  return { kind: 'data', match: 'different', isMild: isRepaired };
+  return { kind: 'data', match: 'different', logs: rules.logs, isMild: isRepaired };
 }
 
 function judgeCompleted(run: Observation, standard: Standard): Violation | undefined {
@@ -130,9 +136,18 @@ function judgeCompleted(run: Observation, standard: Standard): Violation | undef
   if (whole.some(({ observe }) => isAlike(observe()))) return undefined;
   const serial = whole.map(({ observe }) => observe());
   const inTurn = matchData(listEffects(run), serial.map(listEffects), rules, getToleranceMs(run, ...serial));
-  const losers = actors.filter(
-    (actor) =>
-      reportsError(run.responses[actor]) || (inTurn !== 'equal' && mayBeRefused(run, actor, serial, rules)),
+  // An error that a request also gets as the first is its usual result, and may have an effect, as a failed login does.
+  const isUsual = (actor: number): boolean =>
+    whole.some(
+      ({ order, observe }) =>
+        order[0] === actor &&
+        reportsError(observe().responses[actor]) &&
+        observe().responses[actor]?.status === run.responses[actor]?.status,
+    );
+  const losers = actors.filter((actor) =>
+    reportsError(run.responses[actor])
+      ? !isUsual(actor)
+      : inTurn !== 'equal' && mayBeRefused(run, actor, serial, rules, standard.readTables),
   );
   const { match, logs } =
     inTurn === 'equal' || losers.length === 0
@@ -167,11 +182,12 @@ function matchWithout(
             ),
           ],
     )
-    .filter((name) => !readTables.includes(name));
+    .filter((name) => !readTables.includes(name))
+    .concat(rules.logs);
   const match = matchData(
     listEffects(run),
     usable.map(({ observe }) => listEffects(observe())),
-    { ...rules, ignored: [...rules.ignored, ...logs] },
+    ignoring(rules, ...logs),
     // It may have renewed a time, or have been counted in a key that expires.
     run.startMs + getToleranceMs(run, ...serial),
     serial.map(({ changes }) => changes.filter(({ lifetime }) => lifetime !== 'maybe-cached')),
@@ -201,7 +217,9 @@ function judgeResponses(run: Observation, losers: readonly number[], standard: S
   if (losers.length === 0 && actors.every(isAsIfFirst) && admitsOnlyOne(standard, run))
     return {
       kind: 'double-success',
-      isMild: responses.every((response) => IDEMPOTENT_METHODS.includes(response?.method ?? '')),
+      isMild:
+        responses.every((response) => IDEMPOTENT_METHODS.includes(response?.method ?? '')) ||
+        isLogout(run, serial, rules),
     };
   for (const actor of actors) {
     const word = findForeignWord(run, actor, serial, rules);

@@ -64,15 +64,19 @@ export function measureNoise(
   const otherNames = listNames(control);
   const names = new Set([...listNames(changes)].filter((name) => otherNames.has(name) && !/^\d/.test(name)));
   const [first, second] = [collectValues(changes, names), collectValues(control, names)];
-  const [numbers, otherNumbers] = [listNewNumbers(changes), listNewNumbers(control)];
+  const otherNumbers = listNewNumbers(control);
+  const twins = [...listNewNumbers(changes)].map(
+    ([column, values]) =>
+      [column, new Map(values.map((value, rank) => [value, otherNumbers.get(column)?.[rank]]))] as const,
+  );
   const places = [...first].flatMap(([place, own]): readonly PlaceNoise[] => {
     const other = second.get(place);
     if (other === undefined || own.values.length === 0) return [];
     const [tokens, otherTokens] = [own.values.flatMap(listTokens), other.values.flatMap(listTokens)];
     const otherTexts = new Set(otherTokens.map(({ text }) => text));
     const findSource = ({ text }: Token): string | undefined =>
-      [...numbers].find(([column, values]) => {
-        const twin = otherNumbers.get(column)?.[values.indexOf(text)];
+      twins.find(([, byValue]) => {
+        const twin = byValue.get(text);
         return twin !== undefined && twin !== text && otherTexts.has(twin);
       })?.[0];
     // A quantity that was random at the start has changed by the same amount.

@@ -2,11 +2,12 @@
 import { type Row, subtract, type TableChange, type TableSchema } from '../../base/model/stored-data.ts';
 import { addToList, getOrAdd, groupBy } from '../collections.ts';
 import { listColumn, listNewNumbers, type Noise, type PlaceNoise } from './noise.ts';
-import { listTokens, mapRow, replaceTokens, type Token } from './tokens.ts';
+import { listTokens, mapRow, replaceTokens, sortByText, type Token } from './tokens.ts';
 
 export const NEW = '(new)';
 /** Shorter texts are often equal by chance: they are not taken for copies of given ones, or for identifiers. */
 export const MIN_GIVEN_LENGTH = 6;
+const MIN_OLD_LENGTH = 4;
 const MIN_IDENTIFIER_LENGTH = 8;
 
 /** What is known of an application's data from runs without races. */
@@ -14,6 +15,8 @@ export interface DataRules {
   readonly noise: Noise;
   /** Tables, and columns as `table.column`, that are not compared. */
   readonly ignored: readonly string[];
+  /** Tables of which only the number of rows is compared, and not even that after a refusal or a crash. */
+  readonly logs: readonly string[];
   /** Whether a text is from the start state or from a request. */
   readonly isGiven: (text: string) => boolean;
 }
@@ -61,6 +64,10 @@ function indexNoise(noise: Noise): NoiseIndex {
   return index;
 }
 
+export function ignoring(rules: DataRules, ...names: readonly string[]): DataRules {
+  return { ...rules, ignored: [...rules.ignored, ...names] };
+}
+
 export function isIgnored(ignored: readonly string[], table: string, column?: string): boolean {
   const path = `${table}.${column}`;
   return ignored.some((name) =>
@@ -80,16 +87,26 @@ export function normalize(
   toleranceMs: number,
 ): readonly (readonly NormalRow[])[] {
   const index = indexNoise(rules.noise);
-  const versions = listVersions(runs, rules.ignored);
+  const versions = listVersions(runs, rules);
+  // The start state lacks short values, and most rows of a large table.
+  const oldValues = runs
+    .flat()
+    .flatMap(({ removed }) => removed.flat().flatMap(([, value]) => listTokens(value ?? '')));
+  const oldTexts = new Set(
+    oldValues.flatMap(({ text, kind }) =>
+      text.length < MIN_OLD_LENGTH || (kind === 'number' && text.includes('.')) ? [] : [text],
+    ),
+  );
+  const isGiven = (text: string): boolean => oldTexts.has(text) || rules.isGiven(text);
   const times = groupTimes(versions.flat(), index, toleranceMs);
   const numbers = runs.map(listNewNumbers);
   return versions.map((rows, run) => {
-    const maskToken = createMask(runs[run] ?? [], numbers, index, rules);
+    const maskToken = createMask(runs[run] ?? [], numbers, index, isGiven);
     return rows.map(({ schema, raw }) => {
       const identifiers: NormalRow['identifiers'][number][] = [];
       const { table, row } = mapRow(schema.name, raw, index.names, (value, place, column) => {
         const samples = index.places.get(place);
-        const isKnown = ({ text }: Token): boolean => samples?.stableTexts.has(text) || rules.isGiven(text);
+        const isKnown = ({ text }: Token): boolean => samples?.stableTexts.has(text) || isGiven(text);
         if (samples?.isShapeless && !listTokens(value).every(isKnown)) return NEW;
         const bind = (id: string): void => void identifiers.push({ place, id });
         const source =
@@ -101,7 +118,7 @@ export function normalize(
             : masked;
         });
       });
-      const cells = row.toSorted((a, b) => (`${a}` < `${b}` ? -1 : Number(`${a}` > `${b}`)));
+      const cells = sortByText(row, String);
       return { schema, raw, table, cells, text: JSON.stringify([table, cells]), identifiers };
     });
   });
@@ -109,7 +126,10 @@ export function normalize(
 
 type Version = Pick<NormalRow, 'schema' | 'raw'>;
 
-function listVersions(runs: readonly Changes[], ignored: readonly string[]): readonly (readonly Version[])[] {
+function listVersions(
+  runs: readonly Changes[],
+  { ignored, logs }: DataRules,
+): readonly (readonly Version[])[] {
   const groups = groupBy(
     runs.flat().filter(({ name }) => !isIgnored(ignored, name)),
     ({ name, lifetime }) => `${lifetime} ${name}`,
@@ -124,7 +144,9 @@ function listVersions(runs: readonly Changes[], ignored: readonly string[]): rea
       return changes.slice(0, 1).flatMap((schema) =>
         [...subtract(old, own?.removed ?? []), ...(own?.added ?? [])].map((row) => ({
           schema,
-          raw: row.filter(([column]) => !isIgnored(ignored, schema.name, column)),
+          raw: logs.includes(schema.name)
+            ? []
+            : row.filter(([column]) => !isIgnored(ignored, schema.name, column)),
         })),
       );
     }),
@@ -164,7 +186,7 @@ function createMask(
   changes: Changes,
   allNumbers: readonly ReadonlyMap<string, readonly string[]>[],
   { places }: NoiseIndex,
-  { isGiven }: DataRules,
+  isGiven: DataRules['isGiven'],
 ): Mask {
   const keys = new Set(
     changes.flatMap(({ key = [], added }) => key.flatMap((column) => listColumn(added, column))),

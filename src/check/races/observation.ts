@@ -35,6 +35,8 @@ export interface Response {
   readonly method: string;
   /** The position of its request in the flow. */
   readonly request: number;
+  /** Whether the request has a body, a query, or an ID in its path. */
+  readonly hasInput: boolean;
   /** Null if there was none. */
   readonly status: number | null;
   /** The body, `Location`, `Retry-After`, and the names of the cookies that it sets. */

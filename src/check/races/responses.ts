@@ -1,6 +1,8 @@
 /** Compares the responses of a run with those that the same requests get one after the other. */
+
 import { subtract } from '../../base/model/stored-data.ts';
 import { listWrongTables } from './compare.ts';
+import { listDifferences } from './differences.ts';
 import { type DataRules, normalize } from './normalize.ts';
 import {
   mayConflict,
@@ -51,20 +53,49 @@ export function mayBeRefused(
   actor: number,
   serial: readonly Observation[],
   rules: DataRules,
+  readTables: readonly string[],
 ): boolean {
-  const hasUpdated = run.statements.some(
+  if (serial.some((other) => isSameResponse(run, other, actor, rules))) return false;
+  // No statement shows what it has written to SQLite, so other numbers alone are too little.
+  const toWords = ({ responses }: Observation): string =>
+    `${responses[actor]?.status} ${`${responses[actor]?.content}`.replaceAll(/[\d.]+/g, '')}`;
+  if (run.statements.length === 0) return serial.every((other) => toWords(other) !== toWords(run));
+  const wrong = listDifferences(
+    [run, ...serial].map(({ changes }) => changes),
+    rules,
+    run.startMs + run.lengthMs,
+    'mixture',
+  ).map(({ table }) => table);
+  const mayBeLog = (name: string): boolean =>
+    !readTables.includes(name) &&
+    run.changes.some((change) => change.name === name && change.removed.length === 0);
+  // A write that the other request has overwritten is lost, and not refused.
+  return !run.statements.some(
     ({ by, isCommitted, isBackground, result, tables }) =>
       by === actor &&
       isCommitted &&
       !isBackground &&
       result?.changedCount !== 0 &&
-      // An update that the other request has overwritten is lost, and not refused.
-      run.changes.some(
-        ({ name, removed, lifetime }) =>
-          tables.writes.includes(name) && removed.length > 0 && !lifetime && !rules.ignored.includes(name),
-      ),
+      tables.writes.some((name) => wrong.includes(name) && !mayBeLog(name)),
   );
-  return !hasUpdated && serial.every((other) => !isSameResponse(run, other, actor, rules));
+}
+
+/** Whether requests without any input only delete what they are authorized by. That is as idempotent as a DELETE. */
+export function isLogout(
+  run: Observation,
+  serial: readonly Observation[],
+  { ignored, logs }: DataRules,
+): boolean {
+  const changes = run.changes.filter(
+    ({ name, lifetime }) => !ignored.includes(name) && !logs.includes(name) && lifetime !== 'expires-soon',
+  );
+  return (
+    changes.every(({ added }) => added.length === 0) &&
+    run.responses.every((response) => response?.hasInput === false) &&
+    serial.every(({ responses }) =>
+      responses.some((response) => response?.status === 401 || response?.status === 403),
+    )
+  );
 }
 
 /**

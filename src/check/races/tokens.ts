@@ -78,3 +78,10 @@ export function mapRow(
     }),
   };
 }
+
+export function sortByText<Item>(items: readonly Item[], toText: (item: Item) => string): readonly Item[] {
+  return items
+    .map((item) => ({ item, text: toText(item) }))
+    .sort((a, b) => (a.text < b.text ? -1 : Number(a.text > b.text)))
+    .map(({ item }) => item);
+}

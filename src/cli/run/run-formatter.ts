@@ -7,7 +7,7 @@ import { must } from '../../base/lib/assert.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatPointsScore } from '../../runner/report/terminal/points.ts';
-import { formatClassicHeader, formatClassicResult } from '../../runner/report/terminal/run.ts';
+import { formatClassicHeader, formatClassicResult, formatFiles } from '../../runner/report/terminal/run.ts';
 import {
   formatScenarioHeader,
   formatScenarioResult,
@@ -54,7 +54,7 @@ const scenarioFormatter: RunFormatter = {
   formatHead: (testcase, { title, why, source, seed, remarks }, paint) =>
     formatScenarioHeader({ testcase, title, why, source, seed, remarks }, paint),
 
-  formatResult({ scenario, result, folder, command }, paint) {
+  formatResult({ scenario, result, folder, copiedLogs, command }, paint) {
     const { workload } = scenario;
     const plannedRequests = workload && {
       operations: workload.operations,
@@ -64,7 +64,7 @@ const scenarioFormatter: RunFormatter = {
     return formatScenarioResult(
       result,
       clientLoad,
-      { files: folder, command },
+      { files: formatFiles(folder, copiedLogs), command },
       paint,
       createWording(scenario),
     );

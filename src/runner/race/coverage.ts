@@ -53,9 +53,15 @@ export function learn(
       .flatMap((line) => /^ignore\s+(.+)/.exec(line)?.[1] ?? [])
       .map((name) => ({ name, reason: 'accepted' }) as const),
   ];
+  // What only some operations append to may be their real effect too, such as payments that are captured or declined.
+  const writers = requests.filter(({ isWriter }) => isWriter);
+  const isGeneral = (log: string): boolean =>
+    new Set(writers.map(({ name }) => name)).size > 2 &&
+    writers.every(({ tables }) => tables.writes.includes(log));
   const knowledge = {
     noise: mergeNoise(requests.map(({ noise }) => noise)),
-    ignored: ignored.map(({ name }) => name),
+    ignored: ignored.flatMap(({ name, reason }) => (reason !== 'log' || isGeneral(name) ? [name] : [])),
+    logs: ignored.flatMap(({ name, reason }) => (reason === 'log' ? [name] : [])),
     readTables,
     names: survey.requests.map(
       ({ route }, position) => requests.find(({ index }) => index === position)?.name ?? route,

@@ -66,7 +66,7 @@ export function describeFinding(diagnosed: Diagnosed): RecordedFinding {
   const { strategy, schedule, requests, outcomes, violations, cause, record } = diagnosed;
   const [{ run }] = outcomes;
   const { kind } = strategy;
-  const { pattern, staleRead, table, namedTable, differences, ignorable } = cause;
+  const { pattern, staleRead, table, namedTables, differences, ignorable } = cause;
   const { name, route } = requests[0] ?? {};
   const involved = requests.slice(0, kind === 'race' ? 2 : 1);
   const title = strategy.formatTitle(
@@ -84,8 +84,7 @@ export function describeFinding(diagnosed: Diagnosed): RecordedFinding {
   return {
     key: `${kind} ${name} ${table}`.trim(),
     widerKeys: [
-      `${kind} ${route} ${table}`,
-      `${kind} ${route} ${namedTable}`,
+      ...[table, ...namedTables].map((other) => `${kind} ${route} ${other}`),
       ...races.map((other) => `race ${route} ${other}`),
     ].map((key) => key.trim()),
     kind,
@@ -129,11 +128,11 @@ function formatEffect(violation: Violation, diagnosed: Diagnosed): string {
     case 'data':
       return formatWrongData(violation, diagnosed);
     case 'stray-call':
-      return 'the data is right, but a call to another service is missing, or is made without its data';
+      return 'the data is right, but the kill separates it from a call to another service';
     case 'server-error':
       return violation.isMild
         ? `the data is right, but ${responses}`
-        : `a request fails as in no serial order: ${responses}`;
+        : `a request gets a server error that no serial order gives: ${responses}`;
     case 'timeout':
       return 'the data is right, but a request has timed out during the hold';
     case 'double-success':

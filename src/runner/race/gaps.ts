@@ -58,9 +58,17 @@ export class Gaps {
   }
 
   /** Records the data that is not compared, and the requests that give nothing to try. */
-  addSurvey({ restless, unreadStores }: Survey, requests: readonly KnownRequest[], only: RacePlan): void {
+  addSurvey(
+    { restless, stores, unreadStores }: Survey,
+    requests: readonly KnownRequest[],
+    only: RacePlan,
+  ): void {
     for (const { name, reason } of unreadStores) this.add(`the data of ${name}: ${reason}`, name);
     const writers = requests.filter(({ isWriter }) => isWriter);
+    // Responses and calls can still show a race, but are too little for a pass.
+    if (stores.length === 0)
+      this.add('the data: the services use no PostgreSQL, MySQL, MongoDB, Redis or SQLite', 'data');
+    else if (writers.length === 0) this.add('the data: no request of the flow writes any', 'data');
     const idle = new Set(requests.map(({ name }) => name));
     for (const { name } of writers) idle.delete(name);
     if (idle.size > 0 && only.route === undefined)

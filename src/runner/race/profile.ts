@@ -24,6 +24,8 @@ export interface Profile {
   readonly shapes: readonly string[];
   /** The parameters that reach no statement, and so are no data. */
   readonly switches: SurveyedRequest['parameters'];
+  /** The later requests that need a secret which it creates. No client can send them before its response. */
+  readonly dependents: readonly number[];
   readonly noise: Noise;
   /** The tables that it appends to although it is refused. */
   readonly logs: readonly string[];
@@ -34,7 +36,8 @@ export interface Profile {
   readonly fillsMemory: boolean;
 }
 
-export function profileRequest(player: Player, index: number): Profile {
+/** @param secrets those of the scenario, which must not name an operation */
+export function profileRequest(player: Player, index: number, secrets: readonly string[]): Profile {
   const { requests, restless, stores } = player.survey();
   const request = requireNamed(requests[index], 'request');
   const cast = {
@@ -92,7 +95,14 @@ export function profileRequest(player: Player, index: number): Profile {
     shapes: [
       ...new Set(statements.flatMap(({ shape, isBackground }) => (isBackground ? [] : [shape]))),
     ].sort(),
-    switches: request.parameters.filter(([, value]) => !values.includes(value)),
+    switches: request.parameters.filter(
+      ([, value]) => !values.includes(value) && secrets.every((secret) => !value.includes(secret)),
+    ),
+    dependents: requests.flatMap(({ needs }, later) =>
+      needs.some(({ from, text, isRenewed }) => from === index && !isRenewed && !words.has(text))
+        ? [later]
+        : [],
+    ),
     noise: measure(repeated) ?? measure(inTurn(cast, 0)) ?? mergeNoise([]),
     logs: [...listLogsInTurn(once, 0), ...(isWriter ? listLogsInTurn(twice, 1, once) : [])],
     unseen: listUnseen(once, start.filledTables),

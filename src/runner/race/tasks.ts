@@ -29,7 +29,7 @@ export function runTask(player: Player, task: RaceTask, secrets: readonly string
   const earlierCount = player.runCount;
   const result = catchGap(() => {
     if (task.kind === 'survey') return { survey: player.survey() };
-    if (task.kind === 'profile') return { profile: profileRequest(player, task.index) };
+    if (task.kind === 'profile') return { profile: profileRequest(player, task.index, secrets) };
     if (task.kind === 'try')
       return { trial: withoutTraces(new Trial(player, task.knowledge, task.cast).search()) };
     return { trial: withoutTraces(new Trial(player, task.knowledge, task.schedule).repeat(task.schedule)) };

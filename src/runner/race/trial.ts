@@ -54,7 +54,7 @@ export class Trial {
     this.#knowledge = knowledge;
     this.#cast = cast;
     this.#strategy = getStrategy(cast.strategy);
-    this.#rules = { noise: knowledge.noise, ignored: knowledge.ignored, isGiven: (text) => words.has(text) };
+    this.#rules = { ...knowledge, isGiven: (text) => words.has(text) };
     this.#context = {
       survey,
       observe: (schedule) => player.play(schedule),

@@ -1,5 +1,5 @@
 /** The lines with which every search of `orrery race` says what it has covered. */
-import { formatCount } from '../../base/lib/words.ts';
+import { formatCount, joinWithAnd } from '../../base/lib/words.ts';
 import type { RaceResult } from '../race/find-races.ts';
 import type { DropReason } from '../race/strategies/strategy.ts';
 
@@ -9,7 +9,7 @@ const DROPPED: Readonly<Record<DropReason, string>> = {
   fields: 'with further fields changed',
   secret: "in which a request needs a secret from the other's response",
   invalid: 'whose second request cannot succeed',
-  repeats: 'at a limit that six requests do not reach',
+  repeats: 'of running out, since six requests in a row succeed',
 };
 const IGNORED = { restless: 'changes by itself', log: 'a log', accepted: 'accepted' };
 
@@ -40,7 +40,7 @@ export function listCoverageRows({
     ],
     [
       'compared',
-      `responses, outgoing calls and ${stores.join(', ')}${compared.length > 0 ? `; written: ${formatNames(compared)}` : ''}`,
+      `${joinWithAnd(['responses', 'outgoing calls', ...stores])}${compared.length > 0 ? `; written: ${formatNames(compared)}` : ''}`,
     ],
     ['masked', formatNames(masked)],
     ['ignored', formatNames(ignored.map(({ name, reason }) => `${name} (${IGNORED[reason]})`))],

@@ -46,7 +46,7 @@ export function formatRaceFinding(finding: RaceFinding, paint: Paint): readonly 
     ...(advice === undefined ? [] : [`  ${advice}`]),
     ...ignorable.map(
       (name) =>
-        `  If that is only bookkeeping, such as a log or a rate limit, accept the line: ignore ${sanitize(name)}`,
+        `  If that is harmless, such as a log, a rate limit or a lookup, add to orrery-accepted.txt: ignore ${sanitize(name)}`,
     ),
   ];
 }

@@ -1,5 +1,5 @@
 /** Reads the keys of Redis, as one table for each shape of key. Source: its "Serialization protocol". */
-import { dropInternalFields, findQueuePrefix, isBookkeeping } from './bullmq.ts';
+
 import { isUtf8 } from 'node:buffer';
 import {
   addValue,
@@ -10,6 +10,7 @@ import {
   toRow,
 } from '../../base/model/stored-data.ts';
 import { formatBytes } from '../../sim/traffic/values.ts';
+import { dropInternalFields, findQueuePrefix, isBookkeeping } from './bullmq.ts';
 import type { StoredTable, StoreReader } from './reader.ts';
 import { type Account, StoreError, type Wire } from './wire.ts';
 

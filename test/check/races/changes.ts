@@ -24,5 +24,5 @@ export function measure(
   given: readonly string[] = [],
 ): DataRules {
   const isGiven = (text: string) => given.includes(text);
-  return { noise: measureNoise(run, control, 'all', isGiven), ignored: [], isGiven };
+  return { noise: measureNoise(run, control, 'all', isGiven), ignored: [], logs: [], isGiven };
 }

@@ -214,3 +214,16 @@ test('a duration in a text is masked even if both runs have it, and the rest of 
   t.true(isSame(log('paid in 8ms'), log('paid in 230ms'), rules));
   t.false(isSame(log('lost in 8ms'), log('open in 8ms'), rules));
 });
+
+test('an old value that is written back is not taken for a generated one', (t) => {
+  const save = (hash: string) => [
+    change('users', [{ bio: 'new', hash }], [{ bio: 'old', hash: 'h-00000001' }]),
+  ];
+  t.false(isSame(save('h-00000001'), save('h-00000002'), RULES));
+});
+
+test('of a log only the number of rows counts', (t) => {
+  const rules = { ...measure(), logs: ['users'] };
+  t.true(isSame(users({ status: 200 }), users({ status: 404 }), rules));
+  t.false(isSame(users({ status: 200 }, { status: 200 }), users({ status: 200 }), rules));
+});

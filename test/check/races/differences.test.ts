@@ -62,3 +62,14 @@ test('values that are only in the wrong rows are shown in the order of those', (
     { label: 'tickets.seat', found: '2, 1', right: ['1, 2'] },
   ]);
 });
+
+test('stored data comes before calls, so that it names the finding', (t) => {
+  const pay = (...rows: object[]) => [
+    change('POST bank/charges', rows, [], { noun: 'calls' }),
+    change('payments', rows),
+  ];
+  t.deepEqual(
+    listDifferences([pay(OLD, OLD), pay(OLD)], measure(), 0).map(({ label }) => label),
+    ['rows of payments', 'calls of POST bank/charges'],
+  );
+});

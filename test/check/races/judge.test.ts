@@ -2,6 +2,7 @@ import test from 'ava';
 import { toRow } from '../../../src/base/model/stored-data.ts';
 import { judge } from '../../../src/check/races/judge.ts';
 import type { Observation, Response, Statement } from '../../../src/check/races/observation.ts';
+import { isLogout } from '../../../src/check/races/responses.ts';
 import { change, measure } from './changes.ts';
 
 type Reply = number | null | (Partial<Response> & { readonly body?: object });
@@ -9,7 +10,15 @@ type Reply = number | null | (Partial<Response> & { readonly body?: object });
 function observe(replies: readonly Reply[], count: number, method = 'POST'): Observation {
   const toResponse = (reply: NonNullable<Reply>): Response => {
     const { body = {}, ...fields } = typeof reply === 'number' ? { status: reply } : reply;
-    return { method, request: 0, status: 200, durationMs: 5, content: toRow({ body }), ...fields };
+    return {
+      method,
+      request: 0,
+      hasInput: true,
+      status: 200,
+      durationMs: 5,
+      content: toRow({ body }),
+      ...fields,
+    };
   };
   return {
     responses: replies.map((reply) => (reply === null ? null : toResponse(reply))),
@@ -110,4 +119,17 @@ test('what a loser appends is a log only if it comes after the loss, and nothing
   t.is(grade(run(write(0, 'counts', 0), write(0, 'extra')), 200, 200, 2), 'mild refusal');
   t.is(grade(run(write(0, 'counts', 0), write(0, 'extra')), 200, 200, 2, ['extra']), 'data');
   t.is(grade(run(write(0, 'extra'), write(0, 'counts', 0)), 200, 200, 2), 'data');
+});
+
+test('a failed login that is not counted is a lost update', (t) =>
+  t.is(grade(observe([401, 401], 1), 401, 401, 2), 'data'));
+
+test('logging out twice is mild, and using up one code twice is not', (t) => {
+  const deleting = (...replies: Reply[]) => ({
+    ...observe(replies, 0),
+    changes: [change('sessions', [], [{ id: 1 }])],
+  });
+  const isMild = (hasInput: boolean) =>
+    isLogout(deleting({ hasInput }, { hasInput }), [deleting(200, 401), deleting(401, 200)], measure());
+  t.deepEqual([isMild(false), isMild(true)], [true, false]);
 });

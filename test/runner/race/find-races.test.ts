@@ -17,6 +17,7 @@ const REQUEST = {
 const PROFILE = {
   tables: { reads: [], writes: ['counts'], isUnknown: false },
   isWriter: true,
+  dependents: [],
   fillsMemory: false,
   hasHiddenReads: false,
   shapes: [],
@@ -116,11 +117,15 @@ test('a committed write that no reader sees is a gap', async (t) => {
 test('trials that a cap or a secret rules out are counted', async (t) => {
   const requests = [
     { ...REQUEST, fields: [...'abcdef'] },
-    { ...REQUEST, fields: [], needs: [0] },
+    { ...REQUEST, fields: [] },
     { ...REQUEST, fields: [] },
   ];
-  const { coverage } = await search((_, { kind }) =>
-    kind === 'survey' ? { survey: { ...SURVEY, requests } } : undefined,
+  const { coverage } = await search((number, { kind }) =>
+    kind === 'survey'
+      ? { survey: { ...SURVEY, requests } }
+      : number === 2
+        ? { profile: { ...PROFILE, dependents: [1] } }
+        : undefined,
   );
   t.deepEqual(coverage?.dropped, { fields: 2, secret: 1, alike: 2 });
 });

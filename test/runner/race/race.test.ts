@@ -1,6 +1,9 @@
+import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
+import { APPLICATION_FILE } from '../../../src/base/os/home.ts';
 import { testWith } from '../../systems/servers/installed.ts';
+import { writeProject } from '../../systems/services/run-project.ts';
 import { raceCounter } from './counter.ts';
 
 testWith(['sh'], 'a finding has a scenario, a page and a test, and can be accepted', async (t) => {
@@ -100,9 +103,30 @@ testWith(
   async (t) => {
     const { cwd, run, read } = raceCounter(t, 'POST', '/two');
     writeFileSync(join(cwd, 'orrery-accepted.txt'), 'ignore other\n');
-    t.regex(run('race', '--workers', '1').stdout, /accept the line: ignore a\n/);
+    t.regex(run('race', '--workers', '1').stdout, /accepted.txt: ignore a\n/);
     t.regex(read('out/race/crash-post-two-a.yaml'), /accepted:\s+- ignore other/);
     writeFileSync(join(cwd, 'orrery.yaml'), `${read('orrery.yaml')}\nrace: { accepted: [ignore a] }`);
     t.regex(run('race', '--workers', '1').stdout, /ignored +other \(accepted\), a \(accepted\)\n +passed/);
   },
 );
+
+testWith(['sh'], 'without a store, a shared variable is found, and its fix is no pass', async (t) => {
+  for (const [declaration, status] of [
+    ['', 1],
+    ['const', 2],
+  ] as const) {
+    const file = writeProject(t, 'services: { app: { file: app.js, port: 80 } }\nclients: flow.mjs', {
+      'app.js': `let user;
+        require('node:http').createServer(({ headers }, response) => {
+          ${declaration} user = headers.cookie;
+          setTimeout(() => response.end(user), 5);
+        }).listen(80);`,
+      'flow.mjs': `for (const cookie of ['ann', 'bob']) await fetch('http://app/me', { headers: { cookie } });`,
+    });
+    const result = spawnSync(process.execPath, [APPLICATION_FILE, 'race', '--workers', '1'], {
+      cwd: dirname(file),
+      encoding: 'utf8',
+    });
+    t.is(result.status, status, result.stdout);
+  }
+});

@@ -110,11 +110,9 @@ export function recordFlow(scenario: Scenario): Flow {
     const requests = session.exchanges.filter((live) => isFlowRequest(scenario, live)).map(toFlowRequest);
     if (requests.length === 0) throw new UntestableError('the clients make no request in plain HTTP/1.1');
     const stores = new Stores(session, listStores(session));
-    if (stores.readable.length === 0)
+    if (stores.readable.length === 0 && stores.unread.length > 0)
       throw new UntestableError(
-        stores.unread.length > 0
-          ? `no store can be read: ${stores.unread.map(({ name, reason }) => `${name}: ${reason}`).join('; ')}`
-          : 'the services use no PostgreSQL, MySQL, MongoDB, Redis or SQLite, so there is no data to compare',
+        `no store can be read: ${stores.unread.map(({ name, reason }) => `${name}: ${reason}`).join('; ')}`,
       );
     return { requests, stores, services: listOwnServices(session, stores) };
   } finally {

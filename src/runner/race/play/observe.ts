@@ -72,6 +72,9 @@ function describeResponse({ sent, endedDuringHold, run }: StepRunner, actor: num
   return {
     method: request.route.split(' ', 1)[0] ?? '',
     request: request.index,
+    hasInput:
+      request.route.includes('?') ||
+      toRequestRow(parseMessage(request.bytes)).some(([name, value]) => name !== 'path' && value !== ''),
     status,
     content: toResponseRow(parseMessage(socket.received)),
     durationMs: respondedAt - sentAt,

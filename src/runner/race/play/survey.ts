@@ -27,14 +27,15 @@ export interface SurveyedRequest extends Pick<FlowRequest, 'route' | 'summary' |
   readonly procedure: string | undefined;
   /** The parameters whose values are names, and so may choose what it does. */
   readonly parameters: readonly (readonly [name: string, value: string])[];
-  /** The earlier requests from whose responses it has taken a generated value. */
-  readonly needs: readonly number[];
+  readonly needs: readonly Secret[];
 }
 
-/** What a request has taken from the response to another. */
+/** A generated value that a request has taken from the response to another. */
 export interface Secret {
   readonly text: string;
   readonly from: number;
+  /** Whether it has a predecessor or a successor, as a session cookie does that each response renews. */
+  readonly isRenewed: boolean;
 }
 
 const NAME = /^[A-Za-z][A-Za-z_./:-]{1,60}\d?$/;
@@ -68,7 +69,7 @@ export function describeRequest(
     hasKey: findHeader(message.headers, IDEMPOTENCY_KEY) !== undefined,
     procedure: findProcedure(row) ?? /<methodName>([\w.:/]+)/.exec(message.body)?.[1],
     parameters,
-    needs: [...new Set(secrets.map(({ from }) => from))],
+    needs: secrets,
   };
 }
 
@@ -90,14 +91,35 @@ export function listSecretsOfFlow(
   const fixed = new Set(control.flatMap(({ bytes }) => listWords(bytes)));
   const sources = new Map<string, number | undefined>();
   return requests.map(({ bytes, response, index }) => {
+    const { headers, body } = parseMessage(response);
     const words = listWords(bytes).filter((word) => !fixed.has(word));
     const secrets = words.flatMap((text) => {
       const from = sources.get(text);
       sources.set(text, from);
-      return from === undefined ? [] : [{ text, from }];
+      if (from === undefined) return [];
+      const [name] = listInputs(bytes).find(([, value]) => value?.includes(text)) ?? [];
+      const earlier = listInputs(requests[from]?.bytes ?? '').map(([other]) => other);
+      const setAgain = headers.flatMap(([header, value]) =>
+        header === 'set-cookie' && !value.includes(text) ? [nameCookie(value)] : [],
+      );
+      const isRenewed = name !== 'path' && [...earlier, ...setAgain].some((other) => other === name);
+      return [{ text, from, isRenewed }];
     });
-    const { headers, body } = parseMessage(response);
     for (const word of listWords(`${headers} ${body}`)) if (!sources.has(word)) sources.set(word, index);
     return secrets;
   });
+}
+
+/** Returns the path, fields, cookies and other headers of a request. */
+function listInputs(bytes: string): Row {
+  const message = parseMessage(bytes);
+  const headers = message.headers.flatMap(
+    ([name, value]): Row =>
+      name === 'cookie' ? value.split(/; */).map((cookie) => [nameCookie(cookie), cookie]) : [[name, value]],
+  );
+  return [...toRequestRow(message), ...headers];
+}
+
+function nameCookie(cookie: string): string {
+  return `cookie ${cookie.split('=', 1)}`;
 }

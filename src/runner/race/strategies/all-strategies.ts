@@ -1,5 +1,5 @@
-import { CACHES } from './caches.ts';
 import { requireNamed } from '../play/steps.ts';
+import { CACHES } from './caches.ts';
 import { CUTS } from './cuts.ts';
 import { LEAKS } from './leaks.ts';
 import { PAIRS } from './pairs.ts';

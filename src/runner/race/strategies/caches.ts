@@ -18,8 +18,8 @@ export const CACHES: Strategy = {
       .flatMap((reader) =>
         requests
           .filter(
-            ({ isWriter, tables, needs }) =>
-              isWriter && mayConflict(tables, reader.tables) && !needs.includes(reader.index),
+            ({ isWriter, tables, index }) =>
+              isWriter && mayConflict(tables, reader.tables) && !reader.dependents.includes(index),
           )
           .map((writer) => ({
             rank: 3,

@@ -3,7 +3,7 @@ import type { Statement } from '../../../check/races/observation.ts';
 import { inTurn, withSteps } from '../../../sim/scenario/race-schedule.ts';
 import { isAcceptedChange } from '../../traffic/effects.ts';
 import { isPassedOn, isPolling, mayHaveWritten } from './hold-points.ts';
-import { type Strategy, waitLong } from './strategy.ts';
+import { type Expectation, type Strategy, waitLong } from './strategy.ts';
 
 export const CUTS: Strategy = {
   name: 'cut',
@@ -39,17 +39,24 @@ export const CUTS: Strategy = {
       ],
     };
   },
-  expect: (schedule) => ({
-    label: 'cut off',
-    references: [
-      { label: 'not at all', schedule: inTurn(schedule), omits: [0] },
-      { label: 'wholly', schedule: inTurn(schedule, 0) },
-      // A start may write too, as when a worker registers.
-      ...schedule.steps.flatMap((step) =>
-        'restart' in step ? [{ schedule: waitLong(withSteps(inTurn(schedule, 0), step)) }] : [],
-      ),
-    ],
-  }),
+  expect(schedule, { observe, isSameData }) {
+    const [nothing, whole] = [inTurn(schedule), inTurn(schedule, 0)];
+    const references: Expectation['references'][number][] = [
+      { label: 'not at all', schedule: nothing, omits: [0] },
+      { label: 'wholly', schedule: whole },
+    ];
+    for (const restart of schedule.steps.filter((step) => 'restart' in step)) {
+      const [after, before] = [waitLong(withSteps(whole, restart)), waitLong(withSteps(nothing, restart))];
+      references.push({ schedule: after });
+      // A start may write too, as when a worker registers, and what it writes may depend on the data.
+      if (!isSameData(observe(whole), observe(after)))
+        references.push(
+          { schedule: before, omits: [0] },
+          { schedule: waitLong(withSteps(before, ...whole.steps)) },
+        );
+    }
+    return { label: 'cut off', references };
+  },
   // A start costs much, so the process stays down unless the data is half written.
   confirm(schedule, { statements }) {
     const restart = statements[schedule.steps.find((step) => 'kill' in step)?.statement ?? 0]?.host ?? 0;

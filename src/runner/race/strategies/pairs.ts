@@ -1,5 +1,5 @@
 /** Runs two requests at once: the first is held after a statement while the second runs, or both go in step. */
-import { getHoldMs, holdBeside } from './hold.ts';
+
 import { formatCount } from '../../../base/lib/words.ts';
 import {
   isRefused,
@@ -12,6 +12,7 @@ import { type Cast, inTurn, type Schedule, type Step } from '../../../sim/scenar
 import { isAcceptedChange } from '../../traffic/effects.ts';
 import type { KnownRequest } from '../operations.ts';
 import { UntestableError } from '../play/flow.ts';
+import { getHoldMs, holdBeside } from './hold.ts';
 import {
   isBehindLock,
   isPassedOn,
@@ -75,7 +76,7 @@ function planPairs(requests: readonly KnownRequest[]): readonly PlannedTrial[] {
         { request: held.index },
         { request: beside.index, elsewhere: true, ...(field !== undefined && { field }) },
       ],
-      droppedFor: beside.needs.includes(held.index) ? 'secret' : undefined,
+      droppedFor: held.dependents.includes(beside.index) ? 'secret' : undefined,
     };
   };
   // Two readers can only get at each other through the memory of their code.
@@ -96,7 +97,7 @@ function planPairs(requests: readonly KnownRequest[]): readonly PlannedTrial[] {
         }),
       ),
     ),
-    ...(writers.length === 0 ? [] : others.map(({ held, beside }) => pair(held, beside))),
+    ...others.map(({ held, beside }) => pair(held, beside)),
   ];
 }
 
@@ -134,7 +135,10 @@ function* searchPair(cast: Cast, context: TrialContext): Generator<Schedule, Con
 }
 
 /** Returns what the second request may send, or undefined if it cannot succeed from this state. */
-function listOtherStatements(cast: Cast, { observe }: TrialContext): readonly Statement[] | undefined {
+function listOtherStatements(
+  cast: Cast,
+  { observe, survey }: TrialContext,
+): readonly Statement[] | undefined {
   const alone = observe(inTurn(cast, 1));
   const status = alone.responses[1]?.status ?? null;
   // The other host would seem to be free of races, as when sessions are kept in memory.
@@ -145,6 +149,10 @@ function listOtherStatements(cast: Cast, { observe }: TrialContext): readonly St
   const isInvalid =
     (status ?? 500) >= 500 || (reportsError(alone.responses[1]) && alone.statements.every(isPolling));
   if (cast.actors[1]?.field !== undefined && isInvalid) return undefined;
+  // A renewed token stands in for the old one only if it works as well.
+  const { needs = [], status: usualStatus } = survey.requests[cast.actors[1]?.request ?? 0] ?? {};
+  const hasLaterToken = needs.some(({ from, isRenewed }) => isRenewed && from === cast.from.before);
+  if (hasLaterToken && (status !== usualStatus || reportsError(alone.responses[1]))) return undefined;
   // It may do more once the first has run.
   const both = observe(inTurn(cast, 0, 1));
   const statements = [...alone.statements, ...both.statements.filter(({ by }) => by !== 0)];

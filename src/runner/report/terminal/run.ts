@@ -34,13 +34,12 @@ export function formatClassicResult(
   paint: Paint,
 ): readonly string[] {
   const { logs, folder, command } = runFiles;
-  const filesText = logs.length === 0 ? folder : `${folder}; ${joinWithAnd(logs)} also here`;
   return [
     '',
     ...formatPointsTable(result.points, paint),
     '',
     `  ${formatVerdict(result, paint)}`,
-    ...formatRunFooter(result, filesText, command, paint),
+    ...formatRunFooter(result, formatFiles(folder, logs), command, paint),
   ];
 }
 
@@ -87,4 +86,9 @@ function formatVerdict({ verdict, points }: ClassicResult, paint: Paint): string
 /** Formats the first line of a run: `read  read in a group of 10 nodes, seed 1`. */
 export function formatHeadline(testcase: string, title: string, seed: number, paint: Paint): string {
   return `${paint.strong(testcase)}  ${sanitize(title)}, seed ${seed}`;
+}
+
+/** @param logs those that were copied to the working directory */
+export function formatFiles(folder: string, logs: readonly string[]): string {
+  return logs.length === 0 ? folder : `${folder}; ${joinWithAnd(logs)} also here`;
 }
