@@ -20,6 +20,8 @@ export interface App {
   readonly stores: readonly ('postgres' | 'mysql' | 'mongodb' | 'redis')[];
   /** Whether it calls an outside service. */
   readonly hasProvider?: true;
+  /** Whether its recording also has each finding's schedule played by itself. */
+  readonly recordsSchedules?: true;
   readonly flow: readonly string[];
   /** The findings that fail the search. */
   readonly keys: readonly string[];
@@ -34,6 +36,7 @@ export const APPS: readonly App[] = [
   },
   {
     file: 'posts.cjs',
+    recordsSchedules: true,
     stores: ['postgres'],
     flow: ['POST /posts {"title":"Hello"}'],
     keys: ['race POST /posts posts', 'crash POST /posts posts', 'race POST /posts tags'],

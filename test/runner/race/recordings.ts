@@ -65,7 +65,13 @@ export async function withPlayer<Result>(source: object, use: (player: Player) =
 
 export async function searchForReal(app: App, isFixed: boolean) {
   const calls = new Map<string, unknown>();
-  const result = await withPlayer(createScenario(app, isFixed), (player) => search(remember(calls, player)));
+  const result = await withPlayer(createScenario(app, isFixed), async (real) => {
+    const player = remember(calls, real);
+    const whole = await search(player);
+    for (const { schedule, isMild } of app.recordsSchedules ? whole.findings : [])
+      if (schedule && !isMild) await search(player, { only: { schedule } });
+    return whole;
+  });
   if (process.env['RECORD']) {
     const text = JSON.stringify([...calls], (name, value) => (name === 'record' ? undefined : value));
     writeFileSync(
