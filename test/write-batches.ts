@@ -5,13 +5,18 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 
+const MAX_DEALT_BATCHES = 4;
+
 const [folder = '', size, ...args] = process.argv.slice(2);
 const files = args.slice(0, args.indexOf('--'));
 const longFiles = args.slice(files.length + 1);
-/** What such a file sets up, usually a cluster, would stay up for the whole batch. */
-const hasSetUp = (file: string): boolean => readFileSync(file, 'utf8').includes('test.before(');
-const alone = files.filter((file) => longFiles.includes(file) || hasSetUp(file));
-const shared = files.filter((file) => !alone.includes(file));
+/** What a hook sets up, usually a cluster, would stay up for the whole batch. The launcher would show others' programs. */
+const needsOwnWorker = (file: string): boolean =>
+  /test\.before\(|getLauncher\(/.test(readFileSync(file, 'utf8'));
+const alone = files.filter((file) => longFiles.includes(file) || needsOwnWorker(file));
+/** The tests of real programs are the slowest, and must not be left to one core at the end. */
+const rank = (file: string): number => (file.startsWith('test/systems/') ? 0 : 1);
+const shared = files.filter((file) => !alone.includes(file)).sort((a, b) => rank(a) - rank(b));
 const locate = (file: string): string => relative(folder, join('dist', file.replace(/\.ts$/, '.js')));
 
 rmSync(folder, { recursive: true, force: true });
@@ -22,7 +27,12 @@ for (const file of alone) {
 }
 const count = Math.ceil(shared.length / Number(size));
 for (let index = 0; index < count; index += 1) {
-  const batch = shared.filter((_, position) => Math.floor((position * count) / shared.length) === index);
+  // Slow tests lie side by side, so a few large batches get their files in turn, and end together.
+  const batch = shared.filter(
+    (_, position) =>
+      (count <= MAX_DEALT_BATCHES ? position % count : Math.floor((position * count) / shared.length)) ===
+      index,
+  );
   writeFileSync(
     join(folder, `${String(index + 1).padStart(2, '0')}.js`),
     `import { declareBatch } from '${locate('test/batch.ts')}';\nawait declareBatch(${JSON.stringify(batch)});\n`,
