@@ -15,8 +15,16 @@ export type { Difference } from '../check/races/differences.ts';
 export type { RaceCoverage } from '../runner/race/coverage.ts';
 export type { RaceGroup, RaceResult } from '../runner/race/find-races.ts';
 export type { CutPlan, PairPlan, RaceFinding, RaceStatement, TrialPlan } from '../runner/race/finding.ts';
+export type { RaceDropReason } from '../runner/race/strategies/strategy.ts';
 export type { Adapter, AdapterOperation, AdapterResult, AdapterWrite } from '../sim/scenario/adapter.ts';
 export type { Answer, ClientRequest, Handlers, NodeContext } from '../sim/scenario/protocol.ts';
+export type {
+  RaceActor,
+  RaceCast,
+  RaceSchedule,
+  RaceStart,
+  RaceStep,
+} from '../sim/scenario/race-schedule.ts';
 export { always, eventually, settles, sometimes } from './assertions.ts';
 export type { ScenarioSource } from './open.ts';
 export type { RaceOptions, RaceSummary } from './race.ts';

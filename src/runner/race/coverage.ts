@@ -2,7 +2,7 @@
 import { listMasked, mergeNoise } from '../../check/races/noise.ts';
 import type { KnownRequest } from './operations.ts';
 import type { Survey } from './play/survey.ts';
-import type { DropReason } from './strategies/strategy.ts';
+import type { RaceDropReason } from './strategies/strategy.ts';
 import type { Knowledge, TrialResult } from './trial.ts';
 
 export interface RaceCoverage {
@@ -12,7 +12,7 @@ export interface RaceCoverage {
   /** Of the trials that are done. The rest of those planned would have waited for the same lock as an earlier one. */
   readonly schedules: { readonly planned: number; readonly run: number };
   /** How many trials were not made, for each reason. */
-  readonly dropped: Readonly<Partial<Record<DropReason, number>>>;
+  readonly dropped: Readonly<Partial<Record<RaceDropReason, number>>>;
   /** The tables and routes of outside services that requests write to. All other data is compared too. */
   readonly compared: readonly string[];
   /** The places of generated values. */
@@ -86,7 +86,7 @@ export function learn(
 export function addPlanned(
   coverage: RaceCoverage,
   count: number,
-  reasons: readonly DropReason[] = [],
+  reasons: readonly RaceDropReason[] = [],
 ): RaceCoverage {
   const dropped = { ...coverage.dropped };
   for (const reason of reasons) dropped[reason] = (dropped[reason] ?? 0) + 1;

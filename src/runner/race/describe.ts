@@ -3,7 +3,7 @@ import { unreachable } from '../../base/lib/assert.ts';
 import type { Cause, Pattern } from '../../check/races/diagnose.ts';
 import type { Violation } from '../../check/races/judge.ts';
 import type { Damage, Observation, Statement } from '../../check/races/observation.ts';
-import type { Schedule } from '../../sim/scenario/race-schedule.ts';
+import type { RaceSchedule } from '../../sim/scenario/race-schedule.ts';
 import type { ExchangeResult, WireProtocol } from '../../sim/traffic/exchange.ts';
 import { toLine } from '../../sim/traffic/values.ts';
 import { isColumn } from '../traffic/effects.ts';
@@ -52,7 +52,7 @@ interface LabeledRun {
 
 export interface Diagnosed {
   readonly strategy: Strategy;
-  readonly schedule: Schedule;
+  readonly schedule: RaceSchedule;
   /** By actor. */
   readonly requests: readonly Pick<KnownRequest, 'route' | 'name' | 'summary'>[];
   /** The judged run, and then the right ones. */

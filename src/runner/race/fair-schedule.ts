@@ -2,7 +2,7 @@
  * Checks a schedule that no strategy has made: one from a file, or from the shrinker. A correct application fails an
  * unfair one, such as one that never releases a hold, or that leaves out a request which the serial orders have.
  */
-import type { Cast, Schedule, Step } from '../../sim/scenario/race-schedule.ts';
+import type { RaceCast, RaceSchedule, RaceStep } from '../../sim/scenario/race-schedule.ts';
 import type { KnownRequest } from './operations.ts';
 import { RESPONSE_TIMEOUT_MS } from './play/flow-run.ts';
 import type { Survey } from './play/survey.ts';
@@ -15,7 +15,7 @@ const CRASH_VERBS = ['start', 'kill', 'settle', 'restart', 'settle', 'retry', 's
 
 /** Whether the strategy would bring these requests together. The start state may be an earlier one. */
 export function isPlannedCast(
-  { strategy, from, actors }: Cast,
+  { strategy, from, actors }: RaceCast,
   requests: readonly KnownRequest[],
   survey: Survey,
 ): boolean {
@@ -34,8 +34,8 @@ export function isPlannedCast(
   );
 }
 
-export function hasFairSteps({ strategy, actors, steps }: Schedule): boolean {
-  const isLong = (step: Step | undefined): boolean =>
+export function hasFairSteps({ strategy, actors, steps }: RaceSchedule): boolean {
+  const isLong = (step: RaceStep | undefined): boolean =>
     step !== undefined && 'settle' in step && step.settle === 'long';
   const started = steps.flatMap((step) => ('start' in step ? [step.start] : []));
   if (
@@ -67,9 +67,9 @@ export function hasFairSteps({ strategy, actors, steps }: Schedule): boolean {
   }
 }
 
-function isFairOverlap(steps: readonly Step[]): boolean {
+function isFairOverlap(steps: readonly RaceStep[]): boolean {
   const [free, held] = [new Set<number>(), new Set<number>()];
-  const take = (step: Step): boolean => {
+  const take = (step: RaceStep): boolean => {
     if ('start' in step) free.add(step.start);
     else if ('hold' in step && free.delete(step.hold)) held.add(step.hold);
     else if ('release' in step && held.delete(step.release)) free.add(step.release);

@@ -2,7 +2,7 @@
 
 import { Budget } from '../../base/os/budget.ts';
 import { runInOrder } from '../../base/os/run-in-order.ts';
-import type { Cast, Schedule } from '../../sim/scenario/race-schedule.ts';
+import type { RaceCast, RaceSchedule } from '../../sim/scenario/race-schedule.ts';
 import type { RacePlan } from '../../sim/scenario/services.ts';
 import { addPlanned, addTrial, learn, NO_COVERAGE, type RaceCoverage } from './coverage.ts';
 import type { RaceExecutor } from './executors.ts';
@@ -152,7 +152,7 @@ class Search {
   }
 
   /** Returns whether a saved schedule still fails. If not, the code may only have moved, so that is no pass. */
-  async #repeat(schedule: Schedule, knowledge: Knowledge): Promise<boolean> {
+  async #repeat(schedule: RaceSchedule, knowledge: Knowledge): Promise<boolean> {
     await this.#runTasks([{ kind: 'repeat', schedule, knowledge }], (_, { trial }) => {
       if (!trial?.findings.some((finding) => !finding.isMild && !this.#isAccepted(finding))) return;
       this.#coverage = addPlanned(this.#coverage, 1);
@@ -162,9 +162,9 @@ class Search {
   }
 
   /** Makes trials, and then those that they lead to. Returns whether there was time for all. */
-  async #tryAll(casts: readonly Cast[], survey: Survey, knowledge: Knowledge): Promise<boolean> {
+  async #tryAll(casts: readonly RaceCast[], survey: Survey, knowledge: Knowledge): Promise<boolean> {
     const gaps = this.#gaps;
-    const next: Cast[] = [];
+    const next: RaceCast[] = [];
     const isDone = await this.#runTasks(
       casts.map((cast) => ({ kind: 'try', cast, knowledge }) as const),
       ({ cast }, { trial, error = '' }) => {

@@ -1,7 +1,7 @@
 /** What `orrery race` reports. All of it is plain data, and its texts are the application's own. */
 
 import type { Difference } from '../../check/races/differences.ts';
-import type { Schedule } from '../../sim/scenario/race-schedule.ts';
+import type { RaceSchedule } from '../../sim/scenario/race-schedule.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { RunTraffic } from '../traffic/run-traffic.ts';
 
@@ -63,7 +63,7 @@ export interface RaceFinding {
   /** A summary of `schedule`. */
   readonly trial: TrialPlan;
   /** The run that shows it. */
-  readonly schedule?: Schedule;
+  readonly schedule?: RaceSchedule;
 }
 
 /** What the page of a finding shows of its trial. */

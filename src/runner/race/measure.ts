@@ -3,13 +3,13 @@ import { subtract } from '../../base/model/stored-data.ts';
 import { listEffects } from '../../check/races/judge.ts';
 import { type ControlKind, measureNoise, type Noise } from '../../check/races/noise.ts';
 import { type Observation, toResponseTable } from '../../check/races/observation.ts';
-import type { Schedule } from '../../sim/scenario/race-schedule.ts';
+import type { RaceSchedule } from '../../sim/scenario/race-schedule.ts';
 import type { Player } from './play/player.ts';
 
 /** Returns what moves when a schedule is played as a control, or undefined if that takes another course. */
 export function measureSchedule(
   player: Player,
-  schedule: Schedule,
+  schedule: RaceSchedule,
   kind: ControlKind,
   isGiven: (text: string) => boolean,
 ): Noise | undefined {

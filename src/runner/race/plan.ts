@@ -1,18 +1,18 @@
 /** Collects the trials of all strategies, and puts them in order. */
-import type { Cast } from '../../sim/scenario/race-schedule.ts';
+import type { RaceCast } from '../../sim/scenario/race-schedule.ts';
 import type { RacePlan } from '../../sim/scenario/services.ts';
 import type { KnownRequest } from './operations.ts';
 import { STRATEGIES } from './strategies/all-strategies.ts';
-import type { DropReason } from './strategies/strategy.ts';
+import type { RaceDropReason } from './strategies/strategy.ts';
 
 /** How many trials may have the same operations. So the cost grows with those, and not with the length of the flow. */
 const MAX_ALIKE = 3;
 
 export interface Plan {
   /** The trials of each request by itself, and then all others. */
-  readonly rounds: readonly (readonly Cast[])[];
+  readonly rounds: readonly (readonly RaceCast[])[];
   /** One for each trial that is not made. */
-  readonly dropped: readonly DropReason[];
+  readonly dropped: readonly RaceDropReason[];
 }
 
 export function isNamed(
@@ -24,7 +24,7 @@ export function isNamed(
 
 /** Whether a search that `only` narrows down includes a trial. */
 export function isWanted(
-  { strategy, actors }: Cast,
+  { strategy, actors }: RaceCast,
   requests: readonly KnownRequest[],
   only: RacePlan,
 ): boolean {
@@ -40,7 +40,7 @@ export function isWanted(
 export function planTrials(requests: readonly KnownRequest[], only: RacePlan): Plan {
   const operations = new Map(requests.map(({ index, operation }) => [index, operation]));
   const counts = new Map<string, number>();
-  const isTooMany = ({ strategy, actors, from }: Cast): boolean => {
+  const isTooMany = ({ strategy, actors, from }: RaceCast): boolean => {
     const key = JSON.stringify([
       strategy,
       actors.map(({ request, field }) => [operations.get(request), field, request === from.before]),

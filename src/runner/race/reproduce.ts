@@ -1,7 +1,7 @@
 /** Finds the run that the scenario of a finding stands for: that of its schedule, or else the first of its search. */
 import { must } from '../../base/lib/assert.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
-import type { Schedule } from '../../sim/scenario/race-schedule.ts';
+import type { RaceSchedule } from '../../sim/scenario/race-schedule.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { createExecutor, type RaceExecutor } from './executors.ts';
@@ -12,7 +12,7 @@ import type { Knowledge } from './trial.ts';
 
 export interface FailingRun {
   readonly finding: RaceFinding;
-  readonly schedule: Schedule;
+  readonly schedule: RaceSchedule;
   readonly record: TrialRecord;
 }
 
@@ -51,13 +51,13 @@ export class Reproduction {
   }
 
   /** Plays another schedule, once `find` has found one. Returns undefined if it passes, or does not fit. */
-  async judge(schedule: Schedule): Promise<RaceFinding | undefined> {
+  async judge(schedule: RaceSchedule): Promise<RaceFinding | undefined> {
     const knowledge = must(this.#knowledge, 'the profiles');
     const { trial } = await this.#executor.run({ kind: 'repeat', schedule, knowledge });
     return trial?.findings.find(({ isMild }) => !isMild);
   }
 
-  listEvents(schedule: Schedule): Promise<readonly TraceEvent[]> {
+  listEvents(schedule: RaceSchedule): Promise<readonly TraceEvent[]> {
     return runInMacrotask(() => must(this.#player.record(schedule).record?.trace, 'the events'));
   }
 

@@ -1,11 +1,11 @@
 /** Makes the schedule of a finding smaller, one change at a time, for as long as it has the same cause. */
-import type { Schedule } from '../../sim/scenario/race-schedule.ts';
+import type { RaceSchedule } from '../../sim/scenario/race-schedule.ts';
 import { hasFairSteps } from './fair-schedule.ts';
 import type { RaceFinding } from './finding.ts';
 
 interface Failing {
   readonly finding: RaceFinding;
-  readonly schedule: Schedule;
+  readonly schedule: RaceSchedule;
 }
 
 export interface ShrunkSchedule extends Failing {
@@ -16,7 +16,7 @@ export interface ShrunkSchedule extends Failing {
 
 export async function shrinkSchedule(
   original: Failing,
-  judge: (schedule: Schedule) => Promise<RaceFinding | undefined>,
+  judge: (schedule: RaceSchedule) => Promise<RaceFinding | undefined>,
   shouldStop: (runs: number) => boolean,
 ): Promise<ShrunkSchedule> {
   let best = original;
@@ -42,12 +42,12 @@ function hasSameCause(a: RaceFinding, b: RaceFinding): boolean {
 }
 
 /** Other start states come last, since each costs a snapshot and its own serial runs. */
-function listSmaller(schedule: Schedule): Schedule[] {
+function listSmaller(schedule: RaceSchedule): RaceSchedule[] {
   const { from, actors, steps } = schedule;
   const { copiedHost, ...onOneHost } = from;
   const { repeats = 0, ...unrepeated } = from;
   const last = actors.length - 1;
-  const changes: readonly Partial<Schedule>[] = [
+  const changes: readonly Partial<RaceSchedule>[] = [
     ...(last > 0
       ? [
           {

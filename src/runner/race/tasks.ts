@@ -1,5 +1,5 @@
 /** The work of a search, in pieces that any process can do. */
-import type { Cast, Schedule } from '../../sim/scenario/race-schedule.ts';
+import type { RaceCast, RaceSchedule } from '../../sim/scenario/race-schedule.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { StoreError } from '../../systems/stores/wire.ts';
 import { maskSecrets } from '../recording/services/mask-secrets.ts';
@@ -12,8 +12,8 @@ import { type Knowledge, Trial, type TrialResult } from './trial.ts';
 export type RaceTask =
   | { readonly kind: 'survey' }
   | { readonly kind: 'profile'; readonly index: number }
-  | { readonly kind: 'try'; readonly cast: Cast; readonly knowledge: Knowledge }
-  | { readonly kind: 'repeat'; readonly schedule: Schedule; readonly knowledge: Knowledge };
+  | { readonly kind: 'try'; readonly cast: RaceCast; readonly knowledge: Knowledge }
+  | { readonly kind: 'repeat'; readonly schedule: RaceSchedule; readonly knowledge: Knowledge };
 
 /** It has the field of the task's kind, or an `error`. */
 export interface TaskResult {

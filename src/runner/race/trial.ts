@@ -11,7 +11,7 @@ import {
 } from '../../check/races/noise.ts';
 import type { DataRules } from '../../check/races/normalize.ts';
 import { type Observation, reportsError } from '../../check/races/observation.ts';
-import type { Cast, Schedule } from '../../sim/scenario/race-schedule.ts';
+import type { RaceCast, RaceSchedule } from '../../sim/scenario/race-schedule.ts';
 import { describeFinding } from './describe.ts';
 import type { RecordedFinding, TrialRecord } from './finding.ts';
 import { measureSchedule } from './measure.ts';
@@ -38,7 +38,7 @@ export interface TrialResult extends Conclusion {
 export class Trial {
   readonly #player: Player;
   readonly #knowledge: Knowledge;
-  readonly #cast: Cast;
+  readonly #cast: RaceCast;
   readonly #strategy: Strategy;
   readonly #context: TrialContext;
   readonly #logs = new Set<string>();
@@ -47,7 +47,7 @@ export class Trial {
   #rules: DataRules;
   #scheduleCount = 0;
 
-  constructor(player: Player, knowledge: Knowledge, cast: Cast) {
+  constructor(player: Player, knowledge: Knowledge, cast: RaceCast) {
     const survey = player.survey(cast.from.copiedHost);
     const words = new Set(player.readStart(cast).words);
     this.#player = player;
@@ -71,7 +71,7 @@ export class Trial {
   }
 
   /** Plays the schedule of a finding. */
-  repeat(schedule: Schedule): TrialResult {
+  repeat(schedule: RaceSchedule): TrialResult {
     this.#scheduleCount += 1;
     this.#report(schedule);
     return this.#conclude({ isTried: true });
@@ -89,7 +89,7 @@ export class Trial {
     };
   }
 
-  #test(schedule: Schedule): Outcome {
+  #test(schedule: RaceSchedule): Outcome {
     this.#scheduleCount += 1;
     const run = this.#player.play(schedule);
     const violations = this.#judgeWithControls(schedule, run);
@@ -107,7 +107,7 @@ export class Trial {
   }
 
   /** @param measured the differences that controls of a shorter run have not explained */
-  #report(schedule: Schedule, measured?: readonly string[]): readonly Violation[] {
+  #report(schedule: RaceSchedule, measured?: readonly string[]): readonly Violation[] {
     const { observation: run, record } = this.#player.record(schedule);
     const violations = this.#judgeWithControls(schedule, run, measured);
     if (violations.length > 0) this.#findings.push(this.#describe(schedule, { run, violations }, record));
@@ -116,14 +116,14 @@ export class Trial {
 
   /** The profiles know the noise of each request alone. If that leaves a doubt, these very runs get controls. */
   #judgeWithControls(
-    schedule: Schedule,
+    schedule: RaceSchedule,
     run: Observation,
     measured?: readonly string[],
   ): readonly Violation[] {
     const serial = this.#strategy
       .expect(schedule, this.#context)
       .references.flatMap((one) => (one.omits ? [] : [one.schedule]));
-    const measure = (schedules: readonly Schedule[], kind: ControlKind): Noise =>
+    const measure = (schedules: readonly RaceSchedule[], kind: ControlKind): Noise =>
       mergeNoise(
         schedules.flatMap((one) => measureSchedule(this.#player, one, kind, this.#rules.isGiven) ?? []),
       );
@@ -141,7 +141,7 @@ export class Trial {
     return violations;
   }
 
-  #mayBeNoise(schedule: Schedule, outcome: Outcome, measured: readonly string[] | undefined): boolean {
+  #mayBeNoise(schedule: RaceSchedule, outcome: Outcome, measured: readonly string[] | undefined): boolean {
     const [worst] = outcome.violations;
     if (worst?.kind === 'refusal') return worst.isSilent;
     if (
@@ -155,7 +155,7 @@ export class Trial {
     return !this.#hasFailed(finding) && !finding.differences.some(({ label }) => measured?.includes(label));
   }
 
-  #judge(schedule: Schedule, run: Observation): readonly Violation[] {
+  #judge(schedule: RaceSchedule, run: Observation): readonly Violation[] {
     const { references, ...limits } = this.#strategy.expect(schedule, this.#context);
     return judge(run, {
       ...limits,
@@ -169,7 +169,7 @@ export class Trial {
     });
   }
 
-  #describe(schedule: Schedule, { run, violations }: Outcome, record?: TrialRecord): RecordedFinding {
+  #describe(schedule: RaceSchedule, { run, violations }: Outcome, record?: TrialRecord): RecordedFinding {
     const { label, references } = this.#strategy.expect(schedule, this.#context);
     const right = references
       .filter(

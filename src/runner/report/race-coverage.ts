@@ -1,10 +1,10 @@
 /** The lines with which every search of `orrery race` says what it has covered. */
 import { formatCount, joinWithAnd } from '../../base/lib/words.ts';
 import type { RaceResult } from '../race/find-races.ts';
-import type { DropReason } from '../race/strategies/strategy.ts';
+import type { RaceDropReason } from '../race/strategies/strategy.ts';
 
 const MAX_NAMES = 8;
-const DROPPED: Readonly<Record<DropReason, string>> = {
+const DROPPED: Readonly<Record<RaceDropReason, string>> = {
   alike: 'like three others',
   fields: 'with further fields changed',
   secret: "in which a request needs a secret from the other's response",
@@ -35,7 +35,7 @@ export function listCoverageRows({
     [
       'dropped',
       Object.entries(dropped)
-        .map(([reason, count]) => `${formatCount(count, 'trial')} ${DROPPED[reason as DropReason]}`)
+        .map(([reason, count]) => `${formatCount(count, 'trial')} ${DROPPED[reason as RaceDropReason]}`)
         .join('; '),
     ],
     [

@@ -1,7 +1,7 @@
 /** The result of `orrery race` as text, as a page and as JUnit XML. */
 
 import { formatCount } from '../../base/lib/words.ts';
-import type { Schedule } from '../../sim/scenario/race-schedule.ts';
+import type { RaceSchedule } from '../../sim/scenario/race-schedule.ts';
 import { sanitize, shorten } from '../../sim/trace/format/name.ts';
 import type { RaceGroup, RaceResult } from '../race/find-races.ts';
 import { MAX_RESULT_LENGTH, type RaceFinding } from '../race/finding.ts';
@@ -85,7 +85,7 @@ function formatOutcomes({ kind, outcomes, differences }: RaceFinding, paint: Pai
   ]);
 }
 
-export function formatScheduleSize({ from, actors, steps }: Schedule): string {
+export function formatScheduleSize({ from, actors, steps }: RaceSchedule): string {
   return [
     formatCount(from.before + (from.repeats ?? 0), 'earlier request'),
     formatCount(actors.length, 'actor'),

@@ -1,7 +1,7 @@
 /** One run of `orrery race` as plain data: where it starts, who takes part, and what happens in which order. */
 
 /** The state of the application from which a run starts. */
-export interface StartState {
+export interface RaceStart {
   /** The flow is played up to this request. Positions count from 0. */
   readonly before: number;
   /** How often that request is then sent. */
@@ -10,7 +10,7 @@ export interface StartState {
   readonly copiedHost?: number;
 }
 
-export interface Actor {
+export interface RaceActor {
   /** A position in the flow. */
   readonly request: number;
   /** The text field in which it differs from the recorded request. */
@@ -20,7 +20,7 @@ export interface Actor {
 }
 
 /** Actors are named by their positions in the schedule, and statements by theirs in the run. */
-export type Step =
+export type RaceStep =
   | { readonly start: number }
   /** Keeps the reply to a statement from its sender. */
   | { readonly hold: number; readonly statement: number }
@@ -39,25 +39,25 @@ export type Step =
   | { readonly settle: 'short' | 'long' };
 
 /** What the schedules of one trial have in common. */
-export interface Cast {
+export interface RaceCast {
   /** Names the strategy, which knows the right outcomes. */
   readonly strategy: string;
-  readonly from: StartState;
-  readonly actors: readonly Actor[];
+  readonly from: RaceStart;
+  readonly actors: readonly RaceActor[];
 }
 
-export interface Schedule extends Cast {
-  readonly steps: readonly Step[];
+export interface RaceSchedule extends RaceCast {
+  readonly steps: readonly RaceStep[];
   /** How many statements at the start could be held without harm. It only helps to name the cause. */
   readonly harmless?: number;
 }
 
 /** Returns the schedule in which these actors run one after the other. */
-export function inTurn({ strategy, from, actors }: Cast, ...order: readonly number[]): Schedule {
-  const steps = order.flatMap((start): readonly Step[] => [{ start }, { settle: 'short' }]);
+export function inTurn({ strategy, from, actors }: RaceCast, ...order: readonly number[]): RaceSchedule {
+  const steps = order.flatMap((start): readonly RaceStep[] => [{ start }, { settle: 'short' }]);
   return { strategy, from, actors, steps };
 }
 
-export function withSteps(schedule: Schedule, ...steps: readonly Step[]): Schedule {
+export function withSteps(schedule: RaceSchedule, ...steps: readonly RaceStep[]): RaceSchedule {
   return { ...schedule, steps: [...schedule.steps, ...steps] };
 }

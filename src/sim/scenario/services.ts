@@ -1,4 +1,4 @@
-import type { Schedule } from './race-schedule.ts';
+import type { RaceSchedule } from './race-schedule.ts';
 
 /** Stands in for `protocol.file` if hosts run services (ordinary servers), which each name their program. */
 export const SERVICES_PLACEHOLDER = 'services';
@@ -112,7 +112,7 @@ export interface RacePlan {
   /** More lines like those of `orrery-accepted.txt`. */
   readonly accepted?: readonly string[];
   /** The run that has shown a finding. The search only takes place if it no longer does. */
-  readonly schedule?: Schedule;
+  readonly schedule?: RaceSchedule;
 }
 
 export function isDatabase(plan: ProcessPlan): plan is DatabasePlan {

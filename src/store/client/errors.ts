@@ -10,18 +10,16 @@ const ADVICE_TEXTS = {
 
 export type Advice = keyof typeof ADVICE_TEXTS;
 
-interface RequestErrorOptions {
-  readonly cause?: unknown;
-  readonly advice?: Advice | undefined;
-}
-
 /** A request that got no response. The message is `problem` followed by the text of `advice`, if any. */
 class RequestError extends Error {
   readonly problem: string;
   /** Lets a program, such as the CLI, give the same advice in its own terms. */
   readonly advice: Advice | undefined;
 
-  constructor(problem = '', options: RequestErrorOptions = {}) {
+  constructor(
+    problem = '',
+    options: { readonly cause?: unknown; readonly advice?: Advice | undefined } = {},
+  ) {
     super(options.advice === undefined ? problem : `${problem}: ${ADVICE_TEXTS[options.advice]}`, options);
     this.problem = problem;
     this.advice = options.advice;
@@ -39,7 +37,10 @@ export class UnansweredError extends RequestError {
   /** Whether the request was to change something. */
   readonly isWrite: boolean;
 
-  constructor(problem = '', options: RequestErrorOptions & { readonly isWrite?: boolean } = {}) {
+  constructor(
+    problem = '',
+    options: ConstructorParameters<typeof RequestError>[1] & { readonly isWrite?: boolean } = {},
+  ) {
     super(problem, options);
     this.isWrite = options.isWrite ?? false;
   }

@@ -4,7 +4,7 @@ import { appendFileSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { APPLICATION_FILE } from '../../../src/base/os/home.ts';
-import type { Schedule } from '../../../src/sim/scenario/race-schedule.ts';
+import type { RaceSchedule } from '../../../src/sim/scenario/race-schedule.ts';
 import { writeProject } from '../../systems/services/run-project.ts';
 
 const COUNTER = {
@@ -71,7 +71,7 @@ ${first} await send("${path}");`,
 }
 
 /** Writes the scenario of a finding in the second request of a flow. */
-export function saveFinding(t: ExecutionContext, path: string, schedule?: Schedule) {
+export function saveFinding(t: ExecutionContext, path: string, schedule?: RaceSchedule) {
   const project = raceCounter(t, 'POST', path, ['/read']);
   const route = `POST ${path}`;
   appendFileSync(

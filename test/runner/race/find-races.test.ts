@@ -30,7 +30,7 @@ const PROFILE = {
 const TRIAL = { isTried: true, findings: [], scheduleCount: 1, masked: [], logs: [] };
 const SURVEY = {
   requests: [REQUEST],
-  stores: [],
+  stores: [{ name: 'db1', kind: 'postgres' }],
   unreadStores: [],
   restless: [],
   hasPollers: false,

@@ -115,14 +115,18 @@ testWith(['sh'], 'without a store, a shared variable is found, and its fix is no
     ['', 1],
     ['const', 2],
   ] as const) {
-    const file = writeProject(t, 'services: { app: { file: app.js, port: 80 } }\nclients: flow.mjs', {
-      'app.js': `let user;
+    const file = writeProject(
+      t,
+      'services: { app: { file: app.js, port: 80 } }\nclients: { user: { file: flow.mjs, after: app } }',
+      {
+        'app.js': `let user;
         require('node:http').createServer(({ headers }, response) => {
           ${declaration} user = headers.cookie;
           setTimeout(() => response.end(user), 5);
         }).listen(80);`,
-      'flow.mjs': `for (const cookie of ['ann', 'bob']) await fetch('http://app/me', { headers: { cookie } });`,
-    });
+        'flow.mjs': `for (const cookie of ['ann', 'bob']) await fetch('http://app/me', { headers: { cookie } });`,
+      },
+    );
     const result = spawnSync(process.execPath, [APPLICATION_FILE, 'race', '--workers', '1'], {
       cwd: dirname(file),
       encoding: 'utf8',

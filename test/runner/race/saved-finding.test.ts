@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import test from 'ava';
 import { race } from '../../../src/api/index.ts';
 import { hasFairSteps } from '../../../src/runner/race/fair-schedule.ts';
-import type { Schedule, Step } from '../../../src/sim/scenario/race-schedule.ts';
+import type { RaceSchedule, RaceStep } from '../../../src/sim/scenario/race-schedule.ts';
 import { raceCounter, saveFinding, startUntil } from './counter.ts';
 
-const STEPS: readonly Step[] = [
+const STEPS: readonly RaceStep[] = [
   { start: 0 },
   { hold: 0, statement: 0 },
   { start: 1 },
@@ -15,7 +15,7 @@ const STEPS: readonly Step[] = [
   { settle: 'short' },
   { settle: 'long' },
 ];
-const PAIR: Schedule = {
+const PAIR: RaceSchedule = {
   strategy: 'pair',
   from: { before: 1 },
   actors: [{ request: 1 }, { request: 1, elsewhere: true }],
@@ -78,7 +78,7 @@ test('steps that a correct application could fail are unfair', (t) => {
     STEPS.filter((_, index) => hasFairSteps({ ...PAIR, steps: STEPS.toSpliced(index, 1) })),
     [{ wait: 1, ms: 200 }, { settle: 'short' }],
   );
-  const strays: readonly Step[] = [
+  const strays: readonly RaceStep[] = [
     { start: 0 },
     { start: 7 },
     { kill: 0, statement: 0 },

@@ -4,7 +4,7 @@ import type { ControlKind } from '../../../check/races/noise.ts';
 import { MIN_GIVEN_LENGTH } from '../../../check/races/normalize.ts';
 import type { Observation } from '../../../check/races/observation.ts';
 import { listSegments, listTokens } from '../../../check/races/tokens.ts';
-import type { Cast, Schedule } from '../../../sim/scenario/race-schedule.ts';
+import type { RaceCast, RaceSchedule } from '../../../sim/scenario/race-schedule.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { toPlainScenario, UntestableError, withCopiedHost } from './flow.ts';
 import { parseMessage, toRequestRow } from './http-message.ts';
@@ -29,12 +29,12 @@ export interface StartFacts {
 export interface Player {
   readonly runCount: number;
   survey(copiedHost?: number): Survey;
-  readStart(cast: Cast): StartFacts;
-  play(schedule: Schedule): Observation;
+  readStart(cast: RaceCast): StartFacts;
+  play(schedule: RaceSchedule): Observation;
   /** Plays it for a report: with source lines, and with the traffic for its page. */
-  record(schedule: Schedule): PlayedRun;
+  record(schedule: RaceSchedule): PlayedRun;
   /** Plays it as a control. Returns undefined if it does not fit there. */
-  control(schedule: Schedule, kind: ControlKind): Observation | undefined;
+  control(schedule: RaceSchedule, kind: ControlKind): Observation | undefined;
 }
 
 export class SimulatedPlayer implements Player {
@@ -73,7 +73,7 @@ export class SimulatedPlayer implements Player {
     });
   }
 
-  readStart({ from, actors }: Cast): StartFacts {
+  readStart({ from, actors }: RaceCast): StartFacts {
     const stage = this.#getStage(from.copiedHost);
     const { tables } = stage.getBaseline(from);
     const stored = this.#storedWords.get(from, () =>
@@ -99,15 +99,15 @@ export class SimulatedPlayer implements Player {
     };
   }
 
-  play(schedule: Schedule): Observation {
+  play(schedule: RaceSchedule): Observation {
     return this.#play(this.#getStage(schedule.from.copiedHost), schedule, 'plain');
   }
 
-  record(schedule: Schedule): PlayedRun {
+  record(schedule: RaceSchedule): PlayedRun {
     return this.#getStage(schedule.from.copiedHost).play(schedule, 'recorded');
   }
 
-  control(schedule: Schedule, kind: ControlKind): Observation | undefined {
+  control(schedule: RaceSchedule, kind: ControlKind): Observation | undefined {
     const { copiedHost, ...from } = schedule.from;
     const own = this.#getStage(copiedHost);
     const stage = kind === 'clock' ? own : this.#getStage('control');
@@ -134,7 +134,7 @@ export class SimulatedPlayer implements Player {
   }
 
   /** Schedules that differ only in how their actors are numbered are played once. */
-  #play(stage: Stage, schedule: Schedule, mode: ControlKind | 'plain'): Observation {
+  #play(stage: Stage, schedule: RaceSchedule, mode: ControlKind | 'plain'): Observation {
     const { from, actors, steps } = schedule;
     const requests = stage.getRequests(actors).map(({ index, bytes, server }) => [index, bytes, server]);
     if (!steps.every((step) => 'start' in step || 'settle' in step || 'restart' in step))

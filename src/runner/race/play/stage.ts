@@ -1,7 +1,7 @@
 import { subtract, type TableChange } from '../../../base/model/stored-data.ts';
 import type { ControlKind } from '../../../check/races/noise.ts';
 import type { Observation } from '../../../check/races/observation.ts';
-import type { Actor, Schedule, StartState } from '../../../sim/scenario/race-schedule.ts';
+import type { RaceActor, RaceSchedule, RaceStart } from '../../../sim/scenario/race-schedule.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { TrialRecord } from '../finding.ts';
 import type { Baseline } from '../stores/stores.ts';
@@ -59,7 +59,7 @@ export class Stage {
   }
 
   /** Returns the requests of actors, each with the host to which it goes. */
-  getRequests(actors: readonly Actor[]): readonly FlowRequest[] {
+  getRequests(actors: readonly RaceActor[]): readonly FlowRequest[] {
     const { hosts } = this.scenario;
     const first = this.flow.requests[actors[0]?.request ?? 0];
     return actors.map(({ request: index, field, elsewhere }) => {
@@ -74,14 +74,14 @@ export class Stage {
     });
   }
 
-  getBaseline(from: StartState): Baseline {
+  getBaseline(from: RaceStart): Baseline {
     return this.#baselines.get([from.before, from.repeats], () =>
       this.flow.stores.readBaseline((use) => this.#visit(from, ({ session }) => use(session))),
     );
   }
 
   /** @param mode a kind of control, or whether the run is recorded for a report */
-  play({ from, actors, steps }: Schedule, mode: ControlKind | 'plain' | 'recorded'): PlayedRun {
+  play({ from, actors, steps }: RaceSchedule, mode: ControlKind | 'plain' | 'recorded'): PlayedRun {
     const { stores, services } = this.flow;
     const requests = this.getRequests(actors);
     const baseline = this.getBaseline(from);
@@ -150,7 +150,7 @@ export class Stage {
   }
 
   /** Brings a run to a start state, and releases it afterwards. */
-  #visit<Result>({ before, repeats = 0 }: StartState, use: (run: FlowRun) => Result): Result {
+  #visit<Result>({ before, repeats = 0 }: RaceStart, use: (run: FlowRun) => Result): Result {
     const request = requireNamed(this.flow.requests[before], 'request');
     return this.#use(this.#settings, (run) => {
       run.playFlow(before);

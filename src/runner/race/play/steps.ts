@@ -1,7 +1,7 @@
 /** Carries out the steps of a schedule. */
 import type { Response, Statement, Wait } from '../../../check/races/observation.ts';
 import { isRefused } from '../../../check/races/observation.ts';
-import type { Step } from '../../../sim/scenario/race-schedule.ts';
+import type { RaceStep } from '../../../sim/scenario/race-schedule.ts';
 import { type FlowRequest, UntestableError } from './flow.ts';
 import { type FlowRun, hasEnded, RESPONSE_TIMEOUT_MS, type SentRequest } from './flow-run.ts';
 import type { LiveExchange } from './session.ts';
@@ -43,7 +43,7 @@ export class StepRunner {
   }
 
   /** @throws MisfitError */
-  take(step: Step): void {
+  take(step: RaceStep): void {
     if ('start' in step)
       this.sent.set(step.start, this.run.send(requireNamed(this.#requests[step.start], 'actor')));
     else if ('hold' in step) this.#hold(step.hold, step.statement);

@@ -1,13 +1,13 @@
 /** A cache in a process's memory cannot be read. So a request that fills one is raced with a write, and then sent again. */
 import { mayConflict } from '../../../check/races/observation.ts';
-import { inTurn, type Schedule, type Step, withSteps } from '../../../sim/scenario/race-schedule.ts';
+import { inTurn, type RaceSchedule, type RaceStep, withSteps } from '../../../sim/scenario/race-schedule.ts';
 import { getHoldMs, holdBeside } from './hold.ts';
 import { isPolling } from './hold-points.ts';
 import { type Strategy, waitLong } from './strategy.ts';
 
 const WITNESS = 2;
-const ASK_AGAIN: readonly Step[] = [{ start: WITNESS }, { settle: 'short' }];
-const MINUTES: readonly Step[] = Array.from({ length: 4 }, () => ({ settle: 'long' }));
+const ASK_AGAIN: readonly RaceStep[] = [{ start: WITNESS }, { settle: 'short' }];
+const MINUTES: readonly RaceStep[] = Array.from({ length: 4 }, () => ({ settle: 'long' }));
 
 export const CACHES: Strategy = {
   name: 'cache',
@@ -45,7 +45,8 @@ export const CACHES: Strategy = {
   },
   expect(schedule) {
     const rest = schedule.steps.slice(schedule.steps.findIndex((step) => 'settle' in step) + 1);
-    const serial = (...order: readonly number[]): Schedule => withSteps(inTurn(schedule, ...order), ...rest);
+    const serial = (...order: readonly number[]): RaceSchedule =>
+      withSteps(inTurn(schedule, ...order), ...rest);
     const references = [
       { label: 'A, then B', schedule: serial(0, 1) },
       { label: 'B, then A', schedule: serial(1, 0) },

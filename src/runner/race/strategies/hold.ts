@@ -1,6 +1,6 @@
 /** The steps in which the first actor is held while the second runs. */
 import type { Observation } from '../../../check/races/observation.ts';
-import type { Step } from '../../../sim/scenario/race-schedule.ts';
+import type { RaceStep } from '../../../sim/scenario/race-schedule.ts';
 
 /** The second actor gets its usual time and this much more. A longer hold could outlast a lock. */
 const EXTRA_HOLD_MS = 200;
@@ -10,7 +10,7 @@ export function getHoldMs(alone: Observation): number {
   return EXTRA_HOLD_MS + (alone.responses[1]?.durationMs ?? 0);
 }
 
-export function holdBeside(statement: number, ms: number): readonly Step[] {
+export function holdBeside(statement: number, ms: number): readonly RaceStep[] {
   return [
     { start: 0 },
     { hold: 0, statement },

@@ -8,7 +8,12 @@ import {
   type Statement,
   type Wait,
 } from '../../../check/races/observation.ts';
-import { type Cast, inTurn, type Schedule, type Step } from '../../../sim/scenario/race-schedule.ts';
+import {
+  inTurn,
+  type RaceCast,
+  type RaceSchedule,
+  type RaceStep,
+} from '../../../sim/scenario/race-schedule.ts';
 import { isAcceptedChange } from '../../traffic/effects.ts';
 import type { KnownRequest } from '../operations.ts';
 import { UntestableError } from '../play/flow.ts';
@@ -41,7 +46,8 @@ export const PAIRS: Strategy = {
   plan: planPairs,
   search: searchPair,
   expect(schedule) {
-    const serial = (...order: readonly number[]): Schedule => endLike(schedule, inTurn(schedule, ...order));
+    const serial = (...order: readonly number[]): RaceSchedule =>
+      endLike(schedule, inTurn(schedule, ...order));
     const references = [
       { label: 'A, then B', schedule: serial(0, 1) },
       { label: 'B, then A', schedule: serial(1, 0) },
@@ -101,7 +107,7 @@ function planPairs(requests: readonly KnownRequest[]): readonly PlannedTrial[] {
   ];
 }
 
-function* searchPair(cast: Cast, context: TrialContext): Generator<Schedule, Conclusion, Outcome> {
+function* searchPair(cast: RaceCast, context: TrialContext): Generator<RaceSchedule, Conclusion, Outcome> {
   const { statements } = context.observe(inTurn(cast, 0));
   const [a, b] = cast.actors.map(({ request }) => context.survey.requests[request]?.route);
   // A single read has no gap for the other request.
@@ -136,7 +142,7 @@ function* searchPair(cast: Cast, context: TrialContext): Generator<Schedule, Con
 
 /** Returns what the second request may send, or undefined if it cannot succeed from this state. */
 function listOtherStatements(
-  cast: Cast,
+  cast: RaceCast,
   { observe, survey }: TrialContext,
 ): readonly Statement[] | undefined {
   const alone = observe(inTurn(cast, 1));
@@ -162,16 +168,16 @@ function listOtherStatements(
   return isRefused(status) && isRefused(both.responses[1]?.status) && !hasEffect ? undefined : statements;
 }
 
-function onOneHost(cast: Cast): Cast {
+function onOneHost(cast: RaceCast): RaceCast {
   return { ...cast, actors: cast.actors.map(({ elsewhere: _, ...actor }) => actor) };
 }
 
-function isCopy({ actors: [a, b] }: Cast): boolean {
+function isCopy({ actors: [a, b] }: RaceCast): boolean {
   return a?.request === b?.request && b?.field === undefined;
 }
 
 /** Sending both at once finds what no hold can: races inside a statement, in SQLite, and over a variable. */
-function listAtOnce(cast: Cast, { observe, survey }: TrialContext, ms: number): readonly Schedule[] {
+function listAtOnce(cast: RaceCast, { observe, survey }: TrialContext, ms: number): readonly RaceSchedule[] {
   const [first = [], second = []] = [0, 1].map((actor) =>
     observe(inTurn(cast, actor)).statements.filter(
       (one, _, all) => one.isAwaited && !one.isBackground && !isPassedOn(one, all),
@@ -182,12 +188,12 @@ function listAtOnce(cast: Cast, { observe, survey }: TrialContext, ms: number): 
     a?.route === b?.route && a?.procedure === b?.procedure && first[0]?.shape === second[0]?.shape;
   const isGapless = [first, second].every((own) => own.some(mayWrite) && listPoints(own).length === 0);
   if (!isAlike && !isGapless && survey.stores.every(({ kind }) => kind !== 'sqlite')) return [];
-  const gather = (...statements: readonly (Statement | undefined)[]): readonly Step[] =>
+  const gather = (...statements: readonly (Statement | undefined)[]): readonly RaceStep[] =>
     statements.every((one) => one !== undefined)
       ? [{ gather: [...new Set(statements.map(({ shape }) => shape))], ms }]
       : [];
   const writes = [first, second].map((own) => (own.findIndex(mayWrite) > 0 ? own.find(mayWrite) : undefined));
-  const steps: readonly Step[] = [
+  const steps: readonly RaceStep[] = [
     { start: 0 },
     { start: 1 },
     ...gather(first[0], second[0]),
@@ -198,7 +204,11 @@ function listAtOnce(cast: Cast, { observe, survey }: TrialContext, ms: number): 
 }
 
 /** Tries a pair on two hosts if one has kept it apart, and a request that runs out at its last success. */
-function followUp(cast: Cast, context: TrialContext, waits: ReadonlyMap<number, Wait>): Partial<Conclusion> {
+function followUp(
+  cast: RaceCast,
+  context: TrialContext,
+  waits: ReadonlyMap<number, Wait>,
+): Partial<Conclusion> {
   const {
     observe,
     survey: { requests, services, stores },
