@@ -5,8 +5,6 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 
-const MAX_DEALT_BATCHES = 4;
-
 const [folder = '', size, ...args] = process.argv.slice(2);
 const files = args.slice(0, args.indexOf('--'));
 const longFiles = args.slice(files.length + 1);
@@ -27,12 +25,7 @@ for (const file of alone) {
 }
 const count = Math.ceil(shared.length / Number(size));
 for (let index = 0; index < count; index += 1) {
-  // Slow tests lie side by side, so a few large batches get their files in turn, and end together.
-  const batch = shared.filter(
-    (_, position) =>
-      (count <= MAX_DEALT_BATCHES ? position % count : Math.floor((position * count) / shared.length)) ===
-      index,
-  );
+  const batch = shared.filter((_, position) => Math.floor((position * count) / shared.length) === index);
   writeFileSync(
     join(folder, `${String(index + 1).padStart(2, '0')}.js`),
     `import { declareBatch } from '${locate('test/batch.ts')}';\nawait declareBatch(${JSON.stringify(batch)});\n`,
