@@ -39,6 +39,8 @@ export async function bundleAndTestMutants(flags: MutantsFlags): Promise<ExitSta
   const { buildSync } = loadEsbuild('the mutation tests');
   const { outputFiles } = buildSync({
     entryPoints: [entry],
+    // By default it is the folder in which esbuild was loaded, which may be gone.
+    absWorkingDir: INSTALL_ROOT,
     bundle: true,
     external: ['esbuild'],
     platform: 'node',
