@@ -12,10 +12,11 @@ export type { Json } from '../base/lib/json.ts';
 export type { EventType, HistoryEvent, ProcessName } from '../check/history/event.ts';
 export type { Verb } from '../check/history/verb.ts';
 export type { Difference } from '../check/races/differences.ts';
-export type { RaceCoverage } from '../runner/race/coverage.ts';
-export type { RaceGroup, RaceResult } from '../runner/race/find-races.ts';
+export type { RaceResult } from '../runner/race/find-races.ts';
 export type { CutPlan, PairPlan, RaceFinding, RaceStatement, TrialPlan } from '../runner/race/finding.ts';
-export type { RaceDropReason } from '../runner/race/strategies/strategy.ts';
+export type { RaceCoverage } from '../runner/race/search/coverage.ts';
+export type { RaceGroup } from '../runner/race/search/finding-groups.ts';
+export type { RaceDepth, RaceDropReason } from '../runner/race/strategies/strategy.ts';
 export type { Adapter, AdapterOperation, AdapterResult, AdapterWrite } from '../sim/scenario/adapter.ts';
 export type { Answer, ClientRequest, Handlers, NodeContext } from '../sim/scenario/protocol.ts';
 export type {

@@ -1,7 +1,11 @@
 /** Implements the library's `race`. */
+
 import { availableParallelism } from 'node:os';
 import { MAX_SEED } from '../base/lib/random.ts';
+import { badUsage } from '../base/os/user-error.ts';
 import { DEFAULT_BUDGET_MS, type RaceResult } from '../runner/race/find-races.ts';
+import { MAX_ALIKE } from '../runner/race/search/plan.ts';
+import type { RaceDepth } from '../runner/race/strategies/strategy.ts';
 import { formatRaceFinding, formatRaceSummary, isFailing } from '../runner/report/race.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
 import { searchRaces } from '../runner/shell/race-search.ts';
@@ -15,7 +19,9 @@ export interface RaceOptions {
   readonly folder?: string | URL | undefined;
   /** Number of processes. Default: one per core. */
   readonly workers?: number | undefined;
-  /** No pair of requests is begun after this time. Default: ten minutes. */
+  /** How much is tried, as with `--quick` and `--thorough`. */
+  readonly depth?: RaceDepth | undefined;
+  /** The search ends after this time. Default: ten minutes. */
   readonly timeMs?: number | undefined;
   /** The keys of known findings, which do not fail the search. */
   readonly accepted?: readonly string[] | undefined;
@@ -36,6 +42,7 @@ const KNOWN_OPTIONS: Readonly<Record<keyof RaceOptions, true>> = {
   seed: true,
   folder: true,
   workers: true,
+  depth: true,
   timeMs: true,
   accepted: true,
   out: true,
@@ -49,9 +56,13 @@ export async function raceScenario(source: ScenarioSource, options: RaceOptions)
   requireInteger('seed', seed, 0, MAX_SEED);
   requireInteger('workers', workers, 1, MAX_WORKERS);
   requireInteger('timeMs', timeMs, 1, Number.MAX_SAFE_INTEGER);
+  const { depth = 'default' } = options;
+  if (!Object.hasOwn(MAX_ALIKE, depth))
+    throw badUsage(`depth is ${JSON.stringify(depth)}; allowed: ${Object.keys(MAX_ALIKE).join(', ')}`);
   const commands = new Map<string, readonly string[]>();
   const { result, indexPath } = await searchRaces(testcase, seed, {
     workers,
+    depth,
     timeLimitMs: timeMs,
     getAccepted: () => new Set(options.accepted),
     outFolder: options.out,

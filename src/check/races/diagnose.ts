@@ -24,6 +24,8 @@ export interface Cause {
   readonly namedTables: readonly string[];
   readonly pattern?: Pattern | undefined;
   readonly staleRead?: Statement | undefined;
+  /** Whether other reads were stale too. */
+  readonly hasOtherSuspects?: boolean;
   /** The statements that show it, in order. */
   readonly statements: readonly Statement[];
   /** The writes that a killed process would have gone on to send. */
@@ -46,7 +48,7 @@ export interface Evidence {
   readonly harmlessCount: number;
 }
 
-type Origin = Pick<Cause, 'table' | 'pattern' | 'staleRead'>;
+type Origin = Pick<Cause, 'table' | 'pattern' | 'staleRead' | 'hasOtherSuspects'>;
 type GetTables = (statement: Statement) => Pick<Footprint, 'reads' | 'writes'>;
 
 export function diagnose(given: Evidence): Cause {
@@ -121,7 +123,12 @@ function findStaleRead(
     '';
   const pattern =
     staleRead && differences.length > 0 ? findPattern(staleRead, table, statements, differences) : undefined;
-  return { table, staleRead, pattern };
+  return {
+    table,
+    staleRead,
+    pattern,
+    hasOtherSuspects: suspects.some(({ shape }) => shape !== staleRead?.shape),
+  };
 }
 
 function findPattern(

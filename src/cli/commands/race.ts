@@ -1,4 +1,6 @@
 import { parseDuration } from '../../base/os/parse-number.ts';
+import { badUsage } from '../../base/os/user-error.ts';
+import type { RaceDepth } from '../../runner/race/strategies/strategy.ts';
 import {
   acceptedFlag,
   DEFAULT_OUT,
@@ -21,6 +23,8 @@ export const raceCommand = defineCommand({
         default: 'orrery.yaml',
         describe: 'scenario whose client plays a flow of requests',
       })
+      .option('quick', switchFlag('only the likeliest schedules, for every commit'))
+      .option('thorough', switchFlag('also repeated requests, and pairs that share no data'))
       .option('time', textFlagWithDefault('time limit, such as 90s, 10m or 8h', '10m'))
       .option('workers', textFlag('number of worker processes', 'one per core'))
       .option('accepted', acceptedFlag)
@@ -32,11 +36,14 @@ export const raceCommand = defineCommand({
       .epilogue(
         formatExamples(
           ['race orrery.yaml', 'race the requests of the flow, and cut them off'],
-          ['race --time 2m --junit race.xml', 'the same in CI'],
+          ['race --quick --junit race.xml', 'a shorter search, for CI'],
         ),
       ),
-  run: async ({ testcase, time, workers, accepted, seed, out, json, junit, color }) => {
+  run: async ({ testcase, quick, thorough, time, workers, accepted, seed, out, json, junit, color }) => {
+    if (quick && thorough) throw badUsage('give either --quick or --thorough');
+    const depth: RaceDepth = thorough ? 'thorough' : 'default';
     const options = {
+      depth: quick ? ('quick' as const) : depth,
       timeLimitMs: parseDuration(time, '--time'),
       workers: parseWorkerCount(workers),
       seed: seed === undefined ? undefined : parseSeed(seed),

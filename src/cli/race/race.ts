@@ -3,6 +3,7 @@ import { locateTestcase } from '../../runner/open/examples.ts';
 import { loadTestcase } from '../../runner/open/load.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import type { RaceFinding } from '../../runner/race/finding.ts';
+import type { RaceDepth } from '../../runner/race/strategies/strategy.ts';
 import { formatRaceFinding, formatRaceSummary } from '../../runner/report/race.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
 import { ACCEPTED_FILE } from '../../runner/shell/accepted.ts';
@@ -14,7 +15,10 @@ import { EXIT_BY_SEARCH_VERDICT, SearchConsole, type SearchFlags } from '../sear
 
 export interface RaceFlags extends SearchFlags {
   readonly seed?: number | undefined;
+  readonly depth?: RaceDepth | undefined;
 }
+
+const LOG_INTERVAL_MS = 15_000;
 
 export function raceFile(path: string, flags: RaceFlags): Promise<ExitStatus> {
   return race(loadTestcase(locateTestcase(path)), flags);
@@ -26,7 +30,7 @@ async function race(
   flags: RaceFlags,
   terminal = new SearchConsole(flags),
 ): Promise<ExitStatus> {
-  const { seed = testcase.seed, outFolder } = flags;
+  const { seed = testcase.seed, depth = 'default', outFolder } = flags;
   const paint = await choosePaint(flags.color);
   const formatLine = (label: string, text: string): string => `  ${paint.faint(label)}  ${text}`;
   const onSaved = (finding: RaceFinding, command: string): void =>
@@ -38,8 +42,8 @@ async function race(
     ]);
   const { result, indexPath = '' } = await terminal.attend(() => {
     terminal.print([formatHeadline(testcase.name, testcase.build(seed).title, seed, paint)]);
-    return searchRaces(testcase, seed, { ...terminal.settings, outFolder, onSaved });
-  });
+    return searchRaces(testcase, seed, { ...terminal.settings, depth, outFolder, onSaved });
+  }, LOG_INTERVAL_MS);
   const hints = [
     formatLine('report', indexPath),
     `  To accept a finding, put its key into ${ACCEPTED_FILE} beside the scenario.`,

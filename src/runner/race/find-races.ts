@@ -1,45 +1,55 @@
 /** The search of `orrery race`: plays the flow, learns what each request does, and then tries them together. */
 
 import { Budget } from '../../base/os/budget.ts';
-import { runInOrder } from '../../base/os/run-in-order.ts';
-import type { RaceCast, RaceSchedule } from '../../sim/scenario/race-schedule.ts';
+import type { RaceSchedule } from '../../sim/scenario/race-schedule.ts';
 import type { RacePlan } from '../../sim/scenario/services.ts';
-import { addPlanned, addTrial, learn, NO_COVERAGE, type RaceCoverage } from './coverage.ts';
 import type { RaceExecutor } from './executors.ts';
 import { hasFairSteps, isPlannedCast } from './fair-schedule.ts';
 import type { RaceFinding, RecordedFinding, TrialRecord } from './finding.ts';
-import { Gaps, SECOND_HOST } from './gaps.ts';
-import { listKnownRequests } from './operations.ts';
-import { isWanted, planTrials } from './plan.ts';
+import { type KnownRequest, listKnownRequests } from './operations.ts';
 import type { Survey } from './play/survey.ts';
-import type { Profile } from './profile.ts';
+import { chooseRequests, listSuspects } from './search/choose-requests.ts';
+import { addPlanned, addTrial, learn, NO_COVERAGE, type RaceCoverage } from './search/coverage.ts';
+import { FindingGroups, type RaceGroup } from './search/finding-groups.ts';
+import { Gaps, SECOND_HOST } from './search/gaps.ts';
+import { isWanted, MAX_ALIKE, planTrials } from './search/plan.ts';
+import { type Order, TaskQueue } from './search/task-queue.ts';
+import { nameState, Trials } from './search/trials.ts';
+import { pairWithItself } from './strategies/pairs.ts';
+import type { RaceDepth } from './strategies/strategy.ts';
 import type { RaceTask, TaskResult } from './tasks.ts';
-import type { Knowledge, TrialResult } from './trial.ts';
+import type { Knowledge } from './trial.ts';
 
 export const DEFAULT_BUDGET_MS = 600_000;
+/** Before every priority of a trial. */
+const EARLY_RANK = -1;
 const STOPPED = 'all further trials, since the search was stopped';
 
 export interface SearchOptions {
   readonly executors: readonly RaceExecutor[];
   readonly only: RacePlan;
-  /** No task is begun after this much real time. */
+  readonly depth?: RaceDepth | undefined;
+  /** The search ends after this much real time. */
   readonly budgetMs: number;
   readonly signal?: AbortSignal | undefined;
   /** The keys of findings that do not fail the run, and of gaps that do not keep it from passing. */
   readonly accepted: ReadonlySet<string>;
   /**
-   * Called with the first finding of each cause that is not mild, as soon as all earlier tasks are done.
+   * Called as soon as a cause fails the search, and again if a trial that is earlier in the plan shows it too.
    * @param soFar the result if the search were stopped now
    */
   readonly onFinding?: (finding: RaceFinding, record: TrialRecord, soFar: RaceResult) => void;
-  readonly onProgress?: (doneCount: number, taskCount: number) => void;
+  /** Gets a function that measures the progress. */
+  readonly onProgress?: (measure: () => RaceProgress) => void;
 }
 
-/** The findings of one cause. The fields are those of its first, or of its first that is not mild. */
-export interface RaceGroup extends RaceFinding {
-  readonly isAccepted: boolean;
-  /** The titles of the other trials that show it. */
-  readonly alsoShownBy: readonly string[];
+export interface RaceProgress {
+  readonly phase: 'survey' | 'profiles' | 'trials';
+  /** Of requests or schedules. Those that are left are estimated. */
+  readonly doneCount: number;
+  readonly leftCount: number;
+  readonly phaseMs: number;
+  readonly budgetLeftMs: number;
 }
 
 export interface RaceResult {
@@ -65,172 +75,191 @@ export async function findRaces(options: SearchOptions): Promise<RaceResult> {
 }
 
 class Search {
-  readonly #options: SearchOptions;
+  readonly #options: SearchOptions & { readonly depth: RaceDepth };
   readonly #budget: Budget;
-  readonly #groups = new Map<string, RaceGroup>();
+  readonly #queue: TaskQueue;
+  readonly #groups: FindingGroups;
+  readonly #trials: Trials;
+  /** These two lack what the trials have added. */
   readonly #gaps: Gaps;
-  /** By the position of each request that has been tried on two hosts. */
-  readonly #copiedHosts = new Map<number, number>();
-  #survey: Survey | undefined;
   #coverage = NO_COVERAGE;
-  #runCount = 0;
-  #doneCount = 0;
-  #taskCount = 0;
+  #survey: Survey | undefined;
 
-  constructor(options: SearchOptions) {
+  constructor({ depth = 'default', ...options }: SearchOptions) {
     const accepted = new Set([...options.accepted, ...(options.only.accepted ?? [])]);
-    this.#options = { ...options, accepted };
+    this.#options = { ...options, accepted, depth };
     this.#gaps = new Gaps(accepted);
+    this.#groups = new FindingGroups(accepted);
     this.#budget = new Budget(options.budgetMs, options.signal);
+    this.#queue = new TaskQueue(options.executors, this.#budget);
+    this.#trials = new Trials({
+      queue: this.#queue,
+      groups: this.#groups,
+      mayCopyHosts: !this.#gaps.isSkipped(SECOND_HOST),
+      onFinding: (finding, order) => this.#add(finding, order),
+    });
   }
 
   async run(): Promise<RaceResult> {
-    const { executors, signal } = this.#options;
-    // Each executor needs the flow, so all play it at the same time.
-    const [first] = await Promise.all(executors.map((executor) => executor.run({ kind: 'survey' }))).catch(
-      (error: unknown) => (signal?.aborted ? [] : Promise.reject(error)),
-    );
-    this.#survey = first?.survey;
-    if (first?.error !== undefined) this.#gaps.add(first.error);
-    if (this.#survey !== undefined) await this.#search(this.#survey);
-    return this.#conclude(this.#budget);
+    if (await this.#search()) return this.#conclude('complete');
+    return this.#conclude(this.#budget.isStopped ? 'stopped' : 'out-of-time');
   }
 
-  #conclude({ isStopped }: { readonly isStopped: boolean }): RaceResult {
+  /** Returns whether there was time for all. */
+  async #search(): Promise<boolean> {
+    const { only, accepted, depth } = this.#options;
+    const { schedule } = only;
+    if (!(await this.#playFlow())) return false;
     const survey = this.#survey;
-    const findings = [...this.#groups.values()];
+    if (survey === undefined) return true;
+    const saved =
+      schedule?.actors.flatMap(({ request }) => (request < survey.requests.length ? [request] : [])) ?? [];
+    const chosen = [...new Set([...chooseRequests(survey.requests, MAX_ALIKE[depth]), ...saved])];
+    const requests = await this.#profile(survey, chosen);
+    if (requests === undefined) return false;
+    const { knowledge, coverage } = learn(survey, requests, accepted, depth);
+    this.#gaps.addSurvey(survey, requests, only);
+    this.#coverage = { ...coverage, repeatedCount: survey.requests.length - chosen.length };
+    if (schedule !== undefined) {
+      if (
+        isWanted(schedule, requests, only) &&
+        isPlannedCast(schedule, requests, survey) &&
+        hasFairSteps(schedule)
+      )
+        await this.#repeat(schedule, knowledge);
+      else this.#gaps.note('the saved schedule, which does not fit this flow or is incomplete');
+      if (this.#groups.list().length > 0) return true;
+    }
+    const { trials, dropped } = planTrials(requests, only, depth);
+    this.#coverage = addPlanned(this.#coverage, 0, dropped);
+    this.#beginPhase('trials', () => this.#trials.countSchedules());
+    return this.#trials.run(trials, knowledge);
+  }
+
+  /** Each worker needs the flow, so all play it at the same time. The search goes on with the first that is ready. */
+  #playFlow(): Promise<boolean> {
+    let first: TaskResult | undefined;
+    this.#beginPhase('survey', () => [0, 1]);
+    for (const worker of this.#options.executors.keys())
+      this.#addEarlyTask({ kind: 'survey' }, `worker ${worker}`, [], (result) => {
+        if (first === undefined && result.error !== undefined) this.#gaps.add(result.error);
+        first ??= result;
+        this.#survey = first.survey;
+      });
+    return this.#queue.work(() => first === undefined);
+  }
+
+  /** The suspects come first, and each is tried as soon as its name is known. Returns undefined if the time ends. */
+  async #profile(survey: Survey, chosen: readonly number[]): Promise<readonly KnownRequest[] | undefined> {
+    const { requests } = survey;
+    const suspects = this.#options.only.schedule === undefined ? listSuspects(requests) : [];
+    const results = new Map<number, TaskResult>();
+    const listKnown = (positions: readonly number[]): readonly KnownRequest[] =>
+      listKnownRequests(
+        requests,
+        requests.map((_, index) => (positions.includes(index) ? results.get(index)?.profile : undefined)),
+      );
+    this.#beginPhase('profiles', () => [results.size, chosen.length - results.size]);
+    for (const index of chosen) {
+      const isNamesake = (other: number): boolean =>
+        requests[other]?.route === requests[index]?.route &&
+        requests[other]?.procedure === requests[index]?.procedure;
+      const [namesakes, own] = [chosen.filter(isNamesake), suspects.filter(isNamesake)];
+      const turn = own.length > 0 ? suspects.findIndex(isNamesake) : suspects.length;
+      this.#addEarlyTask(
+        { kind: 'profile', index },
+        nameState({ before: index }),
+        [turn, index],
+        (result) => {
+          results.set(index, result);
+          if (namesakes.every((other) => results.has(other)))
+            for (const suspect of own)
+              this.#trySuspect(survey, listKnown(namesakes), suspect, [turn, suspect]);
+        },
+      );
+    }
+    const isDone = await this.#queue.work(({ task }) => task.kind !== 'survey');
+    for (const index of chosen) {
+      const error = results.get(index)?.error;
+      if (error !== undefined) this.#gaps.addError(requests[index], error);
+    }
+    return isDone ? listKnown(chosen) : undefined;
+  }
+
+  /** Tries the likeliest hold before the other profiles are known. Its trial repeats that later, with all of them. */
+  #trySuspect(survey: Survey, known: readonly KnownRequest[], index: number, order: Order): void {
+    const { only, accepted, depth } = this.#options;
+    const cast = pairWithItself(index);
+    if (!known.some((request) => request.index === index && request.isWriter) || !isWanted(cast, known, only))
+      return;
+    const { knowledge } = learn(survey, known, accepted, depth);
+    // Any other table may still turn out to be a log.
+    const isRead = ({ table }: { readonly table: string }): boolean => knowledge.readTables.includes(table);
+    this.#addEarlyTask({ kind: 'try', cast, knowledge }, nameState(cast.from), order, ({ trial }) => {
+      for (const finding of trial?.findings ?? [])
+        if (!finding.isMild && (finding.differences.length === 0 || finding.differences.some(isRead)))
+          this.#add(finding, [EARLY_RANK, ...order]);
+    });
+  }
+
+  /** If a saved schedule no longer fails, the code may only have moved, so that is no pass. */
+  async #repeat(schedule: RaceSchedule, knowledge: Knowledge): Promise<void> {
+    this.#addEarlyTask({ kind: 'repeat', schedule, knowledge }, nameState(schedule.from), [], ({ trial }) => {
+      if (!trial?.findings.some((finding) => !finding.isMild && !this.#groups.isAccepted(finding))) return;
+      this.#coverage = addTrial(addPlanned(this.#coverage, 1), trial);
+      for (const finding of trial.findings) this.#add(finding, []);
+    });
+    await this.#queue.work(({ task }) => task.kind === 'repeat');
+  }
+
+  #addEarlyTask(task: RaceTask, state: string, order: Order, onResult: (result: TaskResult) => void): void {
+    this.#queue.add({ task, state, order, onResult, getRank: () => EARLY_RANK });
+  }
+
+  #beginPhase(phase: RaceProgress['phase'], count: () => readonly [done: number, left: number]): void {
+    const beganAt = performance.now();
+    this.#options.onProgress?.(() => {
+      const [doneCount, leftCount] = count();
+      return {
+        phase,
+        doneCount,
+        leftCount,
+        phaseMs: performance.now() - beganAt,
+        budgetLeftMs: this.#budget.leftMs,
+      };
+    });
+  }
+
+  #add(recorded: RecordedFinding, order: Order): void {
+    const finding = this.#groups.add(recorded, order);
+    if (finding !== undefined && recorded.record !== undefined)
+      this.#options.onFinding?.(finding, recorded.record, this.#conclude('stopped'));
+  }
+
+  #conclude(end: 'complete' | 'stopped' | 'out-of-time'): RaceResult {
+    const survey = this.#survey;
+    const gaps = this.#gaps.copy();
+    let coverage = addPlanned(this.#coverage, this.#trials.plannedCount);
+    for (const step of this.#trials.steps) {
+      if (survey !== undefined) gaps.addStep(survey, step);
+      if (step.trial !== undefined) coverage = addTrial(coverage, step.trial);
+    }
+    if (this.#trials.hasSkippedCopy) gaps.note('a second host');
+    if (end === 'stopped') gaps.add(STOPPED);
+    if (end === 'out-of-time') gaps.addLackOfTime(this.#queue.unfinished.map(({ task }) => task));
+    const findings = this.#groups.list();
     const hasFailed = findings.some(({ isMild, isAccepted }) => !isMild && !isAccepted);
-    const otherVerdict =
-      isStopped || this.#coverage.trials.done === 0 || this.#gaps.isIncomplete ? 'undecided' : 'passed';
+    const otherVerdict = coverage.trials.done === 0 || gaps.isIncomplete ? 'undecided' : 'passed';
     return {
       verdict: hasFailed ? 'failed' : otherVerdict,
       findings,
       requestCount: survey?.requests.length ?? 0,
-      triedCount: this.#coverage.trials.done,
-      runCount: this.#runCount,
+      // A trial that is cut short has been tried if it has shown something.
+      triedCount: coverage.trials.done || Math.min(findings.length, 1),
+      runCount: this.#queue.runCount,
       stores: survey?.stores.map(({ name, kind }) => `${name} (${kind})`) ?? [],
-      notTried: [...this.#gaps.lines, ...(isStopped ? [STOPPED] : [])],
-      coverage: this.#coverage,
+      notTried: gaps.lines,
+      coverage,
     };
-  }
-
-  async #search(survey: Survey): Promise<void> {
-    const { only, accepted } = this.#options;
-    const profiles: (Profile | undefined)[] = [];
-    const isDone = await this.#runTasks(
-      survey.requests.map((_, index) => ({ kind: 'profile', index }) as const),
-      ({ index }, { profile, error }) => {
-        profiles[index] = profile;
-        if (error !== undefined) this.#gaps.addError(survey.requests[index], error);
-      },
-    );
-    if (!isDone) return;
-    const requests = listKnownRequests(survey.requests, profiles);
-    const { knowledge, coverage } = learn(survey, requests, accepted);
-    this.#gaps.addSurvey(survey, requests, only);
-    this.#coverage = coverage;
-    const { schedule } = only;
-    if (schedule !== undefined) {
-      if (
-        !isWanted(schedule, requests, only) ||
-        !isPlannedCast(schedule, requests, survey) ||
-        !hasFairSteps(schedule)
-      )
-        this.#gaps.note('the saved schedule, which does not fit this flow or is incomplete');
-      else if (await this.#repeat(schedule, knowledge)) return;
-    }
-    const { rounds, dropped } = planTrials(requests, only);
-    this.#coverage = addPlanned(coverage, rounds.flat().length, dropped);
-    for (const round of rounds) {
-      // A request that makes its own copy wait, as in a server with one worker, would make most others wait too.
-      const casts = round.map((cast) => {
-        const copiedHost = this.#copiedHosts.get(cast.from.before);
-        return copiedHost === undefined ? cast : { ...cast, from: { ...cast.from, copiedHost } };
-      });
-      if (!(await this.#tryAll(casts, survey, knowledge))) return;
-    }
-  }
-
-  /** Returns whether a saved schedule still fails. If not, the code may only have moved, so that is no pass. */
-  async #repeat(schedule: RaceSchedule, knowledge: Knowledge): Promise<boolean> {
-    await this.#runTasks([{ kind: 'repeat', schedule, knowledge }], (_, { trial }) => {
-      if (!trial?.findings.some((finding) => !finding.isMild && !this.#isAccepted(finding))) return;
-      this.#coverage = addPlanned(this.#coverage, 1);
-      this.#addTrial(trial);
-    });
-    return this.#groups.size > 0;
-  }
-
-  /** Makes trials, and then those that they lead to. Returns whether there was time for all. */
-  async #tryAll(casts: readonly RaceCast[], survey: Survey, knowledge: Knowledge): Promise<boolean> {
-    const gaps = this.#gaps;
-    const next: RaceCast[] = [];
-    const isDone = await this.#runTasks(
-      casts.map((cast) => ({ kind: 'try', cast, knowledge }) as const),
-      ({ cast }, { trial, error = '' }) => {
-        const { before, copiedHost } = cast.from;
-        if (trial === undefined && copiedHost === undefined)
-          return gaps.addError(survey.requests[before], error);
-        if (trial === undefined)
-          return gaps.add(
-            `a second host, since on one host a request waits for the other: ${error}`,
-            SECOND_HOST,
-          );
-        if (copiedHost !== undefined) this.#copiedHosts.set(before, copiedHost);
-        this.#addTrial(trial);
-        for (const followUp of trial.followUps ?? [])
-          if (followUp.from.copiedHost !== undefined && gaps.isSkipped(SECOND_HOST))
-            gaps.note('a second host');
-          else next.push(followUp);
-      },
-    );
-    this.#coverage = addPlanned(this.#coverage, next.length);
-    return isDone && (next.length === 0 || this.#tryAll(next, survey, knowledge));
-  }
-
-  #addTrial(trial: TrialResult): void {
-    this.#coverage = addTrial(this.#coverage, trial);
-    for (const note of trial.notes ?? []) this.#gaps.note(note);
-    for (const finding of trial.findings) this.#add(finding);
-  }
-
-  #isAccepted({ key, widerKeys }: RecordedFinding): boolean {
-    return [key, ...widerKeys].some((one) => this.#options.accepted.has(one));
-  }
-
-  /**
-   * Runs tasks on all executors, and hands over their results in the order of the tasks.
-   * @returns whether there was time for all
-   */
-  async #runTasks<Task extends RaceTask>(
-    tasks: readonly Task[],
-    onResult: (task: Task, result: TaskResult) => void,
-  ): Promise<boolean> {
-    this.#taskCount += tasks.length;
-    const doneCount = await runInOrder(tasks, {
-      workers: this.#options.executors.map((executor) => (task: Task) => executor.run(task)),
-      signal: this.#options.signal,
-      shouldStop: () => this.#budget.isSpent,
-      onResult: (task, result) => {
-        this.#runCount += result.runCount;
-        onResult(task, result);
-        this.#options.onProgress?.(++this.#doneCount, this.#taskCount);
-      },
-    });
-    if (doneCount < tasks.length && !this.#budget.isStopped) this.#gaps.addLackOfTime(tasks.slice(doneCount));
-    return doneCount === tasks.length;
-  }
-
-  #add(recorded: RecordedFinding): void {
-    const { record, widerKeys: _, ...finding } = recorded;
-    const { key, isMild, title } = finding;
-    const group = this.#groups.get(key);
-    if (group === undefined || (group.isMild && !isMild)) {
-      const isAccepted = this.#isAccepted(recorded);
-      this.#groups.set(key, { ...finding, isAccepted, alsoShownBy: [] });
-      if (!isMild && !isAccepted && record !== undefined)
-        this.#options.onFinding?.(finding, record, this.#conclude({ isStopped: true }));
-    } else if (group.isMild === isMild && group.title !== title && !group.alsoShownBy.includes(title))
-      this.#groups.set(key, { ...group, alsoShownBy: [...group.alsoShownBy, title] });
   }
 }

@@ -1,4 +1,5 @@
 /** Measures what one request does alone. */
+
 import type { Footprint } from '../../base/model/stored-data.ts';
 import { listEffects } from '../../check/races/judge.ts';
 import { listLogsInTurn } from '../../check/races/logs.ts';
@@ -6,17 +7,20 @@ import { mergeNoise, type Noise } from '../../check/races/noise.ts';
 import { isIgnored } from '../../check/races/normalize.ts';
 import { isRefused, type Observation } from '../../check/races/observation.ts';
 import { inTurn } from '../../sim/scenario/race-schedule.ts';
+import { maskSecrets } from '../recording/services/mask-secrets.ts';
 import { isSafeMethod } from '../traffic/effects.ts';
 import { measureSchedule } from './measure.ts';
 import { UntestableError } from './play/flow.ts';
 import type { Player } from './play/player.ts';
 import { requireNamed } from './play/steps.ts';
 import type { SurveyedRequest } from './play/survey.ts';
+import { listRowAccesses, type RowAccess } from './rows.ts';
 import { isPolling } from './strategies/hold-points.ts';
 
 export interface Profile {
   /** Its writes are the tables that change, and those that its statements name. */
   readonly tables: Footprint;
+  readonly rows: readonly RowAccess[];
   readonly isWriter: boolean;
   /** Whether it may read tables that `tables` does not list. A script of Redis cannot. */
   readonly hasHiddenReads: boolean;
@@ -89,6 +93,7 @@ export function profileRequest(player: Player, index: number, secrets: readonly 
       writes: [...new Set(writes)],
       isUnknown: isUnknown || usesFiles,
     },
+    rows: maskSecrets(listRowAccesses(statements), secrets),
     isWriter,
     hasHiddenReads:
       usesFiles || statements.some(({ tables, protocol }) => tables.isUnknown && protocol !== 'redis'),

@@ -7,12 +7,17 @@ import { UntestableError } from './play/flow.ts';
 import type { Player } from './play/player.ts';
 import type { Survey } from './play/survey.ts';
 import { type Profile, profileRequest } from './profile.ts';
-import { type Knowledge, Trial, type TrialResult } from './trial.ts';
+import { type Knowledge, Trial, type TrialProgress, type TrialResult } from './trial.ts';
 
 export type RaceTask =
   | { readonly kind: 'survey' }
   | { readonly kind: 'profile'; readonly index: number }
-  | { readonly kind: 'try'; readonly cast: RaceCast; readonly knowledge: Knowledge }
+  | {
+      readonly kind: 'try';
+      readonly cast: RaceCast;
+      readonly knowledge: Knowledge;
+      readonly progress?: TrialProgress | undefined;
+    }
   | { readonly kind: 'repeat'; readonly schedule: RaceSchedule; readonly knowledge: Knowledge };
 
 /** It has the field of the task's kind, or an `error`. */
@@ -31,11 +36,14 @@ export function runTask(player: Player, task: RaceTask, secrets: readonly string
     if (task.kind === 'survey') return { survey: player.survey() };
     if (task.kind === 'profile') return { profile: profileRequest(player, task.index, secrets) };
     if (task.kind === 'try')
-      return { trial: withoutTraces(new Trial(player, task.knowledge, task.cast).search()) };
+      return { trial: withoutTraces(new Trial(player, task.knowledge, task.cast).advance(task.progress)) };
     return { trial: withoutTraces(new Trial(player, task.knowledge, task.schedule).repeat(task.schedule)) };
   });
+  const shown = result.profile ? result : maskSecrets(result, secrets);
   return {
-    ...(result.profile ? result : maskSecrets(result, secrets)),
+    ...shown,
+    // This comes back in the next task.
+    ...(shown.trial && { trial: { ...shown.trial, next: result.trial?.next } }),
     runCount: player.runCount - earlierCount,
   };
 }

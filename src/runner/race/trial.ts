@@ -1,4 +1,4 @@
-/** Makes one trial: plays the schedules of a strategy, judges each, and confirms and diagnoses what fails. */
+/** Takes a trial one step further: plays its next schedule, judges it, and confirms and diagnoses it if it fails. */
 import { matchData } from '../../check/races/compare.ts';
 import { type Cause, diagnose } from '../../check/races/diagnose.ts';
 import { getToleranceMs, judge, listEffects, type Violation } from '../../check/races/judge.ts';
@@ -12,21 +12,43 @@ import {
 import type { DataRules } from '../../check/races/normalize.ts';
 import { type Observation, reportsError } from '../../check/races/observation.ts';
 import type { RaceCast, RaceSchedule } from '../../sim/scenario/race-schedule.ts';
-import { describeFinding } from './describe.ts';
+import { type Diagnosed, describeFinding } from './describe.ts';
 import type { RecordedFinding, TrialRecord } from './finding.ts';
 import { measureSchedule } from './measure.ts';
 import type { Player } from './play/player.ts';
 import { getStrategy } from './strategies/all-strategies.ts';
-import type { Conclusion, Outcome, Strategy, TrialContext } from './strategies/strategy.ts';
+import type { Conclusion, Outcome, RaceDepth, Strategy, TrialContext } from './strategies/strategy.ts';
 
 /** What the profiles of all requests have shown. */
 export interface Knowledge extends Omit<DataRules, 'isGiven'> {
   readonly readTables: readonly string[];
   /** Of the operations, by position in the flow. */
   readonly names: readonly string[];
+  readonly depth: RaceDepth;
+  /** The causes that have been reported. A trial that shows one again need not confirm it. */
+  readonly confirmedKeys: readonly string[];
 }
 
-export interface TrialResult extends Conclusion {
+/** All that a worker needs to go on with a trial. */
+export interface TrialProgress {
+  readonly outcomes: readonly Outcome[];
+  readonly failedKeys: readonly string[];
+  /** Set once the trial has found more than the profiles. */
+  readonly noise: Noise | undefined;
+  /** That of its next schedule, and about how many follow this. */
+  readonly priority: number;
+  readonly laterCount: number;
+}
+
+interface Judged {
+  readonly run: Observation;
+  readonly violations: readonly Violation[];
+}
+
+/** It has either `next` or a `conclusion`. */
+export interface TrialResult extends Pick<Conclusion, 'followUps'> {
+  readonly next?: TrialProgress | undefined;
+  readonly conclusion?: Conclusion;
   readonly findings: readonly RecordedFinding[];
   readonly scheduleCount: number;
   /** The places at which it has found more noise. */
@@ -43,6 +65,7 @@ export class Trial {
   readonly #context: TrialContext;
   readonly #logs = new Set<string>();
   readonly #findings: RecordedFinding[] = [];
+  #failedKeys: readonly string[] = [];
   /** What a trial learns stays in it, so that no result depends on the worker that gets it. */
   #rules: DataRules;
   #scheduleCount = 0;
@@ -57,53 +80,93 @@ export class Trial {
     this.#rules = { ...knowledge, isGiven: (text) => words.has(text) };
     this.#context = {
       survey,
+      depth: knowledge.depth,
       observe: (schedule) => player.play(schedule),
       isSameData: (a, b) =>
         matchData(listEffects(b), [listEffects(a)], this.#rules, getToleranceMs(a, b)) === 'equal',
     };
   }
 
-  search(): TrialResult {
-    const schedules = this.#strategy.search(this.#cast, this.#context);
-    let next = schedules.next();
-    while (!next.done) next = schedules.next(this.#test(next.value));
-    return this.#conclude(next.value);
+  advance(progress?: TrialProgress): TrialResult {
+    const { outcomes: earlier = [], failedKeys = [], noise = this.#rules.noise } = progress ?? {};
+    this.#rules = { ...this.#rules, noise };
+    this.#failedKeys = failedKeys;
+    const attempts = this.#strategy.search(this.#cast, this.#context);
+    const outcomes = [...earlier];
+    let attempt = attempts.next();
+    for (const outcome of earlier) attempt = attempts.next(outcome);
+    if (!attempt.done) {
+      const outcome = this.#test(attempt.value.schedule);
+      outcomes.push(outcome);
+      attempt = attempts.next(outcome);
+    }
+    const result = { ...this.#sumUp(noise), followUps: attempt.value.followUps };
+    if (attempt.done) return { ...result, conclusion: attempt.value };
+    const { priority = 0, laterCount = 0 } = attempt.value;
+    const next = {
+      outcomes,
+      failedKeys: [
+        ...new Set([...failedKeys, ...this.#findings.flatMap(({ key, isMild }) => (isMild ? [] : [key]))]),
+      ],
+      noise: this.#rules.noise === this.#knowledge.noise ? undefined : this.#rules.noise,
+    };
+    return { ...result, next: { ...next, priority, laterCount } };
   }
 
   /** Plays the schedule of a finding. */
   repeat(schedule: RaceSchedule): TrialResult {
     this.#scheduleCount += 1;
     this.#report(schedule);
-    return this.#conclude({ isTried: true });
+    return { ...this.#sumUp(this.#knowledge.noise), conclusion: { isTried: true } };
   }
 
-  #conclude(conclusion: Conclusion): TrialResult {
+  #sumUp(earlierNoise: Noise): TrialResult {
     const { noise } = this.#rules;
-    const masked = noise === this.#knowledge.noise ? [] : listMasked(noise);
-    return {
-      ...conclusion,
-      findings: this.#findings,
-      scheduleCount: this.#scheduleCount,
-      masked,
-      logs: [...this.#logs],
-    };
+    const masked = noise === earlierNoise ? [] : listMasked(noise);
+    return { findings: this.#findings, scheduleCount: this.#scheduleCount, masked, logs: [...this.#logs] };
   }
 
-  #test(schedule: RaceSchedule): Outcome {
+  #test(planned: RaceSchedule): Outcome {
     this.#scheduleCount += 1;
-    const run = this.#player.play(schedule);
-    const violations = this.#judgeWithControls(schedule, run);
-    if (violations.length === 0) return { run, violations };
+    const run = this.#player.play(planned);
+    const violations = this.#judgeWithControls(planned, run);
+    const end = (final: readonly Violation[]): Outcome => ({ waits: run.waits, verdict: toVerdict(final) });
+    if (violations.length === 0) return end(violations);
     for (const name of violations.flatMap(({ logs = [] }) => logs)) this.#logs.add(name);
+    const schedule =
+      toVerdict(violations) === 'wrong' ? this.#markHarmless(planned, { run, violations }) : planned;
     const finding = this.#describe(schedule, { run, violations });
-    if (finding.isMild) this.#findings.push(finding);
-    if (finding.isMild || this.#hasFailed(finding)) return { run, violations };
+    if (!finding.isMild && this.#hasFailed(finding)) return end(violations);
+    // A poller may yet put the data right.
+    const isKnown = this.#knowledge.confirmedKeys.includes(finding.key) && !this.#context.survey.hasPollers;
+    if (finding.isMild || isKnown) {
+      this.#findings.push(finding);
+      return end(violations);
+    }
     const measured = finding.differences.map(({ label }) => label);
-    return { run, violations: this.#report(this.#strategy.confirm(schedule, run), measured) };
+    return end(this.#report(this.#strategy.confirm(schedule, run), measured));
   }
 
   #hasFailed({ key }: RecordedFinding): boolean {
-    return this.#findings.some((finding) => !finding.isMild && finding.key === key);
+    return this.#failedKeys.includes(key);
+  }
+
+  /** Several reads before a hold may be stale. One after which holding does no harm is not the cause. */
+  #markHarmless(schedule: RaceSchedule, judged: Judged): RaceSchedule {
+    const { staleRead, hasOtherSuspects } = this.#diagnose(schedule, judged).cause;
+    const statement = staleRead === undefined ? -1 : judged.run.statements.indexOf(staleRead);
+    const hold = schedule.steps.findLast((step) => 'hold' in step);
+    if (!hasOtherSuspects || statement < (schedule.harmless ?? 0) || statement >= (hold?.statement ?? 0))
+      return schedule;
+    const earlier = {
+      ...schedule,
+      steps: schedule.steps.map((step) => (step === hold ? { ...hold, statement } : step)),
+    };
+    const run = this.#player.play(earlier);
+    const isHarmless =
+      run.waits[0] === 'none' &&
+      this.#judge(earlier, run).every(({ kind }) => kind === 'body' || kind === 'refusal');
+    return isHarmless ? this.#markHarmless({ ...schedule, harmless: statement + 1 }, judged) : schedule;
   }
 
   /** @param measured the differences that controls of a shorter run have not explained */
@@ -141,7 +204,7 @@ export class Trial {
     return violations;
   }
 
-  #mayBeNoise(schedule: RaceSchedule, outcome: Outcome, measured: readonly string[] | undefined): boolean {
+  #mayBeNoise(schedule: RaceSchedule, outcome: Judged, measured: readonly string[] | undefined): boolean {
     const [worst] = outcome.violations;
     if (worst?.kind === 'refusal') return worst.isSilent;
     if (
@@ -169,7 +232,7 @@ export class Trial {
     });
   }
 
-  #describe(schedule: RaceSchedule, { run, violations }: Outcome, record?: TrialRecord): RecordedFinding {
+  #diagnose(schedule: RaceSchedule, { run, violations }: Judged): Pick<Diagnosed, 'cause' | 'outcomes'> {
     const { label, references } = this.#strategy.expect(schedule, this.#context);
     const right = references
       .filter(
@@ -188,6 +251,10 @@ export class Trial {
       heldAt: schedule.steps.findLast((step) => 'hold' in step)?.statement,
       harmlessCount: schedule.harmless ?? 0,
     });
+    return { cause, outcomes: [{ label, run }, ...shown] };
+  }
+
+  #describe(schedule: RaceSchedule, judged: Judged, record?: TrialRecord): RecordedFinding {
     const requests = schedule.actors.flatMap(({ request }) => {
       const surveyed = this.#context.survey.requests[request];
       return surveyed === undefined
@@ -198,10 +265,14 @@ export class Trial {
       strategy: this.#strategy,
       schedule,
       requests,
-      outcomes: [{ label, run }, ...shown],
-      violations,
-      cause,
+      violations: judged.violations,
+      ...this.#diagnose(schedule, judged),
       record,
     });
   }
+}
+
+function toVerdict(violations: readonly Violation[]): Outcome['verdict'] {
+  if (violations.length === 0) return 'right';
+  return violations.every(({ isMild }) => isMild) ? 'mild' : 'wrong';
 }

@@ -5,12 +5,16 @@ import type { RaceDropReason } from '../race/strategies/strategy.ts';
 
 const MAX_NAMES = 8;
 const DROPPED: Readonly<Record<RaceDropReason, string>> = {
-  alike: 'like three others',
+  quick: 'that are less likely to fail',
+  unrelated: 'of requests that share no data',
+  alike: 'like others',
   fields: 'with further fields changed',
   secret: "in which a request needs a secret from the other's response",
   invalid: 'whose second request cannot succeed',
   repeats: 'of running out, since six requests in a row succeed',
 };
+/** A deeper search makes these trials. */
+const DEEPER: readonly RaceDropReason[] = ['quick', 'unrelated', 'alike', 'fields'];
 const IGNORED = { restless: 'changes by itself', log: 'a log', accepted: 'accepted' };
 
 function formatNames(names: readonly string[]): string {
@@ -23,21 +27,32 @@ export function listCoverageRows({
   stores,
 }: RaceResult): readonly (readonly [label: string, text: string])[] {
   if (coverage === undefined || coverage.trials.planned === 0) return [];
-  const { operations, trials, schedules, dropped, compared, masked, ignored } = coverage;
+  const { depth, repeatedCount, operations, trials, schedules, dropped, compared, masked, ignored } =
+    coverage;
   const writerCount = operations.filter(({ isWriter }) => isWriter).length;
   const covered = [
     `${formatCount(operations.length, 'operation')}, ${writerCount} with writes`,
     `${trials.done} of ${formatCount(trials.planned, 'trial')}`,
     `${schedules.run} of ${formatCount(schedules.planned, 'schedule')}${schedules.run < schedules.planned ? ' (the rest wait for the same lock)' : ''}`,
   ];
+  const listDropped = (isDeeper: boolean): readonly string[] =>
+    (Object.keys(DROPPED) as RaceDropReason[]).flatMap((reason) =>
+      dropped[reason] && DEEPER.includes(reason) === isDeeper
+        ? [`${formatCount(dropped[reason], 'trial')} ${DROPPED[reason]}`]
+        : [],
+    );
+  const leftOut = [
+    ...(schedules.omitted > 0
+      ? [`${formatCount(schedules.omitted, 'further schedule')} of these trials`]
+      : []),
+    ...listDropped(true),
+    ...(repeatedCount > 0 ? [`${formatCount(repeatedCount, 'request')} like earlier ones`] : []),
+  ];
+  const remedy = depth === 'quick' ? 'for more, search without --quick' : '--thorough tries them';
   const rows: readonly (readonly [string, string])[] = [
     ['covered', covered.join('; ')],
-    [
-      'dropped',
-      Object.entries(dropped)
-        .map(([reason, count]) => `${formatCount(count, 'trial')} ${DROPPED[reason as RaceDropReason]}`)
-        .join('; '),
-    ],
+    ['left out', leftOut.length > 0 ? `${leftOut.join('; ')} (${remedy})` : ''],
+    ['dropped', listDropped(false).join('; ')],
     [
       'compared',
       `${joinWithAnd(['responses', 'outgoing calls', ...stores])}${compared.length > 0 ? `; written: ${formatNames(compared)}` : ''}`,

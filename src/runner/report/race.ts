@@ -3,8 +3,9 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { RaceSchedule } from '../../sim/scenario/race-schedule.ts';
 import { sanitize, shorten } from '../../sim/trace/format/name.ts';
-import type { RaceGroup, RaceResult } from '../race/find-races.ts';
+import type { RaceResult } from '../race/find-races.ts';
 import { MAX_RESULT_LENGTH, type RaceFinding } from '../race/finding.ts';
+import type { RaceGroup } from '../race/search/finding-groups.ts';
 import { formatDocument, type PageParts } from './html/document.ts';
 import { escapeText } from './html/escape.ts';
 import { createFindingTest, createSearchTest, formatJUnitSuites } from './junit.ts';

@@ -1,16 +1,20 @@
 /** `race` with its workers and files, for the command line and the library. */
+
 import { join } from 'node:path';
 import type { Testcase } from '../open/testcase.ts';
 import { pageParts } from '../pages/page-parts.ts';
 import { DEFAULT_BUDGET_MS, findRaces, type RaceResult } from '../race/find-races.ts';
 import type { RaceFinding } from '../race/finding.ts';
+import type { RaceDepth } from '../race/strategies/strategy.ts';
 import { formatRaceJUnit, formatRacePage } from '../report/race.ts';
+import { formatRaceProgress } from '../report/race-progress.ts';
 import { FindingFiles } from './finding-files.ts';
 import { formatJson, ResultFiles } from './result-files.ts';
 import type { SearchSettings } from './settings.ts';
 import { createWorkers } from './task-workers.ts';
 
 export interface RaceSearch extends SearchSettings {
+  readonly depth: RaceDepth;
   /** Without it, findings are not saved. */
   readonly outFolder: string | undefined;
   /** @param command runs the saved scenario */
@@ -49,11 +53,14 @@ export async function searchRaces(
     budgetMs: search.timeLimitMs ?? DEFAULT_BUDGET_MS,
     signal,
     accepted,
-    onProgress: (done, planned) => search.onProgress?.(() => `${done} of ${planned}  steps`),
+    depth: search.depth,
+    onProgress: (measure) => search.onProgress?.(() => formatRaceProgress(measure())),
     onFinding: (finding, record, soFar) => {
+      const isNew = !links.has(finding.key);
       if (saved) links.set(finding.key, saved.savePage(finding, record));
       files.update(soFar);
-      if (saved) search.onSaved(finding, saved.saveScenario(finding));
+      const command = saved?.saveScenario(finding);
+      if (isNew && command !== undefined) search.onSaved(finding, command);
     },
   });
   files.finish(result);

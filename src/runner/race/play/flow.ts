@@ -1,4 +1,5 @@
 /** Records the requests that the clients of a scenario make. */
+
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../../../sim/scenario/services.ts';
 import { formatLogLine } from '../../../sim/trace/process-note.ts';
@@ -7,6 +8,7 @@ import { judge } from '../../run/judge.ts';
 import { listStores } from '../stores/read-stores.ts';
 import { Stores } from '../stores/stores.ts';
 import { type LiveExchange, Session } from './session.ts';
+import { type FlowStatements, listFlowStatements } from './sketch.ts';
 
 /** Why nothing can be tried. */
 export class UntestableError extends Error {}
@@ -29,6 +31,7 @@ export interface FlowRequest {
 
 export interface Flow {
   readonly requests: readonly FlowRequest[];
+  readonly statements: FlowStatements;
   readonly stores: Stores;
   /** The services that use a store, or call one that does. */
   readonly services: ReadonlySet<string>;
@@ -107,14 +110,16 @@ export function recordFlow(scenario: Scenario): Flow {
       throw new UntestableError(
         `${nameServiceHosts(scenario.hosts)[dead - 1]} dies without any race; run the scenario to see why`,
       );
-    const requests = session.exchanges.filter((live) => isFlowRequest(scenario, live)).map(toFlowRequest);
+    const sent = session.exchanges.filter((live) => isFlowRequest(scenario, live));
+    const requests = sent.map(toFlowRequest);
     if (requests.length === 0) throw new UntestableError('the clients make no request in plain HTTP/1.1');
     const stores = new Stores(session, listStores(session));
     if (stores.readable.length === 0 && stores.unread.length > 0)
       throw new UntestableError(
         `no store can be read: ${stores.unread.map(({ name, reason }) => `${name}: ${reason}`).join('; ')}`,
       );
-    return { requests, stores, services: listOwnServices(session, stores) };
+    const statements = listFlowStatements(session, sent, stores);
+    return { requests, statements, stores, services: listOwnServices(session, stores) };
   } finally {
     session.close();
   }

@@ -1,4 +1,5 @@
 /** Turns schedules into observations. Nothing else in a search starts a process. */
+
 import { getOrAdd } from '../../../check/collections.ts';
 import type { ControlKind } from '../../../check/races/noise.ts';
 import { MIN_GIVEN_LENGTH } from '../../../check/races/normalize.ts';
@@ -9,11 +10,12 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { toPlainScenario, UntestableError, withCopiedHost } from './flow.ts';
 import { parseMessage, toRequestRow } from './http-message.ts';
 import { RecentResults } from './recent-results.ts';
-import { CONTROL_DELAY_MS, type PlayedRun, Stage } from './stage.ts';
+import { sketchRequests } from './sketch.ts';
+import { CONTROL_DELAY_MS, MAX_KEPT_STARTS, type PlayedRun, Stage } from './stage.ts';
 import { MisfitError } from './steps.ts';
 import { describeRequest, listSecretsOfFlow, type Secret, type Survey } from './survey.ts';
 
-const MAX_KEPT_RUNS = 200;
+const MAX_KEPT_RUNS = 1000;
 /** The minute differs too, and what the set-up has made to expire in a few of them is still valid. */
 const CONTROL_CLOCK_MS = 60_000 + CONTROL_DELAY_MS;
 
@@ -43,7 +45,7 @@ export class SimulatedPlayer implements Player {
   readonly #stages = new Map<number | 'own' | 'control', Stage | { readonly error: unknown }>();
   readonly #surveys = new Map<number | undefined, Survey>();
   readonly #runs = new RecentResults<Observation>(MAX_KEPT_RUNS);
-  readonly #storedWords = new RecentResults<readonly string[]>(2);
+  readonly #storedWords = new RecentResults<readonly string[]>(MAX_KEPT_STARTS);
   #secrets: readonly (readonly Secret[])[] | undefined;
 
   constructor(scenario: Scenario) {
@@ -60,10 +62,12 @@ export class SimulatedPlayer implements Player {
   survey(copiedHost?: number): Survey {
     return getOrAdd(this.#surveys, copiedHost, () => {
       const { flow, idling, scenario } = this.#getStage(copiedHost);
+      const sketches = sketchRequests(flow.statements, idling.background);
       return {
-        requests: flow.requests.map((request) =>
-          describeRequest(request, flow.requests, this.#getSecrets(request.index)),
-        ),
+        requests: flow.requests.map((request) => ({
+          ...describeRequest(request, flow.requests, this.#getSecrets(request.index)),
+          sketch: sketches[request.index],
+        })),
         stores: flow.stores.readable.map(({ name, kind }) => ({ name, kind })),
         unreadStores: flow.stores.unread,
         restless: idling.restless,

@@ -18,7 +18,7 @@ const QUIET_WITH_POLLERS_MS = 2500;
 const IDLE_MS = 12_000;
 /** A control starts this much later, so that both seconds and milliseconds differ. */
 export const CONTROL_DELAY_MS = 1237;
-const MAX_KEPT_BASELINES = 8;
+export const MAX_KEPT_STARTS = 64;
 
 /** What an application does without any request. */
 export interface Idling {
@@ -40,7 +40,7 @@ export class Stage {
   readonly idling: Idling;
   runCount = 0;
   readonly #settings: RunSettings;
-  readonly #baselines = new RecentResults<Baseline>(MAX_KEPT_BASELINES);
+  readonly #baselines = new RecentResults<Baseline>(MAX_KEPT_STARTS);
 
   /**
    * @param idling if it is known from the same application

@@ -1,9 +1,11 @@
 /** What the search knows of a scenario before any trial. It is plain data. */
+
 import type { Row } from '../../../base/model/stored-data.ts';
 import { maskSecrets } from '../../recording/services/mask-secrets.ts';
 import type { UnreadStore } from '../stores/stores.ts';
 import { type FlowRequest, listVariants } from './flow.ts';
 import { findHeader, IDEMPOTENCY_KEY, parseMessage, toRequestRow } from './http-message.ts';
+import type { Sketch } from './sketch.ts';
 
 export interface Survey {
   readonly requests: readonly SurveyedRequest[];
@@ -28,6 +30,7 @@ export interface SurveyedRequest extends Pick<FlowRequest, 'route' | 'summary' |
   /** The parameters whose values are names, and so may choose what it does. */
   readonly parameters: readonly (readonly [name: string, value: string])[];
   readonly needs: readonly Secret[];
+  readonly sketch?: Sketch | undefined;
 }
 
 /** A generated value that a request has taken from the response to another. */

@@ -3,7 +3,7 @@ import { mayConflict } from '../../../check/races/observation.ts';
 import { inTurn, type RaceSchedule, type RaceStep, withSteps } from '../../../sim/scenario/race-schedule.ts';
 import { getHoldMs, holdBeside } from './hold.ts';
 import { isPolling } from './hold-points.ts';
-import { type Strategy, waitLong } from './strategy.ts';
+import { PRIORITY, type Strategy, waitLong } from './strategy.ts';
 
 const WITNESS = 2;
 const ASK_AGAIN: readonly RaceStep[] = [{ start: WITNESS }, { settle: 'short' }];
@@ -22,7 +22,7 @@ export const CACHES: Strategy = {
               isWriter && mayConflict(tables, reader.tables) && !reader.dependents.includes(index),
           )
           .map((writer) => ({
-            rank: 3,
+            priority: PRIORITY.table,
             from: { before: reader.index },
             actors: [reader, writer, reader].map(({ index }) => ({ request: index })),
           })),
@@ -37,8 +37,8 @@ export const CACHES: Strategy = {
       )
         continue;
       const race = { ...cast, steps: holdBeside(position, getHoldMs(writer)) };
-      if ((yield withSteps(race, ...ASK_AGAIN)).violations.length === 0) continue;
-      yield withSteps(race, ...MINUTES, ...ASK_AGAIN);
+      if ((yield { schedule: withSteps(race, ...ASK_AGAIN) }).verdict === 'right') continue;
+      yield { schedule: withSteps(race, ...MINUTES, ...ASK_AGAIN) };
       break;
     }
     return { isTried: true };

@@ -3,7 +3,7 @@ import type { Statement } from '../../../check/races/observation.ts';
 import { inTurn, withSteps } from '../../../sim/scenario/race-schedule.ts';
 import { isAcceptedChange } from '../../traffic/effects.ts';
 import { isPassedOn, isPolling, mayHaveWritten } from './hold-points.ts';
-import { type Expectation, type Strategy, waitLong } from './strategy.ts';
+import { type Expectation, PRIORITY, type Strategy, waitLong } from './strategy.ts';
 
 export const CUTS: Strategy = {
   name: 'cut',
@@ -11,7 +11,11 @@ export const CUTS: Strategy = {
   plan: (requests) =>
     requests
       .filter(({ isWriter }) => isWriter)
-      .map(({ index: request }) => ({ rank: 0, from: { before: request }, actors: [{ request }] })),
+      .map(({ index: request }) => ({
+        priority: PRIORITY.cut,
+        from: { before: request },
+        actors: [{ request }],
+      })),
   *search(cast, { observe, survey }) {
     const { statements } = observe(inTurn(cast, 0));
     const commits = listCommitPoints(statements);
@@ -20,11 +24,14 @@ export const CUTS: Strategy = {
     const promised = commits.filter(({ isAwaited }) => hasWorker || isAwaited);
     // Between the writes of a worker, the repair is up to its queue, which may take minutes.
     const cuts = promised.slice(0, -1).filter(({ isAwaited }) => isAwaited);
-    for (const cut of cuts)
-      yield {
-        ...cast,
-        steps: [{ start: 0 }, { kill: 0, statement: statements.indexOf(cut) }, { settle: 'short' }],
-      };
+    for (const [index, cut] of cuts.entries()) {
+      const steps = [
+        { start: 0 },
+        { kill: 0, statement: statements.indexOf(cut) },
+        { settle: 'short' },
+      ] as const;
+      yield { schedule: { ...cast, steps }, laterCount: cuts.length - index - 1 };
+    }
     const route = survey.requests[cast.from.before]?.route;
     return {
       // A request with one commit is known to be atomic.

@@ -1,5 +1,8 @@
 /** Chooses the statements of a request after which it is worth holding. Only known accesses rule one out. */
+
 import { mayConflict, type Statement, type Wait } from '../../../check/races/observation.ts';
+import { LOCKING_READ } from '../../traffic/effects.ts';
+import { listRowAccesses, shareRow } from '../rows.ts';
 
 /** A statement that looks like background work may still be the request's own, if the response has waited for it. */
 export function isPolling({ isBackground, isAwaited, role }: Statement): boolean {
@@ -54,6 +57,61 @@ export function listPoints(
 }
 
 /**
+ * Returns the points that find the most, the best first: for each table that is read and then written, the end of the
+ * reads before that write; the same for a table that the other request writes; and each call before a commit.
+ * @param points from `listPoints`
+ */
+export function listLikelyPoints(
+  statements: readonly Statement[],
+  points: readonly number[],
+  other?: readonly Statement[],
+): readonly number[] {
+  const isOwn = (statement: Statement): boolean =>
+    !isPolling(statement) && !isPassedOn(statement, statements);
+  const isChange = (statement: Statement): boolean =>
+    isOwn(statement) && (mayWrite(statement) || statement.protocol === 'http');
+  const findAfter = (position: number, test: (statement: Statement) => boolean): number =>
+    statements.findIndex((statement, index) => index > position && test(statement));
+  // Holding after the reads that follow makes these stale too. Behind a lock the other request could not pass.
+  const endReads = (read: number): number => {
+    const end = findAfter(read, (next) => isChange(next) || LOCKING_READ.test(next.shape));
+    return points.findLast((point) => point >= read && point < end) ?? -1;
+  };
+  const reading = points.flatMap((point) => {
+    const read = statements[point];
+    return read === undefined || read.tables.writes.length > 0 ? [] : [{ point, read }];
+  });
+  // What an unknown statement reads counts as one table.
+  const listRead = ({ tables }: Statement): readonly string[] => (tables.isUnknown ? [''] : tables.reads);
+  const gaps = [...new Set(reading.flatMap(({ read }) => listRead(read)))].flatMap((table) => {
+    const reads = reading.filter(({ read }) => listRead(read).includes(table));
+    const writes = (one: Statement): boolean =>
+      one.tables.isUnknown || (table === '' ? mayWrite(one) : one.tables.writes.includes(table));
+    const [{ point: first = 0 } = {}] = reads;
+    const sharesRow = (write: Statement): boolean =>
+      shareRow(listRowAccesses(reads.map(({ read }) => read)), listRowAccesses([write]));
+    const ends = [
+      findAfter(first, (one) => isOwn(one) && writes(one) && sharesRow(one)),
+      findAfter(first, (one) => isOwn(one) && writes(one)),
+      other?.some(writes) === false ? -1 : findAfter(first, isChange),
+    ];
+    const rank = ends.findIndex((end) => end >= 0);
+    const last = reads.findLast(({ point }) => point < (ends[rank] ?? -1));
+    return last === undefined ? [] : [{ rank, point: endReads(last.point) }];
+  });
+  const calls = points.filter((point) => {
+    const call = statements[point];
+    const isCommit = ({ role, protocol }: Statement): boolean =>
+      role === 'commit' && protocol !== call?.protocol;
+    return (
+      call !== undefined && isChange(call) && (call.protocol === 'http' || findAfter(point, isCommit) >= 0)
+    );
+  });
+  const ranked = gaps.sort((a, b) => a.rank - b.rank || a.point - b.point).map(({ point }) => point);
+  return [...new Set([...ranked, ...calls])].filter((point) => point >= 0);
+}
+
+/**
  * Whether a point shows nothing new: the second request has already waited for a lock of this transaction, which
  * has kept its locks since.
  */
@@ -65,7 +123,8 @@ export function isBehindLock(
   const { transaction, transactionEnd } = statements[point] ?? {};
   if (transaction === undefined || transactionEnd !== undefined) return false;
   return [...waits].some(
-    ([earlier, wait]) => wait === 'for-store' && statements[earlier]?.transaction === transaction,
+    ([earlier, wait]) =>
+      earlier < point && wait === 'for-store' && statements[earlier]?.transaction === transaction,
   );
 }
 

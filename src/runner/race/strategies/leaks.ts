@@ -1,6 +1,6 @@
 /** Repeats a request that leaves a transaction open. That is wrong if it keeps locks, or if they become more. */
 import { inTurn } from '../../../sim/scenario/race-schedule.ts';
-import { type Strategy, waitLong } from './strategy.ts';
+import { PRIORITY, type Strategy, waitLong } from './strategy.ts';
 
 const REPEATS = 5;
 
@@ -11,7 +11,7 @@ export const LEAKS: Strategy = {
     requests
       .filter(({ leavesTransaction }) => leavesTransaction)
       .map(({ index: request }) => ({
-        rank: 0,
+        priority: PRIORITY.cut,
         from: { before: request },
         actors: Array.from({ length: REPEATS }, () => ({ request })),
       })),
@@ -19,8 +19,8 @@ export const LEAKS: Strategy = {
     // Behind a lock that stays, each further request would hang.
     for (const count of [1, 2, REPEATS]) {
       const actors = cast.actors.slice(0, count);
-      const { violations } = yield inTurn({ ...cast, actors }, ...actors.keys());
-      if (violations.length > 0) break;
+      const { verdict } = yield { schedule: inTurn({ ...cast, actors }, ...actors.keys()) };
+      if (verdict !== 'right') break;
     }
     return { isTried: true };
   },

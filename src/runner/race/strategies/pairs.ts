@@ -17,21 +17,25 @@ import {
 import { isAcceptedChange } from '../../traffic/effects.ts';
 import type { KnownRequest } from '../operations.ts';
 import { UntestableError } from '../play/flow.ts';
+import { shareRow } from '../rows.ts';
 import { getHoldMs, holdBeside } from './hold.ts';
 import {
   isBehindLock,
   isPassedOn,
   isPolling,
+  listLikelyPoints,
   listPoints,
   mayHaveWritten,
   mayWrite,
   needsSecondHost,
 } from './hold-points.ts';
 import {
+  type Attempts,
   type Conclusion,
   endLike,
   type Outcome,
   type PlannedTrial,
+  PRIORITY,
   type Strategy,
   type TrialContext,
   waitLong,
@@ -68,74 +72,109 @@ export const PAIRS: Strategy = {
   },
 };
 
+/** Returns the trial of a request beside a copy of itself. */
+export function pairWithItself(request: number): RaceCast {
+  return {
+    strategy: PAIRS.name,
+    from: { before: request },
+    actors: [{ request }, { request, elsewhere: true }],
+  };
+}
+
 /** Each request beside itself comes first: these trials are few, and find the most. */
 function planPairs(requests: readonly KnownRequest[]): readonly PlannedTrial[] {
   const writers = requests.filter(({ isWriter }) => isWriter);
-  const pair = (held: KnownRequest, beside: KnownRequest, field?: string): PlannedTrial => {
-    const { reads, writes, isUnknown } = held.tables;
-    // A request that reads what it then writes is the most promising.
-    const rank = isUnknown || writes.some((table) => reads.includes(table)) ? 1 : 2;
-    return {
-      rank: held.isWriter && beside.isWriter ? rank : 3,
-      from: { before: held.index },
-      actors: [
-        { request: held.index },
-        { request: beside.index, elsewhere: true, ...(field !== undefined && { field }) },
-      ],
-      droppedFor: held.dependents.includes(beside.index) ? 'secret' : undefined,
-    };
+  const pair = (
+    priority: number,
+    held: KnownRequest,
+    beside: KnownRequest,
+    field?: string,
+  ): PlannedTrial => ({
+    priority,
+    from: { before: held.index },
+    actors: [
+      { request: held.index },
+      { request: beside.index, elsewhere: true, ...(field !== undefined && { field }) },
+    ],
+  });
+  const planOthers = (held: KnownRequest, beside: KnownRequest): readonly PlannedTrial[] => {
+    const isRelated = mayConflict(held.tables, beside.tables);
+    const droppedFor = held.dependents.includes(beside.index) ? 'secret' : undefined;
+    // Two readers can only get at each other through the memory of their code.
+    if (!held.isWriter && !beside.isWriter)
+      return held.name === beside.name && held.original > beside.original
+        ? [{ ...pair(PRIORITY.rest, held, beside), droppedFor }]
+        : [];
+    if (!isRelated) return [{ ...pair(PRIORITY.rest, held, beside), droppedFor: droppedFor ?? 'unrelated' }];
+    const sharesRow = held.tables.isUnknown || beside.tables.isUnknown || shareRow(held.rows, beside.rows);
+    return [{ ...pair(sharesRow ? PRIORITY.row : PRIORITY.table, held, beside), droppedFor }];
   };
-  // Two readers can only get at each other through the memory of their code.
-  const mayMeet = (a: KnownRequest, b: KnownRequest): boolean =>
-    a.isWriter || b.isWriter ? mayConflict(a.tables, b.tables) : a.name === b.name && a.original > b.original;
-  const others = requests
-    .flatMap((held) =>
-      requests.flatMap((beside) => (beside !== held && mayMeet(held, beside) ? [{ held, beside }] : [])),
-    )
-    .sort((a, b) => Math.abs(a.held.index - a.beside.index) - Math.abs(b.held.index - b.beside.index));
   return [
-    ...writers.map((request) => ({ ...pair(request, request), rank: 0 })),
+    ...writers.map((request) => pair(PRIORITY.likeliest, request, request)),
     ...writers.flatMap((request) =>
       request.fields.map(
         (field, index): PlannedTrial => ({
-          ...pair(request, request, field),
+          ...pair(PRIORITY.row, request, request, field),
           droppedFor: index < MAX_VARIED_FIELDS ? undefined : 'fields',
         }),
       ),
     ),
-    ...others.map(({ held, beside }) => pair(held, beside)),
+    ...requests
+      .flatMap((held) => requests.flatMap((beside) => (beside === held ? [] : [{ held, beside }])))
+      .sort((a, b) => Math.abs(a.held.index - a.beside.index) - Math.abs(b.held.index - b.beside.index))
+      .flatMap(({ held, beside }) => planOthers(held, beside)),
   ];
 }
 
-function* searchPair(cast: RaceCast, context: TrialContext): Generator<RaceSchedule, Conclusion, Outcome> {
-  const { statements } = context.observe(inTurn(cast, 0));
-  const [a, b] = cast.actors.map(({ request }) => context.survey.requests[request]?.route);
+function* searchPair(cast: RaceCast, context: TrialContext): Attempts {
+  const { observe, survey, depth } = context;
+  const { statements } = observe(inTurn(cast, 0));
+  const [a, b] = cast.actors.map(({ request }) => survey.requests[request]?.route);
+  const anyPoints = listPoints(statements);
   // A single read has no gap for the other request.
-  if (a !== b && statements.length > 0 && !statements.some(mayWrite) && listPoints(statements).length === 0)
+  if (a !== b && statements.length > 0 && !statements.some(mayWrite) && anyPoints.length === 0)
     return { isTried: true };
+  if (
+    depth === 'quick' &&
+    a !== b &&
+    anyPoints.length > 0 &&
+    listLikelyPoints(statements, anyPoints).length === 0
+  )
+    return { isTried: false, droppedFor: 'quick' };
   const other = listOtherStatements(cast, context);
   if (other === undefined) return { isTried: false, droppedFor: 'invalid' };
-  const ms = getHoldMs(context.observe(inTurn(cast, 1)));
-  const points = listPoints(statements, other);
+  const ms = getHoldMs(observe(inTurn(cast, 1)));
+  const conflicting = listPoints(statements, other);
+  const likely = listLikelyPoints(statements, conflicting, other);
+  const rest = (depth === 'thorough' ? anyPoints : conflicting).filter((point) => !likely.includes(point));
+  const atOnce = listAtOnce(cast, context, ms);
+  // Without a good hold, sending both at once is the best try.
+  const [first, later] = likely.length > 0 ? [likely, [...rest, ...atOnce]] : [atOnce, rest];
+  const planned = depth === 'quick' ? first : [...first, ...later];
   const waits = new Map<number, Wait>();
-  let [harmless, isHarmed, hasFailed] = [0, false, false];
-  for (const statement of points) {
-    if (isBehindLock(statements, waits, statement)) continue;
-    const steps = holdBeside(statement, ms);
-    const { run, violations } = yield { ...cast, steps, ...(harmless > 0 && { harmless }) };
-    const [wait = 'none'] = run.waits;
-    waits.set(statement, wait);
-    hasFailed ||= violations.some(({ isMild }) => !isMild);
-    isHarmed ||= violations.some(({ kind }) => kind !== 'body' && kind !== 'refusal');
-    if (!isHarmed && wait === 'none') harmless = statement + 1;
-  }
-  for (const schedule of hasFailed ? [] : listAtOnce(cast, context, ms)) {
-    const { violations } = yield { ...schedule, ...(harmless > 0 && { harmless }) };
-    hasFailed ||= violations.some(({ isMild }) => !isMild);
+  let [needlessCount, hasFailed] = [0, false];
+  let followUps: readonly RaceCast[] | undefined;
+  for (const [index, point] of planned.entries()) {
+    const isHold = typeof point === 'number';
+    if (index === first.length && !hasFailed) followUps = followUp(cast, context, waits).followUps;
+    if (!isHold && hasFailed) continue;
+    if (isHold && isBehindLock(statements, waits, point)) {
+      needlessCount += 1;
+      continue;
+    }
+    const outcome: Outcome = yield {
+      schedule: isHold ? { ...cast, steps: holdBeside(point, ms) } : point,
+      priority: index < first.length ? PRIORITY.likely : PRIORITY.rest,
+      laterCount: planned.length - index - 1,
+      followUps,
+    };
+    if (isHold) waits.set(point, outcome.waits[0] ?? 'none');
+    hasFailed ||= outcome.verdict === 'wrong';
   }
   return {
     isTried: true,
-    needlessCount: points.length - waits.size,
+    needlessCount,
+    omittedCount: depth === 'quick' ? later.length : 0,
     ...(!hasFailed && followUp(cast, context, waits)),
   };
 }

@@ -1,6 +1,6 @@
 /** A request with an Idempotency-Key must take effect once. The application cannot tell that a response was lost. */
 import { inTurn } from '../../../sim/scenario/race-schedule.ts';
-import { endLike, type Strategy, waitLong } from './strategy.ts';
+import { endLike, PRIORITY, type Strategy, waitLong } from './strategy.ts';
 
 export const RETRIES: Strategy = {
   name: 'retry',
@@ -9,12 +9,12 @@ export const RETRIES: Strategy = {
     requests
       .filter(({ isWriter, hasKey }) => isWriter && hasKey)
       .map(({ index: request }) => ({
-        rank: 0,
+        priority: PRIORITY.cut,
         from: { before: request },
         actors: [{ request }, { request }],
       })),
   *search(cast) {
-    yield waitLong(inTurn(cast, 0, 1));
+    yield { schedule: waitLong(inTurn(cast, 0, 1)) };
     return { isTried: true };
   },
   expect: (schedule) => ({

@@ -1,18 +1,36 @@
 /** What a strategy is. `all-strategies.ts` lists them. */
-import type { Reference, Standard, Violation } from '../../../check/races/judge.ts';
+import type { Reference, Standard } from '../../../check/races/judge.ts';
 import type { Observation } from '../../../check/races/observation.ts';
 import type { RaceCast, RaceSchedule } from '../../../sim/scenario/race-schedule.ts';
 import type { RaceFinding } from '../finding.ts';
 import type { KnownRequest } from '../operations.ts';
 import type { Survey } from '../play/survey.ts';
 
+/** How much a search tries. */
+export type RaceDepth = 'quick' | 'default' | 'thorough';
+
+/** The order of a search. A quick one ends with the cuts. */
+export const PRIORITY = {
+  /** The best hold of each request beside itself, and then its other good ones. */
+  likeliest: 0,
+  likely: 1,
+  /** The good holds of pairs that share a row. */
+  row: 2,
+  cut: 3,
+  /** The good holds of pairs that share a table, and then all other holds. */
+  table: 4,
+  rest: 5,
+  /** Of an operation that is known to race. */
+  variant: 6,
+} as const;
+
 export interface Strategy {
   readonly name: string;
   readonly kind: RaceFinding['kind'];
   /** Returns the trials that are worth making for a flow. */
   plan(requests: readonly KnownRequest[]): readonly PlannedTrial[];
-  /** Yields the schedules of one trial, and is told how each has ended. */
-  search(cast: RaceCast, context: TrialContext): Generator<RaceSchedule, Conclusion, Outcome>;
+  /** Yields the schedules of one trial, and is told how each has ended. Any worker can resume it by telling it again. */
+  search(cast: RaceCast, context: TrialContext): Attempts;
   /** Returns the schedules whose outcomes are right for this one. */
   expect(schedule: RaceSchedule, context: TrialContext): Expectation;
   /** Returns a longer schedule that must fail too before anything is reported. */
@@ -22,24 +40,33 @@ export interface Strategy {
 }
 
 export interface PlannedTrial extends Omit<RaceCast, 'strategy'> {
-  /** Lower ranks come first. */
-  readonly rank: number;
+  readonly priority: number;
   /** Why it is only counted, and not made. */
   readonly droppedFor?: RaceDropReason | undefined;
 }
 
-export type RaceDropReason = 'alike' | 'fields' | 'secret' | 'invalid' | 'repeats';
+export type RaceDropReason = 'quick' | 'unrelated' | 'alike' | 'fields' | 'secret' | 'invalid' | 'repeats';
+
+export type Attempts = Generator<Attempt, Conclusion, Outcome>;
+
+export interface Attempt extends Pick<Conclusion, 'followUps'> {
+  readonly schedule: RaceSchedule;
+  /** If it is less urgent than those before it. */
+  readonly priority?: number;
+  /** About how many more will follow. */
+  readonly laterCount?: number;
+}
 
 export interface TrialContext {
   readonly survey: Survey;
+  readonly depth: RaceDepth;
   /** Plays a schedule without judging it. Recent runs are remembered. */
   observe(schedule: RaceSchedule): Observation;
   isSameData(a: Observation, b: Observation): boolean;
 }
 
-export interface Outcome {
-  readonly run: Observation;
-  readonly violations: readonly Violation[];
+export interface Outcome extends Pick<Observation, 'waits'> {
+  readonly verdict: 'right' | 'mild' | 'wrong';
 }
 
 export interface Expectation extends Pick<Standard, 'maxOpenTransactions' | 'witness'> {
@@ -57,10 +84,12 @@ export interface Conclusion {
   /** False if the trial has turned out to show nothing. */
   readonly isTried: boolean;
   /** The trials that this one has shown to be worthwhile, and why it or such a one is not made. */
-  readonly followUps?: readonly RaceCast[];
+  readonly followUps?: readonly RaceCast[] | undefined;
   readonly droppedFor?: RaceDropReason | undefined;
   /** How many of its planned schedules could show nothing new. */
   readonly needlessCount?: number;
+  /** How many a quick search leaves out. */
+  readonly omittedCount?: number;
   /** What was left out. */
   readonly notes?: readonly string[];
 }

@@ -1,16 +1,19 @@
 /** What a search has covered, and what it knows of the application when its trials begin. */
-import { listMasked, mergeNoise } from '../../check/races/noise.ts';
-import type { KnownRequest } from './operations.ts';
-import type { Survey } from './play/survey.ts';
-import type { RaceDropReason } from './strategies/strategy.ts';
-import type { Knowledge, TrialResult } from './trial.ts';
+import { listMasked, mergeNoise } from '../../../check/races/noise.ts';
+import type { KnownRequest } from '../operations.ts';
+import type { Survey } from '../play/survey.ts';
+import type { RaceDepth, RaceDropReason } from '../strategies/strategy.ts';
+import type { Knowledge, TrialResult } from '../trial.ts';
 
 export interface RaceCoverage {
+  readonly depth: RaceDepth;
+  /** How many requests take no part, since they do the same as earlier ones. */
+  readonly repeatedCount: number;
   /** Requests are one operation if they have the same name, and statements of the same shapes. */
   readonly operations: readonly { readonly name: string; readonly isWriter: boolean }[];
   readonly trials: { readonly planned: number; readonly done: number };
-  /** Of the trials that are done. The rest of those planned would have waited for the same lock as an earlier one. */
-  readonly schedules: { readonly planned: number; readonly run: number };
+  /** Those planned and not run would wait for the same lock as an earlier one. Only a quick search has `omitted` ones. */
+  readonly schedules: { readonly planned: number; readonly run: number; readonly omitted: number };
   /** How many trials were not made, for each reason. */
   readonly dropped: Readonly<Partial<Record<RaceDropReason, number>>>;
   /** The tables and routes of outside services that requests write to. All other data is compared too. */
@@ -21,9 +24,11 @@ export interface RaceCoverage {
 }
 
 export const NO_COVERAGE: RaceCoverage = {
+  depth: 'default',
+  repeatedCount: 0,
   operations: [],
   trials: { planned: 0, done: 0 },
-  schedules: { planned: 0, run: 0 },
+  schedules: { planned: 0, run: 0, omitted: 0 },
   dropped: {},
   compared: [],
   masked: [],
@@ -35,15 +40,19 @@ export function learn(
   survey: Survey,
   requests: readonly KnownRequest[],
   accepted: ReadonlySet<string>,
+  depth: RaceDepth,
 ): { readonly knowledge: Knowledge; readonly coverage: RaceCoverage } {
   const collect = (list: (request: KnownRequest) => readonly string[]): readonly string[] => [
     ...new Set(requests.flatMap(list)),
   ];
   const mayReadAll = requests.some(({ hasHiddenReads }) => hasHiddenReads);
-  const readTables = collect(({ tables, logs }) => [
+  const readAlone = collect(({ tables, logs }) => [
     ...tables.reads,
     ...(mayReadAll ? [...tables.writes, ...logs] : []),
   ]);
+  const readTables = [
+    ...new Set([...readAlone, ...survey.requests.flatMap(({ sketch }) => sketch?.readTables ?? [])]),
+  ];
   const ignored: RaceCoverage['ignored'] = [
     ...survey.restless.map((name) => ({ name, reason: 'restless' }) as const),
     ...collect(({ logs }) => logs).flatMap((name) =>
@@ -63,6 +72,8 @@ export function learn(
     ignored: ignored.flatMap(({ name, reason }) => (reason !== 'log' || isGeneral(name) ? [name] : [])),
     logs: ignored.flatMap(({ name, reason }) => (reason === 'log' ? [name] : [])),
     readTables,
+    depth,
+    confirmedKeys: [],
     names: survey.requests.map(
       ({ route }, position) => requests.find(({ index }) => index === position)?.name ?? route,
     ),
@@ -75,6 +86,7 @@ export function learn(
     knowledge,
     coverage: {
       ...NO_COVERAGE,
+      depth,
       operations: [...operations.values()],
       compared,
       masked: listMasked(knowledge.noise),
@@ -95,19 +107,25 @@ export function addPlanned(
 
 export function addTrial(
   coverage: RaceCoverage,
-  { scheduleCount, needlessCount = 0, droppedFor, masked, logs, isTried }: TrialResult,
+  { scheduleCount, masked, logs, conclusion }: TrialResult,
 ): RaceCoverage {
+  const { isTried, needlessCount = 0, omittedCount = 0, droppedFor } = conclusion ?? {};
   const newLogs = logs.filter((log) => coverage.ignored.every(({ name }) => name !== log));
   // One that has turned out to be pointless is no longer planned.
-  const { trials, schedules, ...rest } = addPlanned(coverage, isTried ? 0 : -1, droppedFor && [droppedFor]);
+  const { trials, schedules, ...rest } = addPlanned(
+    coverage,
+    isTried === false ? -1 : 0,
+    droppedFor && [droppedFor],
+  );
   return {
     ...rest,
-    trials: { ...trials, done: trials.done + Number(isTried) },
+    trials: { ...trials, done: trials.done + Number(isTried === true) },
     schedules: {
       planned: schedules.planned + scheduleCount + needlessCount,
       run: schedules.run + scheduleCount,
+      omitted: schedules.omitted + omittedCount,
     },
-    masked: [...new Set([...coverage.masked, ...masked])],
+    masked: masked.length === 0 ? coverage.masked : [...new Set([...coverage.masked, ...masked])],
     ignored: [...coverage.ignored, ...newLogs.map((name) => ({ name, reason: 'log' }) as const)],
   };
 }

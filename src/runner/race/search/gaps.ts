@@ -1,11 +1,13 @@
 /** What a search has left out, and whether it may still pass. */
-import { isRefused } from '../../check/races/observation.ts';
-import type { RacePlan } from '../../sim/scenario/services.ts';
-import type { KnownRequest } from './operations.ts';
+
+import { isRefused } from '../../../check/races/observation.ts';
+import type { RacePlan } from '../../../sim/scenario/services.ts';
+import type { KnownRequest } from '../operations.ts';
+import type { Survey } from '../play/survey.ts';
+import { getStrategy } from '../strategies/all-strategies.ts';
+import type { RaceTask } from '../tasks.ts';
 import { isNamed } from './plan.ts';
-import type { Survey } from './play/survey.ts';
-import { getStrategy } from './strategies/all-strategies.ts';
-import type { RaceTask } from './tasks.ts';
+import type { TrialStep } from './trials.ts';
 
 export const SECOND_HOST = 'second host';
 const MAX_LISTED = 10;
@@ -22,6 +24,13 @@ export class Gaps {
 
   get lines(): readonly string[] {
     return [...this.#lines];
+  }
+
+  copy(): Gaps {
+    const gaps = new Gaps(this.#accepted);
+    gaps.isIncomplete = this.isIncomplete;
+    for (const line of this.#lines) gaps.note(line);
+    return gaps;
   }
 
   isSkipped(subject: string): boolean {
@@ -44,7 +53,14 @@ export class Gaps {
     this.add(`${request?.summary}: ${error}`, request?.route);
   }
 
-  /** Records the tasks that were not begun. */
+  addStep({ requests }: Survey, { cast: { from }, trial, error }: TrialStep): void {
+    for (const note of trial?.conclusion?.notes ?? []) this.note(note);
+    if (error === undefined) return;
+    if (from.copiedHost === undefined) this.addError(requests[from.before], error);
+    else this.add(`a second host, since on one host a request waits for the other: ${error}`, SECOND_HOST);
+  }
+
+  /** Records the tasks that were not done. */
   addLackOfTime(tasks: readonly RaceTask[]): void {
     const titles = tasks.flatMap((task) => {
       if (task.kind !== 'try') return [];
