@@ -38,8 +38,10 @@ export interface Origin {
 export interface SocketObserver {
   record(event: SocketEvent): void;
   /**
-   * Whether programs of Node report origins. A `command` must load a script for that, so that its run may
+   * Whether programs report origins. A `command` must load a script for that, so that its run may
    * differ from one without origins.
    */
   readonly findsOrigins: boolean;
+  /** Until this first returns false, the scripts are loaded but idle. Runs share their snapshots up to then. */
+  readonly defersOrigins?: () => boolean;
 }

@@ -9,10 +9,10 @@ import type { Listener } from '../../sim/kernel/tcp-stack.ts';
 import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
 import { ProcessEndError } from '../sandbox/custom-protocol-error.ts';
 import { type CommandDisk, getCommandDisk } from './command-disk.ts';
-import { withOriginScript } from './origin-lines.ts';
 import { isCleanExit, type ProgramEnd } from './program-end.ts';
 import { ProgramLog } from './program-log.ts';
 import { ProgramUdpPorts } from './program-udp-ports.ts';
+import { readOriginHooks } from './runtime-hooks.ts';
 import type {
   ProgramInput,
   ServerOptions,
@@ -48,6 +48,7 @@ export class CommandProcess implements RunningProgram {
   readonly #program: ServerProgram;
   readonly #disk: CommandDisk;
   #isDiskFull = false;
+  #tracksOrigins = false;
   readonly #sockets = new Map<number, ProgramSocket>();
   /** By address and port, as in `0.0.0.0:80`. */
   readonly #listeners = new Map<string, Listener>();
@@ -85,7 +86,8 @@ export class CommandProcess implements RunningProgram {
       this.#sendInput(kind, connection, number, bytes),
     );
     const options = prepareServer(kernel, hostKey);
-    this.#program = startServer(this.#log.origins === undefined ? options : withOriginScript(options));
+    const hooks = this.#log.origins && readOriginHooks();
+    this.#program = startServer({ ...options, runFiles: { ...options.runFiles, ...hooks } });
     this.#disk = getCommandDisk(kernel, this.#program.files);
     this.#runSoon();
   }
@@ -153,6 +155,10 @@ export class CommandProcess implements RunningProgram {
         number: Number(this.#isDiskFull),
         bytes: NO_BYTES,
       });
+    }
+    if (this.#log.origins && !this.#tracksOrigins && !this.#kernel.observer?.defersOrigins?.()) {
+      this.#tracksOrigins = true;
+      this.#pendingInputs.unshift({ kind: 'track-origins', connection: 0, number: 0, bytes: NO_BYTES });
     }
     const tickEndNs = (tick + 1) * NANOSECONDS_PER_TICK;
     this.#programTimeNs = Math.max(this.#programTimeNs, tick * NANOSECONDS_PER_TICK);

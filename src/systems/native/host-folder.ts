@@ -9,6 +9,7 @@ import {
   lstatSync,
   mkdirSync,
   readdirSync,
+  readFileSync,
   readlinkSync,
   realpathSync,
   rmSync,
@@ -90,9 +91,13 @@ export class HostFolder {
     };
     for (const [name, text] of Object.entries(files)) writeFileSync(join(this.path, 'etc', name), text);
     for (const [path, text] of Object.entries(runFiles)) {
+      const file = join(this.path, path);
+      // A running program may be watching it.
+      if (lstatSync(file, { throwIfNoEntry: false })?.isFile() && readFileSync(file, 'utf8') === text)
+        continue;
       // A program may have put a link there, which writing would follow.
-      removeTree(join(this.path, path));
-      writeFileSync(join(this.path, path), text);
+      removeTree(file);
+      writeFileSync(file, text);
     }
     for (const path of namedPaths) {
       const folder = OWN_FOLDERS.find((own) => path.startsWith(`${own}/`));

@@ -2,14 +2,14 @@ import { getSystemErrorName } from 'node:util';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import { AssertionLines } from './assertion-lines.ts';
 import { LineSplitter } from './line-splitter.ts';
-import { OriginLines } from './origin-lines.ts';
+import { OriginReports } from './origins/origin-reports.ts';
 import type { ProgramOutput } from './server-program.ts';
 
 /** Puts into the trace what an external program prints, and what its tracer reports about it. */
 export class ProgramLog {
   readonly assertions: AssertionLines;
   /** Set if the program is to report origins. */
-  readonly origins: OriginLines | undefined;
+  readonly origins: OriginReports | undefined;
   /** The last line of output. */
   lastLine = '';
   readonly #kernel: Kernel;
@@ -21,7 +21,7 @@ export class ProgramLog {
 
   constructor(kernel: Kernel, { isQuiet }: { readonly isQuiet: boolean }) {
     this.assertions = new AssertionLines(kernel);
-    this.origins = kernel.observer?.findsOrigins === true && !isQuiet ? new OriginLines() : undefined;
+    this.origins = kernel.observer?.findsOrigins === true && !isQuiet ? new OriginReports() : undefined;
     this.#isQuiet = isQuiet;
     this.#kernel = kernel;
   }
@@ -40,8 +40,10 @@ export class ProgramLog {
         this.#printLines((number === 1 ? this.#stdout : this.#stderr).write(bytes));
         return true;
       case 'assertions':
-        for (const line of this.#assertionLines.write(bytes))
-          if (!this.origins?.take(line)) this.assertions.add(line);
+        for (const line of this.#assertionLines.write(bytes)) this.assertions.add(line);
+        return true;
+      case 'origin':
+        this.origins?.addOrigin(readText());
         return true;
       case 'refused':
         this.#addLine(

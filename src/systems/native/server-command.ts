@@ -7,6 +7,7 @@ import { listLinkedPackages } from './linked-packages.ts';
 import type { ProgramLimits } from './program-plan.ts';
 import { LIMITS } from './program-runner.ts';
 import { listPossiblePaths, type Project, toMountedPath, toViewPath } from './project.ts';
+import { NODE_HOOK } from './runtime-hooks.ts';
 import { createSearchPath, SCRIPTS_MOUNT, type SearchPath } from './search-path.ts';
 import type { CommandOptions } from './server-program.ts';
 import { TracedProgram } from './traced-program.ts';
@@ -61,7 +62,7 @@ export class ServerCommand {
     const environment = serverEnvironment(options.seed, options.environment, text);
     const target = existsSync(this.#program) ? realpathSync(this.#program) : '';
     this.#linkedPackages ??= listLinkedPackages(project);
-    folder.complete(options, project, [
+    folder.complete({ ...options, runFiles: { ...options.runFiles, ...NODE_HOOK } }, project, [
       ...this.#linkedPackages,
       ...usedFolders,
       ...listPossiblePaths([this.#program, target, ...args, ...Object.values(options.environment)]),

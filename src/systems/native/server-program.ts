@@ -31,6 +31,7 @@ export interface NetworkRecord<Kind extends string> {
  * | `seed` | the set-up has ended | the new seed of its random numbers | |
  * | `synced` | the sync of the thread `connection` has ended | 0, or an errno | |
  * | `disk-full` | the disk is full, or no longer | 1 if it is full | |
+ * | `track-origins` | its hooks are to report from now on | | |
  */
 export type ProgramInput = NetworkRecord<
   | 'input'
@@ -47,9 +48,10 @@ export type ProgramInput = NetworkRecord<
   | 'seed'
   | 'synced'
   | 'disk-full'
+  | 'track-origins'
 >;
 /** The kinds of records that are about the program itself, and not about its sockets. */
-export type LogKind = 'output' | 'assertions' | 'refused' | 'not-simulated' | 'spin' | 'hang';
+export type LogKind = 'output' | 'assertions' | 'origin' | 'refused' | 'not-simulated' | 'spin' | 'hang';
 /**
  * Sent by the program.
  *
@@ -61,6 +63,7 @@ export type LogKind = 'output' | 'assertions' | 'refused' | 'not-simulated' | 's
  * | `data` | a write to a socket | | the data |
  * | `output` | a write to standard output or error | its descriptor, 1 or 2 | the data |
  * | `assertions` | a write to the file for assertions | | the data |
+ * | `origin` | a report of Node's hook | | JSON |
  * | `refused`, `not-simulated` | a system call has failed, as it may on Linux, or as it would not | an errno(3) | its name |
  * | `spin`, `hang` | a thread waits in a busy loop, or has used up the real time | | the thread and its place |
  * | `end`, `reset` | stop writing, or abort | for `end`, 1 to stop reading too | |

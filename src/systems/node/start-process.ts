@@ -38,9 +38,11 @@ export function startNodeProcess(
   if (kernel.observer?.findsOrigins === true && serviceFolder !== undefined)
     process.origins = new OriginTracker({
       isRunning: () => process.isRunning,
+      isDeferred: () => kernel.observer?.defersOrigins?.() === true,
       locate: (file, line, column) => locator.locateLine(file, line, column),
       nameConnection: (socket) => (socket as SimulatedSocket).connectionKey,
     });
+  process.origins?.start();
   const { globals, requireBuiltin } = createModules(process);
   kernelProcess.post(() => {
     const result = evaluate(globals, requireBuiltin);

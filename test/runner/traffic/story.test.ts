@@ -126,9 +126,9 @@ for (const path of ['/ping', '/ping', '/charge', '/charge']) {
 });
 
 needs(TRACER).test('a note says when the run that finds source lines takes another course', async (t) => {
-  // Only that run has NODE_OPTIONS.
+  // Only that run has the hook.
   const app = serve(
-    `await sleep(process.env.NODE_OPTIONS?.includes('origins') ? 20 : 0); await redis.get('late');`,
+    `await sleep(require('node:fs').existsSync('/run/origins.cjs') ? 20 : 0); await redis.get('late');`,
   );
   const scenario = SCENARIO.replace('file: app.cjs', 'command: node app.cjs');
   const { story } = await tell(t, scenario, { 'app.cjs': app, 'user.mjs': sendAtOnce('/a') });

@@ -52,6 +52,8 @@ export class Session {
   readonly exits: { readonly host: number; readonly tick: number }[] = [];
   /** Called whenever bytes of an exchange are written. */
   onExchange: (exchange: LiveExchange) => void = () => {};
+  /** Once it is set, programs report the request and the source line of each statement, which slows them down. */
+  tracksOrigins = false;
   readonly recorder: Recorder;
   readonly world: World<KernelNode>;
   readonly #simulation: ReturnType<typeof openSimulation>;
@@ -65,7 +67,11 @@ export class Session {
     this.recorder = createRecorder({
       onRareEvent: (event) => void this.rareEvents.push(event),
       onEvent: (event) => void this.events.push(event),
-      sockets: { record: (event) => this.#observe(event), findsOrigins: true },
+      sockets: {
+        record: (event) => this.#observe(event),
+        findsOrigins: true,
+        defersOrigins: () => !this.tracksOrigins,
+      },
     });
     this.#simulation = openSimulation(scenario, this.recorder, {
       snapshotTicks: this.#snapshotTicks,

@@ -88,6 +88,7 @@ export class Stage {
     const { seen, readings, recording, retried } = this.#visit(from, (run) => {
       if (mode === 'all') stores.advanceSequences(run.session);
       if (mode === 'clock') run.session.play(CONTROL_DELAY_MS);
+      run.session.tracksOrigins = mode === 'recorded';
       run.begin();
       const runner = new StepRunner(run, requests);
       const readings: ReturnType<Baseline['readChanges']>[] = [];

@@ -3,6 +3,7 @@
  * tracer holds the other (`tracer_end`). The simulator assigns odd connection ids, and the tracer even ones.
  */
 #include "fs/fs.h"
+#include "origins.h"
 #include "sockets.h"
 
 #include <arpa/inet.h>
@@ -104,6 +105,7 @@ static void apply_record(const char *kind, int id, int64_t number, char *bytes, 
   if (strcmp(kind, "signal") == 0) return signal_program((int)number);
   if (strcmp(kind, "seed") == 0) return drop_stale_epoll_items(), seed_randomness(number);
   if (strcmp(kind, "clock") == 0) return shift_wall_clock(number * MILLISECOND);
+  if (strcmp(kind, "track-origins") == 0) return start_tracking_origins();
   if (strcmp(kind, "synced") == 0) return finish_sync(id, (int)number);
   if (strcmp(kind, "disk-full") == 0) return (void)(is_disk_full = number);
   struct socket *socket = NULL;

@@ -10,6 +10,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "runtimes.h"
+
 bool has_started;
 
 /** Registers a new thread or process. Its initial stop may be reported before the creator's clone event. */
@@ -65,6 +67,7 @@ enum action handle_exec(struct thread *thread) {
   thread->is_retry = thread->may_block = false;
   release_parent(thread->tid);
   prepare_program(thread);
+  if (has_network()) configure_runtime(thread);
   if (has_started) return CONTINUE;
   // After the first execve, stay stopped until the simulator asks the program to run.
   has_started = true;

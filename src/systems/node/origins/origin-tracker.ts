@@ -15,6 +15,8 @@ import type { Origin, OriginEvent } from '../../../sim/trace/socket-event.ts';
 export interface TrackedProgram {
   /** Whether its code is running now. Several simulated programs share one real process. */
   isRunning(): boolean;
+  /** Whether origins are not wanted yet. Requests are counted nevertheless. */
+  isDeferred(): boolean;
   /** Returns `file:line` for a position in the application's own code. */
   locate(file: string, line: number, column: number): string | undefined;
   /** Names the connection of an accepted socket. */
@@ -44,26 +46,34 @@ export class OriginTracker {
   readonly #requestCounts = new WeakMap<object, number>();
   readonly #sources = new Map<string, string | undefined>();
   #age = 0;
-  /** Ends the tracking. */
-  readonly stop: () => void;
+  readonly #cleanUps: (() => void)[] = [];
 
   constructor(program: TrackedProgram) {
     this.#program = program;
+    const onRequest = (message: unknown): void => this.#handleRequest((message as { socket: object }).socket);
+    subscribe(REQUEST_CHANNEL, onRequest);
+    this.#cleanUps.push(() => unsubscribe(REQUEST_CHANNEL, onRequest));
+  }
+
+  /** Installs the hooks, which slow down every promise. */
+  start(): void {
     const hook = createHook({
       init: (_id, type, _trigger, resource) => this.#handleCreated(type, resource),
     }).enable();
     const stopWatching = promiseHooks.onSettled((promise) => this.#handleSettled(promise));
-    const onRequest = (message: unknown): void => this.#handleRequest((message as { socket: object }).socket);
-    subscribe(REQUEST_CHANNEL, onRequest);
-    this.stop = () => {
-      hook.disable();
-      stopWatching();
-      unsubscribe(REQUEST_CHANNEL, onRequest);
-    };
+    this.#cleanUps.push(
+      () => hook.disable(),
+      () => stopWatching(),
+    );
+  }
+
+  stop(): void {
+    for (const cleanUp of this.#cleanUps.splice(0)) cleanUp();
   }
 
   /** Returns the origin of the code that is running. */
   findOrigin(): Origin {
+    if (this.#program.isDeferred()) return {};
     const inherited = this.#current?.origin ?? {};
     const [source, ...callers] = this.#findSources();
     return source === undefined ? inherited : { request: inherited.request, source, callers };
@@ -108,6 +118,7 @@ export class OriginTracker {
     if (!this.#program.isRunning()) return;
     const index = this.#requestCounts.get(socket) ?? 0;
     this.#requestCounts.set(socket, index + 1);
+    if (this.#program.isDeferred()) return;
     const request = { connection: this.#program.nameConnection(socket), index };
     this.#contexts.set(executionAsyncResource(), { origin: { request }, age: this.#age });
   }

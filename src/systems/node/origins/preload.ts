@@ -1,9 +1,8 @@
 /**
- * The script that a real Node under the tracer loads first, in a run that is to be explained. It writes the
- * origins of what the program sends to the file for assertions, where `native/origin-lines.ts` gets them. That
- * keeps them in order with the program's writes to sockets.
+ * The hook that a real Node under the tracer loads first. It is idle until the tracer starts the tracking, and then
+ * reports the origins of what the program sends; see `native/origins/README.md`.
  */
-import { openSync, writeSync } from 'node:fs';
+import { writeSync } from 'node:fs';
 import { Socket } from 'node:net';
 import type { OriginEvent } from '../../../sim/trace/socket-event.ts';
 import { OriginTracker } from './origin-tracker.ts';
@@ -12,6 +11,10 @@ import { createLocator } from './source-maps.ts';
 /** Package managers only start the application, and make many promises. */
 const PACKAGE_MANAGER = /\/(?:npm|npx|pnpm|yarn|corepack)(?:-cli)?(?:\.c?js)?$/;
 
+/** Must match `native/tracer/origins.c`. */
+const REPORT_ORIGIN = 0x7ffffff0;
+const OPEN_SWITCH = 0x7ffffff1;
+
 type Method = (this: Socket, ...args: unknown[]) => unknown;
 
 function nameConnection(socket: object): string {
@@ -19,22 +22,40 @@ function nameConnection(socket: object): string {
   return `${localPort} ${remotePort}`;
 }
 
-function track(outputFile: string): void {
-  const tracker = new OriginTracker({ isRunning: () => true, locate: createLocator(), nameConnection });
-  let output: number | undefined;
-  const report = (socket: Socket, event: OriginEvent): void => {
-    output ??= openSync(outputFile, 'a');
-    writeSync(
-      output,
-      `${JSON.stringify({ orrery_origin: { ...event, connection: nameConnection(socket) } })}\n`,
-    );
-  };
+function onTrackingStart(start: () => void): void {
+  try {
+    const pipe = new Socket({ fd: writeSync(OPEN_SWITCH, '\n'), readable: true, writable: false });
+    pipe.once('end', start).resume().unref();
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'EALREADY') throw error;
+    start();
+  }
+}
+
+function report(socket: Socket, event: OriginEvent): void {
+  writeSync(REPORT_ORIGIN, JSON.stringify({ ...event, connection: nameConnection(socket) }));
+}
+
+function install(): void {
+  let isTracking = false;
+  const tracker = new OriginTracker({
+    isRunning: () => true,
+    isDeferred: () => !isTracking,
+    locate: createLocator(),
+    nameConnection,
+  });
+  // V8 seeds this at its first use, from the generator that also hashes the keys of the tracker's maps.
+  Math.random();
+  onTrackingStart(() => {
+    isTracking = true;
+    tracker.start();
+  });
   // Pipes have no port, and accepted sockets have a server.
   const isClient = (socket: Socket): boolean =>
     !Reflect.get(socket, 'server') && (socket.connecting || socket.remotePort !== undefined);
   const { write, push, connect } = Socket.prototype;
   Socket.prototype.write = function (this: Socket, ...args: unknown[]): boolean {
-    if (isClient(this)) {
+    if (isTracking && isClient(this)) {
       const event = { kind: 'writing', origin: tracker.findOrigin() } as const;
       if (this.connecting) this.once('connect', () => report(this, event));
       else report(this, event);
@@ -44,7 +65,9 @@ function track(outputFile: string): void {
   const asReader = (read: Method): Method =>
     function (...args) {
       const handle = (): unknown => Reflect.apply(read, this, args);
-      return isClient(this) ? tracker.handleRead((event) => report(this, event), handle) : handle();
+      return isTracking && isClient(this)
+        ? tracker.handleRead((event) => report(this, event), handle)
+        : handle();
     };
   Object.assign(Socket.prototype, {
     push: asReader(push as Method),
@@ -58,5 +81,4 @@ function track(outputFile: string): void {
   });
 }
 
-const outputFile = process.env['ANTITHESIS_SDK_LOCAL_OUTPUT'];
-if (outputFile !== undefined && !PACKAGE_MANAGER.test(process.argv[1] ?? '')) track(outputFile);
+if (!PACKAGE_MANAGER.test(process.argv[1] ?? '')) install();

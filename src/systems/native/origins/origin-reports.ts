@@ -1,0 +1,36 @@
+/** Passes what the hooks of a program report to the run's observer. */
+import * as v from 'valibot';
+import type { TcpSocket } from '../../../sim/kernel/tcp-socket.ts';
+
+const reportSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({
+    kind: v.picklist(['writing', 'settled']),
+    connection: v.string(),
+    age: v.optional(v.number(), 0),
+    origin: v.object({
+      request: v.optional(v.object({ connection: v.string(), index: v.number() })),
+      source: v.optional(v.string()),
+      callers: v.optional(v.array(v.string())),
+    }),
+  }),
+);
+
+export class OriginReports {
+  /** By their local and remote ports, which is how Node's hook names them. */
+  readonly #sockets = new Map<string, TcpSocket>();
+
+  addSocket(socket: TcpSocket): void {
+    this.#sockets.set(`${socket.localPort} ${socket.remotePort}`, socket);
+  }
+
+  addOrigin(report: string): void {
+    const result = v.safeParse(reportSchema, report);
+    if (!result.success) return;
+    const { kind, connection, age, origin } = result.output;
+    const key = this.#sockets.get(origin.request?.connection ?? '')?.key;
+    const request = key === undefined ? undefined : origin.request && { ...origin.request, connection: key };
+    this.#sockets.get(connection)?.observe({ kind, age, origin: { ...origin, request } });
+  }
+}

@@ -1,0 +1,6 @@
+#pragma once
+#include "tracer.h"
+
+void start_tracking_origins(void);
+bool is_hook_call(const struct thread *thread);
+before_handler answer_hook;

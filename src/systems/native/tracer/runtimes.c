@@ -1,0 +1,131 @@
+/**
+ * Gives options to the runtimes of languages, whichever script or process starts them. They are put on the new stack
+ * after execve (System V ABI for x86-64, "Initial Stack and Register State"), so /proc/…/cmdline does not have them.
+ *
+ * Node and the JVM compile hot code in a background thread. Only one thread runs at a time, so that one would wait
+ * until the hot code has ended in the interpreter. They are told to compile in the foreground.
+ */
+#include "runtimes.h"
+
+#include <stdlib.h>
+
+#include "fs/fs.h"
+
+enum { MAX_OPTIONS = 2, WORD = sizeof(uint64_t), STACK_ALIGNMENT = 16 };
+
+static const struct runtime {
+  /** Of the executable, without a version at its end. */
+  const char *name;
+  /** The script that it is to load. On a host without that file it is left alone. Must match ../runtime-hooks.ts. */
+  const char *hook;
+  const char *options[MAX_OPTIONS];
+  /** A variable that lists folders, to which that of the hook is added. */
+  const char *search_path;
+  /** The end of an option with which it could not read the hook. */
+  const char *sandbox_option;
+} runtimes[] = {
+  { "node", "/run/orrery.cjs", { "--no-concurrent-recompilation", "--require=/run/orrery.cjs" }, NULL, "-permission" },
+  { .name = "java", .options = { "-Xbatch" } },
+  { .name = "ruby", .hook = "/run/origins.rb", .options = { "-r/run/origins.rb" } },
+  { .name = "python", .hook = "/run/sitecustomize.py", .search_path = "PYTHONPATH=" },
+};
+
+static const struct runtime *find_runtime(const struct thread *thread) {
+  char link[64], path[PATH_MAX] = "";
+  sprintf(link, "/proc/%d/exe", thread->tid);
+  const char *slash = readlink(link, path, sizeof path - 1) > 0 ? strrchr(path, '/') : NULL;
+  for (size_t i = 0; slash != NULL && i < sizeof runtimes / sizeof *runtimes; i++) {
+    const struct runtime *runtime = &runtimes[i];
+    if (strncmp(slash + 1, runtime->name, strlen(runtime->name)) != 0) continue;
+    const char *version = slash + 1 + strlen(runtime->name);
+    if (version[strspn(version, "-.0123456789")] != 0) continue;
+    return runtime->hook == NULL || (join_path(path, host_folder, runtime->hook) && access(path, R_OK) == 0) ? runtime : NULL;
+  }
+  return NULL;
+}
+
+/** The lists at the top of a stack, while they are copied. New strings go below the old lists, and the new lists below those. */
+struct stack {
+  pid_t tid;
+  uint64_t next_word, top;
+  struct buffer words;
+  bool is_unusable;
+};
+
+static uint64_t read_word(struct stack *stack) {
+  uint64_t word = 0;
+  if (!read_memory(stack->tid, stack->next_word, &word, WORD)) stack->is_unusable = true;
+  stack->next_word += WORD;
+  return word;
+}
+
+static uint64_t add_word(struct stack *stack, uint64_t word) {
+  memcpy(extend_buffer(&stack->words, WORD), &word, WORD);
+  return word;
+}
+
+static uint64_t push(struct stack *stack, const void *bytes, size_t size) {
+  stack->top = (stack->top - size) & -(uint64_t)STACK_ALIGNMENT;
+  if (!write_memory(stack->tid, stack->top, bytes, size)) stack->is_unusable = true;
+  return stack->top;
+}
+
+static uint64_t push_text(struct stack *stack, const char *text) {
+  return push(stack, text, strlen(text) + 1);
+}
+
+/** Returns a string of the program in a buffer that the next call reuses. One argument has at most 32 pages. */
+static const char *read_argument(const struct stack *stack, uint64_t address) {
+  static char text[32 * 4096];
+  return read_string(stack->tid, address, text, sizeof text) < sizeof text ? text : "";
+}
+
+static void check_for_sandbox(struct stack *stack, const struct runtime *runtime, const char *text) {
+  const char *found = runtime->sandbox_option == NULL ? NULL : strstr(text, runtime->sandbox_option);
+  if (found != NULL && strcspn(found, " ") == strlen(runtime->sandbox_option)) stack->is_unusable = true;
+}
+
+static void copy_arguments(struct stack *stack, const struct runtime *runtime) {
+  const uint64_t count = read_word(stack), name = read_word(stack);
+  uint64_t options[MAX_OPTIONS] = { 0 }, option_count = 0;
+  for (int i = MAX_OPTIONS - 1; i >= 0; i--)
+    if (runtime->options[i] != NULL) options[i] = push_text(stack, runtime->options[i]), option_count++;
+  add_word(stack, count + option_count);
+  // A process that sets its title overwrites all from its first argument to its last, so those must lie in order.
+  add_word(stack, count > 1 ? name : push_text(stack, read_argument(stack, name)));
+  for (uint64_t i = 0; i < option_count; i++) add_word(stack, options[i]);
+  for (uint64_t word; (word = add_word(stack, read_word(stack))) != 0;) check_for_sandbox(stack, runtime, read_argument(stack, word));
+}
+
+static void copy_environment(struct stack *stack, const struct runtime *runtime) {
+  const char *name = runtime->search_path;
+  uint64_t folders = 0;
+  for (uint64_t word; (word = read_word(stack)) != 0;) {
+    const char *variable = read_argument(stack, word);
+    check_for_sandbox(stack, runtime, variable);
+    if (name != NULL && strncmp(variable, name, strlen(name)) == 0) folders = word + strlen(name);
+    else add_word(stack, word);
+  }
+  if (name != NULL) {
+    const char *others = folders == 0 ? "" : read_argument(stack, folders);
+    char *variable = NULL;
+    if (asprintf(&variable, "%s/run%s%s", name, others[0] == 0 ? "" : ":", others) < 0) stack->is_unusable = true;
+    else add_word(stack, push_text(stack, variable)), free(variable);
+  }
+  add_word(stack, 0);
+}
+
+/** Call this when a server's execve has returned. */
+void configure_runtime(struct thread *thread) {
+  const struct runtime *runtime = find_runtime(thread);
+  struct registers registers;
+  if (runtime == NULL || !read_registers(thread->tid, &registers)) return;
+  struct stack stack = { .tid = thread->tid, .next_word = registers.stack_pointer, .top = registers.stack_pointer };
+  copy_arguments(&stack, runtime);
+  copy_environment(&stack, runtime);
+  // The auxiliary vector has pairs of a type and a value, and ends with the type 0.
+  for (uint64_t type = 1; type != 0; add_word(&stack, read_word(&stack))) type = add_word(&stack, read_word(&stack));
+  registers.stack_pointer = push(&stack, stack.words.bytes, stack.words.size);
+  if (!stack.is_unusable) write_registers(thread->tid, &registers);
+  free(stack.words.bytes);
+}

@@ -1,0 +1,4 @@
+#pragma once
+#include "tracer.h"
+
+void configure_runtime(struct thread *thread);
