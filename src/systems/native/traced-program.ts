@@ -97,7 +97,11 @@ export class TracedProgram {
    */
   save(number: number): TracerReply {
     if (!this.#hasReadStartupReply)
-      return { kind: 'refused', detail: 0, output: Buffer.from('it has not run yet') };
+      return {
+        kind: 'refused',
+        detail: 0,
+        output: Buffer.from('it has not run yet; give it a `port` or a `ready` condition'),
+      };
     const reply = this.#command(COMMAND.save, number);
     if (reply.kind !== 'done') return reply;
     this.#snapshots.add(number);

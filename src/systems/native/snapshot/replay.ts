@@ -82,7 +82,10 @@ export class Replay {
     if (point === 'set-up')
       snapshots.missCount = isSaved || this.#host === undefined ? 0 : snapshots.missCount + 1;
     if (isSaved) return;
-    if (snapshots.missCount > MAX_MISSES) return snapshots.giveUp('its set-up differs from run to run');
+    if (snapshots.missCount > MAX_MISSES)
+      return snapshots.giveUp(
+        'its set-up differs from run to run; keep what varies, such as `env` and `files`, out of the set-up',
+      );
     const refusal = this.#addSnapshot(snapshots, this.getRealHost());
     if (refusal !== undefined && point === 'set-up') snapshots.giveUp(refusal);
     limitSnapshots();
@@ -150,7 +153,8 @@ export class Replay {
   #addSnapshot(snapshots: HostSnapshots, host: RealHost): string | undefined {
     const [alive, ...others] = host.programs;
     const log = [...this.#log];
-    if (others.length > 0) return 'it has more than one command running';
+    if (others.length > 0)
+      return 'it has more than one command running; use a `ready` command that leaves nothing running';
     if (alive === undefined)
       return void snapshots.add({ log, program: undefined, sizeBytes: this.#logBytes });
     const [programNumber, tracer] = alive;
@@ -188,12 +192,16 @@ export class Replay {
 
   #reportDivergence(): void {
     const reason = 'it did not do the same when it was given the same input again';
-    this.#snapshots?.giveUp(reason);
+    this.#snapshots?.giveUp(
+      `${reason}; check whether it reads files that change outside of the run, or use --no-snapshot`,
+    );
     this.#onDivergence(`${reason}, so this run mixes two executions; run it with --no-snapshot`);
   }
 }
 
 function describeFailure(reply: TracerReply): string {
   if (reply.kind === 'tracer-crashed') return describeCrash(reply);
-  return reply.output.length === 0 ? 'its tracer has ended' : reply.output.toString();
+  return reply.output.length === 0
+    ? 'its tracer has ended; if the machine is short of memory, lower --workers or ORRERY_SNAPSHOT_MB'
+    : reply.output.toString();
 }

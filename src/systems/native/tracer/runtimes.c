@@ -23,11 +23,14 @@ static const struct runtime {
   const char *search_path;
   /** The end of an option with which it could not read the hook. */
   const char *sandbox_option;
+  /** Whether it draws random numbers from the processor, and has no option against that. */
+  bool uses_processor_randomness;
 } runtimes[] = {
-  { "node", "/run/orrery.cjs", { "--no-concurrent-recompilation", "--require=/run/orrery.cjs" }, NULL, "-permission" },
+  { "node", "/run/orrery.cjs", { "--no-concurrent-recompilation", "--require=/run/orrery.cjs" }, NULL, "-permission", false },
   { .name = "java", .options = { "-Xbatch" } },
   { .name = "ruby", .hook = "/run/origins.rb", .options = { "-r/run/origins.rb" } },
   { .name = "python", .hook = "/run/sitecustomize.py", .search_path = "PYTHONPATH=" },
+  { .name = "mongod", .uses_processor_randomness = true },
 };
 
 static const struct runtime *find_runtime(const struct thread *thread) {
@@ -119,7 +122,11 @@ static void copy_environment(struct stack *stack, const struct runtime *runtime)
 void configure_runtime(struct thread *thread) {
   const struct runtime *runtime = find_runtime(thread);
   struct registers registers;
-  if (runtime == NULL || !read_registers(thread->tid, &registers)) return;
+  if (runtime == NULL) return;
+  if (runtime->uses_processor_randomness && !is_processor_randomness_hidden())
+    add_notice("warning", 0, "draws random numbers from the processor, so a seed may not repeat its run; "
+                             "use a machine that has cpuid_fault in /proc/cpuinfo");
+  if ((runtime->options[0] == NULL && runtime->search_path == NULL) || !read_registers(thread->tid, &registers)) return;
   struct stack stack = { .tid = thread->tid, .next_word = registers.stack_pointer, .top = registers.stack_pointer };
   copy_arguments(&stack, runtime);
   copy_environment(&stack, runtime);

@@ -11,7 +11,7 @@ tracedSerially('a sweep tries snapshots unasked, and has the same digest without
   const folder = compileStates(t);
   const { services } = planStates();
   // The note about the second service shows whether saving was tried.
-  const watcher = planStates('inotify').services.app;
+  const watcher = planStates('fifo').services.app;
   const scenario = {
     services: { ...services, watcher },
     swarm: { faults: ['crash'] },
@@ -32,7 +32,7 @@ tracedSerially('a sweep tries snapshots unasked, and has the same digest without
   t.regex(usual.digest, /^[0-9a-f]{16}$/);
   t.is(usual.digest, without.digest);
   t.deepEqual(usual.stderr.match(/^note: .*/gm), [
-    'note: every run starts watcher1 from scratch, without a snapshot: it uses inotify',
+    'note: every run starts watcher1 from scratch, without a snapshot: it has a named pipe open; configure it to do without that, or accept slower runs with --no-snapshot',
   ]);
   t.notRegex(without.stderr, /^note: /m);
 });
@@ -55,12 +55,14 @@ tracedSerially('a file that Orrery has inherited does not reach its programs', '
 
 tracedSerially("the library's sweep says once why a program has no snapshot", 'cc --version', async (t) => {
   const folder = compileStates(t);
-  const scenario = { ...planStates('inotify'), clients: { user: { command: 'true' } } };
+  const scenario = { ...planStates('fifo'), clients: { user: { command: 'true' } } };
   writeFileSync(join(folder, 'run.json'), JSON.stringify(scenario));
   const written: string[] = [];
   const { write } = process.stderr;
   t.teardown(() => void Object.assign(process.stderr, { write }));
   process.stderr.write = (text) => written.push(String(text)) > 0;
   await sweepInLibrary('run.json', { folder, seeds: 4, workers: 2 });
-  t.deepEqual(written, ['note: every run starts app1 from scratch, without a snapshot: it uses inotify\n']);
+  t.deepEqual(written, [
+    'note: every run starts app1 from scratch, without a snapshot: it has a named pipe open; configure it to do without that, or accept slower runs with --no-snapshot\n',
+  ]);
 });

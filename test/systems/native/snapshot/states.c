@@ -236,6 +236,23 @@ static void threads(void) {
   printf(" joined %x\n", __builtin_ia32_stmxcsr() & 0x6000);
 }
 
+static void watches(void) {
+  _Alignas(struct inotify_event) char bytes[256];
+  const struct inotify_event *event = (void *)bytes;
+  const int fd = inotify_init1(IN_NONBLOCK);
+  mkdir("/tmp/watched", 0700);
+  inotify_rm_watch(fd, inotify_add_watch(fd, "/tmp", IN_DELETE_SELF));
+  inotify_add_watch(fd, "/tmp/watched", IN_CREATE | IN_DELETE | IN_OPEN), inotify_add_watch(fd, "/usr", IN_DELETE_SELF);
+  inotify_rm_watch(fd, inotify_add_watch(fd, "/tmp", IN_DELETE_SELF));
+  rename("/tmp/watched", "/tmp/moved"), read(fd, bytes, sizeof bytes);
+  await_snapshot();
+  printf("watches: %s", take(fd));
+  mkdir("/tmp/moved/new", 0700), read(fd, bytes, sizeof bytes);
+  printf(" %d %s %d", event->wd, event->name, inotify_add_watch(fd, "/usr", IN_DELETE_SELF));
+  printf(" %d\n", inotify_add_watch(fd, "/tmp", IN_DELETE_SELF));
+  rmdir("/tmp/moved/new"), rmdir("/tmp/moved");
+}
+
 static void randomness(void) {
   unsigned before, after;
   getrandom(&before, sizeof before, 0);
@@ -245,10 +262,10 @@ static void randomness(void) {
 }
 
 int main(int argc, char **argv) {
-  void (*const cases[])(void) = { pipes, sockets, epolls, memory, files, locks, signals, threads, children, randomness };
+  void (*const cases[])(void) = { pipes, sockets, epolls, memory, files, locks, signals, threads, children, watches, randomness };
   const char *obstacle = argc > 1 ? argv[1] : "";
   setvbuf(stdout, NULL, _IOLBF, 0);
-  if (strcmp(obstacle, "inotify") == 0) inotify_init();
+  if (strcmp(obstacle, "fifo") == 0) mkfifo("/tmp/fifo", 0600), open("/tmp/fifo", O_RDWR);
   if (strcmp(obstacle, "subreaper") == 0) prctl(PR_SET_CHILD_SUBREAPER, 1);
   for (turn = 0; turn < sizeof cases / sizeof *cases; turn++)
     if (fork() == 0) return cases[turn](), 0;

@@ -15,6 +15,7 @@ const EXPECTED = [
   'signals: 14 10 from itself 7 8 12',
   'threads: woken 7 worker 1 joined 4000',
   'children: 3 0 1 15 4 none',
+  'watches: nothing 2 new 3 5',
 ];
 
 const isRandom = (line: string): boolean => line.startsWith('random:');
@@ -92,8 +93,11 @@ esac`;
 
 // The first is found before anything has changed, and the second when the program is already lost.
 for (const [obstacle, reason] of [
-  ['inotify', 'it uses inotify'],
-  ['subreaper', 'it uses PR_SET_CHILD_SUBREAPER'],
+  [
+    'fifo',
+    'it has a named pipe open; configure it to do without that, or accept slower runs with --no-snapshot',
+  ],
+  ['subreaper', 'it uses PR_SET_CHILD_SUBREAPER; start it without a supervisor such as tini'],
 ] as const)
   tracedSerially(
     `a program with ${obstacle} runs from the start, with one note`,

@@ -1,4 +1,5 @@
 /** The calls that find a file without changing it, and open(2), which may create or truncate one. */
+#include "../snapshot/snapshot.h"
 #include "fs.h"
 
 #include <sys/sysmacros.h>
@@ -72,7 +73,10 @@ enum action before_chdir(struct thread *thread) {
 /** inotify_add_watch(inotify, path, mask): only the private copy of a file or folder will ever change. */
 enum action before_inotify_add_watch(struct thread *thread) {
   struct place place;
-  if (resolve_existing(thread, AT_FDCWD, thread->call.arg2, 0, &place) == 0 && is_writable(place.path)) make_private(&place);
+  const int error = resolve_existing(thread, AT_FDCWD, thread->call.arg2, 0, &place);
+  if (error != 0) return finish_call(thread, error);
+  if (is_writable(place.path)) make_private(&place);
+  remember_watched_path(place.real);
   return run_with_existing(thread, AT_FDCWD, thread->call.arg2);
 }
 

@@ -66,11 +66,13 @@ void close_run_descriptors(void) {
 static void check_descriptor(const char *link, const struct descriptor *descriptor) {
   const char *path = descriptor->path, *passed_count = strstr(descriptor->info, "scm_fds:");
   struct stat status;
-  if (strncmp(path, "anon_inode:", strlen("anon_inode:")) == 0 && strstr(path, "[eventfd]") == NULL && strstr(path, "[eventpoll]") == NULL)
-    give_up("it uses %s", path + strlen("anon_inode:"));
-  if (path[0] == '/' && stat(link, &status) == 0 && S_ISFIFO(status.st_mode)) give_up("it has a named pipe open");
-  if (passed_count != NULL && atoi(passed_count + strlen("scm_fds:")) != 0) give_up("it is just passing a descriptor over a socket");
-  if (strstr(descriptor->info, " LEASE ") != NULL) give_up("it holds a lease on a file");
+  if (strncmp(path, "anon_inode:", strlen("anon_inode:")) == 0 && strstr(path, "[eventfd]") == NULL && strstr(path, "[eventpoll]") == NULL &&
+      strstr(path, "inotify") == NULL)
+    give_up(DO_WITHOUT, "it uses %s", path + strlen("anon_inode:"));
+  if (path[0] == '/' && stat(link, &status) == 0 && S_ISFIFO(status.st_mode)) give_up(DO_WITHOUT, "it has a named pipe open");
+  if (passed_count != NULL && atoi(passed_count + strlen("scm_fds:")) != 0)
+    give_up(BE_READY_LATER, "it is just passing a descriptor over a socket");
+  if (strstr(descriptor->info, " LEASE ") != NULL) give_up(DO_WITHOUT, "it holds a lease on a file");
 }
 
 struct descriptor *inspect_descriptors(pid_t pid) {
@@ -78,7 +80,7 @@ struct descriptor *inspect_descriptors(pid_t pid) {
   const struct buffer numbers = list_numbers(pid);
   for_each_number(number, numbers) {
     char link[64], path[PATH_MAX] = "";
-    if (*number >= first_high_fd) give_up("it has a descriptor with the number %d; raise ulimit -n", *number);
+    if (*number >= first_high_fd) give_up("raise ulimit -n", "it has a descriptor with the number %d", *number);
     sprintf(link, "/proc/%d/fd/%d", pid, *number);
     require(readlink(link, path, sizeof path - 1) > 0, "look at an open file");
     struct descriptor *descriptor = append(descriptors);

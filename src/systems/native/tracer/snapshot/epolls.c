@@ -47,7 +47,7 @@ static void find_ready_items(struct open_file *epoll, int item_count) {
     int match_count = 0;
     for_each(item, epoll->items)
       if (item->event.data.u64 == events[i].data.u64) item->ready_position = i + 1, match_count++;
-    if (match_count != 1) give_up("its tracer cannot tell the files of one of its epolls apart");
+    if (match_count != 1) give_up(REPORT_IT, "its tracer cannot tell the files of one of its epolls apart");
   }
 }
 
@@ -61,13 +61,13 @@ void save_epoll(struct open_file *epoll) {
     uint64_t data, inode;
     unsigned events;
     if (sscanf(line, " tfd: %d events: %x data: %lx pos:%*d ino:%lx", &item->number, &events, &data, &inode) != 4)
-      give_up("its tracer cannot read one of its epolls");
+      give_up(REPORT_IT, "its tracer cannot read one of its epolls");
     item->event = (struct epoll_event){ events, { .u64 = data } };
     item->file = find_watched_file(epoll, item->number, inode);
-    if (item->file == NULL) give_up("one of its epolls watches a file whose descriptor it has closed");
-    if (item->file->kind == EPOLL) give_up("one of its epolls watches another");
+    if (item->file == NULL) give_up(DO_WITHOUT, "one of its epolls watches a file whose descriptor it has closed");
+    if (item->file->kind == EPOLL) give_up(DO_WITHOUT, "one of its epolls watches another");
     // The kernel adds this event to every item, and takes it away from one that has fired its only shot.
-    if (!(events & EPOLLERR)) give_up("one of its epolls has a disabled item (EPOLLONESHOT)");
+    if (!(events & EPOLLERR)) give_up(DO_WITHOUT, "one of its epolls has a disabled item (EPOLLONESHOT)");
   }
   if (count > 0) find_ready_items(epoll, count);
 }

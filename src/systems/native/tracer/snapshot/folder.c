@@ -60,7 +60,7 @@ static struct buffer list_names(const char *path) {
 #define for_each_name(name, names) for (const char *name = (names).bytes; name < (names).bytes + (names).size; name += strlen(name) + 1)
 
 static void format_child_path(char *path, const char *folder, const char *name) {
-  if (snprintf(path, PATH_MAX, "%s/%s", folder, name) >= PATH_MAX) give_up("one of its paths is too long");
+  if (snprintf(path, PATH_MAX, "%s/%s", folder, name) >= PATH_MAX) give_up("set TMPDIR to a shorter path", "one of its paths is too long");
 }
 
 static void save_entry(struct entry *entry, const char *path);
@@ -98,7 +98,8 @@ static void save_entry(struct entry *entry, const char *path) {
   entry->inode = entry->status.st_ino;
   entry->virtual_inode = find_inode_number(&entry->status);
   remember_change_time(entry, &entry->status);
-  if (S_ISDIR(mode) && (mode & S_IRWXU) != S_IRWXU) give_up("it has taken away its rights to %s", path + strlen(host_folder));
+  if (S_ISDIR(mode) && (mode & S_IRWXU) != S_IRWXU)
+    give_up("let the owner read, write and enter that folder", "it has taken away its rights to %s", path + strlen(host_folder));
   if (S_ISDIR(mode)) save_children(entry);
   if (S_ISLNK(mode) && readlink(path, target, sizeof target - 1) > 0) entry->link_target = keep_text(target);
   if (!S_ISREG(mode)) return;
@@ -205,7 +206,7 @@ static void restore_file(const struct entry *entry) {
   require(fd >= 0, "open one of its files");
   // Cutting a file short also takes away the pages that a template has changed in its private mapping.
   if (restore_contents(fd, entry->contents) && entry->is_mapped_privately && !entry->was_replaced)
-    give_up("it has changed %s, which it has loaded", entry->path + strlen(host_folder));
+    give_up("build that file in `prepare`", "it has changed %s, which it has loaded", entry->path + strlen(host_folder));
   close(fd);
 }
 

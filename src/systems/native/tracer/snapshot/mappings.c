@@ -19,12 +19,14 @@ static bool is_plain_memory(const char *path) {
 static void add_mapping(struct process *process, struct mapping mapping, const char *path, const char *flags) {
   const bool is_in_folder = skip_folder(path, host_folder) != NULL;
   struct entry *entry = is_in_folder ? find_entry(mapping.inode) : NULL;
-  if (is_in_folder && entry == NULL && strstr(path, " (deleted)") == NULL) give_up("it has mapped a file that its tracer does not find");
+  if (is_in_folder && entry == NULL && strstr(path, " (deleted)") == NULL)
+    give_up(REPORT_IT, "it has mapped a file that its tracer does not find");
   if (entry != NULL && !mapping.is_shared) entry->is_mapped_privately = true;
   if (entry != NULL && mapping.is_shared) mapping.entry = entry;
   // Without the flag `mw` nothing can be written through it.
   else mapping.is_shared &= strstr(flags, " mw") != NULL && mapping.start != CLOCK_ADDRESS;
-  if (mapping.is_shared && mapping.entry == NULL && !(mapping.protection & PROT_WRITE)) give_up("it has write-protected its shared memory");
+  if (mapping.is_shared && mapping.entry == NULL && !(mapping.protection & PROT_WRITE))
+    give_up(DO_WITHOUT, "it has write-protected its shared memory");
   // MADV_REMOVE refuses locked memory, and may skip parts of huge pages.
   mapping.has_holes &= is_plain_memory(path) && strstr(flags, " lo") == NULL && strstr(flags, " ht") == NULL;
   mapping.is_left_out_of_forks = strstr(flags, " dc") != NULL;

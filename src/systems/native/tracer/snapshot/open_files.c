@@ -19,7 +19,8 @@ struct file_lock *parse_locks(const char *info, bool are_of_process) {
   for (const char *line = info; (line = strstr(line, "\nlock:")) != NULL; line++) {
     char kind[16], type[16], end[32];
     off_t start;
-    if (sscanf(line, " lock: %*s %15s %*s %15s %*s %*s %ld %31s", kind, type, &start, end) != 4) give_up("it holds an unknown kind of lock");
+    if (sscanf(line, " lock: %*s %15s %*s %15s %*s %*s %ld %31s", kind, type, &start, end) != 4)
+      give_up(REPORT_IT, "it holds an unknown kind of lock");
     if ((strcmp(kind, "POSIX") == 0) != are_of_process) continue;
     struct file_lock *lock = append(locks);
     lock->kind = are_of_process ? PROCESS_LOCK : strcmp(kind, "FLOCK") == 0 ? WHOLE_FILE_LOCK : OPEN_FILE_LOCK;
@@ -85,6 +86,7 @@ struct open_file *save_open_file(int fd, const struct descriptor *descriptor) {
     file->owner_signal = fcntl(fd, F_GETSIG);
   }
   if (file->path[0] == '/') save_named_file(file);
+  else if (strstr(file->path, "inotify") != NULL) file->kind = INOTIFY;
   else file->kind = S_ISFIFO(status.st_mode) ? PIPE : S_ISSOCK(status.st_mode) ? SOCKET : strstr(file->path, "[eventfd]") ? EVENT_COUNTER : EPOLL;
   return file;
 }
@@ -112,6 +114,8 @@ void drain_open_files(void) {
     if (file->kind == EPOLL) save_epoll(file);
   for_each(file, get_snapshot()->files)
     if (file->kind == PIPE && find_first_end(file) == file) drain_pipe(file);
+  for_each(file, get_snapshot()->files)
+    if (file->kind == INOTIFY) save_watches(file);
   save_sockets();
   close_open_files();
 }
@@ -195,7 +199,7 @@ static void restore_settings(struct open_file *file) {
   if (file->owner_signal > 0) fcntl(file->fd, F_SETSIG, file->owner_signal);
   if (file->kind == FOLDER_FILE || file->kind == OTHER_FILE) return;
   if (file->kind != PROCESS_FILE) require(fcntl(file->fd, F_SETFL, file->flags) == 0, "restore the flags of a file");
-  if (file->kind == EVENT_COUNTER || file->kind == EPOLL) return;
+  if (file->kind == EVENT_COUNTER || file->kind == EPOLL || file->kind == INOTIFY) return;
   require(fstat(file->fd, &status) == 0, "look at an open file");
   file->new_inode = status.st_ino;
   renumber_inode(&status, file->virtual_inode);
@@ -208,6 +212,7 @@ void create_open_files(void) {
     if (file->kind == PIPE && file->fd == NO_FD) create_pipe(file);
     else if (file->kind == EVENT_COUNTER) file->fd = raise_fd(create_event_counter(file));
     else if (file->kind == EPOLL) file->fd = raise_fd(epoll_create1(EPOLL_CLOEXEC));
+    else if (file->kind == INOTIFY) file->fd = raise_fd(create_inotify());
     else if (file->kind <= OTHER_FILE) create_named_file(file);
     restore_settings(file);
   }

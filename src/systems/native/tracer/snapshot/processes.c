@@ -21,21 +21,22 @@ pid_t get_restored_id(pid_t tid) {
 static const char *read_working_folder(pid_t pid) {
   char path[PATH_MAX];
   if (!read_descriptor_path(find_thread(pid), AT_FDCWD, path) || strstr(path, " (deleted)") != NULL)
-    give_up("it has deleted its working directory");
+    give_up("start it in a folder that stays", "it has deleted its working directory");
   return skip_folder(path, host_folder) == NULL ? NULL : keep_text(path);
 }
 
 void inspect_processes(void) {
   for_each_thread(leader) {
-    if (leader->state == EXITED_LEADER) give_up("one of its processes has lost its main thread");
-    if (leader->vfork_child != 0) give_up("it is just starting a process");
+    if (leader->state == EXITED_LEADER) give_up(DO_WITHOUT, "one of its processes has lost its main thread");
+    if (leader->vfork_child != 0) give_up(BE_READY_LATER, "it is just starting a process");
     if (leader->tid != leader->pid) continue;
     struct process *process = append(get_snapshot()->processes);
     process->pid = leader->pid;
     process->group = getpgid(leader->pid);
     process->session = getsid(leader->pid);
     process->virtual_session = to_virtual_id(process->session);
-    if (find_thread(process->group) == NULL) give_up("it has a process group whose leader has ended");
+    if (find_thread(process->group) == NULL)
+      give_up("run it in the foreground, not as a daemon", "it has a process group whose leader has ended");
     process->working_folder = read_working_folder(leader->pid);
     process->descriptors = inspect_descriptors(leader->pid);
     inspect_mappings(process);
@@ -54,7 +55,7 @@ static void save_parent_settings(struct process *process) {
   run_calls(process->pid);
   read_memory(process->pid, address, settings, sizeof settings);
   process->parent_death_signal = settings[0];
-  if (settings[1] != 0) give_up("it uses PR_SET_CHILD_SUBREAPER");
+  if (settings[1] != 0) give_up("start it without a supervisor such as tini", "it uses PR_SET_CHILD_SUBREAPER");
 }
 
 static void collect_zombies(struct process *process) {

@@ -28,7 +28,8 @@ static bool has_run;
 int wait_for_ptrace_stop(pid_t tid) {
   int status;
   while (waitpid(tid, &status, __WALL) < 0) require(errno == EINTR, "wait for a process");
-  if (!is_stop_status(status)) give_up("one of its saved processes was killed");
+  if (!is_stop_status(status))
+    give_up("if the machine is short of memory, lower --workers or ORRERY_SNAPSHOT_MB", "one of its saved processes was killed");
   return status;
 }
 
@@ -38,7 +39,7 @@ static struct registers run_to_call(pid_t tid) {
   for (int status = 0; status >> 16 != PTRACE_EVENT_SECCOMP;) {
     require(ptrace(PTRACE_CONT, tid, 0, 0) == 0, "resume a process");
     status = wait_for_ptrace_stop(tid);
-    if (status >> 16 == 0) give_up("one of its saved processes got signal %d", WSTOPSIG(status));
+    if (status >> 16 == 0) give_up(REPORT_IT, "one of its saved processes got signal %d", WSTOPSIG(status));
   }
   read_registers(tid, &registers);
   return registers;
@@ -49,7 +50,7 @@ static uint64_t find_call_instruction(pid_t tid) {
   extern const char vdso_start[], vdso_end[];
   const char *found = find_call_in_code(vdso_start, vdso_end - vdso_start);
   char byte;
-  if (found == NULL || !read_memory(tid, VDSO_ADDRESS, &byte, 1)) give_up("it lacks the tracer's vDSO");
+  if (found == NULL || !read_memory(tid, VDSO_ADDRESS, &byte, 1)) give_up(REPORT_IT, "it lacks the tracer's vDSO");
   return VDSO_ADDRESS + (found - vdso_start);
 }
 
@@ -73,7 +74,7 @@ void add_call_area(pid_t tid) {
   ptrace(PTRACE_SYSCALL, tid, 0, 0);
   wait_for_ptrace_stop(tid);
   read_registers(tid, &call);
-  if (call.result != AREA) give_up("it has no room for the tracer's code at address %#x", AREA);
+  if (call.result != AREA) give_up(REPORT_IT, "it has no room for the tracer's code at address %#x", AREA);
   require(write_memory(tid, AREA, call_loop_start, call_loop_end - call_loop_start), "write to a process");
 }
 
@@ -98,7 +99,7 @@ static void begin_list(void) {
 uint64_t add_data(const void *bytes, size_t size) {
   begin_list();
   const size_t offset = data.size, padded_size = (size + 7) / 8 * 8;
-  if (offset + padded_size > MAX_DATA_BYTES) give_up("it has too many open files or mappings");
+  if (offset + padded_size > MAX_DATA_BYTES) give_up("give it smaller pools or fewer threads", "it has too many open files or mappings");
   char *copy = memset(extend_buffer(&data, padded_size), 0, padded_size);
   if (bytes != NULL) memcpy(copy, bytes, size);
   return DATA + offset;
@@ -107,7 +108,7 @@ uint64_t add_data(const void *bytes, size_t size) {
 /** Returns the index of the call. */
 int list_call(bool may_fail, int number, const uint64_t arguments[6]) {
   begin_list();
-  if (optional_flags.size == MAX_CALLS) give_up("it has too many open files or mappings");
+  if (optional_flags.size == MAX_CALLS) give_up("give it smaller pools or fewer threads", "it has too many open files or mappings");
   struct listed_call *call = (struct listed_call *)extend_buffer(&list, sizeof *call);
   *call = (struct listed_call){ .number = number };
   memcpy(call->arguments, arguments, sizeof call->arguments);
@@ -125,7 +126,8 @@ void run_calls(pid_t tid) {
   require(read_memory(tid, CALLS, list.bytes, list.size), "read from a process");
   for (int i = 0; i < count; i++) {
     const struct listed_call *call = (struct listed_call *)list.bytes + i;
-    if (call->result < 0 && !optional_flags.bytes[i]) give_up("%s failed in its copy: %s", format_call(call->number), strerror(-call->result));
+    if (call->result < 0 && !optional_flags.bytes[i])
+      give_up(REPORT_IT, "%s failed in its copy: %s", format_call(call->number), strerror(-call->result));
   }
 }
 
@@ -141,6 +143,6 @@ int take_descriptor(pid_t pid, int number) {
   // The socket through which it sends descriptors cannot send itself.
   if (thread->sender == number) thread->sender = NO_FD;
   const int fd = duplicate_descriptor(thread, number);
-  if (fd == NO_FD) give_up("its tracer could not duplicate its descriptor %d", number);
+  if (fd == NO_FD) give_up(CHECK_MACHINE, "its tracer could not duplicate its descriptor %d", number);
   return raise_fd(fd);
 }

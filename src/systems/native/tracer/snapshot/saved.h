@@ -58,7 +58,7 @@ struct entry {
 /** An open file description, which several descriptors may share; see open(2). */
 struct open_file {
   struct open_file *next;
-  enum { FOLDER_FILE, PROCESS_FILE, OTHER_FILE, PIPE, SOCKET, EVENT_COUNTER, EPOLL } kind;
+  enum { FOLDER_FILE, PROCESS_FILE, OTHER_FILE, PIPE, SOCKET, EVENT_COUNTER, EPOLL, INOTIFY } kind;
   /** The tracer's duplicate while it is being saved, and its new counterpart while it is being restored. */
   int fd;
   /** For an OTHER_FILE: what it is opened again through. */
@@ -81,6 +81,8 @@ struct open_file {
   int pipe_size;
   struct saved_socket *socket;
   struct epoll_item *items;
+  struct file_watch *watches;
+  int next_watch_number;
   struct file_lock *locks;
 };
 
@@ -168,7 +170,12 @@ struct snapshot {
 /* snapshot.c */
 /** The one that is being saved or restored. */
 struct snapshot *get_snapshot(void);
-__attribute__((format(printf, 1, 2))) _Noreturn void give_up(const char *format, ...);
+__attribute__((format(printf, 2, 3))) _Noreturn void give_up(const char *remedy, const char *format, ...);
+#define BE_READY_LATER "let `ready` wait until it is idle"
+#define DO_WITHOUT "configure it to do without that, or accept slower runs with --no-snapshot"
+#define CHECK_MACHINE "check ulimit -n and -u, free memory, and the room in TMPDIR"
+#define RAISE_WATCH_LIMITS "turn off its file watcher, or raise the limits in /proc/sys/fs/inotify"
+#define REPORT_IT "please report this bug in Orrery, and use --no-snapshot meanwhile"
 void require(bool has_succeeded, const char *action);
 
 /* storage.c */
@@ -243,6 +250,11 @@ void create_sockets(void);
 /* epolls.c */
 void save_epoll(struct open_file *epoll);
 void fill_epoll(const struct open_file *epoll);
+
+/* file_watches.c */
+void save_watches(struct open_file *inotify);
+int create_inotify(void);
+void restore_watches(const struct open_file *inotify);
 
 /* adopted.c */
 void adopt_child(int id, int parent_id, int parent_death_signal);

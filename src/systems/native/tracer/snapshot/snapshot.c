@@ -48,11 +48,13 @@ static void reply(const char *kind, int64_t detail, const char *text, size_t siz
 }
 
 /** The text says why the program cannot be saved or restored, with "it" for the program. */
-_Noreturn void give_up(const char *format, ...) {
+_Noreturn void give_up(const char *remedy, const char *format, ...) {
   va_list arguments;
   va_start(arguments, format);
   vsnprintf(registry->reason, sizeof registry->reason, format, arguments);
   va_end(arguments);
+  const size_t size = strlen(registry->reason);
+  snprintf(registry->reason + size, sizeof registry->reason - size, "; %s", remedy);
   if (registry->can_go_on) longjmp(registry->on_refusal, 1);
   reply("failed", 0, registry->reason, strlen(registry->reason));
   _exit(0);
@@ -60,7 +62,7 @@ _Noreturn void give_up(const char *format, ...) {
 
 /** For a call that sets errno. */
 void require(bool has_succeeded, const char *action) {
-  if (!has_succeeded) give_up("its tracer could not %s: %s", action, strerror(errno));
+  if (!has_succeeded) give_up(CHECK_MACHINE, "its tracer could not %s: %s", action, strerror(errno));
 }
 
 /** Most of it is tables that are far from full. A page of the executable's data cannot be a hole. */
@@ -175,6 +177,8 @@ static void restore(struct snapshot *snapshot) {
   renumber();
   start_processes();
   restore_own_descriptors();
+  for_each(file, snapshot->files)
+    if (file->kind == INOTIFY) restore_watches(file);
   close_open_files();
   struct buffer text = { 0 };
   for (const struct entry *entry = snapshot->owners; entry != NULL; entry = entry->next_owner) {
@@ -204,7 +208,7 @@ void serve_snapshot_request(int command, int number) {
   }
   struct snapshot **link = &registry->snapshots;
   while (*link != NULL && (*link)->number != number) link = &(*link)->next;
-  if (command != END_RUN && *link == NULL) give_up("its tracer has no snapshot %d", number);
+  if (command != END_RUN && *link == NULL) give_up(REPORT_IT, "its tracer has no snapshot %d", number);
   if (command == RESTORE) return restore(*link);
   if (command == DROP) drop(link);
   reply("done", 0, "", 0);

@@ -22,6 +22,9 @@ void renumber_signal_files(void);
 void renumber_streams(void);
 void renumber_unix_names(void);
 
+/* file_watches.c */
+void remember_watched_path(const char *real);
+
 /* adopted.c */
 before_handler before_wait;
 bool has_adopted_child(const struct thread *parent);

@@ -68,8 +68,9 @@ static void inspect_socket(struct open_file *file, int new_socket) {
   socket->is_connected = getpeername(file->fd, (struct sockaddr *)&socket->peer_name.value, &socket->peer_name.size) == 0;
   socket->is_input_shut = events & POLLRDHUP;
   socket->has_hung_up = events & POLLHUP;
-  if (socket->is_listening && events & POLLIN) give_up("a connection to one of its Unix sockets has not been accepted");
-  if (socket->type == SOCK_DGRAM && has_name(&socket->name) && events & POLLIN) give_up("a datagram waits at one of its Unix sockets");
+  if (socket->is_listening && events & POLLIN) give_up(BE_READY_LATER, "a connection to one of its Unix sockets has not been accepted");
+  if (socket->type == SOCK_DGRAM && has_name(&socket->name) && events & POLLIN)
+    give_up(BE_READY_LATER, "a datagram waits at one of its Unix sockets");
   for (int i = 0; i < OPTION_COUNT; i++) {
     const struct option_value value = read_option(file->fd, OPTION_NAMES[i]), initial = read_option(new_socket, OPTION_NAMES[i]);
     if (memcmp(value.bytes, initial.bytes, value.size) != 0) socket->options[i] = value;
@@ -87,7 +88,7 @@ static bool lacks_peer(const struct saved_socket *socket) {
 static void find_peer(struct open_file *file) {
   const bool has_datagrams = file->socket->type == SOCK_DGRAM;
   if (!has_datagrams) shutdown(file->fd, SHUT_RDWR);
-  else if (send(file->fd, "", 0, MSG_DONTWAIT | MSG_NOSIGNAL) != 0) give_up("one of its Unix sockets for datagrams has lost its peer");
+  else if (send(file->fd, "", 0, MSG_DONTWAIT | MSG_NOSIGNAL) != 0) give_up(DO_WITHOUT, "one of its Unix sockets for datagrams has lost its peer");
   for_each_socket_file(other) {
     if (other == file || other->socket->type != file->socket->type || !lacks_peer(other->socket)) continue;
     if (!(poll_now(other->fd) & (has_datagrams ? POLLIN : POLLHUP))) continue;
@@ -95,7 +96,7 @@ static void find_peer(struct open_file *file) {
     other->socket->peer = file;
     return;
   }
-  give_up("its tracer does not find the peer of one of its Unix sockets");
+  give_up(REPORT_IT, "its tracer does not find the peer of one of its Unix sockets");
 }
 
 static const struct open_file *find_listener(const struct unix_address *name) {
@@ -116,7 +117,7 @@ void save_sockets(void) {
   for_each_socket_file(file) {
     const struct saved_socket *socket = file->socket;
     if (socket->peer != NULL && has_name(&socket->name) && (has_name(&socket->peer_name) || find_listener(&socket->name) == NULL))
-      give_up("it has a connection between Unix sockets whose names cannot be restored");
+      give_up(DO_WITHOUT, "it has a connection between Unix sockets whose names cannot be restored");
   }
 }
 

@@ -45,7 +45,8 @@ void free_snapshot(struct snapshot *snapshot) {
 void *keep(size_t size) {
   struct snapshot *snapshot = get_snapshot();
   snapshot->size += size;
-  if (snapshot->size > MAX_SNAPSHOT_BYTES) give_up("its memory and its changed files take more than %lu GiB", MAX_SNAPSHOT_BYTES >> 30);
+  if (snapshot->size > MAX_SNAPSHOT_BYTES)
+    give_up("give it smaller caches or less data", "its memory and its changed files take more than %lu GiB", MAX_SNAPSHOT_BYTES >> 30);
   return take(&snapshot->storage, size);
 }
 

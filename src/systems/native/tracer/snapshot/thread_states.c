@@ -38,7 +38,7 @@ void inspect_thread(struct process *process, const struct thread *thread) {
   saved->stop = stop.si_code >> 8 == PTRACE_EVENT_SECCOMP ? AT_CALL_ENTRY : stop.si_code == (SIGTRAP | 0x80) ? AT_CALL_EXIT : OUTSIDE_CALL;
   // Only the kernel knows how such a call goes on.
   if (will_restart(&saved->registers) && (int64_t)saved->registers.result == -KERNEL_ERESTART_RESTARTBLOCK)
-    give_up("one of its threads sleeps in the kernel");
+    give_up(BE_READY_LATER, "one of its threads sleeps in the kernel");
   saved->signals = read_pending_signals(tid, OF_THREAD);
   if (tid == process->pid) process->signals = read_pending_signals(tid, OF_PROCESS);
 }
@@ -106,7 +106,7 @@ static void place_thread(const struct saved_thread *thread) {
     // This stop comes before the kernel delivers signals and restarts calls.
     ptrace(PTRACE_INTERRUPT, tid, 0, 0);
     ptrace(PTRACE_CONT, tid, 0, 0);
-    if (wait_for_ptrace_stop(tid) >> 16 != PTRACE_EVENT_STOP) give_up("one of its threads could not be stopped");
+    if (wait_for_ptrace_stop(tid) >> 16 != PTRACE_EVENT_STOP) give_up(REPORT_IT, "one of its threads could not be stopped");
     write_registers(tid, &thread->registers);
   }
   require(write_extended_state(tid, thread->extended_state), "restore the registers of a thread");

@@ -59,11 +59,17 @@ bool may_be_call_instruction(pid_t tid, uint64_t address) {
   return !read_memory(tid, address, &instruction, sizeof instruction) || instruction == CALL_INSTRUCTION;
 }
 
+static bool is_cpuid_trapped;
+
+bool is_processor_randomness_hidden(void) {
+  return is_cpuid_trapped;
+}
+
 /** Makes the instructions that reveal the real machine fault with SIGSEGV, where the processor can do that. */
 void trap_instructions(struct thread *thread) {
   const int set_cpuid = 0x1012; // ARCH_SET_CPUID in arch_prctl(2)
   inject_call(thread, SYS_prctl, PR_SET_TSC, PR_TSC_SIGSEGV, 0, 0, 0, 0);
-  inject_call(thread, SYS_arch_prctl, set_cpuid, false, 0, 0, 0, 0);
+  is_cpuid_trapped = inject_call(thread, SYS_arch_prctl, set_cpuid, false, 0, 0, 0, 0) == 0;
 }
 
 struct cpuid_answer {

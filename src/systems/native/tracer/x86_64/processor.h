@@ -54,5 +54,6 @@ const char *find_call_in_code(const char *code, size_t size);
 bool may_be_call_instruction(pid_t tid, uint64_t address);
 
 struct thread;
+bool is_processor_randomness_hidden(void);
 void trap_instructions(struct thread *thread);
 bool emulate_instruction(struct thread *thread);
