@@ -62,6 +62,7 @@ export interface SharedState {
   readonly gates: ReadGates;
   readonly observer?: SocketObserver | undefined;
   readonly monitor?: Monitor;
+  readonly omitsPacketText?: boolean | undefined;
   stalls?: Stalls;
 }
 
@@ -176,7 +177,8 @@ export class Kernel implements Machine {
   send(to: number, packet: Packet): void {
     if (to === this.host) return this.#loopback.push(packet);
     this.#hasSent ||= packet.kind === 'data' || packet.kind === 'datagram';
-    const message: PacketMessage = { kind: 'guest', text: JSON.stringify(packet), packet };
+    const text = this.#options.shared.omitsPacketText ? '' : JSON.stringify(packet);
+    const message: PacketMessage = { kind: 'guest', text, packet };
     this.#options.effects.send(this.#options.getNodeId(to), message);
   }
 

@@ -87,7 +87,9 @@ export class TcpSocket {
     if (observer === undefined) return;
     const side = this.connection.identity.isClient ? 'client' : 'server';
     this.process.inTurn(() =>
-      observer.record({ ...event, tick: this.#machine.now, host, connection: this.key, side }),
+      observer.record(
+        Object.assign({ tick: this.#machine.now, host, connection: this.key, side } as const, event),
+      ),
     );
   }
 

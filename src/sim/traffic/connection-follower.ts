@@ -21,7 +21,7 @@ interface SentRequest<Time> {
   readonly sent: Time;
 }
 
-/** Bytes wait for the decoder up to this number. */
+/** Without a history, bytes wait for the decoder up to this number. */
 const MAX_UNDECODED_BYTES = 262_144;
 
 /** When the bytes of one direction were written, or read. */
@@ -70,7 +70,7 @@ export class ConnectionFollower<Time> {
   }
 
   add(writer: Side, bytes: string, at: Time): void {
-    if (this.#undecodedBytes > MAX_UNDECODED_BYTES) this.decode();
+    if (this.#history === undefined && this.#undecodedBytes > MAX_UNDECODED_BYTES) this.decode();
     this.#undecoded.push({ writer, bytes, at });
     this.#undecodedBytes += bytes.length;
     this.written[writer] += bytes.length;

@@ -13,4 +13,6 @@ export interface SimulationOptions {
   readonly survey?: Survey;
   /** Whether the tool drives the run, and itself decides on delays and hangs. */
   readonly isDriven?: true;
+  /** For a run whose trace and digest nobody reads. Its course is the same. */
+  readonly omitsPacketText?: boolean;
 }

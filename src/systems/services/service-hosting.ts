@@ -84,6 +84,7 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
       hasRefusedCall: false,
       gates,
       observer: recorder.sockets,
+      omitsPacketText: options.omitsPacketText,
       monitor,
     };
     if (!hasSharedSetUp(scenario)) this.#startStalls();

@@ -33,11 +33,8 @@ export function openMysql(connect: () => Wire, account: Account): StoreReader {
         queryPastLocks(wire, [formatSelect(table, `WHERE ${formatBucket(table)} IN (${buckets})`)]).flat(),
     },
     readCatalog: () => readCatalog(select),
-    listSequences() {
-      // The run goes on, so this ends no session, and waits as little as the server allows.
-      query(wire, ['SET lock_wait_timeout = 0']);
-      return listSequences((sql) => toTexts(query(wire, [sql])));
-    },
+    // The run goes on, so this ends no session, and waits as little as the server allows.
+    listSequences: () => listSequences((sql) => toTexts(query(wire, ['SET lock_wait_timeout = 0', sql]))),
     close: () => logOut(wire),
   };
 }
@@ -48,7 +45,10 @@ function toTexts(results: readonly (readonly string[])[]): ReturnType<Select> {
 
 /** If a table stays locked, ends all other sessions: the server does not tell which holds the lock. */
 function queryPastLocks(wire: Wire, statements: readonly string[]): readonly (readonly string[])[] {
-  const results = unlessRefused(() => query(wire, statements), LOCK_TIMEOUT);
+  const results = unlessRefused(
+    () => query(wire, ['SET lock_wait_timeout = 1', ...statements]).slice(1),
+    LOCK_TIMEOUT,
+  );
   if (results !== undefined) return results;
   for (const [id] of toTexts(query(wire, [LIST_CLIENTS]))) unlessRefused(() => query(wire, [`KILL ${id}`]));
   return query(wire, statements);

@@ -34,10 +34,10 @@ interface ListedTable extends TableSchema {
 }
 
 export function openPostgres(connect: () => Wire, account: Account): StoreReader {
-  const users = new Map(
-    account.greetings.flatMap(parseStartup).map(({ database, user }) => [database, user]),
-  );
-  if (users.size === 0) throw new StoreError('its connections are encrypted; use: postgres decrypts them');
+  const listUsers = (): ReadonlyMap<string, string> =>
+    new Map(account.greetings.flatMap(parseStartup).map(({ database, user }) => [database, user]));
+  if (listUsers().size === 0)
+    throw new StoreError('its connections are encrypted; use: postgres decrypts them');
   // One connection at a time, however many databases there are.
   let current: { readonly database: string; readonly wire: Wire } | undefined;
   const close = (): void => {
@@ -50,7 +50,7 @@ export function openPostgres(connect: () => Wire, account: Account): StoreReader
       database,
       wire: connectAsAdministrator(
         connect,
-        account.user ?? users.get(database) ?? '',
+        account.user ?? listUsers().get(database) ?? '',
         database,
         account.password,
       ),
@@ -59,7 +59,7 @@ export function openPostgres(connect: () => Wire, account: Account): StoreReader
   };
   // The application may create a database later.
   const collect = <Item>(list: (wire: Wire, database: string) => readonly Item[]): readonly Item[] =>
-    [...users.keys()].flatMap(
+    [...listUsers().keys()].flatMap(
       (database) => unlessRefused(() => list(use(database), database), ERRORS.noSuchDatabase) ?? [],
     );
   const select = ({ database }: StoredTable, sql: string) => queryPastLocks(use(database), [sql]).flat();
@@ -74,6 +74,12 @@ export function openPostgres(connect: () => Wire, account: Account): StoreReader
           results.set(own[index], records);
       }
       return tables.map((table) => results.get(table) ?? []);
+    },
+    // A backend takes longer to look up a table than to read it. An open connection would block DROP DATABASE.
+    warmUp(tables) {
+      const [database, ...others] = listUsers().keys();
+      if (database !== undefined && others.length === 0)
+        query(use(database), [...SETTINGS, ...tables.map(({ path }) => `SELECT FROM ${path} LIMIT 0`)]);
     },
     buckets: {
       digest: (table) => toDigests(select(table, formatDigest(table)).map(parseRecord)),

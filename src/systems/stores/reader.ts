@@ -29,6 +29,8 @@ export interface StoreReader {
   listTables(): readonly StoredTable[];
   /** @param limit how many records of each table are enough */
   readRecords(tables: readonly StoredTable[], limit?: number): readonly (readonly string[])[];
+  /** Makes later readings of these tables cheaper. */
+  warmUp?(tables: readonly StoredTable[]): void;
   /** For a store that can hash its rows. */
   readonly buckets?: {
     digest(table: StoredTable): Digests;

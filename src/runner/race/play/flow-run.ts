@@ -1,6 +1,6 @@
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { type FlowRequest, isFlowRequest } from './flow.ts';
-import { type LiveExchange, type OwnSocket, Session } from './session.ts';
+import { type Detail, type LiveExchange, type OwnSocket, Session } from './session.ts';
 
 /** A request without a response after this long never gets one. */
 export const RESPONSE_TIMEOUT_MS = 60_000;
@@ -44,16 +44,21 @@ export class FlowRun {
   readonly #sent: SentRequest[] = [];
   readonly #seen = new Set<LiveExchange>();
 
-  constructor(settings: RunSettings) {
+  constructor(settings: RunSettings, detail?: Detail) {
     this.settings = settings;
-    this.session = new Session(settings.scenario);
-    this.session.onExchange = (live) => this.#observe(live);
+    this.session = new Session(settings.scenario, detail);
+    this.session.onExchange = (live, isPast) => this.#observe(live, isPast);
   }
 
-  /** Plays the flow until the request of this index is about to arrive, and stops its clients there. */
-  playFlow(index: number): void {
+  /**
+   * Plays the flow until the request of this index is about to arrive, and stops its clients there.
+   * @param isSaved whether the undisturbed flow is saved there, so that later requests are reached from that point
+   */
+  playFlow(index: number, isSaved = false): void {
     const { session } = this;
     session.playUntil(() => this.#flowRequests.length > index || session.isOver);
+    if (isSaved) session.saveSnapshot();
+    session.decodeAll();
     // Of pipelined requests the first one counts. Its stream ends, since a server with few workers must not keep one waiting.
     for (const { exchange, connection } of this.#flowRequests.slice(index).reverse())
       session.hold(connection, 'server', exchange.request.start, true);
@@ -65,7 +70,7 @@ export class FlowRun {
   begin(): void {
     this.statements = [];
     this.beganAt = this.session.now;
-    this.activeAt = this.session.now;
+    this.activeAt = this.changedAt = this.session.now;
   }
 
   /** Sends a request on a new connection. */
@@ -89,7 +94,7 @@ export class FlowRun {
     session.playUntil(() => session.now - Math.max(from, this.activeAt) >= quietMs, quietMs + MAX_SETTLE_MS);
   }
 
-  #observe(live: LiveExchange): void {
+  #observe(live: LiveExchange, isPast: boolean): void {
     const { scenario, background } = this.settings;
     const { exchange, connection } = live;
     const isNew = !this.#seen.has(live);
@@ -103,11 +108,12 @@ export class FlowRun {
     }
     if (['setup', 'prepare', 'push'].includes(exchange.role)) return;
     if (scenario.hosts[connection.client - 1]?.process?.role !== undefined) return;
+    this.#seen.add(live);
+    if (isPast) return;
     if (!background.has(exchange.shape) || (exchange.result?.changedCount ?? 0) > 0)
       this.changedAt = this.session.now;
     if (!background.has(exchange.shape)) this.activeAt = this.session.now;
     if (!isNew) return;
-    this.#seen.add(live);
     this.statements.push(live);
     this.onStatement(live);
   }

@@ -13,6 +13,7 @@ import type { World } from '../../../sim/world/world.ts';
 import { playUntilOverOrHung } from '../../../systems/protocol/time-limit.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import type { KernelNode } from '../../../systems/services/kernel-node.ts';
+import type { ServicesCode } from '../../../systems/services/services-code.ts';
 import { closeSimulation, openSimulation } from '../../run/simulation.ts';
 import { createRecorder } from '../../run/trace.ts';
 import type { PlacedSocketEvent } from '../../traffic/describe-traffic.ts';
@@ -39,6 +40,12 @@ export interface OwnSocket {
   write(bytes: string): void;
 }
 
+/**
+ * - `full`: all traffic is decoded, and all events are kept
+ * - `brief`: no event is kept. Until `decodeAll`, what services send is decoded only if its connection is used after that
+ */
+export type Detail = 'full' | 'brief';
+
 /** A simulation of services that its caller drives. What the caller does takes effect before the next tick. */
 export class Session {
   readonly scenario: Scenario;
@@ -46,12 +53,12 @@ export class Session {
   readonly rareEvents: RareEvent[] = [];
   readonly sockets: PlacedSocketEvent[] = [];
   readonly connections = new Map<string, Connection>();
-  /** In the order in which they began. */
+  /** In the order in which they were decoded. */
   readonly exchanges: LiveExchange[] = [];
   /** The hosts whose processes have ended, in order. */
   readonly exits: { readonly host: number; readonly tick: number }[] = [];
-  /** Called whenever bytes of an exchange are written. */
-  onExchange: (exchange: LiveExchange) => void = () => {};
+  /** Called whenever bytes of an exchange are decoded. With `isPast`, they were written before `decodeAll`. */
+  onExchange: (exchange: LiveExchange, isPast: boolean) => void = () => {};
   /** Once it is set, programs report the request and the source line of each statement, which slows them down. */
   tracksOrigins = false;
   readonly recorder: Recorder;
@@ -59,14 +66,23 @@ export class Session {
   readonly #simulation: ReturnType<typeof openSimulation>;
   readonly #controls: SimulatedHostControls<KernelNode>;
   readonly #known = new Map<Exchange, LiveExchange>();
-  readonly #snapshotTicks = new Set<number>();
   readonly #actions: (() => void)[] = [];
+  readonly #isBrief: boolean;
+  /** The tracer limits the time of a command, and the watchdog costs a thread for each call. */
+  readonly #needsWatchdog: boolean;
+  #defersDecoding: boolean;
+  #isCatchingUp = false;
 
-  constructor(scenario: Scenario) {
+  constructor(scenario: Scenario, detail: Detail = 'full') {
+    const code = must(scenario.protocol?.program, 'code') as ServicesCode;
     this.scenario = scenario;
+    this.#isBrief = this.#defersDecoding = detail === 'brief';
+    this.#needsWatchdog = scenario.hosts.some(
+      ({ process }) => !process || code.resolvePlan(process).command === undefined,
+    );
     this.recorder = createRecorder({
       onRareEvent: (event) => void this.rareEvents.push(event),
-      onEvent: (event) => void this.events.push(event),
+      ...(!this.#isBrief && { onEvent: (event: TraceEvent) => void this.events.push(event) }),
       sockets: {
         record: (event) => this.#observe(event),
         findsOrigins: true,
@@ -74,7 +90,7 @@ export class Session {
       },
     });
     this.#simulation = openSimulation(scenario, this.recorder, {
-      snapshotTicks: this.#snapshotTicks,
+      omitsPacketText: this.#isBrief,
       isDriven: true,
     });
     this.world = this.#simulation.world as World<KernelNode>;
@@ -99,7 +115,9 @@ export class Session {
       this.#simulation.playTick();
     };
     const run = { simulation: this.#simulation, program: must(protocol?.program, 'code'), seed, playTick };
-    if (playUntilOverOrHung(run, () => this.now >= deadline || isDone()) !== undefined)
+    const isOver = (): boolean => this.now >= deadline || isDone();
+    if (!this.#needsWatchdog) while (!isOver()) playTick();
+    else if (playUntilOverOrHung(run, isOver) !== undefined)
       throw new CustomProtocolError(
         `tick ${this.now}: a service is in an endless loop, or the machine is too busy`,
       );
@@ -112,8 +130,11 @@ export class Session {
 
   /** Saves the programs now, so that later sessions which come this way start here. */
   saveSnapshot(): void {
-    this.#snapshotTicks.add(this.now);
-    this.play(1);
+    this.world.hosting.saveSnapshot?.();
+  }
+
+  decodeAll(): void {
+    this.#defersDecoding = false;
   }
 
   /**
@@ -185,18 +206,27 @@ export class Session {
     } else {
       const connection = this.connections.get(event.connection);
       if (connection === undefined) return;
-      if (event.kind === 'write') connection.add(event.side, event.bytes, event.tick);
+      if (event.kind === 'write') this.#addWrite(connection, event);
       if (event.kind === 'read') connection.addRead(event.side, event.byteCount, event.tick);
       if (event.kind === 'close' || event.kind === 'reset') connection.isOpen = false;
-      connection.decode();
     }
-    this.sockets.push({ ...event, eventIndex: this.events.length - 1 });
+    if (!this.#isBrief) this.sockets.push({ ...event, eventIndex: this.events.length - 1 });
+  }
+
+  #addWrite(connection: Connection, { side, bytes, tick }: Extract<SocketEvent, { kind: 'write' }>): void {
+    if (this.#defersDecoding && this.scenario.hosts[connection.client - 1]?.process?.role !== 'client')
+      return connection.add(side, bytes, tick);
+    this.#isCatchingUp = true;
+    connection.decode();
+    this.#isCatchingUp = false;
+    connection.add(side, bytes, tick);
+    connection.decode();
   }
 
   #report(exchange: Exchange, connection: Connection): void {
     const live = this.#known.get(exchange) ?? { exchange, connection };
     if (!this.#known.has(exchange)) this.exchanges.push(live);
     this.#known.set(exchange, live);
-    this.onExchange(live);
+    this.onExchange(live, this.#isCatchingUp);
   }
 }

@@ -10,6 +10,7 @@ import { FlowRun, type RunSettings } from './flow-run.ts';
 import { addUnexplainedWrites, observe } from './observe.ts';
 import { RecentResults } from './recent-results.ts';
 import { type Recording, recordRun } from './record.ts';
+import type { Detail } from './session.ts';
 import { requireNamed, StepRunner } from './steps.ts';
 
 /** How long a run waits after the last statement, without and with work in the background. */
@@ -40,6 +41,7 @@ export class Stage {
   readonly idling: Idling;
   runCount = 0;
   readonly #settings: RunSettings;
+  readonly #reached = new Set<number>();
   readonly #baselines = new RecentResults<Baseline>(MAX_KEPT_STARTS);
 
   /**
@@ -76,7 +78,7 @@ export class Stage {
 
   getBaseline(from: RaceStart): Baseline {
     return this.#baselines.get([from.before, from.repeats], () =>
-      this.flow.stores.readBaseline((use) => this.#visit(from, ({ session }) => use(session))),
+      this.flow.stores.readBaseline((use) => this.#visit(from, 'full', ({ session }) => use(session))),
     );
   }
 
@@ -85,32 +87,36 @@ export class Stage {
     const { stores, services } = this.flow;
     const requests = this.getRequests(actors);
     const baseline = this.getBaseline(from);
-    const { seen, readings, recording, retried } = this.#visit(from, (run) => {
-      if (mode === 'all') stores.advanceSequences(run.session);
-      if (mode === 'clock') run.session.play(CONTROL_DELAY_MS);
-      run.session.tracksOrigins = mode === 'recorded';
-      run.begin();
-      const runner = new StepRunner(run, requests);
-      const readings: ReturnType<Baseline['readChanges']>[] = [];
-      let recording: Recording | undefined;
-      for (const step of steps) {
-        // The page ends where the harm is done.
-        if (mode === 'recorded' && 'restart' in step) recording ??= recordRun(runner);
-        if ('retry' in step) readings.push(baseline.readChanges(run.session));
-        runner.take(step);
-      }
-      if (mode === 'recorded') recording ??= recordRun(runner);
-      const seen = observe(runner, actors.length, {
-        services,
-        getFootprint: (live) => stores.getFootprint(live),
-      });
-      return {
-        seen,
-        readings: [...readings, baseline.readChanges(run.session)],
-        recording,
-        retried: runner.retried,
-      };
-    });
+    const { seen, readings, recording, retried } = this.#visit(
+      from,
+      mode === 'recorded' ? 'full' : 'brief',
+      (run) => {
+        if (mode === 'all') stores.advanceSequences(run.session);
+        if (mode === 'clock') run.session.play(CONTROL_DELAY_MS);
+        run.session.tracksOrigins = mode === 'recorded';
+        run.begin();
+        const runner = new StepRunner(run, requests);
+        const readings: ReturnType<Baseline['readChanges']>[] = [];
+        let recording: Recording | undefined;
+        for (const step of steps) {
+          // The page ends where the harm is done.
+          if (mode === 'recorded' && 'restart' in step) recording ??= recordRun(runner);
+          if ('retry' in step) readings.push(baseline.readChanges(run.session));
+          runner.take(step);
+        }
+        if (mode === 'recorded') recording ??= recordRun(runner);
+        const seen = observe(runner, actors.length, {
+          services,
+          getFootprint: (live) => stores.getFootprint(live),
+        });
+        return {
+          seen,
+          readings: [...readings, baseline.readChanges(run.session)],
+          recording,
+          retried: runner.retried,
+        };
+      },
+    );
     const [changes = [], later] = readings.map((read) => read());
     const isQuiet = ({ name }: TableChange): boolean =>
       !this.idling.restless.some((other) => `${other}.`.startsWith(`${name}.`));
@@ -127,7 +133,7 @@ export class Stage {
   #watchIdling(): Idling {
     const settings = { scenario: this.scenario, background: new Set<string>(), quietMs: QUIET_MS };
     const visit = <Result>(use: (run: FlowRun) => Result): Result =>
-      this.#use(settings, (run) => {
+      this.#use(new FlowRun(settings), (run) => {
         run.playFlow(0);
         // The application may never be quiet, so this does not wait for that.
         run.session.play(QUIET_WITH_POLLERS_MS);
@@ -151,11 +157,13 @@ export class Stage {
   }
 
   /** Brings a run to a start state, and releases it afterwards. */
-  #visit<Result>({ before, repeats = 0 }: RaceStart, use: (run: FlowRun) => Result): Result {
+  #visit<Result>({ before, repeats = 0 }: RaceStart, detail: Detail, use: (run: FlowRun) => Result): Result {
     const request = requireNamed(this.flow.requests[before], 'request');
-    return this.#use(this.#settings, (run) => {
-      run.playFlow(before);
+    return this.#use(new FlowRun(this.#settings, detail), (run) => {
+      run.playFlow(before, before < this.flow.requests.length - 1 && !this.#reached.has(before));
+      this.#reached.add(before);
       run.settle();
+      this.flow.stores.logIn(run.session);
       run.session.saveSnapshot();
       for (let count = 0; count < repeats; count += 1) {
         run.send(request);
@@ -167,8 +175,7 @@ export class Stage {
     });
   }
 
-  #use<Result>(settings: RunSettings, use: (run: FlowRun) => Result): Result {
-    const run = new FlowRun(settings);
+  #use<Result>(run: FlowRun, use: (run: FlowRun) => Result): Result {
     this.runCount += 1;
     try {
       const result = use(run);

@@ -54,12 +54,29 @@ function listSqliteFiles({ world }: Session, host: number): readonly string[] {
   return folder === undefined ? [] : findSqliteFiles(folder);
 }
 
+const keptReaders = new WeakMap<Session, Map<Store, StoreReader>>();
+
+/** Opens a reader for the rest of a session. In a snapshot, it spares each run the login. */
+export function keepReader(session: Session, store: Store): StoreReader {
+  const reader = openReader(session, store);
+  keptReaders.set(session, new Map(keptReaders.get(session)).set(store, reader));
+  return reader;
+}
+
 /** @throws StoreError */
 export function withReader<Result>(
   session: Session,
   store: Store,
   use: (reader: StoreReader) => Result,
 ): Result {
+  const kept = keptReaders.get(session)?.get(store);
+  try {
+    if (kept !== undefined) return use(kept);
+  } catch (error) {
+    // The server may have ended the idle connection.
+    if (!(error instanceof StoreError)) throw error;
+    keptReaders.get(session)?.delete(store);
+  }
   const reader = openReader(session, store);
   try {
     return use(reader);
@@ -77,14 +94,18 @@ function openReader(session: Session, { kind, host, port, greetings }: Store): S
     user = use === 'postgres' ? use : undefined,
     password = '',
   } = plan !== undefined && isDatabase(plan) ? plan : {};
-  // This run may have used a database that the flow has not.
-  const own = [...session.connections.values()].flatMap((connection) =>
-    connection.server === host && connection.port === port ? [connection.sent.slice(0, GREETING_BYTES)] : [],
-  );
   return READERS[kind](() => openWire(session, host, port), {
     user,
     password,
-    greetings: [...new Set([...greetings, ...own])].map((bytes) => Buffer.from(bytes, 'latin1')),
+    // This run may have used a database that the flow has not.
+    get greetings() {
+      const own = [...session.connections.values()].flatMap((connection) =>
+        connection.server === host && connection.port === port
+          ? [connection.sent.slice(0, GREETING_BYTES)]
+          : [],
+      );
+      return [...new Set([...greetings, ...own])].map((bytes) => Buffer.from(bytes, 'latin1'));
+    },
   });
 }
 

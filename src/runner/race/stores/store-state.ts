@@ -25,12 +25,19 @@ export interface Writes {
   readonly mayCreate: boolean;
 }
 
-export interface Contents {
+interface Contents {
   readonly table: StoredTable;
   readonly count: number;
   /** With `digests`, only the first. */
   readonly records: readonly string[];
   readonly digests?: Digests;
+}
+
+/** What is known of a store after the set-up, which all start states share. */
+export interface InitialState {
+  tables?: readonly StoredTable[];
+  /** Of the larger tables. */
+  readonly contents: Map<string, Contents>;
 }
 
 type Revisit = <Result>(use: (reader: StoreReader) => Result) => Result;
@@ -40,13 +47,15 @@ export class StoreState {
   readonly #fetches = new RecentResults<readonly string[]>(MAX_KEPT_FETCHES);
 
   /**
-   * @param initial a cache of contents at an earlier state, which this adds to
+   * @param initial this adds to it
    * @param writes since that state
    */
-  constructor(reader: StoreReader, initial: Map<string, Contents>, writes: Writes) {
-    const tables = reader.listTables();
+  constructor(reader: StoreReader, initial: InitialState, writes: Writes) {
+    const tables = (writes.mayCreate ? undefined : initial.tables) ?? reader.listTables();
+    if (!writes.mayCreate) initial.tables = tables;
     const isInitial = ({ schema }: StoredTable): boolean => !writes.mayChange(schema.name);
-    const findCached = (table: StoredTable) => (isInitial(table) ? initial.get(getId(table)) : undefined);
+    const findCached = (table: StoredTable) =>
+      isInitial(table) ? initial.contents.get(getId(table)) : undefined;
     const records = readById(
       reader,
       tables.filter((table) => !findCached(table)),
@@ -56,7 +65,7 @@ export class StoreState {
       tables.map((table) => {
         const id = getId(table);
         const contents = findCached(table) ?? summarize(reader, table, records.get(id) ?? []);
-        if (isInitial(table) && contents.count > MAX_SMALL_ROWS) initial.set(id, contents);
+        if (isInitial(table) && contents.count > MAX_SMALL_ROWS) initial.contents.set(id, contents);
         return [id, contents];
       }),
     );

@@ -9,12 +9,12 @@ import {
 import { getOrAdd } from '../../../check/collections.ts';
 import type { DataAccess, Exchange } from '../../../sim/traffic/exchange.ts';
 import { FootprintResolver } from '../../../systems/stores/footprints.ts';
-import type { StoreReader } from '../../../systems/stores/reader.ts';
+import type { StoredTable, StoreReader } from '../../../systems/stores/reader.ts';
 import { type Sequence, spreadSequences } from '../../../systems/stores/sequences.ts';
 import { StoreError, unlessRefused } from '../../../systems/stores/wire.ts';
 import type { LiveExchange, Session } from '../play/session.ts';
-import { type Store, withReader } from './read-stores.ts';
-import { type Contents, StoreState, type Writes } from './store-state.ts';
+import { keepReader, type Store, withReader } from './read-stores.ts';
+import { type InitialState, StoreState, type Writes } from './store-state.ts';
 
 const NOTHING: Footprint = { reads: [], writes: [], isUnknown: false };
 const ANYTHING: Footprint = { ...NOTHING, isUnknown: true };
@@ -39,8 +39,9 @@ export class Stores {
   readonly readable: readonly Store[];
   readonly unread: readonly UnreadStore[];
   readonly #resolvers = new Map<Store, FootprintResolver>();
-  /** The contents of larger tables after the set-up, which all start states share. */
-  readonly #initial = new Map<Store, Map<string, Contents>>();
+  /** At the end of the flow, of the stores whose readers can stay logged in. */
+  readonly #tables = new Map<Store, readonly StoredTable[]>();
+  readonly #initial = new Map<Store, InitialState>();
 
   /** @param session one that has played the whole flow */
   constructor(session: Session, stores: readonly Store[]) {
@@ -48,8 +49,10 @@ export class Stores {
     this.readable = stores.filter((store) => {
       try {
         withReader(session, store, (reader) => {
-          reader.readRecords(reader.listTables(), 1);
+          const tables = reader.listTables();
+          reader.readRecords(tables, 1);
           if (reader.readCatalog) this.#resolvers.set(store, new FootprintResolver(reader.readCatalog()));
+          if (reader.readCatalog) this.#tables.set(store, tables);
         });
         return true;
       } catch (error) {
@@ -77,6 +80,12 @@ export class Stores {
       writes: writes.map((name) => this.#qualify(store, name)),
       isUnknown,
     };
+  }
+
+  /** Call this before a start state is saved. */
+  logIn(session: Session): void {
+    for (const [store, tables] of this.#tables)
+      unlessRefused(() => keepReader(session, store).warmUp?.(tables));
   }
 
   /** @throws StoreError */
@@ -127,24 +136,28 @@ export class Stores {
     const writes = this.#listWrites(
       session,
       store,
-      (index) => index >= start || !exchanges[index]?.exchange.result,
+      ({ exchange }, index) => index >= start || !exchange.result,
     );
-    const initial = getOrAdd(this.#initial, store, () => new Map());
+    const initial = getOrAdd(this.#initial, store, () => ({ contents: new Map() }));
     return withReader(session, store, (reader) => new StoreState(reader, initial, writes));
   }
 
   /** Returns what later statements, and the transactions that they end, may have changed in a store. */
-  #listWrites({ exchanges }: Session, store: Store, isLater: (index: number) => boolean): Writes {
+  #listWrites(
+    { exchanges }: Session,
+    store: Store,
+    isLater: (live: LiveExchange, index: number) => boolean,
+  ): Writes {
     const unknown = { mayChange: () => true, mayCreate: true };
     // SQLite has no traffic, and keys expire.
     if (!this.#resolvers.has(store)) return unknown;
     const transactions = new Set(
-      exchanges.flatMap(({ exchange }, index) => (isLater(index) && exchange.transaction) || []),
+      exchanges.flatMap((live, index) => (isLater(live, index) && live.exchange.transaction) || []),
     );
     const names = new Set<string>();
     for (const [index, live] of exchanges.entries()) {
       const { exchange, connection } = live;
-      if (!isLater(index) && !transactions.has(exchange.transaction ?? '')) continue;
+      if (!isLater(live, index) && !transactions.has(exchange.transaction ?? '')) continue;
       if (connection.server !== store.host && connection.decoder.protocol !== store.kind) continue;
       const { writes, isUnknown } = this.#resolve(this.#findStore(live) ?? store, exchange);
       if (isUnknown) return unknown;
@@ -202,8 +215,9 @@ function mayUseData({ protocol, role, isOpaque }: Exchange): boolean {
   return role !== 'setup' || isOpaque === true;
 }
 
-/** Returns a test of whether an exchange, by its index, is still to be answered or sent. */
-function markProgress({ exchanges }: Session): (index: number) => boolean {
-  const isDone = exchanges.map(({ exchange }) => exchange.result !== undefined);
-  return (index) => !isDone[index];
+/** Returns a test of whether an exchange of a like session is, at this point, still to be answered or sent. */
+function markProgress({ connections }: Session): (live: LiveExchange) => boolean {
+  const ends = new Map([...connections].map(([key, { written }]) => [key, written.server]));
+  return ({ exchange: { result, reply }, connection }) =>
+    result === undefined || (reply?.end ?? Infinity) > (ends.get(connection.key) ?? 0);
 }

@@ -64,7 +64,7 @@ function getMemoryLimit(): number {
   const megabytes = Number(process.env['ORRERY_SNAPSHOT_MB']);
   if (megabytes > 0) return megabytes * MIB;
   const memory = Math.min(totalmem(), process.constrainedMemory() || Infinity);
-  return Math.min(2048 * MIB, memory / 2 / availableParallelism());
+  return Math.min(4096 * MIB, memory / 2 / availableParallelism());
 }
 
 /** Drops the snapshots that were used longest ago, except those that a run is about to start from. */

@@ -93,6 +93,7 @@ export class Replay {
 
   /** Idempotent. */
   end(): void {
+    if (this.#base !== undefined) this.#snapshots?.markUsed(this.#base);
     this.#leaveHost();
     this.#stopLogging();
     this.#candidates = [];
@@ -114,7 +115,8 @@ export class Replay {
       this.#candidates = this.#candidates.filter(({ log }) => log[position] === found);
     for (const snapshot of this.#candidates) {
       if (snapshot.log.length !== position + 1) continue;
-      this.#snapshots?.markUsed(snapshot);
+      // The set-up is the hardest to replace. Of later snapshots, only the last that a run passes is of use to it.
+      if (this.#base === undefined || snapshot.program === undefined) this.#snapshots?.markUsed(snapshot);
       if (snapshot.program !== undefined) this.#base = snapshot;
     }
     return found;
@@ -122,6 +124,7 @@ export class Replay {
 
   #becomeReal(): RealHost {
     const base = this.#base;
+    if (base !== undefined) this.#snapshots?.markUsed(base);
     const restored = base?.program && this.#restore(base, base.program);
     const host = restored ?? new RealHost(new HostFolder());
     this.#host = host;
