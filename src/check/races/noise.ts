@@ -19,6 +19,8 @@ export interface PlaceNoise {
   readonly follows: readonly string[];
   /** Whether even the punctuation moves, so that a value is generated as a whole. */
   readonly isShapeless: boolean;
+  /** The lengths of random texts with punctuation, such as salts, which may share the place with other values. */
+  readonly saltLengths: readonly number[];
   /** Whether it moves with the clock alone. Two such values can be equal by chance. */
   readonly followsClock: boolean;
 }
@@ -33,6 +35,7 @@ export interface Noise {
 export type ControlKind = 'all' | 'clock';
 
 const INTEGER = /^\d+$/;
+const MIN_SALT_LENGTH = 16;
 
 /** Returns the new values of each numbered column, by `table.column`, in ascending order. */
 export function listNewNumbers(changes: readonly TableChange[]): ReadonlyMap<string, readonly string[]> {
@@ -69,9 +72,12 @@ export function measureNoise(
     ([column, values]) =>
       [column, new Map(values.map((value, rank) => [value, otherNumbers.get(column)?.[rank]]))] as const,
   );
-  const places = [...first].flatMap(([place, own]): readonly PlaceNoise[] => {
-    const other = second.get(place);
-    if (other === undefined || own.values.length === 0) return [];
+  const places = [...first].flatMap(([place, all]): readonly PlaceNoise[] => {
+    const allOthers = second.get(place);
+    if (allOthers === undefined || all.values.length === 0) return [];
+    const [salts, otherSalts] = [listSalts(all.values, allOthers.values), listSalts(allOthers.values, all.values)];
+    const own = { ...all, values: subtract(all.values, salts) };
+    const other = { ...allOthers, values: subtract(allOthers.values, otherSalts) };
     const [tokens, otherTokens] = [own.values.flatMap(listTokens), other.values.flatMap(listTokens)];
     const otherTexts = new Set(otherTokens.map(({ text }) => text));
     const findSource = ({ text }: Token): string | undefined =>
@@ -98,6 +104,7 @@ export function measureNoise(
           own.values.length === other.values.length &&
           generated.length * 2 > tokens.length &&
           subtract(own.values.map(toPunctuation), other.values.map(toPunctuation)).length > 0,
+        saltLengths: salts.map(({ length }) => length),
         followsClock: kind === 'clock' && generated.length > 0,
       },
     ];
@@ -105,6 +112,18 @@ export function measureNoise(
   // What the clock alone leaves as it is may still be random.
   if (kind === 'clock') return { names: [], places: places.map((place) => ({ ...place, stable: [] })) };
   return mergeNoise([{ names: [...names], places }]);
+}
+
+/** Returns the values whose length alone is found in the other run, if the place has other values too. */
+function listSalts(values: readonly string[], others: readonly string[]): readonly string[] {
+  const byLength = groupBy(subtract(others, values), ({ length }) => length);
+  const salts = subtract(values, others).filter((value) => {
+    const isUnlike = (other: string): boolean =>
+      toPunctuation(other) !== toPunctuation(value) &&
+      value.split('').filter((letter, index) => letter === other[index]).length * 4 < value.length;
+    return value.length >= MIN_SALT_LENGTH && byLength.get(value.length)?.every(isUnlike);
+  });
+  return salts.length < values.length ? salts : [];
 }
 
 function toPunctuation(value: string): string {
@@ -169,6 +188,7 @@ export function mergeNoise(all: readonly Noise[]): Noise {
         stable: [...stable.values()],
         follows: [...new Set(samples.flatMap(({ follows }) => follows))],
         isShapeless: samples.some(({ isShapeless }) => isShapeless),
+        saltLengths: [...new Set(samples.flatMap(({ saltLengths }) => saltLengths))],
         followsClock: samples.some(({ followsClock }) => followsClock),
       };
     }),
@@ -187,6 +207,7 @@ export function extendNoise(noise: Noise, { names, places }: Noise): Noise {
   const added = places.map((sample) => ({
     ...sample,
     isShapeless: sample.isShapeless && !known.has(sample.place),
+    saltLengths: known.has(sample.place) ? [] : sample.saltLengths,
     moved: subtract(sample.moved, known.get(sample.place) ?? []).filter(
       ({ kind, text }) => !exact.has(sample.place) || (kind === 'word' && text.length >= 16),
     ),
@@ -196,8 +217,8 @@ export function extendNoise(noise: Noise, { names, places }: Noise): Noise {
 
 /** Returns the places in data and calls that have generated values. */
 export function listMasked({ places }: Noise): readonly string[] {
-  return places.flatMap(({ place, moved, follows }) =>
-    moved.length + follows.length === 0 || place.startsWith(RESPONSE_PREFIX)
+  return places.flatMap(({ place, moved, follows, saltLengths }) =>
+    moved.length + follows.length + saltLengths.length === 0 || place.startsWith(RESPONSE_PREFIX)
       ? []
       : [place.replace(/(?<=^|[.:])$/, '*')],
   );

@@ -107,7 +107,8 @@ export function normalize(
       const { table, row } = mapRow(schema.name, raw, index.names, (value, place, column) => {
         const samples = index.places.get(place);
         const isKnown = ({ text }: Token): boolean => samples?.stableTexts.has(text) || isGiven(text);
-        if (samples?.isShapeless && !listTokens(value).every(isKnown)) return NEW;
+        const mayBeWhole = samples?.isShapeless || samples?.saltLengths.includes(value.length);
+        if (mayBeWhole && !listTokens(value).every(isKnown)) return NEW;
         const bind = (id: string): void => void identifiers.push({ place, id });
         const source =
           schema.references?.find(([name]) => name === column)?.[1] ?? `${schema.name}.${column}`;
@@ -217,8 +218,7 @@ function createMask(
     }
     // One that has not moved was equal by chance.
     if (token.kind === 'duration' && forms.some(({ kind }) => kind === 'duration')) return NEW;
-    const alike = forms.filter((form) => isAlike(token, form));
-    if (alike.length === 0 || stableTexts.has(text) || isGiven(text)) return text;
+    if (stableTexts.has(text) || !forms.some((form) => isAlike(token, form)) || isGiven(text)) return text;
     // A link or a file name may contain identifiers.
     const parts = text.split(/[/.@]/).filter((part) => part !== text && part.length >= MIN_IDENTIFIER_LENGTH);
     const isIdentifier = forms.every(

@@ -1,4 +1,5 @@
 /** Kills a process between the writes of a request, which must then have happened wholly or not at all. */
+import { groupBy } from '../../../check/collections.ts';
 import type { Statement } from '../../../check/races/observation.ts';
 import { inTurn, withSteps } from '../../../sim/scenario/race-schedule.ts';
 import { isAcceptedChange } from '../../traffic/effects.ts';
@@ -24,13 +25,17 @@ export const CUTS: Strategy = {
     const promised = commits.filter(({ isAwaited }) => hasWorker || isAwaited);
     // Between the writes of a worker, the repair is up to its queue, which may take minutes.
     const cuts = promised.slice(0, -1).filter(({ isAwaited }) => isAwaited);
-    for (const [index, cut] of cuts.entries()) {
+    // The first write to each table is the likeliest to be left without the rest.
+    const firsts = [...groupBy(cuts, ({ tables }) => `${tables.writes}`).values()].flatMap((group) => group.slice(0, 1));
+    for (const [index, cut] of [...new Set([...firsts, ...cuts])].entries()) {
       const steps = [
         { start: 0 },
         { kill: 0, statement: statements.indexOf(cut) },
         { settle: 'short' },
       ] as const;
-      yield { schedule: { ...cast, steps }, laterCount: cuts.length - index - 1 };
+      const { verdict } = yield { schedule: { ...cast, steps }, laterCount: cuts.length - index - 1 };
+      // All cuts of a request have one key.
+      if (verdict === 'wrong') break;
     }
     const route = survey.requests[cast.from.before]?.route;
     return {
