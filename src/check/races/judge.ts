@@ -32,9 +32,17 @@ export interface Standard {
   readonly readTables: readonly string[];
   /** How many transactions without locks may stay open. Some drivers begin one for each read, and reuse it. */
   readonly maxOpenTransactions?: number;
-  /** An actor that comes after all others, to see what they have left in memory. Only its response counts. */
-  readonly witness?: number;
+  /** By default the whole outcome counts. */
+  readonly question?: Question;
 }
+
+type Question =
+  /** Only the response of an actor that comes after all others, to see what they have left in memory. */
+  | { readonly kind: 'witness'; readonly actor: number }
+  /** No response. After the kill of a `job`, a call may also be repeated. */
+  | { readonly kind: 'data' | 'job' }
+  /** Only whether all requests end, and how many succeed. */
+  | { readonly kind: 'burst'; readonly hasLimit: boolean };
 
 export type Violation = {
   readonly isMild: boolean;
@@ -46,6 +54,7 @@ export type Violation = {
   /** After a crash the data is right, and a call is made or missing without it. */
   | { readonly kind: 'stray-call' }
   | { readonly kind: 'server-error' | 'timeout' | 'double-success' | 'stale-response' | 'status' | 'body' }
+  | { readonly kind: 'successes'; readonly count: number; readonly rightCount: number }
   /** `isSilent` if its status is that of a success. */
   | { readonly kind: 'refusal'; readonly isSilent: boolean }
   | { readonly kind: 'foreign-data'; readonly actor: number; readonly word: string }
@@ -63,8 +72,12 @@ export function getToleranceMs(...runs: readonly Observation[]): number {
 
 /** Returns what is wrong with a run, the worst first. */
 export function judge(run: Observation, standard: Standard): readonly Violation[] {
-  if (standard.witness !== undefined) return judgeWitness(run, standard.witness, standard);
-  const judgeOutcome = run.killed === undefined ? judgeCompleted : judgeKilled;
+  const { question } = standard;
+  if (question?.kind === 'witness') return judgeWitness(run, question.actor, standard);
+  if (question?.kind === 'burst') return judgeBurst(run, question.hasLimit, standard);
+  if (question?.kind === 'job') return judgeKilledJob(run, standard);
+  const judgeRequests = run.killed === undefined ? judgeCompleted : judgeKilled;
+  const judgeOutcome = question === undefined ? judgeRequests : judgeData;
   const outcome = standard.references.length === 0 ? undefined : judgeOutcome(run, standard);
   const damage = listDamage(run, standard);
   return [
@@ -80,6 +93,55 @@ function judgeWitness(
 ): readonly Violation[] {
   if (references.some(({ observe }) => isSameResponse(run, observe(), witness, rules))) return [];
   return [{ kind: 'stale-response', isMild: run.lengthMs < SOON_MS }];
+}
+
+export function countSuccesses({ responses }: Observation): number {
+  return responses.filter((response) => !reportsError(response)).length;
+}
+
+function judgeBurst(
+  run: Observation,
+  hasLimit: boolean,
+  { references: [inTurn] }: Standard,
+): readonly Violation[] {
+  const listFatal = ({ damage }: Observation): readonly Damage[] =>
+    damage.filter(({ kind }) => kind !== 'open-transaction');
+  const damage = listFatal(run);
+  if (inTurn === undefined || (damage.length === 0 && !hasLimit && !run.responses.some(isServerError)))
+    return [];
+  // What goes wrong in turn too, such as a leak of connections, is no race.
+  if (listFatal(inTurn.observe()).length > 0) return [];
+  if (damage.length > 0) return [{ kind: 'damage', damage, isMild: false }];
+  const [count, rightCount] = [countSuccesses(run), countSuccesses(inTurn.observe())];
+  const isWrong = count < rightCount || (count > rightCount && hasLimit);
+  return isWrong ? [{ kind: 'successes', count, rightCount, isMild: count < rightCount }] : [];
+}
+
+function judgeData(run: Observation, { references, rules }: Standard): Violation | undefined {
+  const right = references.map(({ observe }) => observe());
+  const { logs } = rules;
+  const match = matchData(
+    listEffects(run),
+    right.map(listEffects),
+    ignoring(rules, ...logs),
+    getToleranceMs(run, ...right),
+  );
+  return match === 'equal' ? undefined : { kind: 'data', match, logs, isMild: match === 'expires-soon' };
+}
+
+/** Nothing can make a call exactly once, so one too many is mild. One too few is a lost job. */
+function judgeKilledJob(run: Observation, { references, rules }: Standard): readonly Violation[] {
+  const { logs } = rules;
+  const countCalls = ({ calls }: Observation): number =>
+    calls.flatMap(({ name, added }) => (rules.ignored.includes(name) ? [] : added)).length;
+  const right = references.find(
+    ({ observe }) =>
+      countCalls(run) >= countCalls(observe()) &&
+      matchData(run.changes, [observe().changes], ignoring(rules, ...logs), run.startMs + run.lengthMs) !==
+        'different',
+  );
+  if (right === undefined) return [{ kind: 'data', match: 'different', logs, isMild: false }];
+  return countCalls(run) > countCalls(right.observe()) ? [{ kind: 'stray-call', isMild: true }] : [];
 }
 
 function listDamage(

@@ -53,6 +53,10 @@ export interface Statement extends Omit<Exchange, 'request' | 'reply'> {
   /** The actor on whose behalf it was sent, `none` for a worker, or `unknown`. */
   readonly by: number | 'none' | 'unknown';
   readonly tables: Footprint;
+  /** When it was sent, since the first step. */
+  readonly atMs: number;
+  /** Whether its host serves no request in this run. */
+  readonly isOfWorker: boolean;
   /** Whether the application also sends its like without any request. */
   readonly isBackground: boolean;
   /** Whether it had its reply before the last response. */

@@ -55,6 +55,8 @@ export interface Diagnosed {
   readonly schedule: RaceSchedule;
   /** By actor. */
   readonly requests: readonly Pick<KnownRequest, 'route' | 'name' | 'summary'>[];
+  /** Set if the first actor stands for a job. */
+  readonly job?: Pick<KnownRequest, 'name' | 'summary'> | undefined;
   /** The judged run, and then the right ones. */
   readonly outcomes: readonly [LabeledRun, ...LabeledRun[]];
   readonly violations: readonly Violation[];
@@ -63,7 +65,7 @@ export interface Diagnosed {
 }
 
 export function describeFinding(diagnosed: Diagnosed): RecordedFinding {
-  const { strategy, schedule, requests, outcomes, violations, cause, record } = diagnosed;
+  const { strategy, schedule, requests, outcomes, violations, cause, record, job } = diagnosed;
   const [{ run }] = outcomes;
   const { kind } = strategy;
   const { pattern, staleRead, table, namedTables, differences, ignorable } = cause;
@@ -71,8 +73,9 @@ export function describeFinding(diagnosed: Diagnosed): RecordedFinding {
   const involved = requests.slice(0, kind === 'race' ? 2 : 1);
   const title = strategy.formatTitle(
     schedule,
-    requests.map(({ summary }) => summary),
+    requests.map(({ summary }, actor) => (actor === 0 && job ? job.summary : summary)),
     run,
+    requests[0],
   );
   const effect = violations[0] === undefined ? '' : formatEffect(violations[0], diagnosed);
   const advice =
@@ -82,9 +85,12 @@ export function describeFinding(diagnosed: Diagnosed): RecordedFinding {
   // A transaction that is left open also makes the request race with itself, on whichever of its tables.
   const races = kind === 'leak' ? ['', ...run.statements.flatMap(({ tables }) => tables.writes)] : [];
   return {
-    key: `${kind} ${name} ${table}`.trim(),
+    key: `${kind} ${job?.name ?? name} ${table}`.trim(),
     widerKeys: [
-      ...[table, ...namedTables].map((other) => `${kind} ${route} ${other}`),
+      // A job that is held beside a request once had the key of its own request.
+      ...(job && involved.length < 2 ? [] : [table, ...namedTables]).map(
+        (other) => `${kind} ${route} ${other}`,
+      ),
       ...races.map((other) => `race ${route} ${other}`),
     ].map((key) => key.trim()),
     kind,
@@ -133,6 +139,8 @@ function formatEffect(violation: Violation, diagnosed: Diagnosed): string {
       return violation.isMild
         ? `the data is right, but ${responses}`
         : `a request gets a server error that no serial order gives: ${responses}`;
+    case 'successes':
+      return `${violation.count} succeed, and in turn ${violation.isMild ? '' : 'only '}${violation.rightCount}`;
     case 'timeout':
       return 'the data is right, but a request has timed out during the hold';
     case 'double-success':

@@ -2,12 +2,12 @@
 
 import { Budget } from '../../base/os/budget.ts';
 import type { RaceSchedule } from '../../sim/scenario/race-schedule.ts';
-import type { RacePlan } from '../../sim/scenario/services.ts';
+import type { RacePlan, RaceSettings } from '../../sim/scenario/services.ts';
 import type { RaceExecutor } from './executors.ts';
 import { hasFairSteps, isPlannedCast } from './fair-schedule.ts';
 import type { RaceFinding, RecordedFinding, TrialRecord } from './finding.ts';
 import { type KnownRequest, listKnownRequests } from './operations.ts';
-import type { Survey } from './play/survey.ts';
+import type { Survey, SurveyedRequest } from './play/survey.ts';
 import { chooseRequests, listSuspects } from './search/choose-requests.ts';
 import { addPlanned, addTrial, learn, NO_COVERAGE, type RaceCoverage } from './search/coverage.ts';
 import { FindingGroups, type RaceGroup } from './search/finding-groups.ts';
@@ -21,6 +21,8 @@ import type { RaceTask, TaskResult } from './tasks.ts';
 import type { Knowledge } from './trial.ts';
 
 export const DEFAULT_BUDGET_MS = 600_000;
+/** A job that runs each minute gets its turn. */
+const DEFAULT_IDLE_MS = 65_000;
 /** Before every priority of a trial. */
 const EARLY_RANK = -1;
 const STOPPED = 'all further trials, since the search was stopped';
@@ -28,6 +30,7 @@ const STOPPED = 'all further trials, since the search was stopped';
 export interface SearchOptions {
   readonly executors: readonly RaceExecutor[];
   readonly only: RacePlan;
+  readonly settings?: RaceSettings | undefined;
   readonly depth?: RaceDepth | undefined;
   /** The search ends after this much real time. */
   readonly budgetMs: number;
@@ -107,30 +110,34 @@ class Search {
 
   /** Returns whether there was time for all. */
   async #search(): Promise<boolean> {
-    const { only, accepted, depth } = this.#options;
+    const { only, accepted, depth, settings = {} } = this.#options;
     const { schedule } = only;
     if (!(await this.#playFlow())) return false;
     const survey = this.#survey;
     if (survey === undefined) return true;
-    const saved =
-      schedule?.actors.flatMap(({ request }) => (request < survey.requests.length ? [request] : [])) ?? [];
-    const chosen = [...new Set([...chooseRequests(survey.requests, MAX_ALIKE[depth]), ...saved])];
-    const requests = await this.#profile(survey, chosen);
+    const idleMs = settings.idle ?? (depth === 'quick' ? undefined : DEFAULT_IDLE_MS);
+    const isNeeded = ({ route }: SurveyedRequest, index: number): boolean =>
+      (idleMs !== undefined && index === survey.requests.length - 1) ||
+      schedule?.actors.some(({ request }) => request === index) === true ||
+      settings.unordered?.some((name) => name.split('#')[0] === route) === true;
+    const chosen = chooseRequests(survey.requests, MAX_ALIKE[depth], isNeeded);
+    const requests = await this.#profile(survey, chosen, idleMs);
     if (requests === undefined) return false;
     const { knowledge, coverage } = learn(survey, requests, accepted, depth);
     this.#gaps.addSurvey(survey, requests, only);
+    this.#gaps.addSettings(settings, requests);
     this.#coverage = { ...coverage, repeatedCount: survey.requests.length - chosen.length };
     if (schedule !== undefined) {
       if (
         isWanted(schedule, requests, only) &&
-        isPlannedCast(schedule, requests, survey) &&
+        isPlannedCast(schedule, requests, survey, settings) &&
         hasFairSteps(schedule)
       )
         await this.#repeat(schedule, knowledge);
       else this.#gaps.note('the saved schedule, which does not fit this flow or is incomplete');
       if (this.#groups.list().length > 0) return true;
     }
-    const { trials, dropped } = planTrials(requests, only, depth);
+    const { trials, dropped } = planTrials(requests, only, depth, settings);
     this.#coverage = addPlanned(this.#coverage, 0, dropped);
     this.#beginPhase('trials', () => this.#trials.countSchedules());
     return this.#trials.run(trials, knowledge);
@@ -150,7 +157,11 @@ class Search {
   }
 
   /** The suspects come first, and each is tried as soon as its name is known. Returns undefined if the time ends. */
-  async #profile(survey: Survey, chosen: readonly number[]): Promise<readonly KnownRequest[] | undefined> {
+  async #profile(
+    survey: Survey,
+    chosen: readonly number[],
+    idleMs: number | undefined,
+  ): Promise<readonly KnownRequest[] | undefined> {
     const { requests } = survey;
     const suspects = this.#options.only.schedule === undefined ? listSuspects(requests) : [];
     const results = new Map<number, TaskResult>();
@@ -167,7 +178,7 @@ class Search {
       const [namesakes, own] = [chosen.filter(isNamesake), suspects.filter(isNamesake)];
       const turn = own.length > 0 ? suspects.findIndex(isNamesake) : suspects.length;
       this.#addEarlyTask(
-        { kind: 'profile', index },
+        { kind: 'profile', index, ...(index === requests.length - 1 && { idleMs }) },
         nameState({ before: index }),
         [turn, index],
         (result) => {

@@ -43,7 +43,7 @@ export interface RaceStatement {
 export interface RaceFinding {
   /** Names the cause by route and table, as in `race POST /withdraw wallets`. It survives unrelated changes. */
   readonly key: string;
-  readonly kind: 'race' | 'crash' | 'retry' | 'leak';
+  readonly kind: 'race' | 'crash' | 'retry' | 'leak' | 'order';
   /** A mild finding leaves the lasting data right, and does not fail the run. */
   readonly isMild: boolean;
   readonly title: string;

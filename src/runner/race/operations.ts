@@ -49,3 +49,10 @@ function findDispatcher(requests: readonly Profiled[]): string | undefined {
       return !values.includes(undefined) && countDistinct(values) > 1;
     });
 }
+
+export function isNamed(
+  request: Pick<KnownRequest, 'route' | 'name'> | undefined,
+  wanted: string | undefined,
+): boolean {
+  return wanted === undefined || request?.route === wanted || request?.name === wanted;
+}

@@ -6,9 +6,9 @@ import { listLogsInTurn } from '../../check/races/logs.ts';
 import { mergeNoise, type Noise } from '../../check/races/noise.ts';
 import { isIgnored } from '../../check/races/normalize.ts';
 import { isRefused, type Observation } from '../../check/races/observation.ts';
-import { inTurn } from '../../sim/scenario/race-schedule.ts';
-import { maskSecrets } from '../recording/services/mask-secrets.ts';
+import { inTurn, type RaceCast } from '../../sim/scenario/race-schedule.ts';
 import { isSafeMethod } from '../traffic/effects.ts';
+import { listJobs } from './jobs.ts';
 import { measureSchedule } from './measure.ts';
 import { UntestableError } from './play/flow.ts';
 import type { Player } from './play/player.ts';
@@ -16,6 +16,15 @@ import { requireNamed } from './play/steps.ts';
 import type { SurveyedRequest } from './play/survey.ts';
 import { listRowAccesses, type RowAccess } from './rows.ts';
 import { isPolling } from './strategies/hold-points.ts';
+import { watchJobs } from './strategies/job-trial.ts';
+
+export interface ProfiledJob extends Pick<Profile, 'tables' | 'rows'> {
+  readonly shape: string;
+  /** Set if it only comes once the flow has ended, within this time. */
+  readonly idleMs?: number | undefined;
+  /** Of its service. */
+  readonly hostCount: number;
+}
 
 export interface Profile {
   /** Its writes are the tables that change, and those that its statements name. */
@@ -38,10 +47,19 @@ export interface Profile {
   readonly leavesTransaction: boolean;
   /** Whether it writes nothing, and yet reads less the second time. */
   readonly fillsMemory: boolean;
+  readonly jobs: readonly ProfiledJob[];
 }
 
-/** @param secrets those of the scenario, which must not name an operation */
-export function profileRequest(player: Player, index: number, secrets: readonly string[]): Profile {
+/**
+ * @param secrets those of the scenario, which must not name an operation
+ * @param idleMs how long to look for jobs after it
+ */
+export function profileRequest(
+  player: Player,
+  index: number,
+  secrets: readonly string[],
+  idleMs?: number,
+): Profile {
   const { requests, restless, stores } = player.survey();
   const request = requireNamed(requests[index], 'request');
   const cast = {
@@ -93,7 +111,7 @@ export function profileRequest(player: Player, index: number, secrets: readonly 
       writes: [...new Set(writes)],
       isUnknown: isUnknown || usesFiles,
     },
-    rows: maskSecrets(listRowAccesses(statements), secrets),
+    rows: listRowAccesses(statements),
     isWriter,
     hasHiddenReads:
       usesFiles || statements.some(({ tables, protocol }) => tables.isUnknown && protocol !== 'redis'),
@@ -111,9 +129,28 @@ export function profileRequest(player: Player, index: number, secrets: readonly 
     noise: measure(repeated) ?? measure(inTurn(cast, 0)) ?? mergeNoise([]),
     logs: [...listLogsInTurn(once, 0), ...(isWriter ? listLogsInTurn(twice, 1, once) : [])],
     unseen: listUnseen(once, start.filledTables),
+    jobs: profileJobs(player, cast, idleMs),
     fillsMemory: !isWriter && countReads(twice, 1) < countReads(twice, 0),
     leavesTransaction: twice.damage.some(({ kind }) => kind === 'open-transaction'),
   };
+}
+
+function profileJobs(player: Player, cast: RaceCast, idleMs: number | undefined): readonly ProfiledJob[] {
+  const { restless, services } = player.survey();
+  const all = [...new Set([undefined, idleMs])].flatMap((ms) =>
+    listJobs(player.play(watchJobs(cast, ms)), restless).map(({ shape, host, statements }) => ({
+      shape,
+      idleMs: ms,
+      hostCount: services.filter((service) => service === services[host]).length,
+      rows: listRowAccesses(statements),
+      tables: {
+        reads: [...new Set(statements.flatMap(({ tables }) => tables.reads))],
+        writes: [...new Set(statements.flatMap(({ tables }) => tables.writes))],
+        isUnknown: statements.some(({ tables, protocol }) => tables.isUnknown && protocol !== 'redis'),
+      },
+    })),
+  );
+  return all.filter((job) => job === all.find(({ shape }) => shape === job.shape));
 }
 
 function countReads({ statements }: Observation, actor: number): number {

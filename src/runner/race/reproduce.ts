@@ -39,6 +39,7 @@ export class Reproduction {
     const result = await findRaces({
       executors: [{ run, close: () => {} }],
       only: this.#scenario.race ?? {},
+      settings: this.#scenario.raceSettings,
       budgetMs: DEFAULT_BUDGET_MS,
       signal: controller.signal,
       accepted,

@@ -11,7 +11,7 @@ import { type Knowledge, Trial, type TrialProgress, type TrialResult } from './t
 
 export type RaceTask =
   | { readonly kind: 'survey' }
-  | { readonly kind: 'profile'; readonly index: number }
+  | { readonly kind: 'profile'; readonly index: number; readonly idleMs?: number | undefined }
   | {
       readonly kind: 'try';
       readonly cast: RaceCast;
@@ -34,7 +34,7 @@ export function runTask(player: Player, task: RaceTask, secrets: readonly string
   const earlierCount = player.runCount;
   const result = catchGap(() => {
     if (task.kind === 'survey') return { survey: player.survey() };
-    if (task.kind === 'profile') return { profile: profileRequest(player, task.index, secrets) };
+    if (task.kind === 'profile') return { profile: profileRequest(player, task.index, secrets, task.idleMs) };
     if (task.kind === 'try')
       return { trial: withoutTraces(new Trial(player, task.knowledge, task.cast).advance(task.progress)) };
     return { trial: withoutTraces(new Trial(player, task.knowledge, task.schedule).repeat(task.schedule)) };

@@ -9,7 +9,7 @@ import {
   mergeNoise,
   type Noise,
 } from '../../check/races/noise.ts';
-import type { DataRules } from '../../check/races/normalize.ts';
+import { type DataRules, ignoring } from '../../check/races/normalize.ts';
 import { type Observation, reportsError } from '../../check/races/observation.ts';
 import type { RaceCast, RaceSchedule } from '../../sim/scenario/race-schedule.ts';
 import { type Diagnosed, describeFinding } from './describe.ts';
@@ -144,7 +144,9 @@ export class Trial {
       return end(violations);
     }
     const measured = finding.differences.map(({ label }) => label);
-    return end(this.#report(this.#strategy.confirm(schedule, run), measured));
+    const fails = (other: RaceSchedule): boolean =>
+      toVerdict(this.#judge(other, this.#player.play(other))) === 'wrong';
+    return end(this.#report(this.#strategy.confirm(schedule, run, fails), measured));
   }
 
   #hasFailed({ key }: RecordedFinding): boolean {
@@ -153,8 +155,11 @@ export class Trial {
 
   /** Several reads before a hold may be stale. One after which holding does no harm is not the cause. */
   #markHarmless(schedule: RaceSchedule, judged: Judged): RaceSchedule {
-    const { staleRead, hasOtherSuspects } = this.#diagnose(schedule, judged).cause;
-    const statement = staleRead === undefined ? -1 : judged.run.statements.indexOf(staleRead);
+    const {
+      cause: { staleRead, hasOtherSuspects },
+      outcomes,
+    } = this.#diagnose(schedule, judged);
+    const statement = staleRead === undefined ? -1 : outcomes[0].run.statements.indexOf(staleRead);
     const hold = schedule.steps.findLast((step) => 'hold' in step);
     if (!hasOtherSuspects || statement < (schedule.harmless ?? 0) || statement >= (hold?.statement ?? 0))
       return schedule;
@@ -200,8 +205,19 @@ export class Trial {
       if (!this.#mayBeNoise(schedule, { run, violations }, measured)) break;
       this.#rules = { ...this.#rules, noise: control(this.#rules.noise) };
       violations = this.#judge(schedule, run);
+      if (this.#hasWrongCount(schedule, { run, violations })) break;
     }
     return violations;
+  }
+
+  /** No mask changes the number of rows in a table with a fixed name. */
+  #hasWrongCount(schedule: RaceSchedule, judged: Judged): boolean {
+    const differences =
+      judged.violations.length > 0 ? this.#diagnose(schedule, judged).cause.differences : [];
+    return differences.some(
+      ({ table, column, found, right }) =>
+        column === undefined && !right.includes(found) && this.#rules.noise.names.includes(table),
+    );
   }
 
   #mayBeNoise(schedule: RaceSchedule, outcome: Judged, measured: readonly string[] | undefined): boolean {
@@ -219,10 +235,10 @@ export class Trial {
   }
 
   #judge(schedule: RaceSchedule, run: Observation): readonly Violation[] {
-    const { references, ...limits } = this.#strategy.expect(schedule, this.#context);
+    const { references, ignored = [], ...limits } = this.#strategy.expect(schedule, this.#context);
     return judge(run, {
       ...limits,
-      rules: this.#rules,
+      rules: ignoring(this.#rules, ...ignored),
       readTables: this.#knowledge.readTables,
       references: references.map((reference) => ({
         order: reference.schedule.steps.flatMap((step) => ('start' in step ? [step.start] : [])),
@@ -232,26 +248,35 @@ export class Trial {
     });
   }
 
-  #diagnose(schedule: RaceSchedule, { run, violations }: Judged): Pick<Diagnosed, 'cause' | 'outcomes'> {
-    const { label, references } = this.#strategy.expect(schedule, this.#context);
+  #diagnose(
+    schedule: RaceSchedule,
+    { run: whole, violations }: Judged,
+  ): Pick<Diagnosed, 'cause' | 'outcomes' | 'job'> {
+    const { label, references, subject, ignored = [] } = this.#strategy.expect(schedule, this.#context);
+    const focus = (one: Observation): Observation => subject?.focus(one) ?? one;
+    const run = focus(whole);
     const right = references
       .filter(
         ({ omits = [] }) =>
           run.killed !== undefined || omits.every((actor) => reportsError(run.responses[actor])),
       )
-      .map((reference) => ({ label: reference.label, run: this.#player.play(reference.schedule) }));
+      .map((reference) => ({ label: reference.label, run: focus(this.#player.play(reference.schedule)) }));
     const shown = right.flatMap((one) => (one.label === undefined ? [] : [{ ...one, label: one.label }]));
     const cause: Cause = diagnose({
       run,
       violations,
       shown: shown.map((one) => one.run),
       right: right.map((one) => one.run),
-      rules: this.#rules,
+      rules: ignoring(this.#rules, ...ignored),
       isConcurrent: this.#strategy.kind === 'race',
       heldAt: schedule.steps.findLast((step) => 'hold' in step)?.statement,
       harmlessCount: schedule.harmless ?? 0,
     });
-    return { cause, outcomes: [{ label, run }, ...shown] };
+    return {
+      cause,
+      outcomes: [{ label, run }, ...shown],
+      job: subject && { name: subject.name, summary: subject.describe(run) },
+    };
   }
 
   #describe(schedule: RaceSchedule, judged: Judged, record?: TrialRecord): RecordedFinding {

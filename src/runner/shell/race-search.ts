@@ -50,6 +50,7 @@ export async function searchRaces(
   const result = await findRaces({
     executors: createWorkers('race', testcase, seed, search),
     only: scenario.race ?? {},
+    settings: scenario.raceSettings,
     budgetMs: search.timeLimitMs ?? DEFAULT_BUDGET_MS,
     signal,
     accepted,

@@ -8,7 +8,7 @@ import { countWorkloadHosts } from './expand/workload-hosts.ts';
 import type { ScenarioFile } from './file/scenario-fields.ts';
 import { MAELSTROM_SERVICES } from './maelstrom/services.ts';
 import type { HostPlan, Scenario, SettingsOverrides } from './scenario.ts';
-import { SERVICES_PLACEHOLDER } from './services.ts';
+import { SERVICES_PLACEHOLDER, splitRaceField } from './services.ts';
 import { listSettingRemarks } from './setting-remarks.ts';
 import { randomizeSwarm } from './swarm.ts';
 
@@ -41,7 +41,7 @@ export function buildScenario(parsedFile: ScenarioFile, seed: number): Scenario 
     hosts: planHosts(file),
     ...planProtocol(file),
     ...(startup && { startup }),
-    ...(file.race && { race: file.race }),
+    ...(file.race && splitRaceField(file.race)),
     ...(file.blocking && { blocking: file.blocking }),
     network: {
       latency,

@@ -13,8 +13,12 @@ export interface RaceStart {
 export interface RaceActor {
   /** A position in the flow. */
   readonly request: number;
-  /** The text field in which it differs from the recorded request. */
+  /** The text fields in which it differs from the recorded request, with commas between them; and which copy it is, from 1. */
   readonly field?: string;
+  readonly variant?: number;
+  /** It stands for the job that follows the request, within `idleMs` if given. This is the shape of the job's first write. */
+  readonly job?: string;
+  readonly idleMs?: number;
   /** Whether it goes to another host of its service than the first actor, if there is one. */
   readonly elsewhere?: boolean;
 }
@@ -22,15 +26,19 @@ export interface RaceActor {
 /** Actors are named by their positions in the schedule, and statements by theirs in the run. */
 export type RaceStep =
   | { readonly start: number }
-  /** Keeps the reply to a statement from its sender. */
-  | { readonly hold: number; readonly statement: number }
+  /** Keeps the reply to a statement from its sender, or with `unsent` the statement from its server. */
+  | { readonly hold: number; readonly statement: number; readonly unsent?: boolean }
   | { readonly release: number }
   /** Lets an actor run until it has ended, for at most `ms`. */
   | { readonly wait: number; readonly ms: number }
   /** Keeps statements of these shapes from their servers until each actor has sent one, for at most `ms`. */
   | { readonly gather: readonly string[]; readonly ms: number }
-  /** Kills the sender of a statement before it reads the reply. */
-  | { readonly kill: number; readonly statement: number }
+  /** Kills the sender of a statement before it reads the reply, or with `unsent` before the statement leaves. */
+  | { readonly kill: number; readonly statement: number; readonly unsent?: boolean }
+  /** Ends the process of the host with this number for good. */
+  | { readonly stop: number }
+  /** Lets time pass, up to this many milliseconds after the first step. */
+  | { readonly until: number }
   /** Restarts the process of the host with this number. */
   | { readonly restart: number }
   /** Observes the data, and sends the request again unless it has succeeded. */

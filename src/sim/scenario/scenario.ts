@@ -6,7 +6,7 @@ import type { Expectation } from './expectation.ts';
 import type { LatencyShape } from './faults/links/latency-shape.ts';
 import type { ServiceName } from './maelstrom/services.ts';
 import type { CustomProtocol } from './protocol-program.ts';
-import type { ProcessPlan, RacePlan, StartupPlan } from './services.ts';
+import type { ProcessPlan, RacePlan, RaceSettings, StartupPlan } from './services.ts';
 import type { WorkloadPlan } from './workload.ts';
 
 /** The complete plan of one simulated run, built from a testcase and a seed. It is all that the simulator needs. */
@@ -32,6 +32,7 @@ export interface Scenario {
   readonly protocol?: CustomProtocol;
   readonly startup?: StartupPlan;
   readonly race?: RacePlan;
+  readonly raceSettings?: RaceSettings;
   /** How the requests begin that need no reply. */
   readonly blocking?: readonly string[];
   readonly network: NetworkOptions;

@@ -115,6 +115,29 @@ export interface RacePlan {
   readonly schedule?: RaceSchedule;
 }
 
+/** What the owner tells `orrery race` of the application. Unlike a plan, it leaves other commands as they are. */
+export interface RaceSettings {
+  /** The time to let pass after the flow. */
+  readonly idle?: number;
+  /** The operations that may be delivered twice, and those that may arrive in either order. */
+  readonly repeated?: readonly string[];
+  readonly unordered?: readonly string[];
+}
+
+export function splitRaceField(field: RacePlan & RaceSettings): {
+  readonly race?: RacePlan;
+  readonly raceSettings?: RaceSettings;
+} {
+  const { idle, repeated, unordered, ...race } = field;
+  const raceSettings = {
+    ...(idle !== undefined && { idle }),
+    ...(repeated && { repeated }),
+    ...(unordered && { unordered }),
+  };
+  if (Object.keys(raceSettings).length === 0) return { race };
+  return { raceSettings, ...(Object.keys(race).length > 0 && { race }) };
+}
+
 export function isDatabase(plan: ProcessPlan): plan is DatabasePlan {
   return plan.use !== undefined && plan.use !== 'redis' && plan.use !== 'workload';
 }

@@ -20,6 +20,14 @@ export function findHeader(headers: readonly Header[] | undefined, name: RegExp)
 
 export const IDEMPOTENCY_KEY = /^(?:x-)?idempotency-key$/i;
 
+/** Senders of webhooks and queues that push name or sign each delivery so, and repeat it when in doubt. */
+export const DELIVERY_HEADERS: readonly string[] = `idempotency-key x-idempotency-key webhook-id svix-id ce-id
+  stripe-signature paddle-signature paypal-transmission-id x-razorpay-event-id x-github-delivery x-gitlab-event-uuid
+  x-shopify-webhook-id x-shopify-event-id x-wc-webhook-delivery-id i-twilio-idempotency-token linear-delivery
+  twitch-eventsub-message-id x-amz-sns-message-id x-aws-sqsd-msgid x-cloudtasks-taskname upstash-message-id`.split(
+  /\s+/,
+);
+
 /** @param bytes one in each character */
 export function parseMessage(bytes: string): HttpMessage {
   const [head = ''] = bytes.split('\r\n\r\n', 1);

@@ -29,6 +29,12 @@ export function observe(
   const { scenario, world } = run.session;
   const names = nameServiceHosts(scenario.hosts);
   const ends = indexTransactionEnds(run.statements.map(({ exchange }) => exchange));
+  const servers = new Set([
+    ...[...steps.sent.values()].map(({ request }) => request.server),
+    ...run.statements.flatMap(({ exchange, connection }) =>
+      ['http', 'unknown'].includes(exchange.protocol) ? [connection.server] : [],
+    ),
+  ]);
   const statements = run.statements.map((live): Statement => {
     const { request: _request, reply: _reply, ...exchange } = live.exchange;
     const { transaction, shape } = exchange;
@@ -38,6 +44,8 @@ export function observe(
       hostName: names[live.connection.client - 1] ?? '',
       by: steps.senders.get(live) ?? 'none',
       tables: application.getFootprint(live),
+      atMs: (steps.sentAt.get(live) ?? run.beganAt) - run.beganAt,
+      isOfWorker: !servers.has(live.connection.client),
       isBackground: run.settings.background.has(shape),
       isAwaited: steps.awaited.has(live),
       isCommitted:
@@ -50,7 +58,7 @@ export function observe(
     responses: Array.from({ length: actorCount }, (_, actor) => describeResponse(steps, actor)),
     statements,
     calls: listCalls(run, application),
-    damage: [...listDeaths(run, names), ...hangs, ...listOpenTransactions(run, statements)],
+    damage: [...listDeaths(steps, names), ...hangs, ...listOpenTransactions(run, statements)],
     lengthMs: Math.max(run.activeAt, run.changedAt) - run.beganAt,
     startMs: run.beganAt,
     waits,
@@ -109,9 +117,13 @@ function listCalls(
   }));
 }
 
-function listDeaths({ session, beganAt }: FlowRun, names: readonly string[]): readonly Damage[] {
+function listDeaths(
+  { run: { session, beganAt }, stopped }: StepRunner,
+  names: readonly string[],
+): readonly Damage[] {
   return session.exits.flatMap(({ host, tick }) => {
-    if (tick < beganAt || session.scenario.hosts[host - 1]?.process?.role !== undefined) return [];
+    if (tick < beganAt || stopped.has(host) || session.scenario.hosts[host - 1]?.process?.role !== undefined)
+      return [];
     const message = session.rareEvents
       .flatMap((event) =>
         event.kind === 'noted' &&

@@ -141,7 +141,12 @@ export class SimulatedPlayer implements Player {
   #play(stage: Stage, schedule: RaceSchedule, mode: ControlKind | 'plain'): Observation {
     const { from, actors, steps } = schedule;
     const requests = stage.getRequests(actors).map(({ index, bytes, server }) => [index, bytes, server]);
-    if (!steps.every((step) => 'start' in step || 'settle' in step || 'restart' in step))
+    if (
+      !steps.every(
+        (step) =>
+          'start' in step || 'settle' in step || 'restart' in step || 'until' in step || 'stop' in step,
+      )
+    )
       return this.#runs.get([mode, from, requests, steps], () => stage.play(schedule, mode).observation);
     const order = steps.flatMap((step) => ('start' in step ? [step.start] : []));
     const key = [mode, from, steps.map((step) => ('start' in step ? requests[step.start] : step))];

@@ -5,13 +5,14 @@ import type { RaceActor, RaceSchedule, RaceStart } from '../../../sim/scenario/r
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { TrialRecord } from '../finding.ts';
 import type { Baseline } from '../stores/stores.ts';
-import { type Flow, type FlowRequest, listVariants, recordFlow, UntestableError } from './flow.ts';
+import { type Flow, type FlowRequest, recordFlow, UntestableError } from './flow.ts';
 import { FlowRun, type RunSettings } from './flow-run.ts';
 import { addUnexplainedWrites, observe } from './observe.ts';
 import { RecentResults } from './recent-results.ts';
 import { type Recording, recordRun } from './record.ts';
 import type { Detail } from './session.ts';
 import { requireNamed, StepRunner } from './steps.ts';
+import { varyRequest } from './variants.ts';
 
 /** How long a run waits after the last statement, without and with work in the background. */
 const QUIET_MS = 500;
@@ -64,10 +65,9 @@ export class Stage {
   getRequests(actors: readonly RaceActor[]): readonly FlowRequest[] {
     const { hosts } = this.scenario;
     const first = this.flow.requests[actors[0]?.request ?? 0];
-    return actors.map(({ request: index, field, elsewhere }) => {
+    return actors.map(({ request: index, field, variant, elsewhere }) => {
       const recorded = requireNamed(this.flow.requests[index], 'request');
-      const request =
-        field === undefined ? recorded : requireNamed(listVariants(recorded).get(field), 'field');
+      const request = field === undefined ? recorded : varyRequest(recorded, field, variant);
       const service = hosts[request.server - 1]?.process?.service;
       const other = hosts.find(
         ({ number, process }) => elsewhere && process?.service === service && number !== first?.server,
@@ -103,6 +103,9 @@ export class Stage {
           if (mode === 'recorded' && 'restart' in step) recording ??= recordRun(runner);
           if ('retry' in step) readings.push(baseline.readChanges(run.session));
           runner.take(step);
+          // All schedules of a job begin with the same wait for it.
+          if (mode === 'plain' && step === steps[1] && 'until' in step && step.until > IDLE_MS)
+            run.session.saveSnapshot();
         }
         if (mode === 'recorded') recording ??= recordRun(runner);
         const seen = observe(runner, actors.length, {

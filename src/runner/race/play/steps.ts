@@ -20,6 +20,8 @@ export class StepRunner {
   readonly sent = new Map<number, SentRequest>();
   readonly endedDuringHold = new Map<number, NonNullable<Response['duringHold']>>();
   readonly senders = new Map<LiveExchange, Statement['by']>();
+  readonly sentAt = new Map<LiveExchange, number>();
+  readonly stopped = new Set<number>();
   readonly awaited = new Set<LiveExchange>();
   readonly waits: Wait[] = [];
   killed: { readonly actor: number; readonly host: number; readonly statementCount: number } | undefined;
@@ -37,6 +39,7 @@ export class StepRunner {
       const sender = this.#findSender(statement);
       if (transaction !== undefined && sender !== 'unknown')
         this.#sendersByTransaction.set(transaction, sender);
+      this.sentAt.set(statement, run.session.now);
       this.senders.set(statement, sender);
       this.#onStatement(statement);
     };
@@ -44,13 +47,14 @@ export class StepRunner {
 
   /** @throws MisfitError */
   take(step: RaceStep): void {
-    if ('start' in step)
-      this.sent.set(step.start, this.run.send(requireNamed(this.#requests[step.start], 'actor')));
-    else if ('hold' in step) this.#hold(step.hold, step.statement);
+    if ('start' in step) this.#start(step.start);
+    else if ('hold' in step) this.#hold(step.hold, step.statement, step.unsent);
     else if ('release' in step) this.#release(step.release);
     else if ('wait' in step) this.#wait(step.wait, step.ms);
     else if ('gather' in step) this.#gather(step.gather, step.ms);
-    else if ('kill' in step) this.#kill(step.kill, step.statement);
+    else if ('kill' in step) this.#kill(step.kill, step.statement, step.unsent);
+    else if ('stop' in step) this.#stop(step.stop);
+    else if ('until' in step) this.#playUntil(step.until);
     else if ('retry' in step) this.#retry(step.retry);
     else if ('settle' in step) this.#settle(step.settle);
     else if (this.killed && this.killed.host !== step.restart)
@@ -60,6 +64,33 @@ export class StepRunner {
         'restart',
         requireNamed(this.run.session.scenario.hosts[step.restart - 1], 'host').number,
       );
+  }
+
+  /** What is meant for a stopped host goes to another one of its service. */
+  #start(actor: number): void {
+    const request = requireNamed(this.#requests[actor], 'actor');
+    const { hosts } = this.run.session.scenario;
+    const service = hosts[request.server - 1]?.process?.service;
+    const standIn = hosts.find(
+      ({ number, process }) => process?.service === service && !this.stopped.has(number),
+    );
+    const server = this.stopped.has(request.server) ? requireNamed(standIn, 'host').number : request.server;
+    this.sent.set(actor, this.run.send({ ...request, server }));
+  }
+
+  #stop(host: number): void {
+    this.stopped.add(requireNamed(this.run.session.scenario.hosts[host - 1], 'host').number);
+    this.run.session.control('kill', host);
+  }
+
+  #playUntil(ms: number): void {
+    const { run } = this;
+    const getLeftMs = (): number => run.beganAt + ms - run.session.now;
+    this.#markAwaited(() =>
+      run.session.playUntil(() => [...this.sent.values()].every(hasEnded), getLeftMs()),
+    );
+    run.session.play(getLeftMs());
+    run.changedAt = run.session.now;
   }
 
   /** While all other actors are held or have ended, a statement is from the one that runs. */
@@ -74,8 +105,8 @@ export class StepRunner {
     return free.sort(([, a], [, b]) => (b.respondedAt ?? 0) - (a.respondedAt ?? 0))[0]?.[0] ?? 'none';
   }
 
-  /** Plays until the server has begun its `reply` to a statement, or has told its `result`. */
-  #reach(position: number, stage: 'reply' | 'result'): LiveExchange {
+  /** Plays until the `request` of a statement is sent, or the server has begun its `reply`, or has told its `result`. */
+  #reach(position: number, stage: 'request' | 'reply' | 'result'): LiveExchange {
     const { run } = this;
     const isReached = (): boolean => run.statements[position]?.exchange[stage] !== undefined;
     const statement = run.session.playUntil(isReached, RESPONSE_TIMEOUT_MS) && run.statements[position];
@@ -83,9 +114,13 @@ export class StepRunner {
     return statement;
   }
 
-  #hold(actor: number, position: number): void {
-    const { connection, exchange } = this.#reach(position, 'reply');
-    this.#holds.set(actor, this.run.session.hold(connection, 'client', exchange.reply?.start ?? 0));
+  #hold(actor: number, position: number, isUnsent = false): void {
+    const part = isUnsent ? 'request' : 'reply';
+    const { connection, exchange } = this.#reach(position, part);
+    this.#holds.set(
+      actor,
+      this.run.session.hold(connection, isUnsent ? 'server' : 'client', exchange[part]?.start ?? 0),
+    );
   }
 
   #release(actor: number): void {
@@ -122,7 +157,9 @@ export class StepRunner {
         releases.push(session.hold(connection, 'server', exchange.request.start));
     };
     const countRunning = (): number => [...this.sent.values()].filter((sent) => !hasEnded(sent)).length;
-    session.playUntil(() => releases.length >= countRunning(), maxMs);
+    // Without any request, it waits for a worker.
+    const minCount = countRunning() === 0 ? 1 : 0;
+    session.playUntil(() => releases.length >= Math.max(minCount, countRunning()), maxMs);
     this.#onStatement = () => {};
     // The last of them is still on its way.
     session.play(2);
@@ -130,9 +167,11 @@ export class StepRunner {
     for (const release of releases) release();
   }
 
-  #kill(actor: number, position: number): void {
-    const host = this.#reach(position, 'result').connection.client;
-    this.killed = { actor, host, statementCount: this.run.statements.length };
+  #kill(actor: number, position: number, isUnsent = false): void {
+    const { connection, exchange } = this.#reach(position, isUnsent ? 'request' : 'result');
+    const host = connection.client;
+    if (isUnsent) this.run.session.hold(connection, 'server', exchange.request.start, true);
+    this.killed = { actor, host, statementCount: isUnsent ? position : this.run.statements.length };
     this.run.session.control('kill', host);
   }
 
@@ -142,12 +181,15 @@ export class StepRunner {
   }
 
   #settle(length: 'short' | 'long'): void {
-    const { run } = this;
-    const isRunning = ![...this.sent.values()].every(hasEnded);
-    run.awaitResponses();
-    for (const statement of isRunning ? run.statements : [])
+    this.#markAwaited(() => this.run.awaitResponses());
+    this.run.settle(length === 'long' ? LONG_QUIET_MS : undefined);
+  }
+
+  #markAwaited(awaitResponses: () => void): void {
+    if ([...this.sent.values()].every(hasEnded)) return;
+    awaitResponses();
+    for (const statement of this.run.statements)
       if (statement.exchange.result !== undefined) this.awaited.add(statement);
-    run.settle(length === 'long' ? LONG_QUIET_MS : undefined);
   }
 }
 

@@ -4,7 +4,7 @@ import type { Row } from '../../../base/model/stored-data.ts';
 import { maskSecrets } from '../../recording/services/mask-secrets.ts';
 import type { UnreadStore } from '../stores/stores.ts';
 import { type FlowRequest, listVariants } from './flow.ts';
-import { findHeader, IDEMPOTENCY_KEY, parseMessage, toRequestRow } from './http-message.ts';
+import { DELIVERY_HEADERS, parseMessage, toRequestRow } from './http-message.ts';
 import type { Sketch } from './sketch.ts';
 
 export interface Survey {
@@ -24,7 +24,8 @@ export interface SurveyedRequest extends Pick<FlowRequest, 'route' | 'summary' |
   readonly original: number;
   /** Its text fields, which can be varied. */
   readonly fields: readonly string[];
-  readonly hasKey: boolean;
+  /** The header which says that it must take effect once, however often it is sent. */
+  readonly keyHeader: string | undefined;
   /** The field of GraphQL, or the method of JSON-RPC or XML-RPC. */
   readonly procedure: string | undefined;
   /** The parameters whose values are names, and so may choose what it does. */
@@ -69,7 +70,7 @@ export function describeRequest(
     server,
     original: requests.findIndex((other) => other.bytes === bytes),
     fields: [...listVariants(request).keys()],
-    hasKey: findHeader(message.headers, IDEMPOTENCY_KEY) !== undefined,
+    keyHeader: DELIVERY_HEADERS.find((name) => message.headers.some(([other]) => other === name)),
     procedure: findProcedure(row) ?? /<methodName>([\w.:/]+)/.exec(message.body)?.[1],
     parameters,
     needs: secrets,
@@ -101,7 +102,9 @@ export function listSecretsOfFlow(
       sources.set(text, from);
       if (from === undefined) return [];
       const [name] = listInputs(bytes).find(([, value]) => value?.includes(text)) ?? [];
-      const earlier = listInputs(requests[from]?.bytes ?? '').map(([other]) => other);
+      const earlier = listInputs(requests[from]?.bytes ?? '').flatMap(([other, value]) =>
+        listWords(value ?? '').length > 0 ? [other] : [],
+      );
       const setAgain = headers.flatMap(([header, value]) =>
         header === 'set-cookie' && !value.includes(text) ? [nameCookie(value)] : [],
       );

@@ -5,10 +5,17 @@ import type { SurveyedRequest } from '../play/survey.ts';
 import { shareRow } from '../rows.ts';
 
 /** Returns the positions of the first requests of each kind, and of a partner of each kind that shares a row with one. */
-export function chooseRequests(requests: readonly SurveyedRequest[], maxAlike: number): readonly number[] {
+export function chooseRequests(
+  requests: readonly SurveyedRequest[],
+  maxAlike: number,
+  isNeeded: (request: SurveyedRequest, index: number) => boolean,
+): readonly number[] {
   const kinds = groupAlike(requests);
   const first = kinds.flatMap((kind) => kind.slice(0, maxAlike));
-  const chosen = new Set(first);
+  const chosen = new Set([
+    ...first,
+    ...requests.flatMap((request, index) => (isNeeded(request, index) ? [index] : [])),
+  ]);
   for (const index of first) {
     const { original, sketch } = requests[index] ?? {};
     const isPartner = (other: number): boolean =>
@@ -32,11 +39,11 @@ export function listSuspects(requests: readonly SurveyedRequest[]): readonly num
 }
 
 function groupAlike(requests: readonly SurveyedRequest[]): readonly (readonly number[])[] {
-  const keys = requests.map(({ route, procedure, status, fields, hasKey, parameters, sketch }, index) => {
+  const keys = requests.map(({ route, procedure, status, fields, keyHeader, parameters, sketch }, index) => {
     if (sketch === undefined) return `${index}`;
     const values = new Set(sketch.rows.flatMap(({ where }) => where.map(([, value]) => value)));
     const switches = parameters.filter(([, value]) => !values.has(value));
-    return JSON.stringify([route, procedure, status, fields, hasKey, switches, sketch.shapes]);
+    return JSON.stringify([route, procedure, status, fields, keyHeader, switches, sketch.shapes]);
   });
   return [...groupBy(requests.keys(), (index) => keys[index]).values()];
 }

@@ -1,12 +1,11 @@
 /** What a search has left out, and whether it may still pass. */
 
 import { isRefused } from '../../../check/races/observation.ts';
-import type { RacePlan } from '../../../sim/scenario/services.ts';
-import type { KnownRequest } from '../operations.ts';
+import type { RacePlan, RaceSettings } from '../../../sim/scenario/services.ts';
+import { isNamed, type KnownRequest } from '../operations.ts';
 import type { Survey } from '../play/survey.ts';
 import { getStrategy } from '../strategies/all-strategies.ts';
 import type { RaceTask } from '../tasks.ts';
-import { isNamed } from './plan.ts';
 import type { TrialStep } from './trials.ts';
 
 export const SECOND_HOST = 'second host';
@@ -64,13 +63,26 @@ export class Gaps {
   addLackOfTime(tasks: readonly RaceTask[]): void {
     const titles = tasks.flatMap((task) => {
       if (task.kind !== 'try') return [];
-      const names = task.cast.actors.map(({ request }) => task.knowledge.names[request] ?? '');
+      const names = task.cast.actors.map(
+        ({ request, job }) => `${job === undefined ? '' : 'the job after '}${task.knowledge.names[request]}`,
+      );
       return [getStrategy(task.cast.strategy).formatTitle(task.cast, names)];
     });
     const trials = [...new Set(titles)];
     const more = trials.length > MAX_LISTED ? [`and ${trials.length - MAX_LISTED} more`] : [];
     const what = trials.length === 0 ? 'all trials' : 'these trials and any after them';
     this.add([`${what}, for lack of time; raise --time`, ...trials.slice(0, MAX_LISTED), ...more].join('\n'));
+  }
+
+  /** A misspelt name must not pass for a tested one. */
+  addSettings({ repeated = [], unordered = [] }: RaceSettings, requests: readonly KnownRequest[]): void {
+    const count = (...names: readonly string[]): number =>
+      requests.filter((request) => names.some((name) => isNamed(request, name))).length;
+    const known = [...new Set(requests.map(({ name }) => name))].join(', ');
+    for (const name of [...repeated, ...unordered])
+      if (count(name) === 0)
+        this.add(`${name}, which race names: the flow has no such request, only ${known}`);
+    if (count(...unordered) === 1) this.add('race.unordered: the flow needs two such requests');
   }
 
   /** Records the data that is not compared, and the requests that give nothing to try. */

@@ -1,7 +1,7 @@
 /** Collects the trials of all strategies, and puts them in order. */
 import type { RaceCast } from '../../../sim/scenario/race-schedule.ts';
-import type { RacePlan } from '../../../sim/scenario/services.ts';
-import type { KnownRequest } from '../operations.ts';
+import type { RacePlan, RaceSettings } from '../../../sim/scenario/services.ts';
+import { isNamed, type KnownRequest } from '../operations.ts';
 import { STRATEGIES } from '../strategies/all-strategies.ts';
 import { PRIORITY, type RaceDepth, type RaceDropReason } from '../strategies/strategy.ts';
 
@@ -19,13 +19,6 @@ export interface Plan {
   readonly dropped: readonly RaceDropReason[];
 }
 
-export function isNamed(
-  request: Pick<KnownRequest, 'route' | 'name'> | undefined,
-  wanted: string | undefined,
-): boolean {
-  return wanted === undefined || request?.route === wanted || request?.name === wanted;
-}
-
 /** Whether a search that `only` narrows down includes a trial. */
 export function isWanted(
   { strategy, actors }: RaceCast,
@@ -36,18 +29,25 @@ export function isWanted(
   const kind = STRATEGIES.find(({ name }) => name === strategy)?.kind;
   if (!isNamed(first, only.route)) return false;
   // A request that leaves its locks behind is not reported for each of its partners.
-  return kind === 'race'
+  return kind === 'race' && second !== undefined
     ? only.crash !== true && isNamed(second, only.beside)
     : kind === 'leak' || only.beside === undefined;
 }
 
-export function planTrials(requests: readonly KnownRequest[], only: RacePlan, depth: RaceDepth): Plan {
+export function planTrials(
+  requests: readonly KnownRequest[],
+  only: RacePlan,
+  depth: RaceDepth,
+  settings: RaceSettings,
+): Plan {
   const operations = new Map(requests.map(({ index, operation }) => [index, operation]));
   const counts = new Map<string, number>();
   const isTooMany = ({ strategy, actors, from }: RaceCast): boolean => {
     const key = JSON.stringify([
       strategy,
-      actors.map(({ request, field }) => [operations.get(request), field, request === from.before]),
+      actors.map(
+        ({ request, field, job }) => job ?? [operations.get(request), field, request === from.before],
+      ),
     ]);
     counts.set(key, (counts.get(key) ?? 0) + 1);
     return (counts.get(key) ?? 0) > MAX_ALIKE[depth];
@@ -58,7 +58,7 @@ export function planTrials(requests: readonly KnownRequest[], only: RacePlan, de
   const trials: RankedTrial[] = [];
   const dropped: RaceDropReason[] = [];
   const all = STRATEGIES.flatMap(({ name, plan }) =>
-    plan(requests).map((trial) => ({ strategy: name, ...trial })),
+    plan(requests, settings).map((trial) => ({ strategy: name, ...trial })),
   );
   for (const { priority, droppedFor, ...cast } of all.sort((a, b) => a.priority - b.priority)) {
     if (!isWanted(cast, requests, only)) continue;

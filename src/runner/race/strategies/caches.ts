@@ -1,6 +1,8 @@
 /** A cache in a process's memory cannot be read. So a request that fills one is raced with a write, and then sent again. */
+
 import { mayConflict } from '../../../check/races/observation.ts';
 import { inTurn, type RaceSchedule, type RaceStep, withSteps } from '../../../sim/scenario/race-schedule.ts';
+import { isFairOverlap } from './fair-steps.ts';
 import { getHoldMs, holdBeside } from './hold.ts';
 import { isPolling } from './hold-points.ts';
 import { PRIORITY, type Strategy, waitLong } from './strategy.ts';
@@ -51,8 +53,9 @@ export const CACHES: Strategy = {
       { label: 'A, then B', schedule: serial(0, 1) },
       { label: 'B, then A', schedule: serial(1, 0) },
     ];
-    return { label: 'at once', references, witness: WITNESS };
+    return { label: 'at once', references, question: { kind: 'witness', actor: WITNESS } };
   },
   confirm: waitLong,
+  isFair: isFairOverlap,
   formatTitle: (_, [reader, writer]) => `${reader}, beside ${writer}, and then again`,
 };

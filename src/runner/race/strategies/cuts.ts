@@ -1,9 +1,13 @@
 /** Kills a process between the writes of a request, which must then have happened wholly or not at all. */
+
 import { groupBy } from '../../../check/collections.ts';
 import type { Statement } from '../../../check/races/observation.ts';
 import { inTurn, withSteps } from '../../../sim/scenario/race-schedule.ts';
 import { isAcceptedChange } from '../../traffic/effects.ts';
+import { listJobs } from '../jobs.ts';
+import { hasVerbs } from './fair-steps.ts';
 import { isPassedOn, isPolling, mayHaveWritten } from './hold-points.ts';
+import { listOtherHosts } from './job-trial.ts';
 import { type Expectation, PRIORITY, type Strategy, waitLong } from './strategy.ts';
 
 export const CUTS: Strategy = {
@@ -18,15 +22,19 @@ export const CUTS: Strategy = {
         actors: [{ request }],
       })),
   *search(cast, { observe, survey }) {
-    const { statements } = observe(inTurn(cast, 0));
+    const run = observe(inTurn(cast, 0));
+    const { statements } = run;
+    const ofJobs = listJobs(run, survey.restless).flatMap((job) => job.statements);
     const commits = listCommitPoints(statements);
     // A response promises what it has waited for, and the work that it has queued. The rest may be lost by design.
     const hasWorker = survey.hasPollers || statements.some(({ expects }) => expects === 'event');
     const promised = commits.filter(({ isAwaited }) => hasWorker || isAwaited);
-    // Between the writes of a worker, the repair is up to its queue, which may take minutes.
-    const cuts = promised.slice(0, -1).filter(({ isAwaited }) => isAwaited);
+    // A job has cuts of its own, since its repair may take minutes.
+    const cuts = promised.slice(0, -1).filter((commit) => commit.isAwaited && !ofJobs.includes(commit));
     // The first write to each table is the likeliest to be left without the rest.
-    const firsts = [...groupBy(cuts, ({ tables }) => `${tables.writes}`).values()].flatMap((group) => group.slice(0, 1));
+    const firsts = [...groupBy(cuts, ({ tables }) => `${tables.writes}`).values()].flatMap((group) =>
+      group.slice(0, 1),
+    );
     for (const [index, cut] of [...new Set([...firsts, ...cuts])].entries()) {
       const steps = [
         { start: 0 },
@@ -42,7 +50,7 @@ export const CUTS: Strategy = {
       // A request with one commit is known to be atomic.
       isTried: commits.length > 0,
       notes: [
-        ...(cuts.length < commits.length - 1
+        ...(ofJobs.length === 0 && cuts.length < commits.length - 1
           ? [`cutting off the writes of ${route} that its response does not wait for`]
           : []),
         ...(survey.stores.some(({ kind }) => kind === 'sqlite')
@@ -51,12 +59,22 @@ export const CUTS: Strategy = {
       ],
     };
   },
-  expect(schedule, { observe, isSameData }) {
+  expect(schedule, context) {
+    const { observe, isSameData, survey } = context;
     const [nothing, whole] = [inTurn(schedule), inTurn(schedule, 0)];
     const references: Expectation['references'][number][] = [
       { label: 'not at all', schedule: nothing, omits: [0] },
       { label: 'wholly', schedule: whole },
     ];
+    // A job that races with itself has a finding of its own, and the kill leaves it one host fewer.
+    const { host = 0 } =
+      observe(whole).statements[schedule.steps.find((step) => 'kill' in step)?.statement ?? 0] ?? {};
+    if (survey.hasPollers && listOtherHosts(host, context).length > 0) {
+      const until = observe(whole).responses[0]?.durationMs ?? 0;
+      references.push({
+        schedule: withSteps(nothing, { start: 0 }, { until: until + 1 }, { stop: host }, { settle: 'short' }),
+      });
+    }
     for (const restart of schedule.steps.filter((step) => 'restart' in step)) {
       const [after, before] = [waitLong(withSteps(whole, restart)), waitLong(withSteps(nothing, restart))];
       references.push({ schedule: after });
@@ -74,12 +92,14 @@ export const CUTS: Strategy = {
     const restart = statements[schedule.steps.find((step) => 'kill' in step)?.statement ?? 0]?.host ?? 0;
     return withSteps(schedule, { restart }, { settle: 'long' }, { retry: 0 }, { settle: 'long' });
   },
+  // After a kill the application gets every chance to repair its data.
+  isFair: (schedule) => hasVerbs(schedule, /^start kill (settle|long) restart long retry long$/),
   formatTitle: (_, [name], run) =>
     `${name}, ${run?.killed ? `with ${run.killed.host} killed between its writes` : 'cut off'}`,
 };
 
 /** Returns the statements that may make a change visible: writes outside of a transaction, commits, and calls. */
-function listCommitPoints(statements: readonly Statement[]): readonly Statement[] {
+export function listCommitPoints(statements: readonly Statement[]): readonly Statement[] {
   const writes = statements.filter(
     (write) => write.isCommitted && mayHaveWritten(write) && !isPolling(write),
   );

@@ -1,5 +1,7 @@
 /** Repeats a request that leaves a transaction open. That is wrong if it keeps locks, or if they become more. */
+
 import { inTurn } from '../../../sim/scenario/race-schedule.ts';
+import { isInTurn } from './fair-steps.ts';
 import { PRIORITY, type Strategy, waitLong } from './strategy.ts';
 
 const REPEATS = 5;
@@ -33,6 +35,7 @@ export const LEAKS: Strategy = {
     };
   },
   confirm: waitLong,
+  isFair: isInTurn,
   formatTitle: ({ actors: { length } }, [name]) =>
     `${name}, ${length === 1 ? 'all by itself' : `sent ${length} times in turn`}`,
 };

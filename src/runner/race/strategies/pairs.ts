@@ -15,9 +15,11 @@ import {
   type RaceStep,
 } from '../../../sim/scenario/race-schedule.ts';
 import { isAcceptedChange } from '../../traffic/effects.ts';
+import { listJobs } from '../jobs.ts';
 import type { KnownRequest } from '../operations.ts';
 import { UntestableError } from '../play/flow.ts';
 import { shareRow } from '../rows.ts';
+import { isFairOverlap } from './fair-steps.ts';
 import { getHoldMs, holdBeside } from './hold.ts';
 import {
   isBehindLock,
@@ -62,6 +64,7 @@ export const PAIRS: Strategy = {
     return { label: 'at once', references };
   },
   confirm: waitLong,
+  isFair: isFairOverlap,
   formatTitle({ from: { repeats, copiedHost }, actors: [a, b] }, [first, second]) {
     const twice = b?.field === undefined ? 'twice at once' : `twice at once, with another ${b.field}`;
     return [
@@ -128,9 +131,16 @@ function planPairs(requests: readonly KnownRequest[]): readonly PlannedTrial[] {
 
 function* searchPair(cast: RaceCast, context: TrialContext): Attempts {
   const { observe, survey, depth } = context;
-  const { statements } = observe(inTurn(cast, 0));
+  const alone = observe(inTurn(cast, 0));
+  const { statements } = alone;
   const [a, b] = cast.actors.map(({ request }) => survey.requests[request]?.route);
-  const anyPoints = listPoints(statements);
+  // Another request may rightly come between this one and its job, which has trials of its own.
+  const ofJobs = new Set<Statement | undefined>(
+    a === b ? [] : listJobs(alone, survey.restless).flatMap((job) => job.statements),
+  );
+  const lastOwn = statements.findLastIndex((one) => !ofJobs.has(one) && !isPolling(one));
+  const isOwn = (point: number): boolean => point < lastOwn && !ofJobs.has(statements[point]);
+  const anyPoints = listPoints(statements).filter(isOwn);
   // A single read has no gap for the other request.
   if (a !== b && statements.length > 0 && !statements.some(mayWrite) && anyPoints.length === 0)
     return { isTried: true };
@@ -144,7 +154,7 @@ function* searchPair(cast: RaceCast, context: TrialContext): Attempts {
   const other = listOtherStatements(cast, context);
   if (other === undefined) return { isTried: false, droppedFor: 'invalid' };
   const ms = getHoldMs(observe(inTurn(cast, 1)));
-  const conflicting = listPoints(statements, other);
+  const conflicting = listPoints(statements, other).filter(isOwn);
   const likely = listLikelyPoints(statements, conflicting, other);
   const rest = (depth === 'thorough' ? anyPoints : conflicting).filter((point) => !likely.includes(point));
   const atOnce = listAtOnce(cast, context, ms);

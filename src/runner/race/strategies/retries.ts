@@ -1,13 +1,16 @@
-/** A request with an Idempotency-Key must take effect once. The application cannot tell that a response was lost. */
+/** A request with an Idempotency-Key, or a delivery, must take effect once. The application cannot tell that a response was lost. */
+
 import { inTurn } from '../../../sim/scenario/race-schedule.ts';
+import { isNamed } from '../operations.ts';
+import { isInTurn } from './fair-steps.ts';
 import { endLike, PRIORITY, type Strategy, waitLong } from './strategy.ts';
 
 export const RETRIES: Strategy = {
   name: 'retry',
   kind: 'retry',
-  plan: (requests) =>
+  plan: (requests, { repeated = [] }) =>
     requests
-      .filter(({ isWriter, hasKey }) => isWriter && hasKey)
+      .filter((request) => request.keyHeader !== undefined || repeated.some((name) => isNamed(request, name)))
       .map(({ index: request }) => ({
         priority: PRIORITY.cut,
         from: { before: request },
@@ -22,5 +25,7 @@ export const RETRIES: Strategy = {
     references: [{ label: 'once', schedule: endLike(schedule, inTurn(schedule, 0)) }],
   }),
   confirm: (schedule) => schedule,
-  formatTitle: (_, [name]) => `${name}, sent again with its Idempotency-Key`,
+  isFair: isInTurn,
+  formatTitle: (_, [name], _run, { keyHeader } = {}) =>
+    `${name}, sent again${keyHeader ? ` with its ${keyHeader.replace(/\b[a-z]/g, (letter) => letter.toUpperCase())}` : ''}`,
 };

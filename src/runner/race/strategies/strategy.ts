@@ -1,7 +1,9 @@
 /** What a strategy is. `all-strategies.ts` lists them. */
+
 import type { Reference, Standard } from '../../../check/races/judge.ts';
 import type { Observation } from '../../../check/races/observation.ts';
 import type { RaceCast, RaceSchedule } from '../../../sim/scenario/race-schedule.ts';
+import type { RaceSettings } from '../../../sim/scenario/services.ts';
 import type { RaceFinding } from '../finding.ts';
 import type { KnownRequest } from '../operations.ts';
 import type { Survey } from '../play/survey.ts';
@@ -28,15 +30,22 @@ export interface Strategy {
   readonly name: string;
   readonly kind: RaceFinding['kind'];
   /** Returns the trials that are worth making for a flow. */
-  plan(requests: readonly KnownRequest[]): readonly PlannedTrial[];
+  plan(requests: readonly KnownRequest[], settings: RaceSettings): readonly PlannedTrial[];
   /** Yields the schedules of one trial, and is told how each has ended. Any worker can resume it by telling it again. */
   search(cast: RaceCast, context: TrialContext): Attempts;
   /** Returns the schedules whose outcomes are right for this one. */
   expect(schedule: RaceSchedule, context: TrialContext): Expectation;
   /** Returns a longer schedule that must fail too before anything is reported. */
-  confirm(schedule: RaceSchedule, run: Observation): RaceSchedule;
+  confirm(schedule: RaceSchedule, run: Observation, fails: (smaller: RaceSchedule) => boolean): RaceSchedule;
+  /** Whether a correct application passes a confirming schedule that is from a file, or from the shrinker. */
+  isFair(schedule: RaceSchedule): boolean;
   /** @param names of the actors' requests */
-  formatTitle(cast: RaceCast, names: readonly string[], run?: Observation): string;
+  formatTitle(
+    cast: RaceCast & Partial<RaceSchedule>,
+    names: readonly string[],
+    run?: Observation,
+    first?: Partial<KnownRequest>,
+  ): string;
 }
 
 export interface PlannedTrial extends Omit<RaceCast, 'strategy'> {
@@ -69,7 +78,17 @@ export interface Outcome extends Pick<Observation, 'waits'> {
   readonly verdict: 'right' | 'mild' | 'wrong';
 }
 
-export interface Expectation extends Pick<Standard, 'maxOpenTransactions' | 'witness'> {
+export interface Expectation extends Pick<Standard, 'maxOpenTransactions' | 'question'> {
+  /** More tables and columns that are not compared. */
+  readonly ignored?: readonly string[];
+  /** Set if the first actor stands for a job. */
+  readonly subject?: {
+    /** For its key. */
+    readonly name: string;
+    /** Gives the job's statements to that actor. */
+    focus(run: Observation): Observation;
+    describe(focused: Observation): string;
+  };
   /** Names the judged run in the table of outcomes. */
   readonly label: string;
   /** Those with a `label` are shown beside it. */

@@ -48,7 +48,7 @@ export function toFileFields(scenario: Scenario, style: FileStyle): Fields {
     settings: Object.keys(settings).length === 0 ? undefined : { ...settings },
     ...toProtocolField(scenario),
     ...(hasServices && toServicesSections(scenario)),
-    race: scenario.race,
+    race: (scenario.race ?? scenario.raceSettings) && { ...scenario.raceSettings, ...scenario.race },
     blocking: scenario.blocking,
     timeFrom: scenario.startup?.timeFrom,
     onError,

@@ -1,0 +1,133 @@
+/** Finds background work in a run: a poll, a timer or a message that leads to a write. */
+import { groupBy } from '../../check/collections.ts';
+import type { Observation, Statement } from '../../check/races/observation.ts';
+import { isAcceptedChange } from '../traffic/effects.ts';
+import { mayHaveWritten } from './strategies/hold-points.ts';
+
+/** Statements of a host that are closer than this belong together. */
+const MAX_STEP_MS = 50;
+/** A job may pause for this long between its writes. */
+const MAX_PAUSE_MS = 10_000;
+
+export interface Job {
+  /** That of its first write, which tells it from other jobs. */
+  readonly shape: string;
+  readonly host: number;
+  /** They are those of the run, and begin with the poll. */
+  readonly statements: readonly Statement[];
+  readonly startMs: number;
+  readonly endMs: number;
+  /** Whether a server has pushed it to a waiting worker. Then it has left the queue before its first statement. */
+  readonly isDelivered: boolean;
+}
+
+/** Whether a statement does a job's work. The scripts of a queue in Redis look the same with and without any. */
+export function isEffective(statement: Statement): boolean {
+  const { isBackground, isCommitted, protocol, tables, result, expects } = statement;
+  if (isAcceptedChange(statement)) return !isBackground;
+  if (!isCommitted || !mayHaveWritten(statement) || (protocol === 'redis' && tables.isUnknown)) return false;
+  return expects !== 'event' && (!isBackground || (result?.changedCount ?? result?.rowCount ?? 0) > 0);
+}
+
+/** Returns the first job of each shape in a run of one request. */
+export function listJobs(
+  { statements, responses }: Observation,
+  restless: readonly string[],
+): readonly Job[] {
+  const isRestless = (table: string, columns: readonly string[] = []): boolean =>
+    restless.includes(table) ||
+    (columns.length > 0 && columns.every((column) => restless.includes(`${table}.${column}`)));
+  const isWork = (statement: Statement): boolean =>
+    isEffective(statement) &&
+    !(
+      statement.isBackground &&
+      statement.tables.writes.every((table) => isRestless(table, statement.writes[0]?.columns))
+    );
+  const respondedMs = responses[0]?.durationMs ?? 0;
+  const detached = statements.filter(({ isAwaited, isOfWorker }) => !isAwaited || isOfWorker);
+  const jobs = [...groupBy(detached, ({ host }) => host)].flatMap(([host, own]) =>
+    joinPauses(splitAtPauses(own), isWork).flatMap((part): readonly Job[] => {
+      const [startMs = 0, endMs = 0] = [part[0]?.atMs, part.at(-1)?.atMs];
+      const isDelivered = part.some(({ expects }) => expects === 'event');
+      // Otherwise the request itself goes on after its response.
+      const isJob =
+        isDelivered ||
+        startMs > respondedMs + MAX_STEP_MS ||
+        part.some((one) => one.isBackground || one.isOfWorker);
+      return isJob
+        ? [{ shape: part.find(isWork)?.shape ?? '', host, statements: part, startMs, endMs, isDelivered }]
+        : [];
+    }),
+  );
+  jobs.sort((a, b) => a.startMs - b.startMs);
+  return [...groupBy(jobs, ({ shape }) => shape).values()].flatMap((alike) => alike.slice(0, 1));
+}
+
+function splitAtPauses(statements: readonly Statement[]): readonly (readonly Statement[])[] {
+  const parts: Statement[][] = [];
+  let endMs = -Infinity;
+  for (const statement of statements) {
+    if (statement.atMs - endMs > MAX_STEP_MS) parts.push([]);
+    parts.at(-1)?.push(statement);
+    endMs = statement.atMs;
+  }
+  return parts;
+}
+
+/** A part that does not begin with a poll, or like the job before it, is how that job goes on. */
+function joinPauses(
+  parts: readonly (readonly Statement[])[],
+  isWork: (statement: Statement) => boolean,
+): readonly (readonly Statement[])[] {
+  const findCommand = (part: readonly Statement[]): Statement | undefined =>
+    part.find(({ role }) => role === 'command');
+  const isFruitful = (one: Statement): boolean =>
+    isWork(one) || (one.role === 'command' && (!one.isBackground || (one.result?.rowCount ?? 0) > 0));
+  const jobs: Statement[][] = [];
+  for (const part of parts.filter((one) => one.some(isFruitful))) {
+    const [job = [], first] = [jobs.at(-1), findCommand(part)];
+    const pauseMs = (first?.atMs ?? 0) - (job.at(-1)?.atMs ?? -Infinity);
+    if (pauseMs <= MAX_PAUSE_MS && !first?.isBackground && first?.shape !== findCommand(job)?.shape)
+      job.push(...part);
+    else jobs.push([...part]);
+  }
+  return jobs.filter((job) => job.some(isWork));
+}
+
+/** Returns the columns, as `table.column`, in which a job notes who has taken it, when, and how often. */
+export function listClaimColumns(job: Job): readonly string[] {
+  const [claim, ...later] = job.statements.filter(isEffective);
+  if (claim === undefined || later.length === 0) return [];
+  const [assigned, reassigned] = [listAssigned([claim]), listAssigned(later)];
+  // A state that is set and then set again marks the row as taken.
+  const isClaim = claim.isBackground || assigned.some((column) => reassigned.includes(column));
+  return isClaim ? assigned.filter((column) => !reassigned.includes(column)) : [];
+}
+
+/** Returns the columns of a job's queue that it does not set when all goes well, such as the last error. */
+export function listRecoveryColumns({ statements }: Job, { changes }: Observation): readonly string[] {
+  const writes = statements.filter(isEffective);
+  const polled = statements.flatMap(({ isBackground, tables }) =>
+    isBackground ? [...tables.reads, ...tables.writes] : [],
+  );
+  const assigned = listAssigned(writes);
+  return changes.flatMap(({ name, added }) => {
+    const own = writes.filter(({ tables }) => tables.writes.includes(name));
+    if (!polled.includes(name) || own.length === 0 || own.some((write) => listAssigned([write]).length === 0))
+      return [];
+    return added
+      .flat()
+      .map(([path]) => `${name}.${path.split(/[.[]/, 1)}`)
+      .filter((column) => !assigned.includes(column));
+  });
+}
+
+function listAssigned(statements: readonly Statement[]): readonly string[] {
+  return statements.flatMap(({ writes, tables }) =>
+    writes.flatMap(({ name, columns = [] }) => {
+      // A partition has another name than the statement gives.
+      const names = writes.length === 1 ? tables.writes : [name];
+      return names.flatMap((table) => columns.map((column) => `${table}.${column.split('.', 1)}`));
+    }),
+  );
+}

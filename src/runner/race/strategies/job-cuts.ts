@@ -1,0 +1,93 @@
+/** Kills a worker between the writes of a job, which must then be done once, however late. */
+import { type RaceSchedule, withSteps } from '../../../sim/scenario/race-schedule.ts';
+import { isEffective, listClaimColumns, listRecoveryColumns } from '../jobs.ts';
+import { listCommitPoints } from './cuts.ts';
+import { hasVerbs } from './fair-steps.ts';
+import { findLoneJob, findPosition, focusOnJob, type JobRun, listPlannedJobs } from './job-trial.ts';
+import { PRIORITY, type Strategy } from './strategy.ts';
+
+/** Most leases have ended after the first. That of pg-boss takes 15 minutes, and its check two more. */
+const SHORT_WAIT_MS = 120_000;
+const LONG_WAIT_MS = 1_200_000;
+
+export const JOB_CUTS: Strategy = {
+  name: 'job-cut',
+  kind: 'crash',
+  plan: (requests) =>
+    listPlannedJobs(requests).map(({ from, actors }) => ({ priority: PRIORITY.table, from, actors })),
+  *search(cast, context) {
+    const found = findLoneJob(cast, context);
+    const { job } = found;
+    const cuts = listCuts(found).slice(job.isDelivered ? 0 : 1);
+    // A timer must get its next turn.
+    const untilMs = job.endMs + SHORT_WAIT_MS + (cast.actors[0]?.idleMs ?? 0);
+    for (const [index, statement] of cuts.entries()) {
+      const { verdict } = yield {
+        schedule: killBefore(found, statement, untilMs),
+        laterCount: cuts.length - index - 1,
+      };
+      if (verdict === 'wrong') break;
+    }
+    return { isTried: true };
+  },
+  expect(schedule, context) {
+    const found = findLoneJob(schedule, context);
+    const { job, run, lead, finish } = found;
+    const untilMs = getEndMs(schedule);
+    return {
+      label: 'cut off',
+      subject: focusOnJob(job, context),
+      question: { kind: 'job' },
+      ignored: [...listClaimColumns(job), ...listRecoveryColumns(job, run)],
+      references: [
+        { label: 'done once', schedule: withSteps(lead, finish, { settle: 'short' }) },
+        // A start and the time that passes may write too, and a timer may miss one turn.
+        { schedule: withSteps(lead, finish, { restart: job.host }, { until: untilMs }, { settle: 'short' }) },
+        ...listCuts(found)
+          .slice(0, job.isDelivered || job.statements[0]?.isBackground ? 0 : 1)
+          .map((statement) => ({ schedule: killBefore(found, statement, untilMs) })),
+      ],
+    };
+  },
+  confirm: (schedule) => ({
+    ...schedule,
+    steps: schedule.steps.with(-2, { until: getEndMs(schedule) + LONG_WAIT_MS - SHORT_WAIT_MS }),
+  }),
+  isFair: (schedule) =>
+    hasVerbs(schedule, /^start until (stop )*kill restart until settle$/) &&
+    getEndMs(schedule) >= LONG_WAIT_MS,
+  formatTitle: (_, [name], run) =>
+    `${name}, ${run?.killed ? `with ${run.killed.host} killed between its writes` : 'cut off'}`,
+};
+
+/** Returns the positions of the commits, up to the one that follows its work, which may tell the queue so. */
+function listCuts(found: JobRun): readonly number[] {
+  const { statements } = found.job;
+  const all = statements.map((one) => ({ ...one, isBackground: false }));
+  const commits = listCommitPoints(all).flatMap((commit) =>
+    commit.expects === 'event' ? [] : [all.indexOf(commit)],
+  );
+  const [first, last] = [statements.findIndex(isEffective), statements.findLastIndex(isEffective)];
+  const [before, within] = [
+    commits.filter((index) => index < first),
+    commits.filter((index) => index >= first && index <= last),
+  ];
+  const after = commits
+    .filter((index) => index > last)
+    .slice(0, statements[last]?.transaction === undefined ? 1 : 2);
+  return [...before.slice(-1), ...within, ...after].map((index) => findPosition(found, index));
+}
+
+function killBefore({ lead, job }: JobRun, statement: number, untilMs: number): RaceSchedule {
+  return withSteps(
+    lead,
+    { kill: 0, statement, unsent: true },
+    { restart: job.host },
+    { until: untilMs },
+    { settle: 'short' },
+  );
+}
+
+function getEndMs({ steps }: RaceSchedule): number {
+  return steps.findLast((step) => 'until' in step)?.until ?? 0;
+}
