@@ -138,7 +138,7 @@ dist/.bundles: $(sources) package.json
 	  application=src/cli/start.ts index=src/api/entry.ts library=src/api/index.ts \
 	  $(foreach entry,check client,$(entry)=src/api/$(entry).ts) protocol=src/sim/scenario/protocol.ts redis=src/systems/redis/main.ts \
 	  origins=src/systems/node/origins/preload.ts
-	@cp src/store/server/grpc/*.proto dist/
+	@cp src/store/server/grpc/*.proto $(addprefix src/systems/native/origins/,origins.rb sitecustomize.py) dist/
 	@touch $@
 
 # V8's code caches are written by a run, and anew with each bundle. With the word `run` it takes the main bundle.

@@ -1,13 +1,14 @@
 /**
  * Chooses the line that is shown for each statement. Many applications send everything through a helper such as
  * `db.query(text)`, whose line says nothing. A line is taken for a helper if its callers decide what it sends: it
- * has several, and most of them send statements that no other does.
+ * has several, and most of them send statements that no other does. So is a line that only a helper calls.
  */
 import { groupBy } from '../../check/collections.ts';
 import type { Origin } from '../../sim/trace/socket-event.ts';
+import { readSqlComment } from './sql-comment.ts';
 
 interface Sent {
-  readonly fields: { readonly role: string; readonly shape: string };
+  readonly fields: { readonly role: string; readonly shape: string; readonly text?: string };
   readonly origin: Origin | undefined;
 }
 
@@ -20,7 +21,7 @@ interface Call {
 }
 
 export function chooseSources(exchanges: readonly Sent[]): readonly (string | undefined)[] {
-  const sources = exchanges.map(({ origin }) => origin?.source);
+  const sources = exchanges.map(({ origin, fields }) => origin?.source ?? readSqlComment(fields.text ?? ''));
   const skipHelpers = (calls: readonly Call[], depth: number): void => {
     for (const group of groupBy(calls, ({ frames }) => frames[depth]).values()) {
       const called = group.filter(({ frames }) => frames[depth + 1] !== undefined);
@@ -45,6 +46,8 @@ function isHelper(calls: readonly Call[], depth: number): boolean {
   const listCallers = (group: readonly Call[]): ReadonlySet<string | undefined> =>
     new Set(group.map(({ frames }) => frames[depth + 1]));
   const statements = calls.filter(({ shape }) => shape !== undefined);
+  const [caller, ...others] = listCallers(statements);
+  if (others.length === 0) return caller !== undefined && isHelper(statements, depth + 1);
   const withOwnShape = listCallers(
     [...groupBy(statements, ({ shape }) => shape).values()]
       .filter((alike) => listCallers(alike).size === 1)

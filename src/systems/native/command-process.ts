@@ -9,6 +9,7 @@ import type { Listener } from '../../sim/kernel/tcp-stack.ts';
 import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
 import { ProcessEndError } from '../sandbox/custom-protocol-error.ts';
 import { type CommandDisk, getCommandDisk } from './command-disk.ts';
+import { parseStack } from './origins/origin-reports.ts';
 import { isCleanExit, type ProgramEnd } from './program-end.ts';
 import { ProgramLog } from './program-log.ts';
 import { ProgramUdpPorts } from './program-udp-ports.ts';
@@ -217,6 +218,8 @@ export class CommandProcess implements RunningProgram {
       this.#sendInput('synced', id);
     } else if (kind === 'read-only') this.#warnOfReadOnly(Buffer.from(bytes).toString());
     else if (kind === 'data') this.#write(id, bytes);
+    else if (kind === 'stack')
+      this.#sockets.get(id)?.connection.observe(parseStack(bytes, this.#program.workingFolder));
     else if (kind === 'full') this.#setPaused(id, number === 1);
     else if (kind === 'reset') this.#removeSocket(id)?.reset();
     // An `end` either closes the socket, or only shuts down its writing side.

@@ -12,7 +12,7 @@ if (require('fs').existsSync('/run/origins.cjs')) require('/run/origins.cjs');
 `,
 };
 
-const ORIGIN_HOOKS = ['origins.cjs'];
+const ORIGIN_HOOKS = ['origins.cjs', 'origins.rb', 'sitecustomize.py'];
 let originHooks: Scripts | undefined;
 
 export function readOriginHooks(): Scripts {

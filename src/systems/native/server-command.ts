@@ -54,6 +54,10 @@ export class ServerCommand {
     this.#tracerPath = tracerPath;
   }
 
+  get workingFolder(): string {
+    return toMountedPath(this.project.root, this.project.workingFolder);
+  }
+
   start(folder: HostFolder, options: CommandOptions): TracedProgram {
     const { project } = this;
     const args = this.words.slice(1);
@@ -72,7 +76,7 @@ export class ServerCommand {
       hostName: options.hostName,
       command: toViewPath(project, this.#program),
       args,
-      folder: toMountedPath(project.root, project.workingFolder),
+      folder: this.workingFolder,
       environment,
       errorFile: options.errorFile ?? folder.errorFile,
       seed: options.seed,

@@ -34,6 +34,7 @@ export class ServerHost implements ServerFiles {
     let endReason: ProgramEnd | undefined;
     return {
       files: this,
+      workingFolder: command.workingFolder,
       run: (now, inputs) => {
         if (endReason !== undefined) return { records: [], wakeAt: undefined, ended: endReason };
         const step = replay.call({ kind: 'step', program, now, inputs }, (host) =>

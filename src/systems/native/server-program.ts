@@ -64,6 +64,7 @@ export type LogKind = 'output' | 'assertions' | 'origin' | 'refused' | 'not-simu
  * | `output` | a write to standard output or error | its descriptor, 1 or 2 | the data |
  * | `assertions` | a write to the file for assertions | | the data |
  * | `origin` | a report of Node's hook | | JSON |
+ * | `stack` | where the next write to a socket comes from | | lines like `/srv/app.py:7`, from the inside out |
  * | `refused`, `not-simulated` | a system call has failed, as it may on Linux, or as it would not | an errno(3) | its name |
  * | `spin`, `hang` | a thread waits in a busy loop, or has used up the real time | | the thread and its place |
  * | `end`, `reset` | stop writing, or abort | for `end`, 1 to stop reading too | |
@@ -95,6 +96,7 @@ export type ProgramOutput = NetworkRecord<
   | 'sync'
   | 'map'
   | 'read-only'
+  | 'stack'
   | LogKind
 >;
 
@@ -126,6 +128,8 @@ export interface ServerFiles {
  */
 export interface ServerProgram {
   readonly files: ServerFiles;
+  /** Where it starts, as it sees that folder. */
+  readonly workingFolder: string;
   /**
    * Runs the program until it waits for input or for a later time.
    * @param now virtual time in nanoseconds; never decreases

@@ -1,6 +1,10 @@
 /** Passes what the hooks of a program report to the run's observer. */
+import { relative, resolve } from 'node:path';
 import * as v from 'valibot';
 import type { TcpSocket } from '../../../sim/kernel/tcp-socket.ts';
+import type { OriginEvent } from '../../../sim/trace/socket-event.ts';
+import { PROJECT_MOUNT } from '../project.ts';
+import { chooseFrames } from './choose-frames.ts';
 
 const reportSchema = v.pipe(
   v.string(),
@@ -16,6 +20,19 @@ const reportSchema = v.pipe(
     }),
   }),
 );
+
+/** Leaves out generated code such as `<string>`, and launchers such as `bin/gunicorn`, which have no extension. */
+const FRAME_IN_FILE = /^[^<].*\.\w+:\d+$/;
+
+/** Reads a record of the kind `stack`. Files of the project are named from the working folder. */
+export function parseStack(bytes: Uint8Array, workingFolder: string): OriginEvent {
+  const places = `${Buffer.from(bytes)}`
+    .split('\n')
+    .filter((line) => FRAME_IN_FILE.test(line))
+    .map((line) => resolve(workingFolder, line))
+    .map((place) => (place.startsWith(`${PROJECT_MOUNT}/`) ? relative(workingFolder, place) : place));
+  return { kind: 'writing', origin: chooseFrames(places) };
+}
 
 export class OriginReports {
   /** By their local and remote ports, which is how Node's hook names them. */

@@ -34,6 +34,7 @@ enum action add_child(struct thread *thread, bool is_vfork) {
   bool same_process = access(path, F_OK) == 0;
   child->pid = same_process ? thread->pid : child->tid;
   child->parent_pid = same_process ? thread->parent_pid : thread->pid;
+  if (!same_process || thread->stack.kind == HOOK_OF_PROCESS) child->stack = thread->stack;
   // The kernel stores the real id for the parent and for the child. Overwrite both with the virtual id.
   if (thread->call.number == SYS_clone && thread->call.arg1 & CLONE_PARENT_SETTID)
     write_memory(thread->tid, thread->call.arg3, &child->virtual_id, sizeof child->virtual_id);
@@ -66,6 +67,7 @@ enum action handle_exec(struct thread *thread) {
   thread->state = RUNNING;
   thread->is_retry = thread->may_block = false;
   release_parent(thread->tid);
+  thread->stack = (struct stack_access){ 0 };
   prepare_program(thread);
   if (has_network()) configure_runtime(thread);
   if (has_started) return CONTINUE;

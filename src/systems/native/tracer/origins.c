@@ -6,9 +6,17 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
+
+#include "php_stack.h"
+#include "sockets.h"
+
+/** A real-time signal that no runtime uses. Must match the hooks. */
+enum { STACK_SIGNAL = 61 };
 
 /** The descriptors. Must match the hooks. */
 enum hook_call {
@@ -16,6 +24,11 @@ enum hook_call {
   REPORT_ORIGIN = 0x7ffffff0,
   /** Returns a new descriptor of a pipe that ends when the tracking starts. */
   OPEN_SWITCH,
+  /** Answers STACK_SIGNAL with a line `FILE:LINE` for each frame, from the inside out. */
+  REPORT_STACK,
+  /** Say that STACK_SIGNAL can be handled by this thread and all that it starts, or by this one alone. */
+  ASK_ALL_THREADS,
+  ASK_THIS_THREAD,
   HOOK_CALLS_END,
 };
 
@@ -43,11 +56,47 @@ static enum action report(struct thread *thread, const char *kind, int connectio
   const uint64_t size = thread->call.arg3;
   if (size > limits.output) return finish_call(thread, -EFBIG);
   read_memory(thread->tid, thread->call.arg2, memset(add_record(kind, connection, 0, size), 0, size), size);
-  return finish_call(thread, size);
+  return finish_call(thread, (int64_t)size);
 }
 
 enum action answer_hook(struct thread *thread) {
-  const enum hook_call call = (int)thread->call.arg1;
+  const enum hook_call call = (enum hook_call)thread->call.arg1;
   if (call == OPEN_SWITCH) return open_switch(thread);
-  return report(thread, "origin", 0);
+  if (call == REPORT_ORIGIN) return report(thread, "origin", 0);
+  if (call == REPORT_STACK) return report(thread, "stack", thread->stack.connection);
+  thread->stack.kind = call == ASK_ALL_THREADS ? HOOK_OF_PROCESS : HOOK_OF_THREAD;
+  return finish_call(thread, 0);
+}
+
+/** Returns the connection that the thread is about to write to, if the program has opened it. Those have even ids. */
+static const struct socket *find_written_connection(struct thread *thread) {
+  const uint64_t call = thread->call.number;
+  struct stat status;
+  if (call != SYS_write && call != SYS_writev && call != SYS_sendto && call != SYS_sendmsg) return NULL;
+  if (!stat_descriptor(thread, (int)thread->call.arg1, &status) || !S_ISSOCK(status.st_mode)) return NULL;
+  const struct socket *socket = find_socket_by_inode(status.st_ino);
+  return socket != NULL && socket->stage == OPEN && socket->id % 2 == 0 ? socket : NULL;
+}
+
+static void report_php_stack(struct thread *thread, int connection) {
+  struct stack_access *stack = &thread->stack;
+  struct buffer text = { 0 };
+  if (stack->kind == STACK_UNKNOWN) stack->php_globals = find_php_globals(thread->tid);
+  stack->kind = stack->php_globals == 0 ? NO_STACK : PHP_STACK;
+  if (stack->kind == PHP_STACK) read_php_stack(thread->tid, stack->php_globals, &text);
+  if (text.size > 0) memcpy(add_record("stack", connection, 0, text.size), text.bytes, text.size);
+  free(text.bytes);
+}
+
+/** Call this when a thread enters a call. Returns true if it will run its hook first, and then make the call again. */
+bool ask_for_stack(struct thread *thread) {
+  struct stack_access *stack = &thread->stack;
+  const struct socket *socket = !is_tracking || thread->is_retry || stack->kind == NO_STACK ? NULL : find_written_connection(thread);
+  if (socket == NULL) return false;
+  if (stack->kind == STACK_UNKNOWN || stack->kind == PHP_STACK) return report_php_stack(thread, socket->id), false;
+  stack->connection = socket->id;
+  stack->was_asked = !stack->was_asked && will_handle_signal(thread, STACK_SIGNAL) &&
+                     syscall(SYS_tgkill, thread->pid, thread->tid, STACK_SIGNAL) == 0;
+  if (stack->was_asked) repeat_call(thread);
+  return stack->was_asked;
 }

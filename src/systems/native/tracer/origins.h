@@ -4,3 +4,4 @@
 void start_tracking_origins(void);
 bool is_hook_call(const struct thread *thread);
 before_handler answer_hook;
+bool ask_for_stack(struct thread *thread);

@@ -58,6 +58,7 @@ static enum action handle_call_entry(struct thread *thread) {
   read_registers(thread->tid, &thread->call);
   record_handled_call(thread->call.number);
   if (is_hook_call(thread)) return answer_hook(thread);
+  if (ask_for_stack(thread)) return CONTINUE;
   // Retries take no virtual time, since their number is an artifact of the tracer.
   if (!thread->is_retry) virtual_clock->now += CALL_TIME;
   // The program may not run further ahead of the simulator. It makes the call again once time has caught up.

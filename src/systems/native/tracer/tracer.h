@@ -68,6 +68,14 @@ struct thread {
   /** In a main thread: the socket through which its process sends descriptors (descriptors.c), and its inode. */
   int sender;
   uint64_t sender_inode;
+  /** How the stack of its script is found; see origins.c. */
+  struct stack_access {
+    enum { STACK_UNKNOWN, NO_STACK, PHP_STACK, HOOK_OF_THREAD, HOOK_OF_PROCESS } kind;
+    uint64_t php_globals;
+    /** Whether its hook has been asked about the write that it is to repeat, and the connection of that. */
+    bool was_asked;
+    int connection;
+  } stack;
   /** What the thread waits for while it is parked. */
   struct {
     /** At `deadline`, the call returns `timeout_result`. */

@@ -11,13 +11,14 @@ import { createHook, executionAsyncResource } from 'node:async_hooks';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { promiseHooks } from 'node:v8';
 import type { Origin, OriginEvent } from '../../../sim/trace/socket-event.ts';
+import { chooseFrames, isInProject } from '../../native/origins/choose-frames.ts';
 
 export interface TrackedProgram {
   /** Whether its code is running now. Several simulated programs share one real process. */
   isRunning(): boolean;
   /** Whether origins are not wanted yet. Requests are counted nevertheless. */
   isDeferred(): boolean;
-  /** Returns `file:line` for a position in the application's own code. */
+  /** Returns `file:line` for a position, unless it is of no interest. */
   locate(file: string, line: number, column: number): string | undefined;
   /** Names the connection of an accepted socket. */
   nameConnection(socket: object): string;
@@ -34,8 +35,6 @@ interface Context {
 }
 
 const REQUEST_CHANNEL = 'http.server.request.start';
-const MAX_FRAMES = 40;
-const MAX_CALLERS = 2;
 
 /** As `Error.prepareStackTrace`, this makes a stack a list of call sites. */
 export const listFrames = (_: Error, frames: NodeJS.CallSite[]): unknown => frames;
@@ -75,8 +74,14 @@ export class OriginTracker {
   findOrigin(): Origin {
     if (this.#program.isDeferred()) return {};
     const inherited = this.#current?.origin ?? {};
-    const [source, ...callers] = this.#findSources();
-    return source === undefined ? inherited : { request: inherited.request, source, callers };
+    const { running, awaiting } = this.#readStack();
+    const earlier = inherited.source === undefined ? [] : [inherited.source, ...(inherited.callers ?? [])];
+    const found = chooseFrames([...running, ...awaiting]);
+    if (found.source === undefined) return inherited;
+    // A function that returns a promise without awaiting it has left the stack, while its caller still waits.
+    const isCaller = !running.includes(found.source) && earlier.includes(found.source);
+    const isOnBehalfOfProject = !isInProject(found.source) && earlier.some(isInProject);
+    return isCaller || isOnBehalfOfProject ? inherited : { request: inherited.request, ...found };
   }
 
   /** Runs what handles data from a socket. It belongs to no request, whichever one has opened the socket. */
@@ -123,17 +128,19 @@ export class OriginTracker {
     this.#contexts.set(executionAsyncResource(), { origin: { request }, age: this.#age });
   }
 
-  #findSources(): readonly string[] {
-    const sources = new Set<string>();
+  /** `awaiting` has the async functions that V8 finds waiting for the running code. */
+  #readStack(): Record<'running' | 'awaiting', readonly string[]> {
+    const running: string[] = [];
+    const awaiting: string[] = [];
     for (const frame of captureFrames()) {
       const [file, line, column] = [frame.getFileName(), frame.getLineNumber(), frame.getColumnNumber()];
       if (!file || file.startsWith('node:') || line === null || column === null) continue;
       const key = `${file}:${line}:${column}`;
       if (!this.#sources.has(key)) this.#sources.set(key, this.#program.locate(file, line, column));
       const source = this.#sources.get(key);
-      if (source !== undefined && sources.add(source).size > MAX_CALLERS) break;
+      if (source !== undefined) (frame.isAsync() ? awaiting : running).push(source);
     }
-    return [...sources];
+    return { running, awaiting };
   }
 }
 
@@ -141,7 +148,7 @@ function captureFrames(): readonly NodeJS.CallSite[] {
   const { prepareStackTrace, stackTraceLimit } = Error;
   // Unlike an assignment, this does not throw in a program that has frozen `Error`.
   Reflect.set(Error, 'prepareStackTrace', listFrames);
-  Reflect.set(Error, 'stackTraceLimit', MAX_FRAMES);
+  Reflect.set(Error, 'stackTraceLimit', Infinity);
   const frames: unknown = new Error().stack;
   Reflect.set(Error, 'prepareStackTrace', prepareStackTrace);
   Reflect.set(Error, 'stackTraceLimit', stackTraceLimit);

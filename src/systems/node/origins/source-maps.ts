@@ -6,11 +6,10 @@ import { readFileSync } from 'node:fs';
 import Module, { findSourceMap, SourceMap } from 'node:module';
 import { relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { isInProject, isTelling } from '../../native/origins/choose-frames.ts';
 import type { TrackedProgram } from './origin-tracker.ts';
 
 const MAP_COMMENT = '//# sourceMappingURL=';
-/** Packages, and this script. */
-const FOREIGN_FILE = /\/node_modules\/|\/\.yarn\/|^\/run\//;
 
 export function createLocator(): TrackedProgram['locate'] {
   const folder = process.cwd();
@@ -18,7 +17,9 @@ export function createLocator(): TrackedProgram['locate'] {
   const maps = new Map<string, FoundMap | undefined>();
   return (file, line, column) => {
     const path = file.startsWith('file:') ? fileURLToPath(file) : file;
-    if (!path.startsWith('/') || FOREIGN_FILE.test(path)) return undefined;
+    if (!path.startsWith('/') || !isTelling(path)) return undefined;
+    // A package seldom comes with the sources that its maps name.
+    if (!isInProject(path)) return `${relative(folder, path)}:${line}`;
     if (!maps.has(path)) maps.set(path, loadMap(file, path, compiledMapUrls.get(path)));
     const found = maps.get(path);
     if (found === undefined) return `${relative(folder, path)}:${line}`;
@@ -27,7 +28,7 @@ export function createLocator(): TrackedProgram['locate'] {
     if (!('originalSource' in entry) || !entry.originalSource || entry.generatedLine !== line - 1)
       return undefined;
     const source = resolveSource(entry.originalSource, found.url, folder);
-    return FOREIGN_FILE.test(`/${source}`) ? undefined : `${source}:${entry.originalLine + 1}`;
+    return `${source}:${entry.originalLine + 1}`;
   };
 }
 

@@ -36,7 +36,7 @@ static uint32_t drain_events(const struct open_file *inotify) {
     for (ssize_t at = 0; at < size;) {
       const struct inotify_event *event = (void *)(bytes + at);
       kinds |= event->mask;
-      at += sizeof *event + event->len;
+      at += (ssize_t)(sizeof *event + event->len);
     }
   return kinds;
 }
