@@ -34,3 +34,26 @@ test('a line that sends the same statements for all of its callers is kept', (t)
   );
   t.deepEqual(sources, ['users.js:3', 'users.js:3', 'users.js:3']);
 });
+
+test('a line that only a helper calls is skipped with it', (t) => {
+  const sources = choose(
+    ['SELECT', 'db.php:3', 'db.php:9', 'app.php:7'],
+    ['UPDATE', 'db.php:3', 'db.php:9', 'app.php:8'],
+  );
+  t.deepEqual(sources, ['app.php:7', 'app.php:8']);
+});
+
+test("a statement without an origin has what sqlcommenter's comment says", (t) => {
+  const cases = [
+    ["SELECT 1 /*file='cart%2Fadd.go%3A7',route='%2Fcart'*/;", 'cart/add.go:7'],
+    ["SELECT 1 /*action='add',controller='cart'*/", 'cart#add'],
+    ["SELECT 1 /*route='100%'*/", '100%'],
+    ["SELECT 1 /*route='a%1Bb'*/", 'a b'],
+    ["SELECT 1 /*traceparent='00'*/", undefined],
+    [`SELECT "/*file='a.go:1'*/"`, undefined],
+  ] as const;
+  for (const [text, source] of cases)
+    t.deepEqual(chooseSources([{ fields: { role: 'command', shape: '', text }, origin: undefined }]), [
+      source,
+    ]);
+});

@@ -95,7 +95,7 @@ bool ask_for_stack(struct thread *thread) {
   if (socket == NULL) return false;
   if (stack->kind == STACK_UNKNOWN || stack->kind == PHP_STACK) return report_php_stack(thread, socket->id), false;
   stack->connection = socket->id;
-  stack->was_asked = !stack->was_asked && will_handle_signal(thread, STACK_SIGNAL) &&
+  stack->was_asked = !stack->was_asked && will_catch_signal(thread, STACK_SIGNAL) &&
                      syscall(SYS_tgkill, thread->pid, thread->tid, STACK_SIGNAL) == 0;
   if (stack->was_asked) repeat_call(thread);
   return stack->was_asked;

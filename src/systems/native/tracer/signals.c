@@ -64,8 +64,7 @@ enum action before_kill(struct thread *thread) {
   return finish_call(thread, 0);
 }
 
-/** Whether `signal` will run a handler of the thread, or end its process. */
-bool will_handle_signal(struct thread *thread, int signal) {
+static bool will_take_signal(struct thread *thread, int signal, bool needs_handler) {
   uint64_t blocked = 0, caught = 0, ignored = 0, bit = 1ull << (signal - 1);
   // ptrace gives only the blocked signals. The others are listed in proc_pid_status(5).
   ptrace(PTRACE_GETSIGMASK, thread->tid, sizeof blocked, &blocked);
@@ -77,8 +76,18 @@ bool will_handle_signal(struct thread *thread, int signal) {
   text[size > 0 ? size : 0] = 0;
   const char *line = strstr(text, "SigIgn:");
   if (line != NULL) sscanf(line, "SigIgn: %lx SigCgt: %lx", &ignored, &caught);
+  return !(blocked & bit) && !(ignored & bit) && (caught & bit || !needs_handler);
+}
+
+/** Whether `signal` will run a handler of the thread, or end its process. */
+bool will_handle_signal(struct thread *thread, int signal) {
   bool ignored_by_default = signal == SIGCHLD || signal == SIGURG || signal == SIGWINCH || signal == SIGCONT;
-  return !(blocked & bit) && !(ignored & bit) && (caught & bit || !ignored_by_default);
+  return will_take_signal(thread, signal, ignored_by_default);
+}
+
+/** Whether a handler of the program would run. */
+bool will_catch_signal(struct thread *thread, int signal) {
+  return will_take_signal(thread, signal, /* needs_handler */ true);
 }
 
 /** Wakes the thread if it is parked and will handle `signal`, or waits for it. Returns whether it takes it. */

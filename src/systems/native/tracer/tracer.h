@@ -245,6 +245,7 @@ after_handler after_kill;
 void signal_program(int signal);
 void notify_parent(pid_t parent, pid_t child);
 bool will_handle_signal(struct thread *thread, int signal);
+bool will_catch_signal(struct thread *thread, int signal);
 void wake_process_for_signal(pid_t pid, int signal);
 void wake_thread_for_signal(pid_t tid, int signal);
 
