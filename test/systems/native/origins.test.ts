@@ -5,11 +5,12 @@ import { loadTestcase } from '../../../src/runner/open/load.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
 import { dropSnapshots } from '../../../src/runner/run/snapshots.ts';
 import { describeTraffic, type PlacedSocketEvent } from '../../../src/runner/traffic/describe-traffic.ts';
+import type { TraceEvent } from '../../../src/sim/trace/event.ts';
 import type { SocketEvent } from '../../../src/sim/trace/socket-event.ts';
 import { chooseFrames } from '../../../src/systems/native/origins/choose-frames.ts';
 import { needs, TRACER } from '../../needs.ts';
-import { load } from '../../runner/traffic/tell.ts';
-import { writeProject } from '../services/run-project.ts';
+import { load, tell } from '../../runner/traffic/tell.ts';
+import { createFiles } from './files/run-command.ts';
 
 /** Plays it twice from one snapshot: with idle hooks, and with the tracking started when a client connects. */
 async function checkLines(
@@ -21,20 +22,26 @@ async function checkLines(
   const text = JSON.stringify({
     title: 'lines',
     services: { redis: { use: 'redis' }, app: { command, after: 'redis', ready: { output: 'ready' } } },
-    clients: { user: { file: 'user.cjs', start: 100 } },
+    clients: { user: { file: 'user.mjs', start: 100 } },
   });
-  const user = "require('node:net').connect(6379, 'redis').end(); setTimeout(() => {}, 2000);";
-  const scenario = loadTestcase(writeProject(t, text, { ...files, 'user.cjs': user })).build(1);
+  const user =
+    "import { connect } from 'node:net'; connect(6379, 'redis').end(); await new Promise((end) => setTimeout(end, 2000));";
+  const folder = createFiles(t, { ...files, 'user.mjs': user, 'run.json': text });
+  const scenario = loadTestcase(`${folder}/run.json`).build(1);
   t.teardown(() => dropSnapshots(scenario));
   const play = (mode: 'idle' | 'tracking') =>
     runInMacrotask(() => {
+      const events: TraceEvent[] = [];
       const sockets: PlacedSocketEvent[] = [];
-      const record = (event: SocketEvent) => void sockets.push({ ...event, eventIndex: 0 });
+      const record = (event: SocketEvent) => void sockets.push({ ...event, eventIndex: events.length - 1 });
       const defersOrigins = () =>
         mode === 'idle' || !sockets.some(({ host }) => host === scenario.hosts.length);
-      const { digest } = simulate(scenario, { sockets: { record, findsOrigins: true, defersOrigins } });
-      const { exchanges } = describeTraffic({ scenario, events: [], sockets });
-      return { digest, sent: exchanges.filter(({ summary }) => /:\d+$/.test(summary)) };
+      const { digest } = simulate(scenario, {
+        onEvent: (event) => void events.push(event),
+        sockets: { record, findsOrigins: true, defersOrigins },
+      });
+      const { exchanges } = describeTraffic({ scenario, events, sockets });
+      return { digest: `${digest}`, sent: exchanges.filter(({ summary }) => /:\d+$/.test(summary)) };
     });
   const [idle, tracking] = [await play('idle'), await play('tracking')];
   t.deepEqual(
@@ -65,6 +72,28 @@ setTimeout(() => console.log(Math.random()), 1200);`,
     },
     2,
   ),
+);
+
+needs(TRACER).serial(
+  'a queued callback does not get the line that has released its connection',
+  async (t) => {
+    const scenario = `services: { redis: { use: redis }, app: { command: node app.cjs, after: redis } }
+clients: { user: { command: "sh -c 'sleep 1; false'" } }`;
+    const { traffic } = await tell(t, scenario, {
+      'lib/node_modules/pg-pool/index.js': `const socket = require('node:net').connect(6379, 'redis'), queue = [];
+exports.send = (key) => socket.write('*2\\r\\n$3\\r\\nGET\\r\\n$1\\r\\n' + key + '\\r\\n');
+exports.enqueue = (key) => queue.push(key);
+exports.release = function release() { process.nextTick(exports.send, queue.shift()); };`,
+      'app.cjs': `const pool = require('./lib/node_modules/pg-pool');
+setTimeout(() => pool.send('a'), 100);
+setTimeout(() => pool.enqueue('b'), 200);
+setTimeout(() => pool.release(), 300);`,
+    });
+    t.deepEqual(
+      traffic.exchanges.map(({ source }) => source),
+      ['app.cjs:2', undefined],
+    );
+  },
 );
 
 needs(TRACER).serial('an installed server has the lines of its package', (t) =>

@@ -34,7 +34,17 @@ interface Context {
   readonly read?: { readonly report: Report; readonly age: number } | undefined;
 }
 
+interface Stack {
+  readonly running: readonly string[];
+  /** The async functions that V8 finds waiting for the running code. */
+  readonly awaiting: readonly string[];
+  /** Whether it was cut off where a pool turns to its next user. */
+  readonly isHandedOver: boolean;
+}
+
 const REQUEST_CHANNEL = 'http.server.request.start';
+/** A pool that gets a connection back goes on with the work of whoever has waited for it. */
+const POOL_RELEASE = /^_?release(?:Connection)?$/;
 
 /** As `Error.prepareStackTrace`, this makes a stack a list of call sites. */
 export const listFrames = (_: Error, frames: NodeJS.CallSite[]): unknown => frames;
@@ -74,7 +84,8 @@ export class OriginTracker {
   findOrigin(): Origin {
     if (this.#program.isDeferred()) return {};
     const inherited = this.#current?.origin ?? {};
-    const { running, awaiting } = this.#readStack();
+    const { running, awaiting, isHandedOver } = this.#readStack();
+    if (isHandedOver) return chooseFrames(running);
     const earlier = inherited.source === undefined ? [] : [inherited.source, ...(inherited.callers ?? [])];
     const found = chooseFrames([...running, ...awaiting]);
     if (found.source === undefined) return inherited;
@@ -128,8 +139,7 @@ export class OriginTracker {
     this.#contexts.set(executionAsyncResource(), { origin: { request }, age: this.#age });
   }
 
-  /** `awaiting` has the async functions that V8 finds waiting for the running code. */
-  #readStack(): Record<'running' | 'awaiting', readonly string[]> {
+  #readStack(): Stack {
     const running: string[] = [];
     const awaiting: string[] = [];
     for (const frame of captureFrames()) {
@@ -139,8 +149,10 @@ export class OriginTracker {
       if (!this.#sources.has(key)) this.#sources.set(key, this.#program.locate(file, line, column));
       const source = this.#sources.get(key);
       if (source !== undefined) (frame.isAsync() ? awaiting : running).push(source);
+      else if (POOL_RELEASE.test(frame.getFunctionName() ?? ''))
+        return { running, awaiting, isHandedOver: true };
     }
-    return { running, awaiting };
+    return { running, awaiting, isHandedOver: false };
   }
 }
 

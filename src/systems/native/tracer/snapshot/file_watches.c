@@ -57,7 +57,7 @@ static int skip_number(const struct open_file *inotify) {
 /** Parses lines like `inotify wd:3 ino:9e7e sdev:800013 mask:800afce`; see proc_pid_fdinfo(5). */
 void save_watches(struct open_file *inotify) {
   // Saving the folder has read the files.
-  if (drain_events(inotify) & ~(IN_OPEN | IN_ACCESS | IN_CLOSE_NOWRITE | IN_ISDIR))
+  if (drain_events(inotify) & ~(uint32_t)(IN_OPEN | IN_ACCESS | IN_CLOSE_NOWRITE | IN_ISDIR))
     give_up(BE_READY_LATER, "it has not read all events of its file watcher");
   for (const char *line = inotify->info; (line = strstr(line, "\ninotify ")) != NULL; line++) {
     struct file_watch *watch = keep(sizeof *watch), **link = &inotify->watches;
