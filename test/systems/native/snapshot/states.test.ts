@@ -14,8 +14,8 @@ const EXPECTED = [
   'locks: granted, 10+5',
   'signals: 14 10 from itself 7 8 12',
   'threads: woken 7 worker 1 joined 4000',
-  'children: 3 0 1 15 4 none',
   'watches: nothing 2 new 3 5',
+  'children: 3 0 1 15 4 none',
 ];
 
 const isRandom = (line: string): boolean => line.startsWith('random:');

@@ -2,6 +2,7 @@
 #include "saved.h"
 
 #include <poll.h>
+#include <stdlib.h>
 #include <sys/inotify.h>
 
 struct file_watch {
@@ -13,6 +14,9 @@ struct file_watch {
 
 /** The kernel tells only the inode of a watch. These are the watched paths outside of the host's folder, each ended by NUL. */
 static struct buffer outside_paths;
+
+/** What saving the folder causes. */
+static const uint32_t READ_EVENTS = IN_OPEN | IN_ACCESS | IN_CLOSE_NOWRITE;
 
 /** No program can watch it, so a watch on it always gets a new number. */
 #define UNWATCHED_PATH host_folder
@@ -26,6 +30,14 @@ static const char *find_outside_path(ino_t inode) {
 
 void remember_watched_path(const char *real) {
   if (skip_folder(real, host_folder) == NULL) strcpy(extend_buffer(&outside_paths, strlen(real) + 1), real);
+}
+
+bool watches_for_reads(void) {
+  for_each_thread(thread)
+    for_each(descriptor, thread->tid == thread->pid ? inspect_descriptors(thread->pid) : NULL)
+      for (const char *field = descriptor->info; (field = strstr(field, " mask:")) != NULL; field++)
+        if (strtoul(field + strlen(" mask:"), NULL, 16) & READ_EVENTS) return true;
+  return false;
 }
 
 /** Empties the queue, and returns the kinds of events that it had. */
@@ -56,8 +68,7 @@ static int skip_number(const struct open_file *inotify) {
 
 /** Parses lines like `inotify wd:3 ino:9e7e sdev:800013 mask:800afce`; see proc_pid_fdinfo(5). */
 void save_watches(struct open_file *inotify) {
-  // Saving the folder has read the files.
-  if (drain_events(inotify) & ~(uint32_t)(IN_OPEN | IN_ACCESS | IN_CLOSE_NOWRITE | IN_ISDIR))
+  if (drain_events(inotify) & ~(READ_EVENTS | IN_ISDIR))
     give_up(BE_READY_LATER, "it has not read all events of its file watcher");
   for (const char *line = inotify->info; (line = strstr(line, "\ninotify ")) != NULL; line++) {
     struct file_watch *watch = keep(sizeof *watch), **link = &inotify->watches;

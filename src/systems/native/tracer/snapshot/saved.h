@@ -252,6 +252,7 @@ void save_epoll(struct open_file *epoll);
 void fill_epoll(const struct open_file *epoll);
 
 /* file_watches.c */
+bool watches_for_reads(void);
 void save_watches(struct open_file *inotify);
 int create_inotify(void);
 void restore_watches(const struct open_file *inotify);

@@ -118,6 +118,8 @@ static void inspect(struct snapshot *snapshot) {
   snapshot->clock = *virtual_clock;
   snapshot->error_file_size = lseek(STDERR_FILENO, 0, SEEK_END);
   snapshot->own_descriptors = inspect_descriptors(getpid());
+  // Such a program would notice that its files were saved.
+  if (watches_for_reads()) registry->can_go_on = false;
   save_folder();
   inspect_processes();
 }
