@@ -5,50 +5,35 @@ import { listWrongTables } from './compare.ts';
 import { type Difference, listDifferences } from './differences.ts';
 import { getToleranceMs, listEffects, type Violation } from './judge.ts';
 import { type DataRules, ignoring } from './normalize.ts';
-import { isRefused, type Observation, reportsError, type Statement } from './observation.ts';
+import { isRefused, isWriting, type Observation, reportsError, type Statement } from './observation.ts';
+import { listOpen, listWrites, type Runs, type Story, tellCrash, tellRace, tellRepetition } from './story.ts';
 
-export type Pattern =
-  | 'lost-update'
-  | 'both-insert'
-  | 'saved-after-delete'
-  | 'stale-cache'
-  | 'two-writes'
-  | 'two-systems'
-  | 'repeated'
-  | 'open-transaction';
-
-export interface Cause {
+export interface Cause extends Story {
   /** The table of the read that came too early, or else of the damage. */
   readonly table: string;
   /** What it could be by the names in the statements alone, without what the catalogue adds. */
   readonly namedTables: readonly string[];
-  readonly pattern?: Pattern | undefined;
   readonly staleRead?: Statement | undefined;
   /** Whether other reads were stale too. */
   readonly hasOtherSuspects?: boolean;
-  /** The statements that show it, in order. */
-  readonly statements: readonly Statement[];
-  /** The writes that a killed process would have gone on to send. */
-  readonly unsent: readonly Statement[];
+  /** How many statements the story leaves out. */
+  readonly foldedCount: number;
   readonly differences: readonly Difference[];
   /** Tables or columns without which the outcome would be right, and which may be mere bookkeeping. */
   readonly ignorable: readonly string[];
 }
 
-export interface Evidence {
-  readonly run: Observation;
+export interface Evidence extends Runs {
   readonly violations: readonly Violation[];
-  /** The right runs to show beside it; and with these, all that it may equal. */
-  readonly shown: readonly Observation[];
+  /** All runs that it may equal. */
   readonly right: readonly Observation[];
   readonly rules: DataRules;
   readonly isConcurrent: boolean;
-  /** The last statement that was held, and how many at the start could be held without harm. */
-  readonly heldAt: number | undefined;
+  /** How many statements at the start could be held without harm. */
   readonly harmlessCount: number;
 }
 
-type Origin = Pick<Cause, 'table' | 'pattern' | 'staleRead' | 'hasOtherSuspects'>;
+type Origin = Pick<Cause, 'table' | 'staleRead' | 'hasOtherSuspects'>;
 type GetTables = (statement: Statement) => Pick<Footprint, 'reads' | 'writes'>;
 
 export function diagnose(given: Evidence): Cause {
@@ -56,7 +41,7 @@ export function diagnose(given: Evidence): Cause {
   const data = violations.find((violation) => violation.kind === 'data');
   const rules = ignoring(given.rules, ...(data?.logs ?? []));
   const evidence = { ...given, rules };
-  const differences =
+  const all =
     data === undefined
       ? []
       : listDifferences(
@@ -65,6 +50,12 @@ export function diagnose(given: Evidence): Cause {
           getToleranceMs(run, ...shown),
           run.killed ? 'mixture' : 'unique',
         );
+  // In the minutes after the kill of a job, other timers keep their books.
+  const written = listWrites(shown[0]).flatMap(({ tables }) => tables.writes);
+  const own = all.filter(
+    ({ table }) => written.includes(table) || shown[0]?.calls.some(({ name }) => name === table),
+  );
+  const differences = given.isJob && run.killed && own.length > 0 ? own : all;
   const findOrigin = run.killed ? findHalfWrite : evidence.isConcurrent ? findStaleRead : findRepetition;
   const listNames = (accesses: readonly DataAccess[]): readonly string[] =>
     accesses.map(({ name }) => toKeyShape(name));
@@ -73,6 +64,8 @@ export function diagnose(given: Evidence): Cause {
     reads: listNames(reads),
     writes: listNames(writes),
   }));
+  const tell = run.killed ? tellCrash : evidence.isConcurrent ? tellRace : tellRepetition;
+  const story = tell(evidence, differences, origin);
   const sent = run.statements.slice(0, run.killed?.statementCount);
   return {
     ...origin,
@@ -82,15 +75,13 @@ export function diagnose(given: Evidence): Cause {
       named.table,
       ...(named.staleRead || run.killed ? [] : differences.map(({ table }) => table)),
     ],
-    statements: pickStatements(sent, origin, evidence),
-    unsent: run.killed ? (shown.at(-1)?.statements.slice(sent.length).filter(isWriting) ?? []) : [],
+    ...story,
+    foldedCount: sent.filter(
+      (one) => one.role === 'command' && !one.isBackground && !story.statements.includes(one),
+    ).length,
     differences,
-    ignorable: data === undefined ? [] : listIgnorable(evidence, origin),
+    ignorable: data === undefined || (given.isJob && run.killed) ? [] : listIgnorable(evidence, origin),
   };
-}
-
-function isWriting({ tables, protocol, isBackground }: Statement): boolean {
-  return !isBackground && (tables.writes.length > 0 || tables.isUnknown || protocol === 'http');
 }
 
 function findStaleRead(
@@ -121,66 +112,20 @@ function findStaleRead(
     differences[0]?.table ??
     changed[0] ??
     '';
-  const pattern =
-    staleRead && differences.length > 0 ? findPattern(staleRead, table, statements, differences) : undefined;
-  return {
-    table,
-    staleRead,
-    pattern,
-    hasOtherSuspects: suspects.some(({ shape }) => shape !== staleRead?.shape),
-  };
-}
-
-function findPattern(
-  staleRead: Statement,
-  table: string,
-  statements: readonly Statement[],
-  differences: readonly Difference[],
-): Pattern | undefined {
-  const isOthers = ({ by }: Statement): boolean => typeof by === 'number' && by > 0;
-  const writes = statements.filter(
-    (statement) => !isOthers(statement) && !statement.isBackground && statement.tables.writes.length > 0,
-  );
-  if (
-    staleRead.protocol !== 'redis' &&
-    writes.length > 0 &&
-    writes.every(({ protocol }) => protocol === 'redis')
-  )
-    return 'stale-cache';
-  const hasExtraRow = differences.some(
-    (difference) => difference.table === table && difference.column === undefined,
-  );
-  if (staleRead.result?.rowCount === 0 && hasExtraRow) return 'both-insert';
-  if (!writes.some(({ tables }) => tables.writes.includes(table))) return undefined;
-  if (!hasExtraRow) return 'lost-update';
-  const isDeleted = statements.some(
-    (statement) =>
-      isOthers(statement) &&
-      /^DELETE |^\S+\.delete\(/i.test(statement.shape) &&
-      statement.tables.writes.includes(table),
-  );
-  const isBack = differences.some(
-    ({ table: name, column, found, right }) =>
-      name === table && column === undefined && right.every((count) => Number(found) > Number(count)),
-  );
-  return isDeleted && isBack ? 'saved-after-delete' : undefined;
+  return { table, staleRead, hasOtherSuspects: suspects.some(({ shape }) => shape !== staleRead?.shape) };
 }
 
 function findHalfWrite(
-  { shown }: Evidence,
+  { shown, isJob }: Evidence,
   differences: readonly Difference[],
   getTables: GetTables,
 ): Origin {
-  const writes =
-    shown
-      .at(-1)
-      ?.statements.filter(
-        (write) => isWriting(write) && write.result?.error === undefined && write.result?.changedCount !== 0,
-      ) ?? [];
-  const table = writes.flatMap((write) => getTables(write).writes)[0] ?? differences[0]?.table ?? '';
-  const protocols = new Set(writes.map(({ protocol }) => protocol));
-  if (protocols.size > 1) return { table, pattern: 'two-systems' };
-  return { table, pattern: protocols.has('http') ? undefined : 'two-writes' };
+  const [first, ...later] = listWrites(shown.at(-1)).flatMap((write) => getTables(write).writes);
+  // The first write of a job is often to a queue that all jobs share.
+  const own = later.find(
+    (name) => isJob && name !== first && differences.some(({ table }) => table === name),
+  );
+  return { table: own ?? first ?? differences[0]?.table ?? '' };
 }
 
 /** The cause in a run whose requests came one after the other. */
@@ -189,40 +134,10 @@ function findRepetition(
   [difference]: readonly Difference[],
   getTables: GetTables,
 ): Origin {
-  if (difference !== undefined) return { table: difference.table, pattern: 'repeated' };
-  const open = listOpen(run);
-  const [table = ''] = open.map(getTables).flatMap(({ reads, writes }) => [...writes, ...reads]);
-  return { table, pattern: open.length > 0 ? 'open-transaction' : undefined };
-}
-
-/** Returns the statements of the first transaction that is left open. */
-function listOpen({ damage, statements }: Observation): readonly Statement[] {
-  const last = statements[damage.find((one) => one.kind === 'open-transaction')?.statement ?? -1];
-  return statements.filter(({ transaction }) => last !== undefined && transaction === last.transaction);
-}
-
-/** Returns the reads of the table, all writes, the errors, and the ends of transactions that have written. */
-function pickStatements(
-  statements: readonly Statement[],
-  { table, pattern, staleRead }: Origin,
-  { run, isConcurrent, violations }: Evidence,
-): readonly Statement[] {
-  if (pattern === 'open-transaction') return listOpen(run);
-  const writing = new Set(statements.filter(isWriting).map(({ transaction }) => transaction));
-  // Unless one read explains wrong data, any read of what is written may.
-  const isExplained = staleRead !== undefined && violations.some(({ kind }) => kind === 'data');
-  const written = statements.flatMap(({ tables }) => tables.writes);
-  const isRelevant = (name: string): boolean =>
-    name === table || (!isExplained && (written.length === 0 || written.includes(name)));
-  return statements.filter(
-    (statement) =>
-      isWriting(statement) ||
-      statement.result?.error !== undefined ||
-      (isConcurrent &&
-        statement.tables.reads.some(isRelevant) &&
-        (!statement.isBackground || statement.shape === staleRead?.shape)) ||
-      (statement.transactionEnd !== undefined && writing.has(statement.transaction)),
-  );
+  const [table = ''] = listOpen(run)
+    .map(getTables)
+    .flatMap(({ reads, writes }) => [...writes, ...reads]);
+  return { table: difference?.table ?? table };
 }
 
 /** Returns the least that must be ignored for the run to be right, if something is then left to compare. */

@@ -86,6 +86,11 @@ export function reportsError(response: Response | null | undefined): boolean {
   );
 }
 
+/** Whether a statement of a request or job may write, or is a call. */
+export function isWriting({ tables, protocol, isBackground }: Statement): boolean {
+  return !isBackground && (tables.writes.length > 0 || tables.isUnknown || protocol === 'http');
+}
+
 /** Whether one of two statements or requests may write what the other uses. */
 export function mayConflict(a: Footprint, b: Footprint): boolean {
   const mayChange = (writer: Footprint, { reads, writes, isUnknown }: Footprint): boolean =>

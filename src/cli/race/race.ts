@@ -33,10 +33,10 @@ async function race(
   const { seed = testcase.seed, depth = 'default', outFolder } = flags;
   const paint = await choosePaint(flags.color);
   const formatLine = (label: string, text: string): string => `  ${paint.faint(label)}  ${text}`;
-  const onSaved = (finding: RaceFinding, command: string): void =>
+  const onSaved = (finding: RaceFinding, command: string, twin: string | undefined): void =>
     terminal.print([
       '',
-      ...formatRaceFinding(finding, paint),
+      ...formatRaceFinding(finding, paint, twin),
       formatLine('key      ', sanitize(finding.key)),
       formatLine('reproduce', command),
     ]);

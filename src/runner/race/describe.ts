@@ -1,49 +1,18 @@
 /** Puts a diagnosis into words, for the terminal and for the page. */
+
 import { unreachable } from '../../base/lib/assert.ts';
-import type { Cause, Pattern } from '../../check/races/diagnose.ts';
+import { formatCount } from '../../base/lib/words.ts';
+import type { Cause } from '../../check/races/diagnose.ts';
 import type { Violation } from '../../check/races/judge.ts';
 import type { Damage, Observation, Statement } from '../../check/races/observation.ts';
 import type { RaceSchedule } from '../../sim/scenario/race-schedule.ts';
-import type { ExchangeResult, WireProtocol } from '../../sim/traffic/exchange.ts';
-import { toLine } from '../../sim/traffic/values.ts';
-import { isColumn } from '../traffic/effects.ts';
 import type { Clash } from '../traffic/run-traffic.ts';
 import { abbreviate } from '../traffic/story-rows.ts';
-import {
-  MAX_RESULT_LENGTH,
-  type RaceStatement,
-  type RecordedFinding,
-  type TrialPlan,
-  type TrialRecord,
-} from './finding.ts';
+import { advise } from './advice.ts';
+import type { RaceStatement, RecordedFinding, TrialPlan, TrialRecord } from './finding.ts';
 import type { KnownRequest } from './operations.ts';
+import { formatStatements, nameActor } from './statement-lines.ts';
 import type { Strategy } from './strategies/strategy.ts';
-
-const MAX_STATEMENTS = 14;
-const MAX_UNSENT = 2;
-const LOCK_ADVICE =
-  'Lock the row when reading it (SELECT … FOR UPDATE in a transaction), or put the condition into the UPDATE.';
-const LOST_UPDATE_ADVICE: Partial<Record<WireProtocol, string>> = {
-  postgres: LOCK_ADVICE,
-  mysql: LOCK_ADVICE,
-  mongodb:
-    'Change the document in one command, with the condition in its filter and an operator such as $inc.',
-  redis: 'Change the key in one command, such as INCRBY, or use WATCH or a script.',
-};
-const ADVICE: Readonly<Record<Exclude<Pattern, 'lost-update'>, string>> = {
-  'stale-cache':
-    'The cache is filled with a value that has changed since it was read. Let the key expire soon, or put a version into it.',
-  'both-insert':
-    'Both requests find nothing, and both insert. Add a unique constraint, and handle its error.',
-  'saved-after-delete':
-    'Saving brings back what the other request has deleted. Update without inserting, and check that something was changed.',
-  'two-writes': 'Put these writes into one transaction.',
-  'two-systems':
-    'No transaction spans two systems. Write to one, with an outbox from which a worker does the rest.',
-  repeated: 'Store the key under a unique constraint, in the transaction that has the effect.',
-  'open-transaction':
-    'Commit or roll back on every path, also when the request is refused, and release the connection.',
-};
 
 interface LabeledRun {
   readonly label: string;
@@ -68,7 +37,7 @@ export function describeFinding(diagnosed: Diagnosed): RecordedFinding {
   const { strategy, schedule, requests, outcomes, violations, cause, record, job } = diagnosed;
   const [{ run }] = outcomes;
   const { kind } = strategy;
-  const { pattern, staleRead, table, namedTables, differences, ignorable } = cause;
+  const { pattern, table, namedTables, differences, ignorable } = cause;
   const { name, route } = requests[0] ?? {};
   const involved = requests.slice(0, kind === 'race' ? 2 : 1);
   const title = strategy.formatTitle(
@@ -78,10 +47,7 @@ export function describeFinding(diagnosed: Diagnosed): RecordedFinding {
     requests[0],
   );
   const effect = violations[0] === undefined ? '' : formatEffect(violations[0], diagnosed);
-  const advice =
-    pattern === 'lost-update'
-      ? LOST_UPDATE_ADVICE[staleRead?.protocol ?? 'unknown']
-      : pattern && ADVICE[pattern];
+  const advice = advise(pattern, cause.protocols);
   // A transaction that is left open also makes the request race with itself, on whichever of its tables.
   const races = kind === 'leak' ? ['', ...run.statements.flatMap(({ tables }) => tables.writes)] : [];
   return {
@@ -93,6 +59,8 @@ export function describeFinding(diagnosed: Diagnosed): RecordedFinding {
       ),
       ...races.map((other) => `race ${route} ${other}`),
     ].map((key) => key.trim()),
+    harm: rankHarm(diagnosed),
+    signatures: listSignatures(diagnosed),
     kind,
     isMild: violations.every(({ isMild }) => isMild),
     title,
@@ -112,10 +80,6 @@ export function describeFinding(diagnosed: Diagnosed): RecordedFinding {
 
 function listStatuses({ responses }: Observation): readonly (number | null)[] {
   return responses.flatMap((response) => (response === null ? [] : [response.status]));
-}
-
-function nameActor(actor: number): string {
-  return String.fromCharCode('A'.charCodeAt(0) + actor);
 }
 
 function formatEffect(violation: Violation, diagnosed: Diagnosed): string {
@@ -162,10 +126,13 @@ function formatEffect(violation: Violation, diagnosed: Diagnosed): string {
 
 function formatWrongData(
   { match, isMild }: Extract<Violation, { kind: 'data' }>,
-  { outcomes: [{ run }], cause }: Diagnosed,
+  { outcomes: [{ run }], cause, strategy, job, requests }: Diagnosed,
 ): string {
   const { killed, retry } = run;
   if (killed?.isDown) return `it has happened in part, and ${killed.host} does not start again`;
+  if (cause.pattern === 'job-repeated') return 'the job is done again, and takes effect twice';
+  if (cause.pattern === 'job-unfinished')
+    return `the job is lost or stuck: ${Math.floor(run.lengthMs / 60_000)} minutes later it is not done`;
   if (killed && retry)
     return `it has happened in part; a retry gets ${retry.status ?? 'no response'} and ${isMild ? 'repairs it' : 'does not repair it'}`;
   if (killed) return 'it has happened in part';
@@ -175,6 +142,8 @@ function formatWrongData(
       .slice(0, 3)
       .map(({ label }) => label)
       .join(', ') || 'data';
+  if (strategy.kind === 'order') return `the order of arrival changes ${what}`;
+  if (job && requests.length === 1) return `one host alone does not give the same ${what}`;
   if (match === 'different') return `no serial order gives the same ${what}`;
   return `${what} is wrong until it expires${match === 'expires-late' ? ', which takes minutes or more' : ''}`;
 }
@@ -188,44 +157,40 @@ function formatDamage(damage: Damage): string {
 
 function listStatements({ cause, strategy, outcomes: [{ run }] }: Diagnosed): readonly RaceStatement[] {
   const remark = (text: string): RaceStatement => ({ by: '', text, result: '' });
-  const lines = formatStatements(cause, (actor) => nameActor(strategy.kind === 'race' ? actor : 0));
-  const omittedCount = lines.length - MAX_STATEMENTS;
+  const hasTwo = strategy.kind === 'race' || strategy.kind === 'order';
   return [
-    ...lines.slice(0, MAX_STATEMENTS),
-    ...(omittedCount > 0 ? [remark(`… and ${omittedCount} more`)] : []),
+    ...formatStatements(cause, (actor) => nameActor(hasTwo ? actor : 0)),
+    ...(cause.foldedCount > 0 ? [remark(`… and ${formatCount(cause.foldedCount, 'other statement')}`)] : []),
     ...(run.killed ? [remark(`${run.killed.host} is killed`)] : []),
-    ...cause.unsent.slice(0, MAX_UNSENT).map((write) => remark(`never sent: ${abbreviate(write)}`)),
+    ...cause.unsent.map((write) => remark(`never sent: ${abbreviate(write)}`)),
+    ...formatStatements({ ...cause, statements: cause.resent }).map((line) => ({
+      ...line,
+      text: `sent again: ${line.text}`,
+    })),
   ];
 }
 
-export function formatStatements(
-  { statements, differences }: Pick<Cause, 'statements' | 'differences'>,
-  getName = nameActor,
-): readonly RaceStatement[] {
-  const keyColumns = [
-    ...differences.flatMap(({ column }) => column?.split('.').at(-1) ?? []),
-    ...statements.flatMap(({ writes }) => writes.flatMap(({ columns = [] }) => columns)),
-  ];
-  return statements.map((statement: Statement) => {
-    const { by, hostName, result, source, role } = statement;
-    return {
-      by: typeof by === 'number' ? getName(by) : { none: hostName, unknown: '?' }[by],
-      text: abbreviate(statement),
-      result: role === 'command' || result?.error !== undefined ? summarizeResult(result, keyColumns) : '',
-      ...(source !== undefined && { source }),
-    };
-  });
+/** Lower is worse. */
+function rankHarm({ violations: [worst], cause, outcomes: [{ run }] }: Diagnosed): number {
+  const hasWrongCall = cause.differences.some(({ table }) => run.calls.some(({ name }) => name === table));
+  const isLasting = worst?.kind === 'data' && worst.match === 'different' && cause.ignorable.length === 0;
+  return [
+    worst?.kind === 'foreign-data' || (hasWrongCall && !run.killed),
+    (isLasting && !run.killed) || worst?.kind === 'successes',
+    worst?.kind === 'damage' || worst?.kind === 'double-success',
+    isLasting,
+    true,
+  ].indexOf(true);
 }
 
-/** A wide row gets cut, so it begins with `keyColumns`. */
-function summarizeResult(result: ExchangeResult | undefined, keyColumns: readonly string[]): string {
-  const { summary = 'no reply', columns = [], rows: [row] = [], rowCount } = result ?? {};
-  if (rowCount !== 1 || row === undefined || row.length < 2 || summary.length <= MAX_RESULT_LENGTH)
-    return summary;
-  const indexes = keyColumns.map((name) => columns.findIndex((column) => isColumn(column, name)));
-  return [...new Set([...indexes.filter((index) => index >= 0), ...columns.keys()])]
-    .map((index) => `${columns[index]} = ${toLine(row[index] ?? 'NULL')}`)
-    .join(', ');
+/** Two findings have one cause if the same code reads and writes, or if each holds the other half of one pair. */
+function listSignatures({ cause: { chain }, strategy, requests: [a, b], job }: Diagnosed): readonly string[] {
+  const { read, write, otherRead, otherWrite } = chain;
+  if (strategy.kind !== 'race' || read === undefined || write === undefined) return [];
+  const name = (actor: string | undefined, ...statements: readonly (Statement | undefined)[]): string =>
+    JSON.stringify(statements.map((statement) => [statement?.shape, statement?.source ?? actor]));
+  const own = name(job?.name ?? a?.name, read, write);
+  return [own, `${[own, name(b?.name, otherRead, otherWrite)].sort()}`];
 }
 
 function toTrialPlan({ strategy, schedule: { from, actors, steps } }: Diagnosed): TrialPlan {

@@ -28,7 +28,8 @@ export interface CutPlan {
 /** One run: `point` is the statement whose reply is held, or after which the process is killed. */
 export type TrialPlan = (PairPlan | CutPlan) & { readonly point: number | undefined };
 
-/** How much of a statement's result is shown. */
+/** How much of a statement and of its result a terminal shows. */
+export const MAX_STATEMENT_LENGTH = 90;
 export const MAX_RESULT_LENGTH = 50;
 
 export interface RaceStatement {
@@ -38,6 +39,8 @@ export interface RaceStatement {
   readonly result: string;
   /** Such as `wallet.js:13`. */
   readonly source?: string;
+  /** Marks the write that does the harm, and the read that it relied on. */
+  readonly part?: 'read' | 'write';
 }
 
 export interface RaceFinding {
@@ -79,6 +82,10 @@ export interface TrialRecord {
 export interface RecordedFinding extends RaceFinding {
   /** Less exact keys that accept it too. */
   readonly widerKeys: readonly string[];
+  /** Lower is worse. */
+  readonly harm: number;
+  /** A finding that shares one has the same cause. */
+  readonly signatures: readonly string[];
   /** A mild finding may have none. */
   readonly record: TrialRecord | undefined;
 }

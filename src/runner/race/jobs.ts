@@ -1,4 +1,5 @@
 /** Finds background work in a run: a poll, a timer or a message that leads to a write. */
+import { createHash } from 'node:crypto';
 import { groupBy } from '../../check/collections.ts';
 import type { Observation, Statement } from '../../check/races/observation.ts';
 import { isAcceptedChange } from '../traffic/effects.ts';
@@ -10,8 +11,8 @@ const MAX_STEP_MS = 50;
 const MAX_PAUSE_MS = 10_000;
 
 export interface Job {
-  /** That of its first write, which tells it from other jobs. */
-  readonly shape: string;
+  /** A hash of the shapes of its writes. */
+  readonly id: string;
   readonly host: number;
   /** They are those of the run, and begin with the poll. */
   readonly statements: readonly Statement[];
@@ -29,7 +30,7 @@ export function isEffective(statement: Statement): boolean {
   return expects !== 'event' && (!isBackground || (result?.changedCount ?? result?.rowCount ?? 0) > 0);
 }
 
-/** Returns the first job of each shape in a run of one request. */
+/** Returns the first job of each kind in a run of one request. */
 export function listJobs(
   { statements, responses }: Observation,
   restless: readonly string[],
@@ -55,12 +56,17 @@ export function listJobs(
         startMs > respondedMs + MAX_STEP_MS ||
         part.some((one) => one.isBackground || one.isOfWorker);
       return isJob
-        ? [{ shape: part.find(isWork)?.shape ?? '', host, statements: part, startMs, endMs, isDelivered }]
+        ? [{ id: hashShapes(part.filter(isWork)), host, statements: part, startMs, endMs, isDelivered }]
         : [];
     }),
   );
   jobs.sort((a, b) => a.startMs - b.startMs);
-  return [...groupBy(jobs, ({ shape }) => shape).values()].flatMap((alike) => alike.slice(0, 1));
+  return [...groupBy(jobs, ({ id }) => id).values()].flatMap((alike) => alike.slice(0, 1));
+}
+
+function hashShapes(statements: readonly Statement[]): string {
+  const shapes = [...new Set(statements.map(({ shape }) => shape))].sort();
+  return `j${createHash('sha256').update(shapes.join()).digest('hex').slice(0, 8)}`;
 }
 
 function splitAtPauses(statements: readonly Statement[]): readonly (readonly Statement[])[] {

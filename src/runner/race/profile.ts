@@ -19,7 +19,7 @@ import { isPolling } from './strategies/hold-points.ts';
 import { watchJobs } from './strategies/job-trial.ts';
 
 export interface ProfiledJob extends Pick<Profile, 'tables' | 'rows'> {
-  readonly shape: string;
+  readonly id: string;
   /** Set if it only comes once the flow has ended, within this time. */
   readonly idleMs?: number | undefined;
   /** Of its service. */
@@ -138,8 +138,8 @@ export function profileRequest(
 function profileJobs(player: Player, cast: RaceCast, idleMs: number | undefined): readonly ProfiledJob[] {
   const { restless, services } = player.survey();
   const all = [...new Set([undefined, idleMs])].flatMap((ms) =>
-    listJobs(player.play(watchJobs(cast, ms)), restless).map(({ shape, host, statements }) => ({
-      shape,
+    listJobs(player.play(watchJobs(cast, ms)), restless).map(({ id, host, statements }) => ({
+      id,
       idleMs: ms,
       hostCount: services.filter((service) => service === services[host]).length,
       rows: listRowAccesses(statements),
@@ -150,7 +150,7 @@ function profileJobs(player: Player, cast: RaceCast, idleMs: number | undefined)
       },
     })),
   );
-  return all.filter((job) => job === all.find(({ shape }) => shape === job.shape));
+  return all.filter((job) => job === all.find(({ id }) => id === job.id));
 }
 
 function countReads({ statements }: Observation, actor: number): number {

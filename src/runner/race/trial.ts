@@ -1,4 +1,5 @@
 /** Takes a trial one step further: plays its next schedule, judges it, and confirms and diagnoses it if it fails. */
+
 import { matchData } from '../../check/races/compare.ts';
 import { type Cause, diagnose } from '../../check/races/diagnose.ts';
 import { getToleranceMs, judge, listEffects, type Violation } from '../../check/races/judge.ts';
@@ -14,6 +15,7 @@ import { type Observation, reportsError } from '../../check/races/observation.ts
 import type { RaceCast, RaceSchedule } from '../../sim/scenario/race-schedule.ts';
 import { type Diagnosed, describeFinding } from './describe.ts';
 import type { RecordedFinding, TrialRecord } from './finding.ts';
+import { focusOnRequests } from './focus.ts';
 import { measureSchedule } from './measure.ts';
 import type { Player } from './play/player.ts';
 import { getStrategy } from './strategies/all-strategies.ts';
@@ -252,8 +254,14 @@ export class Trial {
     schedule: RaceSchedule,
     { run: whole, violations }: Judged,
   ): Pick<Diagnosed, 'cause' | 'outcomes' | 'job'> {
-    const { label, references, subject, ignored = [] } = this.#strategy.expect(schedule, this.#context);
-    const focus = (one: Observation): Observation => subject?.focus(one) ?? one;
+    const {
+      label,
+      references,
+      subject,
+      ignored = [],
+      firstActor = 0,
+    } = this.#strategy.expect(schedule, this.#context);
+    const focus = (one: Observation): Observation => subject?.focus(one) ?? focusOnRequests(one, firstActor);
     const run = focus(whole);
     const right = references
       .filter(
@@ -269,6 +277,8 @@ export class Trial {
       right: right.map((one) => one.run),
       rules: ignoring(this.#rules, ...ignored),
       isConcurrent: this.#strategy.kind === 'race',
+      isRepeated: this.#strategy.kind === 'retry',
+      isJob: subject !== undefined,
       heldAt: schedule.steps.findLast((step) => 'hold' in step)?.statement,
       harmlessCount: schedule.harmless ?? 0,
     });

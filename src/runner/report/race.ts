@@ -1,10 +1,11 @@
 /** The result of `orrery race` as text, as a page and as JUnit XML. */
 
 import { formatCount } from '../../base/lib/words.ts';
+import { groupBy } from '../../check/collections.ts';
 import type { RaceSchedule } from '../../sim/scenario/race-schedule.ts';
 import { sanitize, shorten } from '../../sim/trace/format/name.ts';
 import type { RaceResult } from '../race/find-races.ts';
-import { MAX_RESULT_LENGTH, type RaceFinding } from '../race/finding.ts';
+import { MAX_RESULT_LENGTH, MAX_STATEMENT_LENGTH, type RaceFinding } from '../race/finding.ts';
 import type { RaceGroup } from '../race/search/finding-groups.ts';
 import { formatDocument, type PageParts } from './html/document.ts';
 import { escapeText } from './html/escape.ts';
@@ -13,10 +14,10 @@ import { listCoverageRows } from './race-coverage.ts';
 import { type Paint, PLAIN } from './terminal/paint.ts';
 import { formatTable, INDENT_CELL } from './terminal/table.ts';
 
-const MAX_STATEMENT_LENGTH = 90;
 const MAX_VALUE_LENGTH = 40;
 const CONTEXT_LENGTH = 10;
 const MAX_DIFFERENCES = 3;
+const MAX_LISTED_STATUSES = 5;
 const MAX_SAME_CAUSE = 3;
 const BADGES = { passed: 'holds', failed: 'broken', undecided: 'undecided' };
 const STYLE = '.summary{max-width:96rem}.summary a{color:var(--blue)}pre{font-size:.8rem;overflow-x:auto}';
@@ -25,11 +26,18 @@ function toCell(text: string, maxLength = MAX_VALUE_LENGTH): string {
   return shorten(text.replaceAll('\n', '\\n').replaceAll('\r', '\\r').replaceAll('\t', '\\t'), maxLength);
 }
 
-/** Formats a finding: its statements, its outcome beside the right ones, and advice. */
-export function formatRaceFinding(finding: RaceFinding, paint: Paint): readonly string[] {
+/**
+ * Formats a finding: its statements, its outcome beside the right ones, and advice.
+ * @param twin the key of a finding with the same cause, whose statements have been shown
+ */
+export function formatRaceFinding(finding: RaceFinding, paint: Paint, twin?: string): readonly string[] {
   const { kind, title, effect, statements, advice, ignorable = [] } = finding;
+  const heading = `${paint.bad(kind.toUpperCase())}  ${paint.strong(sanitize(title))}`;
+  if (twin !== undefined)
+    return [heading, `  wrong: ${sanitize(effect)}`, `  The cause is that of ${sanitize(twin)}.`];
   const rows = statements.map(({ by, text, result, source = '' }) => {
-    const label = kind === 'race' || by !== 'A' ? `${by === 'B' ? '     ' : ''}${by}  ` : '';
+    const label =
+      kind === 'race' || kind === 'order' || by !== 'A' ? `${by === 'B' ? '     ' : ''}${by}  ` : '';
     const statement = toCell(text, MAX_STATEMENT_LENGTH);
     return [
       INDENT_CELL,
@@ -40,7 +48,7 @@ export function formatRaceFinding(finding: RaceFinding, paint: Paint): readonly 
     ];
   });
   return [
-    `${paint.bad(kind.toUpperCase())}  ${paint.strong(sanitize(title))}`,
+    heading,
     ...formatTable(rows),
     ...formatOutcomes(finding, paint),
     `  wrong: ${sanitize(effect)}`,
@@ -63,12 +71,19 @@ function formatValues(values: readonly string[]): readonly string[] {
   );
 }
 
+/** Those of a burst are counted. */
+function formatStatuses(statuses: readonly (number | null)[]): string {
+  const texts = statuses.map((status) => `${status ?? 'none'}`);
+  const counted = [...groupBy(texts, String)].map(([text, { length }]) => `${length} × ${text}`);
+  return (texts.length > MAX_LISTED_STATUSES ? counted : texts).join(', ');
+}
+
 function formatOutcomes({ kind, outcomes, differences }: RaceFinding, paint: Paint): readonly string[] {
   const shown = differences.slice(0, MAX_DIFFERENCES);
   const columns = shown.map(({ found, right }) => formatValues([found, ...right]));
   const rows = outcomes.map(({ label, statuses }, index) => [
     label,
-    statuses.map((status) => status ?? 'none').join(', '),
+    formatStatuses(statuses),
     ...columns.map((values) => values[index] ?? ''),
   ]);
   const [found = [], first = [], second] = rows;

@@ -17,8 +17,11 @@ export interface RaceSearch extends SearchSettings {
   readonly depth: RaceDepth;
   /** Without it, findings are not saved. */
   readonly outFolder: string | undefined;
-  /** @param command runs the saved scenario */
-  readonly onSaved: (finding: RaceFinding, command: string) => void;
+  /**
+   * @param command runs the saved scenario
+   * @param twin the key of an earlier finding with the same cause
+   */
+  readonly onSaved: (finding: RaceFinding, command: string, twin: string | undefined) => void;
 }
 
 export async function searchRaces(
@@ -61,9 +64,16 @@ export async function searchRaces(
       if (saved) links.set(finding.key, saved.savePage(finding, record));
       files.update(soFar);
       const command = saved?.saveScenario(finding);
-      if (isNew && command !== undefined) search.onSaved(finding, command);
+      if (isNew && command !== undefined) search.onSaved(finding, command, findTwin(finding.key, soFar));
     },
   });
   files.finish(result);
   return { result, indexPath: saved?.indexPath };
+}
+
+function findTwin(key: string, { findings }: RaceResult): string | undefined {
+  return (
+    findings.find((one) => one.key === key)?.sameCauseAs ??
+    findings.find((one) => one.sameCauseAs === key)?.key
+  );
 }

@@ -16,7 +16,7 @@ export interface RaceActor {
   /** The text fields in which it differs from the recorded request, with commas between them; and which copy it is, from 1. */
   readonly field?: string;
   readonly variant?: number;
-  /** It stands for the job that follows the request, within `idleMs` if given. This is the shape of the job's first write. */
+  /** It stands for the job that follows the request, within `idleMs` if given. This is a hash of the job's writes. */
   readonly job?: string;
   readonly idleMs?: number;
   /** Whether it goes to another host of its service than the first actor, if there is one. */

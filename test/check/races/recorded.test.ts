@@ -1,6 +1,8 @@
 /** Strategies, judge and diagnosis on recorded observations. No process is started. */
+
 import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
+import { ADVICE } from '../../../src/runner/race/advice.ts';
 import { APPS } from '../../runner/race/apps.ts';
 import { searchRecording } from '../../runner/race/recordings.ts';
 
@@ -13,7 +15,7 @@ const getApp = (name: string) =>
 for (const app of APPS)
   test(`the recording of ${app.file} shows its bugs, and that of its fix passes`, async (t) => {
     const buggy = await searchRecording(app, false);
-    t.deepEqual(buggy.keys, app.keys, buggy.text);
+    t.deepEqual(buggy.keys, app.keys.toSorted(), buggy.text);
     const fixed = await searchRecording(app, true);
     t.is(fixed.verdict, 'passed', fixed.text);
   });
@@ -21,7 +23,7 @@ for (const app of APPS)
 test('each kind of wrong outcome says what is wrong', async (t) => {
   const { findings } = await searchRecording(getApp('outcomes.cjs'), false);
   t.deepEqual(
-    findings.flatMap(({ isMild, effect }) => (isMild ? [] : [effect])),
+    findings.flatMap(({ isMild, effect }) => (isMild ? [] : [effect])).sort(),
     [
       'no serial order gives the same plans.paid_until',
       'no serial order gives the same tickets.seat_id',
@@ -30,7 +32,7 @@ test('each kind of wrong outcome says what is wrong', async (t) => {
       'more and more transactions are left open',
       'no serial order gives the same rows of members',
       'the response to A has XIRST, which belongs to the other request',
-    ],
+    ].sort(),
   );
 });
 
@@ -42,13 +44,93 @@ test('a key without the operation still accepts its finding', async (t) => {
   t.deepEqual(coverage?.ignored, [{ name: 'audit', reason: 'log' }]);
 });
 
-test('the schedule of each finding shows it again, without a search', async (t) => {
-  const app = getApp('posts.cjs');
-  const findings = (await searchRecording(app, false)).findings.filter(({ isMild }) => !isMild);
-  t.is(findings.length, 3);
-  for (const { key, schedule } of findings)
-    t.like(await searchRecording(app, false, { only: { schedule: must(schedule, key) } }), {
-      keys: [key],
-      coverage: { schedules: { run: 1 } },
-    });
+for (const app of APPS.filter(({ recordsSchedules }) => recordsSchedules))
+  test(`the schedule of each finding of ${app.file} shows it again, without a search`, async (t) => {
+    const findings = (await searchRecording(app, false)).findings.filter(({ isMild }) => !isMild);
+    t.is(findings.length, app.keys.length);
+    for (const { key, schedule } of findings)
+      t.like(await searchRecording(app, false, { only: { schedule: must(schedule, key) } }), {
+        keys: [key],
+        coverage: { schedules: { run: 1 } },
+      });
+  });
+
+test('a quick search finds the classic bugs, and passes their fixes', async (t) => {
+  for (const app of APPS.slice(0, APPS.indexOf(getApp('outcomes.cjs')))) {
+    t.deepEqual((await searchRecording(app, false, { depth: 'quick' })).keys, app.keys.toSorted(), app.file);
+    t.is((await searchRecording(app, true, { depth: 'quick' })).verdict, 'passed', app.file);
+  }
+});
+
+test('the result does not depend on the workers', async (t) => {
+  for (const app of ['posts.cjs', 'partners.cjs', 'seats.cjs'].map(getApp))
+    t.deepEqual(await searchRecording(app, false, { workers: 3 }), await searchRecording(app, false));
+});
+
+/** The fix of each of these does what its advice says. */
+const ADVISED = {
+  'advice-postgres.cjs': {
+    'race POST /names names': ADVICE['both-insert'].postgres,
+    'race POST /albums albums': ADVICE['insert-refused'].postgres,
+    'race POST /views views': ADVICE.counter.postgres,
+    'race POST /take shelves': ADVICE['stale-check'].postgres,
+    'race PUT /bio people': ADVICE['saved-whole'].postgres,
+    'race PUT /draft drafts': ADVICE['saved-after-delete'].postgres,
+    'race POST /stays stays': ADVICE['several-rows'].postgres,
+    'race POST /left piles': ADVICE['lock-order'].postgres,
+    'race POST /pay bills': ADVICE['call-before-write'].postgres,
+  },
+  'advice-mysql.cjs': { 'race POST /albums albums': ADVICE['insert-refused'].mysql },
+  'advice-mongodb.cjs': {
+    'race POST /names names': ADVICE['both-insert'].mongodb,
+    'race POST /albums albums': ADVICE['insert-refused'].mongodb,
+    'race POST /views views': ADVICE.counter.mongodb,
+    'race POST /take shelves': ADVICE['stale-check'].mongodb,
+  },
+  'advice-redis.cjs': {
+    'race POST /prize prize': ADVICE['both-insert'].redis,
+    'race POST /views views': ADVICE.counter.redis,
+    'race POST /marks marks': ADVICE['stale-check'].redis,
+    'crash POST /move left': ADVICE['two-writes'].redis,
+  },
+  'profile.cjs': { 'race PUT /bio users': ADVICE['saved-whole'].mongodb },
+  'prices.cjs': { 'race GET /price products': ADVICE['stale-cache'].postgres },
+  'jobs.cjs': {
+    'race POST /orders orders': ADVICE['message-before-commit'].postgres,
+    'crash POST /orders orders': ADVICE['two-systems'].postgres,
+  },
+  'members.py': { 'crash POST /join members': ADVICE['two-writes'].postgres },
+  'outcomes.cjs': { 'leak POST /claim prizes': ADVICE['open-transaction'].postgres },
+  'billing.cjs': { 'race job:app plans': ADVICE['job-on-two-hosts'].postgres },
+  'workers.cjs': {
+    'race job:app parcels': ADVICE['stale-check'].postgres,
+    'crash job:app exports': ADVICE['job-unfinished'].postgres,
+    'crash job:app wallets': ADVICE['job-repeated'].postgres,
+  },
+  'crowds.cjs': {
+    'race POST /notes notes': ADVICE['nested-connection'].postgres,
+    'retry POST /credits credits': ADVICE.repeated.postgres,
+    'order POST /state states': undefined,
+  },
+};
+
+test('each cause gets its advice, in at most eight statements, and each piece of advice is applied', async (t) => {
+  for (const [file, expected] of Object.entries(ADVISED)) {
+    const { findings } = await searchRecording(getApp(file), false);
+    t.like(Object.fromEntries(findings.map(({ key, advice }) => [key, advice])), expected, file);
+    for (const { statements, key } of findings)
+      t.true(statements.filter(({ by }) => by !== '').length <= 8, key);
+  }
+  const listTexts = (table: object) =>
+    [...new Set(Object.values(table).flatMap(Object.values))].filter(Boolean).sort();
+  t.deepEqual(listTexts(ADVISED), listTexts(ADVICE));
+});
+
+test('the most harmful finding comes first, and the two halves of a deadlock have one cause', async (t) => {
+  const { findings } = await searchRecording(getApp('advice-postgres.cjs'), false);
+  t.is(findings[0]?.key, 'race POST /pay bills');
+  t.deepEqual(
+    findings.flatMap(({ key, sameCauseAs }) => (sameCauseAs ? [key, sameCauseAs] : [])),
+    ['race POST /right piles', 'race POST /left piles'],
+  );
 });

@@ -30,6 +30,6 @@ for (const app of APPS.filter(
     ...app.stores.map((store) => SERVERS[store]),
   ).serial(`the bugs of ${app.file} are found, and its fix passes`, async (t) => {
     const [buggy, fixed] = [await searchForReal(app, false), await searchForReal(app, true)];
-    t.deepEqual(buggy.keys, app.keys, buggy.text);
+    t.deepEqual(buggy.keys, app.keys.toSorted(), buggy.text);
     t.is(fixed.verdict, 'passed', fixed.text);
   });

@@ -1,5 +1,7 @@
 /** Small applications with bugs that the variable FIXED removes. */
+
 import { join } from 'node:path';
+import type { RaceSettings } from '../../../src/sim/scenario/services.ts';
 import { quoteWord } from '../../../src/systems/native/command-words.ts';
 import { anyProgram } from '../../needs.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
@@ -22,6 +24,8 @@ export interface App {
   readonly hasProvider?: true;
   /** Whether its recording also has each finding's schedule played by itself. */
   readonly recordsSchedules?: true;
+  readonly hosts?: number;
+  readonly settings?: RaceSettings;
   readonly flow: readonly string[];
   /** The findings that fail the search. */
   readonly keys: readonly string[];
@@ -151,9 +155,103 @@ export const APPS: readonly App[] = [
     ],
     keys: ['race POST /graphql#sell stock'],
   },
+  {
+    file: 'workers.cjs',
+    recordsSchedules: true,
+    stores: ['postgres'],
+    flow: ['POST /exports', 'POST /refunds', 'POST /parcels', 'POST /cancel'],
+    keys: ['race job:app parcels', 'crash job:app exports', 'crash job:app wallets'],
+  },
+  {
+    file: 'billing.cjs',
+    recordsSchedules: true,
+    stores: ['postgres'],
+    hosts: 2,
+    settings: { idle: 190_000 },
+    flow: ['POST /plans'],
+    keys: ['race job:app plans'],
+  },
+  {
+    file: 'crowds.cjs',
+    recordsSchedules: true,
+    stores: ['postgres'],
+    settings: { repeated: ['POST /points'], unordered: ['POST /state'] },
+    flow: [
+      'POST /guests {"name":"ann"}',
+      'POST /notes',
+      'POST /credits {} Webhook-Id:e1',
+      'POST /points',
+      'POST /state {"version":1}',
+      'POST /state {"version":2}',
+    ],
+    keys: [
+      'race POST /guests guests',
+      'race POST /notes notes',
+      'retry POST /credits credits',
+      'retry POST /points points',
+      'order POST /state states',
+    ],
+  },
+  {
+    file: 'advice-postgres.cjs',
+    stores: ['postgres'],
+    hasProvider: true,
+    flow: [
+      'POST /names',
+      'POST /albums',
+      'POST /views',
+      'POST /take',
+      'PUT /bio',
+      'PUT /city',
+      'PUT /draft',
+      'DELETE /draft',
+      'POST /stays',
+      'POST /left',
+      'POST /right',
+      'POST /pay',
+    ],
+    keys: [
+      'race POST /names names',
+      'race POST /albums albums',
+      'race POST /views views',
+      'race POST /take shelves',
+      'race PUT /bio people',
+      'race PUT /draft drafts',
+      'race POST /stays stays',
+      'race POST /left piles',
+      'race POST /right piles',
+      'race POST /pay bills',
+    ],
+  },
+  { file: 'advice-mysql.cjs', stores: ['mysql'], flow: ['POST /albums'], keys: ['race POST /albums albums'] },
+  {
+    file: 'advice-mongodb.cjs',
+    stores: ['mongodb'],
+    flow: ['POST /names', 'POST /albums', 'POST /views', 'POST /take'],
+    keys: [
+      'race POST /names names',
+      'race POST /albums albums',
+      'race POST /views views',
+      'race POST /take shelves',
+    ],
+  },
+  {
+    file: 'advice-redis.cjs',
+    stores: ['redis'],
+    flow: ['POST /prize', 'POST /views', 'POST /marks', 'POST /move'],
+    keys: [
+      'race POST /prize prize',
+      'race POST /views views',
+      'race POST /marks marks',
+      'crash POST /move left',
+    ],
+  },
 ];
 
-export function createScenario({ file, stores, flow, hasProvider }: App, isFixed: boolean) {
+export function createScenario(
+  { file, stores, flow, hasProvider, hosts = 1, settings }: App,
+  isFixed: boolean,
+) {
   const servers = Object.fromEntries(
     stores.map((use) =>
       use === 'redis'
@@ -167,8 +265,16 @@ export function createScenario({ file, stores, flow, hasProvider }: App, isFixed
     services: {
       ...servers,
       ...(hasProvider && { provider: { file: join(APPS_FOLDER, 'provider.cjs'), port: 80 } }),
-      app: { command, cwd: APPS_FOLDER, port: 3000, after: Object.keys(servers), env: { FIXED: isFixed } },
+      app: {
+        command,
+        hosts,
+        cwd: APPS_FOLDER,
+        port: 3000,
+        after: Object.keys(servers),
+        env: { FIXED: isFixed },
+      },
     },
+    ...(settings && { race: settings }),
     clients: { user: { command: `sh flow.sh ${flow.map(quoteWord).join(' ')}`, cwd: APPS_FOLDER } },
   };
 }

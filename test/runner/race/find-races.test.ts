@@ -9,7 +9,7 @@ const REQUEST = {
   server: 1,
   original: 0,
   fields: ['name'],
-  hasKey: false,
+  keyHeader: undefined,
   procedure: undefined,
   parameters: [],
   needs: [],
@@ -17,6 +17,8 @@ const REQUEST = {
 const PROFILE = {
   tables: { reads: [], writes: ['counts'], isUnknown: false },
   isWriter: true,
+  rows: [],
+  jobs: [],
   dependents: [],
   fillsMemory: false,
   hasHiddenReads: false,
@@ -27,7 +29,7 @@ const PROFILE = {
   unseen: [],
   leavesTransaction: false,
 };
-const TRIAL = { isTried: true, findings: [], scheduleCount: 1, masked: [], logs: [] };
+const TRIAL = { conclusion: { isTried: true }, findings: [], scheduleCount: 1, masked: [], logs: [] };
 const SURVEY = {
   requests: [REQUEST],
   stores: [{ name: 'db1', kind: 'postgres' }],
@@ -73,7 +75,9 @@ test('a search passes only if none of its tasks has an error', async (t) => {
 
 test('a search in which no plan shows anything is no pass', async (t) =>
   t.like(
-    await search((_, { kind }) => (kind === 'try' ? { trial: { ...TRIAL, isTried: false } } : undefined)),
+    await search((_, { kind }) =>
+      kind === 'try' ? { trial: { ...TRIAL, conclusion: { isTried: false } } } : undefined,
+    ),
     {
       verdict: 'undecided',
     },

@@ -12,14 +12,23 @@ import { PLAIN } from '../../../src/runner/report/terminal/paint.ts';
 import { dropSnapshots } from '../../../src/runner/run/snapshots.ts';
 import { APPS_FOLDER, type App, createScenario } from './apps.ts';
 
-type Options = Partial<Pick<SearchOptions, 'only' | 'accepted'>>;
+type Options = Partial<Pick<SearchOptions, 'only' | 'accepted' | 'settings' | 'depth'>> & {
+  workers?: number;
+};
 
 const getPath = ({ file }: App, isFixed: boolean) =>
   join(APPS_FOLDER, '../recordings', `${file}${isFixed ? '.fixed' : ''}.json.br`);
 
-export async function search(player: Player, options: Options = {}) {
+export async function search(player: Player, { workers = 1, ...options }: Options = {}) {
   const result = await findRaces({
-    executors: [{ run: (task) => runInMacrotask(() => runTask(player, task, [])), close: () => {} }],
+    executors: Array.from({ length: workers }, (_, worker) => ({
+      async run(task) {
+        // Each works at another speed.
+        for (let turn = 0; turn < 3 * worker; turn += 1) await runInMacrotask(() => {});
+        return runInMacrotask(() => runTask(player, task, []));
+      },
+      close: () => {},
+    })),
     only: {},
     accepted: new Set(),
     budgetMs: Infinity,
@@ -30,7 +39,7 @@ export async function search(player: Player, options: Options = {}) {
     ...failing.flatMap((finding) => formatRaceFinding(finding, PLAIN)),
     ...formatRaceSummary(result, PLAIN),
   ];
-  return { ...result, keys: failing.map(({ key }) => key), text: lines.join('\n') };
+  return { ...result, keys: failing.map(({ key }) => key).sort(), text: lines.join('\n') };
 }
 
 /** Returns a player that answers from `calls`, and adds to them what it has had to ask `real`. */
@@ -67,9 +76,11 @@ export async function searchForReal(app: App, isFixed: boolean) {
   const calls = new Map<string, unknown>();
   const result = await withPlayer(createScenario(app, isFixed), async (real) => {
     const player = remember(calls, real);
-    const whole = await search(player);
+    const { settings } = app;
+    const whole = await search(player, { settings });
+    await search(player, { settings, depth: 'quick' });
     for (const { schedule, isMild } of app.recordsSchedules ? whole.findings : [])
-      if (schedule && !isMild) await search(player, { only: { schedule } });
+      if (schedule && !isMild) await search(player, { settings, only: { schedule } });
     return whole;
   });
   if (process.env['RECORD']) {
@@ -85,6 +96,6 @@ export async function searchForReal(app: App, isFixed: boolean) {
 export function searchRecording(app: App, isFixed: boolean, options?: Options) {
   return search(
     remember(new Map(JSON.parse(`${brotliDecompressSync(readFileSync(getPath(app, isFixed)))}`))),
-    options,
+    { settings: app.settings, ...options },
   );
 }

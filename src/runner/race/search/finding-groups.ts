@@ -8,9 +8,11 @@ export interface RaceGroup extends RaceFinding {
   readonly isAccepted: boolean;
   /** The titles of the other trials that show it. */
   readonly alsoShownBy: readonly string[];
+  /** The key of an earlier failing finding that has the same read and write, or the same pair the other way round. */
+  readonly sameCauseAs?: string;
 }
 
-interface Member {
+interface Member extends Pick<RecordedFinding, 'harm' | 'signatures'> {
   readonly finding: Omit<RaceGroup, 'alsoShownBy'>;
   readonly order: Order;
 }
@@ -35,10 +37,15 @@ export class FindingGroups {
 
   /** @returns the finding if it now stands for a group that fails the search */
   add(recorded: RecordedFinding, order: Order): RaceFinding | undefined {
-    const { record: _record, widerKeys: _keys, ...finding } = recorded;
+    const { record: _record, widerKeys: _keys, harm, signatures, ...finding } = recorded;
     const { key, kind, isMild, operations } = finding;
     const isAccepted = this.isAccepted(recorded);
-    const member = { finding: { ...finding, isAccepted }, order: [Number(isMild), ...order] };
+    const member = {
+      finding: { ...finding, isAccepted },
+      harm,
+      signatures,
+      order: [Number(isMild), ...order],
+    };
     const members = getOrAdd(this.#members, key, () => []);
     members.push(member);
     members.sort(compareMembers);
@@ -46,15 +53,28 @@ export class FindingGroups {
     return members[0] === member && !isMild && !isAccepted ? finding : undefined;
   }
 
+  /** The most harmful come first. */
   list(): readonly RaceGroup[] {
     const firsts = [...this.#members.values()].flatMap((members) => members.slice(0, 1));
-    return firsts.sort(compareMembers).map(({ finding }) => {
+    firsts.sort(
+      (a, b) =>
+        Number(a.finding.isMild) - Number(b.finding.isMild) || a.harm - b.harm || compareMembers(a, b),
+    );
+    const causes = new Map<string, string>();
+    return firsts.map(({ finding, signatures }) => {
+      const own = finding.isMild || finding.isAccepted ? [] : signatures;
+      const [sameCauseAs] = own.flatMap((signature) => causes.get(signature) ?? []);
+      for (const signature of own) causes.set(signature, sameCauseAs ?? finding.key);
       const titles = this.#members
         .get(finding.key)
         ?.flatMap(({ finding: { isMild, title } }) =>
           isMild === finding.isMild && title !== finding.title ? [title] : [],
         );
-      return { ...finding, alsoShownBy: [...new Set(titles)] };
+      return {
+        ...finding,
+        alsoShownBy: [...new Set(titles)],
+        ...(sameCauseAs !== undefined && { sameCauseAs }),
+      };
     });
   }
 }

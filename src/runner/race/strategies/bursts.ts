@@ -56,6 +56,7 @@ export const BURSTS: Strategy = {
   },
   expect: (schedule, context) => ({
     label: 'at once',
+    firstActor: schedule.steps.filter((step) => 'wait' in step).length,
     question: { kind: 'burst', hasLimit: hasLimit(schedule, context) },
     references: [{ label: 'in turn', schedule: send(schedule, schedule.actors.length) }],
   }),

@@ -41,8 +41,8 @@ export function listPlannedJobs(
   const used = new Set(requests.flatMap(({ tables }) => [...tables.reads, ...tables.writes]));
   return requests.flatMap(({ index: request, jobs }) =>
     jobs.flatMap((job) => {
-      const { shape, idleMs, tables } = job;
-      const actors = [{ request, job: shape, ...(idleMs !== undefined && { idleMs }) }];
+      const { id, idleMs, tables } = job;
+      const actors = [{ request, job: id, ...(idleMs !== undefined && { idleMs }) }];
       const isRelated = [...tables.reads, ...tables.writes].some((table) => used.has(table));
       return isRelated || idleMs === undefined ? [{ job, from: { before: request }, actors }] : [];
     }),
@@ -73,7 +73,7 @@ export function findPosition({ job, run }: JobRun, index: number): number {
 }
 
 export function pickJob({ actors }: RaceCast, run: Observation, { survey }: TrialContext): Job | undefined {
-  return listJobs(run, survey.restless).find(({ shape }) => shape === actors[0]?.job);
+  return listJobs(run, survey.restless).find(({ id }) => id === actors[0]?.job);
 }
 
 export function listOtherHosts(host: number, { survey: { services } }: TrialContext): readonly number[] {
@@ -104,7 +104,7 @@ export function focusOnJob(job: Job, { survey }: TrialContext): NonNullable<Expe
           by === 0 && !isBackground && role === 'command' && !isOpaque,
       );
       const source = own.find((one) => one.source !== undefined)?.source;
-      return `the job of ${service} ${source ? `at ${source}` : `that sends ${cut(own[0]?.shape ?? job.shape, MAX_NAME_LENGTH)}`}`;
+      return `the job of ${service} ${source ? `at ${source}` : `that sends ${cut((own[0] ?? job.statements[0])?.shape ?? '', MAX_NAME_LENGTH)}`}`;
     },
   };
 }

@@ -81,6 +81,8 @@ export interface Outcome extends Pick<Observation, 'waits'> {
 export interface Expectation extends Pick<Standard, 'maxOpenTransactions' | 'question'> {
   /** More tables and columns that are not compared. */
   readonly ignored?: readonly string[];
+  /** The actors before this one only prepare the race. */
+  readonly firstActor?: number;
   /** Set if the first actor stands for a job. */
   readonly subject?: {
     /** For its key. */

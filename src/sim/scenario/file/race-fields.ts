@@ -42,7 +42,7 @@ const actor = objectOf({
   request: required(position, 'position in the flow, from 0'),
   field: optional(text(1, 1000), 'text fields that are changed, with commas between them'),
   variant: optional(integer(1, 35), 'which change they get'),
-  job: optional(text(1, 5000), 'first write of the job that follows the request, and acts in its place'),
+  job: optional(text(1, 100), 'ID of the job that follows the request, and acts in its place'),
   idleMs: optional(duration, 'time within which that job comes'),
   elsewhere: optional(boolean, 'whether it goes to another host than the first actor'),
 });

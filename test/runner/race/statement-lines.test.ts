@@ -1,6 +1,6 @@
 import test from 'ava';
 import type { Statement } from '../../../src/check/races/observation.ts';
-import { formatStatements } from '../../../src/runner/race/describe.ts';
+import { formatStatements } from '../../../src/runner/race/statement-lines.ts';
 
 test('a wide row begins with the column that ends up wrong', (t) => {
   const columns = ['Account_id', 'Account_owner', 'Account_created_at', 'Account_balance'];

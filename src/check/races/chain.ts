@@ -1,0 +1,106 @@
+/** Goes back from the damage of a race: to the write that did it, and to the read that this write relied on. */
+import { type DataAccess, mayOverlap } from '../../sim/traffic/exchange.ts';
+import type { Difference } from './differences.ts';
+import { isWriting, type Observation, type Statement } from './observation.ts';
+
+/** Any link may be missing. */
+export interface Chain {
+  readonly read?: Statement | undefined;
+  /** A write or a call. For an actor that only reads, the read that no longer fits the first. */
+  readonly write?: Statement | undefined;
+  /** What the other actor has done between them. */
+  readonly otherRead?: Statement | undefined;
+  readonly otherWrite?: Statement | undefined;
+  /** Its own write of what ends up wrong, if that is another one. */
+  readonly otherEffect?: Statement | undefined;
+}
+
+export interface Clues {
+  readonly run: Observation;
+  /** The right run in which the other actor comes first. */
+  readonly otherFirst: Observation | undefined;
+  readonly differences: readonly Difference[];
+  /** The table that was read too early, and the first such read after which a hold does harm. */
+  readonly table: string;
+  readonly staleRead?: Statement | undefined;
+  readonly heldAt: number | undefined;
+}
+
+export function traceBack({ run, otherFirst, differences, table, staleRead, heldAt }: Clues): Chain {
+  const statements = run.statements.filter(({ role, isBackground }) => role === 'command' && !isBackground);
+  const own = statements.filter(({ by }) => by === 0);
+  const others = statements.filter(({ by }) => by !== 0);
+  const held = new Set(run.statements.slice(0, (heldAt ?? Infinity) + 1));
+  const later = own.filter((statement) => heldAt === undefined || !held.has(statement));
+  const wrong = differences.toSorted((a, b) => Number(b.table === table) - Number(a.table === table));
+  const findEffect = (writes: readonly Statement[]): Statement | undefined =>
+    findBest(writes, [
+      (write) => wrong.some((difference) => isWriteOf(write, difference)),
+      ({ tables }) => wrong.some((difference) => tables.writes.includes(difference.table)),
+      ({ tables }) => tables.writes.includes(table),
+      (write) => overlap(write.writes, staleRead?.reads),
+    ]);
+  const changed = others.filter(isWriting);
+  const write =
+    later.find(({ result }) => result?.error !== undefined) ??
+    findEffect(later.filter(isWriting)) ??
+    later.find(({ tables }) =>
+      changed.some((other) => other.tables.writes.some((name) => tables.reads.includes(name))),
+    );
+  const reads = own
+    .slice(Math.max(0, staleRead ? own.indexOf(staleRead) : 0), write && own.indexOf(write))
+    .filter((one) => held.has(one) && !isWriting(one) && one.tables.reads.includes(table));
+  const read = findBest(staleRead === undefined ? [] : reads, [
+    (one) => hasOtherResult(one, otherFirst),
+    (one) => changed.some(({ writes }) => overlap(writes, one.reads)),
+    ({ result }) =>
+      wrong.some(({ column }) => column && result?.columns?.some((name) => name.endsWith(column))),
+  ]);
+  const otherEffect = findEffect(changed);
+  const otherWrite = findBest(changed, [
+    ({ tables }) => tables.writes.includes(table),
+    ({ writes }) => overlap(writes, read?.reads),
+    (one) => one === otherEffect,
+  ]);
+  const written = own.flatMap(({ tables }) => tables.writes);
+  const otherRead = findBest(
+    others
+      .slice(0, otherWrite && others.indexOf(otherWrite))
+      .filter((one) => !isWriting(one) && one.tables.reads.some((name) => written.includes(name))),
+    [
+      ({ summary }) => summary === read?.summary,
+      ({ shape }) => shape === read?.shape,
+      ({ reads }) => overlap(reads, write?.writes),
+    ],
+  );
+  // Without a stale read, the other actor has seen or overwritten what this one had done so far.
+  const earlier = own.findLast((one) => held.has(one) && one !== write && isWriting(one));
+  return { read: read ?? earlier, write, otherRead, otherWrite, otherEffect };
+}
+
+/** Returns the first that passes the most important tests. */
+function findBest(
+  statements: readonly Statement[],
+  tests: readonly ((statement: Statement) => boolean)[],
+): Statement | undefined {
+  return tests.reduce((left, test) => (left.some(test) ? left.filter(test) : left), statements)[0];
+}
+
+export function overlap(some: readonly DataAccess[] = [], others: readonly DataAccess[] = []): boolean {
+  return some.some((a) => others.some((b) => mayOverlap(a, b)));
+}
+
+function isWriteOf({ protocol, shape, tables, writes }: Statement, { table, column }: Difference): boolean {
+  if (protocol === 'http') return table.endsWith(shape.slice(shape.indexOf(' ') + 1));
+  const toField = (path = ''): string | undefined => path.split(/[.[]/, 1)[0];
+  return (
+    tables.writes.includes(table) &&
+    writes.some(({ columns }) => columns === undefined || columns.map(toField).includes(toField(column)))
+  );
+}
+
+/** Whether a read gets something else once the other actor has run. */
+function hasOtherResult({ summary, result }: Statement, run: Observation | undefined): boolean {
+  const twin = run?.statements.find((other) => other.by === 0 && other.summary === summary);
+  return twin !== undefined && JSON.stringify(twin.result) !== JSON.stringify(result);
+}

@@ -1,0 +1,198 @@
+/** Recognizes the well-known causes, for which there is advice. In doubt it names none. */
+import { type Chain, overlap } from './chain.ts';
+import type { Difference } from './differences.ts';
+import { isWriting, type Observation, reportsError, type Statement } from './observation.ts';
+
+export type Pattern =
+  /** Both find no row. Both insert one, or a constraint refuses the second. */
+  | 'both-insert'
+  | 'insert-refused'
+  /** Both read one row, and write it. */
+  | 'counter'
+  | 'stale-check'
+  | 'saved-whole'
+  | 'saved-after-delete'
+  | 'several-rows'
+  | 'lock-order'
+  | 'stale-cache'
+  | 'call-before-write'
+  | 'message-before-commit'
+  | 'nested-connection'
+  | 'two-writes'
+  | 'two-systems'
+  | 'repeated'
+  | 'open-transaction'
+  | 'job-on-two-hosts'
+  | 'job-unfinished'
+  | 'job-repeated';
+
+/** The codes of PostgreSQL, MySQL and MongoDB. */
+const DUPLICATE_KEY = ['23505', '1062', '11000'];
+const DEADLOCK = ['40P01', '1213'];
+const AGGREGATE = /\b(?:count|sum|min|max|avg)\s*\(/i;
+const RANGE = /(?<![<>-])[<>](?![<>])|&&|\b(?:between|overlaps)\b|\$[gl]te?\b/i;
+
+export interface RaceFacts {
+  readonly run: Observation;
+  readonly shown: readonly Observation[];
+  readonly chain: Chain;
+  readonly differences: readonly Difference[];
+}
+
+export function findRacePattern(facts: RaceFacts): Pattern | undefined {
+  const {
+    run,
+    chain: { read, write, otherWrite },
+    differences,
+  } = facts;
+  if (run.statements.some(isDeadlocked)) return hasCrossedLocks(run) ? 'lock-order' : undefined;
+  if (isPoolStuck(run)) return 'nested-connection';
+  if (read === undefined) return undefined;
+  if (isWriting(read))
+    return isBeforeCommit(read, run) && differences.length > 0 ? 'message-before-commit' : undefined;
+  if (write === undefined || otherWrite === undefined || !isWriting(write)) return undefined;
+  if (read.protocol !== 'redis' && write.protocol === 'redis')
+    return run.changes.some(({ name, lifetime }) => lifetime && write.tables.writes.includes(name))
+      ? 'stale-cache'
+      : undefined;
+  if (DUPLICATE_KEY.includes(write.result?.error ?? ''))
+    return isMissing(read) ? 'insert-refused' : undefined;
+  if (read.protocol === 'redis') return findKeyPattern(read, write, facts);
+  if (isMissing(read) && isInsert(otherWrite) && !RANGE.test(read.shape) && read.reads[0]?.where.length)
+    return run.statements.some((one) => one.by === 0 && isInsert(one) && overlap(one.writes, read.reads))
+      ? 'both-insert'
+      : undefined;
+  const isOneRow = read.result?.rowCount === 1 && !AGGREGATE.test(read.shape) && !isInsert(otherWrite);
+  if (isOneRow || isSameRow(write, otherWrite)) return findRowPattern(write, otherWrite, facts);
+  return write.protocol === 'http' ? undefined : 'several-rows';
+}
+
+function findRowPattern(write: Statement, otherWrite: Statement, facts: RaceFacts): Pattern | undefined {
+  const { shown, differences, chain } = facts;
+  if (write.protocol === 'http') return 'call-before-write';
+  const own = differences.filter(
+    ({ table }) => write.tables.writes.includes(table) && otherWrite.tables.writes.includes(table),
+  );
+  const isBack = own.some(
+    ({ column, found, right }) =>
+      column === undefined && right.every((count) => Number(found) > Number(count)),
+  );
+  if (isBack && isDelete(otherWrite)) return 'saved-after-delete';
+  const isOld = ({ table, column, found }: Difference): boolean =>
+    shown.some(({ changes }) =>
+      changes.some(
+        ({ name, removed }) =>
+          name === table &&
+          removed.flat().some(([other, value]) => other === column && (value ?? 'NULL') === found),
+      ),
+    );
+  const isWide = write.writes.every(({ columns }) => columns === undefined || columns.length > 1);
+  if (own.some(isOld) && isWide && !isDelete(write)) return 'saved-whole';
+  if (isCounted(own, facts) && write.shape === otherWrite.shape) return 'counter';
+  // Each has read the row that the other writes.
+  return chain.otherRead && !overlap(chain.otherRead.reads, chain.read?.reads)
+    ? 'several-rows'
+    : 'stale-check';
+}
+
+function findKeyPattern(read: Statement, write: Statement, facts: RaceFacts): Pattern | undefined {
+  const sets = facts.run.statements.filter((one) => one.by === 0 && overlap(one.writes, read.reads));
+  if (sets.length === 0) return undefined;
+  const isPlain = sets.every(({ shape }) => /^(?:SET|P?SETEX) /i.test(shape));
+  const own = facts.differences.filter(
+    ({ table, column }) => read.tables.reads.includes(table) && column === 'value',
+  );
+  if (isPlain && isCounted(own, facts)) return 'counter';
+  if (isPlain && isMissing(read) && own.length === 0) return 'both-insert';
+  return write.protocol === 'redis' && facts.differences.length > 0 ? 'stale-check' : undefined;
+}
+
+/** Whether only numbers are wrong, and nothing refuses a request in turn. */
+function isCounted(own: readonly Difference[], { shown, differences }: RaceFacts): boolean {
+  const isNumber = (text: string): boolean => /^-?\d+(?:\.\d+)?$/.test(text);
+  const countWrites = ({ statements }: Observation, actor: number): number =>
+    statements.filter((one) => one.by === actor && isWriting(one)).length;
+  return (
+    own.length > 0 &&
+    own.length === differences.length &&
+    own.every(
+      ({ column, found, right }) =>
+        column !== undefined && [found, ...right].every(isNumber) && new Set(right).size === 1,
+    ) &&
+    shown.every((run) => !run.responses.some(reportsError) && countWrites(run, 0) === countWrites(run, 1))
+  );
+}
+
+function isSameRow(a: Statement, b: Statement): boolean {
+  return !isInsert(a) && !isInsert(b) && overlap(a.writes, b.writes);
+}
+
+function isMissing({ result, shape }: Statement): boolean {
+  const [value, ...more] = result?.rows?.flat() ?? [];
+  const isNo =
+    /\bcount\s*\(|\bexists\b/i.test(shape) && more.length === 0 && ['0', 'f', 'false'].includes(value ?? '');
+  return result?.rowCount === 0 || isNo;
+}
+
+function isInsert({ outline, shape }: Statement): boolean {
+  return outline?.changes.includes('insert') ?? /^\S+\.insert\(/.test(shape);
+}
+
+function isDelete({ outline, shape }: Statement): boolean {
+  return outline?.changes.includes('delete') ?? /^\S+\.delete\(/.test(shape);
+}
+
+export function isDeadlocked({ result }: Statement): boolean {
+  return DEADLOCK.includes(result?.error ?? '');
+}
+
+/** Two that send the same statements cannot have another order: they upgrade a lock, or share a gap. */
+function hasCrossedLocks({ statements }: Observation): boolean {
+  const [a = [], b = []] = [0, 1].map((actor) =>
+    statements.flatMap(({ by, role, transaction, reads, writes }) =>
+      by === actor && role === 'command' && transaction
+        ? [JSON.stringify([...writes, ...reads].map(({ name, where }) => [name, where])[0])]
+        : [],
+    ),
+  );
+  return (
+    `${[...new Set(a)].filter((row) => b.includes(row))}` !==
+    `${[...new Set(b)].filter((row) => a.includes(row))}`
+  );
+}
+
+/** Requests hang inside their transactions, and the database owes none of them a reply. */
+function isPoolStuck({ damage, statements }: Observation): boolean {
+  return (
+    damage.some(({ kind }) => kind === 'hang') &&
+    damage.filter(({ kind }) => kind === 'open-transaction').length > 1 &&
+    statements.every(({ result, expects }) => result !== undefined || expects !== 'reply')
+  );
+}
+
+function isBeforeCommit(message: Statement, { statements, changes }: Observation): boolean {
+  const position = statements.indexOf(message);
+  const commit = statements.find(
+    ({ by, role, protocol }, index) =>
+      index > position && by === 0 && role === 'commit' && protocol !== message.protocol,
+  );
+  return (
+    statements
+      .slice(0, position)
+      .some((one) => commit !== undefined && one.transaction === commit.transaction && isWriting(one)) &&
+    !changes.some(({ name, lifetime }) => lifetime && message.tables.writes.includes(name))
+  );
+}
+
+/** @param writes those of the whole request or job */
+export function findCrashPattern(
+  { statements, killed }: Observation,
+  writes: readonly Statement[],
+  isJob: boolean,
+): Pattern | undefined {
+  if (isJob)
+    return statements.slice(killed?.statementCount).some(isWriting) ? 'job-repeated' : 'job-unfinished';
+  const protocols = new Set(writes.map(({ protocol }) => protocol));
+  if (protocols.size > 1) return 'two-systems';
+  return new Set(writes.map(({ host }) => host)).size === 1 ? 'two-writes' : undefined;
+}
