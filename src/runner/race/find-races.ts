@@ -2,7 +2,7 @@
 
 import { Budget } from '../../base/os/budget.ts';
 import type { RaceSchedule } from '../../sim/scenario/race-schedule.ts';
-import type { RacePlan, RaceSettings } from '../../sim/scenario/services.ts';
+import { DEFAULT_IDLE_MS, type RacePlan, type RaceSettings } from '../../sim/scenario/services.ts';
 import type { RaceExecutor } from './executors.ts';
 import { hasFairSteps, isPlannedCast } from './fair-schedule.ts';
 import type { RaceFinding, RecordedFinding, TrialRecord } from './finding.ts';
@@ -21,8 +21,6 @@ import type { RaceTask, TaskResult } from './tasks.ts';
 import type { Knowledge } from './trial.ts';
 
 export const DEFAULT_BUDGET_MS = 600_000;
-/** A job that runs each minute gets its turn. */
-const DEFAULT_IDLE_MS = 65_000;
 /** Before every priority of a trial. */
 const EARLY_RANK = -1;
 const STOPPED = 'all further trials, since the search was stopped';

@@ -115,6 +115,9 @@ export interface RacePlan {
   readonly schedule?: RaceSchedule;
 }
 
+/** A job that runs each minute gets its turn. */
+export const DEFAULT_IDLE_MS = 65_000;
+
 /** What the owner tells `orrery race` of the application. Unlike a plan, it leaves other commands as they are. */
 export interface RaceSettings {
   /** The time to let pass after the flow. */

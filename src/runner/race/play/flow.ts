@@ -5,7 +5,7 @@ import { nameServiceHosts } from '../../../sim/scenario/services.ts';
 import { formatLogLine } from '../../../sim/trace/process-note.ts';
 import { maskSecrets } from '../../recording/services/mask-secrets.ts';
 import { judge } from '../../run/judge.ts';
-import { listStores } from '../stores/read-stores.ts';
+import { awaitLateStores, listStores } from '../stores/read-stores.ts';
 import { Stores } from '../stores/stores.ts';
 import { type LiveExchange, Session } from './session.ts';
 import { type FlowStatements, listFlowStatements } from './sketch.ts';
@@ -113,6 +113,7 @@ export function recordFlow(scenario: Scenario): Flow {
     const sent = session.exchanges.filter((live) => isFlowRequest(scenario, live));
     const requests = sent.map(toFlowRequest);
     if (requests.length === 0) throw new UntestableError('the clients make no request in plain HTTP/1.1');
+    awaitLateStores(session);
     const stores = new Stores(session, listStores(session));
     if (stores.readable.length === 0 && stores.unread.length > 0)
       throw new UntestableError(

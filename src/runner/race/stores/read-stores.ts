@@ -1,6 +1,6 @@
 /** Finds the stores of an application in its traffic and files, and opens them in a running session. */
 import { groupBy } from '../../../check/collections.ts';
-import { isDatabase, nameServiceHosts } from '../../../sim/scenario/services.ts';
+import { DEFAULT_IDLE_MS, isDatabase, nameServiceHosts } from '../../../sim/scenario/services.ts';
 import { openMongodb } from '../../../systems/stores/mongodb.ts';
 import { openMysql } from '../../../systems/stores/mysql.ts';
 import { openPostgres } from '../../../systems/stores/postgres.ts';
@@ -11,6 +11,7 @@ import { StoreError, type Wire } from '../../../systems/stores/wire.ts';
 import type { Session } from '../play/session.ts';
 
 const READERS = { postgres: openPostgres, mysql: openMysql, mongodb: openMongodb, redis: openRedis };
+const CONNECT_MS = 500;
 const READ_TIMEOUT_MS = 60_000;
 /** Enough for a login and the choice of a database. */
 const GREETING_BYTES = 2000;
@@ -22,6 +23,22 @@ export interface Store {
   readonly name: string;
   readonly port: number;
   readonly greetings: readonly string[];
+}
+
+/** A worker may connect to its database only when it gets a job, after the flow has ended. */
+export function awaitLateStores(session: Session): void {
+  const { hosts, raceSettings } = session.scenario;
+  const getService = (host: number): string | undefined => hosts[host - 1]?.process?.service;
+  const hasUnused = (): boolean => {
+    const used = new Set([...session.connections.values()].map(({ server }) => getService(server)));
+    return hosts.some(
+      ({ process: plan }) =>
+        plan !== undefined && (plan.port ?? plan.use) !== undefined && !used.has(plan.service),
+    );
+  };
+  const end = session.now + (raceSettings?.idle ?? DEFAULT_IDLE_MS);
+  while (hasUnused() && session.now < end) session.play(CONNECT_MS);
+  session.play(CONNECT_MS);
 }
 
 /** Returns the servers that services have talked to, other than by HTTP, and their hosts with SQLite files. */

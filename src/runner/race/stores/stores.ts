@@ -1,4 +1,5 @@
 /** All that a search needs from the stores of an application. */
+
 import {
   type Footprint,
   type Table,
@@ -7,6 +8,7 @@ import {
   toKeyShape,
 } from '../../../base/model/stored-data.ts';
 import { getOrAdd } from '../../../check/collections.ts';
+import { nameServiceHosts } from '../../../sim/scenario/services.ts';
 import type { DataAccess, Exchange } from '../../../sim/traffic/exchange.ts';
 import { FootprintResolver } from '../../../systems/stores/footprints.ts';
 import type { StoredTable, StoreReader } from '../../../systems/stores/reader.ts';
@@ -38,6 +40,7 @@ export interface Baseline {
 export class Stores {
   readonly readable: readonly Store[];
   readonly unread: readonly UnreadStore[];
+  readonly #hosts: ReadonlySet<number>;
   readonly #resolvers = new Map<Store, FootprintResolver>();
   /** At the end of the flow, of the stores whose readers can stay logged in. */
   readonly #tables = new Map<Store, readonly StoredTable[]>();
@@ -62,6 +65,7 @@ export class Stores {
       }
     });
     this.unread = unread;
+    this.#hosts = new Set(stores.map(({ host }) => host));
   }
 
   /** Returns the tables that a statement uses. It may also be one to a server that is no store. */
@@ -103,6 +107,7 @@ export class Stores {
         return tables;
       },
       readChanges: (session) => {
+        this.#requireKnownStores(session);
         const readings = states.map(([store, state]) => {
           const writes = this.#listWrites(session, store, isLater);
           const finish = withReader(session, store, (reader) => state.readChanges(reader, writes));
@@ -126,6 +131,24 @@ export class Stores {
         for (const { restart, next } of moved) unlessRefused(() => restart(next));
         others.push(...sequences, ...moved);
       });
+  }
+
+  /** A write that nobody compares must not pass. */
+  #requireKnownStores({ exchanges, scenario: { hosts } }: Session): void {
+    for (const {
+      exchange,
+      connection: { client, server },
+    } of exchanges) {
+      if (
+        exchange.writes.length === 0 ||
+        this.#hosts.has(server) ||
+        hosts[client - 1]?.process?.service === hosts[server - 1]?.process?.service
+      )
+        continue;
+      throw new StoreError(
+        `${nameServiceHosts(hosts)[server - 1]} is written, but the flow never uses it; add a request that does`,
+      );
+    }
   }
 
   #readState(session: Session, store: Store): StoreState {

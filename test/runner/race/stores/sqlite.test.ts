@@ -22,7 +22,7 @@ needs(anyProgram('python3')).test('a changed row of a large table of SQLite is f
   const [start, end] = [create(SCHEMA), create(`${SCHEMA} UPDATE posts SET author = x'ff' WHERE id = 5999`)];
   const writes = { mayChange: () => true, mayCreate: true };
   t.deepEqual(
-    new StoreState(start, new Map(), writes).readChanges(end, writes)((use) => use(start)),
+    new StoreState(start, { contents: new Map() }, writes).readChanges(end, writes)((use) => use(start)),
     [
       {
         name: 'posts',
