@@ -33,13 +33,27 @@ export const raceCommand = defineCommand({
       .option('snapshot', snapshotFlag)
       .option('json', switchFlag('print JSON'))
       .option('junit', textFlag('file for a JUnit XML report'))
+      .option('sarif', textFlag('file for a SARIF report, which puts findings at their lines'))
       .epilogue(
         formatExamples(
           ['race orrery.yaml', 'race the requests of the flow, and cut them off'],
           ['race --quick --junit race.xml', 'a shorter search, for CI'],
         ),
       ),
-  run: async ({ testcase, quick, thorough, time, workers, accepted, seed, out, json, junit, color }) => {
+  run: async ({
+    testcase,
+    quick,
+    thorough,
+    time,
+    workers,
+    accepted,
+    seed,
+    out,
+    json,
+    junit,
+    sarif,
+    color,
+  }) => {
     if (quick && thorough) throw badUsage('give either --quick or --thorough');
     const depth: RaceDepth = thorough ? 'thorough' : 'default';
     const options = {
@@ -51,6 +65,7 @@ export const raceCommand = defineCommand({
       outFolder: out,
       json,
       junit,
+      sarif,
       color,
     };
     const { raceFile } = await import('../race/race.ts');

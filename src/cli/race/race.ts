@@ -16,6 +16,7 @@ import { EXIT_BY_SEARCH_VERDICT, SearchConsole, type SearchFlags } from '../sear
 export interface RaceFlags extends SearchFlags {
   readonly seed?: number | undefined;
   readonly depth?: RaceDepth | undefined;
+  readonly sarif?: string | undefined;
 }
 
 const LOG_INTERVAL_MS = 15_000;
@@ -42,7 +43,13 @@ async function race(
     ]);
   const { result, indexPath = '' } = await terminal.attend(() => {
     terminal.print([formatHeadline(testcase.name, testcase.build(seed).title, seed, paint)]);
-    return searchRaces(testcase, seed, { ...terminal.settings, depth, outFolder, onSaved });
+    return searchRaces(testcase, seed, {
+      ...terminal.settings,
+      depth,
+      sarifFile: flags.sarif,
+      outFolder,
+      onSaved,
+    });
   }, LOG_INTERVAL_MS);
   const hints = [
     formatLine('report', indexPath),

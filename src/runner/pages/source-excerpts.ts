@@ -1,5 +1,5 @@
 /** Reads the lines of the user's source that a page shows beside a statement or a failure. */
-import { readFileSync, realpathSync, statSync } from 'node:fs';
+import { accessSync, constants, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { isSystemError } from '../../base/os/system-error.ts';
 import { getOrAdd, groupBy } from '../../check/collections.ts';
@@ -44,11 +44,17 @@ export function readSourceExcerpts(
   });
 }
 
-/** A program may name any path, so only files of its project are read, and no hidden one such as `.env`. */
 function readSource(path: string, plan: ProcessPlan, folder: string): string | undefined {
-  const { cwd = '.', files = {} } = plan.command === undefined ? {} : plan;
+  const { files = {} } = plan.command === undefined ? {} : plan;
+  if (Object.hasOwn(files, path) && !basename(path).startsWith('.')) return files[path];
+  const file = findSourceFile(path, plan, folder);
+  return file && readFileSync(file, 'utf8');
+}
+
+/** A program may name any path, so only files of its project are found, and no hidden one such as `.env`. */
+export function findSourceFile(path: string, plan: ProcessPlan, folder: string): string | undefined {
+  const { cwd = '.' } = plan.command === undefined ? {} : plan;
   if (basename(path).startsWith('.') || path.includes('\0')) return undefined;
-  if (Object.hasOwn(files, path)) return files[path];
   const { root, workingFolder } = findProject(
     resolve(folder, cwd),
     (plan.file ?? plan.command ?? '').split(' '),
@@ -56,9 +62,9 @@ function readSource(path: string, plan: ProcessPlan, folder: string): string | u
   for (const base of [workingFolder, root]) {
     try {
       const file = realpathSync(resolve(base, path));
+      accessSync(file, constants.R_OK);
       const stats = statSync(file);
-      if (isWithin(file, root) && stats.isFile() && stats.size <= MAX_FILE_BYTES)
-        return readFileSync(file, 'utf8');
+      if (isWithin(file, root) && stats.isFile() && stats.size <= MAX_FILE_BYTES) return file;
     } catch (error) {
       if (!isSystemError(error)) throw error;
     }

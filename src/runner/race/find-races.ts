@@ -6,10 +6,11 @@ import { DEFAULT_IDLE_MS, type RacePlan, type RaceSettings } from '../../sim/sce
 import type { RaceExecutor } from './executors.ts';
 import { hasFairSteps, isPlannedCast } from './fair-schedule.ts';
 import type { RaceFinding, RecordedFinding, TrialRecord } from './finding.ts';
+import { withConclusion } from './finding-scenario.ts';
 import { type KnownRequest, listKnownRequests } from './operations.ts';
 import type { Survey, SurveyedRequest } from './play/survey.ts';
 import { chooseRequests, listSuspects } from './search/choose-requests.ts';
-import { addPlanned, addTrial, learn, NO_COVERAGE, type RaceCoverage } from './search/coverage.ts';
+import { addPlanned, addTrial, learn, listTried, NO_COVERAGE, type RaceCoverage } from './search/coverage.ts';
 import { FindingGroups, type RaceGroup } from './search/finding-groups.ts';
 import { Gaps, SECOND_HOST } from './search/gaps.ts';
 import { isWanted, MAX_ALIKE, planTrials } from './search/plan.ts';
@@ -242,14 +243,15 @@ class Search {
   #add(recorded: RecordedFinding, order: Order): void {
     const finding = this.#groups.add(recorded, order);
     if (finding !== undefined && recorded.record !== undefined)
-      this.#options.onFinding?.(finding, recorded.record, this.#conclude('stopped'));
+      this.#options.onFinding?.(finding, withConclusion(recorded.record, finding), this.#conclude('stopped'));
   }
 
   #conclude(end: 'complete' | 'stopped' | 'out-of-time'): RaceResult {
     const survey = this.#survey;
     const gaps = this.#gaps.copy();
     let coverage = addPlanned(this.#coverage, this.#trials.plannedCount);
-    for (const step of this.#trials.steps) {
+    const { steps } = this.#trials;
+    for (const step of steps) {
       if (survey !== undefined) gaps.addStep(survey, step);
       if (step.trial !== undefined) coverage = addTrial(coverage, step.trial);
     }
@@ -268,7 +270,7 @@ class Search {
       runCount: this.#queue.runCount,
       stores: survey?.stores.map(({ name, kind }) => `${name} (${kind})`) ?? [],
       notTried: gaps.lines,
-      coverage,
+      coverage: { ...coverage, tried: listTried(steps), isComplete: !gaps.isIncomplete },
     };
   }
 }

@@ -1,8 +1,10 @@
 /** A finding as the scenario that searches for it, and as the run that pages show. */
+
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Recording } from '../explain/recording.ts';
 import type { JudgedRow } from '../run/judge.ts';
 import type { RaceFinding, TrialRecord } from './finding.ts';
+import { tabulateOutcomes } from './outcome-table.ts';
 import { toPlainScenario, withCopiedHost } from './play/flow.ts';
 
 const MAX_NAME_LENGTH = 80;
@@ -30,6 +32,12 @@ export function narrowScenario(scenario: Scenario, finding: RaceFinding): Scenar
       ...(schedule && { schedule }),
     },
   };
+}
+
+/** Adds the outcomes and the advice, for the page. */
+export function withConclusion(record: TrialRecord, finding: RaceFinding): TrialRecord {
+  const conclusion = { outcomes: tabulateOutcomes(finding), advice: finding.advice };
+  return { ...record, traffic: { ...record.traffic, conclusion } };
 }
 
 export function toRecording(

@@ -4,13 +4,13 @@ import type { Cause } from '../../check/races/diagnose.ts';
 import type { Statement } from '../../check/races/observation.ts';
 import type { DataAccess, ExchangeResult } from '../../sim/traffic/exchange.ts';
 import { getWord, isSymbol, nest, type SqlNode, splitAt, tokenize } from '../../sim/traffic/sql/tokens.ts';
-import { cut, toLine } from '../../sim/traffic/values.ts';
+import { toLine } from '../../sim/traffic/values.ts';
 import { isColumn } from '../traffic/effects.ts';
 import { abbreviate } from '../traffic/story-rows.ts';
 import { MAX_RESULT_LENGTH, MAX_STATEMENT_LENGTH, type RaceStatement } from './finding.ts';
 
 const MAX_COLUMNS = 2;
-const MAX_VALUE_LENGTH = 24;
+const MIN_CONDITION_LENGTH = 24;
 
 export function nameActor(actor: number): string {
   return String.fromCharCode('A'.charCodeAt(0) + actor);
@@ -53,7 +53,7 @@ function shortenStatement(statement: Statement, keyColumns: readonly string[]): 
     some.map(([column, value]) => `${column} = ${formatValue(value)}`);
   const condition = where.length === 0 ? '…' : `WHERE ${pairs(where).join(' AND ')} …`;
   if (write === undefined)
-    return where.length === 0 || /\bwhere\b/i.test(line.slice(0, MAX_STATEMENT_LENGTH - MAX_VALUE_LENGTH))
+    return where.length === 0 || /\bwhere\b/i.test(line.slice(0, MAX_STATEMENT_LENGTH - MIN_CONDITION_LENGTH))
       ? line
       : `SELECT … FROM ${name} … ${condition}`;
   if (`${outline.changes}` === 'insert') {
@@ -78,9 +78,7 @@ function listAssignments({ text, parameters, protocol }: Statement): readonly (r
   const end = clause.findIndex((node) => ['where', 'from', 'returning'].includes(getWord(node)));
   const format = (node: SqlNode): string => {
     if (node.kind === 'group') return '(…)';
-    return node.kind === 'parameter'
-      ? formatValue(parameters[Number(node.value)] ?? null)
-      : cut(node.source, MAX_VALUE_LENGTH);
+    return node.kind === 'parameter' ? formatValue(parameters[Number(node.value)] ?? null) : node.source;
   };
   return splitAt(clause.slice(0, end < 0 ? undefined : end), ',').map((item) => {
     const sign = item.findIndex((node) => isSymbol(node, '='));
@@ -96,7 +94,7 @@ function listAssignments({ text, parameters, protocol }: Statement): readonly (r
 
 function formatValue(value: string | null): string {
   if (value === null) return 'NULL';
-  return /^-?[\d.]+$/.test(value) ? value : `'${cut(toLine(value), MAX_VALUE_LENGTH)}'`;
+  return /^-?[\d.]+$/.test(value) ? value : `'${toLine(value)}'`;
 }
 
 /** A wide row gets cut, so it begins with `keyColumns`. */

@@ -1,16 +1,21 @@
 import { existsSync, readdirSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { applicationCommand } from '../../base/os/home.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { explainFailedWrite } from '../../base/os/system-error.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { nameServiceHosts } from '../../sim/scenario/services.ts';
+import type { Recording } from '../explain/recording.ts';
 import { formatMovedScenario } from '../open/moved-scenario.ts';
 import { formatRunCommand } from '../open/run-command.ts';
 import type { Testcase } from '../open/testcase.ts';
+import { describeServicesRun } from '../pages/describe-services-run.ts';
+import { findSourceFile } from '../pages/source-excerpts.ts';
 import { REPORT_FILE, writeReport } from '../pages/write-report.ts';
 import type { RaceFinding, TrialRecord } from '../race/finding.ts';
 import { narrowScenario, toFileName, toRecording } from '../race/finding-scenario.ts';
+import type { SavedFinding } from '../report/html/race-page.ts';
 import { OUT_ADVICE } from './result-files.ts';
 
 const INDEX_FILE = 'index.html';
@@ -59,19 +64,40 @@ export class FindingFiles {
     return this.#getCommand(finding);
   }
 
-  /** Writes the page of a finding. Returns the path of that from the index. */
-  savePage(finding: RaceFinding, record: TrialRecord): string {
+  /** Writes the page of a finding. */
+  savePage(finding: RaceFinding, record: TrialRecord): SavedFinding {
+    const recording = toRecording(this.#scenario, finding, record);
     const name = this.#getName(finding);
     const testcase = { name, file: this.#getScenarioPath(finding) };
     writeReport(join(this.#folder, name), {
       testcase,
       command: this.#getCommand(finding),
       playCommand: formatRunCommand(testcase, this.#scenario.seed, 'play'),
-      recording: toRecording(this.#scenario, finding, record),
+      recording,
       scenarioFile: this.#testcase.file,
       traffic: record.traffic,
     });
-    return `${name}/${REPORT_FILE}`;
+    return {
+      link: `${name}/${REPORT_FILE}`,
+      command: this.#getCommand(finding),
+      excerpts: this.#readExcerpts(recording, record),
+    };
+  }
+
+  /** Returns the source of the statements that show the cause. */
+  #readExcerpts(recording: Recording, { traffic }: TrialRecord): SavedFinding['excerpts'] {
+    const { hosts } = recording.scenario;
+    const { file } = this.#testcase;
+    const exchanges = traffic.exchanges.filter(({ id }) => traffic.clash?.exchanges.includes(id));
+    return describeServicesRun(recording, file, { traffic: { ...traffic, exchanges } }).excerpts.map(
+      (excerpt) => {
+        const plan = hosts[nameServiceHosts(hosts).indexOf(excerpt.hosts[0] ?? '')]?.process;
+        return {
+          ...excerpt,
+          file: plan && findSourceFile(excerpt.source.replace(/(?::\d+)+$/, ''), plan, dirname(file)),
+        };
+      },
+    );
   }
 
   get indexPath(): string {

@@ -6,15 +6,18 @@ import { pageParts } from '../pages/page-parts.ts';
 import { DEFAULT_BUDGET_MS, findRaces, type RaceResult } from '../race/find-races.ts';
 import type { RaceFinding } from '../race/finding.ts';
 import type { RaceDepth } from '../race/strategies/strategy.ts';
-import { formatRaceJUnit, formatRacePage } from '../report/race.ts';
+import { formatRacePage, type SavedFinding } from '../report/html/race-page.ts';
+import { formatRaceJUnit } from '../report/race.ts';
 import { formatRaceProgress } from '../report/race-progress.ts';
 import { FindingFiles } from './finding-files.ts';
 import { formatJson, ResultFiles } from './result-files.ts';
+import { formatSarif } from './sarif-file.ts';
 import type { SearchSettings } from './settings.ts';
 import { createWorkers } from './task-workers.ts';
 
 export interface RaceSearch extends SearchSettings {
   readonly depth: RaceDepth;
+  readonly sarifFile?: string | undefined;
   /** Without it, findings are not saved. */
   readonly outFolder: string | undefined;
   /**
@@ -41,14 +44,20 @@ export async function searchRaces(
   const searched = { ...scenario, race: { ...scenario.race, accepted: lines } };
   const saved =
     outFolder === undefined ? undefined : new FindingFiles(testcase, searched, join(outFolder, name));
-  const links = new Map<string, string>();
+  const pages = new Map<string, SavedFinding>();
   const formatIndex = (result: RaceResult): string =>
-    formatRacePage(scenario.title, result, (key) => links.get(key), pageParts());
+    formatRacePage(scenario.title, result, pages, pageParts());
   const files = new ResultFiles<RaceResult>(
     saved ? { [saved.indexPath]: formatIndex, [saved.jsonPath]: formatJson } : {},
     search.junitFile,
     (result) => formatRaceJUnit(testcase.name, result),
   );
+  if (search.sarifFile !== undefined)
+    files.add(
+      search.sarifFile,
+      (result) => formatSarif(result, testcase.file, pages),
+      'choose another file with --sarif FILE',
+    );
   saved?.removeOld();
   const result = await findRaces({
     executors: createWorkers('race', testcase, seed, search),
@@ -60,8 +69,8 @@ export async function searchRaces(
     depth: search.depth,
     onProgress: (measure) => search.onProgress?.(() => formatRaceProgress(measure())),
     onFinding: (finding, record, soFar) => {
-      const isNew = !links.has(finding.key);
-      if (saved) links.set(finding.key, saved.savePage(finding, record));
+      const isNew = !pages.has(finding.key);
+      if (saved) pages.set(finding.key, saved.savePage(finding, record));
       files.update(soFar);
       const command = saved?.saveScenario(finding);
       if (isNew && command !== undefined) search.onSaved(finding, command, findTwin(finding.key, soFar));

@@ -13,7 +13,7 @@ export function formatJson(result: object): string {
 
 /** The files that sum up a search. They follow each finding, so that even a killed search leaves them. */
 export class ResultFiles<Result> {
-  readonly #files: readonly {
+  readonly #files: {
     readonly path: string;
     readonly format: Format<Result>;
     readonly advice: string;
@@ -29,6 +29,10 @@ export class ResultFiles<Result> {
       ...Object.entries(formats).map(([path, format]) => ({ path, format, advice: OUT_ADVICE })),
       ...(junitFile === undefined ? [] : [{ path: junitFile, format: formatJUnit, advice: JUNIT_ADVICE }]),
     ];
+  }
+
+  add(path: string, format: Format<Result>, advice: string): void {
+    this.#files.push({ path, format, advice });
   }
 
   /** @param soFar the result that the search would have if it were stopped now */

@@ -18,6 +18,11 @@ export interface RunTraffic {
   readonly failure?: FailureMark;
   readonly clash?: Clash;
   readonly focus?: TrafficFocus;
+  /** Of a finding of `orrery race`. `outcomes` has a header, the wrong row, and the right ones. */
+  readonly conclusion?: {
+    readonly outcomes: readonly (readonly string[])[];
+    readonly advice: string | undefined;
+  };
 }
 
 export interface Moment {

@@ -7,6 +7,7 @@ import { formatServicesHeadline } from '../../runner/recording/services/headline
 import { type ServicesRun, VERDICT_WORDS } from '../../runner/recording/services/services-run.ts';
 import ThemeButton from '../controls/theme-button.vue';
 import LegibleText from '../style/legible-text.vue';
+import FindingConclusion from './finding-conclusion.vue';
 import LaneName from './lane-name.vue';
 import LaneTimeline from './lane-timeline.vue';
 import RunDetail from './run-detail.vue';
@@ -22,7 +23,7 @@ const props = defineProps<{ name: string; run: ServicesRun }>();
 const view = new ServicesView(props.run);
 provide(SERVICES_VIEW, view);
 const { selected, query, isSideBySide, lanes } = view;
-const { failure, clash } = props.run.traffic;
+const { failure, clash, conclusion } = props.run.traffic;
 const search = ref<HTMLInputElement>();
 const list = ref<InstanceType<typeof StepList>>();
 useStepKeys(view, () => search.value?.select());
@@ -81,6 +82,7 @@ function leaveSearch(): void {
         />
       </p>
     </div>
+    <FindingConclusion v-if="conclusion" v-bind="conclusion" />
     <LaneTimeline />
     <div class="panes">
       <section class="panel" aria-label="Steps">

@@ -1,7 +1,8 @@
 import { needs, succeeds, TRACER } from '../../needs.ts';
 import '../../systems/servers/installed.ts';
-import { APPS, SERVERS } from './apps.ts';
+import { APPS } from './apps.ts';
 import { searchForReal } from './recordings.ts';
+import { SERVERS } from './servers.ts';
 
 /** One for each language and store. `make soak` runs all, and `test/check/races` judges the recordings of all. */
 const QUICK = [

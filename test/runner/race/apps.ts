@@ -3,17 +3,9 @@
 import { join } from 'node:path';
 import type { RaceSettings } from '../../../src/sim/scenario/services.ts';
 import { quoteWord } from '../../../src/systems/native/command-words.ts';
-import { anyProgram } from '../../needs.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 
 export const APPS_FOLDER = join(repositoryRoot, 'test/runner/race/apps');
-
-export const SERVERS = {
-  postgres: 'postgres',
-  mysql: anyProgram('mariadbd', 'mysqld'),
-  mongodb: 'mongod',
-  redis: 'redis-server',
-};
 
 const INTERPRETERS: Record<string, string> = { cjs: 'node', py: '/usr/bin/python3', rb: 'ruby' };
 

@@ -1,12 +1,18 @@
 /** What a search has covered, and what it knows of the application when its trials begin. */
+import { groupBy } from '../../../check/collections.ts';
 import { listMasked, mergeNoise } from '../../../check/races/noise.ts';
+import type { RaceFinding } from '../finding.ts';
 import type { KnownRequest } from '../operations.ts';
 import type { Survey } from '../play/survey.ts';
+import { getStrategy } from '../strategies/all-strategies.ts';
 import type { RaceDepth, RaceDropReason } from '../strategies/strategy.ts';
 import type { Knowledge, TrialResult } from '../trial.ts';
+import type { TrialStep } from './trials.ts';
 
 export interface RaceCoverage {
   readonly depth: RaceDepth;
+  /** False if the search was cut short, or has a gap that is not accepted. */
+  readonly isComplete: boolean;
   /** How many requests take no part, since they do the same as earlier ones. */
   readonly repeatedCount: number;
   /** Requests are one operation if they have the same name, and statements of the same shapes. */
@@ -14,6 +20,13 @@ export interface RaceCoverage {
   readonly trials: { readonly planned: number; readonly done: number };
   /** Those planned and not run would wait for the same lock as an earlier one. Only a quick search has `omitted` ones. */
   readonly schedules: { readonly planned: number; readonly run: number; readonly omitted: number };
+  /** The worst result for each pair of operations, and for each kind of trial of one alone. */
+  readonly tried: readonly {
+    readonly held: string;
+    readonly beside?: string | undefined;
+    readonly kind: RaceFinding['kind'];
+    readonly result: 'failed' | 'mild' | 'passed';
+  }[];
   /** How many trials were not made, for each reason. */
   readonly dropped: Readonly<Partial<Record<RaceDropReason, number>>>;
   /** The tables and routes of outside services that requests write to. All other data is compared too. */
@@ -25,7 +38,9 @@ export interface RaceCoverage {
 
 export const NO_COVERAGE: RaceCoverage = {
   depth: 'default',
+  isComplete: false,
   repeatedCount: 0,
+  tried: [],
   operations: [],
   trials: { planned: 0, done: 0 },
   schedules: { planned: 0, run: 0, omitted: 0 },
@@ -128,4 +143,21 @@ export function addTrial(
     masked: masked.length === 0 ? coverage.masked : [...new Set([...coverage.masked, ...masked])],
     ignored: [...coverage.ignored, ...newLogs.map((name) => ({ name, reason: 'log' }) as const)],
   };
+}
+
+export function listTried(steps: readonly TrialStep[]): RaceCoverage['tried'] {
+  const all = steps.flatMap(({ cast, names: [held = '', other], trial }) => {
+    const { kind } = getStrategy(cast.strategy);
+    const results: readonly RaceCoverage['tried'][number]['result'][] = [
+      ...(trial?.findings.map(({ isMild }) => (isMild ? 'mild' : 'failed')) ?? []),
+      ...(trial?.conclusion?.isTried ? (['passed'] as const) : []),
+    ];
+    return results.map((result) => ({ held, beside: kind === 'race' ? other : undefined, kind, result }));
+  });
+  const groups = groupBy(all, ({ held, beside, kind }) => JSON.stringify([held, beside, kind]));
+  return [...groups.values()].flatMap((group) =>
+    ['failed', 'mild', 'passed']
+      .flatMap((worst) => group.filter(({ result }) => result === worst))
+      .slice(0, 1),
+  );
 }

@@ -6,7 +6,7 @@ import { isNamed, type KnownRequest } from '../operations.ts';
 import type { Survey } from '../play/survey.ts';
 import { getStrategy } from '../strategies/all-strategies.ts';
 import type { RaceTask } from '../tasks.ts';
-import type { TrialStep } from './trials.ts';
+import { nameActors, type TrialStep } from './trials.ts';
 
 export const SECOND_HOST = 'second host';
 const MAX_LISTED = 10;
@@ -63,9 +63,7 @@ export class Gaps {
   addLackOfTime(tasks: readonly RaceTask[]): void {
     const titles = tasks.flatMap((task) => {
       if (task.kind !== 'try') return [];
-      const names = task.cast.actors.map(
-        ({ request, job }) => `${job === undefined ? '' : 'the job after '}${task.knowledge.names[request]}`,
-      );
+      const names = nameActors(task.cast, task.knowledge);
       return [getStrategy(task.cast.strategy).formatTitle(task.cast, names)];
     });
     const trials = [...new Set(titles)];

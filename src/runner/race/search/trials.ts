@@ -18,6 +18,7 @@ export interface TrialsOptions {
 /** What has come of one task. */
 export interface TrialStep extends Pick<TaskResult, 'trial' | 'error'> {
   readonly cast: RaceCast;
+  readonly names: readonly string[];
   readonly order: Order;
 }
 
@@ -31,6 +32,10 @@ interface OpenTrial extends RankedTrial {
 
 export function nameState({ before, copiedHost }: RaceCast['from']): string {
   return copiedHost === undefined ? `request ${before}` : `host ${copiedHost}`;
+}
+
+export function nameActors({ actors }: RaceCast, { names }: Knowledge): readonly string[] {
+  return actors.map(({ request, job }) => `${job === undefined ? '' : 'the job after '}${names[request]}`);
 }
 
 export class Trials {
@@ -98,10 +103,10 @@ export class Trials {
     const { queue, groups, onFinding } = this.#options;
     const { cast, knowledge, priority, place } = open;
     const order = [priority, cast.from.before, place.length, ...place, progress?.outcomes.length ?? 0];
-    const operation = knowledge.names[cast.actors[0]?.request ?? 0];
+    const names = nameActors(cast, knowledge);
     queue.add({
       task: { kind: 'try', cast, knowledge, progress },
-      getRank: () => (isLaterPair(open) && groups.isRacing(operation) ? PRIORITY.variant : priority),
+      getRank: () => (isLaterPair(open) && groups.isRacing(names[0]) ? PRIORITY.variant : priority),
       order,
       state: nameState(cast.from),
       onResult: (result) => {
@@ -110,7 +115,7 @@ export class Trials {
         const kept = trial && {
           trial: { ...trial, findings: findings.map((finding) => ({ ...finding, record: undefined })) },
         };
-        this.#steps.push({ ...result, ...kept, cast, order });
+        this.#steps.push({ ...result, ...kept, cast, names, order });
         for (const followUp of followUps) this.#follow(open, followUp);
         if (next !== undefined) this.#add({ ...open, priority: Math.max(priority, next.priority) }, next);
         for (const finding of findings) onFinding(finding, order);

@@ -15,6 +15,7 @@ const MAX_STEPS = 200;
 export function formatServicesPage(run: ServicesRun, frame: ReportFrame, parts: PageParts): string {
   const { testcase, command, playCommand, encodedRun } = frame;
   const { title, purpose, seed, verdict, checks, remarks, traffic } = run;
+  const { outcomes: [header = [], ...outcomes] = [], advice } = traffic.conclusion ?? {};
   const about = { name: testcase, play: playCommand, command, runsServices: true };
   const data = [
     `<script type="application/json" id="about">${escapeJson(about)}</script>`,
@@ -28,6 +29,8 @@ export function formatServicesPage(run: ServicesRun, frame: ReportFrame, parts: 
     `<p><code>${escapeText(testcase)}</code>, seed <code>${seed}</code></p>`,
     ...[purpose, ...remarks].filter(Boolean).map((text) => `<p class="faint">${escapeText(text)}</p>`),
     '</header>',
+    ...formatTable('Outcomes', header, outcomes),
+    ...(advice === undefined ? [] : [`<p><strong>Fix.</strong> ${escapeText(advice)}</p>`]),
     ...formatTable('Checks', ['checker', 'result', 'seen'], checks.map(formatCheck)),
     ...formatTable('What happened', ['ms', 'where', 'what', 'line'], formatSteps(traffic)),
     ...formatOddsSection(frame),

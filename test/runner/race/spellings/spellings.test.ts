@@ -5,8 +5,9 @@ import seedrandom from 'seedrandom';
 import { quoteWord } from '../../../../src/systems/native/command-words.ts';
 import { needs, TRACER } from '../../../needs.ts';
 import '../../../systems/servers/installed.ts';
-import { APPS_FOLDER, SERVERS } from '../apps.ts';
+import { APPS_FOLDER } from '../apps.ts';
 import { remember, search, withPlayer } from '../recordings.ts';
+import { SERVERS } from '../servers.ts';
 
 const SAMPLE_SIZE = 2;
 const cwd = join(APPS_FOLDER, '..');
