@@ -48,10 +48,13 @@ function isHelper(calls: readonly Call[], depth: number): boolean {
   const statements = calls.filter(({ shape }) => shape !== undefined);
   const [caller, ...others] = listCallers(statements);
   if (others.length === 0) return caller !== undefined && isHelper(statements, depth + 1);
+  // After an `await`, a stack lacks the frames that have returned. What is left is no new caller.
+  const outer = new Set(statements.flatMap(({ frames }) => frames.slice(depth + 2)));
   const withOwnShape = listCallers(
     [...groupBy(statements, ({ shape }) => shape).values()]
       .filter((alike) => listCallers(alike).size === 1)
-      .flat(),
+      .flat()
+      .filter(({ frames }) => !outer.has(frames[depth + 1] ?? '')),
   );
   return withOwnShape.size > 1 && withOwnShape.size * 2 > listCallers(statements).size;
 }

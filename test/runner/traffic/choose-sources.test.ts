@@ -57,3 +57,11 @@ test("a statement without an origin has what sqlcommenter's comment says", (t) =
       source,
     ]);
 });
+
+test('a line with two statements is kept when its stack is shorter after the first', (t) => {
+  const sources = choose(
+    ['SELECT', 'app.js:3', 'app.js:9', 'router.js:7'],
+    ['UPDATE', 'app.js:3', 'router.js:7'],
+  );
+  t.deepEqual(sources, ['app.js:3', 'app.js:3']);
+});

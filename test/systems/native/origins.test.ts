@@ -96,6 +96,21 @@ setTimeout(() => pool.release(), 300);`,
   },
 );
 
+needs(TRACER).serial('a query builder has the line that awaits it, not that of an outer function', (t) =>
+  checkLines(
+    t,
+    'node app.cjs',
+    {
+      'app.cjs': `${CONNECT}
+async function inner() { await null; await require('knex')(redis, 'app.cjs:2'); }
+setTimeout(async () => { await inner(); }, 1000);`,
+      'node_modules/knex/index.js':
+        'module.exports = (redis, key) => ({ then: (...ends) => (async () => { await null; return await redis.get(key); })().then(...ends) });',
+    },
+    1,
+  ),
+);
+
 needs(TRACER).serial('an installed server has the lines of its package', (t) =>
   checkLines(
     t,

@@ -86,13 +86,13 @@ export class OriginTracker {
     const inherited = this.#current?.origin ?? {};
     const { running, awaiting, isHandedOver } = this.#readStack();
     if (isHandedOver) return chooseFrames(running);
-    const earlier = inherited.source === undefined ? [] : [inherited.source, ...(inherited.callers ?? [])];
     const found = chooseFrames([...running, ...awaiting]);
-    if (found.source === undefined) return inherited;
-    // A function that returns a promise without awaiting it has left the stack, while its caller still waits.
-    const isCaller = !running.includes(found.source) && earlier.includes(found.source);
-    const isOnBehalfOfProject = !isInProject(found.source) && earlier.some(isInProject);
-    return isCaller || isOnBehalfOfProject ? inherited : { request: inherited.request, ...found };
+    const rank = (source: string | undefined): number =>
+      source === undefined ? 0 : isInProject(source) ? 2 : 1;
+    const gain = rank(found.source) - rank(inherited.source);
+    // A function that only awaits may be far out: V8 does not see through a query builder's `then`.
+    const isBetter = gain > 0 || (gain === 0 && running.includes(found.source ?? ''));
+    return isBetter ? { request: inherited.request, ...found } : inherited;
   }
 
   /** Runs what handles data from a socket. It belongs to no request, whichever one has opened the socket. */
