@@ -137,7 +137,7 @@ dist/.bundles: $(sources) package.json
 	  compose=src/systems/compose/entry.ts \
 	  application=src/cli/start.ts index=src/api/entry.ts library=src/api/index.ts \
 	  $(foreach entry,check client,$(entry)=src/api/$(entry).ts) protocol=src/sim/scenario/protocol.ts redis=src/systems/redis/main.ts \
-	  origins=src/systems/node/origins/preload.ts
+	  $(foreach entry,http smtp,$(entry)=src/systems/stand-ins/$(entry).ts) origins=src/systems/node/origins/preload.ts
 	@cp src/store/server/grpc/*.proto $(addprefix src/systems/native/origins/,origins.rb sitecustomize.py) dist/
 	@touch $@
 

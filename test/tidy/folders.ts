@@ -63,6 +63,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'systems/servers': ['node:'],
   'systems/services/load': ['node:'],
   'systems/redis': ['node:'],
+  'systems/stand-ins': ['node:', 'postal-mime', 'smtp-server'],
   'systems/protocol/load': ['node:', 'esbuild'],
   'systems/sandbox/load': ['node:', 'esbuild'],
   'store/simulated': ['valibot'],

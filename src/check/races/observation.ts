@@ -86,9 +86,13 @@ export function reportsError(response: Response | null | undefined): boolean {
   );
 }
 
-/** Whether a statement of a request or job may write, or is a call. */
-export function isWriting({ tables, protocol, isBackground }: Statement): boolean {
-  return !isBackground && (tables.writes.length > 0 || tables.isUnknown || protocol === 'http');
+/** Whether a statement of a request or job may write, or is a call. A worker's wait for a message is neither. */
+export function isWriting({ tables, protocol, isBackground, expects }: Statement): boolean {
+  return (
+    !isBackground &&
+    expects !== 'event' &&
+    (tables.writes.length > 0 || tables.isUnknown || protocol === 'http')
+  );
 }
 
 /** Whether one of two statements or requests may write what the other uses. */

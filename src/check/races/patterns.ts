@@ -190,8 +190,15 @@ export function findCrashPattern(
   writes: readonly Statement[],
   isJob: boolean,
 ): Pattern | undefined {
-  if (isJob)
-    return statements.slice(killed?.statementCount).some(isWriting) ? 'job-repeated' : 'job-unfinished';
+  // The scripts of a queue also run when it has no job.
+  const [before = [], after = []] = [
+    statements.slice(0, killed?.statementCount),
+    statements.slice(killed?.statementCount),
+  ].map((part) =>
+    part.flatMap((one) => (isWriting(one) && !(one.protocol === 'redis' && one.isOpaque) ? [one.shape] : [])),
+  );
+  if (isJob && after.length === 0) return 'job-unfinished';
+  if (isJob) return after.some((shape) => before.includes(shape)) ? 'job-repeated' : undefined;
   const protocols = new Set(writes.map(({ protocol }) => protocol));
   if (protocols.size > 1) return 'two-systems';
   return new Set(writes.map(({ host }) => host)).size === 1 ? 'two-writes' : undefined;

@@ -9,7 +9,7 @@ export type ServerName = keyof typeof SERVER_PORTS;
 export type DatabaseName = Exclude<ServerName, 'redis'>;
 
 /** The process that a service's host runs: a Node.js file, a server of `use`, or an external command. */
-export type ProcessPlan = FilePlan | RedisPlan | DatabasePlan | CommandPlan | WorkloadHostPlan;
+export type ProcessPlan = FilePlan | RedisPlan | StandInPlan | DatabasePlan | CommandPlan | WorkloadHostPlan;
 
 export interface FilePlan extends ProcessFields {
   /** Relative to the scenario's folder. */
@@ -21,6 +21,24 @@ export interface FilePlan extends ProcessFields {
 
 export interface RedisPlan extends ProcessFields {
   readonly use: 'redis';
+  readonly file?: never;
+  readonly command?: never;
+}
+
+/** A small service in the place of one outside. */
+export interface StandInPlan extends ProcessFields {
+  readonly use: 'http' | 'smtp';
+  /** By method and path, in which `*` stands for any text. */
+  readonly routes?: Readonly<
+    Record<
+      string,
+      {
+        readonly status?: number;
+        readonly body?: string;
+        readonly headers?: Readonly<Record<string, string>>;
+      }
+    >
+  >;
   readonly file?: never;
   readonly command?: never;
 }
@@ -142,7 +160,11 @@ export function splitRaceField(field: RacePlan & RaceSettings): {
 }
 
 export function isDatabase(plan: ProcessPlan): plan is DatabasePlan {
-  return plan.use !== undefined && plan.use !== 'redis' && plan.use !== 'workload';
+  return plan.use === 'postgres' || plan.use === 'mysql' || plan.use === 'mongodb';
+}
+
+export function isStandIn(plan: ProcessPlan): plan is StandInPlan {
+  return plan.use === 'http' || plan.use === 'smtp';
 }
 
 export function isWorkloadHost({ process }: ServiceHost): boolean {

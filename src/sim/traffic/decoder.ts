@@ -7,9 +7,10 @@ import { MONGODB } from './mongodb.ts';
 import { MYSQL } from './mysql.ts';
 import { POSTGRES } from './postgres.ts';
 import { REDIS } from './redis.ts';
+import { SMTP } from './smtp.ts';
 import { UnknownTraffic } from './unknown.ts';
 
-const PARSERS: readonly ProtocolParser[] = [HTTP, REDIS, POSTGRES, FASTCGI, MONGODB, MYSQL];
+const PARSERS: readonly ProtocolParser[] = [HTTP, REDIS, POSTGRES, FASTCGI, MONGODB, SMTP, MYSQL];
 const MIN_TO_FORGET = 64;
 
 /**

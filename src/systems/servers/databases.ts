@@ -23,8 +23,11 @@ export function readAllInitFiles(plans: readonly ProcessPlan[], scenarioFolder: 
  * @throws UserError if a server is not installed, or an init file fails
  */
 export function resolveDatabases(plans: Plans, initFiles: InitFiles): Plans {
-  const trust = Object.values(plans).some(isDatabase) ? describeTrust() : undefined;
+  const trust = describeTrust(Object.values(plans));
   const resolve = (plan: ProcessPlan): ProcessPlan => {
+    // Encoded, since braces in a variable are placeholders.
+    if (plan.use === 'http')
+      return { ...plan, env: { ROUTES: encodeURIComponent(JSON.stringify(plan.routes)) } };
     if (isDatabase(plan)) return resolveDatabase(plan, initFiles[plan.service] ?? []);
     if (plan.command === undefined || trust === undefined) return plan;
     return { ...plan, env: { ...trust.env, ...plan.env }, runFiles: trust.files };

@@ -57,7 +57,11 @@ for (const app of APPS.filter(({ recordsSchedules }) => recordsSchedules))
 
 test('a quick search finds the classic bugs, and passes their fixes', async (t) => {
   for (const app of APPS.slice(0, APPS.indexOf(getApp('outcomes.cjs')))) {
-    t.deepEqual((await searchRecording(app, false, { depth: 'quick' })).keys, app.keys.toSorted(), app.file);
+    t.deepEqual(
+      (await searchRecording(app, false, { depth: 'quick' })).keys,
+      app.keys.filter((key) => !key.startsWith('crash job:')).sort(),
+      app.file,
+    );
     t.is((await searchRecording(app, true, { depth: 'quick' })).verdict, 'passed', app.file);
   }
 });

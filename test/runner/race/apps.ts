@@ -59,7 +59,7 @@ export const APPS: readonly App[] = [
     file: 'jobs.cjs',
     stores: ['postgres', 'redis'],
     flow: ['POST /orders {"item":"tea"}'],
-    keys: ['race POST /orders orders', 'crash POST /orders orders'],
+    keys: ['race POST /orders orders', 'crash POST /orders orders', 'crash job:app orders'],
   },
   {
     file: 'seats.cjs',

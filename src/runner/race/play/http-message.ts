@@ -1,7 +1,9 @@
 /** Reads whole HTTP messages. The decoder keeps only the start of a body, and leaves it compressed. */
+
 import { brotliDecompressSync, unzipSync } from 'node:zlib';
 import { type Row, toRow } from '../../../base/model/stored-data.ts';
-import type { Header } from '../../../sim/traffic/exchange.ts';
+import type { Exchange, Header } from '../../../sim/traffic/exchange.ts';
+import { MAIL_SHAPE } from '../../../sim/traffic/smtp.ts';
 
 /** More of a body is not compared. */
 const MAX_BODY_LENGTH = 200_000;
@@ -79,6 +81,19 @@ export function toRequestRow({ firstLine, headers, body }: HttpMessage): Row {
     ['path', path],
     ...toFields('query', query),
     ...(isForm ? toFields('body', body) : toRow({ body })),
+  ];
+}
+
+/** @param sent all that the client has written on the connection */
+export function toCallRow({ shape, parameters, request }: Exchange, sent: string): Row {
+  const bytes = sent.slice(request.start, request.end);
+  if (shape !== MAIL_SHAPE) return toRequestRow(parseMessage(bytes));
+  // A mail is like a message without a first line. A soft line break may split a generated word.
+  const { headers, body } = parseMessage(`\r\n${bytes}`);
+  return [
+    ['to', parameters.join(', ')],
+    ['subject', findHeader(headers, /^subject$/) ?? ''],
+    ['body', body.replaceAll('=\r\n', '')],
   ];
 }
 

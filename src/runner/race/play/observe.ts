@@ -7,7 +7,14 @@ import { cut, toLine } from '../../../sim/traffic/values.ts';
 import { findErrorLine } from '../../run/error-line.ts';
 import { hasSucceeded, indexTransactionEnds, isAcceptedChange, LOCKING_READ } from '../../traffic/effects.ts';
 import { type FlowRun, hasEnded } from './flow-run.ts';
-import { findHeader, IDEMPOTENCY_KEY, parseMessage, toRequestRow, toResponseRow } from './http-message.ts';
+import {
+  findHeader,
+  IDEMPOTENCY_KEY,
+  parseMessage,
+  toCallRow,
+  toRequestRow,
+  toResponseRow,
+} from './http-message.ts';
 import type { LiveExchange } from './session.ts';
 import type { StepRunner } from './steps.ts';
 
@@ -99,9 +106,7 @@ function listCalls(
     const service = session.scenario.hosts[connection.server - 1]?.process?.service ?? '';
     if (!isAcceptedChange(exchange) || services.has(service) || settings.background.has(exchange.shape))
       return [];
-    const row = toRequestRow(
-      parseMessage(connection.sent.slice(exchange.request.start, exchange.request.end)),
-    );
+    const row = toCallRow(exchange, connection.sent);
     const name = exchange.shape.replace(' ', ` ${service}`);
     const key =
       findHeader(exchange.headers, IDEMPOTENCY_KEY) ?? (/^(?:PUT|DELETE) /.test(name) ? row : index);

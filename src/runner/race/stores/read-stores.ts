@@ -1,6 +1,6 @@
 /** Finds the stores of an application in its traffic and files, and opens them in a running session. */
 import { groupBy } from '../../../check/collections.ts';
-import { DEFAULT_IDLE_MS, isDatabase, nameServiceHosts } from '../../../sim/scenario/services.ts';
+import { DEFAULT_IDLE_MS, isDatabase, isStandIn, nameServiceHosts } from '../../../sim/scenario/services.ts';
 import { openMongodb } from '../../../systems/stores/mongodb.ts';
 import { openMysql } from '../../../systems/stores/mysql.ts';
 import { openPostgres } from '../../../systems/stores/postgres.ts';
@@ -33,7 +33,10 @@ export function awaitLateStores(session: Session): void {
     const used = new Set([...session.connections.values()].map(({ server }) => getService(server)));
     return hosts.some(
       ({ process: plan }) =>
-        plan !== undefined && (plan.port ?? plan.use) !== undefined && !used.has(plan.service),
+        plan !== undefined &&
+        !isStandIn(plan) &&
+        (plan.port ?? plan.use) !== undefined &&
+        !used.has(plan.service),
     );
   };
   const end = session.now + (raceSettings?.idle ?? DEFAULT_IDLE_MS);

@@ -52,7 +52,7 @@ function oneOrMore(item: ReturnType<typeof text>, noun: string) {
 function serverName<const Name extends string>(names: readonly Name[]) {
   return scalar<Name>((input) => names.find((name) => name === input), {
     allowed:
-      'postgres, mysql or mongodb, as installed, or redis, a small simulated one; any other server has a command, such as redis-server --port 6379',
+      'postgres, mysql or mongodb, as installed, or redis, a small simulated one; http or smtp, as a stand-in; any other server has a command, such as redis-server --port 6379',
     words: names,
     json: { enum: names },
   });
@@ -146,6 +146,37 @@ const redisService = objectOf({
   port: optional(integer(1, 65_535), 'port to listen on', SERVER_PORTS.redis),
   ...serviceFields,
 });
+const standInFields = {
+  ...hostFields,
+  ...serviceFields,
+  spared: optional(boolean, 'whether explore and swarms must never end its process', true),
+};
+const reply = objectOf({
+  status: optional(integer(200, 599), 'status of the response; 200 by default'),
+  body: optional(text(0, 1_000_000), 'its body, as a text; {id} becomes a new ID; {} by default'),
+  headers: optional(
+    recordOf(text(0, 10_000), 'headers and their values', matching(/^[\w-]+$/, 'the name of a header')),
+    'its headers',
+  ),
+});
+const route = matching(
+  /^(?:\*|(?:[A-Z]+|\*) [/*][^\s?]*)$/,
+  'a method and a path without a query, such as POST /v1/charges or GET /users/*',
+);
+const httpService = objectOf({
+  use: required(serverName(['http']), 'stand-in for an outside API'),
+  routes: required(
+    recordOf(reply, 'routes and their responses', route),
+    'responses; the first route that fits counts',
+  ),
+  port: optional(integer(1, 65_535), 'port to listen on, beside 80 and 443', 80),
+  ...standInFields,
+});
+const smtpService = objectOf({
+  use: required(serverName(['smtp']), 'stand-in that accepts all mail'),
+  port: optional(integer(1, 65_535), 'port to listen on, beside 25, 465, 587, 1025 and 2525', 25),
+  ...standInFields,
+});
 const DATABASE_NAMES: readonly DatabaseName[] = ['postgres', 'mysql', 'mongodb'];
 const databaseService = objectOf({
   use: required(serverName(DATABASE_NAMES), 'database server that is installed on this machine'),
@@ -166,9 +197,11 @@ const databaseService = objectOf({
 });
 const serviceSchema = choice(
   '{ file }, { command } or { use }',
-  [fileService, commandService, redisService, databaseService],
+  [fileService, commandService, redisService, databaseService, httpService, smtpService],
   (input) => {
     if (!isMap(input)) return fileService;
+    if ('use' in input && input.use === 'http') return httpService;
+    if ('use' in input && input.use === 'smtp') return smtpService;
     if ('use' in input) return input.use === 'redis' ? redisService : databaseService;
     return 'command' in input ? commandService : fileService;
   },

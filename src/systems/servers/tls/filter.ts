@@ -12,7 +12,7 @@ const EMPTY = Buffer.alloc(0);
 const TLS_START = Buffer.of(22, 3);
 
 export interface TlsFilterOptions {
-  readonly use: DatabaseName;
+  readonly use: DatabaseName | undefined;
   readonly getCertificate: () => Buffer;
   /** Is told why a client's handshake has failed. */
   readonly onFailure: (reason: string) => void;

@@ -1,22 +1,35 @@
-/** Offers TLS for the databases of a scenario: to each connection that goes to one, and as trust to each command. */
+/** Offers TLS for the databases and stand-ins of a scenario: to each connection that goes to one, and as trust to each command. */
+
 import { getAddress, LOOPBACK_ADDRESS } from '../../../sim/kernel/addresses.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import type { StreamFilter } from '../../../sim/kernel/stream-filter.ts';
-import { type DatabaseName, isDatabase, type ProcessPlan } from '../../../sim/scenario/services.ts';
+import {
+  type DatabaseName,
+  isDatabase,
+  isStandIn,
+  type ProcessPlan,
+} from '../../../sim/scenario/services.ts';
 import { formatAuthority, issueServerCertificate } from './certificates.ts';
 import { TlsFilter } from './filter.ts';
+import { StartTlsFilter } from './start-tls.ts';
 
 const AUTHORITY_PATH = '/run/orrery-ca.pem';
 /** Read by OpenSSL and Go, by Node, and by libpq. */
 const TRUST_VARIABLES = ['SSL_CERT_FILE', 'NODE_EXTRA_CA_CERTS', 'PGSSLROOTCERT'];
+const HTTPS_TRUST_VARIABLES = ['REQUESTS_CA_BUNDLE', 'CURL_CA_BUNDLE', 'AWS_CA_BUNDLE'];
+const SUBMISSION_PORT = 587;
 
 /** By their names. */
 const certificates = new Map<string, Buffer>();
 
-/** Returns the variables, and the files by absolute path, with which a command trusts the databases. */
-export function describeTrust(): Record<'env' | 'files', Readonly<Record<string, string>>> {
+/** Returns the variables, and the files by absolute path, with which a command trusts these services. */
+export function describeTrust(
+  plans: readonly ProcessPlan[],
+): Record<'env' | 'files', Readonly<Record<string, string>>> | undefined {
+  if (!plans.some((plan) => isDatabase(plan) || isStandIn(plan))) return undefined;
+  const names = plans.some(isStandIn) ? [...TRUST_VARIABLES, ...HTTPS_TRUST_VARIABLES] : TRUST_VARIABLES;
   return {
-    env: Object.fromEntries(TRUST_VARIABLES.map((name) => [name, AUTHORITY_PATH])),
+    env: Object.fromEntries(names.map((name) => [name, AUTHORITY_PATH])),
     files: { [AUTHORITY_PATH]: formatAuthority() },
   };
 }
@@ -25,13 +38,16 @@ export function describeTrust(): Record<'env' | 'files', Readonly<Record<string,
 export function offerTls(plans: Readonly<Record<string, ProcessPlan>>) {
   return (kernel: Kernel, host: number, port: number): StreamFilter | undefined => {
     const plan = plans[kernel.names.plans[host - 1]?.process?.service ?? ''];
+    if (plan?.use === 'http') return createFilter(kernel, host);
+    if (plan?.use === 'smtp')
+      return new StartTlsFilter(() => createFilter(kernel, host), port === SUBMISSION_PORT);
     return plan !== undefined && isDatabase(plan) && plan.port === port
       ? createFilter(kernel, host, plan.use)
       : undefined;
   };
 }
 
-function createFilter(kernel: Kernel, host: number, use: DatabaseName): StreamFilter {
+function createFilter(kernel: Kernel, host: number, use?: DatabaseName): StreamFilter {
   const hostName = kernel.names.getName(host);
   const getCertificate = (): Buffer => {
     const { service = '', aliases = [] } = kernel.names.plans[host - 1]?.process ?? {};

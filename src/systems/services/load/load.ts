@@ -7,7 +7,7 @@ import { dirname, join, resolve } from 'node:path';
 import { must } from '../../../base/lib/assert.ts';
 import { INSTALL_ROOT } from '../../../base/os/home.ts';
 import type { LoadedCode } from '../../../sim/scenario/protocol-program.ts';
-import { isTraced, type ProcessPlan } from '../../../sim/scenario/services.ts';
+import { isStandIn, isTraced, type ProcessPlan } from '../../../sim/scenario/services.ts';
 import { CommandProcess } from '../../native/command-process.ts';
 import type { StartServer } from '../../native/server-program.ts';
 import { type BundledService, bundleService } from '../../node/load/bundle.ts';
@@ -59,7 +59,7 @@ export function bundleServices(scenarioFile: string, declaredPlans: readonly Pro
 /** Returns the JavaScript that runs in the simulator for a plan, if there is any. */
 function bundleScript(scenarioFile: string, plan: ProcessPlan): BundledService | undefined {
   if (plan.file !== undefined) return bundleService(scenarioFile, plan.file);
-  if (plan.use === 'redis') return readSmallRedis();
+  if (plan.use === 'redis' || isStandIn(plan)) return readBuiltIn(plan.use);
   if (plan.use !== 'workload' || plan.adapter === undefined) return undefined;
   return bundleService(scenarioFile, plan.adapter, ADAPTER_HOOK);
 }
@@ -125,7 +125,7 @@ function createWatchdog(
 /** Built-in servers get an empty source map, so that traces only show positions in the user's code. */
 const EMPTY_SOURCE_MAP = JSON.stringify({ version: 3, sources: [], names: [], mappings: '' });
 
-function readSmallRedis(): BundledService {
-  const script = readFileSync(join(INSTALL_ROOT, 'dist', 'redis.cjs'), 'utf8');
-  return { script: `const __filename = '/srv/redis.cjs'; ${script}`, map: EMPTY_SOURCE_MAP };
+function readBuiltIn(name: string): BundledService {
+  const script = readFileSync(join(INSTALL_ROOT, 'dist', `${name}.cjs`), 'utf8');
+  return { script: `const __filename = '/srv/${name}.cjs'; ${script}`, map: EMPTY_SOURCE_MAP };
 }
