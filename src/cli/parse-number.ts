@@ -1,7 +1,9 @@
 /** Parsers for numeric flag values. They throw a `UserError` that names the flag. */
+
 import { availableParallelism } from 'node:os';
 import { MAX_SEED } from '../base/lib/random.ts';
 import { parseInteger } from '../base/os/parse-number.ts';
+import { badUsage } from '../base/os/user-error.ts';
 import { MAX_WORKERS } from '../runner/sweep/bounds.ts';
 
 const MAX_NODE_ID = 2 ** 31 - 1;
@@ -16,6 +18,8 @@ export function parseNodeId(text: string, flag: string): number {
 }
 
 /** Parses `--workers`, which defaults to one per core. */
-export function parseWorkerCount(text: string | undefined): number {
+export function parseWorkerCount(text: string | undefined, queue?: string): number {
+  if (queue !== undefined && text !== undefined)
+    throw badUsage('--workers has no effect with --queue; pass it to the worker command instead');
   return text === undefined ? availableParallelism() : parseInteger(text, '--workers', 1, MAX_WORKERS);
 }

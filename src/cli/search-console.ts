@@ -8,6 +8,8 @@ import { ERASE_LINE, err, out } from './output.ts';
 /** The flags that `sweep`, `explore` and `race` share. */
 export interface SearchFlags {
   readonly workers?: number | undefined;
+  /** The URL of Redis. */
+  readonly queue?: string | undefined;
   readonly timeLimitMs?: number | undefined;
   /** The file with the keys of known findings. */
   readonly accepted?: string | undefined;

@@ -1,49 +1,100 @@
-/** `orrery race` on a flow of twelve requests to the market, twice. It needs `perf`, since `time` misses traced processes. */
-import { spawn } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+/** `orrery race` with one worker, beside release 0.3.0. It needs `perf`, since `time` misses traced processes. */
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { repositoryRoot } from '../tidy/repository.ts';
 import type { Figure } from './measure.ts';
 import { installMarket } from './snapshots.ts';
 
-const BUG = 'race DELETE /orders/? orders';
+const RELEASE = 'b115000';
+const OURS = join(repositoryRoot, 'Application');
 
 export async function benchRace(): Promise<readonly Figure[]> {
   const folder = installMarket();
-  const [first, second] = [await search(folder), await search(folder)];
-  const getWorse = (name: 'seconds' | 'firstSeconds' | 'cpuSeconds'): number =>
-    Math.max(first[name], second[name]);
+  const released = buildRelease();
+  const market = (program: string, ...flags: string[]) =>
+    search(folder, program, ['flow.yaml', ...flags], 'race DELETE /orders/? orders');
+  const accounts = (program: string) => search(folder, program, ['accounts.yaml'], 'race POST /users users');
+  const shelves = (count: number, rows: number) => {
+    const app = { command: 'node shelves.js', port: 80, after: 'db', env: { ROWS: rows } };
+    const clients = { user: { command: `sh shelves.sh ${count}` } };
+    writeFileSync(
+      join(folder, 'shelves.yaml'),
+      JSON.stringify({ services: { db: { use: 'postgres' }, app }, clients }),
+    );
+    return search(folder, OURS, ['shelves.yaml', '--quick'], 'passed:');
+  };
+  // Each build fills its cache of databases once.
+  for (const program of [released, OURS]) execFileSync(program, ['accounts.yaml'], { cwd: folder });
+  const [old, whole, quick] = [await market(released), await market(OURS), await market(OURS, '--quick')];
+  const [oldAccounts, newAccounts] = [await accounts(released), await accounts(OURS)];
+  const [small, large, long] = [await shelves(3, 100), await shelves(3, 100_000), await shelves(30, 100)];
+  const ratio = (what: string, value: number, bar: number): Figure => ({
+    what: `race: ${what}`,
+    value,
+    unit: '×',
+    bar,
+  });
+  const seconds = (what: string, value: number): Figure => ({
+    what: `race: CPU time, ${what}`,
+    value,
+    unit: 's',
+  });
   return [
-    { what: 'race, twelve requests, two workers', value: getWorse('seconds'), unit: 's', bar: 120 },
-    { what: 'race: until the first finding is printed', value: getWorse('firstSeconds'), unit: 's' },
-    { what: 'race: CPU time of all processes', value: getWorse('cpuSeconds'), unit: 's' },
-    {
-      what: 'race: searches with other findings',
-      value: Number(first.text !== second.text),
-      unit: '',
-      bar: 0,
-    },
+    seconds('market, first finding', whole.first),
+    seconds('market, --quick', quick.all),
+    seconds('market, whole search', whole.all),
+    seconds('bcryptjs and a watcher', newAccounts.all),
+    ratio('first finding, of 0.3.0', whole.first / old.first, 1 / 3),
+    ratio('--quick, of the whole search of 0.3.0', quick.all / old.all, 1 / 3),
+    ratio('whole search, of 0.3.0', whole.all / old.all, 1),
+    ratio('a run, of 0.3.0', whole.all / whole.runCount / (old.all / old.runCount), 0.5),
+    ratio('bcryptjs and a watcher, of 0.3.0', newAccounts.all / oldAccounts.all, 1),
+    ratio('100 000 untouched rows, of 100', large.all / small.all, 1.3),
+    ratio(
+      'a schedule with 120 requests, of one with 12',
+      long.all / long.scheduleCount / (small.all / small.scheduleCount),
+      1.5,
+    ),
   ];
 }
 
-async function search(cwd: string) {
+function buildRelease(): string {
+  const cwd = join(repositoryRoot, 'out/bench', RELEASE);
+  if (!existsSync(join(cwd, 'Application'))) {
+    mkdirSync(cwd, { recursive: true });
+    execFileSync('sh', ['-c', 'git -C "$0" archive "$1" | tar -x', repositoryRoot, RELEASE], { cwd });
+    if (!existsSync(join(cwd, 'node_modules')))
+      symlinkSync(join(repositoryRoot, 'node_modules'), join(cwd, 'node_modules'));
+    execFileSync('make', ['--old-file=node_modules/.package-lock.json', 'Application'], { cwd });
+  }
+  return join(cwd, 'Application');
+}
+
+/** Returns the CPU seconds of all processes: in all, and until the first finding. */
+async function search(cwd: string, program: string, words: readonly string[], expected: string) {
   const counts = join(cwd, 'counts.csv');
-  const perf = ['stat', '-e', 'task-clock', '-x,', '-o', counts];
-  const command = [join(repositoryRoot, 'Application'), 'race', 'flow.yaml', '--workers', '2'];
-  const startedAt = performance.now();
-  const getSeconds = (): number => (performance.now() - startedAt) / 1000;
-  const child = spawn('perf', [...perf, ...command], { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
-  const closed = new Promise((resolve, reject) => child.on('close', resolve).on('error', reject));
-  let [text, firstSeconds] = ['', Infinity];
+  const readSeconds = (): number =>
+    [...readFileSync(counts, 'utf8').matchAll(/,([\d.]+),msec,task-clock/g)].reduce(
+      (sum, [, ms]) => sum + Number(ms) / 1000,
+      0,
+    );
+  const perf = ['stat', '-e', 'task-clock', '-x,', '-I', '200', '-o', counts];
+  const command = [program, 'race', ...words, '--workers', '1', '--time', '1h'];
+  const child = spawn('perf', [...perf, ...command], { cwd, stdio: ['ignore', 'pipe', 'ignore'] });
+  let [text, first] = ['', Infinity];
   createInterface(child.stdout).on('line', (line) => {
-    if (line.startsWith('RACE')) firstSeconds = Math.min(firstSeconds, getSeconds());
-    // How many runs are shared depends on which worker gets which task.
-    text += `${line.replace(/ in \d+ runs/, '')}\n`;
+    if (line.startsWith('RACE')) first = Math.min(first, readSeconds());
+    text += `${line}\n`;
   });
-  await closed;
-  if (!text.includes(BUG) || /for lack of time|accept the key/.test(text))
+  await once(child, 'close');
+  if (!text.includes(expected) || /for lack of time|accept the key/.test(text))
     throw new Error(`the search is incomplete, or has missed the bug:\n${text}`);
-  const [, cpuMs] = /^([\d.]+),msec,task-clock/m.exec(readFileSync(counts, 'utf8')) ?? [];
-  return { text, seconds: getSeconds(), firstSeconds, cpuSeconds: Number(cpuMs) / 1000 };
+  const [runCount, scheduleCount] = [
+    Number(/ in (\d+) runs/.exec(text)?.[1]),
+    Number(/(\d+) of \d+ schedules/.exec(text)?.[1]),
+  ];
+  return { all: readSeconds(), first, runCount, scheduleCount };
 }

@@ -10,7 +10,11 @@ const MEASURED_RUNS = join(repositoryRoot, 'dist/test/bench/snapshots/measured-r
 export const SHOP = join(OUT, 'shop/shop.yaml');
 export const MARKET = join(OUT, 'market/market.yaml');
 /** Only benchmarks need the ORM. The other packages are those of the repository. */
-const MARKET_PACKAGE = { private: true, type: 'module', dependencies: { sequelize: '6.37.8' } };
+const MARKET_PACKAGE = {
+  private: true,
+  type: 'module',
+  dependencies: { bcryptjs: '2.4.3', sequelize: '6.37.8' },
+};
 const FROM_START = { warmUp: 1, runs: 3, env: { ORRERY_SNAPSHOT: 'off' } };
 /** The simulator itself takes many runs to be compiled. */
 const FROM_SNAPSHOT = { warmUp: 100, runs: 100 };
@@ -26,7 +30,7 @@ interface Plan {
 /** Copies the applications to where their packages may be installed. Returns the folder of the market. */
 export function installMarket(): string {
   cpSync(join(repositoryRoot, 'test/bench/snapshots'), OUT, { recursive: true });
-  if (!existsSync(join(OUT, 'market/node_modules'))) {
+  if (!existsSync(join(OUT, 'market/node_modules/bcryptjs'))) {
     writeFileSync(join(OUT, 'market/package.json'), JSON.stringify(MARKET_PACKAGE));
     execFileSync('npm', ['install', '--ignore-scripts', '--no-audit', '--no-fund'], {
       cwd: join(OUT, 'market'),

@@ -5,8 +5,8 @@ import type { Reader } from './reader.ts';
 const LEFT_OUT = '…';
 
 /**
- * Follows a page from top to bottom: writes each block that begins with the name of a file in a comment, runs each shell block,
- * and puts what it printed into the block without a language behind it.
+ * Follows a page from top to bottom: writes each block that begins with the name of a file in a comment, applies each diff,
+ * runs each shell block, and puts what it printed into the block without a language behind it.
  * A comment right above a block may say `not run: <reason>`, `ends with status 1`, `goes on` (until the page is over), or, of an
  * output, `numbers differ`.
  * @returns the page as it should be
@@ -22,6 +22,8 @@ export async function followPage(page: string, reader: Reader): Promise<string> 
       printed = await runBlock(block, blocks[nth + 1], reader);
       continue;
     }
+    if (block.language === 'diff')
+      await runBlock({ ...block, text: `patch -p0 <<'END'\n${block.text}END\n` }, undefined, reader);
     const name = fileOf(block);
     if (name !== undefined) reader.write(name, block.text);
     if (block.language !== '' || printed === undefined) continue;

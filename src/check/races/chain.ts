@@ -1,7 +1,7 @@
 /** Goes back from the damage of a race: to the write that did it, and to the read that this write relied on. */
 import { type DataAccess, mayOverlap } from '../../sim/traffic/exchange.ts';
 import type { Difference } from './differences.ts';
-import { isWriting, type Observation, type Statement } from './observation.ts';
+import { isWriting, mayConflict, type Observation, type Statement } from './observation.ts';
 
 /** Any link may be missing. */
 export interface Chain {
@@ -11,7 +11,7 @@ export interface Chain {
   /** What the other actor has done between them. */
   readonly otherRead?: Statement | undefined;
   readonly otherWrite?: Statement | undefined;
-  /** Its own write of what ends up wrong, if that is another one. */
+  /** Its own write of what ends up wrong, or else the second place at which the two meet. */
   readonly otherEffect?: Statement | undefined;
 }
 
@@ -74,8 +74,17 @@ export function traceBack({ run, otherFirst, differences, table, staleRead, held
     ],
   );
   // Without a stale read, the other actor has seen or overwritten what this one had done so far.
-  const earlier = own.findLast((one) => held.has(one) && one !== write && isWriting(one));
-  return { read: read ?? earlier, write, otherRead, otherWrite, otherEffect };
+  const first = read ?? own.findLast((one) => held.has(one) && one !== write && isWriting(one));
+  const commit = run.statements.find((one) => one.by === 0 && one.role === 'commit' && !held.has(one));
+  // If one of the two only reads, both of its reads meet a write.
+  const met = otherWrite === undefined ? first : write && !isWriting(write) && write;
+  return {
+    read: first,
+    write: write ?? commit,
+    otherRead,
+    otherWrite,
+    otherEffect: met ? others.find(({ tables }) => mayConflict(tables, met.tables)) : otherEffect,
+  };
 }
 
 /** Returns the first that passes the most important tests. */

@@ -15,6 +15,7 @@ export type Pattern =
   | 'several-rows'
   | 'lock-order'
   | 'stale-cache'
+  | 'evicted-before-commit'
   | 'call-before-write'
   | 'message-before-commit'
   | 'nested-connection'
@@ -49,7 +50,7 @@ export function findRacePattern(facts: RaceFacts): Pattern | undefined {
   if (isPoolStuck(run)) return 'nested-connection';
   if (read === undefined) return undefined;
   if (isWriting(read))
-    return isBeforeCommit(read, run) && differences.length > 0 ? 'message-before-commit' : undefined;
+    return isBeforeCommit(read, run) ? findEarlyWritePattern(read, differences) : undefined;
   if (write === undefined || otherWrite === undefined || !isWriting(write)) return undefined;
   if (read.protocol !== 'redis' && write.protocol === 'redis')
     return run.changes.some(({ name, lifetime }) => lifetime && write.tables.writes.includes(name))
@@ -65,6 +66,15 @@ export function findRacePattern(facts: RaceFacts): Pattern | undefined {
   const isOneRow = read.result?.rowCount === 1 && !AGGREGATE.test(read.shape) && !isInsert(otherWrite);
   if (isOneRow || isSameRow(write, otherWrite)) return findRowPattern(write, otherWrite, facts);
   return write.protocol === 'http' ? undefined : 'several-rows';
+}
+
+function findEarlyWritePattern(
+  { tables, shape }: Statement,
+  differences: readonly Difference[],
+): Pattern | undefined {
+  if (differences.some(({ table }) => tables.writes.includes(table)))
+    return /^(?:DEL|UNLINK) /i.test(shape) ? 'evicted-before-commit' : undefined;
+  return differences.length > 0 ? 'message-before-commit' : undefined;
 }
 
 function findRowPattern(write: Statement, otherWrite: Statement, facts: RaceFacts): Pattern | undefined {
@@ -170,18 +180,15 @@ function isPoolStuck({ damage, statements }: Observation): boolean {
   );
 }
 
-function isBeforeCommit(message: Statement, { statements, changes }: Observation): boolean {
+function isBeforeCommit(message: Statement, { statements }: Observation): boolean {
   const position = statements.indexOf(message);
   const commit = statements.find(
     ({ by, role, protocol }, index) =>
       index > position && by === 0 && role === 'commit' && protocol !== message.protocol,
   );
-  return (
-    statements
-      .slice(0, position)
-      .some((one) => commit !== undefined && one.transaction === commit.transaction && isWriting(one)) &&
-    !changes.some(({ name, lifetime }) => lifetime && message.tables.writes.includes(name))
-  );
+  return statements
+    .slice(0, position)
+    .some((one) => commit !== undefined && one.transaction === commit.transaction && isWriting(one));
 }
 
 /** @param writes those of the whole request or job */
@@ -195,7 +202,9 @@ export function findCrashPattern(
     statements.slice(0, killed?.statementCount),
     statements.slice(killed?.statementCount),
   ].map((part) =>
-    part.flatMap((one) => (isWriting(one) && !(one.protocol === 'redis' && one.isOpaque) ? [one.shape] : [])),
+    part.flatMap((one) =>
+      isWriting(one) && one.isCommitted && !(one.protocol === 'redis' && one.isOpaque) ? [one.shape] : [],
+    ),
   );
   if (isJob && after.length === 0) return 'job-unfinished';
   if (isJob) return after.some((shape) => before.includes(shape)) ? 'job-repeated' : undefined;

@@ -64,7 +64,7 @@ export function tellRace(
     ...locks.slice(-4),
     ...statements.filter(({ result, isBackground }) => result?.error && !isBackground),
   ];
-  const all = statements.filter(({ isBackground }) => !isBackground);
+  const all = statements.filter(({ isBackground, role }) => !isBackground && role === 'command');
   const picked = pickStatements(
     statements,
     chain.read && chain.write ? links : [...links, ...all.filter(isWriting), ...all],
@@ -73,7 +73,7 @@ export function tellRace(
   return {
     chain,
     pattern: isSameJob ? 'job-on-two-hosts' : found,
-    protocols: picked.flatMap((one) => (!isOfRead || one === chain.read ? [one.protocol] : [])),
+    protocols: all.flatMap((one) => (!isOfRead || one === chain.read ? [one.protocol] : [])),
     statements: picked,
     unsent: [],
     resent: [],
@@ -88,7 +88,9 @@ export function tellCrash({ run, shown, isJob }: Runs, differences: readonly Dif
   const written = sortByDamage(sent.filter(isWriting).reverse(), differences);
   const resent = run.statements
     .slice(count)
-    .filter((one) => isJob && isWriting(one) && written.some(({ shape }) => shape === one.shape));
+    .filter(
+      (one) => isJob && one.isCommitted && isWriting(one) && written.some(({ shape }) => shape === one.shape),
+    );
   return {
     chain: { write: written[0] },
     pattern,

@@ -31,6 +31,7 @@ export const exploreCommand = defineCommand({
       .positional('testcase', { type: 'string', describe: 'scenario file' })
       .option('time', textFlagWithDefault('services: time limit, such as 90s or 10m', '5m'))
       .option('workers', textFlag('services: number of worker processes', 'one per core'))
+      .option('queue', textFlag('services: URL of Redis, to search on the machines that run worker'))
       .option('ignore-status', switchFlag('services: a client may exit with any status after a fault'))
       .option(
         'deviations',
@@ -69,7 +70,7 @@ export const exploreCommand = defineCommand({
       seed: seed === undefined ? undefined : parseSeed(seed),
       asksForPackets: (deviations ?? late ?? from) !== undefined,
       timeLimitMs: parseDuration(time, '--time'),
-      workers: parseWorkerCount(workers),
+      workers: parseWorkerCount(workers, flags.queue),
       ignoresStatus: flags.ignoreStatus,
       outFolder: out,
     };

@@ -27,6 +27,7 @@ export const raceCommand = defineCommand({
       .option('thorough', switchFlag('also repeated requests, and pairs that share no data'))
       .option('time', textFlagWithDefault('time limit, such as 90s, 10m or 8h', '10m'))
       .option('workers', textFlag('number of worker processes', 'one per core'))
+      .option('queue', textFlag('URL of Redis, to search on the machines that run worker'))
       .option('accepted', acceptedFlag)
       .option('seed', textFlag('random seed', 'seed of the testcase'))
       .option('out', textFlagWithDefault('folder for the results, in race/', DEFAULT_OUT))
@@ -46,6 +47,7 @@ export const raceCommand = defineCommand({
     thorough,
     time,
     workers,
+    queue,
     accepted,
     seed,
     out,
@@ -59,7 +61,8 @@ export const raceCommand = defineCommand({
     const options = {
       depth: quick ? ('quick' as const) : depth,
       timeLimitMs: parseDuration(time, '--time'),
-      workers: parseWorkerCount(workers),
+      workers: parseWorkerCount(workers, queue),
+      queue,
       seed: seed === undefined ? undefined : parseSeed(seed),
       accepted,
       outFolder: out,

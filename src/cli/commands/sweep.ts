@@ -59,15 +59,13 @@ export const sweepCommand = defineCommand({
       ),
   run: async ({ testcases = [], seeds, queue, workers, time, patience, shrink, out, ...flags }) => {
     if (testcases.length === 0) throw badUsage('missing argument: testcase files, or folders of them');
-    if (queue !== undefined && workers !== undefined)
-      throw badUsage('--workers has no effect with --queue; pass it to the worker command instead');
     const { checkQueueUrl } = await import('../sweep/redis.ts');
     const options = {
       ...flags,
       paths: testcases,
       seeds: seeds === undefined ? undefined : parseSeedRange(seeds),
       queueUrl: queue === undefined ? undefined : checkQueueUrl(queue),
-      workers: parseWorkerCount(workers),
+      workers: parseWorkerCount(workers, queue),
       timeLimitMs: time === undefined ? undefined : parseDuration(time, '--time'),
       runTimeoutMs: parseDuration(patience, '--patience'),
       shrink: shrink ?? queue !== undefined,

@@ -10,6 +10,7 @@ import { type ExploreSearch, searchFaults } from '../../runner/shell/explore-sea
 import { formatJson } from '../../runner/shell/result-files.ts';
 import { choosePaint } from '../paint.ts';
 import { EXIT_BY_SEARCH_VERDICT, SearchConsole, type SearchFlags } from '../search-console.ts';
+import { withQueue } from '../sweep/search-queue.ts';
 
 export type ServiceExploreOptions = SearchFlags & Pick<ExploreSearch, 'maxRuns' | 'ignoresStatus'>;
 
@@ -34,13 +35,13 @@ export async function exploreServices(
     ]);
   const { exploration, report } = await terminal.attend(() => {
     terminal.print([formatHeadline(testcase.name, scenario.title, seed, paint)]);
-    return searchFaults(testcase, seed, {
-      ...terminal.settings,
-      maxRuns,
-      ignoresStatus,
-      outFolder,
-      onFinding,
-    });
+    return withQueue(
+      options,
+      { search: 'explore', file: testcase.file, seed },
+      terminal.settings,
+      (settings) =>
+        searchFaults(testcase, seed, { ...settings, maxRuns, ignoresStatus, outFolder, onFinding }),
+    );
   });
   const failing = exploration.findings.filter(({ isAccepted }) => !isAccepted);
   const hasFailedClient = failing.some(

@@ -41,9 +41,9 @@ export async function explore(options: ExploreOptions): Promise<ExitStatus> {
   const { seed } = scenario;
   if (runsServices(scenario) && !options.asksForPackets)
     return exploreServices(loadTestcase(file), seed, options);
-  if (options.json || (options.junit ?? options.accepted) !== undefined)
+  if (options.json || (options.junit ?? options.accepted ?? options.queue) !== undefined)
     throw badUsage(
-      '--json, --junit and --accepted are for faults aimed at services; leave them out to explore packets',
+      '--queue, --json, --junit and --accepted are for faults aimed at services; leave them out to explore packets',
     );
   if (scenario.grading !== undefined)
     throw badInput(

@@ -12,6 +12,7 @@ import { formatJson } from '../../runner/shell/result-files.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
 import { choosePaint } from '../paint.ts';
 import { EXIT_BY_SEARCH_VERDICT, SearchConsole, type SearchFlags } from '../search-console.ts';
+import { withQueue } from '../sweep/search-queue.ts';
 
 export interface RaceFlags extends SearchFlags {
   readonly seed?: number | undefined;
@@ -43,13 +44,9 @@ async function race(
     ]);
   const { result, indexPath = '' } = await terminal.attend(() => {
     terminal.print([formatHeadline(testcase.name, testcase.build(seed).title, seed, paint)]);
-    return searchRaces(testcase, seed, {
-      ...terminal.settings,
-      depth,
-      sarifFile: flags.sarif,
-      outFolder,
-      onSaved,
-    });
+    return withQueue(flags, { search: 'race', file: testcase.file, seed }, terminal.settings, (settings) =>
+      searchRaces(testcase, seed, { ...settings, depth, sarifFile: flags.sarif, outFolder, onSaved }),
+    );
   }, LOG_INTERVAL_MS);
   const hints = [
     formatLine('report', indexPath),

@@ -30,7 +30,7 @@ export interface SweepFlags extends SearchFlags {
 export type SweepDefaults = Pick<SweepFlags, 'outFolder' | 'runTimeoutMs'>;
 
 /** Formats the command that joins another machine to the sweep. */
-export function formatWorkerCommand({ queueUrl = '' }: SweepFlags): string {
+export function formatWorkerCommand({ queueUrl = '' }: Pick<SweepFlags, 'queueUrl'>): string {
   return `${applicationCommand()} worker --queue ${quote(maskPassword(queueUrl))}${formatPasswordNote(queueUrl)}`;
 }
 

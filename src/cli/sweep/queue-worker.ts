@@ -1,8 +1,10 @@
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { badInput } from '../../base/os/user-error.ts';
+import { createSearchServer } from '../../runner/shell/queue/serve-search.ts';
 import { identifyBuild } from '../../runner/sweep/build.ts';
 import { OtherBuildError, runQueueWorker } from '../../runner/sweep/queue/queue-worker.ts';
 import { spawnWorker } from '../../runner/sweep/spawn-worker.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
 import { err } from '../output.ts';
 import { connectToRedis } from './redis.ts';
 
@@ -26,12 +28,11 @@ export async function runWorkerCommand({ queueUrl, workers, leaseMs }: WorkerFla
   process.once('SIGINT', abort);
   process.once('SIGTERM', abort);
   try {
+    const options = { build, processes: workers, leaseMs, stop: abortController.signal };
     await runQueueWorker(broker, {
-      build,
-      processes: workers,
-      leaseMs,
+      ...options,
       spawn: () => spawnWorker(),
-      stop: abortController.signal,
+      onIdle: createSearchServer(broker, options, (text) => err.line(sanitize(text))),
       onSweep: ({ name, id }) => err.line(`sweep ${name} (${id})`),
     });
   } catch (error) {

@@ -53,6 +53,9 @@ export const ADVICE: Readonly<Record<Pattern, ByServer>> = {
   'stale-cache': forSql(
     'The cache is filled with a value that has changed since it was read. Let the key expire soon, or keep the row locked (FOR SHARE) while filling it.',
   ),
+  'evicted-before-commit': forSql(
+    'The key is deleted before the commit, so a reader fills it with the old value. Delete it after the commit.',
+  ),
   'call-before-write': forSql(
     'Both requests make the call before either has recorded it. Keep the row locked (SELECT … FOR UPDATE in a transaction) from the check to the write.',
   ),

@@ -65,6 +65,8 @@ export interface RaceResult {
   readonly stores: readonly string[];
   /** What was left out, each as a sentence. */
   readonly notTried: readonly string[];
+  /** Of the simulator, such as a host name that no service has. */
+  readonly warnings?: readonly string[];
   readonly coverage?: RaceCoverage;
 }
 
@@ -270,6 +272,7 @@ class Search {
       runCount: this.#queue.runCount,
       stores: survey?.stores.map(({ name, kind }) => `${name} (${kind})`) ?? [],
       notTried: gaps.lines,
+      warnings: survey?.warnings ?? [],
       coverage: { ...coverage, tried: listTried(steps), isComplete: !gaps.isIncomplete },
     };
   }

@@ -12,6 +12,7 @@ import { listCoverageRows } from './race-coverage.ts';
 import { type Paint, PLAIN } from './terminal/paint.ts';
 import { formatTable, INDENT_CELL } from './terminal/table.ts';
 
+const MAX_WARNINGS = 5;
 const MAX_SAME_CAUSE = 3;
 
 /**
@@ -84,6 +85,7 @@ export function formatRaceSummary(result: RaceResult, paint: Paint): readonly st
     ...findings
       .filter((group) => !isFailing(group))
       .map(({ isAccepted, title, effect }) => [isAccepted ? 'accepted' : 'mild', `${title}: ${effect}`]),
+    ...(result.warnings ?? []).slice(0, MAX_WARNINGS).map((text) => ['warning', text]),
     ...notTried.map((text) => ['not tried', text]),
     ...listCoverageRows(result),
   ];

@@ -1,7 +1,15 @@
+/** Does one task at a time. Tasks and results are plain data. */
+export interface Executor {
+  run(task: unknown): Promise<unknown>;
+  close(): void;
+}
+
 /** What `sweep`, `explore` and `race` are all given. */
 export interface SearchSettings {
   /** The number of processes. */
   readonly workers: number;
+  /** Those of other machines, in their place. */
+  readonly executors?: readonly Executor[];
   readonly timeLimitMs: number | undefined;
   /** Ends the search at once, with what it has found. */
   readonly signal?: AbortSignal | undefined;

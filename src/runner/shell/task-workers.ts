@@ -5,30 +5,23 @@ import { must } from '../../base/lib/assert.ts';
 import { EXIT } from '../../base/os/exit-status.ts';
 import { UserError } from '../../base/os/user-error.ts';
 import { isUserError } from '../open/internal-error.ts';
-import { prepareTestcase } from '../open/load.ts';
+import { loadTestcase, prepareTestcase } from '../open/load.ts';
 import type { Testcase, TestcaseText } from '../open/testcase.ts';
 import { createLocalExecutor } from '../race/executors.ts';
 import { spawnWorker } from '../sweep/spawn-worker.ts';
 import { createExploreExecutor } from './explore-tasks.ts';
-import type { SearchSettings } from './settings.ts';
+import type { Executor, SearchSettings } from './settings.ts';
 
 const EXECUTORS = { race: createLocalExecutor, explore: createExploreExecutor };
 
-type SearchName = keyof typeof EXECUTORS;
+export type SearchName = keyof typeof EXECUTORS;
 type ExecutorOf<Name extends SearchName> = ReturnType<(typeof EXECUTORS)[Name]>;
 
-/** Tasks and results are plain data. */
-interface Executor {
-  run(task: unknown): Promise<unknown>;
-  close(): void;
-}
-
-interface Start {
-  readonly search: SearchName;
-  readonly source: TestcaseText;
-  readonly name: string;
-  readonly seed: number;
-}
+type Start = { readonly search: SearchName; readonly seed: number } & (
+  | { readonly source: TestcaseText; readonly name: string }
+  /** On another machine, which has the project too. */
+  | { readonly file: string }
+);
 
 export interface TaskRequest {
   readonly kind: 'task';
@@ -47,17 +40,17 @@ export function createWorkers<Name extends SearchName>(
   search: Name,
   testcase: Testcase,
   seed: number,
-  { workers, signal }: SearchSettings,
+  { workers, signal, executors }: SearchSettings,
 ): readonly ExecutorOf<Name>[] {
   const { source, name } = testcase;
   const create = (): Executor =>
     workers === 1 && signal === undefined
       ? EXECUTORS[search](testcase, seed)
       : spawnExecutor({ search, source, name, seed }, signal);
-  return Array.from({ length: workers }, create) as ExecutorOf<Name>[];
+  return (executors ?? Array.from({ length: workers }, create)) as ExecutorOf<Name>[];
 }
 
-function spawnExecutor(start: Start, signal: AbortSignal | undefined): Executor {
+export function spawnExecutor(start: Start, signal: AbortSignal | undefined): Executor {
   const worker = spawnWorker();
   const close = (): void => void worker.stdin?.end();
   if (signal !== undefined) setMaxListeners(0, signal);
@@ -85,7 +78,7 @@ export async function handleTaskRequest({ start, task }: TaskRequest): Promise<T
       // `timeout` signals the whole process group, but the parent decides when workers stop.
       process.on('SIGTERM', () => {});
       ownExecutor = EXECUTORS[start.search](
-        { ...prepareTestcase(start.source), name: start.name },
+        'file' in start ? loadTestcase(start.file) : { ...prepareTestcase(start.source), name: start.name },
         start.seed,
       );
     }

@@ -111,7 +111,8 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
   }
 
   #saveCommands(point: SnapshotPoint): void {
-    for (const host of this.#world.hosts) if (isRunning(host)) host.node?.saveSnapshot(point);
+    for (const host of this.#world.hosts)
+      if (isRunning(host)) this.#world.callNode(host, (node) => node.saveSnapshot(point));
   }
 
   #endSharedSetUp(): void {

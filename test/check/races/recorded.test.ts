@@ -103,6 +103,7 @@ const ADVISED = {
     'race POST /orders orders': ADVICE['message-before-commit'].postgres,
     'crash POST /orders orders': ADVICE['two-systems'].postgres,
   },
+  'partners.cjs': { 'race PUT /role role': ADVICE['evicted-before-commit'].postgres },
   'members.py': { 'crash POST /join members': ADVICE['two-writes'].postgres },
   'outcomes.cjs': { 'leak POST /claim prizes': ADVICE['open-transaction'].postgres },
   'billing.cjs': { 'race job:app plans': ADVICE['job-on-two-hosts'].postgres },

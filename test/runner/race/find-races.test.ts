@@ -1,5 +1,5 @@
 import test from 'ava';
-import { findRaces } from '../../../src/runner/race/find-races.ts';
+import { findRaces, type SearchOptions } from '../../../src/runner/race/find-races.ts';
 import type { RaceTask, TaskResult } from '../../../src/runner/race/tasks.ts';
 
 const REQUEST = {
@@ -51,13 +51,14 @@ const TASK_COUNT = 5;
 async function search(
   change: (number: number, task: RaceTask) => Partial<TaskResult> | undefined,
   only = {},
+  more: Partial<SearchOptions> = {},
 ) {
   let count = 0;
   const run = async (task: RaceTask): Promise<TaskResult> => ({
     runCount: 1,
     ...(change(++count, task) ?? RESULTS[task.kind]),
   });
-  const options = { only, budgetMs: 1_000_000, accepted: new Set<string>() };
+  const options = { only, budgetMs: 1_000_000, accepted: new Set<string>(), ...more };
   const { verdict, notTried, coverage } = await findRaces({
     ...options,
     executors: [{ run, close: () => {} }],
@@ -155,3 +156,37 @@ test('a parameter that chooses the statements names the operation', async (t) =>
     ['POST /add#do=like', 'POST /add#do=vote'],
   );
 });
+
+test('the time limit does not wait for a running task', async (t) => {
+  const executors = [{ run: () => new Promise<never>(() => {}), close: () => {} }];
+  t.like(await findRaces({ executors, only: {}, accepted: new Set(), budgetMs: 5 }), {
+    verdict: 'undecided',
+  });
+});
+
+test('a suspect is tried before the other requests are measured, and repeated ones need a deeper search', async (t) => {
+  const sketch = { shapes: 0, rows: [], readTables: [], isSuspect: false };
+  const requests = [
+    ...Array.from({ length: 5 }, () => ({ ...REQUEST, sketch })),
+    { ...REQUEST, route: 'POST /take', sketch: { ...sketch, isSuspect: true } },
+  ];
+  for (const [depth, repeatedCount] of [
+    ['quick', 4],
+    ['default', 2],
+    ['thorough', 0],
+  ] as const) {
+    const tasks: RaceTask[] = [];
+    const { coverage } = await search(
+      (_, task) => (tasks.push(task) === 1 ? { survey: { ...SURVEY, requests } } : undefined),
+      {},
+      { depth },
+    );
+    t.like(tasks.slice(1, 4), [{ index: 5 }, { kind: 'try' }, { index: 0 }]);
+    t.like(coverage, { repeatedCount, isComplete: true });
+  }
+});
+
+test('an operation that the settings name and the flow lacks is a gap', async (t) =>
+  t.like(await search(() => undefined, {}, { settings: { repeated: ['POST /ad'] } }), {
+    verdict: 'undecided',
+  }));

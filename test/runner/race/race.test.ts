@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { APPLICATION_FILE } from '../../../src/base/os/home.ts';
 import { testWith } from '../../systems/servers/installed.ts';
@@ -8,12 +8,23 @@ import { raceCounter } from './counter.ts';
 
 testWith(['sh'], 'a finding has a scenario, a page and a test, and can be accepted', async (t) => {
   const { cwd, run, read } = raceCounter(t, 'POST', "/add&'x");
-  const { status, stdout } = run('race', '--junit', 'race.xml', '--workers', '2');
+  const { status, stdout } = run('race', '--junit', 'race.xml', '--sarif', 'race.sarif', '--workers', '2');
   t.is(status, 1);
   t.regex(stdout, /A {2}GET count → nil.*app.js:\d+\n +B {2}GET count → nil/);
   t.regex(read('race.xml'), /name="race POST \/add&amp;'x count"><failure/);
   t.regex(read('out/race/index.html'), /href="race-post-add-x-count\/report.html">POST \/add&amp;&#39;x/);
-  t.true(existsSync(join(cwd, 'out/race/race-post-add-x-count/report.html')));
+  t.regex(read('out/race/index.html'), /INCRBY.*<mark>[^<]*call\(&#39;SET&#39;.*class="pairs"/s);
+  t.regex(read('out/race/race-post-add-x-count/report.html'), /either order.*INCRBY/s);
+  const startLine =
+    read('app.js')
+      .split('\n')
+      .findIndex((line) => line.includes("call('SET'")) + 1;
+  t.like(JSON.parse(read('race.sarif')).runs[0].results, [
+    {
+      ruleId: 'race',
+      locations: [{ physicalLocation: { artifactLocation: { uri: 'app.js' }, region: { startLine } } }],
+    },
+  ]);
   t.is(run('out/race/race-post-add-x-count.yaml').status, 1);
   t.is(run('sweep', 'out/race/race-post-add-x-count.yaml', '--seeds', '1').status, 2, 'one run is no search');
   writeFileSync(join(cwd, 'orrery-accepted.txt'), "# known\nrace POST /add&'x count\n");

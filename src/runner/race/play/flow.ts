@@ -32,6 +32,7 @@ export interface FlowRequest {
 export interface Flow {
   readonly requests: readonly FlowRequest[];
   readonly statements: FlowStatements;
+  readonly warnings: readonly string[];
   readonly stores: Stores;
   /** The services that use a store, or call one that does. */
   readonly services: ReadonlySet<string>;
@@ -120,7 +121,16 @@ export function recordFlow(scenario: Scenario): Flow {
         `no store can be read: ${stores.unread.map(({ name, reason }) => `${name}: ${reason}`).join('; ')}`,
       );
     const statements = listFlowStatements(session, sent, stores);
-    return { requests, statements, stores, services: listOwnServices(session, stores) };
+    const warnings = session.rareEvents.flatMap((event) =>
+      event.kind === 'noted' && event.note.kind === 'warned' ? [event.note.text] : [],
+    );
+    return {
+      requests,
+      warnings: [...new Set(warnings)],
+      statements,
+      stores,
+      services: listOwnServices(session, stores),
+    };
   } finally {
     session.close();
   }

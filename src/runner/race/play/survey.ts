@@ -11,6 +11,8 @@ export interface Survey {
   readonly requests: readonly SurveyedRequest[];
   readonly stores: readonly { readonly name: string; readonly kind: string }[];
   readonly unreadStores: readonly UnreadStore[];
+  /** Of the simulator, in the run of the flow. */
+  readonly warnings?: readonly string[];
   /** The tables and columns that change without any request. */
   readonly restless: readonly string[];
   /** Whether the application sends statements without any request. */

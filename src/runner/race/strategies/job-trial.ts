@@ -88,8 +88,9 @@ export function focusOnJob(job: Job, { survey }: TrialContext): NonNullable<Expe
     !one.isBackground ||
     isEffective(one) ||
     (one.tables.writes.length === 0 && !one.tables.isUnknown && one.result?.rowCount !== 0);
-  const relabel = (one: Statement): Statement => {
-    if (one.by === 1) return one;
+  const relabel = (one: Statement, respondedMs: number): Statement => {
+    // What follows the response of a request has been taken for its own late work.
+    if (one.by === 1 && (one.atMs < respondedMs || !shapes.has(one.shape))) return one;
     const isOwn = one.atMs >= job.startMs && shapes.has(one.shape) && survey.services[one.host] === service;
     return isOwn
       ? { ...one, by: Number(one.host !== job.host), isBackground: !isShown(one) }
@@ -97,7 +98,11 @@ export function focusOnJob(job: Job, { survey }: TrialContext): NonNullable<Expe
   };
   return {
     name: `job:${service}`,
-    focus: (run) => ({ ...run, statements: run.statements.map(relabel) }),
+    focus(run) {
+      const respondedMs =
+        (run.statements.find(({ by }) => by === 1)?.atMs ?? 0) + (run.responses[1]?.durationMs ?? 0);
+      return { ...run, statements: run.statements.map((one) => relabel(one, respondedMs)) };
+    },
     describe({ statements }) {
       const own = statements.filter(
         ({ by, isBackground, role, isOpaque }) =>

@@ -21,6 +21,8 @@ export interface QueueWorkerOptions {
   readonly leaseMs: number;
   /** Aborting it stops the worker once its current batches are done. */
   readonly stop: AbortSignal;
+  /** Does other work while no sweep has any. */
+  readonly onIdle?: () => Promise<void>;
   /** Called when the worker starts serving a sweep. */
   readonly onSweep: (sweep: QueuedSweep) => void;
 }
@@ -43,8 +45,10 @@ export async function runQueueWorker(broker: Broker, options: QueueWorkerOptions
     const { build } = options;
     // Also join a sweep with only active jobs: BullMQ only recovers stalled jobs while a worker is attached.
     const sweep = (await findSweep(broker, build, 'waiting')) ?? (await findSweep(broker, build, 'active'));
-    if (sweep === undefined) await sleepUnlessAborted(POLL_INTERVAL_MS, options.stop);
-    else {
+    if (sweep === undefined) {
+      await options.onIdle?.();
+      await sleepUnlessAborted(POLL_INTERVAL_MS, options.stop);
+    } else {
       options.onSweep(sweep);
       await workForSweep(broker, sweep, options);
     }

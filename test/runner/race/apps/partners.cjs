@@ -48,9 +48,8 @@ const routes = {
   'PUT /role': () =>
     transact(async (sql) => {
       await sql("UPDATE members SET role = 'guest'");
-      await redis.del('role');
-      return 200;
-    }),
+      if (!isFixed) await redis.del('role');
+    }).then(() => (isFixed ? redis.del('role').then(() => 200) : 200)),
 };
 
 create(`CREATE TABLE bundles AS SELECT 1 AS id; CREATE TABLE runs AS SELECT 1 AS bundle;

@@ -1,0 +1,46 @@
+import { randomBytes } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { relative } from 'node:path';
+import { Budget } from '../../base/os/budget.ts';
+import { badUsage } from '../../base/os/user-error.ts';
+import { hashText, type QueuedSearch } from '../../runner/shell/queue/channel.ts';
+import { RemoteWorkers } from '../../runner/shell/queue/remote-workers.ts';
+import type { SearchSettings } from '../../runner/shell/settings.ts';
+import { identifyBuild } from '../../runner/sweep/build.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
+import { err } from '../output.ts';
+import type { SearchFlags } from '../search-console.ts';
+import { formatWorkerCommand } from './flags.ts';
+import { checkQueueUrl, connectToRedis } from './redis.ts';
+
+/** Runs `race` or `explore` on the workers of `--queue`, if that is given. */
+export async function withQueue<Result>(
+  { queue }: SearchFlags,
+  { search, file: path, seed }: Pick<QueuedSearch, 'search' | 'file' | 'seed'>,
+  settings: SearchSettings,
+  run: (settings: SearchSettings) => Promise<Result>,
+): Promise<Result> {
+  if (queue === undefined) return run(settings);
+  const file = relative('', path);
+  if (file.startsWith('../')) throw badUsage('with --queue, start the search in the folder of its project');
+  const broker = await connectToRedis(checkQueueUrl(queue));
+  const id = `search-${Date.now()}-${randomBytes(3).toString('hex')}`;
+  const queued = {
+    id,
+    search,
+    file,
+    seed,
+    hash: hashText(readFileSync(file, 'utf8')),
+    build: identifyBuild(),
+  };
+  const budget = new Budget(settings.timeLimitMs, settings.signal);
+  const workers = new RemoteWorkers(broker, queued, budget, (text) => err.line(sanitize(text)));
+  err.line(`on each machine, in its copy of this folder: ${formatWorkerCommand({ queueUrl: queue })}`);
+  try {
+    const executors = await workers.gather();
+    return await run({ ...settings, executors, timeLimitMs: budget.leftMs });
+  } finally {
+    await workers.close();
+    broker.close();
+  }
+}
