@@ -8,6 +8,8 @@ export interface Chain {
   readonly read?: Statement | undefined;
   /** A write or a call. For an actor that only reads, the read that no longer fits the first. */
   readonly write?: Statement | undefined;
+  /** Its write to the table of that read, where a condition would belong. */
+  readonly guard?: Statement | undefined;
   /** What the other actor has done between them. */
   readonly otherRead?: Statement | undefined;
   readonly otherWrite?: Statement | undefined;
@@ -81,6 +83,7 @@ export function traceBack({ run, otherFirst, differences, table, staleRead, held
   return {
     read: first,
     write: write ?? commit,
+    guard: [write, ...later].find((one) => one?.tables.writes.includes(table)),
     otherRead,
     otherWrite,
     otherEffect: met ? others.find(({ tables }) => mayConflict(tables, met.tables)) : otherEffect,

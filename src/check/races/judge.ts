@@ -1,5 +1,5 @@
 /** Decides whether a run has ended like one of its references. It knows nothing of how the run was made. */
-import { SOON_MS, type TableChange } from '../../base/model/stored-data.ts';
+import { SOON_MS, subtract, type TableChange } from '../../base/model/stored-data.ts';
 import { type DataMatch, matchData } from './compare.ts';
 import { listLogsInTurn, listLogsOfLoser } from './logs.ts';
 import { type DataRules, ignoring } from './normalize.ts';
@@ -132,16 +132,18 @@ function judgeData(run: Observation, { references, rules }: Standard): Violation
 /** Nothing can make a call exactly once, so one too many is mild. One too few is a lost job. */
 function judgeKilledJob(run: Observation, { references, rules }: Standard): readonly Violation[] {
   const { logs } = rules;
-  const countCalls = ({ calls }: Observation): number =>
-    calls.flatMap(({ name, added }) => (rules.ignored.includes(name) ? [] : added)).length;
+  const listCalls = ({ calls }: Observation): readonly string[] =>
+    calls.flatMap(({ name, added }) => (rules.ignored.includes(name) ? [] : added.map(() => name)));
+  const hasMoreCalls = (a: Observation, b: Observation): boolean =>
+    subtract(listCalls(a), listCalls(b)).length > 0;
   const right = references.find(
     ({ observe }) =>
-      countCalls(run) >= countCalls(observe()) &&
+      !hasMoreCalls(observe(), run) &&
       matchData(run.changes, [observe().changes], ignoring(rules, ...logs), run.startMs + run.lengthMs) !==
         'different',
   );
   if (right === undefined) return [{ kind: 'data', match: 'different', logs, isMild: false }];
-  return countCalls(run) > countCalls(right.observe()) ? [{ kind: 'stray-call', isMild: true }] : [];
+  return hasMoreCalls(run, right.observe()) ? [{ kind: 'stray-call', isMild: true }] : [];
 }
 
 function listDamage(

@@ -1,9 +1,8 @@
 import { randomBytes } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { Budget } from '../../base/os/budget.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { hashText, type QueuedSearch } from '../../runner/shell/queue/channel.ts';
+import { hashProject, type QueuedSearch } from '../../runner/shell/queue/channel.ts';
 import { RemoteWorkers } from '../../runner/shell/queue/remote-workers.ts';
 import type { SearchSettings } from '../../runner/shell/settings.ts';
 import { identifyBuild } from '../../runner/sweep/build.ts';
@@ -30,7 +29,7 @@ export async function withQueue<Result>(
     search,
     file,
     seed,
-    hash: hashText(readFileSync(file, 'utf8')),
+    hash: hashProject(file),
     build: identifyBuild(),
   };
   const budget = new Budget(settings.timeLimitMs, settings.signal);

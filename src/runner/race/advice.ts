@@ -32,7 +32,7 @@ export const ADVICE: Readonly<Record<Pattern, ByServer>> = {
   },
   'stale-check': {
     ...forSql(
-      'Lock the row when reading it (SELECT … FOR UPDATE in a transaction), or put the condition into the UPDATE.',
+      'Lock the row when reading it (SELECT … FOR UPDATE in a transaction), or put the condition into its UPDATE, before any other write.',
     ),
     mongodb: 'Put the values that were read into the filter of the update, and go on only if it has matched.',
     redis: 'Read and write the key in one script (EVAL).',

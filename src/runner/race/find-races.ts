@@ -273,7 +273,12 @@ class Search {
       stores: survey?.stores.map(({ name, kind }) => `${name} (${kind})`) ?? [],
       notTried: gaps.lines,
       warnings: survey?.warnings ?? [],
-      coverage: { ...coverage, tried: listTried(steps), isComplete: !gaps.isIncomplete },
+      coverage: {
+        ...coverage,
+        depth: this.#options.depth,
+        tried: listTried(steps),
+        isComplete: !gaps.isIncomplete,
+      },
     };
   }
 }

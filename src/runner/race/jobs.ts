@@ -1,7 +1,9 @@
 /** Finds background work in a run: a poll, a timer or a message that leads to a write. */
+
 import { createHash } from 'node:crypto';
 import { groupBy } from '../../check/collections.ts';
 import type { Observation, Statement } from '../../check/races/observation.ts';
+import { inTurn, type RaceCast, type RaceSchedule, withSteps } from '../../sim/scenario/race-schedule.ts';
 import { isAcceptedChange } from '../traffic/effects.ts';
 import { mayHaveWritten } from './strategies/hold-points.ts';
 
@@ -28,6 +30,12 @@ export function isEffective(statement: Statement): boolean {
   if (isAcceptedChange(statement)) return !isBackground;
   if (!isCommitted || !mayHaveWritten(statement) || (protocol === 'redis' && tables.isUnknown)) return false;
   return expects !== 'event' && (!isBackground || (result?.changedCount ?? result?.rowCount ?? 0) > 0);
+}
+
+/** Returns the schedule in which the jobs that follow a request are found. */
+export function watchJobs(cast: RaceCast, idleMs = cast.actors[0]?.idleMs): RaceSchedule {
+  const alone = inTurn(cast, 0);
+  return idleMs === undefined ? alone : withSteps(alone, { until: idleMs }, { settle: 'short' });
 }
 
 /** Returns the first job of each kind in a run of one request. */
@@ -128,7 +136,7 @@ export function listRecoveryColumns({ statements }: Job, { changes }: Observatio
   });
 }
 
-function listAssigned(statements: readonly Statement[]): readonly string[] {
+export function listAssigned(statements: readonly Statement[]): readonly string[] {
   return statements.flatMap(({ writes, tables }) =>
     writes.flatMap(({ name, columns = [] }) => {
       // A partition has another name than the statement gives.

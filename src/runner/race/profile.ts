@@ -8,7 +8,7 @@ import { isIgnored } from '../../check/races/normalize.ts';
 import { isRefused, type Observation } from '../../check/races/observation.ts';
 import { inTurn, type RaceCast } from '../../sim/scenario/race-schedule.ts';
 import { isSafeMethod } from '../traffic/effects.ts';
-import { listJobs } from './jobs.ts';
+import { listJobs, watchJobs } from './jobs.ts';
 import { measureSchedule } from './measure.ts';
 import { UntestableError } from './play/flow.ts';
 import type { Player } from './play/player.ts';
@@ -16,7 +16,6 @@ import { requireNamed } from './play/steps.ts';
 import type { SurveyedRequest } from './play/survey.ts';
 import { listRowAccesses, type RowAccess } from './rows.ts';
 import { isPolling } from './strategies/hold-points.ts';
-import { watchJobs } from './strategies/job-trial.ts';
 
 export interface ProfiledJob extends Pick<Profile, 'tables' | 'rows'> {
   readonly id: string;

@@ -19,7 +19,7 @@ export function formatRaceProgress({
   }[phase];
   const neededMs =
     phase === 'trials' && doneCount >= MIN_TO_ESTIMATE ? (phaseMs / doneCount) * leftCount : undefined;
-  if (neededMs === undefined) return `${work}; at most ${formatDuration(budgetLeftMs)} left`;
+  if (neededMs === undefined) return `${work}; ${formatDuration(budgetLeftMs)} left of --time`;
   return neededMs <= budgetLeftMs
     ? `${work}; about ${formatDuration(neededMs)} left`
     : `${work}; ${formatDuration(budgetLeftMs)} left of --time, and about ${formatDuration(neededMs)} needed`;

@@ -44,7 +44,7 @@ export class FindingGroups {
       finding: { ...finding, isAccepted },
       harm,
       signatures,
-      order: [Number(isMild), ...order],
+      order: [Number(isMild), Number(isAccepted), ...order],
     };
     const members = getOrAdd(this.#members, key, () => []);
     members.push(member);

@@ -24,13 +24,13 @@ export const CUTS: Strategy = {
   *search(cast, { observe, survey }) {
     const run = observe(inTurn(cast, 0));
     const { statements } = run;
-    const ofJobs = listJobs(run, survey.restless).flatMap((job) => job.statements);
+    const hasJob = listJobs(run, survey.restless).length > 0;
     const commits = listCommitPoints(statements);
     // A response promises what it has waited for, and the work that it has queued. The rest may be lost by design.
     const hasWorker = survey.hasPollers || statements.some(({ expects }) => expects === 'event');
     const promised = commits.filter(({ isAwaited }) => hasWorker || isAwaited);
     // A job has cuts of its own, since its repair may take minutes.
-    const cuts = promised.slice(0, -1).filter((commit) => commit.isAwaited && !ofJobs.includes(commit));
+    const cuts = promised.slice(0, -1).filter(({ isAwaited }) => isAwaited);
     // The first write to each table is the likeliest to be left without the rest.
     const firsts = [...groupBy(cuts, ({ tables }) => `${tables.writes}`).values()].flatMap((group) =>
       group.slice(0, 1),
@@ -50,7 +50,7 @@ export const CUTS: Strategy = {
       // A request with one commit is known to be atomic.
       isTried: commits.length > 0,
       notes: [
-        ...(ofJobs.length === 0 && cuts.length < commits.length - 1
+        ...(!hasJob && cuts.length < commits.length - 1
           ? [`cutting off the writes of ${route} that its response does not wait for`]
           : []),
         ...(survey.stores.some(({ kind }) => kind === 'sqlite')

@@ -14,7 +14,7 @@ export const JOB_CUTS: Strategy = {
   name: 'job-cut',
   kind: 'crash',
   plan: (requests) =>
-    listPlannedJobs(requests).map(({ from, actors }) => ({ priority: PRIORITY.table, from, actors })),
+    listPlannedJobs(requests).map(({ job: _, ...trial }) => ({ ...trial, priority: PRIORITY.table })),
   *search(cast, context) {
     const found = findLoneJob(cast, context);
     const { job } = found;

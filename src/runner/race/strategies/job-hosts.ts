@@ -14,8 +14,8 @@ export const JOB_HOSTS: Strategy = {
   name: 'job-hosts',
   kind: 'race',
   plan: (requests) =>
-    listPlannedJobs(requests).flatMap(({ from, actors, job }) =>
-      job.hostCount > 1 ? [{ priority: PRIORITY.likely, from, actors }] : [],
+    listPlannedJobs(requests).flatMap(({ job, ...trial }) =>
+      job.hostCount > 1 ? [{ ...trial, priority: PRIORITY.likely }] : [],
     ),
   *search(cast, context) {
     const { job, run, lead } = findJob(cast, context);

@@ -1,7 +1,7 @@
 /** Holds a job while a request runs. The outcome must be that of one after the other. */
 import { mayConflict } from '../../../check/races/observation.ts';
 import { type RaceSchedule, type RaceStep, withSteps } from '../../../sim/scenario/race-schedule.ts';
-import { listClaimColumns } from '../jobs.ts';
+import { listAssigned, listClaimColumns } from '../jobs.ts';
 import { shareRow } from '../rows.ts';
 import { hasShortWaits, hasVerbs } from './fair-steps.ts';
 import { getHoldMs } from './hold.ts';
@@ -48,10 +48,16 @@ export const JOB_PAIRS: Strategy = {
   expect(schedule, context) {
     const found = findLoneJob(schedule, context);
     const [jobFirst, jobLast] = listOrders(found, context);
+    // What the request itself sets is no bookkeeping.
+    const assigned = listAssigned(
+      context
+        .observe(jobFirst)
+        .statements.filter((one) => one.by === 1 && one.isAwaited && !one.isOfWorker && !one.isBackground),
+    );
     return {
       label: 'at once',
       subject: focusOnJob(found.job, context),
-      ignored: listClaimColumns(found.job),
+      ignored: listClaimColumns(found.job).filter((column) => !assigned.includes(column)),
       references: [
         { label: 'A, then B', schedule: endLike(schedule, jobFirst) },
         { label: 'B, then A', schedule: endLike(schedule, jobLast) },

@@ -8,7 +8,7 @@ import {
   withSteps,
 } from '../../../sim/scenario/race-schedule.ts';
 import { cut } from '../../../sim/traffic/values.ts';
-import { isEffective, type Job, listJobs } from '../jobs.ts';
+import { isEffective, type Job, listJobs, watchJobs } from '../jobs.ts';
 import type { KnownRequest } from '../operations.ts';
 import { requireNamed } from '../play/steps.ts';
 import type { ProfiledJob } from '../profile.ts';
@@ -28,23 +28,20 @@ export interface JobRun {
   readonly finish: RaceStep;
 }
 
-/** Returns the schedule in which the jobs that follow a request are found. */
-export function watchJobs(cast: RaceCast, idleMs = cast.actors[0]?.idleMs): RaceSchedule {
-  const alone = inTurn(cast, 0);
-  return idleMs === undefined ? alone : withSteps(alone, { until: idleMs }, { settle: 'short' });
-}
-
-/** A timer that shares no table with any request only keeps its own books, as a heartbeat does. */
+/** A timer that shares no table with any request may only keep its own books, as a heartbeat does. */
 export function listPlannedJobs(
   requests: readonly KnownRequest[],
-): readonly (Pick<PlannedTrial, 'from' | 'actors'> & { readonly job: ProfiledJob })[] {
+): readonly (Pick<PlannedTrial, 'from' | 'actors' | 'droppedFor'> & { readonly job: ProfiledJob })[] {
   const used = new Set(requests.flatMap(({ tables }) => [...tables.reads, ...tables.writes]));
   return requests.flatMap(({ index: request, jobs }) =>
     jobs.flatMap((job) => {
       const { id, idleMs, tables } = job;
       const actors = [{ request, job: id, ...(idleMs !== undefined && { idleMs }) }];
-      const isRelated = [...tables.reads, ...tables.writes].some((table) => used.has(table));
-      return isRelated || idleMs === undefined ? [{ job, from: { before: request }, actors }] : [];
+      const isRelated =
+        idleMs === undefined ||
+        tables.isUnknown ||
+        [...tables.reads, ...tables.writes].some((table) => used.has(table));
+      return [{ job, from: { before: request }, actors, droppedFor: isRelated ? undefined : 'unrelated' }];
     }),
   );
 }

@@ -46,7 +46,7 @@ export function formatRacePage(
   const others = findings.filter((finding) => !isFailing(finding));
   const summary = [
     `<header><p class="badge ${BADGES[verdict]}">${verdict}</p><h1>${count}</h1><span class="faint">${toText(title)}</span></header>`,
-    `<p class="scope"><a href="#tried">${toText(rows[0]?.[1] ?? 'No trial was completed')}</a>.${depth}`,
+    `<p class="scope">${rows[0] ? `<a href="#tried">${toText(rows[0][1])}</a>` : 'No trial was completed'}.${depth}`,
     coverage?.isComplete
       ? '</p>'
       : '<strong class="warning">The search is <a href="#gaps">incomplete</a>, so there may be more.</strong></p>',
@@ -113,7 +113,7 @@ function formatCard(
     ...(advice === undefined ? [] : [`<p class="advice"><strong>Fix.</strong> ${toText(advice)}</p>`]),
     ...ignorable.map(
       (name) =>
-        `<p class="faint">If that is harmless, add <code>ignore ${toText(name)}</code> to orrery-accepted.txt.</p>`,
+        `<p class="faint">Only if that is mere bookkeeping, such as a log or a rate limit, add <code>ignore ${toText(name)}</code> to orrery-accepted.txt.</p>`,
     ),
     '</div></div>',
     ...formatStatements(statements),

@@ -1,4 +1,6 @@
+import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import type { Broker } from '../../sweep/queue/broker.ts';
 import type { Build } from '../../sweep/queue/sweep-registry.ts';
 import type { SearchName, TaskReply } from '../task-workers.ts';
@@ -7,7 +9,7 @@ export interface QueuedSearch {
   readonly id: string;
   readonly search: SearchName;
   readonly build: Build;
-  /** The scenario's path from the working directory, and a hash of its text. */
+  /** The scenario's path from the working directory, and the result of `hashProject`. */
   readonly file: string;
   readonly hash: string;
   readonly seed: number;
@@ -32,8 +34,17 @@ export const BEAT_MS = 500;
 /** A search may be busy writing a page for some seconds. */
 const EXPIRY_SECONDS = 30;
 
-export function hashText(text: string): string {
-  return createHash('sha256').update(text).digest('hex');
+/** Covers the scenario and, in a Git repository, the commit and the changes to its files. A worker with older code would pass. */
+export function hashProject(file: string): string {
+  const askGit = (...words: readonly string[]): Buffer | string => {
+    const { status, stdout } = spawnSync('git', words, { maxBuffer: Infinity });
+    return status === 0 ? stdout : '';
+  };
+  return createHash('sha256')
+    .update(readFileSync(file))
+    .update(askGit('rev-parse', 'HEAD'))
+    .update(askGit('diff-index', '--patch', '--full-index', 'HEAD'))
+    .digest('hex');
 }
 
 export async function announce(broker: Broker, search: QueuedSearch): Promise<void> {

@@ -1,5 +1,4 @@
 import { setMaxListeners } from 'node:events';
-import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -13,7 +12,7 @@ import { describeMismatch } from '../../sweep/queue/sweep-registry.ts';
 import { spawnExecutor, type TaskReply } from '../task-workers.ts';
 import {
   BEAT_MS,
-  hashText,
+  hashProject,
   listen,
   listSearches,
   type NumberedTask,
@@ -46,9 +45,9 @@ export function createSearchServer(
 function checkScenario({ file, hash }: QueuedSearch): string | undefined {
   if (!isWithin(resolve(file), resolve())) return `${file} is outside of the worker's folder`;
   try {
-    return hashText(readFileSync(file, 'utf8')) === hash
+    return hashProject(file) === hash
       ? undefined
-      : `its ${file} is another one; check out the same commit`;
+      : `its ${file} is another one, or its code; check out the same commit`;
   } catch (error) {
     if (!isSystemError(error)) throw error;
     return `it cannot read ${file}; start the worker in a copy of the project`;

@@ -19,6 +19,7 @@ export interface Exchange {
 
 /** What the objects around the bytes take, roughly. */
 const OBJECT_BYTES = 300;
+const NANOSECONDS_PER_TICK = 1_000_000;
 
 export function isSameRequest(a: HostRequest, b: HostRequest): boolean {
   // Nearly all requests are steps, for which the general comparison is too slow.
@@ -30,7 +31,12 @@ export function isSameRequest(a: HostRequest, b: HostRequest): boolean {
 export function isSameResult({ request, result }: Exchange, second: unknown): boolean {
   if (request.kind !== 'step') return isDeepStrictEqual(result, second);
   const [a, b] = [result, second] as [ServerStep, ServerStep];
-  return a.wakeAt === b.wakeAt && isDeepStrictEqual(a.ended, b.ended) && areSameRecords(a.records, b.records);
+  // Of a time in a later tick, the simulator only uses the tick.
+  const toTick = (ns = Infinity): number => Math.floor(ns / NANOSECONDS_PER_TICK);
+  const wakesAlike =
+    a.wakeAt === b.wakeAt ||
+    (toTick(a.wakeAt) === toTick(b.wakeAt) && toTick(a.wakeAt) > toTick(request.now));
+  return wakesAlike && isDeepStrictEqual(a.ended, b.ended) && areSameRecords(a.records, b.records);
 }
 
 type AnyRecord = ProgramInput | ServerOutput;
