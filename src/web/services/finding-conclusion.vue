@@ -21,7 +21,7 @@ defineProps<{ outcomes: readonly (readonly string[])[]; advice: string | undefin
 
 <style scoped>
 .conclusion { display: flex; flex-wrap: wrap; align-items: center; gap: 0.4rem 1.5rem; overflow-wrap: anywhere; }
-table { border-spacing: 0; }
+table { width: auto; border-spacing: 0; }
 td { padding: 0 1rem 0 0; }
 .wrong { color: var(--bad); font-weight: 600; }
 p { flex: 1 1 20rem; padding: 0.4rem 0.8rem; border-left: 3px solid var(--good); background: var(--surface); }

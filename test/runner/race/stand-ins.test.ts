@@ -23,7 +23,7 @@ test('the stand-ins answer with and without TLS, and a flow reads what they have
       test "$(curl -fsS 'mail/messages/latest/link?to=ann+1@example.com')" = 'http://app/confirm?token=abc'
       test "$(curl -fsS 'mail/messages?to=bob@example.com')" = '[]'
       charge() { curl -fsS -d amount=5 -H "Idempotency-Key: $1" https://api.example.com/charges/1; }
-      test $(charge a) = $(charge a); test $(charge a) != $(charge b)
+      test "$(charge a)" = "$(charge a)"; test "$(charge a)" != "$(charge b)"
       curl -sS api/other | grep 'no route for GET /other'
       curl -fsS api/_requests | grep -q '"body":"amount=5"'`,
   });

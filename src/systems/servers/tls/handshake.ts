@@ -132,11 +132,13 @@ function exchangeKeys(keyShares: Buffer | undefined): { share: Buffer; sharedSec
   throw new Error('it sends no key for X25519, P-256, P-384 or P-521; let it prefer one of these groups');
 }
 
-/** Accepts the first protocol of ALPN (RFC 7301), which a direct TLS connection to PostgreSQL requires. */
+/** ALPN (RFC 7301): a stand-in speaks only HTTP/1.1. Else it accepts the first, as direct TLS to PostgreSQL requires. */
 function chooseProtocol(extensions: ReadonlyMap<number, Buffer>): Buffer {
   const offers = extensions.get(EXTENSION.protocols);
   if (offers === undefined) return EMPTY;
-  return encodeEntry(EXTENSION.protocols, vector(2, offers.subarray(2, 3 + offers.readUInt8(2))));
+  const http = vector(1, Buffer.from('http/1.1'));
+  const chosen = offers.includes(http) ? http : offers.subarray(2, 3 + offers.readUInt8(2));
+  return encodeEntry(EXTENSION.protocols, vector(2, chosen));
 }
 
 function encodeMessage(type: number, ...parts: readonly Buffer[]): Buffer {
