@@ -75,7 +75,10 @@ export function measureNoise(
   const places = [...first].flatMap(([place, all]): readonly PlaceNoise[] => {
     const allOthers = second.get(place);
     if (allOthers === undefined || all.values.length === 0) return [];
-    const [salts, otherSalts] = [listSalts(all.values, allOthers.values), listSalts(allOthers.values, all.values)];
+    const [salts, otherSalts] = [
+      listSalts(all.values, allOthers.values),
+      listSalts(allOthers.values, all.values),
+    ];
     const own = { ...all, values: subtract(all.values, salts) };
     const other = { ...allOthers, values: subtract(allOthers.values, otherSalts) };
     const [tokens, otherTokens] = [own.values.flatMap(listTokens), other.values.flatMap(listTokens)];

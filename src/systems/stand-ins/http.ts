@@ -51,4 +51,4 @@ function serve(request: IncomingMessage, response: ServerResponse): void {
   request.on('end', () => answer({ method, url, headers, body: `${Buffer.concat(chunks)}` }, response));
 }
 
-for (const port of new Set([80, 443, Number(process.env['PORT'])])) createServer(serve).listen(port);
+for (const port of new Set([80, 443, Number(process.env['PORT'] ?? 80)])) createServer(serve).listen(port);

@@ -11,7 +11,7 @@ interface Mail {
   readonly links: readonly string[];
 }
 
-const SMTP_PORTS = new Set([25, 465, 587, 1025, 2525, Number(process.env['PORT'])]);
+const SMTP_PORTS = new Set([25, 465, 587, 1025, 2525, Number(process.env['PORT'] ?? 25)]);
 const HTTP_PORTS = [80, 8025].filter((port) => !SMTP_PORTS.has(port));
 /** A worker may send the mail some time after the request. */
 const WAIT_MS = 30_000;

@@ -10,7 +10,7 @@ const SERVICES: readonly Row[] = [
   [
     'a server that is not simulated',
     'title: a\nservices:\n  db: { use: oracle }\n',
-    '3:14: use cannot be “oracle”; allowed: postgres, mysql or mongodb, as installed, or redis, a small simulated one; any other server has a command, such as redis-server --port 6379',
+    '3:14: use cannot be “oracle”; allowed: postgres, mysql or mongodb, as installed, or redis, a small simulated one; http or smtp, as a stand-in; any other server has a command, such as redis-server --port 6379',
   ],
   [
     'a server with a file',

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { type FlowRequest, isFlowRequest } from './flow.ts';
+import { type FlowRequest, isFlowRequest, UntestableError } from './flow.ts';
 import { type Detail, type LiveExchange, type OwnSocket, Session } from './session.ts';
 
 /** A request without a response after this long never gets one. */
@@ -57,6 +57,8 @@ export class FlowRun {
   playFlow(index: number, isSaved = false): void {
     const { session } = this;
     session.playUntil(() => this.#flowRequests.length > index || session.isOver);
+    if (this.#flowRequests.length <= index)
+      throw new UntestableError('the flow ends before it when it is played again');
     if (isSaved) session.saveSnapshot();
     session.decodeAll();
     // Of pipelined requests the first one counts. Its stream ends, since a server with few workers must not keep one waiting.

@@ -2,7 +2,7 @@
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import { CLIENT_START_TICK, type ServicesFile } from '../file/service-fields.ts';
 import type { HostPlan } from '../scenario.ts';
-import { isDatabase, type ProcessPlan, SERVER_PORTS, type StartupPlan } from '../services.ts';
+import { isDatabase, isStandIn, type ProcessPlan, SERVER_PORTS, type StartupPlan } from '../services.ts';
 import { countWorkloadHosts, planWorkloadHost } from './workload-hosts.ts';
 
 /** Whether the file uses anything that makes hosts wait for each other. */
@@ -35,7 +35,11 @@ export function planServices(file: ServicesFile): readonly HostPlan[] {
   const services = Object.entries(file.services ?? {}).map(([service, { hosts, start, ...fields }]) => {
     const process: ProcessPlan = { service, ...fields };
     const port = isDatabase(process) && { port: process.port ?? SERVER_PORTS[process.use] };
-    return { hosts, startTick: start, process: { ...process, ...port } };
+    return {
+      hosts,
+      startTick: start,
+      process: { ...(isStandIn(process) && { spared: true }), ...process, ...port },
+    };
   });
   const clients = Object.entries(file.clients ?? {}).map(([service, { hosts, start, setup, ...fields }]) => {
     const role = waits && ({ role: setup === true ? 'setup' : 'client' } as const);

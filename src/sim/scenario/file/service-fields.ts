@@ -146,11 +146,7 @@ const redisService = objectOf({
   port: optional(integer(1, 65_535), 'port to listen on', SERVER_PORTS.redis),
   ...serviceFields,
 });
-const standInFields = {
-  ...hostFields,
-  ...serviceFields,
-  spared: optional(boolean, 'whether explore and swarms must never end its process', true),
-};
+const standInFields = { ...hostFields, ...serviceFields };
 const reply = objectOf({
   status: optional(integer(200, 599), 'status of the response; 200 by default'),
   body: optional(text(0, 1_000_000), 'its body, as a text; {id} becomes a new ID; {} by default'),
@@ -169,12 +165,12 @@ const httpService = objectOf({
     recordOf(reply, 'routes and their responses', route),
     'responses; the first route that fits counts',
   ),
-  port: optional(integer(1, 65_535), 'port to listen on, beside 80 and 443', 80),
+  port: optional(integer(1, 65_535), 'port to listen on, beside 80 and 443'),
   ...standInFields,
 });
 const smtpService = objectOf({
   use: required(serverName(['smtp']), 'stand-in that accepts all mail'),
-  port: optional(integer(1, 65_535), 'port to listen on, beside 25, 465, 587, 1025 and 2525', 25),
+  port: optional(integer(1, 65_535), 'port to listen on, beside 25, 465, 587, 1025 and 2525'),
   ...standInFields,
 });
 const DATABASE_NAMES: readonly DatabaseName[] = ['postgres', 'mysql', 'mongodb'];

@@ -43,7 +43,7 @@ export class Replay {
 
   constructor(snapshots: HostSnapshots | undefined, onDivergence: (reason: string) => void) {
     this.#snapshots = snapshots?.hasGivenUp === false ? snapshots : undefined;
-    this.#candidates = snapshots?.all ?? [];
+    this.#candidates = this.#snapshots?.all ?? [];
     this.#onDivergence = onDivergence;
     if (this.#snapshots !== undefined) users.add(this);
   }
@@ -86,7 +86,10 @@ export class Replay {
       return snapshots.giveUp(
         'its set-up differs from run to run; keep what varies, such as `env` and `files`, out of the set-up',
       );
-    const refusal = this.#addSnapshot(snapshots, this.getRealHost());
+    const host = this.getRealHost();
+    // It may just have diverged.
+    if (snapshots.hasGivenUp) return;
+    const refusal = this.#addSnapshot(snapshots, host);
     if (refusal !== undefined && point === 'set-up') snapshots.giveUp(refusal);
     limitSnapshots();
   }
