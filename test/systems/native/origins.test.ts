@@ -1,4 +1,5 @@
 /** Each program is a worker without HTTP, whose statements name the lines that they must get. */
+import { mkdirSync, symlinkSync } from 'node:fs';
 import test, { type ExecutionContext } from 'ava';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { loadTestcase } from '../../../src/runner/open/load.ts';
@@ -10,6 +11,7 @@ import type { SocketEvent } from '../../../src/sim/trace/socket-event.ts';
 import { chooseFrames } from '../../../src/systems/native/origins/choose-frames.ts';
 import { needs, TRACER } from '../../needs.ts';
 import { load, tell } from '../../runner/traffic/tell.ts';
+import { repositoryRoot } from '../../tidy/repository.ts';
 import { createFiles } from './files/run-command.ts';
 
 /** Plays it twice from one snapshot: with idle hooks, and with the tracking started when a client connects. */
@@ -27,6 +29,9 @@ async function checkLines(
   const user =
     "import { connect } from 'node:net'; connect(6379, 'redis').end(); await new Promise((end) => setTimeout(end, 2000));";
   const folder = createFiles(t, { ...files, 'user.mjs': user, 'run.json': text });
+  // A host has its own /tmp, and sees a checkout there only if the project links to it.
+  mkdirSync(`${folder}/node_modules`, { recursive: true });
+  symlinkSync(`${repositoryRoot}/node_modules/ioredis`, `${folder}/node_modules/ioredis`);
   const scenario = loadTestcase(`${folder}/run.json`).build(1);
   t.teardown(() => dropSnapshots(scenario));
   const play = (mode: 'idle' | 'tracking') =>
