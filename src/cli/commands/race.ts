@@ -23,8 +23,8 @@ export const raceCommand = defineCommand({
         default: 'orrery.yaml',
         describe: 'scenario whose client plays a flow of requests',
       })
-      .option('quick', switchFlag('only the likeliest schedules, for every commit'))
-      .option('thorough', switchFlag('also repeated requests, and pairs that share no data'))
+      .option('quick', switchFlag('try only the likeliest schedules, as for CI'))
+      .option('thorough', switchFlag('try repeated requests and unrelated pairs too'))
       .option('time', textFlagWithDefault('time limit, such as 90s, 10m or 8h', '10m'))
       .option('workers', textFlag('number of worker processes', 'one per core'))
       .option('queue', textFlag('URL of Redis, to search on the machines that run worker'))
