@@ -58,7 +58,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'sim/traffic': ['@ioredis/commands'],
   'systems/compose': ['node:', 'yaml', 'dockerfile-ast'],
   'systems/native': ['node:', 'valibot'],
-  'systems/stores': ['node:'],
+  'systems/stores': ['node:', 'node-sqlite3-wasm'],
   'systems/node': ['node:', 'esbuild'],
   'systems/servers': ['node:'],
   'systems/services/load': ['node:'],

@@ -6,8 +6,8 @@ export type Row = readonly (readonly [column: string, value: string | null])[];
 export interface TableSchema {
   /** A table, a collection, or the shape of keys, such as `session:*`. */
   readonly name: string;
-  /** What its rows are, if not stored ones. */
-  readonly noun?: 'calls';
+  /** What its rows are, if not those of a database. */
+  readonly noun?: 'calls' | 'files';
   /** The columns that the database numbers by itself. */
   readonly serials?: readonly string[];
   /** The columns of the primary key. */
@@ -94,4 +94,12 @@ export function toKeyShape(key: string): string {
   return key.replace(/[^:/]+/g, (part) =>
     /^\d+$|@|^(?=.*[\dA-Z]).{16,}$/.test(part) && !/^[a-z]+(?:[A-Z][a-z]+)+$/.test(part) ? '*' : part,
   );
+}
+
+/** Replaces the parts of a path that may be generated: `f3a9c1.png` becomes `*.png`. */
+export function toFileShape(path: string): string {
+  return path.replace(/[^./]+/g, (part, at) => {
+    const isExtension = path[at - 1] === '.' && /^[a-z]+\d?$/.test(part);
+    return !isExtension && /\d|.[A-Z].*[A-Z]|^[a-z_]{20}/.test(part) ? '*' : part;
+  });
 }

@@ -1,5 +1,5 @@
 /** Goes back from the damage of a race: to the write that did it, and to the read that this write relied on. */
-import { type DataAccess, mayOverlap } from '../../sim/traffic/exchange.ts';
+import { overlap } from '../../sim/traffic/exchange.ts';
 import type { Difference } from './differences.ts';
 import { isWriting, mayConflict, type Observation, type Statement } from './observation.ts';
 
@@ -71,6 +71,7 @@ export function traceBack({ run, otherFirst, differences, table, staleRead, held
       .filter((one) => !isWriting(one) && one.tables.reads.some((name) => written.includes(name))),
     [
       ({ summary }) => summary === read?.summary,
+      ({ source }) => source === read?.source,
       ({ shape }) => shape === read?.shape,
       ({ reads }) => overlap(reads, write?.writes),
     ],
@@ -96,10 +97,6 @@ function findBest(
   tests: readonly ((statement: Statement) => boolean)[],
 ): Statement | undefined {
   return tests.reduce((left, test) => (left.some(test) ? left.filter(test) : left), statements)[0];
-}
-
-export function overlap(some: readonly DataAccess[] = [], others: readonly DataAccess[] = []): boolean {
-  return some.some((a) => others.some((b) => mayOverlap(a, b)));
 }
 
 function isWriteOf({ protocol, shape, tables, writes }: Statement, { table, column }: Difference): boolean {

@@ -1,6 +1,8 @@
 /** Finds the cause of what the judge has found. The terminal, the page and the key of a finding all use this one. */
+
 import { type Footprint, toKeyShape } from '../../base/model/stored-data.ts';
 import type { DataAccess } from '../../sim/traffic/exchange.ts';
+import { isOnFile } from '../../sim/traffic/files.ts';
 import { listWrongTables } from './compare.ts';
 import { type Difference, listDifferences } from './differences.ts';
 import { getToleranceMs, listEffects, type Violation } from './judge.ts';
@@ -73,6 +75,7 @@ export function diagnose(given: Evidence): Cause {
     table: origin.table || (run.statements.find(isWriting)?.tables.writes[0] ?? ''),
     namedTables: [
       named.table,
+      ...(differences.length === 0 && run.statements.every(isOnFile) ? [''] : []),
       ...(named.staleRead || run.killed ? [] : differences.map(({ table }) => table)),
     ],
     ...story,
@@ -106,8 +109,11 @@ function findStaleRead(
   const wrong = differences
     .map(({ table }) => table)
     .filter((table) => !run.changes.some(({ name, lifetime }) => name === table && lifetime));
-  const staleRead = candidates.find((read) => readsAny(read, wrong)) ?? candidates.at(-1);
+  const staleRead =
+    candidates.find((read) => read.protocol !== 'sqlite' && readsAny(read, wrong)) ?? candidates.at(-1);
   const table =
+    // A transaction of SQLite may have read any table.
+    (staleRead?.protocol === 'sqlite' ? differences[0]?.table : undefined) ??
     (staleRead && getTables(staleRead).reads.find((name) => changed.includes(name))) ??
     differences[0]?.table ??
     changed[0] ??

@@ -1,9 +1,11 @@
 /** Decides whether a run has ended like one of its references. It knows nothing of how the run was made. */
+
 import { SOON_MS, subtract, type TableChange } from '../../base/model/stored-data.ts';
 import { type DataMatch, matchData } from './compare.ts';
+import { listNewFiles, listTemporaryFiles, listVolatileFiles } from './leftovers.ts';
 import { listLogsInTurn, listLogsOfLoser } from './logs.ts';
 import { type DataRules, ignoring } from './normalize.ts';
-import { type Damage, type Observation, reportsError } from './observation.ts';
+import { type Damage, isRefused, type Observation, reportsError } from './observation.ts';
 import {
   findForeignWord,
   hasTimedOut,
@@ -53,6 +55,8 @@ export type Violation = {
   | { readonly kind: 'data'; readonly match: DataMatch }
   /** After a crash the data is right, and a call is made or missing without it. */
   | { readonly kind: 'stray-call' }
+  /** The same for a file that is new, or not meant to last. */
+  | { readonly kind: 'stray-file' }
   | { readonly kind: 'server-error' | 'timeout' | 'double-success' | 'stale-response' | 'status' | 'body' }
   | { readonly kind: 'successes'; readonly count: number; readonly rightCount: number }
   /** `isSilent` if its status is that of a success. */
@@ -71,8 +75,15 @@ export function getToleranceMs(...runs: readonly Observation[]): number {
 }
 
 /** Returns what is wrong with a run, the worst first. */
-export function judge(run: Observation, standard: Standard): readonly Violation[] {
-  const { question } = standard;
+export function judge(run: Observation, given: Standard): readonly Violation[] {
+  const { question, references, rules } = given;
+  const temporary = run.killed
+    ? listTemporaryFiles(
+        run,
+        references.map(({ observe }) => observe),
+      )
+    : [];
+  const standard = { ...given, rules: ignoring(rules, ...temporary) };
   if (question?.kind === 'witness') return judgeWitness(run, question.actor, standard);
   if (question?.kind === 'burst') return judgeBurst(run, question.hasLimit, standard);
   if (question?.kind === 'job') return judgeKilledJob(run, standard);
@@ -169,13 +180,14 @@ function judgeKilled(run: Observation, { references, rules }: Standard): Violati
     changes: readonly TableChange[],
     right: readonly Reference[],
     list: typeof listEffects,
+    ignored: readonly string[] = [],
   ): boolean => {
     const runs = right.map(({ observe }) => observe());
     return (
       matchData(
         changes,
         runs.map(list),
-        ignoring(rules, ...rules.logs),
+        ignoring(rules, ...rules.logs, ...ignored),
         run.startMs + getToleranceMs(run, ...runs),
       ) !== 'different'
     );
@@ -187,6 +199,17 @@ function judgeKilled(run: Observation, { references, rules }: Standard): Violati
       : { kind: 'stray-call', isMild: true };
   const whole = references.filter(({ omits }) => omits.length === 0);
   const isRepaired = run.retry !== undefined && isAmong(run.retry.changes, whole, listChanges);
+  const volatile = listVolatileFiles([run, ...references.map(({ observe }) => observe())]);
+  // A new file does no harm if nothing else has happened, and it is not in the way of a retry.
+  const orphans = isRefused(run.retry?.status) ? [] : listNewFiles(run.changes);
+  const untouched = references.filter(({ omits }) => omits.length > 0);
+  if (
+    (volatile.length > 0 && isAmong(run.changes, references, listChanges, volatile)) ||
+    (!isRepaired &&
+      orphans.length > 0 &&
+      isAmong(run.changes, untouched, listChanges, [...orphans, ...volatile]))
+  )
+    return { kind: 'stray-file', isMild: true };
   return { kind: 'data', match: 'different', logs: rules.logs, isMild: isRepaired };
 }
 

@@ -1,5 +1,7 @@
 /** Recognizes the well-known causes, for which there is advice. In doubt it names none. */
-import { type Chain, overlap } from './chain.ts';
+import { overlap } from '../../sim/traffic/exchange.ts';
+import { isOnFile } from '../../sim/traffic/files.ts';
+import type { Chain } from './chain.ts';
 import type { Difference } from './differences.ts';
 import { isWriting, type Observation, reportsError, type Statement } from './observation.ts';
 
@@ -19,6 +21,7 @@ export type Pattern =
   | 'call-before-write'
   | 'message-before-commit'
   | 'nested-connection'
+  | 'rewritten-in-place'
   | 'two-writes'
   | 'two-systems'
   | 'repeated'
@@ -49,6 +52,7 @@ export function findRacePattern(facts: RaceFacts): Pattern | undefined {
   if (run.statements.some(isDeadlocked)) return hasCrossedLocks(run) ? 'lock-order' : undefined;
   if (isPoolStuck(run)) return 'nested-connection';
   if (read === undefined) return undefined;
+  if (isOnFile(read)) return findFilePattern(read, facts);
   if (isWriting(read))
     return isBeforeCommit(read, run) ? findEarlyWritePattern(read, differences) : undefined;
   if (write === undefined || otherWrite === undefined || !isWriting(write)) return undefined;
@@ -66,6 +70,16 @@ export function findRacePattern(facts: RaceFacts): Pattern | undefined {
   const isOneRow = read.result?.rowCount === 1 && !AGGREGATE.test(read.shape) && !isInsert(otherWrite);
   if (isOneRow || isSameRow(write, otherWrite)) return findRowPattern(write, otherWrite, facts);
   return write.protocol === 'http' ? undefined : 'several-rows';
+}
+
+function findFilePattern(read: Statement, { chain: { write, otherWrite } }: RaceFacts): Pattern | undefined {
+  if (isEmptying(read) && otherWrite === undefined) return 'rewritten-in-place';
+  const isChecked = read.fileVerb === 'lock' || (!isWriting(read) && otherWrite !== undefined);
+  return isChecked && write?.protocol === read.protocol && isWriting(write) ? 'stale-check' : undefined;
+}
+
+function isEmptying(statement: Statement | undefined): boolean {
+  return statement?.fileVerb === 'truncate' || statement?.fileVerb === 'create';
 }
 
 function findEarlyWritePattern(
@@ -209,6 +223,8 @@ export function findCrashPattern(
   if (isJob && after.length === 0) return 'job-unfinished';
   if (isJob) return after.some((shape) => before.includes(shape)) ? 'job-repeated' : undefined;
   const protocols = new Set(writes.map(({ protocol }) => protocol));
+  if (protocols.size === 1 && isEmptying(statements[(killed?.statementCount ?? 0) - 1]))
+    return 'rewritten-in-place';
   if (protocols.size > 1) return 'two-systems';
   return new Set(writes.map(({ host }) => host)).size === 1 ? 'two-writes' : undefined;
 }

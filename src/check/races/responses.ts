@@ -56,10 +56,12 @@ export function mayBeRefused(
   readTables: readonly string[],
 ): boolean {
   if (serial.some((other) => isSameResponse(run, other, actor, rules))) return false;
-  // No statement shows what it has written to SQLite, so other numbers alone are too little.
+  // SQLite does not show a write of the value that is there already, so other numbers alone are too little.
   const toWords = ({ responses }: Observation): string =>
     `${responses[actor]?.status} ${`${responses[actor]?.content}`.replaceAll(/[\d.]+/g, '')}`;
-  if (run.statements.length === 0) return serial.every((other) => toWords(other) !== toWords(run));
+  const isHidden =
+    run.statements.length === 0 || run.statements.some(({ protocol }) => protocol === 'sqlite');
+  if (isHidden && serial.some((other) => toWords(other) === toWords(run))) return false;
   const wrong = listDifferences(
     [run, ...serial].map(({ changes }) => changes),
     rules,
@@ -169,7 +171,7 @@ export function findForeignWord(
             write.by !== actor && mayConflict({ ...write.tables, reads: [] }, { ...read.tables, writes: [] }),
         ),
   );
-  // SQLite is read without a statement.
+  // SQLite that stays locked is read without a statement.
   if (hasReadOthers || (statements.length === 0 && run.changes.length > 0) || reportsError(responses[actor]))
     return undefined;
   const parts = serial.flatMap((other) => responses.map((_, index) => [other, index] as const));

@@ -9,6 +9,7 @@ function forSql(text: string): ByServer {
 }
 
 const ONLY_CHANGED = 'The whole object is saved, with values that the other request has changed since.';
+const ONE_TRANSACTION = 'Put these writes into one transaction.';
 const OUTBOX = 'Write an outbox row in the transaction, and let a worker do the rest from there.';
 
 export const ADVICE: Readonly<Record<Pattern, ByServer>> = {
@@ -36,6 +37,9 @@ export const ADVICE: Readonly<Record<Pattern, ByServer>> = {
     ),
     mongodb: 'Put the values that were read into the filter of the update, and go on only if it has matched.',
     redis: 'Read and write the key in one script (EVAL).',
+    sqlite:
+      'Read and write in one transaction that starts with BEGIN IMMEDIATE, on a connection with a busy timeout.',
+    files: 'Hold one lock from the read to the write: flock, or a mutex if there is only one process.',
   },
   'saved-whole': {
     ...forSql(`${ONLY_CHANGED} Update only the columns that change.`),
@@ -65,8 +69,12 @@ export const ADVICE: Readonly<Record<Pattern, ByServer>> = {
   'nested-connection': forSql(
     "Each request has a connection of the pool, and waits for a second. Inside a transaction, use only that transaction's connection.",
   ),
+  'rewritten-in-place': {
+    files: 'The file is empty until it is written. Write a file with a new name, and rename it to this one.',
+  },
   'two-writes': {
-    ...forSql('Put these writes into one transaction.'),
+    ...forSql(ONE_TRANSACTION),
+    sqlite: ONE_TRANSACTION,
     redis: 'Send these writes together, between MULTI and EXEC.',
   },
   'two-systems': forSql(`No transaction spans two systems. ${OUTBOX}`),

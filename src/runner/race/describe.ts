@@ -99,6 +99,8 @@ function formatEffect(violation: Violation, diagnosed: Diagnosed): string {
       return formatWrongData(violation, diagnosed);
     case 'stray-call':
       return 'the data is right, but the kill separates it from a call to another service';
+    case 'stray-file':
+      return 'the data is right, but the kill leaves a file unused, or a temporary one half written';
     case 'server-error':
       return violation.isMild
         ? `the data is right, but ${responses}`

@@ -30,6 +30,8 @@ export interface Profile {
   readonly tables: Footprint;
   readonly rows: readonly RowAccess[];
   readonly isWriter: boolean;
+  /** Whether all that it writes are files that do not last. */
+  readonly isTemporary: boolean;
   /** Whether it may read tables that `tables` does not list. A script of Redis cannot. */
   readonly hasHiddenReads: boolean;
   /** Of its statements, each once, sorted. */
@@ -91,8 +93,11 @@ export function profileRequest(
     : [];
   const isUnknown = statements.some(({ tables }) => tables.isUnknown);
   const isWriter = writes.length > 0 || (isUnknown && mayWrite);
-  // Nothing shows what is read in SQLite.
-  const usesFiles = isWriter && stores.some(({ kind }) => kind === 'sqlite');
+  // A process that keeps SQLite locked shows no transactions.
+  const usesFiles =
+    isWriter &&
+    stores.some(({ kind }) => kind === 'sqlite') &&
+    statements.every(({ protocol }) => protocol !== 'sqlite');
   // The second time it is often refused, or answered from a cache, which takes another path.
   const repeated = isWriter || statements.length > 0 ? inTurn(cast, 0, 1) : inTurn(cast, 0);
   const twice = player.play(repeated);
@@ -112,6 +117,11 @@ export function profileRequest(
     },
     rows: listRowAccesses(statements),
     isWriter,
+    isTemporary:
+      changed.length === 0 &&
+      statements.every(
+        ({ protocol, tables }) => protocol === 'files' || (tables.writes.length === 0 && !tables.isUnknown),
+      ),
     hasHiddenReads:
       usesFiles || statements.some(({ tables, protocol }) => tables.isUnknown && protocol !== 'redis'),
     shapes: [

@@ -2,10 +2,12 @@
  * Looks for a known pattern in the traffic before a failure. A sentence states only what the traffic shows.
  * Of several instances of a pattern, the latest is taken.
  */
+
 import { lowerBound } from '../../base/lib/lower-bound.ts';
 import { joinWithAnd } from '../../base/lib/words.ts';
 import { addToList, findMax, groupBy } from '../../check/collections.ts';
 import type { DataAccess } from '../../sim/traffic/exchange.ts';
+import { overlap } from '../../sim/traffic/exchange.ts';
 import { cut } from '../../sim/traffic/values.ts';
 import {
   type CommittedWrite,
@@ -15,7 +17,6 @@ import {
   isReadBefore,
   isSafeMethod,
   listCommittedWrites,
-  overlap,
 } from './effects.ts';
 import { findStop, isHttpRequest } from './lanes.ts';
 import type { Clash, Lane, Moment, RunTraffic, TimedExchange } from './run-traffic.ts';

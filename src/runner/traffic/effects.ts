@@ -1,7 +1,7 @@
 /** What statements have done to the data: which writes took effect and when, and who waited for whom. */
 import { lowerBound } from '../../base/lib/lower-bound.ts';
 import { groupBy } from '../../check/collections.ts';
-import { type DataAccess, type Exchange, mayOverlap } from '../../sim/traffic/exchange.ts';
+import { type Exchange, overlap } from '../../sim/traffic/exchange.ts';
 import type { TimedExchange } from './run-traffic.ts';
 
 /** An exchange with or without its times. */
@@ -12,10 +12,6 @@ export interface CommittedWrite<Sent = TimedExchange> {
   readonly write: Sent;
   /** The exchange that made it visible: its transaction's COMMIT, or itself. */
   readonly commit: Sent;
-}
-
-export function overlap(first: readonly DataAccess[], second: readonly DataAccess[]): boolean {
-  return first.some((a) => second.some((b) => mayOverlap(a, b)));
 }
 
 /** Whether a column of a result is the one of this name. An ORM may put the name of the table first. */

@@ -1,5 +1,7 @@
 /** Finds the request that has caused each exchange, and groups exchanges into lanes. */
+
 import { addToList, groupBy } from '../../check/collections.ts';
+import { isOnFile } from '../../sim/traffic/files.ts';
 import { chooseSources } from './choose-sources.ts';
 import type { DecodedExchange } from './decode-connections.ts';
 import type { FaultMark, Lane, Moment, TimedExchange } from './run-traffic.ts';
@@ -71,7 +73,8 @@ function listCandidates(
   }
   for (const coming of comingByHost.values()) coming.sort((a, b) => b.from.order - a.from.order);
   const openByHost = new Map<string, readonly Served[]>();
-  return decoded.map(({ fields: { client, server, sent, role } }) => {
+  return decoded.map(({ fields }) => {
+    const { client, server, sent, role } = fields;
     const coming = comingByHost.get(client) ?? [];
     const begun = coming.splice(coming.findLastIndex(({ from }) => from.order > sent.order) + 1);
     const open = [...(openByHost.get(client) ?? []), ...begun].filter(
@@ -79,7 +82,7 @@ function listCandidates(
     );
     openByHost.set(client, open);
     // What a host sends to itself may come from another process, as the requests of a test do.
-    return role === 'push' || client === server ? [] : open.map(({ id }) => id);
+    return role === 'push' || (client === server && !isOnFile(fields)) ? [] : open.map(({ id }) => id);
   });
 }
 

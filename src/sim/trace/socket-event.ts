@@ -2,6 +2,7 @@
  * What the processes of services do with their sockets, loopback included. These events are not part of the
  * trace or its digest, and exist only in a run that has an observer.
  */
+import type { FileWatch } from './file-watch.ts';
 
 export type SocketEvent = { readonly tick: number; readonly host: number } & (
   | ({ readonly connection: string; readonly side: 'client' | 'server' } & ConnectionEvent)
@@ -44,4 +45,6 @@ export interface SocketObserver {
   readonly findsOrigins: boolean;
   /** Until this first returns false, the scripts are loaded but idle. Runs share their snapshots up to then. */
   readonly defersOrigins?: () => boolean;
+  /** A command asks before each step, and keeps the first watch that it gets. */
+  readonly getFileWatch?: (host: number) => FileWatch | undefined;
 }

@@ -2,6 +2,7 @@ import { type Parsing, UndecodableError } from './bytes.ts';
 import { Conversation, type ProtocolParser } from './conversation.ts';
 import type { Exchange, Side, WireProtocol } from './exchange.ts';
 import { FASTCGI } from './fastcgi.ts';
+import { FILES } from './files.ts';
 import { HTTP } from './http.ts';
 import { MONGODB } from './mongodb.ts';
 import { MYSQL } from './mysql.ts';
@@ -10,7 +11,7 @@ import { REDIS } from './redis.ts';
 import { SMTP } from './smtp.ts';
 import { UnknownTraffic } from './unknown.ts';
 
-const PARSERS: readonly ProtocolParser[] = [HTTP, REDIS, POSTGRES, FASTCGI, MONGODB, SMTP, MYSQL];
+const PARSERS: readonly ProtocolParser[] = [FILES, HTTP, REDIS, POSTGRES, FASTCGI, MONGODB, SMTP, MYSQL];
 const MIN_TO_FORGET = 64;
 
 /**

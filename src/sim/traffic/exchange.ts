@@ -1,7 +1,16 @@
 /** What the decoder makes of a connection. All of it is plain data; passwords are masked, large values cut. */
+import type { FileVerb } from '../trace/file-watch.ts';
 
 /** `unknown` is any other protocol, encrypted traffic, and what follows a damaged message. */
-export type WireProtocol = 'http' | 'postgres' | 'mysql' | 'redis' | 'mongodb' | 'unknown';
+export type WireProtocol =
+  | 'http'
+  | 'postgres'
+  | 'mysql'
+  | 'redis'
+  | 'mongodb'
+  | 'files'
+  | 'sqlite'
+  | 'unknown';
 
 /** The client is the side that has opened the connection. */
 export type Side = 'client' | 'server';
@@ -60,6 +69,7 @@ export interface Command {
   /** Set if its text does not tell all that it reads and writes, as with a script or unknown syntax. */
   readonly isOpaque?: true;
   readonly outline?: SqlOutline;
+  readonly fileVerb?: FileVerb;
   /** With `event`, the reply may take any time by design, as that of BLPOP does. */
   readonly expects: 'reply' | 'event' | 'nothing';
   /** These two are for HTTP. */
@@ -109,4 +119,8 @@ export function mayOverlap(a: DataAccess, b: DataAccess): boolean {
     a.name === b.name &&
     a.where.every(([column, value]) => b.where.every((other) => other[0] !== column || other[1] === value))
   );
+}
+
+export function overlap(some: readonly DataAccess[] = [], others: readonly DataAccess[] = []): boolean {
+  return some.some((a) => others.some((b) => mayOverlap(a, b)));
 }

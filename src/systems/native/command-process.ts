@@ -1,5 +1,5 @@
 import { constants } from 'node:os';
-import { getAddress, LOOPBACK_ADDRESS } from '../../sim/kernel/addresses.ts';
+import { LOOPBACK_ADDRESS } from '../../sim/kernel/addresses.ts';
 import { CONNECT_TIMEOUT_MS } from '../../sim/kernel/connection.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../sim/kernel/process.ts';
@@ -9,20 +9,21 @@ import type { Listener } from '../../sim/kernel/tcp-stack.ts';
 import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
 import { ProcessEndError } from '../sandbox/custom-protocol-error.ts';
 import { type CommandDisk, getCommandDisk } from './command-disk.ts';
+import { FileCalls } from './file-calls.ts';
 import { parseStack } from './origins/origin-reports.ts';
 import { isCleanExit, type ProgramEnd } from './program-end.ts';
 import { ProgramLog } from './program-log.ts';
 import { ProgramUdpPorts } from './program-udp-ports.ts';
 import { readOriginHooks } from './runtime-hooks.ts';
-import type {
-  ProgramInput,
-  ServerOptions,
-  ServerOutput,
-  ServerProgram,
-  StartServer,
+import { drawSeed, prepareServer } from './server-options.ts';
+import {
+  NANOSECONDS_PER_TICK,
+  type ProgramInput,
+  type ServerOutput,
+  type ServerProgram,
+  type StartServer,
 } from './server-program.ts';
 
-const NANOSECONDS_PER_TICK = 1_000_000;
 /** A program that needs more steps than this within one tick is assumed to be in an endless loop. */
 const MAX_STEPS_PER_TICK = 10_000;
 /** With this many unsent bytes the program may be blocked on a write, so it is woken once some are sent. */
@@ -48,6 +49,7 @@ export class CommandProcess implements RunningProgram {
   readonly #process: KernelProcess;
   readonly #program: ServerProgram;
   readonly #disk: CommandDisk;
+  readonly #fileCalls: FileCalls;
   #isDiskFull = false;
   #tracksOrigins = false;
   readonly #sockets = new Map<number, ProgramSocket>();
@@ -90,6 +92,9 @@ export class CommandProcess implements RunningProgram {
     const hooks = this.#log.origins && readOriginHooks();
     this.#program = startServer({ ...options, runFiles: { ...options.runFiles, ...hooks } });
     this.#disk = getCommandDisk(kernel, this.#program.files);
+    this.#fileCalls = new FileCalls(kernel, process, this.#program.workingFolder, (kind, thread) =>
+      this.#sendInput(kind, thread),
+    );
     this.#runSoon();
   }
 
@@ -161,13 +166,15 @@ export class CommandProcess implements RunningProgram {
       this.#tracksOrigins = true;
       this.#pendingInputs.unshift({ kind: 'track-origins', connection: 0, number: 0, bytes: NO_BYTES });
     }
+    this.#pendingInputs.push(...this.#fileCalls.pollWatch());
     const tickEndNs = (tick + 1) * NANOSECONDS_PER_TICK;
     this.#programTimeNs = Math.max(this.#programTimeNs, tick * NANOSECONDS_PER_TICK);
     for (let stepCount = 0; stepCount < MAX_STEPS_PER_TICK; stepCount += 1) {
       const inputs = this.#pendingInputs;
       this.#pendingInputs = [];
       const { records, wakeAt, ended } = this.#program.run(this.#programTimeNs, inputs);
-      for (const record of records) if (!this.#log.take(record)) this.#handleOutput(record);
+      for (const record of records)
+        if (!this.#log.take(record) && !this.#fileCalls.take(record)) this.#handleOutput(record);
       if (ended !== undefined) return this.#handleEnd(ended);
       if (wakeAt === undefined) return;
       if (wakeAt >= tickEndNs) {
@@ -360,32 +367,4 @@ export class CommandProcess implements RunningProgram {
 /** The kernel keeps bytes in strings, one in each character. */
 function toText(bytes: Uint8Array): string {
   return Buffer.from(bytes).toString('latin1');
-}
-
-/**
- * Returns the options for starting a program. Its real files should survive a crash only if the host keeps its
- * simulated disk, so this saves a marker on that disk.
- */
-function prepareServer(kernel: Kernel, hostKey: object): ServerOptions {
-  const { disk, plan } = kernel;
-  const { env, port } = plan;
-  const keepsFiles = !disk.isBlank;
-  if (!keepsFiles) disk.save('has files');
-  return {
-    hostKey,
-    keepsFiles,
-    address: getAddress(kernel.host),
-    hostName: kernel.hostName,
-    hostsFile: kernel.names.formatHostsFile(kernel.host),
-    runFiles: 'runFiles' in plan ? plan.runFiles : undefined,
-    environment: { HOSTNAME: kernel.hostName, ...env, ...(port === undefined ? {} : { PORT: `${port}` }) },
-    seed: drawSeed(kernel),
-    hasSharedSetUp: kernel.hasSharedSetUp,
-    onDivergence: (reason) => kernel.refuseCall(reason),
-  };
-}
-
-/** Combines two 16-bit halves into a 32-bit seed. */
-function drawSeed({ programDice }: Kernel): number {
-  return programDice.below(0x1_0000) * 0x1_0000 + programDice.below(0x1_0000);
 }

@@ -144,8 +144,7 @@ export class HostFolder {
     const status = lstatSync(folder, { throwIfNoEntry: false });
     if (status === undefined) mkdirSync(folder);
     else if (!status.isSymbolicLink()) return status.isDirectory();
-    else if (readlinkSync(folder).startsWith(PLACEHOLDER) && statSync(folder).isDirectory())
-      this.#expand(path);
+    else if (isPlaceholder(folder) && statSync(folder).isDirectory()) this.#expand(path);
     else return false;
     return true;
   }
@@ -200,6 +199,10 @@ export class HostFolder {
       else this.#addPlaceholder(join(path, entry.name), join(original, entry.name));
     }
   }
+}
+
+export function isPlaceholder(link: string): boolean {
+  return readlinkSync(link).startsWith(PLACEHOLDER);
 }
 
 /** Removes a file or folder, also if a program has taken away the rights for that. It follows no link. */

@@ -71,3 +71,8 @@ export function toViewPath({ root }: Project, path: string): string {
 export function toMountedPath(root: string, path: string): string {
   return join(PROJECT_MOUNT, relative(root, path));
 }
+
+/** Returns a path of a host's view as people know it: one of the project counts from the working folder. */
+export function toShownPath(path: string, workingFolder: string): string {
+  return `${path}/`.startsWith(`${PROJECT_MOUNT}/`) ? relative(workingFolder, path) || '.' : path;
+}

@@ -3,6 +3,8 @@ import type { HostIdentity } from './host-folder.ts';
 import type { ProgramEnd } from './program-end.ts';
 import type { FileChange, PowerLoss } from './undo-log.ts';
 
+export const NANOSECONDS_PER_TICK = 1_000_000;
+
 /** A socket event or a piece of output, exchanged with an external program. It mirrors the pipe's format. */
 export interface NetworkRecord<Kind extends string> {
   readonly kind: Kind;
@@ -32,6 +34,8 @@ export interface NetworkRecord<Kind extends string> {
  * | `synced` | the sync of the thread `connection` has ended | 0, or an errno | |
  * | `disk-full` | the disk is full, or no longer | 1 if it is full | |
  * | `track-origins` | its hooks are to report from now on | | |
+ * | `watch-files` | its calls on files are to be reported | 1 to hold their threads | patterns, each ended by NUL |
+ * | `keep-holding`, `release` | the thread `connection` is held for longer, or may go on | | |
  */
 export type ProgramInput = NetworkRecord<
   | 'input'
@@ -49,6 +53,9 @@ export type ProgramInput = NetworkRecord<
   | 'synced'
   | 'disk-full'
   | 'track-origins'
+  | 'watch-files'
+  | 'keep-holding'
+  | 'release'
 >;
 /** The kinds of records that are about the program itself, and not about its sockets. */
 export type LogKind = 'output' | 'assertions' | 'origin' | 'refused' | 'not-simulated' | 'spin' | 'hang';
@@ -65,6 +72,8 @@ export type LogKind = 'output' | 'assertions' | 'origin' | 'refused' | 'not-simu
  * | `assertions` | a write to the file for assertions | | the data |
  * | `origin` | a report of Node's hook | | JSON |
  * | `stack` | where the next write to a socket comes from | | lines like `/srv/app.py:7`, from the inside out |
+ * | `file` | the thread `connection` has made a watched call | its result | see `file-calls.ts` |
+ * | `file-stack`, `file-origin` | like `stack` for that thread, and like `origin` for the process `connection` | | |
  * | `refused`, `not-simulated` | a system call has failed, as it may on Linux, or as it would not | an errno(3) | its name |
  * | `spin`, `hang` | a thread waits in a busy loop, or has used up the real time | | the thread and its place |
  * | `end`, `reset` | stop writing, or abort | for `end`, 1 to stop reading too | |
@@ -97,6 +106,9 @@ export type ProgramOutput = NetworkRecord<
   | 'map'
   | 'read-only'
   | 'stack'
+  | 'file'
+  | 'file-stack'
+  | 'file-origin'
   | LogKind
 >;
 

@@ -3,6 +3,8 @@ import { addValue, type Row, type TableSchema } from '../../base/model/stored-da
 import type { Catalog } from './catalog.ts';
 import type { Sequence } from './sequences.ts';
 
+/** A table with at most this many rows is read after every run. */
+export const MAX_SMALL_ROWS = 100;
 /** A table with more rows is compared by buckets. */
 export const MAX_KEPT_ROWS = 5000;
 /** A power of two. */
@@ -26,7 +28,11 @@ export type Digests = ReadonlyMap<number, { readonly count: number; readonly sum
 
 /** Each method may throw a `StoreError`. */
 export interface StoreReader {
-  listTables(): readonly StoredTable[];
+  /** @param since an earlier list, and all keys of Redis that have been written after it */
+  listTables(since?: {
+    readonly tables: readonly StoredTable[];
+    readonly keys: readonly string[];
+  }): readonly StoredTable[];
   /** @param limit how many records of each table are enough */
   readRecords(tables: readonly StoredTable[], limit?: number): readonly (readonly string[])[];
   /** Makes later readings of these tables cheaper. */

@@ -11,7 +11,7 @@ import {
 } from '../../base/model/stored-data.ts';
 import { formatBytes } from '../../sim/traffic/values.ts';
 import { dropInternalFields, findQueuePrefix, isBookkeeping } from './bullmq.ts';
-import type { StoredTable, StoreReader } from './reader.ts';
+import { MAX_SMALL_ROWS, type StoredTable, type StoreReader } from './reader.ts';
 import { type Account, StoreError, type Wire } from './wire.ts';
 
 type Reply = string | null | readonly Reply[];
@@ -33,33 +33,68 @@ export function openRedis(connect: () => Wire, { greetings }: Account): StoreRea
   const [, login] = /\r\nauth\r\n((?:\$\d+\r\n(?!setname\r).*\r\n){1,2})/i.exec(sent) ?? [];
   if (login !== undefined)
     call(wire, [['AUTH', ...login.split('\r\n').filter((_, index) => index % 2 === 1)]]);
-  const tables = new Map<string, { readonly table: StoredTable; readonly records: string[] }>();
-  const [keyspace] = call(wire, [['INFO', 'keyspace']]);
-  for (const [, database = ''] of `${keyspace}`.matchAll(/^db(\d+):/gm)) {
-    if (database !== '0') call(wire, [['SELECT', database]]);
-    for (const { schema, records } of readKeys(wire)) {
-      const path = `${database} ${schema.lifetime} ${schema.name}`;
-      const entry = tables.get(path) ?? {
-        table: { schema, database, scope: database, path, toRow: parseRecord },
-        records: [],
-      };
-      tables.set(path, entry);
-      for (const record of records) entry.records.push(record);
-    }
-  }
   return {
-    listTables: () => [...tables.values()].map(({ table }) => table),
-    readRecords: (wanted) => wanted.map(({ path }) => tables.get(path)?.records ?? []),
+    listTables(since) {
+      const [keyspace] = call(wire, [['INFO', 'keyspace']]);
+      return [...`${keyspace}`.matchAll(/^db(\d+):(?:keys=(\d+))?/gm)].flatMap(([, database = '', count]) => {
+        if (database !== '0') call(wire, [['SELECT', database]]);
+        const earlier = since?.tables.filter((table) => table.database === database) ?? [];
+        const large = earlier.filter((table) => getKeys(table).size > MAX_SMALL_ROWS);
+        const small = earlier.flatMap((table) => (large.includes(table) ? [] : [...getKeys(table).keys()]));
+        if (since !== undefined && large.length > 0) {
+          const tables = readTables(wire, database, [...new Set([...since.keys, ...small])], large);
+          // Otherwise keys have expired, or have been written by something else.
+          if (tables.reduce((sum, table) => sum + getKeys(table).size, 0) === Number(count)) return tables;
+        }
+        return readTables(
+          wire,
+          database,
+          call(wire, [['KEYS', '*']])
+            .flat()
+            .map(String),
+          [],
+        );
+      });
+    },
+    readRecords: (wanted) => wanted.map((table) => [...getKeys(table).values()].flat()),
     close: () => wire.write(Buffer.from(encode(['QUIT']))),
   };
 }
 
+/** The records of each key. They are read together with the list of tables. */
+const contents = new WeakMap<StoredTable, Map<string, readonly string[]>>();
+
+function getKeys(table: StoredTable | undefined): Map<string, readonly string[]> {
+  return (table && contents.get(table)) ?? new Map();
+}
+
+/** @param kept tables whose other keys are as they were. They are not changed */
+function readTables(
+  wire: Wire,
+  database: string,
+  keys: readonly string[],
+  kept: readonly StoredTable[],
+): readonly StoredTable[] {
+  const tables = new Map(kept.map((table) => [table.path, table]));
+  const edit = (schema: TableSchema): Map<string, readonly string[]> => {
+    const path = `${database} ${schema.lifetime} ${schema.name}`;
+    const old = tables.get(path);
+    if (old !== undefined && !kept.includes(old)) return getKeys(old);
+    const table = { schema, database, scope: database, path, toRow: parseRecord };
+    tables.set(path, table);
+    contents.set(table, new Map(getKeys(old)));
+    return getKeys(table);
+  };
+  for (const table of kept)
+    for (const key of keys) if (getKeys(table).has(key)) edit(table.schema).delete(key);
+  for (const { key, schema, records } of readKeys(wire, keys)) edit(schema).set(key, records);
+  return [...tables.values()];
+}
+
 function readKeys(
   wire: Wire,
-): readonly { readonly schema: TableSchema; readonly records: readonly string[] }[] {
-  const keys = call(wire, [['KEYS', '*']])
-    .flat()
-    .map(String);
+  keys: readonly string[],
+): readonly { readonly key: string; readonly schema: TableSchema; readonly records: readonly string[] }[] {
   const facts = call(
     wire,
     keys.flatMap((key) => [
@@ -82,6 +117,7 @@ function readKeys(
     const lifetime = lifeMs === -1 ? type === 'string' && 'maybe-cached' : expiring;
     const value = values[index] ?? null;
     return {
+      key,
       schema: { name: toKeyShape(formatBytes(key)), key: ['key'], ...(lifetime && { lifetime }) },
       records: (type === 'stream' ? listEntries(value) : [sortMembers(type, value)])
         .filter((part) => queue === undefined || !isBookkeeping(key.slice(queue.length), part))

@@ -97,6 +97,14 @@ const ADVISED = {
     'race POST /marks marks': ADVICE['stale-check'].redis,
     'crash POST /move left': ADVICE['two-writes'].redis,
   },
+  'files.cjs': {
+    'race POST /notes notes.json': ADVICE['stale-check'].files,
+    'crash PUT /settings settings.json': ADVICE['rewritten-in-place'].files,
+  },
+  'locks.py': {
+    'race POST /names names': ADVICE['stale-check'].sqlite,
+    'crash POST /teams teams': ADVICE['two-writes'].sqlite,
+  },
   'profile.cjs': { 'race PUT /bio users': ADVICE['saved-whole'].mongodb },
   'prices.cjs': { 'race GET /price products': ADVICE['stale-cache'].postgres },
   'jobs.cjs': {

@@ -10,13 +10,15 @@ const QUICK = [
   'likes.cjs',
   'profile.cjs',
   'members.py',
-  'stock.py',
+  'locks.py',
+  'files.cjs',
   'visits.rb',
   'outcomes.cjs',
 ];
 const LIBRARY_CHECKS: Record<string, string> = {
   'members.py': '/usr/bin/python3 -c "import psycopg2"',
   'coupons.py': '/usr/bin/python3 -c "import pymysql"',
+  'locks.py': '/usr/bin/python3 -c "import sqlite3"',
   'stock.py': '/usr/bin/python3 -c "import sqlite3"',
   'visits.rb': 'ruby -rredis -rwebrick -e ""',
 };

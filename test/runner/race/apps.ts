@@ -238,6 +238,23 @@ export const APPS: readonly App[] = [
       'crash POST /move left',
     ],
   },
+  {
+    file: 'files.cjs',
+    stores: [],
+    flow: ['POST /notes {"text":"hello"}', 'PUT /settings', 'POST /uploads'],
+    keys: [
+      'race POST /notes notes.json',
+      'race PUT /settings settings.json',
+      'crash PUT /settings settings.json',
+      'race POST /uploads uploads/*.png',
+    ],
+  },
+  {
+    file: 'locks.py',
+    stores: [],
+    flow: ['POST /names {}', 'POST /teams {}', 'POST /count {}'],
+    keys: ['race POST /names names', 'crash POST /teams teams', 'race POST /count count.txt'],
+  },
 ];
 
 export function createScenario(

@@ -17,6 +17,7 @@ const REQUEST = {
 const PROFILE = {
   tables: { reads: [], writes: ['counts'], isUnknown: false },
   isWriter: true,
+  isTemporary: false,
   rows: [],
   jobs: [],
   dependents: [],
@@ -34,6 +35,7 @@ const SURVEY = {
   requests: [REQUEST],
   stores: [{ name: 'db1', kind: 'postgres' }],
   unreadStores: [],
+  logFiles: [],
   restless: [],
   hasPollers: false,
   services: [],

@@ -5,6 +5,7 @@ import { nameServiceHosts } from '../../../sim/scenario/services.ts';
 import { formatLogLine } from '../../../sim/trace/process-note.ts';
 import { maskSecrets } from '../../recording/services/mask-secrets.ts';
 import { judge } from '../../run/judge.ts';
+import { surveyFiles } from '../files/data-files.ts';
 import { awaitLateStores, listStores } from '../stores/read-stores.ts';
 import { Stores } from '../stores/stores.ts';
 import { type LiveExchange, Session } from './session.ts';
@@ -100,6 +101,7 @@ function requireFlowPassed(session: Session): void {
 export function recordFlow(scenario: Scenario): Flow {
   const session = new Session(scenario);
   try {
+    const listDataFiles = surveyFiles(session, (live) => isFlowRequest(scenario, live));
     session.playUntil(() => session.isOver);
     requireFlowPassed(session);
     const dead = session.exits
@@ -115,7 +117,7 @@ export function recordFlow(scenario: Scenario): Flow {
     const requests = sent.map(toFlowRequest);
     if (requests.length === 0) throw new UntestableError('the clients make no request in plain HTTP/1.1');
     awaitLateStores(session);
-    const stores = new Stores(session, listStores(session));
+    const stores = new Stores(session, listStores(session, listDataFiles));
     if (stores.readable.length === 0 && stores.unread.length > 0)
       throw new UntestableError(
         `no store can be read: ${stores.unread.map(({ name, reason }) => `${name}: ${reason}`).join('; ')}`,
@@ -138,7 +140,9 @@ export function recordFlow(scenario: Scenario): Flow {
 
 function listOwnServices({ scenario, connections }: Session, { readable }: Stores): ReadonlySet<string> {
   const getService = (host: number): string => scenario.hosts[host - 1]?.process?.service ?? '';
-  const services = new Set(readable.map(({ host }) => getService(host)));
+  const services = new Set(
+    readable.flatMap(({ host, kind }) => (kind === 'files' ? [] : [getService(host)])),
+  );
   const links = [...connections.values()].map(
     ({ client, server }) => [getService(client), getService(server)] as const,
   );

@@ -1,8 +1,10 @@
 /** Turns a run whose steps are done into an observation. */
+
 import type { Footprint, TableChange } from '../../../base/model/stored-data.ts';
 import { groupBy } from '../../../check/collections.ts';
 import type { Damage, Observation, Response, Statement } from '../../../check/races/observation.ts';
 import { nameServiceHosts } from '../../../sim/scenario/services.ts';
+import { isOnFile } from '../../../sim/traffic/files.ts';
 import { cut, toLine } from '../../../sim/traffic/values.ts';
 import { findErrorLine } from '../../run/error-line.ts';
 import { hasSucceeded, indexTransactionEnds, isAcceptedChange, LOCKING_READ } from '../../traffic/effects.ts';
@@ -53,7 +55,8 @@ export function observe(
       tables: application.getFootprint(live),
       atMs: (steps.sentAt.get(live) ?? run.beganAt) - run.beganAt,
       isOfWorker: !servers.has(live.connection.client),
-      isBackground: run.settings.background.has(shape),
+      // All uses of a file look alike.
+      isBackground: run.settings.background.has(shape) && !(isOnFile(exchange) && steps.awaited.has(live)),
       isAwaited: steps.awaited.has(live),
       isCommitted:
         hasSucceeded(exchange) &&
@@ -159,6 +162,21 @@ function listOpenTransactions(run: FlowRun, statements: readonly Statement[]): r
       return [{ kind: 'open-transaction', statement: last, hasLocks } as const];
     },
   );
+}
+
+/** A transaction of SQLite has written some of the tables that have changed in its run. */
+export function narrowSqliteWrites(
+  statements: readonly Statement[],
+  changes: readonly TableChange[],
+): readonly Statement[] {
+  return statements.map((statement) => {
+    const { protocol, tables } = statement;
+    const writes =
+      protocol === 'sqlite'
+        ? tables.writes.filter((table) => changes.some(({ name }) => name === table))
+        : [];
+    return writes.length === 0 ? statement : { ...statement, tables: { ...tables, writes } };
+  });
 }
 
 /** A table that has changed although no statement names it may have been written by any of them that writes. */

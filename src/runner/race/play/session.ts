@@ -3,10 +3,12 @@ import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import type { TcpSocket } from '../../../sim/kernel/tcp-socket.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { RareEvent, TraceEvent } from '../../../sim/trace/event.ts';
+import type { FileWatch } from '../../../sim/trace/file-watch.ts';
 import type { Recorder } from '../../../sim/trace/recorder.ts';
 import type { SocketEvent } from '../../../sim/trace/socket-event.ts';
 import { ConnectionFollower } from '../../../sim/traffic/connection-follower.ts';
 import type { Exchange } from '../../../sim/traffic/exchange.ts';
+import { FILE_PORT } from '../../../sim/traffic/files.ts';
 import type { Host } from '../../../sim/world/host.ts';
 import { SimulatedHostControls } from '../../../sim/world/host-controls.ts';
 import type { World } from '../../../sim/world/world.ts';
@@ -61,6 +63,8 @@ export class Session {
   onExchange: (exchange: LiveExchange, isPast: boolean) => void = () => {};
   /** Once it is set, programs report the request and the source line of each statement, which slows them down. */
   tracksOrigins = false;
+  /** By host. */
+  readonly fileWatches = new Map<number, FileWatch>();
   readonly recorder: Recorder;
   readonly world: World<KernelNode>;
   readonly #simulation: ReturnType<typeof openSimulation>;
@@ -87,6 +91,7 @@ export class Session {
         record: (event) => this.#observe(event),
         findsOrigins: true,
         defersOrigins: () => !this.tracksOrigins,
+        getFileWatch: (host) => this.fileWatches.get(host),
       },
     });
     this.#simulation = openSimulation(scenario, this.recorder, {
@@ -198,7 +203,7 @@ export class Session {
     else if (event.kind === 'connect') {
       const { connection: key, host: client, server, port } = event;
       // A host that connects to itself is checking its health, or is being read by this session.
-      if (client === server) return;
+      if (client === server && port !== FILE_PORT) return;
       const follower = new ConnectionFollower<number>(key, 'history');
       const connection = Object.assign(follower, { client, server, port, isOpen: true });
       follower.onChange = (exchange) => this.#report(exchange, connection);

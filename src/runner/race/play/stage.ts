@@ -7,7 +7,7 @@ import type { TrialRecord } from '../finding.ts';
 import type { Baseline } from '../stores/stores.ts';
 import { type Flow, type FlowRequest, recordFlow, UntestableError } from './flow.ts';
 import { FlowRun, type RunSettings } from './flow-run.ts';
-import { addUnexplainedWrites, observe } from './observe.ts';
+import { addUnexplainedWrites, narrowSqliteWrites, observe } from './observe.ts';
 import { RecentResults } from './recent-results.ts';
 import { type Recording, recordRun } from './record.ts';
 import type { Detail } from './session.ts';
@@ -20,7 +20,7 @@ const QUIET_WITH_POLLERS_MS = 2500;
 const IDLE_MS = 12_000;
 /** A control starts this much later, so that both seconds and milliseconds differ. */
 export const CONTROL_DELAY_MS = 1237;
-export const MAX_KEPT_STARTS = 64;
+export const MAX_KEPT_STARTS = 256;
 
 /** What an application does without any request. */
 export interface Idling {
@@ -94,6 +94,7 @@ export class Stage {
         if (mode === 'all') stores.advanceSequences(run.session);
         if (mode === 'clock') run.session.play(CONTROL_DELAY_MS);
         run.session.tracksOrigins = mode === 'recorded';
+        stores.watchFiles(run.session);
         run.begin();
         const runner = new StepRunner(run, requests);
         const readings: ReturnType<Baseline['readChanges']>[] = [];
@@ -123,12 +124,13 @@ export class Stage {
     const [changes = [], later] = readings.map((read) => read());
     const isQuiet = ({ name }: TableChange): boolean =>
       !this.idling.restless.some((other) => `${other}.`.startsWith(`${name}.`));
-    const statements = addUnexplainedWrites(seen.statements, changes.filter(isQuiet)).map(
-      (statement, index) => ({
-        ...statement,
-        ...recording?.origins[index],
-      }),
-    );
+    const statements = addUnexplainedWrites(
+      narrowSqliteWrites(seen.statements, changes),
+      changes.filter(isQuiet),
+    ).map((statement, index) => ({
+      ...statement,
+      ...recording?.origins[index],
+    }));
     const retry = later && retried && { retry: { status: retried.status ?? null, changes: later } };
     return { observation: { ...seen, statements, changes, ...retry }, record: recording?.record };
   }
@@ -144,6 +146,7 @@ export class Stage {
       });
     const baseline = this.flow.stores.readBaseline((use) => visit(({ session }) => use(session)));
     const { background, read } = visit((run) => {
+      this.flow.stores.watchFiles(run.session);
       run.begin();
       run.session.play(IDLE_MS);
       return {

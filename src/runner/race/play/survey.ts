@@ -11,6 +11,7 @@ export interface Survey {
   readonly requests: readonly SurveyedRequest[];
   readonly stores: readonly { readonly name: string; readonly kind: string }[];
   readonly unreadStores: readonly UnreadStore[];
+  readonly logFiles: readonly string[];
   /** Of the simulator, in the run of the flow. */
   readonly warnings?: readonly string[];
   /** The tables and columns that change without any request. */

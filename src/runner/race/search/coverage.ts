@@ -105,7 +105,7 @@ export function learn(
       operations: [...operations.values()],
       compared,
       masked: listMasked(knowledge.noise),
-      ignored,
+      ignored: [...ignored, ...survey.logFiles.map((name) => ({ name, reason: 'log' }) as const)],
     },
   };
 }

@@ -93,8 +93,12 @@ export class Gaps {
     const writers = requests.filter(({ isWriter }) => isWriter);
     // Responses and calls can still show a race, but are too little for a pass.
     if (stores.length === 0)
-      this.add('the data: the services use no PostgreSQL, MySQL, MongoDB, Redis or SQLite', 'data');
-    else if (writers.length === 0) this.add('the data: no request of the flow writes any', 'data');
+      this.add(
+        'the data: the services use no PostgreSQL, MySQL, MongoDB, Redis or SQLite, and change no file',
+        'data',
+      );
+    else if (writers.every(({ isTemporary }) => isTemporary))
+      this.add('the data: no request of the flow writes any', 'data');
     const idle = new Set(requests.map(({ name }) => name));
     for (const { name } of writers) idle.delete(name);
     if (idle.size > 0 && only.route === undefined)

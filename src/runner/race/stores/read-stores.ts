@@ -1,13 +1,17 @@
 /** Finds the stores of an application in its traffic and files, and opens them in a running session. */
+
 import { groupBy } from '../../../check/collections.ts';
 import { DEFAULT_IDLE_MS, isDatabase, isStandIn, nameServiceHosts } from '../../../sim/scenario/services.ts';
+import { FILE_PORT } from '../../../sim/traffic/files.ts';
+import { openFiles } from '../../../systems/stores/files.ts';
 import { openMongodb } from '../../../systems/stores/mongodb.ts';
 import { openMysql } from '../../../systems/stores/mysql.ts';
 import { openPostgres } from '../../../systems/stores/postgres.ts';
 import type { StoreReader } from '../../../systems/stores/reader.ts';
 import { openRedis } from '../../../systems/stores/redis.ts';
-import { findSqliteFiles, openSqlite } from '../../../systems/stores/sqlite.ts';
+import { openSqlite } from '../../../systems/stores/sqlite.ts';
 import { StoreError, type Wire } from '../../../systems/stores/wire.ts';
+import type { DataFiles } from '../files/data-files.ts';
 import type { Session } from '../play/session.ts';
 
 const READERS = { postgres: openPostgres, mysql: openMysql, mongodb: openMongodb, redis: openRedis };
@@ -17,12 +21,14 @@ const READ_TIMEOUT_MS = 60_000;
 const GREETING_BYTES = 2000;
 
 export interface Store {
-  readonly kind: keyof typeof READERS | 'sqlite' | 'unknown';
+  readonly kind: keyof typeof READERS | 'sqlite' | 'files' | 'unknown';
   readonly host: number;
   /** The name of that host. */
   readonly name: string;
   readonly port: number;
   readonly greetings: readonly string[];
+  /** Set unless it is a server. */
+  readonly files?: DataFiles;
 }
 
 /** A worker may connect to its database only when it gets a job, after the flow has ended. */
@@ -44,8 +50,11 @@ export function awaitLateStores(session: Session): void {
   session.play(CONNECT_MS);
 }
 
-/** Returns the servers that services have talked to, other than by HTTP, and their hosts with SQLite files. */
-export function listStores(session: Session): readonly Store[] {
+/** Returns the servers that services have talked to, other than by HTTP, and their hosts with files that change. */
+export function listStores(
+  session: Session,
+  listDataFiles: (service: string) => DataFiles | undefined = () => undefined,
+): readonly Store[] {
   const { hosts } = session.scenario;
   const names = nameServiceHosts(hosts);
   const getPlan = (host: number) => hosts[host - 1]?.process;
@@ -61,17 +70,18 @@ export function listStores(session: Session): readonly Store[] {
       return { kind: kind as Store['kind'], host, name: names[host - 1] ?? '', port, greetings };
     }),
   );
-  const files = hosts.flatMap(({ number: host, process }): readonly Store[] => {
-    const isApplication = process?.role === undefined && !servers.some((store) => store.host === host);
-    if (!isApplication || listSqliteFiles(session, host).length === 0) return [];
-    return [{ kind: 'sqlite', host, name: names[host - 1] ?? '', port: 0, greetings: [] }];
+  const local = hosts.flatMap(({ number: host, process: { service = '' } = {} }): readonly Store[] => {
+    const files = servers.some((store) => getPlan(store.host)?.service === service)
+      ? undefined
+      : listDataFiles(service);
+    if (files === undefined) return [];
+    const store = { host, name: names[host - 1] ?? '', port: FILE_PORT, greetings: [], files };
+    return [
+      ...(files.databases.length > 0 ? [{ ...store, kind: 'sqlite' } as const] : []),
+      { ...store, kind: 'files' },
+    ];
   });
-  return [...servers, ...files];
-}
-
-function listSqliteFiles({ world }: Session, host: number): readonly string[] {
-  const folder = world.host(host).node?.folderPath;
-  return folder === undefined ? [] : findSqliteFiles(folder);
+  return [...servers, ...local];
 }
 
 const keptReaders = new WeakMap<Session, Map<Store, StoreReader>>();
@@ -105,9 +115,13 @@ export function withReader<Result>(
   }
 }
 
-function openReader(session: Session, { kind, host, port, greetings }: Store): StoreReader {
+function openReader(session: Session, { kind, host, port, greetings, files }: Store): StoreReader {
   if (kind === 'unknown') throw new StoreError('its protocol is unknown, or encrypted');
-  if (kind === 'sqlite') return openSqlite(session.world.host(host).node?.folderPath);
+  if (kind === 'sqlite' || kind === 'files') {
+    const folder = session.world.host(host).node?.folderPath;
+    if (folder === undefined || files === undefined) return { listTables: () => [], readRecords: () => [] };
+    return kind === 'sqlite' ? openSqlite(folder) : openFiles(folder, files);
+  }
   const plan = session.scenario.hosts[host - 1]?.process;
   const {
     use,

@@ -10,12 +10,12 @@ import { groupBy } from '../../../check/collections.ts';
 import {
   type Digests,
   MAX_KEPT_ROWS,
+  MAX_SMALL_ROWS,
   type StoredTable,
   type StoreReader,
 } from '../../../systems/stores/reader.ts';
 import { RecentResults } from '../play/recent-results.ts';
 
-const MAX_SMALL_ROWS = 100;
 const MAX_KEPT_FETCHES = 32;
 
 /** What some statements may have done. */
@@ -23,6 +23,8 @@ export interface Writes {
   mayChange(table: string): boolean;
   /** Whether tables may have been created, altered or dropped. */
   readonly mayCreate: boolean;
+  /** The written keys of Redis, if all are known. */
+  readonly keys?: readonly string[] | undefined;
 }
 
 interface Contents {
@@ -51,8 +53,8 @@ export class StoreState {
    * @param writes since that state
    */
   constructor(reader: StoreReader, initial: InitialState, writes: Writes) {
-    const tables = (writes.mayCreate ? undefined : initial.tables) ?? reader.listTables();
-    if (!writes.mayCreate) initial.tables = tables;
+    const tables = listTables(reader, initial.tables, writes);
+    if (!writes.mayCreate || writes.keys?.length === 0) initial.tables = tables;
     const isInitial = ({ schema }: StoredTable): boolean => !writes.mayChange(schema.name);
     const findCached = (table: StoredTable) =>
       isInitial(table) ? initial.contents.get(getId(table)) : undefined;
@@ -80,7 +82,7 @@ export class StoreState {
 
   readChanges(reader: StoreReader, writes: Writes): (revisit: Revisit) => readonly TableChange[] {
     const earlier = [...this.#contents.values()].map(({ table }) => table);
-    const tables = writes.mayCreate ? reader.listTables() : earlier;
+    const tables = listTables(reader, earlier, writes);
     const isSuspect = (table: StoredTable): boolean =>
       writes.mayChange(table.schema.name) || (this.#contents.get(getId(table))?.count ?? 0) <= MAX_SMALL_ROWS;
     const whole = readById(
@@ -124,6 +126,14 @@ export class StoreState {
       revisit((reader) => reader.buckets?.read(table, buckets) ?? []),
     );
   }
+}
+
+function listTables(
+  reader: StoreReader,
+  earlier: readonly StoredTable[] | undefined,
+  { mayCreate, keys }: Writes,
+): readonly StoredTable[] {
+  return (mayCreate ? undefined : earlier) ?? reader.listTables(earlier && keys && { tables: earlier, keys });
 }
 
 function getId({ database, path }: StoredTable): string {

@@ -1,5 +1,6 @@
 /** All that a search needs from the stores of an application. */
 
+import { dirname } from 'node:path';
 import {
   type Footprint,
   type Table,
@@ -10,14 +11,18 @@ import {
 import { getOrAdd } from '../../../check/collections.ts';
 import { nameServiceHosts } from '../../../sim/scenario/services.ts';
 import type { DataAccess, Exchange } from '../../../sim/traffic/exchange.ts';
+import { isOnFile } from '../../../sim/traffic/files.ts';
 import { FootprintResolver } from '../../../systems/stores/footprints.ts';
 import type { StoredTable, StoreReader } from '../../../systems/stores/reader.ts';
 import { type Sequence, spreadSequences } from '../../../systems/stores/sequences.ts';
 import { StoreError, unlessRefused } from '../../../systems/stores/wire.ts';
+import { FileStatements } from '../files/file-statements.ts';
 import type { LiveExchange, Session } from '../play/session.ts';
 import { keepReader, type Store, withReader } from './read-stores.ts';
 import { type InitialState, StoreState, type Writes } from './store-state.ts';
 
+/** The decoder has neither cut nor converted such a key. */
+const EXACT_KEY = /^(?!\\x)[ -~]*$/;
 const NOTHING: Footprint = { reads: [], writes: [], isUnknown: false };
 const ANYTHING: Footprint = { ...NOTHING, isUnknown: true };
 
@@ -40,6 +45,8 @@ export interface Baseline {
 export class Stores {
   readonly readable: readonly Store[];
   readonly unread: readonly UnreadStore[];
+  readonly logFiles: readonly string[];
+  readonly #sqliteTables = new Map<Store, readonly string[]>();
   readonly #hosts: ReadonlySet<number>;
   readonly #resolvers = new Map<Store, FootprintResolver>();
   /** At the end of the flow, of the stores whose readers can stay logged in. */
@@ -48,12 +55,25 @@ export class Stores {
 
   /** @param session one that has played the whole flow */
   constructor(session: Session, stores: readonly Store[]) {
-    const unread: UnreadStore[] = [];
+    const listFiles = (list: 'logs' | 'opaque'): readonly string[] => [
+      ...new Set(stores.flatMap(({ files }) => files?.[list] ?? [])),
+    ];
+    const unread: UnreadStore[] = listFiles('opaque').map((name) => ({
+      name,
+      reason: 'its format is unknown',
+    }));
+    this.logFiles = listFiles('logs');
     this.readable = stores.filter((store) => {
+      if (store.kind === 'files' && store.files?.changed.length === 0) return false;
       try {
         withReader(session, store, (reader) => {
           const tables = reader.listTables();
           reader.readRecords(tables, 1);
+          if (store.kind === 'sqlite')
+            this.#sqliteTables.set(
+              store,
+              tables.map(({ schema }) => schema.name),
+            );
           if (reader.readCatalog) this.#resolvers.set(store, new FootprintResolver(reader.readCatalog()));
           if (reader.readCatalog) this.#tables.set(store, tables);
         });
@@ -65,7 +85,7 @@ export class Stores {
       }
     });
     this.unread = unread;
-    this.#hosts = new Set(stores.map(({ host }) => host));
+    this.#hosts = new Set(stores.flatMap(({ host, files }) => (files ? [] : [host])));
   }
 
   /** Returns the tables that a statement uses. It may also be one to a server that is no store. */
@@ -74,7 +94,10 @@ export class Stores {
     if (store === undefined) return mayUseData(live.exchange) ? ANYTHING : NOTHING;
     const { reads, writes, isUnknown } = this.#resolve(store, live.exchange);
     // It may be a replica of another store, or a proxy.
-    const alike = [store, ...this.readable.filter((other) => other !== store && other.kind === store.kind)];
+    const alike = [
+      store,
+      ...this.readable.filter((other) => other !== store && other.kind === store.kind && !other.files),
+    ];
     const listCopies = (name: string): readonly string[] =>
       alike
         .filter((other) => other === store || this.#resolvers.get(other)?.has(name) !== false)
@@ -84,6 +107,11 @@ export class Stores {
       writes: writes.map((name) => this.#qualify(store, name)),
       isUnknown,
     };
+  }
+
+  /** From now on, what the application does with its data files is among the statements of a session. */
+  watchFiles({ fileWatches }: Session): void {
+    for (const { host, files } of this.readable) if (files) fileWatches.set(host, new FileStatements(files));
   }
 
   /** Call this before a start state is saved. */
@@ -172,12 +200,12 @@ export class Stores {
     isLater: (live: LiveExchange, index: number) => boolean,
   ): Writes {
     const unknown = { mayChange: () => true, mayCreate: true };
-    // SQLite has no traffic, and keys expire.
-    if (!this.#resolvers.has(store)) return unknown;
+    if (store.files) return unknown;
     const transactions = new Set(
       exchanges.flatMap((live, index) => (isLater(live, index) && live.exchange.transaction) || []),
     );
     const names = new Set<string>();
+    const keys: string[] = [];
     for (const [index, live] of exchanges.entries()) {
       const { exchange, connection } = live;
       if (!isLater(live, index) && !transactions.has(exchange.transaction ?? '')) continue;
@@ -185,18 +213,26 @@ export class Stores {
       const { writes, isUnknown } = this.#resolve(this.#findStore(live) ?? store, exchange);
       if (isUnknown) return unknown;
       for (const name of writes) names.add(name);
+      for (const { name } of exchange.writes) keys.push(name);
     }
+    // Keys also expire.
+    if (store.kind === 'redis')
+      return { ...unknown, keys: keys.every((key) => EXACT_KEY.test(key)) ? keys : undefined };
     return { mayChange: (name) => names.has(name), mayCreate: !isSql(store) && names.size > 0 };
   }
 
-  #findStore({ connection }: LiveExchange): Store | undefined {
-    return this.readable.find(({ host, port }) => host === connection.server && port === connection.port);
+  #findStore({ connection, exchange }: LiveExchange): Store | undefined {
+    const own = this.readable.filter(
+      ({ host, port }) => host === connection.server && port === connection.port,
+    );
+    return own.find(({ kind }) => kind === exchange.protocol) ?? own[0];
   }
 
   #resolve(store: Store, exchange: Exchange): Footprint {
     const { protocol, reads, writes, isOpaque = false } = exchange;
     if (protocol === 'unknown') return ANYTHING;
     if (!mayUseData(exchange)) return NOTHING;
+    if (isOnFile(exchange)) return this.#resolveFiles(store, exchange);
     const listShapes = (keys: readonly DataAccess[]) => [
       ...new Set(keys.map(({ name }) => toKeyShape(name))),
     ];
@@ -209,15 +245,30 @@ export class Stores {
     );
   }
 
-  /** The tables of the first database and of the first Redis have plain names. */
+  #resolveFiles(store: Store, { protocol, fileVerb, reads, writes }: Exchange): Footprint {
+    const all = this.#sqliteTables.get(store) ?? store.files?.changed ?? [];
+    const [read = [], written = []] = [reads, writes].map((accesses) => accesses.map(({ name }) => name));
+    // Nothing shows which tables a transaction uses, or what a lock guards.
+    if (protocol === 'sqlite' || fileVerb === 'lock')
+      return { ...NOTHING, reads: all, writes: written.length > 0 ? all : [] };
+    return {
+      ...NOTHING,
+      reads: fileVerb === 'list' ? all.filter((name) => dirname(name) === read[0]) : read,
+      writes: written,
+    };
+  }
+
+  /** The tables of the first database, the first Redis and the first host with files have plain names. */
   #qualify(store: Store, name: string): string {
-    const first = this.readable.find(({ kind }) => (kind === 'redis') === (store.kind === 'redis'));
+    const toFamily = ({ kind }: Store): string => (kind === 'redis' || kind === 'files' ? kind : 'database');
+    const first = this.readable.find((other) => toFamily(other) === toFamily(store));
     return store === first ? name : `${store.name}.${name}`;
   }
 
   #rename<Item extends TableSchema>(store: Store, { name, lifetime, references, ...rest }: Item) {
     // Redis is no cache if there is nothing behind it.
-    const isPermanent = lifetime === 'maybe-cached' && this.readable.every(({ kind }) => kind === 'redis');
+    const isPermanent =
+      lifetime === 'maybe-cached' && this.readable.every(({ kind }) => kind === 'redis' || kind === 'files');
     return {
       ...rest,
       name: this.#qualify(store, name),

@@ -1,4 +1,5 @@
 /** Sends many copies of a request at once. No more of them may succeed than in turn, and all must end. */
+
 import { countSuccesses } from '../../../check/races/judge.ts';
 import { type Observation, reportsError } from '../../../check/races/observation.ts';
 import {
@@ -9,6 +10,7 @@ import {
   withSteps,
 } from '../../../sim/scenario/race-schedule.ts';
 import { RESPONSE_TIMEOUT_MS } from '../play/flow-run.ts';
+import type { Profile } from '../profile.ts';
 import { hasVerbs } from './fair-steps.ts';
 import { isPolling, mayWrite } from './hold-points.ts';
 import { PRIORITY, type Strategy, type TrialContext, waitLong } from './strategy.ts';
@@ -22,17 +24,13 @@ const MAX_DURATION_MS = RESPONSE_TIMEOUT_MS / BURST_SIZE / 2;
 export const BURSTS: Strategy = {
   name: 'burst',
   kind: 'race',
-  // With one statement, nothing comes between a check and its write, or between two connections.
   plan: (requests) =>
-    requests
-      .filter(({ shapes }) => shapes.length > 1)
-      .map(({ index: request, operation }, _, all) => ({
-        priority: PRIORITY.rest,
-        from: { before: request },
-        actors: [{ request }, { request }],
-        droppedFor:
-          all.find((other) => other.operation === operation)?.index === request ? undefined : 'alike',
-      })),
+    requests.filter(mayOverlapItself).map(({ index: request, operation }, _, all) => ({
+      priority: PRIORITY.rest,
+      from: { before: request },
+      actors: [{ request }, { request }],
+      droppedFor: all.find((other) => other.operation === operation)?.index === request ? undefined : 'alike',
+    })),
   *search(pair, context) {
     const once = context.observe(inTurn(pair, 0));
     const route = context.survey.requests[pair.from.before]?.route;
@@ -88,6 +86,12 @@ export const BURSTS: Strategy = {
   },
 };
 
+/** A single statement has no gap between a check and its write, unless it reads rows and then inserts one. */
+function mayOverlapItself({ shapes, rows, isWriter, hasHiddenReads }: Profile): boolean {
+  const uses = new Set(rows.map(({ use }) => use));
+  return shapes.length > 1 || (isWriter && hasHiddenReads) || (uses.has('read') && uses.has('insert'));
+}
+
 function copy(cast: RaceCast, count: number, field: string): RaceCast {
   const request = cast.from.before;
   const actors = Array.from({ length: count }, (_, variant) => ({
@@ -122,7 +126,9 @@ function hasLimit(cast: RaceCast, context: TrialContext): boolean {
   const { statements }: Observation = context.observe(
     inTurn({ ...cast, actors: cast.actors.slice(0, 2) }, 0),
   );
-  const reads = statements.some((one) => !isPolling(one) && (one.reads.length > 0 || one.tables.isUnknown));
+  const reads = statements.some(
+    (one) => !isPolling(one) && (one.reads.length > 0 || one.tables.isUnknown || one.protocol === 'sqlite'),
+  );
   return reads && cast.actors.length > 1 && addsUp(cast, context);
 }
 

@@ -53,8 +53,10 @@ export const CUTS: Strategy = {
         ...(!hasJob && cuts.length < commits.length - 1
           ? [`cutting off the writes of ${route} that its response does not wait for`]
           : []),
-        ...(survey.stores.some(({ kind }) => kind === 'sqlite')
-          ? ['holding or cutting off a request between its statements to SQLite']
+        ...(run.changes.length > 0 &&
+        survey.stores.some(({ kind }) => kind === 'sqlite') &&
+        commits.length === 0
+          ? ['holding or cutting off a request between its statements to SQLite, which shows no locks']
           : []),
       ],
     };

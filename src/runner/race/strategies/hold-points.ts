@@ -108,7 +108,15 @@ export function listLikelyPoints(
     );
   });
   const ranked = gaps.sort((a, b) => a.rank - b.rank || a.point - b.point).map(({ point }) => point);
-  return [...new Set([...ranked, ...calls])].filter((point) => point >= 0);
+  // Nothing shows what has been read before a file or SQLite is locked.
+  const unlocked = points.filter((point) => {
+    const [statement, next] = statements.slice(point, point + 2);
+    return statement?.protocol === 'sqlite'
+      ? statement.fileVerb === 'read' && next?.fileVerb === 'lock'
+      : statement?.fileVerb === 'lock' && point > (points[0] ?? 0);
+  });
+  const emptied = points.filter((point) => statements[point]?.fileVerb === 'truncate');
+  return [...new Set([...unlocked, ...ranked, ...emptied, ...calls])].filter((point) => point >= 0);
 }
 
 /**

@@ -1,5 +1,7 @@
 /** Kills a worker between the writes of a job, which must then be done once, however late. */
+
 import { type RaceSchedule, withSteps } from '../../../sim/scenario/race-schedule.ts';
+import { isOnFile } from '../../../sim/traffic/files.ts';
 import { isEffective, listClaimColumns, listRecoveryColumns } from '../jobs.ts';
 import { listCommitPoints } from './cuts.ts';
 import { hasVerbs } from './fair-steps.ts';
@@ -28,7 +30,11 @@ export const JOB_CUTS: Strategy = {
       };
       if (verdict === 'wrong') break;
     }
-    return { isTried: true };
+    const claimed = listClaimColumns(job).join(', ');
+    return {
+      isTried: true,
+      notes: claimed === '' ? [] : [`comparing what a job sets when it takes its row: ${claimed}`],
+    };
   },
   expect(schedule, context) {
     const found = findLoneJob(schedule, context);
@@ -78,10 +84,13 @@ function listCuts(found: JobRun): readonly number[] {
   return [...before.slice(-1), ...within, ...after].map((index) => findPosition(found, index));
 }
 
-function killBefore({ lead, job }: JobRun, statement: number, untilMs: number): RaceSchedule {
+function killBefore({ lead, job, run }: JobRun, statement: number, untilMs: number): RaceSchedule {
+  // A call on a file is only seen once it has been made.
+  const isMade = run.statements.slice(statement, statement + 1).some(isOnFile);
+  const previous = run.statements.findLastIndex(({ host }, index) => index < statement && host === job.host);
   return withSteps(
     lead,
-    { kill: 0, statement, unsent: true },
+    isMade && previous >= 0 ? { kill: 0, statement: previous } : { kill: 0, statement, unsent: true },
     { restart: job.host },
     { until: untilMs },
     { settle: 'short' },

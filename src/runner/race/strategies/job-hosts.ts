@@ -1,5 +1,7 @@
 /** Runs a job on several hosts at once. The outcome must be that of one host alone. */
+
 import { type RaceSchedule, withSteps } from '../../../sim/scenario/race-schedule.ts';
+import { isOnFile } from '../../../sim/traffic/files.ts';
 import { listClaimColumns } from '../jobs.ts';
 import { hasShortWaits, hasVerbs } from './fair-steps.ts';
 import { mayWrite } from './hold-points.ts';
@@ -50,11 +52,13 @@ export const JOB_HOSTS: Strategy = {
     const others = listOtherHosts(job.host, context)
       .map(onHost)
       .filter((one) => pickJob(schedule, context.observe(one), context));
+    // Each host has files of its own.
+    const local = job.statements.some(isOnFile) ? context.observe(schedule).statements.filter(isOnFile) : [];
     return {
       label: 'on all hosts',
       subject: focusOnJob(job, context),
       question: { kind: 'data' },
-      ignored: listClaimColumns(job),
+      ignored: [...listClaimColumns(job), ...local.flatMap(({ tables }) => tables.writes)],
       references: [
         { label: 'on one host', schedule: endLike(schedule, onHost(job.host)) },
         ...others.map((one) => ({ schedule: endLike(schedule, one) })),

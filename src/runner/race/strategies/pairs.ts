@@ -14,6 +14,7 @@ import {
   type RaceSchedule,
   type RaceStep,
 } from '../../../sim/scenario/race-schedule.ts';
+import { isOnFile } from '../../../sim/traffic/files.ts';
 import { isAcceptedChange } from '../../traffic/effects.ts';
 import { listJobs } from '../jobs.ts';
 import type { KnownRequest } from '../operations.ts';
@@ -267,7 +268,11 @@ function followUp(
   const hasOneHost =
     host === otherHost && services.filter((service) => service === services[host]).length === 1;
   const [once, twice] = [observe(inTurn(cast, 0)), observe(inTurn(cast, 0, 1))];
-  if (hasOneHost && stores.every(({ kind }) => kind !== 'sqlite') && needsSecondHost(once.statements, waits))
+  // Hosts share no files.
+  const usesFiles = stores.some(({ kind }) => kind === 'sqlite') || twice.statements.some(isOnFile);
+  if (usesFiles && !hasOneHost && host === otherHost && actors[1]?.elsewhere)
+    return { followUps: [onOneHost(cast)] };
+  if (hasOneHost && !usesFiles && needsSecondHost(once.statements, waits))
     return { followUps: [{ ...cast, from: { ...from, copiedHost: host } }] };
   const hasRead =
     once.statements.length === 0 ||

@@ -1,11 +1,17 @@
 /** Passes what the hooks of a program report to the run's observer. */
-import { relative, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import * as v from 'valibot';
 import type { TcpSocket } from '../../../sim/kernel/tcp-socket.ts';
 import type { OriginEvent } from '../../../sim/trace/socket-event.ts';
-import { PROJECT_MOUNT } from '../project.ts';
+import { toShownPath } from '../project.ts';
 import { chooseFrames } from './choose-frames.ts';
 
+const sourceFields = { source: v.optional(v.string()), callers: v.optional(v.array(v.string())) };
+const fileReportSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({ path: v.string(), origin: v.object(sourceFields) }),
+);
 const reportSchema = v.pipe(
   v.string(),
   v.parseJson(),
@@ -15,8 +21,7 @@ const reportSchema = v.pipe(
     age: v.optional(v.number(), 0),
     origin: v.object({
       request: v.optional(v.object({ connection: v.string(), index: v.number() })),
-      source: v.optional(v.string()),
-      callers: v.optional(v.array(v.string())),
+      ...sourceFields,
     }),
   }),
 );
@@ -29,9 +34,14 @@ export function parseStack(bytes: Uint8Array, workingFolder: string): OriginEven
   const places = `${Buffer.from(bytes)}`
     .split('\n')
     .filter((line) => FRAME_IN_FILE.test(line))
-    .map((line) => resolve(workingFolder, line))
-    .map((place) => (place.startsWith(`${PROJECT_MOUNT}/`) ? relative(workingFolder, place) : place));
+    .map((line) => toShownPath(resolve(workingFolder, line), workingFolder));
   return { kind: 'writing', origin: chooseFrames(places) };
+}
+
+/** Reads a record of the kind `file-origin`. */
+export function parseFileOrigin(bytes: Uint8Array): v.InferOutput<typeof fileReportSchema> | undefined {
+  const result = v.safeParse(fileReportSchema, `${Buffer.from(bytes)}`);
+  return result.success ? result.output : undefined;
 }
 
 export class OriginReports {

@@ -1,6 +1,11 @@
 /** What the simulator has asked of a real host, and what it has got. */
 import { isDeepStrictEqual } from 'node:util';
-import type { ProgramInput, ServerOutput, ServerStep } from '../server-program.ts';
+import {
+  NANOSECONDS_PER_TICK,
+  type ProgramInput,
+  type ServerOutput,
+  type ServerStep,
+} from '../server-program.ts';
 
 export type HostRequest =
   | {
@@ -19,7 +24,6 @@ export interface Exchange {
 
 /** What the objects around the bytes take, roughly. */
 const OBJECT_BYTES = 300;
-const NANOSECONDS_PER_TICK = 1_000_000;
 
 export function isSameRequest(a: HostRequest, b: HostRequest): boolean {
   // Nearly all requests are steps, for which the general comparison is too slow.

@@ -279,11 +279,13 @@ static void add_socket_rule(void) {
   emit(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EAFNOSUPPORT, 0, 0);
 }
 
-/** Intercepts fcntl(2) only for the owner of a file, and ioctl(2) only for the commands of sockets (0x89…). */
+/** Intercepts fcntl(2) only for the owner of a file and a server's locks, and ioctl(2) only for the commands of sockets (0x89…). */
 static void add_command_rules(void) {
-  const uint8_t fcntl_instructions = 10, ioctl_instructions = 12;
+  const uint8_t fcntl_instructions = 14, ioctl_instructions = 12;
   emit(BPF_JMP | BPF_JEQ | BPF_K, SYS_fcntl, 0, fcntl_instructions);
   emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[1]), 0, 0);
+  return_if_equal(F_SETLK, has_network() ? SECCOMP_RET_TRACE : SECCOMP_RET_ALLOW);
+  return_if_equal(F_SETLKW, has_network() ? SECCOMP_RET_TRACE : SECCOMP_RET_ALLOW);
   return_if_equal(F_SETOWN, SECCOMP_RET_TRACE);
   return_if_equal(F_GETOWN, SECCOMP_RET_TRACE);
   return_if_equal(F_SETOWN_EX, SECCOMP_RET_TRACE);

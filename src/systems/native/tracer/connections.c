@@ -3,6 +3,7 @@
  * tracer holds the other (`tracer_end`). The simulator assigns odd connection ids, and the tracer even ones.
  */
 #include "fs/fs.h"
+#include "fs/watch.h"
 #include "origins.h"
 #include "sockets.h"
 
@@ -106,6 +107,8 @@ static void apply_record(const char *kind, int id, int64_t number, char *bytes, 
   if (strcmp(kind, "seed") == 0) return drop_stale_epoll_items(), seed_randomness(number);
   if (strcmp(kind, "clock") == 0) return shift_wall_clock(number * MILLISECOND);
   if (strcmp(kind, "track-origins") == 0) return start_tracking_origins();
+  if (strcmp(kind, "keep-holding") == 0) return keep_holding(id);
+  if (strcmp(kind, "release") == 0) return release_thread(id);
   if (strcmp(kind, "synced") == 0) return finish_sync(id, (int)number);
   if (strcmp(kind, "disk-full") == 0) return (void)(is_disk_full = number);
   struct socket *socket = NULL;
@@ -129,9 +132,10 @@ void apply_records(char *bytes, size_t size) {
     int id = (int)strtol(rest + 1, &rest, 10);
     int64_t number = strtoll(rest, &rest, 10);
     size_t record_size = strtoull(rest, &rest, 10);
-    apply_record(kind, id, number, rest + 1, record_size);
     bytes = rest + 1 + record_size;
-    recheck_parked_threads();
+    // Threads that are checked once more could run in another order than without the watch.
+    if (strcmp(kind, "watch-files") == 0) watch_files(number, rest + 1, record_size);
+    else apply_record(kind, id, number, rest + 1, record_size), recheck_parked_threads();
   }
 }
 

@@ -1,5 +1,5 @@
 /**
- * Serves the hooks that find out from which line a program uses a socket; see ../origins/README.md. A hook calls the
+ * Serves the hooks that find out from which line a program uses a socket or file; see ../origins/README.md. A hook calls the
  * tracer by writing to a descriptor that no process can have. That takes no virtual time, and no turn of a thread.
  */
 #include "origins.h"
@@ -12,6 +12,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "fs/watch.h"
 #include "php_stack.h"
 #include "sockets.h"
 
@@ -29,8 +30,13 @@ enum hook_call {
   /** Say that STACK_SIGNAL can be handled by this thread and all that it starts, or by this one alone. */
   ASK_ALL_THREADS,
   ASK_THIS_THREAD,
+  /** Like REPORT_ORIGIN, for a file. */
+  REPORT_FILE_ORIGIN,
   HOOK_CALLS_END,
 };
+
+/** In place of a connection. */
+enum { OF_FILE = -1 };
 
 static bool is_tracking;
 static int switch_pipe[2];
@@ -52,18 +58,25 @@ static enum action open_switch(struct thread *thread) {
   return open_for_program(thread, switch_pipe[0], O_RDONLY | O_NONBLOCK | O_CLOEXEC);
 }
 
-static enum action report(struct thread *thread, const char *kind, int connection) {
+static char *add_stack(const struct thread *thread, size_t size) {
+  const int connection = thread->stack.connection;
+  return connection == OF_FILE ? add_record("file-stack", thread->virtual_id, 0, size) : add_record("stack", connection, 0, size);
+}
+
+static enum action report(struct thread *thread, char *record) {
   const uint64_t size = thread->call.arg3;
-  if (size > limits.output) return finish_call(thread, -EFBIG);
-  read_memory(thread->tid, thread->call.arg2, memset(add_record(kind, connection, 0, size), 0, size), size);
+  read_memory(thread->tid, thread->call.arg2, memset(record, 0, size), size);
   return finish_call(thread, (int64_t)size);
 }
 
 enum action answer_hook(struct thread *thread) {
   const enum hook_call call = (enum hook_call)thread->call.arg1;
+  const uint64_t size = thread->call.arg3;
+  if (size > limits.output) return finish_call(thread, -EFBIG);
   if (call == OPEN_SWITCH) return open_switch(thread);
-  if (call == REPORT_ORIGIN) return report(thread, "origin", 0);
-  if (call == REPORT_STACK) return report(thread, "stack", thread->stack.connection);
+  if (call == REPORT_ORIGIN) return report(thread, add_record("origin", 0, 0, size));
+  if (call == REPORT_FILE_ORIGIN) return report(thread, add_record("file-origin", to_virtual_id(thread->pid), 0, size));
+  if (call == REPORT_STACK) return report(thread, add_stack(thread, size));
   thread->stack.kind = call == ASK_ALL_THREADS ? HOOK_OF_PROCESS : HOOK_OF_THREAD;
   return finish_call(thread, 0);
 }
@@ -78,23 +91,24 @@ static const struct socket *find_written_connection(struct thread *thread) {
   return socket != NULL && socket->stage == OPEN && socket->id % 2 == 0 ? socket : NULL;
 }
 
-static void report_php_stack(struct thread *thread, int connection) {
+static void report_php_stack(struct thread *thread) {
   struct stack_access *stack = &thread->stack;
   struct buffer text = { 0 };
   if (stack->kind == STACK_UNKNOWN) stack->php_globals = find_php_globals(thread->tid);
   stack->kind = stack->php_globals == 0 ? NO_STACK : PHP_STACK;
   if (stack->kind == PHP_STACK) read_php_stack(thread->tid, stack->php_globals, &text);
-  if (text.size > 0) memcpy(add_record("stack", connection, 0, text.size), text.bytes, text.size);
+  if (text.size > 0) memcpy(add_stack(thread, text.size), text.bytes, text.size);
   free(text.bytes);
 }
 
 /** Call this when a thread enters a call. Returns true if it will run its hook first, and then make the call again. */
 bool ask_for_stack(struct thread *thread) {
   struct stack_access *stack = &thread->stack;
-  const struct socket *socket = !is_tracking || thread->is_retry || stack->kind == NO_STACK ? NULL : find_written_connection(thread);
-  if (socket == NULL) return false;
-  if (stack->kind == STACK_UNKNOWN || stack->kind == PHP_STACK) return report_php_stack(thread, socket->id), false;
-  stack->connection = socket->id;
+  if (!is_tracking || thread->is_retry || stack->kind == NO_STACK) return false;
+  const struct socket *socket = find_written_connection(thread);
+  if (socket == NULL && !is_held_call(thread)) return false;
+  stack->connection = socket == NULL ? OF_FILE : socket->id;
+  if (stack->kind == STACK_UNKNOWN || stack->kind == PHP_STACK) return report_php_stack(thread), false;
   stack->was_asked = !stack->was_asked && will_catch_signal(thread, STACK_SIGNAL) &&
                      syscall(SYS_tgkill, thread->pid, thread->tid, STACK_SIGNAL) == 0;
   if (stack->was_asked) repeat_call(thread);

@@ -63,6 +63,23 @@ int examine_loop(struct thread *thread) {
   return SPINS;
 }
 
+/** Single-steps a thread at the exit of a system call past its next atomic instruction, with which it unlocks a mutex. */
+void leave_mutex(struct thread *thread) {
+  const uint64_t all_but_trap = ~(1UL << (SIGTRAP - 1));
+  uint64_t mask;
+  struct processor_state state;
+  bool has_sibling = false;
+  for_each_thread(other) has_sibling |= other != thread && other->pid == thread->pid;
+  read_processor_state(thread->tid, &state);
+  if (!has_sibling || state.general.number == (uint64_t)NO_CALL || ptrace(PTRACE_GETSIGMASK, thread->tid, sizeof mask, &mask) != 0) return;
+  ptrace(PTRACE_SETSIGMASK, thread->tid, sizeof mask, &all_but_trap);
+  for (int count = 0; count < MAX_LOOP_INSTRUCTIONS; count++) {
+    const bool is_atomic = is_atomic_instruction(thread->tid, state.general.instruction_pointer);
+    if (step(thread, &state) != SPINS || is_atomic) break;
+  }
+  ptrace(PTRACE_SETSIGMASK, thread->tid, sizeof mask, &mask);
+}
+
 /** Formats an address of code as the name of its file and an offset in that; see proc_pid_maps(5). */
 static void format_place(const struct thread *thread, uint64_t address, char *text, size_t capacity) {
   char path[64], line[512];

@@ -8,3 +8,4 @@ enum { SPINS = -1, COMPUTES = -2 };
 int examine_loop(struct thread *thread);
 enum action park_spinning_thread(struct thread *thread);
 void report_hang(struct thread *thread);
+void leave_mutex(struct thread *thread);

@@ -9,6 +9,7 @@
 #include <sys/wait.h>
 
 #include "crash.h"
+#include "fs/watch.h"
 #include "origins.h"
 #include "signals.h"
 #include "spins.h"
@@ -49,7 +50,7 @@ static bool is_turn_over(const struct thread *thread) {
   const int calls_per_turn = 32;
   if (!has_network() || thread->is_retry || ++turn_call_count % calls_per_turn != 0) return false;
   for_each_thread(other)
-    if (other != thread && other->state == READY && !other->is_suspended) return true;
+    if (other != thread && other->state == READY && !other->is_suspended && !other->is_held) return true;
   return false;
 }
 
@@ -59,6 +60,7 @@ static enum action handle_call_entry(struct thread *thread) {
   record_handled_call(thread->call.number);
   if (is_hook_call(thread)) return answer_hook(thread);
   if (ask_for_stack(thread)) return CONTINUE;
+  if (is_range_lock(thread)) return is_watched_call(thread) ? follow_call(thread, CONTINUE) : CONTINUE;
   // Retries take no virtual time, since their number is an artifact of the tracer.
   if (!thread->is_retry) virtual_clock->now += CALL_TIME;
   // The program may not run further ahead of the simulator. It makes the call again once time has caught up.
@@ -70,9 +72,10 @@ static enum action handle_call_entry(struct thread *thread) {
   if (!thread->is_retry) recheck_parked_threads();
   thread->may_block = false;
   before_handler *handler = find_handler(thread->call.number);
+  const bool is_watched = is_watched_call(thread);
   enum action action = handler != NULL ? handler(thread) : CONTINUE;
   if (action == CONTINUE) thread->is_retry = false;
-  return action;
+  return is_watched ? follow_call(thread, action) : action;
 }
 
 /** Whether a call was interrupted, and the kernel will restart it. */
@@ -87,6 +90,7 @@ static enum action handle_call_return(struct thread *thread, bool was_interrupte
   int64_t result = registers.result;
   uint64_t number = thread->call.number;
   record_handled_call(number);
+  if (end_watched_call(thread, result)) return CONTINUE;
   after_handler *handler = number < CALL_TABLE_SIZE ? calls[number].after : NULL;
   if (!is_restart(result)) return handler != NULL ? handler(thread, result) : CONTINUE;
   // Restores the original arguments, which a handler may have replaced.
@@ -145,7 +149,7 @@ static bool is_any_running(void) {
 
 static void apply_action(struct thread *thread, enum action action, int signal) {
   // Only the current thread continues. Any other that could becomes READY, and waits for the scheduler.
-  const bool may_run = thread == current_thread && !thread->is_suspended;
+  const bool may_run = thread == current_thread && !thread->is_suspended && !thread->is_held;
   if (action == STOP_AFTER_CALL) resume_thread(thread, PTRACE_SYSCALL, signal);
   else if (action == CONTINUE && may_run) resume_thread(thread, PTRACE_CONT, signal);
   else if (action == CONTINUE) thread->state = READY;

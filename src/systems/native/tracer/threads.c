@@ -121,7 +121,7 @@ void wake_thread(struct thread *thread, int64_t result) {
 
 /** Whether the thread can run. Remembers a file that is not ready, so as not to poll it again in vain. */
 static bool poll_runnable(struct thread *thread) {
-  if (thread->is_suspended) return false;
+  if (thread->is_suspended || thread->is_held) return false;
   if (thread->state == READY) return true;
   if (thread->state != PARKED) return false;
   // Nothing has happened since the thread was last checked.

@@ -51,6 +51,8 @@ struct thread {
   bool is_restartable;
   /** Whether SIGSTOP has stopped the process. */
   bool is_suspended;
+  /** Whether the simulator holds it at a call on a file; see fs/watch.c. */
+  bool is_held;
   /** For a main thread: the SIGSTOP or SIGCONT that the parent has not waited for yet, or 0. */
   int unreported_signal;
   /** The value of `progress_count` (see threads.c) when the thread was last found blocked in the kernel. */
@@ -72,7 +74,7 @@ struct thread {
   struct stack_access {
     enum { STACK_UNKNOWN, NO_STACK, PHP_STACK, HOOK_OF_THREAD, HOOK_OF_PROCESS } kind;
     uint64_t php_globals;
-    /** Whether its hook has been asked about the write that it is to repeat, and the connection of that. */
+    /** Whether its hook has been asked about the write that it is to repeat, and the connection of that, or -1 for a file. */
     bool was_asked;
     int connection;
   } stack;

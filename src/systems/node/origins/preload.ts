@@ -2,9 +2,11 @@
  * The hook that a real Node under the tracer loads first. It is idle until the tracer starts the tracking, and then
  * reports the origins of what the program sends; see `native/origins/README.md`.
  */
+
 import { writeSync } from 'node:fs';
 import { Socket } from 'node:net';
 import type { OriginEvent } from '../../../sim/trace/socket-event.ts';
+import { watchFileUse } from './file-origins.ts';
 import { OriginTracker } from './origin-tracker.ts';
 import { createLocator } from './source-maps.ts';
 
@@ -14,6 +16,7 @@ const PACKAGE_MANAGER = /\/(?:npm|npx|pnpm|yarn|corepack)(?:-cli)?(?:\.c?js)?$/;
 /** Must match `native/tracer/origins.c`. */
 const REPORT_ORIGIN = 0x7ffffff0;
 const OPEN_SWITCH = 0x7ffffff1;
+const REPORT_FILE_ORIGIN = 0x7ffffff5;
 
 type Method = (this: Socket, ...args: unknown[]) => unknown;
 
@@ -49,6 +52,9 @@ function install(): void {
   onTrackingStart(() => {
     isTracking = true;
     tracker.start();
+    watchFileUse((path) =>
+      writeSync(REPORT_FILE_ORIGIN, JSON.stringify({ path, origin: tracker.findOrigin() })),
+    );
   });
   // Pipes have no port, and accepted sockets have a server.
   const isClient = (socket: Socket): boolean =>

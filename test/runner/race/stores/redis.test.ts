@@ -52,3 +52,31 @@ testWith(
       );
     }),
 );
+
+testWith(['redis-server'], 'of many keys, those that were written are read again', (t) =>
+  withServer(
+    t,
+    { ...SERVER, setUp: [`MSET ${Array.from({ length: 500 }, (_, id) => `user:${id} 0`).join(' ')}`] },
+    ({ listChanges, run, baseline }) => {
+      t.deepEqual(listChanges('INCR user:7', 'RENAME user:8 gone'), [
+        'gone + key=gone value=0',
+        'user:* + key=user:7 value=1',
+        'user:* - key=user:7 value=0',
+        'user:* - key=user:8 value=0',
+      ]);
+      t.deepEqual(listChanges("EVAL return(redis.call('INCR','user:9')) 0"), [
+        'user:* + key=user:9 value=1',
+        'user:* - key=user:9 value=0',
+      ]);
+      t.deepEqual(listChanges('GET user:7'), []);
+      run(({ send, session }) => {
+        send('INCR user:7');
+        baseline.readChanges(session);
+        t.deepEqual(
+          send("EVAL return(redis.call('INFO','commandstats'):match('cmdstat_get:calls=(%d+)')) 0"),
+          ['1'],
+        );
+      });
+    },
+  ),
+);

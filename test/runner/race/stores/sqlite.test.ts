@@ -36,3 +36,23 @@ needs(anyProgram('python3')).test('a changed row of a large table of SQLite is f
     ],
   );
 });
+
+for (const mode of ['DELETE', 'PERSIST', 'WAL'])
+  for (const sync of ['FULL', 'OFF'])
+    needs(anyProgram('python3')).test(
+      `what a killed process has not committed is not read, with ${mode} and ${sync}`,
+      (t) => {
+        const folder = dirname(writeProject(t, ''));
+        const sql = `PRAGMA journal_mode = ${mode}; PRAGMA synchronous = ${sync}; PRAGMA cache_size = 1; ${SCHEMA}
+        UPDATE posts SET author = 0.1 + 0.2; BEGIN; UPDATE posts SET author = 'not committed at all'`;
+        const script =
+          'import os, sqlite3, sys; db = sqlite3.connect(sys.argv[1]); db.executescript(sys.argv[2]); os._exit(0)';
+        execFileSync('python3', ['-c', script, join(folder, 'db'), sql]);
+        const reader = openSqlite(folder);
+        const authors = reader
+          .readRecords(reader.listTables())
+          .flat()
+          .map((record) => Number(JSON.parse(record)[1]));
+        t.deepEqual([authors.length, ...new Set(authors)], [6000, 0.1 + 0.2]);
+      },
+    );

@@ -59,6 +59,13 @@ bool may_be_call_instruction(pid_t tid, uint64_t address) {
   return !read_memory(tid, address, &instruction, sizeof instruction) || instruction == CALL_INSTRUCTION;
 }
 
+/** Whether an instruction has the prefix LOCK, or is XCHG, perhaps after a prefix REX. */
+bool is_atomic_instruction(pid_t tid, uint64_t address) {
+  uint8_t code[2] = { 0 };
+  read_memory(tid, address, code, sizeof code);
+  return code[0] == 0xf0 || code[(code[0] & 0xf0) == 0x40] == 0x87;
+}
+
 static bool is_cpuid_trapped;
 
 bool is_processor_randomness_hidden(void) {

@@ -1,0 +1,31 @@
+import { getAddress } from '../../sim/kernel/addresses.ts';
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { ServerOptions } from './server-program.ts';
+
+/**
+ * Returns the options for starting a program. Its real files should survive a crash only if the host keeps its
+ * simulated disk, so this saves a marker on that disk.
+ */
+export function prepareServer(kernel: Kernel, hostKey: object): ServerOptions {
+  const { disk, plan } = kernel;
+  const { env, port } = plan;
+  const keepsFiles = !disk.isBlank;
+  if (!keepsFiles) disk.save('has files');
+  return {
+    hostKey,
+    keepsFiles,
+    address: getAddress(kernel.host),
+    hostName: kernel.hostName,
+    hostsFile: kernel.names.formatHostsFile(kernel.host),
+    runFiles: 'runFiles' in plan ? plan.runFiles : undefined,
+    environment: { HOSTNAME: kernel.hostName, ...env, ...(port === undefined ? {} : { PORT: `${port}` }) },
+    seed: drawSeed(kernel),
+    hasSharedSetUp: kernel.hasSharedSetUp,
+    onDivergence: (reason) => kernel.refuseCall(reason),
+  };
+}
+
+/** Combines two 16-bit halves into a 32-bit seed. */
+export function drawSeed({ programDice }: Kernel): number {
+  return programDice.below(0x1_0000) * 0x1_0000 + programDice.below(0x1_0000);
+}
