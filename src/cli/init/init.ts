@@ -6,13 +6,14 @@ import { applicationCommand } from '../../base/os/home.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput, convertUserErrors } from '../../base/os/user-error.ts';
 import type * as Compose from '../../systems/compose/entry.ts';
-import { out } from '../output.ts';
+import { err, out } from '../output.ts';
 import { runBundle } from '../run-bundle.ts';
-import { startOnce } from './start-once.ts';
+import { type Start, startDraft } from './start-draft.ts';
 
 const FILE = 'orrery.yaml';
+const MAX_STARTS = 5;
 
-/** Implements the `init` command: writes a scenario for the working directory, and runs it once. */
+/** Implements the `init` command: writes a scenario for the working directory, starts it, and corrects it. */
 export async function init(): Promise<ExitStatus> {
   const { platform, arch } = process;
   if (platform !== 'linux' || arch !== 'x64')
@@ -25,25 +26,61 @@ export async function init(): Promise<ExitStatus> {
       `${FILE} exists already; run it with ${runCommand}, or remove it to have a new one written`,
     );
   const compose = runBundle(join(dirname(fileURLToPath(import.meta.url)), 'compose.cjs')) as typeof Compose;
-  const { text, missingSteps, client } = await convertUserErrors(async () =>
-    compose.draftScenario(process.cwd()),
-  );
-  writeNewFile(text);
-  out.lines([`Wrote ${FILE}:`, '', ...text.split('\n').map((line) => line && `  ${line}`)]);
-  if (missingSteps.length > 0) {
-    out.line('It was not started, since installing and building happen outside the simulation. Next:');
-    out.lines([...missingSteps, runCommand].map((step) => `  ${step}`));
+  const first = await convertUserErrors(async () => compose.draftScenario(process.cwd(), process.env));
+  const { missingSteps, incomplete } = first;
+  writeScenario(first.text, 'wx');
+  if (missingSteps.length > 0 || incomplete.length > 0) {
+    printScenario(first.text);
+    const [reason, ...lastSteps] =
+      incomplete.length > 0
+        ? ['a command is missing', `write the command of ${incomplete.join(', ')} into ${FILE}`, runCommand]
+        : [
+            'installing and building happen outside the simulation',
+            `rm ${FILE} && ${applicationCommand()} init`,
+          ];
+    out.line(`It was not started, since ${reason}. Next:`);
+    out.lines([...missingSteps, ...lastSteps].map((step) => `  ${step}`));
     return EXIT.undecided;
   }
-  out.line('Starting it once:');
-  const status = await startOnce(FILE, client);
-  out.lines(['', ...formatNextSteps(status, client, runCommand)]);
-  return status;
+  const { draft, start } = startAndCorrect(first);
+  writeScenario(draft.text, 'w');
+  printScenario(draft.text);
+  out.lines(['Its start:', ...start.lines.map((line) => `  ${line}`)]);
+  if (start.error !== undefined) err.line(start.error);
+  out.lines(['', ...formatNextSteps(start.status, draft, runCommand)]);
+  return start.status;
 }
 
-function writeNewFile(text: string): void {
+function startAndCorrect(first: Compose.DraftedScenario): {
+  readonly draft: Compose.DraftedScenario;
+  readonly start: Start;
+} {
+  out.line('Starting a draft.');
+  let [draft, start] = [first, startDraft(FILE, first)];
+  for (let count = 1; count < MAX_STARTS && start.observed !== undefined; count += 1) {
+    const { next, changes } = draft.correct(start.observed);
+    if (changes.length === 0) return { draft: next, start };
+    out.lines(['Starting it again, with these changes:', ...changes.map((change) => `  ${change}`)]);
+    const nextStart = startDraft(FILE, next);
+    if (nextStart.observed === undefined && start.status === EXIT.ok) {
+      out.line(`These changes are left out: ${nextStart.error}`);
+      const comments = changes.map(
+        (change) => `# Tried, and left out because it failed: ${change.replace(/\s+/g, ' ')}\n`,
+      );
+      return { draft: { ...draft, text: draft.text + comments.join('') }, start };
+    }
+    [draft, start] = [next, nextStart];
+  }
+  return { draft, start };
+}
+
+function printScenario(text: string): void {
+  out.lines([`Wrote ${FILE}:`, '', ...text.split('\n').map((line) => line && `  ${line}`)]);
+}
+
+function writeScenario(text: string, flag: 'w' | 'wx'): void {
   try {
-    writeFileSync(FILE, text, { flag: 'wx' });
+    writeFileSync(FILE, text, { flag });
   } catch (error) {
     if (!isSystemError(error)) throw error;
     throw badInput(`cannot write ${FILE}: ${describeSystemError(error)}; run init where you may write`);
@@ -52,19 +89,20 @@ function writeNewFile(text: string): void {
 
 function formatNextSteps(
   status: ExitStatus,
-  client: Compose.DraftedScenario['client'],
+  { client, apiTests }: Compose.DraftedScenario,
   runCommand: string,
 ): readonly string[] {
   if (status !== EXIT.ok)
     return [
-      `The first start did not succeed. Correct ${FILE}, or install what is missing. Then:`,
+      `The start did not succeed. Correct ${FILE}, or install what is missing. Then:`,
       `  ${runCommand}`,
     ];
   return [
     'It starts. Nothing else has been tested yet. Next:',
-    client === undefined
-      ? '  give the server its port, and add a client: clients: { user: { command: sh flow.sh } }'
-      : `  write requests to ${client.url} into flow.sh, and give ${client.name} the command: sh flow.sh`,
+    `  write requests to ${client.url} into flow.sh, and give ${client.name} the command: sh flow.sh`,
+    ...(apiTests === undefined
+      ? []
+      : [`  or make ${apiTests} the flow, with the client in the file's last comment`]),
     `  ${runCommand}`,
   ];
 }

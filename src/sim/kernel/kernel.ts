@@ -110,6 +110,7 @@ export class Kernel implements Machine {
     const ports = new EphemeralPorts(dice.below(EPHEMERAL_PORT_COUNT));
     this.tcp = new TcpStack(this, ports);
     this.udp = new UdpStack(this, ports, (query) => answerQuery(query, (name) => this.lookUp(name)));
+    this.tcp.onListen.add((port) => options.shared.observer?.onListen?.(host, port));
     this.tcp.onListen.add((port) => hostsByPort.set(port, (hostsByPort.get(port) ?? new Set()).add(host)));
   }
 
@@ -241,6 +242,7 @@ export class Kernel implements Machine {
   /** Returns the addresses of a name, and warns if no host has it. */
   lookUp(name: string): readonly string[] {
     const hosts = this.names.findHosts(name);
+    if (hosts.length === 0) this.#options.shared.observer?.onUnknownName?.(name);
     if (hosts.length === 0)
       this.recordOnce({
         kind: 'warned',

@@ -80,6 +80,8 @@ export interface CommandPlan extends ProcessFields {
   readonly prepare?: string;
   /** The contents of files that each host gets before `prepare`, by their paths from `cwd`. */
   readonly files?: Readonly<Record<string, string>>;
+  /** Like `files`, but each value names a file, relative to the scenario's folder. */
+  readonly mounts?: Readonly<Record<string, string>>;
   /** Like `files`, by absolute paths in `/run`, and written at each start. Not part of a scenario file. */
   readonly runFiles?: Readonly<Record<string, string>>;
   readonly limits?: { readonly memoryMb?: number; readonly cpuSeconds?: number };
@@ -97,6 +99,8 @@ interface ProcessFields {
   readonly service: string;
   /** Only set in a scenario with a `StartupPlan`. A client of the role `setup` ends before all is ready. */
   readonly role?: 'client' | 'setup';
+  /** Set by `race` for a client that runs the application in its own process. Not part of a scenario file. */
+  readonly hostsApplication?: boolean;
   /** The port to listen on, passed as the environment variable PORT. */
   readonly port?: number;
   readonly env?: Readonly<Record<string, string>>;
@@ -117,6 +121,8 @@ export interface StartupPlan {
   readonly timeFrom: 'ready' | 'start';
   /** Whether the run ends when its clients have. `endTick` then only says how long a workload needs. */
   readonly endsWithClients: boolean;
+  /** Whether the set-up also waits for start-up statements to end. The run must have an observer of sockets. */
+  readonly awaitsStatements?: boolean;
 }
 
 /** Makes a scenario a search for races, as by `orrery race`. The fields narrow it down. */
@@ -169,6 +175,11 @@ export function isStandIn(plan: ProcessPlan): plan is StandInPlan {
 
 export function isWorkloadHost({ process }: ServiceHost): boolean {
   return process?.use === 'workload';
+}
+
+/** Whether a host runs code under test, and not only a client. */
+export function runsApplication(host: ServiceHost | undefined): boolean {
+  return host?.process?.role === undefined || host.process.hostsApplication === true;
 }
 
 /** Whether the process is a real program under the tracer. */

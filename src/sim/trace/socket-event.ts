@@ -37,6 +37,9 @@ export interface Origin {
 
 export interface SocketObserver {
   record(event: SocketEvent): void;
+  readonly onListen?: (host: number, port: number) => void;
+  /** A program has looked up a name that no host has. */
+  readonly onUnknownName?: (name: string) => void;
   /**
    * Whether programs report origins. A `command` must load a script for that, so that its run may
    * differ from one without origins.

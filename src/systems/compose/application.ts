@@ -9,7 +9,7 @@ import { readNodeStack } from './stacks/node.ts';
 import { readPythonStack } from './stacks/python.ts';
 import { readRubyStack } from './stacks/ruby.ts';
 import type { ReadStack, Stack } from './stacks/stack.ts';
-import { readEnvFiles } from './variables.ts';
+import type { Variables } from './variables.ts';
 
 /** Node is last, since projects in other languages often have a package.json for their assets. */
 const STACK_READERS: readonly ReadStack[] = [readRubyStack, readPythonStack, readGoStack, readNodeStack];
@@ -29,12 +29,8 @@ export interface ApplicationSource {
   /** The file that describes `container`. */
   readonly origin: string;
   readonly envFiles: readonly string[];
-  /** Whether to give it a port even if none is declared. */
-  readonly isServer: boolean;
-  readonly aliases?: readonly string[];
-  readonly after?: readonly string[];
+  readonly inherited: Variables;
   readonly healthCheck?: string | undefined;
-  readonly hosts?: number | undefined;
 }
 
 const DRIVERS: Readonly<Record<ServerName | 'sqlite', RegExp>> = {
@@ -53,23 +49,47 @@ const FRONT_END = /\b(react-scripts|vite|ng serve|vue-cli-service|webpack-dev-se
 /** These compile the whole project at each start, which can exceed the usual limits. */
 const COMPILER = /ts-node|babel-node/;
 const COMPILER_LIMITS = { cpuSeconds: 120, memoryMb: 2048 };
+export const NO_COMMAND = 'TODO';
 export const MIGRATES = /\b(migrat|db:prepare|db:push|db push|db upgrade|alembic upgrade)/;
 
 /** Returns the application, or the reason why there is none. */
-export function readApplication(project: Folder, source: ApplicationSource): Application | string {
-  const { name, folder, container, envFiles, aliases = [], after = [], hosts } = source;
+export function readApplication(source: ApplicationSource): Application | string {
+  const { name, folder, container, envFiles, inherited } = source;
   const stack = readStack(folder, container.image);
   const procfile = readProcfile(folder);
-  const [origin, original] =
+  const [origin = source.origin, original] =
     [
       [source.origin, `${container.entrypoint} ${container.command}`.trim()],
       ['Procfile', procfile.get('web')],
       [stack?.mark, stack?.start],
     ].find(([, line]) => line) ?? [];
-  if (original === undefined) return 'no command was found that starts it; add it with { command, port }';
+  const drivers = Object.entries(DRIVERS).flatMap(([kind, pattern]) =>
+    pattern.test(stack?.dependencies ?? '') ? [kind as keyof typeof DRIVERS] : [],
+  );
   const env = new Map(
     [...container.env].map(([key, value]) => [key, translateValue(value, container, folder)]),
   );
+  // The loaders of many frameworks expand these, unless the variable is set already.
+  for (const [key, { literal, shown }] of inherited)
+    if (literal?.includes('${') && !env.has(key)) env.set(key, shown);
+  const fields = {
+    name,
+    aliases: [],
+    after: [],
+    isOwn: true,
+    cwd: folder.path,
+    env,
+    envFiles,
+    inherited,
+    drivers,
+  };
+  if (original === undefined) {
+    const hasCode = container.mounts.some((mount) => mount.source.hasFolder('.'));
+    if (drivers.length === 0 && !hasCode)
+      return 'no command was found that starts it; add it with { command, port }';
+    const comments = [`No command was found that starts it: write one in place of ${NO_COMMAND}.`];
+    return { ...fields, comments, command: NO_COMMAND, port: container.port, missingSteps: [] };
+  }
   const adapt = (
     text: string,
     assign = (line: string): string => line,
@@ -84,31 +104,16 @@ export function readApplication(project: Folder, source: ApplicationSource): App
   if (FRONT_END.test(expanded)) return 'it serves a front end, and a client can call the back end itself';
   const migration = procfile.get('release') ?? stack?.migration;
   const migrate = migration === undefined || MIGRATES.test(expanded) ? undefined : adapt(migration);
-  const inherited = readEnvFiles(project, envFiles);
-  const variables = new Map([...[...inherited].map(([key, { value }]) => [key, value] as const), ...env]);
-  const declaredPort = findPortInCommand(expanded) ?? container.port;
-  const guessPort = (): number =>
-    findPortInVariables(variables) ?? findPortInSources(folder) ?? stack?.port ?? 8080;
   const isChanged = origin !== stack?.mark && original.length <= 60 && !command.endsWith(original);
   return {
-    name,
+    ...fields,
     comments: [isChanged ? `From ${origin}, in place of: ${original}` : `From ${origin}.`],
-    aliases,
-    isOwn: true,
     command,
-    cwd: folder.path,
-    port: declaredPort ?? (source.isServer ? guessPort() : undefined),
-    env,
-    envFiles,
-    inherited,
-    after,
-    hosts,
+    port: findPortInCommand(expanded) ?? container.port,
     ready: source.healthCheck === undefined ? undefined : toReadyCheck(source.healthCheck, container, folder),
     migration: migrate?.command,
     limits: COMPILER.test(`${expanded} ${stack?.expand?.(migration ?? '')}`) ? COMPILER_LIMITS : undefined,
-    drivers: Object.entries(DRIVERS).flatMap(([kind, pattern]) =>
-      pattern.test(stack?.dependencies ?? '') ? [kind as keyof typeof DRIVERS] : [],
-    ),
+    apiTests: stack?.apiTests,
     missingSteps: stack?.listMissingSteps(line, migrate?.line) ?? [],
   };
 }
@@ -154,25 +159,4 @@ function findPortInCommand(line: string): number | undefined {
       line,
     );
   return Number(digits?.[1]) || undefined;
-}
-
-function findPortInVariables(variables: ReadonlyMap<string, string>): number | undefined {
-  const names = [
-    'PORT',
-    ...[...variables.keys()].filter((name) =>
-      /^(?!.*(MAIL|SMTP|DB))(\w+_)?(APP|SERVER|HTTP|API|WEB)_PORT$/.test(name),
-    ),
-  ];
-  return names.map((name) => Number(variables.get(name))).find((port) => port > 0);
-}
-
-/** Finds `listen(3000)`, `PORT || 3000` or `":8080"` in the files where a program usually begins. */
-function findPortInSources(folder: Folder): number | undefined {
-  const pattern =
-    /(?:\blisten\(|\b(?:PORT|port)\b["')\]]* *(?:\|\||\?\?|:?=|,) *["']?|"[\d.]*:)(?!5432|3306|6379|27017)(\d{4,5})\b/;
-  return folder
-    .listSources(2)
-    .filter((file) => /(^|\/)((main|index|server|app)\.([cm]?[jt]s|py|rb|go)|www)$/.test(file))
-    .map((file) => Number(pattern.exec(folder.peek(file))?.[1]))
-    .find((port) => port > 0 && port < 65_536);
 }

@@ -1,44 +1,40 @@
 /**
- * Makes applications and their servers agree. A project's variables may name a laptop's database, one in a
- * cloud, or a placeholder, and their passwords are hidden. Each that differs from the simulated server is
- * overridden in `env`.
+ * Leads applications to their servers. A variable changes only if it names a server that is not there, such as a
+ * laptop's or one in a cloud, or if it holds a secret password of a server, for which both sides get a stand-in.
  */
 import { SERVER_PORTS, type ServerName } from '../../sim/scenario/services.ts';
-import type { Application, Server } from './draft.ts';
-import { formatUrl, parseUrl, type ServerUrl, type Variable } from './variables.ts';
+import { type Application, addServer, type Draft, hasName, isNameTaken, type Server } from './draft.ts';
+import { formatUrl, parseUrl, type ServerUrl } from './server-url.ts';
+import { listReferences, PASSWORD } from './variables.ts';
 
-type Role = 'url' | 'host' | 'port' | 'user' | 'password' | 'database';
+const ACCOUNT = ['database', 'user', 'password'] as const;
+type Part = 'host' | 'port' | (typeof ACCOUNT)[number];
+type Parts = Partial<Record<Part, string>>;
 
-/** A variable that says how to reach a server. */
-interface Setting extends Variable {
-  readonly name: string;
-  readonly role: Role;
-  /** Undefined if the name says only that it is a database. */
+/** How an application reaches a server: by a URL, or by variables whose names begin alike. */
+interface Address {
+  /** Undefined if it is only known to be a database. */
   readonly kind: ServerName | undefined;
-  /** What the names of the variables for one server begin with. */
-  readonly prefix: string;
+  readonly parts: Parts;
+  readonly replicaSet?: string | undefined;
+  edit(changes: Parts, server: Server): void;
 }
 
 const KIND_NAMES: readonly (readonly [RegExp, ServerName | undefined])[] = [
-  [/POSTGRES|(^|_)PG/, 'postgres'],
-  [/MYSQL|MARIA/, 'mysql'],
-  [/MONGO/, 'mongodb'],
-  [/REDIS|VALKEY/, 'redis'],
-  [/(^|_)(DB|DATABASE|SQL|TYPEORM)(_|HOST|PORT|USER|PASS|NAME|$)/, undefined],
+  [/(POSTGRES(QL)?|(^|_)PG)(_?DB)?_*$/i, 'postgres'],
+  [/(MYSQL|MARIA)(_?DB)?_*$/i, 'mysql'],
+  [/MONGO(_?DB)?_*$/i, 'mongodb'],
+  [/(REDIS|VALKEY)_*$/i, 'redis'],
+  [/(^|_)(DB|DATABASE|DATASOURCE|SQL|TYPEORM)_*$/i, undefined],
 ];
 
-const ROLE_NAMES: readonly (readonly [RegExp, Role])[] = [
-  [/_?(URL|URI)$/, 'url'],
-  [/_?(HOST|HOSTNAME|SERVER)$/, 'host'],
-  [/_?PORT$/, 'port'],
-  [/_?(USER|USER_?NAME)$/, 'user'],
-  [/_?(PASS|PASSWORD|PASSWD|PWD)$/, 'password'],
-  [/_?(DB_?NAME|NAME|DATABASE|DB)$/, 'database'],
-];
-
-/** Variables for tests, for Docker itself, and for the web pages that administer a database. */
-const UNRELATED_NAME =
-  /(^|_)(TESTS?|LOCAL|EXTERNAL|FORWARD|HOST_PORT|ROOT|CONTAINER|EXPRESS|TABLE|COLLECTION)(_|$)|ADMIN/;
+const PART_NAMES: Readonly<Record<Part, RegExp>> = {
+  host: /(HOST|HOSTNAME|SERVER)$/i,
+  port: /PORT$/i,
+  user: /(USER|USER_?NAME)$/i,
+  password: /(PASS|PASSWORD|PASSWD|PWD)$/i,
+  database: /(?<=.)(DB_?NAME|NAME|DATABASE|DB)$/i,
+};
 
 const URL_NAMES = {
   postgres: 'DATABASE_URL',
@@ -48,127 +44,177 @@ const URL_NAMES = {
 };
 const DEFAULT_USERS = { postgres: 'postgres', mysql: 'root', mongodb: '', redis: '' };
 
-function listSettings({ inherited, env }: Application): readonly Setting[] {
-  const own = [...env].map(([name, value]) => [name, { value, isExact: true }] as const);
-  return [...new Map([...inherited, ...own])].flatMap(([name, variable]): readonly Setting[] => {
-    const upper = name.toUpperCase();
-    if (UNRELATED_NAME.test(upper)) return [];
-    const url = parseUrl(variable.value);
-    if (url !== undefined)
-      return url.kind === undefined ? [] : [{ ...variable, name, role: 'url', kind: url.kind, prefix: name }];
-    const kind = KIND_NAMES.find(([pattern]) => pattern.test(upper));
-    const role = ROLE_NAMES.find(([pattern]) => pattern.test(upper));
-    if (kind === undefined || role === undefined) return [];
-    return [{ ...variable, name, role: role[1], kind: kind[1], prefix: upper.replace(role[0], '') }];
+function listVariables({ inherited, env }: Application): ReadonlyMap<string, string> {
+  return new Map([...[...inherited].map(([name, { shown }]) => [name, shown] as const), ...env]);
+}
+
+function setVariable({ env, inherited }: Application, name: string, value: string): void {
+  if (env.has(name) || inherited.get(name)?.literal !== value) env.set(name, value);
+}
+
+function listAddresses(application: Application): readonly Address[] {
+  const variables = [...listVariables(application)].filter(([name]) => !/(^|_)TESTS?(_|$)/i.test(name));
+  const urls = variables.flatMap(([name, value]): readonly Address[] => {
+    const url = parseUrl(value);
+    const write = (text: string): void => setVariable(application, name, text);
+    if (url !== undefined) return url.kind === undefined ? [] : [toUrlAddress(url, write)];
+    // An example has a placeholder there, or nothing.
+    const real = application.inherited.get(name)?.value ?? value;
+    const named = /UR[IL]$/i.test(name) && !/[:/=.]/.test(real) && findKind(name.slice(0, -3));
+    return named
+      ? [{ ...named, parts: { host: '' }, edit: (_, server) => write(formatUsualUrl(server)) }]
+      : [];
   });
+  const settings = variables.flatMap(([name, value]) =>
+    Object.entries(PART_NAMES)
+      .filter(([, pattern]) => pattern.test(name) && parseUrl(value) === undefined)
+      .flatMap(([part, pattern]) => {
+        const prefix = [name.replace(pattern, ''), name.replace(/[^_]*$/, '')].find(findKind);
+        return prefix === undefined ? [] : [{ name, value, part: part as Part, prefix }];
+      })
+      .slice(0, 1),
+  );
+  const groups = [...new Set(settings.map(({ prefix }) => prefix))].map((prefix): Address => {
+    const own = settings.filter((setting) => setting.prefix === prefix);
+    return {
+      kind: findKind(prefix)?.kind,
+      parts: Object.fromEntries(own.map(({ part, value }) => [part, value])),
+      edit(changes) {
+        for (const { name, part } of own)
+          if (changes[part] !== undefined) setVariable(application, name, changes[part]);
+      },
+    };
+  });
+  return [...urls, ...groups];
 }
 
-/** Lists the kinds of server that an application needs, going by its variables and drivers. */
-export function listNeededServers(application: Application): readonly ServerName[] {
-  const settings = listSettings(application);
-  const named = settings.flatMap(({ kind, value }) => (kind === undefined || value === '' ? [] : [kind]));
-  const { drivers } = application;
-  const databases = drivers.filter((kind) => kind !== 'sqlite' && kind !== 'redis');
-  const hasHost = settings.some(({ kind, role }) => kind === undefined && role === 'host');
-  const hasDatabase = named.some((kind) => kind !== 'redis');
-  // With a driver for SQLite too, and no word of a server, it most likely uses a file.
-  const guessed = hasDatabase || (drivers.includes('sqlite') && !hasHost) ? [] : databases.slice(0, 1);
-  return [...new Set([...named, ...guessed, ...drivers.filter((kind) => kind === 'redis')])];
+function findKind(prefix: string): Pick<Address, 'kind'> | undefined {
+  const found = KIND_NAMES.find(([pattern]) => pattern.test(prefix));
+  return found && { kind: found[1] };
 }
 
-/** Completes the servers' accounts from an application's variables, and points those variables at the servers. */
-export function connect(application: Application, servers: readonly Server[]): void {
-  const settings = listSettings(application);
-  for (const server of servers) {
-    const own = settings.filter((setting) => findServer(setting, settings, servers) === server);
-    // A server with scripts has its own idea of what exists.
-    if (server.init.length === 0) adoptAccount(server, own);
-    if (server.kind === 'mongodb') server.replicaSet ??= findReplicaSet(own);
-    for (const setting of own) {
-      const value = chooseValue(setting, server);
-      if (value !== undefined && (value !== setting.value || !setting.isExact))
-        application.env.set(setting.name, value);
+function toUrlAddress(url: ServerUrl, write: (text: string) => void): Address {
+  const parameters = new URLSearchParams(url.query);
+  const getAccount = (part: 'user' | 'password'): string => parameters.get(part) ?? url[part];
+  return {
+    kind: url.kind,
+    parts: { ...url, user: getAccount('user'), password: getAccount('password') },
+    // A cluster of Atlas is a replica set too, and a start seldom shows that transactions are used.
+    replicaSet: parameters.get('replicaSet') ?? (url.scheme.endsWith('+srv') ? 'rs0' : undefined),
+    edit({ user, password, ...place }, { kind }) {
+      // Neither TLS for Redis nor the SRV records of Atlas exist here.
+      const edited = {
+        ...url,
+        ...place,
+        scheme: url.scheme.replace(/^rediss$/, 'redis').replace('+srv', ''),
+      };
+      if (url.port === '' && edited.port === `${SERVER_PORTS[kind]}`) edited.port = '';
+      for (const [part, value] of [
+        ['user', user],
+        ['password', password],
+      ] as const) {
+        if (value === undefined) continue;
+        const text = encodeURIComponent(value);
+        if (parameters.has(part))
+          edited.query = edited.query.replace(new RegExp(`(?<=(^|&)${part}=)[^&]*`), text);
+        else if (!url.scheme.startsWith('jdbc:')) edited[part] = text;
+      }
+      write(formatUrl(edited));
+    },
+  };
+}
+
+/** Adds the servers that the variables of an application name. One that connects on demand shows none when it starts. */
+export function addNamedServers(draft: Draft, application: Application): void {
+  for (const { kind, parts } of listAddresses(application))
+    if (kind !== undefined && parts.host && !isNameTaken(draft, parts.host) && lacksServer(draft, kind))
+      addServer(draft, kind, [`A variable of ${application.name} names it.`]);
+}
+
+/** Adds servers for the drivers of applications that share a folder. Without a URL, many end before they connect. */
+export function addDriverServers(draft: Draft, applications: readonly Application[]): void {
+  const drivers = applications[0]?.drivers ?? [];
+  for (const kind of drivers) {
+    const isNamed = applications
+      .flatMap(listAddresses)
+      .some((address) => address.parts.host !== undefined && mayLeadTo(address, kind));
+    const mayUseFile = kind !== 'redis' && drivers.includes('sqlite') && !isNamed;
+    if (kind === 'sqlite' || mayUseFile || !lacksServer(draft, kind)) continue;
+    const server = addServer(draft, kind, ['The application has a driver for it.']);
+    for (const application of isNamed ? [] : applications) {
+      connect(draft, application);
+      application.env.set(URL_NAMES[kind], formatUsualUrl(server));
+      application.comments.push(
+        `${URL_NAMES[kind]} is a guess: give ${server.name} the name by which the code looks for it.`,
+      );
     }
   }
 }
 
-/** Gives an application the usual variable for a server of which none of its variables speaks. */
-export function addUsualUrl(application: Application, server: Server, servers: readonly Server[]): void {
-  const settings = listSettings(application);
-  if (settings.some((setting) => findServer(setting, settings, servers) === server)) return;
+function lacksServer({ servers }: Draft, kind: ServerName): boolean {
+  return servers.every((server) => (server.kind === 'redis') !== (kind === 'redis'));
+}
+
+function mayLeadTo(address: Address, kind: ServerName): boolean {
+  return address.kind === undefined ? kind !== 'redis' : address.kind === kind;
+}
+
+function formatUsualUrl(server: Server): string {
   if (server.kind === 'mysql' || server.kind === 'mongodb') server.database ??= 'app';
-  const name = URL_NAMES[server.kind];
-  application.env.set(name, formatServerUrl(undefined, server));
-  application.comments.push(
-    `${name} is a guess: give ${server.name} the name by which the code looks for it.`,
-  );
+  const { kind, name: host, port = '', user = DEFAULT_USERS[kind], password = '', database = user } = server;
+  const account = { user: encodeURIComponent(user), password: encodeURIComponent(password) };
+  return formatUrl({ kind, scheme: kind, ...account, host, port: `${port}`, database, query: '' });
 }
 
-function findServer(
-  setting: Setting,
-  settings: readonly Setting[],
-  servers: readonly Server[],
-): Server | undefined {
-  const hostSetting = settings.find(({ role, prefix }) => role === 'host' && prefix === setting.prefix);
-  const host = parseUrl(setting.value)?.host ?? hostSetting?.value ?? '';
-  const candidates = servers.filter(({ kind }) =>
-    setting.kind === undefined ? kind !== 'redis' : kind === setting.kind,
-  );
-  return candidates.length === 1 ? candidates[0] : candidates.find((server) => hasName(server, host));
+/** A server reads no `envFile`. So a secret of its account becomes a stand-in, there and wherever else it is used. */
+export function replaceServerSecrets({ servers, applications }: Draft): void {
+  for (const server of servers)
+    for (const part of ACCOUNT) {
+      const secret = server[part] ?? '';
+      if (listReferences(secret).length === 0) continue;
+      server[part] = PASSWORD;
+      for (const application of applications) {
+        application.command = application.command.replaceAll(secret, PASSWORD);
+        for (const [name, value] of listVariables(application))
+          if (value.includes(secret)) application.env.set(name, value.replaceAll(secret, PASSWORD));
+      }
+    }
 }
 
-function hasName({ name, aliases }: Server, host: string): boolean {
-  return host === name || aliases.includes(host);
-}
-
-function adoptAccount(server: Server, settings: readonly Setting[]): void {
-  if (server.kind === 'redis') return;
-  const url = settings.map(({ value }) => parseUrl(value)).find((found) => found !== undefined);
-  const get = (field: 'database' | 'user' | 'password'): string | undefined =>
-    [url?.[field], settings.find(({ role }) => role === field)?.value].find((value) =>
-      /^[\w.-]{1,63}$/.test(value ?? ''),
-    );
-  server.database ??= get('database');
-  // Many images of MongoDB run without accounts, and their clients are then given none.
-  server.user ??= get('user');
-  if (server.kind !== 'mongodb' || server.user !== undefined) server.password ??= get('password');
-}
-
-/** A cluster of Atlas is a replica set too, so its applications may use transactions. */
-function findReplicaSet(settings: readonly Setting[]): string | undefined {
-  const urls = settings.flatMap(({ value }) => parseUrl(value) ?? []);
-  const [named] = urls.flatMap(({ query }) => /\breplicaSet=([\w-]+)/i.exec(query)?.[1] ?? []);
-  return named ?? (urls.some(({ scheme }) => scheme.endsWith('+srv')) ? 'rs0' : undefined);
-}
-
-/** Returns undefined if the variable may stay as it is. */
-function chooseValue({ role, value }: Setting, server: Server): string | undefined {
-  switch (role) {
-    case 'url':
-      return formatServerUrl(parseUrl(value), server);
-    case 'host':
-      return hasName(server, value) ? value : server.name;
-    case 'port':
-      return `${server.port ?? SERVER_PORTS[server.kind]}`;
-    case 'password':
-      return server.password ?? (server.kind === 'postgres' ? undefined : '');
-    case 'user':
-    case 'database':
-      return server[role];
+/** Completes the servers' accounts from an application's variables, and points those variables at the servers. */
+export function connect(
+  draft: Draft,
+  application: Application,
+  servers: readonly Server[] = draft.servers,
+): void {
+  for (const address of listAddresses(application)) {
+    const { host: hostAndPort, password = '' } = address.parts;
+    const host = hostAndPort?.replace(/:\d+$/, '');
+    const isAbsent = host !== undefined && !isNameTaken(draft, host);
+    const candidates = servers.filter(({ kind }) => mayLeadTo(address, kind));
+    const server = candidates.find((candidate) => host === undefined || isAbsent || hasName(candidate, host));
+    if (server === undefined) continue;
+    const isSecret = password === PASSWORD || listReferences(password).length > 0;
+    adoptAccount(server, { ...address.parts, ...(isSecret && { password: PASSWORD }) });
+    if (server.kind === 'mongodb') server.replicaSet ??= address.replicaSet;
+    const { name, kind, port = SERVER_PORTS[kind], user, database } = server;
+    const login = { password: server.password ?? '' };
+    const place = { host: host === hostAndPort ? name : `${name}:${port}`, port: `${port}` };
+    if (isAbsent)
+      address.edit({ ...place, ...login, ...(user && { user }), ...(database && { database }) }, server);
+    else if (isSecret) address.edit(login, server);
   }
 }
 
-function formatServerUrl(url: ServerUrl | undefined, server: Server): string {
-  const { kind, name, user, password = '', database, port = SERVER_PORTS[kind] } = server;
-  return formatUrl({
-    kind,
-    // Neither TLS for Redis nor the SRV records of MongoDB Atlas exist here.
-    scheme: url?.scheme.replace(/^rediss$/, 'redis').replace('+srv', '') ?? kind,
-    user: encodeURIComponent(user ?? DEFAULT_USERS[kind]),
-    password: encodeURIComponent(password),
-    host: url !== undefined && hasName(server, url.host) ? url.host : name,
-    port: port === SERVER_PORTS[kind] && !url?.port ? '' : `${port}`,
-    database: database ?? url?.database ?? (kind === 'postgres' ? kind : ''),
-    query: url?.query ?? '',
-  });
+function adoptAccount(server: Server, parts: Parts): void {
+  // A server with scripts has its own idea of what exists.
+  if (server.kind === 'redis' || server.init.length > 0) return;
+  for (const part of ACCOUNT) {
+    const value = parts[part];
+    // MongoDB has no default user.
+    if (!value || (part === 'password' && server.kind === 'mongodb' && server.user === undefined)) continue;
+    if (/^[\w.-]{1,63}$/.test(value)) server[part] ??= value;
+    // A placeholder such as <user>.
+    else if (part !== 'password') server[part] ??= 'app';
+  }
 }

@@ -1,9 +1,9 @@
 /** Reads how a Dockerfile starts its program, and translates the paths of a container to those of the project. */
 import { posix } from 'node:path';
 import { DockerfileParser, Env, From, type Instruction } from 'dockerfile-ast';
+import { interpolate, type LookUp } from '../../base/lib/interpolate.ts';
 import type { Folder } from './folder.ts';
 import { joinWords } from './shell-line.ts';
-import { interpolate, type Variables } from './variables.ts';
 
 /** A file or folder of the project, and where a container has it. */
 export interface Mount {
@@ -34,47 +34,62 @@ export const EMPTY_CONTAINER: Container = {
 
 /** Variables that describe the image or its build, and not the application. */
 const IMAGE_VARIABLE =
-  /^(.*PATH|.*HOME|LANG|LC_.*|VIRTUAL_ENV|DEBIAN_.*|PYTHON[A-Z]+|(PIP|POETRY|UV|NPM|YARN|BUNDLE|CGO)_.*|GO[A-Z\d]+|LD_PRELOAD)$/;
+  /^((GEM_|LD_LIBRARY_)?PATH|(JAVA_|GEM_|PNPM_|CARGO_)?HOME|LANG|LC_.*|VIRTUAL_ENV|DEBIAN_.*|PYTHON(?!PATH)[A-Z]+|(PIP|POETRY|UV|NPM|YARN|BUNDLE|CGO)_.*|GO[A-Z\d]+|LD_PRELOAD)$/;
 
-/**
- * @param context the folder from which the Dockerfile copies
- * @param target the stage to read; by default the last
- */
-export function readDockerfile(text: string, context: Folder, target?: string): Container {
+interface BuildOptions {
+  /** The stage to read; by default the last. */
+  readonly target?: string;
+  readonly args?: Readonly<Record<string, string | null>>;
+}
+
+interface Build {
+  /** The folder from which the Dockerfile copies. */
+  readonly context: Folder;
+  readonly stages: ReadonlyMap<string, Container>;
+  readonly lookUp: LookUp;
+}
+
+export function readDockerfile(
+  text: string,
+  context: Folder,
+  { target, args = {} }: BuildOptions = {},
+): Container {
   const stages = new Map<string, Container>();
-  const variables = new Map<string, { value: string; isExact: boolean }>();
+  const variables = new Map<string, string>();
+  const lookUp: LookUp = (name) => variables.get(name);
   let stage = '';
   for (const instruction of DockerfileParser.parse(text).getInstructions()) {
+    const container = stages.get(stage);
     if (instruction instanceof From) {
-      const image = interpolate(instruction.getImage() ?? '', variables);
-      const base = stages.get(image) ?? { ...EMPTY_CONTAINER, image };
-      stage = instruction.getBuildStage() ?? `${stages.size}`;
-      stages.set(stage, base);
+      const image = interpolate(instruction.getImage() ?? '', lookUp);
+      stage = instruction.getBuildStage()?.toLowerCase() ?? `${stages.size}`;
+      stages.set(stage, stages.get(image.toLowerCase()) ?? { ...EMPTY_CONTAINER, image });
     } else if (instruction instanceof Env || instruction.getKeyword() === 'ARG') {
-      const container = stages.get(stage) ?? EMPTY_CONTAINER;
-      const env = new Map(container.env);
+      const env = new Map(container?.env);
       for (const property of (instruction as Env).getProperties()) {
-        const [name, value] = [property.getName(), interpolate(property.getValue() ?? '', variables)];
+        const name = property.getName();
+        const given = instruction instanceof Env ? undefined : args[name];
+        const value = given ?? interpolate(property.getValue() ?? '', lookUp);
         if (value === '') continue;
-        variables.set(name, { value, isExact: true });
+        variables.set(name, value);
         if (instruction instanceof Env && !IMAGE_VARIABLE.test(name)) env.set(name, value);
       }
-      stages.set(stage, { ...container, env });
-    } else stages.set(stage, apply(stages.get(stage) ?? EMPTY_CONTAINER, instruction, context, variables));
+      if (container !== undefined) stages.set(stage, { ...container, env });
+    } else if (container !== undefined)
+      stages.set(stage, apply(container, instruction, { context, stages, lookUp }));
   }
-  return stages.get(target ?? stage) ?? EMPTY_CONTAINER;
+  return stages.get(target?.toLowerCase() || stage) ?? EMPTY_CONTAINER;
 }
 
 function apply(
   container: Container,
   instruction: Instruction,
-  context: Folder,
-  variables: Variables,
+  { context, stages, lookUp }: Build,
 ): Container {
   const list = readList(instruction);
   const line = list === undefined ? (instruction.getArgumentsContent() ?? '') : joinWords(list);
   const words = (list ?? instruction.getArguments().map((word) => word.getValue())).map((word) =>
-    interpolate(word, variables),
+    interpolate(word, lookUp),
   );
   switch (instruction.getKeyword()) {
     case 'CMD':
@@ -87,18 +102,39 @@ function apply(
       return { ...container, port: container.port ?? (Number.parseInt(words[0] ?? '', 10) || undefined) };
     case 'ADD':
     case 'COPY': {
-      if (/\s--from=/.test(instruction.getTextContent())) return container;
+      const from = /\s--from=(\S+)/.exec(instruction.getTextContent())?.[1]?.toLowerCase();
+      const origin =
+        from === undefined
+          ? [{ source: context, target: '/' }]
+          : ((stages.get(from) ?? [...stages.values()][Number(from)])?.mounts ?? []);
       const destination = words.at(-1) ?? '';
-      const mounts = words.slice(0, -1).map((source) => {
-        const isInto = !context.hasFolder(source) && /(^\.|\/)$/.test(destination);
-        const target = posix.resolve(container.workdir, destination, isInto ? posix.basename(source) : '');
-        return { source: context.open(source), target };
-      });
+      const mounts = words.slice(0, -1).flatMap((path) =>
+        listCopied(origin, posix.resolve('/', path)).map(({ source, target }) => {
+          const isFile = source.hasFile('.') || (from === undefined && !source.hasFolder('.'));
+          const isInto = target === '' && isFile && /(^\.|\/)$/.test(destination);
+          return {
+            source,
+            target: posix.resolve(container.workdir, destination, isInto ? posix.basename(path) : target),
+          };
+        }),
+      );
+      // What a stage has compiled lies anywhere, and still comes from the project.
+      if (mounts.length === 0)
+        mounts.push(...origin.map(({ source }) => ({ source, target: `/stage/${from}` })));
       return { ...container, mounts: [...container.mounts, ...mounts] };
     }
     default:
       return container;
   }
+}
+
+/** Returns the parts of the project at and below a path of a stage, with targets that are relative to that path. */
+function listCopied(mounts: readonly Mount[], path: string): readonly Mount[] {
+  return mounts.flatMap(({ source, target }) => {
+    const [inside, below] = [posix.relative(target, path), posix.relative(path, target)];
+    if (!inside.startsWith('..')) return [{ source: source.open(inside), target: '' }];
+    return below.startsWith('..') ? [] : [{ source, target: below }];
+  });
 }
 
 /** Returns the arguments of an instruction in the exec form, `["a", "b"]`. */
@@ -127,6 +163,8 @@ export function translatePaths(text: string, container: Container, cwd: Folder):
     const found = findInProject(container, path) ?? findInProject(container, `/usr/local/bin/${path}`);
     if (found?.hasFile('.')) return `./${posix.relative(cwd.locate('.'), found.locate('.'))}`;
     const { workdir } = container;
+    if (found !== undefined && /^\/./.test(path))
+      return `./${posix.relative(cwd.locate('.'), found.locate('.'))}`;
     return `${path}/`.startsWith(`${workdir}/`) ? `.${path.slice(workdir.length)}` : path;
   });
 }

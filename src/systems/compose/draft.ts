@@ -3,17 +3,19 @@ import type { ServerName } from '../../sim/scenario/services.ts';
 import type { Variables } from './variables.ts';
 
 export interface Draft {
+  /** What the user should know about the whole project. */
+  readonly comments: string[];
   readonly servers: Server[];
   readonly applications: Application[];
   /** Services of a compose file that are not run, each with the reason and what to do. */
   readonly leftOut: Map<string, string>;
 }
 
-interface Service {
+export interface Service {
   readonly name: string;
   /** Where it was found, and what the user should know about it. */
   readonly comments: string[];
-  readonly aliases: readonly string[];
+  aliases: readonly string[];
   port?: number | undefined;
 }
 
@@ -25,26 +27,63 @@ export interface Server extends Service {
   password?: string | undefined;
   replicaSet?: string | undefined;
   init: readonly string[];
+  args: readonly string[];
+  /** Where a program outside of the compose file reaches it. */
+  readonly publishedPort?: number | undefined;
 }
 
 /** A service with a command. All paths are relative to the project's folder. */
 export interface Application extends Service {
   /** False for an installed server that stands in for an image. */
   readonly isOwn: boolean;
+  /** Whether others wait for it to end. */
+  readonly isJob?: boolean | undefined;
+  /** Whether its compose file gives it a port, so that it cannot be a worker. */
+  readonly mustListen?: boolean | undefined;
   command: string;
   readonly cwd: string;
   readonly env: Map<string, string>;
   readonly envFiles: readonly string[];
-  /** What `envFiles` hold. */
+  /** What it expects of `envFiles`. */
   readonly inherited: Variables;
-  after: readonly string[];
+  readonly after: readonly string[];
+  readonly files?: Readonly<Record<string, string>> | undefined;
+  readonly mounts?: Readonly<Record<string, string>> | undefined;
   readonly ready?: { readonly path: string } | { readonly command: string } | undefined;
   readonly limits?: { readonly cpuSeconds: number; readonly memoryMb: number } | undefined;
   readonly hosts?: number | undefined;
   /** The command that creates its tables, unless `command` does. */
-  readonly migration?: string | undefined;
+  migration?: string | undefined;
+  /** The command of tests that send it requests. */
+  readonly apiTests?: string | undefined;
   /** The kinds of server for which it has a driver. */
   readonly drivers: readonly (ServerName | 'sqlite')[];
   /** Commands that install or build it, and have not been run yet. */
   readonly missingSteps: readonly string[];
+}
+
+export function hasName({ name, aliases }: Service, host: string): boolean {
+  return [name, ...aliases].includes(host.toLowerCase());
+}
+
+export function isNameTaken({ servers, applications }: Draft, name: string): boolean {
+  return [...servers, ...applications].some((service) => hasName(service, name));
+}
+
+/** Returns `name`, or a longer one if a service has it. */
+export function chooseFreeName(draft: Draft, name: string): string {
+  return isNameTaken(draft, name) ? chooseFreeName(draft, `${name}-too`) : name;
+}
+
+/** Returns a valid name for a service of a compose file or Procfile. */
+export function toServiceName(name: string): string {
+  const valid = name.toLowerCase().replace(/[^a-z0-9_-]/g, '-');
+  return /^[a-z]/.test(valid) ? valid : `service-${valid}`;
+}
+
+export function addServer(draft: Draft, kind: ServerName, comments: string[]): Server {
+  const name = chooseFreeName(draft, kind === 'redis' || isNameTaken(draft, 'db') ? kind : 'db');
+  const server = { kind, name, aliases: [], comments, init: [], args: [] };
+  draft.servers.push(server);
+  return server;
 }

@@ -1,18 +1,28 @@
 /** The entry of `compose.cjs`. It is a bundle of its own, so that no other command loads its parsers. */
+import { must } from '../../base/lib/assert.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import { ProgramError } from '../native/program-error.ts';
-import type { Draft } from './draft.ts';
+import { NO_COMMAND } from './application.ts';
+import { correctDraft } from './corrections.ts';
+import { chooseFreeName, type Draft } from './draft.ts';
 import { Folder } from './folder.ts';
 import { type FirstClient, formatScenario } from './format.ts';
-import { chooseFreeName, readProject } from './read-project.ts';
+import type { ObservedStart } from './observed-start.ts';
+import { readProject, type ShellVariables } from './read-project.ts';
+import { withStartOrder } from './start-order.ts';
 
 export interface DraftedScenario {
   readonly text: string;
   /** Shell commands that install or build the project, and have not been run yet. */
   readonly missingSteps: readonly string[];
-  /** Undefined if no application is known to listen on a port. */
-  readonly client: FirstClient | undefined;
+  /** The services whose commands the user must write. */
+  readonly incomplete: readonly string[];
+  readonly client: FirstClient;
+  /** The command of the tests that a comment offers as a client. */
+  readonly apiTests: string | undefined;
+  /** Returns the next draft, and how it differs from this one. */
+  correct(start: ObservedStart): { readonly next: DraftedScenario; readonly changes: readonly string[] };
 }
 
 /**
@@ -20,30 +30,46 @@ export interface DraftedScenario {
  * the project.
  * @throws UserError
  */
-export function draftScenario(root: string): DraftedScenario {
-  const draft = readOrRefuse(new Folder(root));
+export function draftScenario(root: string, shell: ShellVariables = {}): DraftedScenario {
+  const project = new Folder(root);
+  return toScenario(readOrRefuse(project, shell), project);
+}
+
+function toScenario(draft: Draft, project: Folder): DraftedScenario {
   const steps = draft.applications.flatMap(({ cwd, missingSteps }) =>
     missingSteps.map((step) => (cwd === '.' ? step : `(cd ${quotePath(cwd)} && ${step})`)),
   );
   const client = chooseClient(draft);
-  return { text: formatScenario(draft, client), missingSteps: [...new Set(steps)], client };
+  return {
+    text: formatScenario(withStartOrder(draft), client),
+    missingSteps: [...new Set(steps)],
+    incomplete: draft.applications.filter(({ command }) => command === NO_COMMAND).map(({ name }) => name),
+    client,
+    apiTests: draft.applications.find(({ name }) => name === client.after)?.apiTests,
+    correct(start) {
+      const copy = structuredClone(draft);
+      const changes = correctDraft(copy, start, project);
+      return { next: toScenario(copy, project), changes };
+    },
+  };
 }
 
-function readOrRefuse(project: Folder): Draft {
+function readOrRefuse(project: Folder, shell: ShellVariables): Draft {
   try {
-    return readProject(project);
+    return readProject(project, shell);
   } catch (error) {
     throw error instanceof ProgramError ? badInput(`a command of this project: ${error.message}`) : error;
   }
 }
 
 /** The client calls an application that no other waits for, since that is most likely the one for users. */
-function chooseClient(draft: Draft): FirstClient | undefined {
-  const listening = draft.applications.filter(({ port, isOwn }) => port !== undefined && isOwn);
+function chooseClient(draft: Draft): FirstClient {
+  const listening = draft.applications
+    .filter(({ port, isOwn }) => port !== undefined && isOwn)
+    .sort((a, b) => Number(b.mustListen ?? false) - Number(a.mustListen ?? false));
   const target =
     listening.find(({ name }) => !listening.some(({ after }) => after.includes(name))) ?? listening[0];
-  if (target === undefined) return undefined;
-  const { name, port, ready } = target;
+  const { name, port, ready } = must(target, 'application with a port');
   const path = ready !== undefined && 'path' in ready ? ready.path : '/';
   return { name: chooseFreeName(draft, 'user'), url: `http://${name}:${port}${path}`, after: name };
 }

@@ -18,6 +18,10 @@ export class Folder {
     this.path = relative(root, resolve(root, path)) || '.';
   }
 
+  get project(): Folder {
+    return new Folder(this.#root);
+  }
+
   /** Returns the folder at a path that is relative to this one. */
   open(path: string): Folder {
     return new Folder(this.#root, this.locate(path));

@@ -14,8 +14,8 @@ export interface FirstClient {
 }
 
 export function formatScenario(
-  { servers, applications, leftOut }: Draft,
-  client: FirstClient | undefined,
+  { servers, applications, leftOut, comments }: Draft,
+  client: FirstClient,
 ): string {
   const shareEnv = createSharer();
   const services = [
@@ -25,11 +25,12 @@ export function formatScenario(
       fields: toApplicationFields(application, shareEnv),
     })),
   ];
-  const clients = client === undefined ? [] : [toClientEntry(client)];
-  const sections = { services: toSection(services), ...(client && { clients: toSection(clients) }) };
+  const clients = [toClientEntry(client)];
+  const sections = { services: toSection(services), clients: toSection(clients) };
   const document = new Document(sections, { anchorPrefix: 'env' });
   document.commentBefore = formatComments([
     'Written by `orrery init`. `orrery help scenario` lists all fields.',
+    ...comments,
   ]);
   visit(document, {
     Pair(_, { key, value }, path) {
@@ -39,6 +40,8 @@ export function formatScenario(
       const entry = [...services, ...clients].find(({ name }) => name === key.value);
       if (entry !== undefined && path.length === SERVICE_DEPTH)
         key.commentBefore = formatComments(entry.comments);
+      if (key.value === 'clients' && path.length < SERVICE_DEPTH)
+        value.comment = formatTestsClient(applications.find(({ name }) => name === client.after));
       if (key.value === 'services' && path.length < SERVICE_DEPTH)
         value.comment = formatComments(
           [...leftOut].map(([name, reason]) => `${name} is left out: ${reason}.`),
@@ -59,7 +62,7 @@ interface Entry {
 
 function toSection(entries: readonly Entry[]): Fields {
   const isPresent = (value: unknown): boolean =>
-    value !== undefined && !(Array.isArray(value) && value.length === 0);
+    value !== undefined && !(value instanceof Object && Object.keys(value).length === 0);
   return Object.fromEntries(
     entries.map(({ name, fields }) => [
       name,
@@ -83,7 +86,36 @@ function toClientEntry({ name, url, after }: FirstClient): Entry {
   return { name, comments, fields: { command: `curl -sS -o /dev/null -w '%{http_code}' ${url}`, after } };
 }
 
-function toServerFields({ kind, port, database, user, password, replicaSet, init, aliases }: Server): Fields {
+/** A test runner compiles and loads the whole application in one go. */
+const TEST_LIMITS = { cpuSeconds: 120, memoryMb: 4096 };
+
+/** Returns a comment with a client that runs the application's own tests. */
+function formatTestsClient(application: Application | undefined): string {
+  if (application?.apiTests === undefined) return '';
+  const variables = new Map([...application.env, ['NODE_ENV', 'test']]);
+  const { cwd, envFile, env, files, mounts } = toApplicationFields(
+    { ...application, env: variables, port: undefined },
+    (own) => own,
+  );
+  const fields = { command: application.apiTests, cwd, limits: TEST_LIMITS, mounts, files, envFile, env };
+  const text = new Document(toSection([{ name: 'tests', comments: [], fields }])).toString({ lineWidth: 0 });
+  return `The project's own tests can be the flow, in place of the client above:\n${text.trimEnd()}`.replace(
+    /^/gm,
+    ' ',
+  );
+}
+
+function toServerFields({
+  kind,
+  port,
+  database,
+  user,
+  password,
+  replicaSet,
+  init,
+  args,
+  aliases,
+}: Server): Fields {
   if (kind === 'redis' && isInstalled('redis-server')) {
     const ownPort = port ?? SERVER_PORTS.redis;
     const words = [
@@ -91,12 +123,13 @@ function toServerFields({ kind, port, database, user, password, replicaSet, init
       '--port',
       `${ownPort}`,
       ...(password === undefined ? [] : ['--requirepass', password]),
+      ...args,
     ];
     return { command: joinWords(words), port: ownPort, aliases };
   }
   const isUsual = kind === 'postgres' && (user ?? kind) === kind && database === kind;
   const account =
-    kind === 'redis' ? {} : { ...(isUsual ? {} : { database, user }), password, replicaSet, init };
+    kind === 'redis' ? {} : { ...(isUsual ? {} : { database, user }), password, replicaSet, init, args };
   return { use: kind, port: port === SERVER_PORTS[kind] ? undefined : port, ...account, aliases };
 }
 
@@ -113,6 +146,8 @@ function toApplicationFields(application: Application, shareEnv: (env: Fields) =
     ready,
     limits: application.limits && { ...application.limits },
     aliases: [...aliases],
+    mounts: { ...application.mounts },
+    files: { ...application.files },
     envFile: envFiles.length === 1 ? envFiles[0] : [...envFiles],
     env: variables.length === 0 ? undefined : shareEnv(Object.fromEntries(variables)),
   };

@@ -1,120 +1,96 @@
-/**
- * Reads `.env` files. Their secrets are replaced by stand-ins right here, so no other file of this folder
- * ever holds one. A service still gets the real values, through `envFile`.
- */
-import { parseEnv } from 'node:util';
-import type { ServerName } from '../../sim/scenario/services.ts';
+/** Reads the `.env` files of a project, and decides what a scenario may show of each value. */
+import { basename, dirname } from 'node:path';
+import { parseComposeEnv, parseNodeEnv } from '../../base/lib/env-file.ts';
+import { ENV_REFERENCE, readEnvText } from '../services/load/env-files.ts';
 import type { Folder } from './folder.ts';
+import { formatUrl, parseUrl } from './server-url.ts';
 
 export interface Variable {
-  /** May be written to a scenario. */
+  /** As Compose reads it. It may be a secret. */
   readonly value: string;
-  /** Whether the file has exactly this value. */
-  readonly isExact: boolean;
+  /** What a scenario may have in its place: the value, a reference to it, or a URL with another password. */
+  readonly shown: string;
+  readonly file?: string;
+  /** As `envFile` reads it. */
+  readonly literal?: string | undefined;
 }
 
 export type Variables = ReadonlyMap<string, Variable>;
 
-/** All passwords get the same stand-in, so that a server and its clients agree on it. */
+/** All passwords of servers get the same stand-in, so that a server and its clients agree on it. */
 export const PASSWORD = 'simulated';
 /** Frameworks demand 32 characters of a key. */
-export const KEY = 'simulated-secret-0123456789abcdef';
+const KEY = 'simulated-secret-0123456789abcdef';
 
 const SECRET_NAME = /PASS|PWD|SECRET|TOKEN|KEY|SALT|CREDENTIAL|PRIVATE|AUTH|(^|_)(PIN|PW|CODE)(_|$)/i;
 /** A value counts as a secret unless its name is known to be harmless. */
 const HARMLESS_NAME =
   /(PORT|HOST|SERVER|ADDR|USER|NAME|DB|DATABASE|SCHEMA|DIALECT|DRIVER|ENGINE|ENV|ENVIRONMENT|MODE|LEVEL|VERSION|TAG|IMAGE|DIR|PATH|FILE|TZ)$/i;
-const HARMLESS_PARAMETER =
-  /^(schema|ssl|sslmode|charset|authSource|replicaSet|directConnection|parseTime|retryWrites|w)=[\w-]*$/;
+const SECRET_PARAMETER =
+  /((?:^|[&;])[\w.-]*(?:pass|pwd|secret|token|key(?!Retrieval)|sig|credential|properties)[\w.-]*=)[^&;]+/gi;
 
-const EXAMPLE_FILE =
-  /^(\.?env(\.local)?[._-](example|sample|template|dist|defaults?)|\.?(example|sample)\.env)$/;
+const EXAMPLE_FILE = /^(?=.*env)(.*[._-](example|sample|template|dist|defaults?)|\.?(example|sample)\.env)$/;
 
-/** Returns the name of a folder's `.env`, or else that of an example for it. */
-export function findEnvFile(folder: Folder): string | undefined {
-  const examples = folder.list().filter((name) => EXAMPLE_FILE.test(name));
-  return folder.find('.env', '.env.local', ...examples, '.env.development');
+export function isExample(file: string): boolean {
+  return EXAMPLE_FILE.test(basename(file));
 }
 
-/** Reads files of variables. Later ones win, and may refer to earlier ones. */
-export function readEnvFiles(folder: Folder, names: readonly string[]): Variables {
+/** Returns the path of a file of variables, or else that of one that can stand in for it. */
+export function findEnvFile(project: Folder, path: string): string | undefined {
+  const [folder, name] = [project.open(dirname(path)), basename(path)];
+  const examples = folder
+    .list()
+    .filter(isExample)
+    .sort((a, b) => a.length - b.length);
+  const own = examples.filter((example) => example.startsWith(name));
+  const found = folder.find(name, `${name}.local`, ...own, '.env', ...examples, '.env.development');
+  return found && folder.name(found);
+}
+
+/** Reads files of variables. Later ones win, and may refer to earlier ones and to `outer`. */
+export function readEnvFiles(
+  project: Folder,
+  files: readonly string[],
+  outer: Variables = new Map(),
+): Variables {
   const variables = new Map<string, Variable>();
-  for (const file of names)
-    for (const [name, text = ''] of Object.entries(parseEnv(folder.read(file)))) {
-      const value = hideSecret(name, text.includes('$') ? interpolate(text, variables) || text : text);
-      variables.set(name, { value, isExact: value === text });
-    }
+  for (const file of files) {
+    const text = readEnvText(project.locate(file));
+    const literals = parseNodeEnv(text);
+    for (const [name, value] of parseComposeEnv(
+      text,
+      (other) => (outer.get(other) ?? variables.get(other))?.value,
+    ))
+      variables.set(name, { value, shown: hideSecret(name, value), file, literal: literals.get(name) });
+  }
   return variables;
 }
 
-export function getStandIn(name: string): string {
-  return /PASS|PW/i.test(name) ? PASSWORD : KEY;
+/** Returns a value for a variable that has none. Few applications start without their secrets. */
+export function makeUpValue(name: string): string {
+  if (/PASSWORD/i.test(name)) return PASSWORD;
+  return /SECRET|SALT/i.test(name) ? KEY : '';
+}
+
+/** Lists the variables of `.env` files to which a text refers. */
+export function listReferences(text: string): readonly string[] {
+  return [...text.matchAll(ENV_REFERENCE)].map(([, name = '']) => name);
 }
 
 function hideSecret(name: string, value: string): string {
-  if (value === '') return value;
   const url = parseUrl(value);
-  if (url !== undefined) {
-    if (url.kind === undefined) return `${url.scheme}://${url.host}${url.port && `:${url.port}`}`;
-    const parameters = url.query.split('&').filter((parameter) => HARMLESS_PARAMETER.test(parameter));
+  if (url?.kind !== undefined)
     return formatUrl({
       ...url,
       // Clients of Redis take a lone user for the password.
       user: url.kind === 'redis' && url.password === '' ? '' : url.user,
       password: url.password && PASSWORD,
-      database: url.database.replace(/[^\w.<>-].*/, ''),
-      query: parameters.join('&'),
+      database: url.database.replace(SECRET_PARAMETER, `$1${PASSWORD}`),
+      query: url.query.replace(SECRET_PARAMETER, `$1${PASSWORD}`),
     });
-  }
   const isHarmless =
     /^(true|false|\d{1,4})$/i.test(value) || (HARMLESS_NAME.test(name) && /^[\w./:-]+$/.test(value));
-  return isHarmless && !SECRET_NAME.test(name) ? value : getStandIn(name);
-}
-
-const REFERENCE = /\$(?:\$|(\w+)|\{(\w+)(?:(:?)([-+?])((?:[^{}]|\{[^{}]*\})*))?\})/g;
-
-/** Replaces `$A`, `${A}`, `${A:-default}`, `${A:+other}` and `$$`, as the Compose specification says. */
-export function interpolate(text: string, variables: Variables): string {
-  return text.replace(
-    REFERENCE,
-    (_, bare?: string, braced?: string, colon = '', operator = '', rest = '') => {
-      const name = bare ?? braced;
-      if (name === undefined) return '$';
-      const value = variables.get(name)?.value;
-      const isSet = value !== undefined && (value !== '' || colon === '');
-      if (operator === '+') return isSet ? interpolate(rest, variables) : '';
-      return operator === '-' && !isSet ? interpolate(rest, variables) : (value ?? '');
-    },
-  );
-}
-
-/** The parts of a URL as they are written. A missing one is empty. */
-export interface ServerUrl
-  extends Record<'scheme' | 'user' | 'password' | 'host' | 'port' | 'database' | 'query', string> {
-  readonly kind: ServerName | undefined;
-}
-
-/** Unlike `URL`, this takes placeholders such as `<port>`, lists of hosts, and passwords that are not escaped. */
-const URL_PARTS =
-  /^([a-z][\w+:]*):\/\/(?:([^:/?;]*)(?::([^?]*))?@)?([\w.,<>-]*)(?::(\d+(?:,[\w.:,-]*)?|<\w+>|port|PORT))?(?:\/([^?]*))?(?:\?(.*))?$/;
-
-const SCHEMES: readonly (readonly [RegExp, ServerName])[] = [
-  [/^(jdbc:)?(postg|pgsql)/, 'postgres'],
-  [/^(jdbc:)?(mysql|mariadb)/, 'mysql'],
-  [/^mongodb/, 'mongodb'],
-  [/^(redis|valkey)/, 'redis'],
-];
-
-export function parseUrl(text: string): ServerUrl | undefined {
-  const match = URL_PARTS.exec(text);
-  if (match === null) return undefined;
-  const [, scheme = '', user = '', password = '', host = '', port = '', database = '', query = ''] = match;
-  const kind = SCHEMES.find(([pattern]) => pattern.test(scheme))?.[1];
-  return { kind, scheme, user, password, host, port, database, query };
-}
-
-export function formatUrl({ scheme, user, password, host, port, database, query }: ServerUrl): string {
-  const credentials = `${user}${password && `:${password}`}`;
-  const path = database === '' && query === '' ? '' : `/${database}${query && `?${query}`}`;
-  return `${scheme}://${credentials && `${credentials}@`}${host}${port && `:${port}`}${path}`;
+  return value === '' || (isHarmless && url === undefined && !SECRET_NAME.test(name))
+    ? value
+    : `\${envFile.${name}}`;
 }

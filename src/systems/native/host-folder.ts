@@ -96,6 +96,9 @@ export class HostFolder {
       if (lstatSync(file, { throwIfNoEntry: false })?.isFile() && readFileSync(file, 'utf8') === text)
         continue;
       // A program may have put a link there, which writing would follow.
+      const parent = dirname(join(this.path, path));
+      if (!lstatSync(parent, { throwIfNoEntry: false })?.isDirectory()) removeTree(parent);
+      mkdirSync(parent, { recursive: true });
       removeTree(file);
       writeFileSync(file, text);
     }

@@ -24,6 +24,10 @@ export const LIMITS: ProgramLimits = { memoryBytes: 1024 * MIB, outputBytes: 256
 const MAX_ERROR_LINES = 12;
 /** How many earlier lines it quotes as well, if they look like the cause. */
 const MAX_CAUSE_LINES = 3;
+/** What Node adds to an error: the frames of its own modules, and its version. */
+export const NODE_LINE = /^\s+at (?:.* \(|async )?node:[^{]*$|^Node\.js v\d/;
+const FRAME = /^\s+at /;
+const MAX_MESSAGE_LINES = 20;
 const CAUSE_PATTERN = /(?:error|exception)\b|\b(?:fatal|panic|panicked|emerg|assertion)\b/i;
 const LOG_EXTENSION = '.log';
 
@@ -110,13 +114,25 @@ export class CommandRunner implements ProgramRunner {
  * often pushes the error itself out of the tail, so the latest lines before it that name one come first.
  */
 export function lastLines(text: string): string {
-  const lines = text.trimEnd().split('\n');
+  const lines = text
+    .split('\n')
+    .filter((line) => !NODE_LINE.test(line))
+    .join('\n')
+    .trimEnd()
+    .split('\n');
+  const head = lines.slice(0, -MAX_ERROR_LINES);
   // The frames of a stack trace are indented, and may have such a word in a name.
-  const causes = lines
-    .slice(0, -MAX_ERROR_LINES)
-    .filter((line) => /^\S/.test(line) && CAUSE_PATTERN.test(line))
-    .slice(-MAX_CAUSE_LINES);
-  return [...causes, ...(causes.length === 0 ? [] : ['…']), ...lines.slice(-MAX_ERROR_LINES)].join('\n');
+  const isCause = (line: string): boolean => /^\S/.test(line) && CAUSE_PATTERN.test(line);
+  const causes = head.filter(isCause).slice(-MAX_CAUSE_LINES);
+  // The message of the latest error goes on up to its first frame.
+  const start = head.findLastIndex(isCause) + 1;
+  const end = lines.findIndex((line, index) => index >= start && FRAME.test(line));
+  const message = head.slice(start, Math.max(start, end)).slice(0, MAX_MESSAGE_LINES);
+  const gap = start + message.length < head.length ? ['…'] : [];
+  return [
+    ...(causes.length === 0 ? [] : [...causes, ...message, ...gap]),
+    ...lines.slice(-MAX_ERROR_LINES),
+  ].join('\n');
 }
 
 /** Like `lastLines`, for a file that may not exist. */

@@ -30,7 +30,7 @@ export function resolveDatabases(plans: Plans, initFiles: InitFiles): Plans {
       return { ...plan, env: { ROUTES: encodeURIComponent(JSON.stringify(plan.routes)) } };
     if (isDatabase(plan)) return resolveDatabase(plan, initFiles[plan.service] ?? []);
     if (plan.command === undefined || trust === undefined) return plan;
-    return { ...plan, env: { ...trust.env, ...plan.env }, runFiles: trust.files };
+    return { ...plan, env: { ...trust.env, ...plan.env }, runFiles: { ...plan.runFiles, ...trust.files } };
   };
   return Object.fromEntries(
     Object.entries(plans).map(([service, plan]) => [service, resolve(withPostgresReadiness(plan))]),

@@ -10,7 +10,9 @@ import { ReadGates } from '../../sim/kernel/read-gates.ts';
 import { Stalls } from '../../sim/kernel/stalls.ts';
 import { WallClock } from '../../sim/kernel/wall-clock.ts';
 import { hasSharedSetUp, type Scenario } from '../../sim/scenario/scenario.ts';
+import { runsApplication } from '../../sim/scenario/services.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
+import type { SocketObserver } from '../../sim/trace/socket-event.ts';
 import type { Recovery } from '../../sim/world/disk/disk-content.ts';
 import { type Host, isRunning } from '../../sim/world/host.ts';
 import type { Hosting, ProcessControls } from '../../sim/world/hosting.ts';
@@ -83,7 +85,7 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
       hostsByPort: new Map(),
       hasRefusedCall: false,
       gates,
-      observer: recorder.sockets,
+      observer: recorder.sockets && this.#withStartupTraffic(recorder.sockets),
       omitsPacketText: options.omitsPacketText,
       monitor,
     };
@@ -108,6 +110,17 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
 
   saveSnapshot(): void {
     if (this.startup?.readyTick !== undefined) this.#saveCommands('later');
+  }
+
+  #withStartupTraffic(observer: SocketObserver): SocketObserver {
+    if (!this.#scenario.startup?.awaitsStatements) return observer;
+    return {
+      ...observer,
+      record: (event) => {
+        if (this.startup?.readyTick === undefined) this.startup?.traffic.record(event);
+        observer.record(event);
+      },
+    };
   }
 
   #saveCommands(point: SnapshotPoint): void {
@@ -140,7 +153,7 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
     const { variation, hosts } = this.#scenario;
     const boot = `n${host.number}/${host.bootCount}`;
     const varied = variation === undefined ? boot : `${boot}/varied`;
-    const isClient = hosts[host.number - 1]?.process?.role !== undefined;
+    const isClient = !runsApplication(hosts[host.number - 1]);
     const kernel = new Kernel({
       host: host.number,
       names: this.#names,

@@ -4,6 +4,7 @@
  * A run has two phases. The set-up lasts until all services are ready and the set-up clients have ended. Then
  * the other clients start, and by default the scenario's ticks count from there.
  */
+
 import { must } from '../../base/lib/assert.ts';
 import type { HostNames } from '../../sim/kernel/addresses.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -13,6 +14,7 @@ import type { HostStarter } from '../../sim/world/hosting.ts';
 import type { World } from '../../sim/world/world.ts';
 import { CustomProtocolError } from '../sandbox/custom-protocol-error.ts';
 import type { KernelNode } from './kernel-node.ts';
+import { StartupTraffic } from './startup-traffic.ts';
 
 /** The set-up fails once no host has started or become ready for this long. */
 const MAX_WAIT_MS = 120_000;
@@ -34,6 +36,8 @@ interface PendingHost {
 export class Startup implements HostStarter {
   readyTick: number | undefined;
   hasFailed = false;
+  /** It gets events only if the set-up waits for start-up statements. */
+  readonly traffic = new StartupTraffic();
   readonly #world: World<KernelNode>;
   readonly #names: HostNames;
   readonly #isTimedFromReady: boolean;
@@ -109,7 +113,8 @@ export class Startup implements HostStarter {
     if (plan.role !== undefined) return node.hasEnded || host.state === 'crashed';
     const mayBeWorker =
       plan.port === undefined && plan.ready === undefined && !this.#awaited.has(plan.service);
-    return node.isReady || (mayBeWorker && this.#world.now - startedAt >= WORKER_START_MS);
+    const isReady = node.isReady || (mayBeWorker && this.#world.now - startedAt >= WORKER_START_MS);
+    return isReady && (node.hasEnded || this.traffic.hasSettled(host.number, this.#world.now));
   }
 
   #finish({ host, plan }: PendingHost): void {

@@ -58,7 +58,7 @@ export function toPlainScenario(scenario: Scenario): Scenario {
   return {
     ...fields,
     protocol: { ...protocol, onError: 'crash' },
-    startup: { timeFrom: 'ready', endsWithClients: true },
+    startup: { timeFrom: 'ready', endsWithClients: true, awaitsStatements: true },
     network: { ...network, latency: { kind: 'uniform', min: 1, max: 1 }, reads: 'whole' },
     acts: [],
     workload: undefined,

@@ -135,6 +135,10 @@ const commandFields = {
     filesSchema,
     'files that each host gets in its view of that folder, such as a configuration',
   ),
+  mounts: optional(
+    recordOf(pathOrCommand, 'paths and their files', pathOrCommand),
+    'text files that each host gets under another path, in that folder or in /run/secrets',
+  ),
   limits: optional(limitsSchema, 'limits beyond which the program is stopped'),
 };
 

@@ -1,6 +1,7 @@
 import { badInput } from '../../../base/os/user-error.ts';
 import type { Folder } from '../folder.ts';
 import { isInstalled, preferPrograms } from '../shell-line.ts';
+import { readEcosystem } from './pm2.ts';
 import type { Stack } from './stack.ts';
 
 interface Manifest {
@@ -31,6 +32,10 @@ const MIGRATION_SCRIPT =
   /^((db|prisma|typeorm|knex|sequelize)[:-])?(migrate|migrations?[:-](run|up))([:-](deploy|latest|up|run|prod))?$|^db:push$/;
 /** `findMigration` calls these without a script. Of other programs, the package is not known. */
 const MIGRATION_TOOLS = ['knex', 'sequelize-cli'];
+const SET_UP_SCRIPT =
+  /^(?!.*(undo|down|rollback|revert|drop|generate|make|test))(.*migrat|(?=.*(db|database|schema|tables)).*(init|setup|sync|create))/i;
+const TEST_SCRIPTS = ['test:e2e', 'test:integration', 'test:api', 'test'];
+const API_TEST_PACKAGES = ['supertest', 'chai-http', 'pactum'];
 const ENTRY_FILES = ['server.js', 'index.js', 'app.js', 'src/server.js', 'src/index.js', 'src/app.js'];
 const INSTALL_COMMANDS = [
   ['pnpm-lock.yaml', 'pnpm install'],
@@ -80,6 +85,12 @@ export function readNodeStack(folder: Folder): Stack | undefined {
     start: startScript === undefined ? runEntry : callScript(startScript),
     port: 3000,
     migration: findMigration(folder, scripts),
+    setUpScript: Object.keys(scripts)
+      .filter((name) => SET_UP_SCRIPT.test(name))
+      .map(callScript)[0],
+    apiTests: API_TEST_PACKAGES.some((name) => name in { ...dependencies, ...devDependencies })
+      ? TEST_SCRIPTS.filter((name) => name in scripts).map(callScript)[0]
+      : undefined,
     expand,
     adapt(line) {
       const adapted = adapt(line, 0);
@@ -156,6 +167,8 @@ function removeSupervisor(line: string, folder: Folder, entryFile: string | unde
     .replace(
       /(npx )?(?<![\w/.-])(nodemon|ts-node-dev|tsnd|node-dev|pm2(-\w+)?|forever)( [^&;]*|$)/,
       (call) => {
+        const ecosystem = readEcosystem(call, folder);
+        if (ecosystem !== undefined) return ecosystem;
         const file = /(?<=\s|['"])[\w./-]+\.[cm]?[jt]s(?=['"\s]|$)|\S*bin\/www/.exec(call)?.[0] ?? entryFile;
         if (file === undefined || file.includes('ecosystem')) return call.replace(/\bpm2 /, 'pm2-runtime ');
         const compiler = findInPackages(folder, 'tsx') ? 'tsx' : 'ts-node --transpile-only';

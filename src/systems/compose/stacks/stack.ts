@@ -11,6 +11,10 @@ export interface Stack {
   /** The port of its framework. */
   readonly port: number;
   readonly migration: string | undefined;
+  /** A command that may create the tables. It is tried if one is missing. */
+  readonly setUpScript?: string | undefined;
+  /** The command of tests that send requests to the application. */
+  readonly apiTests?: string | undefined;
   /** Makes a line run what is installed and built here, without watching files or going into the background. */
   adapt(line: string): string;
   /** Returns what an adapted line runs in the end, if it only names a script. */

@@ -31,7 +31,10 @@ function moveProcess(original: ProcessPlan, fromFolder: string, toFolder: string
   if (plan.use === 'workload' && plan.adapter !== undefined)
     return { ...plan, adapter: movePath(plan.adapter, fromFolder, toFolder) };
   if (plan.use !== undefined) return 'init' in plan ? { ...plan, init: moveAll(plan.init) } : plan;
-  const { cwd = '.', ...rest } = plan;
+  const mounts = Object.entries(plan.mounts ?? {}).map(
+    ([path, file]) => [path, movePath(file, fromFolder, toFolder)] as const,
+  );
+  const { cwd = '.', ...rest } = { ...plan, ...(plan.mounts && { mounts: Object.fromEntries(mounts) }) };
   const movedCwd = movePath(cwd, fromFolder, toFolder);
   return movedCwd === '' ? rest : { ...rest, cwd: movedCwd };
 }

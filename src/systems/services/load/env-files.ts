@@ -1,22 +1,54 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { parseEnv } from 'node:util';
+import { detectEncoding } from '../../../base/lib/detect-encoding.ts';
+import { parseComposeEnv, parseNodeEnv } from '../../../base/lib/env-file.ts';
 import { badInput } from '../../../base/os/user-error.ts';
 import type { ProcessPlan } from '../../../sim/scenario/services.ts';
+import { quoteWord, splitCommand } from '../../native/command-words.ts';
+
+/** `${envFile.NAME}` lets a scenario use a secret without holding it. */
+export const ENV_REFERENCE = /\$\{envFile\.([^{}\s]+)\}/g;
+
+type Texts = Readonly<Record<string, string>>;
 
 /**
- * Returns the plan with the variables of its `envFile` in its `env`. A later file overrides an earlier one.
- * @throws UserError if a file cannot be read
+ * Returns the plan with the variables of its `envFile` in its `env`, and in place of references to them. A later
+ * file overrides an earlier one.
+ * @throws UserError if a file cannot be read, or a reference has no value
  */
 export function withEnvFiles(plan: ProcessPlan, folder: string): ProcessPlan {
   if (plan.envFile === undefined) return plan;
-  const files = plan.envFile.map((file) => parseEnv(readEnvFile(resolve(folder, file))));
-  return { ...plan, env: Object.assign({}, ...files, plan.env) };
+  const texts = plan.envFile.map((file) => readEnvText(resolve(folder, file)));
+  const values = parseComposeEnv(texts.join('\n'), () => undefined);
+  const fill = (text: string): string =>
+    text.replace(ENV_REFERENCE, (_, name: string) => {
+      const value = values.get(name);
+      if (value !== undefined) return value;
+      throw badInput(`${plan.service}: ${name} is not set; add it to ${plan.envFile?.join(' or ')}`);
+    });
+  const fillAll = (all: Texts = {}): Texts =>
+    Object.fromEntries(Object.entries(all).map(([name, text]) => [name, fill(text)]));
+  const fillCommand = (line: string): string =>
+    fill(line) === line ? line : splitCommand(line).map(fill).map(quoteWord).join(' ');
+  // Node sorts them too, and their order can change a run.
+  const inherited = texts.flatMap((text) => [...parseNodeEnv(text)].sort(([a], [b]) => (a < b ? -1 : 1)));
+  const env = { ...Object.fromEntries(inherited), ...fillAll(plan.env) };
+  if (plan.command === undefined) return { ...plan, env };
+  const { command, files, ready } = plan;
+  return {
+    ...plan,
+    env,
+    command: fillCommand(command),
+    ...(files && { files: fillAll(files) }),
+    ...(ready && 'command' in ready && { ready: { command: fillCommand(ready.command) } }),
+  };
 }
 
-function readEnvFile(path: string): string {
+/** Reads UTF-8 or UTF-16. Other bytes, as in a comment in Latin-1, are no error. */
+export function readEnvText(path: string): string {
   try {
-    return readFileSync(path, 'utf8').replace(/^\uFEFF/, '');
+    const bytes = readFileSync(path);
+    return new TextDecoder(detectEncoding(bytes).replace('utf', 'utf-')).decode(bytes);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     throw badInput(`envFile: cannot read ${path} (${code}); give a file, relative to the scenario`);

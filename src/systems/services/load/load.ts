@@ -2,6 +2,7 @@
  * Bundles and loads a scenario's services: ordinary server code that runs on the simulated network and clock.
  * A service is either JavaScript, which is bundled, or an external command, which runs as a real process.
  */
+
 import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { must } from '../../../base/lib/assert.ts';
@@ -25,6 +26,7 @@ import { offerTls } from '../../servers/tls/offer.ts';
 import type { ServicesCode } from '../services-code.ts';
 import { CommandRunners } from './command-runners.ts';
 import { withEnvFiles } from './env-files.ts';
+import { withMounts } from './mounts.ts';
 
 /** What `bundleServices` hands to `loadServices`. */
 interface ServicesBundle {
@@ -40,7 +42,7 @@ interface ServicesBundle {
 /** Bundles all services into one JSON string, which is stored with the testcase and sent to sweep workers. */
 export function bundleServices(scenarioFile: string, declaredPlans: readonly ProcessPlan[]): string {
   const folder = resolve(dirname(scenarioFile));
-  const plans = declaredPlans.map((plan) => withEnvFiles(plan, folder));
+  const plans = declaredPlans.map((plan) => withMounts(withEnvFiles(plan, folder), folder));
   const scripts: Record<string, BundledService> = {};
   for (const plan of plans) {
     const key = getScriptKey(plan);

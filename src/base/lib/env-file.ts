@@ -1,0 +1,56 @@
+/**
+ * The reader of `.env` files. They have no standard, and two dialects matter: that of `node --env-file`, which takes
+ * values literally, and that of Compose, which has escapes and references. A line that assigns nothing is skipped.
+ */
+import { interpolate, type LookUp } from './interpolate.ts';
+
+/** Each matches a name, and then a value with its quotes or one without. */
+const NODE_ASSIGNMENT =
+  /^[^\S\n]*(?:export[ \t]+)?([^\s#=][^\n=]*)=[ \t]*(?:("[^"]*"|'[^']*'|`[^`]*`)|(["'`][^\n]*|[^#\n]*))/gm;
+const COMPOSE_ASSIGNMENT =
+  /^[^\S\n]*(?:export[ \t]+)?([\p{L}\p{N}_.[\]-]+)[^\S\n]*(?:$|[=:][^\S\n]*(?:("(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*')|([^\n]*)))/gmsu;
+
+const ESCAPES: Readonly<Record<string, string>> = {
+  a: '\x07',
+  b: '\b',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  v: '\v',
+  $: '$$',
+  '"': '"',
+  '\\': '\\',
+};
+
+function listAssignments(text: string, pattern: RegExp): Iterable<RegExpMatchArray> {
+  return text.replace(/\r\n?/g, '\n').matchAll(pattern);
+}
+
+export function parseNodeEnv(text: string): ReadonlyMap<string, string> {
+  const variables = new Map<string, string>();
+  for (const [, name = '', quoted, bare = ''] of listAssignments(text, NODE_ASSIGNMENT)) {
+    const value = quoted?.slice(1, -1) ?? bare.trim();
+    variables.set(name.trim(), quoted?.startsWith('"') ? value.replaceAll('\\n', '\n') : value);
+  }
+  return variables;
+}
+
+/** @param outer resolves a reference before the file's own variables do */
+export function parseComposeEnv(text: string, outer: LookUp): ReadonlyMap<string, string> {
+  const variables = new Map<string, string>();
+  const lookUp: LookUp = (name) => outer(name) ?? variables.get(name);
+  for (const [, name = '', quoted, bare] of listAssignments(text, COMPOSE_ASSIGNMENT)) {
+    const template = quoted === undefined ? bare?.split(' #', 1)[0]?.trim() : unquote(quoted);
+    const value = template === undefined ? outer(name) : interpolate(template, lookUp);
+    if (value !== undefined) variables.set(name, value);
+  }
+  return variables;
+}
+
+/** In the result, a literal dollar sign is `$$`. */
+function unquote(quoted: string): string {
+  const text = quoted.slice(1, -1);
+  if (quoted.startsWith("'")) return text.replaceAll("\\'", "'").replaceAll('$', () => '$$');
+  return text.replace(/\\(.)/g, (sequence, letter: string) => ESCAPES[letter] ?? sequence);
+}

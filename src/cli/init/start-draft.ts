@@ -1,0 +1,84 @@
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { isUserError } from '../../runner/open/internal-error.ts';
+import { prepareTestcase } from '../../runner/open/load.ts';
+import { judge } from '../../runner/run/judge.ts';
+import { playSimulation } from '../../runner/run/simulation.ts';
+import { createRecorder } from '../../runner/run/trace.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
+import { formatLogLine } from '../../sim/trace/process-note.ts';
+import type { DraftedScenario } from '../../systems/compose/entry.ts';
+import type { ObservedStart } from '../../systems/compose/observed-start.ts';
+import { lastLines } from '../../systems/native/program-runner.ts';
+import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
+import { StartWatch } from './start-watch.ts';
+
+export interface Start {
+  readonly status: ExitStatus;
+  /** What the services did. */
+  readonly lines: readonly string[];
+  readonly error?: string | undefined;
+  /** Absent if nothing ran. */
+  readonly observed?: ObservedStart;
+}
+
+const EXIT_BY_MET = { yes: EXIT.ok, no: EXIT.failed, undecided: EXIT.undecided };
+
+/** Runs a draft as if it were in `file`. It writes and prints nothing. */
+export function startDraft(file: string, { text, client }: DraftedScenario): Start {
+  try {
+    const { build, seed } = prepareTestcase({ file, text });
+    const startup = { timeFrom: 'ready', endsWithClients: true, awaitsStatements: true } as const;
+    return play({ ...build(seed), startup }, client);
+  } catch (error) {
+    if (!isUserError(error)) throw error;
+    return { status: EXIT.badInput, lines: [], error: error.message };
+  }
+}
+
+function play(scenario: Scenario, client: DraftedScenario['client']): Start {
+  const watch = new StartWatch(scenario);
+  const events: RareEvent[] = [];
+  let error: CustomProtocolError | undefined;
+  try {
+    playSimulation(
+      scenario,
+      createRecorder({ sockets: watch, onRareEvent: (event) => void events.push(event) }),
+    );
+  } catch (thrown) {
+    if (!(thrown instanceof CustomProtocolError)) throw thrown;
+    error = thrown;
+  }
+  const notes = events.flatMap((event) =>
+    event.kind === 'noted' && event.node !== undefined
+      ? [{ ...scenario.hosts[event.node - 1]?.process, note: event.note }]
+      : [],
+  );
+  const lines = notes.flatMap(({ service, port, note }) => {
+    if (note.kind === 'ready') return `${service} is ready${port === undefined ? '' : `, on port ${port}`}`;
+    return note.kind === 'warned' || note.kind === 'not-simulated' ? `warning: ${note.text}` : [];
+  });
+  const listOutput = (name: string): readonly string[] =>
+    notes.flatMap(({ service, note }) => (service === name ? (formatLogLine(note)?.trimEnd() ?? []) : []));
+  let status: ExitStatus = EXIT.badInput;
+  if (error === undefined) {
+    // The client prints the status of the response, or what curl has to say.
+    const [response = 'no response'] = listOutput(client.name);
+    lines.push(`GET ${client.url}: ${response}`);
+    status = /^[1-4]\d\d$/.test(response) ? EXIT_BY_MET[judge(scenario, events).met] : EXIT.failed;
+  }
+  const output = status === EXIT.failed ? lastLines(listOutput(client.after).join('\n')) : '';
+  if (output !== '')
+    lines.push(`The last output of ${client.after}:`, ...output.split('\n').map((line) => `  ${line}`));
+  const started = events.flatMap((event) =>
+    event.kind === 'host-started' ? [watch.getService(event.node ?? 0)] : [],
+  );
+  const observed = {
+    hasSucceeded: status === EXIT.ok,
+    ports: new Map(started.map((service) => [service, watch.ports.get(service) ?? []])),
+    failed: error?.facts.origin && watch.getService(error.facts.origin.host),
+    unknownNames: [...watch.unknownNames],
+    connections: watch.listConnections(),
+  };
+  return { status, lines, error: error?.message, observed };
+}
