@@ -5,6 +5,7 @@ import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { applicationCommand } from '../../base/os/home.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput, convertUserErrors } from '../../base/os/user-error.ts';
+import { runGuarded } from '../../runner/open/internal-error.ts';
 import type * as Compose from '../../systems/compose/entry.ts';
 import { err, out } from '../output.ts';
 import { runBundle } from '../run-bundle.ts';
@@ -42,7 +43,7 @@ export async function init(): Promise<ExitStatus> {
     out.lines([...missingSteps, ...lastSteps].map((step) => `  ${step}`));
     return EXIT.undecided;
   }
-  const { draft, start } = startAndCorrect(first);
+  const { draft, start } = await runGuarded(runCommand, () => startAndCorrect(first));
   writeScenario(draft.text, 'w');
   printScenario(draft.text);
   out.lines(['Its start:', ...start.lines.map((line) => `  ${line}`)]);

@@ -12,6 +12,20 @@ if (require('fs').existsSync('/run/origins.cjs')) require('/run/origins.cjs');
 `,
 };
 
+/** Like `NODE_HOOK`, and a test of Jest, Vitest, Mocha or `node --test` waits for a response as long as it takes. */
+export const NODE_TEST_HOOK: Scripts = {
+  '/run/orrery.cjs': String.raw`${NODE_HOOK['/run/orrery.cjs']}
+const TEST_TIMEOUT = /\/(jest-circus|jest-jasmine2|superagent)\/|\/mocha\/lib\/runnable|Timeout .*\/@?vitest\/|node:internal\/test_runner/;
+const timers = require('timers');
+globalThis.setTimeout = timers.setTimeout = new Proxy(timers.setTimeout, {
+  apply(start, self, [callback, ms, ...rest]) {
+    const isTimeout = ms >= 100 && TEST_TIMEOUT.test(String(new Error().stack).split('\n')[2]);
+    return Reflect.apply(start, self, [callback, isTimeout ? 2 ** 31 - 1 : ms, ...rest]);
+  },
+});
+`,
+};
+
 const ORIGIN_HOOKS = ['origins.cjs', 'origins.rb', 'sitecustomize.py'];
 let originHooks: Scripts | undefined;
 

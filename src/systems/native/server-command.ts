@@ -66,7 +66,7 @@ export class ServerCommand {
     const environment = serverEnvironment(options.seed, options.environment, text);
     const target = existsSync(this.#program) ? realpathSync(this.#program) : '';
     this.#linkedPackages ??= listLinkedPackages(project);
-    folder.complete({ ...options, runFiles: { ...options.runFiles, ...NODE_HOOK } }, project, [
+    folder.complete({ ...options, runFiles: { ...NODE_HOOK, ...options.runFiles } }, project, [
       ...this.#linkedPackages,
       ...usedFolders,
       ...listPossiblePaths([this.#program, target, ...args, ...Object.values(options.environment)]),

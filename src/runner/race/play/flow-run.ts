@@ -1,5 +1,7 @@
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { runsApplication } from '../../../sim/scenario/services.ts';
 import { type FlowRequest, isFlowRequest, UntestableError } from './flow.ts';
+import { holdInProcess, isInProcess } from './in-process.ts';
 import { type Detail, type LiveExchange, type OwnSocket, Session } from './session.ts';
 
 /** A request without a response after this long never gets one. */
@@ -43,6 +45,7 @@ export class FlowRun {
   readonly #flowRequests: LiveExchange[] = [];
   readonly #sent: SentRequest[] = [];
   readonly #seen = new Set<LiveExchange>();
+  #stopIndex = Infinity;
 
   constructor(settings: RunSettings, detail?: Detail) {
     this.settings = settings;
@@ -56,16 +59,37 @@ export class FlowRun {
    */
   playFlow(index: number, isSaved = false): void {
     const { session } = this;
-    session.playUntil(() => this.#flowRequests.length > index || session.isOver);
+    const playTo = (last: number): boolean =>
+      session.playUntil(() => this.#flowRequests.length > last || session.isOver);
+    this.#stopIndex = index;
+    // A request within a process is held at once, so the flow is undisturbed only up to the one before it.
+    playTo(session.scenario.hosts.some(({ process }) => process?.hostsApplication) ? index - 1 : index);
+    if (isSaved) session.saveSnapshot();
+    playTo(index);
     if (this.#flowRequests.length <= index)
       throw new UntestableError('the flow ends before it when it is played again');
-    if (isSaved) session.saveSnapshot();
     session.decodeAll();
     // Of pipelined requests the first one counts. Its stream ends, since a server with few workers must not keep one waiting.
     for (const { exchange, connection } of this.#flowRequests.slice(index).reverse())
-      session.hold(connection, 'server', exchange.request.start, true);
+      if (!isInProcess(connection)) session.hold(connection, 'server', exchange.request.start, true);
     for (const { number, process } of session.scenario.hosts)
-      if (process?.role === 'client') session.control('pause', number);
+      if (process?.role === 'client' && !process.hostsApplication) session.control('pause', number);
+  }
+
+  /**
+   * A test that goes on would change the data during a trial.
+   * @throws UntestableError
+   */
+  requireTestWaits(): void {
+    const [held, ...later] = this.#flowRequests.slice(this.#stopIndex);
+    if (held === undefined || !isInProcess(held.connection)) return;
+    const hasSent = later.some(
+      ({ connection, exchange }) => (connection.findTimes(exchange)?.sent ?? 0) > this.beganAt,
+    );
+    if (hasSent || this.session.exits.some(({ host }) => host === held.connection.client))
+      throw new UntestableError(
+        `the test does not wait while ${held.exchange.shape} is held; switch off its timeout`,
+      );
   }
 
   /** Forgets the statements so far. */
@@ -77,7 +101,10 @@ export class FlowRun {
 
   /** Sends a request on a new connection. */
   send(request: FlowRequest): SentRequest {
-    const socket = this.session.connect(request.client, request.server, request.port);
+    const held = this.#flowRequests[this.#stopIndex]?.connection;
+    // supertest listens on another port for each request.
+    const { port } = isInProcess(request) && held?.server === request.server ? held : request;
+    const socket = this.session.connect(request.client, request.server, port);
     socket.write(request.bytes);
     const sent = { request, socket, sentAt: this.session.now, status: undefined, respondedAt: undefined };
     this.#sent.push(sent);
@@ -103,13 +130,16 @@ export class FlowRun {
     if (isFlowRequest(scenario, live)) {
       this.#seen.add(live);
       if (isNew) this.#flowRequests.push(live);
+      const isLate = isNew && this.#flowRequests.length > this.#stopIndex;
+      // During a request, the application may call a stub in its own process.
+      if (isLate && isInProcess(connection) && this.#sent.length === 0) holdInProcess(this.session, live);
       const sent = this.#sent.find(({ socket }) => socket.key === connection.key);
       if (sent === undefined || exchange.result === undefined || sent.status !== undefined) return;
       sent.status = exchange.result.status;
       sent.respondedAt = this.activeAt = this.session.now;
     }
     if (['setup', 'prepare', 'push'].includes(exchange.role)) return;
-    if (scenario.hosts[connection.client - 1]?.process?.role !== undefined) return;
+    if (!runsApplication(scenario.hosts[connection.client - 1]) || isInProcess(connection)) return;
     this.#seen.add(live);
     if (isPast) return;
     if (!background.has(exchange.shape) || (exchange.result?.changedCount ?? 0) > 0)

@@ -1,12 +1,13 @@
 /** Records the requests that the clients of a scenario make. */
 
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { nameServiceHosts } from '../../../sim/scenario/services.ts';
+import { nameServiceHosts, runsApplication } from '../../../sim/scenario/services.ts';
 import { formatLogLine } from '../../../sim/trace/process-note.ts';
 import { maskSecrets } from '../../recording/services/mask-secrets.ts';
 import { judge } from '../../run/judge.ts';
 import { awaitLateStores, listStores } from '../stores/read-stores.ts';
 import { Stores } from '../stores/stores.ts';
+import { holdInProcess, isInProcess, withApplicationIn } from './in-process.ts';
 import { type LiveExchange, Session } from './session.ts';
 import { type FlowStatements, listFlowStatements } from './sketch.ts';
 
@@ -30,6 +31,8 @@ export interface FlowRequest {
 }
 
 export interface Flow {
+  /** It knows which clients run the application in their own process. */
+  readonly scenario: Scenario;
   readonly requests: readonly FlowRequest[];
   readonly statements: FlowStatements;
   readonly warnings: readonly string[];
@@ -76,7 +79,8 @@ export function withCopiedHost(scenario: Scenario, copied: number | undefined): 
 }
 
 export function isFlowRequest({ hosts }: Scenario, { exchange, connection }: LiveExchange): boolean {
-  const isFromClient = hosts[connection.client - 1]?.process?.role === 'client';
+  const { role, hostsApplication = false } = hosts[connection.client - 1]?.process ?? {};
+  const isFromClient = role === 'client' && isInProcess(connection) === hostsApplication;
   return isFromClient && exchange.protocol === 'http' && exchange.role === 'command';
 }
 
@@ -99,38 +103,75 @@ function requireFlowPassed(session: Session): void {
 /** @throws UntestableError if the flow fails, or makes no request */
 export function recordFlow(scenario: Scenario): Flow {
   const session = new Session(scenario);
+  const callers = new Set<number>();
+  let tester: number | undefined;
+  // A client whose first request goes to itself runs the application.
+  session.onExchange = ({ exchange, connection }) => {
+    const { client } = connection;
+    if (exchange.protocol !== 'http' || callers.has(client)) return;
+    callers.add(client);
+    if (isInProcess(connection) && !runsApplication(scenario.hosts[client - 1])) tester = client;
+  };
   try {
-    session.playUntil(() => session.isOver);
-    requireFlowPassed(session);
-    const dead = session.exits
-      .map(({ host }) => host)
-      .find(
-        (host) => !scenario.hosts[host - 1]?.process?.role && session.world.host(host).node?.exitStatus !== 0,
-      );
-    if (dead !== undefined)
-      throw new UntestableError(
-        `${nameServiceHosts(scenario.hosts)[dead - 1]} dies without any race; run the scenario to see why`,
-      );
-    const sent = session.exchanges.filter((live) => isFlowRequest(scenario, live));
-    const requests = sent.map(toFlowRequest);
-    if (requests.length === 0) throw new UntestableError('the clients make no request in plain HTTP/1.1');
-    awaitLateStores(session);
-    const stores = new Stores(session, listStores(session));
-    if (stores.readable.length === 0 && stores.unread.length > 0)
-      throw new UntestableError(
-        `no store can be read: ${stores.unread.map(({ name, reason }) => `${name}: ${reason}`).join('; ')}`,
-      );
-    const statements = listFlowStatements(session, sent, stores);
-    const warnings = session.rareEvents.flatMap((event) =>
-      event.kind === 'noted' && event.note.kind === 'warned' ? [event.note.text] : [],
+    session.playUntil(() => session.isOver || tester !== undefined);
+    if (tester === undefined) return readFlow(session);
+  } finally {
+    session.close();
+  }
+  return recordFlow(withApplicationIn(scenario, tester));
+}
+
+function readFlow(session: Session): Flow {
+  const { scenario } = session;
+  requireFlowPassed(session);
+  const dead = session.exits
+    .map(({ host }) => host)
+    .find(
+      (host) => !scenario.hosts[host - 1]?.process?.role && session.world.host(host).node?.exitStatus !== 0,
     );
-    return {
-      requests,
-      warnings: [...new Set(warnings)],
-      statements,
-      stores,
-      services: listOwnServices(session, stores),
-    };
+  if (dead !== undefined)
+    throw new UntestableError(
+      `${nameServiceHosts(scenario.hosts)[dead - 1]} dies without any race; run the scenario to see why`,
+    );
+  const sent = session.exchanges.filter((live) => isFlowRequest(scenario, live));
+  const requests = sent.map(toFlowRequest);
+  if (requests.length === 0) throw new UntestableError('the clients make no request in plain HTTP/1.1');
+  awaitLateStores(session);
+  const stores = requests.some(isInProcess)
+    ? readStoresOfTests(session, sent.length)
+    : new Stores(session, listStores(session));
+  if (stores.readable.length === 0 && stores.unread.length > 0)
+    throw new UntestableError(
+      `no store can be read: ${stores.unread.map(({ name, reason }) => `${name}: ${reason}`).join('; ')}`,
+    );
+  const statements = listFlowStatements(session, sent, stores);
+  const warnings = session.rareEvents.flatMap((event) =>
+    event.kind === 'noted' && event.note.kind === 'warned' ? [event.note.text] : [],
+  );
+  return {
+    scenario,
+    requests,
+    warnings: [...new Set(warnings)],
+    statements,
+    stores,
+    services: listOwnServices(session, stores),
+  };
+}
+
+/** Tests often drop their tables in the end, so these are read before the last request. */
+function readStoresOfTests(whole: Session, requestCount: number): Stores {
+  const session = new Session(whole.scenario, 'brief');
+  const seen = new Set<LiveExchange>();
+  session.onExchange = (live) => {
+    if (isFlowRequest(session.scenario, live) && !seen.has(live) && seen.add(live).size === requestCount)
+      holdInProcess(session, live);
+  };
+  const stores = listStores(whole);
+  // A host's snapshots serve one run at a time.
+  whole.close();
+  try {
+    session.playUntil(() => seen.size >= requestCount || session.isOver);
+    return new Stores(session, stores);
   } finally {
     session.close();
   }

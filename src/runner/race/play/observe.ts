@@ -1,8 +1,9 @@
 /** Turns a run whose steps are done into an observation. */
+
 import type { Footprint, TableChange } from '../../../base/model/stored-data.ts';
 import { groupBy } from '../../../check/collections.ts';
 import type { Damage, Observation, Response, Statement } from '../../../check/races/observation.ts';
-import { nameServiceHosts } from '../../../sim/scenario/services.ts';
+import { nameServiceHosts, runsApplication } from '../../../sim/scenario/services.ts';
 import { cut, toLine } from '../../../sim/traffic/values.ts';
 import { findErrorLine } from '../../run/error-line.ts';
 import { hasSucceeded, indexTransactionEnds, isAcceptedChange, LOCKING_READ } from '../../traffic/effects.ts';
@@ -127,8 +128,7 @@ function listDeaths(
   names: readonly string[],
 ): readonly Damage[] {
   return session.exits.flatMap(({ host, tick }) => {
-    if (tick < beganAt || stopped.has(host) || session.scenario.hosts[host - 1]?.process?.role !== undefined)
-      return [];
+    if (tick < beganAt || stopped.has(host) || !runsApplication(session.scenario.hosts[host - 1])) return [];
     const message = session.rareEvents
       .flatMap((event) =>
         event.kind === 'noted' &&

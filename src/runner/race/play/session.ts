@@ -197,8 +197,8 @@ export class Session {
     if (event.kind === 'exit') this.exits.push(event);
     else if (event.kind === 'connect') {
       const { connection: key, host: client, server, port } = event;
-      // A host that connects to itself is checking its health, or is being read by this session.
-      if (client === server) return;
+      // A service that connects to itself is checking its health, or is being read by this session.
+      if (client === server && this.scenario.hosts[client - 1]?.process?.role !== 'client') return;
       const follower = new ConnectionFollower<number>(key, 'history');
       const connection = Object.assign(follower, { client, server, port, isOpen: true });
       follower.onChange = (exchange) => this.#report(exchange, connection);

@@ -1,5 +1,7 @@
 /** What the requests have done in the flow itself. That costs no run, but a request may get the late work of another. */
+
 import { getOrAddNumber } from '../../../check/collections.ts';
+import { runsApplication } from '../../../sim/scenario/services.ts';
 import { LOCKING_READ } from '../../traffic/effects.ts';
 import { type Accessing, listRowAccesses, type RowAccess, shareRow } from '../rows.ts';
 import type { Stores } from '../stores/stores.ts';
@@ -27,7 +29,7 @@ export function listFlowStatements(
   for (const live of exchanges) {
     const { reads, writes, outline, shape, role } = live.exchange;
     current = lists.get(live) ?? current;
-    if (role === 'command' && scenario.hosts[live.connection.client - 1]?.process?.role === undefined)
+    if (role === 'command' && !lists.has(live) && runsApplication(scenario.hosts[live.connection.client - 1]))
       current?.push({ reads, writes, shape, tables: stores.getFootprint(live), ...(outline && { outline }) });
   }
   const times = requests.map(({ connection, exchange }) => connection.findTimes(exchange));

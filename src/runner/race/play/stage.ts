@@ -50,12 +50,12 @@ export class Stage {
    * @throws UntestableError
    */
   constructor(scenario: Scenario, idling?: Idling) {
-    this.scenario = scenario;
     this.flow = recordFlow(scenario);
+    this.scenario = this.flow.scenario;
     this.idling = idling ?? this.#watchIdling();
     const { background } = this.idling;
     this.#settings = {
-      scenario,
+      scenario: this.scenario,
       background,
       quietMs: background.size > 0 ? QUIET_WITH_POLLERS_MS : QUIET_MS,
     };
@@ -146,6 +146,7 @@ export class Stage {
     const { background, read } = visit((run) => {
       run.begin();
       run.session.play(IDLE_MS);
+      run.requireTestWaits();
       return {
         background: new Set(run.statements.map(({ exchange }) => exchange.shape)),
         read: baseline.readChanges(run.session),

@@ -5,6 +5,7 @@ import { maskSecrets } from '../../recording/services/mask-secrets.ts';
 import type { UnreadStore } from '../stores/stores.ts';
 import { type FlowRequest, listVariants } from './flow.ts';
 import { DELIVERY_HEADERS, parseMessage, toRequestRow } from './http-message.ts';
+import { isInProcess } from './in-process.ts';
 import type { Sketch } from './sketch.ts';
 
 export interface Survey {
@@ -75,6 +76,7 @@ export function describeRequest(
     keyHeader: DELIVERY_HEADERS.find((name) => message.headers.some(([other]) => other === name)),
     procedure: findProcedure(row) ?? /<methodName>([\w.:/]+)/.exec(message.body)?.[1],
     parameters,
+    ...(isInProcess(request) && { isInProcess: true }),
     needs: secrets,
   };
 }

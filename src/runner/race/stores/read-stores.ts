@@ -1,6 +1,13 @@
 /** Finds the stores of an application in its traffic and files, and opens them in a running session. */
+
 import { groupBy } from '../../../check/collections.ts';
-import { DEFAULT_IDLE_MS, isDatabase, isStandIn, nameServiceHosts } from '../../../sim/scenario/services.ts';
+import {
+  DEFAULT_IDLE_MS,
+  isDatabase,
+  isStandIn,
+  nameServiceHosts,
+  runsApplication,
+} from '../../../sim/scenario/services.ts';
 import { openMongodb } from '../../../systems/stores/mongodb.ts';
 import { openMysql } from '../../../systems/stores/mysql.ts';
 import { openPostgres } from '../../../systems/stores/postgres.ts';
@@ -61,8 +68,8 @@ export function listStores(session: Session): readonly Store[] {
       return { kind: kind as Store['kind'], host, name: names[host - 1] ?? '', port, greetings };
     }),
   );
-  const files = hosts.flatMap(({ number: host, process }): readonly Store[] => {
-    const isApplication = process?.role === undefined && !servers.some((store) => store.host === host);
+  const files = hosts.flatMap(({ number: host }): readonly Store[] => {
+    const isApplication = runsApplication(hosts[host - 1]) && !servers.some((store) => store.host === host);
     if (!isApplication || listSqliteFiles(session, host).length === 0) return [];
     return [{ kind: 'sqlite', host, name: names[host - 1] ?? '', port: 0, greetings: [] }];
   });

@@ -35,6 +35,8 @@ export const CUTS: Strategy = {
     const firsts = [...groupBy(cuts, ({ tables }) => `${tables.writes}`).values()].flatMap((group) =>
       group.slice(0, 1),
     );
+    if (cuts.length > 0 && survey.requests[cast.from.before]?.isInProcess)
+      return { isTried: false, notes: ['cutting off requests that a test serves in its own process'] };
     for (const [index, cut] of [...new Set([...firsts, ...cuts])].entries()) {
       const steps = [
         { start: 0 },

@@ -265,7 +265,9 @@ function followUp(
   const { from, actors } = cast;
   const [host = 0, otherHost] = actors.map(({ request }) => requests[request]?.server);
   const hasOneHost =
-    host === otherHost && services.filter((service) => service === services[host]).length === 1;
+    host === otherHost &&
+    !requests[from.before]?.isInProcess &&
+    services.filter((service) => service === services[host]).length === 1;
   const [once, twice] = [observe(inTurn(cast, 0)), observe(inTurn(cast, 0, 1))];
   if (hasOneHost && stores.every(({ kind }) => kind !== 'sqlite') && needsSecondHost(once.statements, waits))
     return { followUps: [{ ...cast, from: { ...from, copiedHost: host } }] };

@@ -10,6 +10,7 @@ import { INSTALL_ROOT } from '../../../base/os/home.ts';
 import type { LoadedCode } from '../../../sim/scenario/protocol-program.ts';
 import { isStandIn, isTraced, type ProcessPlan } from '../../../sim/scenario/services.ts';
 import { CommandProcess } from '../../native/command-process.ts';
+import { NODE_TEST_HOOK } from '../../native/runtime-hooks.ts';
 import type { StartServer } from '../../native/server-program.ts';
 import { type BundledService, bundleService } from '../../node/load/bundle.ts';
 import { loadBundle } from '../../node/load/compile.ts';
@@ -80,7 +81,12 @@ export function loadServices(bundleJson: string): ServicesCode {
   const commands = new CommandRunners(folder ?? '', Object.values(plans));
   const locator = new SourceLocator(bundles);
   const assertions = [...bundles.values()].map(({ script }) => findAssertions(script));
-  const getPlan = ({ service }: ProcessPlan): ProcessPlan => must(plans[service], 'code of', service);
+  const getPlan = ({ service, hostsApplication }: ProcessPlan): ProcessPlan => {
+    const plan = must(plans[service], 'code of', service);
+    return hostsApplication && plan.command !== undefined
+      ? { ...plan, runFiles: { ...plan.runFiles, ...NODE_TEST_HOOK } }
+      : plan;
+  };
   return {
     resolvePlan: getPlan,
     createFilter: offerTls(declaredPlans),

@@ -1,0 +1,31 @@
+/**
+ * A test that starts the application in its own process, as supertest does, is both client and application. Its
+ * requests to itself are the flow, and all else that it sends are statements. Such a client cannot be paused. So
+ * the request for which it waits is held for good, and its runner's timeouts are switched off. Whatever the tests
+ * do between requests, such as a reset of the database, belongs to the start state of the next one.
+ */
+import { must } from '../../../base/lib/assert.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { ServiceHosting } from '../../../systems/services/service-hosting.ts';
+import type { Connection, LiveExchange, Session } from './session.ts';
+
+export function isInProcess({ client, server }: Pick<Connection, 'client' | 'server'>): boolean {
+  return client === server;
+}
+
+export function withApplicationIn(scenario: Scenario, client: number): Scenario {
+  const hosts = scenario.hosts.map((host) =>
+    host.number === client
+      ? { ...host, process: { ...must(host.process, 'process'), hostsApplication: true } }
+      : host,
+  );
+  return { ...scenario, hosts };
+}
+
+/** Call this while the request is written: over loopback it would arrive within the same step. */
+export function holdInProcess({ world }: Session, { exchange, connection }: LiveExchange): void {
+  const { gates } = world.hosting as ServiceHosting;
+  gates.close(connection.key, 'server', { offset: exchange.request.start, isEnd: false });
+  // The server will give up on the idle connection.
+  gates.close(connection.key, 'client', { offset: connection.written.server, isEnd: false });
+}
