@@ -77,6 +77,7 @@ function play(scenario: Scenario, client: DraftedScenario['client']): Start {
     hasSucceeded: status === EXIT.ok,
     ports: new Map(started.map((service) => [service, watch.ports.get(service) ?? []])),
     failed: error?.facts.origin && watch.getService(error.facts.origin.host),
+    outputs: new Map(started.map((service) => [service, listOutput(service).join('\n')])),
     unknownNames: [...watch.unknownNames],
     connections: watch.listConnections(),
   };

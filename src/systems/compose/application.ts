@@ -3,7 +3,7 @@ import type { ServerName } from '../../sim/scenario/services.ts';
 import { type Container, translatePaths } from './container.ts';
 import type { Application } from './draft.ts';
 import type { Folder } from './folder.ts';
-import { toCommand, unwrapShell } from './shell-line.ts';
+import { isInstalled, toCommand, unwrapShell } from './shell-line.ts';
 import { readGoStack } from './stacks/go.ts';
 import { readNodeStack } from './stacks/node.ts';
 import { readPythonStack } from './stacks/python.ts';
@@ -114,7 +114,7 @@ export function readApplication(source: ApplicationSource): Application | string
     migration: migrate?.command,
     limits: COMPILER.test(`${expanded} ${stack?.expand?.(migration ?? '')}`) ? COMPILER_LIMITS : undefined,
     apiTests: stack?.apiTests,
-    missingSteps: stack?.listMissingSteps(line, migrate?.line) ?? [],
+    missingSteps: [...listMissingTools(line, folder), ...(stack?.listMissingSteps(line, migrate?.line) ?? [])],
   };
 }
 
@@ -159,4 +159,11 @@ function findPortInCommand(line: string): number | undefined {
       line,
     );
   return Number(digits?.[1]) || undefined;
+}
+
+/** The script of an image often waits for its database with netcat, and without it would wait forever. */
+function listMissingTools(line: string, folder: Folder): readonly string[] {
+  const scripts = (line.match(/\S+\.sh\b/g) ?? []).map((file) => folder.peek(file));
+  const usesNetcat = [line, ...scripts].some((text) => /^[^#\n]*\bnc -/m.test(text));
+  return usesNetcat && !isInstalled('nc') ? ['sudo apt install netcat-openbsd'] : [];
 }

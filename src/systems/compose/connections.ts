@@ -2,6 +2,8 @@
  * Leads applications to their servers. A variable changes only if it names a server that is not there, such as a
  * laptop's or one in a cloud, or if it holds a secret password of a server, for which both sides get a stand-in.
  */
+import type { Folder } from './folder.ts';
+import { listMissingVariables } from './missing-variables.ts';
 import { SERVER_PORTS, type ServerName } from '../../sim/scenario/services.ts';
 import { type Application, addServer, type Draft, hasName, isNameTaken, type Server } from './draft.ts';
 import { formatUrl, parseUrl, type ServerUrl } from './server-url.ts';
@@ -131,24 +133,33 @@ export function addNamedServers(draft: Draft, application: Application): void {
       addServer(draft, kind, [`A variable of ${application.name} names it.`]);
 }
 
-/** Adds servers for the drivers of applications that share a folder. Without a URL, many end before they connect. */
-export function addDriverServers(draft: Draft, applications: readonly Application[]): void {
-  const drivers = applications[0]?.drivers ?? [];
+/** Adds servers for the drivers of an application. Without a URL, many end before they connect. */
+export function addDriverServers(draft: Draft, application: Application, project: Folder): void {
+  const { drivers } = application;
+  const isNamed = (kind: ServerName): boolean =>
+    listAddresses(application).some((address) => address.parts.host !== undefined && mayLeadTo(address, kind));
   for (const kind of drivers) {
-    const isNamed = applications
-      .flatMap(listAddresses)
-      .some((address) => address.parts.host !== undefined && mayLeadTo(address, kind));
-    const mayUseFile = kind !== 'redis' && drivers.includes('sqlite') && !isNamed;
-    if (kind === 'sqlite' || mayUseFile || !lacksServer(draft, kind)) continue;
-    const server = addServer(draft, kind, ['The application has a driver for it.']);
-    for (const application of isNamed ? [] : applications) {
-      connect(draft, application);
-      application.env.set(URL_NAMES[kind], formatUsualUrl(server));
-      application.comments.push(
-        `${URL_NAMES[kind]} is a guess: give ${server.name} the name by which the code looks for it.`,
-      );
-    }
+    if (kind === 'sqlite' || (kind !== 'redis' && drivers.includes('sqlite') && !isNamed(kind))) continue;
+    if (lacksServer(draft, kind)) addServer(draft, kind, ['The application has a driver for it.']);
+    const server = draft.servers.find((candidate) => candidate.kind === kind);
+    if (server === undefined || isNamed(kind)) continue;
+    connect(draft, application);
+    addAddress(application, server, listMissingVariables(application, project));
   }
+}
+
+/** Sets those of some variables that say how to reach a server, or else the usual one. */
+function addAddress(application: Application, server: Server, names: readonly string[]): void {
+  const { kind, name: host, port = SERVER_PORTS[kind], user = DEFAULT_USERS[kind], password = '' } = server;
+  const url = formatUsualUrl(server);
+  const env = new Map(names.map((name) => [name, '']));
+  for (const address of listAddresses({ ...application, env, inherited: new Map() }))
+    if (mayLeadTo(address, kind)) address.edit({ host, port: `${port}`, user, password, database: server.database ?? user }, server);
+  const found = [...env].filter(([, value]) => value !== '');
+  for (const [name, value] of found) application.env.set(name, value);
+  if (found.length > 0 || listVariables(application).has(URL_NAMES[kind])) return;
+  application.env.set(URL_NAMES[kind], url);
+  application.comments.push(`${URL_NAMES[kind]} is a guess: give ${host} the name by which the code looks for it.`);
 }
 
 function lacksServer({ servers }: Draft, kind: ServerName): boolean {

@@ -1,8 +1,9 @@
 /** Corrects a draft by what its start has shown. Each rule changes the draft, and yields what it has changed. */
+import { listMissingVariables, makeUpSetting } from './missing-variables.ts';
 import { SERVER_PORTS, type ServerName } from '../../sim/scenario/services.ts';
 import { readStack } from './application.ts';
 import { connect } from './connections.ts';
-import { addServer, type Draft, type Server, type Service } from './draft.ts';
+import { addServer, type Draft, isNameTaken, type Server, type Service } from './draft.ts';
 import type { Folder } from './folder.ts';
 import type { ObservedConnection, ObservedStart } from './observed-start.ts';
 import { findSchemaFiles } from './schema-files.ts';
@@ -15,7 +16,7 @@ const PROBLEMS: Readonly<Record<ServerName, Readonly<Record<string, Problem>>>> 
   postgres: { '28000': 'login', '28P01': 'login', '3D000': 'database', '42P01': 'table' },
   mysql: { 1045: 'login', 1698: 'login', 1049: 'database', 1146: 'table' },
   // 40573 is for change streams what 20 is for transactions.
-  mongodb: { 13: 'no-login', 20: 'standalone', 40573: 'standalone' },
+  mongodb: { 13: 'no-login', 18: 'login', 20: 'standalone', 40573: 'standalone' },
   redis: { NOAUTH: 'no-login' },
 };
 const ANY_MYSQL_LOGIN = '--skip-grant-tables';
@@ -27,6 +28,7 @@ export function correctDraft(draft: Draft, start: ObservedStart, project: Folder
   if (changes.length === 0) changes.push(...correctTables(draft, start, project));
   changes.push(...correctPorts(draft, start));
   if (changes.length === 0) changes.push(...correctWorkers(draft, start));
+  if (changes.length === 0) changes.push(...correctVariables(draft, start, project));
   for (const [{ comments }, text] of changes) comments.push(`After a start: ${text}.`);
   return changes.map(([{ name }, text]) => `${name}: ${text}`);
 }
@@ -80,6 +82,8 @@ function* correctAccounts({ servers }: Draft, start: ObservedStart): Changes {
       server.database = database;
       yield [server, `the database ${database}, since a login asks for it`];
     }
+    if (refused === undefined && findProblem(server, start, 'login'))
+ noteOnce(server, 'It has refused a login: give it the user and password of the application.');
     // A login shows only a hash of its password.
     if (refused !== undefined && !server.args.includes(ANY_MYSQL_LOGIN)) {
       Object.assign(server, { user: refused.user || undefined, password: undefined });
@@ -149,4 +153,16 @@ function* correctWorkers({ applications }: Draft, { ports, failed }: ObservedSta
     application.port = undefined;
     yield [application, 'no port, since it does not listen'];
   }
+}
+
+/** After a process has failed, makes up the missing secrets, and the other variables that its output names. */
+function* correctVariables(draft: Draft, { failed, outputs }: ObservedStart, project: Folder): Changes {
+  if (failed === undefined) return;
+  const { applications } = draft;
+  const words = new Set(outputs.get(failed)?.split(/\W+/));
+  const application = applications.find(({ name }) => name === failed) ?? applications.find(({ migration }) => migration && !isNameTaken(draft, failed));
+  if (application === undefined) return;
+  const names = listMissingVariables(application, project).filter((name) => /SECRET/.test(name) || (name.includes('_') && words.has(name)));
+  for (const name of names) application.env.set(name, makeUpSetting(name));
+  if (names.length > 0) yield [application, `made-up values for ${names.join(', ')}, since it fails and they have none`];
 }

@@ -3,6 +3,7 @@ import type { ServerName } from '../../sim/scenario/services.ts';
 import type { Variables } from './variables.ts';
 
 export interface Draft {
+  readonly composeFiles: string[];
   /** What the user should know about the whole project. */
   readonly comments: string[];
   readonly servers: Server[];

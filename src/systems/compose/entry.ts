@@ -1,4 +1,5 @@
 /** The entry of `compose.cjs`. It is a bundle of its own, so that no other command loads its parsers. */
+import { listDevelopmentFiles } from './model/load.ts';
 import { must } from '../../base/lib/assert.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { badInput } from '../../base/os/user-error.ts';
@@ -32,10 +33,10 @@ export interface DraftedScenario {
  */
 export function draftScenario(root: string, shell: ShellVariables = {}): DraftedScenario {
   const project = new Folder(root);
-  return toScenario(readOrRefuse(project, shell), project);
+  return toScenario(readOrRefuse(project, shell), project, shell);
 }
 
-function toScenario(draft: Draft, project: Folder): DraftedScenario {
+function toScenario(draft: Draft, project: Folder, shell: ShellVariables): DraftedScenario {
   const steps = draft.applications.flatMap(({ cwd, missingSteps }) =>
     missingSteps.map((step) => (cwd === '.' ? step : `(cd ${quotePath(cwd)} && ${step})`)),
   );
@@ -49,7 +50,12 @@ function toScenario(draft: Draft, project: Folder): DraftedScenario {
     correct(start) {
       const copy = structuredClone(draft);
       const changes = correctDraft(copy, start, project);
-      return { next: toScenario(copy, project), changes };
+      const overlay = listDevelopmentFiles(project).find((file) => !draft.composeFiles.includes(file));
+      if (changes.length > 0 || start.hasSucceeded || overlay === undefined || shell['COMPOSE_FILE'])
+        return { next: toScenario(copy, project, shell), changes };
+      // Many projects keep their settings in a second file, which they name with `-f`.
+      const COMPOSE_FILE = [...draft.composeFiles, overlay].join(':');
+      return { next: draftScenario(project.locate('.'), { ...shell, COMPOSE_FILE }), changes: [`a new draft with ${overlay}, since the start fails without it`] };
     },
   };
 }

@@ -5,6 +5,8 @@ export interface ObservedStart {
   readonly ports: ReadonlyMap<string, readonly number[]>;
   /** The service whose process has failed. */
   readonly failed: string | undefined;
+  /** What each service has printed. */
+  readonly outputs: ReadonlyMap<string, string>;
   readonly unknownNames: readonly string[];
   readonly connections: readonly ObservedConnection[];
 }

@@ -15,7 +15,7 @@ export type ShellVariables = Readonly<Record<string, string | undefined>>;
 
 /** @throws UserError if a file is invalid, or no application is found */
 export function readProject(project: Folder, { COMPOSE_FILE, COMPOSE_PROFILES }: ShellVariables): Draft {
-  const draft: Draft = { comments: [], servers: [], applications: [], leftOut: new Map() };
+  const draft: Draft = { composeFiles: [], comments: [], servers: [], applications: [], leftOut: new Map() };
   // Other variables of the shell may be secrets, and a scenario must run without them.
   const shell = Object.entries({ COMPOSE_FILE, COMPOSE_PROFILES, PWD: '.' });
   const model = loadComposeModel(project, {
@@ -28,6 +28,7 @@ export function readProject(project: Folder, { COMPOSE_FILE, COMPOSE_PROFILES }:
       ),
     fillUnset: makeUpValue,
   });
+  draft.composeFiles.push(...model.files);
   addComposeServices(draft, project, model);
   const { applications, leftOut } = draft;
   const local = applications.some(({ isOwn }) => isOwn) ? [] : addLocalApplications(draft, project);
@@ -51,7 +52,7 @@ export function readProject(project: Folder, { COMPOSE_FILE, COMPOSE_PROFILES }:
     fillEmptyVariables(application);
     addNamedServers(draft, application);
   }
-  addDriverServers(draft, local);
+  for (const application of local) addDriverServers(draft, application, project);
   for (const application of own) connect(draft, application);
   return draft;
 }

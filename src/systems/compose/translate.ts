@@ -102,7 +102,7 @@ function readProgram(
         name: key,
         folder,
         container,
-        origin: model.files[0] ?? '',
+        origin: model.files.join(' and '),
         envFiles,
         inherited,
         healthCheck: readHealthCheck(service),

@@ -25,7 +25,7 @@ const MAX_ERROR_LINES = 12;
 /** How many earlier lines it quotes as well, if they look like the cause. */
 const MAX_CAUSE_LINES = 3;
 /** What Node adds to an error: the frames of its own modules, and its version. */
-export const NODE_LINE = /^\s+at (?:.* \(|async )?node:[^{]*$|^Node\.js v\d/;
+export const NODE_LINE = /^\s+at (?:.* \(|async )?node:.*\d\)?(?: \{)?$|^Node\.js v\d/;
 const FRAME = /^\s+at /;
 const MAX_MESSAGE_LINES = 20;
 const CAUSE_PATTERN = /(?:error|exception)\b|\b(?:fatal|panic|panicked|emerg|assertion)\b/i;
@@ -116,7 +116,7 @@ export class CommandRunner implements ProgramRunner {
 export function lastLines(text: string): string {
   const lines = text
     .split('\n')
-    .filter((line) => !NODE_LINE.test(line))
+    .flatMap((line) => (NODE_LINE.test(line) ? (/\{$/.exec(line) ?? []) : line))
     .join('\n')
     .trimEnd()
     .split('\n');

@@ -15,7 +15,7 @@ if (require('fs').existsSync('/run/origins.cjs')) require('/run/origins.cjs');
 /** Like `NODE_HOOK`, and a test of Jest, Vitest, Mocha or `node --test` waits for a response as long as it takes. */
 export const NODE_TEST_HOOK: Scripts = {
   '/run/orrery.cjs': String.raw`${NODE_HOOK['/run/orrery.cjs']}
-const TEST_TIMEOUT = /\/(jest-circus|jest-jasmine2|superagent)\/|\/mocha\/lib\/runnable|Timeout .*\/@?vitest\/|node:internal\/test_runner/;
+const TEST_TIMEOUT = /\/(jest-circus|jest-jasmine2|@vitest\/runner|superagent)\/|\/mocha\/lib\/runnable|node:internal\/test_runner/;
 const timers = require('timers');
 globalThis.setTimeout = timers.setTimeout = new Proxy(timers.setTimeout, {
   apply(start, self, [callback, ms, ...rest]) {

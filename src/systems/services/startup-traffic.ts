@@ -27,7 +27,7 @@ export class StartupTraffic {
     const readyAt = this.#readyAt.get(host) ?? now;
     this.#readyAt.set(host, readyAt);
     if (now - readyAt >= MAX_WAIT_MS) return true;
-    if (now - (this.#activeAt.get(host) ?? -Infinity) < QUIET_MS) return false;
+    if (now - Math.max(readyAt, this.#activeAt.get(host) ?? 0) < QUIET_MS) return false;
     return [...this.#connections.values()].every(({ client, isAnswered }) => client !== host || isAnswered);
   }
 }

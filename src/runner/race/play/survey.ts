@@ -33,6 +33,8 @@ export interface SurveyedRequest extends Pick<FlowRequest, 'route' | 'summary' |
   readonly procedure: string | undefined;
   /** The parameters whose values are names, and so may choose what it does. */
   readonly parameters: readonly (readonly [name: string, value: string])[];
+  /** Set if a test serves it in its own process, which can be neither restarted nor copied. */
+  readonly isInProcess?: true;
   readonly needs: readonly Secret[];
   readonly sketch?: Sketch | undefined;
 }

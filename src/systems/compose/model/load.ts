@@ -19,10 +19,13 @@ export interface VariableSource {
 
 const USUAL_NAMES = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
 
+export function listDevelopmentFiles(project: Folder): readonly string[] {
+  return project.list().filter((name) => /compose[.-](dev|development|local)\.ya?ml$/.test(name));
+}
+
 /** Returns the files that Docker would take, or else one for development. */
 function findComposeFiles(project: Folder): readonly string[] {
-  const variants = project.list().filter((name) => /compose[.-](dev|development|local)\.ya?ml$/.test(name));
-  const file = project.find(...USUAL_NAMES, ...variants, ...USUAL_NAMES.map((name) => `docker/${name}`));
+  const file = project.find(...USUAL_NAMES, ...listDevelopmentFiles(project), ...USUAL_NAMES.map((name) => `docker/${name}`));
   if (file === undefined) return [];
   const overrides = USUAL_NAMES.map((name) =>
     project.open(dirname(file)).name(name.replace('.', '.override.')),

@@ -60,7 +60,7 @@ function chooseInstallCommand(folder: Folder): string {
 }
 
 function findStart(folder: Folder): string | undefined {
-  if (folder.hasFile('manage.py')) return `python manage.py runserver 0.0.0.0:${PORT}`;
+  if (isDjango(folder)) return `python manage.py runserver 0.0.0.0:${PORT}`;
   const files = folder
     .listSources(2)
     .filter((file) => /(^|\/)(main|app|api|server|wsgi|asgi|run|__init__)\.py$/.test(file));
@@ -76,7 +76,12 @@ function findStart(folder: Folder): string | undefined {
 }
 
 function findMigration(folder: Folder): string | undefined {
-  if (folder.hasFile('manage.py')) return 'python manage.py migrate';
-  if (folder.hasFile('alembic.ini')) return 'alembic upgrade head';
+  if (isDjango(folder)) return 'python manage.py migrate';
+  if (folder.hasFile('alembic.ini')) return 'alembic upgrade heads';
   return folder.hasFile('migrations/alembic.ini') ? 'flask db upgrade' : undefined;
+}
+
+/** Projects of Flask often have a `manage.py` too. */
+function isDjango(folder: Folder): boolean {
+  return /django/i.test(folder.peek('manage.py'));
 }
