@@ -29,14 +29,17 @@ test('init fails, with the output of the application, if that responds with an e
   });
   const { status, stdout } = runApplication(['init'], folder);
   t.is(status, 1);
-  t.regex(stdout, /: 500\n.*last output of app:\n +no such table\n\nThe first start did not succeed/);
+  t.regex(stdout, /: 500\n.*last output of app:\n +no such table\n\nThe start did not succeed/);
 });
 
 test('init keeps the scenario and says why, if the application does not get ready', (t) => {
-  const folder = writeProject(t, { Procfile: 'web: node server.js', 'server.js': serve('', '40 * 100') });
+  const folder = writeProject(t, {
+    Procfile: 'web: node server.js',
+    'server.js': 'setInterval(() => {}, 9000)',
+  });
   const { status, stderr } = runApplication(['init'], folder);
   t.is(status, 3);
-  t.regex(stderr, /but on 4000/);
+  t.regex(stderr, /does not listen on its port/);
   t.true(readdirSync(folder).includes('orrery.yaml'));
 });
 
@@ -45,7 +48,7 @@ test('init names the commands that are missing, and starts nothing', (t) => {
   const folder = writeProject(t, { 'package.json': { scripts, dependencies: { absent: '1' } } });
   const { status, stdout } = runApplication(['init'], folder);
   t.is(status, 2);
-  t.regex(stdout, /not started.*\n {2}npm install\n {2}npm run build\n {2}\S+ orrery\.yaml\n$/);
+  t.regex(stdout, /not started.*\n {2}npm install\n {2}npm run build\n {2}rm orrery\.yaml && \S+ init\n$/);
 });
 
 test('init never overwrites a scenario, and writes none for a folder without a project', (t) => {
@@ -69,4 +72,11 @@ test('init refuses at once on another kind of machine', (t) => {
   t.is(status, 3);
   t.regex(stderr, /only on Linux on x86-64, and this is darwin/);
   t.false(readdirSync(folder).includes('orrery.yaml'));
+});
+
+test('init corrects the port to the one on which the application listens', (t) => {
+  const folder = writeProject(t, { Procfile: 'web: node a.js', 'a.js': serve('response.end()', '4000') });
+  const { status, stdout } = runApplication(['init'], folder);
+  t.is(status, 0);
+  t.regex(stdout, /app: port 4000, since it listens there/);
 });

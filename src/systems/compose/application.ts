@@ -114,7 +114,10 @@ export function readApplication(source: ApplicationSource): Application | string
     migration: migrate?.command,
     limits: COMPILER.test(`${expanded} ${stack?.expand?.(migration ?? '')}`) ? COMPILER_LIMITS : undefined,
     apiTests: stack?.apiTests,
-    missingSteps: [...listMissingTools(line, folder), ...(stack?.listMissingSteps(line, migrate?.line) ?? [])],
+    missingSteps: [
+      ...listMissingTools(line, folder),
+      ...(stack?.listMissingSteps(line, migrate?.line) ?? []),
+    ],
   };
 }
 

@@ -2,10 +2,11 @@
  * Leads applications to their servers. A variable changes only if it names a server that is not there, such as a
  * laptop's or one in a cloud, or if it holds a secret password of a server, for which both sides get a stand-in.
  */
-import type { Folder } from './folder.ts';
-import { listMissingVariables } from './missing-variables.ts';
+
 import { SERVER_PORTS, type ServerName } from '../../sim/scenario/services.ts';
 import { type Application, addServer, type Draft, hasName, isNameTaken, type Server } from './draft.ts';
+import type { Folder } from './folder.ts';
+import { listMissingVariables } from './missing-variables.ts';
 import { formatUrl, parseUrl, type ServerUrl } from './server-url.ts';
 import { listReferences, PASSWORD } from './variables.ts';
 
@@ -137,7 +138,9 @@ export function addNamedServers(draft: Draft, application: Application): void {
 export function addDriverServers(draft: Draft, application: Application, project: Folder): void {
   const { drivers } = application;
   const isNamed = (kind: ServerName): boolean =>
-    listAddresses(application).some((address) => address.parts.host !== undefined && mayLeadTo(address, kind));
+    listAddresses(application).some(
+      (address) => address.parts.host !== undefined && mayLeadTo(address, kind),
+    );
   for (const kind of drivers) {
     if (kind === 'sqlite' || (kind !== 'redis' && drivers.includes('sqlite') && !isNamed(kind))) continue;
     if (lacksServer(draft, kind)) addServer(draft, kind, ['The application has a driver for it.']);
@@ -154,12 +157,15 @@ function addAddress(application: Application, server: Server, names: readonly st
   const url = formatUsualUrl(server);
   const env = new Map(names.map((name) => [name, '']));
   for (const address of listAddresses({ ...application, env, inherited: new Map() }))
-    if (mayLeadTo(address, kind)) address.edit({ host, port: `${port}`, user, password, database: server.database ?? user }, server);
+    if (mayLeadTo(address, kind))
+      address.edit({ host, port: `${port}`, user, password, database: server.database ?? user }, server);
   const found = [...env].filter(([, value]) => value !== '');
   for (const [name, value] of found) application.env.set(name, value);
   if (found.length > 0 || listVariables(application).has(URL_NAMES[kind])) return;
   application.env.set(URL_NAMES[kind], url);
-  application.comments.push(`${URL_NAMES[kind]} is a guess: give ${host} the name by which the code looks for it.`);
+  application.comments.push(
+    `${URL_NAMES[kind]} is a guess: give ${host} the name by which the code looks for it.`,
+  );
 }
 
 function lacksServer({ servers }: Draft, kind: ServerName): boolean {

@@ -1,10 +1,11 @@
 /** Corrects a draft by what its start has shown. Each rule changes the draft, and yields what it has changed. */
-import { listMissingVariables, makeUpSetting } from './missing-variables.ts';
+
 import { SERVER_PORTS, type ServerName } from '../../sim/scenario/services.ts';
 import { readStack } from './application.ts';
 import { connect } from './connections.ts';
 import { addServer, type Draft, isNameTaken, type Server, type Service } from './draft.ts';
 import type { Folder } from './folder.ts';
+import { listMissingVariables, makeUpSetting } from './missing-variables.ts';
 import type { ObservedConnection, ObservedStart } from './observed-start.ts';
 import { findSchemaFiles } from './schema-files.ts';
 
@@ -83,7 +84,7 @@ function* correctAccounts({ servers }: Draft, start: ObservedStart): Changes {
       yield [server, `the database ${database}, since a login asks for it`];
     }
     if (refused === undefined && findProblem(server, start, 'login'))
- noteOnce(server, 'It has refused a login: give it the user and password of the application.');
+      noteOnce(server, 'It has refused a login: give it the user and password of the application.');
     // A login shows only a hash of its password.
     if (refused !== undefined && !server.args.includes(ANY_MYSQL_LOGIN)) {
       Object.assign(server, { user: refused.user || undefined, password: undefined });
@@ -160,9 +161,14 @@ function* correctVariables(draft: Draft, { failed, outputs }: ObservedStart, pro
   if (failed === undefined) return;
   const { applications } = draft;
   const words = new Set(outputs.get(failed)?.split(/\W+/));
-  const application = applications.find(({ name }) => name === failed) ?? applications.find(({ migration }) => migration && !isNameTaken(draft, failed));
+  const application =
+    applications.find(({ name }) => name === failed) ??
+    applications.find(({ migration }) => migration && !isNameTaken(draft, failed));
   if (application === undefined) return;
-  const names = listMissingVariables(application, project).filter((name) => /SECRET/.test(name) || (name.includes('_') && words.has(name)));
+  const names = listMissingVariables(application, project).filter(
+    (name) => /SECRET/.test(name) || (name.includes('_') && words.has(name)),
+  );
   for (const name of names) application.env.set(name, makeUpSetting(name));
-  if (names.length > 0) yield [application, `made-up values for ${names.join(', ')}, since it fails and they have none`];
+  if (names.length > 0)
+    yield [application, `made-up values for ${names.join(', ')}, since it fails and they have none`];
 }

@@ -1,5 +1,5 @@
 /** The entry of `compose.cjs`. It is a bundle of its own, so that no other command loads its parsers. */
-import { listDevelopmentFiles } from './model/load.ts';
+
 import { must } from '../../base/lib/assert.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { badInput } from '../../base/os/user-error.ts';
@@ -9,6 +9,7 @@ import { correctDraft } from './corrections.ts';
 import { chooseFreeName, type Draft } from './draft.ts';
 import { Folder } from './folder.ts';
 import { type FirstClient, formatScenario } from './format.ts';
+import { listDevelopmentFiles } from './model/load.ts';
 import type { ObservedStart } from './observed-start.ts';
 import { readProject, type ShellVariables } from './read-project.ts';
 import { withStartOrder } from './start-order.ts';
@@ -55,7 +56,10 @@ function toScenario(draft: Draft, project: Folder, shell: ShellVariables): Draft
         return { next: toScenario(copy, project, shell), changes };
       // Many projects keep their settings in a second file, which they name with `-f`.
       const COMPOSE_FILE = [...draft.composeFiles, overlay].join(':');
-      return { next: draftScenario(project.locate('.'), { ...shell, COMPOSE_FILE }), changes: [`a new draft with ${overlay}, since the start fails without it`] };
+      return {
+        next: draftScenario(project.locate('.'), { ...shell, COMPOSE_FILE }),
+        changes: [`a new draft with ${overlay}, since the start fails without it`],
+      };
     },
   };
 }

@@ -9,15 +9,22 @@ const MAX_SOURCE_FILES = 2000;
 const READ_VARIABLE = /(?:process\.env\.|(?:env|environ|ENV)(?:\.get|\.fetch)?[[(]\s*["'])([A-Z]\w*)/g;
 
 /** Lists those that its source reads by name, and those that an example leaves empty. */
-export function listMissingVariables({ cwd, env, inherited }: Application, project: Folder): readonly string[] {
+export function listMissingVariables(
+  { cwd, env, inherited }: Application,
+  project: Folder,
+): readonly string[] {
   const folder = project.open(cwd);
   const read = folder
     .listSources(3)
     .filter((file) => SOURCE_FILE.test(file))
     .slice(0, MAX_SOURCE_FILES)
     .flatMap((file) => [...folder.peek(file).matchAll(READ_VARIABLE)].map(([, name = '']) => name));
-  const empty = [...inherited].flatMap(([name, { value, file = '' }]) => (value === '' && isExample(file) ? [name] : []));
-  return [...new Set([...empty, ...read.filter((name) => !inherited.has(name))])].filter((name) => name !== 'PORT' && !env.has(name));
+  const empty = [...inherited].flatMap(([name, { value, file = '' }]) =>
+    value === '' && isExample(file) ? [name] : [],
+  );
+  return [...new Set([...empty, ...read.filter((name) => !inherited.has(name))])].filter(
+    (name) => name !== 'PORT' && !env.has(name),
+  );
 }
 
 /** Returns a value that passes the usual validation. */

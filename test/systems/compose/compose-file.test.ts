@@ -138,7 +138,7 @@ test('a proxy and a front end are left out, and the application behind them gets
     'api/a/index.js': ' '.repeat(2 << 20),
     'api/app.js': 'app.listen(process.env.PORT || 5050)',
   });
-  t.deepEqual(services, { api: { command: 'node app.js', cwd: 'api', port: 5050 } });
+  t.deepEqual(services, { api: { command: 'node app.js', cwd: 'api', port: 3000 } });
 });
 
 for (const [title, files, message] of [

@@ -76,7 +76,7 @@ const CASES: readonly (readonly [string, Files, object, ...string[]])[] = [
   ],
   [
     'Django does not reload',
-    { ...VENV, 'manage.py': '' },
+    { ...VENV, 'manage.py': 'import django' },
     {
       command:
         "sh -c '.venv/bin/python manage.py migrate && exec .venv/bin/python manage.py runserver --noreload 0.0.0.0:8000'",
@@ -152,7 +152,7 @@ const CASES: readonly (readonly [string, Files, object, ...string[]])[] = [
     { 'package.json': { workspaces: null, scripts: { start: 'npx serve-it' } } },
     { command: 'npm start' },
   ],
-  ['Go runs from a binary', GO, { command: 'bin/api', port: 8010 }, 'go build -o bin/api ./cmd/api'],
+  ['Go runs from a binary', GO, { command: 'bin/api', port: 8080 }, 'go build -o bin/api ./cmd/api'],
   [
     'a binary of an image is built here',
     { ...GO, 'bin/api': '', Dockerfile: 'FROM scratch\nCMD ["/server", "serve"]' },

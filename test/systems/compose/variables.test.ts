@@ -1,11 +1,9 @@
 import test from 'ava';
-import { interpolate } from '../../../src/systems/compose/variables.ts';
+import { interpolate } from '../../../src/base/lib/interpolate.ts';
 import { draft, nodeProject } from './project.ts';
 
 test('variables are interpolated as the Compose specification says', (t) => {
-  const variables = new Map(
-    Object.entries({ A: 'a', E: '' }).map(([name, value]) => [name, { value, isExact: true }]),
-  );
+  const variables = (name: string): string | undefined => ({ A: 'a', E: '' })[name];
   const text = '$A #{A}x $$A #{E:-d} #{E-d}. #{U-d} #{U:-#{A}} #{A:+o} #{E:+o}. #{A:?needed} $U.';
   t.is(interpolate(text.replaceAll('#', '$'), variables), 'a ax $A d . d a o . a .');
 });

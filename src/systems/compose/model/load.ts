@@ -25,7 +25,11 @@ export function listDevelopmentFiles(project: Folder): readonly string[] {
 
 /** Returns the files that Docker would take, or else one for development. */
 function findComposeFiles(project: Folder): readonly string[] {
-  const file = project.find(...USUAL_NAMES, ...listDevelopmentFiles(project), ...USUAL_NAMES.map((name) => `docker/${name}`));
+  const file = project.find(
+    ...USUAL_NAMES,
+    ...listDevelopmentFiles(project),
+    ...USUAL_NAMES.map((name) => `docker/${name}`),
+  );
   if (file === undefined) return [];
   const overrides = USUAL_NAMES.map((name) =>
     project.open(dirname(file)).name(name.replace('.', '.override.')),

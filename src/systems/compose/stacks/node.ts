@@ -172,9 +172,12 @@ function removeSupervisor(line: string, folder: Folder, entryFile: string | unde
         const file = /(?<=\s|['"])[\w./-]+\.[cm]?[jt]s(?=['"\s]|$)|\S*bin\/www/.exec(call)?.[0] ?? entryFile;
         if (file === undefined || file.includes('ecosystem')) return call.replace(/\bpm2 /, 'pm2-runtime ');
         const [, , quoted, runner = quoted] = / (?:--exec|-x)[ =](?:(['"])(.*?)\1|(.*))/.exec(call) ?? [];
-        if (runner !== undefined) return runner.includes(file) || /^(npm|yarn) /.test(runner) ? runner : `${runner} ${file}`;
+        if (runner !== undefined)
+          return runner.includes(file) || /^(npm|yarn) /.test(runner) ? runner : `${runner} ${file}`;
         const compiler = findInPackages(folder, 'tsx') ? 'tsx' : 'ts-node --transpile-only';
-        const flags = call.match(/(?<= )((-r|--require|--import|--env-file)[ =]\S+|--(experimental|es-module)-\S+)/g) ?? [];
+        const flags =
+          call.match(/(?<= )((-r|--require|--import|--env-file)[ =]\S+|--(experimental|es-module)-\S+)/g) ??
+          [];
         return [file.endsWith('ts') ? compiler : 'node', ...flags, file].join(' ');
       },
     );
