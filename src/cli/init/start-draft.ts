@@ -51,7 +51,13 @@ function play(scenario: Scenario, client: DraftedScenario['client']): Start {
   }
   const notes = events.flatMap((event) =>
     event.kind === 'noted' && event.node !== undefined
-      ? [{ ...scenario.hosts[event.node - 1]?.process, note: event.note }]
+      ? [
+          {
+            service: watch.getService(event.node),
+            port: scenario.hosts[event.node - 1]?.process?.port,
+            note: event.note,
+          },
+        ]
       : [],
   );
   const lines = notes.flatMap(({ service, port, note }) => {

@@ -25,7 +25,7 @@ const MAX_ERROR_LINES = 12;
 /** How many earlier lines it quotes as well, if they look like the cause. */
 const MAX_CAUSE_LINES = 3;
 /** What Node adds to an error: the frames of its own modules, and its version. */
-export const NODE_LINE = /^\s+at (?:.* \(|async )?node:.*\d\)?(?: \{)?$|^Node\.js v\d/;
+const NODE_LINE = /^\s+at (?:.* \(|async )?node:.*\d\)?(?: \{)?$|^Node\.js v\d/;
 const FRAME = /^\s+at /;
 const MAX_MESSAGE_LINES = 20;
 const CAUSE_PATTERN = /(?:error|exception)\b|\b(?:fatal|panic|panicked|emerg|assertion)\b/i;

@@ -15,7 +15,6 @@ import { formatLogLine } from '../../sim/trace/process-note.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { HostInput, NodeView } from '../../sim/world/hosted-node.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
-import { NODE_LINE } from '../native/program-runner.ts';
 import type { Progress } from '../protocol/time-limit.ts';
 import { CustomProtocolError } from '../sandbox/custom-protocol-error.ts';
 import { addErrorContext, getMessage, isProgramError, listErrorDetails } from '../sandbox/error-context.ts';
@@ -59,8 +58,7 @@ export class KernelNode implements ServingNode {
     this.#options = options;
     kernel.onNote.add((note) => {
       const line = formatLogLine(note);
-      if (line !== undefined && !NODE_LINE.test(line) && this.#lastLines.push(line) > QUOTED_LINES)
-        this.#lastLines.shift();
+      if (line !== undefined && this.#lastLines.push(line) > QUOTED_LINES) this.#lastLines.shift();
     });
   }
 

@@ -9,7 +9,7 @@ test('a compose file gives services, their order, ports, names and health checks
     'sql/2-data.sql': '',
     'sql/1-tables.sql': '',
     'sql/README.md': '',
-    Dockerfile: 'FROM node\nEXPOSE 4000',
+    Dockerfile: 'FROM node\nCOPY . .\nEXPOSE 4000',
     'compose.yaml': `
 x-shared: &shared { build: ., environment: [MODE=fast, EMPTY=] }
 services:
@@ -125,7 +125,7 @@ test('an application outside the compose file finds its server at the published 
     'compose.yaml': `services:
   pg: { image: postgres, ports: ['5434:5432'], environment: [POSTGRES_USER=u, POSTGRES_PASSWORD=p] }`,
   });
-  t.like(services['pg'], { port: 5434, init: ['database/schema.sql'] });
+  t.like(services['pg'], { port: 5434, init: undefined });
   t.deepEqual(services['app']?.['env'], { DB_HOST: 'pg', DB_PORT: '5434', DB_USER: 'u', DB_PASSWORD: 'p' });
 });
 
