@@ -31,10 +31,10 @@ PASSED_ON=hunter9`,
   t.like(services['app'], {
     envFile: '.env',
     env: {
-      DATABASE_URL: 'postgres://shop:simulated@db:5432/shop?sslmode=disable',
+      DATABASE_URL: 'postgres://shop:simulated@db:5432/shop?sslmode=disable&password=simulated',
       POSTGRES_PASSWORD: 'simulated',
-      B: 'https://hooks.example.com',
-      PASSED_ON: undefined,
+      B: `\${envFile.HOOK}`,
+      PASSED_ON: `\${envFile.PASSED_ON}`,
     },
   });
 });
@@ -54,7 +54,7 @@ test('a secret in an unusual URL is not copied either', (t) => {
     'compose.yaml': `services: { app: { build: ., environment: [${urls.map((_, index) => `V${index}=$U${index}`)}] } }`,
   });
   t.notRegex(text, /hunter/);
-  t.regex(text, /# Made up, since secrets are not copied: V0, V2\n/);
+  t.regex(text, /V0: \$\{envFile\.U0\}/);
 });
 
 test('a database in a cloud becomes a simulated one', (t) => {
