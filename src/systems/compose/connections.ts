@@ -2,7 +2,6 @@
  * Leads applications to their servers. A variable changes only if it names a server that is not there, such as a
  * laptop's or one in a cloud, or if it holds a secret password of a server, for which both sides get a stand-in.
  */
-
 import { SERVER_PORTS, type ServerName } from '../../sim/scenario/services.ts';
 import { type Application, addServer, type Draft, hasName, isNameTaken, type Server } from './draft.ts';
 import type { Folder } from './folder.ts';

@@ -1,5 +1,4 @@
 /** The entry of `compose.cjs`. It is a bundle of its own, so that no other command loads its parsers. */
-
 import { must } from '../../base/lib/assert.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { badInput } from '../../base/os/user-error.ts';

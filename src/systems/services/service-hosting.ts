@@ -117,7 +117,7 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
     return {
       ...observer,
       record: (event) => {
-        if (this.startup?.readyTick === undefined) this.startup?.traffic.record(event);
+        if (this.startup?.readyTick === undefined) this.startup?.traffic?.record(event);
         observer.record(event);
       },
     };

@@ -8,7 +8,7 @@
 import { must } from '../../base/lib/assert.ts';
 import type { HostNames } from '../../sim/kernel/addresses.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { listAwaited, type ProcessPlan } from '../../sim/scenario/services.ts';
+import { isDatabase, listAwaited, type ProcessPlan } from '../../sim/scenario/services.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { HostStarter } from '../../sim/world/hosting.ts';
 import type { World } from '../../sim/world/world.ts';
@@ -36,8 +36,8 @@ interface PendingHost {
 export class Startup implements HostStarter {
   readyTick: number | undefined;
   hasFailed = false;
-  /** It gets events only if the set-up waits for start-up statements. */
-  readonly traffic = new StartupTraffic();
+  /** Only set if the set-up waits for start-up statements. */
+  readonly traffic: StartupTraffic | undefined;
   readonly #world: World<KernelNode>;
   readonly #names: HostNames;
   readonly #isTimedFromReady: boolean;
@@ -54,6 +54,7 @@ export class Startup implements HostStarter {
     this.#names = names;
     this.#isTimedFromReady = scenario.startup?.timeFrom === 'ready';
     this.#onReady = onReady;
+    this.traffic = scenario.startup?.awaitsStatements ? new StartupTraffic() : undefined;
     const plans = new Map(
       names.plans.flatMap(({ process }) => (process ? [[process.service, process]] : [])),
     );
@@ -114,7 +115,8 @@ export class Startup implements HostStarter {
     const mayBeWorker =
       plan.port === undefined && plan.ready === undefined && !this.#awaited.has(plan.service);
     const isReady = node.isReady || (mayBeWorker && this.#world.now - startedAt >= WORKER_START_MS);
-    return isReady && (node.hasEnded || this.traffic.hasSettled(host.number, this.#world.now));
+    if (!isReady || node.hasEnded || isDatabase(plan)) return isReady;
+    return this.traffic?.hasSettled(host.number, this.#world.now) ?? true;
   }
 
   #finish({ host, plan }: PendingHost): void {

@@ -1,13 +1,13 @@
 /** Records the requests that the clients of a scenario make. */
 
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { nameServiceHosts, runsApplication } from '../../../sim/scenario/services.ts';
+import { nameServiceHosts } from '../../../sim/scenario/services.ts';
 import { formatLogLine } from '../../../sim/trace/process-note.ts';
 import { maskSecrets } from '../../recording/services/mask-secrets.ts';
 import { judge } from '../../run/judge.ts';
 import { awaitLateStores, listStores } from '../stores/read-stores.ts';
 import { Stores } from '../stores/stores.ts';
-import { holdInProcess, isInProcess, withApplicationIn } from './in-process.ts';
+import { holdInProcess, isInProcess, listTesters, withApplicationIn } from './in-process.ts';
 import { type LiveExchange, Session } from './session.ts';
 import { type FlowStatements, listFlowStatements } from './sketch.ts';
 
@@ -103,27 +103,20 @@ function requireFlowPassed(session: Session): void {
 /** @throws UntestableError if the flow fails, or makes no request */
 export function recordFlow(scenario: Scenario): Flow {
   const session = new Session(scenario);
-  const callers = new Set<number>();
-  let tester: number | undefined;
-  // A client whose first request goes to itself runs the application.
-  session.onExchange = ({ exchange, connection }) => {
-    const { client } = connection;
-    if (exchange.protocol !== 'http' || callers.has(client)) return;
-    callers.add(client);
-    if (isInProcess(connection) && !runsApplication(scenario.hosts[client - 1])) tester = client;
-  };
+  let testers: readonly number[];
   try {
-    session.playUntil(() => session.isOver || tester !== undefined);
-    if (tester === undefined) return readFlow(session);
+    session.playUntil(() => session.isOver);
+    requireFlowPassed(session);
+    testers = listTesters(session);
+    if (testers.length === 0) return readFlow(session);
   } finally {
     session.close();
   }
-  return recordFlow(withApplicationIn(scenario, tester));
+  return recordFlow(withApplicationIn(scenario, testers));
 }
 
 function readFlow(session: Session): Flow {
   const { scenario } = session;
-  requireFlowPassed(session);
   const dead = session.exits
     .map(({ host }) => host)
     .find(

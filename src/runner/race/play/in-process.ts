@@ -4,8 +4,10 @@
  * the request for which it waits is held for good, and its runner's timeouts are switched off. Whatever the tests
  * do between requests, such as a reset of the database, belongs to the start state of the next one.
  */
+
 import { must } from '../../../base/lib/assert.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { isStandIn, runsApplication } from '../../../sim/scenario/services.ts';
 import type { ServiceHosting } from '../../../systems/services/service-hosting.ts';
 import type { Connection, LiveExchange, Session } from './session.ts';
 
@@ -13,9 +15,33 @@ export function isInProcess({ client, server }: Pick<Connection, 'client' | 'ser
   return client === server;
 }
 
-export function withApplicationIn(scenario: Scenario, client: number): Scenario {
+/**
+ * Lists the clients that turn out to run the application: they send requests to themselves, and call a service
+ * only while they serve one. Any other client with a server of its own has a mere stub there.
+ */
+export function listTesters({ scenario: { hosts }, exchanges }: Session): readonly number[] {
+  const requests = exchanges
+    .filter(({ exchange }) => exchange.protocol === 'http' && exchange.role === 'command')
+    .filter(({ connection }) => !isStandIn(must(hosts[connection.server - 1]?.process, 'process')))
+    .map(({ connection, exchange }) => {
+      const { sent = 0, answered = Infinity } = connection.findTimes(exchange) ?? {};
+      return { connection, sent, answered };
+    });
+  return hosts.flatMap((host) => {
+    if (runsApplication(host)) return [];
+    const own = requests.filter(({ connection }) => connection.client === host.number);
+    const served = own.filter(({ connection }) => isInProcess(connection));
+    const isNested = ({ sent }: { readonly sent: number }): boolean =>
+      served.some((outer) => outer.sent <= sent && sent < outer.answered);
+    return served.length > 0 && own.every((request) => served.includes(request) || isNested(request))
+      ? [host.number]
+      : [];
+  });
+}
+
+export function withApplicationIn(scenario: Scenario, clients: readonly number[]): Scenario {
   const hosts = scenario.hosts.map((host) =>
-    host.number === client
+    clients.includes(host.number)
       ? { ...host, process: { ...must(host.process, 'process'), hostsApplication: true } }
       : host,
   );

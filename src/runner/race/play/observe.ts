@@ -1,5 +1,4 @@
 /** Turns a run whose steps are done into an observation. */
-
 import type { Footprint, TableChange } from '../../../base/model/stored-data.ts';
 import { groupBy } from '../../../check/collections.ts';
 import type { Damage, Observation, Response, Statement } from '../../../check/races/observation.ts';

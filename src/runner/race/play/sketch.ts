@@ -1,5 +1,4 @@
 /** What the requests have done in the flow itself. That costs no run, but a request may get the late work of another. */
-
 import { getOrAddNumber } from '../../../check/collections.ts';
 import { runsApplication } from '../../../sim/scenario/services.ts';
 import { LOCKING_READ } from '../../traffic/effects.ts';

@@ -1,5 +1,4 @@
 /** Finds the stores of an application in its traffic and files, and opens them in a running session. */
-
 import { groupBy } from '../../../check/collections.ts';
 import {
   DEFAULT_IDLE_MS,

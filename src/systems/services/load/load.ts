@@ -2,7 +2,6 @@
  * Bundles and loads a scenario's services: ordinary server code that runs on the simulated network and clock.
  * A service is either JavaScript, which is bundled, or an external command, which runs as a real process.
  */
-
 import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { must } from '../../../base/lib/assert.ts';
