@@ -80,8 +80,10 @@ export interface CommandPlan extends ProcessFields {
   readonly prepare?: string;
   /** The contents of files that each host gets before `prepare`, by their paths from `cwd`. */
   readonly files?: Readonly<Record<string, string>>;
-  /** Like `files`, but each value names a file, relative to the scenario's folder. */
+  /** Files and folders, relative to the scenario's folder, by the paths at which a host has them. */
   readonly mounts?: Readonly<Record<string, string>>;
+  /** The absolute paths of empty folders on each host's disk. */
+  readonly volumes?: readonly string[];
   /** Like `files`, by absolute paths in `/run`, and written at each start. Not part of a scenario file. */
   readonly runFiles?: Readonly<Record<string, string>>;
   readonly limits?: { readonly memoryMb?: number; readonly cpuSeconds?: number };

@@ -66,9 +66,7 @@ export function readApplication(source: ApplicationSource): Application | string
   const drivers = Object.entries(DRIVERS).flatMap(([kind, pattern]) =>
     pattern.test(stack?.dependencies ?? '') ? [kind as keyof typeof DRIVERS] : [],
   );
-  const env = new Map(
-    [...container.env].map(([key, value]) => [key, translateValue(value, container, folder)]),
-  );
+  const env = new Map(container.env);
   // The loaders of many frameworks expand these, unless the variable is set already.
   for (const [key, { literal, shown }] of inherited)
     if (literal?.includes('${') && !env.has(key)) env.set(key, shown);
@@ -125,10 +123,6 @@ export function readApplication(source: ApplicationSource): Application | string
 export function readProcfile(folder: Folder): ReadonlyMap<string, string> {
   const entries = folder.read('Procfile').matchAll(/^([\w-]+):[ \t]*(\S.*?)\s*$/gm);
   return new Map([...entries].map(([, type = '', line = '']) => [type, line]));
-}
-
-function translateValue(value: string, container: Container, folder: Folder): string {
-  return value.startsWith('/') ? translatePaths(value, container, folder) : value;
 }
 
 /** An image often makes a script executable that is not so in the project. */

@@ -3,7 +3,15 @@
  * laptop's or one in a cloud, or if it holds a secret password of a server, for which both sides get a stand-in.
  */
 import { SERVER_PORTS, type ServerName } from '../../sim/scenario/services.ts';
-import { type Application, addServer, type Draft, hasName, isNameTaken, type Server } from './draft.ts';
+import {
+  type Application,
+  addServer,
+  type Draft,
+  hasName,
+  isNameTaken,
+  listVariables,
+  type Server,
+} from './draft.ts';
 import type { Folder } from './folder.ts';
 import { listMissingVariables } from './missing-variables.ts';
 import { formatUrl, parseUrl, type ServerUrl } from './server-url.ts';
@@ -45,10 +53,6 @@ const URL_NAMES = {
   redis: 'REDIS_URL',
 };
 const DEFAULT_USERS = { postgres: 'postgres', mysql: 'root', mongodb: '', redis: '' };
-
-function listVariables({ inherited, env }: Application): ReadonlyMap<string, string> {
-  return new Map([...[...inherited].map(([name, { shown }]) => [name, shown] as const), ...env]);
-}
 
 function setVariable({ env, inherited }: Application, name: string, value: string): void {
   if (env.has(name) || inherited.get(name)?.literal !== value) env.set(name, value);

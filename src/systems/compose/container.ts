@@ -20,6 +20,7 @@ export interface Container {
   readonly env: ReadonlyMap<string, string>;
   readonly port: number | undefined;
   readonly mounts: readonly Mount[];
+  readonly volumes: readonly string[];
 }
 
 export const EMPTY_CONTAINER: Container = {
@@ -30,6 +31,7 @@ export const EMPTY_CONTAINER: Container = {
   env: new Map(),
   port: undefined,
   mounts: [],
+  volumes: [],
 };
 
 /** Variables that describe the image or its build, and not the application. */
@@ -100,6 +102,11 @@ function apply(
       return { ...container, workdir: posix.resolve(container.workdir, words.join(' ')) };
     case 'EXPOSE':
       return { ...container, port: container.port ?? (Number.parseInt(words[0] ?? '', 10) || undefined) };
+    case 'VOLUME':
+      return {
+        ...container,
+        volumes: [...container.volumes, ...words.map((word) => posix.resolve('/', word))],
+      };
     case 'ADD':
     case 'COPY': {
       const from = /\s--from=(\S+)/.exec(instruction.getTextContent())?.[1]?.toLowerCase();

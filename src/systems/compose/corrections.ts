@@ -5,6 +5,7 @@ import { readStack } from './application.ts';
 import { connect } from './connections.ts';
 import { addServer, type Draft, isNameTaken, type Server, type Service } from './draft.ts';
 import type { Folder } from './folder.ts';
+import { addMailServer, connectMail, MAIL_PORTS } from './mail.ts';
 import { listMissingVariables, makeUpSetting } from './missing-variables.ts';
 import type { ObservedConnection, ObservedStart } from './observed-start.ts';
 import { findSchemaFiles } from './schema-files.ts';
@@ -50,7 +51,8 @@ function* correctServers(draft: Draft, { connections, unknownNames, hasSucceeded
       const server = addServer(draft, kind, []);
       for (const application of draft.applications) connect(draft, application, [server]);
       yield [server, `added ${kind}, since ${client} connects to port ${port}`];
-    }
+    } else if (MAIL_PORTS.includes(port) && draft.mailServers.length === 0)
+      yield [addMailServer(draft, []), `added smtp, since ${client} connects to port ${port}`];
   }
   // With several of either, nothing shows which name means which server. A domain is more likely that of an API.
   const names = unknownNames.filter(
@@ -169,6 +171,7 @@ function* correctVariables(draft: Draft, { failed, outputs }: ObservedStart, pro
     (name) => /SECRET/.test(name) || (name.includes('_') && words.has(name)),
   );
   for (const name of names) application.env.set(name, makeUpSetting(name));
+  connectMail(draft, application);
   if (names.length > 0)
     yield [application, `made-up values for ${names.join(', ')}, since it fails and they have none`];
 }

@@ -7,6 +7,7 @@ export interface Draft {
   /** What the user should know about the whole project. */
   readonly comments: string[];
   readonly servers: Server[];
+  readonly mailServers: Service[];
   readonly applications: Application[];
   /** Services of a compose file that are not run, each with the reason and what to do. */
   readonly leftOut: Map<string, string>;
@@ -50,6 +51,7 @@ export interface Application extends Service {
   readonly after: readonly string[];
   readonly files?: Readonly<Record<string, string>> | undefined;
   readonly mounts?: Readonly<Record<string, string>> | undefined;
+  readonly volumes?: readonly string[] | undefined;
   readonly ready?: { readonly path: string } | { readonly command: string } | undefined;
   readonly limits?: { readonly cpuSeconds: number; readonly memoryMb: number } | undefined;
   readonly hosts?: number | undefined;
@@ -63,12 +65,17 @@ export interface Application extends Service {
   readonly missingSteps: readonly string[];
 }
 
+/** Lists all variables of an application, as a scenario may show them. */
+export function listVariables({ inherited, env }: Application): ReadonlyMap<string, string> {
+  return new Map([...[...inherited].map(([name, { shown }]) => [name, shown] as const), ...env]);
+}
+
 export function hasName({ name, aliases }: Service, host: string): boolean {
   return [name, ...aliases].includes(host.toLowerCase());
 }
 
-export function isNameTaken({ servers, applications }: Draft, name: string): boolean {
-  return [...servers, ...applications].some((service) => hasName(service, name));
+export function isNameTaken({ servers, mailServers, applications }: Draft, name: string): boolean {
+  return [...servers, ...mailServers, ...applications].some((service) => hasName(service, name));
 }
 
 /** Returns `name`, or a longer one if a service has it. */

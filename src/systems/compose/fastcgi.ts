@@ -40,7 +40,7 @@ function readNginx(project: Folder, container: Container): InstalledProgram | un
     .flatMap(({ source }) => ['.', ...source.list()].map((name) => source.peek(name)))
     .find((text) => /^[^#\n]*\bfastcgi_pass\s/m.test(text));
   if (original === undefined) return undefined;
-  // PHP gets the path of a script from nginx, so it must be absolute.
+  // PHP gets the path of a script from nginx. This one is right also where the container's cannot be mounted.
   const toView = (folder: Folder): string =>
     toViewPath(findProject(project.locate('.'), []), folder.locate('.'));
   const site = original

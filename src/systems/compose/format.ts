@@ -14,12 +14,16 @@ export interface FirstClient {
 }
 
 export function formatScenario(
-  { servers, applications, leftOut, comments }: Draft,
+  { servers, mailServers, applications, leftOut, comments }: Draft,
   client: FirstClient,
 ): string {
   const shareEnv = createSharer();
   const services = [
     ...servers.map((server) => ({ ...server, fields: toServerFields(server) })),
+    ...mailServers.map((server) => ({
+      ...server,
+      fields: { use: 'smtp', port: server.port, aliases: server.aliases },
+    })),
     ...applications.map((application) => ({
       ...application,
       fields: toApplicationFields(application, shareEnv),
@@ -93,11 +97,20 @@ const TEST_LIMITS = { cpuSeconds: 120, memoryMb: 4096 };
 function formatTestsClient(application: Application | undefined): string {
   if (application?.apiTests === undefined) return '';
   const variables = new Map([...application.env, ['NODE_ENV', 'test']]);
-  const { cwd, envFile, env, files, mounts } = toApplicationFields(
+  const { cwd, envFile, env, files, mounts, volumes } = toApplicationFields(
     { ...application, env: variables, port: undefined },
     (own) => own,
   );
-  const fields = { command: application.apiTests, cwd, limits: TEST_LIMITS, mounts, files, envFile, env };
+  const fields = {
+    command: application.apiTests,
+    cwd,
+    limits: TEST_LIMITS,
+    mounts,
+    volumes,
+    files,
+    envFile,
+    env,
+  };
   const text = new Document(toSection([{ name: 'tests', comments: [], fields }])).toString({ lineWidth: 0 });
   return `The project's own tests can be the flow, in place of the client above:\n${text.trimEnd()}`.replace(
     /^/gm,
@@ -147,6 +160,7 @@ function toApplicationFields(application: Application, shareEnv: (env: Fields) =
     limits: application.limits && { ...application.limits },
     aliases: [...aliases],
     mounts: { ...application.mounts },
+    volumes: application.volumes?.slice(),
     files: { ...application.files },
     envFile: envFiles.length === 1 ? envFiles[0] : [...envFiles],
     env: variables.length === 0 ? undefined : shareEnv(Object.fromEntries(variables)),

@@ -1,11 +1,14 @@
 /** Finds the services of a project: those of its compose file, and what its folders add to them. */
+
 import { badInput } from '../../base/os/user-error.ts';
 import { MIGRATES, NO_COMMAND, readApplication, readProcfile, readStack } from './application.ts';
+import { withContainerPaths } from './attachments.ts';
 import { addDriverServers, addNamedServers, connect, replaceServerSecrets } from './connections.ts';
 import { EMPTY_CONTAINER, readDockerfile } from './container.ts';
 import { type Application, chooseFreeName, type Draft, toServiceName } from './draft.ts';
 import type { Folder } from './folder.ts';
 import { isProxy } from './images.ts';
+import { connectMail } from './mail.ts';
 import { loadComposeModel } from './model/load.ts';
 import { listWorkspaceMembers } from './stacks/node.ts';
 import { addComposeServices } from './translate.ts';
@@ -15,7 +18,14 @@ export type ShellVariables = Readonly<Record<string, string | undefined>>;
 
 /** @throws UserError if a file is invalid, or no application is found */
 export function readProject(project: Folder, { COMPOSE_FILE, COMPOSE_PROFILES }: ShellVariables): Draft {
-  const draft: Draft = { composeFiles: [], comments: [], servers: [], applications: [], leftOut: new Map() };
+  const draft: Draft = {
+    composeFiles: [],
+    comments: [],
+    servers: [],
+    mailServers: [],
+    applications: [],
+    leftOut: new Map(),
+  };
   // Other variables of the shell may be secrets, and a scenario must run without them.
   const shell = Object.entries({ COMPOSE_FILE, COMPOSE_PROFILES, PWD: '.' });
   const model = loadComposeModel(project, {
@@ -51,6 +61,7 @@ export function readProject(project: Folder, { COMPOSE_FILE, COMPOSE_PROFILES }:
   for (const application of own) {
     fillEmptyVariables(application);
     addNamedServers(draft, application);
+    connectMail(draft, application);
   }
   for (const application of local) addDriverServers(draft, application, project);
   for (const application of own) connect(draft, application);
@@ -99,7 +110,10 @@ function readFolder(draft: Draft, folder: Folder): readonly Application[] {
         origin: 'Procfile',
       }),
     );
-  return [main, ...workers.filter((worker) => typeof worker !== 'string')];
+  return [
+    withContainerPaths(main, folder, container),
+    ...workers.filter((worker) => typeof worker !== 'string'),
+  ];
 }
 
 /** An example leaves values empty. */

@@ -4,7 +4,7 @@ import { toCommand } from './shell-line.ts';
 
 /** Returns the draft with its migrations as services, and with what each application waits for. */
 export function withStartOrder(draft: Draft): Draft {
-  const servers = draft.servers.map(({ name }) => name);
+  const servers = [...draft.servers, ...draft.mailServers].map(({ name }) => name);
   const hasDatabase = draft.servers.some(({ kind }) => kind !== 'redis');
   const isMigrated = draft.applications.some(({ command }) => MIGRATES.test(command));
   // A worker neither listens nor ends, so a wait for it would never be over.

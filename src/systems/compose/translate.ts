@@ -1,12 +1,14 @@
 /** Translates the services of Compose's model. What matters and is not used becomes a comment. */
+
 import { basename } from 'node:path';
 import { readApplication, readStack } from './application.ts';
-import { attachFiles } from './attachments.ts';
+import { listAttachedFiles, withContainerPaths } from './attachments.ts';
 import { type Container, EMPTY_CONTAINER, findInProject, readDockerfile } from './container.ts';
 import { type Application, type Draft, isNameTaken, toServiceName } from './draft.ts';
 import { readFastcgiProgram } from './fastcgi.ts';
 import type { Folder } from './folder.ts';
 import { explainImage, findImageCommand, findServerKind, getImageName, isProxy } from './images.ts';
+import { isMailServer } from './mail.ts';
 import type { ComposeModel, ComposeService } from './model/model.ts';
 import { readServer } from './servers.ts';
 import { joinWords } from './shell-line.ts';
@@ -63,6 +65,8 @@ function addService(draft: Draft, source: Source): string | undefined {
     server.comments.push(...describeUnused(source));
     return void draft.servers.push({ ...server, ...names, publishedPort });
   }
+  if (isMailServer(container))
+    return void draft.mailServers.push({ ...names, comments: ['In place of a mail server.'] });
   const program = readProgram(source, container, build && project.open(build.context));
   if (typeof program === 'string') return program;
   program.comments.push(...describeUnused(source));
@@ -111,15 +115,14 @@ function readProgram(
   const { env, command, ready } = application;
   for (const [name, { value, literal, shown }] of declared.length > 0 ? inherited : [])
     if (value !== literal && !env.has(name)) env.set(name, shown);
-  const attached = installed ? undefined : attachFiles(application, folder, container, service, model);
-  const referenced = listReferences(JSON.stringify([command, ready, [...env], attached]));
+  const attached = withContainerPaths(application, folder, container, listAttachedFiles(service, model));
+  const referenced = listReferences(JSON.stringify([command, ready, [...env], attached.files]));
   const scopeFiles = referenced.flatMap((name) => {
     const { value, literal } = inherited.get(name) ?? {};
     const needed = value === literal ? [service.scope.get(name)] : [...service.scope.values()];
     return needed.flatMap((variable) => variable?.file ?? []);
   });
   return {
-    ...application,
     ...attached,
     envFiles: [...new Set([...scopeFiles.filter((file) => !envFiles.includes(file)), ...envFiles])],
     mustListen: findPort(service) !== undefined,
@@ -203,6 +206,16 @@ function readContainer(source: Source, build: ComposeService['build']): Containe
     // A worker or job often shares the image of a server, but not the port that it exposes.
     port: findPort(service) ?? (words ? undefined : built.port),
     mounts: [...built.mounts, ...mounts],
+    volumes: [
+      ...built.volumes,
+      // Docker creates the source of a bind mount as a folder. With a dot in its name, a file is missing.
+      ...volumes
+        .filter(
+          ({ type, source: path }) =>
+            type !== 'bind' || (!project.hasFile(path) && !basename(path).includes('.')),
+        )
+        .map(({ target }) => target),
+    ],
   };
 }
 
@@ -262,6 +275,9 @@ function describeUnused({ project, model, service }: Source): readonly string[] 
   const lists = {
     'Not used': Object.keys(service).filter((field) => !USED_FIELD.test(field) && !ENGINE_FIELD.test(field)),
     'Not shared, since each host has its own files': shared.map(({ target }) => target),
+    'Missing source of a volume': volumes
+      .filter(({ type, source }) => type === 'bind' && !project.hasFile(source) && !project.hasFolder(source))
+      .map(({ target }) => target),
     'Missing env_file': env_file
       .filter(({ path, required }) => required && !project.hasFile(path))
       .map(({ path }) => path),

@@ -1,10 +1,11 @@
 import { devNull } from 'node:os';
-import { resolve } from 'node:path';
+import { isAbsolute, relative, resolve } from 'node:path';
 import { must } from '../../base/lib/assert.ts';
 import type { CommandPlan } from '../../sim/scenario/services.ts';
 import { splitCommand } from './command-words.ts';
 import { lookUpTracer } from './find-tracer.ts';
 import type { HostFolder } from './host-folder.ts';
+import { addMountPoints, listMountPoints, type MountPoint } from './mount-points.ts';
 import { getPreparedFolder, type PreparedFolder } from './prepared-folder.ts';
 import { ProgramError } from './program-error.ts';
 import { findProject } from './project.ts';
@@ -18,6 +19,7 @@ export class ServerRunner {
   readonly #command: ServerCommand;
   readonly #createCommand: (words: readonly string[], beside?: ServerCommand) => ServerCommand;
   readonly #files: Readonly<Record<string, string>>;
+  readonly #mountPoints: readonly MountPoint[];
   readonly #preparedFolder: PreparedFolder | undefined;
   /** By `hostKey`, so each belongs to one run. */
   readonly #hosts = new WeakMap<object, ServerHost>();
@@ -35,7 +37,12 @@ export class ServerRunner {
       throw new ProgramError(`${command}: a service with a command needs the tracer, which ${tracer.reason}`);
     const words = splitCommand(command);
     const prepareWords = prepare === undefined ? undefined : splitCommand(prepare);
-    const project = findProject(resolve(scenarioFolder, cwd), [...words, ...(prepareWords ?? [])]);
+    const workingFolder = resolve(scenarioFolder, cwd);
+    const mounted = Object.values(plan.mounts ?? {})
+      .filter((source) => !isAbsolute(source))
+      .map((source) => relative(workingFolder, resolve(scenarioFolder, source)));
+    const project = findProject(workingFolder, [...words, ...(prepareWords ?? []), ...mounted]);
+    this.#mountPoints = listMountPoints(plan, project, scenarioFolder);
     const mayBeBuilt = prepare !== undefined || Object.keys(files).length > 0;
     this.#files = files;
     this.#createCommand = (line, beside) =>
@@ -72,9 +79,11 @@ export class ServerRunner {
   }
 
   #fill(folder: HostFolder): void {
-    if (this.#preparedFolder !== undefined) return folder.resetTo(this.#preparedFolder.fill());
-    folder.reset(this.#command.project);
-    folder.writeFiles(this.#command.project, this.#files);
+    if (this.#preparedFolder === undefined) {
+      folder.reset(this.#command.project);
+      folder.writeFiles(this.#command.project, this.#files);
+    } else folder.resetTo(this.#preparedFolder.fill());
+    addMountPoints(folder, this.#mountPoints);
   }
 }
 

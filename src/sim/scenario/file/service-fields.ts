@@ -137,7 +137,11 @@ const commandFields = {
   ),
   mounts: optional(
     recordOf(pathOrCommand, 'paths and their files', pathOrCommand),
-    'text files that each host gets under another path, in that folder or in /run/secrets',
+    'files and folders that each host also has at another path, such as { /app: . }',
+  ),
+  volumes: optional(
+    oneOrMore(pathOrCommand, 'path'),
+    'empty folders on the disk of each host, such as /data',
   ),
   limits: optional(limitsSchema, 'limits beyond which the program is stopped'),
 };

@@ -6,8 +6,8 @@ import { badInput } from '../../../base/os/user-error.ts';
 import type { ProcessPlan } from '../../../sim/scenario/services.ts';
 import { quoteWord, splitCommand } from '../../native/command-words.ts';
 
-/** `${envFile.NAME}` lets a scenario use a secret without holding it. */
-export const ENV_REFERENCE = /\$\{envFile\.([^{}\s]+)\}/g;
+/** `${envFile.NAME}` lets a scenario use a secret without holding it. `${envFile.NAME:key}` is a parameter of a URL. */
+export const ENV_REFERENCE = /\$\{envFile\.([^{}\s:]+)(?::([\w.-]+))?\}/g;
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -21,10 +21,12 @@ export function withEnvFiles(plan: ProcessPlan, folder: string): ProcessPlan {
   const texts = plan.envFile.map((file) => readEnvText(resolve(folder, file)));
   const values = parseComposeEnv(texts.join('\n'), () => undefined);
   const fill = (text: string): string =>
-    text.replace(ENV_REFERENCE, (_, name: string) => {
-      const value = values.get(name);
+    text.replace(ENV_REFERENCE, (_, name: string, key: string | undefined) => {
+      const value = key === undefined ? values.get(name) : findParameter(values.get(name) ?? '', key);
       if (value !== undefined) return value;
-      throw badInput(`${plan.service}: ${name} is not set; add it to ${plan.envFile?.join(' or ')}`);
+      throw badInput(
+        `${plan.service}: ${key === undefined ? '' : `the parameter ${key} of `}${name} is not set; add it to ${plan.envFile?.join(' or ')}`,
+      );
     });
   const fillAll = (all: Texts = {}): Texts =>
     Object.fromEntries(Object.entries(all).map(([name, text]) => [name, fill(text)]));
@@ -42,6 +44,12 @@ export function withEnvFiles(plan: ProcessPlan, folder: string): ProcessPlan {
     ...(files && { files: fillAll(files) }),
     ...(ready && 'command' in ready && { ready: { command: fillCommand(ready.command) } }),
   };
+}
+
+/** Returns it as it is written, with its escapes. */
+function findParameter(url: string, key: string): string | undefined {
+  const parameters = url.slice(url.indexOf('?') + 1).split('&');
+  return parameters.find((parameter) => parameter.startsWith(`${key}=`))?.slice(key.length + 1);
 }
 
 /** Reads UTF-8 or UTF-16. Other bytes, as in a comment in Latin-1, are no error. */

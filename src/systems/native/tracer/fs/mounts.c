@@ -10,15 +10,19 @@
 enum access { READ_ONLY, IN_MEMORY, ON_DISK };
 
 /** What the host has of its own, at the same path below `host_folder`. */
-static const struct {
+static const struct mount {
   const char *path;
   enum access access;
-} mounts[] = {
+} usual_mounts[] = {
   { PROJECT, ON_DISK },           { "/home/user", ON_DISK },        { "/tmp", ON_DISK },
   { "/var/tmp", ON_DISK },        { "/run", IN_MEMORY },            { "/dev/shm", IN_MEMORY },
   { "/etc/hosts", READ_ONLY },    { "/etc/hostname", READ_ONLY },   { "/etc/passwd", READ_ONLY },
   { "/etc/group", READ_ONLY },    { "/etc/resolv.conf", READ_ONLY }, { "/etc/nsswitch.conf", READ_ONLY },
 };
+
+/** The usual ones, and those of the service's `mounts` and `volumes`. */
+static const struct mount *mounts = usual_mounts;
+static size_t mount_count = sizeof usual_mounts / sizeof *usual_mounts;
 
 const char *host_folder;
 /** The real path of the project, or NULL if the view has something else there. */
@@ -32,7 +36,7 @@ const char *skip_folder(const char *path, const char *folder) {
 }
 
 static int find_mount(const char *path) {
-  for (size_t i = 0; i < sizeof mounts / sizeof *mounts; i++)
+  for (size_t i = 0; i < mount_count; i++)
     if (skip_folder(path, mounts[i].path) != NULL) return i;
   return -1;
 }
@@ -50,7 +54,7 @@ bool is_on_disk(const char *path) {
 
 /** Whether a path belongs to the machine's programs and libraries, which are taken to stay as they are. */
 bool is_installed(const char *path) {
-  return skip_folder(path, "/usr") != NULL || skip_folder(path, "/lib") != NULL;
+  return (skip_folder(path, "/usr") != NULL || skip_folder(path, "/lib") != NULL) && find_mount(path) < 0;
 }
 
 bool is_mount_point(const char *path) {
@@ -58,11 +62,29 @@ bool is_mount_point(const char *path) {
   return mount >= 0 && strcmp(path, mounts[mount].path) == 0;
 }
 
+/** Reads the list of ../../mount-points.ts, in which a NUL ends each path. Most hosts have none. */
+static void read_mount_list(void) {
+  static struct mount *all;
+  char name[PATH_MAX], *path = NULL;
+  mount_count = sizeof usual_mounts / sizeof *usual_mounts;
+  FILE *list = join_path(name, host_folder, "/mount-list") ? fopen(name, "re") : NULL;
+  if (list == NULL) return;
+  for (size_t size = 0; getdelim(&path, &size, 0, list) > 0; path = NULL, size = 0) {
+    all = realloc(all, (mount_count + 1) * sizeof *all);
+    if (all == NULL) end_program("copy-failed", errno);
+    mounts = memcpy(all, usual_mounts, sizeof usual_mounts);
+    all[mount_count++] = (struct mount){ path, ON_DISK };
+  }
+  free(path);
+  fclose(list);
+}
+
 /** Both paths are real, and have no links. */
 void mount_view(const char *new_host_folder, const char *new_project) {
   umask(022);
   host_folder = strdup(new_host_folder);
   project = strdup(new_project);
+  read_mount_list();
   bool is_hidden = strcmp(project, "/") == 0 || is_mount_point(project) || skip_folder(project, PROJECT) != NULL;
   project_alias = is_hidden ? NULL : project;
 }
