@@ -36,10 +36,10 @@ export function parseNodeEnv(text: string): ReadonlyMap<string, string> {
   return variables;
 }
 
-/** @param outer resolves a reference before the file's own variables do */
-export function parseComposeEnv(text: string, outer: LookUp): ReadonlyMap<string, string> {
+/** A reference is resolved by `outer`, or else by the file's own variables, or else by `fallback`. */
+export function parseComposeEnv(text: string, outer: LookUp, fallback?: LookUp): ReadonlyMap<string, string> {
   const variables = new Map<string, string>();
-  const lookUp: LookUp = (name) => outer(name) ?? variables.get(name);
+  const lookUp: LookUp = (name) => outer(name) ?? variables.get(name) ?? fallback?.(name);
   for (const [, name = '', quoted, bare] of listAssignments(text, COMPOSE_ASSIGNMENT)) {
     const template = quoted === undefined ? bare?.split(' #', 1)[0]?.trim() : unquote(quoted);
     const value = template === undefined ? outer(name) : interpolate(template, lookUp);

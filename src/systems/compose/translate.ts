@@ -15,7 +15,7 @@ import { joinWords } from './shell-line.ts';
 import { findEnvFile, listReferences, readEnvFiles } from './variables.ts';
 
 const USED_FIELD =
-  /^(scope|image|build|entrypoint|command|working_dir|environment|env_file|ports|expose|volumes|secrets|configs|depends_on|links|networks|container_name|hostname|healthcheck|deploy|scale|profiles)$/;
+  /^(scope|envFileScope|image|build|entrypoint|command|working_dir|environment|env_file|ports|expose|volumes|secrets|configs|depends_on|links|networks|container_name|hostname|healthcheck|deploy|scale|profiles)$/;
 /** How Docker manages a container, which changes nothing that a program does. */
 const ENGINE_FIELD =
   /^(x-.*|restart|labels|logging|tty|stdin_open|platform|pull_policy|init|develop|stop_.*|cap_.*|security_opt|mem_.*|cpu.*|shm_size)$/;
@@ -87,7 +87,7 @@ function readProgram(
   // An application often reads the `.env` in its folder itself. If that is missing, an example serves.
   const envFiles =
     declared.length > 0 || installed ? declared : [findEnvFile(project, folder.name('.env')) ?? []].flat();
-  const inherited = readEnvFiles(project, envFiles, service.scope);
+  const inherited = readEnvFiles(project, envFiles, service.envFileScope);
   const application: Application | string = installed
     ? {
         name: key,
@@ -233,7 +233,7 @@ function listEnvFiles({ project, service: { env_file = [] } }: Source): readonly
 }
 
 function listFileVariables(source: Source): readonly (readonly [string, string])[] {
-  const variables = readEnvFiles(source.project, listEnvFiles(source), source.service.scope);
+  const variables = readEnvFiles(source.project, listEnvFiles(source), source.service.envFileScope);
   return [...variables].map(([name, { shown }]) => [name, shown]);
 }
 

@@ -62,7 +62,8 @@ export function readEnvFiles(
     const literals = parseNodeEnv(text);
     for (const [name, value] of parseComposeEnv(
       text,
-      (other) => (outer.get(other) ?? variables.get(other))?.value,
+      (other) => outer.get(other)?.value,
+      (other) => variables.get(other)?.value,
     ))
       variables.set(name, { value, shown: hideSecret(name, value), file, literal: literals.get(name) });
   }

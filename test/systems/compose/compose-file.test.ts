@@ -27,6 +27,7 @@ services:
     environment: { POSTGRES_USER: shop, POSTGRES_PASSWORD: open }
     volumes: ['./sql:/docker-entrypoint-initdb.d:ro', 'data:/var/lib/postgresql/data']
   mail: { image: axllent/mailpit, ports: [1025] }
+  queue: { image: rabbitmq, ports: [5672] }
   adminer: { image: adminer }
   debug: { build: ., profiles: [debug] }`,
   });
@@ -40,21 +41,22 @@ services:
       init: ['sql/1-tables.sql', 'sql/2-data.sql'],
       aliases: ['shop_db'],
     },
+    mail: { use: 'smtp' },
     'web-api': {
       command: 'npm start',
       port: 4000,
       hosts: 2,
       // The worker neither listens nor ends, so nothing may wait for it.
-      after: ['db', 'setup'],
+      after: ['db', 'mail', 'setup'],
       ready: { path: '/health' },
       aliases: ['web.api'],
       env,
     },
-    setup: { command: 'node setup.js', after: 'db', env },
-    worker: { command: "node worker.js 'a b'", after: 'db', env },
+    setup: { command: 'node setup.js', after: ['db', 'mail'], env },
+    worker: { command: "node worker.js 'a b'", after: ['db', 'mail'], env },
   });
   t.is(client?.url, 'http://web-api:4000/health');
-  t.regex(text, /# mail is left out: .*install mailpit.*port: 1025/);
+  t.regex(text, /# queue is left out: .*install rabbitmq.*port: 5672/);
   t.regex(text, /# adminer is left out/);
   t.regex(text, /# debug is left out: .*profile debug/);
 });
@@ -99,7 +101,8 @@ CMD npm test`,
     command: "bash ./../start.sh node ./main.js 'two words'",
     cwd: 'back',
     port: 8081,
-    env: { DATA: './data' },
+    mounts: { '/code': 'back', '/usr/local/bin/start.sh': 'start.sh' },
+    env: { DATA: '/code/data' },
   });
 });
 
@@ -114,7 +117,7 @@ test('an image of a language runs the folder that is mounted into it', (t) => {
     command: sh -c "./wait-for-it.sh db:5432 -- npm install && yarn start"
     ports: [3000]`,
   });
-  t.deepEqual(services['api'], { command: 'npm start', cwd: 'api', port: 3000 });
+  t.deepEqual(services['api'], { command: 'npm start', cwd: 'api', port: 3000, mounts: { '/app': 'api' } });
 });
 
 test('an application outside the compose file finds its server at the published port', (t) => {

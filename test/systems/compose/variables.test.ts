@@ -17,6 +17,9 @@ DATABASE_URL="postgres://shop:hunter1@localhost:5432/shop?sslmode=disable&passwo
 STRIPE=hunter3
 HOOK=https://hunter4@hooks.example.com/hunter5?a=hunter6
 PIN=7777
+SMTP_USER=hunter10
+HOOK_PATH=hunter11
+PASSPORT=hunter12
 TOKEN_NAME=hunter8
 PASSED_ON=hunter9`,
     'compose.yaml': `services:
@@ -24,7 +27,7 @@ PASSED_ON=hunter9`,
   app:
     build: .
     command: node . --key $STRIPE
-    environment: [PASSED_ON, A=$STRIPE, B=$HOOK, C=$PIN, D=$TOKEN_NAME, E=$DATABASE_URL]`,
+    environment: [PASSED_ON, SMTP_USER, HOOK_PATH, PASSPORT, A=$STRIPE, B=$HOOK, C=$PIN, D=$TOKEN_NAME, E=$DATABASE_URL]`,
   });
   t.notRegex(text, /hunter|7777/);
   t.like(services['db'], { user: 'shop', password: 'simulated', database: 'shop' });
@@ -45,6 +48,10 @@ test('a secret in an unusual URL is not copied either', (t) => {
     'postgres://host/db?password=a@hunter',
     'postgres://me:hunter?1@host/db',
     'jdbc:mysql://host/db;password=hunter',
+    'postgres://host/db?options=hunter&jwt=hunter',
+    'postgres://host/db?hunter',
+    'postgres://host/db#hunter',
+    'postgres://me:123?hunter=1@host/db',
     'redis://hunter@host',
     'https://example.com/a?mail=a@hunter',
   ];

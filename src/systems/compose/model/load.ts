@@ -6,7 +6,7 @@ import type { Variables } from '../variables.ts';
 import { type Fields, mapFields, toFields, toList, toText } from './fields.ts';
 import { listBelow, merge } from './merge.ts';
 import type { ComposeModel, ComposeService } from './model.ts';
-import { normalizeService, toLongForm } from './normalize.ts';
+import { normalizeService, toLongForm, toVariables } from './normalize.ts';
 import { type ComposeFile, parseComposeFile } from './parse.ts';
 
 export interface VariableSource {
@@ -48,7 +48,10 @@ export function loadComposeModel(project: Folder, source: VariableSource): Compo
     (settings.get(name)?.value || undefined)?.split(separator).map((item) => item.trim());
   const files = getList('COMPOSE_FILE', ':') ?? findComposeFiles(project);
   const { services, secrets = {}, configs = {} } = loader.loadProject({ path: files }, project, settings, []);
-  const all = Object.entries(toFields(services)) as [string, ComposeService][];
+  const main = loader.extendScope(settings, [project.open(dirname(files[0] ?? '.')).name('.env')]);
+  const all = Object.entries(
+    mapFields(services, (service) => resolveVariables(service as ComposeService, main)),
+  );
   if (files.length > 0 && all.length === 0)
     throw badInput(
       `${files[0]}: no services; correct the file, or move it away to have the other files read`,
@@ -63,6 +66,20 @@ export function loadComposeModel(project: Folder, source: VariableSource): Compo
     secrets: secrets as ComposeModel['secrets'],
     configs: configs as ComposeModel['configs'],
     unset: loader.unset,
+  };
+}
+
+function resolveVariables(service: ComposeService, scope: Variables): ComposeService {
+  const { build } = service;
+  const environment = toVariables(service.environment, scope);
+  const own = Object.entries(environment).flatMap(([name, value]) =>
+    value === null ? [] : [[name, { value, shown: value }] as const],
+  );
+  return {
+    ...service,
+    ...(build && { build: { ...build, args: toVariables(build.args, scope) } }),
+    environment,
+    envFileScope: new Map([...own, ...scope]),
   };
 }
 

@@ -34,6 +34,8 @@ export interface Attachment {
 export interface ComposeService {
   /** The variables with which it was interpolated. */
   readonly scope: Variables;
+  /** Those to which its `env_file` can refer. */
+  readonly envFileScope: Variables;
   readonly image?: string;
   readonly build?: {
     readonly context: string;

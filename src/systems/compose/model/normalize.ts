@@ -12,10 +12,6 @@ type Readers = Readonly<Record<string, (value: unknown) => unknown>>;
 export function normalizeService(service: unknown, folder: Folder, scope: Variables): Fields {
   const toPath = (path: unknown): string =>
     /^~|^git@|:\/\//.test(toText(path)) ? toText(path) : folder.name(toText(path));
-  const toVariables = (value: unknown): Fields =>
-    mapFields(toMapping(value), (text, name) =>
-      text === null ? (scope.get(name)?.shown ?? null) : toText(text),
-    );
   return applyReaders(service, {
     image: toText,
     working_dir: toText,
@@ -31,7 +27,8 @@ export function normalizeService(service: unknown, folder: Folder, scope: Variab
       }),
     entrypoint: toWords,
     command: toWords,
-    environment: toVariables,
+    // As in Compose, the `.env` of an included file fills only the form of a list.
+    environment: (value) => toVariables(value, Array.isArray(value) ? scope : undefined),
     env_file: (files) =>
       toList(files)
         .map((file) => toLongForm(file, 'path'))
@@ -41,6 +38,7 @@ export function normalizeService(service: unknown, folder: Folder, scope: Variab
     volumes: (volumes) =>
       toList(volumes)
         .map(toVolume)
+        .filter((volume, _, all) => all.findLast(({ target }) => target === volume.target) === volume)
         .map((volume) => (volume.type === 'bind' ? { ...volume, source: toPath(volume.source) } : volume)),
     secrets: (secrets) => toList(secrets).map((secret) => toAttachment(secret, '/run/secrets')),
     configs: (configs) => toList(configs).map((config) => toAttachment(config, '/')),
@@ -60,6 +58,13 @@ export function normalizeService(service: unknown, folder: Folder, scope: Variab
     scale: Number,
     profiles: toTexts,
   });
+}
+
+/** A name without a value gets that of `scope`. */
+export function toVariables(value: unknown, scope?: Variables): Readonly<Record<string, string | null>> {
+  return mapFields(toMapping(value), (text, name) =>
+    text === null ? (scope?.get(name)?.shown ?? null) : toText(text),
+  );
 }
 
 function applyReaders(fields: unknown, readers: Readers): Fields {

@@ -56,6 +56,8 @@ export function parseComposeFile(
       // Compose reads these as YAML 1.1 does.
       if (scalar.type === 'PLAIN' && /^0[0-7]+$/.test(scalar.source ?? ''))
         scalar.value = BigInt(`0o${scalar.source}`);
+      if (scalar.type === 'PLAIN' && /^[1-9]\d*(_\d+)+$/.test(scalar.source ?? ''))
+        scalar.value = scalar.source?.replaceAll('_', '');
       if (typeof scalar.value === 'bigint') scalar.value = `${scalar.value}`;
     },
   });

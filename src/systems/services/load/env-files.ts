@@ -19,7 +19,12 @@ type Texts = Readonly<Record<string, string>>;
 export function withEnvFiles(plan: ProcessPlan, folder: string): ProcessPlan {
   if (plan.envFile === undefined) return plan;
   const texts = plan.envFile.map((file) => readEnvText(resolve(folder, file)));
-  const values = parseComposeEnv(texts.join('\n'), () => undefined);
+  const own = new Map(Object.entries(plan.env ?? {}).filter(([, text]) => text.search(ENV_REFERENCE) < 0));
+  const values = parseComposeEnv(
+    texts.join('\n'),
+    () => undefined,
+    (name) => own.get(name),
+  );
   const fill = (text: string): string =>
     text.replace(ENV_REFERENCE, (_, name: string, key: string | undefined) => {
       const value = key === undefined ? values.get(name) : findParameter(values.get(name) ?? '', key);
