@@ -159,3 +159,13 @@ test("the error of a start has the application's lines, and none of Node's frame
   t.regex(stderr, /Error: Missing:\n([A-O]\n){15}.*a\.mjs:3/);
   t.notRegex(stderr, /node:internal/);
 });
+
+test('init gives an application the .env and the host name on which it insists', (t) => {
+  const script = `require('http').createServer(({ headers }, response) =>
+    response.writeHead(headers.host.startsWith(process.env.ALLOWED) ? 200 : 400).end()).listen(process.env.PORT)`;
+  checkInit(
+    t,
+    { Procfile: 'web: node --env-file=.env a.js', 'a.js': script, '.env.example': 'ALLOWED=127' },
+    ['app: an empty .env', 'client: requests go to 127.0.0.1'],
+  );
+});

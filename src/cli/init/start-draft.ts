@@ -25,7 +25,7 @@ export interface Start {
 const EXIT_BY_MET = { yes: EXIT.ok, no: EXIT.failed, undecided: EXIT.undecided };
 
 /** Runs a draft as if it were in `file`. It writes and prints nothing. */
-export function startDraft(file: string, { text, client }: DraftedScenario): Start {
+export function startDraft(file: string, { trialText: text, client }: DraftedScenario): Start {
   try {
     const { build, seed } = prepareTestcase({ file, text });
     const startup = { timeFrom: 'ready', endsWithClients: true, awaitsStatements: true } as const;
@@ -67,9 +67,11 @@ function play(scenario: Scenario, client: DraftedScenario['client']): Start {
   const listOutput = (name: string): readonly string[] =>
     notes.flatMap(({ service, note }) => (service === name ? (formatLogLine(note)?.trimEnd() ?? []) : []));
   let status: ExitStatus = EXIT.badInput;
+  // The client prints the statuses of its responses, or what curl has to say.
+  const [printed = 'no response'] = listOutput(client.name);
+  const statuses = printed.match(/\d{3}/gy) ?? [];
   if (error === undefined) {
-    // The client prints the status of the response, or what curl has to say.
-    const [response = 'no response'] = listOutput(client.name);
+    const [response = printed] = statuses;
     lines.push(`GET ${client.url}: ${response}`);
     status = /^[1-4]\d\d$/.test(response) ? EXIT_BY_MET[judge(scenario, events).met] : EXIT.failed;
   }
@@ -81,6 +83,7 @@ function play(scenario: Scenario, client: DraftedScenario['client']): Start {
   );
   const observed = {
     hasSucceeded: status === EXIT.ok,
+    statuses: statuses.map(Number),
     ports: new Map(started.map((service) => [service, watch.ports.get(service) ?? []])),
     failed: error?.facts.origin && watch.getService(error.facts.origin.host),
     outputs: new Map(started.map((service) => [service, listOutput(service).join('\n')])),

@@ -103,7 +103,7 @@ class ContainerPaths {
     const source = this.#findSource(target);
     if (source === undefined) {
       if (this.#isFree(target)) this.volumes.push(target);
-      else if (!this.has(target)) this.absent.add(target);
+      else if (!this.has(target) && target !== '/tmp') this.absent.add(target);
     } else if (!this.#cwd.project.hasFolder(source) && posix.basename(target) !== 'node_modules')
       this.files[`${posix.relative(this.#cwd.path, source)}/.volume`] = '';
   }

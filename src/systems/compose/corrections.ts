@@ -10,7 +10,7 @@ import { listMissingVariables, makeUpSetting } from './missing-variables.ts';
 import type { ObservedConnection, ObservedStart } from './observed-start.ts';
 import { findSchemaFiles } from './schema-files.ts';
 
-type Changes = Iterable<readonly [Service, string]>;
+type Changes = Iterable<readonly [Pick<Service, 'name' | 'comments'>, string]>;
 type Problem = 'login' | 'no-login' | 'database' | 'table' | 'standalone';
 
 /** By the error codes in the servers' manuals. */
@@ -21,6 +21,7 @@ const PROBLEMS: Readonly<Record<ServerName, Readonly<Record<string, Problem>>>> 
   mongodb: { 13: 'no-login', 18: 'login', 20: 'standalone', 40573: 'standalone' },
   redis: { NOAUTH: 'no-login' },
 };
+export const LOCAL_HOSTS = ['localhost', '127.0.0.1'];
 const ANY_MYSQL_LOGIN = '--skip-grant-tables';
 
 /** Returns the changes, which also become comments. */
@@ -28,7 +29,7 @@ export function correctDraft(draft: Draft, start: ObservedStart, project: Folder
   const changes = [...correctServers(draft, start), ...correctAccounts(draft, start)];
   // An application that cannot reach its database has had no chance to create tables.
   if (changes.length === 0) changes.push(...correctTables(draft, start, project));
-  changes.push(...correctPorts(draft, start));
+  changes.push(...correctPorts(draft, start), ...correctClient(draft, start));
   if (changes.length === 0) changes.push(...correctWorkers(draft, start));
   if (changes.length === 0) changes.push(...correctVariables(draft, start, project));
   for (const [{ comments }, text] of changes) comments.push(`After a start: ${text}.`);
@@ -145,6 +146,17 @@ function* correctPorts({ applications }: Draft, { ports }: ObservedStart): Chang
   }
 }
 
+/** Django, Rails and others refuse a request for a host that is not on their list. */
+function* correctClient(draft: Draft, { statuses: [status, ...others] }: ObservedStart): Changes {
+  const host = LOCAL_HOSTS[others.findIndex((other) => other !== status)];
+  if ((status !== 400 && status !== 403) || host === undefined || draft.clientHost !== undefined) return;
+  draft.clientHost = host;
+  yield [
+    { name: 'client', comments: draft.comments },
+    `requests go to ${host}, since the application refuses its own name`,
+  ];
+}
+
 function* correctWorkers({ applications }: Draft, { ports, failed }: ObservedStart): Changes {
   if (failed !== undefined) return;
   for (const application of applications) {
@@ -167,6 +179,13 @@ function* correctVariables(draft: Draft, { failed, outputs }: ObservedStart, pro
     applications.find(({ name }) => name === failed) ??
     applications.find(({ migration }) => migration && !isNameTaken(draft, failed));
   if (application === undefined) return;
+  const { cwd, files, mounts } = application;
+  const hasEnvFile = project.open(cwd).hasFile('.env') || '.env' in { ...files, ...mounts };
+  if (!hasEnvFile && /(?<!\w)\.env(?![\w.-])/.test(outputs.get(failed) ?? '')) {
+    // Its variables are in the environment already.
+    application.files = { ...files, '.env': '' };
+    yield [application, 'an empty .env, since it fails without that file'];
+  }
   const names = listMissingVariables(application, project).filter(
     (name) => /SECRET/.test(name) || (name.includes('_') && words.has(name)),
   );

@@ -6,6 +6,8 @@ export interface Draft {
   readonly composeFiles: string[];
   /** What the user should know about the whole project. */
   readonly comments: string[];
+  /** The name by which the client calls the application, if that refuses its own. */
+  clientHost?: string;
   readonly servers: Server[];
   readonly mailServers: Service[];
   readonly applications: Application[];
@@ -49,7 +51,7 @@ export interface Application extends Service {
   /** What it expects of `envFiles`. */
   readonly inherited: Variables;
   readonly after: readonly string[];
-  readonly files?: Readonly<Record<string, string>> | undefined;
+  files?: Readonly<Record<string, string>> | undefined;
   readonly mounts?: Readonly<Record<string, string>> | undefined;
   readonly volumes?: readonly string[] | undefined;
   readonly ready?: { readonly path: string } | { readonly command: string } | undefined;

@@ -4,7 +4,7 @@ import { quotePath } from '../../base/os/quote.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import { ProgramError } from '../native/program-error.ts';
 import { NO_COMMAND } from './application.ts';
-import { correctDraft } from './corrections.ts';
+import { correctDraft, LOCAL_HOSTS } from './corrections.ts';
 import { chooseFreeName, type Draft } from './draft.ts';
 import { Folder } from './folder.ts';
 import { type FirstClient, formatScenario } from './format.ts';
@@ -15,6 +15,8 @@ import { withStartOrder } from './start-order.ts';
 
 export interface DraftedScenario {
   readonly text: string;
+  /** What `init` starts: its client also calls the application by the names of a developer's machine. */
+  readonly trialText: string;
   /** Shell commands that install or build the project, and have not been run yet. */
   readonly missingSteps: readonly string[];
   /** The services whose commands the user must write. */
@@ -42,7 +44,8 @@ function toScenario(draft: Draft, project: Folder, shell: ShellVariables): Draft
   );
   const client = chooseClient(draft);
   return {
-    text: formatScenario(withStartOrder(draft), client),
+    text: formatScenario(withStartOrder(draft), { ...client, otherUrls: [] }),
+    trialText: formatScenario(withStartOrder(draft), client),
     missingSteps: [...new Set(steps)],
     incomplete: draft.applications.filter(({ command }) => command === NO_COMMAND).map(({ name }) => name),
     client,
@@ -78,7 +81,19 @@ function chooseClient(draft: Draft): FirstClient {
     .sort((a, b) => Number(b.mustListen ?? false) - Number(a.mustListen ?? false));
   const target =
     listening.find(({ name }) => !listening.some(({ after }) => after.includes(name))) ?? listening[0];
-  const { name, port, ready } = must(target, 'application with a port');
+  const { name, port, ready, hosts = 1 } = must(target, 'application with a port');
   const path = ready !== undefined && 'path' in ready ? ready.path : '/';
-  return { name: chooseFreeName(draft, 'user'), url: `http://${name}:${port}${path}`, after: name };
+  const toUrl = (host: string): string => `http://${host}:${port}${path}`;
+  // A local name leads to the only host that listens on a port. The stand-in for mail has port 80 too.
+  const isAlone =
+    hosts === 1 &&
+    listening.filter((other) => other.port === port).length === 1 &&
+    (port !== 80 || draft.mailServers.length === 0);
+  const otherUrls = isAlone ? LOCAL_HOSTS.map(toUrl) : [];
+  return {
+    name: chooseFreeName(draft, 'user'),
+    url: toUrl(draft.clientHost ?? name),
+    otherUrls,
+    after: name,
+  };
 }

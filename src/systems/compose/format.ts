@@ -1,6 +1,8 @@
 /** Writes a draft as a scenario for people to read and edit. */
+
 import { Document, isCollection, isScalar, isSeq, visit } from 'yaml';
 import { SERVER_PORTS } from '../../sim/scenario/services.ts';
+import { quoteWord } from '../native/command-words.ts';
 import type { Application, Draft, Server } from './draft.ts';
 import { isInstalled, joinWords } from './shell-line.ts';
 
@@ -11,6 +13,8 @@ export interface FirstClient {
   readonly name: string;
   readonly url: string;
   readonly after: string;
+  /** It calls these too, after `url`. */
+  readonly otherUrls?: readonly string[];
 }
 
 export function formatScenario(
@@ -85,9 +89,10 @@ function createSharer(): (fields: Fields) => Fields {
   };
 }
 
-function toClientEntry({ name, url, after }: FirstClient): Entry {
+function toClientEntry({ name, url, otherUrls = [], after }: FirstClient): Entry {
   const comments = ['Put your own requests here, such as: sh flow.sh. Status 0 is a pass.'];
-  return { name, comments, fields: { command: `curl -sS -o /dev/null -w '%{http_code}' ${url}`, after } };
+  const urls = [url, ...otherUrls].map(quoteWord).join(' -o /dev/null ');
+  return { name, comments, fields: { command: `curl -sS -o /dev/null -w '%{http_code}' ${urls}`, after } };
 }
 
 /** A test runner compiles and loads the whole application in one go. */

@@ -1,6 +1,8 @@
 /** What the simulator has seen while a draft started. Services go by their names. */
 export interface ObservedStart {
   readonly hasSucceeded: boolean;
+  /** The status of the response to each of the client's URLs. */
+  readonly statuses: readonly number[];
   /** The ports on which each service that was started has listened. */
   readonly ports: ReadonlyMap<string, readonly number[]>;
   /** The service whose process has failed. */

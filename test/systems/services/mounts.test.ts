@@ -17,8 +17,8 @@ test('each host has its own mounts and volumes, and a mount shows the same files
 
 test('a volume keeps what was synced through a power failure', async (t) => {
   const scenario = `services: { app: { command: sh a.sh, volumes: /shop, ready: { output: boots } } }
-script: [{ at: 100, crash: app1 }, { at: 200, restart: app1 }]
-duration: 1000`;
+faults: [{ at: 100, crash: app1 }, { at: 200, restart: app1 }]
+end: 1000`;
   const { log } = await runProject(t, scenario, {
     'a.sh': 'echo >>/shop/a; sync; echo boots $(wc -l </shop/a); sleep 999',
   });

@@ -9,7 +9,6 @@ import { INSTALL_ROOT } from '../../../base/os/home.ts';
 import type { LoadedCode } from '../../../sim/scenario/protocol-program.ts';
 import { isStandIn, isTraced, type ProcessPlan } from '../../../sim/scenario/services.ts';
 import { CommandProcess } from '../../native/command-process.ts';
-import { NODE_TEST_HOOK } from '../../native/runtime-hooks.ts';
 import type { StartServer } from '../../native/server-program.ts';
 import { type BundledService, bundleService } from '../../node/load/bundle.ts';
 import { loadBundle } from '../../node/load/compile.ts';
@@ -27,6 +26,7 @@ import type { ServicesCode } from '../services-code.ts';
 import { CommandRunners } from './command-runners.ts';
 import { withEnvFiles } from './env-files.ts';
 import { withMounts } from './mounts.ts';
+import { toTestRunnerPlan } from './test-runner.ts';
 
 /** What `bundleServices` hands to `loadServices`. */
 interface ServicesBundle {
@@ -82,9 +82,7 @@ export function loadServices(bundleJson: string): ServicesCode {
   const assertions = [...bundles.values()].map(({ script }) => findAssertions(script));
   const getPlan = ({ service, hostsApplication }: ProcessPlan): ProcessPlan => {
     const plan = must(plans[service], 'code of', service);
-    return hostsApplication && plan.command !== undefined
-      ? { ...plan, runFiles: { ...plan.runFiles, ...NODE_TEST_HOOK } }
-      : plan;
+    return hostsApplication && plan.command !== undefined ? toTestRunnerPlan(plan, folder ?? '') : plan;
   };
   return {
     resolvePlan: getPlan,
