@@ -1,6 +1,8 @@
 /** Writes a draft as a scenario for people to read and edit. */
+
 import { Document, isCollection, isScalar, isSeq, visit } from 'yaml';
 import { SERVER_PORTS } from '../../sim/scenario/services.ts';
+import { quoteWord } from '../native/command-words.ts';
 import type { Application, Draft, Server } from './draft.ts';
 import { isInstalled, joinWords } from './shell-line.ts';
 
@@ -11,25 +13,32 @@ export interface FirstClient {
   readonly name: string;
   readonly url: string;
   readonly after: string;
+  /** It calls these too, after `url`. */
+  readonly otherUrls?: readonly string[];
 }
 
 export function formatScenario(
-  { servers, applications, leftOut }: Draft,
-  client: FirstClient | undefined,
+  { servers, mailServers, applications, leftOut, comments }: Draft,
+  client: FirstClient,
 ): string {
   const shareEnv = createSharer();
   const services = [
     ...servers.map((server) => ({ ...server, fields: toServerFields(server) })),
+    ...mailServers.map((server) => ({
+      ...server,
+      fields: { use: 'smtp', port: server.port, aliases: server.aliases },
+    })),
     ...applications.map((application) => ({
       ...application,
       fields: toApplicationFields(application, shareEnv),
     })),
   ];
-  const clients = client === undefined ? [] : [toClientEntry(client)];
-  const sections = { services: toSection(services), ...(client && { clients: toSection(clients) }) };
+  const clients = [toClientEntry(client)];
+  const sections = { services: toSection(services), clients: toSection(clients) };
   const document = new Document(sections, { anchorPrefix: 'env' });
   document.commentBefore = formatComments([
     'Written by `orrery init`. `orrery help scenario` lists all fields.',
+    ...comments,
   ]);
   visit(document, {
     Pair(_, { key, value }, path) {
@@ -39,6 +48,8 @@ export function formatScenario(
       const entry = [...services, ...clients].find(({ name }) => name === key.value);
       if (entry !== undefined && path.length === SERVICE_DEPTH)
         key.commentBefore = formatComments(entry.comments);
+      if (key.value === 'clients' && path.length < SERVICE_DEPTH)
+        value.comment = formatTestsClient(applications.find(({ name }) => name === client.after));
       if (key.value === 'services' && path.length < SERVICE_DEPTH)
         value.comment = formatComments(
           [...leftOut].map(([name, reason]) => `${name} is left out: ${reason}.`),
@@ -59,7 +70,7 @@ interface Entry {
 
 function toSection(entries: readonly Entry[]): Fields {
   const isPresent = (value: unknown): boolean =>
-    value !== undefined && !(Array.isArray(value) && value.length === 0);
+    value !== undefined && !(value instanceof Object && Object.keys(value).length === 0);
   return Object.fromEntries(
     entries.map(({ name, fields }) => [
       name,
@@ -78,12 +89,51 @@ function createSharer(): (fields: Fields) => Fields {
   };
 }
 
-function toClientEntry({ name, url, after }: FirstClient): Entry {
+function toClientEntry({ name, url, otherUrls = [], after }: FirstClient): Entry {
   const comments = ['Put your own requests here, such as: sh flow.sh. Status 0 is a pass.'];
-  return { name, comments, fields: { command: `curl -sS -o /dev/null -w '%{http_code}' ${url}`, after } };
+  const urls = [url, ...otherUrls].map(quoteWord).join(' -o /dev/null ');
+  return { name, comments, fields: { command: `curl -sS -o /dev/null -w '%{http_code}' ${urls}`, after } };
 }
 
-function toServerFields({ kind, port, database, user, password, replicaSet, init, aliases }: Server): Fields {
+/** A test runner compiles and loads the whole application in one go. */
+const TEST_LIMITS = { cpuSeconds: 120, memoryMb: 4096 };
+
+/** Returns a comment with a client that runs the application's own tests. */
+function formatTestsClient(application: Application | undefined): string {
+  if (application?.apiTests === undefined) return '';
+  const variables = new Map([...application.env, ['NODE_ENV', 'test']]);
+  const { cwd, envFile, env, files, mounts, volumes } = toApplicationFields(
+    { ...application, env: variables, port: undefined },
+    (own) => own,
+  );
+  const fields = {
+    command: application.apiTests,
+    cwd,
+    limits: TEST_LIMITS,
+    mounts,
+    volumes,
+    files,
+    envFile,
+    env,
+  };
+  const text = new Document(toSection([{ name: 'tests', comments: [], fields }])).toString({ lineWidth: 0 });
+  return `The project's own tests can be the flow, in place of the client above:\n${text.trimEnd()}`.replace(
+    /^/gm,
+    ' ',
+  );
+}
+
+function toServerFields({
+  kind,
+  port,
+  database,
+  user,
+  password,
+  replicaSet,
+  init,
+  args,
+  aliases,
+}: Server): Fields {
   if (kind === 'redis' && isInstalled('redis-server')) {
     const ownPort = port ?? SERVER_PORTS.redis;
     const words = [
@@ -91,12 +141,13 @@ function toServerFields({ kind, port, database, user, password, replicaSet, init
       '--port',
       `${ownPort}`,
       ...(password === undefined ? [] : ['--requirepass', password]),
+      ...args,
     ];
     return { command: joinWords(words), port: ownPort, aliases };
   }
   const isUsual = kind === 'postgres' && (user ?? kind) === kind && database === kind;
   const account =
-    kind === 'redis' ? {} : { ...(isUsual ? {} : { database, user }), password, replicaSet, init };
+    kind === 'redis' ? {} : { ...(isUsual ? {} : { database, user }), password, replicaSet, init, args };
   return { use: kind, port: port === SERVER_PORTS[kind] ? undefined : port, ...account, aliases };
 }
 
@@ -113,6 +164,9 @@ function toApplicationFields(application: Application, shareEnv: (env: Fields) =
     ready,
     limits: application.limits && { ...application.limits },
     aliases: [...aliases],
+    mounts: { ...application.mounts },
+    volumes: application.volumes?.slice(),
+    files: { ...application.files },
     envFile: envFiles.length === 1 ? envFiles[0] : [...envFiles],
     env: variables.length === 0 ? undefined : shareEnv(Object.fromEntries(variables)),
   };

@@ -4,15 +4,17 @@
  * A run has two phases. The set-up lasts until all services are ready and the set-up clients have ended. Then
  * the other clients start, and by default the scenario's ticks count from there.
  */
+
 import { must } from '../../base/lib/assert.ts';
 import type { HostNames } from '../../sim/kernel/addresses.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { listAwaited, type ProcessPlan } from '../../sim/scenario/services.ts';
+import { isDatabase, listAwaited, type ProcessPlan } from '../../sim/scenario/services.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { HostStarter } from '../../sim/world/hosting.ts';
 import type { World } from '../../sim/world/world.ts';
 import { CustomProtocolError } from '../sandbox/custom-protocol-error.ts';
 import type { KernelNode } from './kernel-node.ts';
+import { StartupTraffic } from './startup-traffic.ts';
 
 /** The set-up fails once no host has started or become ready for this long. */
 const MAX_WAIT_MS = 120_000;
@@ -34,6 +36,8 @@ interface PendingHost {
 export class Startup implements HostStarter {
   readyTick: number | undefined;
   hasFailed = false;
+  /** Only set if the set-up waits for start-up statements. */
+  readonly traffic: StartupTraffic | undefined;
   readonly #world: World<KernelNode>;
   readonly #names: HostNames;
   readonly #isTimedFromReady: boolean;
@@ -50,6 +54,7 @@ export class Startup implements HostStarter {
     this.#names = names;
     this.#isTimedFromReady = scenario.startup?.timeFrom === 'ready';
     this.#onReady = onReady;
+    this.traffic = scenario.startup?.awaitsStatements ? new StartupTraffic() : undefined;
     const plans = new Map(
       names.plans.flatMap(({ process }) => (process ? [[process.service, process]] : [])),
     );
@@ -109,7 +114,9 @@ export class Startup implements HostStarter {
     if (plan.role !== undefined) return node.hasEnded || host.state === 'crashed';
     const mayBeWorker =
       plan.port === undefined && plan.ready === undefined && !this.#awaited.has(plan.service);
-    return node.isReady || (mayBeWorker && this.#world.now - startedAt >= WORKER_START_MS);
+    const isReady = node.isReady || (mayBeWorker && this.#world.now - startedAt >= WORKER_START_MS);
+    if (!isReady || node.hasEnded || isDatabase(plan)) return isReady;
+    return this.traffic?.hasSettled(host.number, this.#world.now) ?? true;
   }
 
   #finish({ host, plan }: PendingHost): void {

@@ -9,7 +9,7 @@ test('a compose file gives services, their order, ports, names and health checks
     'sql/2-data.sql': '',
     'sql/1-tables.sql': '',
     'sql/README.md': '',
-    Dockerfile: 'FROM node\nEXPOSE 4000',
+    Dockerfile: 'FROM node\nCOPY . .\nEXPOSE 4000',
     'compose.yaml': `
 x-shared: &shared { build: ., environment: [MODE=fast, EMPTY=] }
 services:
@@ -27,6 +27,7 @@ services:
     environment: { POSTGRES_USER: shop, POSTGRES_PASSWORD: open }
     volumes: ['./sql:/docker-entrypoint-initdb.d:ro', 'data:/var/lib/postgresql/data']
   mail: { image: axllent/mailpit, ports: [1025] }
+  queue: { image: rabbitmq, ports: [5672] }
   adminer: { image: adminer }
   debug: { build: ., profiles: [debug] }`,
   });
@@ -40,21 +41,22 @@ services:
       init: ['sql/1-tables.sql', 'sql/2-data.sql'],
       aliases: ['shop_db'],
     },
+    mail: { use: 'smtp' },
     'web-api': {
       command: 'npm start',
       port: 4000,
       hosts: 2,
       // The worker neither listens nor ends, so nothing may wait for it.
-      after: ['db', 'setup'],
+      after: ['db', 'mail', 'setup'],
       ready: { path: '/health' },
       aliases: ['web.api'],
       env,
     },
-    setup: { command: 'node setup.js', after: 'db', env },
-    worker: { command: "node worker.js 'a b'", after: 'db', env },
+    setup: { command: 'node setup.js', after: ['db', 'mail'], env },
+    worker: { command: "node worker.js 'a b'", after: ['db', 'mail'], env },
   });
   t.is(client?.url, 'http://web-api:4000/health');
-  t.regex(text, /# mail is left out: .*install mailpit.*port: 1025/);
+  t.regex(text, /# queue is left out: .*install rabbitmq.*port: 5672/);
   t.regex(text, /# adminer is left out/);
   t.regex(text, /# debug is left out: .*profile debug/);
 });
@@ -99,7 +101,8 @@ CMD npm test`,
     command: "bash ./../start.sh node ./main.js 'two words'",
     cwd: 'back',
     port: 8081,
-    env: { DATA: './data' },
+    mounts: { '/code': 'back', '/usr/local/bin/start.sh': 'start.sh' },
+    env: { DATA: '/code/data' },
   });
 });
 
@@ -114,7 +117,7 @@ test('an image of a language runs the folder that is mounted into it', (t) => {
     command: sh -c "./wait-for-it.sh db:5432 -- npm install && yarn start"
     ports: [3000]`,
   });
-  t.deepEqual(services['api'], { command: 'npm start', cwd: 'api', port: 3000 });
+  t.deepEqual(services['api'], { command: 'npm start', cwd: 'api', port: 3000, mounts: { '/app': 'api' } });
 });
 
 test('an application outside the compose file finds its server at the published port', (t) => {
@@ -125,7 +128,7 @@ test('an application outside the compose file finds its server at the published 
     'compose.yaml': `services:
   pg: { image: postgres, ports: ['5434:5432'], environment: [POSTGRES_USER=u, POSTGRES_PASSWORD=p] }`,
   });
-  t.like(services['pg'], { port: 5434, init: ['database/schema.sql'] });
+  t.like(services['pg'], { port: 5434, init: undefined });
   t.deepEqual(services['app']?.['env'], { DB_HOST: 'pg', DB_PORT: '5434', DB_USER: 'u', DB_PASSWORD: 'p' });
 });
 
@@ -138,7 +141,7 @@ test('a proxy and a front end are left out, and the application behind them gets
     'api/a/index.js': ' '.repeat(2 << 20),
     'api/app.js': 'app.listen(process.env.PORT || 5050)',
   });
-  t.deepEqual(services, { api: { command: 'node app.js', cwd: 'api', port: 5050 } });
+  t.deepEqual(services, { api: { command: 'node app.js', cwd: 'api', port: 3000 } });
 });
 
 for (const [title, files, message] of [

@@ -1,11 +1,9 @@
 import test from 'ava';
-import { interpolate } from '../../../src/systems/compose/variables.ts';
+import { interpolate } from '../../../src/base/lib/interpolate.ts';
 import { draft, nodeProject } from './project.ts';
 
 test('variables are interpolated as the Compose specification says', (t) => {
-  const variables = new Map(
-    Object.entries({ A: 'a', E: '' }).map(([name, value]) => [name, { value, isExact: true }]),
-  );
+  const variables = (name: string): string | undefined => ({ A: 'a', E: '' })[name];
   const text = '$A #{A}x $$A #{E:-d} #{E-d}. #{U-d} #{U:-#{A}} #{A:+o} #{E:+o}. #{A:?needed} $U.';
   t.is(interpolate(text.replaceAll('#', '$'), variables), 'a ax $A d . d a o . a .');
 });
@@ -19,6 +17,9 @@ DATABASE_URL="postgres://shop:hunter1@localhost:5432/shop?sslmode=disable&passwo
 STRIPE=hunter3
 HOOK=https://hunter4@hooks.example.com/hunter5?a=hunter6
 PIN=7777
+SMTP_USER=hunter10
+HOOK_PATH=hunter11
+PASSPORT=hunter12
 TOKEN_NAME=hunter8
 PASSED_ON=hunter9`,
     'compose.yaml': `services:
@@ -26,17 +27,17 @@ PASSED_ON=hunter9`,
   app:
     build: .
     command: node . --key $STRIPE
-    environment: [PASSED_ON, A=$STRIPE, B=$HOOK, C=$PIN, D=$TOKEN_NAME, E=$DATABASE_URL]`,
+    environment: [PASSED_ON, SMTP_USER, HOOK_PATH, PASSPORT, A=$STRIPE, B=$HOOK, C=$PIN, D=$TOKEN_NAME, E=$DATABASE_URL]`,
   });
   t.notRegex(text, /hunter|7777/);
   t.like(services['db'], { user: 'shop', password: 'simulated', database: 'shop' });
   t.like(services['app'], {
     envFile: '.env',
     env: {
-      DATABASE_URL: 'postgres://shop:simulated@db:5432/shop?sslmode=disable',
+      DATABASE_URL: 'postgres://shop:simulated@db:5432/shop?sslmode=disable&password=simulated',
       POSTGRES_PASSWORD: 'simulated',
-      B: 'https://hooks.example.com',
-      PASSED_ON: undefined,
+      B: `\${envFile.HOOK}`,
+      PASSED_ON: `\${envFile.PASSED_ON}`,
     },
   });
 });
@@ -47,6 +48,10 @@ test('a secret in an unusual URL is not copied either', (t) => {
     'postgres://host/db?password=a@hunter',
     'postgres://me:hunter?1@host/db',
     'jdbc:mysql://host/db;password=hunter',
+    'postgres://host/db?options=hunter&jwt=hunter',
+    'postgres://host/db?hunter',
+    'postgres://host/db#hunter',
+    'postgres://me:123?hunter=1@host/db',
     'redis://hunter@host',
     'https://example.com/a?mail=a@hunter',
   ];
@@ -56,7 +61,7 @@ test('a secret in an unusual URL is not copied either', (t) => {
     'compose.yaml': `services: { app: { build: ., environment: [${urls.map((_, index) => `V${index}=$U${index}`)}] } }`,
   });
   t.notRegex(text, /hunter/);
-  t.regex(text, /# Made up, since secrets are not copied: V0, V2\n/);
+  t.regex(text, /V0: \$\{envFile\.U0\}/);
 });
 
 test('a database in a cloud becomes a simulated one', (t) => {

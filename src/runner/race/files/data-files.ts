@@ -3,6 +3,7 @@
 import { dirname, extname, join, resolve } from 'node:path';
 import { toFileShape } from '../../../base/model/stored-data.ts';
 import { getOrAdd } from '../../../check/collections.ts';
+import { runsApplication } from '../../../sim/scenario/services.ts';
 import type { FileCall, FileWatch } from '../../../sim/trace/file-watch.ts';
 import { isFileChange } from '../../../sim/traffic/files.ts';
 import { toShownPath } from '../../../systems/native/project.ts';
@@ -40,8 +41,8 @@ export function surveyFiles(
   const surveys = new Map<string, FileSurvey>();
   session.onExchange = (live) => {
     if (surveys.size > 0 || !isRequest(live)) return;
-    for (const { number, process: plan } of hosts)
-      if (plan !== undefined && plan.role === undefined && plan.use === undefined)
+    for (const { number, process: plan } of hosts.filter(runsApplication))
+      if (plan !== undefined && plan.use === undefined)
         fileWatches.set(
           number,
           getOrAdd(surveys, plan.service, () => new FileSurvey()),

@@ -6,8 +6,9 @@ import { formatLogLine } from '../../../sim/trace/process-note.ts';
 import { maskSecrets } from '../../recording/services/mask-secrets.ts';
 import { judge } from '../../run/judge.ts';
 import { surveyFiles } from '../files/data-files.ts';
-import { awaitLateStores, listStores } from '../stores/read-stores.ts';
+import { awaitLateStores, listStores, type Store } from '../stores/read-stores.ts';
 import { Stores } from '../stores/stores.ts';
+import { holdInProcess, isInProcess, listTesters, withApplicationIn } from './in-process.ts';
 import { type LiveExchange, Session } from './session.ts';
 import { type FlowStatements, listFlowStatements } from './sketch.ts';
 
@@ -31,6 +32,8 @@ export interface FlowRequest {
 }
 
 export interface Flow {
+  /** It knows which clients run the application in their own process. */
+  readonly scenario: Scenario;
   readonly requests: readonly FlowRequest[];
   readonly statements: FlowStatements;
   readonly warnings: readonly string[];
@@ -59,7 +62,7 @@ export function toPlainScenario(scenario: Scenario): Scenario {
   return {
     ...fields,
     protocol: { ...protocol, onError: 'crash' },
-    startup: { timeFrom: 'ready', endsWithClients: true },
+    startup: { timeFrom: 'ready', endsWithClients: true, awaitsStatements: true },
     network: { ...network, latency: { kind: 'uniform', min: 1, max: 1 }, reads: 'whole' },
     acts: [],
     workload: undefined,
@@ -77,7 +80,8 @@ export function withCopiedHost(scenario: Scenario, copied: number | undefined): 
 }
 
 export function isFlowRequest({ hosts }: Scenario, { exchange, connection }: LiveExchange): boolean {
-  const isFromClient = hosts[connection.client - 1]?.process?.role === 'client';
+  const { role, hostsApplication = false } = hosts[connection.client - 1]?.process ?? {};
+  const isFromClient = role === 'client' && isInProcess(connection) === hostsApplication;
   return isFromClient && exchange.protocol === 'http' && exchange.role === 'command';
 }
 
@@ -100,39 +104,69 @@ function requireFlowPassed(session: Session): void {
 /** @throws UntestableError if the flow fails, or makes no request */
 export function recordFlow(scenario: Scenario): Flow {
   const session = new Session(scenario);
+  let testers: readonly number[];
   try {
     const listDataFiles = surveyFiles(session, (live) => isFlowRequest(scenario, live));
     session.playUntil(() => session.isOver);
     requireFlowPassed(session);
-    const dead = session.exits
-      .map(({ host }) => host)
-      .find(
-        (host) => !scenario.hosts[host - 1]?.process?.role && session.world.host(host).node?.exitStatus !== 0,
-      );
-    if (dead !== undefined)
-      throw new UntestableError(
-        `${nameServiceHosts(scenario.hosts)[dead - 1]} dies without any race; run the scenario to see why`,
-      );
-    const sent = session.exchanges.filter((live) => isFlowRequest(scenario, live));
-    const requests = sent.map(toFlowRequest);
-    if (requests.length === 0) throw new UntestableError('the clients make no request in plain HTTP/1.1');
-    awaitLateStores(session);
-    const stores = new Stores(session, listStores(session, listDataFiles));
-    if (stores.readable.length === 0 && stores.unread.length > 0)
-      throw new UntestableError(
-        `no store can be read: ${stores.unread.map(({ name, reason }) => `${name}: ${reason}`).join('; ')}`,
-      );
-    const statements = listFlowStatements(session, sent, stores);
-    const warnings = session.rareEvents.flatMap((event) =>
-      event.kind === 'noted' && event.note.kind === 'warned' ? [event.note.text] : [],
+    testers = listTesters(session);
+    if (testers.length === 0) return readFlow(session, listDataFiles);
+  } finally {
+    session.close();
+  }
+  return recordFlow(withApplicationIn(scenario, testers));
+}
+
+function readFlow(session: Session, listDataFiles: ReturnType<typeof surveyFiles>): Flow {
+  const { scenario } = session;
+  const dead = session.exits
+    .map(({ host }) => host)
+    .find(
+      (host) => !scenario.hosts[host - 1]?.process?.role && session.world.host(host).node?.exitStatus !== 0,
     );
-    return {
-      requests,
-      warnings: [...new Set(warnings)],
-      statements,
-      stores,
-      services: listOwnServices(session, stores),
-    };
+  if (dead !== undefined)
+    throw new UntestableError(
+      `${nameServiceHosts(scenario.hosts)[dead - 1]} dies without any race; run the scenario to see why`,
+    );
+  const sent = session.exchanges.filter((live) => isFlowRequest(scenario, live));
+  const requests = sent.map(toFlowRequest);
+  if (requests.length === 0) throw new UntestableError('the clients make no request in plain HTTP/1.1');
+  awaitLateStores(session);
+  const listed = listStores(session, listDataFiles);
+  const stores = requests.some(isInProcess)
+    ? readStoresOfTests(session, listed, sent.length)
+    : new Stores(session, listed);
+  if (stores.readable.length === 0 && stores.unread.length > 0)
+    throw new UntestableError(
+      `no store can be read: ${stores.unread.map(({ name, reason }) => `${name}: ${reason}`).join('; ')}`,
+    );
+  const statements = listFlowStatements(session, sent, stores);
+  const warnings = session.rareEvents.flatMap((event) =>
+    event.kind === 'noted' && event.note.kind === 'warned' ? [event.note.text] : [],
+  );
+  return {
+    scenario,
+    requests,
+    warnings: [...new Set(warnings)],
+    statements,
+    stores,
+    services: listOwnServices(session, stores),
+  };
+}
+
+/** Tests often drop their tables in the end, so these are read before the last request. */
+function readStoresOfTests(whole: Session, stores: readonly Store[], requestCount: number): Stores {
+  const session = new Session(whole.scenario, 'brief');
+  const seen = new Set<LiveExchange>();
+  session.onExchange = (live) => {
+    if (isFlowRequest(session.scenario, live) && !seen.has(live) && seen.add(live).size === requestCount)
+      holdInProcess(session, live);
+  };
+  // A host's snapshots serve one run at a time.
+  whole.close();
+  try {
+    session.playUntil(() => seen.size >= requestCount || session.isOver);
+    return new Stores(session, stores);
   } finally {
     session.close();
   }

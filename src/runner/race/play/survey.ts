@@ -5,6 +5,7 @@ import { maskSecrets } from '../../recording/services/mask-secrets.ts';
 import type { UnreadStore } from '../stores/stores.ts';
 import { type FlowRequest, listVariants } from './flow.ts';
 import { DELIVERY_HEADERS, parseMessage, toRequestRow } from './http-message.ts';
+import { isInProcess } from './in-process.ts';
 import type { Sketch } from './sketch.ts';
 
 export interface Survey {
@@ -33,6 +34,8 @@ export interface SurveyedRequest extends Pick<FlowRequest, 'route' | 'summary' |
   readonly procedure: string | undefined;
   /** The parameters whose values are names, and so may choose what it does. */
   readonly parameters: readonly (readonly [name: string, value: string])[];
+  /** Set if a test serves it in its own process, which can be neither restarted nor copied. */
+  readonly isInProcess?: true;
   readonly needs: readonly Secret[];
   readonly sketch?: Sketch | undefined;
 }
@@ -76,6 +79,7 @@ export function describeRequest(
     keyHeader: DELIVERY_HEADERS.find((name) => message.headers.some(([other]) => other === name)),
     procedure: findProcedure(row) ?? /<methodName>([\w.:/]+)/.exec(message.body)?.[1],
     parameters,
+    ...(isInProcess(request) && { isInProcess: true }),
     needs: secrets,
   };
 }

@@ -266,7 +266,9 @@ function followUp(
   const { from, actors } = cast;
   const [host = 0, otherHost] = actors.map(({ request }) => requests[request]?.server);
   const hasOneHost =
-    host === otherHost && services.filter((service) => service === services[host]).length === 1;
+    host === otherHost &&
+    !requests[from.before]?.isInProcess &&
+    services.filter((service) => service === services[host]).length === 1;
   const [once, twice] = [observe(inTurn(cast, 0)), observe(inTurn(cast, 0, 1))];
   // Hosts share no files.
   const usesFiles = stores.some(({ kind }) => kind === 'sqlite') || twice.statements.some(isOnFile);

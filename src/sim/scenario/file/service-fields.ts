@@ -135,6 +135,14 @@ const commandFields = {
     filesSchema,
     'files that each host gets in its view of that folder, such as a configuration',
   ),
+  mounts: optional(
+    recordOf(pathOrCommand, 'paths and their files', pathOrCommand),
+    'files and folders that each host also has at another path, such as { /app: . }',
+  ),
+  volumes: optional(
+    oneOrMore(pathOrCommand, 'path'),
+    'empty folders on the disk of each host, such as /data',
+  ),
   limits: optional(limitsSchema, 'limits beyond which the program is stopped'),
 };
 

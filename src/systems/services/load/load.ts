@@ -25,6 +25,8 @@ import { offerTls } from '../../servers/tls/offer.ts';
 import type { ServicesCode } from '../services-code.ts';
 import { CommandRunners } from './command-runners.ts';
 import { withEnvFiles } from './env-files.ts';
+import { withMounts } from './mounts.ts';
+import { toTestRunnerPlan } from './test-runner.ts';
 
 /** What `bundleServices` hands to `loadServices`. */
 interface ServicesBundle {
@@ -40,7 +42,7 @@ interface ServicesBundle {
 /** Bundles all services into one JSON string, which is stored with the testcase and sent to sweep workers. */
 export function bundleServices(scenarioFile: string, declaredPlans: readonly ProcessPlan[]): string {
   const folder = resolve(dirname(scenarioFile));
-  const plans = declaredPlans.map((plan) => withEnvFiles(plan, folder));
+  const plans = declaredPlans.map((plan) => withMounts(withEnvFiles(plan, folder), folder));
   const scripts: Record<string, BundledService> = {};
   for (const plan of plans) {
     const key = getScriptKey(plan);
@@ -78,7 +80,10 @@ export function loadServices(bundleJson: string): ServicesCode {
   const commands = new CommandRunners(folder ?? '', Object.values(plans));
   const locator = new SourceLocator(bundles);
   const assertions = [...bundles.values()].map(({ script }) => findAssertions(script));
-  const getPlan = ({ service }: ProcessPlan): ProcessPlan => must(plans[service], 'code of', service);
+  const getPlan = ({ service, hostsApplication }: ProcessPlan): ProcessPlan => {
+    const plan = must(plans[service], 'code of', service);
+    return hostsApplication && plan.command !== undefined ? toTestRunnerPlan(plan, folder ?? '') : plan;
+  };
   return {
     resolvePlan: getPlan,
     createFilter: offerTls(declaredPlans),
