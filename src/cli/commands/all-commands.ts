@@ -1,10 +1,12 @@
 /** The commands of the program, in the groups and the order in which help lists them. */
+
 import { isCheckout } from '../../base/os/home.ts';
 import type { Command, CommandGroup } from '../flags.ts';
 import { checkCommand } from './check.ts';
 import { examplesCommand } from './examples.ts';
 import { explainCommand } from './explain.ts';
 import { exploreCommand } from './explore.ts';
+import { flowCommand } from './flow.ts';
 import { gradeCommand } from './grade.ts';
 import { createHelpCommand, schemaCommand } from './help.ts';
 import { initCommand } from './init.ts';
@@ -27,6 +29,7 @@ export const FIRST_PAGE_GROUPS: readonly CommandGroup[] = [
     title: 'Test',
     commands: [
       initCommand,
+      flowCommand,
       runCommand,
       raceCommand,
       sweepCommand,

@@ -41,6 +41,8 @@ export interface SearchOptions {
    * @param soFar the result if the search were stopped now
    */
   readonly onFinding?: (finding: RaceFinding, record: TrialRecord, soFar: RaceResult) => void;
+  /** Returns the writing operations of the application's description that the flow lacks, or why that is not known. */
+  readonly listLacking?: ((survey: Survey) => Promise<readonly string[] | string | undefined>) | undefined;
   /** Gets a function that measures the progress. */
   readonly onProgress?: (measure: () => RaceProgress) => void;
 }
@@ -127,7 +129,13 @@ class Search {
     const { knowledge, coverage } = learn(survey, requests, accepted, depth);
     this.#gaps.addSurvey(survey, requests, only);
     this.#gaps.addSettings(settings, requests);
-    this.#coverage = { ...coverage, repeatedCount: survey.requests.length - chosen.length };
+    const lacking = await this.#options.listLacking?.(survey);
+    if (typeof lacking === 'string') this.#gaps.note(`listing what the flow lacks: ${lacking}`);
+    this.#coverage = {
+      ...coverage,
+      repeatedCount: survey.requests.length - chosen.length,
+      ...(typeof lacking === 'object' && { lacking }),
+    };
     if (schedule !== undefined) {
       if (
         isWanted(schedule, requests, only) &&

@@ -42,6 +42,7 @@ export function runTask(player: Player, task: RaceTask, secrets: readonly string
   const shown = result.profile ? result : maskSecrets(result, secrets);
   return {
     ...shown,
+    ...(shown.survey && { survey: { ...shown.survey, served: result.survey?.served } }),
     // This comes back in the next task.
     ...(shown.trial && { trial: { ...shown.trial, next: result.trial?.next } }),
     runCount: player.runCount - earlierCount,

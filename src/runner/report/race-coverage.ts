@@ -51,6 +51,7 @@ export function listCoverageRows({
   const remedy = depth === 'quick' ? 'for more, search without --quick' : '--thorough tries them';
   const rows: readonly (readonly [string, string])[] = [
     ['covered', covered.join('; ')],
+    ['flow lacks', formatNames(coverage.lacking ?? [])],
     ['left out', leftOut.length > 0 ? `${leftOut.join('; ')} (${remedy})` : ''],
     ['dropped', listDropped(false).join('; ')],
     [

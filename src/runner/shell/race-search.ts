@@ -1,6 +1,7 @@
 /** `race` with its workers and files, for the command line and the library. */
 
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
+import { listLacking } from '../flow/lacking.ts';
 import type { Testcase } from '../open/testcase.ts';
 import { pageParts } from '../pages/page-parts.ts';
 import { DEFAULT_BUDGET_MS, findRaces, type RaceResult } from '../race/find-races.ts';
@@ -67,6 +68,10 @@ export async function searchRaces(
     signal,
     accepted,
     depth: search.depth,
+    listLacking:
+      scenario.race?.route === undefined
+        ? (survey) => listLacking(dirname(testcase.file), scenario.raceSettings?.openapi, survey)
+        : undefined,
     onProgress: (measure) => search.onProgress?.(() => formatRaceProgress(measure())),
     onFinding: (finding, record, soFar) => {
       const isNew = !pages.has(finding.key);

@@ -151,17 +151,20 @@ export interface RaceSettings {
   /** The operations that may be delivered twice, and those that may arrive in either order. */
   readonly repeated?: readonly string[];
   readonly unordered?: readonly string[];
+  /** The file or the URL of its OpenAPI description. */
+  readonly openapi?: string;
 }
 
 export function splitRaceField(field: RacePlan & RaceSettings): {
   readonly race?: RacePlan;
   readonly raceSettings?: RaceSettings;
 } {
-  const { idle, repeated, unordered, ...race } = field;
+  const { idle, repeated, unordered, openapi, ...race } = field;
   const raceSettings = {
     ...(idle !== undefined && { idle }),
     ...(repeated && { repeated }),
     ...(unordered && { unordered }),
+    ...(openapi && { openapi }),
   };
   if (Object.keys(raceSettings).length === 0) return { race };
   return { raceSettings, ...(Object.keys(race).length > 0 && { race }) };

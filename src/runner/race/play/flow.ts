@@ -8,6 +8,7 @@ import { judge } from '../../run/judge.ts';
 import { surveyFiles } from '../files/data-files.ts';
 import { awaitLateStores, listStores, type Store } from '../stores/read-stores.ts';
 import { Stores } from '../stores/stores.ts';
+import { fetchInSession } from './fetch.ts';
 import { holdInProcess, isInProcess, listTesters, withApplicationIn } from './in-process.ts';
 import { type LiveExchange, Session } from './session.ts';
 import { type FlowStatements, listFlowStatements } from './sketch.ts';
@@ -37,6 +38,8 @@ export interface Flow {
   readonly requests: readonly FlowRequest[];
   readonly statements: FlowStatements;
   readonly warnings: readonly string[];
+  /** The body at the URL in `race.openapi`. */
+  readonly served: string | undefined;
   readonly stores: Stores;
   /** The services that use a store, or call one that does. */
   readonly services: ReadonlySet<string>;
@@ -86,7 +89,7 @@ export function isFlowRequest({ hosts }: Scenario, { exchange, connection }: Liv
 }
 
 /** @throws UntestableError unless all clients have succeeded */
-function requireFlowPassed(session: Session): void {
+export function requireFlowPassed(session: Session): void {
   const { scenario } = session;
   const failure = judge(scenario, session.rareEvents).rows.find(({ checker }) => checker === 'clients');
   if (failure?.met !== true) {
@@ -144,6 +147,8 @@ function readFlow(session: Session, listDataFiles: ReturnType<typeof surveyFiles
   const warnings = session.rareEvents.flatMap((event) =>
     event.kind === 'noted' && event.note.kind === 'warned' ? [event.note.text] : [],
   );
+  const { openapi = '' } = scenario.raceSettings ?? {};
+  const isAsked = URL.canParse(openapi) && scenario.variation === undefined && !requests.some(isInProcess);
   return {
     scenario,
     requests,
@@ -151,6 +156,7 @@ function readFlow(session: Session, listDataFiles: ReturnType<typeof surveyFiles
     statements,
     stores,
     services: listOwnServices(session, stores),
+    served: isAsked ? fetchInSession(session, new URL(openapi)).body : undefined,
   };
 }
 

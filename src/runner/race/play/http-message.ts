@@ -31,10 +31,10 @@ export const DELIVERY_HEADERS: readonly string[] = `idempotency-key x-idempotenc
 );
 
 /** @param bytes one in each character */
-export function parseMessage(bytes: string): HttpMessage {
+export function parseMessage(bytes: string, maxLength = MAX_BODY_LENGTH): HttpMessage {
   const [head = ''] = bytes.split('\r\n\r\n', 1);
   const rest = bytes.slice(head.length + 4);
-  if (/^HTTP\/1\.1 10[02-9]/.test(head)) return parseMessage(rest);
+  if (/^HTTP\/1\.1 10[02-9]/.test(head)) return parseMessage(rest, maxLength);
   const [firstLine = '', ...lines] = head.split('\r\n');
   const headers = lines.map((line): Header => {
     const colon = line.indexOf(':');
@@ -45,7 +45,7 @@ export function parseMessage(bytes: string): HttpMessage {
     Buffer.from(isChunked ? joinChunks(rest) : rest, 'latin1'),
     findHeader(headers, /^content-encoding$/),
   );
-  return { firstLine, headers, body: content.toString('utf8', 0, MAX_BODY_LENGTH) };
+  return { firstLine, headers, body: content.toString('utf8', 0, maxLength) };
 }
 
 function joinChunks(bytes: string): string {

@@ -12,6 +12,8 @@ export interface Survey {
   readonly requests: readonly SurveyedRequest[];
   readonly stores: readonly { readonly name: string; readonly kind: string }[];
   readonly unreadStores: readonly UnreadStore[];
+  /** The body at the URL in `race.openapi`. */
+  readonly served?: string | undefined;
   readonly logFiles: readonly string[];
   /** Of the simulator, in the run of the flow. */
   readonly warnings?: readonly string[];

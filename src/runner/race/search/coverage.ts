@@ -17,6 +17,8 @@ export interface RaceCoverage {
   readonly repeatedCount: number;
   /** Requests are one operation if they have the same name, and statements of the same shapes. */
   readonly operations: readonly { readonly name: string; readonly isWriter: boolean }[];
+  /** The writing operations that the flow does not reach, if an OpenAPI description is known. */
+  readonly lacking?: readonly string[];
   readonly trials: { readonly planned: number; readonly done: number };
   /** Those planned and not run would wait for the same lock as an earlier one. Only a quick search has `omitted` ones. */
   readonly schedules: { readonly planned: number; readonly run: number; readonly omitted: number };

@@ -59,6 +59,7 @@ export const raceField = objectOf({
   idle: optional(duration, 'time to let pass after the flow, for jobs on a timer; default: 65 s'),
   repeated: optional(operations, 'operations that may be delivered twice, and must take effect once'),
   unordered: optional(operations, 'operations that may arrive in either order'),
+  openapi: optional(text(1, 1000), 'file of the OpenAPI description, or its URL in the simulation'),
   route: optional(text(1, 1000), 'route of the request that is held or cut off, such as POST /carts/?/items'),
   beside: optional(text(1, 1000), 'only race it with requests of this route'),
   crash: optional(boolean, 'only cut it off'),

@@ -1,0 +1,31 @@
+import { defineCommand, formatExamples, textFlag } from '../flags.ts';
+import { parseSeed } from '../parse-number.ts';
+
+export const flowCommand = defineCommand({
+  command: 'flow [testcase]',
+  describe: 'write flow.mjs, the requests for race, from an OpenAPI description',
+  builder: (parser) =>
+    parser
+      .positional('testcase', {
+        type: 'string',
+        default: 'orrery.yaml',
+        describe: 'scenario that starts the application',
+      })
+      .option(
+        'openapi',
+        textFlag('file of the description, or its path in the application', 'the usual places'),
+      )
+      .option('url', textFlag('URL of the application in the simulation', 'that of the client'))
+      .option('account', textFlag('NAME:PASSWORD of a user that exists already'))
+      .option('seed', textFlag('random seed', 'seed of the testcase'))
+      .epilogue(
+        formatExamples(
+          ['flow', 'write flow.mjs beside orrery.yaml, unless it exists'],
+          ['flow --account admin@example.com:secret', 'also log in as this user'],
+        ),
+      ),
+  run: async ({ testcase, openapi, url, account, seed }) => {
+    const { flow } = await import('../flow/flow.ts');
+    return flow(testcase, { openapi, url, account, seed: seed === undefined ? undefined : parseSeed(seed) });
+  },
+});

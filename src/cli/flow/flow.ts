@@ -1,0 +1,193 @@
+import { existsSync, lstatSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { formatCount } from '../../base/lib/words.ts';
+import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { applicationCommand } from '../../base/os/home.ts';
+import { quotePath } from '../../base/os/quote.ts';
+import { readTestcaseText } from '../../base/os/read-text.ts';
+import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
+import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
+import { badInput, badUsage, UserError } from '../../base/os/user-error.ts';
+import type { DescriptionText } from '../../runner/flow/description.ts';
+import {
+  extractDescription,
+  findDescriptionFile,
+  isUrl,
+  parseDescription,
+  readDescriptionFile,
+  SERVED_PATHS,
+} from '../../runner/flow/find-description.ts';
+import { type GeneratedFlow, generateFlow } from '../../runner/flow/generate-flow.ts';
+import { formatMissed } from '../../runner/flow/script.ts';
+import { CLIENT_COMMAND, SimulatedServer } from '../../runner/flow/simulated-server.ts';
+import type { User } from '../../runner/flow/step.ts';
+import { isDenied } from '../../runner/flow/try-operation.ts';
+import { prepareTestcase } from '../../runner/open/load.ts';
+import { readScenarioFile } from '../../runner/open/parse/scenario-file.ts';
+import { readTestcase } from '../../runner/open/parse/testcase.ts';
+import { findServer } from '../../runner/race/play/fetch.ts';
+import { UntestableError } from '../../runner/race/play/flow.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
+import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
+import { err, out } from '../output.ts';
+import { FLOW_COMMAND, FLOW_FILE, ScenarioClients } from './scenario-clients.ts';
+
+export interface FlowFlags {
+  readonly openapi?: string | undefined;
+  readonly url?: string | undefined;
+  readonly account?: string | undefined;
+  readonly seed?: number | undefined;
+}
+
+const MAX_LISTED = 10;
+const PROGRESS_MS = 15_000;
+
+/** Implements the `flow` command. */
+export async function flow(file: string, flags: FlowFlags = {}): Promise<ExitStatus> {
+  const folder = dirname(file);
+  const path = join(folder, FLOW_FILE);
+  const account = flags.account === undefined ? undefined : parseAccount(flags.account);
+  if (lstatSync(path, { throwIfNoEntry: false }))
+    throw badInput(`${path} exists already; edit it, or remove it to have a new one written`);
+  if (!existsSync(file)) throw badInput(`${file} does not exist; write it with ${applicationCommand()} init`);
+  const text = readTestcaseText(file);
+  const { services, build } = readTestcase(text, file, readScenarioFile);
+  if (services === undefined)
+    throw badInput(`${file} has no services; write a scenario with ${applicationCommand()} init`);
+  const [written, clients] = [build(1), new ScenarioClients(file, text)];
+  const isFile = (name: string): boolean => !isUrl(name) && (!name.startsWith('/') || existsSync(name));
+  const named =
+    flags.openapi !== undefined && isFile(flags.openapi)
+      ? relative(folder, flags.openapi)
+      : (flags.openapi ?? written.raceSettings?.openapi);
+  const url = chooseUrl(written, flags.url ?? (named && isUrl(named) ? named : clients.findUrl()));
+  // A bad file is refused before anything starts.
+  const given = named !== undefined && isFile(named) ? readDescriptionFile(folder, named) : undefined;
+  const parsed = given && (await parseDescription(given));
+  const testcase = prepareTestcase({ file, text: clients.withOnly(CLIENT_COMMAND) });
+  const server = new SimulatedServer(testcase.build(flags.seed ?? testcase.seed), url);
+  try {
+    const plan = written.hosts[(findServer(written, url) ?? 0) - 1]?.process;
+    const found =
+      given ??
+      (await runInMacrotask(() =>
+        discover(server, named, folder, plan && 'cwd' in plan ? plan.cwd : undefined),
+      ));
+    const description = parsed ?? (await parseDescription(found));
+    out.line(`Trying the ${formatCount(description.operations.length, 'operation')} of ${found.source}.`);
+    out.lines(description.warnings.map((warning) => `  warning: ${sanitize(warning)}`));
+    const generated = await runInMacrotask(() =>
+      generateFlow(server, description, account, createProgress()),
+    );
+    return save(file, generated, clients.withFlow(found.source), account !== undefined);
+  } catch (error) {
+    if (!(error instanceof UntestableError || error instanceof CustomProtocolError)) throw error;
+    throw new UserError(EXIT.undecided, `the application does not run: ${error.message}`);
+  } finally {
+    server.close();
+  }
+}
+
+function parseAccount(text: string): User {
+  const [, login, password] = /^([^:]+):(.+)$/.exec(text) ?? [];
+  if (login === undefined || password === undefined)
+    throw badUsage('--account must be NAME:PASSWORD, such as admin@example.com:secret');
+  return { name: 'admin', email: login, username: login, password };
+}
+
+/** By default, the last service with a port that no other waits for. */
+function chooseUrl(scenario: Scenario, given: string | undefined): URL {
+  const services = scenario.hosts.flatMap(({ process }) =>
+    process && !process.role && !process.use ? [process] : [],
+  );
+  const listening = services.filter(({ port }) => port !== undefined);
+  const plan = listening.findLast(({ service }) => listening.every(({ after }) => !after?.includes(service)));
+  const text = given ?? `http://${plan?.service}:${plan?.port}`;
+  if (text.startsWith('http://') && URL.canParse(text) && findServer(scenario, new URL(text)))
+    return new URL('/', text);
+  throw badInput(
+    `${given === undefined ? 'no service has a port' : `${given} is no service of the scenario, and nothing is fetched from a real network`}; give --url http://SERVICE:PORT`,
+  );
+}
+
+/** What the application serves is never out of date, so that comes first. */
+function discover(
+  server: SimulatedServer,
+  named: string | undefined,
+  folder: string,
+  subfolder?: string,
+): DescriptionText {
+  for (const [url, { status, body }] of server.browse(named === undefined ? SERVED_PATHS : [named])) {
+    const text = status === 200 ? extractDescription(body) : undefined;
+    if (text !== undefined) return { source: url.href, text };
+    if (named !== undefined)
+      throw badInput(
+        `GET ${url} gets ${status || 'no response'}, and no OpenAPI description; give another --openapi`,
+      );
+  }
+  const file = findDescriptionFile(folder, subfolder);
+  if (file !== undefined) return readDescriptionFile(folder, file);
+  throw badInput(
+    `no OpenAPI description is in the usual files, or at the usual paths of ${server.url.origin}; name it with --openapi, or write the flow by hand`,
+  );
+}
+
+function createProgress(): (count: number) => void {
+  let shownAt = performance.now();
+  return (count) => {
+    if (performance.now() - shownAt < PROGRESS_MS) return;
+    shownAt = performance.now();
+    err.line(`${formatCount(count, 'operation')} tried`);
+  };
+}
+
+/** @param scenario the new text of the scenario, if it is to change */
+function save(
+  file: string,
+  { script, steps, reached, missed, isAccountValid }: GeneratedFlow,
+  scenario: string | undefined,
+  hasAccount: boolean,
+): ExitStatus {
+  const path = join(dirname(file), FLOW_FILE);
+  const share = `${reached.length} of ${reached.length + missed.size} operations that write`;
+  const command = (name: string): string =>
+    `${applicationCommand()} ${name}${file === 'orrery.yaml' ? '' : ` ${quotePath(file)}`}`;
+  if (!isAccountValid)
+    throw badInput('the login with --account fails; give a user that the set-up of the scenario creates');
+  if (reached.length > 0) write(path, script, 'wx');
+  out.line(
+    reached.length > 0
+      ? `Wrote ${path}, with ${formatCount(steps.length, 'request')}. It reaches ${share}.`
+      : `No flow is written, since it would reach ${share}.`,
+  );
+  const lines = formatMissed(missed);
+  out.lines(
+    [
+      ...lines.slice(0, MAX_LISTED),
+      ...(lines.length > MAX_LISTED ? [`and ${lines.length - MAX_LISTED} more`] : []),
+    ].map((line) => `  not reached  ${line}`),
+  );
+  if (!hasAccount && [...missed.values()].some(isDenied))
+    out.line(
+      `If the set-up creates a user with more rights: ${reached.length > 0 ? `rm ${quotePath(path)} && ` : ''}${command('flow')} --account NAME:PASSWORD`,
+    );
+  if (reached.length === 0) return EXIT.undecided;
+  if (scenario !== undefined) write(file, scenario, 'w');
+  out.lines([
+    scenario === undefined
+      ? `Give a client of ${file} the command \`${FLOW_COMMAND}\`. Then:`
+      : `It is now the client of ${file}. Next:`,
+    `  ${command('race')}`,
+  ]);
+  return EXIT.ok;
+}
+
+function write(path: string, text: string, flag: 'w' | 'wx'): void {
+  try {
+    writeFileSync(path, text, { flag });
+  } catch (error) {
+    if (!isSystemError(error)) throw error;
+    throw badInput(`cannot write ${path}: ${describeSystemError(error)}; run this where you may write`);
+  }
+}

@@ -1,0 +1,85 @@
+/** A flow while it grows. */
+import type { Reply } from '../race/play/fetch.ts';
+import { isObject, type Operation } from './description.ts';
+import { encodeRequest } from './encode-request.ts';
+import { encodeText, type Request, type Step, type User } from './step.ts';
+
+export type Sent = Pick<Step, 'bytes' | 'isMailbox'>;
+
+export interface Server {
+  readonly url: URL;
+  readonly mailUrl: URL | undefined;
+  /** Returns the reply of an application that has got nothing but the `earlier` requests. */
+  send(earlier: readonly Sent[], request: Sent): Reply;
+  /** Returns at which request the script fails, if it does. */
+  runScript(script: string): { readonly position: number; readonly reason: string } | undefined;
+}
+
+export class Draft {
+  readonly server: Server;
+  basePath = '';
+  /** The requests that have succeeded. Removing the last ones undoes them. */
+  steps: Step[] = [];
+  /** The latest response of each operation that has not. */
+  readonly refusals = new Map<Operation, Pick<Reply, 'status' | 'body'>>();
+
+  constructor(server: Server) {
+    this.server = server;
+  }
+
+  has(operation: Operation): boolean {
+    return this.steps.some((step) => step.operation === operation);
+  }
+
+  encode(request: Request): string {
+    return encodeRequest(request, this.server.url.host, this.steps);
+  }
+
+  /** Sends a request after the steps so far, and does not keep it. */
+  probe(request: Request): Step {
+    const bytes = this.encode(request);
+    const reply = this.server.send(this.steps, { ...request, bytes });
+    return { ...request, bytes, reply, data: parseJson(reply.body) };
+  }
+
+  /** Keeps what `add` appends only if it returns true. */
+  keepIf(add: () => boolean): boolean {
+    const { length } = this.steps;
+    const isKept = add();
+    if (!isKept) this.steps.length = length;
+    return isKept;
+  }
+
+  /** Adds a step that lists the mails to a user, if there are any. */
+  readMail(user: User): Step | undefined {
+    if (this.server.mailUrl === undefined) return undefined;
+    const step = this.probe({
+      user,
+      method: 'GET',
+      target: [`/messages?to=${encodeText(user.email)}`],
+      isMailbox: true,
+    });
+    if (!Array.isArray(step.data) || step.data.length === 0) return undefined;
+    this.steps.push(step);
+    return step;
+  }
+}
+
+export function hasSucceeded({ reply: { status, headers }, data, operation }: Step): boolean {
+  const { success, ok, error, errors } = isObject(data) ? data : { success: true };
+  if (success === false || ok === false || error || Object.keys(errors ?? {}).length > 0) return false;
+  const asksForLogin = headers.some(
+    ([name, value]) => name === 'location' && /log-?in|sign-?in/i.test(value),
+  );
+  return (
+    (status >= 200 && status < 300) || ((status === 302 || status === 303) && !(operation && asksForLogin))
+  );
+}
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,59 @@
+/** Gives a request the bytes that the script's `send` would give it; see `script.ts`. */
+import { formatRequest } from '../race/play/fetch.ts';
+import { encodeText, IMAGE, IMAGE_BASE64, type Request, type Step, toPlain } from './step.ts';
+
+const BOUNDARY = 'orrery-boundary';
+
+/** @param earlier the steps so far, from which its user has cookies and credentials */
+export function encodeRequest(request: Request, host: string, earlier: readonly Step[]): string {
+  const { user, method, target, isMailbox } = request;
+  const headers = isMailbox
+    ? new Map<string, string>()
+    : collectHeaders(earlier.filter((step) => step.user === user));
+  for (const [name, value] of request.headers ?? []) headers.set(name, String(toPlain(value)));
+  const [type, body] = encodeBody(request) ?? [];
+  if (type !== undefined) headers.set('content-type', type);
+  const parts = target.map((part, index) =>
+    typeof part === 'string' ? part : index === 0 ? part.value : encodeText(part.value),
+  );
+  return formatRequest(`${method} ${parts.join('')}`, host, [...headers], body);
+}
+
+function collectHeaders(steps: readonly Step[]): Map<string, string> {
+  const [headers, cookies] = [new Map<string, string>(), new Map<string, string>()];
+  for (const { reply, credential } of steps) {
+    for (const [header, text] of reply.headers) {
+      if (header === 'authorization') headers.set(header, text);
+      if (header !== 'set-cookie') continue;
+      const [pair = '', name = '', value = ''] = /([^=;]*)=?([^;]*)/.exec(text) ?? [];
+      headers.set('cookie', [...cookies.set(name, pair).values()].join('; '));
+      if (/[cx]srf/i.test(name)) headers.set(`x-${name}`, unescape(value));
+    }
+    if (credential) headers.set(credential.header, credential.prefix + credential.token.value);
+  }
+  return headers;
+}
+
+function encodeBody({ body, encoding }: Request): readonly [type: string, body: Buffer] | undefined {
+  if (body === undefined) return undefined;
+  if (encoding === 'json') return ['application/json', Buffer.from(JSON.stringify(toPlain(body)) ?? '')];
+  const fields = Object.entries(Object(toPlain(body))).flatMap(([name, value]) =>
+    [value].flat().map((item) => [name, item] as const),
+  );
+  if (encoding === 'form')
+    return [
+      'application/x-www-form-urlencoded',
+      Buffer.from(fields.map((pair) => pair.map(encodeText).join('=')).join('&')),
+    ];
+  const parts = fields.flatMap(([name, value]) => [
+    `--${BOUNDARY}\r\nContent-Disposition: form-data; name="${name.replaceAll(/["\r\n]/g, encodeText)}"`,
+    ...(value === IMAGE
+      ? ['; filename="image.png"\r\nContent-Type: image/png\r\n\r\n', Buffer.from(IMAGE_BASE64, 'base64')]
+      : [`\r\n\r\n${value}`]),
+    '\r\n',
+  ]);
+  return [
+    `multipart/form-data; boundary=${BOUNDARY}`,
+    Buffer.concat([...parts, `--${BOUNDARY}--\r\n`].map((part) => Buffer.from(part))),
+  ];
+}

@@ -1,0 +1,82 @@
+/** The entry of `openapi.cjs`. It is a bundle of its own, so that no other command loads its libraries. */
+import { realpathSync } from 'node:fs';
+import { join, resolve, sep } from 'node:path';
+import { $RefParser, type FileInfo, JSONParserErrorGroup } from '@apidevtools/json-schema-ref-parser';
+import { parse } from 'yaml';
+import { type Description, type DescriptionText, isObject } from '../description.ts';
+import { readOperations, toList, toObject } from './operations.ts';
+
+const MAX_OPERATIONS = 1000;
+const MAX_WARNINGS = 3;
+const MAX_MESSAGE_LENGTH = 200;
+
+/** Reads OpenAPI 2, 3.0 or 3.1. Returns what is wrong with it, if it cannot be used. */
+export async function parseDescription(
+  { source, text, folder }: DescriptionText,
+  readFile: (path: string) => string,
+): Promise<Description | string> {
+  const parser = new $RefParser();
+  const problems = new Set<string>();
+  const read = ({ url }: FileInfo): string => {
+    const path = folder !== undefined && url.startsWith('/') ? realpathSync(decodeURIComponent(url)) : '';
+    if (!path.startsWith(join(realpathSync(folder ?? '.'), sep)))
+      throw new Error(`${url} is no file of the project, and is not fetched`);
+    return readFile(path);
+  };
+  try {
+    const document = parseText(text);
+    if (!isObject(document) || !/^[23]\b/.test(`${document['openapi'] ?? document['swagger']}`))
+      return 'it has no field openapi or swagger with the version 2 or 3';
+    if (Object.keys(toObject(document['paths'])).length > MAX_OPERATIONS)
+      return `it has more than ${MAX_OPERATIONS} operations`;
+    await parser.dereference(folder === undefined ? '/served' : resolve(folder, source), document, {
+      continueOnError: true,
+      resolve: { http: false, file: { canRead: true, read } },
+    });
+  } catch (error) {
+    if (error instanceof RangeError) return 'its references form a circle, or it is nested too deeply';
+    if (!(error instanceof JSONParserErrorGroup))
+      return shorten(error instanceof Error ? error.message : `${error}`);
+    for (const { message } of error.errors) problems.add(shorten(message));
+  }
+  const { paths, servers, basePath, components, securityDefinitions, consumes } = toObject(parser.schema);
+  const operations = readOperations(paths, consumes, (reference) =>
+    problems.add(shorten(`the reference ${reference} forms a circle`)),
+  );
+  if (operations.length > MAX_OPERATIONS) return `it has more than ${MAX_OPERATIONS} operations`;
+  if (operations.length === 0) return [...problems][0] ?? 'it has no operation below paths';
+  const schemes = Object.values(toObject(toObject(components)['securitySchemes'] ?? securityDefinitions)).map(
+    toObject,
+  );
+  return {
+    operations,
+    basePaths: [...new Set([...toList(servers), { url: basePath }].map(toBasePath))],
+    keyHeaders: schemes.flatMap(({ name, in: place }) =>
+      place === 'header' && typeof name === 'string' && /^[\w-]+$/.test(name) ? [name.toLowerCase()] : [],
+    ),
+    warnings: [...problems].slice(0, MAX_WARNINGS),
+  };
+}
+
+function parseText(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    // This is slower, and also says in which line JSON is damaged.
+    return parse(text, { merge: true, uniqueKeys: false, logLevel: 'error', maxAliasCount: 10_000 });
+  }
+}
+
+function shorten(message: string): string {
+  return message.replace(/:?\n.*/s, '').slice(0, MAX_MESSAGE_LENGTH);
+}
+
+function toBasePath(server: unknown): string {
+  const { url, variables } = toObject(server);
+  const filled = (typeof url === 'string' ? url : '').replaceAll(
+    /\{(\w+)\}/g,
+    (_, name) => `${toObject(toObject(variables)[name])['default']}`,
+  );
+  const segments = filled.replace(/^(?:\w+:)?\/\/[^/]*/, '').split('/');
+  return segments.flatMap((segment) => (/^\w[\w.~-]*$/.test(segment) ? [`/${segment}`] : [])).join('');
+}

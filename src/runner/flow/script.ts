@@ -1,0 +1,175 @@
+/** Writes a flow as a script for people to read and edit. All text from a description or a response is quoted here. */
+import { nameOperation } from './description.ts';
+import type { Draft, Server } from './draft.ts';
+import { findNoun, toWords } from './known-values.ts';
+import { encodeText, IMAGE, IMAGE_BASE64, listSources, Reference, type Step, type Value } from './step.ts';
+
+/** A worker may send a mail some time after the response. */
+export const MAIL_WAIT_MS = 1000;
+const MAX_WIDTH = 110;
+const MAX_REASON_LENGTH = 140;
+const IDENTIFIER = /^[A-Za-z_$][\w$]*$/;
+
+const CREATE_USER = `/** A client that keeps its cookies, and throws if a request is refused. */
+function createUser() {
+  const headers = { accept: 'application/json, */*' };
+  const cookies = new Map();
+  async function send(method, path, body, moreHeaders) {
+    const isJson = body !== undefined && !(body instanceof FormData || body instanceof URLSearchParams);
+    const response = await fetch(BASE + path, {
+      method,
+      headers: { ...headers, ...(isJson && { 'content-type': 'application/json' }), ...moreHeaders },
+      body: isJson ? JSON.stringify(body) : body,
+      redirect: 'manual',
+    });
+    const text = await response.text();
+    if (response.status >= 400) throw new Error(\`\${method} \${path}: \${response.status} \${text}\`);
+    if (response.headers.has('authorization')) headers.authorization = response.headers.get('authorization');
+    for (const line of response.headers.getSetCookie()) {
+      const [pair, name, value] = /([^=;]*)=?([^;]*)/.exec(line);
+      headers.cookie = [...cookies.set(name, pair).values()].join('; ');
+      if (/[cx]srf/i.test(name)) headers[\`x-\${name}\`] = unescape(value);
+    }
+    try {
+      return JSON.parse(text);
+    } catch {
+      return text;
+    }
+  }
+  return { headers, send };
+}`;
+
+const FILL = `function fill(form, fields) {
+  for (const [name, value] of Object.entries(fields)) for (const item of [value].flat()) form.append(name, item);
+  return form;
+}`;
+
+const CREATE_IMAGE = `function createImage() {
+  const pixel = '${IMAGE_BASE64}';
+  return new File([Buffer.from(pixel, 'base64')], 'image.png', { type: 'image/png' });
+}`;
+
+const READ_MAIL = `async function readMail(address) {
+  await new Promise((resolve) => setTimeout(resolve, ${MAIL_WAIT_MS}));
+  return (await fetch(\`\${MAIL}/messages?to=\${encodeURIComponent(address)}\`)).json();
+}`;
+
+export function formatScript(
+  { url, mailUrl }: Pick<Server, 'url' | 'mailUrl'>,
+  steps: readonly Step[],
+  missed: Draft['refusals'],
+): string {
+  const writer = new StepWriter(steps);
+  const hasMail = steps.some(({ isMailbox }) => isMailbox);
+  const encodings = new Set(steps.map(({ body, encoding }) => body && encoding));
+  const paragraphs = [
+    [
+      '// Written by `orrery flow`. Edit it as you like: `orrery race` tries what it sends.',
+      `const BASE = ${quote(url.origin)};`,
+      ...(hasMail ? [`const MAIL = ${quote(mailUrl?.origin ?? '')};`] : []),
+      ...new Set(steps.map(({ user }) => `const ${user.name} = createUser();`)),
+    ],
+    steps.flatMap((step) => writer.format(step)),
+    missed.size === 0
+      ? []
+      : ['Not reached, with the last response:', ...formatMissed(missed)].map((line) => `// ${line}`),
+    [CREATE_USER],
+    encodings.has('form') || encodings.has('multipart') ? [FILL] : [],
+    encodings.has('multipart') ? [CREATE_IMAGE] : [],
+    hasMail ? [READ_MAIL] : [],
+  ];
+  return `${paragraphs.flatMap((lines) => (lines.length === 0 ? [] : [lines.join('\n')])).join('\n\n')}\n`;
+}
+
+/** Returns one line of printable text for each. */
+export function formatMissed(missed: Draft['refusals']): readonly string[] {
+  return [...missed].map(([operation, { status, body }]) => {
+    const reason = `${status || ''} ${body.slice(0, MAX_REASON_LENGTH)}`.trim() || 'no response';
+    return `${nameOperation(operation)}: ${reason}`.replaceAll(/[\s\p{C}]+/gu, ' ');
+  });
+}
+
+function quote(text: string): string {
+  return `'${text.replaceAll(/['\\]/g, '\\$&').replaceAll(/[\p{C}\p{Zl}\p{Zp}]/gu, (sign) => `\\u{${sign.codePointAt(0)?.toString(16)}}`)}'`;
+}
+
+function formatAccess(key: string | number): string {
+  if (typeof key === 'number') return `[${key}]`;
+  return IDENTIFIER.test(key) ? `.${key}` : `[${quote(key)}]`;
+}
+
+class StepWriter {
+  /** Of the steps whose responses are used. Each begins with its user, so that none is a word of the language. */
+  readonly #names = new Map<Step, string>();
+
+  constructor(steps: readonly Step[]) {
+    const used = new Set(steps.flatMap(listSources));
+    const counts = new Map<string, number>();
+    for (const step of steps.filter((one) => one.credential || used.has(one))) {
+      const path = step.operation?.path ?? '';
+      const noun = step.credential
+        ? 'login'
+        : step.isMailbox
+          ? 'mails'
+          : `${findNoun(path) || 'result'} ${Array.isArray(step.data) ? 'list' : ''}`;
+      const name =
+        step.user.name +
+        toWords(noun)
+          .map((word) => word.replace(/./, (first) => first.toUpperCase()))
+          .join('');
+      counts.set(name, (counts.get(name) ?? 0) + 1);
+      this.#names.set(step, counts.get(name) === 1 ? name : `${name}${counts.get(name)}`);
+    }
+  }
+
+  format(step: Step): readonly string[] {
+    const { user, method, target, headers, body, encoding, credential } = step;
+    const start = `${this.#names.has(step) ? `const ${this.#names.get(step)} = ` : ''}await `;
+    if (step.isMailbox) return [`${start}readMail(${quote(user.email)});`];
+    const call = `${start}${user.name}.send(${quote(method)}, ${this.#formatTarget(target)}`;
+    const fields = body === undefined ? 'undefined' : this.#formatValue(body, '', MAX_WIDTH - call.length);
+    const content =
+      body === undefined || encoding === 'json'
+        ? fields
+        : `fill(new ${encoding === 'form' ? 'URLSearchParams' : 'FormData'}(), ${fields})`;
+    const rest = headers?.size ? [content, this.#formatValue(headers)] : body === undefined ? [] : [content];
+    const line = `${[call, ...rest].join(', ')});`;
+    if (credential === undefined) return [line];
+    const token = this.#formatValue(credential.token);
+    return [
+      line,
+      `${user.name}.headers${formatAccess(credential.header)} = ${credential.prefix ? `\`${credential.prefix}\${${token}}\`` : token};`,
+    ];
+  }
+
+  /** Encoded text has no backtick, backslash or brace. */
+  #formatTarget(target: Step['target']): string {
+    if (target.every((part) => typeof part === 'string')) return quote(target.join(''));
+    if (target[0] instanceof Reference) return this.#formatValue(target[0]);
+    const parts = target.map((part) => {
+      if (typeof part === 'string') return part;
+      return encodeText(part.value) === `${part.value}`
+        ? `\${${this.#formatValue(part)}}`
+        : `\${encodeURIComponent(${this.#formatValue(part)})}`;
+    });
+    return `\`${parts.join('')}\``;
+  }
+
+  #formatValue(value: Value, indent = '', width = MAX_WIDTH - 20): string {
+    if (value === IMAGE) return 'createImage()';
+    if (typeof value !== 'object') return typeof value === 'string' ? quote(value) : `${value}`;
+    if (value instanceof Reference)
+      return `${this.#names.get(value.step)}${value.keys.map(formatAccess).join('')}${value.pattern ? `.match(${value.pattern})[1]` : ''}`;
+    if (!(value instanceof Map))
+      return `[${[...value.values()].map((item) => this.#formatValue(item, indent)).join(', ')}]`;
+    const formatKey = (key: string): string =>
+      key === '__proto__' ? `[${quote(key)}]` : IDENTIFIER.test(key) ? key : quote(key);
+    const members = [...value].map(
+      ([key, member]) => `${formatKey(key)}: ${this.#formatValue(member, `${indent}  `)}`,
+    );
+    if (members.length === 0) return '{}';
+    return members.join(', ').length + 8 <= width
+      ? `{ ${members.join(', ')} }`
+      : `{\n${members.map((member) => `${indent}  ${member},\n`).join('')}${indent}}`;
+  }
+}

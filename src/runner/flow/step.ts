@@ -1,0 +1,79 @@
+/** A request of a flow, with the places in earlier responses from which its values come. */
+import type { Reply } from '../race/play/fetch.ts';
+import type { Encoding, Operation, Scalar } from './description.ts';
+
+export interface User {
+  /** Of its variable in the script. */
+  readonly name: string;
+  readonly email: string;
+  readonly username: string;
+  readonly password: string;
+}
+
+/** A value of an earlier response. */
+export class Reference {
+  readonly step: Step;
+  readonly keys: readonly (string | number)[];
+  readonly value: Scalar;
+  /** If it is set, the value is its first group in the text there. */
+  readonly pattern: RegExp | undefined;
+
+  constructor(step: Step, keys: Reference['keys'], value: Scalar, pattern?: RegExp) {
+    this.step = step;
+    this.keys = keys;
+    this.value = value;
+    this.pattern = pattern;
+  }
+}
+
+/** An image of one pixel, which most uploads accept. */
+export const IMAGE_BASE64 =
+  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg==';
+export const IMAGE: unique symbol = Symbol('image');
+
+export type Value = Scalar | Reference | typeof IMAGE | readonly Value[] | Values;
+export type Values = ReadonlyMap<string, Value>;
+
+export interface Request {
+  readonly user: User;
+  /** Absent for a link in a mail. */
+  readonly operation?: Operation | undefined;
+  readonly method: string;
+  /** Its path and query. Texts are encoded already, and so is a reference that begins it. */
+  readonly target: readonly (string | Reference)[];
+  readonly headers?: Values;
+  readonly body?: Value | undefined;
+  readonly encoding?: Encoding;
+  /** Whether it lists the user's mails. */
+  readonly isMailbox?: boolean;
+}
+
+export interface Step extends Request {
+  readonly bytes: string;
+  readonly reply: Reply;
+  /** The body of the reply, if it is JSON. */
+  readonly data: unknown;
+  /** The header that its user sends from now on. */
+  credential?: { readonly header: string; readonly prefix: string; readonly token: Reference } | undefined;
+}
+
+function listReferences(value: Value): readonly Reference[] {
+  if (value instanceof Reference) return [value];
+  return typeof value === 'object' ? [...value.values()].flatMap(listReferences) : [];
+}
+
+/** Returns the earlier steps whose responses a step uses. */
+export function listSources({ target, headers, body }: Step): readonly Step[] {
+  return listReferences([target, headers ?? [], body ?? []]).map(({ step }) => step);
+}
+
+export function toPlain(value: Value, resolve = (reference: Reference): unknown => reference.value): unknown {
+  if (value instanceof Reference) return resolve(value);
+  if (value instanceof Map)
+    return Object.fromEntries([...value].map(([name, member]) => [name, toPlain(member, resolve)]));
+  return Array.isArray(value) ? value.map((item) => toPlain(item, resolve)) : value;
+}
+
+export function encodeText(value: unknown): string {
+  return encodeURIComponent(`${Buffer.from(String(value))}`);
+}
