@@ -100,8 +100,10 @@ export function readApplication(source: ApplicationSource): Application | string
   const { line, command } = adapt(original, (text) => moveAssignments(text, env));
   const expanded = stack?.expand?.(line) ?? line;
   if (FRONT_END.test(expanded)) return 'it serves a front end, and a client can call the back end itself';
+  const scripts = readScripts(expanded, folder);
   const migration = procfile.get('release') ?? stack?.migration;
-  const migrate = migration === undefined || MIGRATES.test(expanded) ? undefined : adapt(migration);
+  const migrate =
+    migration === undefined || MIGRATES.test(`${expanded}\n${scripts}`) ? undefined : adapt(migration);
   const isChanged = origin !== stack?.mark && original.length <= 60 && !command.endsWith(original);
   return {
     ...fields,
@@ -110,11 +112,13 @@ export function readApplication(source: ApplicationSource): Application | string
     port: findPortInCommand(expanded) ?? container.port,
     ready: source.healthCheck === undefined ? undefined : toReadyCheck(source.healthCheck, container, folder),
     migration: migrate?.command,
-    limits: COMPILER.test(`${expanded} ${stack?.expand?.(migration ?? '')}`) ? COMPILER_LIMITS : undefined,
+    limits: COMPILER.test(`${expanded} ${stack?.expand?.(`${migration ?? ''}\n${scripts}`)}`)
+      ? COMPILER_LIMITS
+      : undefined,
     apiTests: stack?.apiTests,
     missingSteps: [
-      ...listMissingTools(line, folder),
-      ...(stack?.listMissingSteps(line, migrate?.line) ?? []),
+      ...listMissingTools(`${line}\n${scripts}`),
+      ...(stack?.listMissingSteps(`${line}\n${scripts}`, migrate?.line) ?? []),
     ],
   };
 }
@@ -159,8 +163,12 @@ function findPortInCommand(line: string): number | undefined {
 }
 
 /** The script of an image often waits for its database with netcat, and without it would wait forever. */
-function listMissingTools(line: string, folder: Folder): readonly string[] {
+function listMissingTools(lines: string): readonly string[] {
+  return /\bnc -/.test(lines) && !isInstalled('nc') ? ['sudo apt install netcat-openbsd'] : [];
+}
+
+/** Returns the lines of the shell scripts that a line runs, without comments and messages. */
+function readScripts(line: string, folder: Folder): string {
   const scripts = (line.match(/\S+\.sh\b/g) ?? []).map((file) => folder.peek(file));
-  const usesNetcat = [line, ...scripts].some((text) => /^[^#\n]*\bnc -/m.test(text));
-  return usesNetcat && !isInstalled('nc') ? ['sudo apt install netcat-openbsd'] : [];
+  return scripts.join('\n').replace(/^\s*(#|echo ).*/gm, '');
 }

@@ -80,7 +80,18 @@ export function readDockerfile(
     } else if (container !== undefined)
       stages.set(stage, apply(container, instruction, { context, stages, lookUp }));
   }
-  return stages.get(target?.toLowerCase() || stage) ?? EMPTY_CONTAINER;
+  return withWorkdirSource(stages.get(target?.toLowerCase() || stage) ?? EMPTY_CONTAINER);
+}
+
+/** After `COPY api/src ./src`, the working directory stands for `api`. */
+function withWorkdirSource(container: Container): Container {
+  const { mounts, workdir } = container;
+  const part = mounts.find(
+    ({ source, target }) =>
+      source.path !== '.' && source.hasFolder('.') && target === `${workdir}/${posix.basename(source.path)}`,
+  );
+  if (part === undefined || findInProject(container, '.') !== undefined) return container;
+  return { ...container, mounts: [{ source: part.source.open('..'), target: workdir }, ...mounts] };
 }
 
 function apply(

@@ -23,7 +23,7 @@ export function listMissingVariables(
     value === '' && isExample(file) ? [name] : [],
   );
   return [...new Set([...empty, ...read.filter((name) => !inherited.has(name))])].filter(
-    (name) => name !== 'PORT' && !env.has(name),
+    (name) => name !== 'PORT' && (env.get(name) === '' ? empty.includes(name) : !env.has(name)),
   );
 }
 

@@ -32,7 +32,8 @@ const ACCOUNT_NAME = /(DB|DATABASE|DATASOURCE|SQL|PG|POSTGRES|MONGO|TYPEORM)\w*(
 const HARMLESS_PARAMETER =
   /^((user|(current)?schema|ssl-?mode|charset|replicaSet|authSource|w)=[\w.-]*|[\w.-]+=(true|false|)|)$/i;
 
-const EXAMPLE_FILE = /^(?=.*env)(.*[._-](example|sample|template|dist|defaults?)|\.?(example|sample)\.env)$/;
+const EXAMPLE_FILE =
+  /^(?=.*env)(.*[._-](example|sample|template|dist|defaults?)|\.?(example|sample)\.env|\.?env[._-](example|sample)[._-]\w+)$/;
 
 export function isExample(file: string): boolean {
   return EXAMPLE_FILE.test(basename(file));
@@ -46,7 +47,18 @@ export function findEnvFile(project: Folder, path: string): string | undefined {
     .filter(isExample)
     .sort((a, b) => a.length - b.length);
   const own = examples.filter((example) => example.startsWith(name));
-  const found = folder.find(name, `${name}.local`, ...own, '.env', ...examples, '.env.development');
+  // A Dockerfile may choose among several examples.
+  const copies = folder.peek('Dockerfile').matchAll(/\b(?:cp|COPY) +(\S+) +(?:\.\/)?([\w.-]+)/g);
+  const copied = [...copies].flatMap(([, source = '', target]) => (target === name ? [source] : []));
+  const found = folder.find(
+    name,
+    `${name}.local`,
+    ...copied,
+    ...own,
+    '.env',
+    ...examples,
+    '.env.development',
+  );
   return found && folder.name(found);
 }
 

@@ -8,6 +8,7 @@ import {
   rmSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import type { ProgramOptions, ProgramRunner, SteppedProgram } from '../../sim/scenario/stepped-program.ts';
 import { resolveWords, splitCommand } from './command-words.ts';
 import { createEnvironment, findProgram } from './environment.ts';
@@ -114,7 +115,7 @@ export class CommandRunner implements ProgramRunner {
  * often pushes the error itself out of the tail, so the latest lines before it that name one come first.
  */
 export function lastLines(text: string): string {
-  const lines = text
+  const lines = stripVTControlCharacters(text)
     .split('\n')
     .flatMap((line) => (NODE_LINE.test(line) ? (/\{$/.exec(line) ?? []) : line))
     .join('\n')

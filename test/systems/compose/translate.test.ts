@@ -88,3 +88,24 @@ test('tests that use supertest are offered as the client', (t) => {
   );
   t.regex(text, /# tests:\n +# {3}command: npm run test:e2e\n/);
 });
+
+test('the folder whose parts are copied into the working directory is where the command starts', (t) => {
+  const { services } = draft(t, {
+    'compose.yaml': 'services: { app: { build: . } }',
+    Dockerfile: 'FROM node\nWORKDIR /shop\nCOPY api/src src\nCMD node src/a.js',
+    'api/src/a.js': '',
+  });
+  t.like(services['app'], { command: 'node src/a.js', cwd: 'api' });
+});
+
+test("an image's script counts as a part of its command, and its Dockerfile chooses the example", (t) => {
+  const { services, missingSteps } = draft(t, {
+    ...nodeProject({ start: 'node dist/a.js', migrate: 'node b.js', build: 'tsc' }, 'pg'),
+    Dockerfile: 'FROM node\nCOPY . .\nRUN cp env-example-sql .env\nCMD sh start.sh',
+    'start.sh': 'npm run migrate\nnpm start',
+    'env-example-a': '',
+    'env-example-sql': '',
+  });
+  t.like(services, { migrate: undefined, app: { envFile: 'env-example-sql' } });
+  t.deepEqual(missingSteps, ['npm run build']);
+});

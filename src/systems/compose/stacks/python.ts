@@ -10,14 +10,20 @@ const PORT = 8000;
 export function readPythonStack(folder: Folder): Stack | undefined {
   const mark = folder.find(...MARKS);
   if (mark === undefined) return undefined;
-  const dependencies = REQUIREMENTS.map((file) => folder.read(file))
+  // The code of a Django project often lies below its requirements.
+  const top =
+    mark === 'manage.py' && folder.path !== '.' && folder.open('..').find(...MARKS)
+      ? folder.open('..')
+      : folder;
+  const dependencies = REQUIREMENTS.map((file) => top.read(file))
     .join('\n')
     .toLowerCase();
   const existing = ['.venv', 'venv', 'env', '.env', '../.venv', '../venv'].find((name) =>
     folder.hasFile(`${name}/bin/python`),
   );
   // Without a virtual environment, the packages are the machine's or are still to be installed.
-  const environment = existing ?? (hasFramework(dependencies) ? undefined : '.venv');
+  const environment =
+    existing ?? (hasFramework(dependencies) ? undefined : `${top === folder ? '' : '../'}.venv`);
   const isMissing = environment !== existing;
   return {
     mark,
@@ -37,7 +43,8 @@ export function readPythonStack(folder: Folder): Stack | undefined {
       const programs = `${environment}/bin`;
       return preferPrograms(adapted, programs, (name) => isMissing || folder.hasFile(`${programs}/${name}`));
     },
-    listMissingSteps: () => (isMissing ? [chooseInstallCommand(folder)] : []),
+    listMissingSteps: () =>
+      isMissing ? [`${top === folder ? '' : 'cd .. && '}${chooseInstallCommand(top)}`] : [],
   };
 }
 
