@@ -55,6 +55,13 @@ static enum action wait_if_blocking(struct thread *thread, const struct stat *st
   return S_ISREG(mode) || S_ISDIR(mode) || S_ISBLK(mode) ? CONTINUE : wait_for_file(thread, events);
 }
 
+/** A pipe that has some room may still be too small for a write. Unexpected, that block would be noticed only much later. */
+void expect_full_pipe(struct thread *thread) {
+  struct stat status;
+  if (thread->call.number != SYS_write || thread->call.arg3 <= PIPE_BUF || !stat_descriptor(thread, (int)thread->call.arg1, &status)) return;
+  thread->may_block = S_ISFIFO(status.st_mode) && !is_stderr(&status);
+}
+
 /** For flock, pause and other calls that may block in the kernel, where blocking.c then interrupts them. */
 enum action before_blocking_call(struct thread *thread) {
   thread->may_block = true;

@@ -122,6 +122,7 @@ enum action wait_for_file(struct thread *thread, short events) {
   if (tracer_fd == NO_FD) return before_blocking_call(thread);
   if (is_ready(tracer_fd, events)) {
     close(tracer_fd);
+    expect_full_pipe(thread);
     return CONTINUE;
   }
   park_indefinitely(thread);

@@ -164,7 +164,7 @@ static void prepare_to_resume(struct thread *thread) {
     close_awaited_file(thread);
     thread->idle_poll_count = 0;
     // The thread is still stopped at the entry of its call, which can now complete without blocking.
-    if (!thread->wait.should_retry) return;
+    if (!thread->wait.should_retry) return expect_full_pipe(thread);
   }
   thread->is_retry = true;
   thread->wait.seen_progress = progress_count;

@@ -214,6 +214,7 @@ int duplicate_descriptor(struct thread *thread, int descriptor);
 /* files.c */
 bool stat_descriptor(struct thread *thread, int descriptor, struct stat *status);
 enum action open_for_program(struct thread *thread, int fd, int flags);
+void expect_full_pipe(struct thread *thread);
 int create_memory_file(const char *name, size_t offset, const char *bytes, size_t size);
 before_handler before_read, before_write, before_writev, before_readv, before_pread, before_blocking_call;
 
