@@ -145,7 +145,7 @@ function createProgress(): (count: number) => void {
 /** @param scenario the new text of the scenario, if it is to change */
 function save(
   file: string,
-  { script, steps, reached, missed, isAccountValid }: GeneratedFlow,
+  { script, steps, reached, missed }: GeneratedFlow,
   scenario: string | undefined,
   hasAccount: boolean,
 ): ExitStatus {
@@ -153,8 +153,6 @@ function save(
   const share = `${reached.length} of ${reached.length + missed.size} operations that write`;
   const command = (name: string): string =>
     `${applicationCommand()} ${name}${file === 'orrery.yaml' ? '' : ` ${quotePath(file)}`}`;
-  if (!isAccountValid)
-    throw badInput('the login with --account fails; give a user that the set-up of the scenario creates');
   if (reached.length > 0) write(path, script, 'wx');
   out.line(
     reached.length > 0

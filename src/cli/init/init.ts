@@ -5,8 +5,10 @@ import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { applicationCommand } from '../../base/os/home.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput, convertUserErrors } from '../../base/os/user-error.ts';
-import { runGuarded } from '../../runner/open/internal-error.ts';
+import { findDescriptionFile } from '../../runner/flow/find-description.ts';
+import { isUserError, runGuarded } from '../../runner/open/internal-error.ts';
 import type * as Compose from '../../systems/compose/entry.ts';
+import { flow } from '../flow/flow.ts';
 import { err, out } from '../output.ts';
 import { runBundle } from '../run-bundle.ts';
 import { type Start, startDraft } from './start-draft.ts';
@@ -48,8 +50,23 @@ export async function init(): Promise<ExitStatus> {
   printScenario(draft.text);
   out.lines(['Its start:', ...start.lines.map((line) => `  ${line}`)]);
   if (start.error !== undefined) err.line(start.error);
-  out.lines(['', ...formatNextSteps(start.status, draft, runCommand)]);
+  out.line('');
+  const isDescribed = draft.mayServeOpenApi || findDescriptionFile('.', draft.cwd) !== undefined;
+  const needsFlow = start.status === EXIT.ok && isDescribed && draft.apiTests === undefined;
+  if (!needsFlow || !(await tryFlow()))
+    out.lines(formatNextSteps(start.status, draft, runCommand, isDescribed && !needsFlow));
   return start.status;
+}
+
+/** The scenario is of use without a flow too. */
+async function tryFlow(): Promise<boolean> {
+  try {
+    return (await flow(FILE)) === EXIT.ok;
+  } catch (error) {
+    if (!isUserError(error)) throw error;
+    out.line(`${applicationCommand()} flow has written nothing: ${error.message}`);
+    return false;
+  }
 }
 
 function startAndCorrect(first: Compose.DraftedScenario): {
@@ -92,6 +109,7 @@ function formatNextSteps(
   status: ExitStatus,
   { client, apiTests }: Compose.DraftedScenario,
   runCommand: string,
+  offersFlow: boolean,
 ): readonly string[] {
   if (status !== EXIT.ok)
     return [
@@ -104,6 +122,9 @@ function formatNextSteps(
     ...(apiTests === undefined
       ? []
       : [`  or make ${apiTests} the flow, with the client in the file's last comment`]),
+    ...(offersFlow
+      ? [`  or have one written from the OpenAPI description: ${applicationCommand()} flow`]
+      : []),
     `  ${runCommand}`,
   ];
 }

@@ -3,7 +3,7 @@ import type { Complaints } from './complaints.ts';
 import type { Field, Operation, Scalar, ScalarSchema, Schema } from './description.ts';
 import type { Draft } from './draft.ts';
 import { isIdentifier, listKnownValues, listMailSecrets, SECRET } from './known-values.ts';
-import { createUser, listIdentities, listSamples, PASSWORD } from './sample-values.ts';
+import { createUser, listIdentities, listSamples, PASSWORD, USERNAME } from './sample-values.ts';
 import { encodeText, IMAGE, Reference, type Request, type User, type Value, type Values } from './step.ts';
 
 const NEW_PASSWORD = /new/i;
@@ -24,6 +24,8 @@ export class Attempt {
   readonly #choices = new Map<string, readonly Scalar[]>();
   readonly #demanded = new Set<string>();
   readonly #sent = new Set<string>();
+  /** Set if the description has no body, and a response has asked for an upload. */
+  #sendsImage = false;
 
   constructor(draft: Draft, operation: Operation, user: User, isPersonal = false) {
     this.#draft = draft;
@@ -64,7 +66,7 @@ export class Attempt {
       target: [...segments, ...query],
       headers: fill(parameters.header),
       body: this.#fillBody(),
-      encoding,
+      encoding: this.#sendsImage ? 'multipart' : encoding,
     };
   }
 
@@ -78,16 +80,19 @@ export class Attempt {
       if (choices.length > 0) this.#choices.set(name, choices);
       this.#refusalCounts.set(name, choices.length > 0 ? 0 : (this.#refusalCounts.get(name) ?? 0) + 1);
     }
-    return named.length + missing.length > 0;
+    this.#sendsImage ||= this.#operation.body === undefined && mentions('multipart');
+    return named.length + missing.length > 0 || this.#sendsImage;
   }
 
   /** For a refusal that names nothing, such as one of a duplicate: takes the next value of each field that passes a test. */
   vary(test: (name: string) => boolean): void {
-    this.repair({ demanded: [], mentions: test, listChoices: () => [] });
+    for (const name of [...this.#sent].filter(test))
+      this.#refusalCounts.set(name, (this.#refusalCounts.get(name) ?? 0) + 1);
   }
 
   #fillBody(): Value | undefined {
     const { body, method, path } = this.#operation;
+    if (this.#sendsImage) return new Map([['file', IMAGE]]);
     const value = body && this.#fill('', body, path);
     const unknown = [...this.#demanded].filter((name) => !this.#sent.has(name));
     if (unknown.length === 0 || method === 'GET') return value;
@@ -138,7 +143,8 @@ export class Attempt {
     if (PASSWORD.test(name) && schema.kind === 'string' && !SECRET.test(name))
       return [this.#choosePassword(name)];
     const own = listIdentities(name, schema, user);
-    if (own.length > 0 && !isInPath) {
+    // A name in a path is mostly that of another user, as one who is followed.
+    if (own.length > 0 && !(isInPath && USERNAME.test(name))) {
       const other = listIdentities(name, schema, createUser(`user${steps.length}`)).slice(0, 1);
       const createsUser =
         operation.method === 'POST' && listFieldNames(operation).some((field) => PASSWORD.test(field));

@@ -1,4 +1,5 @@
 /** Builds a flow from a description: log in, then create, read, act, update, and delete last. */
+import { badInput } from '../../base/os/user-error.ts';
 import { Accounts } from './accounts.ts';
 import { Attempt, listFieldNames } from './attempt.ts';
 import { type Description, isWriting, type Operation } from './description.ts';
@@ -22,8 +23,6 @@ export interface GeneratedFlow {
   readonly reached: readonly Operation[];
   /** The other writing operations, each with its last response. */
   readonly missed: Draft['refusals'];
-  /** False if an account was given, and its login has failed. */
-  readonly isAccountValid: boolean;
 }
 
 /** @param onProgress gets the number of operations that have been tried */
@@ -39,6 +38,8 @@ export function generateFlow(
   const pair = ['ann', 'bob'].map(createUser);
   const members = pair.filter((user) => accounts.signUp(user));
   const admins = [account ?? accounts.findExampleUser() ?? []].flat().filter((user) => accounts.logIn(user));
+  if (account !== undefined && admins.length === 0)
+    throw badInput('the login with --account fails; give a user that the set-up of the scenario creates');
   const users = members.length + admins.length > 0 ? [...members, ...admins] : pair.slice(0, 1);
   const tried = new Set<Operation>();
   const add = (operation: Operation): void => {
@@ -64,7 +65,7 @@ export function generateFlow(
         countsAtTry.set(operation, draft.steps.length);
       }
   }
-  return { ...finish(draft, description), isAccountValid: account === undefined || admins.length > 0 };
+  return finish(draft, description);
 }
 
 function getPhase(operation: Operation): Phase {
@@ -129,7 +130,7 @@ function chooseBasePath(draft: Draft, { basePaths, operations }: Description): v
 }
 
 /** The script has another timing, and meets other random values. A request that fails there goes, with those that need it. */
-function finish(draft: Draft, { operations }: Description): Omit<GeneratedFlow, 'isAccountValid'> {
+function finish(draft: Draft, { operations }: Description): GeneratedFlow {
   for (;;) {
     const used = new Set(draft.steps.flatMap(listSources));
     const steps = draft.steps.filter((step) => !step.isMailbox || used.has(step));

@@ -83,10 +83,13 @@ export function formatScript(
 
 /** Returns one line of printable text for each. */
 export function formatMissed(missed: Draft['refusals']): readonly string[] {
-  return [...missed].map(([operation, { status, body }]) => {
-    const reason = `${status || ''} ${body.slice(0, MAX_REASON_LENGTH)}`.trim() || 'no response';
-    return `${nameOperation(operation)}: ${reason}`.replaceAll(/[\s\p{C}]+/gu, ' ');
-  });
+  // A server error may be why all others are denied.
+  return [...missed]
+    .sort(([, a], [, b]) => Number(b.status >= 500) - Number(a.status >= 500))
+    .map(([operation, { status, body }]) => {
+      const reason = `${status || ''} ${body.slice(0, MAX_REASON_LENGTH)}`.trim() || 'no response';
+      return `${nameOperation(operation)}: ${reason}`.replaceAll(/[\s\p{C}]+/gu, ' ');
+    });
 }
 
 function quote(text: string): string {

@@ -1,10 +1,16 @@
 /** The application in its simulation, where each request can be tried after any others. */
+
 import { must } from '../../base/lib/assert.ts';
+import { removeTerminalCodes } from '../../base/lib/terminal-codes.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { formatLogLine } from '../../sim/trace/process-note.ts';
 import type { ServicesCode } from '../../systems/services/services-code.ts';
+import { listScenarioSecrets } from '../race/executors.ts';
 import { fetchInSession, type Reply } from '../race/play/fetch.ts';
 import { isFlowRequest, requireFlowPassed, toPlainScenario, UntestableError } from '../race/play/flow.ts';
 import { Session } from '../race/play/session.ts';
+import { maskSecrets } from '../recording/services/mask-secrets.ts';
+import { findErrorLine } from '../run/error-line.ts';
 import { dropSnapshots } from '../run/snapshots.ts';
 import type { Sent, Server } from './draft.ts';
 import { MAIL_WAIT_MS } from './script.ts';
@@ -92,7 +98,7 @@ export class SimulatedServer implements Server {
   }
 
   #play(session: Session, { bytes, isMailbox }: Sent): Reply {
-    const exitCount = session.exits.length;
+    const [exitCount, eventCount] = [session.exits.length, session.rareEvents.length];
     if (isMailbox) session.play(MAIL_WAIT_MS);
     const reply = fetchInSession(session, (isMailbox && this.mailUrl) || this.url, bytes);
     session.play(AFTERMATH_MS);
@@ -100,7 +106,16 @@ export class SimulatedServer implements Server {
     const hasDied = session.exits
       .slice(exitCount)
       .some(({ host }) => session.world.host(host).node?.exitStatus !== 0);
-    return hasDied ? { ...reply, status: 0, body: 'a service dies' } : reply;
+    if (!hasDied && reply.status < 500) return reply;
+    // The output says more than the response.
+    const output = session.rareEvents
+      .slice(eventCount)
+      .flatMap((event) => (event.kind === 'noted' ? (formatLogLine(event.note) ?? []) : []));
+    const reason = maskSecrets(
+      findErrorLine(removeTerminalCodes(output.join('\n'))) ?? reply.body,
+      listScenarioSecrets(this.#scenario),
+    );
+    return hasDied ? { ...reply, status: 0, body: `a service dies: ${reason}` } : { ...reply, body: reason };
   }
 
   #leave(): void {

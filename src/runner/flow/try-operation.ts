@@ -9,6 +9,7 @@ import type { Step, User } from './step.ts';
 
 const MAX_REPAIRS = 6;
 const MAX_CHOICES = 3;
+const REPAIRABLE = [200, 400, 406, 409, 415, 422];
 
 export function isDenied({ status }: { readonly status: number }): boolean {
   return status === 401 || status === 403;
@@ -34,7 +35,7 @@ export function tryAs(draft: Draft, operation: Operation, user: User, isPersonal
     const result = send(attempt);
     if (
       typeof result === 'boolean' ||
-      ![200, 400, 409, 422].includes(result.reply.status) ||
+      !REPAIRABLE.includes(result.reply.status) ||
       repairCount >= MAX_REPAIRS
     )
       return result;

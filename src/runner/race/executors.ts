@@ -20,11 +20,13 @@ export function createLocalExecutor(testcase: Testcase, seed: number): RaceExecu
   return createExecutor(scenario, new SimulatedPlayer(scenario));
 }
 
+export function listScenarioSecrets({ protocol, hosts }: Scenario): readonly string[] {
+  const code = protocol?.program as ServicesCode | undefined;
+  return listSecrets(hosts.flatMap(({ process }) => (process && code ? [code.resolvePlan(process)] : [])));
+}
+
 export function createExecutor(scenario: Scenario, player: Player): RaceExecutor {
-  const code = scenario.protocol?.program as ServicesCode | undefined;
-  const secrets = listSecrets(
-    scenario.hosts.flatMap(({ process }) => (process && code ? [code.resolvePlan(process)] : [])),
-  );
+  const secrets = listScenarioSecrets(scenario);
   return {
     run: (task) => runInMacrotask(() => runTask(player, task, secrets)),
     close: () => dropSnapshots(scenario),

@@ -13,6 +13,12 @@ import type { ObservedStart } from './observed-start.ts';
 import { readProject, type ShellVariables } from './read-project.ts';
 import { withStartOrder } from './start-order.ts';
 
+const MANIFESTS =
+  'package.json requirements.txt requirements/base.txt pyproject.toml Pipfile Gemfile go.mod composer.json pom.xml'.split(
+    ' ',
+  );
+const OPENAPI_PACKAGE = /swag|openapi|fastapi|spectacular|yasg|ninja|smorest|restx|springdoc/i;
+
 export interface DraftedScenario {
   readonly text: string;
   /** What `init` starts: its client also calls the application by the names of a developer's machine. */
@@ -24,6 +30,9 @@ export interface DraftedScenario {
   readonly client: FirstClient;
   /** The command of the tests that a comment offers as a client. */
   readonly apiTests: string | undefined;
+  /** The folder of the application, and whether its packages may serve an OpenAPI description. */
+  readonly cwd: string;
+  readonly mayServeOpenApi: boolean;
   /** Returns the next draft, and how it differs from this one. */
   correct(start: ObservedStart): { readonly next: DraftedScenario; readonly changes: readonly string[] };
 }
@@ -43,13 +52,18 @@ function toScenario(draft: Draft, project: Folder, shell: ShellVariables): Draft
     missingSteps.map((step) => (cwd === '.' ? step : `(cd ${quotePath(cwd)} && ${step})`)),
   );
   const client = chooseClient(draft);
+  const { apiTests, cwd = '.' } = draft.applications.find(({ name }) => name === client.after) ?? {};
   return {
     text: formatScenario(withStartOrder(draft), { ...client, otherUrls: [] }),
     trialText: formatScenario(withStartOrder(draft), client),
     missingSteps: [...new Set(steps)],
     incomplete: draft.applications.filter(({ command }) => command === NO_COMMAND).map(({ name }) => name),
     client,
-    apiTests: draft.applications.find(({ name }) => name === client.after)?.apiTests,
+    apiTests,
+    cwd,
+    mayServeOpenApi: [project, project.open(cwd)].some((folder) =>
+      MANIFESTS.some((name) => OPENAPI_PACKAGE.test(folder.peek(name))),
+    ),
     correct(start) {
       const copy = structuredClone(draft);
       const changes = correctDraft(copy, start, project);

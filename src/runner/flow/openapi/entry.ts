@@ -1,14 +1,19 @@
 /** The entry of `openapi.cjs`. It is a bundle of its own, so that no other command loads its libraries. */
 import { realpathSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
-import { $RefParser, type FileInfo, JSONParserErrorGroup } from '@apidevtools/json-schema-ref-parser';
+import {
+  $RefParser,
+  type FileInfo,
+  JSONParserErrorGroup,
+  ResolverError,
+} from '@apidevtools/json-schema-ref-parser';
 import { parse } from 'yaml';
 import { type Description, type DescriptionText, isObject } from '../description.ts';
 import { readOperations, toList, toObject } from './operations.ts';
 
 const MAX_OPERATIONS = 1000;
 const MAX_WARNINGS = 3;
-const MAX_MESSAGE_LENGTH = 200;
+const MAX_MESSAGE_LENGTH = 160;
 
 /** Reads OpenAPI 2, 3.0 or 3.1. Returns what is wrong with it, if it cannot be used. */
 export async function parseDescription(
@@ -19,8 +24,7 @@ export async function parseDescription(
   const problems = new Set<string>();
   const read = ({ url }: FileInfo): string => {
     const path = folder !== undefined && url.startsWith('/') ? realpathSync(decodeURIComponent(url)) : '';
-    if (!path.startsWith(join(realpathSync(folder ?? '.'), sep)))
-      throw new Error(`${url} is no file of the project, and is not fetched`);
+    if (!path.startsWith(join(realpathSync(folder ?? '.'), sep))) throw new Error('outside of the project');
     return readFile(path);
   };
   try {
@@ -37,7 +41,14 @@ export async function parseDescription(
     if (error instanceof RangeError) return 'its references form a circle, or it is nested too deeply';
     if (!(error instanceof JSONParserErrorGroup))
       return shorten(error instanceof Error ? error.message : `${error}`);
-    for (const { message } of error.errors) problems.add(shorten(message));
+    for (const problem of error.errors)
+      problems.add(
+        shorten(
+          problem instanceof ResolverError
+            ? `${problem.source} is no file of the project that can be read, and is not fetched`
+            : problem.message,
+        ),
+      );
   }
   const { paths, servers, basePath, components, securityDefinitions, consumes } = toObject(parser.schema);
   const operations = readOperations(paths, consumes, (reference) =>
