@@ -126,7 +126,11 @@ function findHalfWrite(
   differences: readonly Difference[],
   getTables: GetTables,
 ): Origin {
-  const [first, ...later] = listWrites(shown.at(-1)).flatMap((write) => getTables(write).writes);
+  const isLasting = (file: string): boolean =>
+    shown.at(-1)?.changes.some(({ name }) => name === file) === true;
+  const [first, ...later] = listWrites(shown.at(-1)).flatMap((write) =>
+    getTables(write).writes.filter((name) => write.protocol !== 'files' || isLasting(name)),
+  );
   // The first write of a job is often to a queue that all jobs share.
   const own = later.find(
     (name) => isJob && name !== first && differences.some(({ table }) => table === name),

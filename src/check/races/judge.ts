@@ -2,7 +2,13 @@
 
 import { SOON_MS, subtract, type TableChange } from '../../base/model/stored-data.ts';
 import { type DataMatch, matchData } from './compare.ts';
-import { listNewFiles, listTemporaryFiles, listVolatileFiles } from './leftovers.ts';
+import {
+  listNewFiles,
+  listRemovedFiles,
+  listTemporaryFiles,
+  listVolatileFiles,
+  mayBeLockedOut,
+} from './leftovers.ts';
 import { listLogsInTurn, listLogsOfLoser } from './logs.ts';
 import { type DataRules, ignoring } from './normalize.ts';
 import { type Damage, isRefused, type Observation, reportsError } from './observation.ts';
@@ -57,7 +63,16 @@ export type Violation = {
   | { readonly kind: 'stray-call' }
   /** The same for a file that is new, or not meant to last. */
   | { readonly kind: 'stray-file' }
-  | { readonly kind: 'server-error' | 'timeout' | 'double-success' | 'stale-response' | 'status' | 'body' }
+  | {
+      readonly kind:
+        | 'server-error'
+        | 'stale-lock'
+        | 'timeout'
+        | 'double-success'
+        | 'stale-response'
+        | 'status'
+        | 'body';
+    }
   | { readonly kind: 'successes'; readonly count: number; readonly rightCount: number }
   /** `isSilent` if its status is that of a success. */
   | { readonly kind: 'refusal'; readonly isSilent: boolean }
@@ -193,17 +208,25 @@ function judgeKilled(run: Observation, { references, rules }: Standard): Violati
     );
   };
   const listChanges = ({ changes }: Observation): readonly TableChange[] => changes;
+  const whole = references.filter(({ omits }) => omits.length === 0);
+  const untouched = references.filter(({ omits }) => omits.length > 0);
+  const done = whole[0]?.observe() ?? run;
+  if (mayBeLockedOut(run, done) && isAmong(run.changes, untouched, listChanges))
+    return { kind: 'stale-lock', isMild: false };
   if (isAmong(run.changes, references, listChanges))
     return isAmong(listEffects(run), references, listEffects)
       ? undefined
       : { kind: 'stray-call', isMild: true };
-  const whole = references.filter(({ omits }) => omits.length === 0);
   const isRepaired = run.retry !== undefined && isAmong(run.retry.changes, whole, listChanges);
   const volatile = listVolatileFiles([run, ...references.map(({ observe }) => observe())]);
   // A new file does no harm if nothing else has happened, and it is not in the way of a retry.
   const orphans = isRefused(run.retry?.status) ? [] : listNewFiles(run.changes);
-  const untouched = references.filter(({ omits }) => omits.length > 0);
+  // Nor does one that was to be removed, once all else has happened.
+  const obsolete = run.changes.some(({ name }) => !rules.ignored.includes(name))
+    ? listRemovedFiles(done.changes)
+    : [];
   if (
+    (obsolete.length > 0 && isAmong(run.changes, whole, listChanges, [...obsolete, ...volatile])) ||
     (volatile.length > 0 && isAmong(run.changes, references, listChanges, volatile)) ||
     (!isRepaired &&
       orphans.length > 0 &&

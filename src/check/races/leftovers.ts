@@ -1,6 +1,6 @@
 /** Recognizes the files that a killed process may leave without harm. */
-import type { TableChange } from '../../base/model/stored-data.ts';
-import type { Observation } from './observation.ts';
+import { subtract, type TableChange } from '../../base/model/stored-data.ts';
+import { isRefused, type Observation } from './observation.ts';
 
 /** Returns the tables in which files have only been created. No row needs to know of those. */
 export function listNewFiles(changes: readonly TableChange[]): readonly string[] {
@@ -25,5 +25,29 @@ export function listVolatileFiles(runs: readonly Observation[]): readonly string
     changes.flatMap(({ name, noun }) =>
       noun === 'files' && /^(?:[\w-]+\.)?\/(?:tmp|run|dev\/shm)\//.test(name) ? [name] : [],
     ),
+  );
+}
+
+/** Returns the tables in which files have only been removed. */
+export function listRemovedFiles(changes: readonly TableChange[]): readonly string[] {
+  return changes.flatMap(({ name, noun, added }) => (noun === 'files' && added.length === 0 ? [name] : []));
+}
+
+/** Whether a killed request has created a file of a fixed name that it would have removed, and no retry has got past that. */
+export function mayBeLockedOut(
+  { statements, killed, responses, retry }: Observation,
+  whole: Observation,
+): boolean {
+  const listPaths = (some: typeof statements, ...verbs: readonly string[]): readonly string[] =>
+    some.flatMap(({ fileVerb = '', isCommitted, writes }) =>
+      isCommitted && verbs.includes(fileVerb) ? writes.map(({ name }) => name) : [],
+    );
+  const sent = statements.slice(0, killed?.statementCount);
+  const left = subtract(listPaths(sent, 'create', 'mkdir'), listPaths(sent, 'remove'));
+  return (
+    left.some((path) => !path.includes('*') && listPaths(whole.statements, 'remove').includes(path)) &&
+    !isRefused(whole.responses[0]?.status) &&
+    isRefused(responses[0]?.status) &&
+    isRefused(retry?.status)
   );
 }

@@ -37,6 +37,8 @@ export interface Response {
   readonly request: number;
   /** Whether the request has a body, a query, or an ID in its path. */
   readonly hasInput: boolean;
+  /** Set if its route says that it ends a session. Nothing else tells that from the use of a one-time code. */
+  readonly endsSession?: true;
   /** Null if there was none. */
   readonly status: number | null;
   /** The body, `Location`, `Retry-After`, and the names of the cookies that it sets. */

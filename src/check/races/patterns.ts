@@ -223,7 +223,7 @@ export function findCrashPattern(
   if (isJob && after.length === 0) return 'job-unfinished';
   if (isJob) return after.some((shape) => before.includes(shape)) ? 'job-repeated' : undefined;
   const protocols = new Set(writes.map(({ protocol }) => protocol));
-  if (protocols.size === 1 && isEmptying(statements[(killed?.statementCount ?? 0) - 1]))
+  if (protocols.size === 1 && statements[(killed?.statementCount ?? 0) - 1]?.fileVerb === 'truncate')
     return 'rewritten-in-place';
   if (protocols.size > 1) return 'two-systems';
   return new Set(writes.map(({ host }) => host)).size === 1 ? 'two-writes' : undefined;

@@ -88,6 +88,7 @@ export function isLogout(
   serial: readonly Observation[],
   { ignored, logs }: DataRules,
 ): boolean {
+  if (run.responses.every((response) => response?.endsSession)) return true;
   const changes = run.changes.filter(
     ({ name, lifetime }) => !ignored.includes(name) && !logs.includes(name) && lifetime !== 'expires-soon',
   );

@@ -55,7 +55,7 @@ export async function flow(file: string, flags: FlowFlags = {}): Promise<ExitSta
   const { services, build } = readTestcase(text, file, readScenarioFile);
   if (services === undefined)
     throw badInput(`${file} has no services; write a scenario with ${applicationCommand()} init`);
-  const [written, clients] = [build(1), new ScenarioClients(file, text)];
+  const [written, clients] = [build(1), new ScenarioClients(text)];
   const isFile = (name: string): boolean => !isUrl(name) && (!name.startsWith('/') || existsSync(name));
   const named =
     flags.openapi !== undefined && isFile(flags.openapi)

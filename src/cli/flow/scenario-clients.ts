@@ -1,24 +1,24 @@
 /** Reads and replaces the clients in the text of a scenario. */
-import { extname } from 'node:path';
-import { type Document, isMap, isScalar, parseDocument } from 'yaml';
+import { type Document, isMap, isScalar, parseDocument, stringify } from 'yaml';
 
 export const FLOW_FILE = 'flow.mjs';
 export const FLOW_COMMAND = `node ${FLOW_FILE}`;
 /** The client that `init` writes. */
 const FIRST_COMMAND = /^curl -sS -o \/dev\/null -w '%\{http_code\}' \S+$/;
+const FIRST_COMMENT = /^ *# Put your own requests here.*\r?\n/m;
 
 type Clients = readonly (readonly [string, { readonly setup?: boolean; readonly command?: string }])[];
 
 export class ScenarioClients {
   readonly #document: Document;
-  readonly #isJson: boolean;
+  readonly #text: string;
   /** Without those of the set-up. */
   readonly #clients: Clients;
 
   /** @param text of a valid scenario */
-  constructor(file: string, text: string) {
+  constructor(text: string) {
     this.#document = parseDocument(text, { merge: true });
-    this.#isJson = extname(file) === '.json';
+    this.#text = text;
     this.#clients = (Object.entries(this.#document.toJS().clients ?? {}) as Clients).filter(
       ([, { setup }]) => !setup,
     );
@@ -43,22 +43,36 @@ export class ScenarioClients {
     });
   }
 
-  /** Returns the scenario with the flow as its client, unless the owner has written one. */
+  /** Returns the scenario with the flow as its client, unless the owner has written one. All other text stays as it is. */
   withFlow(openapi: string): string | undefined {
     const isOurs = ([, { command = '' }]: Clients[number]): boolean =>
       FIRST_COMMAND.test(command) || command === FLOW_COMMAND;
     if (this.#clients.length > 1 || !this.#clients.every(isOurs)) return undefined;
-    const document = this.#document.clone();
-    document.setIn(['clients', this.#name, 'command'], FLOW_COMMAND);
-    document.setIn(['race', 'openapi'], openapi);
-    const clients = document.get('clients');
-    const owners = isMap(clients) ? [clients, ...clients.items.map(({ key }) => key).filter(isScalar)] : [];
-    for (const owner of owners)
-      if (owner.commentBefore?.includes('sh flow.sh. Status 0')) owner.commentBefore = null;
-    return this.#isJson ? `${JSON.stringify(document, null, 2)}\n` : document.toString({ lineWidth: 0 });
+    const document = this.#document;
+    const canAppend =
+      isMap(document.contents) &&
+      !document.contents.flow &&
+      /^services:/m.test(this.#text) &&
+      !/^\.\.\./m.test(this.#text);
+    const append = (text: string, key: string, value: object): string | undefined =>
+      canAppend && !document.has(key)
+        ? `${text}${text.endsWith('\n') ? '' : '\n'}${stringify({ [key]: value })}`
+        : undefined;
+    const command = document.getIn(['clients', this.#name, 'command'], true);
+    const text =
+      isScalar(command) && command.range
+        ? this.#text.slice(0, command.range[0]).replace(FIRST_COMMENT, '') +
+          (canAppend ? FLOW_COMMAND : `"${FLOW_COMMAND}"`) +
+          this.#text.slice(command.range[1])
+        : append(this.#text, 'clients', { [this.#name]: { command: FLOW_COMMAND } });
+    return text && (append(text, 'race', { openapi }) ?? text);
   }
 
   get #name(): string {
-    return this.#clients[0]?.[0] ?? 'flow';
+    const findFree = (name: string): string =>
+      ['services', 'clients'].some((key) => this.#document.hasIn([key, name]))
+        ? findFree(`my-${name}`)
+        : name;
+    return this.#clients[0]?.[0] ?? findFree('flow');
   }
 }

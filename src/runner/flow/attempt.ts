@@ -64,7 +64,12 @@ export class Attempt {
       operation,
       method,
       target: [...segments, ...query],
-      headers: fill(parameters.header),
+      headers: new Map(
+        [...fill(parameters.header)].map(([name, value]) => [
+          name,
+          typeof value === 'string' ? value.replaceAll(/[^ -~]/g, '') : toPart(value),
+        ]),
+      ),
       body: this.#fillBody(),
       encoding: this.#sendsImage ? 'multipart' : encoding,
     };

@@ -1,8 +1,10 @@
 /** A flow while it grows. */
+
 import type { Reply } from '../race/play/fetch.ts';
+import { findHeader } from '../race/play/http-message.ts';
 import { isObject, type Operation } from './description.ts';
 import { encodeRequest } from './encode-request.ts';
-import { encodeText, type Request, type Step, type User } from './step.ts';
+import { encodeText, LONG_INTEGER, type Request, type Step, type User } from './step.ts';
 
 export type Sent = Pick<Step, 'bytes' | 'isMailbox'>;
 
@@ -18,6 +20,7 @@ export interface Server {
 export class Draft {
   readonly server: Server;
   basePath = '';
+  probeCount = 0;
   /** The requests that have succeeded. Removing the last ones undoes them. */
   steps: Step[] = [];
   /** The latest response of each operation that has not. */
@@ -37,9 +40,10 @@ export class Draft {
 
   /** Sends a request after the steps so far, and does not keep it. */
   probe(request: Request): Step {
+    this.probeCount += 1;
     const bytes = this.encode(request);
     const reply = this.server.send(this.steps, { ...request, bytes });
-    return { ...request, bytes, reply, data: parseJson(reply.body) };
+    return { ...request, bytes, reply, data: parseReply(reply) };
   }
 
   /** Keeps what `add` appends only if it returns true. */
@@ -76,10 +80,14 @@ export function hasSucceeded({ reply: { status, headers }, data, operation }: St
   );
 }
 
-function parseJson(text: string): unknown {
+/** Does what the script's `send` does. */
+function parseReply({ body, headers }: Reply): unknown {
   try {
-    return JSON.parse(text);
+    return JSON.parse(body.replace(LONG_INTEGER, '"$&"'));
   } catch {
-    return undefined;
+    const id = findHeader(headers, /^location$/)
+      ?.match(/[^/]+/g)
+      ?.pop();
+    return id && { id };
   }
 }

@@ -11,6 +11,8 @@ import { listSources, type Step, type User } from './step.ts';
 import { tryAs, tryWithMail } from './try-operation.ts';
 
 const MAX_ROUNDS = 3;
+/** A limit of time would give another file on another machine. */
+const MAX_PROBES = 2000;
 const MAX_BASE_PROBES = 3;
 
 /** The later ones may end a user's session. */
@@ -43,6 +45,7 @@ export function generateFlow(
   const users = members.length + admins.length > 0 ? [...members, ...admins] : pair.slice(0, 1);
   const tried = new Set<Operation>();
   const add = (operation: Operation): void => {
+    if (draft.probeCount >= MAX_PROBES) return;
     const phase = getPhase(operation);
     const ordered = orderUsers(draft, operation, users);
     const tryFor = (user: User): boolean =>
@@ -138,16 +141,21 @@ function finish(draft: Draft, { operations }: Description): GeneratedFlow {
     const missed = new Map(
       writing
         .filter((one) => !draft.has(one))
-        .map((one) => [one, draft.refusals.get(one) ?? { status: 0, body: '' }]),
+        .map((one) => [one, draft.refusals.get(one) ?? { status: 0, body: 'not tried' }]),
     );
     const script = formatScript(draft.server, steps, missed);
     const failure = steps.length > 0 ? draft.server.runScript(script) : undefined;
     if (failure === undefined)
       return { script, steps, missed, reached: writing.filter((one) => draft.has(one)) };
-    const dropped = new Set([steps[failure.position] ?? steps.at(-1)]);
+    draft.probeCount += steps.length;
+    const dropped = new Set(
+      steps
+        .slice(Math.min(failure.position, steps.length - 1))
+        .slice(0, draft.probeCount < 2 * MAX_PROBES ? 1 : undefined),
+    );
     for (const step of steps) if (listSources(step).some((source) => dropped.has(source))) dropped.add(step);
     for (const step of dropped)
-      if (step?.operation) draft.refusals.set(step.operation, { status: 0, body: failure.reason });
+      if (step.operation) draft.refusals.set(step.operation, { status: 0, body: failure.reason });
     draft.steps = steps.filter((step) => !dropped.has(step));
   }
 }

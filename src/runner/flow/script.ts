@@ -2,10 +2,20 @@
 import { nameOperation } from './description.ts';
 import type { Draft, Server } from './draft.ts';
 import { findNoun, toWords } from './known-values.ts';
-import { encodeText, IMAGE, IMAGE_BASE64, listSources, Reference, type Step, type Value } from './step.ts';
+import {
+  encodeText,
+  IMAGE,
+  IMAGE_BASE64,
+  LONG_INTEGER,
+  listSources,
+  Reference,
+  type Step,
+  type Value,
+} from './step.ts';
 
-/** A worker may send a mail some time after the response. */
-export const MAIL_WAIT_MS = 1000;
+/** Before mail is read, which a worker may send, and after a response with a JWT. */
+export const PAUSE_MS = 1000;
+export const JWT_START = 'eyJ';
 const MAX_WIDTH = 110;
 const MAX_REASON_LENGTH = 140;
 const IDENTIFIER = /^[A-Za-z_$][\w$]*$/;
@@ -30,10 +40,12 @@ function createUser() {
       headers.cookie = [...cookies.set(name, pair).values()].join('; ');
       if (/[cx]srf/i.test(name)) headers[\`x-\${name}\`] = unescape(value);
     }
+    // Two JWTs of the same second would be equal.
+    if (text.includes('${JWT_START}')) await sleep(${PAUSE_MS});
     try {
-      return JSON.parse(text);
+      return JSON.parse(text.replace(${LONG_INTEGER}, '"$&"')); // Long IDs stay exact.
     } catch {
-      return text;
+      return { text, id: response.headers.get('location')?.match(/[^/]+/g)?.pop() };
     }
   }
   return { headers, send };
@@ -50,7 +62,7 @@ const CREATE_IMAGE = `function createImage() {
 }`;
 
 const READ_MAIL = `async function readMail(address) {
-  await new Promise((resolve) => setTimeout(resolve, ${MAIL_WAIT_MS}));
+  await sleep(${PAUSE_MS});
   return (await fetch(\`\${MAIL}/messages?to=\${encodeURIComponent(address)}\`)).json();
 }`;
 
@@ -65,6 +77,8 @@ export function formatScript(
   const paragraphs = [
     [
       '// Written by `orrery flow`. Edit it as you like: `orrery race` tries what it sends.',
+      "import { setTimeout as sleep } from 'node:timers/promises';",
+      '',
       `const BASE = ${quote(url.origin)};`,
       ...(hasMail ? [`const MAIL = ${quote(mailUrl?.origin ?? '')};`] : []),
       ...new Set(steps.map(({ user }) => `const ${user.name} = createUser();`)),

@@ -13,7 +13,7 @@ import { maskSecrets } from '../recording/services/mask-secrets.ts';
 import { findErrorLine } from '../run/error-line.ts';
 import { dropSnapshots } from '../run/snapshots.ts';
 import type { Sent, Server } from './draft.ts';
-import { MAIL_WAIT_MS } from './script.ts';
+import { JWT_START, PAUSE_MS } from './script.ts';
 
 /** The only client of the scenario. Runs with and without a script share their set-up. */
 export const CLIENT_COMMAND =
@@ -99,9 +99,9 @@ export class SimulatedServer implements Server {
 
   #play(session: Session, { bytes, isMailbox }: Sent): Reply {
     const [exitCount, eventCount] = [session.exits.length, session.rareEvents.length];
-    if (isMailbox) session.play(MAIL_WAIT_MS);
+    if (isMailbox) session.play(PAUSE_MS);
     const reply = fetchInSession(session, (isMailbox && this.mailUrl) || this.url, bytes);
-    session.play(AFTERMATH_MS);
+    session.play(reply.body.includes(JWT_START) && !isMailbox ? PAUSE_MS : AFTERMATH_MS);
     this.#played.push(bytes);
     const hasDied = session.exits
       .slice(exitCount)

@@ -26,6 +26,9 @@ export class Reference {
   }
 }
 
+/** In JSON. A number would round such an ID. */
+export const LONG_INTEGER = /(?<=\w": ?)\d{16,}(?![\d.e])/g;
+
 /** An image of one pixel, which most uploads accept. */
 export const IMAGE_BASE64 =
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg==';
@@ -51,7 +54,7 @@ export interface Request {
 export interface Step extends Request {
   readonly bytes: string;
   readonly reply: Reply;
-  /** The body of the reply, if it is JSON. */
+  /** The body of the reply, if it is JSON. Otherwise the `id` at the end of its `Location`. */
   readonly data: unknown;
   /** The header that its user sends from now on. */
   credential?: { readonly header: string; readonly prefix: string; readonly token: Reference } | undefined;

@@ -101,6 +101,8 @@ function formatEffect(violation: Violation, diagnosed: Diagnosed): string {
       return 'the data is right, but the kill separates it from a call to another service';
     case 'stray-file':
       return 'the data is right, but the kill leaves a file unused, or a temporary one half written';
+    case 'stale-lock':
+      return `its lock stays, and 35 s after the restart a retry gets ${run.retry?.status ?? 'no response'}`;
     case 'server-error':
       return violation.isMild
         ? `the data is right, but ${responses}`

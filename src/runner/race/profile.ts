@@ -2,6 +2,7 @@
 
 import type { Footprint } from '../../base/model/stored-data.ts';
 import { listEffects } from '../../check/races/judge.ts';
+import { listVolatileFiles } from '../../check/races/leftovers.ts';
 import { listLogsInTurn } from '../../check/races/logs.ts';
 import { mergeNoise, type Noise } from '../../check/races/noise.ts';
 import { isIgnored } from '../../check/races/normalize.ts';
@@ -118,7 +119,7 @@ export function profileRequest(
     rows: listRowAccesses(statements),
     isWriter,
     isTemporary:
-      changed.length === 0 &&
+      changed.every(({ name }) => listVolatileFiles([once]).includes(name)) &&
       statements.every(
         ({ protocol, tables }) => protocol === 'files' || (tables.writes.length === 0 && !tables.isUnknown),
       ),

@@ -35,6 +35,9 @@ const paths = {
   '/shares/{ticket}': { post: { operationId: 'share' } },
   '/sessions': { post: credentials },
   '/users': { post: credentials },
+  '/pins/{id}': {
+    delete: { parameters: [{ in: 'header', name: 'X-By', required: true, example: 'Łukasz' }] },
+  },
   '/bans': { post: {} },
   [`/${ODD}`]: { post: {} },
 };
@@ -79,9 +82,10 @@ async function handle(route, id, body, user, text) {
     return [201, post];
   }
   if (route === 'POST /v2/shares/?' && [...posts.values()].some(({ hint }) => hint === id)) return [201];
+  if (route === 'DELETE /v2/pins/k77') return [204];
   const post = posts.get(id ?? body.post_id);
   if (!post) return [404, ODD];
-  if (route === 'POST /v2/pins') return [201];
+  if (route === 'POST /v2/pins') return [201, undefined, { location: '/v2/pins/k77' }];
   if (route === 'POST /v2/posts/?/likes' && post.user !== user) {
     const temporary = `likes.${randomUUID()}`;
     await writeFile(temporary, `${Number(await readFile('likes.txt', 'utf8').catch(() => 0)) + 1}`);

@@ -11,7 +11,7 @@ const { serial } = needs(TRACER, 'curl');
 function writeClub(t: ExecutionContext, scheme: string, clients = '') {
   const folder = writeProject(t, {
     'club.cjs': readFileSync(join(repositoryRoot, 'test/runner/flow/club.cjs'), 'utf8'),
-    'orrery.yaml': `# Mine\nservices:\n  mail: { use: smtp }\n  app: { command: node club.cjs, port: 3000, env: { SCHEME: ${scheme} } }\n${clients}`,
+    'orrery.yaml': `seed:   007 # Mine\nservices:\n  mail: { use: smtp }\n  app: { command: node club.cjs, port: 3000, env: { SCHEME: ${scheme} } }\n${clients}`,
   });
   return {
     folder,
@@ -22,11 +22,11 @@ function writeClub(t: ExecutionContext, scheme: string, clients = '') {
 
 serial('a written flow is the same each time, is never overwritten, and lets race find the bug', (t) => {
   const { folder, run, read } = writeClub(t, 'Token');
-  t.regex(run('flow').stdout, /reaches 9 of 11 operations that write/);
+  t.regex(run('flow').stdout, /reaches 10 of 12 operations that write/);
   const script = read('flow.mjs');
   t.regex(script, /^\/\/ POST \/bans: 403$/m);
   t.notRegex(script, /[\da-f-]{36}/);
-  t.regex(read('orrery.yaml'), /^# Mine\n/);
+  t.regex(read('orrery.yaml'), /^seed: {3}007 # Mine\n/);
   t.regex(run('flow').stderr, /exists already/);
   rmSync(join(folder, 'flow.mjs'));
   t.is(run('flow').status, 0);
@@ -44,7 +44,7 @@ serial("a flow keeps cookies, uses the owner's account, and leaves the owner's c
     run('flow', '--openapi', 'http://elsewhere.invalid/openapi.json').stderr,
     /nothing is fetched from a real network/,
   );
-  t.regex(run('flow', '--account', 'root:a:b').stdout, /reaches 10 of 11.*Give a client/s);
+  t.regex(run('flow', '--account', 'root:a:b').stdout, /reaches 11 of 12.*Give a client/s);
   t.is(read('orrery.yaml'), scenario);
 });
 

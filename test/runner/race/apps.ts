@@ -241,9 +241,10 @@ export const APPS: readonly App[] = [
   {
     file: 'files.cjs',
     stores: [],
-    flow: ['POST /notes {"text":"hello"}', 'PUT /settings', 'POST /uploads'],
+    flow: ['POST /notes {"text":"hello"}', 'PUT /settings', 'DELETE /logo', 'POST /uploads'],
     keys: [
       'race POST /notes notes.json',
+      'crash DELETE /logo logo.json',
       'race PUT /settings settings.json',
       'crash PUT /settings settings.json',
       'race POST /uploads uploads/*.png',

@@ -8,7 +8,7 @@ import {
   ResolverError,
 } from '@apidevtools/json-schema-ref-parser';
 import { parse } from 'yaml';
-import { type Description, type DescriptionText, isObject } from '../description.ts';
+import { type Description, type DescriptionText, isObject, isScalar } from '../description.ts';
 import { readOperations, toList, toObject } from './operations.ts';
 
 const MAX_OPERATIONS = 1000;
@@ -86,7 +86,7 @@ function toBasePath(server: unknown): string {
   const { url, variables } = toObject(server);
   const filled = (typeof url === 'string' ? url : '').replaceAll(
     /\{(\w+)\}/g,
-    (_, name) => `${toObject(toObject(variables)[name])['default']}`,
+    (_, name) => `${[toObject(toObject(variables)[name])['default']].find(isScalar)}`,
   );
   const segments = filled.replace(/^(?:\w+:)?\/\/[^/]*/, '').split('/');
   return segments.flatMap((segment) => (/^\w[\w.~-]*$/.test(segment) ? [`/${segment}`] : [])).join('');

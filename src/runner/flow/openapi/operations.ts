@@ -17,7 +17,8 @@ const ENCODINGS: readonly (readonly [Encoding, RegExp])[] = [
   ['multipart', /multipart/],
 ];
 /** Of each operation. What lies beyond is left out. */
-const MAX_SCHEMAS = 1000;
+const MAX_KEYS = 5000;
+const MAX_PARTS = 10;
 const MAX_DEPTH = 5;
 const MAX_VALUE_LENGTH = 1000;
 const MAX_EXAMPLES = 4;
@@ -146,7 +147,7 @@ function findExample({ example, examples, 'x-example': older }: Node): unknown {
 
 class SchemaReader {
   readonly #onCircle: (reference: string) => void;
-  #leftCount = MAX_SCHEMAS;
+  #leftCount = MAX_KEYS;
 
   constructor(onCircle: (reference: string) => void) {
     this.#onCircle = onCircle;
@@ -187,15 +188,18 @@ class SchemaReader {
   #flatten(given: unknown, depth: number): Node {
     const node = toObject(given);
     const { allOf, oneOf, anyOf, $ref } = node;
-    this.#leftCount -= 1;
+    if (this.#leftCount <= 0) return {};
+    this.#leftCount -= 1 + Object.keys(node).length + Object.keys(toObject(node['properties'])).length;
     if (typeof $ref === 'string' && $ref.startsWith('#')) this.#onCircle($ref);
     if (this.#leftCount <= 0 || depth > MAX_DEPTH) return node;
     const choices = toList(oneOf ?? anyOf).filter((choice) => toObject(choice)['type'] !== 'null');
     const parts = [
-      ...[...toList(allOf), ...choices.slice(0, 1)].map((part) => this.#flatten(part, depth + 1)),
+      ...[...toList(allOf).slice(0, MAX_PARTS), ...choices.slice(0, 1)].map((part) =>
+        this.#flatten(part, depth + 1),
+      ),
       node,
     ];
-    const lists = parts.map(({ properties }) => properties).filter(isObject);
+    const lists = [...new Set(parts.map(({ properties }) => properties))].filter(isObject);
     return Object.assign({}, ...parts, {
       required: parts.flatMap(({ required }) => toList(required)),
       properties: lists.length > 1 ? Object.assign({}, ...lists) : lists[0],

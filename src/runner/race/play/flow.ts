@@ -201,12 +201,15 @@ function toFlowRequest({ exchange, connection }: LiveExchange, index: number): F
   const body = maskSecrets(exchange.body ?? '', [])
     .replace(/\s+/g, ' ')
     .replace(LONG_TOKEN, '$1…');
-  const shownBody = body.length > MAX_SHOWN_BODY ? `${body.slice(0, MAX_SHOWN_BODY)}…` : body;
+  const start = body.slice(0, MAX_SHOWN_BODY);
+  // After the open quote of a password, the rest of a title would be masked too.
+  const shownBody = start === body ? body : `${start}…${start.split('"').length % 2 === 0 ? '"' : ''}`;
+  const target = exchange.summary.replace(/\?.*/, (query) => query.replace(LONG_TOKEN, '$1…'));
   const bytes = sent.slice(exchange.request.start, exchange.request.end);
   return {
     index,
     route: exchange.shape,
-    summary: `${exchange.summary} ${shownBody}`.trim(),
+    summary: `${target} ${shownBody}`.trim(),
     status: exchange.result?.status,
     bytes,
     response: connection.received.slice(exchange.reply?.start ?? 0, exchange.reply?.end ?? 0),

@@ -8,11 +8,16 @@
 import { must } from '../../../base/lib/assert.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { isStandIn, runsApplication } from '../../../sim/scenario/services.ts';
+import { FILE_PORT } from '../../../sim/traffic/files.ts';
 import type { ServiceHosting } from '../../../systems/services/service-hosting.ts';
 import type { Connection, LiveExchange, Session } from './session.ts';
 
-export function isInProcess({ client, server }: Pick<Connection, 'client' | 'server'>): boolean {
-  return client === server;
+export function isInProcess({
+  client,
+  server,
+  port,
+}: Pick<Connection, 'client' | 'server' | 'port'>): boolean {
+  return client === server && port !== FILE_PORT;
 }
 
 /**

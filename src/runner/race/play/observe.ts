@@ -93,6 +93,7 @@ function describeResponse({ sent, endedDuringHold, run }: StepRunner, actor: num
     hasInput:
       request.route.includes('?') ||
       toRequestRow(parseMessage(request.bytes)).some(([name, value]) => name !== 'path' && value !== ''),
+    ...(/\b(?:log|sign)[-_]?out\b|\brevoke\b/i.test(request.route) && { endsSession: true }),
     status,
     content: toResponseRow(parseMessage(socket.received)),
     durationMs: respondedAt - sentAt,

@@ -50,7 +50,13 @@ export const BURSTS: Strategy = {
       if (verdict === 'wrong') return { isTried: true };
     }
     yield { schedule: send(cast, 0, once.statements.find((one) => !isPolling(one))?.shape) };
-    return { isTried: true };
+    const counts =
+      fields === undefined &&
+      once.statements.some(({ outline }) => outline?.calls.some((name) => /^(?:count|sum)$/i.test(name)));
+    return {
+      isTried: true,
+      notes: counts && write ? [`a limit of ${route}, since its copies do not add up`] : [],
+    };
   },
   expect: (schedule, context) => ({
     label: 'at once',

@@ -1,7 +1,7 @@
 // Keeps its data in files, beside a log and uploads with random names. The fixes take a mutex, and rename a new file.
 const { randomUUID } = require('node:crypto');
-const { mkdirSync, writeFileSync } = require('node:fs');
-const { appendFile, readdir, readFile, rename, writeFile } = require('node:fs/promises');
+const { mkdirSync, rmSync, writeFileSync } = require('node:fs');
+const { appendFile, readdir, readFile, rename, rm, writeFile } = require('node:fs/promises');
 const { isFixed, serve } = require('./serve.cjs');
 
 let queue = Promise.resolve();
@@ -16,12 +16,11 @@ async function replace(path, text) {
   await rename(temporary, path);
 }
 
-mkdirSync('uploads', { recursive: true });
+if (mkdirSync('uploads', { recursive: true }))
+  for (const file of ['notes.json', 'settings.json', 'logo.json', 'logo.svg'])
+    writeFileSync(file, '["first"]');
+if (isFixed) rmSync('logo.lock', { force: true });
 writeFileSync('app.pid', `${process.pid}`);
-for (const file of ['notes.json', 'settings.json'])
-  try {
-    writeFileSync(file, '["first"]', { flag: 'wx' });
-  } catch {}
 
 serve({
   'POST /notes': ({ text }) =>
@@ -35,6 +34,14 @@ serve({
     JSON.parse(await readFile('settings.json', 'utf8'));
     await (isFixed ? replace : writeFile)('settings.json', '["second"]');
     return 200;
+  },
+  // The fix removes a stale lock at the start. The file that a kill leaves unused is harmless.
+  async 'DELETE /logo'() {
+    if (await writeFile('logo.lock', '', { flag: 'wx' }).catch(() => true)) return 409;
+    await replace('logo.json', '[]');
+    await rm('logo.svg', { force: true });
+    await rm('logo.lock');
+    return 204;
   },
   'POST /uploads': () =>
     inTurn(async () => {

@@ -126,7 +126,10 @@ static const char *describe_call(struct thread *thread) {
 
 /** Call this when a thread enters a call, before its handler. If it returns true, `follow_call` may come after that. */
 bool is_watched_call(struct thread *thread) {
-  if (mode == OFF || thread->is_retry) return false;
+  const bool is_retry = thread->is_retry;
+  // No handler ends the retry of such a call, and the next one would go unseen.
+  if (mode == HOLDS && is_range_lock(thread)) thread->is_retry = false;
+  if (mode == OFF || is_retry) return false;
   call.offset = call.target[0] = 0;
   call.verb = describe_call(thread);
   if (call.verb == NULL) return false;
