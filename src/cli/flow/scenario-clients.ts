@@ -1,5 +1,7 @@
 /** Reads and replaces the clients in the text of a scenario. */
-import { type Document, isMap, isScalar, parseDocument, stringify } from 'yaml';
+
+import { type Document, isMap, isScalar, parseDocument, stringify, visit } from 'yaml';
+import { toPlainValue } from '../../sim/scenario/file/convert-yaml-tree.ts';
 
 export const FLOW_FILE = 'flow.mjs';
 export const FLOW_COMMAND = `node ${FLOW_FILE}`;
@@ -18,6 +20,11 @@ export class ScenarioClients {
   /** @param text of a valid scenario */
   constructor(text: string) {
     this.#document = parseDocument(text, { merge: true });
+    visit(this.#document, {
+      Scalar(_, node) {
+        node.value = toPlainValue(node.value, node.source);
+      },
+    });
     this.#text = text;
     this.#clients = (Object.entries(this.#document.toJS().clients ?? {}) as Clients).filter(
       ([, { setup }]) => !setup,

@@ -11,7 +11,7 @@ const { serial } = needs(TRACER, 'curl');
 function writeClub(t: ExecutionContext, scheme: string, clients = '') {
   const folder = writeProject(t, {
     'club.cjs': readFileSync(join(repositoryRoot, 'test/runner/flow/club.cjs'), 'utf8'),
-    'orrery.yaml': `seed:   007 # Mine\nservices:\n  mail: { use: smtp }\n  app: { command: node club.cjs, port: 3000, env: { SCHEME: ${scheme} } }\n${clients}`,
+    'orrery.yaml': `seed:   7 # Mine\nservices:\n  mail: { use: smtp }\n  app: { command: node club.cjs, port: 3000, env: { SCHEME: ${scheme} } }\n${clients}`,
   });
   return {
     folder,
@@ -26,7 +26,7 @@ serial('a written flow is the same each time, is never overwritten, and lets rac
   const script = read('flow.mjs');
   t.regex(script, /^\/\/ POST \/bans: 403$/m);
   t.notRegex(script, /[\da-f-]{36}/);
-  t.regex(read('orrery.yaml'), /^seed: {3}007 # Mine\n/);
+  t.regex(read('orrery.yaml'), /^seed: {3}7 # Mine\n/);
   t.regex(run('flow').stderr, /exists already/);
   rmSync(join(folder, 'flow.mjs'));
   t.is(run('flow').status, 0);

@@ -1,12 +1,7 @@
 /** The entry of `openapi.cjs`. It is a bundle of its own, so that no other command loads its libraries. */
-import { realpathSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
-import {
-  $RefParser,
-  type FileInfo,
-  JSONParserErrorGroup,
-  ResolverError,
-} from '@apidevtools/json-schema-ref-parser';
+import { $RefParser, type FileInfo, JSONParserErrorGroup } from '@apidevtools/json-schema-ref-parser';
 import { parse } from 'yaml';
 import { type Description, type DescriptionText, isObject, isScalar } from '../description.ts';
 import { readOperations, toList, toObject } from './operations.ts';
@@ -23,9 +18,11 @@ export async function parseDescription(
   const parser = new $RefParser();
   const problems = new Set<string>();
   const read = ({ url }: FileInfo): string => {
-    const path = folder !== undefined && url.startsWith('/') ? realpathSync(decodeURIComponent(url)) : '';
-    if (!path.startsWith(join(realpathSync(folder ?? '.'), sep))) throw new Error('outside of the project');
-    return readFile(path);
+    const file = folder !== undefined && url.startsWith('/') ? decodeURIComponent(url) : '';
+    if (existsSync(file) && realpathSync(file).startsWith(join(realpathSync(folder ?? '.'), sep)))
+      return readFile(file);
+    problems.add(`${shorten(file || url)} is no file of the project, and is not fetched`);
+    return '{}';
   };
   try {
     const document = parseText(text);
@@ -41,14 +38,7 @@ export async function parseDescription(
     if (error instanceof RangeError) return 'its references form a circle, or it is nested too deeply';
     if (!(error instanceof JSONParserErrorGroup))
       return shorten(error instanceof Error ? error.message : `${error}`);
-    for (const problem of error.errors)
-      problems.add(
-        shorten(
-          problem instanceof ResolverError
-            ? `${problem.source} is no file of the project that can be read, and is not fetched`
-            : problem.message,
-        ),
-      );
+    for (const { message } of error.errors) problems.add(shorten(message));
   }
   const { paths, servers, basePath, components, securityDefinitions, consumes } = toObject(parser.schema);
   const operations = readOperations(paths, consumes, (reference) =>

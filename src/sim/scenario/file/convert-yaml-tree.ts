@@ -66,7 +66,7 @@ function createEmptyValue(keyPlace: Place): LocatedContent {
 }
 
 /** Keeps integers as numbers. Other numbers stay source text, so that `0.1` can become an exact fraction. */
-function toPlainValue(value: unknown, source: string | undefined): unknown {
+export function toPlainValue(value: unknown, source: string | undefined): unknown {
   if (typeof value !== 'number') return value;
   return Number.isSafeInteger(value) && String(value) === source ? value : (source ?? String(value));
 }
