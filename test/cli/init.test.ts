@@ -80,3 +80,8 @@ test('init corrects the port to the one on which the application listens', (t) =
   t.is(status, 0);
   t.regex(stdout, /app: port 4000, since it listens there/);
 });
+
+test('init shows the standard output of an application that ends, without its colours', (t) => {
+  const folder = writeProject(t, { Procfile: 'web: sh a.sh', 'a.sh': 'echo "\x1b[31mno settings"; exit 1' });
+  t.regex(runApplication(['init'], folder).stdout, /last output of app:\n +no settings\n/);
+});

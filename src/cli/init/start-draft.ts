@@ -75,9 +75,13 @@ function play(scenario: Scenario, client: DraftedScenario['client']): Start {
     lines.push(`GET ${client.url}: ${response}`);
     status = /^[1-4]\d\d$/.test(response) ? EXIT_BY_MET[judge(scenario, events).met] : EXIT.failed;
   }
-  const output = status === EXIT.failed ? lastLines(listOutput(client.after).join('\n')) : '';
-  if (output !== '')
-    lines.push(`The last output of ${client.after}:`, ...output.split('\n').map((line) => `  ${line}`));
+  const failed = error?.facts.origin && watch.getService(error.facts.origin.host);
+  const blamed = status === EXIT.failed ? client.after : failed;
+  // The error quotes only standard error, and many loggers write to standard output.
+  const output = lastLines(listOutput(blamed ?? '').join('\n'))
+    .split('\n')
+    .filter((line) => line !== '' && !error?.message.includes(line));
+  if (output.length > 0) lines.push(`The last output of ${blamed}:`, ...output.map((line) => `  ${line}`));
   const started = events.flatMap((event) =>
     event.kind === 'host-started' ? [watch.getService(event.node ?? 0)] : [],
   );
@@ -85,7 +89,7 @@ function play(scenario: Scenario, client: DraftedScenario['client']): Start {
     hasSucceeded: status === EXIT.ok,
     statuses: statuses.map(Number),
     ports: new Map(started.map((service) => [service, watch.ports.get(service) ?? []])),
-    failed: error?.facts.origin && watch.getService(error.facts.origin.host),
+    failed,
     outputs: new Map(started.map((service) => [service, listOutput(service).join('\n')])),
     unknownNames: [...watch.unknownNames],
     connections: watch.listConnections(),

@@ -107,7 +107,12 @@ export function readApplication(source: ApplicationSource): Application | string
   const isChanged = origin !== stack?.mark && original.length <= 60 && !command.endsWith(original);
   return {
     ...fields,
-    comments: [isChanged ? `From ${origin}, in place of: ${original}` : `From ${origin}.`],
+    comments: [
+      isChanged ? `From ${origin}, in place of: ${original}` : `From ${origin}.`,
+      ...(/:\d/.test(container.image)
+        ? [`This machine's programs stand in for those of ${container.image}.`]
+        : []),
+    ],
     command,
     port: findPortInCommand(expanded) ?? container.port,
     ready: source.healthCheck === undefined ? undefined : toReadyCheck(source.healthCheck, container, folder),

@@ -30,6 +30,7 @@ export function listMissingVariables(
 /** Returns a value that passes the usual validation. */
 export function makeUpSetting(name: string): string {
   if (/PORT$/.test(name)) return '1025';
+  if (/(^|_)ENV$/.test(name)) return 'development';
   if (/HOST$/.test(name)) return 'localhost';
   if (/UR[IL]$/.test(name)) return 'http://localhost';
   return makeUpValue(name) || PASSWORD;
