@@ -39,7 +39,11 @@ export function parseComposeFile(
     return typeof value === 'string' ? interpolate(value, (name) => scope.get(name)?.[form], onUnset) : value;
   };
   if (!project.hasFile(file)) throw badInput(`${file}: no such compose file; correct the path that names it`);
-  const document = parseDocument(project.read(file), { merge: true, intAsBigInt: true, logLevel: 'error' });
+  const document = parseDocument(project.read(file).replace(/\r\n?/g, '\n'), {
+    merge: true,
+    intAsBigInt: true,
+    logLevel: 'error',
+  });
   // The rest of the message quotes the file, which may hold secrets.
   const refuse = ({ message }: Error): Error =>
     badInput(`${file}: ${message.split(/:?\n/)[0]}; correct the file`);
