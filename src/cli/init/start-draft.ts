@@ -2,8 +2,7 @@ import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { isUserError } from '../../runner/open/internal-error.ts';
 import { prepareTestcase } from '../../runner/open/load.ts';
 import { judge } from '../../runner/run/judge.ts';
-import { playSimulation } from '../../runner/run/simulation.ts';
-import { createRecorder } from '../../runner/run/trace.ts';
+import { simulate } from '../../runner/run/simulate.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { formatLogLine } from '../../sim/trace/process-note.ts';
@@ -41,10 +40,7 @@ function play(scenario: Scenario, client: DraftedScenario['client']): Start {
   const events: RareEvent[] = [];
   let error: CustomProtocolError | undefined;
   try {
-    playSimulation(
-      scenario,
-      createRecorder({ sockets: watch, onRareEvent: (event) => void events.push(event) }),
-    );
+    simulate(scenario, { sockets: watch, onRareEvent: (event) => void events.push(event) });
   } catch (thrown) {
     if (!(thrown instanceof CustomProtocolError)) throw thrown;
     error = thrown;
