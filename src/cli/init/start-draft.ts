@@ -21,10 +21,20 @@ export interface Start {
   readonly observed?: ObservedStart;
 }
 
+/** With these statuses, Django, Rails and others refuse a request for a host that is not on their list. */
+const HOST_REFUSALS = [400, 403];
 const EXIT_BY_MET = { yes: EXIT.ok, no: EXIT.failed, undecided: EXIT.undecided };
 
 /** Runs a draft as if it were in `file`. It writes and prints nothing. */
-export function startDraft(file: string, { trialText: text, client }: DraftedScenario): Start {
+export function startDraft(file: string, { text, probeText, client }: DraftedScenario): Start {
+  const start = startText(file, text, client);
+  const { observed } = start;
+  if (observed === undefined || !HOST_REFUSALS.includes(observed.statuses[0] ?? 0)) return start;
+  const statuses = startText(file, probeText, client).observed?.statuses ?? [];
+  return { ...start, observed: { ...observed, statuses } };
+}
+
+function startText(file: string, text: string, client: DraftedScenario['client']): Start {
   try {
     const { build, seed } = prepareTestcase({ file, text });
     const startup = { timeFrom: 'ready', endsWithClients: true, awaitsStatements: true } as const;

@@ -146,10 +146,9 @@ function* correctPorts({ applications }: Draft, { ports }: ObservedStart): Chang
   }
 }
 
-/** Django, Rails and others refuse a request for a host that is not on their list. */
 function* correctClient(draft: Draft, { statuses: [status, ...others] }: ObservedStart): Changes {
   const host = LOCAL_HOSTS[others.findIndex((other) => other !== status)];
-  if ((status !== 400 && status !== 403) || host === undefined || draft.clientHost !== undefined) return;
+  if (host === undefined || draft.clientHost !== undefined) return;
   draft.clientHost = host;
   yield [
     { name: 'client', comments: draft.comments },

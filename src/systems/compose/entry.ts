@@ -15,8 +15,8 @@ import { withStartOrder } from './start-order.ts';
 
 export interface DraftedScenario {
   readonly text: string;
-  /** What `init` starts: its client also calls the application by the names of a developer's machine. */
-  readonly trialText: string;
+  /** Like `text`, but its client also calls the application by the names of a developer's machine. */
+  readonly probeText: string;
   /** Shell commands that install or build the project, and have not been run yet. */
   readonly missingSteps: readonly string[];
   /** The services whose commands the user must write. */
@@ -45,7 +45,7 @@ function toScenario(draft: Draft, project: Folder, shell: ShellVariables): Draft
   const client = chooseClient(draft);
   return {
     text: formatScenario(withStartOrder(draft), { ...client, otherUrls: [] }),
-    trialText: formatScenario(withStartOrder(draft), client),
+    probeText: formatScenario(withStartOrder(draft), client),
     missingSteps: [...new Set(steps)],
     incomplete: draft.applications.filter(({ command }) => command === NO_COMMAND).map(({ name }) => name),
     client,

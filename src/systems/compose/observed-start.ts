@@ -1,7 +1,7 @@
 /** What the simulator has seen while a draft started. Services go by their names. */
 export interface ObservedStart {
   readonly hasSucceeded: boolean;
-  /** The status of the response to each of the client's URLs. */
+  /** The status of the response and, if that is a refusal, those for each of `LOCAL_HOSTS`. */
   readonly statuses: readonly number[];
   /** The ports on which each service that was started has listened. */
   readonly ports: ReadonlyMap<string, readonly number[]>;
