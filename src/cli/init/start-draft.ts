@@ -2,8 +2,7 @@ import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { isUserError } from '../../runner/open/internal-error.ts';
 import { prepareTestcase } from '../../runner/open/load.ts';
 import { judge } from '../../runner/run/judge.ts';
-import { playSimulation } from '../../runner/run/simulation.ts';
-import { createRecorder } from '../../runner/run/trace.ts';
+import { simulate } from '../../runner/run/simulate.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { formatLogLine } from '../../sim/trace/process-note.ts';
@@ -22,10 +21,20 @@ export interface Start {
   readonly observed?: ObservedStart;
 }
 
+/** With these statuses, Django, Rails and others refuse a request for a host that is not on their list. */
+const HOST_REFUSALS = [400, 403];
 const EXIT_BY_MET = { yes: EXIT.ok, no: EXIT.failed, undecided: EXIT.undecided };
 
 /** Runs a draft as if it were in `file`. It writes and prints nothing. */
-export function startDraft(file: string, { trialText: text, client }: DraftedScenario): Start {
+export function startDraft(file: string, { text, probeText, client }: DraftedScenario): Start {
+  const start = startText(file, text, client);
+  const { observed } = start;
+  if (observed === undefined || !HOST_REFUSALS.includes(observed.statuses[0] ?? 0)) return start;
+  const statuses = startText(file, probeText, client).observed?.statuses ?? [];
+  return { ...start, observed: { ...observed, statuses } };
+}
+
+function startText(file: string, text: string, client: DraftedScenario['client']): Start {
   try {
     const { build, seed } = prepareTestcase({ file, text });
     const startup = { timeFrom: 'ready', endsWithClients: true, awaitsStatements: true } as const;
@@ -41,10 +50,7 @@ function play(scenario: Scenario, client: DraftedScenario['client']): Start {
   const events: RareEvent[] = [];
   let error: CustomProtocolError | undefined;
   try {
-    playSimulation(
-      scenario,
-      createRecorder({ sockets: watch, onRareEvent: (event) => void events.push(event) }),
-    );
+    simulate(scenario, { sockets: watch, onRareEvent: (event) => void events.push(event) });
   } catch (thrown) {
     if (!(thrown instanceof CustomProtocolError)) throw thrown;
     error = thrown;
@@ -75,9 +81,13 @@ function play(scenario: Scenario, client: DraftedScenario['client']): Start {
     lines.push(`GET ${client.url}: ${response}`);
     status = /^[1-4]\d\d$/.test(response) ? EXIT_BY_MET[judge(scenario, events).met] : EXIT.failed;
   }
-  const output = status === EXIT.failed ? lastLines(listOutput(client.after).join('\n')) : '';
-  if (output !== '')
-    lines.push(`The last output of ${client.after}:`, ...output.split('\n').map((line) => `  ${line}`));
+  const failed = error?.facts.origin && watch.getService(error.facts.origin.host);
+  const blamed = status === EXIT.failed ? client.after : failed;
+  // The error quotes only standard error, and many loggers write to standard output.
+  const output = lastLines(listOutput(blamed ?? '').join('\n'))
+    .split('\n')
+    .filter((line) => line !== '' && !error?.message.includes(line));
+  if (output.length > 0) lines.push(`The last output of ${blamed}:`, ...output.map((line) => `  ${line}`));
   const started = events.flatMap((event) =>
     event.kind === 'host-started' ? [watch.getService(event.node ?? 0)] : [],
   );
@@ -85,7 +95,7 @@ function play(scenario: Scenario, client: DraftedScenario['client']): Start {
     hasSucceeded: status === EXIT.ok,
     statuses: statuses.map(Number),
     ports: new Map(started.map((service) => [service, watch.ports.get(service) ?? []])),
-    failed: error?.facts.origin && watch.getService(error.facts.origin.host),
+    failed,
     outputs: new Map(started.map((service) => [service, listOutput(service).join('\n')])),
     unknownNames: [...watch.unknownNames],
     connections: watch.listConnections(),
