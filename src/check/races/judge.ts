@@ -8,10 +8,11 @@ import {
   listTemporaryFiles,
   listVolatileFiles,
   mayBeLockedOut,
+  mayBlockRetry,
 } from './leftovers.ts';
 import { listLogsInTurn, listLogsOfLoser } from './logs.ts';
 import { type DataRules, ignoring } from './normalize.ts';
-import { type Damage, isRefused, type Observation, reportsError } from './observation.ts';
+import { type Damage, type Observation, reportsError } from './observation.ts';
 import {
   findForeignWord,
   hasTimedOut,
@@ -220,7 +221,7 @@ function judgeKilled(run: Observation, { references, rules }: Standard): Violati
   const isRepaired = run.retry !== undefined && isAmong(run.retry.changes, whole, listChanges);
   const volatile = listVolatileFiles([run, ...references.map(({ observe }) => observe())]);
   // A new file does no harm if nothing else has happened, and it is not in the way of a retry.
-  const orphans = isRefused(run.retry?.status) ? [] : listNewFiles(run.changes);
+  const orphans = mayBlockRetry(run.retry) ? [] : listNewFiles(run.changes);
   // Nor does one that was to be removed, once all else has happened.
   const obsolete = run.changes.some(({ name }) => !rules.ignored.includes(name))
     ? listRemovedFiles(done.changes)

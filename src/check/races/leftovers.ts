@@ -48,6 +48,11 @@ export function mayBeLockedOut(
     left.some((path) => !path.includes('*') && listPaths(whole.statements, 'remove').includes(path)) &&
     !isRefused(whole.responses[0]?.status) &&
     isRefused(responses[0]?.status) &&
-    isRefused(retry?.status)
+    mayBlockRetry(retry)
   );
+}
+
+/** A restart may also have lost the client's session, which says nothing of a file. */
+export function mayBlockRetry(retry: Observation['retry']): boolean {
+  return isRefused(retry?.status) && retry?.status !== 401 && retry?.status !== 403;
 }

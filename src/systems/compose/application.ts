@@ -102,8 +102,8 @@ export function readApplication(source: ApplicationSource): Application | string
   if (FRONT_END.test(expanded)) return 'it serves a front end, and a client can call the back end itself';
   const scripts = readScripts(expanded, folder);
   const migration = procfile.get('release') ?? stack?.migration;
-  const migrate =
-    migration === undefined || MIGRATES.test(`${expanded}\n${scripts}`) ? undefined : adapt(migration);
+  const migrates = MIGRATES.test(`${expanded}\n${scripts}`);
+  const migrate = migration === undefined || migrates ? undefined : adapt(migration);
   const isChanged = origin !== stack?.mark && original.length <= 60 && !command.endsWith(original);
   return {
     ...fields,
@@ -117,6 +117,7 @@ export function readApplication(source: ApplicationSource): Application | string
     port: findPortInCommand(expanded) ?? container.port,
     ready: source.healthCheck === undefined ? undefined : toReadyCheck(source.healthCheck, container, folder),
     migration: migrate?.command,
+    migrates,
     limits: COMPILER.test(`${expanded} ${stack?.expand?.(`${migration ?? ''}\n${scripts}`)}`)
       ? COMPILER_LIMITS
       : undefined,

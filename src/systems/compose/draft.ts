@@ -59,6 +59,8 @@ export interface Application extends Service {
   readonly hosts?: number | undefined;
   /** The command that creates its tables, unless `command` does. */
   migration?: string | undefined;
+  /** Whether its own command does that, also through a script. */
+  readonly migrates?: boolean;
   /** The command of tests that send it requests. */
   readonly apiTests?: string | undefined;
   /** The kinds of server for which it has a driver. */

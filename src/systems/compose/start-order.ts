@@ -6,7 +6,9 @@ import { toCommand } from './shell-line.ts';
 export function withStartOrder(draft: Draft): Draft {
   const servers = [...draft.servers, ...draft.mailServers].map(({ name }) => name);
   const hasDatabase = draft.servers.some(({ kind }) => kind !== 'redis');
-  const isMigrated = draft.applications.some(({ command }) => MIGRATES.test(command));
+  const isMigrated = draft.applications.some(
+    ({ command, isJob, migrates }) => MIGRATES.test(command) || (isJob && migrates),
+  );
   // A worker neither listens nor ends, so a wait for it would never be over.
   const awaitable = draft.applications
     .filter(({ port, ready, isJob, command }) => port ?? ready ?? (isJob || MIGRATES.test(command)))

@@ -84,7 +84,8 @@ export function readEnvFiles(
 
 /** Returns a value for a variable that has none. Few applications start without their secrets. */
 export function makeUpValue(name: string): string {
-  if (/PASSWORD/i.test(name)) return PASSWORD;
+  // A mail client refuses to log in without a name.
+  if (/PASSWORD|(?:MAIL|SMTP)_USER(?:NAME)?$/i.test(name)) return PASSWORD;
   return /SECRET|SALT/i.test(name) ? KEY : '';
 }
 

@@ -133,3 +133,25 @@ test('logging out twice is mild, and using up one code twice is not', (t) => {
     isLogout(deleting({ hasInput }, { hasInput }), [deleting(200, 401), deleting(401, 200)], measure());
   t.deepEqual([isMild(false), isMild(true)], [true, false]);
 });
+
+test('a logout that succeeds twice is mild, also with a token in its body', (t) => {
+  t.is(grade(observe([204, 204], 1), 204, 404, 1), 'double-success');
+  const logout = { status: 204, endsSession: true } as const;
+  t.is(grade(observe([logout, logout], 1), 204, 404, 1), 'mild double-success');
+});
+
+test('a file that a kill leaves unused fails only if it blocks the retry', (t) => {
+  const file = { ...change('uploads/*', [{ path: 'uploads/1' }]), noun: 'files' } as const;
+  const whole = observe([201], 1);
+  const references = [
+    { order: [], omits: [0], observe: () => observe([null], 0) },
+    { order: [0], omits: [], observe: () => ({ ...whole, changes: [...whole.changes, file] }) },
+  ];
+  const killed = { actor: 0, host: 'app1', statementCount: 0, isDown: false };
+  const isMild = (status: number) =>
+    judge(
+      { ...observe([{ status: null }], 0), changes: [file], killed, retry: { status, changes: [file] } },
+      { references, rules: measure(), readTables: [] },
+    )[0]?.isMild;
+  t.deepEqual([201, 401, 409, 500].map(isMild), [true, true, false, false]);
+});

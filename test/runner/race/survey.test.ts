@@ -1,7 +1,9 @@
 import { gzipSync } from 'node:zlib';
 import test from 'ava';
-import { parseMessage } from '../../../src/runner/race/play/http-message.ts';
+import { parseMessage, toCallRow } from '../../../src/runner/race/play/http-message.ts';
 import { describeRequest, listSecretsOfFlow } from '../../../src/runner/race/play/survey.ts';
+import type { Exchange } from '../../../src/sim/traffic/exchange.ts';
+import { MAIL_SHAPE } from '../../../src/sim/traffic/smtp.ts';
 
 const request = (index: number, head: string, body = '', response = '') => ({
   index,
@@ -54,4 +56,14 @@ test('a body is read through chunks and compression, after an interim response',
   const head =
     'HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\nContent-Encoding: gzip';
   t.is(parseMessage(`${head}\r\n\r\n${chunks.join('')}`).body, 'café');
+});
+
+test('a mail in Base64 is compared by its text', (t) => {
+  const mail = 'Content-Transfer-Encoding: base64\r\nSubject: Hi\r\n\r\nWW91ciBj\r\nb2RlOiA3\r\n.';
+  const exchange = {
+    shape: MAIL_SHAPE,
+    parameters: [],
+    request: { start: 0, end: mail.length },
+  } as unknown as Exchange;
+  t.deepEqual(toCallRow(exchange, mail).at(-1), ['body', 'Your code: 7\r\n.']);
 });

@@ -109,3 +109,16 @@ test("an image's script counts as a part of its command, and its Dockerfile choo
   t.like(services, { migrate: undefined, app: { envFile: 'env-example-sql' } });
   t.deepEqual(missingSteps, ['npm run build']);
 });
+
+test('a job that migrates through a script gets no second migration beside it', (t) => {
+  const { services } = draft(t, {
+    ...nodeProject({ start: 'node a.js', migrate: 'node b.js' }, 'pg'),
+    'compose.yaml': `services:
+      db: { image: postgres }
+      first: { build: ., command: sh first.sh }
+      app: { build: ., depends_on: { first: { condition: service_completed_successfully } } }`,
+    Dockerfile: 'FROM node\nCOPY . .\nCMD node a.js',
+    'first.sh': 'npm run migrate',
+  });
+  t.deepEqual(Object.keys(services), ['db', 'first', 'app']);
+});

@@ -1,5 +1,6 @@
 /** Reads whole HTTP messages. The decoder keeps only the start of a body, and leaves it compressed. */
 
+import { isUtf8 } from 'node:buffer';
 import { brotliDecompressSync, unzipSync } from 'node:zlib';
 import { type Row, toRow } from '../../../base/model/stored-data.ts';
 import type { Exchange, Header } from '../../../sim/traffic/exchange.ts';
@@ -8,6 +9,7 @@ import { MAIL_SHAPE } from '../../../sim/traffic/smtp.ts';
 /** More of a body is not compared. */
 const MAX_BODY_LENGTH = 200_000;
 const MAX_UNPACKED_BYTES = 50_000_000;
+const BASE64_PART = /(^content-transfer-encoding: *base64\r\n(?:.+\r\n)*\r\n)([A-Za-z\d+/=\r\n]+)/gim;
 
 export interface HttpMessage {
   readonly firstLine: string;
@@ -88,8 +90,12 @@ export function toRequestRow({ firstLine, headers, body }: HttpMessage): Row {
 export function toCallRow({ shape, parameters, request }: Exchange, sent: string): Row {
   const bytes = sent.slice(request.start, request.end);
   if (shape !== MAIL_SHAPE) return toRequestRow(parseMessage(bytes));
-  // A mail is like a message without a first line. A soft line break may split a generated word.
-  const { headers, body } = parseMessage(`\r\n${bytes}`);
+  // A mail is like a message without a first line. Base64 would mix generated words with others, and a soft line break split them.
+  const decoded = bytes.replace(BASE64_PART, (part, head, content) => {
+    const text = Buffer.from(content, 'base64');
+    return isUtf8(text) ? `${head}${text.toString('latin1')}\r\n` : part;
+  });
+  const { headers, body } = parseMessage(`\r\n${decoded}`);
   return [
     ['to', parameters.join(', ')],
     ['subject', findHeader(headers, /^subject$/) ?? ''],
