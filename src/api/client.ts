@@ -10,8 +10,9 @@ export { Client, type ReadAnswer, type ReadOptions, type WriteOptions } from '..
 export { type Advice, OptionsError, UnansweredError, UnreachableError } from '../store/client/errors.ts';
 export type { Change } from '../store/client/events.ts';
 export type { ListEntry } from '../store/client/key-page.ts';
+export type { Lease } from '../store/client/lease.ts';
 export { type DeletePrefixAnswer, type ListOptions, ListRefusedError } from '../store/client/list.ts';
-export type { Lease, LockHolder, LockOptions } from '../store/client/lock.ts';
+export type { LockHolder, LockOptions } from '../store/client/lock.ts';
 export type { ClientOptions } from '../store/client/options.ts';
 export type { Transaction, TransactionRequest, TransactOptions } from '../store/client/transaction.ts';
 export type { Watched, WatchOptions } from '../store/client/watch.ts';

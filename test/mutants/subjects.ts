@@ -22,7 +22,7 @@ import {
   WRITES_BESIDE_TOMBSTONE,
 } from './hunts/purge-hunts.ts';
 import { CHANGING_RING, COMPETING_LEADERS, SUCCESSIVE_CHANGES } from './hunts/ring-hunts.ts';
-import { readHunt } from './hunts/scenario-hunt.ts';
+import { readHunt, readSwarmHunt } from './hunts/scenario-hunt.ts';
 import { MEMBERSHIP_MUTANTS } from './membership-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { OWNERSHIP_MUTANTS } from './ownership-mutants.ts';
@@ -30,7 +30,12 @@ import { PURGE_MUTANTS } from './purge-mutants.ts';
 import { REPAIR_MUTANTS } from './repair-mutants.ts';
 import { REPLICATION_MUTANTS } from './replication-mutants.ts';
 import { SWIM_MUTANTS } from './swim-mutants.ts';
-import { LOCK_MUTANTS, TRANSACTION_MUTANTS } from './transaction-mutants.ts';
+import {
+  LOCK_MUTANTS,
+  LOCK_SHORTCUT_MUTANTS,
+  TRANSACTION_MUTANTS,
+  TRANSACTION_SHORTCUT_MUTANTS,
+} from './transaction-mutants.ts';
 import { WATCH_MUTANTS } from './watch-mutants.ts';
 
 /** The mutants of one part of the core, and the hunts that look for them, in the order in which they run. */
@@ -137,6 +142,8 @@ export const SUBJECTS: readonly Subject[] = [
   },
   { mutants: TRANSACTION_MUTANTS, hunts: [readHunt('transactions under faults')] },
   { mutants: LOCK_MUTANTS, hunts: [readHunt('locks under faults')] },
+  { mutants: TRANSACTION_SHORTCUT_MUTANTS, hunts: [readSwarmHunt('bank'), readSwarmHunt('transactions')] },
+  { mutants: LOCK_SHORTCUT_MUTANTS, hunts: [readSwarmHunt('locks'), readHunt('locks under loss')] },
   { mutants: WATCH_MUTANTS, hunts: [readHunt('watchers')] },
   {
     mutants: CACHE_MUTANTS,

@@ -38,7 +38,7 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
 export const LOCK_MUTANTS: readonly Mutant[] = [
   {
     name: 'cell-without-counter',
-    file: 'src/store/node/locks/locks.ts',
+    file: 'src/store/node/locks/lock-cell.ts',
     find: 'renewals: lease.renewals + 1',
     replace: 'renewals: 0',
     breaks: 'a renewal leaves the cell of a lock as it was, so nobody sees it',
@@ -52,16 +52,95 @@ export const LOCK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'token-reused',
-    file: 'src/store/node/locks/locks.ts',
+    file: 'src/store/node/locks/acquire.ts',
     find: 'Math.max(lastToken + 1, context.now())',
     replace: 'Math.max(lastToken, context.now())',
     breaks: 'a node with a slow clock grants the last token again',
   },
   {
+    name: 'any-release-hands-over',
+    file: 'src/store/node/locks/locks.ts',
+    find: 'if (lastToken !== token) return',
+    replace: 'if (lastToken !== token && waitQueues.find(seen.name) === undefined) return',
+    breaks: 'the release of an earlier holder hands the lock to a waiter',
+  },
+  {
     name: 'any-token-fences',
-    file: `${FOLDER}/transact.ts`,
+    file: `${FOLDER}/checks.ts`,
     find: 'lease?.token === check.token',
     replace: 'lease !== undefined',
     breaks: 'a transaction accepts the token of an earlier holder',
+  },
+];
+
+/** Bugs in the shortcuts of transactions. */
+export const TRANSACTION_SHORTCUT_MUTANTS: readonly Mutant[] = [
+  {
+    name: 'lineage-forgets-others',
+    file: 'src/store/node/replication/lineage.ts',
+    find: 'version.writer !== ballot.writer || version.incarnation !== ballot.incarnation',
+    replace: 'version.writer === ballot.writer',
+    breaks: 'a cell forgets the writes of other nodes, which take them for refused',
+  },
+  {
+    name: 'refused-intent-skipped',
+    file: 'src/store/node/transactions/transact.ts',
+    find: 'open.unshift(...(yield* readCells(context, refused)));',
+    replace: 'if (batch.length === 1) open.unshift(...(yield* readCells(context, refused)));',
+    breaks: 'of intents that are placed together, one that is refused counts as placed',
+  },
+  {
+    name: 'read-only-reads-once',
+    file: 'src/store/node/transactions/read-only.ts',
+    find: 'if (!(yield* areUnchanged(context, present))) return undefined;',
+    replace: 'void present;',
+    breaks: 'a transaction without intents does not read its keys again',
+  },
+];
+
+/** Bugs in the hand-over and the deletion of locks, and in the shortcuts of the consensus below them. */
+export const LOCK_SHORTCUT_MUTANTS: readonly Mutant[] = [
+  {
+    name: 'refused-grant-counts',
+    file: 'src/store/node/locks/acquire.ts',
+    find: "if (typeof swap === 'object') waiter.token",
+    replace: "if (swap !== 'unknown') waiter.token",
+    breaks: 'a waiter is granted the lock on a guess that the swap has shown to be outdated',
+  },
+  {
+    name: 'token-floor-not-raised',
+    file: 'src/store/node/locks/reclaimer.ts',
+    find: 'if ((floor.cell.lastToken ?? 0) >= lastToken) return;',
+    replace: 'if ((floor.cell.lastToken ?? 0) <= lastToken) return;',
+    breaks: 'a lock is deleted and its last token forgotten',
+  },
+  {
+    name: 'held-lock-reclaimed',
+    file: 'src/store/node/locks/reclaimer.ts',
+    find: ' || cell.lease !== undefined',
+    replace: '',
+    breaks: 'a lock is deleted while it is held',
+  },
+  {
+    name: 'preparing-accept-ignores-promises',
+    file: 'src/store/node/replication/acceptor.ts',
+    find: 'higherBallot = isDuplicate ? undefined',
+    replace: 'higherBallot = isDuplicate || nextBallot !== undefined ? undefined',
+    breaks: 'an accept that asks for the next promise is stored below a higher ballot',
+  },
+  {
+    name: 'hand-over-keeps-token',
+    file: 'src/store/node/locks/acquire.ts',
+    find: 'current?.id === id ? extend(current)',
+    replace: 'current !== undefined ? { ...extend(current), id }',
+    breaks: 'a release hands its own token to the next waiter',
+  },
+  {
+    name: 'unpromised-ballot-used',
+    file: 'src/store/node/replication/consensus-register.ts',
+    find: 'proposal.replies.push({ from: this.#options.id, record });',
+    replace:
+      'proposal.replies.push({ from: this.#options.id, record });\nproposal.ballot = this.#options.clock.next(now);',
+    breaks: 'a write skips phase 1 under a ballot that nobody has promised',
   },
 ];

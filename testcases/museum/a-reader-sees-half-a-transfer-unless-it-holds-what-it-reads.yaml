@@ -1,7 +1,7 @@
 title: A transaction that only reads sees all accounts at one moment
 why: >-
-  src/store/node/transactions/transact.ts: a transaction places an intent on every key, also on those that it only reads,
-  and holds them all when it commits
+  src/store/node/transactions/read-only.ts: a transaction reads its keys twice. If one has changed, it places an intent
+  on every key, and holds them all when it commits
 source: Berenson et al., A critique of ANSI SQL isolation levels, SIGMOD 1995 (A5A, read skew)
 seed: 1
 cluster: { nodes: 3, tokens: 4 }

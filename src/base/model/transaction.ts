@@ -115,7 +115,9 @@ export interface AtomicCalls {
 }
 
 /** The request ran out of time. `failed`: it did not happen and never will. `unknown`: it may have, or may yet. */
-export type AtomicFailure = { readonly kind: 'failed' } | { readonly kind: 'unknown' };
+export type AtomicFailure =
+  /** With a `reason`, it ran out of memory instead: by itself, or beside other requests. */
+  { readonly kind: 'failed'; readonly reason?: 'too-large' | 'busy' } | { readonly kind: 'unknown' };
 
 export type AtomicKind = keyof AtomicCalls;
 export type AtomicRequest<Kind extends AtomicKind> = AtomicCalls[Kind]['request'];

@@ -6,8 +6,15 @@ import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { badInput, UserError } from '../../base/os/user-error.ts';
 import type { Answer } from '../../store/client/answer.ts';
 import type { Client } from '../../store/client/client.ts';
-import { UnansweredError } from '../../store/client/errors.ts';
-import { findProblemMessage, formatResponse, withRequestErrors } from '../client/request.ts';
+import { isUnansweredWrite, UnansweredError, UnreachableError } from '../../store/client/errors.ts';
+import { tellsOutcome } from '../../store/client/retry.ts';
+import { escapeControls } from '../client/escaped-output.ts';
+import {
+  findProblemMessage,
+  formatResponse,
+  hasUnknownOutcome,
+  withRequestErrors,
+} from '../client/request.ts';
 import { ERASE_LINE, err, out } from '../output.ts';
 import { readSnapshot, type SavedKey, verifySnapshot, writeSnapshot } from './snapshot-file.ts';
 import { openSnapshotSource, printSnapshotLine } from './snapshot-streams.ts';
@@ -80,15 +87,23 @@ export async function restoreToCluster(
     if (status === 200 || status === 201) writtenCount += 1;
     // 409 Conflict: `create` found an existing key.
     else if (status === 409) existingCount += 1;
-    else throw badInput(`${key} could not be written: ${describeFailure(body)}`);
+    else
+      throw new UserError(
+        hasUnknownOutcome(body) ? EXIT.undecided : EXIT.badInput,
+        `${escapeControls(key)} could not be written: ${describeFailure(body)}`,
+      );
   };
   // Waits for the whole batch even if a write fails, so that the reported count is final.
   const putBatch = async (savedKeys: readonly SavedKey[]): Promise<void> => {
     const results = await Promise.allSettled(savedKeys.map(putKey));
-    const failure = results.find((result) => result.status === 'rejected');
+    const failures = results.filter((result) => result.status === 'rejected');
+    const failure =
+      failures.find(({ reason }) => reason instanceof UserError && reason.status === EXIT.undecided) ??
+      failures[0];
     if (failure === undefined) return;
     if (!(failure.reason instanceof UserError)) throw failure.reason;
-    throw badInput(
+    throw new UserError(
+      failure.reason.status,
       `${failure.reason.message}\n${file}: stopped with ${writtenCount} of ${formatCount(keyCount, 'key')} written; ` +
         'fix the cause, then run the same command again, which starts over from the first key',
     );
@@ -173,25 +188,32 @@ function toSavedKey(key: string, result: Exclude<KeyResult, { outcome: 'failed' 
 async function readKey(client: Client, key: string): Promise<SavedKey | undefined> {
   const { status, body, expires } = await sendWithRetries(() => client.get(key));
   if (status === 404) return undefined;
-  if (status !== 200) throw badInput(`${key} cannot be read: ${describeFailure(body)}`);
+  if (status !== 200) throw badInput(`${escapeControls(key)} cannot be read: ${describeFailure(body)}`);
   return { key, value: (body as { readonly value: unknown }).value, expires };
 }
 
 /** Returns the explanation in an error response, or the whole body if it has none. */
 function describeFailure(body: unknown): string {
   const hasDetail = typeof body === 'object' && body !== null && 'detail' in body;
-  return findProblemMessage(body) ?? formatResponse(hasDetail ? body.detail : body);
+  return escapeControls(findProblemMessage(body) ?? formatResponse(hasDetail ? body.detail : body));
 }
 
 /** Sends an idempotent request, and repeats it after a 503 or no response. */
 function sendWithRetries(send: () => Promise<Answer>): Promise<Answer> {
   return withRequestErrors(async () => {
+    // The latest attempt after which a write may have happened. A later refusal does not undo that.
+    let doubtful: Promise<Answer> | undefined;
     for (let retriesLeft = MAX_ATTEMPTS - 1; ; retriesLeft -= 1) {
+      const attempt = send();
       try {
-        const response = await send();
-        if (response.status !== 503 || retriesLeft === 0) return response;
+        const answer = await attempt;
+        if (tellsOutcome({ kind: 'answered', answer })) return answer;
+        if (hasUnknownOutcome(answer.body)) doubtful = attempt;
+        if (answer.status !== 503 || retriesLeft === 0) return doubtful ?? answer;
       } catch (error) {
-        if (!(error instanceof UnansweredError) || retriesLeft === 0) throw error;
+        if (!(error instanceof UnansweredError || error instanceof UnreachableError)) throw error;
+        if (isUnansweredWrite(error)) doubtful = attempt;
+        if (error instanceof UnreachableError || retriesLeft === 0) return doubtful ?? attempt;
       }
     }
   });

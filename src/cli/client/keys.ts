@@ -11,7 +11,7 @@ import { type ListOptions, ListRefusedError } from '../../store/client/list.ts';
 import { LIMITS } from '../../store/server/limits.ts';
 import { computeEtag } from '../../store/server/rest/etag.ts';
 import { PIPED_VALUE } from '../arguments.ts';
-import { err, out } from '../output.ts';
+import { err, out } from './escaped-output.ts';
 import {
   type ClientFlags,
   checkFlagLength,
@@ -66,7 +66,7 @@ export async function list(
   flags: ClientFlags &
     Omit<ListOptions, 'limit'> & { readonly limit: string | undefined; readonly json: boolean | undefined },
 ): Promise<ExitStatus> {
-  const { prefix, start, end } = flags;
+  const { prefix, start, end, reverse, values, level } = flags;
   // The empty prefix matches all keys.
   checkFlagLength('--prefix', prefix || undefined);
   checkFlagLength('--start', start);
@@ -77,7 +77,15 @@ export async function list(
     flags.limit === undefined ? undefined : parseInteger(flags.limit, '--limit', 1, Number.MAX_SAFE_INTEGER);
   try {
     await withRequestErrors(async () => {
-      for await (const entry of createClient(flags).list({ ...flags, limit })) {
+      for await (const entry of createClient(flags).list({
+        prefix,
+        start,
+        end,
+        reverse,
+        values,
+        level,
+        limit,
+      })) {
         out.line(flags.json === true ? JSON.stringify(entry) : formatEntry(entry));
         if (!out.isOpen) break;
       }

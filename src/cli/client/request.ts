@@ -15,7 +15,7 @@ import {
 import { LIMITS } from '../../store/server/limits.ts';
 import { findLossyNumber } from '../../store/server/rest/lossy-number.ts';
 import { readEnvironmentVariable } from '../environment.ts';
-import { err, out } from '../output.ts';
+import { err, out } from './escaped-output.ts';
 import { hasField } from './format-responses.ts';
 
 export interface ClientFlags {
@@ -62,7 +62,12 @@ export function printResponse({ status, body }: Answer, formatBody?: FormatBody)
   const problem = findProblemMessage(body);
   if (problem === undefined) out.line(formatResponse(body, formatBody));
   else err.line(problem);
-  return exitStatusFor(status);
+  return hasUnknownOutcome(body) ? EXIT.undecided : exitStatusFor(status);
+}
+
+/** Whether a response says that a write may have happened. */
+export function hasUnknownOutcome(body: unknown): boolean {
+  return hasField(body, 'outcome') && body.outcome === 'unknown';
 }
 
 /** Calls `send`, converting connection failures and missing replies to a `UserError`. */

@@ -6,8 +6,10 @@ import { describeSystemError, isSystemError } from '../../base/os/system-error.t
 import { badInput } from '../../base/os/user-error.ts';
 import { AtomicError } from '../../store/client/atomic-request.ts';
 import type { Client } from '../../store/client/client.ts';
-import { type Lease, type LockOptions, TRUSTED_SHARE } from '../../store/client/lock.ts';
-import { err } from '../output.ts';
+import { type Lease, TRUSTED_SHARE } from '../../store/client/lease.ts';
+import type { LockOptions } from '../../store/client/lock.ts';
+import { err } from './escaped-output.ts';
+import { signalGroup, waitForGroup } from './process-group.ts';
 import { formatProblem, withRequestErrors } from './request.ts';
 
 const FORWARDED_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const;
@@ -33,7 +35,7 @@ export async function runUnderLock(
     lease = await withRequestErrors(() => client.campaign(name, value, options));
   } catch (error) {
     if (!(error instanceof AtomicError)) throw error;
-    if (error.status !== 409 && error.status !== 503)
+    if (error.status !== 409 && error.status !== 503 && error.outcome === 'failed')
       throw badInput(formatProblem(error.status, error.message));
     err.line(error.status === 409 ? `${error.message} with --wait` : error.message);
     return error.status === 409 ? EXIT.failed : EXIT.undecided;
@@ -61,7 +63,7 @@ async function run(
   const env = { ...process.env, ORRERY_LOCK_TOKEN: String(lease.token) };
   let child: ChildProcess | undefined;
   const forward = (signal: NodeJS.Signals) => signalGroup(child?.pid, signal);
-  let stopped: Promise<void> | undefined;
+  let stopped: Promise<unknown> | undefined;
   const stop = (): void => {
     reportLoss();
     forward('SIGTERM');
@@ -82,6 +84,9 @@ async function run(
         resolve(signal === null ? (code ?? 0) : SIGNAL_STATUS_BASE + constants.signals[signal]),
       );
     });
+    await waitForGroup(child?.pid, () =>
+      err.line(`${program} has ended; holding the lock until the processes that it started have`),
+    );
     await stopped;
     return stopped === undefined ? (status as ExitStatus) : EXIT.failed;
   } catch (error) {
@@ -92,14 +97,5 @@ async function run(
     lease.signal.removeEventListener('abort', stop);
     process.off('SIGTSTP', refuseSuspension);
     for (const signal of FORWARDED_SIGNALS) process.off(signal, forward);
-  }
-}
-
-function signalGroup(pid: number | undefined, signal: NodeJS.Signals): void {
-  try {
-    if (pid !== undefined) process.kill(-pid, signal);
-  } catch (error) {
-    // The group has ended already.
-    if (!isSystemError(error) || error.code !== 'ESRCH') throw error;
   }
 }

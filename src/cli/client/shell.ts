@@ -1,10 +1,17 @@
 import { createInterface } from 'node:readline';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { UserError } from '../../base/os/user-error.ts';
 import type { Answer } from '../../store/client/answer.ts';
 import type { Client } from '../../store/client/client.ts';
-import { out } from '../output.ts';
+import { out } from './escaped-output.ts';
 import { RESPONSE_FORMATS } from './format-responses.ts';
-import { findProblemMessage, formatResponse, parseValueArgument, withRequestErrors } from './request.ts';
+import {
+  findProblemMessage,
+  formatResponse,
+  hasUnknownOutcome,
+  parseValueArgument,
+  withRequestErrors,
+} from './request.ts';
 
 const HELP = 'insert KEY VALUE · get KEY · delete KEY · info · ring · times · exit';
 
@@ -29,29 +36,32 @@ export async function shell(client: Client): Promise<ExitStatus> {
   const prompt = () => (isInteractive ? out.write('orrery> ') : undefined);
   if (isInteractive) out.line(HELP);
   const latencies = new RequestLatencies();
+  let isInDoubt = false;
   prompt();
   for await (const line of lines) {
     // The value is the rest of the line, with its own spaces.
     const [, command = '', key = '', value = ''] = /^(\S*)\s*(\S*)\s*(.*)$/s.exec(line.trim()) ?? [];
     if (command === 'exit' || command === 'quit') break;
     if (command === 'times') out.line(latencies.format().join('\n'));
-    else if (command !== '') await runLine(client, command, key, value, latencies);
+    else if (command !== '' && (await runLine(client, command, key, value, latencies)) === 'unknown')
+      isInDoubt = true;
     prompt();
   }
   lines.close();
   out.lines(latencies.format());
-  return EXIT.ok;
+  return isInDoubt ? EXIT.undecided : EXIT.ok;
 }
 
+/** Returns `unknown` if a write may have happened. */
 async function runLine(
   client: Client,
   command: string,
   key: string,
   value: string,
   latencies: RequestLatencies,
-): Promise<void> {
+): Promise<'unknown' | undefined> {
   const send = createSender(client, command, key, value);
-  if (send === undefined) return out.line(HELP);
+  if (send === undefined) return void out.line(HELP);
   const startedAt = performance.now();
   try {
     const { body } = await withRequestErrors(send);
@@ -61,8 +71,10 @@ async function runLine(
     const text = findProblemMessage(body) ?? formatResponse(body, RESPONSE_FORMATTERS.get(command));
     // The duration follows a one-line response on the same line, and a table on its own line.
     out.line(`${text}${text.includes('\n') ? '\n' : '  '}(${durationMs.toFixed(1)} ms)`);
+    return command !== 'get' && hasUnknownOutcome(body) ? 'unknown' : undefined;
   } catch (error) {
     out.line(error instanceof Error ? error.message : String(error));
+    return error instanceof UserError && error.status === EXIT.undecided ? 'unknown' : undefined;
   }
 }
 

@@ -7,7 +7,7 @@ import { sanitize } from '../../sim/trace/format/name.ts';
 import type { Client } from '../../store/client/client.ts';
 import type { LockHolder } from '../../store/client/lock.ts';
 import type { TransactionRequest } from '../../store/client/transaction.ts';
-import { out } from '../output.ts';
+import { out } from './escaped-output.ts';
 import { formatIndentedTable } from './format-responses.ts';
 import { parseValueArgument, printResponse, sendAndPrint, withRequestErrors } from './request.ts';
 

@@ -3,7 +3,7 @@ import { badInput } from '../../base/os/user-error.ts';
 import type { Client } from '../../store/client/client.ts';
 import type { Change } from '../../store/client/events.ts';
 import { type Watched, WatchRefusedError } from '../../store/client/watch.ts';
-import { err, out } from '../output.ts';
+import { err, out } from './escaped-output.ts';
 import { formatProblem, withRequestErrors } from './request.ts';
 
 /**

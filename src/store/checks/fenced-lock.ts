@@ -12,6 +12,8 @@ import { broken, holds, vacuous } from '../../check/verdict.ts';
  * - No write or renewal succeeds after a higher token was granted or written, or after its own release.
  * - A lock that is not released is not granted again within the time to live, counted from when its grant or
  *   last renewal was requested. This alone depends on clocks, so it is only checked until one jumps or drifts.
+ *
+ * The verdict is undecided unless a write or renewal began after a higher token was granted.
  */
 export function checkFencedLock(trace: TraceIndex, calls: readonly CallRecord[]): Judgement {
   const count = (type: string) => calls.filter((call) => isSuccess(call, type)).length;
@@ -19,6 +21,7 @@ export function checkFencedLock(trace: TraceIndex, calls: readonly CallRecord[])
   const timed = clockFault === undefined ? '' : `; leases timed until tick ${clockFault.event.tick}`;
   const seen = `${formatCount(count('acquire'), 'grant')}, ${formatCount(count('write'), 'fenced write')}${timed}`;
   let hasSuccession = false;
+  let wasStaleTokenTried = false;
   for (const lockCalls of groupBy(calls, ({ request }) => String(request['lock'])).values()) {
     const grants = lockCalls
       .filter((call) => isSuccess(call, 'acquire'))
@@ -35,15 +38,19 @@ export function checkFencedLock(trace: TraceIndex, calls: readonly CallRecord[])
         findStaleSuccess(holderCalls, successor) ??
         (isTimed && successor !== undefined ? findEarlyGrant(grant, holderCalls, successor) : undefined);
       if (witness !== undefined) return { verdict: broken(witness), seen };
+      const staleFrom = successor === undefined ? Infinity : getEnd(successor);
+      wasStaleTokenTried ||= holderCalls.some((call) => usesToken(call) && getStart(call) > staleFrom);
       if (successor === undefined || getEnd(grant) < getEnd(successor)) successor = grant;
     }
   }
   if (!hasSuccession) return { verdict: vacuous('no lock was granted twice'), seen };
-  return { verdict: count('write') > 0 ? holds : vacuous('no fenced write succeeded'), seen };
+  if (count('write') === 0) return { verdict: vacuous('no fenced write succeeded'), seen };
+  return { verdict: wasStaleTokenTried ? holds : vacuous('no stale token was tried'), seen };
 }
 
 const isSuccess = ({ request, reply }: CallRecord, type: string) =>
   request['type'] === type && reply !== undefined;
+const usesToken = ({ request }: CallRecord) => request['type'] === 'write' || request['type'] === 'renew';
 const getToken = ({ request, reply }: CallRecord) => Number(request['token'] ?? reply?.['token'] ?? 0);
 const getStart = ({ events }: CallRecord) => events.called.position;
 const getEnd = ({ events }: CallRecord) => events.returned?.position ?? Infinity;

@@ -1,13 +1,12 @@
 /** What the client's transactions and locks share: how they send a request, and their errors. */
 import type { Answer } from './answer.ts';
+import type { RetriedRequest } from './retrying-sender.ts';
 
 /** A request that may be sent twice: it changes nothing, or has an `idempotencyKey`, or is harmless to repeat. */
-export interface RepeatableRequest {
-  readonly method: string;
-  readonly path: string;
+export interface RepeatableRequest extends Omit<RetriedRequest, 'headers' | 'body'> {
   /** Requests with the same key go to the same node first, where they wait in line instead of competing. */
   readonly routingKey: string;
-  readonly body?: unknown;
+  readonly body?: RetriedRequest['body'];
   readonly idempotencyKey?: string | undefined;
   readonly isRead?: boolean;
 }

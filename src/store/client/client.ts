@@ -1,12 +1,15 @@
 import { randomUUID } from 'node:crypto';
 import type { Level } from '../../base/model/operation.ts';
 import type { Answer } from './answer.ts';
+import { ArgumentEncoder } from './arguments.ts';
 import type { SendRepeatable } from './atomic-request.ts';
 import { Cache, type CacheOptions, type CacheStats } from './cache.ts';
 import { keepCacheCurrent } from './cache-updates.ts';
+import { ClientLocks } from './client-locks.ts';
 import { Connections } from './connections.ts';
 import type { Change } from './events.ts';
 import type { ListEntry } from './key-page.ts';
+import type { Lease } from './lease.ts';
 import {
   type DeletePrefixAnswer,
   deleteKeys,
@@ -15,9 +18,10 @@ import {
   listKeys,
   type Query,
 } from './list.ts';
-import { acquireLock, holdLock, type Lease, type LockHolder, type LockOptions, observeLock } from './lock.ts';
+import { type LockHolder, type LockOptions, observeLock } from './lock.ts';
 import { type ClientOptions, checkOptions } from './options.ts';
 import type { RequestKind } from './retry.ts';
+import { RetryTurns } from './retry-turns.ts';
 import { FAILOVER_AFTER_MS, RetryingSender } from './retrying-sender.ts';
 import { RingMap } from './ring-map.ts';
 import {
@@ -67,7 +71,7 @@ interface KeyRequest {
   readonly etag?: string | undefined;
   /** The ETag of the cached value, sent as If-None-Match. */
   readonly cachedEtag?: string | undefined;
-  readonly body?: unknown;
+  readonly body?: string;
   readonly kind: RequestKind;
 }
 
@@ -87,15 +91,22 @@ export class Client {
   readonly #connections: Connections;
   readonly #ring: RingMap;
   readonly #sender: RetryingSender;
+  readonly #encoder: ArgumentEncoder;
+  readonly #locks: ClientLocks;
+  readonly #turns = new RetryTurns();
   readonly #cache: Cache | undefined;
   /** Counts watches, in order to spread them over the nodes round-robin. */
   #watchCount = 0;
+  #closed: Promise<void> | undefined;
 
   /** Throws `OptionsError` if the options are invalid. */
   constructor(options: ClientOptions) {
     checkOptions(options);
     const { nodes, token, ca, connections = DEFAULT_CONNECTIONS_PER_NODE } = options;
     this.#options = options;
+    this.#encoder = new ArgumentEncoder(options);
+    this.#encoder.checkOptions('Client', options);
+    this.#locks = new ClientLocks(this.#sendRepeatable, this.#encoder);
     this.#connections = new Connections({ token, ca, connections });
     this.#ring = new RingMap(nodes, (address) =>
       this.#connections.send({
@@ -114,7 +125,8 @@ export class Client {
   }
 
   /** Reads a key. The status is 404 if it does not exist. */
-  get<Value = unknown>(key: string, { level }: ReadOptions = {}): Promise<ReadAnswer<Value>> {
+  async get<Value = unknown>(key: string, options: ReadOptions = {}): Promise<ReadAnswer<Value>> {
+    const { level } = this.#check('get', key, options);
     const effectiveLevel = this.#resolveLevel(level);
     const sendRead = (cachedEtag?: string) =>
       this.#sendKeyRequest(key, {
@@ -128,29 +140,32 @@ export class Client {
   }
 
   /** Creates or overwrites a key. `value` can be anything that is serializable as JSON. */
-  put(key: string, value: unknown, { level, ttlMs, keepTtl, etag }: WriteOptions = {}): Promise<Answer> {
+  async put(key: string, value: unknown, options: WriteOptions = {}): Promise<Answer> {
+    const { level, ttlMs, keepTtl, etag } = this.#check('put', key, options);
     const effectiveLevel = keepTtl === true ? 'cas' : this.#resolveLevel(level);
     return this.#write(key, {
       method: 'PUT',
       query: { level: effectiveLevel, ttl_ms: ttlMs, keep_ttl: keepTtl || undefined },
       etag,
-      body: { value },
+      body: this.#encoder.encode('the value of put', { value }),
       kind: getWriteKind(effectiveLevel, etag),
     });
   }
 
   /** Creates a key. The status is 409 if it already exists. */
-  create(key: string, value: unknown, { ttlMs }: Pick<WriteOptions, 'ttlMs'> = {}): Promise<Answer> {
+  async create(key: string, value: unknown, options: Pick<WriteOptions, 'ttlMs'> = {}): Promise<Answer> {
+    const { ttlMs } = this.#check('create', key, options);
     return this.#write(key, {
       method: 'POST',
       query: { ttl_ms: ttlMs },
-      body: { value },
+      body: this.#encoder.encode('the value of create', { value }),
       kind: 'idempotent-write',
     });
   }
 
   /** Deletes a key. */
-  delete(key: string, { level, etag }: Omit<WriteOptions, 'ttlMs' | 'keepTtl'> = {}): Promise<Answer> {
+  async delete(key: string, options: Omit<WriteOptions, 'ttlMs' | 'keepTtl'> = {}): Promise<Answer> {
+    const { level, etag } = this.#check('delete', key, options);
     const effectiveLevel = this.#resolveLevel(level);
     return this.#write(key, {
       method: 'DELETE',
@@ -161,7 +176,8 @@ export class Client {
   }
 
   /** Deletes the keys with a prefix, one by one. A key that is written meanwhile may stay. */
-  deletePrefix(prefix: string, { level }: ReadOptions = {}): Promise<DeletePrefixAnswer> {
+  async deletePrefix(prefix: string, options: ReadOptions = {}): Promise<DeletePrefixAnswer> {
+    const { level } = this.#check('deletePrefix', prefix, options);
     const deletePage = (path: string) => this.ask('DELETE', path).finally(() => this.#cache?.clear());
     return deleteKeys(deletePage, { prefix, level: this.#resolveLevel(level) });
   }
@@ -171,6 +187,7 @@ export class Client {
    * @throws ListRefusedError if a node refuses a page
    */
   list<Value = unknown>(options: ListOptions = {}): AsyncGenerator<ListEntry<Value>> {
+    this.#encoder.checkOptions('list', options);
     return listKeys((path) => this.ask('GET', path), {
       ...options,
       level: this.#resolveLevel(options.level),
@@ -178,9 +195,9 @@ export class Client {
   }
 
   /** Sends an arbitrary API request to the first reachable node, bypassing the cache. */
-  ask(method: string, path: string, body?: unknown): Promise<Answer> {
+  async ask(method: string, path: string, body?: unknown): Promise<Answer> {
     return this.#sender.send(
-      { method, path, body, headers: {} },
+      { method, path, body: this.#encoder.encode('the body of ask', body), headers: {} },
       this.#ring.addresses(),
       method === 'GET' ? 'read' : 'plain-write',
     );
@@ -199,7 +216,7 @@ export class Client {
 
   /** Sends one transaction, which happens at most once. The status is 409 if one of its checks fails. */
   txn(request: TransactionRequest): Promise<Answer> {
-    return sendTransaction(this.#sendRepeatable, request);
+    return sendTransaction(this.#sendRepeatable, this.#encoder, request);
   }
 
   /**
@@ -207,11 +224,16 @@ export class Client {
    * it commits. So `work` should have no other effects. Keys of transactions are apart from those of `get`.
    * @throws AtomicError if it does not commit, or whatever `work` throws
    */
-  transact<Result>(
+  async transact<Result>(
     work: (transaction: Transaction) => Result | Promise<Result>,
     options: TransactOptions = {},
   ): Promise<Result> {
-    return transact(this.#sendRepeatable, work, options);
+    this.#encoder.checkOptions('transact', options);
+    return transact(
+      { send: this.#sendRepeatable, encoder: this.#encoder, turns: this.#turns },
+      work,
+      options,
+    );
   }
 
   /** Like `watch`, for the keys of transactions. Changes come key by key, not as one for each transaction. */
@@ -223,17 +245,17 @@ export class Client {
    * Waits for a lock, and holds it while `work` runs. `work` must stop when the lease's signal is aborted.
    * @throws LockLostError if the lock was lost before `work` returned; AtomicError if it was not acquired
    */
-  async lock<Result>(
+  lock<Result>(
     name: string,
     work: (lease: Lease) => Result | Promise<Result>,
     options: LockOptions = {},
   ): Promise<Result> {
-    return holdLock(await this.campaign(name, null, options), work);
+    return this.#locks.lock(name, work, options);
   }
 
   /** Waits until this client is the leader: it holds the lock `name` with `value`, until it releases or loses it. */
   campaign(name: string, value: unknown, options: LockOptions = {}): Promise<Lease> {
-    return acquireLock(this.#sendRepeatable, name, value, options);
+    return this.#locks.campaign(name, value, options);
   }
 
   /** Yields the holder of a lock, or undefined while it is free, and then each change, until the client is closed. */
@@ -241,14 +263,7 @@ export class Client {
     return observeLock(this.#sendRepeatable, name, () => this.#watch('/txn/watch', { lock: name }, {}));
   }
 
-  readonly #sendRepeatable: SendRepeatable = async ({
-    method,
-    path,
-    body,
-    routingKey,
-    idempotencyKey,
-    isRead,
-  }) => {
+  readonly #sendRepeatable: SendRepeatable = async ({ routingKey, idempotencyKey, isRead, ...request }) => {
     const traceparent = this.#options.traceparent?.();
     const headers = {
       ...(traceparent !== undefined && { traceparent }),
@@ -260,7 +275,7 @@ export class Client {
     const startedAt = performance.now();
     const addresses = await this.#ring.addressesFor(routingKey, this.#timeoutMs / 4);
     return this.#sender.send(
-      { method, path, body, headers },
+      { body: undefined, ...request, headers },
       addresses,
       isRead ? 'read' : 'idempotent-write',
       startedAt,
@@ -270,8 +285,9 @@ export class Client {
   #watch<Value>(
     route: '/watch' | '/txn/watch',
     target: Watched | { readonly lock: string },
-    { after, onReached }: WatchOptions,
+    options: WatchOptions,
   ): AsyncGenerator<Change<Value>> {
+    const { after, onReached } = this.#check('watch', Object.values(target)[0] ?? '', options);
     return watchKeys<Value>({
       target,
       route,
@@ -290,9 +306,23 @@ export class Client {
     });
   }
 
-  /** Ends all watches and closes the connections. */
+  /**
+   * Ends all watches and waits for locks, aborts the signals of leases, and closes the connections. A lock is
+   * released once its callback has ended, which gets `timeoutMs` for that.
+   */
   close(): Promise<void> {
-    return this.#connections.close();
+    this.#closed ??= this.#locks.close(this.#timeoutMs).then(() => this.#connections.close());
+    return this.#closed;
+  }
+
+  #check<Options>(
+    method: Parameters<ArgumentEncoder['checkOptions']>[0],
+    key: unknown,
+    options: Options,
+  ): Options {
+    this.#encoder.checkKey(method, key);
+    this.#encoder.checkOptions(method, options);
+    return options;
   }
 
   get #timeoutMs(): number {

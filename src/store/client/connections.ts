@@ -11,7 +11,12 @@ export interface Attempt {
   readonly address: string;
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
-  readonly body: unknown;
+  /** JSON. */
+  readonly body: string | undefined;
+  /** Gives it a connection at once, outside the limited pool. */
+  readonly isUnpooled?: boolean | undefined;
+  /** Ends the attempt before its deadline. */
+  readonly abort?: AbortController;
   /** As a `performance.now()` time. */
   readonly deadline: number;
 }
@@ -48,10 +53,13 @@ export class Connections {
   readonly #requestAgent: Agent;
   readonly #requestDispatcher: Dispatcher;
   readonly #streamAgent: Agent;
+  readonly #unpooledDispatcher: Dispatcher;
   readonly #scheme: string;
   readonly #headers: Readonly<Record<string, string>>;
   readonly #abortOnClose = new AbortController();
   #hasResponse = false;
+  /** When each node has last served a request, as a `performance.now()` time. */
+  readonly lastServedAt = new Map<string, number>();
 
   constructor(options: {
     readonly token: string | undefined;
@@ -65,29 +73,34 @@ export class Connections {
     this.#requestAgent = new Agent({ connections, connect });
     this.#requestDispatcher = this.#requestAgent.compose(markSentRequests);
     this.#streamAgent = new Agent({ connect });
+    this.#unpooledDispatcher = this.#streamAgent.compose(markSentRequests);
     // Every open stream listens to this signal, so lift the listener limit.
     setMaxListeners(0, this.#abortOnClose.signal);
   }
 
-  /** Sends one request. Network errors are returned. Rejects with `TypeError` for an unserializable body. */
-  async send({ method, address, path, headers, body, deadline }: Attempt): Promise<AttemptResult> {
-    const json = body === undefined ? null : serializeBody(body);
-    const signal = AbortSignal.timeout(Math.max(1, Math.ceil(deadline - performance.now())));
+  /** Sends one request. Network errors are returned. */
+  async send(attempt: Attempt): Promise<AttemptResult> {
+    const { method, address, path, headers, body, deadline, abort = new AbortController() } = attempt;
+    const { signal } = abort;
+    const timeOut = () => abort.abort(new DOMException('no response in time', 'TimeoutError'));
+    const timer = setTimeout(timeOut, Math.max(1, Math.ceil(deadline - performance.now()))).unref();
+    const dispatcher = attempt.isUnpooled === true ? this.#unpooledDispatcher : this.#requestDispatcher;
     const pending: PendingRequest = { signal, isSent: false };
     try {
-      const responsePromise = this.#requestDispatcher.request({
+      const responsePromise = dispatcher.request({
         origin: `${this.#scheme}://${address}`,
         path,
         method: method as Dispatcher.HttpMethod,
         signal,
         headers: { ...this.#headers, ...headers },
-        body: json,
+        body: body ?? null,
         opaque: pending,
       });
       // undici ignores the signal while a request waits for a connection, so race against it. An aborted
       // request is not sent later.
       const response = await Promise.race([responsePromise, rejectOnAbort(signal)]);
       this.#hasResponse = true;
+      if (response.statusCode < 500) this.lastServedAt.set(address, performance.now());
       const text = await response.body.text();
       const isJson = String(response.headers['content-type']).includes('json');
       const { etag, 'record-version': version, 'record-expires': expires } = response.headers;
@@ -100,6 +113,8 @@ export class Connections {
       return { kind: 'answered', answer: { status: response.statusCode, ...content, address } };
     } catch (error) {
       return { kind: pending.isSent ? 'unanswered' : 'not-sent', error };
+    } finally {
+      clearTimeout(timer);
     }
   }
 
@@ -171,17 +186,4 @@ function rejectOnAbort(signal: AbortSignal): Promise<never> {
   return new Promise((_, reject) => {
     signal.addEventListener('abort', () => reject(signal.reason), { once: true });
   });
-}
-
-/** Serializes a body as JSON. Throws `TypeError` if it contains NaN or Infinity. */
-function serializeBody(body: unknown): string {
-  const json = JSON.stringify(body);
-  // JSON.stringify silently turns those into `null`, so the slower check is only needed if `null` appears.
-  if (json.includes('null')) JSON.stringify(body, refuseNonFiniteNumber);
-  return json;
-}
-
-function refuseNonFiniteNumber(_: string, value: unknown): unknown {
-  if (typeof value !== 'number' || Number.isFinite(value)) return value;
-  throw new TypeError(`JSON has no ${value}: write it as a text, '${value}', or as null`);
 }

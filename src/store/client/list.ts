@@ -96,7 +96,10 @@ export async function deleteKeys(
     ).catch((error: unknown) => {
       // `UnreachableError` would promise that nothing was changed.
       if (deleted === 0 || !(error instanceof UnreachableError)) throw error;
-      throw new UnansweredError(`${error.problem}, after ${deleted} keys were deleted`, { cause: error });
+      throw new UnansweredError(`${error.problem}, after ${deleted} keys were deleted`, {
+        cause: error,
+        isWrite: true,
+      });
     });
     const page = answer.body as { readonly deleted?: number; readonly cursor?: string };
     deleted += page?.deleted ?? 0;

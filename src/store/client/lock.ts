@@ -1,10 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Answer } from './answer.ts';
-import { AtomicError, LockLostError, type SendRepeatable, toAtomicError } from './atomic-request.ts';
+import { AtomicError, type SendRepeatable, toAtomicError } from './atomic-request.ts';
 import { UnansweredError, UnreachableError } from './errors.ts';
 import type { Change } from './events.ts';
+import { createLockRequest, ignore, RENEWAL_SHARE } from './lease.ts';
+import { backOff } from './retry.ts';
 
 export interface LockOptions {
   /** Who holds the lock, for others to see. Default: the host name and the process ID. */
@@ -17,19 +18,6 @@ export interface LockOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** A lock that this client holds, and renews until it is released or lost. */
-export interface Lease {
-  readonly name: string;
-  /** The fencing token: higher than that of every earlier holder. */
-  readonly token: number;
-  /** Aborted on release, or with a `LockLostError` before the lease can have ended. */
-  readonly signal: AbortSignal;
-  /** Changes the value that observers see. */
-  update(value: unknown): Promise<void>;
-  /** Never rejects: if no node can be told, the lock ends after its time to live. */
-  release(): Promise<void>;
-}
-
 /** The holder of a lock, as others see it. `Value` is the type that the caller expects; it is not checked. */
 export interface LockHolder<Value = unknown> {
   readonly holder: string;
@@ -38,170 +26,113 @@ export interface LockHolder<Value = unknown> {
 }
 
 export const DEFAULT_LOCK_TTL_MS = 10_000;
-/** The holder gives up after this share of the time to live. The rest is for stopping, and for clocks that drift. */
-export const TRUSTED_SHARE = 0.8;
-const RENEWAL_SHARE = 0.25;
-const RETRY_MS = 50;
-/** A client takes a node for unresponsive after a second, so it waits in shorter requests. */
-const WAIT_PER_REQUEST_MS = 500;
+/** Below the idle timeout of common proxies. A waiter keeps its place from one request to the next. */
+const WAIT_PER_REQUEST_MS = 10_000;
+/** The lock is held, or the store restarts, perhaps behind a proxy. */
+const TEMPORARY_STATUSES: readonly number[] = [409, 502, 503, 504];
 const MAY_BE_HELD =
   'the lock may have been granted to an earlier request; if so, it ends after its time to live';
 
-const getPath = (name: string) => `/locks/${encodeURIComponent(name)}`;
-
-/** Waits for a lock. Rejects with `AtomicError` if it is not granted within `waitMs`. */
-export async function acquireLock(
-  send: SendRepeatable,
-  name: string,
-  value: unknown,
-  options: LockOptions,
-): Promise<Lease> {
-  const {
-    holder = `${hostname()}:${process.pid}`,
-    ttlMs = DEFAULT_LOCK_TTL_MS,
-    waitMs = Infinity,
-    signal,
-  } = options;
-  const deadline = performance.now() + waitMs;
-  const request = { method: 'POST', path: getPath(name), routingKey: name, idempotencyKey: randomUUID() };
-  // Whether an earlier request may have got the lock. Only another holder shows that it has not.
-  let isInDoubt = false;
-  for (let wasGranted = false; ; ) {
-    if (!wasGranted) signal?.throwIfAborted();
-    const sentAt = performance.now();
-    const wait = Math.ceil(Math.max(0, Math.min(WAIT_PER_REQUEST_MS, deadline - sentAt)));
-    const answer = await send({ ...request, body: { holder, value, ttl_ms: ttlMs, wait_ms: wait } }).catch(
-      (error) => {
-        if (isInDoubt && error instanceof UnreachableError)
-          throw new AtomicError(MAY_BE_HELD, 503, 'unknown');
-        if (!(error instanceof UnansweredError) || performance.now() >= deadline) throw error;
-      },
-    );
-    // The lease counts from the request. If that has waited for long, repeating it renews the lease.
-    const isFresh: boolean = wasGranted || performance.now() - sentAt < RENEWAL_SHARE * ttlMs;
-    wasGranted = answer?.status === 200;
-    isInDoubt ||= answer === undefined || wasGranted;
-    if (answer === undefined || (wasGranted && !isFresh)) continue;
-    if (wasGranted) {
-      const lease = new RenewedLease(
-        send,
-        { name, token: (answer.body as { token: number }).token, ttlMs },
-        sentAt,
-      );
-      if (signal?.aborted === true) await lease.release();
-      signal?.throwIfAborted();
-      return lease;
-    }
-    const error = toAtomicError(answer);
-    isInDoubt = answer.status !== 409 && (isInDoubt || error.outcome === 'unknown');
-    if ((answer.status === 409 || answer.status === 503) && performance.now() < deadline) continue;
-    throw isInDoubt && error.outcome === 'failed'
-      ? new AtomicError(MAY_BE_HELD, answer.status, 'unknown')
-      : error;
-  }
-}
-
-/** Implements `Client.lock`. */
-export async function holdLock<Result>(
-  lease: Lease,
-  work: (lease: Lease) => Result | Promise<Result>,
-): Promise<Result> {
-  const throwIfLost = () => {
-    if (lease.signal.reason instanceof LockLostError) throw lease.signal.reason;
-  };
-  try {
-    throwIfLost();
-    const result = await work(lease);
-    // Work that has blocked the thread has kept the timer from firing.
-    await sleep(0);
-    throwIfLost();
-    return result;
-  } finally {
-    await lease.release();
-  }
-}
-
-class RenewedLease implements Lease {
+/** A granted lock. Its lease counts from `sentAt`, a `performance.now()` time. */
+export interface Grant {
   readonly name: string;
   readonly token: number;
+  readonly ttlMs: number;
+  readonly sentAt: number;
+}
+
+/** One call that waits for a lock, in a series of requests under one idempotency key. */
+export class LockWait {
   readonly #send: SendRepeatable;
-  readonly #ttlMs: number;
-  readonly #abort = new AbortController();
-  #lossTimer: NodeJS.Timeout | undefined;
-  /** When the latest request that the lease rests on was sent, as a `performance.now()` time. */
-  #sentAt = 0;
-  #released: Promise<void> | undefined;
+  readonly #name: string;
+  readonly #fields: { readonly holder: string; readonly value: unknown; readonly ttl_ms: number };
+  readonly #deadline: number;
+  readonly #idempotencyKey = randomUUID();
+  /** Whether an earlier request may have got the lock. Only another holder shows that it has not. */
+  #isInDoubt = false;
+  /** Until then, nodes that cannot be reached are more likely a wrong address than a restart. */
+  #hasReachedNode = false;
 
-  constructor(
-    send: SendRepeatable,
-    { name, token, ttlMs }: { name: string; token: number; ttlMs: number },
-    sentAt: number,
-  ) {
-    this.name = name;
-    this.token = token;
+  constructor(send: SendRepeatable, name: string, value: unknown, options: LockOptions) {
+    const {
+      holder = `${hostname()}:${process.pid}`,
+      ttlMs = DEFAULT_LOCK_TTL_MS,
+      waitMs = Infinity,
+    } = options;
     this.#send = send;
-    this.#ttlMs = ttlMs;
-    this.#trustFrom(sentAt);
-    void this.#keepRenewing();
+    this.#name = name;
+    this.#fields = { holder, value, ttl_ms: ttlMs };
+    this.#deadline = performance.now() + waitMs;
   }
 
-  get signal(): AbortSignal {
-    return this.#abort.signal;
-  }
-
-  async update(value: unknown): Promise<void> {
-    const answer = this.signal.aborted ? undefined : await this.#renew(value ?? null);
-    this.signal.throwIfAborted();
-    if (answer !== undefined && answer.status !== 200) throw toAtomicError(answer);
-  }
-
-  release(): Promise<void> {
-    this.#end(undefined);
-    const request = {
-      method: 'DELETE',
-      path: `${getPath(this.name)}?token=${this.token}`,
-      routingKey: this.name,
-    };
-    this.#released ??= this.#send(request).then(ignore, ignore);
-    return this.#released;
-  }
-
-  async #keepRenewing(): Promise<void> {
-    while (!this.signal.aborted) {
-      const delayMs = Math.max(RETRY_MS / 2, this.#sentAt + RENEWAL_SHARE * this.#ttlMs - performance.now());
-      await sleep(delayMs, undefined, { signal: this.signal }).catch(ignore);
-      if (this.signal.aborted) return;
-      // Whatever goes wrong, the timer ends the lease in time.
-      const answer = await this.#renew(undefined).catch(ignore);
-      if (answer?.status !== 200) await sleep(RETRY_MS);
+  /** Rejects with `AtomicError` if the lock is not granted within `waitMs`, or with the reason of `signal`. */
+  async run(signal: AbortSignal): Promise<Grant> {
+    const { ttl_ms: ttlMs } = this.#fields;
+    for (let [wasGranted, failureCount] = [false, 0]; !signal.aborted; ) {
+      const sentAt = performance.now();
+      const waitUntil: number = wasGranted ? sentAt : Math.min(sentAt + WAIT_PER_REQUEST_MS, this.#deadline);
+      const answer: Answer | undefined = await this.#request(waitUntil, signal).catch((error) =>
+        this.#handleError(error, signal),
+      );
+      // The lease counts from the request. If that has waited for long, repeating it renews the lease.
+      const isFresh: boolean = wasGranted || performance.now() - sentAt < RENEWAL_SHARE * ttlMs;
+      wasGranted = answer?.status === 200;
+      if (answer !== undefined) this.#handleAnswer(answer);
+      if (answer?.status === 200 && isFresh && !signal.aborted)
+        return { name: this.#name, token: getToken(answer), ttlMs, sentAt };
+      if (!wasGranted && answer?.status !== 409) await backOff(failureCount++);
     }
+    if (this.#isInDoubt) await this.#withdraw().catch(ignore);
+    throw signal.reason;
   }
 
-  async #renew(value: unknown): Promise<Answer> {
-    const sentAt = performance.now();
-    const body = { token: this.token, value };
-    const answer = await this.#send({ method: 'PUT', path: getPath(this.name), routingKey: this.name, body });
-    if (answer.status === 200 && !this.signal.aborted && sentAt > this.#sentAt) this.#trustFrom(sentAt);
-    if (answer.status === 409) this.#end(new LockLostError(this.name, 'its lease has ended'));
-    return answer;
+  #request(waitUntil: number, signal?: AbortSignal): Promise<Answer> {
+    const getWaitMs = () => Math.ceil(Math.max(0, waitUntil - performance.now()));
+    return this.#send({
+      ...createLockRequest('POST', this.#name),
+      idempotencyKey: this.#idempotencyKey,
+      body: () => JSON.stringify({ ...this.#fields, wait_ms: getWaitMs() }),
+      waitMs: getWaitMs(),
+      signal,
+    });
   }
 
-  #trustFrom(sentAt: number): void {
-    this.#sentAt = sentAt;
-    clearTimeout(this.#lossTimer);
-    const lose = () => this.#end(new LockLostError(this.name, 'it could not be renewed in time'));
-    const remainingMs = sentAt + TRUSTED_SHARE * this.#ttlMs - performance.now();
-    if (remainingMs <= 0) lose();
-    else this.#lossTimer = setTimeout(lose, remainingMs);
+  /** Throws unless the wait goes on. */
+  #handleError(error: unknown, signal: AbortSignal): undefined {
+    if (error instanceof UnansweredError) {
+      this.#isInDoubt = true;
+      this.#hasReachedNode = true;
+    } else if (!(error instanceof UnreachableError)) throw error;
+    if (signal.aborted || (this.#hasReachedNode && performance.now() < this.#deadline)) return undefined;
+    throw this.#isInDoubt && error instanceof UnreachableError
+      ? new AtomicError(MAY_BE_HELD, 503, 'unknown')
+      : error;
   }
 
-  #end(reason: LockLostError | undefined): void {
-    clearTimeout(this.#lossTimer);
-    this.#abort.abort(reason);
+  /** Throws unless the lock is granted, or the wait goes on. */
+  #handleAnswer(answer: Answer): void {
+    const { status } = answer;
+    const error = status === 200 ? undefined : toAtomicError(answer);
+    this.#hasReachedNode = true;
+    this.#isInDoubt = status !== 409 && (this.#isInDoubt || error?.outcome !== 'failed');
+    if (error === undefined || (TEMPORARY_STATUSES.includes(status) && performance.now() < this.#deadline))
+      return;
+    throw this.#isInDoubt && error.outcome === 'failed'
+      ? new AtomicError(MAY_BE_HELD, status, 'unknown')
+      : error;
+  }
+
+  /** Releases a grant whose response was cut off. Repeating the request is the only way to learn its token. */
+  async #withdraw(): Promise<void> {
+    const answer = await this.#request(0);
+    if (answer.status === 200)
+      await this.#send(createLockRequest('DELETE', this.#name, `?token=${getToken(answer)}`));
   }
 }
 
-const ignore = (): undefined => undefined;
+function getToken({ body }: Answer): number {
+  return (body as { readonly token: number }).token;
+}
 
 /** Implements `Client.observe`. The read comes first, since a watch says nothing of a lock that was never held. */
 export async function* observeLock<Value>(
@@ -211,7 +142,7 @@ export async function* observeLock<Value>(
 ): AsyncGenerator<LockHolder<Value> | undefined> {
   const toHolder = (lock: LockHolder<Value> | undefined) =>
     lock && { holder: lock.holder, value: lock.value, token: lock.token };
-  const answer = await send({ method: 'GET', path: getPath(name), routingKey: name, isRead: true });
+  const answer = await send({ ...createLockRequest('GET', name), isRead: true });
   const body = answer.body as (LockHolder<Value> & { readonly held?: boolean }) | undefined;
   if (body?.held === undefined) throw toAtomicError(answer);
   let last = toHolder(body.held ? body : undefined);

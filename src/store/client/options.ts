@@ -16,7 +16,7 @@ export interface ClientOptions {
   readonly level?: Level | undefined;
   /** The total time allowed for an operation, including retries. Default: 5000. */
   readonly timeoutMs?: number | undefined;
-  /** The maximum number of connections per node. Default: 64. */
+  /** The maximum number of connections per node, besides one for each watch and each request for a lock. Default: 64. */
   readonly connections?: number | undefined;
   /**
    * Returns the current W3C `traceparent`. It is sent with each key request, so that nodes can continue the
@@ -25,6 +25,8 @@ export interface ClientOptions {
   readonly traceparent?: (() => string | undefined) | undefined;
   /** Turns on the client-side read cache, which is off by default. */
   readonly cache?: CacheOptions | undefined;
+  /** Throws a `TypeError` for an argument that cannot be used as it was given. By default that is a process warning. */
+  readonly strict?: boolean | undefined;
 }
 
 const HOST_AND_PORT = /^(\[[\da-f:.]+\]|[^\s/:@?#[\]]+):\d{1,5}$/i;

@@ -86,3 +86,16 @@ export function maxBackoffMs(attempt: number): number {
 export function backOff(attempt: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, Math.random() * maxBackoffMs(attempt)));
 }
+
+/** A longer timer would fire at once. */
+const MAX_TIMER_MS = 2 ** 31 - 1;
+
+/** Waits for `promise`, but no longer than `timeoutMs`. */
+export async function waitAtMost(timeoutMs: number, promise: Promise<unknown>): Promise<void> {
+  let timer: NodeJS.Timeout | undefined;
+  const timeout = new Promise<void>((resolve) => {
+    timer = setTimeout(resolve, Math.max(0, Math.min(timeoutMs, MAX_TIMER_MS)));
+  });
+  await Promise.race([promise, timeout]);
+  clearTimeout(timer);
+}

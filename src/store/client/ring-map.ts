@@ -1,6 +1,7 @@
 import { hashText } from '../../base/lib/hash.ts';
 import { lowerBound } from '../../base/lib/lower-bound.ts';
 import type { AttemptResult } from './connections.ts';
+import { waitAtMost } from './retry.ts';
 
 /** The body of `GET /ring/arcs`, which describes the consistent-hashing ring. */
 interface RingLayout {
@@ -132,14 +133,4 @@ export class RingMap {
       if (typeof address === 'string' && !this.#unresponsiveSince.has(address))
         this.#unresponsiveSince.set(address, Number.NEGATIVE_INFINITY);
   }
-}
-
-/** Waits for `promise`, but no longer than `timeoutMs`. */
-async function waitAtMost(timeoutMs: number, promise: Promise<void>): Promise<void> {
-  let timer: NodeJS.Timeout | undefined;
-  const timeout = new Promise<void>((resolve) => {
-    timer = setTimeout(resolve, timeoutMs);
-  });
-  await Promise.race([promise, timeout]);
-  clearTimeout(timer);
 }

@@ -1,7 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Answer } from './answer.ts';
+import type { ArgumentEncoder } from './arguments.ts';
 import { LockLostError, type SendRepeatable, toAtomicError } from './atomic-request.ts';
+import type { RetryTurns } from './retry-turns.ts';
 
 /** The body of `POST /txn`. A check with `rev: null` passes if the key is missing. */
 export interface TransactionRequest {
@@ -40,6 +42,8 @@ const FIRST_PAUSE_FACTOR = 16;
 const PAUSE_DIVISOR = 4;
 const LAST_PAUSE_FACTOR = 0.5;
 const MAX_PAUSE_MS = 2_000;
+/** What a node allows in one transaction. */
+const MAX_KEYS = 64;
 
 /**
  * Returns the pause after a conflict. It grows with the length of the attempt, and so with the load. It shrinks with
@@ -56,41 +60,84 @@ export function getConflictPauseMs(attempt: number, attemptMs: number, random = 
   return (longestMs * (1 + random)) / 2;
 }
 
-export function sendTransaction(send: SendRepeatable, request: TransactionRequest): Promise<Answer> {
+export async function sendTransaction(
+  send: SendRepeatable,
+  encoder: ArgumentEncoder,
+  request: TransactionRequest,
+): Promise<Answer> {
   const { check = [], read = [], put = [], delete: deleted = [] } = request;
   const names = [...check, ...put].map((part) => (part as { key?: string }).key ?? '');
   const [routingKey = ''] = [...names, ...read, ...deleted].sort();
   const isRead = put.length + deleted.length === 0;
   const idempotencyKey = isRead ? undefined : randomUUID();
-  return send({ method: 'POST', path: '/txn', routingKey, body: request, isRead, idempotencyKey });
+  return send({
+    method: 'POST',
+    path: '/txn',
+    routingKey,
+    body: encoder.encode('the request of txn', request),
+    isRead,
+    idempotencyKey,
+  });
 }
 
 /** Implements `Client.transact`. */
 export async function transact<Result>(
-  send: SendRepeatable,
+  {
+    send,
+    encoder,
+    turns,
+  }: { readonly send: SendRepeatable; readonly encoder: ArgumentEncoder; readonly turns: RetryTurns },
   work: (transaction: Transaction) => Result | Promise<Result>,
   { timeoutMs = DEFAULT_TIMEOUT_MS }: TransactOptions,
 ): Promise<Result> {
   const deadline = performance.now() + timeoutMs;
-  for (let attempt = 0; ; attempt += 1) {
-    const startedAt = performance.now();
-    const transaction = new OptimisticTransaction(send);
-    const [ended] = await Promise.allSettled([(async () => work(transaction))()]);
-    // An error may come from reads that do not fit together, so it counts only if they are all still valid.
-    const answer = await transaction
-      .end(ended.status === 'fulfilled' ? 'commit' : 'validate')
-      .catch((error) => {
-        throw ended.status === 'rejected' ? ended.reason : error;
-      });
-    const { check } = (answer?.body ?? {}) as { check?: { lock?: string } };
-    const isConflict = answer?.status === 409 && check?.lock === undefined;
-    if (!isConflict && ended.status === 'rejected') throw ended.reason;
-    if (ended.status === 'fulfilled' && (answer === undefined || answer.status === 200)) return ended.value;
-    if (check?.lock !== undefined) throw new LockLostError(check.lock, 'the transaction did not commit');
-    if (answer !== undefined && (!isConflict || performance.now() > deadline)) throw toAtomicError(answer);
-    const now = performance.now();
-    await sleep(Math.max(0, Math.min(getConflictPauseMs(attempt, now - startedAt), deadline - now)));
+  let outcome = await runAttempt(new OptimisticTransaction(send, encoder), work);
+  for (let attempt = 0; outcome.kind === 'conflict'; attempt += 1) {
+    const { answer, key, attemptMs, snapshotKeys }: Conflict = outcome;
+    const remainingMs = deadline - performance.now();
+    if (remainingMs < 0) throw toAtomicError(answer);
+    await sleep(Math.min(getConflictPauseMs(attempt, attemptMs), remainingMs));
+    outcome = await turns.run(key, deadline - performance.now(), async () => {
+      const transaction = new OptimisticTransaction(send, encoder);
+      await transaction.readSnapshot(snapshotKeys);
+      return runAttempt(transaction, work);
+    });
   }
+  return outcome.value;
+}
+
+interface Conflict {
+  readonly kind: 'conflict';
+  readonly answer: Answer;
+  readonly key: string;
+  readonly attemptMs: number;
+  readonly snapshotKeys: readonly string[];
+}
+
+async function runAttempt<Result>(
+  transaction: OptimisticTransaction,
+  work: (transaction: Transaction) => Result | Promise<Result>,
+): Promise<Conflict | { readonly kind: 'committed'; readonly value: Result }> {
+  const startedAt = performance.now();
+  const [ended] = await Promise.allSettled([(async () => work(transaction))()]);
+  // An error may come from reads that do not fit together, so it counts only if they are all still valid.
+  const answer = await transaction
+    .end(ended.status === 'fulfilled' ? 'commit' : 'validate')
+    .catch((error) => {
+      throw ended.status === 'rejected' ? ended.reason : error;
+    });
+  const { check: { key = '', lock } = {} } = (answer?.body ?? {}) as {
+    check?: { key?: string; lock?: string };
+  };
+  if (answer?.status === 409 && lock === undefined) {
+    const attemptMs = performance.now() - startedAt;
+    return { kind: 'conflict', answer, key, attemptMs, snapshotKeys: transaction.listSnapshotKeys() };
+  }
+  if (ended.status === 'rejected') throw ended.reason;
+  if (answer === undefined || answer.status === 200) return { kind: 'committed', value: ended.value };
+  throw lock === undefined
+    ? toAtomicError(answer)
+    : new LockLostError(lock, 'the transaction did not commit');
 }
 
 interface ReadValue {
@@ -104,15 +151,34 @@ class OptimisticTransaction implements Transaction {
   /** `value` is undefined for a deletion. */
   readonly #writes = new Map<string, { readonly value: unknown; readonly ttlMs?: number | undefined }>();
   readonly #fences: { readonly lock: string; readonly token: number }[] = [];
+  readonly #encoder: ArgumentEncoder;
+  /** Values of one moment. A function that only reads these needs no check, so no writer can make it repeat. */
+  #snapshot = new Map<string, ReadValue | null>();
   #pendingReadCount = 0;
   #isOver = false;
 
-  constructor(send: SendRepeatable) {
+  constructor(send: SendRepeatable, encoder: ArgumentEncoder) {
     this.#send = send;
+    this.#encoder = encoder;
+  }
+
+  /** If the node refuses to read the keys together, they are read one by one. */
+  async readSnapshot(keys: readonly string[]): Promise<void> {
+    if (keys.length === 0) return;
+    const { status, body } = await sendTransaction(this.#send, this.#encoder, { read: keys });
+    if (status === 200)
+      this.#snapshot = new Map(Object.entries((body as { read: Record<string, ReadValue | null> }).read));
+  }
+
+  /** Returns the keys that the next attempt should read in advance: none if the function writes. */
+  listSnapshotKeys(): readonly string[] {
+    if (this.#writes.size > 0) return [];
+    return [...new Set([...this.#reads.keys(), ...this.#snapshot.keys()])].slice(0, MAX_KEYS);
   }
 
   async get<Value>(key: string): Promise<Value | undefined> {
     this.#checkOpen();
+    this.#encoder.checkKey('tx.get', key);
     const written = this.#writes.get(key);
     if (written === undefined && !this.#reads.has(key)) this.#reads.set(key, this.#read(key));
     // A copy, so that changing it changes neither a later read nor a write.
@@ -124,8 +190,10 @@ class OptimisticTransaction implements Transaction {
     const [option] = Object.keys(others);
     if (option !== undefined) throw new TypeError(`put has no option ${option}; allowed: ttlMs`);
     if (value instanceof Promise) throw new TypeError(`the value of ${key} is a promise: await it first`);
-    if (value === undefined) throw new TypeError(`JSON has no undefined: write null to ${key}, or delete it`);
-    this.#writes.set(key, { value, ttlMs });
+    const copy = this.#encoder.copy('the value of tx.put', value);
+    if (copy === undefined)
+      throw new TypeError(`JSON has no ${typeof value}: write null to ${key}, or delete it`);
+    this.#writes.set(key, { value: copy, ttlMs });
   }
 
   delete(key: string): void {
@@ -154,8 +222,9 @@ class OptimisticTransaction implements Transaction {
     const writes = mode === 'commit' ? [...this.#writes] : [];
     const fences = mode === 'commit' ? this.#fences : [];
     // A single read is of one moment by itself.
-    if (writes.length + fences.length === 0 && revs.length <= 1) return undefined;
-    return sendTransaction(this.#send, {
+    const isOfOneMoment = revs.length <= 1 || revs.every(({ key }) => this.#snapshot.has(key));
+    if (writes.length + fences.length === 0 && isOfOneMoment) return undefined;
+    return sendTransaction(this.#send, this.#encoder, {
       check: [...fences, ...revs],
       put: writes.flatMap(([key, { value, ttlMs }]) =>
         value === undefined ? [] : [{ key, value, ttl_ms: ttlMs }],
@@ -165,6 +234,7 @@ class OptimisticTransaction implements Transaction {
   }
 
   async #read(key: string): Promise<ReadValue> {
+    if (this.#snapshot.has(key)) return this.#snapshot.get(key) ?? {};
     this.#pendingReadCount += 1;
     const answer = await this.#send({
       method: 'GET',

@@ -1,4 +1,4 @@
-import { flag, uint } from '../../base/codec/basic.ts';
+import { oneOf, uint } from '../../base/codec/basic.ts';
 import { list, maybe } from '../../base/codec/compound.ts';
 import type { Field } from '../../base/codec/field.ts';
 import {
@@ -8,6 +8,8 @@ import {
   type VariantTable,
 } from '../../base/codec/table.ts';
 import { mixHash } from '../../base/lib/hash.ts';
+import type { Version } from '../../base/model/version.ts';
+import { version } from '../../sim/trace/fields/record.ts';
 import { formatShortList } from '../../sim/trace/format/record.ts';
 import type { AnyMessage } from '../../sim/trace/kinds.ts';
 import { customMessageToJson, hashCustomMessage } from '../../sim/trace/trace-format.ts';
@@ -42,27 +44,33 @@ type Bundle = Extract<Message, { readonly kind: 'bundle' }>;
 
 const singleMessageField = unionFromTable(MESSAGES);
 const bundleField = list(singleMessageField);
+/** `preparing` is a single message followed by its `nextBallot`. Nodes up to 0.3.0 do not know it. */
+const envelopeField = oneOf(['single', 'bundle', 'preparing']);
 const epochField = maybe(uint);
 
 /**
- * The wire encoding of a message: a flag (0 for a single message, 1 for a bundle), the optional epoch that the
+ * The wire encoding of a message: the kind of its envelope, the optional epoch that the
  * message is addressed to, then the content.
  */
 export const messageField: Field<Message> = {
   write: (writer, message) => {
     const isBundle = message.kind === 'bundle';
-    flag.write(writer, isBundle);
+    const { nextBallot } = message;
+    envelopeField.write(writer, isBundle ? 'bundle' : nextBallot === undefined ? 'single' : 'preparing');
     epochField.write(writer, message.inEpoch);
     if (isBundle) bundleField.write(writer, message.messages);
     else singleMessageField.write(writer, message);
+    if (!isBundle && nextBallot !== undefined) version.write(writer, nextBallot);
   },
   read: (reader) => {
-    const isBundle = flag.read(reader);
+    const envelope = envelopeField.read(reader);
     const epoch = epochField.read(reader);
-    const content: { inEpoch?: number } & (SingleMessage | Bundle) = isBundle
-      ? { kind: 'bundle', messages: bundleField.read(reader) }
-      : singleMessageField.read(reader);
+    const content: { inEpoch?: number; nextBallot?: Version } & (SingleMessage | Bundle) =
+      envelope === 'bundle'
+        ? { kind: 'bundle', messages: bundleField.read(reader) }
+        : singleMessageField.read(reader);
     if (epoch !== undefined) content.inEpoch = epoch;
+    if (envelope === 'preparing') content.nextBallot = version.read(reader);
     return content;
   },
   digest: (hash, message) => mixHash(hash, hashMessage(message)),

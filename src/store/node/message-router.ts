@@ -10,7 +10,8 @@ import type { TargetIncarnations } from './replication/target-incarnations.ts';
 import { findTargetIncarnation, UNKNOWN_INCARNATION } from './replication/target-incarnations.ts';
 
 /** All messages about records, as opposed to membership and ring ownership. */
-type ReplicaMessage = Exclude<SingleMessage, OwnershipMessage | MembershipMessage>;
+type ReplicaMessage = Exclude<SingleMessage, OwnershipMessage | MembershipMessage> &
+  Pick<Message, 'nextBallot'>;
 
 /**
  * Dispatches messages about records to the components of a `Node`. It also guards the replica: a request is
@@ -53,10 +54,11 @@ export class MessageRouter {
         return parts.replica.onFetch(from, message, effects);
       case 'prepare':
         parts.clock.observe(message.ballot);
+        parts.dispatcher.consensus.preparedBallots.forget(message.key);
         if (!this.#mayReply(message, message.key, now)) return;
         return parts.acceptor.onPrepare(from, message, effects);
       case 'accept':
-        parts.clock.observe(message.record.version);
+        parts.clock.observe(message.nextBallot ?? message.record.version);
         if (!this.#mayReply(message, message.record.key, now)) return;
         parts.acceptor.onAccept(from, message, effects);
         return parts.stabilizer.onRecordArrived(message.record.key, message.replicas, now, effects);

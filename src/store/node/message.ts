@@ -32,6 +32,11 @@ export type Message = (
    * the message; a receiver in an earlier epoch buffers it until it has caught up.
    */
   readonly inEpoch?: number;
+  /**
+   * On `accept`: asks the replica to promise this ballot too. On `accepted`: it has. Either may be left out on
+   * the way, as in a bundle or to an older node, which only costs the next write a `prepare`.
+   */
+  readonly nextBallot?: Version;
 };
 
 /** Any message other than a bundle. */

@@ -1,5 +1,6 @@
 import type { RandomStream } from '../../base/lib/random.ts';
 import type { NodeId } from '../../base/model/ids.ts';
+import type { IndexedState } from './durability/indexed-state.ts';
 import type { RecoveredLog } from './log-entry.ts';
 import type { Seat } from './membership/seat.ts';
 import type { Owner } from './ownership/epoch.ts';
@@ -31,4 +32,6 @@ export interface NodeOptions {
   readonly openStream: (name: string) => RandomStream;
   /** The write-ahead log read from disk. It has no entries at the first start. */
   readonly recovered: RecoveredLog;
+  /** The result of applying `recovered`, if the driver has done that in advance so as not to block. */
+  readonly replayed?: IndexedState | undefined;
 }

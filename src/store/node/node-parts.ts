@@ -104,10 +104,10 @@ export function createNodeParts(
 }
 
 function createStorageParts(
-  { recovered, settings }: NodeOptions,
+  { recovered, replayed, settings }: NodeOptions,
   identity: Identity | undefined,
 ): StorageParts {
-  const log = identity?.log ?? new WriteAheadLog(recovered, settings);
+  const log = identity?.log ?? new WriteAheadLog(recovered, settings, replayed);
   const store = new RecordStore(log);
   return { log, store, capacity: hasCapacity(settings) ? new CapacityLimit(settings, store) : undefined };
 }

@@ -164,6 +164,8 @@ export interface Settings extends CacheSettings, Protections {
    * purging of tombstones.
    */
   readonly hintLifeTicks: Ticks;
+  /** How the keys of transactions and locks start, if there are any. Set by the driver, never by a scenario. */
+  readonly cellPrefix?: string;
   /** The maximum total size of the keys and values in a node's hints, in bytes. */
   readonly hintBytes: number;
   /** The interval between batches of hints replayed to one owner, and the timeout of a batch. */

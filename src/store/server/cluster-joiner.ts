@@ -16,6 +16,8 @@ const FOUNDING_RETRY_MS = 1_000;
 export const DEFAULT_REPLICAS = 3;
 /** A node that is first in its own `--join` waits this long for other seeds before it founds the cluster. */
 const FIRST_SEED_WAIT_MS = 1_500;
+/** A node that scans must find itself the founder twice, this far apart. That is longer than a round of the scan. */
+const ELECTION_INTERVAL_MS = 4_000;
 
 export interface ClusterJoinerOptions {
   readonly configuration: Configuration;
@@ -28,7 +30,7 @@ export interface ClusterJoinerOptions {
 
 /** The part of `LiveNode` that the joiner controls. */
 interface JoiningNode {
-  readonly mesh: Pick<Mesh, 'dial' | 'reconnect'>;
+  readonly mesh: Pick<Mesh, 'dial' | 'reconnect' | 'connected' | 'getLatestHello'>;
   /** Undefined until the node has booted. */
   readonly runtime: Runtime | undefined;
   readonly isClosing: boolean;
@@ -80,6 +82,35 @@ export class ClusterJoiner {
     log.info({ join, scan: scan.length }, 'waiting to join a cluster');
     if (firstSeed === address)
       this.#foundingTimer = setTimeout(() => this.#foundCluster(), FIRST_SEED_WAIT_MS);
+    else if (join.length === 0 && configuration.expectNodes > 1) this.#foundIfElected(0);
+  }
+
+  get foundingAdvice(): string | undefined {
+    const { join, scan: [first] = [], expectNodes } = this.#options.configuration;
+    if (join.length > 0 || first === undefined) return undefined;
+    return expectNodes > 1
+      ? `a new cluster is founded once ${expectNodes} nodes have found each other`
+      : `to found a new cluster, start a node at ${first}, or give all nodes their number with --expect-nodes`;
+  }
+
+  /** @param winCount how many checks in a row have found this node to be the founder */
+  #foundIfElected(winCount: number): void {
+    if (winCount === 2) return this.#foundCluster();
+    const check = () => this.#foundIfElected(this.#isElected() ? winCount + 1 : 0);
+    this.#foundingTimer = setTimeout(check, ELECTION_INTERVAL_MS);
+  }
+
+  /**
+   * Without a node at the first address, the founder is the one with the lowest ID. It must see all expected
+   * nodes waiting, since it cannot tell a node that is missing from one that it cannot reach.
+   */
+  #isElected(): boolean {
+    const { configuration, folder } = this.#options;
+    const { mesh } = this.#node;
+    const peers = mesh.connected().flatMap((id) => mesh.getLatestHello(id) ?? []);
+    const givesWay = ({ self, ring }: Hello) =>
+      self.node > folder.nodeId && self.address !== this.#seeds[0] && !ring;
+    return peers.length + 1 >= configuration.expectNodes && peers.every(givesWay);
   }
 
   /** Stops looking for a cluster. */

@@ -4,6 +4,7 @@ import type { NodeId } from '../../base/model/ids.ts';
 import type { Tick } from '../../base/model/time.ts';
 import type { RecoveredLog } from '../node/log-entry.ts';
 import { DEFAULT_SEAT } from '../node/membership/seat.ts';
+import type { NodeOptions } from '../node/node-options.ts';
 import type { Note } from '../node/note.ts';
 import { DEFAULT_REPLICAS } from './cluster-joiner.ts';
 import type { Configuration } from './configuration.ts';
@@ -34,7 +35,7 @@ export interface IncarnationOptions {
 }
 
 /** The inputs to one boot of a node. */
-interface BootParameters {
+interface BootParameters extends Pick<NodeOptions, 'replayed'> {
   /** A random number that lets peers tell this process from one that runs on a copy of its data folder. */
   readonly processNonce: number;
   /** The peers to ask for the member list. */
@@ -67,7 +68,7 @@ export class Incarnation {
     this.#onLeft = onLeft;
     this.#flightRecorder = startFlightRecorder(configuration, header, recovered.entries, log, getTimeMicros);
     this.runtime = new Runtime(
-      createNodeOptions(header, recovered),
+      { ...createNodeOptions(header, recovered), replayed: boot.replayed },
       { ...environment, note: handleNote, flightRecorder: this.#flightRecorder },
       { bootedAt: header.bootTick, requestIdBase: faultInjection?.requestIdBase ?? 0 },
     );

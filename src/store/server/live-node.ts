@@ -1,6 +1,9 @@
 import { randomInt } from 'node:crypto';
 import type { NodeId } from '../../base/model/ids.ts';
-import type { RecoveredLog } from '../node/log-entry.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
+import { isReserved } from '../../base/model/reserved-keys.ts';
+import type { IndexedState } from '../node/durability/indexed-state.ts';
+import type { LogEntry, RecoveredLog } from '../node/log-entry.ts';
 import type { Node } from '../node/node.ts';
 import type { Note } from '../node/note.ts';
 import type { Epoch } from '../node/ownership/epoch.ts';
@@ -9,12 +12,12 @@ import { warnOfAbsentOwners } from './absent-owners.ts';
 import { ClusterJoiner, type ClusterJoinerOptions } from './cluster-joiner.ts';
 import type { FaultInjection } from './fault-injection/fault-injection.ts';
 import { AddressBook } from './grpc/address-book.ts';
-import { loadTalkMethod } from './grpc/frame.ts';
+import { knowsCellFormat, loadTalkMethod } from './grpc/frame.ts';
 import { Mesh } from './grpc/mesh.ts';
 import { Incarnation, type IncarnationOptions, MAX_RANDOM } from './incarnation.ts';
 import { MemberHealth } from './member-health.ts';
 import { handleClaimNote, logNote } from './notes.ts';
-import { getRingIdentity, withoutFoundingEpoch } from './other-cluster.ts';
+import { getRingIdentity } from './other-cluster.ts';
 import { findUnreadyReason } from './readiness.ts';
 import { Problem } from './rest/problem.ts';
 import { type Clock, createClock } from './runtime/clock.ts';
@@ -35,6 +38,7 @@ const DRAIN_TIMEOUT_MS = 2_000;
 export interface LiveNodeOptions extends ClusterJoinerOptions, IncarnationOptions {
   readonly folder: DataFolder;
   readonly recovery: Recovery;
+  readonly replayed: IndexedState;
   /** Undefined if TLS is off. */
   readonly tls: TlsFiles | undefined;
   readonly tokens: Tokens;
@@ -69,6 +73,9 @@ export class LiveNode {
   /** A problem that needs an operator's attention but does not stop the node from serving. */
   warning: string | undefined;
   isClosing = false;
+  /** Hook of `AtomicService`. Called during a step of the core, for each record of a cell that it stores. */
+  onCellStored: (record: StoredRecord) => void = () => {};
+  #usesShortKeys = false;
   readonly #options: LiveNodeOptions;
   readonly #joiner: ClusterJoiner;
   readonly #groupCommit: GroupCommit;
@@ -80,6 +87,8 @@ export class LiveNode {
   #servingRuntime: Runtime | undefined;
   /** The log to replay at boot. Its entries are released afterward. */
   #recoveredLog: { -readonly [Name in keyof RecoveredLog]: RecoveredLog[Name] };
+  /** Serves only the first boot. */
+  #replayed: IndexedState | undefined;
   /** Set while disk writes are stalled, for example because the disk is full or too many files are open. */
   #writeDelayReason: string | undefined;
   #stopOwnerChecks: () => void = () => {};
@@ -88,8 +97,8 @@ export class LiveNode {
     const { configuration, folder, recovery, address, tracing, faultInjection } = options;
     // Hold the entries only in `#recoveredLog`, so that they can be garbage collected after boot.
     this.#options = { ...options, recovery: { ...recovery, entries: [] } };
-    // A node that has abandoned the cluster it founded still has that cluster's first epoch in its log.
-    this.#recoveredLog = { ...(folder.isFounder ? recovery : withoutFoundingEpoch(recovery, folder.nodeId)) };
+    this.#recoveredLog = { ...recovery };
+    this.#replayed = options.replayed;
     this.#joiner = new ClusterJoiner(this.#options, this);
     this.#clock = faultInjection?.wrapClock(createClock()) ?? createClock();
     this.address = address;
@@ -162,6 +171,7 @@ export class LiveNode {
         unreachableOwners: this.unreachableOwners,
         lastDisconnectAt: this.mesh.lastDisconnectAt,
         duplicateAddress: this.mesh.duplicateAddress,
+        foundingAdvice: this.#joiner.foundingAdvice,
         lastFailureByAddress: this.#joiner.lastFailureByAddress,
       })
     );
@@ -180,6 +190,16 @@ export class LiveNode {
     if (epoch === undefined)
       throw new Problem(503, 'Not ready', this.unreadyReason ?? 'it does not know the ring yet');
     return epoch;
+  }
+
+  /** Whether every owner, and every other node that is connected, is known to have this `CELL_FORMAT`. */
+  get isClusterUpgraded(): boolean {
+    const epoch = this.runtime?.epoch;
+    if (epoch === undefined) return false;
+    const nodes = [...epoch.owners, ...(epoch.target ?? [])]
+      .map(({ id }) => id)
+      .concat(this.mesh.connected());
+    return nodes.every((id) => id === this.id || knowsCellFormat(this.mesh.getLatestHello(id)));
   }
 
   /** Returns a node's `host:port`, or null if it is unknown. */
@@ -203,11 +223,16 @@ export class LiveNode {
     this.#joiner.stop();
     this.#incarnation = new Incarnation(
       this.#options,
-      { processNonce: this.#processNonce, introducers, recovered: this.#recoveredLog },
+      {
+        processNonce: this.#processNonce,
+        introducers,
+        recovered: this.#recoveredLog,
+        replayed: this.#replayed,
+      },
       {
         clock: this.#clock,
         send: (to, message) => this.mesh.send(to, message),
-        append: (index, entry) => this.#groupCommit.append(index, entry),
+        append: (index, entry) => this.#append(index, entry),
         snapshot: (upTo, snapshot) => this.#groupCommit.snapshot(upTo, snapshot),
         note: (note) => this.#handleNote(note),
         onFailure: (error) => this.fail(error),
@@ -215,6 +240,7 @@ export class LiveNode {
     );
     // The core holds on to this object, so overwritten values would otherwise stay in memory forever.
     this.#recoveredLog.entries = [];
+    this.#replayed = undefined;
     this.#servingRuntime = this.#incarnation.runtime;
     this.#servingRuntime.start();
   }
@@ -253,6 +279,16 @@ export class LiveNode {
     this.mesh.stop();
     await this.#groupCommit.close();
     this.#options.folder.release();
+  }
+
+  #append(index: number, entry: LogEntry): void {
+    this.#groupCommit.append(index, entry);
+    if (entry.kind !== 'put' || !isReserved(entry.record.key)) return;
+    this.onCellStored(entry.record);
+    // Only now, so that an upgrade can be rolled back until it is complete, and always without transactions.
+    if (this.#usesShortKeys || !this.isClusterUpgraded) return;
+    this.#usesShortKeys = true;
+    this.#options.folder.engine.useShortKeys?.();
   }
 
   #createMesh(): Mesh {

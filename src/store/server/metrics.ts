@@ -1,4 +1,5 @@
 import { Counter, collectDefaultMetrics, Gauge, Registry } from 'prom-client';
+import type { AtomicService } from './atomic/atomic-service.ts';
 import type { LiveNode } from './live-node.ts';
 import type { MemoryLimit } from './memory-limit.ts';
 import { RequestCounts, type RequestTotals } from './request-counts.ts';
@@ -9,7 +10,12 @@ export class Metrics {
   readonly #registry = new Registry();
   readonly #requests = new RequestCounts();
 
-  constructor(node: LiveNode, memory: Pick<MemoryLimit, 'limitBytes'>, tls?: Pick<TlsFiles, 'expiresAt'>) {
+  constructor(
+    node: LiveNode,
+    memory: Pick<MemoryLimit, 'limitBytes'>,
+    atomics: AtomicService,
+    tls?: Pick<TlsFiles, 'expiresAt'>,
+  ) {
     this.#addClusterGauges(node);
     this.#addLoadGauges(node, memory);
     if (tls !== undefined)
@@ -18,7 +24,10 @@ export class Metrics {
         'End of the validity of the TLS certificate or of its CA, whichever is first, in seconds since 1970.',
         () => tls.expiresAt / 1_000,
       );
-    this.#addNoteCounter(node);
+    this.#addCounter('orrery_notes_total', 'Notes of the node, by kind.', ['kind'], () =>
+      Object.entries(node.noteCounts).map(([kind, count]) => [{ kind }, count]),
+    );
+    this.#addAtomicMetrics(atomics);
     collectDefaultMetrics({ register: this.#registry });
   }
 
@@ -80,17 +89,43 @@ export class Metrics {
     );
   }
 
-  /** Exports how many notes (diagnostic events) of each kind the core has emitted. */
-  #addNoteCounter(node: LiveNode): void {
+  #addAtomicMetrics(atomics: AtomicService): void {
+    const add = (name: string, help: string, family: 'transaction' | 'lock', field: 'count' | 'seconds') =>
+      this.#addCounter(name, help, ['operation', 'result'], () =>
+        atomics.counts
+          .list(family)
+          .map(({ operation, result, [field]: value }) => [{ operation, result }, value]),
+      );
+    add(
+      'orrery_transaction_requests_total',
+      'Requests of transactions, by operation and result.',
+      'transaction',
+      'count',
+    );
+    add('orrery_transaction_request_seconds_total', 'Time that they took.', 'transaction', 'seconds');
+    add('orrery_lock_requests_total', 'Requests for locks, by operation and result.', 'lock', 'count');
+    add('orrery_lock_request_seconds_total', 'Time that they took, with waiting.', 'lock', 'seconds');
+    this.#addGauge('orrery_lock_waiters', 'Requests that wait for a lock.', () => atomics.lockCounts.waiting);
+    this.#addCounter('orrery_locks_reclaimed_total', 'Free locks that this node has deleted.', [], () => [
+      [{}, atomics.lockCounts.reclaimed],
+    ]);
+  }
+
+  #addCounter(
+    name: string,
+    help: string,
+    labelNames: readonly string[],
+    getTotals: () => readonly (readonly [labels: Record<string, string>, total: number])[],
+  ): void {
     new Counter({
-      name: 'orrery_notes_total',
-      help: 'Notes of the node, by kind.',
-      labelNames: ['kind'],
+      name,
+      help,
+      labelNames,
       registers: [this.#registry],
       collect() {
         // The node keeps the totals, and a counter cannot be set, so rebuild it at each scrape.
         this.reset();
-        for (const [kind, count] of Object.entries(node.noteCounts)) this.inc({ kind }, count);
+        for (const [labels, total] of getTotals()) this.inc(labels, total);
       },
     });
   }

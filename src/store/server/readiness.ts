@@ -18,6 +18,8 @@ export interface ReadinessState {
   readonly lastDisconnectAt: number;
   /** A different address that peers advertise for this node's ID, if any. */
   readonly duplicateAddress: string | undefined;
+  /** What it takes to found a cluster, if the node scans for one. */
+  readonly foundingAdvice?: string | undefined;
   /** Why the latest connection to each peer address failed. */
   readonly lastFailureByAddress: ReadonlyMap<string, string>;
 }
@@ -27,7 +29,8 @@ export function findUnreadyReason(state: ReadinessState): string | undefined {
   const { node, runtime, expectedNodes, unreachableOwners, lastDisconnectAt, duplicateAddress } = state;
   const failures = [...state.lastFailureByAddress].map(([address, reason]) => `${address}: ${reason}`);
   const failureSuffix = failures.length === 0 ? '' : ` (${failures.join('; ')})`;
-  if (runtime === undefined) return `it is waiting to join${failureSuffix}`;
+  if (runtime === undefined)
+    return `it is waiting to join${failureSuffix}${state.foundingAdvice === undefined ? '' : `; ${state.foundingAdvice}`}`;
   if (runtime.isIdTaken) return formatDuplicateNode(node, duplicateAddress);
   // The core node only exists once the other owners have granted this process its node ID.
   if (runtime.core === undefined)

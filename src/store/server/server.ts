@@ -19,7 +19,9 @@ import type { Log } from './log.ts';
 import { getMemoryLimit, MemoryLimit } from './memory-limit.ts';
 import { Metrics } from './metrics.ts';
 import { importOptional } from './optional-package.ts';
+import { withoutFoundingEpoch } from './other-cluster.ts';
 import { type ConnectionHandlers, Port } from './port.ts';
+import { replayLog } from './replay-log.ts';
 import { AccessControl } from './rest/access-control.ts';
 import { createFastPath } from './rest/fast-path.ts';
 import { createHttpServer, IDLE_TIMEOUT_MS } from './rest/http-server.ts';
@@ -77,14 +79,28 @@ export async function openServer(configuration: Configuration, log: Log): Promis
   // Set as soon as the node exists, because from then on it owns the folder.
   let nodeToClose: LiveNode | undefined;
   try {
-    const recovery = await folder.engine.recover();
+    const stored = await folder.engine.recover();
+    // A node that has abandoned the cluster it founded still has that cluster's first epoch in its log.
+    const recovery = folder.isFounder
+      ? stored
+      : { ...stored, ...withoutFoundingEpoch(stored, folder.nodeId) };
+    const replayed = await replayLog(recovery);
     const boundPort = await port.listen(host, requestedPort);
     const address = configuration.advertise ?? getAdvertisedAddress(host, boundPort, networkInterfaces());
     tls?.checkHost(splitAddress(address).host);
 
     const [failure, onFailure] = createDeferred<Error>();
     const [departure, onLeft] = createDeferred<void>();
-    const node = new LiveNode({ ...services, folder, recovery, address, faultInjection, onFailure, onLeft });
+    const node = new LiveNode({
+      ...services,
+      folder,
+      recovery,
+      replayed,
+      address,
+      faultInjection,
+      onFailure,
+      onLeft,
+    });
     nodeToClose = node;
     const memoryLimit = new MemoryLimit(node, maxMemoryBytes, log);
     routePeers(servers, node);
@@ -194,6 +210,7 @@ function routeClients(
 function createNodeContext(node: LiveNode, memoryLimit: MemoryLimit, services: Services): NodeContext {
   const { configuration, tls, httpClient } = services;
   const { requestQueue, watchers } = node;
+  const atomics = new AtomicService(node, configuration, services.log);
   return {
     node,
     configuration,
@@ -201,8 +218,8 @@ function createNodeContext(node: LiveNode, memoryLimit: MemoryLimit, services: S
     requestQueue,
     watchers,
     kv: new KvRoutes({ requestQueue, getNodeId: () => node.id, maxValueBytes: configuration.maxValueBytes }),
-    atomics: new AtomicService(node, configuration, services.log),
-    metrics: new Metrics(node, memoryLimit, tls),
+    atomics,
+    metrics: new Metrics(node, memoryLimit, atomics, tls),
     ringChanges: new RingChanges(node, httpClient),
     warningSources: tls === undefined ? [node, memoryLimit] : [node, memoryLimit, tls],
   };

@@ -1,4 +1,5 @@
 import { majorityOf } from '../../base/lib/numbers.ts';
+import { RESERVED_PREFIX } from '../../base/model/reserved-keys.ts';
 import { ticks } from '../../base/model/time.ts';
 import { LAN, resolveSettings } from '../node/profiles.ts';
 import type { Settings } from '../node/settings.ts';
@@ -34,6 +35,7 @@ export function createCoreSettings(replicas: number, configuration: Configuratio
       nextReplicaTicks,
       expectedOwners: expectNodes,
       cacheCoherence: cache,
+      cellPrefix: RESERVED_PREFIX,
       cachePrefetch: prefetch,
       cacheTtlTicks: ticks(cacheTtlMs),
       leaseTicks: ticks(Math.min(LAN.leaseTicks, maxLeaseMs)),

@@ -158,7 +158,7 @@ export class AtomicRequests extends RequestQueue implements AtomicClientsWorld {
         const timeout = toTicks(Math.max(0, timeoutTicks));
         submit({ kind: 'requested-keys', request, listing, timeout });
       },
-      sleep: (ticks, onElapsed) => this.schedule(ticks, () => onHost(() => onElapsed())),
+      sleep: (ticks, onElapsed) => this.schedule(Math.max(1, ticks), () => onHost(() => onElapsed())),
     };
   }
 }

@@ -7,7 +7,7 @@ import type { SettingsOverrides } from '../../sim/scenario/scenario.ts';
 import type { Settings } from '../node/settings.ts';
 
 declare module '../../sim/scenario/scenario.ts' {
-  interface SettingsOverrides extends Partial<Settings> {}
+  interface SettingsOverrides extends Partial<Omit<Settings, 'cellPrefix'>> {}
 }
 
 const TEBIBYTE = 1_099_511_627_776;
@@ -217,7 +217,7 @@ const FIELDS = {
   // Transactions.
   intentsOnReads: onOff('a transaction also holds the keys that it only reads or checks'),
   finishPrimaryLast: onOff('the decision of a transaction is kept until all its keys have their values'),
-} satisfies Readonly<Record<keyof Settings, unknown>>;
+} satisfies Readonly<Record<Exclude<keyof Settings, 'cellPrefix'>, unknown>>;
 
 /** Overrides for individual settings of the scenario's profile. See `Settings` for details on each. */
 export const settingsField = v.pipe(

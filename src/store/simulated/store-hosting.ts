@@ -20,6 +20,7 @@ import { resolveSettings } from '../node/profiles.ts';
 import { RingCache } from '../node/ring/ring-cache.ts';
 import type { Settings } from '../node/settings.ts';
 import { assignSeats } from './assign-seats.ts';
+import { AtomicRequests } from './atomic-requests.ts';
 import { DuplicateArbiter, type StoreProcess } from './duplicate-arbiter.ts';
 import { DuplicateAwareEffects, DuplicateAwareNode } from './duplicate-aware-node.ts';
 import { type NotedEpochs, StoreEffects } from './store-effects.ts';
@@ -50,7 +51,11 @@ export class StoreHosting implements Hosting<StoreNode> {
   constructor(scenario: Scenario, world: World<StoreNode>, requests: RequestQueue) {
     this.#world = world;
     this.requests = requests;
-    this.#settings = resolveSettings(scenario);
+    // In a workload of transactions or locks, every key is a cell.
+    this.#settings = {
+      ...resolveSettings(scenario),
+      ...(requests instanceof AtomicRequests && { cellPrefix: '' }),
+    };
     if (scenario.acts.some((act) => act.kind === 'restart' && act.disk.kind === 'copied'))
       this.#arbiter = new DuplicateArbiter(() => world.now, this.#settings.suspectAfterTicks);
     this.#ringCache = new RingCache(this.#settings.tokensPerNode);

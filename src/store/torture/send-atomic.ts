@@ -21,7 +21,8 @@ interface Body {
 type Entry = { readonly value: unknown; readonly rev: string };
 
 /** A request as HTTP, and the results that the statuses 200 and 409 stand for. */
-interface Translation<Kind extends AtomicKind> extends Partial<Pick<Attempt, 'headers' | 'body'>> {
+interface Translation<Kind extends AtomicKind> extends Partial<Pick<Attempt, 'headers'>> {
+  readonly body?: object;
   readonly method: string;
   readonly path: string;
   readonly query?: Readonly<Record<string, string>>;
@@ -115,7 +116,7 @@ export async function sendAtomic<Kind extends AtomicKind>(
     address,
     path: `${path}?${parameters}`,
     headers,
-    body,
+    body: JSON.stringify(body),
     deadline,
   });
   if (result.kind !== 'answered') return { kind: result.kind === 'not-sent' ? 'failed' : 'unknown' };

@@ -46,7 +46,7 @@ export async function sendAttempt(connections: Connections, attempt: Attempt): P
     path: `/kv/${encodeURIComponent(operation.key)}?${query}`,
     // Each operation is sent only once. Declaring that lets the node accept the key at every level.
     headers: { ...headers, 'idempotency-key': idempotencyKey, 'idempotency-repeated': 'false' },
-    body: typeof value === 'string' ? { value: JSON.parse(value) as unknown } : undefined,
+    body: typeof value === 'string' ? `{"value":${value}}` : undefined,
     deadline: performance.now() + timeoutMs,
   });
   if (result.kind !== 'answered')

@@ -18,3 +18,10 @@ export function readHunt(name: string): Hunt {
     build: (seed) => must(files[(seed - 1) % files.length], `a scenario of ${name}`).build(seed),
   };
 }
+
+/** The hunt that is a file of `testcases/swarm`. */
+export function readSwarmHunt(name: string): Hunt {
+  const path = `testcases/swarm/${name}.yaml`;
+  const file = readScenarioFile(readFileSync(join(repositoryRoot, path), 'utf8'), path);
+  return { name: `swarm ${name}`, build: (seed) => file.build(seed) };
+}

@@ -4,7 +4,7 @@ import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { Client } from '../../../src/store/client/client.ts';
 import { UnreachableError } from '../../../src/store/client/errors.ts';
-import { acquireLock } from '../../../src/store/client/lock.ts';
+import { LockWait } from '../../../src/store/client/lock.ts';
 import { openLoneServer } from '../server/lone-server.ts';
 
 async function open(t: ExecutionContext, timeoutMs = 60_000) {
@@ -128,7 +128,9 @@ test('an acquisition stays unknown after a request of unknown fate, until anothe
       if (status === 0) throw new UnreachableError();
       return { status, body: { title: 'No', outcome }, address: 'node' } as never;
     };
-    return acquireLock(send, 'door', null, {}).catch((error) => error.outcome);
+    return new LockWait(send, 'door', null, {})
+      .run(new AbortController().signal)
+      .catch((error) => error.outcome);
   };
   t.is(await getOutcome([503, 'failed']), 'failed');
   t.is(await getOutcome([503, 'unknown'], [503, 'failed']), 'unknown');

@@ -46,6 +46,12 @@ test.serial('recipes: a counter counts each increment once', async (t) => {
   t.is(await read(client, 'visits'), 20);
 });
 
+test.serial('recipes: a hundred simultaneous increments all succeed', async (t) => {
+  const { recipes, client } = await openRecipes(t);
+  const totals = await Promise.all(Array.from({ length: 100 }, () => recipes.count(client, 'visits')));
+  t.deepEqual([new Set(totals).size, await read(client, 'visits')], [100, 100]);
+});
+
 test.serial('recipes: each job is done by one worker, also that of a worker that has died', async (t) => {
   const { recipes, client } = await openRecipes(t);
   const jobs = ['job/1', 'job/2', 'job/3'];

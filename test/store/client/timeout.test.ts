@@ -96,7 +96,7 @@ test('a request that never got a connection was not sent', async (t) => {
       method: 'PUT',
       path: '/kv/key',
       headers: {},
-      body: 1,
+      body: '1',
       address,
       deadline: performance.now() + ms,
     });

@@ -4,13 +4,17 @@ import { join } from 'node:path';
 import { repositoryRoot } from '../../tidy/repository.ts';
 
 export const RELEASED_VERSION = '0.2.0';
-const RELEASED_COMMIT = '4f30767';
+const RELEASES = {
+  '0.2.0': { commit: '4f30767', protoFolder: 'src/live/grpc' },
+  '0.3.0': { commit: 'b115000', protoFolder: 'src/store/server/grpc' },
+};
 /** A node needs neither the compiler's output, nor the tracer, nor the player. */
 const OMITTED_TARGETS = ['node_modules/.package-lock.json', 'dist/.sources', 'dist/.pace', 'dist/report.js'];
 
-/** Builds the last release from the history of this repository, once. Returns its `application.cjs`. */
-export function buildReleased(): string {
-  const folder = join(repositoryRoot, 'dist/released', RELEASED_COMMIT);
+/** Builds a release from the history of this repository, once. Returns its `application.cjs`. */
+export function buildReleased(version: keyof typeof RELEASES = RELEASED_VERSION): string {
+  const { commit, protoFolder } = RELEASES[version];
+  const folder = join(repositoryRoot, 'dist/released', commit);
   const program = join(folder, 'dist/application.cjs');
   const stamp = join(folder, '.built');
   if (existsSync(stamp)) return program;
@@ -18,11 +22,11 @@ export function buildReleased(): string {
   mkdirSync(join(folder, 'dist'), { recursive: true });
   const archive = join(folder, 'source.tar');
   const paths = ['Makefile', 'package.json', 'tsconfig.json', 'src', 'testcases'];
-  execFileSync('git', ['archive', '--output', archive, RELEASED_COMMIT, ...paths], { cwd: repositoryRoot });
+  execFileSync('git', ['archive', '--output', archive, commit, ...paths], { cwd: repositoryRoot });
   execFileSync('tar', ['xf', archive], { cwd: folder });
   symlinkSync(join(repositoryRoot, 'node_modules'), join(folder, 'node_modules'));
   for (const name of ['peers.proto', 'store.proto'])
-    cpSync(join(folder, 'src/live/grpc', name), join(folder, 'dist', name));
+    cpSync(join(folder, protoFolder, name), join(folder, 'dist', name));
   const omitted = OMITTED_TARGETS.map((target) => `--old-file=${target}`);
   execFileSync('make', [...omitted, 'Application'], { cwd: folder, stdio: 'pipe' });
   writeFileSync(stamp, '');

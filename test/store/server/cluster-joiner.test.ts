@@ -34,7 +34,7 @@ function openJoiner() {
       httpClient: new HttpClient({ tokens: new Tokens({}), tls: undefined }),
     },
     {
-      mesh: { dial: () => {}, reconnect: () => {} },
+      mesh: { dial: () => {}, reconnect: () => {}, connected: () => [], getLatestHello: () => undefined },
       runtime: undefined,
       isClosing: false,
       boot: (introducers) => booted.push(introducers),

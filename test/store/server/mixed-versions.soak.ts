@@ -1,4 +1,5 @@
 /** Run by `make soak`, since it needs the history of the repository and about a minute. */
+import { readdirSync } from 'node:fs';
 import test from 'ava';
 import { Client } from '../../../src/store/client/client.ts';
 import { application } from '../../cli/application.ts';
@@ -83,4 +84,73 @@ test(`nodes of ${RELEASED_VERSION} and of this build serve in one cluster, and h
   // And then only a released node that began with nothing.
   await join(0, released);
   for (const index of [1, 3]) await leave(index);
+});
+
+test('transactions and locks work at nodes of 0.3.0 and of this build, through an upgrade and its rollback', async (t) => {
+  const released = buildReleased('0.3.0');
+  const { address, data, serveProgram, get, waitForOwners } = await openManualCluster(t, {
+    operationTimeoutMs: 2_000,
+  });
+  const indexes = [0, 1, 2];
+  const nodes: Running[] = [];
+  const start = async (index: number, program: string) => {
+    await nodes[index]?.stop('SIGTERM');
+    nodes[index] = await serveProgram(program, index, ...(index === 0 ? [] : ['--join', address(0)]));
+    await until('a ready node', async () => (await get(index, '/ready')).status === 200 || undefined);
+  };
+  const call = async (index: number, method: string, path: string, body: object) => {
+    const url = `http://${address(index)}${path}?timeout_ms=30000`;
+    const reply = await ('token' in body
+      ? send(method, `${url}&token=${body.token}`)
+      : send(method, url, JSON.stringify(body)));
+    t.is(reply.status, 200, reply.body);
+    return JSON.parse(reply.body);
+  };
+  let [total, lastToken] = [0, 0];
+  const countUnderLock = async (index: number) => {
+    for (let turn = 0; turn < 5; turn += 1) {
+      const { token } = await call(index, 'POST', '/locks/door', {
+        holder: 'me',
+        ttl_ms: 60_000,
+        wait_ms: 60_000,
+      });
+      t.true(token > lastToken);
+      lastToken = token;
+      const { read } = await call(index, 'POST', '/txn', { read: ['a', 'b'] });
+      t.deepEqual([read.a?.value ?? 0, read.b?.value ?? 0], [total, total]);
+      total += 1;
+      const put = ['a', 'b'].map((key) => ({ key, value: total }));
+      await call(index, 'POST', '/txn', { check: [{ lock: 'door', token }], put });
+      await call((index + turn) % 3, 'DELETE', '/locks/door', { token });
+    }
+  };
+  const work = () => Promise.all([...indexes, ...indexes].map(countUnderLock));
+  const hasFormat2 = (index: number) => readdirSync(data(index)).some((name) => name.endsWith('.log2'));
+  const countReclaimed = async () => {
+    const pages = await Promise.all(indexes.map((index) => get(index, '/metrics')));
+    return pages.reduce(
+      (sum, { body }) => sum + Number(/^orrery_locks_reclaimed_total (\d+)/m.exec(body)?.[1] ?? 0),
+      0,
+    );
+  };
+
+  for (const index of indexes) await start(index, released);
+  await waitForOwners(0, 3);
+  await call(0, 'DELETE', '/locks/old', await call(0, 'POST', '/locks/old', { holder: 'me' }));
+  for (const [index, program] of [
+    [0, application],
+    [1, application],
+    [1, released],
+    [1, application],
+  ] as const) {
+    await start(index, program);
+    await work();
+    t.deepEqual([indexes.some(hasFormat2), await countReclaimed()], [false, 0]);
+  }
+  await start(2, application);
+  await until('two reclaimed locks', async () => (await countReclaimed()) === 2 || undefined);
+  await work();
+  t.true(indexes.every(hasFormat2));
+  for (const index of indexes) await start(index, application);
+  await work();
 });

@@ -2,7 +2,8 @@ import { must, unreachable } from '../../../base/lib/assert.ts';
 import { ShardedMap } from '../../../base/lib/sharded-map.ts';
 import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
-import type { Version } from '../../../base/model/version.ts';
+import { RESERVED_PREFIX } from '../../../base/model/reserved-keys.ts';
+import { compareVersion, type Version } from '../../../base/model/version.ts';
 import type { ProcessIdentity } from '../identity/identity-message.ts';
 import { fromProcessEntry, toProcessEntry } from '../identity/process-entry.ts';
 import type { LogEntry } from '../log-entry.ts';
@@ -11,6 +12,7 @@ import type { Epoch } from '../ownership/epoch.ts';
 import type { EpochVote } from '../ownership/epoch-proposal.ts';
 import { type RingChangeRequest, requestKey } from '../ownership/ring-change-request.ts';
 import { HintStore } from '../repair/hint-store.ts';
+import { isLockCell } from '../replication/cell-records.ts';
 import { ENTRY_OVERHEAD_BYTES, sizeOfEntry, sizeOfRecord } from './entry-size.ts';
 
 /** Called after a durable record was added, replaced or removed. */
@@ -29,7 +31,7 @@ export type RecordListener = (
  */
 export class DurableState {
   readonly records = new ShardedMap<Key, StoredRecord>();
-  /** The highest consensus ballot promised for each key. Promises outlive the key's record. */
+  /** The highest consensus ballot promised for each key. Promises outlive the key's record, except for locks. */
   readonly promises = new Map<Key, Version>();
   /** The other members of the ring, with their zones and weights. */
   readonly members = new Map<NodeId, Seat>();
@@ -65,6 +67,20 @@ export class DurableState {
     readonly onChanged: RecordListener;
     readonly onCleared: () => void;
   }[] = [];
+  readonly #cellPrefix: string;
+
+  constructor(cellPrefix = RESERVED_PREFIX) {
+    this.#cellPrefix = cellPrefix;
+  }
+
+  isLock(key: Key): boolean {
+    return isLockCell(key, this.#cellPrefix);
+  }
+
+  /** Whether the record stands for a promise, which then need not be kept. So a purged lock leaves nothing. */
+  replacesPromise(record: StoredRecord, ballot: Version): boolean {
+    return record.value === null && this.isLock(record.key) && compareVersion(ballot, record.version) <= 0;
+  }
 
   /**
    * @param onChanged called after each change of a record
@@ -107,6 +123,7 @@ export class DurableState {
       case 'put':
         this.#contentBytes += entryBytes;
         this.#observeCounter(entry.record.version.counter);
+        if (entry.record.value === null) this.#dropReplacedPromise(entry.record);
         return this.#setRecord(entry.record.key, entry.record);
       case 'drop':
         return this.#setRecord(entry.key, undefined);
@@ -206,6 +223,14 @@ export class DurableState {
 
   get hasPurgeFloors(): boolean {
     return this.#purgeFloors.size > 0;
+  }
+
+  #dropReplacedPromise(tombstone: StoredRecord): void {
+    const { key } = tombstone;
+    const ballot = this.promises.get(key);
+    if (ballot === undefined || !this.replacesPromise(tombstone, ballot)) return;
+    this.promises.delete(key);
+    this.#contentBytes -= sizeOfEntry({ kind: 'promise', key, ballot });
   }
 
   #observeCounter(counter: number): void {

@@ -7,7 +7,7 @@ import type { Message } from '../message.ts';
 import type { Note } from '../note.ts';
 import { Outbox } from '../outbox.ts';
 import type { Settings } from '../settings.ts';
-import { DurableState } from './durable-state.ts';
+import { IndexedState } from './indexed-state.ts';
 
 /** The estimated bytes of an unsynced entry and its waiting acknowledgement, excluding key and value. */
 const ENTRY_BYTES = 500;
@@ -30,7 +30,7 @@ export interface Acknowledgement {
 
 type LogSettings = Pick<
   Settings,
-  'snapshotAfterEntries' | 'snapshotAfterBytes' | 'snapshotGrowth' | 'acknowledgeDurable'
+  'snapshotAfterEntries' | 'snapshotAfterBytes' | 'snapshotGrowth' | 'acknowledgeDurable' | 'cellPrefix'
 >;
 
 /**
@@ -48,7 +48,7 @@ type LogSettings = Pick<
  */
 export class WriteAheadLog {
   /** The result of applying all durable entries. */
-  readonly state = new DurableState();
+  readonly state: IndexedState;
   /**
    * A hook that runs before each acknowledgement is sent. If it returns true, it must send the
    * acknowledgement itself later. Cache leases use it to delay replies.
@@ -81,9 +81,11 @@ export class WriteAheadLog {
     | { readonly upTo: number; readonly entryCount: number; readonly replacedCount: number }
     | undefined;
 
-  constructor(recovered: RecoveredLog, settings: LogSettings) {
+  /** @param replayed see `NodeOptions.replayed` */
+  constructor(recovered: RecoveredLog, settings: LogSettings, replayed?: IndexedState) {
     this.#settings = settings;
-    for (const entry of recovered.entries) this.state.apply(entry);
+    this.state = replayed ?? new IndexedState(settings.cellPrefix);
+    if (replayed === undefined) for (const entry of recovered.entries) this.state.apply(entry);
     this.#nextIndex = recovered.nextIndex;
     this.#entryCount = recovered.entries.length;
   }

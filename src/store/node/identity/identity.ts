@@ -22,7 +22,7 @@ export class Identity {
 
   /** @param processNonce a random number that tells this process from others with a copy of the same disk */
   constructor(options: NodeOptions, processNonce: number, now: Tick) {
-    this.log = new WriteAheadLog(options.recovered, options.settings);
+    this.log = new WriteAheadLog(options.recovered, options.settings, options.replayed);
     this.claim = new Claim(options, processNonce, this.log, now);
     this.#registrar = new Registrar(this.log);
   }

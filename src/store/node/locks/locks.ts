@@ -1,36 +1,16 @@
 /**
- * A lock is one cell, which is never deleted, so that its tokens go on rising. Nobody takes a lock over: the
- * `Caretaker` of a node that has seen it frees it when its lease has run out, and then anybody can acquire it.
+ * A lock is one cell. Nobody takes a lock over: its holder releases it, or the `Caretaker` of a node that has seen
+ * it frees it when its lease has run out.
  */
-import type { AtomicRequest, AtomicResult, HeldLock } from '../../../base/model/transaction.ts';
-import { type Cell, type Lease, LOCK_CELLS, type SeenCell } from '../transactions/cell.ts';
-import { swapCell } from '../transactions/cell-access.ts';
+import type { AtomicRequest, AtomicResult } from '../../../base/model/transaction.ts';
+import { LOCK_CELLS, type SeenCell } from '../transactions/cell.ts';
+import type { SwapResult } from '../transactions/cell-access.ts';
 import { listCells } from '../transactions/list-cells.ts';
-import { readSettled } from '../transactions/settle.ts';
-import { backOff, type Task, type TaskContext } from '../transactions/task.ts';
-
-export function* acquire(
-  context: TaskContext,
-  { name, holder, value, ttl, wait, id }: AtomicRequest<'acquire'>,
-): Task<AtomicResult<'acquire'>> {
-  const waitUntil = context.now() + wait;
-  for (let round = 0; ; ) {
-    const seen = yield* readLock(context, name);
-    const { lease, lastToken = 0 } = seen.cell;
-    if (lease !== undefined && lease.id !== id) {
-      // A swap of unknown fate expected a lower token, so it cannot happen any more.
-      context.isInDoubt = false;
-      if (context.now() >= waitUntil) return { kind: 'held', lock: toHeldLock(name, lease) };
-      yield* backOff(context, round++);
-      continue;
-    }
-    // With the clock, tokens also rise when a cluster is restored without its locks.
-    const token = lease?.token ?? Math.max(lastToken + 1, context.now());
-    const granted = lease === undefined ? { id, holder, value, ttl, token, renewals: 0 } : extend(lease);
-    if (yield* changeLock(context, seen, { lease: granted, lastToken: token }))
-      return { kind: 'granted', token };
-  }
-}
+import type { Task, TaskContext } from '../transactions/task.ts';
+import { grant } from './acquire.ts';
+import { changeLock, extend, readLock, toHeldLock } from './lock-cell.ts';
+import { readTokenFloor } from './reclaimer.ts';
+import type { WaitQueue, WaitQueues } from './wait-queue.ts';
 
 export function* renew(
   context: TaskContext,
@@ -41,7 +21,7 @@ export function* renew(
     const { lease } = seen.cell;
     if (lease?.token !== token) return { kind: 'not-holder' };
     const renewed = { ...extend(lease), value: value ?? lease.value };
-    if (yield* changeLock(context, seen, { lease: renewed })) return { kind: 'done' };
+    if (hasHappened(context, yield* changeLock(context, seen, { lease: renewed }))) return { kind: 'done' };
   }
 }
 
@@ -49,13 +29,42 @@ export function* renew(
 export function* release(
   context: TaskContext,
   { name, token }: AtomicRequest<'release'>,
+  { waitQueues }: { readonly waitQueues: WaitQueues },
 ): Task<AtomicResult<'release'>> {
-  for (;;) {
-    const seen = yield* readLock(context, name);
+  const guess = waitQueues.find(LOCK_CELLS + name)?.guess;
+  const isUsable = guess?.cell.lease?.token === token && guess.cell.intent === undefined;
+  for (
+    let seen = isUsable ? guess : yield* readLock(context, name);
+    ;
+    seen = yield* readLock(context, name)
+  ) {
     const { lease, lastToken } = seen.cell;
+    // Of a lock that was reclaimed, only the floor is known.
+    if (lastToken === undefined && token <= (yield* readTokenFloor(context))) return { kind: 'done' };
     if (lastToken !== token) return { kind: 'not-holder' };
-    if (lease === undefined || (yield* changeLock(context, seen, { lease: undefined })))
+    if (
+      lease === undefined ||
+      hasHappened(context, yield* handOver(context, seen, waitQueues.find(seen.name)))
+    )
       return { kind: 'done' };
+  }
+}
+
+/** Ends a lease. If the next waiter is at this coordinator and idle, the same swap grants the lock to it. */
+function* handOver(context: TaskContext, seen: SeenCell, queue: WaitQueue | undefined): Task<SwapResult> {
+  const { cell } = seen;
+  if (queue === undefined) return yield* changeLock(context, seen, { lease: undefined });
+  const next = queue.findFirst();
+  const isReady =
+    next?.isAsleep === true && queue.grantee === undefined && next.request.id !== cell.lease?.id;
+  if (!isReady || !queue.isNext(next, cell))
+    return yield* changeLock(context, seen, { lease: undefined, waiting: queue.announce(cell) });
+  queue.grantee = next;
+  try {
+    return yield* grant(context, seen, queue, next);
+  } finally {
+    queue.grantee = undefined;
+    next.wake();
   }
 }
 
@@ -77,25 +86,8 @@ export function listLocks(
   });
 }
 
-export function toHeldLock(name: string, { holder, value, token, ttl }: Lease): HeldLock {
-  return { name, holder, value, token, ttl };
-}
-
-function extend(lease: Lease): Lease {
-  return { ...lease, renewals: lease.renewals + 1 };
-}
-
-function* readLock(context: TaskContext, name: string): Task<SeenCell> {
-  const seen = yield* readSettled(context, LOCK_CELLS + name);
-  context.notice(seen);
-  return seen;
-}
-
-/** Returns whether the change has certainly happened. */
-function* changeLock(context: TaskContext, seen: SeenCell, change: Cell): Task<boolean> {
-  const swap = yield* swapCell(context, seen, { ...seen.cell, ...change });
+/** Returns whether the change has certainly happened, and records if it may have. */
+function hasHappened(context: TaskContext, swap: SwapResult): boolean {
   if (swap === 'unknown') context.isInDoubt = true;
-  if (typeof swap !== 'object') return false;
-  context.notice(swap);
-  return true;
+  return typeof swap === 'object';
 }

@@ -48,7 +48,7 @@ export class Expiry {
     this.#store = store;
     this.#stabilizer = stabilizer;
     this.#repropose = repropose;
-    for (const key of store.keys()) this.#track(store.getDurable(key));
+    for (const record of store.findRecords(({ expires }) => expires !== undefined)) this.#track(record);
     store.addListener(
       (_key, before, after) => {
         this.#untrack(before);

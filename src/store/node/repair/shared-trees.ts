@@ -7,7 +7,7 @@ import type { RecordStore } from '../replication/record-store.ts';
 import type { ReplicaPlacement } from '../ring/joint-ring.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import { computeChange, HashTree, SLICES, sliceOfKey } from './hash-tree.ts';
-import { SliceIndex } from './slice-index.ts';
+import type { SliceIndex } from './slice-index.ts';
 
 /** Pending changes are flushed to the trees at this count, even if no comparison needs them yet. */
 const MAX_PENDING_CHANGES = 8_192;
@@ -40,12 +40,10 @@ export class SharedTrees {
     this.#self = self;
     this.#view = view;
     this.#store = store;
-    this.#slices = new SliceIndex((key) => store.getDurable(key) !== undefined);
-    for (const { key } of store.durableRecords()) this.#slices.add(key);
+    this.#slices = store.log.state.getSlices();
     store.addListener(
       (key, before, after) => this.#onRecordChanged(key, before, after),
       () => {
-        this.#slices.clear();
         this.#ring = undefined;
       },
     );
@@ -53,8 +51,6 @@ export class SharedTrees {
 
   /** Called when the durable record of a key is added, replaced or removed. */
   #onRecordChanged(key: Key, before: StoredRecord | undefined, after: StoredRecord | undefined): void {
-    if (after === undefined) this.#slices.remove(key);
-    else if (before === undefined) this.#slices.add(key);
     // The trees are outdated and will be rebuilt from the store, so there is no need to track the change.
     if (this.#ring !== this.#view.ring) return;
     if (this.#builtSliceCount < SLICES && sliceOfKey(key) >= this.#builtSliceCount) return;

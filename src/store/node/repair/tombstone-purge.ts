@@ -27,6 +27,8 @@ export class TombstonePurge {
   readonly #floors: PurgeFloors;
   /** When each tombstone was first seen since startup, oldest first. */
   readonly #seenAt = new Map<Key, Tick>();
+  /** The same for locks, whose tombstones have a shorter life. */
+  readonly #lockSeenAt = new Map<Key, Tick>();
   /** Tombstones that get their timestamp at the next call to `onTimer`. */
   readonly #newTombstones = new Set<Key>();
 
@@ -34,11 +36,13 @@ export class TombstonePurge {
     this.#settings = settings;
     this.#store = store;
     this.#floors = floors;
-    for (const key of store.keys()) this.#onRecordChanged(key, store.getDurable(key));
+    for (const record of store.findRecords(({ value }) => value === null))
+      this.#newTombstones.add(record.key);
     store.addListener(
       (key, _, after) => this.#onRecordChanged(key, after),
       () => {
         this.#seenAt.clear();
+        this.#lockSeenAt.clear();
         this.#newTombstones.clear();
       },
     );
@@ -48,6 +52,7 @@ export class TombstonePurge {
   #onRecordChanged(key: Key, record: StoredRecord | undefined): void {
     // The size checks skip a hash lookup per write in the common case of no tombstones.
     if (this.#seenAt.size > 0) this.#seenAt.delete(key);
+    if (this.#lockSeenAt.size > 0) this.#lockSeenAt.delete(key);
     if (record?.value === null) this.#newTombstones.add(key);
     else if (this.#newTombstones.size > 0) this.#newTombstones.delete(key);
   }
@@ -62,18 +67,23 @@ export class TombstonePurge {
     now: Tick,
     effects: Effects,
   ): void {
-    for (const key of this.#newTombstones) this.#seenAt.set(key, now);
+    for (const key of this.#newTombstones)
+      (this.#store.log.state.isLock(key) ? this.#lockSeenAt : this.#seenAt).set(key, now);
     this.#newTombstones.clear();
-    const { hintLifeTicks, purgeCompares } = this.#settings;
+    const { hintLifeTicks, purgeCompares, antiEntropyIntervalTicks } = this.#settings;
     // A `hintLifeTicks` of 0 turns purging off, along with hints.
-    if (hintLifeTicks === 0 || this.#seenAt.size === 0) return;
+    if (hintLifeTicks === 0 || this.#seenAt.size + this.#lockSeenAt.size === 0) return;
     const results = getResults();
     // `purgeCompares` is off only to reproduce the bug of purging by age alone.
     const comparedAt = purgeCompares ? findOldestComparisonTick(results, now) : now;
     const tombstonesBySlice = new Map<number, StoredRecord[]>();
-    for (const [key, seenAt] of this.#seenAt) {
-      // The map is ordered by age, so all remaining tombstones are too young as well.
-      if (seenAt + hintLifeTicks > comparedAt) break;
+    const lockIntervals = LOCK_LIFE_INTERVALS + LOCK_LIFE_CYCLES * (results?.size ?? 0);
+    const lockLifeTicks = Math.min(hintLifeTicks, lockIntervals * antiEntropyIntervalTicks);
+    const oldKeys = [
+      ...listSeenBy(this.#seenAt, comparedAt - hintLifeTicks),
+      ...listSeenBy(this.#lockSeenAt, comparedAt - lockLifeTicks),
+    ];
+    for (const key of oldKeys) {
       const slice = sliceOfKey(key);
       const record = this.#store.getDurable(key);
       // Skip the key if a newer record is waiting to become durable, because purging would lose that write.
@@ -93,6 +103,21 @@ export class TombstonePurge {
     for (const { key, version } of records) effects.note({ kind: 'tombstone-purged', key, version });
     const keys = records.map(({ key }) => key);
     this.#store.purge({ kind: 'purge', slice, floor, keys }, effects);
+  }
+}
+
+/**
+ * Locks have no hints, and their watches do not rely on tombstones. So these need only outlive a cycle of
+ * anti-entropy and the longest operation, which on real nodes is ten of its intervals. Both have a margin.
+ */
+const LOCK_LIFE_CYCLES = 2;
+const LOCK_LIFE_INTERVALS = 12;
+
+/** @param seenAt ordered by age, oldest first */
+function* listSeenBy(seenAt: ReadonlyMap<Key, Tick>, latest: number): Iterable<Key> {
+  for (const [key, tick] of seenAt) {
+    if (tick > latest) return;
+    yield key;
   }
 }
 

@@ -44,7 +44,7 @@ export class Acceptor {
 
   /** Phase 2: stores the record, whose version is its ballot, or reports a higher ballot. */
   onAccept(from: NodeId, message: Extract<Message, { kind: 'accept' }>, effects: Effects): void {
-    const { request, verb, record } = message;
+    const { request, verb, record, nextBallot } = message;
     const { key, version, value } = record;
     const storedRecord = this.#store.getNewest(key);
     const isDuplicate = storedRecord !== undefined && compareVersion(storedRecord.version, version) === 0;
@@ -53,7 +53,12 @@ export class Acceptor {
     const success = higherBallot === undefined;
     if (success && !isDuplicate) this.#store.put(record, effects);
     const acceptance: Message = { kind: 'accepted', request, ballot: version };
-    const reply = success ? acceptance : { higher: higherBallot, ...acceptance };
+    let reply: Message = success ? acceptance : { higher: higherBallot, ...acceptance };
+    // The record is the highest that this replica knows, so this is a `prepare` whose reply would hold that record.
+    if (success && !isDuplicate && nextBallot !== undefined) {
+      this.#store.promise(key, nextBallot, effects);
+      reply = { nextBallot, ...acceptance };
+    }
     const notes: Note[] =
       request === undefined
         ? []

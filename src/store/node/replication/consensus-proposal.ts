@@ -8,6 +8,8 @@ import {
 import { createRecord, recordAt, type StoredRecord } from '../../../base/model/record.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import { compareVersion, type Version } from '../../../base/model/version.ts';
+import type { Settings } from '../settings.ts';
+import { isCell, isLockCell } from './cell-records.ts';
 import { toReadResult } from './client-reply.ts';
 import { KeyQuorum } from './key-quorum.ts';
 import {
@@ -17,6 +19,7 @@ import {
   forgottenUpTo,
   hasOtherFingerprint,
   mayHaveForgotten,
+  withoutWritesOf,
 } from './lineage.ts';
 import type { ReadReply } from './quorum.ts';
 import type { TargetIncarnations } from './target-incarnations.ts';
@@ -54,6 +57,8 @@ export class ConsensusProposal {
   /** A new proposal sends nothing until `begin` is called. */
   stage: 'querying' | 'queued' | 'preparing' | 'accepting' | 'backing-off' = 'backing-off';
   ballot: Version | undefined;
+  /** What phase 2 asks the replicas to promise. Undefined once one has accepted without doing so. */
+  nextBallot: Version | undefined;
   /** Empty before the first ballot. */
   keyQuorum = NO_QUORUM;
   /** The replica incarnations that both phases of the current ballot are addressed to. */
@@ -130,17 +135,20 @@ export class ConsensusProposal {
  * agree, the value is therefore rewritten under the new ballot first. It is also rewritten if an earlier
  * ballot may have stored the client's write (to override that write), and for a repair (so that a replica
  * with a higher promise stores it).
- * @param maxLineageWrites how many recent writes a record lists; 0 turns the detection of retries off
  */
 export function planProposal(
   proposal: ConsensusProposal,
   ballot: Version,
-  maxLineageWrites: number,
+  { lineageLength: maxLineageWrites, cellPrefix }: Pick<Settings, 'lineageLength' | 'cellPrefix'>,
   now: Tick,
 ): ProposalPlan {
   const { operation, writeId, replies, firstSentBallot } = proposal;
   const { newest, isUnanimous } = findNewestRecord(replies, now);
-  const isDecided = isUnanimous && firstSentBallot === undefined && !proposal.isRepair;
+  // A promise above the tombstone of a lock would outlive its purge.
+  const isDeletedLock =
+    newest?.value === null && cellPrefix !== undefined && isLockCell(newest.key, cellPrefix);
+  const mustRewrite = proposal.isRepair || (isDeletedLock && proposal.stage === 'preparing');
+  const isDecided = isUnanimous && firstSentBallot === undefined && !mustRewrite;
   const rewrittenRecord = newest === undefined || isDecided ? undefined : { ...newest, version: ballot };
   if (operation.kind === 'read')
     return planWithoutWrite(rewrittenRecord, toReadResult(newest), (rewrittenRecord ?? newest)?.version);
@@ -169,7 +177,8 @@ export function planProposal(
     return planWithoutWrite(rewrittenRecord, result);
   }
 
-  const lineage = extendLineage(newest, writeId, ballot, maxLineageWrites, fingerprint);
+  const previous = isCell(operation.key, cellPrefix) ? withoutWritesOf(ballot, newest) : newest;
+  const lineage = extendLineage(previous, writeId, ballot, maxLineageWrites, fingerprint);
   const plainRecord = createRecord(operation, ballot, now, newest);
   // The spread goes last, because V8 builds such objects much faster.
   const record = lineage === undefined ? plainRecord : { lineage, ...plainRecord };

@@ -2,6 +2,7 @@ import { must } from '../../../base/lib/assert.ts';
 import { draw, type RandomStream, scale } from '../../../base/lib/random.ts';
 import type { Key, NodeId, RequestId } from '../../../base/model/ids.ts';
 import { type Operation, writtenValue } from '../../../base/model/operation.ts';
+import { isExpired } from '../../../base/model/record.ts';
 import { type Tick, type Ticks, ticks } from '../../../base/model/time.ts';
 import { compareVersion, type Version } from '../../../base/model/version.ts';
 import type { Effects } from '../effect.ts';
@@ -9,12 +10,14 @@ import type { Message } from '../message.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { createTimerId } from '../timer.ts';
+import { expectsNextWrite } from './cell-records.ts';
 import { replyToClient } from './client-reply.ts';
 import { type ClientRequest, getTransferTicks } from './client-request.ts';
 import type { ProposalPlan } from './consensus-proposal.ts';
 import { ConsensusProposal, findNewestRecord, planProposal } from './consensus-proposal.ts';
 import { KeyQueue } from './key-queue.ts';
 import { buildQuorum } from './key-quorum.ts';
+import { MAX_PREPARED_CHARACTERS, PreparedBallots } from './prepared-ballots.ts';
 import { targetIncarnations } from './target-incarnations.ts';
 import type { VersionClock } from './version-clock.ts';
 
@@ -45,7 +48,9 @@ const MAX_TIMEOUT_DOUBLINGS = 10;
 /** The write ID of a repair, which writes nothing new. */
 const NO_WRITE_ID = '';
 /** A read never extends a record's lineage (its list of recent writes). */
-const NO_LINEAGE = 0;
+const NO_LINEAGE = { lineageLength: 0 };
+/** In operation timeouts. Longer than the usual time between two renewals of a lock. */
+const PREPARED_TIMEOUTS = 3;
 
 /**
  * The proposer side of CASPaxos, which runs consensus separately for each key. `RequestDispatcher` uses it
@@ -63,6 +68,7 @@ const NO_LINEAGE = 0;
  * Source: Rystsov, "CASPaxos: Replicated State Machines without logs", 2018.
  */
 export class ConsensusRegister {
+  readonly preparedBallots = new PreparedBallots();
   readonly #options: RegisterOptions;
   readonly #proposals = new Map<number, ConsensusProposal>();
   /** Serializes this node's operations on each key, as concurrent ballots would only reject each other. */
@@ -89,6 +95,7 @@ export class ConsensusRegister {
 
   /** Restarts all in-flight ballots with the replicas of the new ring. */
   onRingChanged(now: Tick, effects: Effects): void {
+    this.preparedBallots.clear();
     for (const proposal of [...this.#proposals.values()]) {
       const { stage, isInFlight } = proposal;
       proposal.resetQuorum();
@@ -147,7 +154,14 @@ export class ConsensusRegister {
     if (proposal === undefined || !this.#isExpectedReply(proposal, from)) return;
     if (message.higher !== undefined) return this.#addRefusal(proposal, from, now, effects);
     proposal.acceptedBy.push(from);
-    if (proposal.keyQuorum.isReachedBy(proposal.acceptedBy)) this.#finishDecided(proposal, now, effects);
+    if (message.nextBallot === undefined) proposal.nextBallot = undefined;
+    const { keyQuorum, targets, nextBallot: ballot, plan } = proposal;
+    if (!keyQuorum.isReachedBy(proposal.acceptedBy)) return;
+    if (ballot !== undefined && plan?.record !== undefined) {
+      const usableUntil = now + PREPARED_TIMEOUTS * this.#options.settings.operationTimeoutTicks;
+      this.preparedBallots.add({ ballot, record: plan.record, keyQuorum, targets, usableUntil });
+    }
+    this.#finishDecided(proposal, now, effects);
   }
 
   /**
@@ -192,12 +206,28 @@ export class ConsensusRegister {
       proposal.stage = 'queued';
       return this.#setTimer(proposal, this.#options.settings.operationTimeoutTicks, now, effects);
     }
+    if (this.#proposeIfPrepared(proposal, now, effects)) return;
     if (!this.#startAttempt(proposal, 'preparing', now, effects)) return;
     const ballot = must(proposal.ballot, 'ballot');
     const { request, operation, keyQuorum, targets } = proposal;
     const { incarnations } = targets;
     const message: Message = { kind: 'prepare', request, key: operation.key, ballot, incarnations };
     for (const replica of keyQuorum.replicas) effects.send(replica, message);
+  }
+
+  /** Skips phase 1 if the key's last accept has done it. Returns whether it has. */
+  #proposeIfPrepared(proposal: ConsensusProposal, now: Tick, effects: Effects): boolean {
+    const { operation } = proposal;
+    const prepared = this.preparedBallots.take(operation.key, now);
+    if (prepared === undefined || operation.kind !== 'cas' || operation.token !== undefined) return false;
+    const { ballot, record, keyQuorum, targets } = prepared;
+    // The record may be outdated, which only phase 2 would show. So it must not be the reason for a mismatch.
+    if (record.value !== operation.expected || isExpired(record, now)) return false;
+    proposal.begin('preparing', ballot, keyQuorum, targets);
+    proposal.replies.push({ from: this.#options.id, record });
+    this.#setBallotTimer(proposal, now, effects);
+    this.#propose(proposal, now, effects);
+    return true;
   }
 
   /** Picks a ballot and sets the timeout. Fails the operation and returns false if no quorum is possible. */
@@ -219,18 +249,24 @@ export class ConsensusRegister {
     }
     const targets = targetIncarnations(keyQuorum.replicas, view, settings);
     proposal.begin(stage, clock.next(now), keyQuorum, targets);
+    this.#setBallotTimer(proposal, now, effects);
+    return true;
+  }
+
+  #setBallotTimer(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
+    const { settings } = this.#options;
     // Double the timeout after each timed-out ballot, so that even a slow majority finally replies in time.
     const timeout =
       settings.ballotPatienceTicks << Math.min(proposal.timedOutBallotCount, MAX_TIMEOUT_DOUBLINGS);
     const transferTicks = getTransferTicks(writtenValue(proposal.operation));
     this.#setTimer(proposal, ticks(timeout + transferTicks), now, effects);
-    return true;
   }
 
   /** Starts phase 2, or finishes early if the result needs no write. */
   #propose(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
     const ballot = must(proposal.ballot, 'ballot');
-    const plan = planProposal(proposal, ballot, this.#options.settings.lineageLength, now);
+    const { settings, clock } = this.#options;
+    const plan = planProposal(proposal, ballot, settings, now);
     proposal.plan = plan;
     const { record, isClientChange } = plan;
     if (record === undefined) return this.#finishDecided(proposal, now, effects);
@@ -241,7 +277,15 @@ export class ConsensusRegister {
     proposal.refusedBy.length = 0;
     const verb = isClientChange ? operation.kind : 'read';
     const { incarnations } = targets;
-    const message: Message = { kind: 'accept', request, verb, record, replicas, incarnations };
+    const accept: Message = { kind: 'accept', request, verb, record, replicas, incarnations };
+    // Not for every write, since a promise that stays unused makes each repair of the key take a ballot.
+    const preparesNext =
+      isClientChange &&
+      expectsNextWrite(record, settings.cellPrefix) &&
+      (record.value?.length ?? 0) <= MAX_PREPARED_CHARACTERS;
+    const nextBallot = preparesNext ? clock.next(now) : undefined;
+    proposal.nextBallot = nextBallot;
+    const message = nextBallot === undefined ? accept : { nextBallot, ...accept };
     for (const replica of replicas) effects.send(replica, message);
   }
 

@@ -80,3 +80,15 @@ export function forgottenUpTo(record: StoredRecord | undefined): Version | undef
   if (record === undefined) return undefined;
   return record.lineage === undefined ? record.version : record.lineage.forgotten;
 }
+
+/**
+ * For keys whose writes have no tokens. Such a write is only looked for by its own proposal, and a node has one
+ * proposal at a time for a key. So nobody will look for the earlier writes of the incarnation that now proposes.
+ */
+export function withoutWritesOf(ballot: Version, record: StoredRecord | undefined): StoredRecord | undefined {
+  if (record?.lineage === undefined) return record;
+  const recent = record.lineage.recent.filter(
+    ({ version }) => version.writer !== ballot.writer || version.incarnation !== ballot.incarnation,
+  );
+  return { ...record, lineage: { ...record.lineage, recent } };
+}

@@ -1,5 +1,5 @@
 import type { StoredRecord } from '../../../base/model/record.ts';
-import type { DurableState, RecordListener } from '../durability/durable-state.ts';
+import type { DurableState } from '../durability/durable-state.ts';
 
 /**
  * The memory overhead of a record, excluding the characters of its key and value: two objects, two string
@@ -16,16 +16,10 @@ export class MemoryEstimate {
   readonly #state: DurableState;
   #recordBytes = 0;
 
-  constructor(
-    store: {
-      durableRecords(): Iterable<StoredRecord>;
-      addListener(listener: RecordListener, onCleared: () => void): void;
-    },
-    state: DurableState,
-  ) {
+  constructor(state: DurableState) {
     this.#state = state;
-    for (const record of store.durableRecords()) this.#recordBytes += estimateBytes(record);
-    store.addListener(
+    for (const [, record] of state.records) this.#recordBytes += estimateBytes(record);
+    state.addListener(
       (_, before, after) => {
         this.#recordBytes += estimateBytes(after) - estimateBytes(before);
       },

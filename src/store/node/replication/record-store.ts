@@ -8,7 +8,6 @@ import type { RecordListener } from '../durability/durable-state.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import type { LogEntry } from '../log-entry.ts';
-import { MemoryEstimate } from './memory-estimate.ts';
 
 /** Storage statistics of a node. */
 export interface StorageSize {
@@ -46,10 +45,6 @@ export class RecordStore implements StorageSize {
   readonly #droppingKeys = new Set<Key>();
   /** The number of records removed by `drop` and `purge`. Tells `Stabilizer` when to prune its offers. */
   removedCount = 0;
-  /** Created lazily by `bytes`. */
-  #memoryEstimate: MemoryEstimate | undefined;
-  /** A sorted index of the durable keys. Created at the first listing, or above `MAX_UNSORTED_KEYS`. */
-  #sortedKeys: SortedTexts<Key> | undefined;
   /** Called when a record is appended, before it is durable. */
   onAppended: ((record: StoredRecord) => void) | undefined;
 
@@ -87,7 +82,9 @@ export class RecordStore implements StorageSize {
 
   /** Returns the highest ballot promised for a key, even if the promise is not durable yet. */
   getPromise(key: Key): Version | undefined {
-    return this.#promises.get(key);
+    const promised = this.#promises.get(key);
+    if (promised !== undefined || !this.log.state.isLock(key)) return promised;
+    return this.getNewest(key)?.version;
   }
 
   get keyCount(): number {
@@ -105,8 +102,7 @@ export class RecordStore implements StorageSize {
   }
 
   get bytes(): number {
-    this.#memoryEstimate ??= new MemoryEstimate(this, this.log.state);
-    return this.#memoryEstimate.total;
+    return this.log.state.getMemoryBytes();
   }
 
   get unsyncedBytes(): number {
@@ -116,9 +112,9 @@ export class RecordStore implements StorageSize {
   /** Returns all keys in code-unit order, including tombstones and records that are not durable yet. */
   keys(): readonly Key[] {
     const { records } = this.log.state;
-    const durableKeys = [...(this.#sortedKeys?.from('') ?? records.keys())].filter(
-      (key) => !this.#droppingKeys.has(key),
-    );
+    const durableKeys = [
+      ...(this.log.state.hasSortedKeys ? this.#sortedKeys.from('') : records.keys()),
+    ].filter((key) => !this.#droppingKeys.has(key));
     const unsyncedKeys = [...this.#unsyncedRecords.keys()].filter(
       (key) => this.getDurable(key) === undefined,
     );
@@ -131,7 +127,6 @@ export class RecordStore implements StorageSize {
    * The store must not be modified during the iteration.
    */
   *keysWithRecordOrPromise(start: string): Iterable<Key> {
-    this.#sortedKeys ??= this.#createSortedKeys();
     const unsyncedKeys = [...this.#unsyncedRecords.keys()].filter((key) => key >= start).sort(compareText);
     const otherKeys = mergeSorted(this.#sortedPromiseKeys.from(start), unsyncedKeys);
     for (const key of mergeSorted(this.#sortedKeys.from(start), otherKeys))
@@ -149,9 +144,16 @@ export class RecordStore implements StorageSize {
     for (const [key, record] of this.log.state.records) if (!this.#droppingKeys.has(key)) yield record;
   }
 
+  /** Returns the matching durable records in code-unit order, without sorting or looking up all the others. */
+  findRecords(matches: (record: StoredRecord) => boolean): readonly StoredRecord[] {
+    const found = this.log.state.records
+      .values()
+      .filter((record) => matches(record) && !this.#droppingKeys.has(record.key));
+    return found.sort((a, b) => compareText(a.key, b.key));
+  }
+
   /** Yields the durable records from key `start` on, including tombstones, in code-unit order. */
   *recordsFrom(start: string): Iterable<StoredRecord> {
-    this.#sortedKeys ??= this.#createSortedKeys();
     for (const key of this.#sortedKeys.from(start)) {
       const record = this.getDurable(key);
       if (record !== undefined) yield record;
@@ -160,7 +162,6 @@ export class RecordStore implements StorageSize {
 
   /** Yields the durable records whose keys are below some bound, including tombstones, in descending order. */
   *recordsDescending(isBelow: (key: string) => boolean): Iterable<StoredRecord> {
-    this.#sortedKeys ??= this.#createSortedKeys();
     for (const key of this.#sortedKeys.descending(isBelow)) {
       const record = this.getDurable(key);
       if (record !== undefined) yield record;
@@ -168,20 +169,13 @@ export class RecordStore implements StorageSize {
   }
 
   #buildIndexIfLarge(): void {
-    if (this.#sortedKeys === undefined && this.log.state.records.size > MAX_UNSORTED_KEYS)
-      this.#sortedKeys = this.#createSortedKeys();
+    const { state } = this.log;
+    if (!state.hasSortedKeys && state.records.size > MAX_UNSORTED_KEYS) state.getSortedKeys();
   }
 
-  #createSortedKeys(): SortedTexts<Key> {
-    const sortedKeys = new SortedTexts(this.log.state.records.keys());
-    this.addListener(
-      (key, previousRecord, newRecord) => {
-        if (newRecord === undefined) sortedKeys.delete(key);
-        else if (previousRecord === undefined) sortedKeys.add(key);
-      },
-      () => sortedKeys.clear(),
-    );
-    return sortedKeys;
+  /** The durable keys. Sorted at the first listing, or above `MAX_UNSORTED_KEYS`. */
+  get #sortedKeys(): SortedTexts<Key> {
+    return this.log.state.getSortedKeys();
   }
 
   get hasPromises(): boolean {
@@ -196,6 +190,11 @@ export class RecordStore implements StorageSize {
   put(record: StoredRecord, effects: Effects): void {
     this.#unsyncedRecords.set(record.key, record);
     this.log.append({ kind: 'put', record }, effects);
+    const promised = record.value === null ? this.#promises.get(record.key) : undefined;
+    if (promised !== undefined && this.log.state.replacesPromise(record, promised)) {
+      this.#promises.delete(record.key);
+      this.#sortedPromiseKeys.delete(record.key);
+    }
     this.onAppended?.(record);
   }
 

@@ -7,6 +7,8 @@ import { sleep, type Task, type TaskContext } from './task.ts';
 interface Visit {
   readonly reason: string;
   readonly dueAt: number;
+  /** Of the lease that it is to end. */
+  readonly token?: number;
 }
 
 /**
@@ -29,6 +31,8 @@ export class Caretaker {
   /** Plans a visit if the cell needs one. The cell must have been in this state at or before `now`. */
   notice(seen: SeenCell, now: number, operationTimeoutTicks: number): void {
     const visit = planVisit(seen, now, operationTimeoutTicks);
+    const isReleased = (seen.cell.lastToken ?? 0) >= (this.#visits.get(seen.name)?.token ?? Infinity);
+    if (visit === undefined && isReleased) this.#visits.delete(seen.name);
     if (visit === undefined || this.#visits.get(seen.name)?.reason === visit.reason) return;
     this.#visits.set(seen.name, visit);
     this.#spawn((context) => this.#visit(context, seen.name, visit));
@@ -55,7 +59,11 @@ function planVisit({ cell }: SeenCell, now: number, operationTimeoutTicks: numbe
   const { lease, intent, content } = cell;
   // One tick more, since `now` is rounded down.
   if (lease !== undefined)
-    return { reason: `lease ${lease.token}.${lease.renewals}`, dueAt: now + lease.ttl + 1 };
+    return {
+      reason: `lease ${lease.token}.${lease.renewals}`,
+      dueAt: now + lease.ttl + 1,
+      token: lease.token,
+    };
   if (intent !== undefined) return { reason: `intent ${intent.id}`, dueAt: now + operationTimeoutTicks };
   // Otherwise the store ends the whole cell at that time.
   if (content?.expires === undefined || content.expires >= getLifeEnd(cell)) return undefined;

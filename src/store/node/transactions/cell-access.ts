@@ -3,7 +3,7 @@ import { must } from '../../../base/lib/assert.ts';
 import { key as toKey } from '../../../base/model/ids.ts';
 import type { Operation, OperationResult } from '../../../base/model/operation.ts';
 import { ticks } from '../../../base/model/time.ts';
-import { type Cell, getLifeEnd, parseCell, type SeenCell } from './cell.ts';
+import { type Cell, formatCell, getLifeEnd, parseCell, type SeenCell } from './cell.ts';
 import { backOff, checkTime, operate, type Task, type TaskContext } from './task.ts';
 
 /** Reads cells concurrently, each linearizably. Repeats reads that fail, while there is time. */
@@ -21,6 +21,33 @@ export function* readCells(context: TaskContext, names: readonly string[]): Task
     if (seenCells.size === names.length) return names.map((name) => must(seenCells.get(name), 'cell', name));
     yield* backOff(context, round);
   }
+}
+
+/** Each cell can have some megabytes, so batches start small, and double only while they stay below this size. */
+const FIRST_BATCH_CELLS = 8;
+const SMALL_BATCH_CHARACTERS = 256 * 1024;
+
+/** Like `readCells`, for cells of unknown size. Returns only the first ones once these exceed `maxCharacters`. */
+export function* readCellsInBatches(
+  context: TaskContext,
+  names: readonly string[],
+  maxCharacters = Number.POSITIVE_INFINITY,
+): Task<readonly SeenCell[]> {
+  const cells: SeenCell[] = [];
+  let characters = 0;
+  for (let count = FIRST_BATCH_CELLS; cells.length < names.length && characters <= maxCharacters; ) {
+    const batch = yield* readCells(context, names.slice(cells.length, cells.length + count));
+    const batchCharacters = countCharacters(batch);
+    cells.push(...batch);
+    characters += batchCharacters;
+    context.reserve(characters);
+    count = batchCharacters < SMALL_BATCH_CHARACTERS ? 2 * count : FIRST_BATCH_CELLS;
+  }
+  return cells;
+}
+
+export function countCharacters(cells: readonly SeenCell[]): number {
+  return cells.reduce((sum, { text }) => sum + (text?.length ?? 0), 0);
 }
 
 export function* readCell(context: TaskContext, name: string): Task<SeenCell> {
@@ -53,7 +80,7 @@ export function* swapCell(context: TaskContext, seen: SeenCell, next: Cell): Tas
 
 function createSwap({ name, text: expected }: SeenCell, next: Cell, now: number): Operation {
   const ttl = getLifeEnd(next) - now;
-  const value = ttl <= 0 ? null : JSON.stringify(next);
+  const value = ttl <= 0 ? null : formatCell(next);
   const swap = { kind: 'cas', key: toKey(name), expected, value, level: 'cas' } as const;
   return value !== null && Number.isFinite(ttl) ? { ttl: ticks(ttl), ...swap } : swap;
 }

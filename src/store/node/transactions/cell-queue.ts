@@ -6,6 +6,10 @@ const LOOKS_PER_TIMEOUT = 4;
 /** The place of one attempt in the queues of its cells. */
 export interface Place {
   readonly names: readonly string[];
+  /** The cells whose revisions it checks. */
+  readonly checkedNames: readonly string[];
+  /** Whether one of these was written while it waited. */
+  isOutdated: boolean;
   /** Since when it is the first in all of them. */
   firstSince: number | undefined;
   wake: (() => void) | undefined;
@@ -20,8 +24,8 @@ export interface Place {
 export class CellQueue {
   readonly #queues = new Map<string, Set<Place>>();
 
-  enter(names: readonly string[], now: number): Place {
-    const place: Place = { names, firstSince: undefined, wake: undefined };
+  enter(names: readonly string[], checkedNames: readonly string[], now: number): Place {
+    const place: Place = { names, checkedNames, isOutdated: false, firstSince: undefined, wake: undefined };
     for (const name of names) this.#queues.set(name, (this.#queues.get(name) ?? new Set()).add(place));
     this.#beginTurnIfFirst(place, now);
     return place;
@@ -29,7 +33,7 @@ export class CellQueue {
 
   *waitForTurn(context: TaskContext, place: Place): Task<void> {
     const { operationTimeoutTicks } = context.settings;
-    while (place.firstSince === undefined) {
+    while (place.firstSince === undefined && !place.isOutdated) {
       const ticks = Math.min(operationTimeoutTicks / LOOKS_PER_TIMEOUT, context.deadline - context.now());
       yield* sleep(Math.max(1, Math.ceil(ticks)), (wake) => {
         place.wake = wake;
@@ -40,6 +44,15 @@ export class CellQueue {
       for (const first of this.#listFirst(place.names))
         if (first !== place && now - (first.firstSince ?? now) > operationTimeoutTicks)
           this.leave(first, now);
+    }
+  }
+
+  /** Ends the wait of those who check a cell that was written, so that they find their conflicts at once. */
+  outdate(name: string): void {
+    for (const place of this.#queues.get(name) ?? []) {
+      if (!place.checkedNames.includes(name)) continue;
+      place.isOutdated = true;
+      place.wake?.();
     }
   }
 

@@ -5,6 +5,8 @@ import type { HeldLock, RevisedValue } from '../../../base/model/transaction.ts'
 export const KEY_CELLS = 'txn/';
 export const LOCK_CELLS = 'lock/';
 export const RECEIPT_CELLS = 'receipts/';
+/** Its `lastToken` is at least that of every lock whose cell was deleted. */
+export const TOKEN_FLOOR_CELL = 'token-floor';
 
 /** Stored as JSON, so the names of all fields here are a stored format. */
 export interface Cell {
@@ -15,6 +17,10 @@ export interface Cell {
   readonly lease?: Lease | undefined;
   /** The highest token of a lock. It stays when the lock is released. */
   readonly lastToken?: number | undefined;
+  /** Keeps a lock without `lastToken` from being granted and deleted while one node reads the token floor. */
+  readonly reservation?: { readonly id: string; readonly until: number } | undefined;
+  /** For each process at which clients wait for the lock: since when the first does. Decides only the order. */
+  readonly waiting?: readonly (readonly [processId: string, since: number])[] | undefined;
 }
 
 /** A transaction's hold on a cell. Nothing else changes the cell until the intent is gone. */
@@ -58,6 +64,18 @@ export function parseCell(name: string, text: string | null): SeenCell {
   return { name, text, cell: text === null ? {} : (JSON.parse(text) as Cell) };
 }
 
+/** The fields that `isTransient` looks for come first. */
+export function formatCell(cell: Cell): string {
+  const { intent, lease, reservation, content, receipts, lastToken, waiting } = cell;
+  const ordered: Required<Cell> = { intent, lease, reservation, content, receipts, lastToken, waiting };
+  return JSON.stringify(ordered);
+}
+
+/** Whether this is a state of a cell that its writer will soon replace. */
+export function isTransient(text: string): boolean {
+  return /^\{"(?:intent|lease|reservation)"/.test(text);
+}
+
 /** Returns the cell without its intent, as the decision of that transaction leaves it. */
 export function applyDecision({ intent, ...cell }: Cell, decision: 'commit' | 'abort'): Cell {
   if (decision === 'abort' || intent?.write === undefined) return cell;
@@ -65,9 +83,9 @@ export function applyDecision({ intent, ...cell }: Cell, decision: 'commit' | 'a
 }
 
 /** Returns the time until which the store must keep a cell; infinite unless all that it holds expires. */
-export function getLifeEnd({ content, intent, receipts, lastToken }: Cell): number {
+export function getLifeEnd({ content, intent, receipts, lastToken, reservation }: Cell): number {
   // An intent may be the only record of a decision, and tokens must go on rising.
   if (intent !== undefined || lastToken !== undefined) return Number.POSITIVE_INFINITY;
   const contentEnd = content === undefined ? 0 : (content.expires ?? Number.POSITIVE_INFINITY);
-  return Math.max(contentEnd, ...(receipts ?? []).map(({ until }) => until));
+  return Math.max(contentEnd, reservation?.until ?? 0, ...(receipts ?? []).map(({ until }) => until));
 }

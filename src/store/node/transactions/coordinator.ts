@@ -1,13 +1,22 @@
 import { drawBelow, type RandomStream } from '../../../base/lib/random.ts';
 import type { KeyPage, RangeListing } from '../../../base/model/listing.ts';
 import type { Operation, OperationResult } from '../../../base/model/operation.ts';
-import type { AtomicKind, AtomicRequest, AtomicResult } from '../../../base/model/transaction.ts';
-import { acquire, inspect, listLocks, release, renew } from '../locks/locks.ts';
+import type {
+  AtomicFailure,
+  AtomicKind,
+  AtomicRequest,
+  AtomicResult,
+} from '../../../base/model/transaction.ts';
+import { acquire } from '../locks/acquire.ts';
+import { inspect, listLocks, release, renew } from '../locks/locks.ts';
+import { Reclaimer } from '../locks/reclaimer.ts';
+import { WaitQueues } from '../locks/wait-queue.ts';
 import { probeBackup, readBackupPage } from './backup.ts';
 import { Caretaker } from './caretaker.ts';
-import type { SeenCell } from './cell.ts';
+import { parseCell, type SeenCell } from './cell.ts';
 import { CellQueue } from './cell-queue.ts';
 import { listValues } from './list-cells.ts';
+import { MemoryBudget, OutOfRoom } from './memory-budget.ts';
 import { type AtomicSettings, OutOfTime, type Step, type Task, type TaskContext } from './task.ts';
 import { transact } from './transact.ts';
 
@@ -21,6 +30,7 @@ export interface AtomicDriver {
   /** Submits an operation to the node. A reply is of no use after `timeoutTicks`, which may be infinite. */
   operate(operation: Operation, timeoutTicks: number, onResult: (result: OperationResult) => void): void;
   list(listing: RangeListing, timeoutTicks: number, onPage: (page: KeyPage) => void): void;
+  /** With 0 ticks: as soon as possible. */
   sleep(ticks: number, onElapsed: () => void): void;
 }
 
@@ -29,6 +39,16 @@ export interface AtomicOptions {
   /** Unique among all processes that ever coordinate for this data. */
   readonly processId: string;
   readonly random: RandomStream;
+  /** Of the cells that running requests hold together. By default there is no limit. */
+  readonly maxCharacters?: number;
+  /** False while a coordinator of a version without the token floor may exist. By default there is none. */
+  readonly mayReclaimLocks?: () => boolean;
+}
+
+/** What the tasks of one coordinator share. */
+interface Queues {
+  readonly queue: CellQueue;
+  readonly waitQueues: WaitQueues;
 }
 
 export interface CallOptions {
@@ -41,7 +61,7 @@ const TASKS: {
   readonly [Kind in AtomicKind]: (
     context: TaskContext,
     request: AtomicRequest<Kind>,
-    queue: CellQueue,
+    queues: Queues,
   ) => Task<AtomicResult<Kind>>;
 } = {
   transact,
@@ -66,13 +86,24 @@ export class AtomicCoordinator {
   readonly #options: AtomicOptions;
   readonly #driver: AtomicDriver;
   readonly #caretaker = new Caretaker((start) => this.#spawn(start, Number.POSITIVE_INFINITY));
-  readonly #queue = new CellQueue();
+  readonly #reclaimer = new Reclaimer(
+    (start) => this.#spawn(start, Number.POSITIVE_INFINITY),
+    () => this.#options.mayReclaimLocks?.() ?? true,
+  );
+  readonly #queues: Queues;
+  readonly #budget: MemoryBudget;
   #idCount = 0;
   #drawCount = 0;
 
   constructor(options: AtomicOptions, driver: AtomicDriver) {
     this.#options = options;
     this.#driver = driver;
+    this.#queues = { queue: new CellQueue(), waitQueues: new WaitQueues(options.processId) };
+    this.#budget = new MemoryBudget(options.maxCharacters ?? Number.POSITIVE_INFINITY);
+  }
+
+  get lockCounts(): { readonly waiting: number; readonly reclaimed: number } {
+    return { waiting: this.#queues.waitQueues.waiterCount, reclaimed: this.#reclaimer.reclaimedCount };
   }
 
   call<Kind extends AtomicKind>(
@@ -82,14 +113,22 @@ export class AtomicCoordinator {
     reply: (result: AtomicResult<Kind>) => void,
   ): void {
     const context = this.#createContext(options);
-    this.#resume(context, TASKS[kind](context, request, this.#queue), undefined, (result) =>
-      reply(result ?? { kind: context.isInDoubt ? 'unknown' : 'failed' }),
-    );
+    this.#resume(context, TASKS[kind](context, request, this.#queues), undefined, (result) => {
+      this.#budget.release(context);
+      reply(result);
+    });
   }
 
   /** Tells the coordinator what a watch has found in a cell, so that it makes the changes that become due. */
   notice(seen: SeenCell): void {
     this.#caretaker.notice(seen, this.#driver.now(), this.#options.settings.operationTimeoutTicks);
+    this.#reclaimer.notice(seen);
+    this.#queues.waitQueues.find(seen.name)?.observe(seen);
+  }
+
+  /** Tells the coordinator what its node stores for a lock, decided or not, so that waiters need not poll. */
+  hint(name: string, text: string | null): void {
+    this.#queues.waitQueues.find(name)?.observe(parseCell(name, text));
   }
 
   #spawn(start: (context: TaskContext) => Task<unknown>, timeoutTicks: number): void {
@@ -100,7 +139,7 @@ export class AtomicCoordinator {
   #createContext({ timeoutTicks, isAbandoned }: CallOptions): TaskContext {
     const { settings, processId, random } = this.#options;
     const deadline = this.#driver.now() + timeoutTicks;
-    return {
+    const context: TaskContext = {
       settings,
       deadline,
       now: () => this.#driver.now(),
@@ -109,23 +148,26 @@ export class AtomicCoordinator {
       drawBelow: (bound) => drawBelow(bound, random, { round: this.#drawCount++ }),
       spawn: (start) => this.#spawn(start, CLEAN_UP_TIMEOUTS * settings.operationTimeoutTicks),
       notice: (seen) => this.notice(seen),
+      reserve: (characters) => this.#budget.reserve(context, characters),
       isInDoubt: false,
     };
+    return context;
   }
 
-  /** Runs a task to its next step. `onEnd` gets undefined if the task runs out of time. */
+  /** Runs a task to its next step. `onEnd` gets a failure if the task runs out of time or memory. */
   #resume<Result>(
     context: TaskContext,
     task: Task<Result>,
     outcome: unknown,
-    onEnd: (result: Result | undefined) => void,
+    onEnd: (result: Result | AtomicFailure) => void,
   ): void {
     let next: IteratorResult<Step, Result>;
     try {
       next = task.next(outcome);
     } catch (error) {
-      if (error instanceof OutOfTime) return onEnd(undefined);
-      throw error;
+      if (!(error instanceof OutOfTime || error instanceof OutOfRoom)) throw error;
+      if (context.isInDoubt) return onEnd({ kind: 'unknown' });
+      return onEnd({ kind: 'failed', ...(error instanceof OutOfRoom && { reason: error.reason }) });
     }
     if (next.done === true) onEnd(next.value);
     else this.#perform(next.value, context, (nextOutcome) => this.#resume(context, task, nextOutcome, onEnd));
@@ -140,7 +182,7 @@ export class AtomicCoordinator {
     };
     this.#driver.sleep(ticks, wake);
     // Through the driver, so that tasks never run inside one another.
-    onAsleep?.(() => this.#driver.sleep(1, wake));
+    onAsleep?.(() => this.#driver.sleep(0, wake));
   }
 
   #perform(step: Step, { deadline }: TaskContext, onOutcome: (outcome?: unknown) => void): void {

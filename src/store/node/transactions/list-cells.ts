@@ -2,11 +2,11 @@ import { key as toKey } from '../../../base/model/ids.ts';
 import type { KeyPage, RangeListing } from '../../../base/model/listing.ts';
 import type { AtomicResult, PageRequest } from '../../../base/model/transaction.ts';
 import { KEY_CELLS, type SeenCell } from './cell.ts';
-import { readCells } from './cell-access.ts';
+import { readCellsInBatches } from './cell-access.ts';
 import { settle } from './settle.ts';
 import { backOff, listKeys, type Task, type TaskContext } from './task.ts';
 
-/** Cells that are read at once. Each can have some megabytes. */
+/** Names that are listed at once. */
 const CELLS_PER_BATCH = 64;
 /** A page ends early after this many characters, or when it has taken one operation timeout. */
 const MAX_PAGE_CHARACTERS = 4 * 1024 * 1024;
@@ -35,7 +35,8 @@ export function* listCells<Entry>(
     });
     const isFull = () =>
       entries.length >= limit || characterCount > MAX_PAGE_CHARACTERS || context.now() > endBy;
-    for (const [index, unsettled] of (yield* readCells(context, page.keys)).entries()) {
+    const cells = yield* readCellsInBatches(context, page.keys, MAX_PAGE_CHARACTERS);
+    for (const [index, unsettled] of cells.entries()) {
       if (index > 0 && isFull()) return { kind: 'page', entries, next: after?.slice(space.length) };
       const seen = yield* settle(context, unsettled);
       context.notice(seen);
@@ -44,7 +45,7 @@ export function* listCells<Entry>(
       characterCount += seen.text?.length ?? 0;
       after = toKey(seen.name);
     }
-    after = page.next;
+    if (cells.length === page.keys.length) after = page.next;
     if (after === undefined || isFull()) return { kind: 'page', entries, next: after?.slice(space.length) };
   }
 }

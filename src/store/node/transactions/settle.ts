@@ -21,9 +21,8 @@ export function* settle(
   let seen = first;
   let waiting = { id: '', since: 0 };
   for (;;) {
-    const { intent, content } = seen.cell;
-    const isExpired = content?.expires !== undefined && content.expires <= context.now();
-    if (!isExpired && (intent === undefined || isEnough?.(seen) === true)) return seen;
+    const { intent } = seen.cell;
+    if (!hasExpired(context, seen) && (intent === undefined || isEnough?.(seen) === true)) return seen;
     let next: SeenCell | string | undefined;
     if (intent === undefined) next = yield* swapCell(context, seen, { ...seen.cell, content: undefined });
     else {
@@ -32,6 +31,15 @@ export function* settle(
     }
     seen = typeof next === 'object' ? next : yield* readCell(context, seen.name);
   }
+}
+
+function hasExpired(context: TaskContext, { cell: { content } }: SeenCell): boolean {
+  return content?.expires !== undefined && content.expires <= context.now();
+}
+
+/** Whether `settle` would return this state at once. */
+export function isSettled(context: TaskContext, seen: SeenCell): boolean {
+  return seen.cell.intent === undefined && !hasExpired(context, seen);
 }
 
 export function* readSettled(context: TaskContext, name: string): Task<SeenCell> {

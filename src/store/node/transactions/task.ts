@@ -37,6 +37,8 @@ export interface TaskContext {
   readonly spawn: (start: (context: TaskContext) => Task<unknown>) => void;
   /** Tells the `Caretaker` what a cell holds. */
   readonly notice: (seen: SeenCell) => void;
+  /** Declares that the task holds this many characters of cells. Throws `OutOfRoom` if they do not fit. */
+  readonly reserve: (characters: number) => void;
   /** Set while the request may have taken effect. Running out of time is then `unknown`, and not `failed`. */
   isInDoubt: boolean;
 }

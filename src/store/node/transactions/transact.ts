@@ -3,7 +3,8 @@
  *
  * 1. Sort the cells, after that of the receipt if there is one. The first is the primary. The order prevents deadlock.
  *    Wait, holding nothing, for those who change a checked cell, and for this coordinator's earlier transactions.
- * 2. For each cell: settle it, test its checks, and swap in an intent. Cells that are only read get one too.
+ * 2. For each cell: settle it, test its checks, and swap in an intent: in the primary, and then in the others
+ *    together. Cells that are only read get one too. Never wait for a cell while holding a later one.
  * 3. If a backup is running, give up the intents, wait, and begin again.
  * 4. Commit: one swap that marks the primary's intent. Only this step can leave the result unknown.
  * 5. Reply, and turn the intents into contents (`finishCommit`).
@@ -11,6 +12,7 @@
  * Invariant: at step 4 the transaction holds all its cells, since an intent is only removed after the primary's
  * has been marked or removed. That moment is its place in the serial order, and lies within the request.
  */
+
 import { must } from '../../../base/lib/assert.ts';
 import { compareText } from '../../../base/lib/order.ts';
 import type {
@@ -21,9 +23,11 @@ import type {
 } from '../../../base/model/transaction.ts';
 import { isBackupRunning } from './backup.ts';
 import type { Cell, Intent, SeenCell } from './cell.ts';
-import { applyDecision, KEY_CELLS, LOCK_CELLS } from './cell.ts';
-import { readCell, readCells, swapCell, swapCells } from './cell-access.ts';
+import { applyDecision, KEY_CELLS } from './cell.ts';
+import { readCell, readCells, readCellsInBatches, swapCell, swapCells } from './cell-access.ts';
 import type { CellQueue, Place } from './cell-queue.ts';
+import { getCellName, passes } from './checks.ts';
+import { readWithoutIntents } from './read-only.ts';
 import {
   addFingerprint,
   addReceipt,
@@ -31,15 +35,18 @@ import {
   findEarlierResult,
   getReceiptCellName,
 } from './receipts.ts';
-import { finishCommit, settle } from './settle.ts';
+import { finishCommit, isSettled, settle } from './settle.ts';
 import { backOff, type Task, type TaskContext } from './task.ts';
 
 type Result = AtomicResult<'transact'>;
 
+/** Later attempts place their intents one by one, and so never have to give way. */
+const CONCURRENT_ATTEMPTS = 2;
+
 export function* transact(
   context: TaskContext,
   { transaction, token }: AtomicRequest<'transact'>,
-  queue: CellQueue,
+  { queue }: { readonly queue: CellQueue },
 ): Task<Result> {
   const { checks, reads, writes } = transaction;
   const keys = [...reads, ...writes.map(({ key }) => key)];
@@ -47,15 +54,16 @@ export function* transact(
     compareText,
   );
   const isReadOnly = writes.length === 0;
-  if (isReadOnly && names.length <= 1) return yield* readOneCell(context, transaction, names[0]);
+  const read = isReadOnly ? yield* readWithoutIntents(context, transaction, names) : undefined;
+  if (read !== undefined) return read;
   // Repeating a transaction without writes does no harm.
   const once = token === undefined || isReadOnly ? undefined : addFingerprint(token, transaction);
   if (once !== undefined) names.unshift(getReceiptCellName(once));
-  for (let round = 0; ; round += 1) {
+  for (let [count, round] = [0, 0]; ; count += 1, round += 1) {
     const attempt = new Attempt(context, queue, transaction, names, once);
     let result: Result | 'again' | 'after-backup';
     try {
-      result = yield* attempt.run();
+      result = yield* attempt.run(count < CONCURRENT_ATTEMPTS ? names.length : 1);
     } finally {
       attempt.cleanUp();
     }
@@ -63,37 +71,6 @@ export function* transact(
     do yield* backOff(context, round++);
     while (result === 'after-backup' && (yield* isBackupRunning(context)));
   }
-}
-
-/** One linearizable read needs no intent. */
-function* readOneCell(
-  context: TaskContext,
-  { checks, reads }: Transaction,
-  name: string | undefined,
-): Task<Result> {
-  const { cell } = name === undefined ? { cell: {} as Cell } : yield* readCurrent(context, name);
-  const check = checks.findIndex((candidate) => !passes(candidate, cell));
-  if (check !== -1) return { kind: 'conflict', check };
-  return { kind: 'committed', rev: null, reads: reads.map(() => cell.content ?? null) };
-}
-
-/**
- * Returns a state whose content was the committed one at some moment of the call. That holds for the content under
- * an intent that writes nothing or came during the call, so a read waits for one transaction at most.
- */
-function* readCurrent(context: TaskContext, name: string): Task<SeenCell> {
-  const first = yield* readCell(context, name);
-  const isCurrent = ({ cell: { intent } }: SeenCell) =>
-    intent?.write === undefined || intent.id !== first.cell.intent?.id;
-  return yield* settle(context, first, isCurrent);
-}
-
-function getCellName(check: TransactionCheck): string {
-  return 'lock' in check ? LOCK_CELLS + check.lock : KEY_CELLS + check.key;
-}
-
-function passes(check: TransactionCheck, { content, lease }: Cell): boolean {
-  return 'lock' in check ? lease?.token === check.token : (content?.rev ?? null) === check.rev;
 }
 
 /** One attempt at a transaction. It ends at the first intent whose fate is unknown, and then never commits. */
@@ -109,6 +86,7 @@ class Attempt {
   #held: SeenCell[] = [];
   /** The primary, if the transaction has committed and its intents have yet to become contents. */
   #unfinishedPrimary: SeenCell | undefined;
+  #hasCommitted = false;
   #place: Place | undefined;
   readonly #settledCells = new Map<string, Cell>();
 
@@ -127,21 +105,22 @@ class Attempt {
     this.#id = context.createId();
   }
 
-  *run(): Task<Result | 'again' | 'after-backup'> {
+  /** @param maxAtOnce how many intents it may place concurrently */
+  *run(maxAtOnce: number): Task<Result | 'again' | 'after-backup'> {
     const context = this.#context;
     // Not in the queue yet, so that a cell that cannot be read holds up nobody.
     let cells = yield* this.#readAndCheck();
     if ('kind' in cells) return cells;
-    this.#place = this.#queue.enter(this.#names, context.now());
-    if (this.#place.firstSince === undefined) {
+    // An attempt that will only record its conflict needs no turn.
+    if (cells.every((seen) => this.#findHopelessCheck(seen) === -1))
+      this.#place = this.#queue.enter(this.#names, this.#transaction.checks.map(getCellName), context.now());
+    if (this.#place !== undefined && this.#place.firstSince === undefined) {
       yield* this.#queue.waitForTurn(context, this.#place);
       cells = yield* this.#readAndCheck();
       if ('kind' in cells) return cells;
     }
-    for (const seen of cells) {
-      const end = yield* this.#hold(seen);
-      if (end !== undefined) return end;
-    }
+    const end = (yield* this.#hold(cells.slice(0, 1), 1)) ?? (yield* this.#hold(cells.slice(1), maxAtOnce));
+    if (end !== undefined) return end;
     const hasWrites = this.#transaction.writes.length > 0;
     if (hasWrites && (yield* isBackupRunning(context))) return 'after-backup';
     return yield* this.#commit();
@@ -158,13 +137,15 @@ class Attempt {
       if (this.#unfinishedPrimary === undefined) yield* swapCells(context, removals);
       else yield* finishCommit(context, this.#unfinishedPrimary, this.#held);
     } finally {
+      if (this.#hasCommitted)
+        for (const { key } of this.#transaction.writes) this.#queue.outdate(KEY_CELLS + key);
       if (this.#place !== undefined) this.#queue.leave(this.#place, context.now());
     }
   }
 
   /** Reads all cells. Most conflicts show here, before any intent holds up others. */
   *#readAndCheck(): Task<readonly SeenCell[] | Result> {
-    const cells = [...(yield* readCells(this.#context, this.#names))];
+    const cells = [...(yield* readCellsInBatches(this.#context, this.#names))];
     if (this.#mustRecordConflict) return cells;
     const earlyCheck = cells.map((seen) => this.#findHopelessCheck(seen)).find((check) => check !== -1);
     if (earlyCheck !== undefined) return { kind: 'conflict', check: earlyCheck };
@@ -201,25 +182,46 @@ class Attempt {
     return this.#transaction.checks.findIndex((check) => getCellName(check) === name && !passes(check, cell));
   }
 
-  /** Places the intent on a cell. Returns how the attempt ends, if it cannot go on. */
-  *#hold(first: SeenCell): Task<Result | 'again' | undefined> {
+  /** Places the intents on cells. Returns how the attempt ends, if it cannot go on. */
+  *#hold(cells: readonly SeenCell[], maxAtOnce: number): Task<Result | 'again' | undefined> {
     const context = this.#context;
-    const isPrimary = this.#held.length === 0;
-    for (let unsettled = first; ; unsettled = yield* readCell(context, first.name)) {
-      const seen = yield* settle(context, unsettled);
+    const open = [...cells];
+    for (let first = open.shift(); first !== undefined; first = open.shift()) {
+      if (!isSettled(context, first) && this.#holdsCellAfter(first)) return 'again';
+      const batch = [yield* settle(context, first)];
+      const end = open.findIndex((seen, index) => index + 1 >= maxAtOnce || !isSettled(context, seen));
+      batch.push(...open.splice(0, end === -1 ? open.length : end));
+      const refused = yield* this.#placeIntents(batch);
+      if (!Array.isArray(refused)) return refused;
+      open.unshift(...(yield* readCells(context, refused)));
+    }
+    return undefined;
+  }
+
+  #holdsCellAfter({ name }: SeenCell): boolean {
+    const position = this.#names.indexOf(name);
+    return this.#held.some((held) => this.#names.indexOf(held.name) > position);
+  }
+
+  /** Returns the names of the cells that have changed since they were read, or how the attempt ends. */
+  *#placeIntents(settled: readonly SeenCell[]): Task<string[] | Result | 'again'> {
+    const context = this.#context;
+    const changes: (readonly [SeenCell, Cell])[] = [];
+    for (const seen of settled) {
+      const isPrimary = seen.name === this.#names[0];
       const earlier = isPrimary && this.#token && findEarlierResult(seen.cell, this.#token);
       if (earlier) return earlier;
       const check = this.#findFailedCheck(seen);
       if (check !== -1) return yield* this.#refuse(check);
       this.#settledCells.set(seen.name, seen.cell);
       const intent = this.#createIntent(seen.name);
-      if (!context.settings.intentsOnReads && !isPrimary && intent.write === undefined) return undefined;
-      const swap = yield* swapCell(context, seen, { ...seen.cell, intent });
-      if (swap === 'unknown') return 'again';
-      if (swap === 'refused') continue;
-      this.#held.push(swap);
-      return undefined;
+      if (!context.settings.intentsOnReads && !isPrimary && intent.write === undefined) continue;
+      changes.push([seen, { ...seen.cell, intent }]);
     }
+    const swaps = yield* swapCells(context, changes);
+    this.#held.push(...swaps.filter((swap) => typeof swap === 'object'));
+    if (swaps.includes('unknown')) return 'again';
+    return changes.filter((_, index) => swaps[index] === 'refused').map(([{ name }]) => name);
   }
 
   #createIntent(name: string): Intent {
@@ -254,6 +256,7 @@ class Attempt {
 
     const primary = yield* this.#decide(pending, next);
     if (primary === undefined) return context.isInDoubt ? { kind: 'unknown' } : 'again';
+    this.#hasCommitted = true;
     if (primary.cell.intent?.id === this.#id) this.#unfinishedPrimary = primary;
     this.#held = writes.length === 0 || this.#unfinishedPrimary !== undefined ? others : [];
     return {

@@ -1,4 +1,5 @@
 import { randomBytes, randomInt } from 'node:crypto';
+import { getHeapStatistics } from 'node:v8';
 import { openStream } from '../../../base/lib/random.ts';
 import { key as toKey } from '../../../base/model/ids.ts';
 import type { KeyPage } from '../../../base/model/listing.ts';
@@ -6,8 +7,9 @@ import { UNAVAILABLE } from '../../../base/model/operation.ts';
 import { RESERVED_PREFIX } from '../../../base/model/reserved-keys.ts';
 import type { AtomicKind, AtomicRequest, AtomicResult } from '../../../base/model/transaction.ts';
 import { PROTECTED } from '../../node/protections.ts';
-import type { SeenCell } from '../../node/transactions/cell.ts';
+import { LOCK_CELLS, type SeenCell } from '../../node/transactions/cell.ts';
 import { AtomicCoordinator, type AtomicDriver } from '../../node/transactions/coordinator.ts';
+import { toReservedKey } from '../codec/reserved-key.ts';
 import type { Configuration } from '../configuration.ts';
 import { MAX_RANDOM } from '../incarnation.ts';
 import { LIMITS } from '../limits.ts';
@@ -15,10 +17,19 @@ import type { LiveNode } from '../live-node.ts';
 import type { Log } from '../log.ts';
 import { Problem } from '../rest/problem.ts';
 import type { ClientConnection } from '../runtime/request-queue.ts';
+import { AtomicCounts } from './atomic-counts.ts';
+import { visitCells } from './visit-cells.ts';
 
 /** In operation timeouts. Waiting for the largest transaction of a dead coordinator takes three. */
 const DEFAULT_TIMEOUTS = 4;
 const PROCESS_ID_BYTES = 9;
+/** A request keeps about ten copies of what it reads: parsed, read again, with an intent, and as its response. */
+const HEAP_BYTES_PER_CHARACTER = 30;
+/** Enough for one batch of the largest values, so that a listing always advances. */
+const MIN_CHARACTERS = 16 * LIMITS.transactionBytes;
+/** Locks whose coordinator has died, or is of an older release, are found by a listing: after a start, and then hourly. */
+const SWEEP_CHECK_MS = 10_000;
+const SWEEP_INTERVAL_MS = 3_600_000;
 
 /** Runs the `AtomicCoordinator` of a real node, on the node's queue of requests and under `RESERVED_PREFIX`. */
 export class AtomicService {
@@ -28,7 +39,10 @@ export class AtomicService {
   readonly #log: Log;
   readonly #hasCapacity: boolean;
   readonly #coordinator: AtomicCoordinator;
-  #isClosed = false;
+  readonly counts = new AtomicCounts();
+  readonly #sweepTimer = setInterval(() => void this.#sweepLocksIfDue(), SWEEP_CHECK_MS).unref();
+  #nextSweepAt = 0;
+  readonly #lifetime = { destroyed: false };
 
   constructor(node: LiveNode, { operationTimeoutMs, capacity, maxValueBytes }: Configuration, log: Log) {
     this.defaultTimeoutMs = DEFAULT_TIMEOUTS * operationTimeoutMs;
@@ -41,8 +55,18 @@ export class AtomicService {
       // Random, since node IDs and incarnations recur in a cluster that was restored.
       processId: randomBytes(PROCESS_ID_BYTES).toString('hex'),
       random: openStream(randomInt(MAX_RANDOM), 'transactions'),
+      maxCharacters: Math.max(MIN_CHARACTERS, getHeapStatistics().heap_size_limit / HEAP_BYTES_PER_CHARACTER),
+      mayReclaimLocks: () => node.isClusterUpgraded,
     };
     this.#coordinator = new AtomicCoordinator(options, this.#createDriver());
+    node.onCellStored = ({ key, value }) => {
+      if (key.startsWith(LOCK_CELLS, RESERVED_PREFIX.length))
+        this.#coordinator.hint(key.slice(RESERVED_PREFIX.length), value);
+    };
+  }
+
+  get lockCounts(): AtomicCoordinator['lockCounts'] {
+    return this.#coordinator.lockCounts;
   }
 
   get now(): number {
@@ -65,7 +89,7 @@ export class AtomicService {
   /** Throws `Problem` if a replica has no room for the value. */
   checkRoom(cellName: string, value: string): void {
     try {
-      this.#node.requestQueue.checkOperation({ kind: 'put', key: toKey(RESERVED_PREFIX + cellName), value });
+      this.#node.requestQueue.checkOperation({ kind: 'put', key: toReservedKey(cellName), value });
     } catch (error) {
       if (!(error instanceof Problem)) throw error;
       throw new Problem(error.status, error.title, error.message.replace(RESERVED_PREFIX, ''));
@@ -93,7 +117,17 @@ export class AtomicService {
 
   /** Ends all work in the background. Other nodes finish it when they meet it. */
   close(): void {
-    this.#isClosed = true;
+    this.#lifetime.destroyed = true;
+    clearInterval(this.#sweepTimer);
+  }
+
+  /** One node does it: that with the lowest ID of those that are up. */
+  async #sweepLocksIfDue(): Promise<void> {
+    const node = this.#node;
+    if (this.now < this.#nextSweepAt || this.#hasCapacity || node.unreadyReason !== undefined) return;
+    if (!node.isClusterUpgraded || node.mesh.connected().some((id) => id < node.id)) return;
+    this.#nextSweepAt = this.now + SWEEP_INTERVAL_MS;
+    await visitCells(this, LOCK_CELLS, '', /* isSingle */ false, this.#lifetime);
   }
 
   #createDriver(): AtomicDriver {
@@ -102,7 +136,7 @@ export class AtomicService {
       now: () => this.now,
       operate: (operation, timeoutMs, onResult) => {
         const reply = this.#defer(onResult);
-        const stored = { ...operation, key: toKey(RESERVED_PREFIX + operation.key) };
+        const stored = { ...operation, key: toReservedKey(operation.key) };
         try {
           requestQueue.submit(stored, Number.isFinite(timeoutMs) ? Math.max(1, timeoutMs) : undefined, reply);
         } catch (error) {
@@ -120,7 +154,11 @@ export class AtomicService {
         };
         requestQueue.list(listing, timeoutMs, (page) => reply(removePrefix(page)));
       },
-      sleep: (delayMs, onElapsed) => void setTimeout(this.#defer<void>(onElapsed), delayMs).unref(),
+      sleep: (delayMs, onElapsed) => {
+        const resume = this.#defer<void>(onElapsed);
+        if (delayMs === 0) resume();
+        else setTimeout(resume, delayMs).unref();
+      },
     };
   }
 
@@ -129,7 +167,7 @@ export class AtomicService {
     return (outcome) =>
       queueMicrotask(() => {
         try {
-          if (!this.#isClosed) callback(outcome);
+          if (!this.#lifetime.destroyed) callback(outcome);
         } catch (error) {
           this.#log.error({ err: error }, 'internal error in a transaction or lock');
         }

@@ -55,8 +55,23 @@ export async function run<Kind extends AtomicKind>(
   request: AtomicRequest<Kind>,
   waitMs = 0,
 ): Promise<AtomicCalls[Kind]['result']> {
+  const startedAt = performance.now();
   const result = await atomics.call(kind, request, timeoutMs + waitMs, connection);
+  atomics.counts.add(kind, result.kind, (performance.now() - startedAt) / 1_000);
   if (result.kind !== 'failed' && result.kind !== 'unknown') return result;
+  if (result.kind === 'failed' && result.reason === 'too-large')
+    throw new Problem(
+      413,
+      'Too large',
+      'the stored values of these keys together need more memory than this node has for requests, and nothing was changed: name fewer keys, or give the node a larger heap',
+    );
+  if (result.kind === 'failed' && result.reason === 'busy')
+    throw new DetailedProblem(
+      503,
+      'Too busy',
+      'other large requests take the memory that this one needs, and nothing was changed: retry',
+      { outcome: 'failed' },
+    );
   throw new DetailedProblem(503, 'Timed out', FAILURE_DETAILS[result.kind], { outcome: result.kind });
 }
 

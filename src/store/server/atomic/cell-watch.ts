@@ -1,15 +1,16 @@
 /** Watches of the keys of transactions, and of locks: a watch of their cells, without what clients must not see. */
-import { setTimeout as sleep } from 'node:timers/promises';
+
 import { RESERVED_PREFIX } from '../../../base/model/reserved-keys.ts';
 import type { HeldLock, RevisedValue } from '../../../base/model/transaction.ts';
 import type { WatchEvent } from '../../../base/model/watch-event.ts';
-import { toHeldLock } from '../../node/locks/locks.ts';
+import { toHeldLock } from '../../node/locks/lock-cell.ts';
 import { KEY_CELLS, LOCK_CELLS, parseCell } from '../../node/transactions/cell.ts';
 import { parseKey } from '../rest/parameters.ts';
-import { badRequest, Problem } from '../rest/problem.ts';
+import { badRequest } from '../rest/problem.ts';
 import { encodePositionToken, parseWatchStart, requireRingForWatch } from '../rest/watch-position.ts';
 import type { Watcher, WatchRegistry } from '../runtime/watchers.ts';
 import type { AtomicService } from './atomic-service.ts';
+import { visitCells } from './visit-cells.ts';
 
 /** At most one of the three; without any, all keys. */
 export interface CellWatchRequest {
@@ -37,8 +38,6 @@ export interface CellWatchClient {
 
 /** Keys whose last reported state a watch remembers. Of others it may report the same state again. */
 const REMEMBERED_KEYS = 1_024;
-const KEYS_PER_VISIT = 256;
-const VISIT_RETRY_MS = 1_000;
 
 /** Checks a request, and returns the function that opens its watch. Throws `Problem` if it is refused. */
 export function prepareCellWatch(
@@ -56,10 +55,17 @@ export function prepareCellWatch(
     ...(singleName !== undefined && { isSingleKey: true as const }),
   };
   const ring = requireRingForWatch(watchers);
-  const request = { selection, ...parseWatchStart(after, ring, Date.now()) };
+  const position = parseWatchStart(after, ring, Date.now());
+  // The tombstone of a lock may be purged by now, so its watch goes on with the current state.
+  const resumedLock = after === undefined || after === 'now' ? undefined : lock;
+  const request = {
+    selection,
+    ...(resumedLock === undefined ? position : parseWatchStart(undefined, ring, Date.now())),
+  };
   return (client) => {
-    const translate = createTranslator(atomics, space, ring.clusterId);
+    const translate = createTranslator(atomics, space, ring.clusterId, resumedLock);
     const connection = { destroyed: false };
+    // The watch does not get the cells that have not changed since, and the node that was to settle them may be dead.
     if (after !== undefined) void visitCells(atomics, space, start, singleName !== undefined, connection);
     return watchers.open(request, {
       send: (events) => client.send(events.flatMap(translate)),
@@ -75,11 +81,19 @@ function createTranslator(
   atomics: AtomicService,
   space: string,
   clusterId: string,
+  resumedLock: string | undefined,
 ): (event: WatchEvent) => CellEvent[] {
   const reported = new Map<string, string>();
   return (event) => {
-    if (event.kind === 'reached')
-      return [{ kind: 'reached', position: encodePositionToken(event.position, clusterId, Date.now()) }];
+    if (event.kind === 'reached') {
+      const reached: CellEvent = {
+        kind: 'reached',
+        position: encodePositionToken(event.position, clusterId, Date.now()),
+      };
+      if (resumedLock === undefined || reported.has(resumedLock)) return [reached];
+      reported.set(resumedLock, '');
+      return [{ kind: 'changed', key: resumedLock }, reached];
+    }
     const seen = parseCell(event.key.slice(RESERVED_PREFIX.length), event.value);
     atomics.notice(seen);
     const { content, lease, intent } = seen.cell;
@@ -87,6 +101,7 @@ function createTranslator(
     if (intent !== undefined && content === undefined && lease === undefined) return [];
     if (content?.expires !== undefined && content.expires <= atomics.now) return [];
     const key = seen.name.slice(space.length);
+    if (seen.cell.reservation !== undefined && lease === undefined && !reported.has(key)) return [];
     const state = lease === undefined ? (content?.rev ?? '') : `${lease.token} ${lease.value}`;
     if (reported.get(key) === state) return [];
     reported.delete(key);
@@ -94,32 +109,4 @@ function createTranslator(
     if (reported.size > REMEMBERED_KEYS) reported.delete(reported.keys().next().value ?? key);
     return [{ kind: 'changed', key, content, lock: lease && toHeldLock(key, lease) }];
   };
-}
-
-/**
- * A watch that goes on from a position does not get the cells that have not changed since. The node that was to
- * settle them or to end their leases may be dead, so this one lists them once, and thereby notices them.
- */
-async function visitCells(
-  atomics: AtomicService,
-  space: string,
-  prefix: string,
-  isSingle: boolean,
-  connection: { readonly destroyed: boolean },
-): Promise<void> {
-  const kind = space === LOCK_CELLS ? 'list-locks' : 'list';
-  for (let after: string | undefined; !connection.destroyed; ) {
-    const request = { prefix, after, limit: isSingle ? 1 : KEYS_PER_VISIT };
-    try {
-      const page = await atomics.call(kind, request, atomics.defaultTimeoutMs, connection);
-      if (page.kind === 'page') {
-        if (isSingle || page.next === undefined) return;
-        after = page.next;
-        continue;
-      }
-    } catch (error) {
-      if (!(error instanceof Problem)) throw error;
-    }
-    await sleep(VISIT_RETRY_MS, undefined, { ref: false });
-  }
 }

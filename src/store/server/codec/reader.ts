@@ -1,4 +1,8 @@
 import type { ByteReader } from '../../../base/codec/field.ts';
+import { toReservedKey } from './reserved-key.ts';
+
+/** Never occurs in UTF-8. A text of only this byte stands for `RESERVED_PREFIX`, and the rest follows as a text. */
+export const RESERVED_PREFIX_BYTE = 0xff;
 
 /** Thrown when bytes cannot be decoded: they are corrupt, or were not written by Orrery. */
 export class CorruptDataError extends Error {
@@ -58,6 +62,12 @@ export class Reader implements ByteReader {
   /** Reads a length-prefixed UTF-8 string. */
   text(): string {
     const length = this.uint();
+    if (length !== 1 || this.#bytes[this.#position] !== RESERVED_PREFIX_BYTE) return this.#readUtf8(length);
+    this.#position += 1;
+    return toReservedKey(this.#readUtf8(this.uint()));
+  }
+
+  #readUtf8(length: number): string {
     const start = this.#skip(length);
     return this.#bytes.toString('utf8', start, start + length);
   }

@@ -10,6 +10,16 @@ import type { Address } from './address-book.ts';
 export const MESSAGE_FORMAT = 3;
 
 /**
+ * Version of transactions and locks. 2 adds short keys and `nextBallot` in messages, and the token floor.
+ * A node speaks version 1 with a peer that announces none.
+ */
+export const CELL_FORMAT = 2;
+
+export function knowsCellFormat(hello: Hello | undefined): boolean {
+  return (hello?.cellFormat ?? 1) >= CELL_FORMAT;
+}
+
+/**
  * The handshake: the first frame that each side sends on a peer stream. Mirrors `Hello` in `peers.proto`; see
  * `toProtoFrame` for the names that differ.
  */
@@ -30,6 +40,8 @@ export interface Hello extends RingIdentity {
   readonly scansRanges?: boolean;
   /** Whether the sender knows the keys of transactions and locks. Older versions do not send it. */
   readonly transactions?: boolean;
+  /** The sender's `CELL_FORMAT`. Older versions do not send it. */
+  readonly cellFormat?: number;
 }
 
 /** The value of `Hello.replicas` while the sender is in no cluster yet, and so cannot admit other nodes. */

@@ -4,6 +4,7 @@ import { type MethodDefinition, type ServerDuplexStream, status } from '@grpc/gr
 import type { NodeId } from '../../../base/model/ids.ts';
 import { messageField } from '../../format/message.ts';
 import type { Message } from '../../node/message.ts';
+import { ShortKeyWriter } from '../codec/short-key-writer.ts';
 import { Writer } from '../codec/writer.ts';
 import type { Log } from '../log.ts';
 import { AccessControl } from '../rest/access-control.ts';
@@ -13,7 +14,15 @@ import type { Tracing } from '../tracing/tracing.ts';
 import type { Address, AddressBook } from './address-book.ts';
 import { Dialer } from './dialer.ts';
 import { DuplicateNodes, type IsKnownProcess } from './duplicate-nodes.ts';
-import { type Frame, type Hello, MESSAGE_FORMAT, NOT_ADMITTING, type RingIdentity } from './frame.ts';
+import {
+  CELL_FORMAT,
+  type Frame,
+  type Hello,
+  knowsCellFormat,
+  MESSAGE_FORMAT,
+  NOT_ADMITTING,
+  type RingIdentity,
+} from './frame.ts';
 import { Pipe, SECRET_BYTES } from './pipe.ts';
 import { PeerStream, type StreamListener } from './stream.ts';
 
@@ -68,10 +77,11 @@ export class Mesh {
   readonly #ownAddresses = new Set<string>();
   /** Streams for which the peer may open a pipe, keyed by the pipe secret in hex. */
   readonly #pipeOffers = new Map<string, PeerStream>();
-  /** The peers whose latest Hello came from a version without transactions. */
-  readonly #peersWithoutTransactions = new Set<NodeId>();
+  /** Of each peer that this process has met, also if it is away now. */
+  readonly #latestHellos = new Map<NodeId, Hello>();
   readonly #duplicates: DuplicateNodes;
-  readonly #writer = new Writer();
+  readonly #writer = new ShortKeyWriter();
+  readonly #writerForOldVersions = new Writer();
   /** The last message and its encoding: the same message often goes to several nodes. */
   #lastMessage: Message | undefined;
   #lastBytes: Uint8Array = new Uint8Array(0);
@@ -108,10 +118,14 @@ export class Mesh {
     const { tracing } = this.#options;
     if (tracing !== undefined)
       for (const context of tracing.onSend(to, message)) stream.sendTraceContext(context);
+    if (message.kind === 'claim' && stream.receivedHello?.nonce === undefined)
+      return this.#grantClaimForOldVersion(to, message);
+    if (!knowsCellFormat(stream.receivedHello)) {
+      const { nextBallot: _, ...oldMessage } = message;
+      messageField.write(this.#writerForOldVersions, oldMessage);
+      return stream.send(this.#writerForOldVersions.take());
+    }
     if (message !== this.#lastMessage) {
-      // Returns early, because a message that is not encoded must not become `#lastMessage`.
-      if (message.kind === 'claim' && stream.receivedHello?.nonce === undefined)
-        return this.#grantClaimForOldVersion(to, message);
       this.#lastMessage = message;
       messageField.write(this.#writer, message);
       this.#lastBytes = this.#writer.take();
@@ -132,7 +146,13 @@ export class Mesh {
 
   /** False for a peer that this process has never met. */
   lacksTransactions(peerId: NodeId): boolean {
-    return this.#peersWithoutTransactions.has(peerId);
+    const hello = this.#latestHellos.get(peerId);
+    return hello !== undefined && hello.transactions !== true;
+  }
+
+  /** Undefined for a peer that this process has never met. */
+  getLatestHello(peerId: NodeId): Hello | undefined {
+    return this.#latestHellos.get(peerId);
   }
 
   /** Connects to an address, and reconnects whenever the stream is lost. */
@@ -214,6 +234,7 @@ export class Mesh {
       nonce,
       scansRanges: true,
       transactions: true,
+      cellFormat: CELL_FORMAT,
     };
   }
 
@@ -266,8 +287,7 @@ export class Mesh {
     const { addressBook, replicasIfAdmitting } = this.#options;
     const sender = hello.self;
     this.#chooseStream(stream, hello);
-    if (hello.transactions === true) this.#peersWithoutTransactions.delete(sender.node);
-    else this.#peersWithoutTransactions.add(sender.node);
+    this.#latestHellos.set(sender.node, hello);
     // The peer has taken over its address from any other node that is listed there.
     for (const { node, address } of addressBook.all())
       if (address === sender.address && node !== sender.node) addressBook.forget(node);

@@ -116,6 +116,10 @@ export class LockedEngine implements Engine {
     await this.#engine.writeSnapshot(upTo, entries);
   }
 
+  useShortKeys(): void {
+    this.#engine.useShortKeys?.();
+  }
+
   close(): Promise<void> {
     return this.#engine.close();
   }

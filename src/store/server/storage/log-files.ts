@@ -1,17 +1,17 @@
 import { constants, write } from 'node:fs';
-import { type FileHandle, open, readdir, rm } from 'node:fs/promises';
+import { type FileHandle, open, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { PRIVATE_FILE_MODE } from '../../../base/os/make-folder.ts';
 import type { LogEntry } from '../../node/log-entry.ts';
-import { encodeBatch } from './batch.ts';
+import { encodeBatch, type LogFormat } from './batch.ts';
 import type { Engine, Recovery } from './engine.ts';
 import { LogReader } from './log-reader.ts';
 import { RecoveredEntries } from './recovered-entries.ts';
 import { replaceFile, syncFolder } from './replace-file.ts';
 import { createFormatError } from './storage-error.ts';
 
-const FORMAT_VERSION = 1;
+const LATEST_FORMAT = 2;
 /**
  * Log files grow by this many zero bytes at a time. Syncing an overwrite is cheaper than syncing an append,
  * because the file size does not change.
@@ -36,7 +36,7 @@ type FileKind = 'log' | 'snapshot';
 /**
  * The default storage engine (`--storage log`): a write-ahead log in plain files. `0.log1` holds the entries
  * from index 0 on, and `500.snapshot1` replaces all entries before index 500. The trailing 1 is the format
- * version.
+ * version. Format 2 adds short keys, so a file of format 1 migrates by being renamed.
  *
  * Files are sequences of checksummed batches (see `batch.ts`), each appended with one O_DSYNC write. A
  * snapshot starts a new log file, and the log files that it covers are deleted.
@@ -59,6 +59,13 @@ export class LogFileEngine implements Engine {
   /** The index after the last entry that is in the log files, or is being written to them. */
   #endIndex = Number.POSITIVE_INFINITY;
 
+  /** Of all files, except during a migration. */
+  #format: LogFormat = 1;
+  #wantsShortKeys = false;
+  /** A snapshot and a migration never overlap. */
+  #isSnapshotting = false;
+  #migration: Promise<void> | undefined;
+
   constructor(folder: string) {
     this.#folder = folder;
   }
@@ -67,6 +74,9 @@ export class LogFileEngine implements Engine {
     // Delete the leftovers of interrupted snapshots.
     for (const name of await readdir(this.#folder))
       if (/^\d+\.snapshot\d+\.partial$/.test(name)) await rm(join(this.#folder, name));
+
+    // Also finishes a migration that was interrupted.
+    if ((await this.#listFiles()).some(({ format }) => format === LATEST_FORMAT)) await this.#migrate();
 
     const recovered = new RecoveredEntries();
     const snapshotIndex = (await this.#findIndexes('snapshot')).at(-1) ?? 0;
@@ -92,11 +102,17 @@ export class LogFileEngine implements Engine {
     };
   }
 
+  useShortKeys(): void {
+    this.#wantsShortKeys = true;
+  }
+
   async write(firstIndex: number, entries: readonly LogEntry[]): Promise<void> {
     this.#endIndex = firstIndex + entries.length;
+    const mayMigrate = this.#migration !== undefined || (this.#wantsShortKeys && !this.#isSnapshotting);
+    if (mayMigrate && this.#format !== LATEST_FORMAT) await this.#migrate();
     if (this.#needsNewFile) await this.close();
     this.#file ??= await this.#openFile(firstIndex);
-    const batch = encodeBatch({ firstIndex, entries });
+    const batch = encodeBatch({ firstIndex, entries }, this.#format);
     const fits = this.#position + batch.length <= this.#allocatedBytes;
     // `Buffer.concat` pads the result with zeros.
     const bytes = fits ? batch : Buffer.concat([batch], batch.length + PREALLOCATED_BYTES);
@@ -111,8 +127,28 @@ export class LogFileEngine implements Engine {
   async writeSnapshot(snapshotIndex: number, entries: Iterable<LogEntry>): Promise<void> {
     if (snapshotIndex !== this.#lastSnapshotIndex) this.#needsNewFile = true;
     this.#lastSnapshotIndex = snapshotIndex;
-    await replaceFile(this.#path('snapshot', snapshotIndex), encodeSnapshot(entries));
-    await this.#removeObsolete(snapshotIndex);
+    this.#isSnapshotting = true;
+    try {
+      if (this.#migration !== undefined) await this.#migrate();
+      await replaceFile(this.#path('snapshot', snapshotIndex), encodeSnapshot(entries, this.#format));
+      await this.#removeObsolete(snapshotIndex);
+    } finally {
+      this.#isSnapshotting = false;
+    }
+  }
+
+  /** Starts the migration, waits for it, or repeats it if it has failed. */
+  #migrate(): Promise<void> {
+    this.#migration = this.#migration?.catch(() => this.#renameFiles()) ?? this.#renameFiles();
+    return this.#migration;
+  }
+
+  async #renameFiles(): Promise<void> {
+    for (const { kind, index, format } of await this.#listFiles())
+      if (format !== LATEST_FORMAT)
+        await rename(this.#path(kind, index, 1), this.#path(kind, index, LATEST_FORMAT));
+    await syncFolder(this.#folder);
+    this.#format = LATEST_FORMAT;
   }
 
   /** Closes the current log file. A later write opens a new one. */
@@ -137,20 +173,25 @@ export class LogFileEngine implements Engine {
     return file;
   }
 
-  #path(kind: FileKind, index: number): string {
-    return join(this.#folder, `${index}.${kind}${FORMAT_VERSION}`);
+  #path(kind: FileKind, index: number, format = this.#format): string {
+    return join(this.#folder, `${index}.${kind}${format}`);
   }
 
-  /** Returns the indexes in the names of one kind of file, ascending. Throws on an unknown format. */
+  /** Throws on an unknown format. */
+  async #listFiles(): Promise<readonly { kind: FileKind; index: number; format: number }[]> {
+    return (await readdir(this.#folder)).flatMap((name) => {
+      const [, index, kind, format] = /^(\d+)\.(log|snapshot)(\d+)$/.exec(name) ?? [];
+      if (format === undefined) return [];
+      if (Number(format) !== 1 && Number(format) !== LATEST_FORMAT)
+        throw createFormatError(join(this.#folder, name), format, LATEST_FORMAT);
+      return [{ kind: kind as FileKind, index: Number(index), format: Number(format) }];
+    });
+  }
+
+  /** Returns the indexes in the names of one kind of file, ascending. */
   async #findIndexes(kind: FileKind): Promise<readonly number[]> {
-    const indexes: number[] = [];
-    for (const name of await readdir(this.#folder)) {
-      const [, index, fileKind, format] = /^(\d+)\.(log|snapshot)(\d+)$/.exec(name) ?? [];
-      if (format !== undefined && Number(format) !== FORMAT_VERSION)
-        throw createFormatError(join(this.#folder, name), format, FORMAT_VERSION);
-      if (fileKind === kind) indexes.push(Number(index));
-    }
-    return indexes.sort((a, b) => a - b);
+    const files = (await this.#listFiles()).filter((file) => file.kind === kind);
+    return files.map(({ index }) => index).sort((a, b) => a - b);
   }
 
   async #readSnapshot(snapshotIndex: number, recovered: RecoveredEntries): Promise<void> {
@@ -198,7 +239,7 @@ async function rewriteFile(path: string): Promise<void> {
 }
 
 /** Encodes a snapshot as batches. A final empty one, whose index is the entry count, marks the end. */
-function* encodeSnapshot(entries: Iterable<LogEntry>): Iterable<Buffer> {
+function* encodeSnapshot(entries: Iterable<LogEntry>, format: LogFormat): Iterable<Buffer> {
   // The current batch, its start index and its size.
   let batch: LogEntry[] = [];
   let firstIndex = 0;
@@ -207,11 +248,11 @@ function* encodeSnapshot(entries: Iterable<LogEntry>): Iterable<Buffer> {
     batch.push(entry);
     characterCount += 'record' in entry ? (entry.record.value?.length ?? 0) : 0;
     if (batch.length < SNAPSHOT_BATCH_ENTRIES && characterCount < SNAPSHOT_BATCH_CHARACTERS) continue;
-    yield encodeBatch({ firstIndex, entries: batch });
+    yield encodeBatch({ firstIndex, entries: batch }, format);
     firstIndex += batch.length;
     batch = [];
     characterCount = 0;
   }
-  if (batch.length > 0) yield encodeBatch({ firstIndex, entries: batch });
+  if (batch.length > 0) yield encodeBatch({ firstIndex, entries: batch }, format);
   yield encodeBatch({ firstIndex: firstIndex + batch.length, entries: [] });
 }

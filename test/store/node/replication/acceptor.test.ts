@@ -122,3 +122,14 @@ test('without promises a replica accepts lower ballots, which reproduces the bug
   const replica = promisedTo(8, { ...DRILL, keepPromises: false });
   t.true(kinds(replica.receive(3, accept(4))).includes('append'));
 });
+
+test('an accept promises the next ballot durably, unless it is refused or repeated', (t) => {
+  const replica = promisedTo(8);
+  const getReply = (message: Message) => sends(replica.receive(2, message))[0]?.message;
+  const preparing = { ...accept(8), nextBallot: at(12) };
+  t.like(getReply({ ...accept(4), nextBallot: at(20) }), { higher: at(8), nextBallot: undefined });
+  t.is(getReply(preparing), undefined);
+  t.like(sends(replica.syncDisk())[0]?.message, { kind: 'accepted', nextBallot: at(12) });
+  t.like(getReply(prepare(10)), { higher: at(12) });
+  t.like(getReply(preparing), { kind: 'accepted', nextBallot: undefined });
+});

@@ -41,7 +41,7 @@ function plan(
   proposal.begin('preparing', BALLOT, electorate, {});
   if (told.sent !== undefined) proposal.firstSentBallot = recordAt(told.sent).version;
   for (const [nth, record] of records.entries()) proposal.replies.push({ from: nodeId(nth + 1), record });
-  return planProposal(proposal, BALLOT, told.length ?? LENGTH, tick(0));
+  return planProposal(proposal, BALLOT, { lineageLength: told.length ?? LENGTH }, tick(0));
 }
 
 /** A record that was written through consensus, with these requests in its lineage. The last one is its own. */

@@ -23,7 +23,7 @@ const BATCHES = Array.from({ length: 30 }, (_, index) => ({
   firstIndex: index * 2,
   entries: [createPut(index * 2), createPut(index * 2 + 1, JSON.stringify('x'.repeat(index * 20)))],
 }));
-const whole = Buffer.concat([...BATCHES.map(encodeBatch), Buffer.alloc(500)]);
+const whole = Buffer.concat([...BATCHES.map((batch) => encodeBatch(batch)), Buffer.alloc(500)]);
 
 test('batches are read alike through windows of any size, even smaller than a batch', async (t) => {
   for (const windowBytes of [1, 17, 64, 333, undefined]) {

@@ -166,7 +166,7 @@ test('log files of another version are refused', async (t) => {
   const folder = temporaryFolder(t);
   writeFileSync(join(folder, '0.log7'), '');
   await t.throwsAsync(new LogFileEngine(folder).recover(), {
-    message: /of format 7; this version .* format 1/,
+    message: /of format 7; this version .* format 2/,
   });
 });
 

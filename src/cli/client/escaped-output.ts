@@ -1,0 +1,41 @@
+/** The output of the commands that print what clients have stored: keys, values, and the holders of locks. */
+import { sanitize } from '../../sim/trace/format/name.ts';
+import { err as plainErr, out as plainOut } from '../output.ts';
+
+/** Writes control characters, except line breaks and tabs, as JSON escapes them. So JSON keeps its meaning. */
+export function escapeControls(text: string): string {
+  const toEscape = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return text.replace(/[^\n\t -~]/gu, (char) =>
+    sanitize(char) === char ? char : char.split('').map(toEscape).join(''),
+  );
+}
+
+/** Escapes only on a terminal, since a script needs keys as they are. */
+class EscapedOutput {
+  readonly #output: typeof plainOut;
+  #isTerminal: boolean | undefined;
+
+  constructor(output: typeof plainOut) {
+    this.#output = output;
+  }
+
+  get isOpen(): boolean {
+    return this.#output.isOpen;
+  }
+
+  write(text: string): void {
+    this.#isTerminal ??= this.#output.isTerminal;
+    this.#output.write(this.#isTerminal ? escapeControls(text) : text);
+  }
+
+  line(text: string): void {
+    this.write(`${text}\n`);
+  }
+
+  lines(lines: Iterable<string>): void {
+    for (const line of lines) this.line(line);
+  }
+}
+
+export const out = new EscapedOutput(plainOut);
+export const err = new EscapedOutput(plainErr);

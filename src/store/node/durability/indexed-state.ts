@@ -1,0 +1,57 @@
+import { SortedTexts } from '../../../base/lib/sorted-texts.ts';
+import type { Key } from '../../../base/model/ids.ts';
+import { SliceIndex } from '../repair/slice-index.ts';
+import { MemoryEstimate } from '../replication/memory-estimate.ts';
+import { DurableState } from './durable-state.ts';
+
+/** A `DurableState` with the indexes over its records. Each is built at its first use, and then kept current. */
+export class IndexedState extends DurableState {
+  #sortedKeys: SortedTexts<Key> | undefined;
+  #slices: SliceIndex | undefined;
+  #memoryEstimate: MemoryEstimate | undefined;
+
+  /** On an empty state this costs nothing, and the work is spread over the entries that are applied. */
+  buildIndexes(): void {
+    this.getSortedKeys();
+    this.getSlices();
+    this.getMemoryBytes();
+  }
+
+  get hasSortedKeys(): boolean {
+    return this.#sortedKeys !== undefined;
+  }
+
+  getSortedKeys(): SortedTexts<Key> {
+    if (this.#sortedKeys !== undefined) return this.#sortedKeys;
+    const sortedKeys = new SortedTexts(this.records.keys());
+    this.addListener(
+      (key, before, after) => {
+        if (after === undefined) sortedKeys.delete(key);
+        else if (before === undefined) sortedKeys.add(key);
+      },
+      () => sortedKeys.clear(),
+    );
+    this.#sortedKeys = sortedKeys;
+    return sortedKeys;
+  }
+
+  getSlices(): SliceIndex {
+    if (this.#slices !== undefined) return this.#slices;
+    const slices = new SliceIndex((key) => this.records.has(key));
+    for (const key of this.records.keys()) slices.add(key);
+    this.addListener(
+      (key, before, after) => {
+        if (after === undefined) slices.remove(key);
+        else if (before === undefined) slices.add(key);
+      },
+      () => slices.clear(),
+    );
+    this.#slices = slices;
+    return slices;
+  }
+
+  getMemoryBytes(): number {
+    this.#memoryEstimate ??= new MemoryEstimate(this);
+    return this.#memoryEstimate.total;
+  }
+}
