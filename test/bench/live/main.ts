@@ -17,13 +17,15 @@ import { type Soak, soak } from './soak.ts';
 import * as table from './table.ts';
 import { isMet, listTargets, type Results } from './targets.ts';
 import { measureTransactions, type TransactionFigures } from './transactions.ts';
+import { compareWithEtcd, type EtcdComparison } from './versus-etcd.ts';
 import { playYear } from './year/year.ts';
 
 const HELP = `make bench-live BENCH='…': a cluster of three beside what else is there, in one run
 
 --only memory,log     contestants: ${Object.keys(CONTESTANTS).join(', ')}
---parts rates          parts: rates, times, txn, kill, open, soak, ring, disk; year, by itself;
+--parts rates          parts: rates, times, txn, etcd, kill, open, soak, ring, disk; year, by itself;
                        released-rates and released-ring, beside the last release, which is built from git
+--workloads lock       of the part etcd: those whose name matches
 --connections 50,200   of the closed loops
 --rounds 3 --seconds 2 how often each is measured in turn with the bare server, and how long
 --soak 1h              s, m or h
@@ -34,10 +36,11 @@ const HELP = `make bench-live BENCH='…': a cluster of three beside what else i
 const { values: options } = parseArgs({
   options: {
     connections: { type: 'string', default: '50,200,1000' },
+    workloads: { type: 'string', default: '' },
     seconds: { type: 'string', default: '2' },
     rounds: { type: 'string', default: '3' },
     only: { type: 'string', default: Object.keys(CONTESTANTS).join() },
-    parts: { type: 'string', default: 'rates,times,txn,kill,open,soak,ring,disk' },
+    parts: { type: 'string', default: 'rates,times,txn,etcd,kill,open,soak,ring,disk' },
     keys: { type: 'string', default: '100000,1000000' },
     soak: { type: 'string', default: '30s' },
     for: { type: 'string', default: '10m' },
@@ -59,6 +62,7 @@ const load = new LoadProcess();
 const rates: Rate[] = [];
 const times: SingleTime[] = [];
 const transactions: TransactionFigures[] = [];
+const etcdComparisons: EtcdComparison[] = [];
 const kills: Kill[] = [];
 const loops: OpenLoop[] = [];
 const soaks: Soak[] = [];
@@ -75,8 +79,10 @@ load.close();
 
 async function measureAll(): Promise<void> {
   const names = options.only.split(',').map(parseName);
-  if (parts.includes('rates')) await printTable(table.HEADERS.rates, names, addRates);
-  if (parts.includes('times')) await printTable(table.HEADERS.times, names, addTimes);
+  // The load generator speaks no gRPC, and etcd's JSON gateway would understate etcd.
+  const loadedNames = names.filter((name) => !name.startsWith('etcd'));
+  if (parts.includes('rates')) await printTable(table.HEADERS.rates, loadedNames, addRates);
+  if (parts.includes('times')) await printTable(table.HEADERS.times, loadedNames, addTimes);
   if (parts.includes('txn'))
     await printTable(
       table.HEADERS.transactions,
@@ -84,6 +90,8 @@ async function measureAll(): Promise<void> {
       async (contestant) =>
         addRow(transactions, await measureTransactions(contestant, 2 * measuredMs), table.transactionLine),
     );
+  if (parts.includes('etcd') && names.includes('etcd'))
+    await printTable(table.HEADERS.etcd, ['etcd'], addEtcdComparisons);
   if (parts.includes('kill')) {
     print(`\n${table.HEADERS.kills}`);
     for (const name of names)
@@ -121,6 +129,7 @@ async function measureAll(): Promise<void> {
     rates,
     times,
     transactions,
+    etcdComparisons,
     kills,
     loops,
     soaks,
@@ -161,6 +170,13 @@ async function addRates(contestant: Contestant): Promise<void> {
   for await (const rate of measureRates(bare, contestant, load, ratePlan))
     addRow(rates, rate, table.rateLine);
   await bare.close();
+}
+
+async function addEtcdComparisons(etcd: Contestant): Promise<void> {
+  const ours = await openOrrery('log', nodeFlags);
+  for await (const row of compareWithEtcd([ours, etcd], ratePlan, new RegExp(options.workloads)))
+    addRow(etcdComparisons, row, table.etcdLine);
+  await ours.close();
 }
 
 async function addTimes(contestant: Contestant): Promise<void> {

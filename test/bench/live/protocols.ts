@@ -31,7 +31,7 @@ function http(path: string, query = ''): Protocol {
   };
 }
 
-/** The JSON gateway of etcd, so that all servers but Redis get HTTP/1 from the same client. */
+/** The JSON gateway of etcd. Only for the time that a killed member costs, never for rates. */
 function etcd(): Protocol {
   const base64 = (text: string) => Buffer.from(text).toString('base64');
   return {

@@ -8,12 +8,24 @@ import type { SingleTime } from './single-times.ts';
 import type { Soak } from './soak.ts';
 import { isMet, type Target } from './targets.ts';
 import type { TransactionFigures } from './transactions.ts';
+import type { EtcdComparison } from './versus-etcd.ts';
 
 /** The header of each table. */
 export const HEADERS = {
   rates: rateHeader('× bare'),
   releasedRates: rateHeader(`× ${RELEASED_VERSION}`),
   times: line('one after the other', ['mean ms', 'p50', 'p99']),
+  etcd: line('ours, then etcd over gRPC', [
+    '× etcd',
+    '/cpu s',
+    '/cpu s',
+    '/s',
+    '/s',
+    'kB',
+    'kB',
+    'fewest',
+    'fewest',
+  ]),
   transactions: line('transactions', [
     'cas ms',
     '2 keys ms',
@@ -87,6 +99,19 @@ export function transactionLine(row: TransactionFigures): string {
     transferRate.toFixed(0),
     row.transferCpuMs.toFixed(1),
     ...[conflicts, fewestTransfers, mostTransfers].map((figure) => figure.toFixed(0)),
+  ]);
+}
+
+export function etcdLine({ name, ours, etcd }: EtcdComparison): string {
+  const both = (figure: keyof typeof ours, digits: number) =>
+    [ours, etcd].map((side) => side[figure].toFixed(digits));
+  const ratio = (ours.perCpuSecond / etcd.perCpuSecond).toFixed(2);
+  return line(name, [
+    ratio,
+    ...both('perCpuSecond', 0),
+    ...both('perSecond', 0),
+    ...both('kilobytes', 1),
+    ...both('fewestShare', 2),
   ]);
 }
 

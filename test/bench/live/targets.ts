@@ -7,12 +7,14 @@ import type { RingChange } from './ring-change.ts';
 import type { SingleTime } from './single-times.ts';
 import type { Soak } from './soak.ts';
 import type { TransactionFigures } from './transactions.ts';
+import type { EtcdComparison } from './versus-etcd.ts';
 
 /** All that a run has measured. */
 export interface Results {
   readonly rates: readonly Rate[];
   readonly times: readonly SingleTime[];
   readonly transactions: readonly TransactionFigures[];
+  readonly etcdComparisons: readonly EtcdComparison[];
   readonly kills: readonly Kill[];
   readonly loops: readonly OpenLoop[];
   readonly soaks: readonly Soak[];
@@ -57,6 +59,7 @@ export function listTargets(results: Results): readonly Target[] {
     ...cases.flatMap((comparison) => listRatioTargets(results.rates, comparison)),
     ...(['put', 'get'] as const).flatMap((verb) => listCrowdTargets(results.rates, verb)),
     ...results.transactions.filter(({ name }) => name.startsWith('orrery')).flatMap(listTransactionTargets),
+    ...results.etcdComparisons.flatMap(listEtcdTargets),
     ...results.kills.filter(({ name }) => name.startsWith('orrery')).flatMap(listKillTargets),
     ...results.loops.filter(({ share }) => share > 1).map(createOverloadTarget),
     ...results.soaks.map(({ name, seconds, growth }) => ({
@@ -99,20 +102,13 @@ function listRatioTargets(rates: readonly Rate[], { verb, connections }: Compari
         row.name === name && row.level === level && row.verb === verb && row.connections === connections,
     );
   const [memory, durable] = [find('orrery, memory', 'quorum'), find('orrery, log', 'quorum')];
-  const atomic = find('orrery, memory', 'linearizable');
-  const [etcd, etcdDisk] = [find('etcd, memory', 'linearizable'), find('etcd, disk', 'linearizable')];
   const express = find('express + unary gRPC', 'quorum');
   const label = `${verb.toUpperCase()} at ${connections}`;
   const isPut = verb === 'put';
   return [
     ...compareWithBare(`quorum ${label}, memory, of bare`, memory, 0.6),
     ...(isPut ? compareWithBare(`quorum ${label}, durable, of bare`, durable, 0.35) : []),
-    ...compareRates(`quorum ${label}, memory, of etcd`, memory, etcd, isPut ? 3 : 4),
-    ...compareRates(`quorum ${label}, durable, of etcd`, durable, etcdDisk, isPut ? 2.5 : 4),
-    ...(isPut ? compareRates(`linearizable ${label}, memory, of etcd`, atomic, etcd, 1.5) : []),
     ...compareRates(`quorum ${label}, memory, of Express`, memory, express, 15),
-    ...compareLatencies(`p99 of quorum ${label}, memory, of etcd`, memory, etcd),
-    ...compareLatencies(`p99 of quorum ${label}, durable, of etcd`, durable, etcdDisk),
   ];
 }
 
@@ -130,11 +126,6 @@ function compareRates(
   if (ours === undefined || theirs === undefined) return [];
   const [value, byCpu] = [ours.rateOfBare / theirs.rateOfBare, theirs.cpuOfBare / ours.cpuOfBare];
   return [{ what, value, byCpu, min }];
-}
-
-function compareLatencies(what: string, ours: Rate | undefined, theirs: Rate | undefined): readonly Target[] {
-  if (ours === undefined || theirs === undefined) return [];
-  return [{ what, value: ours.p99OfBare / theirs.p99OfBare, max: 1 }];
 }
 
 function listCrowdTargets(rates: readonly Rate[], verb: 'put' | 'get'): readonly Target[] {
@@ -161,6 +152,18 @@ function listTransactionTargets({
     { what: `${name}: transaction of two keys, of cas`, value: transactionMs / casMs, max: 8 },
     { what: `${name}: transfers of the slowest client`, value: fewestTransfers, min: 1 },
   ];
+}
+
+function listEtcdTargets({ name, goals, ours, etcd }: EtcdComparison): readonly Target[] {
+  const { ofEtcd, kilobytes, fewestShare } = goals;
+  const targets: Target[] = [];
+  if (ofEtcd !== undefined)
+    targets.push({ what: `${name}, of etcd`, value: ours.perCpuSecond / etcd.perCpuSecond, min: ofEtcd });
+  if (kilobytes !== undefined)
+    targets.push({ what: `${name}: kB written`, value: ours.kilobytes, max: kilobytes });
+  if (fewestShare !== undefined)
+    targets.push({ what: `${name}: fewest, of mean`, value: ours.fewestShare, min: fewestShare });
+  return targets;
 }
 
 function listKillTargets({ name, verb, failures, stall, availability }: Kill): readonly Target[] {
