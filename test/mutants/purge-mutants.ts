@@ -19,8 +19,8 @@ export const PURGE_MUTANTS: readonly Mutant[] = [
   {
     name: 'purged-before-its-time',
     file: 'src/store/node/repair/tombstone-purge.ts',
-    find: 'if (seenAt + hintLifeTicks > comparedAt) break;',
-    replace: 'if (seenAt > comparedAt) break;',
+    find: 'comparedAt - hintLifeTicks',
+    replace: 'comparedAt',
     breaks: 'a tombstone is purged while older writes may still be in flight',
   },
   {
