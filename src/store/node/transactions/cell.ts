@@ -67,7 +67,15 @@ export function parseCell(name: string, text: string | null): SeenCell {
 /** The fields that `isTransient` looks for come first. */
 export function formatCell(cell: Cell): string {
   const { intent, lease, reservation, content, receipts, lastToken, waiting } = cell;
-  const ordered: Required<Cell> = { intent, lease, reservation, content, receipts, lastToken, waiting };
+  const ordered: Record<keyof Cell, unknown> = {
+    intent,
+    lease,
+    reservation,
+    content,
+    receipts,
+    lastToken,
+    waiting,
+  };
   return JSON.stringify(ordered);
 }
 
