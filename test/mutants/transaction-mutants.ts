@@ -90,6 +90,13 @@ export const TRANSACTION_SHORTCUT_MUTANTS: readonly Mutant[] = [
     breaks: 'of intents that are placed together, one that is refused counts as placed',
   },
   {
+    name: 'spare-replica-counts',
+    file: 'src/store/node/replication/consensus-proposal.ts',
+    find: 'this.replies.map(({ from }) => from)',
+    replace: 'this.replies.map(({ from }) => from).concat(this.#spareReplicas)',
+    breaks: 'a replica that was not asked counts toward the majority',
+  },
+  {
     name: 'read-only-reads-once',
     file: 'src/store/node/transactions/read-only.ts',
     find: 'if (!(yield* areUnchanged(context, present))) return undefined;',

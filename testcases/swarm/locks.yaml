@@ -12,7 +12,7 @@ swarm:
   most: 2
   faults: [crash, pause, slow, partition, isolate, oneWay, clog, loss, duplicate, reorder, latency, clock, disk, swizzle, flapping, primary,
     join, leave, dismiss, change]
-settings: { suspectAfterTicks: 125, removeAfterTicks: 375, evictAfterTicks: 400, joinPatienceTicks: 300 }
+settings: { suspectAfterTicks: 125, removeAfterTicks: 375, evictAfterTicks: 400, joinPatienceTicks: 300, queryAsksAll: false }
 workload: { kind: locks, clients: 4, keys: 2, ttl: 200, think: 30, operations: 500, timeout: 400, retries: 1 }
 heal: 1500
 converge: 3600

@@ -59,6 +59,7 @@ export class MessageRouter {
         return parts.acceptor.onPrepare(from, message, effects);
       case 'accept':
         parts.clock.observe(message.nextBallot ?? message.record.version);
+        parts.dispatcher.consensus.preparedBallots.forget(message.record.key);
         if (!this.#mayReply(message, message.record.key, now)) return;
         parts.acceptor.onAccept(from, message, effects);
         return parts.stabilizer.onRecordArrived(message.record.key, message.replicas, now, effects);

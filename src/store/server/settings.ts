@@ -13,6 +13,8 @@ export const TOKENS_PER_NODE = LAN.tokensPerNode;
 const MAX_HEDGE_DELAY_MS = 50;
 /** A write may have to wait out a cache lease, and must still have most of its timeout left after that. */
 const MAX_LEASE_PERCENT_OF_TIMEOUT = 40;
+/** A transaction appends 15 entries, and each snapshot starts a log file. This many replay in a fraction of a second. */
+const SNAPSHOT_AFTER_ENTRIES = 50_000;
 
 /**
  * Translates a node's configuration into settings for the core state machine. They are based on the `lan`
@@ -32,6 +34,8 @@ export function createCoreSettings(replicas: number, configuration: Configuratio
       quorum,
       operationTimeoutTicks,
       readAsksAll: false,
+      queryAsksAll: false,
+      snapshotAfterEntries: SNAPSHOT_AFTER_ENTRIES,
       nextReplicaTicks,
       expectedOwners: expectNodes,
       cacheCoherence: cache,

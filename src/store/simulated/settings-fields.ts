@@ -149,6 +149,7 @@ const FIELDS = {
   // Consistency levels.
   level: optional(consistencyLevel, 'default consistency level'),
   readAsksAll: onOff('a read asks all replicas at once, not only as many as must answer'),
+  queryAsksAll: onOff('linearizable operations query all replicas at once, instead of a majority first'),
   nextReplicaTicks: ticks(1, 'how long a read waits before it asks more replicas'),
   ballotPatienceTicks: ticks(1, 'timeout of a consensus round (ballot) at level cas'),
   ballotBackoffTicks: optional(

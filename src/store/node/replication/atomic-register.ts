@@ -1,5 +1,5 @@
 import { ChurnMap } from '../../../base/lib/churn-map.ts';
-import type { NodeId, RequestId } from '../../../base/model/ids.ts';
+import { NO_NODES, type NodeId, type RequestId } from '../../../base/model/ids.ts';
 import {
   type Operation,
   type OperationResult,
@@ -19,6 +19,7 @@ import { type ClientRequest, useExtraTicks } from './client-request.ts';
 import { findNewestRecord } from './consensus-proposal.ts';
 import { buildQuorum, type KeyQuorum } from './key-quorum.ts';
 import type { ReadReply } from './quorum.ts';
+import { SpareReplicas } from './read-order.ts';
 import { addTargetIncarnation, type TargetIncarnations, targetIncarnations } from './target-incarnations.ts';
 import type { VersionClock } from './version-clock.ts';
 
@@ -31,6 +32,8 @@ interface PendingRequest extends ClientRequest {
   /** Set if the ring changed after a put was sent, so that former replicas may have stored it. */
   mayBeStoredInOldEpoch: boolean;
   stage: 'querying' | 'storing';
+  /** Whether the timer is set for asking the spare replicas, and not yet for the deadline. */
+  hasSpareReplicas: boolean;
   /** The record that a majority must store before the reply: a put's new one, or the one a read found. */
   record: StoredRecord | undefined;
   readonly replies: ReadReply[];
@@ -57,6 +60,7 @@ export class AtomicRegister {
   readonly #settings: Settings;
   readonly #view: RingView;
   readonly #clock: VersionClock;
+  readonly #spareReplicas: SpareReplicas | undefined;
   /** Hands an operation over to `ConsensusRegister`. Not for a put that a replica may have stored. */
   readonly #continueInConsensus: (clientRequest: ClientRequest, now: Tick, effects: Effects) => void;
   readonly #pending = new ChurnMap<RequestId, PendingRequest>();
@@ -70,6 +74,7 @@ export class AtomicRegister {
     this.#settings = settings;
     this.#view = view;
     this.#clock = clock;
+    this.#spareReplicas = settings.queryAsksAll ? undefined : new SpareReplicas(view);
     this.#continueInConsensus = continueInConsensus;
   }
 
@@ -82,6 +87,10 @@ export class AtomicRegister {
     const { request, operation, receivedAt, deadline, extraTicks } = clientRequest;
     const keyQuorum = this.#buildQuorum(operation);
     const targets = targetIncarnations(keyQuorum.replicas, this.#view, this.#settings);
+    const { nextReplicaTicks } = this.#settings;
+    const timeout = (deadline - receivedAt) as Ticks;
+    const spare =
+      (nextReplicaTicks < timeout ? this.#spareReplicas?.choose(keyQuorum) : undefined) ?? NO_NODES;
     const pending: PendingRequest = {
       request,
       operation,
@@ -92,6 +101,7 @@ export class AtomicRegister {
       targets,
       mayBeStoredInOldEpoch: false,
       stage: 'querying',
+      hasSpareReplicas: spare.length > 0,
       record: undefined,
       replies: [],
       holders: [],
@@ -99,8 +109,11 @@ export class AtomicRegister {
     };
     if (keyQuorum.isImpossible) return this.#reply(pending, UNAVAILABLE, effects);
     this.#pending.set(request, pending);
-    effects.setTimer(createTimerId('operation', request), (deadline - receivedAt) as Ticks);
-    this.#query(pending, effects);
+    effects.setTimer(
+      createTimerId('operation', request),
+      pending.hasSpareReplicas ? nextReplicaTicks : timeout,
+    );
+    this.#query(pending, effects, spare);
   }
 
   /**
@@ -128,10 +141,14 @@ export class AtomicRegister {
     return buildQuorum(this.#view, key, 'majority');
   }
 
-  #query({ request, operation, keyQuorum, targets }: PendingRequest, effects: Effects): void {
+  #query(
+    { request, operation, keyQuorum, targets }: PendingRequest,
+    effects: Effects,
+    except = NO_NODES,
+  ): void {
     const { incarnations } = targets;
     const message: Message = { kind: 'fetch', request, key: operation.key, incarnations };
-    for (const replica of keyQuorum.replicas) effects.send(replica, message);
+    for (const replica of keyQuorum.replicas) if (!except.includes(replica)) effects.send(replica, message);
   }
 
   /** Handles a replica's reply to the query. */
@@ -180,16 +197,26 @@ export class AtomicRegister {
     this.#onStoreReply(from, message.request, message.promised === undefined, now, effects);
   }
 
-  /** Ends an operation at its deadline. */
+  /** Asks the spare replicas if there are any, or else ends an operation at its deadline. */
   onTimeout(request: RequestId, effects: Effects): void {
     const pending = this.#pending.get(request);
     if (pending === undefined) return;
+    if (pending.hasSpareReplicas) return this.#askSpareReplicas(pending, effects);
     const mayBeApplied = pending.stage === 'storing' && pending.operation.kind !== 'read';
     if (mayBeApplied && useExtraTicks(pending, effects)) return;
     const result: OperationResult = mayBeApplied
       ? { kind: 'unknown', reason: pending.holders.length > 0 ? 'partial-write' : 'timeout' }
       : UNAVAILABLE;
     this.#reply(pending, result, effects);
+  }
+
+  #askSpareReplicas(pending: PendingRequest, effects: Effects): void {
+    const { request, stage, replies, deadline, receivedAt } = pending;
+    pending.hasSpareReplicas = false;
+    const remainingTicks = deadline - receivedAt - this.#settings.nextReplicaTicks;
+    effects.setTimer(createTimerId('operation', request), remainingTicks as Ticks);
+    const repliedReplicas = replies.map(({ from }) => from);
+    if (stage === 'querying') this.#query(pending, effects, repliedReplicas);
   }
 
   #startPut(pending: PendingRequest, now: Tick, effects: Effects): void {

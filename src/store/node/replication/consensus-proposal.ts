@@ -1,4 +1,5 @@
-import type { NodeId, RequestId } from '../../../base/model/ids.ts';
+import { must } from '../../../base/lib/assert.ts';
+import { NO_NODES, type NodeId, type RequestId } from '../../../base/model/ids.ts';
 import {
   type Operation,
   type OperationResult,
@@ -8,6 +9,8 @@ import {
 import { createRecord, recordAt, type StoredRecord } from '../../../base/model/record.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import { compareVersion, type Version } from '../../../base/model/version.ts';
+import type { Effects } from '../effect.ts';
+import type { Message } from '../message.ts';
 import type { Settings } from '../settings.ts';
 import { isCell, isLockCell } from './cell-records.ts';
 import { toReadResult } from './client-reply.ts';
@@ -22,6 +25,7 @@ import {
   withoutWritesOf,
 } from './lineage.ts';
 import type { ReadReply } from './quorum.ts';
+import type { SpareReplicas } from './read-order.ts';
 import type { TargetIncarnations } from './target-incarnations.ts';
 
 /** The record to propose in phase 2, and the result to return once a majority has accepted it. */
@@ -63,6 +67,9 @@ export class ConsensusProposal {
   keyQuorum = NO_QUORUM;
   /** The replica incarnations that both phases of the current ballot are addressed to. */
   targets: TargetIncarnations = {};
+  queryCount = 0;
+  /** Whether its timer starts another query, and not a ballot. */
+  isQueryDue = false;
   rejectedBallotCount = 0;
   timedOutBallotCount = 0;
   /** The first ballot in which the client's write was sent. From then on, the write may have been applied. */
@@ -72,6 +79,8 @@ export class ConsensusProposal {
   readonly replies: ReadReply[] = [];
   readonly acceptedBy: NodeId[] = [];
   readonly refusedBy: NodeId[] = [];
+  /** The replicas that the current query or phase 1 has not asked. */
+  #spareReplicas = NO_NODES;
 
   constructor(options: Pick<ConsensusProposal, 'id' | 'request' | 'operation' | 'writeId' | 'deadline'>) {
     this.id = options.id;
@@ -93,7 +102,40 @@ export class ConsensusProposal {
     this.keyQuorum = keyQuorum;
     this.targets = targets;
     this.plan = undefined;
+    this.#spareReplicas = NO_NODES;
     for (const list of [this.replies, this.acceptedBy, this.refusedBy]) list.length = 0;
+  }
+
+  /** Lets the current query or phase 1 ask only a majority. To the others, its request is a lost message. */
+  holdInReserve(spareReplicas: SpareReplicas | undefined): void {
+    this.#spareReplicas = spareReplicas?.choose(this.keyQuorum) ?? NO_NODES;
+  }
+
+  get hasSpareReplicas(): boolean {
+    return this.#spareReplicas.length > 0;
+  }
+
+  /** Sends the request of the query or of phase 1. */
+  sendRequest(effects: Effects): void {
+    const message = this.#createRequest();
+    for (const replica of this.keyQuorum.replicas)
+      if (!this.#spareReplicas.includes(replica)) effects.send(replica, message);
+  }
+
+  /** After a refusal in phase 1, since the other replicas that were asked are no majority. */
+  askSpareReplicas(effects: Effects): void {
+    if (this.stage !== 'preparing') return;
+    for (const replica of this.#spareReplicas) effects.send(replica, this.#createRequest());
+    this.#spareReplicas = NO_NODES;
+  }
+
+  #createRequest(): Message {
+    const { request, ballot } = this;
+    const { key } = this.operation;
+    const { incarnations } = this.targets;
+    return this.stage === 'querying'
+      ? { kind: 'fetch', request: must(request, 'request of a query'), key, incarnations }
+      : { kind: 'prepare', request, key, ballot: must(ballot, 'ballot'), incarnations };
   }
 
   /** Called after a ring change, so that the next ballot looks up the key's replicas again. */

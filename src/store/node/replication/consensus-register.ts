@@ -10,7 +10,7 @@ import type { Message } from '../message.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { createTimerId } from '../timer.ts';
-import { expectsNextWrite } from './cell-records.ts';
+import { expectsNextWrite, isCell } from './cell-records.ts';
 import { replyToClient } from './client-reply.ts';
 import { type ClientRequest, getTransferTicks } from './client-request.ts';
 import type { ProposalPlan } from './consensus-proposal.ts';
@@ -18,6 +18,7 @@ import { ConsensusProposal, findNewestRecord, planProposal } from './consensus-p
 import { KeyQueue } from './key-queue.ts';
 import { buildQuorum } from './key-quorum.ts';
 import { MAX_PREPARED_CHARACTERS, PreparedBallots } from './prepared-ballots.ts';
+import { SpareReplicas } from './read-order.ts';
 import { targetIncarnations } from './target-incarnations.ts';
 import type { VersionClock } from './version-clock.ts';
 
@@ -51,6 +52,8 @@ const NO_WRITE_ID = '';
 const NO_LINEAGE = { lineageLength: 0 };
 /** In operation timeouts. Longer than the usual time between two renewals of a lock. */
 const PREPARED_TIMEOUTS = 3;
+/** Without `queryAsksAll`, a read takes a ballot after this many queries. */
+const MAX_QUERIES = 3;
 
 /**
  * The proposer side of CASPaxos, which runs consensus separately for each key. `RequestDispatcher` uses it
@@ -75,11 +78,13 @@ export class ConsensusRegister {
   readonly #queue = new KeyQueue<ConsensusProposal>();
   /** The `onDecided` callback of each key that is being reproposed. */
   readonly #reproposeCallbacks = new Map<Key, () => void>();
+  readonly #spareReplicas: SpareReplicas | undefined;
   #random: RandomStream | undefined;
   #proposalCount = 0;
 
   constructor(options: RegisterOptions) {
     this.#options = options;
+    this.#spareReplicas = options.settings.queryAsksAll ? undefined : new SpareReplicas(options.view);
   }
 
   /** Starts a client operation. */
@@ -124,7 +129,8 @@ export class ConsensusRegister {
     if (proposal?.stage !== 'querying' || !this.#isExpectedReply(proposal, from)) return;
     proposal.replies.push({ from, record: message.record });
     if (!proposal.hasMajority) return;
-    if (!findNewestRecord(proposal.replies, now).isUnanimous) return this.#prepare(proposal, now, effects);
+    if (!findNewestRecord(proposal.replies, now).isUnanimous)
+      return this.#onRepliesDiffer(proposal, now, effects);
     proposal.plan = planProposal(proposal, must(proposal.ballot, 'ballot'), NO_LINEAGE, now);
     this.#finishDecided(proposal, now, effects);
   }
@@ -173,6 +179,7 @@ export class ConsensusRegister {
     if (proposal === undefined) return;
     if (now >= proposal.deadline)
       return this.#finish(proposal, { result: proposal.failureResult, version: undefined }, now, effects);
+    if (proposal.isQueryDue) return this.#query(proposal, now, effects);
     if (proposal.isInFlight) proposal.timedOutBallotCount += 1;
     this.#prepare(proposal, now, effects);
   }
@@ -193,26 +200,36 @@ export class ConsensusRegister {
   /** The fast path for reads: a version that a majority returns is decided, so nothing need be promised. */
   #query(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
     if (!this.#startAttempt(proposal, 'querying', now, effects)) return;
-    const request = must(proposal.request, 'request of a query');
-    const { operation, keyQuorum, targets } = proposal;
-    const { incarnations } = targets;
-    const message: Message = { kind: 'fetch', request, key: operation.key, incarnations };
-    for (const replica of keyQuorum.replicas) effects.send(replica, message);
+    if (proposal.queryCount++ === 0) proposal.holdInReserve(this.#spareReplicas);
+    proposal.isQueryDue = proposal.hasSpareReplicas;
+    if (proposal.isQueryDue) this.#setTimer(proposal, this.#options.settings.nextReplicaTicks, now, effects);
+    proposal.sendRequest(effects);
+  }
+
+  /** Most likely a write is on its way. A ballot would defeat it, unless it is this node's and so comes first. */
+  #onRepliesDiffer(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
+    const { queryAsksAll, ballotBackoffTicks } = this.#options.settings;
+    if (queryAsksAll || proposal.queryCount >= MAX_QUERIES || this.#queue.has(proposal.operation.key))
+      return this.#prepare(proposal, now, effects);
+    proposal.stage = 'backing-off';
+    proposal.isQueryDue = true;
+    this.#setTimer(proposal, ballotBackoffTicks, now, effects);
   }
 
   /** Starts phase 1, or queues the proposal if another operation on its key is in progress. */
   #prepare(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
+    proposal.isQueryDue = false;
     if (!this.#queue.enter(proposal.operation.key, proposal)) {
       proposal.stage = 'queued';
       return this.#setTimer(proposal, this.#options.settings.operationTimeoutTicks, now, effects);
     }
     if (this.#proposeIfPrepared(proposal, now, effects)) return;
     if (!this.#startAttempt(proposal, 'preparing', now, effects)) return;
-    const ballot = must(proposal.ballot, 'ballot');
-    const { request, operation, keyQuorum, targets } = proposal;
-    const { incarnations } = targets;
-    const message: Message = { kind: 'prepare', request, key: operation.key, ballot, incarnations };
-    for (const replica of keyQuorum.replicas) effects.send(replica, message);
+    const isFirst = proposal.rejectedBallotCount + proposal.timedOutBallotCount === 0;
+    // Only for cells. For other keys, a promise also tells a replica that the key is written through consensus.
+    if (isFirst && isCell(proposal.operation.key, this.#options.settings.cellPrefix))
+      proposal.holdInReserve(this.#spareReplicas);
+    proposal.sendRequest(effects);
   }
 
   /** Skips phase 1 if the key's last accept has done it. Returns whether it has. */
@@ -292,7 +309,7 @@ export class ConsensusRegister {
   /** Counts a refusal. Once no majority is possible, backs off for a random delay before the next ballot. */
   #addRefusal(proposal: ConsensusProposal, from: NodeId, now: Tick, effects: Effects): void {
     proposal.refusedBy.push(from);
-    if (!proposal.isRejected) return;
+    if (!proposal.isRejected) return proposal.askSpareReplicas(effects);
     const { settings, openRandom } = this.#options;
     this.#random ??= openRandom();
     const maxBackoff = settings.ballotBackoffTicks << Math.min(proposal.rejectedBallotCount, MAX_DOUBLINGS);

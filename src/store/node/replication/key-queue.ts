@@ -5,6 +5,10 @@ export class KeyQueue<Item> {
   /** The first item of each queue is the active one. */
   readonly #queues = new Map<Key, Item[]>();
 
+  has(key: Key): boolean {
+    return this.#queues.has(key);
+  }
+
   /** Adds an item to the key's queue unless it is already queued. Returns whether the item is now active. */
   enter(key: Key, item: Item): boolean {
     const queue = this.#queues.get(key);

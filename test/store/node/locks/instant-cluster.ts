@@ -13,7 +13,7 @@ import { Node } from '../../../../src/store/node/node.ts';
 import { LAN } from '../../../../src/store/node/profiles.ts';
 import { AtomicCoordinator } from '../../../../src/store/node/transactions/coordinator.ts';
 
-const SETTINGS = { ...LAN, operationTimeoutTicks: toTicks(1_000), cellPrefix: '' };
+const SETTINGS = { ...LAN, operationTimeoutTicks: toTicks(1_000), cellPrefix: '', queryAsksAll: false };
 /** Timers are rounded up to this many ticks. */
 const STEP = 50;
 
@@ -24,11 +24,13 @@ export class InstantCluster {
   readonly clockOffsets: number[] = [];
   mayReclaimLocks = true;
   onSend: (message: Message) => void = () => {};
+  isLost: (to: NodeId, message: Message) => boolean = () => false;
   /** Can hold an operation back, or change its result. */
   intercept = (_operation: Operation, run: (onResult: OnResult) => void, onResult: OnResult): void =>
     run(onResult);
   #now = 0;
   readonly #coordinators: AtomicCoordinator[] = [];
+  readonly #submitters: ((operation: Operation) => (onResult: OnResult) => void)[] = [];
   readonly #steps = new Map<NodeId, (input: Input) => void>();
   readonly #ready = new Queue<() => void>();
   readonly #timers = new Map<unknown, { readonly at: number; readonly run: () => void }>();
@@ -43,6 +45,16 @@ export class InstantCluster {
   call<Kind extends AtomicKind>(at: number, kind: Kind, request: AtomicRequest<Kind>) {
     const call: { result?: AtomicResult<Kind> } = {};
     must(this.#coordinators[at], 'coordinator').call(kind, request, { timeoutTicks: 60_000 }, (result) => {
+      call.result = result;
+    });
+    this.#drain();
+    return call;
+  }
+
+  /** Like `call`, for an operation on one key. */
+  operate(at: number, operation: Operation) {
+    const call: { result?: OperationResult } = {};
+    must(this.#submitters[at], 'node')(operation)((result) => {
       call.result = result;
     });
     this.#drain();
@@ -84,7 +96,8 @@ export class InstantCluster {
     const effects: Effects = {
       send: (to, message) => {
         this.onSend(message);
-        this.#steps.get(to)?.({ kind: 'received', now: now(), from: id, message });
+        if (!this.isLost(to, message))
+          this.#steps.get(to)?.({ kind: 'received', now: now(), from: id, message });
       },
       sendAll: (receivers, message) => {
         for (const to of receivers) effects.send(to, message);
@@ -111,6 +124,7 @@ export class InstantCluster {
       callbacks.set(++requestCount, onResult);
       step({ kind: 'requested', now: now(), request: requestId(requestCount), operation });
     };
+    this.#submitters.push(submit);
     const options = {
       settings: SETTINGS,
       processId: `p${id}`,

@@ -18,7 +18,7 @@ test('a transaction prepares each key once, and one that only reads writes nothi
   t.like(transact(cluster, 1, { reads: ['a', 'b', 'c'] }).result, {
     reads: [{ value: '1' }, { value: '2' }, null],
   });
-  t.deepEqual(counts, { prepare: 2 * 2, accept: 5 * 2 });
+  t.deepEqual(counts, { prepare: 2, accept: 5 * 2 });
 });
 
 test('the intents after the primary do not wait for each other', (t) => {
