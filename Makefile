@@ -51,7 +51,7 @@ $(suites:%=test-%): test-%: Application dist/.tests
 	@$(call run-tests,$(call tests-of,$*),8)
 
 soak: Application dist/.tests ## run long tests: many seeds, many keys
-	@for swarm in one-or-two-nodes watches-resume bounded-replicas more-keys-than-a-window more-deletions-than-a-window; do ./Application sweep testcases/swarm/$$swarm.yaml --seeds 1..1000 || exit; done
+	@for swarm in one-or-two-nodes majority-first watches-resume bounded-replicas more-keys-than-a-window more-deletions-than-a-window; do ./Application sweep testcases/swarm/$$swarm.yaml --seeds 1..1000 || exit; done
 	@SOAK=1 $(bin)/ava --timeout=60m dist/test/systems/servers/findings.test.js
 	@export SOAK=1; $(call run-batches,$(computing) $(call tests-of,services) $(call tests-of,mutants),80) --timeout=20m
 	@$(bin)/ava --timeout=10m dist/test/store/server/mixed-versions.soak.js

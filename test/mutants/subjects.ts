@@ -143,7 +143,10 @@ export const SUBJECTS: readonly Subject[] = [
   { mutants: TRANSACTION_MUTANTS, hunts: [readHunt('transactions under faults')] },
   { mutants: LOCK_MUTANTS, hunts: [readHunt('locks under faults')] },
   { mutants: TRANSACTION_SHORTCUT_MUTANTS, hunts: [readSwarmHunt('bank'), readSwarmHunt('transactions')] },
-  { mutants: LOCK_SHORTCUT_MUTANTS, hunts: [readSwarmHunt('locks'), readHunt('locks under loss')] },
+  {
+    mutants: LOCK_SHORTCUT_MUTANTS,
+    hunts: [readSwarmHunt('locks'), readSwarmHunt('bank'), readHunt('locks under loss')],
+  },
   { mutants: WATCH_MUTANTS, hunts: [readHunt('watchers')] },
   {
     mutants: CACHE_MUTANTS,

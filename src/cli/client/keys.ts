@@ -75,17 +75,10 @@ export async function list(
     throw badUsage('--start is after --end: swap them; to list backwards, add --reverse');
   const limit =
     flags.limit === undefined ? undefined : parseInteger(flags.limit, '--limit', 1, Number.MAX_SAFE_INTEGER);
+  const options = { prefix, start, end, reverse, values, level, limit };
   try {
     await withRequestErrors(async () => {
-      for await (const entry of createClient(flags).list({
-        prefix,
-        start,
-        end,
-        reverse,
-        values,
-        level,
-        limit,
-      })) {
+      for await (const entry of createClient(flags).list(options)) {
         out.line(flags.json === true ? JSON.stringify(entry) : formatEntry(entry));
         if (!out.isOpen) break;
       }

@@ -85,7 +85,7 @@ async function run(
       );
     });
     await waitForGroup(child?.pid, () =>
-      err.line(`${program} has ended; holding the lock until the processes that it started have`),
+      err.line(`${program} has ended; holding the lock until the processes that it started have ended too`),
     );
     await stopped;
     return stopped === undefined ? (status as ExitStatus) : EXIT.failed;

@@ -56,14 +56,14 @@ const WORKLOADS: readonly Workload[] = [
   {
     name: 'transfer, 6 clients, no rivals',
     clients: 6,
-    warmUp: 3_000,
+    warmUp: 6_000,
     goals: { ofEtcd: 0.35, kilobytes: 25 },
     prepare: (store, client) => (endAt) => transfer(store, [`left-${client}`, `right-${client}`], endAt),
   },
   {
     name: 'transfer, 20 clients, 10 accounts',
     clients: 20,
-    warmUp: 500,
+    warmUp: 1_500,
     goals: { ofEtcd: 0.4 },
     prepare: (store) => (endAt) => transfer(store, drawAccounts(), endAt),
   },

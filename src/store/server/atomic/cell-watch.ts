@@ -1,5 +1,4 @@
 /** Watches of the keys of transactions, and of locks: a watch of their cells, without what clients must not see. */
-
 import { RESERVED_PREFIX } from '../../../base/model/reserved-keys.ts';
 import type { HeldLock, RevisedValue } from '../../../base/model/transaction.ts';
 import type { WatchEvent } from '../../../base/model/watch-event.ts';
