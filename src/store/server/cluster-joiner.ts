@@ -18,6 +18,7 @@ export const DEFAULT_REPLICAS = 3;
 const FIRST_SEED_WAIT_MS = 1_500;
 /** A node that scans must find itself the founder twice, this far apart. That is longer than a round of the scan. */
 const ELECTION_INTERVAL_MS = 4_000;
+const EPOCH_POLL_MS = 20;
 
 export interface ClusterJoinerOptions {
   readonly configuration: Configuration;
@@ -32,7 +33,7 @@ export interface ClusterJoinerOptions {
 interface JoiningNode {
   readonly mesh: Pick<Mesh, 'dial' | 'reconnect' | 'connected' | 'getLatestHello'>;
   /** Undefined until the node has booted. */
-  readonly runtime: Runtime | undefined;
+  readonly runtime: Pick<Runtime, 'epoch' | 'core'> | undefined;
   readonly isClosing: boolean;
   /** Starts the node unless it is already running. `introducers` are the peers to ask for the member list. */
   boot(introducers: readonly NodeId[]): void;
@@ -129,6 +130,8 @@ export class ClusterJoiner {
     const { folder, log } = this.#options;
     const { runtime, isClosing } = this.#node;
     if (isOtherCluster(getRingIdentity(runtime?.epoch), hello)) return this.#resolveClusterConflict(hello);
+    if (folder.isFounder && runtime !== undefined && runtime.epoch === undefined && hello.ring)
+      this.#compareClustersLater(hello);
     const ownReplicas = folder.replicationFactor;
     if (replicas !== NOT_ADMITTING && ownReplicas !== undefined && ownReplicas !== replicas)
       return `its cluster has replication factor ${replicas}, and this one ${ownReplicas}: leave --replicas out`;
@@ -153,6 +156,15 @@ export class ClusterJoiner {
     const problem =
       this.#node.runtime === undefined ? 'cannot join through a seed' : 'cannot connect to a peer';
     this.#options.log.warn({ address, why: reason }, `${problem}; retrying`);
+  }
+
+  /** A new cluster has no ID until its first epoch is durable. If a peer's differs then, the handshake is repeated. */
+  #compareClustersLater(hello: Hello): void {
+    const { runtime, isClosing, mesh } = this.#node;
+    if (runtime === undefined || isClosing) return;
+    if (runtime.epoch === undefined)
+      setTimeout(() => this.#compareClustersLater(hello), EPOCH_POLL_MS).unref();
+    else if (isOtherCluster(getRingIdentity(runtime.epoch), hello)) mesh.reconnect();
   }
 
   get #seeds(): readonly string[] {

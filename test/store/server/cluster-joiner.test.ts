@@ -1,5 +1,7 @@
 import test from 'ava';
 import { type NodeId, nodeId } from '../../../src/base/model/ids.ts';
+import { DEFAULT_SEAT } from '../../../src/store/node/membership/seat.ts';
+import { createFirstEpoch, type Epoch } from '../../../src/store/node/ownership/epoch.ts';
 import { ClusterJoiner } from '../../../src/store/server/cluster-joiner.ts';
 import { readConfiguration } from '../../../src/store/server/configuration.ts';
 import { MESSAGE_FORMAT } from '../../../src/store/server/grpc/frame.ts';
@@ -16,8 +18,11 @@ const PEER = {
   replicas: 3,
 };
 
-/** A node in no cluster, whose folder cannot be written at first, since too many files are open. */
-function openJoiner() {
+type FounderRuntime = { epoch: Epoch | undefined; readonly core: undefined };
+
+/** A node in no cluster, or its founder, whose folder cannot be written at first, since too many files are open. */
+function openJoiner(founderRuntime?: FounderRuntime) {
+  const calls: string[] = [];
   const saved: object[] = [];
   const booted: (readonly NodeId[])[] = [];
   const updateIdentity = (identity: object): void => {
@@ -28,21 +33,31 @@ function openJoiner() {
   const joiner = new ClusterJoiner(
     {
       configuration: readConfiguration([]),
-      folder: { isFounder: false, nodeId: nodeId(1), replicationFactor: undefined, updateIdentity },
+      folder: {
+        isFounder: founderRuntime !== undefined,
+        nodeId: nodeId(1),
+        replicationFactor: undefined,
+        updateIdentity,
+      },
       address: '127.0.0.1:1',
       log: createLogger('silent'),
       httpClient: new HttpClient({ tokens: new Tokens({}), tls: undefined }),
     },
     {
-      mesh: { dial: () => {}, reconnect: () => {}, connected: () => [], getLatestHello: () => undefined },
-      runtime: undefined,
+      mesh: {
+        dial: () => {},
+        reconnect: () => calls.push('reconnect'),
+        connected: () => [],
+        getLatestHello: () => undefined,
+      },
+      runtime: founderRuntime,
       isClosing: false,
       boot: (introducers) => booted.push(introducers),
       stopServing: () => {},
       reset: () => {},
     },
   );
-  return { joiner, saved, booted };
+  return { joiner, saved, booted, calls };
 }
 
 test('a node that cannot save its new cluster, since too many files are open, founds it later', async (t) => {
@@ -60,4 +75,14 @@ test('a node that cannot save which cluster it joins refuses the peer, and joins
   await until('the start of the node', async () => booted[0]);
   t.deepEqual(saved.at(-1), { replicas: 3, founder: false });
   t.deepEqual(booted, [[nodeId(2)]]);
+});
+
+test('a founder notices another cluster whose node has connected before the first epoch was durable', async (t) => {
+  const runtime: FounderRuntime = { epoch: undefined, core: undefined };
+  const { joiner, calls } = openJoiner(runtime);
+  const hello = { ...PEER, ring: 'theirs', epoch: 3 };
+  t.is(joiner.handleHello(hello), undefined);
+  runtime.epoch = createFirstEpoch([{ id: nodeId(1), seat: DEFAULT_SEAT }], 'ours');
+  t.is(await until('a new handshake', async () => calls[0]), 'reconnect');
+  t.regex(joiner.handleHello(hello) ?? '', /founded separately/);
 });

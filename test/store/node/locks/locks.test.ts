@@ -1,5 +1,6 @@
 import test from 'ava';
 import { key } from '../../../../src/base/model/ids.ts';
+import { IS_SOAK } from '../../../soak.ts';
 import { InstantCluster } from './instant-cluster.ts';
 
 const acquire = (cluster: InstantCluster, at: number, id: string, wait = 0, name = 'door') =>
@@ -113,13 +114,12 @@ test('a lock that two nodes delete at once leaves nothing', (t) => {
 });
 
 const SECONDS = 1_000;
-const sizes =
-  process.env['SOAK'] === undefined
-    ? [[3, 200]]
-    : [
-        [3, 20_000],
-        [1, 1_000_000],
-      ];
+const sizes = IS_SOAK
+  ? [
+      [3, 20_000],
+      [1, 1_000_000],
+    ]
+  : [[3, 200]];
 for (const [nodeCount = 0, lockCount = 0] of sizes)
   test(`${lockCount} locks on ${nodeCount} nodes take bounded memory, and in the end none`, (t) => {
     const cluster = new InstantCluster(nodeCount);
