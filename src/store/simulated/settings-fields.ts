@@ -7,7 +7,7 @@ import type { SettingsOverrides } from '../../sim/scenario/scenario.ts';
 import type { Settings } from '../node/settings.ts';
 
 declare module '../../sim/scenario/scenario.ts' {
-  interface SettingsOverrides extends Partial<Settings> {}
+  interface SettingsOverrides extends Partial<Omit<Settings, 'cellPrefix'>> {}
 }
 
 const TEBIBYTE = 1_099_511_627_776;
@@ -149,6 +149,7 @@ const FIELDS = {
   // Consistency levels.
   level: optional(consistencyLevel, 'default consistency level'),
   readAsksAll: onOff('a read asks all replicas at once, not only as many as must answer'),
+  queryAsksAll: onOff('linearizable operations query all replicas at once, instead of a majority first'),
   nextReplicaTicks: ticks(1, 'how long a read waits before it asks more replicas'),
   ballotPatienceTicks: ticks(1, 'timeout of a consensus round (ballot) at level cas'),
   ballotBackoffTicks: optional(
@@ -217,7 +218,7 @@ const FIELDS = {
   // Transactions.
   intentsOnReads: onOff('a transaction also holds the keys that it only reads or checks'),
   finishPrimaryLast: onOff('the decision of a transaction is kept until all its keys have their values'),
-} satisfies Readonly<Record<keyof Settings, unknown>>;
+} satisfies Readonly<Record<Exclude<keyof Settings, 'cellPrefix'>, unknown>>;
 
 /** Overrides for individual settings of the scenario's profile. See `Settings` for details on each. */
 export const settingsField = v.pipe(

@@ -1,4 +1,5 @@
-import type { NodeId, RequestId } from '../../../base/model/ids.ts';
+import { must } from '../../../base/lib/assert.ts';
+import { NO_NODES, type NodeId, type RequestId } from '../../../base/model/ids.ts';
 import {
   type Operation,
   type OperationResult,
@@ -8,6 +9,10 @@ import {
 import { createRecord, recordAt, type StoredRecord } from '../../../base/model/record.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import { compareVersion, type Version } from '../../../base/model/version.ts';
+import type { Effects } from '../effect.ts';
+import type { Message } from '../message.ts';
+import type { Settings } from '../settings.ts';
+import { isCell, isLockCell } from './cell-records.ts';
 import { toReadResult } from './client-reply.ts';
 import { KeyQuorum } from './key-quorum.ts';
 import {
@@ -17,8 +22,10 @@ import {
   forgottenUpTo,
   hasOtherFingerprint,
   mayHaveForgotten,
+  withoutWritesOf,
 } from './lineage.ts';
 import type { ReadReply } from './quorum.ts';
+import type { SpareReplicas } from './read-order.ts';
 import type { TargetIncarnations } from './target-incarnations.ts';
 
 /** The record to propose in phase 2, and the result to return once a majority has accepted it. */
@@ -54,10 +61,15 @@ export class ConsensusProposal {
   /** A new proposal sends nothing until `begin` is called. */
   stage: 'querying' | 'queued' | 'preparing' | 'accepting' | 'backing-off' = 'backing-off';
   ballot: Version | undefined;
+  /** What phase 2 asks the replicas to promise. Undefined once one has accepted without doing so. */
+  nextBallot: Version | undefined;
   /** Empty before the first ballot. */
   keyQuorum = NO_QUORUM;
   /** The replica incarnations that both phases of the current ballot are addressed to. */
   targets: TargetIncarnations = {};
+  queryCount = 0;
+  /** Whether its timer starts another query, and not a ballot. */
+  isQueryDue = false;
   rejectedBallotCount = 0;
   timedOutBallotCount = 0;
   /** The first ballot in which the client's write was sent. From then on, the write may have been applied. */
@@ -67,6 +79,8 @@ export class ConsensusProposal {
   readonly replies: ReadReply[] = [];
   readonly acceptedBy: NodeId[] = [];
   readonly refusedBy: NodeId[] = [];
+  /** The replicas that the current query or phase 1 has not asked. */
+  #spareReplicas = NO_NODES;
 
   constructor(options: Pick<ConsensusProposal, 'id' | 'request' | 'operation' | 'writeId' | 'deadline'>) {
     this.id = options.id;
@@ -88,7 +102,40 @@ export class ConsensusProposal {
     this.keyQuorum = keyQuorum;
     this.targets = targets;
     this.plan = undefined;
+    this.#spareReplicas = NO_NODES;
     for (const list of [this.replies, this.acceptedBy, this.refusedBy]) list.length = 0;
+  }
+
+  /** Lets the current query or phase 1 ask only a majority. To the others, its request is a lost message. */
+  holdInReserve(spareReplicas: SpareReplicas | undefined): void {
+    this.#spareReplicas = spareReplicas?.choose(this.keyQuorum) ?? NO_NODES;
+  }
+
+  get hasSpareReplicas(): boolean {
+    return this.#spareReplicas.length > 0;
+  }
+
+  /** Sends the request of the query or of phase 1. */
+  sendRequest(effects: Effects): void {
+    const message = this.#createRequest();
+    for (const replica of this.keyQuorum.replicas)
+      if (!this.#spareReplicas.includes(replica)) effects.send(replica, message);
+  }
+
+  /** After a refusal in phase 1, since the other replicas that were asked are no majority. */
+  askSpareReplicas(effects: Effects): void {
+    if (this.stage !== 'preparing') return;
+    for (const replica of this.#spareReplicas) effects.send(replica, this.#createRequest());
+    this.#spareReplicas = NO_NODES;
+  }
+
+  #createRequest(): Message {
+    const { request, ballot } = this;
+    const { key } = this.operation;
+    const { incarnations } = this.targets;
+    return this.stage === 'querying'
+      ? { kind: 'fetch', request: must(request, 'request of a query'), key, incarnations }
+      : { kind: 'prepare', request, key, ballot: must(ballot, 'ballot'), incarnations };
   }
 
   /** Called after a ring change, so that the next ballot looks up the key's replicas again. */
@@ -130,17 +177,20 @@ export class ConsensusProposal {
  * agree, the value is therefore rewritten under the new ballot first. It is also rewritten if an earlier
  * ballot may have stored the client's write (to override that write), and for a repair (so that a replica
  * with a higher promise stores it).
- * @param maxLineageWrites how many recent writes a record lists; 0 turns the detection of retries off
  */
 export function planProposal(
   proposal: ConsensusProposal,
   ballot: Version,
-  maxLineageWrites: number,
+  { lineageLength: maxLineageWrites, cellPrefix }: Pick<Settings, 'lineageLength' | 'cellPrefix'>,
   now: Tick,
 ): ProposalPlan {
   const { operation, writeId, replies, firstSentBallot } = proposal;
   const { newest, isUnanimous } = findNewestRecord(replies, now);
-  const isDecided = isUnanimous && firstSentBallot === undefined && !proposal.isRepair;
+  // A promise above the tombstone of a lock would outlive its purge.
+  const isDeletedLock =
+    newest?.value === null && cellPrefix !== undefined && isLockCell(newest.key, cellPrefix);
+  const mustRewrite = proposal.isRepair || (isDeletedLock && proposal.stage === 'preparing');
+  const isDecided = isUnanimous && firstSentBallot === undefined && !mustRewrite;
   const rewrittenRecord = newest === undefined || isDecided ? undefined : { ...newest, version: ballot };
   if (operation.kind === 'read')
     return planWithoutWrite(rewrittenRecord, toReadResult(newest), (rewrittenRecord ?? newest)?.version);
@@ -169,7 +219,8 @@ export function planProposal(
     return planWithoutWrite(rewrittenRecord, result);
   }
 
-  const lineage = extendLineage(newest, writeId, ballot, maxLineageWrites, fingerprint);
+  const previous = isCell(operation.key, cellPrefix) ? withoutWritesOf(ballot, newest) : newest;
+  const lineage = extendLineage(previous, writeId, ballot, maxLineageWrites, fingerprint);
   const plainRecord = createRecord(operation, ballot, now, newest);
   // The spread goes last, because V8 builds such objects much faster.
   const record = lineage === undefined ? plainRecord : { lineage, ...plainRecord };
