@@ -1,19 +1,20 @@
 /** `orrery race` with one worker, beside release 0.3.0. It needs `perf`, since `time` misses traced processes. */
+
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { buildReleased } from '../store/server/build-released.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import type { Figure } from './measure.ts';
 import { installMarket } from './snapshots.ts';
 
-const RELEASE = 'b115000';
 const OURS = join(repositoryRoot, 'Application');
 
 export async function benchRace(): Promise<readonly Figure[]> {
   const folder = installMarket();
-  const released = buildRelease();
+  const released = join(buildReleased('0.3.0', true), '../../Application');
   const market = (program: string, ...flags: string[]) =>
     search(folder, program, ['flow.yaml', ...flags], 'race DELETE /orders/? orders');
   const accounts = (program: string) => search(folder, program, ['accounts.yaml'], 'race POST /users users');
@@ -59,18 +60,6 @@ export async function benchRace(): Promise<readonly Figure[]> {
       1.5,
     ),
   ];
-}
-
-function buildRelease(): string {
-  const cwd = join(repositoryRoot, 'out/bench', RELEASE);
-  if (!existsSync(join(cwd, 'Application'))) {
-    mkdirSync(cwd, { recursive: true });
-    execFileSync('sh', ['-c', 'git -C "$0" archive "$1" | tar -x', repositoryRoot, RELEASE], { cwd });
-    if (!existsSync(join(cwd, 'node_modules')))
-      symlinkSync(join(repositoryRoot, 'node_modules'), join(cwd, 'node_modules'));
-    execFileSync('make', ['--old-file=node_modules/.package-lock.json', 'Application'], { cwd });
-  }
-  return join(cwd, 'Application');
 }
 
 /** Returns the CPU seconds of all processes: in all, and until the first finding. */

@@ -12,9 +12,9 @@ const RELEASES = {
 const OMITTED_TARGETS = ['node_modules/.package-lock.json', 'dist/.sources', 'dist/.pace', 'dist/report.js'];
 
 /** Builds a release from the history of this repository, once. Returns its `application.cjs`. */
-export function buildReleased(version: keyof typeof RELEASES = RELEASED_VERSION): string {
+export function buildReleased(version: keyof typeof RELEASES = RELEASED_VERSION, isWhole = false): string {
   const { commit, protoFolder } = RELEASES[version];
-  const folder = join(repositoryRoot, 'dist/released', commit);
+  const folder = join(repositoryRoot, 'dist/released', isWhole ? `${commit}-whole` : commit);
   const program = join(folder, 'dist/application.cjs');
   const stamp = join(folder, '.built');
   if (existsSync(stamp)) return program;
@@ -22,12 +22,14 @@ export function buildReleased(version: keyof typeof RELEASES = RELEASED_VERSION)
   mkdirSync(join(folder, 'dist'), { recursive: true });
   const archive = join(folder, 'source.tar');
   const paths = ['Makefile', 'package.json', 'tsconfig.json', 'src', 'testcases'];
-  execFileSync('git', ['archive', '--output', archive, commit, ...paths], { cwd: repositoryRoot });
+  execFileSync('git', ['archive', '--output', archive, commit, ...(isWhole ? [] : paths)], {
+    cwd: repositoryRoot,
+  });
   execFileSync('tar', ['xf', archive], { cwd: folder });
   symlinkSync(join(repositoryRoot, 'node_modules'), join(folder, 'node_modules'));
   for (const name of ['peers.proto', 'store.proto'])
     cpSync(join(folder, protoFolder, name), join(folder, 'dist', name));
-  const omitted = OMITTED_TARGETS.map((target) => `--old-file=${target}`);
+  const omitted = OMITTED_TARGETS.slice(0, isWhole ? 1 : undefined).map((target) => `--old-file=${target}`);
   execFileSync('make', [...omitted, 'Application'], { cwd: folder, stdio: 'pipe' });
   writeFileSync(stamp, '');
   return program;
