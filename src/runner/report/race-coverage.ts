@@ -5,7 +5,7 @@ import type { RaceDropReason } from '../race/strategies/strategy.ts';
 
 const MAX_NAMES = 8;
 const DROPPED: Readonly<Record<RaceDropReason, string>> = {
-  quick: 'that are less likely to fail',
+  quick: 'less likely to fail',
   unrelated: 'of requests that share no data',
   alike: 'like others',
   fields: 'with further fields changed',

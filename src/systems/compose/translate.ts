@@ -122,9 +122,23 @@ function readProgram(
     const needed = value === literal ? [service.scope.get(name)] : [...service.scope.values()];
     return needed.flatMap((variable) => variable?.file ?? []);
   });
+  const added = [...new Set(scopeFiles)].filter((file) => !envFiles.includes(file));
+  const differences = [...new Set(referenced)].flatMap((name) => {
+    const [outer, own] = [service.scope.get(name), inherited.get(name)];
+    if (outer && own && outer.value !== own.value)
+      return [`${name} is taken from ${own.file}, where Compose takes it from ${outer.file}.`];
+    return listReferences(command).includes(name) && /\s/.test(outer?.value ?? '')
+      ? [`${name} stays one word of the command, which Compose may split.`]
+      : [];
+  });
   return {
     ...attached,
-    envFiles: [...new Set([...scopeFiles.filter((file) => !envFiles.includes(file)), ...envFiles])],
+    comments: [
+      ...attached.comments,
+      ...added.map((file) => `Unlike with Compose, it gets all variables of ${file}.`),
+      ...differences,
+    ],
+    envFiles: [...new Set([...added, ...envFiles])],
     mustListen: findPort(service) !== undefined,
     isJob: Object.values(model.services).some(
       ({ depends_on }) => depends_on?.[key]?.condition === 'service_completed_successfully',

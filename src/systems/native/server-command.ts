@@ -42,7 +42,7 @@ export class ServerCommand {
   ) {
     const [name = ''] = words;
     const program = name.includes('/') ? resolve(project.workingFolder, name) : name;
-    this.#program = mayBeBuilt && program !== name ? program : findProgram(program, words.join(' '));
+    this.#program = mayBeBuilt && program !== name ? program : findProgram(program, name);
     this.#limits = {
       ...LIMITS,
       ...(limits?.memoryMb && { memoryBytes: limits.memoryMb * 1024 * 1024 }),

@@ -34,7 +34,9 @@ export class ServerRunner {
     const { command, prepare, cwd = '.', files = {}, env = {}, limits } = plan;
     const tracer = lookUpTracer();
     if (tracer.kind === 'missing')
-      throw new ProgramError(`${command}: a service with a command needs the tracer, which ${tracer.reason}`);
+      throw new ProgramError(
+        `${splitCommand(command)[0]}: a service with a command needs the tracer, which ${tracer.reason}`,
+      );
     const words = splitCommand(command);
     const prepareWords = prepare === undefined ? undefined : splitCommand(prepare);
     const workingFolder = resolve(scenarioFolder, cwd);

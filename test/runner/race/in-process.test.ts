@@ -55,3 +55,14 @@ clients: { user: { command: node flow.cjs } }`;
     result.explain(),
   );
 });
+
+test('calls to a stub in the process of the test keep a search from passing', async (t) => {
+  const file = writeProject(t, `services: { ${DB} }\nclients: { tests: { command: node a.cjs } }`, {
+    'a.cjs': `${APP} const stub = http.createServer((_, response) => response.end()).listen(81).unref();
+      postTo((...args) => post('http://127.0.0.1:81/charge').then(() => book(...args)), '/safe');`,
+  });
+  t.regex(
+    (await race(file, { workers: 1, depth: 'quick' })).explain(),
+    /calls of POST \/charge.*skip own process.*undecided/s,
+  );
+});

@@ -1,3 +1,4 @@
+import { execSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
@@ -35,4 +36,9 @@ test('a reference without a value is refused', (t) => {
   t.throws(() => load(t, '', { env: { B: `\${envFile.A}` } }), {
     message: 'app: A is not set; add it to .env',
   });
+});
+
+test('a value in the quotes of a script stays text', (t) => {
+  const { command = '' } = load(t, `A="x'; exit 7; '"`, { command: `sh -c "echo '\${envFile.A}'"` });
+  t.is(`${execSync(command)}`, "x'; exit 7; '\n");
 });

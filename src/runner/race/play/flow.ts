@@ -9,7 +9,13 @@ import { surveyFiles } from '../files/data-files.ts';
 import { awaitLateStores, listStores, type Store } from '../stores/read-stores.ts';
 import { Stores } from '../stores/stores.ts';
 import { fetchInSession } from './fetch.ts';
-import { holdInProcess, isInProcess, listTesters, withApplicationIn } from './in-process.ts';
+import {
+  holdInProcess,
+  isInProcess,
+  listTesters,
+  listUnseenRequests,
+  withApplicationIn,
+} from './in-process.ts';
 import { type LiveExchange, Session } from './session.ts';
 import { type FlowStatements, listFlowStatements } from './sketch.ts';
 
@@ -40,6 +46,7 @@ export interface Flow {
   readonly warnings: readonly string[];
   /** The body at the URL in `race.openapi`. */
   readonly served: string | undefined;
+  readonly unseen: readonly string[];
   readonly stores: Stores;
   /** The services that use a store, or call one that does. */
   readonly services: ReadonlySet<string>;
@@ -156,6 +163,7 @@ function readFlow(session: Session, listDataFiles: ReturnType<typeof surveyFiles
     statements,
     stores,
     services: listOwnServices(session, stores),
+    unseen: listUnseenRequests(session),
     served: isAsked ? fetchInSession(session, new URL(openapi)).body : undefined,
   };
 }

@@ -71,6 +71,7 @@ export class SimulatedPlayer implements Player {
         stores: flow.stores.readable.map(({ name, kind }) => ({ name, kind })),
         unreadStores: flow.stores.unread,
         served: flow.served,
+        unseenRequests: flow.unseen,
         logFiles: flow.stores.logFiles,
         warnings: flow.warnings,
         restless: idling.restless,

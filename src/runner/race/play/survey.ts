@@ -14,6 +14,8 @@ export interface Survey {
   readonly unreadStores: readonly UnreadStore[];
   /** The body at the URL in `race.openapi`. */
   readonly served?: string | undefined;
+  /** What a test sends to itself that is left out, each as a sentence. */
+  readonly unseenRequests?: readonly string[];
   readonly logFiles: readonly string[];
   /** Of the simulator, in the run of the flow. */
   readonly warnings?: readonly string[];

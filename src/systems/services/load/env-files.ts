@@ -9,6 +9,9 @@ import { quoteWord, splitCommand } from '../../native/command-words.ts';
 /** `${envFile.NAME}` lets a scenario use a secret without holding it. `${envFile.NAME:key}` is a parameter of a URL. */
 export const ENV_REFERENCE = /\$\{envFile\.([^{}\s:]+)(?::([\w.-]+))?\}/g;
 
+/** In a script of the shell. */
+const CLOSED_QUOTES = /\\.|'[^']*'|"(?:\\.|[^"\\])*"/g;
+
 type Texts = Readonly<Record<string, string>>;
 
 /**
@@ -25,10 +28,11 @@ export function withEnvFiles(plan: ProcessPlan, folder: string): ProcessPlan {
     () => undefined,
     (name) => own.get(name),
   );
-  const fill = (text: string): string =>
-    text.replace(ENV_REFERENCE, (_, name: string, key: string | undefined) => {
+  const fill = (text: string, isScript = false): string =>
+    text.replace(ENV_REFERENCE, (_, name: string, key: string | undefined, at: number) => {
       const value = key === undefined ? values.get(name) : findParameter(values.get(name) ?? '', key);
-      if (value !== undefined) return value;
+      const isQuoted = isScript && text.slice(0, at).replaceAll(CLOSED_QUOTES, '').match(/['"]/)?.[0] === "'";
+      if (value !== undefined) return isQuoted ? value.replaceAll("'", `'\\''`) : value;
       throw badInput(
         `${plan.service}: ${key === undefined ? '' : `the parameter ${key} of `}${name} is not set; add it to ${plan.envFile?.join(' or ')}`,
       );
@@ -36,7 +40,13 @@ export function withEnvFiles(plan: ProcessPlan, folder: string): ProcessPlan {
   const fillAll = (all: Texts = {}): Texts =>
     Object.fromEntries(Object.entries(all).map(([name, text]) => [name, fill(text)]));
   const fillCommand = (line: string): string =>
-    fill(line) === line ? line : splitCommand(line).map(fill).map(quoteWord).join(' ');
+    fill(line) === line
+      ? line
+      : splitCommand(line)
+          .map((word, index, [program = '', flag]) =>
+            quoteWord(fill(word, index === 2 && flag === '-c' && /\b(?:ba)?sh$/.test(program))),
+          )
+          .join(' ');
   // Node sorts them too, and their order can change a run.
   const inherited = texts.flatMap((text) => [...parseNodeEnv(text)].sort(([a], [b]) => (a < b ? -1 : 1)));
   const env = { ...Object.fromEntries(inherited), ...fillAll(plan.env) };
