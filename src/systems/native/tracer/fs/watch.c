@@ -60,18 +60,18 @@ static bool read_name(struct thread *thread, int folder, uint64_t address, int f
 
 static const char *on_name(struct thread *thread, const char *verb, int flags) {
   const struct arguments arguments = get_arguments(thread);
-  return read_name(thread, arguments.a1, arguments.a2, flags, call.path) ? verb : NULL;
+  return read_name(thread, (int)arguments.a1, arguments.a2, flags, call.path) ? verb : NULL;
 }
 
 static const char *on_two_names(struct thread *thread, const char *verb) {
   const struct arguments arguments = get_arguments(thread);
-  return read_name(thread, arguments.a3, arguments.a4, AT_SYMLINK_NOFOLLOW, call.target) ? on_name(thread, verb, AT_SYMLINK_NOFOLLOW) : NULL;
+  return read_name(thread, (int)arguments.a3, arguments.a4, AT_SYMLINK_NOFOLLOW, call.target) ? on_name(thread, verb, AT_SYMLINK_NOFOLLOW) : NULL;
 }
 
 static const char *on_descriptor(struct thread *thread, const char *verb) {
   struct stat status;
-  if (!stat_descriptor(thread, thread->call.arg1, &status) || !(S_ISREG(status.st_mode) || S_ISDIR(status.st_mode))) return NULL;
-  if (is_stderr(&status) || !read_descriptor_path(thread, thread->call.arg1, call.path) || strstr(call.path, " (deleted)") != NULL) return NULL;
+  if (!stat_descriptor(thread, (int)thread->call.arg1, &status) || !(S_ISREG(status.st_mode) || S_ISDIR(status.st_mode))) return NULL;
+  if (is_stderr(&status) || !read_descriptor_path(thread, (int)thread->call.arg1, call.path) || strstr(call.path, " (deleted)") != NULL) return NULL;
   to_view(call.path);
   call.size = S_ISREG(status.st_mode) ? status.st_size : 0;
   return verb;
@@ -80,13 +80,13 @@ static const char *on_descriptor(struct thread *thread, const char *verb) {
 static const char *on_contents(struct thread *thread, bool writes, bool has_offset) {
   int flags;
   if (on_descriptor(thread, "") == NULL || !matches(call.path, writes)) return NULL;
-  read_position(thread, thread->call.arg1, &call.offset, &flags);
-  if (has_offset && (off_t)thread->call.arg4 >= 0) call.offset = thread->call.arg4;
+  read_position(thread, (int)thread->call.arg1, &call.offset, &flags);
+  if (has_offset && (off_t)thread->call.arg4 >= 0) call.offset = (off_t)thread->call.arg4;
   return !writes ? "read" : flags & O_APPEND ? "append" : "write";
 }
 
 static const char *on_open(struct thread *thread) {
-  const int flags = get_arguments(thread).a3;
+  const int flags = (int)get_arguments(thread).a3;
   if (flags & (O_PATH | O_DIRECTORY) || on_name(thread, "", 0) == NULL) return NULL;
   if (flags & O_CREAT && (flags & O_EXCL || (call.size < 0 && !(flags & O_APPEND)))) return "create";
   if (flags & O_TRUNC) return "truncate";
@@ -142,8 +142,8 @@ bool is_held_call(struct thread *thread) {
 
 static void report(struct thread *thread, int64_t result) {
   char text[2 * PATH_MAX + 128];
-  const int size = snprintf(text, sizeof text, "%s %d %ld %ld%c%s%c%s", call.verb, to_virtual_id(thread->pid), call.offset, call.size, 0,
-                            call.path, 0, call.target);
+  const size_t size = (size_t)snprintf(text, sizeof text, "%s %d %ld %ld%c%s%c%s", call.verb, to_virtual_id(thread->pid), call.offset, call.size, 0,
+                                       call.path, 0, call.target);
   memcpy(add_record("file", thread->virtual_id, result, size), text, size);
   thread->is_held = mode == HOLDS;
 }
