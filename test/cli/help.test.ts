@@ -109,7 +109,7 @@ for (const [title, place, program] of [
 
 test('the first page lists testing first, and has the positional and the flags of run', async (t) => {
   const page = await readHelp();
-  t.regex(page, /\n\nTest:\n {2}init .*\n {2}run .*\n {2}race /);
+  t.regex(page, /\n\nTest:\n {2}init .*\n {2}flow .*\n {2}run .*\n {2}race /);
   t.regex(page, /\nPositionals:\n {2}testcases {2}/);
   const findFlags = (text: string) => /\nOptions:\n(?:.+\n)+/.exec(text)?.[0];
   t.regex(findFlags(page) ?? '', /--seed/);
