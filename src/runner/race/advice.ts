@@ -38,7 +38,7 @@ export const ADVICE: Readonly<Record<Pattern, ByServer>> = {
     mongodb: 'Put the values that were read into the filter of the update, and go on only if it has matched.',
     redis: 'Read and write the key in one script (EVAL).',
     sqlite:
-      'Read and write in one transaction that starts with BEGIN IMMEDIATE, on a connection with a busy timeout.',
+      'Read and write in one transaction that starts with BEGIN IMMEDIATE, on a connection with a busy timeout. Await nothing else inside it.',
     files: 'Hold one lock from the read to the write: flock, or a mutex if there is only one process.',
   },
   'saved-whole': {

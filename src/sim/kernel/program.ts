@@ -22,6 +22,8 @@ export interface RunningProgram {
   saveSnapshot?(point: SnapshotPoint): void;
   /** Called when the set-up has ended, for a program that does not draw each random number from the kernel. */
   reseed?(): void;
+  /** For a while, work that it hands to other threads or processes takes time. */
+  slowHandOffs?(): void;
   /** Only on a workload's host. Called in a task of its process. `reply` may be called more than once. */
   sendOperation?(operation: ClientRequest, route: OperationRoute, reply: (answer: Answer) => void): void;
   /** Releases what it holds outside of the simulation. It may be called more than once. */

@@ -92,8 +92,12 @@ export class CommandProcess implements RunningProgram {
     const hooks = this.#log.origins && readOriginHooks();
     this.#program = startServer({ ...options, runFiles: { ...options.runFiles, ...hooks } });
     this.#disk = getCommandDisk(kernel, this.#program.files);
-    this.#fileCalls = new FileCalls(kernel, process, this.#program.workingFolder, (kind, thread) =>
-      this.#sendInput(kind, thread),
+    this.#fileCalls = new FileCalls(
+      kernel,
+      process,
+      this.#program.workingFolder,
+      this.#log.origins,
+      (kind, thread) => this.#sendInput(kind, thread),
     );
     this.#runSoon();
   }
@@ -128,6 +132,10 @@ export class CommandProcess implements RunningProgram {
       number: drawSeed(this.#kernel),
       bytes: NO_BYTES,
     });
+  }
+
+  slowHandOffs(): void {
+    this.#pendingInputs.push({ kind: 'slow-hand-offs', connection: 0, number: 0, bytes: NO_BYTES });
   }
 
   #runSoon(): void {

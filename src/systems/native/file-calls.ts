@@ -7,7 +7,7 @@ import type { FileCall, FileStatement, FileVerb, FileWatch } from '../../sim/tra
 import type { ConnectionEvent, Origin } from '../../sim/trace/socket-event.ts';
 import type { Side } from '../../sim/traffic/exchange.ts';
 import { encodeFileStatement, FILE_PORT } from '../../sim/traffic/files.ts';
-import { parseFileOrigin, parseStack } from './origins/origin-reports.ts';
+import { type OriginReports, parseStack } from './origins/origin-reports.ts';
 import { toShownPath } from './project.ts';
 import type { ProgramInput, ProgramOutput } from './server-program.ts';
 
@@ -17,6 +17,7 @@ export class FileCalls {
   readonly #kernel: Kernel;
   readonly #process: KernelProcess;
   readonly #workingFolder: string;
+  readonly #reports: OriginReports | undefined;
   readonly #send: Send;
   /** By thread. */
   readonly #connections = new Map<number, string>();
@@ -25,10 +26,17 @@ export class FileCalls {
   readonly #origins = new Map<string, Origin | undefined>();
   #watch: FileWatch | undefined;
 
-  constructor(kernel: Kernel, process: KernelProcess, workingFolder: string, send: Send) {
+  constructor(
+    kernel: Kernel,
+    process: KernelProcess,
+    workingFolder: string,
+    reports: OriginReports | undefined,
+    send: Send,
+  ) {
     this.#kernel = kernel;
     this.#process = process;
     this.#workingFolder = workingFolder;
+    this.#reports = reports;
     this.#send = send;
   }
 
@@ -52,7 +60,7 @@ export class FileCalls {
     if (kind === 'file') this.#handleCall(id, this.#parseCall(record));
     else if (kind === 'file-stack') this.#stacks.set(id, parseStack(bytes, this.#workingFolder).origin);
     else if (kind === 'file-origin') {
-      const { path = '', origin } = parseFileOrigin(bytes) ?? {};
+      const { path = '', origin } = this.#reports?.parseFileOrigin(bytes) ?? {};
       this.#origins.set(`${id} ${toShownPath(path, this.#workingFolder)}`, origin);
     } else return false;
     return true;
@@ -93,7 +101,12 @@ export class FileCalls {
     const [request = '', reply = ''] = encodeFileStatement(statement).map((text) =>
       Buffer.from(text).toString('latin1'),
     );
-    if (origin !== undefined) observe('client', { kind: 'writing', origin });
+    // A thread of the pool may still work for an earlier request than the one that has reported last.
+    if (origin !== undefined)
+      observe('client', {
+        kind: 'writing',
+        origin: thread === process ? origin : { ...origin, request: undefined },
+      });
     observe('client', { kind: 'write', bytes: request });
     observe('server', { kind: 'read', byteCount: request.length });
     observe('server', { kind: 'write', bytes: reply });

@@ -35,6 +35,7 @@ export interface NetworkRecord<Kind extends string> {
  * | `disk-full` | the disk is full, or no longer | 1 if it is full | |
  * | `track-origins` | its hooks are to report from now on | | |
  * | `watch-files` | its calls on files are to be reported | 1 to hold their threads | patterns, each ended by NUL |
+ * | `slow-hand-offs` | its thread pools and child processes are to be slow for a while | | |
  * | `keep-holding`, `release` | the thread `connection` is held for longer, or may go on | | |
  */
 export type ProgramInput = NetworkRecord<
@@ -54,6 +55,7 @@ export type ProgramInput = NetworkRecord<
   | 'disk-full'
   | 'track-origins'
   | 'watch-files'
+  | 'slow-hand-offs'
   | 'keep-holding'
   | 'release'
 >;

@@ -120,6 +120,10 @@ export class KernelNode implements ServingNode {
     this.#program?.saveSnapshot?.(point);
   }
 
+  slowHandOffs(): void {
+    this.#program?.slowHandOffs?.();
+  }
+
   reseed(): void {
     this.#program?.reseed?.();
   }

@@ -23,6 +23,8 @@ export interface App {
   readonly keys: readonly string[];
 }
 
+const HAND_OFFS = ['hash', 'child', 'worker', 'immediate', 'variable'];
+
 export const APPS: readonly App[] = [
   {
     file: 'sign-up.cjs',
@@ -249,6 +251,12 @@ export const APPS: readonly App[] = [
       'crash PUT /settings settings.json',
       'race POST /uploads uploads/*.png',
     ],
+  },
+  {
+    file: 'hand-offs.cjs',
+    stores: [],
+    flow: HAND_OFFS.map((name) => `POST /${name}`),
+    keys: HAND_OFFS.map((name) => `race POST /${name} ${name}.json`),
   },
   {
     file: 'locks.py',

@@ -101,11 +101,17 @@ export class FlowRun {
 
   /** Sends a request on a new connection. */
   send(request: FlowRequest): SentRequest {
+    const sent = this.connect(request);
+    sent.socket.write(request.bytes);
+    return sent;
+  }
+
+  /** Opens the connection for a request, which the caller must then write. */
+  connect(request: FlowRequest): SentRequest {
     const held = this.#flowRequests[this.#stopIndex]?.connection;
     // supertest listens on another port for each request.
     const { port } = isInProcess(request) && held?.server === request.server ? held : request;
     const socket = this.session.connect(request.client, request.server, port);
-    socket.write(request.bytes);
     const sent = { request, socket, sentAt: this.session.now, status: undefined, respondedAt: undefined };
     this.#sent.push(sent);
     return sent;

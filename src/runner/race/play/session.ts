@@ -1,7 +1,9 @@
 import { must } from '../../../base/lib/assert.ts';
+import { groupBy } from '../../../check/collections.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import type { TcpSocket } from '../../../sim/kernel/tcp-socket.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { runsApplication } from '../../../sim/scenario/services.ts';
 import type { RareEvent, TraceEvent } from '../../../sim/trace/event.ts';
 import type { FileWatch } from '../../../sim/trace/file-watch.ts';
 import type { Recorder } from '../../../sim/trace/recorder.ts';
@@ -153,6 +155,32 @@ export class Session {
       open = gates.close(connection.key, reader, { offset, isEnd });
     });
     return () => this.#useKernel(host, () => open());
+  }
+
+  /** Keeps servers from reading these connections. Returns a function that lets each of them find all its data at once. */
+  holdTogether(sockets: readonly OwnSocket[]): () => void {
+    const connections = sockets.flatMap(({ key = '' }) => this.connections.get(key) ?? []);
+    const opens = new Map<number, readonly (() => void)[]>();
+    for (const [host, own] of groupBy(connections, ({ server }) => server))
+      this.#useKernel(host, ({ gates }) =>
+        opens.set(
+          host,
+          own.map(({ key }) => gates.close(key, 'server', { offset: 0, isEnd: false })),
+        ),
+      );
+    return () => {
+      for (const [host, own] of opens)
+        this.#useKernel(host, () => {
+          for (const open of own) open();
+        });
+    };
+  }
+
+  /** For a while, thread pools and child processes of the application are slow. */
+  slowHandOffs(): void {
+    for (const host of this.scenario.hosts)
+      if (runsApplication(host) && host.process?.use === undefined)
+        this.world.host(host.number).node?.slowHandOffs();
   }
 
   control(action: 'kill' | 'pause' | 'restart', hostNumber: number): void {

@@ -10,6 +10,8 @@ import type { LiveExchange } from './session.ts';
 const LONG_QUIET_MS = 35_000;
 /** After an actor has ended, workers get this long to act on what they see. */
 const WORKER_MS = 50;
+/** By then a connection or a short request has reached its server. */
+const ARRIVAL_MS = 10;
 
 /** A schedule names a request, host or statement that the run does not have. */
 export class MisfitError extends UntestableError {}
@@ -27,6 +29,7 @@ export class StepRunner {
   killed: { readonly actor: number; readonly host: number; readonly statementCount: number } | undefined;
   retried: SentRequest | undefined;
   readonly #requests: readonly FlowRequest[];
+  readonly #unwritten: SentRequest[] = [];
   readonly #holds = new Map<number, () => void>();
   readonly #sendersByTransaction = new Map<string | undefined, Statement['by']>();
   #onStatement: (statement: LiveExchange) => void = () => {};
@@ -47,8 +50,9 @@ export class StepRunner {
 
   /** @throws MisfitError */
   take(step: RaceStep): void {
-    if ('start' in step) this.#start(step.start);
-    else if ('hold' in step) this.#hold(step.hold, step.statement, step.unsent);
+    if ('start' in step) return this.#start(step.start);
+    this.#writeRequests();
+    if ('hold' in step) this.#hold(step.hold, step.statement, step.unsent);
     else if ('release' in step) this.#release(step.release);
     else if ('wait' in step) this.#wait(step.wait, step.ms);
     else if ('gather' in step) this.#gather(step.gather, step.ms);
@@ -75,7 +79,31 @@ export class StepRunner {
       ({ number, process }) => process?.service === service && !this.stopped.has(number),
     );
     const server = this.stopped.has(request.server) ? requireNamed(standIn, 'host').number : request.server;
-    this.sent.set(actor, this.run.send({ ...request, server }));
+    const sent = this.run.connect({ ...request, server });
+    this.sent.set(actor, sent);
+    this.#unwritten.push(sent);
+  }
+
+  /** An event loop may accept only one connection in a turn, but it reads all that it has accepted. */
+  #writeRequests(): void {
+    const { session } = this.run;
+    const all = this.#unwritten.splice(0);
+    if (all.length > 1) session.play(ARRIVAL_MS);
+    const release = all.length > 1 && session.holdTogether(all.map(({ socket }) => socket));
+    for (const { socket, request } of all) socket.write(request.bytes);
+    if (!release) return;
+    session.play(ARRIVAL_MS);
+    this.#widenGaps();
+    release();
+  }
+
+  /** No hold reaches the gap of an `await` on a thread pool: holding a file or SQLite stops the whole event loop. */
+  #widenGaps(): void {
+    if (this.#countRunning() > 1) this.run.session.slowHandOffs();
+  }
+
+  #countRunning(): number {
+    return [...this.sent.values()].filter((sent) => !hasEnded(sent)).length;
   }
 
   #stop(host: number): void {
@@ -125,6 +153,7 @@ export class StepRunner {
 
   #release(actor: number): void {
     this.#markEnded((other) => other === actor);
+    this.#widenGaps();
     requireNamed(this.#holds.get(actor), 'hold')();
     this.#holds.delete(actor);
   }
@@ -156,14 +185,14 @@ export class StepRunner {
       if (shapes.includes(exchange.shape))
         releases.push(session.hold(connection, 'server', exchange.request.start));
     };
-    const countRunning = (): number => [...this.sent.values()].filter((sent) => !hasEnded(sent)).length;
     // Without any request, it waits for a worker.
-    const minCount = countRunning() === 0 ? 1 : 0;
-    session.playUntil(() => releases.length >= Math.max(minCount, countRunning()), maxMs);
+    const minCount = this.#countRunning() === 0 ? 1 : 0;
+    session.playUntil(() => releases.length >= Math.max(minCount, this.#countRunning()), maxMs);
     this.#onStatement = () => {};
     // The last of them is still on its way.
     session.play(2);
     this.#markEnded(() => false);
+    this.#widenGaps();
     for (const release of releases) release();
   }
 

@@ -159,8 +159,9 @@ function* searchPair(cast: RaceCast, context: TrialContext): Attempts {
   const likely = listLikelyPoints(statements, conflicting, other);
   const rest = (depth === 'thorough' ? anyPoints : conflicting).filter((point) => !likely.includes(point));
   const atOnce = listAtOnce(cast, context, ms);
-  // Without a good hold, sending both at once is the best try.
-  const [first, later] = likely.length > 0 ? [likely, [...rest, ...atOnce]] : [atOnce, rest];
+  // Without a good hold, sending both at once is the best try. A hold on a file may stop a whole event loop.
+  const hasGoodHold = likely.length > 0 && !(a === b && statements.some(isOnFile));
+  const [first, later] = hasGoodHold ? [likely, [...rest, ...atOnce]] : [[...likely, ...atOnce], rest];
   const planned = depth === 'quick' ? first : [...first, ...later];
   const waits = new Map<number, Wait>();
   let [needlessCount, hasFailed] = [0, false];

@@ -2,15 +2,19 @@
 import { resolve } from 'node:path';
 import * as v from 'valibot';
 import type { TcpSocket } from '../../../sim/kernel/tcp-socket.ts';
-import type { OriginEvent } from '../../../sim/trace/socket-event.ts';
+import type { Origin, OriginEvent } from '../../../sim/trace/socket-event.ts';
 import { toShownPath } from '../project.ts';
 import { chooseFrames } from './choose-frames.ts';
 
-const sourceFields = { source: v.optional(v.string()), callers: v.optional(v.array(v.string())) };
+const originSchema = v.object({
+  request: v.optional(v.object({ connection: v.string(), index: v.number() })),
+  source: v.optional(v.string()),
+  callers: v.optional(v.array(v.string())),
+});
 const fileReportSchema = v.pipe(
   v.string(),
   v.parseJson(),
-  v.object({ path: v.string(), origin: v.object(sourceFields) }),
+  v.object({ path: v.string(), origin: originSchema }),
 );
 const reportSchema = v.pipe(
   v.string(),
@@ -19,10 +23,7 @@ const reportSchema = v.pipe(
     kind: v.picklist(['writing', 'settled']),
     connection: v.string(),
     age: v.optional(v.number(), 0),
-    origin: v.object({
-      request: v.optional(v.object({ connection: v.string(), index: v.number() })),
-      ...sourceFields,
-    }),
+    origin: originSchema,
   }),
 );
 
@@ -38,12 +39,6 @@ export function parseStack(bytes: Uint8Array, workingFolder: string): OriginEven
   return { kind: 'writing', origin: chooseFrames(places) };
 }
 
-/** Reads a record of the kind `file-origin`. */
-export function parseFileOrigin(bytes: Uint8Array): v.InferOutput<typeof fileReportSchema> | undefined {
-  const result = v.safeParse(fileReportSchema, `${Buffer.from(bytes)}`);
-  return result.success ? result.output : undefined;
-}
-
 export class OriginReports {
   /** By their local and remote ports, which is how Node's hook names them. */
   readonly #sockets = new Map<string, TcpSocket>();
@@ -56,8 +51,18 @@ export class OriginReports {
     const result = v.safeParse(reportSchema, report);
     if (!result.success) return;
     const { kind, connection, age, origin } = result.output;
+    this.#sockets.get(connection)?.observe({ kind, age, origin: this.#withConnectionKey(origin) });
+  }
+
+  /** Reads a record of the kind `file-origin`. */
+  parseFileOrigin(bytes: Uint8Array): { readonly path: string; readonly origin: Origin } | undefined {
+    const { success, output } = v.safeParse(fileReportSchema, `${Buffer.from(bytes)}`);
+    return success ? { ...output, origin: this.#withConnectionKey(output.origin) } : undefined;
+  }
+
+  #withConnectionKey(origin: Origin): Origin {
     const key = this.#sockets.get(origin.request?.connection ?? '')?.key;
     const request = key === undefined ? undefined : origin.request && { ...origin.request, connection: key };
-    this.#sockets.get(connection)?.observe({ kind, age, origin: { ...origin, request } });
+    return { ...origin, request };
   }
 }

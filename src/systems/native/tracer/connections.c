@@ -4,6 +4,7 @@
  */
 #include "fs/fs.h"
 #include "fs/watch.h"
+#include "hand_offs.h"
 #include "origins.h"
 #include "sockets.h"
 
@@ -107,6 +108,7 @@ static void apply_record(const char *kind, int id, int64_t number, char *bytes, 
   if (strcmp(kind, "seed") == 0) return drop_stale_epoll_items(), seed_randomness(number);
   if (strcmp(kind, "clock") == 0) return shift_wall_clock(number * MILLISECOND);
   if (strcmp(kind, "track-origins") == 0) return start_tracking_origins();
+  if (strcmp(kind, "slow-hand-offs") == 0) return slow_hand_offs();
   if (strcmp(kind, "keep-holding") == 0) return keep_holding(id);
   if (strcmp(kind, "release") == 0) return release_thread(id);
   if (strcmp(kind, "synced") == 0) return finish_sync(id, (int)number);

@@ -3,7 +3,7 @@
  * kernel, so the tracer decides the order in which threads wake. The futex word stays in the program's
  * memory.
  */
-#include "tracer.h"
+#include "hand_offs.h"
 
 #include <errno.h>
 #include <linux/futex.h>
@@ -129,7 +129,8 @@ static bool apply_wake_op(struct thread *thread, uint64_t address, uint32_t code
 /** Returns from a wake, and yields half of the time. Some races need the woken thread to run first. */
 static enum action finish_wake(struct thread *thread, int woken_count) {
   finish_call(thread, woken_count);
-  if (woken_count == 0 || next_random(SCHEDULE_STREAM) & 1) return CONTINUE;
+  // A new thread of a pool says that it is ready, and may then find work without ever being parked.
+  if (woken_count == 0 || (!start_delay(thread) && next_random(SCHEDULE_STREAM) & 1)) return CONTINUE;
   thread->state = READY;
   return STAY_STOPPED;
 }

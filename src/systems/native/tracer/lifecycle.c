@@ -1,4 +1,5 @@
 /** Keeps the table of threads up to date as the program clones, forks, executes and exits. */
+#include "hand_offs.h"
 #include "snapshot/snapshot.h"
 
 #include <errno.h>
@@ -70,7 +71,7 @@ enum action handle_exec(struct thread *thread) {
   thread->stack = (struct stack_access){ 0 };
   prepare_program(thread);
   if (has_network()) configure_runtime(thread);
-  if (has_started) return CONTINUE;
+  if (has_started && !start_delay(thread)) return CONTINUE;
   // After the first execve, stay stopped until the simulator asks the program to run.
   has_started = true;
   thread->state = READY;

@@ -206,6 +206,7 @@ static int begin_transfer(struct thread *thread, short events, struct transfer *
   if (!stat_descriptor(thread, (int)thread->call.arg1, &status)) return -EBADF;
   if (!S_ISSOCK(status.st_mode)) return -ENOTSOCK;
   transfer->socket = find_socket_by_inode(status.st_ino);
+  thread->uses_network |= transfer->socket != NULL;
   if (transfer->socket != NULL && transfer->flags & (MSG_OOB | MSG_FASTOPEN)) return -EOPNOTSUPP;
   if (transfer->flags & MSG_ERRQUEUE && events == POLLIN) return -EAGAIN;
   if (thread->is_retry && thread->wait.timeout_result > 0) transfer->done = thread->wait.timeout_result;

@@ -68,7 +68,9 @@ struct socket *find_socket_by_inode(uint64_t inode) {
 struct socket *find_socket_argument(struct thread *thread) {
   struct stat status;
   bool found = stat_descriptor(thread, (int)thread->call.arg1, &status) && S_ISSOCK(status.st_mode);
-  return found ? find_socket_by_inode(status.st_ino) : NULL;
+  struct socket *socket = found ? find_socket_by_inode(status.st_ino) : NULL;
+  thread->uses_network |= socket != NULL;
+  return socket;
 }
 
 /** Whether the program has closed the socket, and not only shut down its writing side. */

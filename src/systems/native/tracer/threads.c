@@ -3,7 +3,7 @@
  * return yet is parked: it stays stopped until it is woken, its file is ready, or its virtual deadline
  * passes.
  */
-#include "tracer.h"
+#include "hand_offs.h"
 
 #include <unistd.h>
 
@@ -81,6 +81,7 @@ void repeat_call(struct thread *thread) {
  */
 enum action park_until(struct thread *thread, nanoseconds deadline, int64_t timeout_result) {
   static uint64_t next_sequence;
+  thread->was_parked = true;
   thread->wait.deadline = deadline;
   thread->wait.timeout_result = timeout_result;
   thread->wait.futex = 0;
@@ -138,15 +139,17 @@ static struct thread *choose_thread(void) {
   struct thread *chosen = NULL;
   uint64_t candidate_count = 0;
   for_each_thread(thread)
-    if (poll_runnable(thread) && (candidate_count++ == 0 || next_random(SCHEDULE_STREAM) % candidate_count == 0))
+    if (poll_runnable(thread) && !poll_delayed(thread) && (candidate_count++ == 0 || next_random(SCHEDULE_STREAM) % candidate_count == 0))
       chosen = thread;
   return chosen;
 }
 
 static nanoseconds next_deadline(void) {
   nanoseconds next = next_timer_deadline();
-  for_each_thread(thread)
+  for_each_thread(thread) {
     if (thread->state == PARKED && thread->wait.deadline < next) next = thread->wait.deadline;
+    if (thread->delay_end > virtual_clock->now && thread->delay_end < next) next = thread->delay_end;
+  }
   return next;
 }
 

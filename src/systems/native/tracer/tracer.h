@@ -53,6 +53,9 @@ struct thread {
   bool is_suspended;
   /** Whether the simulator holds it at a call on a file; see fs/watch.c. */
   bool is_held;
+  /** For hand_offs.c: whether it has used a simulated socket, and whether it has been parked since it could last run. */
+  bool uses_network, was_parked;
+  nanoseconds delay_end;
   /** For a main thread: the SIGSTOP or SIGCONT that the parent has not waited for yet, or 0. */
   int unreported_signal;
   /** The value of `progress_count` (see threads.c) when the thread was last found blocked in the kernel. */
