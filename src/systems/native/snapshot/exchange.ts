@@ -20,6 +20,7 @@ export interface Exchange {
   readonly request: HostRequest;
   /** A `ServerStep` for a step. */
   readonly result: unknown;
+  readonly sizeBytes: number;
 }
 
 /** What the objects around the bytes take, roughly. */
@@ -60,7 +61,7 @@ function isSameRecord(a: AnyRecord, b: AnyRecord | undefined): boolean {
 }
 
 /** Estimates the memory that an exchange takes, in bytes. */
-export function measureExchange({ request, result }: Exchange): number {
+export function measureExchange(request: HostRequest, result: unknown): number {
   if (request.kind !== 'step') return OBJECT_BYTES + (result instanceof Uint8Array ? result.length : 0);
   let size = OBJECT_BYTES;
   for (const { bytes } of request.inputs) size += OBJECT_BYTES + bytes.length;

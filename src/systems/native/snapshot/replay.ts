@@ -66,10 +66,10 @@ export class Replay {
     const logged = this.#follow(request);
     const result = logged === undefined ? action(this.getRealHost()) : (logged.result as Result);
     if (this.#snapshots === undefined) return result;
-    const exchange = logged ?? { request, result };
+    const exchange = logged ?? { request, result, sizeBytes: measureExchange(request, result) };
     this.#log.push(exchange);
     this.#actions.push(action);
-    this.#logBytes += measureExchange(exchange);
+    this.#logBytes += exchange.sizeBytes;
     if (logged === undefined && this.#logBytes > MAX_LOG_BYTES) this.#stopLogging();
     return result;
   }

@@ -63,10 +63,12 @@ static bool is_saved_already(const struct mapping *mapping) {
 }
 
 static void save_present_pages(pid_t pid, struct mapping *mapping, uint64_t start, size_t size) {
-  char *copy = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-  require(copy != MAP_FAILED && read_memory(pid, start, copy, size), "read its shared memory");
-  save_memory(&mapping->parts, start, copy, size, mapping->has_holes);
-  munmap(copy, size);
+  _Alignas(PAGE_BYTES) char block[512 << 10];
+  for (size_t done = 0; done < size; done += sizeof block) {
+    const size_t length = size - done < sizeof block ? size - done : sizeof block;
+    require(read_memory(pid, start + done, block, length), "read its shared memory");
+    save_memory(&mapping->parts, start + done, block, length, mapping->has_holes);
+  }
 }
 
 /** Saves at most MAX_PAGES of shared memory. */

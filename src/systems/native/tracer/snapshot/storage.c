@@ -8,14 +8,16 @@ struct storage_chunk {
   struct storage_chunk *next;
   size_t size, used;
 };
-enum { CHUNK_BYTES = 4 << 20, ALIGNMENT = 32, BLOCK_BYTES = 64 << 10, MIN_HOLE_BYTES = 32 << 10 };
+enum { FIRST_CHUNK_BYTES = 1 << 20, CHUNK_BYTES = 16 << 20, ALIGNMENT = 32, BLOCK_BYTES = 64 << 10, MIN_HOLE_BYTES = 32 << 10 };
 /** A larger snapshot would cost more than it saves. */
 static const uint64_t MAX_SNAPSHOT_BYTES = 2ull << 30;
 
 static struct storage_chunk *add_chunk(struct storage_chunk *next, size_t room) {
-  const size_t size = ALIGNMENT + (room > CHUNK_BYTES ? room : CHUNK_BYTES);
+  const size_t usual = next == NULL ? FIRST_CHUNK_BYTES : CHUNK_BYTES, size = ALIGNMENT + room > usual ? ALIGNMENT + room : usual;
   struct storage_chunk *chunk = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   require(chunk != MAP_FAILED, "allocate memory");
+  // Page faults are most of the cost of saving. A small snapshot has only one chunk, and would waste a huge page.
+  if (next != NULL) madvise(chunk, size, MADV_HUGEPAGE);
   *chunk = (struct storage_chunk){ next, size, ALIGNMENT };
   return chunk;
 }
