@@ -166,6 +166,11 @@ function listIgnorable(
     const differences = listDifferences([list(run), list(other)], rules, toleranceMs);
     const [table, ...more] = new Set(differences.map((difference) => difference.table));
     if (table === undefined || more.length > 0) continue;
+    // A file that has lost its content is no bookkeeping.
+    if (
+      run.changes.some(({ name, noun, removed }) => name === table && noun === 'files' && removed.length > 0)
+    )
+      continue;
     // A call may only ask for something, such as a token.
     if (run.calls.some(({ name }) => name === table)) return [table];
     const shapes = new Set(

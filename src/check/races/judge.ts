@@ -4,17 +4,18 @@ import { SOON_MS, subtract, type TableChange } from '../../base/model/stored-dat
 import { type DataMatch, matchData } from './compare.ts';
 import {
   listNewFiles,
-  listRemovedFiles,
   listTemporaryFiles,
   listVolatileFiles,
   mayBeLockedOut,
   mayBlockRetry,
+  withRemovals,
 } from './leftovers.ts';
 import { listLogsInTurn, listLogsOfLoser } from './logs.ts';
 import { type DataRules, ignoring } from './normalize.ts';
 import { type Damage, type Observation, reportsError } from './observation.ts';
 import {
   findForeignWord,
+  hasLostValue,
   hasTimedOut,
   isLogout,
   isRefusedInTurn,
@@ -70,6 +71,7 @@ export type Violation = {
         | 'stale-lock'
         | 'timeout'
         | 'double-success'
+        | 'lost-value'
         | 'stale-response'
         | 'status'
         | 'body';
@@ -103,7 +105,7 @@ export function judge(run: Observation, given: Standard): readonly Violation[] {
   if (question?.kind === 'witness') return judgeWitness(run, question.actor, standard);
   if (question?.kind === 'burst') return judgeBurst(run, question.hasLimit, standard);
   if (question?.kind === 'job') return judgeKilledJob(run, standard);
-  const judgeRequests = run.killed === undefined ? judgeCompleted : judgeKilled;
+  const judgeRequests = run.killed === undefined ? judgeOverlap : judgeKilled;
   const judgeOutcome = question === undefined ? judgeRequests : judgeData;
   const outcome = standard.references.length === 0 ? undefined : judgeOutcome(run, standard);
   const damage = listDamage(run, standard);
@@ -223,11 +225,9 @@ function judgeKilled(run: Observation, { references, rules }: Standard): Violati
   // A new file does no harm if nothing else has happened, and it is not in the way of a retry.
   const orphans = mayBlockRetry(run.retry) ? [] : listNewFiles(run.changes);
   // Nor does one that was to be removed, once all else has happened.
-  const obsolete = run.changes.some(({ name }) => !rules.ignored.includes(name))
-    ? listRemovedFiles(done.changes)
-    : [];
+  const hasBegun = run.changes.some(({ name }) => !rules.ignored.includes(name));
   if (
-    (obsolete.length > 0 && isAmong(run.changes, whole, listChanges, [...obsolete, ...volatile])) ||
+    (hasBegun && isAmong(withRemovals(run.changes, done.changes), whole, listChanges, volatile)) ||
     (volatile.length > 0 && isAmong(run.changes, references, listChanges, volatile)) ||
     (!isRepaired &&
       orphans.length > 0 &&
@@ -235,6 +235,19 @@ function judgeKilled(run: Observation, { references, rules }: Standard): Violati
   )
     return { kind: 'stray-file', isMild: true };
   return { kind: 'data', match: 'different', logs: rules.logs, isMild: isRepaired };
+}
+
+function judgeOverlap(run: Observation, standard: Standard): Violation | undefined {
+  const violation = judgeCompleted(run, standard);
+  if (violation?.isMild === false) return violation;
+  const serial = standard.references.flatMap(({ omits, observe }) => (omits.length === 0 ? [observe] : []));
+  const isLost = run.responses.some((_, actor) => hasLostValue(run, actor, serial, standard.rules));
+  // An update that is repeated may draw a new revision.
+  return isLost ? { kind: 'lost-value', isMild: hasMethods(run, IDEMPOTENT_METHODS) } : violation;
+}
+
+function hasMethods({ responses }: Observation, methods: readonly string[]): boolean {
+  return responses.every((response) => methods.includes(response?.method ?? ''));
 }
 
 function judgeCompleted(run: Observation, standard: Standard): Violation | undefined {
@@ -329,7 +342,8 @@ function judgeResponses(run: Observation, losers: readonly number[], standard: S
     return {
       kind: 'double-success',
       isMild:
-        responses.every((response) => IDEMPOTENT_METHODS.includes(response?.method ?? '')) ||
+        hasMethods(run, ['DELETE']) ||
+        (hasMethods(run, IDEMPOTENT_METHODS) && !losesEdit(run, serial, rules)) ||
         isLogout(run, serial, rules),
     };
   for (const actor of actors) {
@@ -343,6 +357,13 @@ function judgeResponses(run: Observation, losers: readonly number[], standard: S
     actors.every((actor) => other.responses[actor]?.status === responses[actor]?.status),
   );
   return { kind: hasUsualStatuses ? 'body' : 'status', isMild: true };
+}
+
+/** Whether the requests want different data, so that one of two successes has left nothing. */
+function losesEdit(run: Observation, serial: readonly Observation[], rules: DataRules): boolean {
+  return serial.some(
+    (other) => matchData(run.changes, [other.changes], rules, getToleranceMs(run, other)) === 'different',
+  );
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Recognizes the files that a killed process may leave without harm. */
-import { subtract, type TableChange } from '../../base/model/stored-data.ts';
+import { type Row, subtract, type TableChange } from '../../base/model/stored-data.ts';
 import { isRefused, type Observation } from './observation.ts';
 
 /** Returns the tables in which files have only been created. No row needs to know of those. */
@@ -28,12 +28,24 @@ export function listVolatileFiles(runs: readonly Observation[]): readonly string
   );
 }
 
-/** Returns the tables in which files have only been removed. */
-export function listRemovedFiles(changes: readonly TableChange[]): readonly string[] {
-  return changes.flatMap(({ name, noun, added }) => (noun === 'files' && added.length === 0 ? [name] : []));
+/** Returns the changes as if the files that a complete run removes were gone too. */
+export function withRemovals(
+  changes: readonly TableChange[],
+  complete: readonly TableChange[],
+): readonly TableChange[] {
+  const getPath = (row: Row): string | null | undefined => row.find(([column]) => column === 'path')?.[1];
+  const completed = complete
+    .filter(({ noun }) => noun === 'files')
+    .map((table) => {
+      const { added = [], removed = [] } = changes.find(({ name }) => name === table.name) ?? {};
+      const kept = new Set(table.added.map(getPath));
+      const obsolete = subtract(table.removed, removed).filter((row) => !kept.has(getPath(row)));
+      return { ...table, added, removed: [...removed, ...obsolete] };
+    });
+  return [...changes.filter(({ name }) => completed.every((table) => table.name !== name)), ...completed];
 }
 
-/** Whether a killed request has created a file of a fixed name that it would have removed, and no retry has got past that. */
+/** Whether a killed request has created a file of a fixed name that it would have removed, or a folder, and no retry has got past that. */
 export function mayBeLockedOut(
   { statements, killed, responses, retry }: Observation,
   whole: Observation,
@@ -44,8 +56,16 @@ export function mayBeLockedOut(
     );
   const sent = statements.slice(0, killed?.statementCount);
   const left = subtract(listPaths(sent, 'create', 'mkdir'), listPaths(sent, 'remove'));
+  const isLock = (path: string): boolean =>
+    !path.includes('*') && listPaths(whole.statements, 'remove').includes(path);
+  const isInTheWay = (path: string): boolean =>
+    listPaths(sent, 'mkdir').includes(path) &&
+    (retry === undefined ||
+      statements
+        .slice(sent.length)
+        .some(({ reads, writes }) => [...reads, ...writes].some(({ name }) => name === path)));
   return (
-    left.some((path) => !path.includes('*') && listPaths(whole.statements, 'remove').includes(path)) &&
+    left.some((path) => isLock(path) || isInTheWay(path)) &&
     !isRefused(whole.responses[0]?.status) &&
     isRefused(responses[0]?.status) &&
     mayBlockRetry(retry)

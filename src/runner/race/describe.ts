@@ -102,7 +102,7 @@ function formatEffect(violation: Violation, diagnosed: Diagnosed): string {
     case 'stray-file':
       return 'the data is right, but the kill leaves a file unused, or a temporary one half written';
     case 'stale-lock':
-      return `its lock stays, and 35 s after the restart a retry gets ${run.retry?.status ?? 'no response'}`;
+      return `its lock or empty folder stays, and 35 s after the restart a retry gets ${run.retry?.status ?? 'no response'}`;
     case 'server-error':
       return violation.isMild
         ? `the data is right, but ${responses}`
@@ -113,6 +113,8 @@ function formatEffect(violation: Violation, diagnosed: Diagnosed): string {
       return 'the data is right, but a request has timed out during the hold';
     case 'double-success':
       return 'both succeed, although every serial order refuses one';
+    case 'lost-value':
+      return 'a response has a new token or ID that is not stored, although it is in every serial order';
     case 'foreign-data':
       return `the response to ${nameActor(violation.actor)} has ${violation.word}, which belongs to the other request`;
     case 'refusal':
@@ -180,7 +182,7 @@ function rankHarm({ violations: [worst], cause, outcomes: [{ run }] }: Diagnosed
   const isLasting = worst?.kind === 'data' && worst.match === 'different' && cause.ignorable.length === 0;
   return [
     worst?.kind === 'foreign-data' || (hasWrongCall && !run.killed),
-    (isLasting && !run.killed) || worst?.kind === 'successes',
+    (isLasting && !run.killed) || worst?.kind === 'successes' || worst?.kind === 'lost-value',
     worst?.kind === 'damage' || worst?.kind === 'double-success',
     isLasting,
     true,

@@ -10,7 +10,7 @@ import { mayHaveWritten } from './strategies/hold-points.ts';
 /** Statements of a host that are closer than this belong together. */
 const MAX_STEP_MS = 50;
 /** A job may pause for this long between its writes. */
-const MAX_PAUSE_MS = 10_000;
+export const MAX_PAUSE_MS = 10_000;
 
 export interface Job {
   /** A hash of the shapes of its writes. */
@@ -30,6 +30,11 @@ export function isEffective(statement: Statement): boolean {
   if (isAcceptedChange(statement)) return !isBackground;
   if (!isCommitted || !mayHaveWritten(statement) || (protocol === 'redis' && tables.isUnknown)) return false;
   return expects !== 'event' && (!isBackground || (result?.changedCount ?? result?.rowCount ?? 0) > 0);
+}
+
+/** Whether the first response promises work for later, by the status 202. */
+export function isAccepted({ responses }: Observation): boolean {
+  return responses[0]?.status === 202;
 }
 
 /** Returns the schedule in which the jobs that follow a request are found. */

@@ -8,8 +8,9 @@ import { mergeNoise, type Noise } from '../../check/races/noise.ts';
 import { isIgnored } from '../../check/races/normalize.ts';
 import { isRefused, type Observation } from '../../check/races/observation.ts';
 import { inTurn, type RaceCast } from '../../sim/scenario/race-schedule.ts';
+import { isOnFile } from '../../sim/traffic/files.ts';
 import { isSafeMethod } from '../traffic/effects.ts';
-import { listJobs, watchJobs } from './jobs.ts';
+import { isAccepted, listJobs, MAX_PAUSE_MS, watchJobs } from './jobs.ts';
 import { measureSchedule } from './measure.ts';
 import { UntestableError } from './play/flow.ts';
 import type { Player } from './play/player.ts';
@@ -110,6 +111,9 @@ export function profileRequest(
     ...parameters,
     ...[...reads, ...writes].flatMap(({ where }) => where.map(([, value]) => value)),
   ]);
+  // These statements do not show their values.
+  if (statements.some(isOnFile))
+    for (const [, value] of changed.flatMap(({ added }) => added.flat())) values.push(value ?? '');
   return {
     tables: {
       reads: [...new Set(twice.statements.flatMap((one) => (isPolling(one) ? [] : one.tables.reads)))],
@@ -139,7 +143,7 @@ export function profileRequest(
     noise: measure(repeated) ?? measure(inTurn(cast, 0)) ?? mergeNoise([]),
     logs: [...listLogsInTurn(once, 0), ...(isWriter ? listLogsInTurn(twice, 1, once) : [])],
     unseen: listUnseen(once, start.filledTables),
-    jobs: profileJobs(player, cast, idleMs),
+    jobs: profileJobs(player, cast, idleMs ?? (isAccepted(once) ? MAX_PAUSE_MS : undefined)),
     fillsMemory: !isWriter && countReads(twice, 1) < countReads(twice, 0),
     leavesTransaction: twice.damage.some(({ kind }) => kind === 'open-transaction'),
   };

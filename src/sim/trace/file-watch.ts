@@ -16,6 +16,7 @@ export type FileVerb =
   | 'link'
   /** It may block, and is the only one that is reported before it is made. */
   | 'lock'
+  | 'unlock'
   | 'share-range'
   | 'take-range'
   | 'unlock-range';

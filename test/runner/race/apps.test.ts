@@ -12,6 +12,7 @@ const QUICK = [
   'members.py',
   'locks.py',
   'files.cjs',
+  'promises.cjs',
   'hand-offs.cjs',
   'visits.rb',
   'outcomes.cjs',

@@ -253,6 +253,28 @@ export const APPS: readonly App[] = [
     ],
   },
   {
+    file: 'promises.cjs',
+    stores: ['postgres'],
+    settings: { repeated: ['POST /credits'] },
+    flow: [
+      'POST /reports',
+      'POST /token',
+      'PUT /page {"text":"hello","version":1}',
+      'POST /credits {"id":1}',
+      'POST /sites',
+      'PUT /avatar {"name":"first"}',
+      'PUT /avatar {"name":"second"}',
+    ],
+    keys: [
+      'crash job:app reports',
+      'race POST /token tokens',
+      'race PUT /page pages',
+      'retry POST /credits credits',
+      'crash POST /sites sites/ann/site.json',
+      'crash PUT /avatar avatars/*.txt',
+    ],
+  },
+  {
     file: 'hand-offs.cjs',
     stores: [],
     flow: HAND_OFFS.map((name) => `POST /${name}`),
@@ -261,8 +283,13 @@ export const APPS: readonly App[] = [
   {
     file: 'locks.py',
     stores: [],
-    flow: ['POST /names {}', 'POST /teams {}', 'POST /count {}'],
-    keys: ['race POST /names names', 'crash POST /teams teams', 'race POST /count count.txt'],
+    flow: ['POST /names {}', 'POST /teams {}', 'POST /count {}', 'POST /votes {}'],
+    keys: [
+      'race POST /names names',
+      'crash POST /teams teams',
+      'race POST /count count.txt',
+      'race POST /votes votes.txt',
+    ],
   },
 ];
 

@@ -89,6 +89,11 @@ test('tests that use supertest are offered as the client', (t) => {
   t.regex(text, /# tests:\n +# {3}command: npm run test:e2e\n/);
 });
 
+test('the placeholder of npm init is no test', (t) => {
+  const scripts = { start: 'node .', test: 'echo "Error: no test specified" && exit 1' };
+  t.notRegex(draft(t, nodeProject(scripts, 'supertest')).text, /# tests:/);
+});
+
 test('the folder whose parts are copied into the working directory is where the command starts', (t) => {
   const { services } = draft(t, {
     'compose.yaml': 'services: { app: { build: . } }',

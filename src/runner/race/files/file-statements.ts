@@ -33,8 +33,10 @@ export class FileStatements implements FileWatch {
 
   onCall(call: FileCall): FileStatement | undefined {
     const path = call.path.replace(SQLITE_SUFFIX, '');
-    if (!this.#files.databases.includes(toFileShape(path)))
-      return this.#isStatement(call) ? toStatement(call) : undefined;
+    if (!this.#files.databases.includes(toFileShape(path))) {
+      const plain: FileCall = call.verb === 'unlock-range' ? { ...call, verb: 'unlock' } : call;
+      return this.#isStatement(plain) ? toStatement(plain) : undefined;
+    }
     const event = getOrAdd(this.#locks, `${call.process} ${path}`, () => new SqliteLocks()).follow(call);
     return event && { protocol: 'sqlite', path, ...TRANSACTIONS[event] };
   }
@@ -42,7 +44,7 @@ export class FileStatements implements FileWatch {
   #isStatement({ verb, path, target, offset, size, result, error }: FileCall): boolean {
     const { includes, locks } = this.#files;
     if (verb === 'list') return result === 0 && this.#folders.includes(toFileShape(path));
-    if (verb === 'lock' && locks.includes(toFileShape(path))) return true;
+    if ((verb === 'lock' || verb === 'unlock') && locks.includes(toFileShape(path))) return true;
     if (!includes(path) && !includes(target ?? path)) return false;
     const isLaterPart = offset > 0 && result >= MIN_PART_BYTES;
     if (verb === 'read') return !isLaterPart || offset + result >= size;

@@ -151,8 +151,13 @@ function readFlow(session: Session, listDataFiles: ReturnType<typeof surveyFiles
       `no store can be read: ${stores.unread.map(({ name, reason }) => `${name}: ${reason}`).join('; ')}`,
     );
   const statements = listFlowStatements(session, sent, stores);
+  // A test that runs the application may need no other service.
+  const isExpected = (cause: string | undefined, host: number): boolean =>
+    cause === 'no-peer' && scenario.hosts[host - 1]?.process?.hostsApplication === true;
   const warnings = session.rareEvents.flatMap((event) =>
-    event.kind === 'noted' && event.note.kind === 'warned' ? [event.note.text] : [],
+    event.kind === 'noted' && event.note.kind === 'warned' && !isExpected(event.note.cause, event.node)
+      ? [event.note.text]
+      : [],
   );
   const { openapi = '' } = scenario.raceSettings ?? {};
   const isAsked = URL.canParse(openapi) && scenario.variation === undefined && !requests.some(isInProcess);

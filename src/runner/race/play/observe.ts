@@ -127,11 +127,17 @@ function listCalls(
 }
 
 function listDeaths(
-  { run: { session, beganAt }, stopped }: StepRunner,
+  { run: { session, beganAt }, stopped, restartedAt }: StepRunner,
   names: readonly string[],
 ): readonly Damage[] {
   return session.exits.flatMap(({ host, tick }) => {
-    if (tick < beganAt || stopped.has(host) || !runsApplication(session.scenario.hosts[host - 1])) return [];
+    if (
+      tick < beganAt ||
+      tick === restartedAt ||
+      stopped.has(host) ||
+      !runsApplication(session.scenario.hosts[host - 1])
+    )
+      return [];
     const message = session.rareEvents
       .flatMap((event) =>
         event.kind === 'noted' &&

@@ -27,6 +27,8 @@ export class StepRunner {
   readonly awaited = new Set<LiveExchange>();
   readonly waits: Wait[] = [];
   killed: { readonly actor: number; readonly host: number; readonly statementCount: number } | undefined;
+  /** When a process was restarted that was still running. */
+  restartedAt: number | undefined;
   retried: SentRequest | undefined;
   readonly #requests: readonly FlowRequest[];
   readonly #unwritten: SentRequest[] = [];
@@ -61,13 +63,15 @@ export class StepRunner {
     else if ('until' in step) this.#playUntil(step.until);
     else if ('retry' in step) this.#retry(step.retry);
     else if ('settle' in step) this.#settle(step.settle);
-    else if (this.killed && this.killed.host !== step.restart)
+    else this.#restart(step.restart);
+  }
+
+  #restart(host: number): void {
+    const { session } = this.run;
+    if (this.killed && this.killed.host !== host)
       throw new MisfitError('another host was killed than its schedule restarts');
-    else
-      this.run.session.control(
-        'restart',
-        requireNamed(this.run.session.scenario.hosts[step.restart - 1], 'host').number,
-      );
+    if (!this.killed) this.restartedAt = session.now;
+    session.control('restart', requireNamed(session.scenario.hosts[host - 1], 'host').number);
   }
 
   /** What is meant for a stopped host goes to another one of its service. */

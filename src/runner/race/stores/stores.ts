@@ -249,7 +249,7 @@ export class Stores {
     const all = this.#sqliteTables.get(store) ?? store.files?.changed ?? [];
     const [read = [], written = []] = [reads, writes].map((accesses) => accesses.map(({ name }) => name));
     // Nothing shows which tables a transaction uses, or what a lock guards.
-    if (protocol === 'sqlite' || fileVerb === 'lock')
+    if (protocol === 'sqlite' || fileVerb === 'lock' || fileVerb === 'unlock')
       return { ...NOTHING, reads: all, writes: written.length > 0 ? all : [] };
     return {
       ...NOTHING,

@@ -2,11 +2,11 @@
 
 import { type RaceSchedule, withSteps } from '../../../sim/scenario/race-schedule.ts';
 import { isOnFile } from '../../../sim/traffic/files.ts';
-import { isEffective, listClaimColumns, listRecoveryColumns } from '../jobs.ts';
+import { isAccepted, isEffective, listClaimColumns, listRecoveryColumns } from '../jobs.ts';
 import { listCommitPoints } from './cuts.ts';
 import { hasVerbs } from './fair-steps.ts';
-import { findLoneJob, findPosition, focusOnJob, type JobRun, listPlannedJobs } from './job-trial.ts';
-import { PRIORITY, type Strategy } from './strategy.ts';
+import { findLoneJob, findPosition, focusOnJob, type JobRun, listPlannedJobs, pickJob } from './job-trial.ts';
+import { PRIORITY, type Strategy, type TrialContext } from './strategy.ts';
 
 /** Most leases have ended after the first. That of pg-boss takes 15 minutes, and its check two more. */
 const SHORT_WAIT_MS = 120_000;
@@ -20,7 +20,8 @@ export const JOB_CUTS: Strategy = {
   *search(cast, context) {
     const found = findLoneJob(cast, context);
     const { job } = found;
-    const cuts = listCuts(found).slice(job.isDelivered ? 0 : 1);
+    const isOwed = job.isDelivered || isPromised(found, context);
+    const cuts = listCuts(found).slice(isOwed ? 0 : 1);
     // A timer must get its next turn.
     const untilMs = job.endMs + SHORT_WAIT_MS + (cast.actors[0]?.idleMs ?? 0);
     for (const [index, statement] of cuts.entries()) {
@@ -33,7 +34,12 @@ export const JOB_CUTS: Strategy = {
     const claimed = listClaimColumns(job).join(', ');
     return {
       isTried: true,
-      notes: claimed === '' ? [] : [`comparing what a job sets when it takes its row: ${claimed}`],
+      notes: [
+        ...(claimed === '' ? [] : [`comparing what a job sets when it takes its row: ${claimed}`]),
+        ...(isOwed || job.statements[0]?.isBackground
+          ? []
+          : ['losing a job that only a timer knows of, unless its request has answered 202']),
+      ],
     };
   },
   expect(schedule, context) {
@@ -50,7 +56,7 @@ export const JOB_CUTS: Strategy = {
         // A start and the time that passes may write too, and a timer may miss one turn.
         { schedule: withSteps(lead, finish, { restart: job.host }, { until: untilMs }, { settle: 'short' }) },
         ...listCuts(found)
-          .slice(0, job.isDelivered || job.statements[0]?.isBackground ? 0 : 1)
+          .slice(0, job.isDelivered || job.statements[0]?.isBackground || isPromised(found, context) ? 0 : 1)
           .map((statement) => ({ schedule: killBefore(found, statement, untilMs) })),
       ],
     };
@@ -65,6 +71,14 @@ export const JOB_CUTS: Strategy = {
   formatTitle: (_, [name], run) =>
     `${name}, ${run?.killed ? `with ${run.killed.host} killed between its writes` : 'cut off'}`,
 };
+
+/** Whether a request has answered 202 for a job that no poll finds, and that does not come without that request. */
+function isPromised({ job, run, lead, finish }: JobRun, context: TrialContext): boolean {
+  if (!isAccepted(run) || job.statements[0]?.isBackground) return false;
+  return (
+    pickJob(lead, context.observe({ ...lead, steps: [finish, { settle: 'short' }] }), context) === undefined
+  );
+}
 
 /** Returns the positions of the commits, up to the one that follows its work, which may tell the queue so. */
 function listCuts(found: JobRun): readonly number[] {

@@ -1,8 +1,9 @@
 /** A request with an Idempotency-Key, or a delivery, must take effect once. The application cannot tell that a response was lost. */
 
-import { inTurn } from '../../../sim/scenario/race-schedule.ts';
+import { inTurn, type RaceSchedule, withSteps } from '../../../sim/scenario/race-schedule.ts';
 import { isNamed } from '../operations.ts';
-import { isInTurn } from './fair-steps.ts';
+import { hasVerbs, isInTurn } from './fair-steps.ts';
+import { isPassedOn, isPolling } from './hold-points.ts';
 import { endLike, PRIORITY, type Strategy, waitLong } from './strategy.ts';
 
 export const RETRIES: Strategy = {
@@ -16,16 +17,37 @@ export const RETRIES: Strategy = {
         from: { before: request },
         actors: [{ request }, { request }],
       })),
-  *search(cast) {
-    yield { schedule: waitLong(inTurn(cast, 0, 1)) };
+  *search(cast, { observe, survey, depth }) {
+    const { verdict } = yield { schedule: waitLong(inTurn(cast, 0, 1)) };
+    const request = survey.requests[cast.from.before];
+    if (verdict === 'wrong' || request === undefined || request.isInProcess) return { isTried: true };
+    if (depth === 'quick') return { isTried: true, omittedCount: 1 };
+    // The keys that it has seen may only be in its memory.
+    const { statements } = observe(inTurn(cast, 0));
+    const restart =
+      statements.find((one) => !isPolling(one) && !isPassedOn(one, statements))?.host ?? request.server;
+    const restarted = withSteps(waitLong(inTurn(cast, 0)), { restart }, { settle: 'long' });
+    if (observe(restarted).damage.length > 0)
+      return { isTried: true, notes: [`repeating ${request.route} after a restart, which fails`] };
+    yield { schedule: withSteps(restarted, { start: 1 }, { settle: 'long' }), priority: PRIORITY.rest };
     return { isTried: true };
   },
-  expect: (schedule) => ({
-    label: 'retried',
-    references: [{ label: 'once', schedule: endLike(schedule, inTurn(schedule, 0)) }],
-  }),
+  expect(schedule) {
+    const once = hasRestart(schedule)
+      ? { ...schedule, steps: schedule.steps.toSpliced(-2, 1) }
+      : endLike(schedule, inTurn(schedule, 0));
+    return { label: 'retried', references: [{ label: 'once', schedule: once }] };
+  },
   confirm: (schedule) => schedule,
-  isFair: isInTurn,
-  formatTitle: (_, [name], _run, { keyHeader } = {}) =>
-    `${name}, sent again${keyHeader ? ` with its ${keyHeader.replace(/\b[a-z]/g, (letter) => letter.toUpperCase())}` : ''}`,
+  isFair: (schedule) => isInTurn(schedule) || hasRestart(schedule),
+  formatTitle(schedule, [name], _run, { keyHeader } = {}) {
+    const key = keyHeader
+      ? ` with its ${keyHeader.replace(/\b[a-z]/g, (letter) => letter.toUpperCase())}`
+      : '';
+    return `${name}, sent again${key}${hasRestart({ steps: [], ...schedule }) ? ' after a restart' : ''}`;
+  },
 };
+
+function hasRestart(schedule: RaceSchedule): boolean {
+  return hasVerbs(schedule, /^start settle long restart long start long$/);
+}

@@ -35,6 +35,8 @@ const MIGRATION_TOOLS = ['knex', 'sequelize-cli'];
 const SET_UP_SCRIPT =
   /^(?!.*(undo|down|rollback|revert|drop|generate|make|test))(.*migrat|(?=.*(db|database|schema|tables)).*(init|setup|sync|create))/i;
 const TEST_SCRIPTS = ['test:e2e', 'test:integration', 'test:api', 'test'];
+/** What `npm init` writes. */
+const NO_TESTS = /^echo .*exit 1$/;
 const API_TEST_PACKAGES = ['supertest', 'chai-http', 'pactum'];
 const ENTRY_FILES = ['server.js', 'index.js', 'app.js', 'src/server.js', 'src/index.js', 'src/app.js'];
 const INSTALL_COMMANDS = [
@@ -89,7 +91,9 @@ export function readNodeStack(folder: Folder): Stack | undefined {
       .filter((name) => SET_UP_SCRIPT.test(name))
       .map(callScript)[0],
     apiTests: API_TEST_PACKAGES.some((name) => name in { ...dependencies, ...devDependencies })
-      ? TEST_SCRIPTS.filter((name) => name in scripts).map(callScript)[0]
+      ? TEST_SCRIPTS.filter((name) => name in scripts && !NO_TESTS.test(scripts[name] ?? '')).map(
+          callScript,
+        )[0]
       : undefined,
     expand,
     adapt(line) {

@@ -43,5 +43,15 @@ def count(body):
         with inner(), open('count.txt', 'r+') as file: file.write(str(value + 1))
     return 200
 
-for name in ('count.lock', 'count.txt'): open(name, 'a').close()
-serve({'POST /names': add_name, 'POST /teams': add_team, 'POST /count': count})
+def vote(body):
+    with open('votes.txt', 'r+') as file:
+        fcntl.flock(file, fcntl.LOCK_EX)
+        value = int(file.read() or 0)
+        file.seek(0)
+        file.write(str(value + 1))
+        if is_fixed: file.flush()
+        fcntl.flock(file, fcntl.LOCK_UN)
+    return 200
+
+for name in ('count.lock', 'count.txt', 'votes.txt'): open(name, 'a').close()
+serve({'POST /names': add_name, 'POST /teams': add_team, 'POST /count': count, 'POST /votes': vote})

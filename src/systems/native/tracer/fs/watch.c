@@ -118,7 +118,7 @@ static const char *describe_call(struct thread *thread) {
     case SYS_unlink: case SYS_unlinkat: case SYS_rmdir: return on_name(thread, "remove", AT_SYMLINK_NOFOLLOW);
     case SYS_rename: case SYS_renameat: case SYS_renameat2: return on_two_names(thread, "rename");
     case SYS_link: case SYS_linkat: return on_two_names(thread, "link");
-    case SYS_flock: return thread->call.arg2 & LOCK_UN ? NULL : on_descriptor(thread, "lock");
+    case SYS_flock: return on_descriptor(thread, thread->call.arg2 & LOCK_UN ? "unlock" : "lock");
     case SYS_fcntl: return on_range_lock(thread);
     default: return NULL;
   }
@@ -152,7 +152,7 @@ static void report(struct thread *thread, int64_t result) {
 enum action follow_call(struct thread *thread, enum action action) {
   // Closing a file unlocks it unseen, so the gap between two locks is held before the second.
   if (strcmp(call.verb, "lock") == 0) return report(thread, 0), action;
-  if (action == STAY_STOPPED || (thread->may_block && !is_range_lock(thread))) return action;
+  if (action == STAY_STOPPED || (thread->may_block && !is_range_lock(thread) && strcmp(call.verb, "unlock") != 0)) return action;
   call.thread = thread;
   call.needs_handler = action == STOP_AFTER_CALL;
   return STOP_AFTER_CALL;
