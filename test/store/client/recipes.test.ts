@@ -75,7 +75,12 @@ test.serial('recipes: a job is found behind more than a page of finished ones', 
     await client.txn({ delete: keys });
   }
   await client.txn({ put: [{ key: 'job/300', value: 'work' }] });
-  t.is(await recipes.workOnJob(client, 'job/', () => null), 'job/300');
+  const conflict = Object.assign(new Error('of the work'), { status: 409 });
+  await t.throwsAsync(
+    recipes.workOnJob(client, 'job/', () => Promise.reject(conflict)),
+    { is: conflict },
+  );
+  t.is(await recipes.workOnJob(client, 'job/', () => undefined), 'job/300');
 });
 
 test.serial('recipes: renewing a session extends it, and an expired session cannot be renewed', async (t) => {
