@@ -83,7 +83,10 @@ export function diagnose(given: Evidence): Cause {
       (one) => one.role === 'command' && !one.isBackground && !story.statements.includes(one),
     ).length,
     differences,
-    ignorable: data === undefined || (given.isJob && run.killed) ? [] : listIgnorable(evidence, origin),
+    ignorable:
+      data === undefined || (given.isJob && run.killed)
+        ? violations.flatMap((one) => (one.kind === 'lost-value' ? [one.column] : []))
+        : listIgnorable(evidence, origin),
   };
 }
 

@@ -11,11 +11,11 @@ import {
   withRemovals,
 } from './leftovers.ts';
 import { listLogsInTurn, listLogsOfLoser } from './logs.ts';
+import { findLostValue } from './lost-values.ts';
 import { type DataRules, ignoring } from './normalize.ts';
 import { type Damage, type Observation, reportsError } from './observation.ts';
 import {
   findForeignWord,
-  hasLostValue,
   hasTimedOut,
   isLogout,
   isRefusedInTurn,
@@ -71,11 +71,11 @@ export type Violation = {
         | 'stale-lock'
         | 'timeout'
         | 'double-success'
-        | 'lost-value'
         | 'stale-response'
         | 'status'
         | 'body';
     }
+  | { readonly kind: 'lost-value'; readonly column: string }
   | { readonly kind: 'successes'; readonly count: number; readonly rightCount: number }
   /** `isSilent` if its status is that of a success. */
   | { readonly kind: 'refusal'; readonly isSilent: boolean }
@@ -214,7 +214,8 @@ function judgeKilled(run: Observation, { references, rules }: Standard): Violati
   const whole = references.filter(({ omits }) => omits.length === 0);
   const untouched = references.filter(({ omits }) => omits.length > 0);
   const done = whole[0]?.observe() ?? run;
-  if (mayBeLockedOut(run, done) && isAmong(run.changes, untouched, listChanges))
+  const succeeds = ({ observe }: Reference): boolean => !reportsError(observe().responses[0]);
+  if (mayBeLockedOut(run, done) && whole.every(succeeds) && isAmong(run.changes, untouched, listChanges))
     return { kind: 'stale-lock', isMild: false };
   if (isAmong(run.changes, references, listChanges))
     return isAmong(listEffects(run), references, listEffects)
@@ -241,9 +242,13 @@ function judgeOverlap(run: Observation, standard: Standard): Violation | undefin
   const violation = judgeCompleted(run, standard);
   if (violation?.isMild === false) return violation;
   const serial = standard.references.flatMap(({ omits, observe }) => (omits.length === 0 ? [observe] : []));
-  const isLost = run.responses.some((_, actor) => hasLostValue(run, actor, serial, standard.rules));
-  // An update that is repeated may draw a new revision.
-  return isLost ? { kind: 'lost-value', isMild: hasMethods(run, IDEMPOTENT_METHODS) } : violation;
+  const lost = findLostValue(run, serial, standard.rules);
+  if (lost === undefined) return violation;
+  return {
+    kind: 'lost-value',
+    column: lost.column,
+    isMild: lost.isRenewed || hasMethods(run, IDEMPOTENT_METHODS),
+  };
 }
 
 function hasMethods({ responses }: Observation, methods: readonly string[]): boolean {

@@ -58,15 +58,8 @@ export function mayBeLockedOut(
   const left = subtract(listPaths(sent, 'create', 'mkdir'), listPaths(sent, 'remove'));
   const isLock = (path: string): boolean =>
     !path.includes('*') && listPaths(whole.statements, 'remove').includes(path);
-  const isInTheWay = (path: string): boolean =>
-    listPaths(sent, 'mkdir').includes(path) &&
-    (retry === undefined ||
-      statements
-        .slice(sent.length)
-        .some(({ reads, writes }) => [...reads, ...writes].some(({ name }) => name === path)));
   return (
-    left.some((path) => isLock(path) || isInTheWay(path)) &&
-    !isRefused(whole.responses[0]?.status) &&
+    left.some((path) => isLock(path) || listPaths(sent, 'mkdir').includes(path)) &&
     isRefused(responses[0]?.status) &&
     mayBlockRetry(retry)
   );

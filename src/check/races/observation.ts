@@ -112,3 +112,8 @@ export const RESPONSE_PREFIX = 'response #';
 export function toResponseTable({ request, content }: Response): TableChange {
   return { name: `${RESPONSE_PREFIX}${request}`, earlierCount: 0, added: [content], removed: [] };
 }
+
+/** Returns the rows that a run has added or changed, other than those that expire. */
+export function listLastingRows({ changes }: Observation): readonly Row[] {
+  return changes.flatMap(({ lifetime, added }) => (lifetime ? [] : added));
+}

@@ -1,10 +1,9 @@
 /** Compares the responses of a run with those that the same requests get one after the other. */
 
 import { subtract } from '../../base/model/stored-data.ts';
-import { groupBy } from '../collections.ts';
 import { listWrongTables } from './compare.ts';
 import { listDifferences } from './differences.ts';
-import { type DataRules, isIgnored, normalize } from './normalize.ts';
+import { type DataRules, normalize } from './normalize.ts';
 import {
   mayConflict,
   type Observation,
@@ -184,41 +183,4 @@ export function findForeignWord(
   // It must belong to the other request, and so be in its response in every order.
   const theirs = words.filter((_, index) => parts[index]?.[1] !== actor).map((list) => new Set(list));
   return own.find((word) => !usual.has(word) && theirs.length > 0 && theirs.every((set) => set.has(word)));
-}
-
-/** Whether a response has a generated value, such as a token, that is stored in every serial order, but not in this run. */
-export function hasLostValue(
-  run: Observation,
-  actor: number,
-  serial: readonly (() => Observation)[],
-  rules: DataRules,
-): boolean {
-  const listValues = ({
-    responses,
-    changes,
-  }: Observation): readonly { readonly place: string; readonly isStored: boolean }[] => {
-    const response = responses[actor];
-    if (!response || reportsError(response)) return [];
-    const table = toResponseTable(response);
-    // Two requests may fill a cache with different values.
-    const stored = changes
-      .filter(({ name, lifetime }) => !lifetime && !rules.logs.includes(name))
-      .flatMap(({ name, added }) =>
-        isIgnored(rules.ignored, name)
-          ? []
-          : added.flat().filter(([column]) => !isIgnored(rules.ignored, name, column)),
-      )
-      .join();
-    return normalize([[table]], rules, Infinity)
-      .flat()
-      .flatMap(({ identifiers }) =>
-        identifiers.map(({ place, id }) => ({ place, isStored: stored.includes(id) })),
-      );
-  };
-  const lost = listValues(run).flatMap(({ place, isStored }) => (isStored ? [] : [place]));
-  const keepStored = (places: readonly string[], observe: () => Observation): readonly string[] => {
-    const values = groupBy(places.length === 0 ? [] : listValues(observe()), ({ place }) => place);
-    return places.filter((place) => values.get(place)?.every(({ isStored }) => isStored));
-  };
-  return serial.length > 0 && serial.reduce(keepStored, lost).length > 0;
 }

@@ -114,7 +114,7 @@ function formatEffect(violation: Violation, diagnosed: Diagnosed): string {
     case 'double-success':
       return 'both succeed, although every serial order refuses one';
     case 'lost-value':
-      return 'a response has a new token or ID that is not stored, although it is in every serial order';
+      return `a response gives out a value that ${violation.column} does not keep, although it does in every serial order`;
     case 'foreign-data':
       return `the response to ${nameActor(violation.actor)} has ${violation.word}, which belongs to the other request`;
     case 'refusal':

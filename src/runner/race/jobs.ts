@@ -44,10 +44,8 @@ export function watchJobs(cast: RaceCast, idleMs = cast.actors[0]?.idleMs): Race
 }
 
 /** Returns the first job of each kind in a run of one request. */
-export function listJobs(
-  { statements, responses }: Observation,
-  restless: readonly string[],
-): readonly Job[] {
+export function listJobs(run: Observation, restless: readonly string[]): readonly Job[] {
+  const { statements, responses } = run;
   const isRestless = (table: string, columns: readonly string[] = []): boolean =>
     restless.includes(table) ||
     (columns.length > 0 && columns.every((column) => restless.includes(`${table}.${column}`)));
@@ -58,6 +56,9 @@ export function listJobs(
       statement.tables.writes.every((table) => isRestless(table, statement.writes[0]?.columns))
     );
   const respondedMs = responses[0]?.durationMs ?? 0;
+  const promised = isAccepted(run)
+    ? statements.flatMap(({ isAwaited, tables }) => (isAwaited ? tables.writes : []))
+    : [];
   const detached = statements.filter(({ isAwaited, isOfWorker }) => !isAwaited || isOfWorker);
   const jobs = [...groupBy(detached, ({ host }) => host)].flatMap(([host, own]) =>
     joinPauses(splitAtPauses(own), isWork).flatMap((part): readonly Job[] => {
@@ -67,7 +68,10 @@ export function listJobs(
       const isJob =
         isDelivered ||
         startMs > respondedMs + MAX_STEP_MS ||
-        part.some((one) => one.isBackground || one.isOfWorker);
+        part.some(
+          (one) =>
+            one.isBackground || one.isOfWorker || one.tables.writes.some((table) => promised.includes(table)),
+        );
       return isJob
         ? [{ id: hashShapes(part.filter(isWork)), host, statements: part, startMs, endMs, isDelivered }]
         : [];

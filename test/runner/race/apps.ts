@@ -261,6 +261,8 @@ export const APPS: readonly App[] = [
       'POST /token',
       'PUT /page {"text":"hello","version":1}',
       'POST /credits {"id":1}',
+      'POST /imports',
+      'POST /archive',
       'POST /sites',
       'PUT /avatar {"name":"first"}',
       'PUT /avatar {"name":"second"}',

@@ -87,6 +87,8 @@ export class Stage {
     const { stores, services } = this.flow;
     const requests = this.getRequests(actors);
     const baseline = this.getBaseline(from);
+    // A duration that an overlap changes must move in a control too. Steps with fixed times would miss their mark.
+    const isSlowed = mode === 'all' && steps.every((step) => 'start' in step || 'settle' in step);
     const { seen, readings, recording, retried } = this.#visit(
       from,
       mode === 'recorded' ? 'full' : 'brief',
@@ -103,6 +105,7 @@ export class Stage {
           // The page ends where the harm is done.
           if (mode === 'recorded' && 'restart' in step) recording ??= recordRun(runner);
           if ('retry' in step) readings.push(baseline.readChanges(run.session));
+          if (isSlowed && 'start' in step) run.session.slowHandOffs();
           runner.take(step);
           // All schedules of a job begin with the same wait for it.
           if (mode === 'plain' && step === steps[1] && 'until' in step && step.until > IDLE_MS)

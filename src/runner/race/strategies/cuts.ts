@@ -4,7 +4,7 @@ import { groupBy } from '../../../check/collections.ts';
 import type { Statement } from '../../../check/races/observation.ts';
 import { inTurn, withSteps } from '../../../sim/scenario/race-schedule.ts';
 import { isAcceptedChange } from '../../traffic/effects.ts';
-import { isAccepted, listJobs } from '../jobs.ts';
+import { listJobs } from '../jobs.ts';
 import { hasVerbs } from './fair-steps.ts';
 import { isPassedOn, isPolling, mayHaveWritten } from './hold-points.ts';
 import { listOtherHosts } from './job-trial.ts';
@@ -27,8 +27,7 @@ export const CUTS: Strategy = {
     const hasJob = listJobs(run, survey.restless).length > 0;
     const commits = listCommitPoints(statements);
     // A response promises what it has waited for, and the work that it has queued. The rest may be lost by design.
-    const hasWorker =
-      isAccepted(run) || survey.hasPollers || statements.some(({ expects }) => expects === 'event');
+    const hasWorker = survey.hasPollers || statements.some(({ expects }) => expects === 'event');
     const promised = commits.filter(({ isAwaited }) => hasWorker || isAwaited);
     // A job has cuts of its own, since its repair may take minutes.
     const cuts = promised.slice(0, -1).filter(({ isAwaited }) => isAwaited);
@@ -84,7 +83,11 @@ export const CUTS: Strategy = {
       const [after, before] = [waitLong(withSteps(whole, restart)), waitLong(withSteps(nothing, restart))];
       references.push({ schedule: after });
       // A start may write too, as when a worker registers, and what it writes may depend on the data.
-      if (!isSameData(observe(whole), observe(after)))
+      // And a file is only to blame for a refused retry if the request survives a restart without it.
+      if (
+        !isSameData(observe(whole), observe(after)) ||
+        observe(whole).statements.some(({ protocol }) => protocol === 'files')
+      )
         references.push(
           { schedule: before, omits: [0] },
           { schedule: waitLong(withSteps(before, ...whole.steps)) },

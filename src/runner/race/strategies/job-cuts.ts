@@ -1,11 +1,13 @@
 /** Kills a worker between the writes of a job, which must then be done once, however late. */
 
+import { type Row, subtract } from '../../../base/model/stored-data.ts';
+import { listLastingRows } from '../../../check/races/observation.ts';
 import { type RaceSchedule, withSteps } from '../../../sim/scenario/race-schedule.ts';
 import { isOnFile } from '../../../sim/traffic/files.ts';
 import { isAccepted, isEffective, listClaimColumns, listRecoveryColumns } from '../jobs.ts';
 import { listCommitPoints } from './cuts.ts';
 import { hasVerbs } from './fair-steps.ts';
-import { findLoneJob, findPosition, focusOnJob, type JobRun, listPlannedJobs, pickJob } from './job-trial.ts';
+import { findLoneJob, findPosition, focusOnJob, type JobRun, listPlannedJobs } from './job-trial.ts';
 import { PRIORITY, type Strategy, type TrialContext } from './strategy.ts';
 
 /** Most leases have ended after the first. That of pg-boss takes 15 minutes, and its check two more. */
@@ -20,7 +22,7 @@ export const JOB_CUTS: Strategy = {
   *search(cast, context) {
     const found = findLoneJob(cast, context);
     const { job } = found;
-    const isOwed = job.isDelivered || isPromised(found, context);
+    const isOwed = job.isDelivered || listPendingRows(found, context).length > 0;
     const cuts = listCuts(found).slice(isOwed ? 0 : 1);
     // A timer must get its next turn.
     const untilMs = job.endMs + SHORT_WAIT_MS + (cast.actors[0]?.idleMs ?? 0);
@@ -38,7 +40,7 @@ export const JOB_CUTS: Strategy = {
         ...(claimed === '' ? [] : [`comparing what a job sets when it takes its row: ${claimed}`]),
         ...(isOwed || job.statements[0]?.isBackground
           ? []
-          : ['losing a job that only a timer knows of, unless its request has answered 202']),
+          : ['losing a job that only a timer knows of, unless its request has stored it and answered 202']),
       ],
     };
   },
@@ -46,6 +48,10 @@ export const JOB_CUTS: Strategy = {
     const found = findLoneJob(schedule, context);
     const { job, run, lead, finish } = found;
     const untilMs = getEndMs(schedule);
+    const pending = listPendingRows(found, context);
+    // A start may also give such a job up, as long as it says so in its row.
+    const isStuck = (missed: RaceSchedule): boolean =>
+      pending.length > 0 && subtract(pending, listLastingRows(context.observe(missed))).length === 0;
     return {
       label: 'cut off',
       subject: focusOnJob(job, context),
@@ -56,8 +62,9 @@ export const JOB_CUTS: Strategy = {
         // A start and the time that passes may write too, and a timer may miss one turn.
         { schedule: withSteps(lead, finish, { restart: job.host }, { until: untilMs }, { settle: 'short' }) },
         ...listCuts(found)
-          .slice(0, job.isDelivered || job.statements[0]?.isBackground || isPromised(found, context) ? 0 : 1)
-          .map((statement) => ({ schedule: killBefore(found, statement, untilMs) })),
+          .slice(0, job.isDelivered || job.statements[0]?.isBackground ? 0 : 1)
+          .map((statement) => ({ schedule: killBefore(found, statement, untilMs) }))
+          .filter((missed) => !isStuck(missed.schedule)),
       ],
     };
   },
@@ -72,12 +79,10 @@ export const JOB_CUTS: Strategy = {
     `${name}, ${run?.killed ? `with ${run.killed.host} killed between its writes` : 'cut off'}`,
 };
 
-/** Whether a request has answered 202 for a job that no poll finds, and that does not come without that request. */
-function isPromised({ job, run, lead, finish }: JobRun, context: TrialContext): boolean {
-  if (!isAccepted(run) || job.statements[0]?.isBackground) return false;
-  return (
-    pickJob(lead, context.observe({ ...lead, steps: [finish, { settle: 'short' }] }), context) === undefined
-  );
+/** Returns the rows that a request has stored with a 202, and that a job without any poll then changes. */
+function listPendingRows({ job, run, lead }: JobRun, { observe }: TrialContext): readonly Row[] {
+  if (!isAccepted(run) || job.statements[0]?.isBackground) return [];
+  return subtract(listLastingRows(observe(lead)), listLastingRows(run));
 }
 
 /** Returns the positions of the commits, up to the one that follows its work, which may tell the queue so. */

@@ -1,6 +1,7 @@
 // Responses that promise more than is stored, and files that are changed in the wrong order.
 const { randomUUID } = require('node:crypto');
 const { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } = require('node:fs');
+const { gzip } = require('node:zlib');
 const { create, query, transact } = require('./postgres.cjs');
 const { isFixed, serve } = require('./serve.cjs');
 
@@ -38,6 +39,22 @@ const routes = {
     await query('INSERT INTO credits VALUES ($1) ON CONFLICT DO NOTHING', [id]);
     return 200;
   },
+  // These two are correct: a job that a start gives up, and a revision with a measured duration.
+  async 'POST /imports'() {
+    await query("INSERT INTO imports VALUES ('new')");
+    setTimeout(() => query("UPDATE imports SET state = 'done' WHERE state = 'new'"), 100);
+    return 202;
+  },
+  async 'POST /archive'() {
+    const start = Date.now();
+    await new Promise((resolve) => gzip('text', resolve));
+    const ms = Date.now() - start;
+    const [old] = await query("SELECT revision FROM archive WHERE revision <> 'first'");
+    if (old) return [200, old];
+    const revision = randomUUID();
+    await query('UPDATE archive SET revision = $1, ms = $2', [revision, ms]);
+    return [200, { revision }];
+  },
   'POST /sites'() {
     if (existsSync(isFixed ? 'sites/ann/site.json' : 'sites/ann')) return 409;
     mkdirSync('sites/ann', { recursive: true });
@@ -57,6 +74,8 @@ const routes = {
 
 for (const folder of ['sites', 'avatars']) mkdirSync(folder, { recursive: true });
 create(`CREATE TABLE reports (state text); CREATE TABLE tokens AS SELECT NULL::text AS token;
+  CREATE TABLE imports (state text); CREATE TABLE archive AS SELECT 'first' AS revision, -1 AS ms;
   CREATE TABLE pages AS SELECT '' AS text, 1 AS version; CREATE TABLE credits (id int ${isFixed ? 'UNIQUE' : ''})`)
   .then(() => isFixed && finishReports())
+  .then(() => query("UPDATE imports SET state = 'failed' WHERE state = 'new'"))
   .then(() => serve(routes));
