@@ -174,6 +174,8 @@ export class Stage {
       this.#reached.add(before);
       run.settle();
       this.flow.stores.logIn(run.session);
+      // Otherwise a short hold may push a request into the next second, which changes data that is grouped by time.
+      run.session.play(1000 - (run.session.now % 1000));
       run.session.saveSnapshot();
       for (let count = 0; count < repeats; count += 1) {
         run.send(request);
