@@ -137,7 +137,6 @@ inBrowser(
       await page.setViewportSize({ width, height: 900 });
       const button = page.getByRole('button', { name: theme });
       if ((await button.count()) > 0) await button.click();
-      await page.evaluate('Promise.allSettled(document.getAnimations().map(({ finished }) => finished))');
       t.deepEqual(await barriers(page), [], `${theme}, ${width}`);
       t.true(Number(await page.evaluate('document.documentElement.scrollWidth')) <= width);
     }

@@ -113,7 +113,6 @@ inBrowser('axe finds no problem on the page of services, dark and wide, light an
     const button = page.getByRole('button', { name: theme });
     if (await button.isVisible()) await button.click();
     await page.locator(`[data-layout="${layout}"]`).waitFor();
-    await page.evaluate('Promise.allSettled(document.getAnimations().map(({ finished }) => finished))');
     t.deepEqual(await barriers(page), [], theme);
     t.true(Number(await page.evaluate('document.documentElement.scrollWidth')) <= width, theme);
   }
