@@ -103,6 +103,29 @@ export const TRANSACTION_SHORTCUT_MUTANTS: readonly Mutant[] = [
     replace: 'void present;',
     breaks: 'a transaction without intents does not read its keys again',
   },
+  {
+    name: 'guess-counts-as-read',
+    file: `${FOLDER}/cell-access.ts`,
+    find: 'const batch = yield* readCells(context, names.slice(cells.length, cells.length + count));',
+    replace:
+      'const part = names.slice(cells.length, cells.length + count);\nconst batch = guessCells(context, part) ?? (yield* readCells(context, part));',
+    breaks: 'a result rests on what one replica stores, which no swap has confirmed',
+  },
+  {
+    name: 'spare-replica-accepts',
+    file: 'src/store/node/replication/consensus-register.ts',
+    find: 'proposal.sendRequest(effects, hasSpares ? replicas',
+    replace:
+      'if (hasSpares) proposal.acceptedBy.push(...replicas.filter(isSpare));\nproposal.sendRequest(effects, hasSpares ? replicas',
+    breaks: 'a replica that was not sent the decision of a transaction counts as having it',
+  },
+  {
+    name: 'receipt-finished-beside-keys',
+    file: `${FOLDER}/settle.ts`,
+    find: 'yield* finishOthers(context, primary, others);\n  context.spawn(',
+    replace: 'context.spawn((background) => finishOthers(background, primary, others));\n  context.spawn(',
+    breaks: 'the batch that finishes receipts does not wait for the keys of their transactions',
+  },
 ];
 
 /** Bugs in the hand-over and the deletion of locks, and in the shortcuts of the consensus below them. */
@@ -129,6 +152,13 @@ export const LOCK_SHORTCUT_MUTANTS: readonly Mutant[] = [
     breaks: 'a lock is deleted while it is held',
   },
   {
+    name: 'lock-purged-at-once',
+    file: 'src/store/node/repair/tombstone-purge.ts',
+    find: 'comparedAt - lockLifeTicks',
+    replace: 'now',
+    breaks: 'the tombstone of a lock is purged before every replica has it',
+  },
+  {
     name: 'preparing-accept-ignores-promises',
     file: 'src/store/node/replication/acceptor.ts',
     find: 'higherBallot = isDuplicate ? undefined',
@@ -145,9 +175,8 @@ export const LOCK_SHORTCUT_MUTANTS: readonly Mutant[] = [
   {
     name: 'unpromised-ballot-used',
     file: 'src/store/node/replication/consensus-register.ts',
-    find: 'proposal.replies.push({ from: this.#options.id, record });',
-    replace:
-      'proposal.replies.push({ from: this.#options.id, record });\nproposal.ballot = this.#options.clock.next(now);',
+    find: 'proposal.replies.push({ from, record });',
+    replace: 'proposal.replies.push({ from, record });\nproposal.ballot = this.#options.clock.next(now);',
     breaks: 'a write skips phase 1 under a ballot that nobody has promised',
   },
 ];

@@ -22,9 +22,19 @@ export function finishHash(hash: number): number {
 
 /** Hashes a string's UTF-16 code units. Returns a signed 32-bit integer, which V8 does not need to box. */
 export function hashText(text: string, seed: number): number {
-  let hash = seed | 0;
-  for (let i = 0; i < text.length; i += 1) hash = mixHash(hash, text.charCodeAt(i));
-  return finishHash(hash ^ text.length);
+  return finishHash(mixText(seed | 0, text, 0) ^ text.length);
+}
+
+/** Returns `hashText` for texts that start with a long prefix, which is hashed only once. */
+export function createPrefixedHash(prefix: string, seed: number): (text: string) => number {
+  const state = mixText(seed | 0, prefix, 0);
+  return (text) => finishHash(mixText(state, text, prefix.length) ^ text.length);
+}
+
+function mixText(state: number, text: string, start: number): number {
+  let hash = state;
+  for (let i = start; i < text.length; i += 1) hash = mixHash(hash, text.charCodeAt(i));
+  return hash;
 }
 
 /** Hashes two arrays of equal length into 64 bits, returned as `[high, low]`. */

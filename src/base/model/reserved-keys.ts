@@ -5,7 +5,12 @@
 export const RESERVED_PREFIX = '\uffff'.repeat(342);
 
 export function isReserved(keyOrPrefix: string): boolean {
-  return keyOrPrefix.startsWith(RESERVED_PREFIX);
+  return hasLongPrefix(keyOrPrefix, RESERVED_PREFIX);
+}
+
+/** Like `startsWith`, which V8 runs character by character, while it compares whole strings as memory. */
+export function hasLongPrefix(text: string, prefix: string): boolean {
+  return text.length >= prefix.length && text.slice(0, prefix.length) === prefix;
 }
 
 /** Whether a listing or watch of `prefix` covers the key. Only a reserved prefix covers reserved keys. */

@@ -135,6 +135,17 @@ export class Node {
     return this.#parts.store.getDurable(key);
   }
 
+  /**
+   * Returns what a read of the key would probably find: this node's own value, decided or not. Undefined unless this
+   * node is a replica and all replicas are up.
+   */
+  guessValue(key: Key): string | null | undefined {
+    const { view, store } = this.#parts;
+    const replicas = view.getReplicas(key);
+    if (!replicas.includes(view.self) || !replicas.every((node) => view.isUp(node))) return undefined;
+    return store.getDurable(key)?.value ?? null;
+  }
+
   /** Returns the keys of all records, including tombstones, in code-unit order. */
   allKeys(): readonly Key[] {
     return this.#parts.store.keys();

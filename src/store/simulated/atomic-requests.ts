@@ -1,5 +1,5 @@
 import type { ClientInput } from '../../base/model/client-input.ts';
-import { type RequestId, requestId } from '../../base/model/ids.ts';
+import { type RequestId, requestId, key as toKey } from '../../base/model/ids.ts';
 import type { KeyPage } from '../../base/model/listing.ts';
 import { type OperationResult, writtenValue } from '../../base/model/operation.ts';
 import { ticks as toTicks } from '../../base/model/time.ts';
@@ -21,6 +21,7 @@ import type { World } from '../../sim/world/world.ts';
 import { resolveSettings } from '../node/profiles.ts';
 import type { Settings } from '../node/settings.ts';
 import { AtomicCoordinator, type AtomicDriver } from '../node/transactions/coordinator.ts';
+import { StoreNode } from './store-node.ts';
 
 /** The client number in the trace of the listings that a coordinator makes. */
 const COORDINATOR_CLIENT = 0;
@@ -132,6 +133,8 @@ export class AtomicRequests extends RequestQueue implements AtomicClientsWorld {
     };
     return {
       now: () => host.clock.read(this.now),
+      guess: (name) =>
+        host.node instanceof StoreNode ? host.node.store?.guessValue(toKey(name)) : undefined,
       operate: (operation, _timeoutTicks, onResult) => {
         const request = requestId(this.#register(onResult));
         const expected = writtenValue(operation);

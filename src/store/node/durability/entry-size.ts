@@ -1,5 +1,7 @@
 /** Estimates of the space that log entries take on disk, which decide when the log is compacted. */
+
 import type { StoredRecord } from '../../../base/model/record.ts';
+import { isReserved, RESERVED_PREFIX } from '../../../base/model/reserved-keys.ts';
 import type { LogEntry } from '../log-entry.ts';
 import { utf8Length } from '../repair/hint-store.ts';
 
@@ -8,6 +10,7 @@ export const ENTRY_OVERHEAD_BYTES = 24;
 /** The bytes of one write in a record's lineage. */
 const LINEAGE_ENTRY_BYTES = 64;
 
+const RESERVED_PREFIX_BYTES = utf8Length(RESERVED_PREFIX);
 const BEYOND_LATIN_1 = /[^\0-\xff]/;
 
 export function sizeOfRecord({ key, value, lineage }: StoredRecord): number {
@@ -16,7 +19,10 @@ export function sizeOfRecord({ key, value, lineage }: StoredRecord): number {
 
 /** Counts Latin-1 text as ASCII, because V8 recognizes that without reading it, and every write comes here. */
 function sizeOfText(text: string): number {
-  return BEYOND_LATIN_1.test(text) ? utf8Length(text) : text.length;
+  if (!BEYOND_LATIN_1.test(text)) return text.length;
+  return isReserved(text)
+    ? RESERVED_PREFIX_BYTES + utf8Length(text.slice(RESERVED_PREFIX.length))
+    : utf8Length(text);
 }
 
 /** Returns the bytes of an entry without `ENTRY_OVERHEAD_BYTES`. */

@@ -25,7 +25,6 @@ import {
   withoutWritesOf,
 } from './lineage.ts';
 import type { ReadReply } from './quorum.ts';
-import type { SpareReplicas } from './read-order.ts';
 import type { TargetIncarnations } from './target-incarnations.ts';
 
 /** The record to propose in phase 2, and the result to return once a majority has accepted it. */
@@ -79,7 +78,8 @@ export class ConsensusProposal {
   readonly replies: ReadReply[] = [];
   readonly acceptedBy: NodeId[] = [];
   readonly refusedBy: NodeId[] = [];
-  /** The replicas that the current query or phase 1 has not asked. */
+  /** The request of the current stage, and the replicas that it has not been sent to. */
+  #message: Message | undefined;
   #spareReplicas = NO_NODES;
 
   constructor(options: Pick<ConsensusProposal, 'id' | 'request' | 'operation' | 'writeId' | 'deadline'>) {
@@ -106,26 +106,25 @@ export class ConsensusProposal {
     for (const list of [this.replies, this.acceptedBy, this.refusedBy]) list.length = 0;
   }
 
-  /** Lets the current query or phase 1 ask only a majority. To the others, its request is a lost message. */
-  holdInReserve(spareReplicas: SpareReplicas | undefined): void {
-    this.#spareReplicas = spareReplicas?.choose(this.keyQuorum) ?? NO_NODES;
+  /** Whether none of its ballots has failed. */
+  get isFirstBallot(): boolean {
+    return this.rejectedBallotCount + this.timedOutBallotCount === 0;
   }
 
-  get hasSpareReplicas(): boolean {
-    return this.#spareReplicas.length > 0;
-  }
-
-  /** Sends the request of the query or of phase 1. */
-  sendRequest(effects: Effects): void {
-    const message = this.#createRequest();
+  /**
+   * Sends the request of the current stage.
+   * @param spareReplicas are left out. To them, the request is a lost message.
+   */
+  sendRequest(effects: Effects, spareReplicas = NO_NODES, message = this.#createRequest()): void {
+    this.#message = message;
+    this.#spareReplicas = spareReplicas;
     for (const replica of this.keyQuorum.replicas)
-      if (!this.#spareReplicas.includes(replica)) effects.send(replica, message);
+      if (!spareReplicas.includes(replica)) effects.send(replica, message);
   }
 
-  /** After a refusal in phase 1, since the other replicas that were asked are no majority. */
+  /** After a refusal, since the other replicas that were asked are no majority. */
   askSpareReplicas(effects: Effects): void {
-    if (this.stage !== 'preparing') return;
-    for (const replica of this.#spareReplicas) effects.send(replica, this.#createRequest());
+    for (const replica of this.#spareReplicas) effects.send(replica, must(this.#message, 'request'));
     this.#spareReplicas = NO_NODES;
   }
 

@@ -10,7 +10,7 @@ import type { Message } from '../message.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { createTimerId } from '../timer.ts';
-import { expectsNextWrite, isCell } from './cell-records.ts';
+import { expectsNextWrite, isCell, isReceiptCell } from './cell-records.ts';
 import { replyToClient } from './client-reply.ts';
 import { type ClientRequest, getTransferTicks } from './client-request.ts';
 import type { ProposalPlan } from './consensus-proposal.ts';
@@ -161,11 +161,11 @@ export class ConsensusRegister {
     if (message.higher !== undefined) return this.#addRefusal(proposal, from, now, effects);
     proposal.acceptedBy.push(from);
     if (message.nextBallot === undefined) proposal.nextBallot = undefined;
-    const { keyQuorum, targets, nextBallot: ballot, plan } = proposal;
+    const { keyQuorum, targets, nextBallot: ballot, plan, acceptedBy: promisedBy } = proposal;
     if (!keyQuorum.isReachedBy(proposal.acceptedBy)) return;
     if (ballot !== undefined && plan?.record !== undefined) {
       const usableUntil = now + PREPARED_TIMEOUTS * this.#options.settings.operationTimeoutTicks;
-      this.preparedBallots.add({ ballot, record: plan.record, keyQuorum, targets, usableUntil });
+      this.preparedBallots.add({ ballot, record: plan.record, promisedBy, keyQuorum, targets, usableUntil });
     }
     this.#finishDecided(proposal, now, effects);
   }
@@ -200,10 +200,10 @@ export class ConsensusRegister {
   /** The fast path for reads: a version that a majority returns is decided, so nothing need be promised. */
   #query(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
     if (!this.#startAttempt(proposal, 'querying', now, effects)) return;
-    if (proposal.queryCount++ === 0) proposal.holdInReserve(this.#spareReplicas);
-    proposal.isQueryDue = proposal.hasSpareReplicas;
+    const spares = proposal.queryCount++ === 0 ? this.#spareReplicas?.choose(proposal.keyQuorum) : undefined;
+    proposal.isQueryDue = spares !== undefined && spares.length > 0;
     if (proposal.isQueryDue) this.#setTimer(proposal, this.#options.settings.nextReplicaTicks, now, effects);
-    proposal.sendRequest(effects);
+    proposal.sendRequest(effects, spares);
   }
 
   /** Most likely a write is on its way. A ballot would defeat it, unless it is this node's and so comes first. */
@@ -225,11 +225,10 @@ export class ConsensusRegister {
     }
     if (this.#proposeIfPrepared(proposal, now, effects)) return;
     if (!this.#startAttempt(proposal, 'preparing', now, effects)) return;
-    const isFirst = proposal.rejectedBallotCount + proposal.timedOutBallotCount === 0;
     // Only for cells. For other keys, a promise also tells a replica that the key is written through consensus.
-    if (isFirst && isCell(proposal.operation.key, this.#options.settings.cellPrefix))
-      proposal.holdInReserve(this.#spareReplicas);
-    proposal.sendRequest(effects);
+    const hasSpares =
+      proposal.isFirstBallot && isCell(proposal.operation.key, this.#options.settings.cellPrefix);
+    proposal.sendRequest(effects, hasSpares ? this.#spareReplicas?.choose(proposal.keyQuorum) : undefined);
   }
 
   /** Skips phase 1 if the key's last accept has done it. Returns whether it has. */
@@ -237,11 +236,11 @@ export class ConsensusRegister {
     const { operation } = proposal;
     const prepared = this.preparedBallots.take(operation.key, now);
     if (prepared === undefined || operation.kind !== 'cas' || operation.token !== undefined) return false;
-    const { ballot, record, keyQuorum, targets } = prepared;
+    const { ballot, record, promisedBy, keyQuorum, targets } = prepared;
     // The record may be outdated, which only phase 2 would show. So it must not be the reason for a mismatch.
     if (record.value !== operation.expected || isExpired(record, now)) return false;
     proposal.begin('preparing', ballot, keyQuorum, targets);
-    proposal.replies.push({ from: this.#options.id, record });
+    for (const from of promisedBy) proposal.replies.push({ from, record });
     this.#setBallotTimer(proposal, now, effects);
     this.#propose(proposal, now, effects);
     return true;
@@ -303,7 +302,14 @@ export class ConsensusRegister {
     const nextBallot = preparesNext ? clock.next(now) : undefined;
     proposal.nextBallot = nextBallot;
     const message = nextBallot === undefined ? accept : { nextBallot, ...accept };
-    for (const replica of replicas) effects.send(replica, message);
+    // Only its writer reads such a record, unless that fails. So the majority that has just replied is enough.
+    const hasSpares =
+      preparesNext &&
+      proposal.isFirstBallot &&
+      !settings.queryAsksAll &&
+      isReceiptCell(record.key, settings.cellPrefix);
+    const isSpare = (replica: NodeId): boolean => proposal.replies.every(({ from }) => from !== replica);
+    proposal.sendRequest(effects, hasSpares ? replicas.filter(isSpare) : undefined, message);
   }
 
   /** Counts a refusal. Once no majority is possible, backs off for a random delay before the next ballot. */

@@ -1,4 +1,4 @@
-import type { Key } from '../../../base/model/ids.ts';
+import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import type { Version } from '../../../base/model/version.ts';
 import type { KeyQuorum } from './key-quorum.ts';
@@ -8,6 +8,7 @@ import type { TargetIncarnations } from './target-incarnations.ts';
 export interface PreparedBallot {
   readonly ballot: Version;
   readonly record: StoredRecord;
+  readonly promisedBy: readonly NodeId[];
   readonly keyQuorum: KeyQuorum;
   readonly targets: TargetIncarnations;
   /** The purge of tombstones assumes that no ballot stays in use for long. */

@@ -46,6 +46,20 @@ export function* readCellsInBatches(
   return cells;
 }
 
+/** Returns the probable state of all cells, if there is one and they are small. */
+export function guessCells(context: TaskContext, names: readonly string[]): readonly SeenCell[] | undefined {
+  const cells: SeenCell[] = [];
+  let characters = 0;
+  for (const name of names) {
+    const text = context.guess(name);
+    characters += text?.length ?? 0;
+    if (text === undefined || characters > SMALL_BATCH_CHARACTERS) return undefined;
+    cells.push(parseCell(name, text));
+  }
+  context.reserve(characters);
+  return cells;
+}
+
 export function countCharacters(cells: readonly SeenCell[]): number {
   return cells.reduce((sum, { text }) => sum + (text?.length ?? 0), 0);
 }

@@ -30,6 +30,8 @@ export interface AtomicDriver {
   /** Submits an operation to the node. A reply is of no use after `timeoutTicks`, which may be infinite. */
   operate(operation: Operation, timeoutTicks: number, onResult: (result: OperationResult) => void): void;
   list(listing: RangeListing, timeoutTicks: number, onPage: (page: KeyPage) => void): void;
+  /** See `Node.guessValue`. Any result is safe. */
+  guess(name: string): string | null | undefined;
   /** With 0 ticks: as soon as possible. */
   sleep(ticks: number, onElapsed: () => void): void;
 }
@@ -143,6 +145,7 @@ export class AtomicCoordinator {
       settings,
       deadline,
       now: () => this.#driver.now(),
+      guess: (name) => this.#driver.guess(name),
       isOver: () => this.#driver.now() >= deadline || isAbandoned?.() === true,
       createId: () => `${processId}-${(++this.#idCount).toString(36)}`,
       drawBelow: (bound) => drawBelow(bound, random, { round: this.#drawCount++ }),

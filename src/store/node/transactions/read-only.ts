@@ -10,7 +10,7 @@ import type { AtomicResult, Transaction } from '../../../base/model/transaction.
 import { KEY_CELLS, type SeenCell } from './cell.ts';
 import { readCellsInBatches } from './cell-access.ts';
 import { getCellName, passes } from './checks.ts';
-import { settle } from './settle.ts';
+import { settle, waitForGuessedWrites } from './settle.ts';
 import type { Task, TaskContext } from './task.ts';
 
 /** Returns undefined if it cannot show that the cells fit together. The caller then places intents. */
@@ -19,6 +19,7 @@ export function* readWithoutIntents(
   { checks, reads }: Transaction,
   names: readonly string[],
 ): Task<AtomicResult<'transact'> | undefined> {
+  yield* waitForGuessedWrites(context, names);
   const cells = yield* readCurrent(context, names);
   const find = (name: string) => must(cells[names.indexOf(name)], 'cell', name).cell;
   const check = checks.findIndex((candidate) => !passes(candidate, find(getCellName(candidate))));

@@ -1,12 +1,14 @@
 /** How anybody who meets an intent gets rid of it, whether or not its coordinator is still alive. */
 import { applyDecision, type Intent, type SeenCell } from './cell.ts';
-import { readCell, readCells, swapCell, swapCells } from './cell-access.ts';
-import { backOffSince, type Task, type TaskContext } from './task.ts';
+import { guessCells, readCell, readCells, swapCell, swapCells } from './cell-access.ts';
+import { backOffSince, sleep, type Task, type TaskContext } from './task.ts';
 
 /** A transaction may be pending for one operation timeout, and for another with each this many cells. */
 const CELLS_PER_TIMEOUT = 32;
 /** For this fraction of an operation timeout an intent is left to its coordinator, since help would only disturb it. */
 const GRACE_DIVISOR = 4;
+/** More than `GRACE_DIVISOR`, so that a receipt is finished before others help. */
+const BATCHES_PER_TIMEOUT = 16;
 
 /**
  * Returns a state of the cell, `first` or a later one, that has no intent and no expired content. Expired
@@ -46,19 +48,36 @@ export function* readSettled(context: TaskContext, name: string): Task<SeenCell>
   return yield* settle(context, yield* readCell(context, name));
 }
 
+/** Saves the reads that would only find an intent, and wait for it. Waits for one state of each cell at most. */
+export function* waitForGuessedWrites(context: TaskContext, names: readonly string[]): Task<void> {
+  const since = context.now();
+  for (const { name, text, cell } of guessCells(context, names) ?? [])
+    while (
+      cell.intent?.write !== undefined &&
+      isRecent(context, cell.intent, since) &&
+      context.guess(name) === text
+    )
+      yield* backOffSince(context, since);
+}
+
+function isRecent(context: TaskContext, { at }: Intent, waitingSince: number): boolean {
+  // A time far in the future comes from a wrong clock, and must not make a reader wait at each cell anew.
+  const age = Math.max(context.now() - waitingSince, Math.abs(context.now() - (at ?? waitingSince)));
+  return age < context.settings.operationTimeoutTicks / GRACE_DIVISOR;
+}
+
 /** Takes one step toward the end of an intent. Returns the new state of the cell, if that is known. */
 function* resolveIntent(
   context: TaskContext,
   seen: SeenCell,
-  { id, primary: primaryName, at }: Intent,
+  intent: Intent,
   waitingSince: number,
 ): Task<SeenCell | string | undefined> {
+  const { id, primary: primaryName } = intent;
   const { operationTimeoutTicks } = context.settings;
-  // A time far in the future comes from a wrong clock, and must not make a reader wait at each cell anew.
-  const age = Math.max(context.now() - waitingSince, Math.abs(context.now() - (at ?? waitingSince)));
-  if (age < operationTimeoutTicks / GRACE_DIVISOR) {
+  if (isRecent(context, intent, waitingSince)) {
     yield* backOffSince(context, waitingSince);
-    return undefined;
+    return context.guess(seen.name) === seen.text ? seen : undefined;
   }
   const isPrimary = primaryName === seen.name;
   const primary = isPrimary ? seen : yield* readCell(context, primaryName);
@@ -88,8 +107,33 @@ export function* finishCommit(
   primary: SeenCell,
   others: readonly SeenCell[],
 ): Task<SeenCell | string> {
-  const finishPrimary = () => swapCell(context, primary, applyDecision(primary.cell, 'commit'));
-  if (!context.settings.finishPrimaryLast) yield* finishPrimary();
+  yield* finishOthers(context, primary, others);
+  return yield* finishPrimary(context, primary);
+}
+
+function finishPrimary(context: TaskContext, primary: SeenCell): Task<SeenCell | string> {
+  return swapCell(context, primary, applyDecision(primary.cell, 'commit'));
+}
+
+/**
+ * Like `finishCommit`, if the primary is a cell of receipts, for which hardly anybody waits. Those of many
+ * transactions are finished at the same moment, in the background, and so share their messages and disk writes.
+ */
+export function* finishCommitLazily(
+  context: TaskContext,
+  primary: SeenCell,
+  others: readonly SeenCell[],
+): Task<void> {
+  yield* finishOthers(context, primary, others);
+  context.spawn(function* (background) {
+    const interval = Math.ceil(background.settings.operationTimeoutTicks / BATCHES_PER_TIMEOUT);
+    yield* sleep(interval - (background.now() % interval));
+    yield* finishPrimary(background, primary);
+  });
+}
+
+function* finishOthers(context: TaskContext, primary: SeenCell, others: readonly SeenCell[]): Task<void> {
+  if (!context.settings.finishPrimaryLast) yield* finishPrimary(context, primary);
   const isUnfinished = ({ cell }: SeenCell) => cell.intent?.id === primary.cell.intent?.id;
   let unfinished = others.filter(isUnfinished);
   while (unfinished.length > 0) {
@@ -100,5 +144,4 @@ export function* finishCommit(
       .map(({ name }) => name);
     unfinished = doubtful.length === 0 ? [] : (yield* readCells(context, doubtful)).filter(isUnfinished);
   }
-  return yield* finishPrimary();
 }

@@ -30,6 +30,8 @@ export interface TaskContext {
   readonly deadline: number;
   /** Whether the deadline has passed, or the client has gone. */
   readonly isOver: () => boolean;
+  /** Returns the probable text of a cell, at no cost. No result may rest on it unless a swap has confirmed it. */
+  readonly guess: (name: string) => string | null | undefined;
   /** Returns an ID that no coordinator has used or will use. */
   readonly createId: () => string;
   readonly drawBelow: (bound: number) => number;

@@ -24,7 +24,7 @@ import type {
 import { isBackupRunning } from './backup.ts';
 import type { Cell, Intent, SeenCell } from './cell.ts';
 import { applyDecision, KEY_CELLS } from './cell.ts';
-import { readCell, readCells, readCellsInBatches, swapCell, swapCells } from './cell-access.ts';
+import { guessCells, readCell, readCells, readCellsInBatches, swapCell, swapCells } from './cell-access.ts';
 import type { CellQueue, Place } from './cell-queue.ts';
 import { getCellName, passes } from './checks.ts';
 import { readWithoutIntents } from './read-only.ts';
@@ -35,7 +35,7 @@ import {
   findEarlierResult,
   getReceiptCellName,
 } from './receipts.ts';
-import { finishCommit, isSettled, settle } from './settle.ts';
+import { finishCommit, finishCommitLazily, isSettled, settle, waitForGuessedWrites } from './settle.ts';
 import { backOff, type Task, type TaskContext } from './task.ts';
 
 type Result = AtomicResult<'transact'>;
@@ -135,7 +135,8 @@ class Attempt {
     const removals = this.#held.map((seen) => [seen, applyDecision(seen.cell, 'abort')] as const);
     try {
       if (this.#unfinishedPrimary === undefined) yield* swapCells(context, removals);
-      else yield* finishCommit(context, this.#unfinishedPrimary, this.#held);
+      else if (this.#token === undefined) yield* finishCommit(context, this.#unfinishedPrimary, this.#held);
+      else yield* finishCommitLazily(context, this.#unfinishedPrimary, this.#held);
     } finally {
       if (this.#hasCommitted)
         for (const { key } of this.#transaction.writes) this.#queue.outdate(KEY_CELLS + key);
@@ -145,21 +146,35 @@ class Attempt {
 
   /** Reads all cells. Most conflicts show here, before any intent holds up others. */
   *#readAndCheck(): Task<readonly SeenCell[] | Result> {
+    const checkedNames = this.#transaction.checks.map(getCellName);
+    yield* waitForGuessedWrites(this.#context, checkedNames);
+    const guesses = guessCells(this.#context, this.#names);
+    if (guesses?.every((seen) => this.#isReadyForIntent(seen))) return guesses;
+    const changed = guesses?.find((seen) => this.#findHopelessCheck(seen) !== -1);
+    if (changed !== undefined && !this.#mustRecordConflict) {
+      const check = this.#findHopelessCheck(yield* readCell(this.#context, changed.name));
+      if (check !== -1) return { kind: 'conflict', check };
+    }
     const cells = [...(yield* readCellsInBatches(this.#context, this.#names))];
     if (this.#mustRecordConflict) return cells;
     const earlyCheck = cells.map((seen) => this.#findHopelessCheck(seen)).find((check) => check !== -1);
     if (earlyCheck !== undefined) return { kind: 'conflict', check: earlyCheck };
-    const checkedNames = new Set(this.#transaction.checks.map(getCellName));
     const isClear = (seen: SeenCell) =>
       seen.cell.intent?.write === undefined || this.#findHopelessCheck(seen) !== -1;
     for (const [index, unsettled] of cells.entries()) {
-      if (!checkedNames.has(unsettled.name)) continue;
+      if (!checkedNames.includes(unsettled.name)) continue;
       const seen = yield* settle(this.#context, unsettled, isClear);
       const check = this.#findHopelessCheck(seen);
       if (check !== -1) return { kind: 'conflict', check };
       cells[index] = seen;
     }
     return cells;
+  }
+
+  /** Such a state need not be read, since all that follows from it is a swap, which is refused if it is wrong. */
+  #isReadyForIntent(seen: SeenCell): boolean {
+    const isRepeated = this.#token !== undefined && findEarlierResult(seen.cell, this.#token) !== undefined;
+    return !isRepeated && isSettled(this.#context, seen) && this.#findFailedCheck(seen) === -1;
   }
 
   /** Finds a check that fails whatever becomes of the cell's intent, and whatever the clocks show. */

@@ -134,6 +134,7 @@ export class AtomicService {
     const { requestQueue } = this.#node;
     return {
       now: () => this.now,
+      guess: (name) => this.#node.core?.guessValue(toReservedKey(name)),
       operate: (operation, timeoutMs, onResult) => {
         const reply = this.#defer(onResult);
         const stored = { ...operation, key: toReservedKey(operation.key) };

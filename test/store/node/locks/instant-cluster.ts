@@ -1,7 +1,7 @@
 import { must } from '../../../../src/base/lib/assert.ts';
 import { Queue } from '../../../../src/base/lib/queue.ts';
 import { openStream } from '../../../../src/base/lib/random.ts';
-import { type NodeId, nodeId, requestId } from '../../../../src/base/model/ids.ts';
+import { key, type NodeId, nodeId, requestId } from '../../../../src/base/model/ids.ts';
 import type { Operation, OperationResult } from '../../../../src/base/model/operation.ts';
 import { tick, ticks as toTicks } from '../../../../src/base/model/time.ts';
 import type { AtomicKind, AtomicRequest, AtomicResult } from '../../../../src/base/model/transaction.ts';
@@ -134,6 +134,7 @@ export class InstantCluster {
     };
     this.#coordinators.push(
       new AtomicCoordinator(options, {
+        guess: (name) => node.guessValue(key(name)),
         now: () => this.#now + (this.clockOffsets[id - 1] ?? 0),
         list: () => {},
         operate: (operation, _, onResult) => this.intercept(operation, submit(operation), onResult),

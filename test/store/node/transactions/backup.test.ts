@@ -15,6 +15,7 @@ async function probe({ deleted = [], hidden = [] }: { deleted?: string[]; hidden
     random: openStream(1, 'test'),
   };
   const coordinator = new AtomicCoordinator(options, {
+    guess: () => undefined,
     now: () => 0,
     sleep: () => {},
     list: ({ tombstones }, _, onPage) => {

@@ -1,5 +1,6 @@
 import test from 'ava';
 import { Dice, openStream } from '../../../../src/base/lib/random.ts';
+import { key } from '../../../../src/base/model/ids.ts';
 import type { Operation, OperationResult } from '../../../../src/base/model/operation.ts';
 import type { AtomicResult, Transaction } from '../../../../src/base/model/transaction.ts';
 import { getConflictPauseMs } from '../../../../src/store/client/transaction.ts';
@@ -44,6 +45,10 @@ class Cluster {
         new AtomicCoordinator(
           { settings, processId, random: openStream(seed, processId) },
           {
+            guess: (name) =>
+              this.isUnavailable({ kind: 'read', key: key(name) })
+                ? undefined
+                : (this.#values.get(name) ?? null),
             now: () => Math.floor(this.now),
             sleep: (ticks, onElapsed) => this.after(ticks, onElapsed),
             list: () => {},

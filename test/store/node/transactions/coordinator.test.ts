@@ -18,6 +18,7 @@ type Fault = 'dies' | 'applied' | 'lost' | 'late';
 class Registers {
   now = 0;
   readonly values = new Map<string, string | null>();
+  guess: (name: string) => string | null | undefined = () => undefined;
   /** Operations of unknown fate that happen only when the test says so. */
   readonly late: Operation[] = [];
   readonly #events: { readonly at: number; readonly run: () => void }[] = [];
@@ -37,6 +38,7 @@ class Registers {
       random: openStream(1, 'test'),
     };
     const coordinator = new AtomicCoordinator(options, {
+      guess: (name) => this.guess(name),
       now: () => this.now,
       sleep: after,
       list: () => {},
