@@ -124,7 +124,8 @@ export interface Settings extends CacheSettings, Protections {
   readonly readAsksAll: boolean;
   /**
    * The same for the first round of a linearizable read or put, of a read through consensus, and of a write of a
-   * cell. If false, a read through consensus also repeats a query whose replies differ, before it takes a ballot.
+   * cell. If false, a read through consensus also repeats a query whose replies differ, before it takes a ballot,
+   * and the short-lived states of a receipt go only to a majority.
    */
   readonly queryAsksAll: boolean;
   /** How long a read waits before it tries more replicas. Should exceed a local round trip. */

@@ -302,7 +302,7 @@ export class ConsensusRegister {
     const nextBallot = preparesNext ? clock.next(now) : undefined;
     proposal.nextBallot = nextBallot;
     const message = nextBallot === undefined ? accept : { nextBallot, ...accept };
-    // Only its writer reads such a record, unless that fails. So the majority that has just replied is enough.
+    // Such a record is seldom read and soon replaced, so the majority that has just replied is enough.
     const hasSpares =
       preparesNext &&
       proposal.isFirstBallot &&

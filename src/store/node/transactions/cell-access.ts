@@ -46,8 +46,10 @@ export function* readCellsInBatches(
   return cells;
 }
 
-/** Returns the probable state of all cells, if there is one and they are small. */
+/** Returns the probable state of all cells, if there is one and they are few and small. */
 export function guessCells(context: TaskContext, names: readonly string[]): readonly SeenCell[] | undefined {
+  // The guess of their size can be wrong too, and a swap fetches the real cell.
+  if (names.length > FIRST_BATCH_CELLS) return undefined;
   const cells: SeenCell[] = [];
   let characters = 0;
   for (const name of names) {

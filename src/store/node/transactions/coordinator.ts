@@ -30,7 +30,7 @@ export interface AtomicDriver {
   /** Submits an operation to the node. A reply is of no use after `timeoutTicks`, which may be infinite. */
   operate(operation: Operation, timeoutTicks: number, onResult: (result: OperationResult) => void): void;
   list(listing: RangeListing, timeoutTicks: number, onPage: (page: KeyPage) => void): void;
-  /** See `Node.guessValue`. Any result is safe. */
+  /** See `Node.guessValue`. An outdated or undecided state only costs time. */
   guess(name: string): string | null | undefined;
   /** With 0 ticks: as soon as possible. */
   sleep(ticks: number, onElapsed: () => void): void;

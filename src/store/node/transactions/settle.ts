@@ -7,7 +7,9 @@ import { backOffSince, sleep, type Task, type TaskContext } from './task.ts';
 const CELLS_PER_TIMEOUT = 32;
 /** For this fraction of an operation timeout an intent is left to its coordinator, since help would only disturb it. */
 const GRACE_DIVISOR = 4;
-/** More than `GRACE_DIVISOR`, so that a receipt is finished before others help. */
+/** A replica can miss a write, so a wait relies on a guess only for this fraction of its time. */
+const GUESS_DIVISOR = 16;
+/** More than `GRACE_DIVISOR`, so that a receipt is usually finished before others help. */
 const BATCHES_PER_TIMEOUT = 16;
 
 /**
@@ -51,33 +53,29 @@ export function* readSettled(context: TaskContext, name: string): Task<SeenCell>
 /** Saves the reads that would only find an intent, and wait for it. Waits for one state of each cell at most. */
 export function* waitForGuessedWrites(context: TaskContext, names: readonly string[]): Task<void> {
   const since = context.now();
-  for (const { name, text, cell } of guessCells(context, names) ?? [])
-    while (
-      cell.intent?.write !== undefined &&
-      isRecent(context, cell.intent, since) &&
-      context.guess(name) === text
-    )
+  for (const seen of guessCells(context, names) ?? [])
+    while (seen.cell.intent?.write !== undefined && seemsUnchanged(context, seen, since))
       yield* backOffSince(context, since);
 }
 
-function isRecent(context: TaskContext, { at }: Intent, waitingSince: number): boolean {
-  // A time far in the future comes from a wrong clock, and must not make a reader wait at each cell anew.
-  const age = Math.max(context.now() - waitingSince, Math.abs(context.now() - (at ?? waitingSince)));
-  return age < context.settings.operationTimeoutTicks / GRACE_DIVISOR;
+function seemsUnchanged(context: TaskContext, { name, text }: SeenCell, waitingSince: number): boolean {
+  const ticks = Math.min(context.settings.operationTimeoutTicks, context.deadline - waitingSince);
+  return context.now() - waitingSince < ticks / GUESS_DIVISOR && context.guess(name) === text;
 }
 
-/** Takes one step toward the end of an intent. Returns the new state of the cell, if that is known. */
+/** Takes one step toward the end of an intent. Returns the state to go on with, unless the cell must be read. */
 function* resolveIntent(
   context: TaskContext,
   seen: SeenCell,
-  intent: Intent,
+  { id, primary: primaryName, at }: Intent,
   waitingSince: number,
 ): Task<SeenCell | string | undefined> {
-  const { id, primary: primaryName } = intent;
   const { operationTimeoutTicks } = context.settings;
-  if (isRecent(context, intent, waitingSince)) {
+  // A time far in the future comes from a wrong clock, and must not make a reader wait at each cell anew.
+  const age = Math.max(context.now() - waitingSince, Math.abs(context.now() - (at ?? waitingSince)));
+  if (age < operationTimeoutTicks / GRACE_DIVISOR) {
     yield* backOffSince(context, waitingSince);
-    return context.guess(seen.name) === seen.text ? seen : undefined;
+    return seemsUnchanged(context, seen, waitingSince) ? seen : undefined;
   }
   const isPrimary = primaryName === seen.name;
   const primary = isPrimary ? seen : yield* readCell(context, primaryName);

@@ -7,7 +7,7 @@
  *    together. Cells that are only read get one too. Never wait for a cell while holding a later one.
  * 3. If a backup is running, give up the intents, wait, and begin again.
  * 4. Commit: one swap that marks the primary's intent. Only this step can leave the result unknown.
- * 5. Reply, and turn the intents into contents (`finishCommit`).
+ * 5. Reply, and turn the intents into contents (`finishCommit`, `finishCommitLazily`).
  *
  * Invariant: at step 4 the transaction holds all its cells, since an intent is only removed after the primary's
  * has been marked or removed. That moment is its place in the serial order, and lies within the request.
@@ -24,7 +24,15 @@ import type {
 import { isBackupRunning } from './backup.ts';
 import type { Cell, Intent, SeenCell } from './cell.ts';
 import { applyDecision, KEY_CELLS } from './cell.ts';
-import { guessCells, readCell, readCells, readCellsInBatches, swapCell, swapCells } from './cell-access.ts';
+import {
+  countCharacters,
+  guessCells,
+  readCell,
+  readCells,
+  readCellsInBatches,
+  swapCell,
+  swapCells,
+} from './cell-access.ts';
 import type { CellQueue, Place } from './cell-queue.ts';
 import { getCellName, passes } from './checks.ts';
 import { readWithoutIntents } from './read-only.ts';
@@ -108,7 +116,7 @@ class Attempt {
   /** @param maxAtOnce how many intents it may place concurrently */
   *run(maxAtOnce: number): Task<Result | 'again' | 'after-backup'> {
     const context = this.#context;
-    // Not in the queue yet, so that a cell that cannot be read holds up nobody.
+    // Not in the queue yet, so that a cell whose replicas are known to be down holds up nobody.
     let cells = yield* this.#readAndCheck();
     if ('kind' in cells) return cells;
     // An attempt that will only record its conflict needs no turn.
@@ -144,7 +152,7 @@ class Attempt {
     }
   }
 
-  /** Reads all cells. Most conflicts show here, before any intent holds up others. */
+  /** Guesses or reads all cells. Most conflicts show here, before any intent holds up others. */
   *#readAndCheck(): Task<readonly SeenCell[] | Result> {
     const checkedNames = this.#transaction.checks.map(getCellName);
     yield* waitForGuessedWrites(this.#context, checkedNames);
@@ -209,6 +217,7 @@ class Attempt {
       const refused = yield* this.#placeIntents(batch);
       if (!Array.isArray(refused)) return refused;
       open.unshift(...(yield* readCells(context, refused)));
+      if (refused.length > 0) context.reserve(countCharacters([...this.#held, ...open]));
     }
     return undefined;
   }

@@ -36,6 +36,7 @@ class Registers {
       settings: { ...PROTECTED, operationTimeoutTicks: TIMEOUT },
       processId: `p${this.#processCount++}`,
       random: openStream(1, 'test'),
+      maxCharacters: 1_000_000,
     };
     const coordinator = new AtomicCoordinator(options, {
       guess: (name) => this.guess(name),
@@ -206,4 +207,52 @@ test('receipts that share a cell are each kept for their own time', (t) => {
   t.deepEqual(writeAt(0, 'mine'), ['mine']);
   t.deepEqual(writeAt(RECEIPT_TICKS - 100, second), ['mine', second]);
   t.deepEqual(writeAt(RECEIPT_TICKS + 100, third), [second, third]);
+});
+
+test('right guesses save the reads of all cells but the barrier', (t) => {
+  const registers = new Registers();
+  registers.guess = (name) => registers.values.get(name) ?? null;
+  t.is(registers.transact(writeAll('1')).operationCount, 8);
+});
+
+test('an outdated guess is not returned, and neither passes nor fails a check', (t) => {
+  const registers = new Registers();
+  const write = (value: string) => {
+    const { result } = registers.transact(writeAll(value));
+    return [{ key: 'a', rev: result?.kind === 'committed' ? result.rev : null }];
+  };
+  const outdatedChecks = write('1');
+  const outdated = new Map(registers.values);
+  const checks = write('2');
+  registers.guess = (name) => outdated.get(name) ?? null;
+  t.is(registers.read(KEYS), '222');
+  t.is(registers.transact({ ...writeAll('3'), checks: outdatedChecks }).result?.kind, 'conflict');
+  t.is(registers.transact({ ...writeAll('3'), checks }).result?.kind, 'committed');
+  t.like(registers.transact({ ...writeAll('4'), reads: ['a'] }).result, { reads: [{ value: '3' }] });
+});
+
+test('a guess that was never decided is no receipt, and its intent holds nobody up for long', (t) => {
+  for (let at = 0; at < 8; at += 1) {
+    const undecided = new Registers();
+    undecided.transact(writeOnce('mine', 'first', '1'), { at, kind: 'dies' });
+    const registers = new Registers();
+    registers.guess = (name) => undecided.values.get(name) ?? null;
+    t.is(registers.read(['a']), '-');
+    t.true(registers.now < TIMEOUT / 4);
+    t.is(registers.transact(writeOnce('mine', 'repeated', '1')).result?.kind, 'committed');
+    t.is(registers.read(['a']), '1');
+  }
+});
+
+test('a guess that large cells are missing does not get past the bound on memory', (t) => {
+  for (const count of [4, 64]) {
+    const registers = new Registers();
+    const writes = Array.from({ length: count }, (_, nth) => ({ key: `k${nth}`, value: '1' }));
+    const large = JSON.stringify({ content: { value: 'v'.repeat(400_000), rev: 'old' } });
+    for (const { key } of writes) registers.values.set(`txn/${key}`, large);
+    registers.guess = () => null;
+    const { result, operationCount } = registers.transact({ writes });
+    t.deepEqual(result, { kind: 'failed', reason: 'too-large' });
+    t.true(operationCount < 16);
+  }
 });

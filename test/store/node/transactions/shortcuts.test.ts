@@ -42,10 +42,10 @@ test('a value that moves between two keys is found, even if each read misses it 
   const readB = holdRead(cluster, 'b');
   const call = transact(cluster, 0, { reads: ['a', 'b'] });
   write(cluster, 1, { a: '1', b: null });
-  const readA = holdRead(cluster, 'a');
+  const returnToA = cluster.holdBack(({ key }) => key.endsWith('txn/a'));
   readB();
   write(cluster, 1, { a: null, b: '1' });
-  readA();
+  returnToA();
   cluster.advance(500);
   t.like(call.result, { reads: [null, { value: '1' }] });
 });
