@@ -60,7 +60,7 @@ soak: Application dist/.tests ## run long tests: many seeds, many keys
 	@SOAK=1 $(bin)/ava --timeout=30m $(patsubst %,dist/test/runner/race/%.test.js,apps spellings/spellings)
 	@SOAK=1 $(bin)/ava --timeout=30m dist/test/runner/explore/explore.test.js
 	@SOAK=1 $(bin)/ava --timeout=20m $(patsubst %,dist/test/%.test.js,sim/traffic/decoder systems/servers/traffic systems/servers/story)
-	@for swarm in transactions bank locks transactions-on-lost-disks; do ./Application sweep testcases/swarm/$$swarm.yaml --seeds 1..10000 || exit; done
+	@for swarm in transactions bank locks purged-locks transactions-on-lost-disks; do ./Application sweep testcases/swarm/$$swarm.yaml --seeds 1..10000 || exit; done
 
 site: dist/.site ## build the player: dist/site works from any web server, offline
 

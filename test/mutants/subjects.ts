@@ -145,7 +145,12 @@ export const SUBJECTS: readonly Subject[] = [
   { mutants: TRANSACTION_SHORTCUT_MUTANTS, hunts: [readSwarmHunt('bank'), readSwarmHunt('transactions')] },
   {
     mutants: LOCK_SHORTCUT_MUTANTS,
-    hunts: [readSwarmHunt('locks'), readSwarmHunt('bank'), readHunt('locks under loss')],
+    hunts: [
+      readSwarmHunt('locks'),
+      readSwarmHunt('bank'),
+      readHunt('locks under loss'),
+      readSwarmHunt('purged-locks'),
+    ],
   },
   { mutants: WATCH_MUTANTS, hunts: [readHunt('watchers')] },
   {

@@ -157,6 +157,15 @@ export const LOCK_SHORTCUT_MUTANTS: readonly Mutant[] = [
     find: 'comparedAt - lockLifeTicks',
     replace: 'now',
     breaks: 'the tombstone of a lock is purged before every replica has it',
+    escapes:
+      'the swarm purged-locks does not pass, but is only undecided: register cannot fail a key that had a ttl',
+  },
+  {
+    name: 'retaken-lock-purged',
+    file: 'src/store/node/repair/tombstone-purge.ts',
+    find: 'if (this.#lockSeenAt.size > 0) this.#lockSeenAt.delete(key);',
+    replace: '',
+    breaks: 'a deleted lock is purged although it has been granted again',
   },
   {
     name: 'preparing-accept-ignores-promises',
