@@ -47,9 +47,11 @@ const MAX_REQUESTS = 600;
  * removed on its own. Returns undefined if there is no workload, or if it has too many requests.
  */
 export function replaceWorkload(scenario: Scenario): Scenario | undefined {
-  // A scripted request is always HTTP, and its tick would count from the wrong moment.
-  const hasAdapter = scenario.hosts.some(({ process }) => process !== undefined && 'adapter' in process);
-  if (scenario.workload === undefined || hasAdapter || scenario.startup?.timeFrom === 'ready')
+  // A scripted request is always plain HTTP, and its tick would count from the wrong moment.
+  const hasOwnRequests = scenario.hosts.some(
+    ({ process }) => process?.use === 'workload' && (process.adapter ?? process.http) !== undefined,
+  );
+  if (scenario.workload === undefined || hasOwnRequests || scenario.startup?.timeFrom === 'ready')
     return undefined;
   const requests: Extract<RareEvent, { kind: 'requested' }>[] = [];
   runUntilFailure(() =>

@@ -1,6 +1,6 @@
-import type { RaceSchedule } from './race-schedule.ts';
-
 /** Stands in for `protocol.file` if hosts run services (ordinary servers), which each name their program. */
+import type { HttpApi } from './http-api.ts';
+import type { RaceSchedule } from './race-schedule.ts';
 export const SERVICES_PLACEHOLDER = 'services';
 
 /** The servers of `use`, with their default ports. `redis` is simulated; the others are the installed ones. */
@@ -67,6 +67,7 @@ export interface WorkloadHostPlan extends ProcessFields {
   readonly use: 'workload';
   /** The module that does each operation, relative to the scenario's folder. Without one, they are HTTP requests. */
   readonly adapter?: string;
+  readonly http?: HttpApi;
   readonly file?: never;
   readonly command?: never;
 }

@@ -8,10 +8,16 @@ export function countWorkloadHosts({ services, workload }: ServicesFile): number
 
 export function planWorkloadHost(
   { services, clients }: ServicesFile,
-  { adapter, env }: WorkloadFields,
+  { adapter, http, env }: WorkloadFields,
 ): WorkloadHostPlan {
   const service = nameWorkload(Object.keys({ ...services, ...clients }));
-  return { service, use: 'workload', ...(adapter !== undefined && { adapter }), ...(env && { env }) };
+  return {
+    service,
+    use: 'workload',
+    ...(adapter !== undefined && { adapter }),
+    ...(http && { http }),
+    ...(env && { env }),
+  };
 }
 
 /** By default the services with a port, or all if none has one. Only an adapter can talk to a server of `use`. */

@@ -27,7 +27,7 @@ export function planWorkload(file: ScenarioFile): WorkloadPlan | undefined {
   if (file.workload === undefined) return undefined;
   const { start, timeout, think, every, watch, ...fields } = file.workload;
   // These are in the plans of the workload's hosts.
-  const { adapter: _adapter, hosts: _hosts, env: _env, ...passthroughFields } = fields;
+  const { adapter: _adapter, http: _http, hosts: _hosts, env: _env, ...passthroughFields } = fields;
   const { startTick, timeoutTicks } = DEFAULT_TIMES[file.profile];
   return {
     ...passthroughFields,

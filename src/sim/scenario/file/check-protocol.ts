@@ -29,7 +29,7 @@ export function checkProtocol(file: ScenarioFile, reportError: ReportError): voi
   for (const field of ['addresses', 'reads', 'stalls'] as const)
     if (services === undefined && file.network[field] !== undefined)
       reportError(['network', field], `${field} applies only to services`, 'a scenario with services');
-  for (const field of ['target', 'adapter', 'hosts', 'env'] as const)
+  for (const field of ['target', 'http', 'adapter', 'hosts', 'env'] as const)
     if (services === undefined && file.workload?.[field] !== undefined)
       reportError(['workload', field], `${field} applies only to services`, 'a scenario with services');
   for (const { checker } of file.expect)

@@ -4,6 +4,7 @@ import { joinWithOr } from '../../../base/lib/words.ts';
 import { hasStartup, planServices } from '../expand/services.ts';
 import { listTargets } from '../expand/workload-hosts.ts';
 import { listAwaited, nameServiceHosts, type ProcessPlan } from '../services.ts';
+import { checkHttpWorkload } from './http-fields.ts';
 import type { Path } from './positions.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
 import type { ReportError } from './with-check.ts';
@@ -51,6 +52,7 @@ export function checkServiceNames(file: ScenarioFile, reportError: ReportError):
 export function checkWorkloadTarget(file: ScenarioFile, reportError: ReportError): void {
   const { services = {}, workload } = file;
   if (workload === undefined) return;
+  checkHttpWorkload(workload, reportError);
   const targets = listTargets(file, workload);
   const needsAdapter = 'an adapter, or a target that speaks HTTP';
   if (targets.length === 0) reportError(['workload'], 'no service can get the operations', needsAdapter);

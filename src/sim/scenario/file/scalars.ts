@@ -95,6 +95,14 @@ export function text(min: number, max: number) {
   );
 }
 
+/** A string that matches the pattern. */
+export function matching(pattern: RegExp, allowed: string) {
+  return scalar((input) => (typeof input === 'string' ? pattern.exec(input)?.[0] : undefined), {
+    allowed,
+    json: { type: 'string', pattern: pattern.source },
+  });
+}
+
 /** A key in the store. */
 export const key = text(1, 1000);
 

@@ -1,7 +1,9 @@
 /** The schemas of a scenario file's `services` and `clients` sections: programs that run on simulated hosts. */
 import * as v from 'valibot';
+import type { HttpApi } from '../http-api.ts';
 import { type DatabaseName, nameServiceHosts, type ProcessPlan, SERVER_PORTS } from '../services.ts';
-import { boolean, integer, oneOf, text, tick } from './scalars.ts';
+import { httpField } from './http-fields.ts';
+import { boolean, integer, matching, oneOf, text, tick } from './scalars.ts';
 import {
   choice,
   isMap,
@@ -31,13 +33,6 @@ export const envField = optional(
   recordOf(variableValue, 'variables and their values'),
   'environment variables',
 );
-
-function matching(pattern: RegExp, allowed: string) {
-  return scalar((input) => (typeof input === 'string' ? pattern.exec(input)?.[0] : undefined), {
-    allowed,
-    json: { type: 'string', pattern: pattern.source },
-  });
-}
 
 /** One text or a list of them. The result is a list. */
 function oneOrMore(item: ReturnType<typeof text>, noun: string) {
@@ -235,6 +230,7 @@ export const serviceWorkloadFields = {
     oneOrMore(serviceName, 'name'),
     'services that get the operations; by default those with a port',
   ),
+  http: optional(httpField, 'requests and responses of an HTTP store; by default GET and PUT of /{key}'),
   adapter: optional(
     pathOrCommand,
     "module that does each operation with a system's own client, in place of HTTP",
@@ -281,6 +277,7 @@ export function findHostNames(value: unknown): readonly string[] | undefined {
 /** The fields of `workload` that apply only to services. */
 export interface WorkloadFields {
   readonly target?: readonly string[];
+  readonly http?: HttpApi;
   readonly adapter?: string;
   readonly hosts?: number;
   readonly env?: Readonly<Record<string, string>>;

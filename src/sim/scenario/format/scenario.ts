@@ -154,7 +154,13 @@ function toWorkloadHostFields({ hosts, workload }: Scenario): Fields {
   const plan = ownHosts[0]?.process;
   if (plan?.use !== 'workload') return {};
   const count = ownHosts.length === 1 ? undefined : ownHosts.length;
-  return omitUndefined({ target: workload?.target, adapter: plan.adapter, hosts: count, env: plan.env });
+  return omitUndefined({
+    target: workload?.target,
+    adapter: plan.adapter,
+    http: plan.http,
+    hosts: count,
+    env: plan.env,
+  });
 }
 
 function toWorkloadSection(plan: WorkloadPlan): Fields {

@@ -1,7 +1,7 @@
 /**
  * Delivers requests from outside the simulated hosts, such as from a test or a workload, to a service over
- * HTTP. The simulator's clients know only key-value operations, so an operation either maps to a simple
- * request (`read k0` is `GET /k0`) or carries a whole HTTP request in its key.
+ * HTTP. The simulator's clients know only key-value operations, so an operation either maps to a request
+ * by a route of `store-routes.ts`, or carries a whole HTTP request in its key.
  */
 import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage, request as requestOverHttp } from 'node:http';
@@ -10,11 +10,18 @@ import type { Answer, ClientRequest } from '../../../sim/scenario/protocol.ts';
 import { shorten } from '../../../sim/trace/format/name.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 import { FORM_BOUNDARY } from './fetch.ts';
+import { findRoute, type HttpRequest, toStoreAnswer, toStoreRequest } from './store-routes.ts';
 
 /** The port of a service that does not configure one. */
 export const DEFAULT_PORT = 80;
-/** Longer paths are cut in the trace. */
+/** Longer paths and bodies are cut in the trace. */
 const MAX_PATH_LENGTH = 80;
+const MAX_BODY_LENGTH = 160;
+/** During an election, two nodes may each take the other for the leader. */
+const MAX_REDIRECTS = 5;
+const REDIRECTS = [301, 302, 307, 308];
+/** The server may have carried out the request, so a write must not be sent again (RFC 9110, section 15.4.4). */
+const SEE_OTHER = 303;
 /** How long a request waits for a starting service to listen, as a load balancer would. */
 const START_TIMEOUT_MS = 10_000;
 
@@ -37,13 +44,21 @@ export interface ExternalResponse {
   readonly body: string;
 }
 
-interface HttpRequest {
-  readonly method: string;
-  readonly path: string;
-  /** The `host` header may name a port other than the service's default. */
-  readonly headers: Readonly<Record<string, string>>;
-  readonly body: Buffer;
+/** A request, and where it goes. */
+interface AddressedRequest extends HttpRequest {
+  /** An address, or a name to look up. */
+  readonly hostname: string;
+  readonly port: number;
 }
+
+type Exchange =
+  | {
+      readonly kind: 'response';
+      readonly status: number;
+      readonly head: IncomingMessage;
+      readonly body: Buffer;
+    }
+  | { readonly kind: 'error'; readonly code: string | undefined };
 
 /** Encodes an HTTP request as a `put`. The key holds the method, path and headers, and the value the body. */
 export function encodeHttpRequest({ method, path, headers, body }: HttpRequest): ClientRequest {
@@ -75,43 +90,112 @@ export class ExternalRequests {
     this.#getRequestFunction = getRequestFunction;
   }
 
-  /** @param reply may be called more than once; only the first call counts */
-  send(operation: ClientRequest, reply: (answer: Answer) => void, host = this.#process.kernel.host): void {
-    const process = this.#process;
-    const httpRequest = toHttpRequest(operation);
-    if (httpRequest === undefined) return reply(UNAVAILABLE);
-    const { method, path, body } = httpRequest;
-    const { names, host: ownHost } = process.kernel;
-    const { service, port: servicePort = DEFAULT_PORT } = names.plans[host - 1]?.process ?? process.plan;
-    // Node's client would not add a length to the body of a DELETE.
-    const lengthHeader = body.length === 0 ? {} : { 'content-length': body.length };
-    const headers = { host: `${service}:${servicePort}`, ...lengthHeader, ...httpRequest.headers };
-    const port = Number(URL.parse(`http://${headers.host}`)?.port || servicePort);
-    const send = (): void => {
-      const hostname = getAddress(host);
-      // `agent: false` opens a connection per request.
-      const options = { hostname, port, method, path, headers, agent: false };
-      const noteResult = (result: string | number | undefined): void => {
-        if (host !== ownHost && !isSuccess(method, result))
-          process.note(
-            `${method} ${shorten(path, MAX_PATH_LENGTH)} to ${names.getName(host)}:${port} gets ${result}`,
-          );
-      };
-      const outgoing = this.#getRequestFunction()(options, (response) => {
-        noteResult(response.statusCode);
-        response.on('error', () => reply(OUTCOME_UNKNOWN));
-        readBody(response, (latin1Body) => reply(toAnswer(operation, response, latin1Body)));
-      });
-      // A refused connection means that the request had no effect. After other errors, that is unknown.
-      outgoing.on('error', ({ code }: NodeJS.ErrnoException) => {
-        noteResult(code);
-        reply(code === 'ECONNREFUSED' ? UNAVAILABLE : OUTCOME_UNKNOWN);
-      });
-      outgoing.end(body);
-    };
+  /**
+   * @param reply may be called more than once; only the first call counts
+   * @param signal closes the connection, after which there is no reply. Abort it within a step of the process.
+   */
+  send(
+    operation: ClientRequest,
+    reply: (answer: Answer) => void,
+    host = this.#process.kernel.host,
+    signal?: AbortSignal,
+  ): void {
+    const decoded = decodeHttpRequest(operation);
+    if (decoded === undefined) return this.#sendByRoute(operation, reply, host, signal);
+    const request = this.#address(decoded, host);
     // Only whole HTTP requests wait for the server. Workload clients have their own timeouts and retries.
-    if (carriesHttpRequest(operation)) this.#waitForServer(port, send);
-    else send();
+    this.#waitForServer(request.port, () =>
+      this.#exchange(request, signal, (exchange) => {
+        if (exchange.kind === 'error') return reply(toErrorAnswer(exchange.code));
+        const { status, head, body } = exchange;
+        const response: ExternalResponse = {
+          status,
+          headers: head.rawHeaders,
+          body: body.toString('latin1'),
+        };
+        reply({ kind: 'ok', value: JSON.stringify(response) });
+      }),
+    );
+  }
+
+  #sendByRoute(
+    operation: ClientRequest,
+    reply: (answer: Answer) => void,
+    host: number,
+    signal: AbortSignal | undefined,
+  ): void {
+    const { plan } = this.#process;
+    const route = findRoute(operation, plan.use === 'workload' ? plan.http : undefined);
+    if (route === undefined) return reply(UNAVAILABLE);
+    const send = (request: AddressedRequest, redirectCount: number): void =>
+      this.#exchange(request, signal, (exchange) => {
+        const answer =
+          exchange.kind === 'error'
+            ? toErrorAnswer(exchange.code)
+            : toStoreAnswer(route, operation, { status: exchange.status, body: exchange.body.toString() });
+        const next = answer === undefined ? followRedirect(request, exchange, operation) : undefined;
+        if (next !== undefined && redirectCount < MAX_REDIRECTS) return send(next, redirectCount + 1);
+        if (plan.use === 'workload' && !isServed(operation, answer))
+          this.#recordFailure(request, exchange, answer);
+        // A leader that steps down may redirect a write that it has already passed on to others.
+        const isDoubtful = redirectCount > 0 && operation.kind !== 'read' && !isServed(operation, answer);
+        reply(answer === undefined || isDoubtful ? OUTCOME_UNKNOWN : answer);
+      });
+    send(this.#address(toStoreRequest(route, operation), host), 0);
+  }
+
+  #address(request: HttpRequest, host: number): AddressedRequest {
+    const { kernel, plan } = this.#process;
+    const { service, port: servicePort = DEFAULT_PORT } = kernel.names.plans[host - 1]?.process ?? plan;
+    // Node's client would not add a length to the body of a DELETE.
+    const lengthHeader = request.body.length > 0 && { 'content-length': `${request.body.length}` };
+    const headers = { host: `${service}:${servicePort}`, ...lengthHeader, ...request.headers };
+    const port = Number(URL.parse(`http://${headers.host}`)?.port || servicePort);
+    return { ...request, headers, hostname: getAddress(host), port };
+  }
+
+  /** Sends one request. It calls `callback` once, or never if `signal` aborts first. */
+  #exchange(
+    { body, ...options }: AddressedRequest,
+    signal: AbortSignal | undefined,
+    callback: (exchange: Exchange) => void,
+  ): void {
+    if (signal?.aborted) return;
+    let isFinished = false;
+    const abort = (): void => void outgoing.destroy();
+    const finish = (exchange: Exchange): void => {
+      if (isFinished || signal?.aborted) return;
+      isFinished = true;
+      signal?.removeEventListener('abort', abort);
+      callback(exchange);
+    };
+    const fail = ({ code }: NodeJS.ErrnoException): void => finish({ kind: 'error', code });
+    // `agent: false` opens a connection per request.
+    const outgoing = this.#getRequestFunction()({ ...options, agent: false }, (head) => {
+      const chunks: Buffer[] = [];
+      head.on('error', fail);
+      head.on('data', (chunk: Buffer) => chunks.push(chunk));
+      head.on('end', () =>
+        finish({ kind: 'response', status: head.statusCode ?? 0, head, body: Buffer.concat(chunks) }),
+      );
+    });
+    signal?.addEventListener('abort', abort);
+    outgoing.on('error', fail);
+    outgoing.end(body);
+  }
+
+  #recordFailure(
+    { method, path, hostname, port }: AddressedRequest,
+    exchange: Exchange,
+    answer: Answer | undefined,
+  ): void {
+    const { names } = this.#process.kernel;
+    const [host] = names.findHosts(hostname);
+    const target = `${host === undefined ? hostname : names.getName(host)}:${port}`;
+    const looksSuccessful = answer === undefined && exchange.kind === 'response' && exchange.status < 300;
+    const hint = looksSuccessful ? ' (workload.http does not describe this response)' : '';
+    const text = `${method} ${shorten(path, MAX_PATH_LENGTH)} to ${target} gets ${formatExchange(exchange)}${hint}`;
+    this.#process.record({ kind: 'process-remark', text });
   }
 
   /** Calls `callback` once the service's process has listened on `port`, even if it has since closed, or on timeout. */
@@ -131,60 +215,62 @@ export class ExternalRequests {
   }
 }
 
-/** @param result a status, or the code of an error */
-function isSuccess(method: string, result: string | number | undefined): boolean {
-  return typeof result === 'number' && (result < 400 || (result === 404 && method !== 'PUT'));
+/** A refused connection means that the request had no effect. After other errors, that is unknown. */
+function toErrorAnswer(code: string | undefined): Answer {
+  return code === 'ECONNREFUSED' ? UNAVAILABLE : OUTCOME_UNKNOWN;
 }
 
-function carriesHttpRequest({ key }: ClientRequest): boolean {
-  return HTTP_KEY_PATTERN.test(key);
+/** Whether the store has carried out the operation, or has found that its condition does not hold. */
+function isServed({ kind }: ClientRequest, answer: Answer | undefined): boolean {
+  if (answer?.kind !== 'failed') return answer?.kind === 'ok';
+  return kind !== 'put' && answer.reason === (kind === 'create' ? 'exists' : 'not-found');
 }
 
-/**
- * Converts an operation to an HTTP request: decodes one from `encodeHttpRequest`, or maps a read, write or
- * delete to GET, PUT or DELETE. Returns undefined for compare-and-set, which has no HTTP equivalent.
- */
-function toHttpRequest(operation: ClientRequest): HttpRequest | undefined {
-  const { kind, key } = operation;
+function formatExchange(exchange: Exchange): string {
+  if (exchange.kind === 'error') return `${exchange.code}`;
+  const { location } = exchange.head.headers;
+  const body = shorten(exchange.body.toString().replace(/\s+/g, ' ').trim(), MAX_BODY_LENGTH);
+  return `${exchange.status}${location === undefined ? '' : ` to ${shorten(location, MAX_PATH_LENGTH)}`}${body && `: ${body}`}`;
+}
+
+/** Returns the request for the place to which a response redirects it, with the same method and body. */
+function followRedirect(
+  request: AddressedRequest,
+  exchange: Exchange,
+  { kind }: ClientRequest,
+): AddressedRequest | undefined {
+  if (exchange.kind === 'error') return undefined;
+  const { location } = exchange.head.headers;
+  const isRedirect =
+    REDIRECTS.includes(exchange.status) || (exchange.status === SEE_OTHER && kind === 'read');
+  const from = URL.parse(`http://${request.headers['host']}${request.path}`);
+  if (!isRedirect || location === undefined || from === null) return undefined;
+  const to = URL.parse(location, from.href);
+  if (to?.protocol !== 'http:') return undefined;
+  // The 200 or 404 of another page, such as a login form, would say nothing about the key.
+  const getLastName = ({ pathname }: URL): string | undefined => pathname.match(/[^/]+/g)?.at(-1);
+  const isOriginOnly = to.host !== from.host && to.pathname === '/';
+  if (!isOriginOnly && getLastName(to) !== getLastName(from)) return undefined;
+  // Many stores leave out the query, which may hold the key or the consistency level.
+  const path = (isOriginOnly ? from : to).pathname + (to.search || from.search);
+  // The `host` header names the service, and so all of its hosts.
+  if (to.host === from.host) return { ...request, path };
+  const headers = { ...request.headers, host: to.host };
+  return { ...request, path, headers, hostname: to.hostname, port: Number(to.port || DEFAULT_PORT) };
+}
+
+/** The inverse of `encodeHttpRequest`. Returns undefined for an operation on an ordinary key. */
+function decodeHttpRequest(operation: ClientRequest): HttpRequest | undefined {
+  const [, method, path = '', headerLines = ''] = HTTP_KEY_PATTERN.exec(operation.key) ?? [];
+  if (method === undefined) return undefined;
   const text = 'value' in operation ? (operation.value ?? '') : '';
-  const [, method, path = '', headerLines = ''] = HTTP_KEY_PATTERN.exec(key) ?? [];
-  if (method !== undefined) {
-    const pairs = headerLines.split('\n').flatMap((line) => {
-      const [, name = '', value = ''] = /^([^:]+): ?(.*)$/.exec(line) ?? [];
-      return name === '' ? [] : [[name.toLowerCase(), value] as const];
-    });
-    const { [ENCODING_HEADER]: encoding, ...headers } = Object.fromEntries(pairs);
-    // A scenario can script a request with a body but no headers. Most services expect JSON.
-    const defaultHeaders = text === '' ? {} : { 'content-type': 'application/json' };
-    const body = Buffer.from(text, encoding === 'base64' ? encoding : 'utf8');
-    return { method, path, headers: { ...defaultHeaders, ...headers }, body };
-  }
-  const common = { path: `/${encodeURIComponent(key)}`, headers: {}, body: Buffer.from(text) };
-  if (kind === 'read') return { ...common, method: 'GET' };
-  if (kind === 'delete') return { ...common, method: 'DELETE' };
-  return kind === 'cas' ? undefined : { ...common, method: 'PUT', headers: { 'content-type': 'text/plain' } };
-}
-
-function readBody(response: IncomingMessage, callback: (latin1Body: string) => void): void {
-  const chunks: Buffer[] = [];
-  response.on('data', (chunk: Buffer) => chunks.push(chunk));
-  response.on('end', () => callback(Buffer.concat(chunks).toString('latin1')));
-}
-
-/** Converts a response to the result of the operation. `latin1Body` has one character per byte. */
-function toAnswer(
-  operation: ClientRequest,
-  { statusCode = 0, rawHeaders }: IncomingMessage,
-  latin1Body: string,
-): Answer {
-  if (carriesHttpRequest(operation)) {
-    const response: ExternalResponse = { status: statusCode, headers: rawHeaders, body: latin1Body };
-    return { kind: 'ok', value: JSON.stringify(response) };
-  }
-  if (statusCode === 404) return { kind: 'failed', reason: 'not-found' };
-  // A server error may come after the effect, whereas a client error means that the request was rejected.
-  if (statusCode >= 500) return OUTCOME_UNKNOWN;
-  if (statusCode >= 400) return UNAVAILABLE;
-  if (operation.kind === 'read') return { kind: 'ok', value: Buffer.from(latin1Body, 'latin1').toString() };
-  return { kind: 'ok', value: 'value' in operation ? operation.value : null };
+  const pairs = headerLines.split('\n').flatMap((line) => {
+    const [, name = '', value = ''] = /^([^:]+): ?(.*)$/.exec(line) ?? [];
+    return name === '' ? [] : [[name.toLowerCase(), value] as const];
+  });
+  const { [ENCODING_HEADER]: encoding, ...headers } = Object.fromEntries(pairs);
+  // A scenario can script a request with a body but no headers. Most services expect JSON.
+  const defaultHeaders = text === '' ? {} : { 'content-type': 'application/json' };
+  const body = Buffer.from(text, encoding === 'base64' ? encoding : 'utf8');
+  return { method, path, headers: { ...defaultHeaders, ...headers }, body };
 }
