@@ -17,7 +17,14 @@ export type { CutPlan, PairPlan, RaceFinding, RaceStatement, TrialPlan } from '.
 export type { RaceCoverage } from '../runner/race/search/coverage.ts';
 export type { RaceGroup } from '../runner/race/search/finding-groups.ts';
 export type { RaceDepth, RaceDropReason } from '../runner/race/strategies/strategy.ts';
-export type { Adapter, AdapterOperation, AdapterResult, AdapterWrite } from '../sim/scenario/adapter.ts';
+export type {
+  Adapter,
+  AdapterContext,
+  AdapterOperation,
+  AdapterResult,
+  AdapterStep,
+  AdapterWrite,
+} from '../sim/scenario/adapter.ts';
 export type { Answer, ClientRequest, Handlers, NodeContext } from '../sim/scenario/protocol.ts';
 export type {
   RaceActor,

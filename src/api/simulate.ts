@@ -21,7 +21,7 @@ import { sweepScenario } from './sweep.ts';
 export interface SimulateOptions
   extends Omit<
     Partial<Scenario>,
-    'workload' | 'swarm' | 'seed' | 'faults' | 'grading' | 'maelstrom' | 'race'
+    'workload' | 'swarm' | 'seed' | 'faults' | 'grading' | 'maelstrom' | 'race' | 'recovery'
   > {
   /** Number of nodes. Default: 3. */
   readonly nodes?: number | undefined;

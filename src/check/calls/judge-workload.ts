@@ -35,6 +35,8 @@ const WORKLOADS = {
   'g-set': { model: 'broadcast', toFields: toAddOrRead('element', 'value'), readReplyShape: 'list' },
   'g-counter': { model: 'g-counter', toFields: toAddOrRead('delta', 'value'), readReplyShape: 'number' },
   'pn-counter': { model: 'pn-counter', toFields: toAddOrRead('delta', 'value'), readReplyShape: 'number' },
+  set: { model: 'set-full', toFields: toAddOrRead('element', 'value'), readReplyShape: 'list' },
+  queue: { model: 'total-queue', toFields: toQueueOperation },
   kafka: { model: 'kafka', toFields: toLogOperation },
   'lin-kv': { model: 'cas-register', toFields: toRegisterOperation },
   'txn-list-append': { model: 'list-append', toFields: toTransaction },
@@ -49,7 +51,7 @@ const WORKLOADS = {
 export function judgeWorkload(
   workload: keyof typeof WORKLOADS,
   calls: readonly CallRecord[],
-  isolation: IsolationLevel,
+  isolation?: IsolationLevel,
 ): Judgement {
   const successCount = calls.filter(({ reply }) => reply !== undefined).length;
   const seen = `${formatCount(calls.length, 'request')}, ${successCount} ok`;
@@ -105,6 +107,12 @@ function toAddOrRead(argumentField: string, resultField: string): Workload['toFi
     const input = request[argumentField];
     return input === undefined ? undefined : { f: 'add', input };
   };
+}
+
+function toQueueOperation({ request, reply }: CallRecord): OperationFields {
+  const key = `${request['key']}`;
+  if (request['type'] === 'enqueue') return { f: 'enqueue', key, input: request['value'] ?? null };
+  return { f: 'dequeue', key, ...toOutput(reply?.['value']) };
 }
 
 function toLogOperation({ request, reply }: CallRecord): OperationFields | undefined {

@@ -76,6 +76,10 @@ export class TraceIndex {
   readonly calls = new Map<number, CallEvents>();
   /** The first `healed` event, which marks the end of all faults. */
   healed: IndexedEvent<EventOf<'healed'>> | undefined;
+  /** The marks of the phase in which the workload reads everything back. */
+  recoveryBegan: IndexedEvent | undefined;
+  readonly readPasses: IndexedEvent[] = [];
+  recoveryEnded: IndexedEvent<EventOf<'recovery-ended'>> | undefined;
   /** The tick of the latest event. */
   lastTick = 0 as Tick;
   #nextPosition = 0;
@@ -122,6 +126,16 @@ export class TraceIndex {
       case 'watch-closed':
         this.addDataEvent?.(position, event);
         return;
+      case 'recovery-began':
+        this.recoveryBegan = { position, event };
+        return;
+      case 'read-pass-began':
+        this.readPasses.push({ position, event });
+        return;
+      case 'recovery-ended':
+        this.recoveryEnded = { position, event };
+        return;
+      case 'leader-changed':
       case 'disk-changed':
       case 'act-skipped':
         return;

@@ -1,39 +1,45 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { NodeId } from '../../base/model/ids.ts';
 import { formatLogLine } from '../../sim/trace/process-note.ts';
+import { type Access, isWrite } from '../recovery/accesses.ts';
 import { holds, undecided } from '../verdict.ts';
-import { getReadValue, type RequestEvents, type TraceIndex } from './trace-index.ts';
+import type { TraceIndex } from './trace-index.ts';
 import type { Judgement } from './witness.ts';
 
 type Hosts = readonly { readonly number: number; readonly process?: { readonly use?: string } }[];
 
 /**
- * Undecided if no operation of the workload has succeeded, or none of its writes: other checkers then have nothing
- * to judge but reads of keys without a value.
+ * Undecided if no operation of the workload has succeeded, none of its writes, or none of its final reads: other
+ * checkers then have too little to judge.
  */
-export function checkWorkload({ requests, lastOutput }: TraceIndex, hosts: Hosts): Judgement {
-  // A workload's host logs each error.
-  const host = hosts.find(({ process }) => process?.use === 'workload');
-  const lastLine = lastOutput.get(host?.number as NodeId)?.at(-1);
-  const hint = lastLine?.kind === 'noted' ? `; last: ${formatLogLine(lastLine.note)}` : '';
-  const all = [...requests.values()].filter(({ requested }) => requested[0]?.event.client !== undefined);
-  const writes = all.filter((request) => !isRead(request));
-  const successCount = all.filter(hasSucceeded).length;
+export function checkWorkload(trace: TraceIndex, accesses: readonly Access[], hosts: Hosts): Judgement {
+  const hint = quoteLastError(trace, hosts);
+  const loadEnd = trace.recoveryBegan?.position ?? Infinity;
+  const load = accesses.filter(({ call }) => call.event.client !== undefined && call.position < loadEnd);
+  const writes = load.filter(isWrite);
+  const successCount = load.filter(hasSucceeded).length;
   const fail = (reason: string): Judgement => ({ verdict: undecided(reason), seen: reason });
-  if (all.length === 0)
+  if (load.length === 0 && trace.calls.size === 0)
     return fail('no operation was sent: no host of the target listened while the workload ran');
-  if (successCount === 0) return fail(`none of ${formatCount(all.length, 'operation')} succeeded${hint}`);
+  if (successCount === 0)
+    return fail(`none of ${formatCount(trace.calls.size || load.length, 'operation')} succeeded${hint}`);
   if (writes.length > 0 && !writes.some(hasSucceeded))
     return fail(`none of ${formatCount(writes.length, 'write')} succeeded${hint}`);
-  return { verdict: holds, seen: `${successCount} of ${formatCount(all.length, 'operation')} succeeded` };
+  if (
+    trace.recoveryEnded &&
+    !accesses.some((access) => access.call.position > loadEnd && hasSucceeded(access))
+  )
+    return fail(`no final read succeeded${hint}`);
+  return { verdict: holds, seen: `${successCount} of ${formatCount(load.length, 'operation')} succeeded` };
 }
 
-function isRead({ requested }: RequestEvents): boolean {
-  return requested[0]?.event.operation.kind === 'read';
+/** Returns the last line of the workload's host, which logs each error, as the end of a sentence. */
+export function quoteLastError({ lastOutput }: TraceIndex, hosts: Hosts): string {
+  const host = hosts.find(({ process }) => process?.use === 'workload');
+  const lastLine = lastOutput.get(host?.number as NodeId)?.at(-1);
+  return lastLine?.kind === 'noted' ? `; last: ${formatLogLine(lastLine.note)}` : '';
 }
 
-function hasSucceeded(request: RequestEvents): boolean {
-  const outcome = request.replied[0]?.event.outcome;
-  if (outcome === undefined || request.gaveUp.length > 0) return false;
-  return isRead(request) ? getReadValue(outcome) !== undefined : outcome.kind === 'ok';
+function hasSucceeded({ outcome }: Access): boolean {
+  return outcome === 'ok';
 }

@@ -5,6 +5,7 @@
 
 import { must } from '../../base/lib/assert.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
+import { listGaps } from '../../runner/report/terminal/coverage.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatPointsScore } from '../../runner/report/terminal/points.ts';
 import { formatClassicHeader, formatClassicResult, formatFiles } from '../../runner/report/terminal/run.ts';
@@ -60,11 +61,18 @@ const scenarioFormatter: RunFormatter = {
       operations: workload.operations,
       lastTick: getLastOperationTick(scenario),
     };
-    const clientLoad = { clientCount: workload?.clients ?? 0, planned: plannedRequests };
+    const clientLoad = {
+      clientCount: workload?.clients ?? 0,
+      planned: scenario.recoveryTicks === undefined ? plannedRequests : undefined,
+    };
     return formatScenarioResult(
       result,
       clientLoad,
-      { files: formatFiles(folder, copiedLogs), command },
+      {
+        files: formatFiles(folder, copiedLogs),
+        command,
+        notes: result.verdict === 'holds' ? listGaps(scenario) : [],
+      },
       paint,
       createWording(scenario),
     );

@@ -9,6 +9,7 @@ import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS } from '../../runner/open/pa
 import { formatExplainHint } from '../../runner/open/run-command.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatSweepJson } from '../../runner/report/sweep-result.ts';
+import { listGaps, recommendRounds } from '../../runner/report/terminal/coverage.ts';
 import { formatSweep } from '../../runner/report/terminal/sweep.ts';
 import { SweepReporter } from '../../runner/shell/sweep-report.ts';
 import type { Executor } from '../../runner/sweep/backlog.ts';
@@ -50,8 +51,11 @@ export async function sweepTestcases(flags: SweepFlags, defaults: SweepDefaults)
   const terminal = new SearchConsole(flags);
   const prepared = await prepareSweep(flags, terminal);
   const { testcases, folder, reporter } = prepared;
-  for (const { name, seed, build } of testcases)
-    for (const remark of listSettingRemarks(build(seed))) err.line(`${name}: ${remark}`);
+  for (const { name, seed, build } of testcases) {
+    const scenario = build(seed);
+    const remarks = scenario.recoveryTicks === undefined ? listSettingRemarks(scenario) : scenario.remarks;
+    for (const remark of remarks) err.line(`${name}: ${remark}`);
+  }
   const { summary, shrunk } = await withIoErrorMessage(folder, () =>
     terminal.attend(() => runSweep(flags, prepared, terminal), LOG_INTERVAL_MS),
   );
@@ -59,7 +63,12 @@ export async function sweepTestcases(flags: SweepFlags, defaults: SweepDefaults)
   const report = reporter.createReport(summary);
   // These include the files left by an earlier sweep.
   const shrunkPaths = shrunk.map(({ outputPath }) => outputPath).filter((path) => existsSync(path));
-  const hints = { folder, resumeCommand: formatResumeCommand(flags, defaults), shrunkPaths };
+  const notes = testcases.flatMap(({ name, seed, build }) => {
+    const scenario = build(seed);
+    const texts = [...(report.verdict === 'holds' ? listGaps(scenario) : []), ...recommendRounds(scenario)];
+    return texts.map((text) => (testcases.length === 1 ? text : `${name}: ${text}`));
+  });
+  const hints = { folder, notes, resumeCommand: formatResumeCommand(flags, defaults), shrunkPaths };
   terminal.printResult(formatSweep(report, reporter.throughput, hints, paint), formatSweepJson(report));
   return report.verdict === 'crashed' ? EXIT.internalError : EXIT_BY_VERDICT[report.verdict];
 }

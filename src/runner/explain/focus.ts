@@ -107,6 +107,9 @@ export function isRelevant(event: TraceEvent, focus: Focus): boolean {
     case 'elapsed':
     case 'appended':
     case 'host-created':
+    case 'recovery-began':
+    case 'read-pass-began':
+    case 'recovery-ended':
       return false;
     case 'fault-installed':
     case 'fault-removed':

@@ -1,6 +1,6 @@
 /** One run of an exploration, reduced to what the search needs. */
 import type { Act } from '../../sim/scenario/act.ts';
-import { NUMBERS_PER_ENTRY } from '../../sim/scenario/expand/expansion.ts';
+import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../sim/scenario/expand/expansion.ts';
 import {
   type AimedFault,
   MAX_SURVEY_POINTS,
@@ -9,7 +9,6 @@ import {
 } from '../../sim/scenario/faults/aimed/aimed-fault.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../../sim/scenario/services.ts';
-import { FIRST_SWARM_ACT_NUMBER } from '../../sim/scenario/swarm.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { AnyNote } from '../../sim/trace/kinds.ts';
 import { formatLogLine } from '../../sim/trace/process-note.ts';

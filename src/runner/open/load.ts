@@ -1,4 +1,5 @@
 /** Loads testcase files, together with the code of their custom protocols, services and programs. */
+
 import { existsSync } from 'node:fs';
 import { dirname, extname, resolve } from 'node:path';
 import { must } from '../../base/lib/assert.ts';
@@ -7,6 +8,7 @@ import { quotePath } from '../../base/os/quote.ts';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import type { LoadedCode, ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
+import type { Failover } from '../../sim/scenario/rounds/failover.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import { ProgramError } from '../../systems/native/program-error.ts';
@@ -21,6 +23,7 @@ import { readScenarioFile } from './parse/scenario-file.ts';
 import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS, isScenarioFile, readTestcase } from './parse/testcase.ts';
 import { loadAll, type Testcase, type TestcaseText } from './testcase.ts';
 import { testcaseName } from './testcase-name.ts';
+import { withFailover } from './with-failover.ts';
 
 /** Loads all testcases in `paths`, or throws a `UserError` that lists the first error of each invalid file. */
 export function loadTestcases(
@@ -62,28 +65,39 @@ export function prepareTestcase(source: TestcaseText, inProcessProtocol?: Protoc
   const kind = isScenarioFile(file) ? 'scenario' : 'classic';
   const { seed = DEFAULT_SEED, build, ...code } = readTestcase(text, file, readScenarioFile);
   const { protocol, services, command } = code;
-  const testcase = { file, name: testcaseName(file), kind, seed, build, source } as const;
+  const testcase = {
+    file,
+    name: testcaseName(file),
+    kind,
+    seed,
+    build: (runSeed: number) => build(runSeed),
+    source,
+  } as const;
+  /** Makes the hosts run `program`, and adds the bundle that it was loaded from to the testcase's source. */
+  const addHostedCode = (name: string, program: LoadedCode, bundle?: string): Testcase => {
+    const hosted = {
+      ...testcase,
+      source: bundle === undefined ? source : { ...source, program: bundle },
+      build: (runSeed: number, failover?: Failover): Scenario => {
+        const scenario = build(runSeed, failover);
+        return { ...scenario, protocol: { file: name, ...scenario.protocol, program } };
+      },
+    };
+    return code.needsFailover
+      ? withFailover(hosted)
+      : { ...hosted, build: (runSeed) => hosted.build(runSeed) };
+  };
   if (command !== undefined) return { ...testcase, build: addProgramRunner(build, command, file) };
   if (services !== undefined) {
     const bundle = source.program ?? bundleServices(file, services);
     // Services have no protocol file, so a placeholder stands in for its name.
-    return addHostedCode(testcase, protocol ?? SERVICES_PLACEHOLDER, loadServices(bundle), bundle);
+    return addHostedCode(protocol ?? SERVICES_PLACEHOLDER, loadServices(bundle), bundle);
   }
   // Without a protocol of their own, the nodes run the built-in store.
   if (protocol === undefined) return testcase;
-  if (inProcessProtocol !== undefined) return addHostedCode(testcase, protocol, inProcessProtocol);
+  if (inProcessProtocol !== undefined) return addHostedCode(protocol, inProcessProtocol);
   const bundle = source.program ?? bundleProtocol(file, protocol);
-  return addHostedCode(testcase, protocol, loadProgram(bundle, protocol), bundle);
-}
-
-/** Makes the hosts run `program`, and adds the bundle that it was loaded from to the testcase's source. */
-function addHostedCode(testcase: Testcase, file: string, program: LoadedCode, bundle?: string): Testcase {
-  const source = bundle === undefined ? testcase.source : { ...testcase.source, program: bundle };
-  const build = (seed: number): Scenario => {
-    const scenario = testcase.build(seed);
-    return { ...scenario, protocol: { file, ...scenario.protocol, program } };
-  };
-  return { ...testcase, source, build };
+  return addHostedCode(protocol, loadProgram(bundle, protocol), bundle);
 }
 
 /**

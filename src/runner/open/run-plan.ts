@@ -75,6 +75,7 @@ export function runPlan(plan: RunPlan, judge?: Judge): PlanResult {
     rows: judgement?.rows ?? [],
     points,
     requestCounts,
+    tested: judge?.measureCoverage(),
     ...(callDurations === undefined ? {} : { calls: callDurations }),
     ...simulatedRun,
   };

@@ -1,5 +1,6 @@
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
+import type { Failover } from '../../sim/scenario/rounds/failover.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { isUserError } from './internal-error.ts';
 import { DEFAULT_SEED, readClassic } from './parse/testcase.ts';
@@ -13,6 +14,8 @@ export interface TestcaseText {
   readonly loss?: string | undefined;
   /** The bundled code of its custom protocol or services, if any. */
   readonly program?: string;
+  /** The failover time, once a measurement was made; null if that had no result. */
+  readonly failover?: Failover | null;
 }
 
 /** A loaded and validated testcase. */

@@ -7,9 +7,11 @@ import { majorityOf } from '../../base/lib/numbers.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import { type Key, type RequestId, requestId } from '../../base/model/ids.ts';
 import type { Operation } from '../../base/model/operation.ts';
+import { judgeWorkload } from '../../check/calls/judge-workload.ts';
 import { checkNoFabricatedValue } from '../../check/consistency/no-fabricated-value.ts';
 import { outcomeCode } from '../../check/history/history.ts';
 import { isReadOnly, verbCode } from '../../check/history/verb.ts';
+import { checkFinalAgreement, checkNoLostWrite, checkRecovery } from '../../check/recovery/checkers.ts';
 import { checkAgreement } from '../../check/trace/agreement.ts';
 import { checkAlways } from '../../check/trace/always.ts';
 import { checkAvailability } from '../../check/trace/availability.ts';
@@ -67,6 +69,7 @@ import { createWording } from './create-wording.ts';
 import { checkSuccessfulCalls, collectCalls, createWorkloadCheckers } from './judge-calls.ts';
 import { listClientHosts } from './judge-clients.ts';
 import { checkRegister, toTraceVerdict } from './judge-register.ts';
+import { byFinalReads, checkQueue, listAccesses } from './recovery/judge-recovery.ts';
 import { runsMaelstrom } from './scenario-kind.ts';
 
 /** The longest that an operation may take: the 200 ms timeout of `lan` and `drill`, plus round trips. */
@@ -76,7 +79,7 @@ const RACES_NEED_A_SEARCH = 'one run cannot tell; use the command race, or race(
 
 /** All checkers by name. Each returns a verdict and a short summary of what it checked. */
 export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput) => Judgement>> = {
-  'acknowledged-writes': ({ trace }) => checkAcknowledgedWrites(trace),
+  'acknowledged-writes': byFinalReads(checkNoLostWrite, checkAcknowledgedWrites),
   'no-fabricated-value': checkNoFabrication,
   'no-resurrection': ({ trace }) => checkNoResurrection(trace),
   agreement: ({ trace }) => checkAgreement(trace),
@@ -86,7 +89,7 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
   'no-hang': ({ trace }) => checkNoHang(trace),
   exercised: ({ trace }) => checkExercised(trace),
   'fully-simulated': ({ trace }) => checkFullySimulated(trace),
-  workload: ({ trace, scenario }) => checkWorkload(trace, scenario.hosts),
+  workload: ({ trace, scenario }) => checkWorkload(trace, listAccesses(trace, scenario), scenario.hosts),
   'unique-versions': ({ trace }) => checkUniqueVersions(trace),
   'one-outcome': ({ trace }) => checkOneOutcome(trace),
   'quorum-arithmetic': checkQuorums,
@@ -135,7 +138,10 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
   'bounded-stall': ({ trace, scenario }) =>
     checkBoundedStall(trace, { maxTicks: MAX_STALL_TICKS }, createWording(scenario)),
   staleness: ({ trace, wanted }) => checkStaleness(trace, { maxAgeTicks: parseTickLimit(wanted) }),
-  convergence: ({ trace }) => checkConvergence(trace),
+  convergence: byFinalReads(checkFinalAgreement, checkConvergence),
+  recovery: byFinalReads(checkRecovery),
+  set: ({ trace, scenario }) => judgeWorkload('set', collectCalls(trace, scenario)),
+  queue: byFinalReads(checkQueue),
   bank: ({ trace, scenario }) =>
     checkBankTotal(collectCalls(trace, scenario), INITIAL_BALANCE * (scenario.workload?.keys ?? 0)),
   'fenced-lock': ({ trace, scenario }) => checkFencedLock(trace, collectCalls(trace, scenario)),

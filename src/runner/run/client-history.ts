@@ -38,6 +38,8 @@ export function chooseHistoryModel({ workload, acts }: Scenario): HistoryModel {
     case 'list-append':
     case 'bank':
     case 'locks':
+    case 'set':
+    case 'queue':
       return 'register';
     case 'crud':
     case 'churn':

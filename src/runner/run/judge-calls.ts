@@ -11,6 +11,7 @@ import { broken, holds, vacuous } from '../../check/verdict.ts';
 import { WORKLOAD_NAMES, type WorkloadName } from '../../sim/scenario/maelstrom/call-workload.ts';
 import { getNodeName } from '../../sim/scenario/maelstrom/node-names.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { nameServiceHosts } from '../../sim/scenario/services.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import type { CheckerInput } from './checker-input.ts';
 
@@ -33,6 +34,10 @@ export function collectCalls(
   trace: TraceIndex,
   { hosts, protocol }: Pick<Scenario, 'hosts' | 'protocol'>,
 ): readonly CallRecord[] {
+  if (hosts[0]?.process !== undefined) {
+    const names = nameServiceHosts(hosts);
+    return readCalls(trace, (node) => names[hostNumber(node, hosts.length) - 1] ?? '');
+  }
   // Maelstrom's built-in services, such as `seq-kv`, have hosts too, but are not numbered.
   const programCount = hosts.filter(({ service }) => service === undefined).length;
   return readCalls(trace, (node) =>

@@ -5,6 +5,7 @@ import type { SocketObserver } from '../../sim/trace/socket-event.ts';
 import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import { RunGrader } from '../../store/course/run-grader.ts';
 import { Judge, type JudgedRun } from './judge.ts';
+import type { Coverage } from './recovery/coverage.ts';
 import { simulate } from './simulate.ts';
 
 /** All that is known about the outcome of a run. */
@@ -16,6 +17,7 @@ export interface RunVerdicts {
   readonly digest: string;
   /** The `sometimes` assertions of a custom protocol that the run did not reach. */
   readonly unreachedGoals: readonly string[];
+  readonly tested?: Coverage | undefined;
 }
 
 /**
@@ -64,6 +66,7 @@ export function runAndJudge(
     judged: judge.end(),
     points: grader?.end(),
     digest: `${digest}`,
+    tested: judge.measureCoverage(),
     unreachedGoals: [...goals].filter((goal) => !reachedGoals.has(goal)),
   };
 }

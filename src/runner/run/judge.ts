@@ -8,8 +8,10 @@ import { checkWorkload } from '../../check/trace/workload.ts';
 import type { CheckerName, Expectation } from '../../sim/scenario/expectation.ts';
 import {
   PROTOCOL_CHECKERS,
+  RECOVERY_CHECKERS,
   REQUIRED_SERVICE_CHECKERS,
   REQUIRED_STORE_CHECKERS,
+  UNCHECKED,
 } from '../../sim/scenario/expectation.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
@@ -20,6 +22,9 @@ import { CHECKER_FUNCTIONS, expectedReads } from './checker-table.ts';
 import { ClientHistory, chooseHistoryModel } from './client-history.ts';
 import { formatFingerprint } from './fingerprint.ts';
 import { collectCalls } from './judge-calls.ts';
+import type { Coverage } from './recovery/coverage.ts';
+import { CoverageCounter } from './recovery/coverage-counter.ts';
+import { listAccesses } from './recovery/judge-recovery.ts';
 import { runsMaelstrom } from './scenario-kind.ts';
 
 /** One row of the verdict table: a checker's result, and whether the scenario expected it. */
@@ -55,15 +60,18 @@ export class Judge {
   readonly #scenario: Scenario;
   readonly #clients: ClientHistory;
   readonly #trace = new StoreTrace();
+  readonly #coverage: CoverageCounter | undefined;
 
   constructor(scenario: Scenario) {
     this.#scenario = scenario;
+    this.#coverage = scenario.recoveryTicks === undefined ? undefined : new CoverageCounter(scenario);
     this.#clients = new ClientHistory(chooseHistoryModel(scenario));
   }
 
   /** Records an event. Returns the resulting history event, or undefined if clients do not see it. */
   add(event: RareEvent): HistoryEvent | undefined {
     this.#trace.add(event);
+    this.#coverage?.add(event);
     return this.#clients.add(event);
   }
 
@@ -77,6 +85,11 @@ export class Judge {
     return runsMaelstrom(this.#scenario)
       ? measureCalls(collectCalls(this.#trace, this.#scenario))
       : undefined;
+  }
+
+  /** Returns what the run has tested, or undefined unless it has a time for recovery. */
+  measureCoverage(): Coverage | undefined {
+    return this.#coverage?.end(this.#trace);
   }
 
   /** Runs the checkers: first those that the scenario names, in order, and then the required ones. */
@@ -141,15 +154,20 @@ export function fingerprint({ checker, verdict, witness }: JudgedRow): string {
 function listExpectations(scenario: Scenario, trace: StoreTrace): readonly Expectation[] {
   const { expectations } = scenario;
   const hasIdleWorkload =
-    scenario.workload?.target !== undefined && checkWorkload(trace, scenario.hosts).verdict.kind !== 'holds';
+    scenario.workload?.target !== undefined &&
+    checkWorkload(trace, listAccesses(trace, scenario), scenario.hosts).verdict.kind !== 'holds';
   const unnamedCheckers = [
+    ...(scenario.recoveryTicks === undefined ? [] : RECOVERY_CHECKERS),
     ...listRequiredCheckers(scenario, trace),
     ...(trace.unsimulatedCalls.length > 0 ? ['fully-simulated' as const] : []),
     ...(trace.hangs.length > 0 ? ['no-hang' as const] : []),
     ...(trace.untested.length > 0 ? ['exercised' as const] : []),
     ...(hasIdleWorkload ? ['workload' as const] : []),
   ].filter((checker) => !expectations.some((named) => named.checker === checker));
-  return [...expectations, ...unnamedCheckers.map((checker) => ({ checker, wanted: 'holds' }))];
+  return [
+    ...expectations.filter(({ wanted }) => wanted !== UNCHECKED),
+    ...unnamedCheckers.map((checker) => ({ checker, wanted: 'holds' })),
+  ];
 }
 
 /** Returns the checkers that must hold whether or not the scenario names them. */
@@ -162,16 +180,22 @@ function listRequiredCheckers(scenario: Scenario, trace: StoreTrace): readonly C
   // Check the assertions of services if they have any, or if nothing else would judge the run.
   const hasAssertions =
     protocol?.program?.hasAlways === true || trace.passedAssertions.size + trace.failedAssertions.length > 0;
-  const hasOtherJudge = expectations.length > 0 || hosts.some(({ process }) => process?.role === 'client');
+  const hasOtherJudge =
+    expectations.length > 0 ||
+    scenario.recoveryTicks !== undefined ||
+    isAtomicWorkload(scenario.workload) ||
+    hosts.some(({ process }) => process?.role === 'client');
   if (protocol?.file === SERVICES_PLACEHOLDER && (hasAssertions || !hasOtherJudge))
     checkers.push(...REQUIRED_SERVICE_CHECKERS);
   if (expectedReads(scenario).size > 0) checkers.push('expected-reads');
   if (isAtomicWorkload(scenario.workload)) checkers.push(ATOMIC_CHECKERS[scenario.workload.kind]);
-  checkers.push(...REQUIRED_STORE_CHECKERS);
   // Some of the store's checkers do not apply to a custom protocol.
-  return protocol === undefined
-    ? checkers
-    : checkers.filter((checker) => PROTOCOL_CHECKERS.includes(checker));
+  return [
+    ...checkers,
+    ...REQUIRED_STORE_CHECKERS.filter(
+      (checker) => protocol === undefined || PROTOCOL_CHECKERS.includes(checker),
+    ),
+  ];
 }
 
 function usesStore({ workload, acts }: Scenario): boolean {

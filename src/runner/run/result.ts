@@ -3,6 +3,7 @@ import type { PointsTable } from '../../check/points-table.ts';
 import type { Digest } from '../../sim/trace/digest.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { JudgedRow } from './judge.ts';
+import type { Coverage } from './recovery/coverage.ts';
 import type { MessageCounts } from './simulate.ts';
 import type { Verdict } from './verdict.ts';
 
@@ -59,6 +60,8 @@ export interface ScenarioResult extends CommonResult {
   readonly requestCounts: RequestCounts;
   /** Statistics of client calls to external programs under test; undefined if the scenario runs none. */
   readonly calls?: CallMeasures | undefined;
+  /** Undefined unless the scenario has rounds, or a time for recovery. */
+  readonly tested?: Coverage | undefined;
   /** Undefined unless the scenario is graded. */
   readonly points: PointsTable | undefined;
 }
@@ -102,6 +105,7 @@ export function formatScenarioJson(
       ...row,
       witness: witness && { ...witness, events: witness.events.map(formatEvent) },
     })),
+    tested: result.tested,
     points: points && getPointsFields(points),
     counts: {
       events: digest.events,

@@ -1,4 +1,7 @@
+import { startAtomicClients } from '../../sim/clients/atomic-clients.ts';
+import { ATOMIC_WORKLOADS } from '../../sim/clients/atomic-workloads.ts';
 import { Clients, getLastOperationTick } from '../../sim/clients/clients.ts';
+import { aimsAtLeader, LeaderWatch } from '../../sim/clients/leader-watch.ts';
 import { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
@@ -22,6 +25,7 @@ import { KernelNode } from '../../systems/services/kernel-node.ts';
 import { ServiceHosting } from '../../systems/services/service-hosting.ts';
 import type { ServicesCode } from '../../systems/services/services-code.ts';
 import { WorkloadRequests } from '../../systems/services/workload-requests.ts';
+import { FinalReads } from './recovery/final-reads.ts';
 import { runsServices } from './scenario-kind.ts';
 import { createRecorder } from './trace.ts';
 
@@ -50,7 +54,14 @@ function createHosting(
   options: SimulationOptions,
 ): Hosting<ServingNode> {
   const { protocol } = scenario;
-  const { queue, startWorkload } = createClients(scenario, world, recorder);
+  const queue = createQueue(scenario, world, recorder);
+  const startWorkload = (): void => {
+    startClients(scenario, world, queue);
+    if (scenario.workload?.finalReads && !options.isDriven)
+      queue.finalReads = new FinalReads(scenario, world, queue, recorder);
+    if (scenario.recoveryTicks !== undefined || scenario.acts.some(aimsAtLeader))
+      queue.leaderWatch = new LeaderWatch(scenario, world, queue, recorder);
+  };
   const waitsForReady = scenario.startup?.timeFrom === 'ready';
   if (!waitsForReady) startWorkload();
   // The casts are safe because a world holds only the nodes that its hosting boots.
@@ -113,7 +124,7 @@ export function playSimulation(
  */
 export function endSimulation(simulation: Simulation<ServingNode>): void {
   const { requests } = simulation.world.hosting;
-  if (requests instanceof WorkloadRequests) requests.end();
+  if (requests instanceof WorkloadRequests) requests.end(simulation.origin ?? Infinity);
   const world = simulation.end();
   if (world.hosting instanceof ServiceHosting) world.hosting.checkSetUp();
   stopMaelstromPrograms(simulation);
@@ -130,32 +141,41 @@ function stopMaelstromPrograms({ world: { hosting } }: Simulation<ServingNode>):
   if (hosting instanceof MaelstromHosting) hosting.end();
 }
 
-/** Returns the queue that connects clients to the nodes, and a function that starts the workload's ticks now. */
-function createClients(
-  scenario: Scenario,
-  world: World<ServingNode>,
-  recorder: Recorder,
-): { readonly queue: RequestQueue; readonly startWorkload: () => void } {
-  const { workload, acts, hosts } = scenario;
-  if (isAtomicWorkload(workload))
-    return { queue: new AtomicRequests(scenario, workload, world, recorder), startWorkload: () => {} };
-  const queue =
-    workload?.target === undefined
-      ? new RequestQueue(world, recorder)
-      : new WorkloadRequests(scenario, world as World<KernelNode>, recorder);
-  const startWorkload = (): void => {
-    if (workload === undefined) return;
-    const clients = new Clients(workload, queue, {
-      random: world.random,
-      ...(queue instanceof WorkloadRequests
-        ? { hosts: queue.targets, waitsForHost: true }
-        : { hosts: hosts.map(({ number }) => number) }),
-      // The scenario's scripted requests take the first IDs.
-      firstRequestId: acts.filter((act) => act.kind === 'request').length,
-      lastTick: world.now + getLastOperationTick(scenario),
+/** Returns the queue that connects clients to the nodes. That of the store's transactions starts its own clients. */
+function createQueue(scenario: Scenario, world: World<ServingNode>, recorder: Recorder): RequestQueue {
+  const { workload } = scenario;
+  if (workload?.target !== undefined)
+    return new WorkloadRequests(scenario, world as World<KernelNode>, recorder);
+  return isAtomicWorkload(workload)
+    ? new AtomicRequests(scenario, workload, world, recorder)
+    : new RequestQueue(world, recorder);
+}
+
+/** Starts the workload, whose ticks count from now. */
+function startClients(scenario: Scenario, world: World<ServingNode>, queue: RequestQueue): void {
+  const { workload, acts, hosts, recoveryTicks } = scenario;
+  if (workload === undefined) return;
+  const lastTick = world.now + getLastOperationTick(scenario);
+  if (isAtomicWorkload(workload)) {
+    if (!(queue instanceof WorkloadRequests)) return;
+    const stream = world.random.openStream('clients');
+    queue.clusterClient = startAtomicClients(workload, queue, {
+      stream,
+      lastTick,
+      workload: ATOMIC_WORKLOADS[workload.kind],
     });
-    queue.setClients(clients);
-    clients.start(workload.startTick);
-  };
-  return { queue, startWorkload };
+    return;
+  }
+  const clients = new Clients(workload, queue, {
+    random: world.random,
+    // A load that lasts as long as the faults has nothing to make up for, and keeps its rhythm.
+    ...(queue instanceof WorkloadRequests
+      ? { hosts: queue.targets, waitsForHost: recoveryTicks === undefined }
+      : { hosts: hosts.map(({ number }) => number) }),
+    // The scenario's scripted requests take the first IDs.
+    firstRequestId: acts.filter((act) => act.kind === 'request').length,
+    lastTick,
+  });
+  queue.setClients(clients);
+  clients.start(workload.startTick);
 }

@@ -1,9 +1,15 @@
 import { once } from 'node:events';
+import { writeSync } from 'node:fs';
+import { json } from 'node:stream/consumers';
 import { Worker } from 'node:worker_threads';
 import { EXIT } from '../../base/os/exit-status.ts';
+import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { redirectNotes } from '../../systems/native/snapshot/host-snapshots.ts';
+import { redirectNotes, withoutSnapshots } from '../../systems/native/snapshot/host-snapshots.ts';
 import { prepareTestcase } from '../open/load.ts';
+import type { TestcaseText } from '../open/testcase.ts';
+import { MEASURE_VARIABLE } from '../open/with-failover.ts';
+import { FAILOVER_SEED, measureFailover } from '../run/recovery/measure-failover.ts';
 import { createSeedRunner } from '../sweep/seed-runner.ts';
 import { handleShrinkRequest, type ShrinkRequest, type ShrinkResult } from '../sweep/shrink-in-worker.ts';
 import { serveRequests, type WorkerReport, type WorkerRequest } from '../sweep/worker.ts';
@@ -11,6 +17,7 @@ import { handleTaskRequest, type TaskReply, type TaskRequest } from './task-work
 
 /** Main function of a process spawned by a search or by `worker`: serves requests until its parent is gone. */
 export async function runSweepWorker(): Promise<never> {
+  if (process.env[MEASURE_VARIABLE] !== undefined) return printFailover();
   const send = process.send?.bind(process);
   if (send === undefined) throw badUsage('sweep-worker is internal; the commands sweep and worker start it');
   exitWithParent();
@@ -33,6 +40,13 @@ export async function runSweepWorker(): Promise<never> {
     return createSeedRunner(testcases, { checksSetUp, onRepeat: () => channel.send({ kind: 'repeating' }) });
   });
   await once(process, 'disconnect');
+  process.exit(EXIT.ok);
+}
+
+async function printFailover(): Promise<never> {
+  const scenario = prepareTestcase((await json(process.stdin)) as TestcaseText).build(FAILOVER_SEED);
+  const failover = await runInMacrotask(() => withoutSnapshots(() => measureFailover(scenario)));
+  writeSync(process.stdout.fd, JSON.stringify(failover ?? null));
   process.exit(EXIT.ok);
 }
 

@@ -21,7 +21,7 @@ export function describeFault(
   wording = createWording(scenario),
 ): string | undefined {
   if (event.kind === 'fault-installed' || event.kind === 'fault-removed')
-    return describeLinkFault(event.fault, scenario, wording);
+    return describeLinkFault(event, scenario, wording);
   return 'node' in event ? describeHostFault(event, scenario, wording) : undefined;
 }
 
@@ -58,16 +58,21 @@ function mayAffect(selector: HostSelector, host: number): boolean {
   return selector.kind !== 'numbers' || selector.numbers.includes(host);
 }
 
-function describeLinkFault(faultId: number, { acts }: Scenario, wording: Wording): string | undefined {
-  const act = indexActs(acts).byFaultId.get(faultId);
+function describeLinkFault(
+  event: Extract<TraceEvent, { kind: 'fault-installed' | 'fault-removed' }>,
+  { acts }: Scenario,
+  wording: Wording,
+): string | undefined {
+  const act = indexActs(acts).byFaultId.get(event.fault);
   if (act === undefined) return undefined;
   if (act.kind === 'install-fault') return getLinkFault(act.linkFault).describe(act.linkFault, wording);
   // The act is an `isolate`.
   const hostText =
     act.hosts.kind === 'numbers' ? wording.names(act.hosts.numbers) : formatSelector(act.hosts);
-  return act.oneWay
-    ? `links cut one way, from ${hostText} to all others`
-    : `${hostText} cut off from all others`;
+  const [chosen] = act.hosts.kind === 'leader' && 'groups' in event ? (event.groups ?? []) : [];
+  const who = chosen === undefined ? hostText : wording.names(chosen);
+  const others = act.peersOnly ? 'its peers' : 'all others';
+  return act.oneWay ? `links cut one way, from ${who} to ${others}` : `${who} cut off from ${others}`;
 }
 
 type LinkAct = Extract<Act, { readonly kind: 'install-fault' | 'isolate' }>;

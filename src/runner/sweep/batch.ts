@@ -1,5 +1,7 @@
 /** Per-seed outcomes, and their aggregation per batch. A batch is a range of seeds that one worker runs. */
+
 import { formatFingerprint } from '../run/fingerprint.ts';
+import { addCoverage, type Coverage, intersectFaults } from '../run/recovery/coverage.ts';
 import { DigestSum } from './digest-sum.ts';
 import type { SeedRange } from './seed-range.ts';
 
@@ -13,6 +15,7 @@ export interface SeedOutcome {
   readonly vacuous: readonly string[];
   /** The digest of all events of the run, as 16 hex digits. */
   readonly digest: string;
+  readonly tested?: Coverage;
   /** Set if a second run of the seed had another outcome. */
   readonly isUnrepeatable?: true;
 }
@@ -40,8 +43,16 @@ export interface Batch extends SeedRange {
   readonly testcase: number;
 }
 
-/** A failure fingerprint, and the seeds that produced it. A tuple to keep journal lines short. */
-export type BatchFailure = readonly [kind: FailureKind, fingerprint: string, seeds: readonly number[]];
+/**
+ * A failure fingerprint, the seeds that produced it and, with rounds, the faults that all of them had. A tuple to keep
+ * journal lines short.
+ */
+export type BatchFailure = readonly [
+  kind: FailureKind,
+  fingerprint: string,
+  seeds: readonly number[],
+  faults?: readonly string[],
+];
 
 /** The aggregated outcomes of a batch. This is also the format of a line in the sweep journal. */
 export interface BatchResult extends Batch {
@@ -57,6 +68,7 @@ export interface BatchResult extends Batch {
   readonly vacuous: readonly (readonly [claim: string, seeds: number])[];
   /** The seeds that were run twice with different outcomes, if there are any. */
   readonly unrepeatable?: readonly number[];
+  readonly tested?: Coverage;
 }
 
 /** Aggregates the outcomes of consecutive seeds. */
@@ -64,9 +76,13 @@ export class BatchTally {
   readonly #testcaseIndex: number;
   readonly #firstSeed: number;
   #nextSeed: number;
+  #tested: Coverage | undefined;
   readonly #counts = { passed: 0, broken: 0, undecided: 0, crashed: 0 };
   readonly #digestSum = new DigestSum();
-  readonly #failures = new Map<string, [kind: FailureKind, fingerprint: string, seeds: number[]]>();
+  readonly #failures = new Map<
+    string,
+    [kind: FailureKind, fingerprint: string, seeds: number[], faults?: readonly string[]]
+  >();
   readonly #vacuousCounts = new Map<string, number>();
   readonly #unrepeatable: number[] = [];
 
@@ -77,11 +93,12 @@ export class BatchTally {
   }
 
   /** Adds the outcome of the next seed. */
-  add({ verdict, failures, vacuous, digest, isUnrepeatable }: SeedOutcome): void {
+  add({ verdict, failures, vacuous, digest, isUnrepeatable, tested }: SeedOutcome): void {
     const seed = this.#nextSeed;
     this.#nextSeed += 1;
     this.#counts[verdict] += 1;
     this.#digestSum.add(seed, digest);
+    this.#tested = addCoverage(this.#tested, tested);
     if (isUnrepeatable) this.#unrepeatable.push(seed);
     for (const claim of vacuous) this.#vacuousCounts.set(claim, (this.#vacuousCounts.get(claim) ?? 0) + 1);
     if (verdict === 'passed') return;
@@ -90,6 +107,7 @@ export class BatchTally {
       const group = this.#failures.get(key) ?? [verdict, fingerprint, []];
       const [, , seeds] = group;
       seeds.push(seed);
+      if (tested) group[3] = intersectFaults(group[3], Object.keys(tested.faults));
       this.#failures.set(key, group);
     }
   }
@@ -107,6 +125,7 @@ export class BatchTally {
       sum: `${this.#digestSum}`,
       failures: [...this.#failures.values()],
       vacuous: [...this.#vacuousCounts],
+      ...(this.#tested && { tested: this.#tested }),
       ...(this.#unrepeatable.length === 0 ? {} : { unrepeatable: [...this.#unrepeatable] }),
     };
   }

@@ -54,7 +54,7 @@ function identifyPointsRow({ claim }: PointsRow): string {
 
 /** Runs a scenario, and judges it by its expectations and, if it is graded, its points. */
 function runScenario(scenario: Scenario): SeedOutcome {
-  const { judged, points, digest, unreachedGoals } = runAndJudge(scenario);
+  const { judged, points, digest, unreachedGoals, tested } = runAndJudge(scenario);
   const checks = withoutIdleRows(judged.rows);
   const missedPoints = points?.rows.filter(isMissed) ?? [];
   const vacuous = [
@@ -63,12 +63,13 @@ function runScenario(scenario: Scenario): SeedOutcome {
   ];
   const unmetChecks = checks.filter((check) => !check.met && check.verdict !== 'undecided');
   const failures = [...unmetChecks.map(fingerprint), ...missedPoints.map(identifyPointsRow)];
-  if (failures.length > 0) return { verdict: 'broken', failures, vacuous, digest };
+  const outcome = { vacuous, digest, ...(tested && { tested }) };
+  if (failures.length > 0) return { verdict: 'broken', failures, ...outcome };
   // A check that could not decide counts as a milder kind of failure.
   const undecided = checks
     .filter((check) => check.verdict === 'undecided' && !check.vacuous)
     .map(fingerprint);
-  return { verdict: undecided.length > 0 ? 'undecided' : 'passed', failures: undecided, vacuous, digest };
+  return { verdict: undecided.length > 0 ? 'undecided' : 'passed', failures: undecided, ...outcome };
 }
 
 /** Error messages are truncated to keep the journal small. Their beginnings are enough to tell them apart. */

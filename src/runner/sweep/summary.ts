@@ -1,5 +1,7 @@
 /** Aggregates a sweep's batch results per testcase, grouping the seeds that fail in the same way. */
+
 import { compareText } from '../../base/lib/order.ts';
+import { addCoverage, type Coverage, intersectFaults } from '../run/recovery/coverage.ts';
 import { type BatchResult, FAILURE_KINDS, type FailureKind } from './batch.ts';
 import { DigestSum } from './digest-sum.ts';
 
@@ -11,6 +13,8 @@ export interface FailureGroup {
   readonly count: number;
   /** The smallest `MAX_SEEDS_PER_GROUP` failing seeds, in ascending order. */
   readonly seeds: readonly number[];
+  /** With rounds: the kinds of faults that all of these runs had. */
+  readonly faults?: readonly string[];
   /** Set in a report if the failure is known, and does not fail the sweep. */
   readonly isAccepted?: true;
 }
@@ -36,6 +40,8 @@ export interface TestcaseSummary {
   readonly unjudged: readonly string[];
   /** The smallest seeds whose second run differed from the first, if any did. Only runs of commands are repeated. */
   readonly unrepeatable?: readonly number[];
+  /** With rounds: what all runs together have tested. */
+  readonly tested?: Coverage;
 }
 
 const MAX_SEEDS_PER_GROUP = 10;
@@ -46,19 +52,27 @@ export class TestcaseTally {
   readonly #digestSum = new DigestSum();
   readonly #groups = new Map<string, FailureGroup>();
   readonly #vacuousCounts = new Map<string, number>();
+  #tested: Coverage | undefined;
   #unrepeatable: readonly number[] = [];
 
   add(result: BatchResult): void {
     for (const verdict of ['held', ...FAILURE_KINDS] as const) this.#counts[verdict] += result[verdict];
     this.#digestSum.merge(result.sum);
+    this.#tested = addCoverage(this.#tested, result.tested);
     this.#unrepeatable = mergeSeeds(this.#unrepeatable, result.unrepeatable ?? []);
     for (const [claim, count] of result.vacuous)
       this.#vacuousCounts.set(claim, (this.#vacuousCounts.get(claim) ?? 0) + count);
-    for (const [kind, failure, seeds] of result.failures) {
+    for (const [kind, failure, seeds, faults] of result.failures) {
       const key = `${kind} ${failure}`;
       const earlier = this.#groups.get(key) ?? { count: 0, seeds: [] };
       const firstSeeds = mergeSeeds(earlier.seeds, seeds);
-      this.#groups.set(key, { kind, failure, count: earlier.count + seeds.length, seeds: firstSeeds });
+      this.#groups.set(key, {
+        kind,
+        failure,
+        count: earlier.count + seeds.length,
+        seeds: firstSeeds,
+        ...(faults && { faults: intersectFaults(this.#groups.get(key)?.faults, faults) }),
+      });
     }
   }
 
@@ -86,6 +100,7 @@ export class TestcaseTally {
       groups: [...this.#groups.values()].sort(compareGroups),
       vacuous,
       unjudged: vacuous.filter(({ count }) => count === runs).map(({ claim }) => claim),
+      ...(this.#tested && { tested: this.#tested }),
       ...(this.#unrepeatable.length === 0 ? {} : { unrepeatable: this.#unrepeatable }),
     };
   }

@@ -1,14 +1,55 @@
-/** What a client does in one turn of the workloads `list-append`, `bank` and `locks`. */
+/** The workloads that make calls, for the built-in store and for adapters. */
+
 import { must } from '../../base/lib/assert.ts';
 import type { Json } from '../../base/lib/json.ts';
+import type { Ratio } from '../../base/lib/ratio.ts';
 import type { AtomicResult, RevisedValue, Transaction } from '../../base/model/transaction.ts';
-import { type AtomicWorkloadKind, INITIAL_BALANCE } from '../scenario/workload.ts';
-import type { CallOutcome, Script, Turn } from './atomic-clients.ts';
+import {
+  type AtomicWorkloadKind,
+  getLeaseTicks,
+  INITIAL_BALANCE,
+  listSharedKeys,
+} from '../scenario/workload.ts';
+import type { AtomicWorkload, CallOutcome, Turn } from './atomic-clients.ts';
+import type { Script } from './script.ts';
 
-export const ATOMIC_WORKLOADS: Readonly<Record<AtomicWorkloadKind, (turn: Turn) => Script<unknown>>> = {
-  'list-append': appendToLists,
-  bank: (turn) => (isReadTurn(turn) ? readAccounts(turn) : transfer(turn)),
-  locks: holdLock,
+export const ATOMIC_WORKLOADS: Readonly<Record<AtomicWorkloadKind, AtomicWorkload>> = {
+  'list-append': {
+    play: appendToLists,
+    read: (turn, key) => changeLists(turn, [key], []),
+    write: (turn) => changeLists(turn, [], [nameNewKey(turn)]),
+  },
+  bank: {
+    play: (turn) => {
+      if (isReadTurn(turn)) return readAccounts(turn);
+      return transfer(turn, isOnceTurn(turn) ? nameNewAccounts(turn) : drawKeys(turn, 2));
+    },
+    // The key of a final read lists its accounts.
+    read: (turn, key) => readBalances(turn, key.split(' ')),
+    write: (turn) => transfer(turn, nameNewAccounts(turn)),
+  },
+  locks: {
+    play: function* (turn) {
+      if (isOnceTurn(turn)) yield* writeUnderNewLock(turn);
+      yield* holdLock(turn);
+    },
+    read: readFencedKey,
+    write: writeUnderNewLock,
+  },
+  set: {
+    play: (turn) => (isReadTurn(turn) ? turn.call({ type: 'read' }) : addElement(turn)),
+    read: (turn) => turn.call({ type: 'read' }),
+    write: addElement,
+  },
+  queue: {
+    play: (turn) => {
+      const key = `k${turn.dice.below(turn.plan.keys)}`;
+      if (isReadTurn(turn)) return turn.call({ type: 'dequeue', key });
+      return enqueue(turn, isOnceTurn(turn) ? nameUnreadQueue(turn) : key);
+    },
+    read: drain,
+    write: (turn) => enqueue(turn, nameUnreadQueue(turn)),
+  },
 };
 
 const MAX_KEYS_PER_TRANSACTION = 3;
@@ -21,12 +62,17 @@ const READS_PER_BACKUP = 3;
 /** One in this many turns writes without an idempotency key, so that a key or a lock holds its decision. */
 const TURNS_PER_SINGLE_ATTEMPT = 3;
 const MAX_AMOUNT = 3;
-/** A lease lasts half of the clients' timeout, unless the workload has a `ttl`. */
-const LEASES_PER_TIMEOUT = 2;
 
-function isReadTurn({ dice, plan: { reads } }: Turn): boolean {
-  return dice.below(0x10_0000) * reads.denominator < 0x10_0000 * reads.numerator;
+function drawChance({ dice }: Turn, share: Ratio | undefined): boolean {
+  return share !== undefined && dice.below(0x10_0000) * share.denominator < 0x10_0000 * share.numerator;
 }
+
+const isReadTurn = (turn: Turn): boolean => drawChance(turn, turn.plan.reads);
+const isOnceTurn = (turn: Turn): boolean => drawChance(turn, turn.plan.once);
+
+/** Returns a key that no other turn uses. */
+const nameNewKey = ({ plan, number }: Turn): string => `k${plan.keys + number}`;
+const nameNewAccounts = (turn: Turn): readonly string[] => [`${nameNewKey(turn)}a`, `${nameNewKey(turn)}b`];
 
 /** Returns different keys, as many as the workload has at most. */
 function drawKeys({ dice, plan }: Turn, count: number): readonly string[] {
@@ -81,6 +127,10 @@ function appendToLists(turn: Turn): Script<unknown> {
   );
   const reads = keys.filter(() => isReadTurn(turn));
   const appended = keys.filter((key) => !reads.includes(key));
+  return changeLists(turn, reads, appended);
+}
+
+function changeLists(turn: Turn, reads: readonly string[], appended: readonly string[]): Script<CallOutcome> {
   const appends = appended.map((key): Json => ['append', key, turn.number]);
   function* run(): Script<CallOutcome> {
     const lists = yield* readEach(turn, appended);
@@ -107,8 +157,7 @@ function appendToLists(turn: Turn): Script<unknown> {
 }
 
 /** An account with the initial balance has no key, so transfers also create and delete keys. */
-function transfer(turn: Turn): Script<unknown> {
-  const accounts = drawKeys(turn, 2);
+function transfer(turn: Turn, accounts: readonly string[]): Script<CallOutcome> {
   const amount = accounts.length < 2 ? 0 : 1 + turn.dice.below(MAX_AMOUNT);
   const { ttl } = turn.plan;
   // This key sorts before the accounts, so the decision is stored beside a value that expires.
@@ -136,7 +185,7 @@ function transfer(turn: Turn): Script<unknown> {
 
 /** Reads all accounts, in one transaction or as a backup. */
 function readAccounts(turn: Turn): Script<unknown> {
-  const accounts = Array.from({ length: turn.plan.keys }, (_, index) => `k${index}`);
+  const accounts = listSharedKeys(turn.plan);
   const toReply = (find: (key: string, index: number) => RevisedValue | null | undefined): CallOutcome => ({
     value: Object.fromEntries(accounts.map((key, index) => [key, parse(find(key, index), INITIAL_BALANCE)])),
   });
@@ -161,22 +210,26 @@ function readAccounts(turn: Turn): Script<unknown> {
     } while (position.after !== undefined);
     return toReply((key) => saved.get(key));
   }
-  const isBackup = turn.dice.below(READS_PER_BACKUP) === 0;
+  const isBackup = !turn.hasAdapter && turn.dice.below(READS_PER_BACKUP) === 0;
   return isBackup ? turn.call({ type: 'backup' }, backUp()) : turn.call({ type: 'read' }, read());
+}
+
+function readBalances(turn: Turn, accounts: readonly string[]): Script<CallOutcome> {
+  function* run(): Script<CallOutcome> {
+    const contents = yield* readKeys(turn, accounts);
+    return contents === undefined
+      ? 'failed'
+      : { balances: contents.map((content) => parse(content, INITIAL_BALANCE)) };
+  }
+  return turn.call({ type: 'balances', accounts }, run());
 }
 
 /** Acquires a lock, renews it and writes under it, sometimes too late, and mostly releases it. */
 function* holdLock(turn: Turn): Script<void> {
   const { dice, plan } = turn;
   const name = `k${dice.below(plan.keys)}`;
-  const ttl = plan.ttl ?? Math.ceil(plan.timeoutTicks / LEASES_PER_TIMEOUT);
-  const id = `turn-${turn.number}`.padEnd(8, '_');
-  const request = { name, holder: id, value: 'null', ttl, wait: dice.below(ttl), id };
-  function* acquire(): Script<CallOutcome> {
-    const result = yield* turn.send('acquire', () => request);
-    return result.kind === 'granted' ? { token: result.token } : toFailure(result);
-  }
-  const grant = yield* turn.call({ type: 'acquire', lock: name, ttl }, acquire());
+  const ttl = getLeaseTicks(plan);
+  const grant = yield* acquire(turn, name);
   if (typeof grant !== 'object') return;
   const token = Number(grant['token']);
   function* change(kind: 'renew' | 'release'): Script<CallOutcome> {
@@ -185,16 +238,69 @@ function* holdLock(turn: Turn): Script<void> {
     // An earlier attempt may have released the lock, which somebody else holds by now.
     return kind === 'release' ? 'unknown' : toFailure(result);
   }
-  function* write(step: number): Script<CallOutcome> {
-    const writes = [{ key: name, value: String(token) }];
-    const result = yield* transact(turn, { checks: [{ lock: name, token }], reads: [name], writes }, step);
-    return result.kind === 'committed' ? { previous: parse(result.reads?.[0], 0) } : toFailure(result);
-  }
   for (let step = dice.below(4); step >= 0; step -= 1) {
     // One pause in four can outlast the lease.
     yield* turn.pause(dice.below(dice.below(4) === 0 ? 2 * ttl : Math.ceil(ttl / 2)));
     if (dice.below(2) === 0) yield* turn.call({ type: 'renew', lock: name, token }, change('renew'));
-    else yield* turn.call({ type: 'write', lock: name, token }, write(step));
+    else yield* writeFenced(turn, name, token, step);
   }
   if (dice.below(4) > 0) yield* turn.call({ type: 'release', lock: name, token }, change('release'));
+}
+
+function acquire(turn: Turn, name: string): Script<CallOutcome> {
+  const ttl = getLeaseTicks(turn.plan);
+  const id = `turn-${turn.number}`.padEnd(8, '_');
+  const request = { name, holder: id, value: 'null', ttl, wait: turn.dice.below(ttl), id };
+  function* run(): Script<CallOutcome> {
+    const result = yield* turn.send('acquire', () => request);
+    return result.kind === 'granted' ? { token: result.token } : toFailure(result);
+  }
+  return turn.call({ type: 'acquire', lock: name, ttl }, run());
+}
+
+/** Writes the token to the key of the lock's name, if the token still holds the lock. */
+function writeFenced(turn: Turn, name: string, token: number, step: number): Script<CallOutcome> {
+  function* run(): Script<CallOutcome> {
+    const writes = [{ key: name, value: String(token) }];
+    const result = yield* transact(turn, { checks: [{ lock: name, token }], reads: [name], writes }, step);
+    return result.kind === 'committed' ? { previous: parse(result.reads?.[0], 0) } : toFailure(result);
+  }
+  return turn.call({ type: 'write', lock: name, token }, run());
+}
+
+function* writeUnderNewLock(turn: Turn): Script<CallOutcome> {
+  const name = nameNewKey(turn);
+  const grant = yield* acquire(turn, name);
+  // The step is part of the idempotency key, and `holdLock` takes the lower ones.
+  return typeof grant === 'object' ? yield* writeFenced(turn, name, Number(grant['token']), 4) : grant;
+}
+
+function readFencedKey(turn: Turn, name: string): Script<CallOutcome> {
+  function* run(): Script<CallOutcome> {
+    const contents = yield* readKeys(turn, [name]);
+    return contents === undefined ? 'failed' : { value: contents[0]?.value ?? null };
+  }
+  return turn.call({ type: 'read', lock: name }, run());
+}
+
+function addElement(turn: Turn): Script<CallOutcome> {
+  return turn.call({ type: 'add', element: turn.number });
+}
+
+/** A dequeue of unknown fate may have taken any element, so one queue is not read before the end. */
+function nameUnreadQueue({ plan }: Turn): string {
+  return `k${plan.keys}`;
+}
+
+function enqueue(turn: Turn, key: string): Script<CallOutcome> {
+  return turn.call({ type: 'enqueue', key, value: turn.number });
+}
+
+/** Dequeues until the queue is empty. It cannot have more elements than there were turns. */
+function* drain(turn: Turn, key: string): Script<CallOutcome> {
+  for (let count = 0; count < turn.number; count += 1) {
+    const outcome = yield* turn.call({ type: 'dequeue', key });
+    if (typeof outcome !== 'object' || outcome['value'] === null) return outcome;
+  }
+  return 'failed';
 }

@@ -3,13 +3,16 @@ import { hashText } from '../../base/lib/hash.ts';
 import { draw, type RandomStream, scale } from '../../base/lib/random.ts';
 import { threshold } from '../../base/lib/ratio.ts';
 import type { Key } from '../../base/model/ids.ts';
+import { key as toKey } from '../../base/model/ids.ts';
 import type { KeyPage, Listing } from '../../base/model/listing.ts';
 import type { Operation, OperationResult } from '../../base/model/operation.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { WatchPlan, WorkloadPlan } from '../scenario/workload.ts';
 import type { RandomStreams } from '../world/random-streams.ts';
-import { drawOperations } from './draw-operation.ts';
+import { type ClusterClient, numberSession, type Route } from './cluster-client.ts';
+import { createFirstWrite, drawOperations, withLevel } from './draw-operation.ts';
 import { KnownValues } from './known-values.ts';
+import type { Script } from './script.ts';
 import { Watchers, type WatchersWorld } from './watchers.ts';
 
 /** What `Clients` needs from its environment. The simulator's implementation is `RequestQueue`. */
@@ -83,7 +86,7 @@ const REPEAT_DRAW = 6;
  * Checkers assume that a client has one operation in flight at a time, so each operation of a batch gets its
  * own client number: with C clients, client i also uses i + C, i + 2C, and so on.
  */
-export class Clients {
+export class Clients implements ClusterClient {
   readonly #plan: WorkloadPlan;
   readonly #world: ClientsWorld;
   readonly #hosts: readonly number[];
@@ -92,6 +95,8 @@ export class Clients {
   readonly #clients: readonly Client[];
   readonly #lastTick: number;
   readonly #batchSize: number;
+  /** Who waits for each operation that is no part of the load, by request ID. */
+  readonly #waiting = new Map<number, (result?: OperationResult) => void>();
   #nextRequestId: number;
   /** Clients that only watch keys. */
   readonly watchers: Watchers | undefined;
@@ -171,6 +176,38 @@ export class Clients {
     );
   }
 
+  isIdle(): boolean {
+    return this.#clients.every(({ pendingOperations }) => pendingOperations.length === 0);
+  }
+
+  *read(route: Route, key: string): Script<boolean> {
+    const result = yield* this.#sendSingle(route, { kind: 'read', key: toKey(key) });
+    return result?.kind === 'ok' || result?.reason === 'not-found';
+  }
+
+  *write(route: Route): Script<boolean> {
+    const id = this.#nextRequestId;
+    const result = yield* this.#sendSingle(
+      route,
+      createFirstWrite(this.#plan, toKey(`k${id}r`), `recovered.${id}`),
+    );
+    return result?.kind === 'ok';
+  }
+
+  /** Returns undefined after a timeout. */
+  *#sendSingle(route: Route, operation: Operation): Script<OperationResult | undefined> {
+    const client = numberSession(this.#plan, route);
+    const request = this.#allocateRequestId();
+    const result = (yield (resume) => {
+      this.#waiting.set(request, resume);
+      this.#world.scheduleTimeout(client, request, this.#plan.timeoutTicks);
+      this.#world.send(route.host, [{ client, request, operation: withLevel(this.#plan, operation) }]);
+    }) as OperationResult | undefined;
+    this.#waiting.delete(request);
+    if (result === undefined) this.#world.recordTimeout(client, request);
+    return result;
+  }
+
   /** Whether the client's next turn would find no host. Draws have no state, so looking ahead changes nothing. */
   #lacksHost(client: Client): boolean {
     const next = { ...client, turn: client.turn + 1, attemptCount: 0 };
@@ -209,6 +246,7 @@ export class Clients {
   }
 
   handleReply(clientNumber: number, requestId: number, result: OperationResult): void {
+    this.#waiting.get(requestId)?.(result);
     const client = this.#getClient(clientNumber);
     const clientOperation = this.#takePendingOperation(client, requestId);
     if (clientOperation === undefined) return;
@@ -232,6 +270,7 @@ export class Clients {
   }
 
   handleTimeout(clientNumber: number, requestId: number): void {
+    this.#waiting.get(requestId)?.();
     const client = this.#getClient(clientNumber);
     if (client.pendingListingId === requestId) {
       client.pendingListingId = undefined;

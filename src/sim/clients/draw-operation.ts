@@ -14,6 +14,9 @@ const VERB_DRAW = 3;
 /** Equal to `COORDINATOR_DRAW` in `clients.ts`. Changing either would change the runs of all seeds. */
 const TTL_DRAW = 4;
 
+const ONCE_DRAW = 7;
+const VALUE_DRAW = 8;
+
 const CONDITIONAL_KINDS: ReadonlySet<Operation['kind']> = new Set(['create', 'update', 'cas']);
 
 /** Half of all 32-bit draws are below this value. */
@@ -41,12 +44,34 @@ export function drawOperations(
 ): readonly Operation[] {
   const operations: Operation[] = [];
   for (let index = 0; index < (plan.batch ?? 1); index += 1) {
-    const operation = drawOperation(plan, stream, client, turn, index, knownValues);
-    // `conditions` is a separate consistency level for conditional writes.
-    const level = CONDITIONAL_KINDS.has(operation.kind) ? (plan.conditions ?? plan.level) : plan.level;
-    operations.push(level === undefined ? operation : { level, ...operation });
+    operations.push(withLevel(plan, drawOperation(plan, stream, client, turn, index, knownValues)));
   }
   return operations;
+}
+
+export function withLevel(plan: WorkloadPlan, operation: Operation): Operation {
+  // `conditions` is a separate consistency level for conditional writes.
+  const level = CONDITIONAL_KINDS.has(operation.kind) ? (plan.conditions ?? plan.level) : plan.level;
+  return level === undefined ? operation : { level, ...operation };
+}
+
+/** Returns the write of a new key, by an operation that this kind of workload uses anyway. */
+export function createFirstWrite({ kind }: WorkloadPlan, key: Key, value: string): Operation {
+  if (kind === 'counters') return { kind: 'cas', key, expected: null, value: '1' };
+  return { kind: kind === 'crud' || kind === 'churn' ? 'create' : 'put', key, value };
+}
+
+/** With `once`, a value is also random enough to be found by its bytes in packets and files. */
+function drawValue(
+  plan: WorkloadPlan,
+  stream: RandomStream,
+  client: number,
+  turn: number,
+  batchIndex: number,
+): string {
+  const value = batchIndex === 0 ? `c${client}.${turn}` : `c${client}.${turn}.${batchIndex}`;
+  if (plan.once === undefined) return value;
+  return `${value}-${draw(stream, client, turn, VALUE_DRAW, batchIndex).toString(16).padStart(8, '0')}`;
 }
 
 function drawOperation(
@@ -62,12 +87,20 @@ function drawOperation(
   const drawFor = (purpose: number) => draw(stream, client, turn, purpose, 0);
   const keyIndex = (chooseFirstKeyIndex(plan, client, turn, drawFor) + batchIndex) % plan.keys;
   const isRead = drawFor(READ_DRAW) < threshold(plan.reads);
+  if (!isRead && plan.once !== undefined && drawFor(ONCE_DRAW) < threshold(plan.once)) {
+    const offset = ((turn - 1) * plan.clients + client - 1) * (plan.batch ?? 1) + batchIndex;
+    return createFirstWrite(
+      plan,
+      toKey(`k${plan.keys + offset}`),
+      drawValue(plan, stream, client, turn, batchIndex),
+    );
+  }
   const writableIndex =
     plan.singleWriter && !isRead ? findWritableKeyIndex(plan, client, keyIndex) : keyIndex;
   const key = toKey(`k${writableIndex ?? keyIndex}`);
   // A client that may write no key reads instead. A counter is read first, and incremented in the next turn.
   if (isRead || writableIndex === undefined || plan.kind === 'counters') return { kind: 'read', key };
-  const value = batchIndex === 0 ? `c${client}.${turn}` : `c${client}.${turn}.${batchIndex}`;
+  const value = drawValue(plan, stream, client, turn, batchIndex);
   // If the workload has a TTL, half of the writes use it. The `cas` workload ignores it.
   const expiry = plan.ttl !== undefined && drawFor(TTL_DRAW) < HALF_THRESHOLD ? { ttl: ticks(plan.ttl) } : {};
   // A die roll from 0 to 5 picks the kind of write: `roll < 2` holds a third of the time, `roll < 3` half.
@@ -91,6 +124,8 @@ function drawOperation(
     case 'list-append':
     case 'bank':
     case 'locks':
+    case 'set':
+    case 'queue':
       throw new Error(`the workload ${plan.kind} has clients of its own`);
   }
 }

@@ -10,14 +10,16 @@ import type { Recorder } from '../trace/recorder.ts';
 import type { Host } from '../world/host.ts';
 import type { ExternalRequests } from '../world/hosting.ts';
 import type { World } from '../world/world.ts';
+import type { CallEvent } from './atomic-clients.ts';
 import type { ClientOperation, Clients, ClientsWorld } from './clients.ts';
+import type { ClusterClient } from './cluster-client.ts';
 import type { ServingNode } from './serving-node.ts';
 import type { WatcherTimer, WatchRequest } from './watchers.ts';
 
 type ServingHost = Host<ServingNode>;
 
 /** The kinds of timers that clients and watchers schedule. `onClientTimer` dispatches on them. */
-const TIMER_KIND = { wake: 0, timeout: 1, check: 2, consumed: 3 } as const;
+const TIMER_KIND = { wake: 0, timeout: 1, check: 2, consumed: 3, callback: 4 } as const;
 /** Fills the last argument of a timer that concerns no request. */
 const NO_REQUEST = 0;
 
@@ -26,6 +28,10 @@ const NO_REQUEST = 0;
  * each reply to the waiting client, and records both in the trace.
  */
 export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode> {
+  /** Set once the workload has started. */
+  clusterClient: ClusterClient | undefined;
+  leaderWatch: ExternalRequests<ServingNode>['leaderWatch'];
+  finalReads: ExternalRequests<ServingNode>['finalReads'];
   readonly #world: World<ServingNode>;
   readonly #recorder: Recorder;
   #clients: Clients | undefined;
@@ -33,6 +39,8 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
   readonly #watchLocations = new Map<number, { host: ServingHost; bootCountAtOpen: number }>();
   /** The workload client that is waiting for each request. */
   readonly #clientByRequest = new Map<number, number>();
+  readonly #callbacks = new Map<number, () => void>();
+  #callbackCount = 0;
 
   constructor(world: World<ServingNode>, recorder: Recorder) {
     this.#world = world;
@@ -42,6 +50,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
   /** Sets the workload clients. Replies to a scenario's scripted requests are only traced. */
   setClients(clients: Clients): void {
     this.#clients = clients;
+    this.clusterClient = clients;
   }
 
   protected get clients(): Clients | undefined {
@@ -150,10 +159,22 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
     this.#world.setClientTimer(delayTicks, TIMER_KIND.timeout, client, request);
   }
 
+  schedule(delayTicks: number, callback: () => void): void {
+    this.#callbacks.set(++this.#callbackCount, callback);
+    this.#world.setClientTimer(delayTicks, TIMER_KIND.callback, /* client */ 0, this.#callbackCount);
+  }
+
+  recordCall(event: CallEvent, host: number): void {
+    this.#recorder.recordRare({ ...event, tick: this.now, node: this.#world.host(host).nodeId });
+  }
+
   /** Called when a timer fires. For a watcher's timer, `client` is the watcher's index and `request` is the watch. */
   onClientTimer(timerKind: number, client: number, request: number): void {
     const clients = this.#clients;
-    if (timerKind === TIMER_KIND.wake) clients?.wake(client);
+    if (timerKind === TIMER_KIND.callback) {
+      this.#callbacks.get(request)?.();
+      this.#callbacks.delete(request);
+    } else if (timerKind === TIMER_KIND.wake) clients?.wake(client);
     else if (timerKind === TIMER_KIND.timeout) clients?.handleTimeout(client, request);
     else if (timerKind === TIMER_KIND.check) clients?.watchers?.checkCoordinator(client);
     else clients?.watchers?.handleConsumed(client, request);

@@ -1,10 +1,28 @@
+import type { Route } from '../clients/cluster-client.ts';
+import type { Adapter } from '../scenario/adapter.ts';
 import type { SignalName } from '../scenario/faults/hosts/host-controls.ts';
 import type { Answer, ClientRequest } from '../scenario/protocol.ts';
 
-/** Which client of a workload sends an operation, and to which host. */
-export interface OperationRoute {
-  readonly client: number;
-  readonly host: number;
+/** A call of one function of an adapter. */
+export interface AdapterCall<Outcome> {
+  readonly name: keyof Adapter;
+  readonly fields: Readonly<Record<string, unknown>>;
+  /** Converts what the function has returned. `reject` ends the run, and says what is allowed. */
+  readonly toOutcome: (result: unknown, reject: (allowed: string) => never) => Outcome;
+  readonly ifThrown: Outcome;
+  /** Set if an adapter may lack the function. */
+  readonly ifMissing?: Outcome;
+}
+
+/** The process of a workload's host. Call it in a task of that process. Each method returns what aborts its work. */
+export interface WorkloadProgram {
+  /** `reply` may be called more than once. */
+  sendHttp(operation: ClientRequest, route: Route, reply: (answer: Answer) => void): () => void;
+  callAdapter<Outcome>(
+    call: AdapterCall<Outcome>,
+    route: Route,
+    reply: (outcome: Outcome) => void,
+  ): () => void;
 }
 
 /** Where in a run a snapshot is taken: at the end of the set-up, or at a point that a search has chosen. */
@@ -24,8 +42,8 @@ export interface RunningProgram {
   reseed?(): void;
   /** For a while, work that it hands to other threads or processes takes time. */
   slowHandOffs?(): void;
-  /** Only on a workload's host. Called in a task of its process. `reply` may be called more than once. */
-  sendOperation?(operation: ClientRequest, route: OperationRoute, reply: (answer: Answer) => void): void;
+  /** Only on a workload's host. */
+  readonly workload?: WorkloadProgram;
   /** Releases what it holds outside of the simulation. It may be called more than once. */
   discard(options: { readonly isRunOver: boolean }): void;
 }

@@ -27,6 +27,8 @@ export type Action =
       readonly fault: number;
       readonly hosts: HostSelector;
       readonly oneWay: boolean;
+      /** The hosts of the workload still reach them. */
+      readonly peersOnly?: true;
     }
   | (HostAction & { readonly hosts: HostSelector })
   /** From this tick on, a fault waits for its point. */

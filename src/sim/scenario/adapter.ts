@@ -1,13 +1,35 @@
 /** The public types of a workload's `adapter`: a module that does each operation with a system's own client. */
 
-/** What every operation of a workload has. */
-export interface AdapterOperation {
-  readonly key: string;
+/** The `AbortSignal` of the user's own environment, whose types the simulator does not have. */
+// biome-ignore lint/style/noRestrictedGlobals: only a type is taken from it
+type Signal = typeof globalThis extends { AbortSignal: { prototype: infer Type } } ? Type : unknown;
+
+/** What every function of an adapter gets. */
+export interface AdapterContext {
   /** The host of the workload's target that was chosen for this operation, such as `db2`. */
   readonly host: string;
   /** The number of the workload's client, from 1. */
   readonly client: number;
+  /** The service of the host, such as `db`, and its `port` if it has one. */
+  readonly service: string;
+  readonly port: number | undefined;
+  /** Is aborted when the operation times out. The client's next operation may begin right after that. */
+  readonly signal: Signal;
 }
+
+/** An operation on a key. Orrery passes the whole context, but code that calls an adapter itself need not. */
+export interface AdapterOperation extends Partial<AdapterContext> {
+  readonly key: string;
+  readonly host: string;
+  readonly client: number;
+}
+
+/** A step of a transaction on lists. The adapter replaces the `null` of a read by the list. */
+export type AdapterStep =
+  | readonly [kind: 'append', key: string, value: number]
+  | readonly [kind: 'r', key: string, list: readonly number[] | null];
+
+type With<Fields> = AdapterContext & Readonly<Fields>;
 
 export type AdapterWrite = AdapterOperation & { readonly value: string };
 export type AdapterResult<Value> = Value | PromiseLike<Value>;
@@ -30,4 +52,37 @@ export interface Adapter {
   update?(operation: AdapterWrite): AdapterResult<boolean>;
   /** Returns whether the key had a value. */
   delete?(operation: AdapterOperation): AdapterResult<boolean>;
+
+  /** Returns whether `host` takes itself for the leader. Faults can then hit the leader. */
+  leads?(context: AdapterContext): AdapterResult<boolean>;
+
+  /** `list-append`: runs the steps in one transaction, and returns them with the lists filled in. */
+  txn?(call: With<{ steps: readonly AdapterStep[] }>): AdapterResult<readonly AdapterStep[] | false>;
+
+  /** `bank`: moves the amount unless `from` has less, and returns whether it did. A new account holds `initial`. */
+  transfer?(
+    call: With<{ from: string; to: string; amount: number; initial: number }>,
+  ): AdapterResult<boolean>;
+  /** `bank`: reads the accounts in one transaction. One that was never written has no balance. */
+  balances?(
+    call: With<{ keys: readonly string[] }>,
+  ): AdapterResult<readonly (number | string | null | undefined)[] | false>;
+
+  /** `set`: adds an element. */
+  add?(call: With<{ key: string; value: number }>): unknown;
+  /** `set`: returns all elements, in any order. */
+  members?(call: With<{ key: string }>): AdapterResult<readonly (number | string)[]>;
+
+  /** `queue`: adds an element. */
+  enqueue?(call: With<{ key: string; value: number }>): unknown;
+  /** `queue`: removes an element and returns it, or nothing if the queue is empty. */
+  dequeue?(call: With<{ key: string }>): AdapterResult<number | string | null | undefined | false>;
+
+  /** `locks`: takes the lock for at least `ttl` ms and returns its fencing token, or `false` if it is held. */
+  acquire?(call: With<{ key: string; ttl: number }>): AdapterResult<number | string | false>;
+  /** `locks`: each of these returns whether the token still held the lock, and does nothing otherwise. */
+  renew?(call: With<{ key: string; token: number; ttl: number }>): AdapterResult<boolean>;
+  release?(call: With<{ key: string; token: number }>): AdapterResult<boolean>;
+  /** Stores `value`, where `read` finds it. */
+  write?(call: With<{ key: string; token: number; value: string }>): AdapterResult<boolean>;
 }

@@ -7,6 +7,7 @@ import { planWorkload } from './expand/workload.ts';
 import { countWorkloadHosts } from './expand/workload-hosts.ts';
 import type { ScenarioFile } from './file/scenario-fields.ts';
 import { MAELSTROM_SERVICES } from './maelstrom/services.ts';
+import type { Failover } from './rounds/failover.ts';
 import type { HostPlan, Scenario, SettingsOverrides } from './scenario.ts';
 import { SERVICES_PLACEHOLDER, splitRaceField } from './services.ts';
 import { listSettingRemarks } from './setting-remarks.ts';
@@ -18,9 +19,10 @@ const NO_ZONE = 'none';
 /**
  * Builds a runnable scenario from a parsed file and a seed: generates the random parts of a `swarm` file,
  * fills in defaults, and expands the file's faults into acts (single scheduled steps).
+ * @param failover the measured failover time, for a file with rounds that does not state one
  */
-export function buildScenario(parsedFile: ScenarioFile, seed: number): Scenario {
-  const file = randomizeSwarm(parsedFile, seed);
+export function buildScenario(parsedFile: ScenarioFile, seed: number, failover?: Failover): Scenario {
+  const file = randomizeSwarm(parsedFile, seed, failover);
   const context: ExpansionContext = {
     seed,
     hostCount: file.cluster.nodes,
@@ -54,6 +56,7 @@ export function buildScenario(parsedFile: ScenarioFile, seed: number): Scenario 
     heal: heal === undefined ? undefined : { at: heal.at, convergeTicks: heal.convergeTicks },
     ...(file.services && file.swarm && file.heal === undefined && { hasDefaultHeal: true }),
     endTick,
+    ...(file.recovery !== undefined && { recoveryTicks: file.recovery }),
     expectations: file.expect,
     remarks: file.remarks,
   };
@@ -66,7 +69,7 @@ function getDefaultStalls(
   startup: Scenario['startup'],
   seed: number,
 ): boolean | undefined {
-  if (file.services !== undefined && file.swarm !== undefined) return true;
+  if (file.services !== undefined && file.swarm !== undefined) return file.swarm.rounds === undefined;
   return startup && seed !== 1;
 }
 

@@ -42,6 +42,8 @@ export const CHECKER_MEANINGS = {
   staleness:
     'a read returns nothing older than a write that completed before the read began, or older by a limited time at most',
   convergence: 'after all faults have ended, all replicas of a key have the same version',
+  recovery:
+    'after all faults have ended, every process runs, and the cluster serves reads and writes again in time',
   counters: 'each acknowledged increment counts exactly once, and no failed one counts',
   availability: 'while every key has a majority of replicas without faults, enough operations complete',
   agreement: 'nodes that decide the same question, such as the leader of a term, decide it the same way',
@@ -61,6 +63,8 @@ export const CHECKER_MEANINGS = {
   bank: 'every read of all accounts, and every backup, has the same total',
   'fenced-lock':
     'the tokens of a lock are unique and rise, a stale one is never accepted, and no lease is cut short',
+  set: 'no element that was added or read is lost, and a read has no other element and none twice',
+  queue: 'every element that was enqueued is dequeued at least once, and no other',
   echo: 'a program replies with what it was sent',
   'unique-ids': 'no identifier is issued twice',
   broadcast: 'in the end every node has every acknowledged message, once',
@@ -75,6 +79,12 @@ export const CHECKER_MEANINGS = {
 
 export type CheckerName = keyof typeof CHECKER_MEANINGS;
 export const CHECKER_NAMES = Object.keys(CHECKER_MEANINGS) as readonly CheckerName[];
+
+/** The checkers that judge the final reads. They run in every scenario that has a time for recovery. */
+export const RECOVERY_CHECKERS: readonly CheckerName[] = ['acknowledged-writes', 'convergence', 'recovery'];
+
+/** As the expectation of one of the `RECOVERY_CHECKERS`: the system does not promise this. */
+export const UNCHECKED = 'unchecked';
 
 /** Checkers that also work for custom protocols. They need only client histories and the events that nodes report. */
 export const PROTOCOL_CHECKERS: readonly CheckerName[] = [

@@ -7,5 +7,7 @@ export type HostSelector =
   | { readonly kind: 'replicas'; readonly key: Key; readonly ranks: readonly number[] }
   /** The first live host that is not a replica of the key and has no client request in flight. */
   | { readonly kind: 'bystander'; readonly key: Key }
+  /** The host that leads at that moment. See `LeaderWatch`. */
+  | { readonly kind: 'leader' }
   /** The same hosts as the earlier act with this number. */
   | { readonly kind: 'chosen-by'; readonly act: number };

@@ -43,16 +43,21 @@ export interface Scenario {
   readonly heal: { readonly at: number; readonly convergeTicks: number } | undefined;
   /** Whether `heal` is the default of a swarm of services. Not part of a scenario file. */
   readonly hasDefaultHeal?: true;
-  /** The first tick that is not simulated. */
+  /** The first tick that is not simulated, unless final reads follow. */
   readonly endTick: number;
+  /**
+   * How long after `endTick` the cluster may take to serve again. If set, processes that end by themselves are
+   * restarted, and the `RECOVERY_CHECKERS` judge the final reads.
+   */
+  readonly recoveryTicks?: number;
   readonly expectations: readonly Expectation[];
   /** Notes for the user, such as settings of a classic testcase that were ignored. */
   readonly remarks: readonly string[];
 }
 
-/** Returns a tick of the trace that the run does not go beyond. With a `startup`, only the run can tell. */
-export function getLastTick({ startup, endTick }: Scenario): number {
-  return startup === undefined ? endTick - 1 : Number.MAX_SAFE_INTEGER;
+/** Returns a tick of the trace that the run does not go beyond. With a `startup` or final reads, only the run can tell. */
+export function getLastTick({ startup, endTick, workload }: Scenario): number {
+  return startup === undefined && !workload?.finalReads ? endTick - 1 : Number.MAX_SAFE_INTEGER;
 }
 
 /** What holds for the network throughout a run. */
@@ -126,4 +131,11 @@ export interface SettingsOverrides {
 /** Whether the run begins with a set-up that is the same under every seed, and in which no fault happens. */
 export function hasSharedSetUp({ startup }: Pick<Scenario, 'startup'>): boolean {
   return startup?.timeFrom === 'ready';
+}
+
+/** Returns the hosts that get the operations of the workload. */
+export function listTargetHosts({ hosts, workload }: Scenario): readonly number[] {
+  const isTarget = ({ process, service }: HostPlan): boolean =>
+    process === undefined ? service === undefined : workload?.target?.includes(process.service) === true;
+  return hosts.filter(isTarget).map(({ number }) => number);
 }

@@ -1,7 +1,7 @@
 import { majorityOf } from '../../base/lib/numbers.ts';
 import type { Ratio } from '../../base/lib/ratio.ts';
 import { listHosts } from './expand/choose-hosts.ts';
-import { NUMBERS_PER_ENTRY } from './expand/expansion.ts';
+import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from './expand/expansion.ts';
 import { getSwarmHealTick } from './expand/schedule.ts';
 import { planServices, planStartup } from './expand/services.ts';
 import type { FaultEntry } from './faults/entry-types.ts';
@@ -10,6 +10,8 @@ import { DEFAULT_REPLICAS } from './file/cluster-fields.ts';
 import { findRefusal } from './file/fault-refusals.ts';
 import type { ScenarioFile } from './file/scenario-fields.ts';
 import type { SwarmRanges } from './file/swarm-fields.ts';
+import { expandRounds } from './rounds/expand.ts';
+import type { Failover } from './rounds/failover.ts';
 import type { SwarmTargets } from './swarm/fault-generator.ts';
 import { FAULT_GENERATORS, SWARM_KINDS, type SwarmKind } from './swarm/kinds.ts';
 import { type PlannedFault, planServiceFaults, SPARES_CLIENTS } from './swarm/service-faults.ts';
@@ -25,10 +27,6 @@ const CLIENT_WARM_UP_DIVISOR = 10;
 const FAULT_WARM_UP_DIVISOR = 8;
 /** An open-loop client's interval includes the wait for the reply, so it is a multiple of the think time. */
 const INTERVAL_PER_THINK_TIME = 5;
-/** Generated entries get their act numbers (IDs) as if from this index on, far beyond those in a file. */
-const FIRST_ENTRY_INDEX = 1_000_000;
-/** The acts of generated entries have numbers from here on. */
-export const FIRST_SWARM_ACT_NUMBER = FIRST_ENTRY_INDEX * NUMBERS_PER_ENTRY;
 const MAX_PER_KIND = 50;
 const MAX_FAULT_TICKS = 600;
 
@@ -46,7 +44,7 @@ const DEFAULT_EXPECTATIONS: ScenarioFile['expect'] = [
  * Swarm testing (Groce et al., ISSTA 2012) enables only a random subset of fault kinds in each run, which
  * finds more bugs than always enabling all of them.
  */
-export function randomizeSwarm(file: ScenarioFile, seed: number): ScenarioFile {
+export function randomizeSwarm(file: ScenarioFile, seed: number, failover?: Failover): ScenarioFile {
   const { swarm, fieldsInFile } = file;
   if (swarm === undefined) return file;
   // Scenarios with services only get a random network and faults. The other sections configure the store.
@@ -61,6 +59,7 @@ export function randomizeSwarm(file: ScenarioFile, seed: number): ScenarioFile {
     ...(isRandom('workload') && { workload: drawWorkload(file, swarm, random) }),
     ...(isRandom('expect') && { expect: DEFAULT_EXPECTATIONS }),
   };
+  if (swarm.rounds !== undefined) return expandRounds(completeFile, swarm, { seed, failover });
   return { ...completeFile, faults: [...completeFile.faults, ...drawFaults(completeFile, swarm, random)] };
 }
 
@@ -236,7 +235,7 @@ function drawFault(
 ): readonly FaultEntry[] {
   const random = swarmRandom.forPart(`${kind}/${indexInKind}`);
   const number =
-    (FIRST_ENTRY_INDEX + SWARM_KINDS.indexOf(kind) * MAX_PER_KIND + indexInKind) * NUMBERS_PER_ENTRY;
+    FIRST_SWARM_ACT_NUMBER + (SWARM_KINDS.indexOf(kind) * MAX_PER_KIND + indexInKind) * NUMBERS_PER_ENTRY;
   const entries = FAULT_GENERATORS[kind]({
     ...targets,
     indexInKind,

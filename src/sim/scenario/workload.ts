@@ -24,11 +24,13 @@ type WorkloadKind =
   | 'counters'
   | AtomicWorkloadKind;
 
-/** The workloads of transactions and locks, each with the checker that reads its calls. */
+/** The workloads that make calls, such as transactions, and not operations on keys, each with the checker that reads its calls. */
 export const ATOMIC_CHECKERS = {
   'list-append': 'txn-list-append',
   bank: 'bank',
   locks: 'fenced-lock',
+  set: 'set',
+  queue: 'queue',
 } as const;
 
 export type AtomicWorkloadKind = keyof typeof ATOMIC_CHECKERS;
@@ -73,6 +75,10 @@ export interface WorkloadPlan {
   readonly operations: number;
   /** The fraction of reads, for the kinds `registers`, `hot-key`, `zipf`, `sequential` and `mixed`. */
   readonly reads: Ratio;
+  /** The fraction of writes that go to a new key, so that no later write hides their loss. Defaults to none. */
+  readonly once?: Ratio;
+  /** Whether every key is read at every host after the planned end, provided that the faults have ended. */
+  readonly finalReads?: boolean;
   /** Keys per request, each counted as one operation. Defaults to 1. */
   readonly batch?: number;
   /** The fraction of requests that list keys. Defaults to none. */
@@ -107,4 +113,14 @@ export interface WorkloadPlan {
   readonly ttl?: number;
   /** The services that it goes to. Set if, and only if, the scenario has services. */
   readonly target?: readonly string[];
+}
+
+/** Returns the keys that all clients use throughout the run. */
+export function listSharedKeys({ keys }: WorkloadPlan): readonly string[] {
+  return Array.from({ length: keys }, (_, index) => `k${index}`);
+}
+
+/** A lease lasts half of the clients' timeout, unless the workload has a `ttl`. */
+export function getLeaseTicks({ ttl, timeoutTicks }: WorkloadPlan): number {
+  return ttl ?? Math.ceil(timeoutTicks / 2);
 }

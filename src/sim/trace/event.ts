@@ -39,6 +39,12 @@ type RunEvent =
   | { readonly kind: 'fault-removed'; readonly fault: number }
   /** All faults have ended. */
   | { readonly kind: 'healed' }
+  /** The load has ended. What clients do from now on tests whether the cluster has recovered. */
+  | { readonly kind: 'recovery-began' }
+  /** A pass of final reads begins. They count from 1. */
+  | { readonly kind: 'read-pass-began'; readonly pass: number }
+  /** The final reads are over. `down` has the nodes whose process does not stay up. */
+  | { readonly kind: 'recovery-ended'; readonly down: readonly NodeId[] }
   /** Each packet is lost with this probability from now on. */
   | { readonly kind: 'loss-changed'; readonly loss: Ratio }
   /** A client has timed out, so the outcome of its request is unknown. */
@@ -53,6 +59,8 @@ type HostEvent =
   /** The host has booted from a copy of another disk, and runs a clone of node `of` until it next crashes. */
   | { readonly kind: 'node-copied'; readonly of: NodeId }
   | { readonly kind: 'host-crashed' }
+  /** The workload's adapter says that this host leads, and it was not the last one to do so. */
+  | { readonly kind: 'leader-changed' }
   | { readonly kind: 'host-paused' }
   | { readonly kind: 'host-resumed' }
   /** The host's inputs are delayed by `byTicks` from now on. 0 ends the delay. */

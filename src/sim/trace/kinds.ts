@@ -42,8 +42,11 @@ export type CommonNote =
   | { readonly kind: 'decided'; readonly matter: string; readonly outcome: string }
   /** A program has made a call that is not simulated. `text` names it, and says what to do. */
   | { readonly kind: 'not-simulated'; readonly text: string }
-  /** Something that the user should know, although it changes no verdict. `no-peer`: the host reached nobody. */
-  | { readonly kind: 'warned'; readonly text: string; readonly cause?: 'no-peer' }
+  /**
+   * Something that the user should know, although it changes no verdict. `no-peer`: the host reached nobody.
+   * `restart`: its process has ended by itself, and is started again.
+   */
+  | { readonly kind: 'warned'; readonly text: string; readonly cause?: 'no-peer' | 'restart' }
   /** An aimed fault has taken effect. */
   | { readonly kind: 'fault-hit'; readonly text: string }
   /** A request, promise or client never finishes. `what` is the same for hangs that are alike. */

@@ -150,6 +150,14 @@ export const RARE_EVENTS: VariantTable<SimulatorEvent, 'kind' | 'tick' | 'node',
         ? `client ${event.client} gives up on call ${event.call} to ${wording.name(event.node)}`
         : `${wording.name(event.node)} replies to call ${event.call}: ${formatProgramBody(event.text)}`,
   },
+  'recovery-began': { code: 32, fields: {}, format: () => 'the load has ended' },
+  'read-pass-began': {
+    code: 33,
+    fields: { pass: uint },
+    format: ({ pass }) => `pass ${pass} of the final reads begins`,
+  },
+  'recovery-ended': { code: 34, fields: { down: list(node) }, format: () => 'the final reads have ended' },
+  'leader-changed': { code: 35, fields: {}, format: ({ node }, wording) => `${wording.name(node)} leads` },
 };
 
 /** The code of the event `noted`, whose content a `TraceFormat` handles. */

@@ -53,7 +53,7 @@ export class Recorder {
   readonly #format: TraceFormat;
   #lastSentMessage: AnyMessage | undefined;
   #lastSentHash = 0;
-  readonly #onRareEvent: ((event: RareEvent) => void) | undefined;
+  #onRareEvent: ((event: RareEvent) => void) | undefined;
   readonly #onEvent: ((event: TraceEvent) => void) | undefined;
 
   constructor(format: TraceFormat, options: RecorderOptions = {}) {
@@ -63,6 +63,15 @@ export class Recorder {
     const { onEvent } = options;
     this.#onEvent = onEvent && ((event) => onEvent(event, this.digest));
     this.digest = new Digest(options.reader);
+  }
+
+  /** Adds a listener for the rare events from now on. */
+  listen(listener: (event: RareEvent) => void): void {
+    const earlier = this.#onRareEvent;
+    this.#onRareEvent = (event) => {
+      earlier?.(event);
+      listener(event);
+    };
   }
 
   recordSent(tick: Tick, node: NodeId, to: NodeId, message: AnyMessage): void {

@@ -60,7 +60,7 @@ export const COMMON_NOTES: VariantTable<CommonNote> = {
   'not-simulated': { code: 0x70, fields: { text }, format: (note) => note.text },
   warned: {
     code: 0x71,
-    fields: { text, cause: optional(oneOf(['no-peer'])) },
+    fields: { text, cause: optional(oneOf(['no-peer', 'restart'])) },
     format: (note) => `warning: ${note.text}`,
   },
   'fault-hit': { code: 0x76, fields: { text }, format: (note) => `fault: ${note.text}` },

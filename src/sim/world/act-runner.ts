@@ -1,6 +1,7 @@
 import { must } from '../../base/lib/assert.ts';
 import { draw, type RandomStream, scale } from '../../base/lib/random.ts';
 import type { Act, RingChangeCommand } from '../scenario/act.ts';
+import { isFaultEnding } from '../scenario/faults/end-acts.ts';
 import { formatSelector } from '../scenario/faults/format-fault.ts';
 import { getHostFault } from '../scenario/faults/host-faults.ts';
 import type { HostSelector } from '../scenario/host-selector.ts';
@@ -71,7 +72,9 @@ export class ActRunner<Node extends HostedNode> {
   #runOnHosts(act: HostAct): void {
     // `isolate` selects hosts like a host fault, but acts on their links.
     const fault = act.kind === 'isolate' ? undefined : getHostFault(act);
-    const selection = this.#selectHosts(act.hosts, fault?.affectsDownHosts === true, act.number);
+    // A faulty disk or clock and a slow host outlast a restart, so their ends must reach a host that is down.
+    const isReset = fault?.endAction !== undefined && isFaultEnding(act);
+    const selection = this.#selectHosts(act.hosts, isReset || fault?.affectsDownHosts === true, act.number);
     if ('skipReason' in selection) return this.#skip(describeAct(act.kind, act.hosts), selection.skipReason);
     this.#selectedHosts.set(act.number, selection.hosts);
     if (act.kind === 'isolate') return this.#isolate(act, selection.hosts);
@@ -96,7 +99,9 @@ export class ActRunner<Node extends HostedNode> {
 
   /** Partitions `hosts` from all other hosts. With `oneWay`, only their outgoing packets are dropped. */
   #isolate(act: Extract<Act, { kind: 'isolate' }>, hosts: readonly Host<Node>[]): void {
-    const otherHosts = this.#world.hosts.filter((host) => !hosts.includes(host));
+    const otherHosts = this.#world.hosts.filter(
+      (host) => !hosts.includes(host) && !(act.peersOnly && host.runsWorkload),
+    );
     const groups = [hosts, otherHosts].map((group) => group.map(({ number }) => number));
     this.#controls.installFault(act.fault, { kind: 'partition', groups, oneWay: act.oneWay });
   }
@@ -118,9 +123,15 @@ export class ActRunner<Node extends HostedNode> {
           ? this.#world.liveHosts().filter((host) => host.openRequestCount === 0)
           : [],
       replicas: 'key' in selector ? this.#findReplicas(selector.key, actNumber) : [],
+      leader: selector.kind === 'leader' ? this.#findLeader() : undefined,
       hostsByAct: this.#selectedHosts,
       includesCrashed: affectsDownHosts,
     });
+  }
+
+  #findLeader(): Host<Node> | undefined {
+    const number = this.#world.hosting.requests.leaderWatch?.findLeader();
+    return number === undefined ? undefined : this.#world.host(number);
   }
 
   /** Returns the hosts of a key's replicas, according to a randomly chosen live node. */

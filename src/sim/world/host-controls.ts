@@ -1,4 +1,5 @@
 import type { Tick } from '../../base/lib/numbers.ts';
+import { NETWORK_FAULTS } from '../scenario/expand/acts.ts';
 import type {
   ClockFault,
   DiskAtRestart,
@@ -31,8 +32,8 @@ export class SimulatedHostControls<Node extends HostedNode> implements HostContr
     return this.#world.now;
   }
 
-  crash(host: Host<Node>): void {
-    this.#world.crash(host);
+  crash(host: Host<Node>, unsynced?: 'lost'): void {
+    this.#world.crash(host, unsynced);
   }
 
   restart(host: Host<Node>, disk: DiskAtRestart): void {
@@ -141,4 +142,12 @@ export class SimulatedHostControls<Node extends HostedNode> implements HostContr
       else if (host.state === 'up') this.#world.hosting.processes?.heal(host);
     }
   }
+}
+
+/** Whether a host, a disk or a link is still out of order. The network's constant losses do not count. */
+export function hasLastingFault<Node extends HostedNode>({ hosts, network }: World<Node>): boolean {
+  return (
+    network.hasFaultFrom(NETWORK_FAULTS.length) ||
+    hosts.some(({ state, disk }) => state !== 'waiting' && (state !== 'up' || disk.isStalled || disk.isFull))
+  );
 }

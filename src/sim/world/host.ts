@@ -44,6 +44,8 @@ export interface Host<Node extends HostedNode = HostedNode> {
   slowByTicks: number;
   /** The number of client requests in flight at this host. */
   openRequestCount: number;
+  /** The number of packets that it has received. */
+  receivedCount: number;
 }
 
 /** Whether the host has power, even if it is paused. */
@@ -80,5 +82,6 @@ export function createHost<Node extends HostedNode>(
     deferredEvents: [],
     slowByTicks: 0,
     openRequestCount: 0,
+    receivedCount: 0,
   };
 }

@@ -16,6 +16,10 @@ export interface ExternalRequests<Node extends HostedNode> {
   call?(call: ProgramCall, host: Host<Node>): void;
   /** Called when a timer from `World.setClientTimer` fires. The implementation defines the kinds. */
   onClientTimer(timerKind: number, client: number, request: number): void;
+  /** Set if the run has to know which host leads. */
+  readonly leaderWatch?: { findLeader(): number | undefined } | undefined;
+  /** Set if the workload has final reads. `needsOvertime` is called for each tick from the planned end on. */
+  readonly finalReads?: { readonly hasBegun: boolean; needsOvertime(): boolean } | undefined;
 }
 
 /** The faults that hit the process of a running host, and not its kernel. */

@@ -12,6 +12,8 @@ type Candidates<Host> = {
   readonly idleHosts: readonly Host[];
   /** Replicas of the selector's key, PRIMARY first. Empty if the selector names no key. */
   readonly replicas: readonly Host[];
+  /** Only set if the selector asks for it. */
+  readonly leader?: Host | undefined;
   /** The hosts that earlier acts selected, by the number of the act. */
   readonly hostsByAct: ReadonlyMap<number, readonly Host[]>;
   /** Whether the act also applies to crashed hosts, as a restart does. */
@@ -24,7 +26,7 @@ type Candidates<Host> = {
  */
 export function selectHosts<Host extends { readonly state: string }>(
   selector: HostSelector,
-  { getHost, idleHosts, replicas, hostsByAct, includesCrashed }: Candidates<Host>,
+  { getHost, idleHosts, replicas, leader, hostsByAct, includesCrashed }: Candidates<Host>,
 ): SelectedHosts<Host> {
   switch (selector.kind) {
     case 'numbers': {
@@ -48,6 +50,8 @@ export function selectHosts<Host extends { readonly state: string }>(
         ? { skipReason: 'every live node is a replica of the key' }
         : { hosts: [bystander] };
     }
+    case 'leader':
+      return leader === undefined ? { skipReason: 'no leader is known' } : { hosts: [leader] };
     case 'chosen-by': {
       const hosts = hostsByAct.get(selector.act);
       return hosts === undefined ? { skipReason: 'nobody was chosen before' } : { hosts };

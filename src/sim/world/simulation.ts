@@ -55,7 +55,11 @@ export class Simulation<Node extends HostedNode> {
     const { now, hosting } = this.world;
     if (now >= stopTick || hosting.startup?.hasFailed === true || hosting.supervisor?.hasFoundHang)
       return true;
-    return this.#isPlanOver && hosting.supervisor?.needsOvertime() !== true;
+    return (
+      this.#isPlanOver &&
+      hosting.requests.finalReads?.needsOvertime() !== true &&
+      hosting.supervisor?.needsOvertime() !== true
+    );
   }
 
   get #isPlanOver(): boolean {
@@ -113,7 +117,8 @@ export class Simulation<Node extends HostedNode> {
   end(): World<Node> {
     this.world.hosting.supervisor?.end();
     if (this.#scenario.startup?.endsWithClients === true) this.#recordUnplayedActs();
-    if (this.#scenario.expectations.length > 0) this.#recordFinalState();
+    if (this.#scenario.expectations.length > 0 || this.#scenario.recoveryTicks !== undefined)
+      this.#recordFinalState();
     return this.world;
   }
 

@@ -113,12 +113,12 @@ export class World<Node extends HostedNode> {
   }
 
   /** Crashes a host. It loses everything that is not durable, and sends and receives nothing until restarted. */
-  crash(host: Host<Node>): void {
+  crash(host: Host<Node>, unsynced?: 'lost'): void {
     if (host.state === 'crashed' || host.state === 'waiting') return;
     host.state = 'crashed';
     host.timers.clear();
     host.deferredEvents.length = 0;
-    host.disk.crash(this.now, host.node?.losePower?.());
+    host.disk.crash(this.now, host.node?.losePower?.(unsynced));
     this.#recorder.recordRare({ kind: 'host-crashed', tick: this.now, node: host.nodeId });
   }
 
@@ -242,6 +242,7 @@ export class World<Node extends HostedNode> {
   #receive(host: Host<Node>, from: NodeId, to: NodeId, message: AnyMessage): void {
     // A host that has lost its disk runs a new node, which does not get the packets of the old one.
     if (!isRunning(host) || host.nodeId !== to) return this.effects.drop(from, to, message, 'receiver-down');
+    host.receivedCount += 1;
     this.#recorder.recordReceived(this.now, to, from, message);
     this.#beginStep(host).receive(from, message, host.clock.read(this.now));
     this.effects.steppingHost = undefined;

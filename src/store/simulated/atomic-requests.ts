@@ -4,11 +4,7 @@ import type { KeyPage } from '../../base/model/listing.ts';
 import { type OperationResult, writtenValue } from '../../base/model/operation.ts';
 import { ticks as toTicks } from '../../base/model/time.ts';
 import type { AtomicKind, AtomicRequest, AtomicResult } from '../../base/model/transaction.ts';
-import {
-  type AtomicClientsWorld,
-  type CallEvent,
-  startAtomicClients,
-} from '../../sim/clients/atomic-clients.ts';
+import { type AtomicClientsWorld, startAtomicClients } from '../../sim/clients/atomic-clients.ts';
 import { ATOMIC_WORKLOADS } from '../../sim/clients/atomic-workloads.ts';
 import { getLastOperationTick } from '../../sim/clients/clients.ts';
 import { RequestQueue } from '../../sim/clients/request-queue.ts';
@@ -54,10 +50,10 @@ export class AtomicRequests extends RequestQueue implements AtomicClientsWorld {
     this.#timeoutTicks = workload.timeoutTicks;
     // The scenario's scripted requests take the first IDs.
     this.#lastId = scenario.acts.filter((act) => act.kind === 'request').length;
-    startAtomicClients(workload, this, {
+    this.clusterClient = startAtomicClients(workload, this, {
       stream: world.random.openStream('clients'),
       lastTick: getLastOperationTick(scenario),
-      playTurn: ATOMIC_WORKLOADS[workload.kind],
+      workload: ATOMIC_WORKLOADS[workload.kind],
     });
   }
 
@@ -75,12 +71,8 @@ export class AtomicRequests extends RequestQueue implements AtomicClientsWorld {
     );
   }
 
-  schedule(delayTicks: number, callback: () => void): void {
+  override schedule(delayTicks: number, callback: () => void): void {
     this.#world.setClientTimer(delayTicks, /* kind */ 0, /* client */ 0, this.#register(callback));
-  }
-
-  recordCall(event: CallEvent, host: number): void {
-    this.#recorder.recordRare({ ...event, tick: this.now, node: this.#world.host(host).nodeId });
   }
 
   override onClientTimer(_timerKind: number, _client: number, id: number): void {

@@ -42,6 +42,8 @@ export function planTorture(scenario: Scenario, options: TorturePlanOptions): Sc
     throw new TortureError(
       `torture supports only the built-in store; use the command run to simulate ${scenario.protocol.file}`,
     );
+  if (scenario.workload?.finalReads)
+    throw new TortureError('torture has no rounds or final reads; use swarm: true, or the command sweep');
   const { remarks, settings } = adaptSettings(scenario);
   const { faultMs, convergeMs, repetition } = planTiming(scenario, options.timeMs);
   const acts = repeatActs(scenario.acts, repetition);

@@ -131,7 +131,7 @@ async function playScenario(
     startAtomicClients(workload, world, {
       stream: new RandomStreams(seed).openStream('clients'),
       lastTick: getLastOperationTick(scenario),
-      playTurn: ATOMIC_WORKLOADS[workload.kind],
+      workload: ATOMIC_WORKLOADS[workload.kind],
     });
   else if (workload !== undefined) {
     const clients = new Clients(workload, world, {

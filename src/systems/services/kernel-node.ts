@@ -6,9 +6,8 @@ import type { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { Kernel, PacketMessage, PendingTimer } from '../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../sim/kernel/process.ts';
-import type { OperationRoute, RunningProgram, SnapshotPoint } from '../../sim/kernel/program.ts';
+import type { RunningProgram, SnapshotPoint, WorkloadProgram } from '../../sim/kernel/program.ts';
 import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
-import type { Answer, ClientRequest } from '../../sim/scenario/protocol.ts';
 import type { CustomProtocol } from '../../sim/scenario/protocol-program.ts';
 import type { AnyLogEntry, AnyMessage, CommonNote } from '../../sim/trace/kinds.ts';
 import { formatLogLine } from '../../sim/trace/process-note.ts';
@@ -31,10 +30,19 @@ export interface KernelNodeOptions {
   readonly onProcessEnd: () => void;
   /** Whether the set-up of the run waits for this service. */
   readonly isAwaited: () => boolean;
+  /** Whether the process is started again if it ends by itself. */
+  readonly isSupervised: () => boolean;
+  /** Whether it serves others, unlike a job that may finish. */
+  readonly isServer: boolean;
 }
 
 /** How many lines of a service's output are quoted if it does not become ready. */
 const QUOTED_LINES = 12;
+/** A supervised process is restarted after this delay, which doubles each time up to the maximum. */
+const FIRST_RESTART_MS = 250;
+const MAX_RESTART_MS = 8000;
+/** A process that had to be restarted counts as up once it has run for this long. */
+const STEADY_MS = 5000;
 
 /**
  * One boot of a host that runs a service. It passes the world's events to the kernel, and does the job of a
@@ -49,6 +57,8 @@ export class KernelNode implements ServingNode {
   #hasFailed = false;
   #wasSignalled = false;
   #stopRestartTimer: (() => void) | undefined;
+  #restartDelayMs = FIRST_RESTART_MS;
+  #restartedAt = -Infinity;
   #readiness: Readiness | undefined;
   readonly #lastLines: string[] = [];
   #gateway: ReturnType<ServicesCode['startGateway']> | undefined;
@@ -71,6 +81,21 @@ export class KernelNode implements ServingNode {
     return this.hasEnded && (this.#hasFailed || this.#wasSignalled);
   }
 
+  /** Whether a fault has ended the process. */
+  get wasKilled(): boolean {
+    return this.hasEnded && this.#wasSignalled;
+  }
+
+  /** Whether the process stays up and listens on its port, or is a job that has finished. */
+  isSteady(now: Tick): boolean {
+    if (this.hasEnded) return this.#hasFinishedJob;
+    return now - this.#restartedAt >= STEADY_MS && (this.isListening || this.#kernel.plan.port === undefined);
+  }
+
+  get #hasFinishedJob(): boolean {
+    return this.exitStatus === 0 && !this.#options.isServer;
+  }
+
   hasTimer(matches: (timer: PendingTimer) => boolean): boolean {
     return this.#kernel.hasTimer(matches);
   }
@@ -88,15 +113,10 @@ export class KernelNode implements ServingNode {
     return !this.hasEnded && this.#kernel.tcp.listenedPorts.size > 0;
   }
 
-  /** On a workload's host: sends an operation over the network. */
-  sendToTarget(
-    operation: ClientRequest,
-    route: OperationRoute,
-    now: Tick,
-    reply: (answer: Answer) => void,
-  ): void {
+  /** On a workload's host: runs a task in its process. */
+  useWorkload(now: Tick, task: (program: WorkloadProgram) => void): void {
     this.#beginStep(now);
-    this.#process?.post(() => this.#program?.sendOperation?.(operation, route, replyOnce(reply)));
+    this.#process?.post(() => this.#program?.workload && task(this.#program.workload));
     this.#endStep();
   }
 
@@ -160,8 +180,8 @@ export class KernelNode implements ServingNode {
     this.#endStep();
   }
 
-  losePower(): readonly AnyLogEntry[] {
-    return this.#kernel.disk.losePower();
+  losePower(unsynced?: 'lost'): readonly AnyLogEntry[] {
+    return this.#kernel.disk.losePower(unsynced);
   }
 
   timerName(): string {
@@ -198,7 +218,7 @@ export class KernelNode implements ServingNode {
   }
 
   heal(now: Tick): void {
-    if (this.#hasFailed) this.restart(now);
+    if (this.#hasFailed || (this.wasKilled && this.#options.isSupervised())) this.restart(now);
   }
 
   updatePaused(now: Tick): void {
@@ -226,6 +246,7 @@ export class KernelNode implements ServingNode {
   #start(): void {
     const { code, host } = this.#options;
     this.#stopRestartTimer?.();
+    this.#stopRestartTimer = undefined;
     this.#hasFailed = false;
     this.#wasSignalled = false;
     this.#kernel.tcp.listenedPorts.clear();
@@ -263,13 +284,27 @@ export class KernelNode implements ServingNode {
       thrown instanceof CustomProtocolError ? [] : listErrorDetails(thrown),
     );
     // After a call that is not simulated the run is undecided anyway, and the error may come from that call.
-    if (!isProgramError(error) || (onError === undefined && !this.#kernel.hasRefusedCall)) throw error;
+    const mayFail = onError !== undefined || this.#kernel.hasRefusedCall || this.#options.isSupervised();
+    if (!isProgramError(error) || !mayFail) throw error;
     // Omit the source location: its path depends on the machine, and would change the run's digest.
     this.#kernel.record({ kind: 'process-threw', message: getMessage(thrown) });
     this.#end();
     this.#hasFailed = true;
-    if (typeof onError === 'object')
+    if (typeof onError === 'object' && !this.#options.isSupervised())
       this.#stopRestartTimer = this.#kernel.startTimer(onError.restart, () => this.#start());
+  }
+
+  /** Restarts a process that has ended by itself, as systemd or Kubernetes would, and reports that. */
+  #supervise(): void {
+    const { isSupervised, onError } = this.#options;
+    if (!this.hasEnded || this.#wasSignalled || this.#stopRestartTimer !== undefined) return;
+    if (this.#hasFinishedJob || !isSupervised()) return;
+    const text = `${this.#kernel.hostName} has ended by itself, and is restarted: it ${this.#lastLines.at(-1)}`;
+    this.#kernel.record({ kind: 'warned', cause: 'restart', text });
+    const delayMs = typeof onError === 'object' ? onError.restart : this.#restartDelayMs;
+    this.#restartDelayMs = Math.min(MAX_RESTART_MS, 2 * this.#restartDelayMs);
+    this.#restartedAt = this.#kernel.now + delayMs;
+    this.#stopRestartTimer = this.#kernel.startTimer(delayMs, () => this.#start());
   }
 
   #sendOperation({ request, operation }: BatchedRequest): void {
@@ -298,6 +333,7 @@ export class KernelNode implements ServingNode {
 
   #endStep(): void {
     this.#kernel.settle();
+    this.#supervise();
     this.#readiness?.update();
     // A condition that is still false is no error until the run ends.
     this.#pollEventually();
@@ -321,7 +357,7 @@ export class KernelNode implements ServingNode {
   }
 }
 
-function replyOnce(reply: (answer: Answer) => void): (answer: Answer) => void {
+export function replyOnce<Answer>(reply: (answer: Answer) => void): (answer: Answer) => void {
   let hasReplied = false;
   return (answer) => {
     if (!hasReplied) reply(answer);

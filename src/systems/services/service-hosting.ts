@@ -9,7 +9,7 @@ import type { SnapshotPoint } from '../../sim/kernel/program.ts';
 import { ReadGates } from '../../sim/kernel/read-gates.ts';
 import { Stalls } from '../../sim/kernel/stalls.ts';
 import { WallClock } from '../../sim/kernel/wall-clock.ts';
-import { hasSharedSetUp, type Scenario } from '../../sim/scenario/scenario.ts';
+import { hasSharedSetUp, listTargetHosts, type Scenario } from '../../sim/scenario/scenario.ts';
 import { runsApplication } from '../../sim/scenario/services.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { SocketObserver } from '../../sim/trace/socket-event.ts';
@@ -181,6 +181,12 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
       onProcessEnd: () => this.supervisor.onProcessEnd(host.number),
       isAwaited: () =>
         this.startup !== undefined && this.startup.readyTick === undefined && kernel.plan.role === undefined,
+      isSupervised: () =>
+        this.#scenario.recoveryTicks !== undefined &&
+        kernel.plan.role === undefined &&
+        !host.runsWorkload &&
+        (this.startup === undefined || this.startup.readyTick !== undefined),
+      isServer: kernel.plan.port !== undefined || listTargetHosts(this.#scenario).includes(host.number),
       hostCount: world.hosts.length,
     });
   }

@@ -1,33 +1,49 @@
 import { must } from '../../base/lib/assert.ts';
 import { requestId } from '../../base/model/ids.ts';
+import type { AtomicClientsWorld, CallOutcome } from '../../sim/clients/atomic-clients.ts';
 import type { ClientOperation } from '../../sim/clients/clients.ts';
+import type { Route } from '../../sim/clients/cluster-client.ts';
+import type { LeaderWorld } from '../../sim/clients/leader-watch.ts';
 import { RequestQueue } from '../../sim/clients/request-queue.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { AdapterCall, WorkloadProgram } from '../../sim/kernel/program.ts';
+import type { CallBody } from '../../sim/scenario/maelstrom/call-workload.ts';
+import type { Answer } from '../../sim/scenario/protocol.ts';
+import { listTargetHosts, type Scenario } from '../../sim/scenario/scenario.ts';
 import { isWorkloadHost } from '../../sim/scenario/services.ts';
+import type { WorkloadPlan } from '../../sim/scenario/workload.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { World } from '../../sim/world/world.ts';
-import type { KernelNode } from './kernel-node.ts';
+import { fromCall, fromOperation, LEADS_CALL } from './adapter-functions.ts';
+import { type KernelNode, replyOnce } from './kernel-node.ts';
 
 /**
  * Sends the operations of a workload on services. They leave from the workload's own hosts, and so cross the
  * simulated network. The trace still has each as a request to its target.
  */
-export class WorkloadRequests extends RequestQueue {
+export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld, LeaderWorld {
   /** The hosts of the services that the workload goes to. */
   readonly targets: readonly number[];
   readonly #world: World<KernelNode>;
   readonly #ownHosts: readonly number[];
-  readonly #clientCount: number;
+  readonly #scenario: Scenario;
+  readonly #plan: WorkloadPlan;
+  readonly #hasAdapter: boolean;
+  /** For each operation in flight, by request ID. */
+  readonly #aborts = new Map<number, () => void>();
+  /** When the latest operation that succeeded was sent. */
+  #lastSuccessTick = -1;
 
-  constructor({ hosts, workload }: Scenario, world: World<KernelNode>, recorder: Recorder) {
+  constructor(scenario: Scenario, world: World<KernelNode>, recorder: Recorder) {
     super(world, recorder);
-    const { target = [], clients } = must(workload, 'a workload');
+    const { hosts, workload } = scenario;
+    this.#scenario = scenario;
+    this.#plan = must(workload, 'a workload');
     this.#world = world;
-    this.#clientCount = clients;
-    this.targets = hosts
-      .filter(({ process }) => target.includes(process?.service ?? ''))
-      .map(({ number }) => number);
+    this.#hasAdapter = hosts.some(
+      ({ process }) => process?.use === 'workload' && process.adapter !== undefined,
+    );
+    this.targets = listTargetHosts(scenario);
     this.#ownHosts = hosts.filter(isWorkloadHost).map(({ number }) => number);
   }
 
@@ -40,30 +56,111 @@ export class WorkloadRequests extends RequestQueue {
   }
 
   protected override deliverOperations(target: Host, operations: readonly ClientOperation[]): void {
-    for (const { client: number, request, operation } of operations) {
-      // The operations of a batch have numbers of their own.
-      const client = ((number - 1) % this.#clientCount) + 1;
-      const host = this.#world.host(
-        must(this.#ownHosts[(client - 1) % this.#ownHosts.length], 'host of', client),
+    for (const { client, request, operation } of operations) {
+      const sentAt = this.now;
+      const abort = this.#start<Answer>(
+        { client, host: target.number },
+        (program, route, reply) =>
+          this.#hasAdapter
+            ? program.callAdapter(fromOperation(operation), route, reply)
+            : program.sendHttp(operation, route, reply),
+        (answer) => {
+          const isServed =
+            answer.kind === 'ok' || (answer.kind === 'failed' && answer.reason !== 'unavailable');
+          if (this.#aborts.delete(request) && isServed)
+            this.#lastSuccessTick = Math.max(this.#lastSuccessTick, sentAt);
+          this.reply(target, requestId(request), answer);
+        },
       );
-      this.#world.queueRequest(host, (node, now) =>
-        node.sendToTarget(operation, { host: target.number, client }, now, (answer) =>
-          this.reply(target, requestId(request), answer),
-        ),
-      );
+      this.#aborts.set(request, abort);
     }
   }
 
-  /** Call this when the run is over. Warns if operations are left. */
-  end(): void {
-    const count = this.clients?.countUnsent() ?? 0;
+  override recordTimeout(client: number, request: number): void {
+    super.recordTimeout(client, request);
+    this.#aborts.get(request)?.();
+    this.#aborts.delete(request);
+  }
+
+  sendCall(route: Route, body: CallBody, onOutcome: (outcome: CallOutcome) => void): void {
+    const sentAt = this.now;
+    this.#callAdapter(route, fromCall(body, this.#plan), (outcome) => {
+      if (typeof outcome === 'object') this.#lastSuccessTick = Math.max(this.#lastSuccessTick, sentAt);
+      onOutcome(outcome);
+    });
+  }
+
+  askLeads(host: number, onAnswer: (leads: boolean) => void): void {
+    if (this.#hasAdapter) this.#callAdapter({ client: 1, host }, LEADS_CALL, onAnswer);
+  }
+
+  /** A timeout counts like an error. */
+  #callAdapter<Outcome>(
+    route: Route,
+    call: AdapterCall<Outcome>,
+    onOutcome: (outcome: Outcome) => void,
+  ): void {
+    let isOver = false;
+    const finish = (outcome: Outcome): void => {
+      if (isOver) return;
+      isOver = true;
+      onOutcome(outcome);
+    };
+    const abort = this.#start(
+      route,
+      (program, ownRoute, reply) => program.callAdapter(call, ownRoute, reply),
+      finish,
+    );
+    this.schedule(this.#plan.timeoutTicks, () => {
+      if (!isOver) abort();
+      finish(call.ifThrown);
+    });
+  }
+
+  /** Starts work in the process of the client's host, and returns what aborts it. Only its first reply counts. */
+  #start<Outcome>(
+    route: Route,
+    start: (program: WorkloadProgram, route: Route, reply: (outcome: Outcome) => void) => () => void,
+    reply: (outcome: Outcome) => void,
+  ): () => void {
+    // The operations of a batch, and final reads, have client numbers of their own.
+    const client = ((route.client - 1) % this.#plan.clients) + 1;
+    const host = this.#world.host(
+      must(this.#ownHosts[(client - 1) % this.#ownHosts.length], 'host of', client),
+    );
+    const post = (task: (program: WorkloadProgram) => void): void =>
+      this.#world.queueRequest(host, (node, now) => node.useWorkload(now, task));
+    let started: { readonly program: WorkloadProgram; readonly abort: () => void } | undefined;
+    post((program) => {
+      started = { program, abort: start(program, { ...route, client }, replyOnce(reply)) };
+    });
+    // After a restart of the host there is nothing left to abort.
+    return () => post((program) => program === started?.program && started.abort());
+  }
+
+  /**
+   * Call this when the run is over. Warns of what the workload has left untested.
+   * @param origin the tick from which the scenario counts
+   */
+  end(origin: number): void {
     const host = this.#ownHosts.map((number) => this.#world.host(number)).find(({ state }) => state === 'up');
-    if (count === 0 || host === undefined) return;
+    if (host === undefined || this.#scenario.recoveryTicks !== undefined) return;
+    const warn = (text: string): void =>
+      this.#world.callNode(host, (node) => node.record({ kind: 'warned', text }));
+    const count = this.clients?.countUnsent() ?? 0;
     const reason =
       this.listRunningHosts().length > 0
         ? 'the run has ended; set a later end'
         : 'no host of its target listens at the end';
-    const text = `the workload has not sent ${count} of its operations, since ${reason}`;
-    this.#world.callNode(host, (node) => node.record({ kind: 'warned', text }));
+    if (count > 0) warn(`the workload has not sent ${count} of its operations, since ${reason}`);
+
+    const lastFault = this.#scenario.acts.findLast(
+      ({ kind }) => kind !== 'heal' && kind !== 'request' && kind !== 'aim',
+    );
+    const lastFaultTick = origin + (lastFault?.at ?? Infinity);
+    if (this.#lastSuccessTick < lastFaultTick && lastFaultTick < this.now && !this.finalReads?.hasBegun)
+      warn(
+        `no operation succeeded after the last fault, so a loss of data would not show; ${this.#plan.finalReads ? 'add heal' : 'remove end'} to get final reads`,
+      );
   }
 }

@@ -1,6 +1,7 @@
 import { readScenarioFile } from '../../runner/open/parse/scenario-file.ts';
 import { readTestcase } from '../../runner/open/parse/testcase.ts';
 import { changeScenario } from '../../runner/recording/change-scenario.ts';
+import { FAILOVER_SEED, measureFailover } from '../../runner/run/recovery/measure-failover.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { addProgram } from './fetch-protocol.ts';
 import type { RunRequest } from './simulator.ts';
@@ -11,6 +12,7 @@ import type { RunRequest } from './simulator.ts';
  * @throws ScenarioError if the testcase or a change is invalid
  */
 export function buildScenario({ file, text, seed, changes }: RunRequest): Scenario {
-  const scenario = readTestcase(text, file, readScenarioFile).build(seed);
+  const { build, needsFailover } = readTestcase(text, file, readScenarioFile);
+  const scenario = build(seed, needsFailover ? measureFailover(addProgram(build(FAILOVER_SEED))) : undefined);
   return addProgram(changeScenario(scenario, changes));
 }

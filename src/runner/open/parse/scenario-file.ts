@@ -3,6 +3,7 @@ import { planServices } from '../../../sim/scenario/expand/services.ts';
 import { parseScenarioFile } from '../../../sim/scenario/file/parse.ts';
 import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
 import { createScenarioSchema } from '../../../sim/scenario/file/scenario-fields.ts';
+import { needsFailover } from '../../../sim/scenario/rounds/expand.ts';
 import { settingsField } from '../../../store/simulated/settings-fields.ts';
 import type { ParsedTestcase } from './testcase.ts';
 
@@ -23,7 +24,8 @@ export function readScenarioFile(text: string, fileName: string): ParsedTestcase
     ...(typeof protocol === 'string' ? { protocol } : {}),
     ...(typeof protocol === 'object' ? { command: protocol.command } : {}),
     seed,
-    build: (runSeed = seed) => buildScenario(scenarioFile, runSeed),
+    build: (runSeed = seed, failover) => buildScenario(scenarioFile, runSeed, failover),
+    ...(needsFailover(scenarioFile) && { needsFailover: true }),
   };
 }
 

@@ -79,7 +79,13 @@ export class ActFormatter {
       case 'watch-told':
       case 'watch-closed':
       case 'surveyed':
+      case 'recovery-began':
+      case 'recovery-ended':
         return;
+      case 'read-pass-began':
+        return event.pass === 1 ? this.#addText(tick, 'final reads begin') : undefined;
+      case 'leader-changed':
+        return this.#addText(tick, `${this.#wording.label(event.node)} leads`);
       case 'noted':
         return this.#addNote(event);
       case 'requested':
@@ -120,7 +126,7 @@ export class ActFormatter {
       return this.#addText(tick, this.#paint.strong('all services are ready'));
     if (note.kind === 'exited')
       return this.#addText(tick, `${this.#wording.label(node)} exits with status ${note.status}`);
-    if (note.kind === 'warned') return this.#addText(tick, `warning: ${note.text}`);
+    if (note.kind === 'warned') return this.#addText(tick, `warning: ${sanitize(note.text)}`);
     if (note.kind === 'fault-hit') return this.#addText(tick, this.#paint.strong(sanitize(note.text)));
     const ringChange = note.kind === 'epoch-adopted' ? this.#ringChanges.add(note) : undefined;
     if (ringChange !== undefined) this.#addText(tick, ringChange);

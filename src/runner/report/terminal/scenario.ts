@@ -4,6 +4,7 @@ import type { Wording } from '../../../sim/trace/format/wording.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { RequestCounts, ScenarioResult } from '../../run/result.ts';
 import { formatCallStatistics } from './calls.ts';
+import { formatCoverage, formatLabeled } from './coverage.ts';
 import { type Paint, paintVerdict } from './paint.ts';
 import { formatPointsTable, formatTotal } from './points.ts';
 import { formatHeadline, formatRunFooter } from './run.ts';
@@ -42,7 +43,7 @@ export interface ScenarioClients {
 export function formatScenarioResult(
   result: ScenarioResult,
   clients: ScenarioClients,
-  output: { readonly files: string; readonly command: string },
+  output: { readonly files: string; readonly command: string; readonly notes?: readonly string[] },
   paint: Paint,
   wording: Wording,
 ): readonly string[] {
@@ -54,6 +55,8 @@ export function formatScenarioResult(
     ...(calls === undefined ? [] : ['', ...formatCallStatistics(calls, messages.sent, paint)]),
     ...(points === undefined ? [] : ['', ...formatPointsTable(points, paint)]),
     ...formatWitnesses(checkerResults, paint, wording),
+    ...(result.tested === undefined ? [] : ['', ...formatCoverage(result.tested)]),
+    ...(output.notes ?? []).flatMap((note) => formatLabeled('note', note)),
     '',
     `  ${paintVerdict(result.verdict, paint)}: ${formatScore(result)}`,
     ...formatRunFooter(result, output.files, output.command, paint),

@@ -1,10 +1,12 @@
 import { MAX_SEED } from '../../../base/lib/random.ts';
 import { formatCount } from '../../../base/lib/words.ts';
 import { isGoal } from '../../../sim/scenario/goal.ts';
+import { addCoverage } from '../../run/recovery/coverage.ts';
 import { VERDICT_NAMES } from '../../run/verdict.ts';
 import { type FailureGroup, formatRepeatWarning } from '../../sweep/summary.ts';
 import type { SweepProgress } from '../../sweep/sweep.ts';
 import type { SweepReport, SweptTestcaseReport } from '../sweep-result.ts';
+import { formatCoverage, formatLabeled, PROMISE_ADVICE } from './coverage.ts';
 import type { Paint } from './paint.ts';
 import type { Cell, LabeledRow } from './table.ts';
 import { createStatusCell, formatLabeledRows, formatTable, INDENT_CELL } from './table.ts';
@@ -21,6 +23,8 @@ export interface SweepFiles {
   readonly resumeCommand: string;
   /** The paths of the minimized testcases written by `--shrink`. */
   readonly shrunkPaths: readonly string[];
+  /** What the sweep has left untested. */
+  readonly notes?: readonly string[];
 }
 
 /** The maximum number of reproduction commands printed per failure. */
@@ -75,6 +79,12 @@ export function formatSweep(
     ...formatVacuous(testcase, paint),
     ...formatUnrepeatable(testcase),
   ]);
+  const tested = sweep.testcases.map((testcase) => testcase.tested).reduce(addCoverage, undefined);
+  const notes = [...(tested && sweep.verdict === 'broken' ? [PROMISE_ADVICE] : []), ...(files.notes ?? [])];
+  const coverageLines = [
+    ...(tested ? formatCoverage(tested) : []),
+    ...notes.flatMap((note) => formatLabeled('note', note)),
+  ];
   const runCount = sweep.testcases.reduce((sum, testcase) => sum + testcase.runs, 0);
   const rows: readonly LabeledRow[] = [
     ['digest', `${sweep.digest} over ${formatCount(runCount, 'run')}`],
@@ -89,6 +99,7 @@ export function formatSweep(
   return [
     ...formatTable(sweep.testcases.map((testcase) => createRow(testcase, paint))),
     ...(failureLines.length + remarkLines.length === 0 ? [] : ['', ...failureLines, ...remarkLines]),
+    ...(coverageLines.length === 0 ? [] : ['', ...coverageLines]),
     '',
     `  ${formatVerdict(sweep, runCount, paint)}`,
     ...formatLabeledRows(rows, paint),
@@ -117,7 +128,7 @@ function createMark(verdict: FailureGroup['kind'] | 'held', paint: Paint): Cell 
 
 /** Formats the seeds that failed in the same way, with commands that reproduce the first few. */
 function formatGroup(
-  { kind, failure, count: seedCount, seeds, isAccepted }: FailureGroup,
+  { kind, failure, count: seedCount, seeds, isAccepted, faults = [] }: FailureGroup,
   { testcase, commandFor }: SweptTestcaseReport,
   paint: Paint,
 ): readonly string[] {
@@ -130,6 +141,9 @@ function formatGroup(
   const mark = createMark(kind, paint);
   return [
     `  ${mark.paint?.(mark.text)}  ${testcase}: ${failure}; ${formatCount(seedCount, 'seed')}: ${seedList}`,
+    ...(kind === 'broken' && faults.length > 0
+      ? [`       ${seedCount === 1 ? 'it had  ' : 'each had'}   ${faults.join(', ')}`]
+      : []),
     ...printedSeeds.map((seed) => `       reproduce  ${commandFor(seed)}`),
   ];
 }
@@ -174,7 +188,8 @@ function formatVerdict(
 
 function formatRate({ runs, elapsedMs }: SweepThroughput): string {
   const perSecond = (runs * 1_000) / Math.max(elapsedMs, 1);
-  return `${perSecond.toFixed(perSecond < 10 ? 1 : 0)} seeds/s`;
+  const [rate, unit] = perSecond < 1 ? [60 * perSecond, 'min'] : [perSecond, 's'];
+  return `${rate.toFixed(rate < 10 ? 1 : 0)} seeds/${unit}`;
 }
 
 /** Formats a duration, such as `0.4 s`, `12 s`, `3 min 12 s` or `2 h 5 min`. */

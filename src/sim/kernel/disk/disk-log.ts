@@ -15,7 +15,7 @@ export class DiskLog {
   /** The entries that were durable when the host booted. A corrupted one is undefined. */
   readonly saved: readonly unknown[];
   /** Returns the entries that still reach the disk when the power fails. */
-  onPowerFailure: () => readonly unknown[] = () => [];
+  onPowerFailure: (unsynced?: 'lost') => readonly unknown[] = () => [];
   readonly #disk: HostDisk;
   readonly #effects: HostEffects;
   #nextIndex: number;
@@ -66,8 +66,8 @@ export class DiskLog {
   }
 
   /** Called when the power fails. Returns what the disk still stores. */
-  losePower(): readonly AnyLogEntry[] {
-    return this.onPowerFailure().map(encode);
+  losePower(unsynced?: 'lost'): readonly AnyLogEntry[] {
+    return this.onPowerFailure(unsynced).map(encode);
   }
 
   /** Called when all entries up to `lastIndex` have become durable. */

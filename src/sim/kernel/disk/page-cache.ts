@@ -54,11 +54,11 @@ export class PageCache<C extends Change> {
     this.#machine = machine;
     this.#disk = disk;
     this.#holder = holder;
-    disk.onPowerFailure = () => {
+    disk.onPowerFailure = (unsynced) => {
       // A host without power can start no timer, and writes nothing back.
       this.#pendingTimers.add('metadata').add('contents');
       holder.reportChanges?.();
-      return holder.keep(this.#chooseSurvivors());
+      return holder.keep(unsynced === 'lost' ? [] : this.#chooseSurvivors());
     };
   }
 

@@ -38,6 +38,7 @@ export function chooseHosts(
 /** Like `chooseHosts`, but also accepts hosts that are only known during the run; see `HostSelector`. */
 export function createSelector(hosts: AnyHosts, context: ExpansionContext, actNumber: number): HostSelector {
   if (hosts === 'all') return { kind: 'numbers', numbers: listHosts(context) };
+  if (hosts === 'leader') return { kind: 'leader' };
   if ('replicas-of' in hosts)
     return { kind: 'replicas', key: hosts['replicas-of'] as Key, ranks: hosts.ranks };
   if ('bystander-of' in hosts) return { kind: 'bystander', key: hosts['bystander-of'] as Key };

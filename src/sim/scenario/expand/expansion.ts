@@ -17,6 +17,9 @@ export interface ExpansionContext {
 /** Each entry has a range of act numbers of its own, so that its random choices are independent of others. */
 export const NUMBERS_PER_ENTRY = 1000;
 
+/** The acts that a swarm generates have numbers from here on, far beyond those in a file. */
+export const FIRST_SWARM_ACT_NUMBER = 1_000_000 * NUMBERS_PER_ENTRY;
+
 /** Numbers the acts consecutively. */
 export function numberActs(acts: readonly UnnumberedAct[], firstActNumber: number): readonly Act[] {
   return acts.map((act, offset) => ({ ...act, number: firstActNumber + offset }));

@@ -9,7 +9,7 @@ import { planStartup } from './services.ts';
 import { planWorkload } from './workload.ts';
 
 /** The default time to converge for each profile (set of default settings). `lan` has longer intervals. */
-const CONVERGE_TICKS: Readonly<Record<Profile, number>> = { classic: 1000, lan: 20_000, drill: 1000 };
+export const CONVERGE_TICKS: Readonly<Record<Profile, number>> = { classic: 1000, lan: 20_000, drill: 1000 };
 /** The default tick at which the faults of a swarm (a randomly generated scenario) end. */
 export const SWARM_HEAL_TICK = 3000;
 /** The same, for a run that ends with its clients anyway, and so has time for long faults. */
@@ -32,8 +32,9 @@ export interface Schedule {
 /** Computes the heal time and the end of the run, using defaults where the file does not specify them. */
 export function planSchedule(file: ScenarioFile, context: ExpansionContext): Schedule {
   const callTimes = file.maelstrom && planCallTimes(file.maelstrom);
-  const convergeTicks = file.converge ?? callTimes?.convergeTicks ?? CONVERGE_TICKS[file.profile];
-  const healFields = file.heal ?? getDefaultHeal(file, callTimes?.endTick);
+  const convergeTicks = file.converge ?? callTimes?.convergeTicks ?? getDefaultConverge(file);
+  const lastActTick = expandEntries(file, context).reduce((max, { lastTick }) => Math.max(max, lastTick), 0);
+  const healFields = file.heal ?? getDefaultHeal(file, callTimes?.endTick, lastActTick);
   const heal = healFields && { ...healFields, convergeTicks };
   if (file.end !== undefined) return { heal, endTick: file.end };
   if (heal !== undefined) return { heal, endTick: heal.at + convergeTicks };
@@ -41,13 +42,29 @@ export function planSchedule(file: ScenarioFile, context: ExpansionContext): Sch
   const workload = planWorkload(file);
   const latency = estimateMaxLatency(file.network.latency, LATENCY_TAIL_FACTOR);
   const workloadEndTick = workload === undefined ? 0 : estimateWorkloadEnd(workload, latency);
-  const lastActTick = expandEntries(file, context).reduce((max, { lastTick }) => Math.max(max, lastTick), 0);
   return { heal: undefined, endTick: Math.max(lastActTick, workloadEndTick) + CONVERGE_TICKS[file.profile] };
 }
 
-/** Maelstrom tests heal when their clients stop, and swarms at a fixed tick. Other scenarios do not heal. */
-function getDefaultHeal(file: ScenarioFile, callsEndTick: number | undefined): ScenarioFile['heal'] {
+/** Final reads wait for services themselves, for as long as it takes. */
+function getDefaultConverge({ services, recovery, profile }: ScenarioFile): number {
+  return services !== undefined && recovery !== undefined ? 1 : CONVERGE_TICKS[profile];
+}
+
+/**
+ * Maelstrom tests heal when their clients stop, tests of recovery after their last fault, and swarms at a fixed
+ * tick. Other scenarios do not heal.
+ */
+function getDefaultHeal(
+  file: ScenarioFile,
+  callsEndTick: number | undefined,
+  lastActTick: number,
+): ScenarioFile['heal'] {
   if (callsEndTick !== undefined) return { at: callsEndTick, play: true };
+  if ((file.recovery ?? file.swarm?.rounds) !== undefined)
+    return {
+      at: Math.max(lastActTick + 1, (planWorkload(file)?.startTick ?? 0) + SWARM_HEAL_TICK),
+      play: true,
+    };
   return file.swarm === undefined ? undefined : { at: getSwarmHealTick(file), play: true };
 }
 

@@ -10,9 +10,11 @@ export function hasStartup({
   services = {},
   clients = {},
   timeFrom,
-}: ServicesFile & { readonly timeFrom?: string }): boolean {
+  swarm,
+}: ServicesFile & Partial<Pick<ScenarioFile, 'timeFrom' | 'swarm'>>): boolean {
   return (
     timeFrom !== undefined ||
+    (swarm?.rounds !== undefined && Object.keys(services).length > 0) ||
     Object.values(services).some(
       (fields) => 'after' in fields || 'ready' in fields || isDatabase({ service: '', ...fields }),
     ) ||

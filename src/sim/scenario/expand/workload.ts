@@ -2,6 +2,7 @@ import type { Profile } from '../../../base/model/profile.ts';
 import type { Selection } from '../../../base/model/watch-event.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import type { WatchPlan, WorkloadPlan } from '../workload.ts';
+import { isAtomicKind } from '../workload.ts';
 import { planStartup } from './services.ts';
 import { listTargets } from './workload-hosts.ts';
 
@@ -29,7 +30,11 @@ export function planWorkload(file: ScenarioFile): WorkloadPlan | undefined {
   // These are in the plans of the workload's hosts.
   const { adapter: _adapter, http: _http, hosts: _hosts, env: _env, ...passthroughFields } = fields;
   const { startTick, timeoutTicks } = DEFAULT_TIMES[file.profile];
+  const hasFinalReads =
+    file.recovery !== undefined ||
+    (file.services !== undefined && (file.end === undefined || isAtomicKind(fields.kind)));
   return {
+    ...(hasFinalReads && { finalReads: true }),
     ...passthroughFields,
     ...(watch === undefined ? {} : { watch: planWatch(watch) }),
     ...(file.services && { target: listTargets(file, file.workload) }),

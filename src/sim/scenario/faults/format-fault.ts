@@ -24,6 +24,8 @@ export function formatSelector(hosts: Exclude<HostSelector, { readonly kind: 'nu
     }
     case 'bystander':
       return `a node that is no replica of ${hosts.key}`;
+    case 'leader':
+      return 'the leader';
     case 'chosen-by':
       return 'those chosen before';
   }

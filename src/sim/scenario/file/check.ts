@@ -13,6 +13,7 @@ import { isFaultEnding } from '../faults/end-acts.ts';
 import { ENTRY_TYPES } from '../faults/entry-types.ts';
 import { isAtomicKind } from '../workload.ts';
 import { checkProtocol } from './check-protocol.ts';
+import { checkRecovery } from './check-recovery.ts';
 import { DEFAULT_QUORUM, DEFAULT_REPLICAS } from './cluster-fields.ts';
 import type { SchemaDiagnostic } from './diagnostics.ts';
 import { findPlace, type PositionTree } from './positions.ts';
@@ -30,6 +31,7 @@ export function checkAcrossFields(file: ScenarioFile, positions: PositionTree): 
   checkJoins(file, reportError);
   checkOperationMix(file, reportError);
   checkProtocol(file, reportError);
+  checkRecovery(file, reportError);
   // Services declare their own hosts, even in a swarm.
   const minRandomHosts = getRandomRanges(file, 'cluster')?.nodes.min;
   const context: ExpansionContext = { seed: file.seed, hostCount: minRandomHosts ?? file.cluster.nodes };

@@ -1,7 +1,8 @@
 /** The schema of a scenario file's `expect` section, which maps checker names to the verdicts that they must reach. */
+
 import * as v from 'valibot';
 import { joinWithOr } from '../../../base/lib/words.ts';
-import { CHECKER_NAMES, type Expectation } from '../expectation.ts';
+import { CHECKER_NAMES, type Expectation, RECOVERY_CHECKERS, UNCHECKED } from '../expectation.ts';
 import { parseShare } from './exact-ratio.ts';
 import { describeIssue, isMap, type Json, type ValueDescription } from './schema-builders.ts';
 
@@ -106,6 +107,7 @@ function createIssuePath(key: string, value: unknown, origin: 'key' | 'value'): 
 export function listAllowedValues(checker: string): readonly string[] {
   if (checker === 'availability') return [...VERDICTS, ...AVAILABILITY_SHARES];
   if (checker === 'staleness') return [...VERDICTS, 'at most 100 ticks'];
+  if (RECOVERY_CHECKERS.some((name) => name === checker)) return [...VERDICTS, UNCHECKED];
   if (checker.startsWith('txn-')) return [...VERDICTS, ...ISOLATION_LEVELS];
   return checker === 'register' ? [...VERDICTS, ...REGISTER_EXPECTATIONS] : VERDICTS;
 }

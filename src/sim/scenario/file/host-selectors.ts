@@ -36,6 +36,9 @@ const ranks = choice(
 /** The keyword `all`. */
 export const allHosts = literal('all');
 
+/** The keyword `leader`. */
+export const leadingHost = literal('leader');
+
 /** The keyword `random`, shorthand for `{ random: 1 }`. */
 export const oneRandomHost = v.pipe(
   literal('random'),

@@ -1,5 +1,12 @@
 import * as v from 'valibot';
-import { allHosts, bystanderOfKey, chosenByAct, oneRandomHost, replicasOfKey } from './host-selectors.ts';
+import {
+  allHosts,
+  bystanderOfKey,
+  chosenByAct,
+  leadingHost,
+  oneRandomHost,
+  replicasOfKey,
+} from './host-selectors.ts';
 import { integer } from './scalars.ts';
 import { choice, isMap, listOf, objectOf, required, scalar } from './schema-builders.ts';
 import { withCheck } from './with-check.ts';
@@ -49,9 +56,10 @@ export function createHostSchemas(hostCount: number, customNames: readonly strin
   );
   /** Also hosts that are selected during the run. Help omits `chosen-by`, which only generated files need. */
   const anyHosts = choice(
-    `${allowedNames}, a list of hosts, all, random, { random: count }, { replicas-of: key, ranks: […] } or { bystander-of: key }`,
-    [...fixedOptions, replicasOfKey, bystanderOfKey, chosenByAct],
+    `${allowedNames}, a list of hosts, all, leader, random, { random: count }, { replicas-of: key, ranks: […] } or { bystander-of: key }`,
+    [...fixedOptions, leadingHost, replicasOfKey, bystanderOfKey, chosenByAct],
     (input) => {
+      if (input === 'leader') return leadingHost;
       if (!isMap(input)) return chooseFixedOption(input);
       if ('bystander-of' in input) return bystanderOfKey;
       if ('chosen-by' in input) return chosenByAct;

@@ -40,10 +40,16 @@ export function parseScenarioFile(
   const scenarioFile: ScenarioFile = {
     ...result.output,
     cluster: { ...cluster, nodes: hostCount },
-    fieldsInFile: Object.keys(content),
+    fieldsInFile: listFields(content),
   };
   throwIfErrors([...diagnostics, ...checkAcrossFields(scenarioFile, positions)]);
   return scenarioFile;
+}
+
+function listFields(content: object): readonly string[] {
+  const listNested = (section: string): readonly string[] =>
+    Object.keys(getMember(content, section) ?? {}).map((field) => `${section}.${field}`);
+  return [...Object.keys(content), ...listNested('swarm'), ...listNested('workload')];
 }
 
 type ScenarioSchema = ReturnType<typeof createScenarioSchema>;

@@ -100,6 +100,10 @@ export function createScenarioSchema(
     heal: optional(healField, 'tick at which all faults end and all hosts are brought up'),
     converge: optional(durationOrZero, 'time to converge after heal; 1000 by default, 20000 in profile lan'),
     end: optional(duration, 'length of the run; heal + converge by default'),
+    recovery: optional(
+      duration,
+      'time in which the cluster must serve again after the faults; adds final reads, their checkers and restarts. With rounds, 60000 or 20 failover times, whichever is longer',
+    ),
     swarm: optional(swarmField, 'randomize omitted fields from the seed, and add random faults', false),
     expect: optional(expectField, 'checkers, and the verdict that each must reach', {}),
     grading: optional(oneOf(CLASSIC_GRADINGS), 'classic testcase whose grader scores the run'),
@@ -109,6 +113,9 @@ export function createScenarioSchema(
 
 /** A validated scenario file, with defaults filled in, hosts as numbers and shares as exact fractions. */
 export type ScenarioFile = v.InferOutput<ReturnType<typeof createScenarioSchema>> & {
-  /** The top-level fields that the file sets explicitly. A swarm (random scenario) leaves these unchanged. */
+  /**
+   * The top-level fields that the file sets explicitly, and the fields of `swarm` and `workload`, such as
+   * `workload.think`. A swarm (random scenario) leaves these unchanged.
+   */
   readonly fieldsInFile: readonly string[];
 };

@@ -2,11 +2,12 @@
  * The schema of a scenario file's `swarm` section. In swarm testing, each seed draws its own cluster,
  * network, workload and faults; this section gives the ranges to draw from.
  */
+
 import * as v from 'valibot';
 import { DEFAULT_SWARM_KINDS, SWARM_KINDS } from '../swarm/kinds.ts';
 import { MAX_HOST_COUNT } from './cluster-fields.ts';
 import { boolean, describeInteger, integer, oneOf, share } from './scalars.ts';
-import { listOf, objectOf, optional, required, valueOrObject } from './schema-builders.ts';
+import { choice, listOf, objectOf, optional, required, valueOrObject } from './schema-builders.ts';
 import { checkRange, withCheck } from './with-check.ts';
 
 /** A `{ min, max }` range within the given limits. A single number is shorthand for a range of one value. */
@@ -28,7 +29,21 @@ export const DEFAULT_NODE_RANGE = { min: 3, max: 9 };
 const faultKinds = listOf(oneOf(SWARM_KINDS), `a list of ${SWARM_KINDS.join(', ')}`);
 const tickRange = range(1, 1_000_000, 'ticks');
 
+const noFailover = oneOf(['none'], 'a number of ticks, or none');
+const failoverTicks = integer(10, 600_000, 'ticks');
+const failover = choice('a number of ticks, or none', [failoverTicks, noFailover], (input) =>
+  input === 'none' ? noFailover : failoverTicks,
+);
+
 const ranges = objectOf({
+  rounds: optional(
+    integer(1, 100),
+    'number of rounds of fault and recovery, after which all data is read back',
+  ),
+  failover: optional(
+    failover,
+    'with rounds: time until other hosts take over from one that has failed; measured by default',
+  ),
   nodes: optional(range(1, MAX_HOST_COUNT), 'number of hosts', DEFAULT_NODE_RANGE),
   replicas: optional(range(1, 100), 'replication factor; at most the number of hosts', 3),
   tokens: optional(range(1, 4096), 'virtual nodes (tokens) of each node on the ring', { min: 1, max: 64 }),
@@ -50,7 +65,11 @@ const ranges = objectOf({
     'maximum number of faults of each kind; for services, of all kinds together',
     3,
   ),
-  majority: optional(boolean, 'limit faults so that every key keeps a quorum of healthy replicas', true),
+  majority: optional(
+    boolean,
+    'limit faults so that every key keeps a quorum of healthy replicas; with rounds, only if stated',
+    true,
+  ),
 });
 
 const trueOrFalse = v.pipe(

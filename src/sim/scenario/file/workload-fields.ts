@@ -46,14 +46,21 @@ const uncheckedWorkload = objectOf({
       'list-append',
       'bank',
       'locks',
+      'set',
+      'queue',
     ]),
-    'registers: reads and writes; crud: create, read, update, delete; hot-key: nearly all on one key; zipf: keys by Zipf’s law; sequential: one key after the other; mixed: alternates between zipf and sequential; churn: keys that are created and deleted; cas: compare-and-set; counters: increments by compare-and-set; list-append: transactions on lists; bank: transfers, reads of all accounts and backups; locks: locks that are renewed and fence writes',
+    'registers: reads and writes; crud: create, read, update, delete; hot-key: nearly all on one key; zipf: keys by Zipf’s law; sequential: one key after the other; mixed: alternates between zipf and sequential; churn: keys that are created and deleted; cas: compare-and-set; counters: increments by compare-and-set; list-append: transactions on lists; bank: transfers, reads of all accounts and backups; locks: locks that are renewed and fence writes; set: elements are added and listed; queue: elements are enqueued and dequeued',
     'registers',
   ),
   clients: optional(integer(1, 1000), 'number of clients', 3),
   keys: optional(integer(1, 100_000), 'number of keys: k0, k1 …', 4),
   operations: optional(integer(1, 10_000_000), 'number of operations of all clients together', 300),
   reads: optional(share, 'share of reads', '1/2'),
+  once: optional(share, 'share of writes that go to a new key, which is never overwritten; 2/3 with rounds'),
+  finalReads: optional(
+    boolean,
+    'read every key at every host after the end; the default for services if the scenario has no end',
+  ),
   batch: optional(integer(1, 1000), 'operations per request, each on a different key'),
   lists: optional(share, 'share of operations that list a page of keys'),
   repeats: optional(share, 'share of operations that repeat an acknowledged write under its idempotency key'),
@@ -121,11 +128,11 @@ function checkAtomicWorkload(
   const { kind, keys, coordinator, singleWriter } = workload;
   const reject = (field: string) =>
     reportError([field], `${field} does not apply to the workload ${kind}`, `a workload without ${field}`);
-  for (const field of ['batch', 'lists', 'every', 'watch', 'level', 'conditions', 'repeats'] as const)
+  for (const field of ['batch', 'lists', 'watch', 'level', 'conditions', 'repeats'] as const)
     if (workload[field] !== undefined) reject(field);
-  if (coordinator !== 'any') reject('coordinator');
+  if (coordinator === 'owner') reject('coordinator');
   if (singleWriter) reject('singleWriter');
-  if (kind === 'list-append' && workload.ttl !== undefined) reject('ttl');
+  if (kind !== 'bank' && kind !== 'locks' && workload.ttl !== undefined) reject('ttl');
   if (kind === 'bank' && keys > MAX_ACCOUNTS)
     reportError(['keys'], `a transaction cannot read ${keys} accounts`, `at most ${MAX_ACCOUNTS}`);
 }

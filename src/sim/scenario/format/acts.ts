@@ -71,7 +71,7 @@ export function toEntry(act: Act): Fields {
     case 'isolate':
       return {
         at,
-        partition: { isolate: toHostsField(act.hosts) },
+        partition: { isolate: toHostsField(act.hosts), ...(act.peersOnly && { peersOnly: true }) },
         ...(act.oneWay && { oneWay: true }),
         ...faultId,
       };
@@ -100,6 +100,8 @@ function toHostsField(selector: HostSelector): unknown {
       return { 'replicas-of': selector.key, ranks: [...selector.ranks] };
     case 'bystander':
       return { 'bystander-of': selector.key };
+    case 'leader':
+      return 'leader';
     case 'chosen-by':
       return { 'chosen-by': selector.act };
   }

@@ -65,6 +65,7 @@ export function toFileFields(scenario: Scenario, style: FileStyle): Fields {
     faults: faultActs.length + joins.length === 0 ? undefined : [...faults, ...joins],
     ...toHealFields(scenario, healAct),
     end: scenario.startup?.endsWithClients === true ? undefined : scenario.endTick,
+    recovery: scenario.recoveryTicks,
     expect: expectations.length === 0 ? undefined : wantedByChecker,
     remarks: remarks.length === 0 ? undefined : remarks,
   });
@@ -171,6 +172,8 @@ function toWorkloadSection(plan: WorkloadPlan): Fields {
     keys,
     operations,
     reads: formatRatio(reads),
+    once: plan.once && formatRatio(plan.once),
+    finalReads: plan.finalReads,
     start: plan.startTick,
     batch,
     lists: lists === undefined ? undefined : formatRatio(lists),

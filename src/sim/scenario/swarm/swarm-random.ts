@@ -35,6 +35,12 @@ export class SwarmRandom {
     return this.dice(name).pick(items);
   }
 
+  shuffle<T>(name: string, items: readonly T[]): readonly T[] {
+    const dice = this.dice(name);
+    const rest = [...items];
+    return items.flatMap(() => rest.splice(dice.below(rest.length), 1));
+  }
+
   coin(name: string): boolean {
     return this.dice(name).below(2) === 1;
   }

@@ -1,4 +1,5 @@
 import type Http from 'node:http';
+import { must } from '../../../base/lib/assert.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../../sim/kernel/process.ts';
 import type { RunningProgram } from '../../../sim/kernel/program.ts';
@@ -36,12 +37,24 @@ export function startWorkloadProcess(
     return newCalls;
   };
   return {
-    sendOperation: (operation, { host, client }, reply) => {
-      if (adapter === undefined) requests.send(operation, reply, host);
-      else getCalls(adapter).call(operation, { host: kernel.names.getName(host), client }, reply);
+    workload: {
+      sendHttp: (operation, { host }, reply) =>
+        startAbortable((signal) => requests.send(operation, reply, host, signal)),
+      callAdapter: (call, { host, client }, reply) =>
+        startAbortable((signal) => {
+          const { service, port } = must(kernel.names.plans[host - 1]?.process, 'process of host', host);
+          const context = { host: kernel.names.getName(host), client, service, port, signal };
+          getCalls(must(adapter, 'an adapter')).call(call, context, reply);
+        }),
     },
     signal: (name) => process.signal(name),
     pollEventually: () => process.assertions.pollEventually(),
     discard: () => process.onDiscard(),
   };
+}
+
+function startAbortable(start: (signal: AbortSignal) => void): () => void {
+  const controller = new AbortController();
+  start(controller.signal);
+  return () => controller.abort(new DOMException('the operation has timed out', 'TimeoutError'));
 }

@@ -1,7 +1,8 @@
 /** Decides when a wait is a hang, and keeps the run going until that is known. */
-import { NETWORK_FAULTS } from '../../../sim/scenario/expand/acts.ts';
+
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { isRunning } from '../../../sim/world/host.ts';
+import { hasLastingFault } from '../../../sim/world/host-controls.ts';
 import type { SimulationOptions } from '../../../sim/world/simulation-options.ts';
 import { type Hangs, PATIENCE_MS, type Suspect } from './hangs.ts';
 import type { MonitoredHosts } from './hosts.ts';
@@ -39,12 +40,17 @@ export class HangJudge {
     this.#hangs = hangs;
     this.#getQuietTick = getQuietTick;
     this.#isExpected = scenario.expectations.some(({ checker }) => checker === 'no-hang');
-    this.#isStrict = this.#isExpected || scenario.startup !== undefined;
+    this.#isStrict = this.#isExpected || (scenario.startup !== undefined && !this.#judgesRecovery);
+  }
+
+  /** Members of a cluster may wait for a dead peer for ever. What counts there is whether clients are served. */
+  get #judgesRecovery(): boolean {
+    return this.#scenario.recoveryTicks !== undefined;
   }
 
   /** Whether the requests of this run have to be followed. */
   get needsTraffic(): boolean {
-    return this.#isStrict || this.#scenario.acts.length > 0;
+    return this.#isStrict || (this.#scenario.acts.length > 0 && !this.#judgesRecovery);
   }
 
   get hasFoundHang(): boolean {
@@ -158,14 +164,7 @@ export class HangJudge {
 
   /** Whether no fault is active that could explain a wait. The network's constant losses cannot. */
   get #isHealed(): boolean {
-    const { hosts, network } = this.#hosts.world;
-    return (
-      !network.hasFaultFrom(NETWORK_FAULTS.length) &&
-      hosts.every(
-        ({ state, disk, node }) =>
-          state === 'waiting' ||
-          (state === 'up' && !disk.isStalled && !disk.isFull && node?.wasStopped !== true),
-      )
-    );
+    const { world } = this.#hosts;
+    return !hasLastingFault(world) && !world.hosts.some(({ node }) => node?.wasStopped);
   }
 }

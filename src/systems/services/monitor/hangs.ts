@@ -91,6 +91,8 @@ export class Hangs {
   /** @param isThorough also decodes connections on which the server wrote last, which only a pipeline leaves waiting */
   listRequests(isThorough: boolean): readonly Suspect[] {
     return [...this.connections.values()].flatMap((connection): readonly Suspect[] => {
+      // A workload gives up on each operation at its timeout, even if its adapter keeps the connection.
+      if (this.#hosts.world.host(connection.client).runsWorkload) return [];
       const request =
         isThorough || connection.lastWriter === 'client' ? connection.findUnanswered() : undefined;
       if (request?.exchange.expects !== 'reply') return [];

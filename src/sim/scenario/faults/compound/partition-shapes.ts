@@ -26,8 +26,18 @@ export function drawPartitionShape(
   actNumber: number,
   context: ExpansionContext,
 ): readonly LinkFault[] {
-  const hosts = shuffle(listHosts(context), context, actNumber, 'order');
-  const splitInto = (...groups: (readonly number[])[]): readonly LinkFault[] => [
+  return createPartitionShape(shape, shuffle(listHosts(context), context, actNumber, 'order'), { oneWay });
+}
+
+type Cut = Extract<LinkFault, { readonly kind: 'partition' | 'loss' }>;
+
+/** Returns the link faults that create a partition of the given shape among `hosts`, which are taken in order. */
+export function createPartitionShape(
+  shape: PartitionShape,
+  hosts: readonly number[],
+  { oneWay }: { readonly oneWay: boolean },
+): readonly Cut[] {
+  const splitInto = (...groups: (readonly number[])[]): readonly Cut[] => [
     { kind: 'partition', groups, oneWay },
   ];
   const hostCount = hosts.length;
@@ -52,11 +62,11 @@ export function drawPartitionShape(
  * Arranges the hosts in a ring and cuts all links except those to near neighbors. Each host then reaches a
  * majority (counting itself), but a different one.
  */
-function createMajorityRing(hosts: readonly number[]): readonly LinkFault[] {
+function createMajorityRing(hosts: readonly number[]): readonly Cut[] {
   const hostCount = hosts.length;
   // A majority is the host itself plus ⌊hostCount / 2⌋ neighbors, split over its two sides.
   const neighborsPerSide = Math.ceil(Math.floor(hostCount / 2) / 2);
-  return hosts.flatMap((host, index): readonly LinkFault[] => {
+  return hosts.flatMap((host, index): readonly Cut[] => {
     const unreachableHosts = hosts.filter((_, otherIndex) => {
       const distance = Math.abs(otherIndex - index);
       return Math.min(distance, hostCount - distance) > neighborsPerSide;

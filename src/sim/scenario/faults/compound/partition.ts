@@ -41,7 +41,10 @@ function defineFields(kit: FieldKit) {
     listOf(hostList, 'at least two groups of hosts: [[n1], [n2, n3]]', 2),
     checkNoOverlap,
   );
-  const isolate = objectOf({ isolate: required(anyHosts, 'hosts that are cut off from all others') });
+  const isolate = objectOf({
+    isolate: required(anyHosts, 'hosts that are cut off from all others'),
+    peersOnly: optional(kit.trueFlag, 'the workload still reaches them'),
+  });
   const isolatePrimary = objectOf({
     'isolate-primary': required(key, 'key whose primary replica is cut off'),
   });
@@ -91,9 +94,10 @@ function createFaults(
     'isolate' in layout
       ? createSelector(layout.isolate, context, actNumber)
       : { kind: 'replicas' as const, key: layout['isolate-primary'] as Key, ranks: [PRIMARY_RANK] };
+  const peersOnly = 'peersOnly' in layout;
   // Hosts whose numbers are not known yet need an `isolate` act, which selects them during the run.
-  if (hosts.kind !== 'numbers') return [{ kind: 'isolate', hosts, oneWay }];
-  const hostCount = context.hostCount + (context.workloadHostCount ?? 0);
+  if (hosts.kind !== 'numbers') return [{ kind: 'isolate', hosts, oneWay, ...(peersOnly && { peersOnly }) }];
+  const hostCount = context.hostCount + (peersOnly ? 0 : (context.workloadHostCount ?? 0));
   const otherHosts = listHosts({ hostCount }).filter((host) => !hosts.numbers.includes(host));
   return [{ kind: 'partition', groups: [hosts.numbers, otherHosts], oneWay }];
 }

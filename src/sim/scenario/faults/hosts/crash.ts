@@ -2,6 +2,11 @@ import { withRandomVictim } from '../../swarm/fault-generator.ts';
 import { defineHostFault } from './host-fault.ts';
 import { defineDiskField, restartWith } from './restart.ts';
 
+export interface Crash {
+  readonly kind: 'crash';
+  readonly unsynced?: 'lost';
+}
+
 /**
  * Defines the `crash` fault of scenario files: a power failure. If the entry has `until`, the hosts restart
  * then, and its `disk` field says what they find on their disks.
@@ -9,11 +14,18 @@ import { defineDiskField, restartWith } from './restart.ts';
 export const crash = defineHostFault({
   kind: 'crash',
   helpText: 'power fails, and data that is not durable is lost; the hosts restart at the tick `until`',
-  fields: (kit) => ({ crash: kit.required(kit.anyHosts, 'affected hosts'), disk: defineDiskField(kit) }),
+  fields: (kit) => ({
+    crash: kit.required(kit.anyHosts, 'affected hosts'),
+    disk: defineDiskField(kit),
+    unsynced: kit.optional(
+      kit.oneOf(['lost']),
+      'for services: nothing that was not synced survives; by default the seed decides',
+    ),
+  }),
   getHosts: (entry) => entry.crash,
-  createAction: () => ({ kind: 'crash' }) as const,
-  formatEntry: (_, hosts) => ({ crash: hosts }),
-  apply: (controls, host) => controls.crash(host),
+  createAction: ({ unsynced }): Crash => ({ kind: 'crash', ...(unsynced && { unsynced }) }),
+  formatEntry: ({ unsynced }, hosts) => ({ crash: hosts, ...(unsynced && { unsynced }) }),
+  apply: (controls, host, { unsynced }) => controls.crash(host, unsynced),
   playerButtons: [{ label: 'Crash', effect: 'crashes', action: { kind: 'crash' } }],
   // Callers that only ask which kind of action ends a crash pass no entry.
   endAction: (entry) => restartWith(entry?.disk ?? 'kept'),

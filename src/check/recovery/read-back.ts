@@ -1,0 +1,84 @@
+/**
+ * Compares the final reads of each key with its writes. The run asks this after each pass, to decide whether to read
+ * again, and the checkers ask it once more at the end.
+ */
+import { lowerBound } from '../../base/lib/lower-bound.ts';
+import { groupBy } from '../collections.ts';
+import type { TraceIndex } from '../trace/trace-index.ts';
+import { type Access, isWrite } from './accesses.ts';
+
+/** What the final reads show of one key. */
+export interface KeyReadBack {
+  readonly key: string;
+  /** The writes of the key that were acknowledged, and whose loss can be told. */
+  readonly acknowledged: readonly Access[];
+  /** The successful reads of the last pass that had any, one for each host. A refusal is no value. */
+  readonly reads: readonly Access[];
+  /** The last successful final read of each host, in whichever pass. */
+  readonly latestReads: readonly Access[];
+  /** The acknowledged writes that none of `reads` shows, and that nothing may have replaced. */
+  readonly lost: readonly Access[];
+}
+
+/** Returns the keys in the order of their first use. A key whose only uses are failed writes is left out. */
+export function readBack(accesses: readonly Access[], { readPasses }: TraceIndex): readonly KeyReadBack[] {
+  const passStarts = readPasses.map(({ position }) => position);
+  const getPass = ({ call }: Access): number => lowerBound(passStarts, call.position);
+  const relevant = accesses.filter((access) => !isWrite(access) || access.outcome !== 'failed');
+  return [...groupBy(relevant, ({ key }) => key)].map(([key, all]) => {
+    const served = all.filter(
+      (access) => access.kind === 'read' && access.outcome === 'ok' && getPass(access) > 0,
+    );
+    const latestReads = [...new Map(served.map((read) => [read.call.event.node, read])).values()];
+    const lastPass = Math.max(...latestReads.map(getPass));
+    const reads = latestReads.filter((read) => getPass(read) === lastPass);
+    const acknowledged = all.filter(
+      ({ kind, outcome }) => (kind === 'put' || kind === 'add') && outcome === 'ok',
+    );
+    const findLost = acknowledged[0]?.kind === 'add' ? findLostElements : findLostValue;
+    return {
+      key,
+      acknowledged,
+      reads,
+      latestReads,
+      lost: reads.length === 0 ? [] : findLost(all, acknowledged, reads),
+    };
+  });
+}
+
+export function disagree(reads: readonly Access[]): boolean {
+  return reads.some(({ value }) => value !== reads[0]?.value);
+}
+
+/** The last acknowledged write may have been replaced by any write that had not certainly ended before it began. */
+function findLostValue(
+  all: readonly Access[],
+  acknowledged: readonly Access[],
+  reads: readonly Access[],
+): readonly Access[] {
+  const last = acknowledged.at(-1);
+  if (last === undefined) return [];
+  const allowed = new Set<Access['value']>();
+  for (const write of all) {
+    if (write.kind !== 'put') continue;
+    if (write.outcome === 'ok' && (write.end?.position ?? Infinity) < last.call.position) continue;
+    allowed.add(write.value);
+    if (write.mayExpire) allowed.add(null);
+  }
+  return reads.some(({ value }) => allowed.has(value)) ? [] : [last];
+}
+
+/** Each dequeue of unknown fate may have taken one element. */
+function findLostElements(
+  all: readonly Access[],
+  acknowledged: readonly Access[],
+  reads: readonly Access[],
+): readonly Access[] {
+  const takes = all.filter(({ kind }) => kind === 'take');
+  const found = new Set([
+    ...reads.flatMap((read) => (read.kind === 'read' ? (read.elements ?? []) : [])),
+    ...takes.flatMap(({ outcome, value }) => (outcome === 'ok' ? [value] : [])),
+  ]);
+  const unknownCount = takes.filter(({ outcome }) => outcome === 'unknown').length;
+  return acknowledged.filter(({ value }) => !found.has(value)).slice(unknownCount);
+}

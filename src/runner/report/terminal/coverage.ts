@@ -1,0 +1,59 @@
+/** Says what the runs of a cluster have tested, and what they have not. */
+import { formatCount } from '../../../base/lib/words.ts';
+import { FIRST_SWARM_ACT_NUMBER } from '../../../sim/scenario/expand/expansion.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { isAtomicWorkload } from '../../../sim/scenario/workload.ts';
+import type { Coverage } from '../../run/recovery/coverage.ts';
+import { wrapText } from './story.ts';
+
+export const PROMISE_ADVICE =
+  'if the system does not promise to survive some of these faults, list the others as faults in swarm, or add majority: true';
+
+export function formatCoverage({
+  faults,
+  leaderChanges,
+  restarts,
+  writesReadBack,
+}: Coverage): readonly string[] {
+  const counts = Object.entries(faults).map(([name, count]) => (count === 1 ? name : `${name} (${count})`));
+  const facts = [
+    `${formatCount(writesReadBack, 'acknowledged write')} read back`,
+    ...(leaderChanges === null ? [] : [`${formatCount(leaderChanges, 'change')} of leader`]),
+    ...(restarts === 0 ? [] : [`${formatCount(restarts, 'restart')} of a process that had ended by itself`]),
+  ];
+  return [
+    ...formatLabeled('faults', counts.join(', ') || 'none took effect'),
+    ...formatLabeled('tested', facts.join(', ')),
+  ];
+}
+
+export function formatLabeled(label: string, text: string): readonly string[] {
+  const prefix = `  ${label.padEnd(6)}  `;
+  return wrapText(text, prefix, ' '.repeat(prefix.length));
+}
+
+/** Returns what a pass of the scenario leaves open, each with the way to test it. */
+export function listGaps({ recoveryTicks, workload, expectations }: Scenario): readonly string[] {
+  const checksReads =
+    isAtomicWorkload(workload) || expectations.some(({ checker }) => checker === 'register');
+  return recoveryTicks === undefined || checksReads
+    ? []
+    : [
+        'stale reads were not checked; if the system promises to have none, add expect: { register: linearizable }',
+      ];
+}
+
+/** Returns the advice for a sweep of a cluster that has a swarm without rounds. */
+export function recommendRounds({
+  recoveryTicks,
+  workload,
+  acts,
+  hasDefaultHeal,
+}: Scenario): readonly string[] {
+  const isSwarm = hasDefaultHeal || acts.some(({ number }) => number >= FIRST_SWARM_ACT_NUMBER);
+  return isSwarm && workload?.target !== undefined && recoveryTicks === undefined
+    ? [
+        'this swarm has only a few short faults; swarm: { rounds: 6 } also tests failovers and power failures of all hosts',
+      ]
+    : [];
+}

@@ -1,0 +1,78 @@
+import { majorityOf } from '../../../base/lib/numbers.ts';
+import { getOrAdd, groupBy } from '../../../check/collections.ts';
+import { listWritesReadBack } from '../../../check/recovery/checkers.ts';
+import type { TraceIndex } from '../../../check/trace/trace-index.ts';
+import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
+import type { RareEvent } from '../../../sim/trace/event.ts';
+import { hostNumber } from '../../../sim/world/node-ids.ts';
+import type { Coverage } from './coverage.ts';
+import { readRecovery } from './judge-recovery.ts';
+
+/** Counts the faults that took effect. It reads events and not the plan, whose acts may have been skipped. */
+export class CoverageCounter {
+  readonly #scenario: Scenario;
+  /** By kind and tick, so that hosts which fail together count as one fault. A fault of links has no hosts. */
+  readonly #faults = new Map<string, { readonly kind: string; readonly hosts: number[] }>();
+  #leaderCount = 0;
+  #restartCount = 0;
+
+  constructor(scenario: Scenario) {
+    this.#scenario = scenario;
+  }
+
+  add(event: RareEvent): void {
+    if (event.kind === 'leader-changed') this.#leaderCount += 1;
+    if (event.kind === 'noted' && event.note.kind === 'warned' && event.note.cause === 'restart')
+      this.#restartCount += 1;
+    const kind = nameFault(event);
+    if (kind === undefined) return;
+    const { hosts } = getOrAdd(this.#faults, `${kind} ${event.tick}`, () => ({ kind, hosts: [] }));
+    if ('node' in event) hosts.push(hostNumber(event.node, this.#scenario.hosts.length));
+  }
+
+  end(trace: TraceIndex): Coverage {
+    const names = [...this.#faults.values()].map(({ kind, hosts }) => `${kind}${this.#formatExtent(hosts)}`);
+    const run = readRecovery(trace, this.#scenario);
+    return {
+      faults: Object.fromEntries(
+        [...groupBy(names.sort(), (name) => name)].map(([name, all]) => [name, all.length]),
+      ),
+      leaderChanges: this.#leaderCount === 0 ? null : this.#leaderCount - 1,
+      restarts: this.#restartCount,
+      writesReadBack: run === undefined ? 0 : listWritesReadBack(run).length,
+    };
+  }
+
+  #formatExtent(hosts: readonly number[]): string {
+    const targets = listTargetHosts(this.#scenario);
+    const count = targets.filter((host) => hosts.includes(host)).length;
+    if (count === 0 || targets.length === 1) return '';
+    if (count === targets.length) return ' of all hosts';
+    if (count === 1) return ' of one host';
+    return count >= majorityOf(targets.length) ? ' of a majority' : ' of a minority';
+  }
+}
+
+function nameFault(event: RareEvent): string | undefined {
+  switch (event.kind) {
+    case 'host-crashed':
+      return 'power failure';
+    case 'host-paused':
+      return 'pause';
+    case 'host-slowed':
+      return event.byTicks === 0 ? undefined : 'slowdown';
+    case 'disk-changed':
+      if (event.fault === 'sound') return undefined;
+      return event.fault === 'stall' ? 'disk stall' : 'disk fault';
+    case 'clock-changed':
+      return event.fault === 'sound' ? undefined : 'clock fault';
+    case 'fault-installed':
+      return event.name;
+    case 'noted':
+      if (event.note.kind === 'fault-hit') return 'aimed fault';
+      if (event.note.kind !== 'signal-received') return undefined;
+      return event.note.signal === 'SIGKILL' ? 'kill' : event.note.signal;
+    default:
+      return undefined;
+  }
+}

@@ -1,0 +1,204 @@
+/**
+ * The last phase of a run: waits until the cluster accepts a write, and reads every key at every host.
+ *
+ * A replica may lag, so a key in doubt is read again until the time for recovery is over. Two doubts get only a part
+ * of that time, since they are often final: a host that refuses to read, as the followers of many systems always do,
+ * and a write of which all hosts agree that it is gone. While nothing changes, a pass reads only a few such keys.
+ */
+import { must } from '../../../base/lib/assert.ts';
+import type { NodeId } from '../../../base/model/ids.ts';
+import { addToList } from '../../../check/collections.ts';
+import { disagree, type KeyReadBack, readBack } from '../../../check/recovery/read-back.ts';
+import { TraceIndex } from '../../../check/trace/trace-index.ts';
+import type { ClusterClient } from '../../../sim/clients/cluster-client.ts';
+import type { RequestQueue } from '../../../sim/clients/request-queue.ts';
+import { runScript, runTogether, type Script, sleep } from '../../../sim/clients/script.ts';
+import type { ServingNode } from '../../../sim/clients/serving-node.ts';
+import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts';
+import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
+import { runsApplication } from '../../../sim/scenario/services.ts';
+import type { WorkloadPlan } from '../../../sim/scenario/workload.ts';
+import type { Recorder } from '../../../sim/trace/recorder.ts';
+import type { Host } from '../../../sim/world/host.ts';
+import { hasLastingFault } from '../../../sim/world/host-controls.ts';
+import type { World } from '../../../sim/world/world.ts';
+import { KernelNode } from '../../../systems/services/kernel-node.ts';
+import { isChecked, listAccesses } from './judge-recovery.ts';
+
+/** `partial`: some host has not served the key. */
+type Doubt = 'unserved' | 'diverged' | 'lost' | 'partial';
+type Doubts = ReadonlyMap<Doubt, readonly string[]>;
+
+/** The share of the time for recovery that a refusal or an agreed loss is given. */
+const GRACE_DIVISOR = 6;
+const IDLE_POLL_TICKS = 10;
+const WRITE_RETRY_TICKS = 500;
+const FIRST_PAUSE_TICKS = 250;
+const MAX_PAUSE_TICKS = 4000;
+const SAMPLED_KEYS = 4;
+/** A pass leaves out a host that has refused this many reads and served none, or none for this many timeouts. */
+const MAX_REFUSALS = 16;
+const MAX_SILENT_TIMEOUTS = 2;
+
+export class FinalReads {
+  readonly #scenario: Scenario;
+  readonly #plan: WorkloadPlan;
+  readonly #world: World<ServingNode>;
+  readonly #queue: RequestQueue;
+  readonly #recorder: Recorder;
+  readonly #targets: readonly number[];
+  readonly #trace = new TraceIndex();
+  #state: 'waiting' | 'running' | 'over' = 'waiting';
+
+  constructor(scenario: Scenario, world: World<ServingNode>, queue: RequestQueue, recorder: Recorder) {
+    this.#scenario = scenario;
+    this.#plan = must(scenario.workload, 'a workload');
+    this.#world = world;
+    this.#queue = queue;
+    this.#recorder = recorder;
+    this.#targets = listTargetHosts(scenario);
+    recorder.listen((event) => this.#trace.add(event));
+  }
+
+  get hasBegun(): boolean {
+    return this.#trace.recoveryBegan !== undefined;
+  }
+
+  needsOvertime(): boolean {
+    if (this.#state === 'waiting') {
+      this.#state = this.#haveFaultsEnded() ? 'running' : 'over';
+      if (this.#state === 'running') runScript(this.#run());
+    }
+    return this.#state === 'running';
+  }
+
+  #haveFaultsEnded(): boolean {
+    const { acts, recoveryTicks } = this.#scenario;
+    // Whatever is down after the heal has failed by itself.
+    if (recoveryTicks !== undefined && acts.some(({ kind }) => kind === 'heal')) return true;
+    return (
+      !hasLastingFault(this.#world) &&
+      !this.#world.hosts.some(({ node }) => node instanceof KernelNode && node.wasKilled)
+    );
+  }
+
+  get #client(): ClusterClient {
+    return must(this.#queue.clusterClient, 'the client of the workload');
+  }
+
+  *#run(): Script<void> {
+    const world = this.#world;
+    const { recoveryTicks = DEFAULT_RECOVERY_TICKS } = this.#scenario;
+    do yield* sleep(this.#queue, IDLE_POLL_TICKS);
+    while (!this.#client.isIdle());
+    const deadline = world.now + recoveryTicks;
+    this.#recorder.recordRare({ kind: 'recovery-began', tick: world.now });
+    if (isChecked(this.#scenario, 'recovery'))
+      while (!(yield* this.#tryWrite()) && world.now < deadline) yield* sleep(this.#queue, WRITE_RETRY_TICKS);
+    yield* this.#readUntilSettled(deadline, Math.ceil(recoveryTicks / GRACE_DIVISOR));
+    this.#recorder.recordRare({ kind: 'recovery-ended', tick: world.now, down: this.#listDownNodes() });
+    this.#state = 'over';
+  }
+
+  *#tryWrite(): Script<boolean> {
+    for (const host of this.#listRunningTargets())
+      if (yield* this.#client.write({ client: 1, host })) return true;
+    return false;
+  }
+
+  *#readUntilSettled(deadline: number, graceTicks: number): Script<void> {
+    const world = this.#world;
+    const listKeys = (all: Doubts): readonly string[] => [...all.values()].flat();
+    let doubts = yield* this.#readPass(listKeys(this.#findDoubts()));
+    let graceEnd = world.now + graceTicks;
+    let pauseTicks = FIRST_PAUSE_TICKS;
+    for (;;) {
+      const isDown = isChecked(this.#scenario, 'recovery') && this.#listDownNodes().length > 0;
+      if (doubts.size === 0 && !isDown) return;
+      if (isDown || doubts.has('unserved') || doubts.has('diverged')) graceEnd = world.now + graceTicks;
+      if (world.now >= Math.min(deadline, graceEnd)) break;
+      yield* sleep(this.#queue, Math.min(pauseTicks, Math.min(deadline, graceEnd) - world.now));
+      pauseTicks = Math.min(MAX_PAUSE_TICKS, 2 * pauseTicks);
+
+      const before = doubts;
+      doubts = yield* this.#readPass([...before.values()].flatMap((keys) => this.#sample(keys)));
+      if ([...before].some(([doubt, keys]) => (doubts.get(doubt)?.length ?? 0) < keys.length)) {
+        doubts = yield* this.#readPass(listKeys(doubts));
+        graceEnd = world.now + graceTicks;
+      }
+    }
+    // No key may fail by an old read.
+    yield* this.#readPass([...doubts].flatMap(([doubt, keys]) => (doubt === 'partial' ? [] : keys)));
+  }
+
+  /** Returns other keys for each pass. */
+  #sample(keys: readonly string[]): readonly string[] {
+    const start = (this.#trace.readPasses.length * SAMPLED_KEYS) % keys.length;
+    return [...keys.slice(start), ...keys.slice(0, start)].slice(0, SAMPLED_KEYS);
+  }
+
+  /** The workload's clients share the keys. Each has one read in flight, as during the load. */
+  *#readPass(keys: readonly string[]): Script<Doubts> {
+    if (keys.length === 0) return this.#findDoubts();
+    const [world, client] = [this.#world, this.#client];
+    this.#recorder.recordRare({
+      kind: 'read-pass-began',
+      tick: world.now,
+      pass: this.#trace.readPasses.length + 1,
+    });
+    const maxSilentTicks = MAX_SILENT_TIMEOUTS * this.#plan.timeoutTicks;
+    const hosts = this.#listRunningTargets().map((host) => ({
+      host,
+      hasServed: false,
+      refusals: 0,
+      silentTicks: 0,
+    }));
+    const unread = keys.values();
+    function* readKeys(number: number): Script<void> {
+      for (const key of unread)
+        for (const state of hosts) {
+          if ((!state.hasServed && state.refusals >= MAX_REFUSALS) || state.silentTicks > maxSilentTicks)
+            continue;
+          const sentAt = world.now;
+          const isServed = yield* client.read({ client: number, host: state.host }, key);
+          state.hasServed ||= isServed;
+          state.refusals += isServed ? 0 : 1;
+          state.silentTicks = isServed ? 0 : state.silentTicks + world.now - sentAt;
+        }
+    }
+    yield* runTogether(Array.from({ length: this.#plan.clients }, (_, index) => readKeys(index + 1)));
+    return this.#findDoubts();
+  }
+
+  #findDoubts(): Doubts {
+    const doubts = new Map<Doubt, string[]>();
+    for (const key of readBack(listAccesses(this.#trace, this.#scenario), this.#trace)) {
+      const doubt = this.#findDoubt(key);
+      if (doubt !== undefined) addToList(doubts, doubt, key.key);
+    }
+    return doubts;
+  }
+
+  #findDoubt({ reads, latestReads, lost }: KeyReadBack): Doubt | undefined {
+    const isPartial = latestReads.length < this.#targets.length;
+    const checksAgreement = isChecked(this.#scenario, 'convergence');
+    if (reads.length === 0) return 'unserved';
+    if (checksAgreement && disagree(latestReads)) return 'diverged';
+    // The write may yet turn up at a host that has not served the key.
+    if (lost.length > 0 && isChecked(this.#scenario, 'acknowledged-writes'))
+      return reads.length < this.#targets.length ? 'unserved' : 'lost';
+    return checksAgreement && isPartial ? 'partial' : undefined;
+  }
+
+  #listRunningTargets(): readonly number[] {
+    return this.#queue.listRunningHosts().filter((host) => this.#targets.includes(host));
+  }
+
+  #listDownNodes(): readonly NodeId[] {
+    const { hosts, now } = this.#world;
+    const isDown = ({ number, state, node }: Host): boolean =>
+      runsApplication(this.#scenario.hosts[number - 1]) &&
+      (state === 'crashed' || (node instanceof KernelNode && !node.isSteady(now)));
+    return hosts.filter(isDown).map(({ nodeId }) => nodeId);
+  }
+}

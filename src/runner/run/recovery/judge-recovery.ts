@@ -1,0 +1,79 @@
+/** Connects the checkers of final reads to a scenario. */
+
+import { judgeWorkload } from '../../../check/calls/judge-workload.ts';
+import { type Access, listCallAccesses, listOperationAccesses } from '../../../check/recovery/accesses.ts';
+import type { RecoveredRun } from '../../../check/recovery/checkers.ts';
+import { readBack } from '../../../check/recovery/read-back.ts';
+import type { TraceIndex } from '../../../check/trace/trace-index.ts';
+import type { Judgement } from '../../../check/trace/witness.ts';
+import { quoteLastError } from '../../../check/trace/workload.ts';
+import { undecided } from '../../../check/verdict.ts';
+import { type CheckerName, UNCHECKED } from '../../../sim/scenario/expectation.ts';
+import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
+import { INITIAL_BALANCE, isAtomicWorkload, listSharedKeys } from '../../../sim/scenario/workload.ts';
+import type { CheckerInput } from '../checker-input.ts';
+import { createWording } from '../create-wording.ts';
+import { collectCalls } from '../judge-calls.ts';
+
+export function listAccesses(trace: TraceIndex, scenario: Scenario): readonly Access[] {
+  const { workload } = scenario;
+  if (!isAtomicWorkload(workload)) return listOperationAccesses(trace);
+  const bank = { accounts: listSharedKeys(workload), initial: INITIAL_BALANCE };
+  return listCallAccesses(collectCalls(trace, scenario), workload.kind === 'bank' ? bank : undefined);
+}
+
+/** Returns undefined if the run had no final reads, or has ended during them. */
+export function readRecovery(trace: TraceIndex, scenario: Scenario): RecoveredRun | undefined {
+  const { recoveryBegan: began, recoveryEnded: ended } = trace;
+  if (began === undefined || ended === undefined) return undefined;
+  const accesses = listAccesses(trace, scenario);
+  return {
+    trace,
+    began,
+    ended,
+    accesses,
+    keys: readBack(accesses, trace),
+    targetCount: listTargetHosts(scenario).length,
+    lastError: quoteLastError(trace, scenario.hosts),
+    wording: createWording(scenario),
+  };
+}
+
+/** Whether this one of the `RECOVERY_CHECKERS` judges the run. */
+export function isChecked({ expectations, recoveryTicks }: Scenario, checker: CheckerName): boolean {
+  const named = expectations.find((expectation) => expectation.checker === checker);
+  return named === undefined ? recoveryTicks !== undefined : named.wanted !== UNCHECKED;
+}
+
+/**
+ * Makes a checker of the final reads.
+ * @param checkStore looks inside the nodes of the built-in store, with final reads or without them
+ */
+export function byFinalReads(
+  check: (run: RecoveredRun, input: CheckerInput) => Judgement,
+  checkStore?: (trace: CheckerInput['trace']) => Judgement,
+): (input: CheckerInput) => Judgement {
+  return (input) => {
+    const { trace, scenario } = input;
+    const inside = scenario.protocol === undefined ? checkStore?.(trace) : undefined;
+    if (inside && (inside.verdict.kind === 'broken' || !scenario.workload?.finalReads)) return inside;
+    const run = readRecovery(trace, scenario);
+    if (run !== undefined) return check(run, input);
+    const reason = 'the run had no final reads, which begin only when all faults have ended';
+    return { verdict: undecided(reason), seen: reason };
+  };
+}
+
+/** The model takes any element that never came out for lost, so it only hears of the enqueues that certainly are. */
+export function checkQueue({ keys }: RecoveredRun, { trace, scenario }: CheckerInput): Judgement {
+  const lost = new Set(keys.flatMap((key) => key.lost.map(({ call }) => call.position)));
+  const calls = collectCalls(trace, scenario).map((call) =>
+    call.request['type'] === 'enqueue' && !lost.has(call.events.called.position)
+      ? { ...call, outcome: 'unknown' as const }
+      : call,
+  );
+  const judgement = judgeWorkload('queue', calls);
+  const undrained = keys.find(({ reads }) => reads.length === 0);
+  if (undrained === undefined || judgement.verdict.kind === 'broken') return judgement;
+  return { ...judgement, verdict: undecided(`the queue ${undrained.key} could not be emptied`) };
+}

@@ -1,0 +1,27 @@
+/** Single reads and writes of a workload's own kind, for the code that examines a cluster apart from the load. */
+
+import type { WorkloadPlan } from '../scenario/workload.ts';
+import type { Script } from './script.ts';
+
+/** Which of the workload's clients sends a request, from 1, and to which host. */
+export interface Route {
+  readonly client: number;
+  readonly host: number;
+}
+
+export interface ClusterClient {
+  /** Whether no operation of the load is in flight. */
+  isIdle(): boolean;
+  /** Returns whether the host has served the key, with a value or without one. */
+  read(route: Route, key: string): Script<boolean>;
+  /** Writes something new, and returns whether that was acknowledged. */
+  write(route: Route): Script<boolean>;
+}
+
+/**
+ * Returns the client's number in the trace. It is a new one for each host, since a client that changes its host is not
+ * promised its own writes. Divided by the number of clients, it leaves the same remainder as `client`.
+ */
+export function numberSession({ clients, batch = 1, watch }: WorkloadPlan, { client, host }: Route): number {
+  return client + clients * (batch + (watch?.watcherCount ?? 0) + host - 1);
+}

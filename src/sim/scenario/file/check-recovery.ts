@@ -1,0 +1,71 @@
+/** Checks across the fields that concern rounds, final reads and the workloads of adapters. */
+import { joinWithAnd } from '../../../base/lib/words.ts';
+import { planWorkload } from '../expand/workload.ts';
+import { RECOVERY_CHECKERS } from '../expectation.ts';
+import { describeCluster } from '../rounds/cluster.ts';
+import { listRoundKinds } from '../rounds/faults.ts';
+import { isAtomicKind } from '../workload.ts';
+import type { ScenarioFile } from './scenario-fields.ts';
+import type { SwarmRanges } from './swarm-fields.ts';
+import type { ReportError } from './with-check.ts';
+
+export function hasFinalReads(file: ScenarioFile): boolean {
+  return file.swarm?.rounds !== undefined || planWorkload(file)?.finalReads === true;
+}
+
+export function checkRecovery(file: ScenarioFile, reportError: ReportError): void {
+  const { swarm, workload, services, recovery } = file;
+  if (swarm?.rounds !== undefined) checkRounds(file, swarm, reportError);
+  else if (swarm?.failover !== undefined)
+    reportError(['swarm', 'failover'], 'failover applies only to rounds', 'failover together with rounds');
+  else if (recovery !== undefined && workload === undefined)
+    reportError(['recovery'], 'only a workload can show a recovery', 'recovery together with workload');
+
+  if (workload?.finalReads === false && (recovery ?? swarm?.rounds) !== undefined)
+    reportError(['workload', 'finalReads'], 'rounds and recovery need final reads', 'finalReads: true');
+  for (const { checker } of file.expect) {
+    // The built-in store has the other two checkers without final reads too.
+    const needsReads = checker === 'recovery' || (services && RECOVERY_CHECKERS.includes(checker));
+    if (needsReads && !hasFinalReads(file))
+      reportError(['expect', checker], `${checker} needs final reads`, 'a workload with finalReads: true');
+  }
+
+  const kind = workload?.kind;
+  const needsAdapter = services === undefined ? kind === 'set' || kind === 'queue' : isAtomicKind(kind);
+  if (needsAdapter && workload?.adapter === undefined)
+    reportError(['workload', 'kind'], `the workload ${kind} needs an adapter`, 'services, and adapter: FILE');
+}
+
+function checkRounds(file: ScenarioFile, swarm: SwarmRanges, reportError: ReportError): void {
+  for (const field of ['heal', 'end', 'maelstrom'] as const)
+    if (file[field] !== undefined)
+      reportError([field], `${field} and rounds exclude each other`, `rounds without ${field}`);
+  if (file.timeFrom === 'start')
+    reportError(['timeFrom'], 'rounds begin when all services are ready', 'timeFrom: ready');
+  if (file.fieldsInFile.includes('swarm.most'))
+    reportError(['swarm', 'most'], 'most does not apply to rounds', 'more or fewer rounds');
+  if (file.services !== undefined && file.workload === undefined)
+    return reportError(
+      ['swarm', 'rounds'],
+      'rounds need a workload',
+      'workload: { adapter: FILE }, or {} for HTTP',
+    );
+  if (swarm.faults.includes('join'))
+    return reportError(['swarm', 'faults'], 'a round cannot make a host join', 'a join in the list faults');
+
+  const cluster = describeCluster(file, swarm);
+  if (cluster.groups.length === 0)
+    return reportError(
+      ['swarm'],
+      'rounds have no host to hit',
+      'a service that is not spared; with majority: true, at least three hosts',
+    );
+  const kinds = listRoundKinds(file, swarm, cluster);
+  const idleKinds = swarm.faults.filter((kind) => !kinds.includes(kind));
+  if (file.fieldsInFile.includes('swarm.faults') && (idleKinds.length > 0 || kinds.length === 0))
+    reportError(
+      ['swarm', 'faults'],
+      `${joinWithAnd(idleKinds) || 'an empty list'} cannot affect these hosts`,
+      'other kinds, such as crash and pause',
+    );
+}

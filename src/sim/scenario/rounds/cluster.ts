@@ -1,0 +1,72 @@
+/** Which hosts the rounds of a scenario may hit. */
+
+import { majorityOf } from '../../../base/lib/numbers.ts';
+import { listHosts } from '../expand/choose-hosts.ts';
+import { planServices } from '../expand/services.ts';
+import { listTargets } from '../expand/workload-hosts.ts';
+import { DEFAULT_REPLICAS } from '../file/cluster-fields.ts';
+import type { ScenarioFile } from '../file/scenario-fields.ts';
+import type { SwarmRanges } from '../file/swarm-fields.ts';
+
+/** Hosts among which a majority is counted. */
+export interface HostGroup {
+  readonly hosts: readonly number[];
+  /** The most hosts that leave a majority. */
+  readonly minority: number;
+}
+
+export interface RoundCluster {
+  /** The hosts that the workload goes to. */
+  readonly targets: readonly number[];
+  /** The hosts of all services, without clients. */
+  readonly servers: readonly number[];
+  /** The hosts to hit: the targets are one group, and each other service is one, since it may hold the data. */
+  readonly groups: readonly HostGroup[];
+  /** Whether the leader, which is one of the targets, may be hit. */
+  readonly canHitLeader: boolean;
+  /** Whether the scenario says that only a minority may fail. */
+  readonly keepsMajority: boolean;
+}
+
+export function describeCluster(file: ScenarioFile, swarm: SwarmRanges): RoundCluster {
+  const keepsMajority = swarm.majority && file.fieldsInFile.includes('swarm.majority');
+  const { targets, servers, victims } = sortHosts(file);
+  const groups = victims
+    .map((hosts) => ({ hosts, minority: Math.min((hosts.length - 1) >> 1, countSpareReplicas(file)) }))
+    .filter(({ minority }) => minority >= (keepsMajority ? 1 : 0));
+  const canHitLeader = targets.length > 1 && targets.every((host) => groups[0]?.hosts.includes(host));
+  return { targets, servers, groups, canHitLeader, keepsMajority };
+}
+
+function sortHosts(
+  file: ScenarioFile,
+): Pick<RoundCluster, 'targets' | 'servers'> & { readonly victims: readonly (readonly number[])[] } {
+  const { services } = file;
+  if (services === undefined) {
+    const hosts = listHosts({ hostCount: file.cluster.nodes });
+    return { targets: hosts, servers: hosts, victims: [hosts] };
+  }
+  const plans = planServices({ services });
+  const findHosts = (names: readonly string[]): readonly number[] =>
+    plans.flatMap(({ number, process }) => (process && names.includes(process.service) ? [number] : []));
+  const names = Object.keys(services);
+  const targetNames = listTargets(file, file.workload ?? {});
+  const others = names.filter((name) => !targetNames.includes(name));
+  // Services of one host each, such as node1, node2 and node3, count as one cluster.
+  const singles = others.filter((name) => findHosts([name]).length === 1);
+  const clusters = others.filter((name) => !singles.includes(name)).map((name) => [name]);
+  return {
+    targets: findHosts(targetNames),
+    servers: findHosts(names),
+    victims: [targetNames, singles, ...clusters].map((group) =>
+      findHosts(group).filter((host) => !plans[host - 1]?.process?.spared),
+    ),
+  };
+}
+
+/** In the built-in store, each key must keep a quorum of its replicas. */
+function countSpareReplicas({ services, protocol, settings, cluster }: ScenarioFile): number {
+  if ((services ?? protocol) !== undefined) return Infinity;
+  const replicas = Math.min(cluster.nodes, settings.replicas ?? cluster.replicas ?? DEFAULT_REPLICAS);
+  return Math.max(0, replicas - (settings.quorum ?? majorityOf(replicas)));
+}

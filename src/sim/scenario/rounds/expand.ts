@@ -1,0 +1,117 @@
+/**
+ * Expands `swarm.rounds` into fields that a file could state itself: faults, a load that lasts as long as they do,
+ * `heal` and `recovery`. Nothing else knows of rounds, so a shrunk scenario needs no `swarm`.
+ */
+import * as v from 'valibot';
+import { must } from '../../../base/lib/assert.ts';
+import type { Ratio } from '../../../base/lib/ratio.ts';
+import { expandEntries } from '../expand/acts.ts';
+import { CONVERGE_TICKS } from '../expand/schedule.ts';
+import { planWorkload } from '../expand/workload.ts';
+import type { ScenarioFile } from '../file/scenario-fields.ts';
+import type { SwarmRanges } from '../file/swarm-fields.ts';
+import { workloadField } from '../file/workload-fields.ts';
+import { SwarmRandom } from '../swarm/swarm-random.ts';
+import { describeCluster, type RoundCluster } from './cluster.ts';
+import {
+  DEFAULT_RECOVERY_TICKS,
+  describeFailover,
+  type Failover,
+  MAX_FAILOVER_TICKS,
+  MIN_FAILOVER_TICKS,
+} from './failover.ts';
+import { listRoundKinds } from './faults.ts';
+import { drawRounds } from './schedule.ts';
+
+type WorkloadSection = NonNullable<ScenarioFile['workload']>;
+
+const REQUESTS_PER_FAILOVER = 3;
+const FAILOVERS_PER_LONG_PARTITION = 3;
+const FAILOVERS_PER_RECOVERY = 20;
+const CLIENTS_PER_HOST = 2;
+const MIN_CLIENTS = 4;
+const SERVICE_TIMEOUT_MS = 2000;
+const ONCE_SHARE: Ratio = { numerator: 2, denominator: 3 };
+const MAX_OPERATIONS = 10_000_000;
+
+/** Whether a run has to measure the failover time first. The built-in store has no leader to replace. */
+export function needsFailover(file: ScenarioFile): boolean {
+  const { swarm, services, protocol } = file;
+  if (swarm?.rounds === undefined || swarm.failover !== undefined) return false;
+  return (
+    (services !== undefined || typeof protocol === 'string') &&
+    describeCluster(file, swarm).servers.length > 1
+  );
+}
+
+export function expandRounds(
+  file: ScenarioFile,
+  swarm: SwarmRanges,
+  options: { readonly seed: number; readonly failover: Failover | undefined },
+): ScenarioFile {
+  const isStated = (field: string): boolean => file.fieldsInFile.includes(field);
+  const failover = swarm.failover ?? options.failover ?? CONVERGE_TICKS[file.profile];
+  const failoverTicks = failover === 'none' ? MIN_FAILOVER_TICKS : failover;
+  const cluster = describeCluster(file, swarm);
+  const load = planLoad(file, cluster, failoverTicks);
+  const timing = {
+    startTick: must(planWorkload({ ...file, workload: load }), 'a workload').startTick,
+    failoverTicks,
+    longTicks: failover === 'none' ? MAX_FAILOVER_TICKS : FAILOVERS_PER_LONG_PARTITION * failover,
+    intervalTicks: Math.max(1, load.every ?? load.think ?? 0),
+  };
+  const kinds = listRoundKinds(file, swarm, cluster);
+  const { entries, lastTick } = drawRounds({ ...options, count: must(swarm.rounds, 'rounds') }, timing, {
+    file,
+    cluster,
+    kinds,
+    random: new SwarmRandom(options.seed),
+  });
+  const ownEntries = expandEntries(file, { seed: options.seed, hostCount: file.cluster.nodes });
+  const healTick =
+    ownEntries.reduce((tick, entry) => Math.max(tick, entry.lastTick), lastTick) + failoverTicks;
+  const operations = load.clients * (load.batch ?? 1) * Math.ceil(healTick / timing.intervalTicks);
+  const { loss, duplicate, ...network } = file.network;
+  return {
+    ...file,
+    // The rounds are the only faults that nobody has asked for by name.
+    network: {
+      ...network,
+      ...(loss && (isStated('network') || isStated('swarm.loss')) && { loss }),
+      ...(duplicate && (isStated('network') || isStated('swarm.duplicate')) && { duplicate }),
+    },
+    workload: { ...load, operations: Math.min(MAX_OPERATIONS, operations) },
+    faults: [...file.faults, ...entries],
+    heal: { at: healTick, play: true },
+    recovery: file.recovery ?? Math.max(DEFAULT_RECOVERY_TICKS, FAILOVERS_PER_RECOVERY * failoverTicks),
+    remarks: [
+      ...file.remarks,
+      ...(options.failover === undefined ? [] : [describeFailover(options.failover)]),
+      ...(isStated('workload.operations')
+        ? [
+            'operations has no effect, because the load lasts as long as the rounds; every or think sets its pace',
+          ]
+        : []),
+    ],
+  };
+}
+
+/**
+ * Fills in what the file leaves open. Each host has clients of its own, so that a silent host does not hold up the
+ * load on the others. All clients send at the same moments, so that even a light load has concurrent operations.
+ */
+function planLoad(file: ScenarioFile, { targets }: RoundCluster, failoverTicks: number): WorkloadSection {
+  const isStated = (field: string): boolean => file.fieldsInFile.includes(field);
+  const stated = isStated('workload') ? must(file.workload, 'a workload') : v.parse(workloadField, {});
+  const clients = isStated('workload.clients')
+    ? stated.clients
+    : Math.max(MIN_CLIENTS, CLIENTS_PER_HOST * targets.length);
+  return {
+    once: ONCE_SHARE,
+    ...(stated.think === undefined && { every: Math.ceil(failoverTicks / REQUESTS_PER_FAILOVER) }),
+    ...(file.services && { timeout: SERVICE_TIMEOUT_MS }),
+    ...stated,
+    clients,
+    ...(!isStated('workload.coordinator') && clients >= targets.length && { coordinator: 'one' }),
+  };
+}

@@ -1,0 +1,170 @@
+/** Turns one round into ordinary entries of `faults`. */
+
+import { majorityOf } from '../../../base/lib/numbers.ts';
+import { NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
+import { createPartitionShape } from '../faults/compound/partition-shapes.ts';
+import type { FaultEntry } from '../faults/entry-types.ts';
+import { findRefusal } from '../file/fault-refusals.ts';
+import type { ScenarioFile } from '../file/scenario-fields.ts';
+import type { SwarmRanges } from '../file/swarm-fields.ts';
+import type { DrawnEntry } from '../swarm/fault-generator.ts';
+import { FAULT_GENERATORS, type SwarmKind } from '../swarm/kinds.ts';
+import { SwarmRandom } from '../swarm/swarm-random.ts';
+import type { RoundCluster } from './cluster.ts';
+import { MIN_FAILOVER_TICKS } from './failover.ts';
+
+export type RoundTarget = 'one' | 'minority' | 'majority' | 'all' | 'leader';
+
+export interface Round {
+  readonly kind: SwarmKind;
+  readonly target: RoundTarget;
+  /** Whether it takes its simplest and harshest form: a clean cut, or the loss of all unsynced data. */
+  readonly isPlain: boolean;
+  readonly at: number;
+  readonly until: number;
+  /** The act number of its first entry. */
+  readonly number: number;
+}
+
+export interface RoundContext {
+  readonly file: ScenarioFile;
+  readonly cluster: RoundCluster;
+  readonly kinds: readonly SwarmKind[];
+  readonly random: SwarmRandom;
+}
+
+/** None of these destroys durable data or moves a clock. */
+const DEFAULT_KINDS: readonly SwarmKind[] = ['crash', 'kill', 'pause', 'partition', 'disk'];
+/** A round has room for this many entries. A ring of majorities takes one for each host. */
+export const ENTRIES_PER_ROUND = 100;
+/** With fewer hosts, a ring of majorities cuts no link. */
+const MIN_RING_HOSTS = 4;
+
+/** Returns the allowed kinds of faults that can affect the hosts of this scenario. */
+export function listRoundKinds(
+  file: ScenarioFile,
+  swarm: SwarmRanges,
+  cluster: RoundCluster,
+): readonly SwarmKind[] {
+  const kinds = file.fieldsInFile.includes('swarm.faults') ? swarm.faults : DEFAULT_KINDS;
+  const sample = { target: 'majority', isPlain: true, at: 1, until: MIN_FAILOVER_TICKS, number: 0 } as const;
+  const random = new SwarmRandom(0);
+  return kinds.filter((kind) =>
+    cluster.groups.some((group) => {
+      const context = { file, cluster: { ...cluster, groups: [group] }, kinds, random };
+      return (
+        createEntries({ ...sample, kind, ...(kind === 'partition' && { target: 'one' }) }, context).length > 0
+      );
+    }),
+  );
+}
+
+/** Returns no entries if the round could not affect its hosts. */
+export function createEntries(round: Round, context: RoundContext): readonly FaultEntry[] {
+  // The entries are loosely typed, like those of other swarms. A test checks that all are valid.
+  const entries = drawEntries(round, context).map((entry, index) => ({
+    ...entry,
+    number: round.number + index * NUMBERS_PER_ENTRY,
+  })) as readonly object[] as readonly FaultEntry[];
+  return entries.every((entry) => findRefusal(context.file, entry) === undefined) ? entries : [];
+}
+
+type Victims = readonly number[] | 'leader';
+
+function drawEntries(round: Round, context: RoundContext): readonly DrawnEntry[] {
+  const { kind, target, at, until, number } = round;
+  const { cluster, random, file } = context;
+  const group = random.pick('group', cluster.groups);
+  const order = random.shuffle('hosts', group.hosts);
+  const counts = {
+    one: 1,
+    leader: 1,
+    minority: Math.max(1, group.minority),
+    majority: majorityOf(order.length),
+  };
+  const chosen =
+    target === 'all' ? cluster.groups.flatMap(({ hosts }) => hosts) : order.slice(0, counts[target]);
+  const hosts = chosen.toSorted((a, b) => a - b);
+  const victims = target === 'leader' && cluster.canHitLeader ? target : hosts;
+  switch (kind) {
+    case 'crash': {
+      const isTotal = file.services !== undefined && (round.isPlain || random.coin('unsynced'));
+      const fields = { disk: 'kept', ...(isTotal && { unsynced: 'lost' }) };
+      return drawOutage(round, victims, random).map((entry) => ({ ...entry, ...fields }));
+    }
+    case 'kill':
+    case 'pause':
+      return drawOutage(round, victims, random);
+    case 'disk':
+      return drawStall(round, victims, context);
+    case 'partition':
+      return drawPartition(round, victims, order, context);
+    default:
+      return FAULT_GENERATORS[kind]({
+        victims: hosts,
+        untouched: cluster.servers.filter((host) => !hosts.includes(host)),
+        newcomers: [],
+        runsServices: file.services !== undefined,
+        indexInKind: 0,
+        period: { at, until, number },
+        atStart: { at, number },
+        atEnd: { at: until, number },
+        random,
+      });
+  }
+}
+
+/** The hosts fail together. Sometimes one returns last, so that the others have to recover without its data. */
+function drawOutage(
+  { kind, at, until, isPlain }: Round,
+  victims: Victims,
+  random: SwarmRandom,
+): readonly DrawnEntry[] {
+  const entry = { entryKind: kind, at, until, [kind]: victims };
+  if (isPlain || victims === 'leader' || victims.length === 1 || random.coin('together')) return [entry];
+  const last = random.pick('last', victims);
+  return [
+    { ...entry, [kind]: victims.filter((host) => host !== last), until: at + Math.ceil((until - at) / 10) },
+    { ...entry, [kind]: [last] },
+  ];
+}
+
+/** A stalled disk widens the gap between an early acknowledgement and its sync, and the power fails in that gap. */
+function drawStall(
+  { at, until, number }: Round,
+  victims: Victims,
+  { kinds }: RoundContext,
+): readonly DrawnEntry[] {
+  const stall = { entryKind: 'disk', at, until, disk: { host: victims, stall: true } };
+  if (!kinds.includes('crash')) return [stall];
+  const crash = victims === 'leader' ? { 'chosen-by': number } : victims;
+  return [stall, { entryKind: 'crash', at: until - Math.ceil((until - at) / 4), until, crash, disk: 'kept' }];
+}
+
+/** The workload reaches all sides, so a host that is cut off can go on acknowledging writes. */
+function drawPartition(
+  { at, until, isPlain }: Round,
+  victims: Victims,
+  order: readonly number[],
+  { cluster: { servers, keepsMajority }, random }: RoundContext,
+): readonly DrawnEntry[] {
+  if (servers.length < 2) return [];
+  const shapes = [
+    ...(['cut', 'cut', 'cut', 'one-way'] as const),
+    ...(order.length > 2 && !keepsMajority ? (['bridge'] as const) : []),
+    ...(order.length >= MIN_RING_HOSTS && order.length <= ENTRIES_PER_ROUND && !keepsMajority
+      ? (['ring-of-majorities'] as const)
+      : []),
+  ];
+  const shape = isPlain ? 'cut' : random.pick('shape', shapes);
+  const entry = { entryKind: 'partition', at, until, oneWay: shape === 'one-way' };
+  if (shape === 'bridge' || shape === 'ring-of-majorities')
+    return createPartitionShape(shape, order, { oneWay: false }).map((fault) =>
+      fault.kind === 'partition'
+        ? { ...entry, partition: fault.groups }
+        : { entryKind: 'loss', at, until, loss: fault.ratio, ...fault.links },
+    );
+  if (victims === 'leader') return [{ ...entry, partition: { isolate: victims, peersOnly: true } }];
+  const others = servers.filter((host) => !victims.includes(host));
+  return [{ ...entry, partition: others.length === 0 ? victims.map((host) => [host]) : [victims, others] }];
+}

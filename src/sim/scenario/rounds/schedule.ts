@@ -1,0 +1,83 @@
+/** Decides what each round does, and when. Lengths are multiples of the failover time. */
+import { must } from '../../../base/lib/assert.ts';
+import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
+import type { FaultEntry } from '../faults/entry-types.ts';
+import type { SwarmKind } from '../swarm/kinds.ts';
+import {
+  createEntries,
+  ENTRIES_PER_ROUND,
+  type Round,
+  type RoundContext,
+  type RoundTarget,
+} from './faults.ts';
+
+export interface RoundTiming {
+  readonly startTick: number;
+  readonly failoverTicks: number;
+  /** The length of a partition that certainly outlasts a failover. */
+  readonly longTicks: number;
+  /** The time between two requests of a client. */
+  readonly intervalTicks: number;
+}
+
+/** What loses writes most often. Each run begins with two of these, and three seeds in a row put each first. */
+const LIKELIEST: readonly Pick<Round, 'kind' | 'target'>[] = [
+  { kind: 'disk', target: 'all' },
+  { kind: 'crash', target: 'all' },
+  { kind: 'partition', target: 'leader' },
+];
+const LIKELIEST_PER_RUN = 2;
+const MINORITY_TARGETS: readonly RoundTarget[] = ['one', 'minority', 'leader', 'leader'];
+const TARGETS: readonly RoundTarget[] = [...MINORITY_TARGETS, 'majority', 'all'];
+/** After these a host must copy its data back, before another may fail. */
+const DESTRUCTIVE_KINDS: readonly SwarmKind[] = ['lost', 'rot', 'older', 'copied', 'swapped'];
+/** A fault comes at most this long after the clients have sent requests, so that it often meets some in flight. */
+const MAX_OFFSET_TICKS = 30;
+
+/** Returns the entries of all rounds, and the tick at which the last one ends. */
+export function drawRounds(
+  { count, seed }: { readonly count: number; readonly seed: number },
+  { startTick, failoverTicks, longTicks, intervalTicks }: RoundTiming,
+  context: RoundContext,
+): { readonly entries: readonly FaultEntry[]; readonly lastTick: number } {
+  const { kinds, cluster } = context;
+  const likeliest = LIKELIEST.filter(({ kind }) => kinds.includes(kind)).map((round) =>
+    cluster.keepsMajority ? { ...round, target: 'leader' as const } : round,
+  );
+  const entries: FaultEntry[] = [];
+  let previous: Round | undefined;
+  for (let index = 0; index < count && kinds.length > 0; index += 1) {
+    const random = context.random.forPart(`rounds/${index}`);
+    const drawTicks = (name: string, factors: readonly number[]): number => {
+      const percent = random.integer(`${name}/percent`, { min: 80, max: 120 });
+      return Math.ceil((failoverTicks * random.pick(name, factors) * percent) / 100);
+    };
+    const isPlain = index < Math.min(LIKELIEST_PER_RUN, likeliest.length);
+    const { kind, target } = isPlain
+      ? must(likeliest[((seed % likeliest.length) + index) % likeliest.length], 'a round')
+      : {
+          kind: random.pick('kind', kinds),
+          target: random.pick('target', cluster.keepsMajority ? MINORITY_TARGETS : TARGETS),
+        };
+
+    // A host that is still recovering is no part of a healthy majority.
+    const needsRest =
+      isPlain ||
+      cluster.keepsMajority ||
+      DESTRUCTIVE_KINDS.some((name) => name === kind || name === previous?.kind);
+    const earliest =
+      (previous?.until ?? startTick) + drawTicks('rest', needsRest ? [3] : [0.1, 0.5, 2, 2, 2]);
+    const requestTick = startTick + Math.ceil((earliest - startTick) / intervalTicks) * intervalTicks;
+    const at = requestTick + random.integer('offset', { min: 0, max: MAX_OFFSET_TICKS });
+
+    let length = drawTicks('length', isPlain ? [0.2] : [0.1, 1, 2, 2]);
+    if (kind === 'partition' && isPlain) length = longTicks;
+    // Some writes must meet the stalled disk.
+    if (kind === 'disk') length = Math.max(length, 4 * intervalTicks);
+
+    const number = FIRST_SWARM_ACT_NUMBER + index * ENTRIES_PER_ROUND * NUMBERS_PER_ENTRY;
+    previous = { kind, target, isPlain, at, until: at + length, number };
+    entries.push(...createEntries(previous, { ...context, random }));
+  }
+  return { entries, lastTick: previous?.until ?? startTick };
+}

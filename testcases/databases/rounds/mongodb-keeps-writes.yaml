@@ -1,0 +1,10 @@
+title: MongoDB with majorities keeps acknowledged writes through rounds of faults
+why: With w=1 in the URL it loses some.
+services:
+  db: { use: mongodb, args: [--replSet, main], hosts: 3 }
+clients:
+  initiate: { file: ../replica-set.js, setup: true }
+workload:
+  adapter: ../mongodb.js
+  env: { URL: 'mongodb://db1,db2,db3/?replicaSet=main&retryWrites=false&heartbeatFrequencyMS=500&connectTimeoutMS=500&socketTimeoutMS=1000&readConcernLevel=majority&w=majority' }
+swarm: { rounds: 6 }
