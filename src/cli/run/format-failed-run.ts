@@ -9,6 +9,8 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /** Formats the requests and statements that led to the failure of services, if there were any. */
 export function formatFailedRun({ file }: Testcase, scenario: Scenario, paint: Paint): readonly string[] {
+  // The story of single requests says nothing about a whole cluster.
+  if (scenario.recoveryTicks !== undefined) return [];
   const recording = recordRun(scenario);
   const row = chooseRowToExplain(recording.judged);
   const story = row?.witness && explainFailure(recording, row, row.witness);

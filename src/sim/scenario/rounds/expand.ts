@@ -26,7 +26,6 @@ import { drawRounds } from './schedule.ts';
 type WorkloadSection = NonNullable<ScenarioFile['workload']>;
 
 const REQUESTS_PER_FAILOVER = 3;
-const FAILOVERS_PER_LONG_PARTITION = 3;
 const FAILOVERS_PER_RECOVERY = 20;
 const CLIENTS_PER_HOST = 2;
 const MIN_CLIENTS = 4;
@@ -57,7 +56,7 @@ export function expandRounds(
   const timing = {
     startTick: must(planWorkload({ ...file, workload: load }), 'a workload').startTick,
     failoverTicks,
-    longTicks: failover === 'none' ? MAX_FAILOVER_TICKS : FAILOVERS_PER_LONG_PARTITION * failover,
+    firstPartitionTicks: failover === 'none' ? MAX_FAILOVER_TICKS : 0,
     intervalTicks: Math.max(1, load.every ?? load.think ?? 0),
   };
   const kinds = listRoundKinds(file, swarm, cluster);

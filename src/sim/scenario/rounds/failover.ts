@@ -16,7 +16,7 @@ export function describeFailover(failover: Failover): string {
   const bound = failover === MIN_FAILOVER_TICKS ? 'at most' : 'about';
   const finding =
     failover === 'none'
-      ? `no write succeeded for ${MAX_FAILOVER_TICKS / 1000} s while one host was cut off, so the longest partition lasts that long`
+      ? `no write succeeded for ${MAX_FAILOVER_TICKS / 1000} s while one host was cut off, so some runs keep a partition for that long`
       : `a failover takes ${bound} ${failover} ms`;
   return `${finding}; to skip this measurement, add failover: ${failover} to swarm`;
 }

@@ -14,8 +14,8 @@ import {
 export interface RoundTiming {
   readonly startTick: number;
   readonly failoverTicks: number;
-  /** The length of a partition that certainly outlasts a failover. */
-  readonly longTicks: number;
+  /** The least length of a partition with which a run begins. */
+  readonly firstPartitionTicks: number;
   /** The time between two requests of a client. */
   readonly intervalTicks: number;
 }
@@ -27,6 +27,8 @@ const LIKELIEST: readonly Pick<Round, 'kind' | 'target'>[] = [
   { kind: 'partition', target: 'leader' },
 ];
 const LIKELIEST_PER_RUN = 2;
+/** So many failover times certainly outlast a failover. */
+const LONG_PARTITION = 3;
 const MINORITY_TARGETS: readonly RoundTarget[] = ['one', 'minority', 'leader', 'leader'];
 const TARGETS: readonly RoundTarget[] = [...MINORITY_TARGETS, 'majority', 'all'];
 /** After these a host must copy its data back, before another may fail. */
@@ -37,7 +39,7 @@ const MAX_OFFSET_TICKS = 30;
 /** Returns the entries of all rounds, and the tick at which the last one ends. */
 export function drawRounds(
   { count, seed }: { readonly count: number; readonly seed: number },
-  { startTick, failoverTicks, longTicks, intervalTicks }: RoundTiming,
+  { startTick, failoverTicks, firstPartitionTicks, intervalTicks }: RoundTiming,
   context: RoundContext,
 ): { readonly entries: readonly FaultEntry[]; readonly lastTick: number } {
   const { kinds, cluster } = context;
@@ -66,12 +68,16 @@ export function drawRounds(
       cluster.keepsMajority ||
       DESTRUCTIVE_KINDS.some((name) => name === kind || name === previous?.kind);
     const earliest =
-      (previous?.until ?? startTick) + drawTicks('rest', needsRest ? [3] : [0.1, 0.5, 2, 2, 2]);
+      (previous?.until ?? startTick) +
+      drawTicks('rest', needsRest ? [index === 0 ? 1 : 3] : [0.1, 0.5, 2, 2, 2]);
     const requestTick = startTick + Math.ceil((earliest - startTick) / intervalTicks) * intervalTicks;
-    const at = requestTick + random.integer('offset', { min: 0, max: MAX_OFFSET_TICKS });
+    // A disk stalls while it is idle: a sync that is caught midway would hold up the next writes.
+    const at =
+      requestTick + (kind === 'disk' ? 0 : random.integer('offset', { min: 0, max: MAX_OFFSET_TICKS }));
 
     let length = drawTicks('length', isPlain ? [0.2] : [0.1, 1, 2, 2]);
-    if (kind === 'partition' && isPlain) length = longTicks;
+    if (kind === 'partition' && isPlain)
+      length = Math.max(LONG_PARTITION * failoverTicks, index === 0 ? firstPartitionTicks : 0);
     // Some writes must meet the stalled disk.
     if (kind === 'disk') length = Math.max(length, 4 * intervalTicks);
 
