@@ -4,6 +4,7 @@
  * getrusage(2) and sysinfo(2). A file of /proc that is neither faked nor known to be steady reads as empty.
  */
 #include "fs/fs.h"
+#include "sockets.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -38,6 +39,8 @@ static const struct {
   { "cpuinfo", CPUINFO },
   { "loadavg", "0.00 0.00 0.00 1/1 1\n" },
   { "cgroup", "0::/\n" },
+  // For an empty attr/current, getpidcon(3) succeeds with NULL, on which `ss -p` and `netstat -p` crash.
+  { "current", "unconfined\n" },
   { "mounts", "/dev/sda1 / ext4 rw,relatime 0 0\nproc /proc proc rw 0 0\ntmpfs /dev/shm tmpfs rw 0 0\n" },
   { "mountinfo", "1 1 0:1 / / rw,relatime - ext4 /dev/sda1 rw\n2 1 0:2 / /proc rw - proc proc rw\n"
                  "3 1 0:3 / /dev/shm rw - tmpfs tmpfs rw\n" },
@@ -114,25 +117,31 @@ static int format_status(struct thread *thread, char *text, size_t capacity) {
                   group, mapped, mapped, resident, resident, thread_count, (int)(signals_end - signals), signals);
 }
 
+/** See proc_pid_stat(5). `thread` is NULL if it has ended. */
+static int format_stat(struct thread *thread, int id, char *text, size_t capacity) {
+  char name[32] = "program";
+  if (thread != NULL) read_proc_file(thread, "comm", name, sizeof name);
+  // Fields 14, 23 and 24 are the user time in 1/100 s, mapped bytes and resident pages.
+  return snprintf(text, capacity, "%d (%.*s) R 1 %d %d 0 -1 0 0 0 0 0 %ld 0 0 0 20 0 1 0 0 %ld %d 18446744073709551615\n", id,
+                  (int)strcspn(name, "\n"), name, id, id, virtual_clock->now / (SECOND / 100), (long)MAPPED_PAGES * PAGE_BYTES,
+                  RESIDENT_PAGES);
+}
+
 /**
  * Formats the fake content of a /proc file. Returns its length, or -1 if the file is not faked.
  * @param id the virtual id of the process or thread that the file describes, or 0 for a global file
  */
 static int format_proc_file(const char *name, int id, char *text, size_t capacity) {
-  nanoseconds now = virtual_clock->now;
+  struct thread *described = id == 0 ? NULL : find_thread(to_real_id(id));
   if (strcmp(name, "stat") == 0 && id == 0)
     return snprintf(text, capacity, "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\n");
-  if (strcmp(name, "stat") == 0)
-    // Fields 14, 23 and 24 of proc_pid_stat(5) are the user time in 1/100 s, mapped bytes and resident pages.
-    return snprintf(text, capacity, "%d (program) R 1 %d %d 0 -1 0 0 0 0 0 %ld 0 0 0 20 0 1 0 0 %ld %d 18446744073709551615\n", id, id, id,
-                    now / (SECOND / 100), (long)MAPPED_PAGES * PAGE_BYTES, RESIDENT_PAGES);
+  if (strcmp(name, "stat") == 0) return format_stat(described, id, text, capacity);
   if (strcmp(name, "statm") == 0)
     return snprintf(text, capacity, "%d %d 0 0 0 %d 0\n", MAPPED_PAGES, RESIDENT_PAGES, RESIDENT_PAGES);
   if (strcmp(name, "uptime") == 0) return snprintf(text, capacity, "%ld.00 0.00\n", read_clock(CLOCK_MONOTONIC) / SECOND);
   const long total = MACHINE_MEMORY_BYTES / 1024;
   if (strcmp(name, "meminfo") == 0)
     return snprintf(text, capacity, "MemTotal: %lu kB\nMemFree: %lu kB\nMemAvailable: %lu kB\n", total, total / 2, total / 2);
-  struct thread *described = id == 0 ? NULL : find_thread(to_real_id(id));
   if (strcmp(name, "status") == 0 && described != NULL) return format_status(described, text, capacity);
   for (size_t i = 0; i < sizeof constants / sizeof *constants; i++)
     if (strcmp(name, constants[i].name) == 0) return snprintf(text, capacity, "%s", constants[i].text);
@@ -157,6 +166,8 @@ static int format_machine_file(struct thread *thread, int descriptor, off_t offs
   int size = format_kernel_setting(path, offset, text, capacity);
   if (size >= 0 || skip_folder(path, "/proc/sys") != NULL || strstr(path, "/fdinfo/") != NULL) return size;
   if (skip_folder(path, "/proc") == NULL) return format_sys_file(path, text, capacity);
+  const char *net = strstr(path, "/net/");
+  if (net != NULL) return format_net_file(net + strlen("/net/"), text, capacity);
   // The path is /proc/NAME, /proc/PID/NAME or /proc/PID/task/TID/NAME.
   int real_id = 0;
   const char *task = strstr(path, "/task/"), *name = strrchr(path, '/') + 1;
@@ -173,7 +184,7 @@ enum action read_machine_file(struct thread *thread) {
   if (tracer_fd == NO_FD) return CONTINUE;
   // The offset of the real file keeps the position in the fake text between reads.
   const off_t offset = has_offset ? (off_t)thread->call.arg4 : lseek(tracer_fd, 0, SEEK_CUR);
-  char text[1024];
+  char text[1024 + socket_slot_count * SOCKET_ROW_BYTES];
   const int text_size = offset < 0 ? -1 : format_machine_file(thread, descriptor, offset, text, sizeof text);
   size_t remaining = offset < text_size ? text_size - offset : 0;
   size_t size = remaining < requested_size ? remaining : requested_size;

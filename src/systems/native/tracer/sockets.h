@@ -138,5 +138,9 @@ enum { NETLINK_PORT = 1 };
 void answer_netlink(struct socket *socket, const char *request, size_t size);
 before_handler emulate_interface_ioctl;
 
+/* proc_net.c */
+enum { SOCKET_ROW_BYTES = 176 };
+int format_net_file(const char *name, char *text, size_t capacity);
+
 /* file_owners.c */
 before_handler before_owner_fcntl, before_socket_ioctl;
