@@ -69,6 +69,12 @@ test('a read has a value, or none, only if its response fits the description', (
     );
 });
 
+test('a read can pick its key from a response with all keys', (t) => {
+  const http = `${PUT}, read: { path: /all, value: 'kv.{key}', missing: { lacks: 'kv.{key}' } }`;
+  const read = (body: string) => interpret(http, { kind: 'read', key: 'k' }, 200, body);
+  t.deepEqual(['{"kv":{"k":"a"}}', '{"kv":{}}'].map(read), ['a', 'not-found']);
+});
+
 test('a write has failed only if the description says so', (t) => {
   for (const [fields, status, body, expected] of [
     ['', 204, '', 'a'],

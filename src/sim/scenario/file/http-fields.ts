@@ -102,10 +102,11 @@ function routeFields(method: (typeof METHODS)[number]) {
 function checkPlaceholders(
   ...needed: readonly string[]
 ): (route: HttpRoute, reportError: ReportError) => void {
-  return ({ path, headers, body }, reportError) => {
+  return ({ path, headers, body, value }, reportError) => {
     const found: readonly string[] = JSON.stringify([path, headers, body]).match(/\$?\{\w+\}/g) ?? [];
     const stray = found.find((name) => !needed.includes(name));
-    const absent = needed.find((name) => !found.includes(name));
+    // A read may fetch all keys, and pick its own from the response.
+    const absent = needed.find((name) => !found.includes(name) && !value?.includes(name));
     if (stray !== undefined) reportError([], `this request cannot have ${stray}`, joinWithOr(needed));
     else if (absent !== undefined)
       reportError([], `the request has no ${absent}`, `'${absent}', in quotes, in its path, headers or body`);
