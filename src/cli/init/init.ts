@@ -12,6 +12,7 @@ import { flow } from '../flow/flow.ts';
 import { err, out } from '../output.ts';
 import { runBundle } from '../run-bundle.ts';
 import { type Start, startDraft } from './start-draft.ts';
+import { ADAPTER_FILE, ADAPTER_TEXT, type DraftedStore, draftStore } from './store/draft-store.ts';
 
 const FILE = 'orrery.yaml';
 const MAX_STARTS = 5;
@@ -31,7 +32,7 @@ export async function init(): Promise<ExitStatus> {
   const compose = runBundle(join(dirname(fileURLToPath(import.meta.url)), 'compose.cjs')) as typeof Compose;
   const first = await convertUserErrors(async () => compose.draftScenario(process.cwd(), process.env));
   const { missingSteps, incomplete } = first;
-  writeScenario(first.text, 'wx');
+  writeFile(FILE, first.text, 'wx');
   if (missingSteps.length > 0 || incomplete.length > 0) {
     printScenario(first.text);
     const [reason, ...lastSteps] =
@@ -46,7 +47,11 @@ export async function init(): Promise<ExitStatus> {
     return EXIT.undecided;
   }
   const { draft, start } = await runGuarded(runCommand, () => startAndCorrect(first));
-  writeScenario(draft.text, 'w');
+  writeFile(FILE, draft.text, 'w');
+  // The nodes of a store need not respond to `GET /`, or speak HTTP at all.
+  const store =
+    start.error === undefined ? await runGuarded(runCommand, () => draftStore(FILE, draft)) : undefined;
+  if (store !== undefined) return saveStore(store, start);
   printScenario(draft.text);
   out.lines(['Its start:', ...start.lines.map((line) => `  ${line}`)]);
   if (start.error !== undefined) err.line(start.error);
@@ -56,6 +61,31 @@ export async function init(): Promise<ExitStatus> {
   if (!needsFlow || !(await tryFlow()))
     out.lines(formatNextSteps(start.status, draft, runCommand, isDescribed && !needsFlow));
   return start.status;
+}
+
+function saveStore({ text, routes }: DraftedStore, start: Start): ExitStatus {
+  writeFile(FILE, text, 'w');
+  printScenario(text);
+  out.lines(['Its start:', ...start.lines.map((line) => `  ${line}`), '']);
+  if (routes.kind === 'found')
+    out.line(
+      'It is a replicated store: values were written and read back. No fault has been tested yet. Next:',
+    );
+  else if (routes.kind === 'contradicted')
+    out.lines([
+      `It looks like a replicated store, but even without faults ${routes.reason}. Next:`,
+      `  check in ${FILE} that the nodes reach each other, and that the routes are those for clients`,
+    ]);
+  else {
+    if (lstatSync(ADAPTER_FILE, { throwIfNoEntry: false }) === undefined)
+      writeFile(ADAPTER_FILE, ADAPTER_TEXT, 'wx');
+    out.lines([
+      'It looks like a cluster, but none of the usual key-value routes works. Next:',
+      `  fill in ${ADAPTER_FILE} or, if the store speaks HTTP, replace adapter by http in ${FILE}`,
+    ]);
+  }
+  out.line(`  ${applicationCommand()} sweep ${FILE} --seeds 1..5`);
+  return routes.kind === 'found' ? EXIT.ok : EXIT.undecided;
 }
 
 /** The scenario is of use without a flow too. */
@@ -96,12 +126,12 @@ function printScenario(text: string): void {
   out.lines([`Wrote ${FILE}:`, '', ...text.split('\n').map((line) => line && `  ${line}`)]);
 }
 
-function writeScenario(text: string, flag: 'w' | 'wx'): void {
+function writeFile(file: string, text: string, flag: 'w' | 'wx'): void {
   try {
-    writeFileSync(FILE, text, { flag });
+    writeFileSync(file, text, { flag });
   } catch (error) {
     if (!isSystemError(error)) throw error;
-    throw badInput(`cannot write ${FILE}: ${describeSystemError(error)}; run init where you may write`);
+    throw badInput(`cannot write ${file}: ${describeSystemError(error)}; run init where you may write`);
   }
 }
 

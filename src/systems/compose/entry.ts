@@ -6,6 +6,7 @@ import { ProgramError } from '../native/program-error.ts';
 import { NO_COMMAND } from './application.ts';
 import { correctDraft, LOCAL_HOSTS } from './corrections.ts';
 import { chooseFreeName, type Draft } from './draft.ts';
+import { type EqualServices, findEqualServices } from './equal-services.ts';
 import { Folder } from './folder.ts';
 import { type FirstClient, formatScenario } from './format.ts';
 import { listDevelopmentFiles } from './model/load.ts';
@@ -33,6 +34,7 @@ export interface DraftedScenario {
   /** The folder of the application, and whether its packages may serve an OpenAPI description. */
   readonly cwd: string;
   readonly mayServeOpenApi: boolean;
+  readonly equalServices: EqualServices | undefined;
   /** Returns the next draft, and how it differs from this one. */
   correct(start: ObservedStart): { readonly next: DraftedScenario; readonly changes: readonly string[] };
 }
@@ -64,6 +66,7 @@ function toScenario(draft: Draft, project: Folder, shell: ShellVariables): Draft
     mayServeOpenApi: [project, project.open(cwd)].some((folder) =>
       MANIFESTS.some((name) => OPENAPI_PACKAGE.test(folder.peek(name))),
     ),
+    equalServices: findEqualServices(draft),
     correct(start) {
       const copy = structuredClone(draft);
       const changes = correctDraft(copy, start, project);

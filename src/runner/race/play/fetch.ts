@@ -50,9 +50,9 @@ export function fetchInSession(
   session: Session,
   url: URL,
   bytes = formatRequest(`GET ${url.pathname}${url.search}`, url.host),
+  server = findServer(session.scenario, url),
 ): Reply {
   const client = session.scenario.hosts.find(({ process }) => process?.role === 'client')?.number;
-  const server = findServer(session.scenario, url);
   if (client === undefined || server === undefined) return { ...parseMessage(''), status: 0 };
   const socket = session.connect(client, server, Number(url.port || 80));
   const isWhole = (): boolean => {

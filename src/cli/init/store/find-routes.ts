@@ -1,0 +1,138 @@
+/**
+ * Finds the routes of a store by trying the usual ones. A guess counts only if a value can be written, overwritten
+ * and read back, and if no node then contradicts it: a wrong description would report lost writes in every run.
+ */
+import type { HttpApi, HttpRoute } from '../../../sim/scenario/http-api.ts';
+import type { Answer, ClientRequest } from '../../../sim/scenario/protocol.ts';
+import {
+  type HttpRequest,
+  type StoreResponse,
+  toStoreAnswer,
+  toStoreRequest,
+} from '../../../systems/node/http/store-routes.ts';
+import { describeMissing, describeSuccess, findValuePlace, type Sample } from './describe-responses.ts';
+import { listUsualRoutes } from './usual-routes.ts';
+
+export interface Cluster {
+  readonly hosts: readonly string[];
+  /** Whether more requests would be a waste of time. */
+  readonly isExhausted: boolean;
+  /** The status is 0 if there is no response. */
+  send(host: string, request: HttpRequest): StoreResponse;
+  wait(durationMs: number): void;
+}
+
+export type FoundRoutes =
+  | { readonly kind: 'found'; readonly http: HttpApi }
+  | { readonly kind: 'contradicted'; readonly http: HttpApi; readonly reason: string }
+  | { readonly kind: 'none' };
+
+const NO_ROUTE = [404, 405, 501];
+/** Some stores acknowledge a write before they apply it, and some replicate it only by gossip. */
+const APPLY_MS = 500;
+const REPLICATION_MS = 10_000;
+const [FIRST_VALUE, SECOND_VALUE] = ['orreryfirst', 'orrerysecond'];
+
+export function findRoutes(cluster: Cluster): FoundRoutes {
+  let result: FoundRoutes = { kind: 'none' };
+  let count = 0;
+  for (const { writes, reads } of listUsualRoutes())
+    for (const put of writes) {
+      if (cluster.isExhausted) return result;
+      count += 1;
+      const key = `orrery${count}key`;
+      const responses = sendToAll(cluster, put, { kind: 'put', key, value: FIRST_VALUE });
+      if (responses.every(({ status }) => NO_ROUTE.includes(status))) break;
+      if (!responses.some(isSuccess)) continue;
+      cluster.wait(APPLY_MS);
+      const read = findRead(cluster, reads, key);
+      const described = read && describeWrite(cluster, put, read, key);
+      if (read === undefined || described === undefined) continue;
+      const http = { read, put: described };
+      const reason = findContradiction(cluster, http, key);
+      if (reason === undefined) return { kind: 'found', http };
+      if (result.kind === 'none') result = { kind: 'contradicted', http, reason };
+    }
+  return result;
+}
+
+function isSuccess({ status }: StoreResponse): boolean {
+  return status >= 200 && status < 300;
+}
+
+function send(cluster: Cluster, host: string, route: HttpRoute, operation: ClientRequest): Sample {
+  return { ...cluster.send(host, toStoreRequest(route, operation)), key: operation.key };
+}
+
+/** One of the hosts is the leader, or owns the key, so no redirect needs to be followed. */
+function sendToAll(cluster: Cluster, route: HttpRoute, operation: ClientRequest): readonly Sample[] {
+  return cluster.hosts.map((host) => send(cluster, host, route, operation));
+}
+
+function readAtAll(cluster: Cluster, read: HttpRoute, key: string): readonly (Answer | undefined)[] {
+  const operation = { kind: 'read', key } as const;
+  return sendToAll(cluster, read, operation).map((response) => toStoreAnswer(read, operation, response));
+}
+
+function hasValue(answer: Answer | undefined, value: string): boolean {
+  return answer?.kind === 'ok' && answer.value === value;
+}
+
+/** Finds the route that returns the first value of `key`. */
+function findRead(cluster: Cluster, reads: readonly HttpRoute[], key: string): HttpRoute | undefined {
+  for (const read of reads)
+    for (const host of cluster.hosts) {
+      const found = send(cluster, host, read, { kind: 'read', key });
+      const value = isSuccess(found) ? findValuePlace(found, FIRST_VALUE) : undefined;
+      if (value === undefined) continue;
+      const missing = [host, ...cluster.hosts]
+        .map((other) => send(cluster, other, read, { kind: 'read', key: 'orreryunwritten' }))
+        .find((response) => isSuccess(response) || response.status >= 400);
+      if (missing !== undefined) return { ...read, value, missing: [describeMissing(missing, found, value)] };
+    }
+  return undefined;
+}
+
+/** Finds a host at which `put` overwrites a value, and returns the route with the response of that host as `ok`. */
+function describeWrite(
+  cluster: Cluster,
+  put: HttpRoute,
+  read: HttpRoute,
+  keyPrefix: string,
+): HttpRoute | undefined {
+  // With one key for all hosts, one of them owns it.
+  const key = `${keyPrefix}twice`;
+  for (const host of cluster.hosts) {
+    const first = send(cluster, host, put, { kind: 'put', key, value: FIRST_VALUE });
+    cluster.wait(APPLY_MS);
+    const second = send(cluster, host, put, { kind: 'put', key, value: SECOND_VALUE });
+    cluster.wait(APPLY_MS);
+    if (!isSuccess(second) || !readAtAll(cluster, read, key).some((answer) => hasValue(answer, SECOND_VALUE)))
+      continue;
+    const ok = describeSuccess(first, second);
+    return { ...put, ...(ok && { ok: [ok] }) };
+  }
+  return undefined;
+}
+
+/** Writes a key at each host. If the write is acknowledged, each host must return its value or an error. */
+function findContradiction(cluster: Cluster, { put, read }: HttpApi, keyPrefix: string): string | undefined {
+  const writes = cluster.hosts.flatMap((host, index) =>
+    [`${keyPrefix}${index}`, keyPrefix].flatMap((key) => {
+      const operation = { kind: 'put', key, value: FIRST_VALUE } as const;
+      return toStoreAnswer(put, operation, send(cluster, host, put, operation))?.kind === 'ok'
+        ? [{ host, key }]
+        : [];
+    }),
+  );
+  if (writes.length === 0) return 'no host acknowledges a write; if status 202 is a promise, add it to ok';
+  cluster.wait(REPLICATION_MS);
+  for (const { host, key } of writes) {
+    const index = readAtAll(cluster, read, key).findIndex(
+      (answer) => answer !== undefined && !hasValue(answer, FIRST_VALUE),
+    );
+    if (index !== -1)
+      return `${cluster.hosts[index]} does not return a value that ${host} acknowledged ${REPLICATION_MS / 1000} s before`;
+  }
+  return undefined;
+}

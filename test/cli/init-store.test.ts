@@ -1,0 +1,183 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'ava';
+import { parse } from 'yaml';
+import { type FoundRoutes, findRoutes } from '../../src/cli/init/store/find-routes.ts';
+import { needs, TRACER } from '../needs.ts';
+import { draft, type Files, writeProject } from '../systems/compose/project.ts';
+import { runApplication } from './application.ts';
+
+type Reply = readonly [status: number, body: unknown];
+
+interface Store {
+  /** These match `METHOD PATH BODY`, and capture the key and the value. */
+  readonly put: RegExp;
+  readonly read: RegExp;
+  readonly found: (value: string, key: string) => unknown;
+  readonly missing?: (key: string) => Reply;
+  readonly written?: unknown;
+  /** What all hosts but the last respond to a write, which they ignore. */
+  readonly follower?: Reply;
+}
+
+function search(store: Store): FoundRoutes {
+  const values = new Map<string, string>();
+  const respond = (host: string, request: string): Reply => {
+    const [, key, value] = store.put.exec(request) ?? store.read.exec(request) ?? [];
+    if (key === undefined) return [request.includes(' /api') ? 404 : 400, ''];
+    const stored = values.get(key);
+    if (value === undefined)
+      return stored ? [200, store.found(stored, key)] : (store.missing?.(key) ?? [404, '']);
+    if (store.follower && host !== 'b') return store.follower;
+    values.set(key, value);
+    return [200, store.written ?? 'OK'];
+  };
+  return findRoutes({
+    hosts: ['a', 'b'],
+    isExhausted: false,
+    wait: () => {},
+    send(host, { method, path, body }) {
+      const [status, data] = respond(host, `${method} ${path} ${body}`);
+      return { status, body: typeof data === 'string' ? data : JSON.stringify(data) };
+    },
+  });
+}
+
+const REST: Store = {
+  put: /^PUT \/kv\/(\w+) \{"value":"(\w+)"/,
+  read: /^GET \/kv\/(\w+)/,
+  found: (value) => ({ value }),
+};
+
+test('the routes and responses of a store are found by trying', (t) => {
+  const cases: readonly (readonly [Store, object])[] = [
+    [
+      { ...REST, follower: [307, ''] },
+      { read: { path: '/kv/{key}', value: 'value', missing: [{ status: [404] }] } },
+    ],
+    [
+      { ...REST, written: { success: true, leader: 'b' }, follower: [200, { success: false }] },
+      { put: { ok: [{ json: { success: true, leader: undefined } }] } },
+    ],
+    [
+      {
+        ...REST,
+        found: (value) => ({ found: true, value, node: 'a' }),
+        missing: () => [200, { found: false, node: 'a' }],
+      },
+      { read: { missing: [{ status: [200], json: { found: false, node: undefined }, lacks: 'value' }] } },
+    ],
+    [
+      {
+        put: /^POST \/key \{"(\w+)":"(\w+)"\}/,
+        read: /^GET \/key\/(\w+)/,
+        found: (value, key) => ({ [key]: value }),
+        missing: (key) => [200, { [key]: '' }],
+      },
+      {
+        put: { body: { '{key}': '{value}' } },
+        read: { value: '{key}', missing: [{ json: { '{key}': '' } }] },
+      },
+    ],
+    [
+      {
+        put: /^GET \/set\?key=(\w+)&value=(\w+)/,
+        read: /^GET \/get\?key=(\w+)/,
+        found: (value) => `shard 2: ${value}\n`,
+        missing: (key) => [500, `no ${key}`],
+      },
+      {
+        put: { ok: [{ body: 'OK' }] },
+        read: { value: 'shard *: {value}', missing: [{ status: [500], body: 'no {key}' }] },
+      },
+    ],
+    [{ ...REST, put: /^PUT \/kv\/(\w+) (.+)/ }, { put: { body: '{value}' } }],
+  ];
+  for (const [store, http] of cases) t.like(search(store), { kind: 'found', http });
+});
+
+test('routes are not trusted if a host acknowledges a write that cannot be read', (t) => {
+  t.like(search({ ...REST, follower: [200, 'OK'] }), {
+    kind: 'contradicted',
+    reason: 'a does not return a value that a acknowledged 10 s before',
+  });
+  t.deepEqual(search({ ...REST, found: () => ({}) }), { kind: 'none' });
+});
+
+function project(
+  names: readonly string[],
+  code: string,
+  environment: object = {},
+  others: object = {},
+): Files {
+  const services = names.map((name) => [name, { build: '.', expose: ['8000'], environment }]);
+  return {
+    Dockerfile: 'FROM node\nWORKDIR /app\nCOPY . .\nCMD node a.js',
+    'compose.yaml': { services: { ...Object.fromEntries(services), ...others } },
+    'a.js': code,
+  };
+}
+
+const NODES = ['node1', 'node2'];
+const PEERS = { PEERS: NODES.join() };
+
+test('equal services are those with one program and no database', (t) => {
+  const find = (names: readonly string[], others = {}) =>
+    draft(t, project(names, '', {}, others)).equalServices?.names;
+  t.deepEqual(find(NODES, { gateway: { build: '.', command: 'node b.js', expose: ['80'] } }), NODES);
+  t.deepEqual(find(['leader', 'follower']), ['leader', 'follower']);
+  t.deepEqual(find([], { db: { build: '.', expose: ['80'], scale: 3 } }), ['db']);
+  t.is(find(['app']), undefined);
+  t.is(find(NODES, { db: { image: 'postgres' } }), undefined);
+});
+
+const { test: testTraced } = needs(TRACER, 'curl');
+
+testTraced('init writes a scenario that finds the lost writes of a store without a disk', (t) => {
+  // It dies of the first request that init tries.
+  const code = `const values = {};
+    require('http').createServer(async (request, response) => {
+      const [, route, key] = request.url.split('/'), body = Buffer.concat(await request.toArray());
+      if (route === 'kv' && request.method === 'PUT' && key && body.includes('{')) process.exit(1);
+      if (route === 'copy') values[key] = body;
+      else if (route === 'keys' && request.method === 'PUT')
+        for (const peer of process.env.PEERS.split(','))
+          await fetch('http://' + peer + ':8000/copy/' + key, { method: 'PUT', body }).catch(() => (response.statusCode = 503));
+      else if (route !== 'keys' || !values[key]) response.statusCode = 404;
+      response.end(values[key]);
+    }).listen(8000);`;
+  const folder = writeProject(t, project(NODES, code, PEERS, { grafana: { image: 'grafana/grafana' } }));
+  const { status, stdout, stderr } = runApplication(['init'], folder);
+  t.is(status, 0, stdout + stderr);
+  t.regex(stdout, /grafana is left out/);
+  t.like(parse(readFileSync(join(folder, 'orrery.yaml'), 'utf8')), {
+    clients: undefined,
+    workload: { target: NODES, http: { read: { path: '/keys/{key}' } } },
+    swarm: { rounds: 6 },
+  });
+  const run = runApplication(['orrery.yaml'], folder);
+  t.is(run.status, 1, run.stdout + run.stderr);
+  t.regex(run.stdout, /acknowledged-writes/);
+});
+
+testTraced(
+  'init writes an adapter for a cluster that does not speak HTTP, which does not pass as it is',
+  (t) => {
+    const code = "require('net').createServer((socket) => socket.on('error', () => {})).listen(8000)";
+    const folder = writeProject(t, project(NODES, code, PEERS));
+    const { status, stdout, stderr } = runApplication(['init'], folder);
+    t.is(status, 2, stdout + stderr);
+    const run = runApplication(['orrery.yaml'], folder);
+    t.not(run.status, 0);
+    t.regex(run.stdout + run.stderr, /fill in \w+ in orrery-adapter.mjs/);
+  },
+);
+
+testTraced('init treats copies of a backend that do not talk to each other as a backend', (t) => {
+  const code = "require('http').createServer((_, response) => response.end('hello')).listen(8000)";
+  const folder = writeProject(t, project(['web1', 'web2'], code));
+  const { status, stdout } = runApplication(['init'], folder);
+  t.is(status, 0);
+  t.regex(stdout, /write requests to http:\/\/web1:8000\/ into flow.sh/);
+  t.false(existsSync(join(folder, 'orrery-adapter.mjs')));
+});
