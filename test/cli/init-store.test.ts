@@ -92,6 +92,7 @@ test('the routes and responses of a store are found by trying', (t) => {
       },
     ],
     [{ ...REST, put: /^PUT \/kv\/(\w+) (.+)/ }, { put: { body: '{value}' } }],
+    [{ ...REST, put: /^PUT \/kv\/(\w+) \{"key":"\w+","value":"(\w+)"/ }, { put: { path: '/kv/{key}' } }],
   ];
   for (const [store, http] of cases) t.like(search(store), { kind: 'found', http });
 });
@@ -102,6 +103,12 @@ test('routes are not trusted if a host acknowledges a write that cannot be read'
     reason: 'a does not return a value that a acknowledged 10 s before',
   });
   t.deepEqual(search({ ...REST, found: () => ({}) }), { kind: 'none' });
+});
+
+test('a route that ignores the key does not fit', (t) => {
+  t.deepEqual(search({ ...REST, put: /^PUT \/(data) .*"value":"(\w+)"/, read: /^GET \/(data)/ }), {
+    kind: 'none',
+  });
 });
 
 function project(

@@ -88,7 +88,9 @@ function findRead(cluster: Cluster, reads: readonly HttpRoute[], key: string): H
       const missing = [host, ...cluster.hosts]
         .map((other) => send(cluster, other, read, { kind: 'read', key: 'orreryunwritten' }))
         .find((response) => isSuccess(response) || response.status >= 400);
-      if (missing !== undefined) return { ...read, value, missing: [describeMissing(missing, found, value)] };
+      // If every key has the value, the store has taken another part of the path for the key.
+      if (missing !== undefined && findValuePlace(missing, FIRST_VALUE) !== value)
+        return { ...read, value, missing: [describeMissing(missing, found, value)] };
     }
   return undefined;
 }

@@ -38,6 +38,7 @@ function listGuesses(
   const groups: readonly (readonly Omit<HttpRoute, 'method'>[])[] = [
     [
       { path: keyPath, body: { value: '{value}' } },
+      { path: keyPath, body: { key: '{key}', value: '{value}' } },
       { path: keyPath, body: '{value}' },
       { path: `${keyPath}?value={value}` },
       { path: keyPath, headers: FORM, body: 'value={value}' },
