@@ -30,6 +30,7 @@ export function checkWorkload(trace: TraceIndex, accesses: readonly Access[], ho
     !accesses.some((access) => access.call.position > loadEnd && hasSucceeded(access))
   )
     return fail(`no final read succeeded${hint}`);
+  if (areValuesUnreadable(accesses)) return fail(`no read of a written key succeeded${hint}`);
   return { verdict: holds, seen: `${successCount} of ${formatCount(load.length, 'operation')} succeeded` };
 }
 
@@ -38,6 +39,19 @@ export function quoteLastError({ lastOutput }: TraceIndex, hosts: Hosts): string
   const host = hosts.find(({ process }) => process?.use === 'workload');
   const lastLine = lastOutput.get(host?.number as NodeId)?.at(-1);
   return lastLine?.kind === 'noted' ? `; last: ${formatLogLine(lastLine.note)}` : '';
+}
+
+/** With a client that cannot decode values, reads succeed only while their key has none. */
+function areValuesUnreadable(accesses: readonly Access[]): boolean {
+  const writtenAt = new Map<string, number>();
+  for (const { kind, key, value, outcome, end } of accesses)
+    if (kind === 'put' && value !== null && outcome === 'ok' && end && !writtenAt.has(key))
+      writtenAt.set(key, end.position);
+  const reads = accesses.filter(
+    ({ kind, key, value, call }) =>
+      kind === 'read' && (value !== null || call.position > (writtenAt.get(key) ?? Infinity)),
+  );
+  return reads.length > 0 && !reads.some(hasSucceeded);
 }
 
 function hasSucceeded({ outcome }: Access): boolean {

@@ -159,6 +159,17 @@ test('a redirect to the leader keeps the method and the body', async (t) => {
   }
 });
 
+test('a run with the wrong place of the value is undecided, although reads of missing keys succeed', async (t) => {
+  const fields = `keys: 20, http: { ${PUT}, read: { path: '/kv/{key}', value: wrong } }`;
+  const { met, seen } = await runProject(
+    t,
+    `${redirecting(307, 'http://leader:81/*', fields)}\nend: 2000`,
+    FILES,
+  );
+  t.is(met, 'undecided');
+  t.regex(seen, /no read of a written key succeeded; last: GET .* gets 200: \{"value":.*does not describe/);
+});
+
 test('conditional writes and deletions follow their routes', async (t) => {
   const update = PUT.replace('put: {', 'update: { method: PATCH,');
   const http = `${READ}, ${PUT}, ${PUT.replace('put', 'create')}, ${update}, delete: { path: '/kv/{key}' }`;
