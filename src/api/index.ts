@@ -17,14 +17,6 @@ export type { CutPlan, PairPlan, RaceFinding, RaceStatement, TrialPlan } from '.
 export type { RaceCoverage } from '../runner/race/search/coverage.ts';
 export type { RaceGroup } from '../runner/race/search/finding-groups.ts';
 export type { RaceDepth, RaceDropReason } from '../runner/race/strategies/strategy.ts';
-export type {
-  Adapter,
-  AdapterContext,
-  AdapterOperation,
-  AdapterResult,
-  AdapterStep,
-  AdapterWrite,
-} from '../sim/scenario/adapter.ts';
 export type { Answer, ClientRequest, Handlers, NodeContext } from '../sim/scenario/protocol.ts';
 export type {
   RaceActor,
@@ -33,6 +25,14 @@ export type {
   RaceStart,
   RaceStep,
 } from '../sim/scenario/race-schedule.ts';
+export type {
+  Adapter,
+  AdapterContext,
+  AdapterOperation,
+  AdapterResult,
+  AdapterStep,
+  AdapterWrite,
+} from '../systems/node/workload/adapter.ts';
 export { always, eventually, settles, sometimes } from './assertions.ts';
 export type { ScenarioSource } from './open.ts';
 export type { RaceOptions, RaceSummary } from './race.ts';

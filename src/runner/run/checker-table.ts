@@ -12,6 +12,7 @@ import { checkNoFabricatedValue } from '../../check/consistency/no-fabricated-va
 import { outcomeCode } from '../../check/history/history.ts';
 import { isReadOnly, verbCode } from '../../check/history/verb.ts';
 import { checkFinalAgreement, checkNoLostWrite, checkRecovery } from '../../check/recovery/checkers.ts';
+import { checkWorkload } from '../../check/recovery/workload.ts';
 import { checkAgreement } from '../../check/trace/agreement.ts';
 import { checkAlways } from '../../check/trace/always.ts';
 import { checkAvailability } from '../../check/trace/availability.ts';
@@ -21,7 +22,6 @@ import { checkExpectedReads } from '../../check/trace/expected-reads.ts';
 import { checkFullySimulated } from '../../check/trace/fully-simulated.ts';
 import { checkNoHang } from '../../check/trace/hangs.ts';
 import type { Judgement } from '../../check/trace/witness.ts';
-import { checkWorkload } from '../../check/trace/workload.ts';
 import { mergeVerdicts, undecided, vacuous } from '../../check/verdict.ts';
 import type { CheckerName } from '../../sim/scenario/expectation.ts';
 import { parseShare } from '../../sim/scenario/file/exact-ratio.ts';

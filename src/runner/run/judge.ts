@@ -3,8 +3,8 @@
 import { type CallMeasures, measureCalls } from '../../check/calls/measure-calls.ts';
 import type { HistoryEvent } from '../../check/history/event.ts';
 import type { History } from '../../check/history/history.ts';
+import { checkWorkload } from '../../check/recovery/workload.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
-import { checkWorkload } from '../../check/trace/workload.ts';
 import type { CheckerName, Expectation } from '../../sim/scenario/expectation.ts';
 import {
   PROTOCOL_CHECKERS,

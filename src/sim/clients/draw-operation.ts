@@ -15,7 +15,12 @@ const VERB_DRAW = 3;
 const TTL_DRAW = 4;
 
 const ONCE_DRAW = 7;
+/** The first of `RANDOM_VALUE_LENGTH` purposes. */
 const VALUE_DRAW = 8;
+
+const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
+/** These are 65 bits, so values are unique. */
+export const RANDOM_VALUE_LENGTH = 14;
 
 const CONDITIONAL_KINDS: ReadonlySet<Operation['kind']> = new Set(['create', 'update', 'cas']);
 
@@ -61,7 +66,7 @@ export function createFirstWrite({ kind }: WorkloadPlan, key: Key, value: string
   return { kind: kind === 'crud' || kind === 'churn' ? 'create' : 'put', key, value };
 }
 
-/** With `once`, a value is also random enough to be found by its bytes in packets and files. */
+/** With `once`, a value is random enough to be found by its bytes in packets and files. */
 function drawValue(
   plan: WorkloadPlan,
   stream: RandomStream,
@@ -69,9 +74,12 @@ function drawValue(
   turn: number,
   batchIndex: number,
 ): string {
-  const value = batchIndex === 0 ? `c${client}.${turn}` : `c${client}.${turn}.${batchIndex}`;
-  if (plan.once === undefined) return value;
-  return `${value}-${draw(stream, client, turn, VALUE_DRAW, batchIndex).toString(16).padStart(8, '0')}`;
+  if (plan.once === undefined)
+    return batchIndex === 0 ? `c${client}.${turn}` : `c${client}.${turn}.${batchIndex}`;
+  // No two values may share a part, since a log may leave out what an update has in common with the old value.
+  const drawLetter = (_: unknown, index: number): string =>
+    LETTERS.charAt(scale(draw(stream, client, turn, VALUE_DRAW + index, batchIndex), LETTERS.length));
+  return Array.from({ length: RANDOM_VALUE_LENGTH }, drawLetter).join('');
 }
 
 function drawOperation(

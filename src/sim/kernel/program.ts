@@ -1,11 +1,10 @@
 import type { Route } from '../clients/cluster-client.ts';
-import type { Adapter } from '../scenario/adapter.ts';
 import type { SignalName } from '../scenario/faults/hosts/host-controls.ts';
 import type { Answer, ClientRequest } from '../scenario/protocol.ts';
 
 /** A call of one function of an adapter. */
 export interface AdapterCall<Outcome> {
-  readonly name: keyof Adapter;
+  readonly name: string;
   readonly fields: Readonly<Record<string, unknown>>;
   /** Converts what the function has returned. `reject` ends the run, and says what is allowed. */
   readonly toOutcome: (result: unknown, reject: (allowed: string) => never) => Outcome;

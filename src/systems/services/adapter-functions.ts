@@ -1,9 +1,10 @@
 /** Which function of an adapter does an operation or a call of a workload, and what its result means. */
+
 import { missing } from '../../base/lib/assert.ts';
+import type { Json } from '../../base/lib/json.ts';
 import { UNAVAILABLE } from '../../base/model/operation.ts';
 import type { CallOutcome } from '../../sim/clients/atomic-clients.ts';
 import type { AdapterCall } from '../../sim/kernel/program.ts';
-import type { Adapter, AdapterStep } from '../../sim/scenario/adapter.ts';
 import type { CallBody } from '../../sim/scenario/maelstrom/call-workload.ts';
 import type { Answer, ClientRequest } from '../../sim/scenario/protocol.ts';
 import {
@@ -13,6 +14,7 @@ import {
   type WorkloadPlan,
 } from '../../sim/scenario/workload.ts';
 
+type Step = readonly [kind: string, key: string, value: Json];
 type Reject = (allowed: string) => never;
 
 /** Why each conditional write has no effect. */
@@ -58,11 +60,7 @@ export function fromCall(body: CallBody, plan: WorkloadPlan): AdapterCall<CallOu
   };
 }
 
-type ChosenFunction = readonly [
-  keyof Adapter,
-  AdapterCall<never>['fields'],
-  AdapterCall<CallOutcome>['toOutcome'],
-];
+type ChosenFunction = readonly [string, AdapterCall<never>['fields'], AdapterCall<CallOutcome>['toOutcome']];
 
 const requireTrue = (result: unknown, reject: Reject): CallOutcome =>
   result === true ? {} : reject('true if it has taken effect, and false if not');
@@ -77,7 +75,7 @@ function chooseFunction(body: CallBody, plan: WorkloadPlan): ChosenFunction {
       : undefined) ?? reject('a list with the balance of each key, or null for a new account');
   switch (type === 'read' ? `read ${plan.kind}` : type) {
     case 'txn': {
-      const steps = body['txn'] as readonly AdapterStep[];
+      const steps = body['txn'] as readonly Step[];
       // The adapter may fill in the steps that it gets.
       return [
         'txn',
@@ -150,7 +148,7 @@ function chooseFunction(body: CallBody, plan: WorkloadPlan): ChosenFunction {
 /** The workload `set` has a single set. */
 const SET_KEY = 'k0';
 
-function toSteps(asked: readonly AdapterStep[], result: unknown, reject: Reject): readonly AdapterStep[] {
+function toSteps(asked: readonly Step[], result: unknown, reject: Reject): readonly Step[] {
   const refuse = (): never =>
     reject('the same steps with a list in each read, or false if the transaction has aborted');
   if (!Array.isArray(result) || result.length !== asked.length) return refuse();
@@ -163,7 +161,6 @@ function toSteps(asked: readonly AdapterStep[], result: unknown, reject: Reject)
 
 function toText(result: unknown, reject: Reject): string | null {
   if (result === null || result === undefined) return null;
-  if (result instanceof Uint8Array) return Buffer.from(result).toString();
   return typeof result === 'string' || typeof result === 'number'
     ? `${result}`
     : reject('the value as a string, or null');

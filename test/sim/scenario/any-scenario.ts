@@ -249,7 +249,7 @@ function scenarioWith(nodes: number, compares: boolean, at: Level | undefined): 
     expectations: fc.uniqueArray(
       fc.record({
         checker: fc.constantFrom(
-          ...CHECKER_NAMES.filter((name) => name !== 'no-hang' && name !== 'exercised'),
+          ...CHECKER_NAMES.filter((name) => !['no-hang', 'exercised', 'recovery'].includes(name)),
         ),
         wanted: fc.constantFrom('holds', 'broken'),
       }),

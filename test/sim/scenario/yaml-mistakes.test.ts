@@ -175,7 +175,7 @@ const VALUES: readonly Row[] = [
   [
     'an unknown verdict',
     `${BASE}expect: { convergence: fine }\n`,
-    '4:24: convergence cannot be “fine”; allowed: holds or broken',
+    '4:24: convergence cannot be “fine”; allowed: holds, broken or unchecked',
   ],
   [
     'a model of another checker',

@@ -1,4 +1,6 @@
 title: Three members of etcd are linearizable through rounds of faults
+why: A write is acknowledged once a majority has synced it, and a read asks a majority who leads.
+source: The KV API guarantees of etcd, as its robustness tests state them
 services:
   etcd:
     command: >-

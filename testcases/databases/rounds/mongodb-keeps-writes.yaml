@@ -1,5 +1,6 @@
 title: MongoDB with majorities keeps acknowledged writes through rounds of faults
 why: With w=1 in the URL it loses some.
+source: ../mongodb-with-w-1-rolls-back-writes.yaml, without a fault written by hand
 services:
   db: { use: mongodb, args: [--replSet, main], hosts: 3 }
 clients:
@@ -8,3 +9,4 @@ workload:
   adapter: ../mongodb.js
   env: { URL: 'mongodb://db1,db2,db3/?replicaSet=main&retryWrites=false&heartbeatFrequencyMS=500&connectTimeoutMS=500&socketTimeoutMS=1000&readConcernLevel=majority&w=majority' }
 swarm: { rounds: 6 }
+expect: { acknowledged-writes: holds }

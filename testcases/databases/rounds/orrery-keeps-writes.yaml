@@ -1,5 +1,6 @@
 title: Three servers of Orrery's own store are linearizable through rounds of faults
 why: This is the real server, with its gRPC, its HTTP and its files, and not the simulated node.
+source: The guarantees of docs/store/consistency.md
 services:
   node:
     hosts: 3

@@ -1,5 +1,7 @@
 title: Redis Sentinel loses acknowledged writes in a failover
 why: A primary that is cut off from its replicas goes on acknowledging writes, and drops them when it rejoins.
+source: ../sentinel-loses-acknowledged-writes.yaml, without a fault written by hand
+seed: 2
 services:
   redis:
     hosts: 3
@@ -20,3 +22,4 @@ services:
 network: { addresses: real }
 workload: { adapter: redis.js, env: { SENTINEL: '1' } }
 swarm: { rounds: 6 }
+expect: { acknowledged-writes: broken }

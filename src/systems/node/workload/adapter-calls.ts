@@ -1,9 +1,9 @@
 /** Has a workload's operations done by the user's adapter, and turns what it returns or throws into their results. */
 import { inspect } from 'node:util';
 import type { AdapterCall } from '../../../sim/kernel/program.ts';
-import type { AdapterContext } from '../../../sim/scenario/adapter.ts';
 import { getMessage } from '../../sandbox/error-context.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
+import type { AdapterContext } from './adapter.ts';
 
 /** The module to which the bundle of an adapter passes its exports. */
 export const ADAPTER_HOOK = 'orrery-sim/adapter';
@@ -45,11 +45,14 @@ export class AdapterCalls {
     void new Promise((resolve) => resolve(run.call(functions, { ...fields, ...context }))).then(
       (result) =>
         reply(
-          call.toOutcome(result, (allowed) => {
-            throw new Error(
-              `the adapter's ${name} returned ${inspect(result, { depth: Array.isArray(result) ? 2 : 0 })}; return ${allowed}`,
-            );
-          }),
+          call.toOutcome(
+            result instanceof Uint8Array ? Buffer.from(result).toString() : result,
+            (allowed) => {
+              throw new Error(
+                `the adapter's ${name} returned ${inspect(result, { depth: Array.isArray(result) ? 2 : 0 })}; return ${allowed}`,
+              );
+            },
+          ),
         ),
       (error: unknown) => {
         const text = `${name} ${fields['key'] ?? `at ${context.host}`} throws ${getMessage(error)}`;

@@ -1,10 +1,10 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { NodeId } from '../../base/model/ids.ts';
 import { formatLogLine } from '../../sim/trace/process-note.ts';
-import { type Access, isWrite } from '../recovery/accesses.ts';
+import type { TraceIndex } from '../trace/trace-index.ts';
+import type { Judgement } from '../trace/witness.ts';
 import { holds, undecided } from '../verdict.ts';
-import type { TraceIndex } from './trace-index.ts';
-import type { Judgement } from './witness.ts';
+import { type Access, isWrite } from './accesses.ts';
 
 type Hosts = readonly { readonly number: number; readonly process?: { readonly use?: string } }[];
 

@@ -1,9 +1,5 @@
 /** The public types of a workload's `adapter`: a module that does each operation with a system's own client. */
 
-/** The `AbortSignal` of the user's own environment, whose types the simulator does not have. */
-// biome-ignore lint/style/noRestrictedGlobals: only a type is taken from it
-type Signal = typeof globalThis extends { AbortSignal: { prototype: infer Type } } ? Type : unknown;
-
 /** What every function of an adapter gets. */
 export interface AdapterContext {
   /** The host of the workload's target that was chosen for this operation, such as `db2`. */
@@ -14,7 +10,7 @@ export interface AdapterContext {
   readonly service: string;
   readonly port: number | undefined;
   /** Is aborted when the operation times out. The client's next operation may begin right after that. */
-  readonly signal: Signal;
+  readonly signal: AbortSignal;
 }
 
 /** An operation on a key. Orrery passes the whole context, but code that calls an adapter itself need not. */

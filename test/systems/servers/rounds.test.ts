@@ -1,0 +1,128 @@
+/** Runs real systems in rounds of faults: with the setting that keeps its promise, and with one that does not. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
+import { prepareTestcase } from '../../../src/runner/open/load.ts';
+import { fingerprint } from '../../../src/runner/run/judge.ts';
+import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
+import { dropSnapshots } from '../../../src/runner/run/snapshots.ts';
+import { IS_SOAK } from '../../soak.ts';
+import { repositoryRoot } from '../../tidy/repository.ts';
+import { testWith } from './installed.ts';
+
+interface Variant {
+  readonly program: string;
+  readonly file: string;
+  /** Texts of the testcase, and what replaces each. */
+  readonly edits?: Readonly<Record<string, string>>;
+  /** Some of the first five seeds must fail in this way. Without it, all must pass. */
+  readonly failure?: RegExp;
+  readonly soakSeeds?: number;
+  readonly isSoakOnly?: true;
+}
+
+const LOST = /^acknowledged-writes/;
+const REDIS = { program: 'redis-server', file: 'redis-keeps-writes' };
+const NO_SYNC = { 'appendfsync always': 'appendfsync no' };
+const POSTGRES = { program: 'postgres', file: 'postgres-is-serializable' };
+const BANK = { 'kind: list-append': 'kind: bank', 'txn-list-append: serializable': 'bank: holds' };
+const MONGODB = { program: 'mongod', file: 'mongodb-keeps-writes', isSoakOnly: true } as const;
+const OWN = { program: 'node', file: 'orrery-keeps-writes' };
+/** Opens the files of the log without O_DSYNC. */
+const WITHOUT_DSYNC = `command: >-
+      node --require ./no-sync.cjs`;
+const NO_SYNC_SCRIPT = `files:
+      no-sync.cjs: |
+        const fs = require('node:fs');
+        for (const [api, name] of [[fs, 'open'], [fs, 'openSync'], [fs.promises, 'open']]) {
+          const open = api[name];
+          api[name] = (path, flags, ...rest) =>
+            open(path, typeof flags === 'number' ? flags & ~fs.constants.O_DSYNC : flags, ...rest);
+        }`;
+
+const VARIANTS: Readonly<Record<string, Variant>> = {
+  'Redis that always syncs passes': { ...REDIS, soakSeeds: 20 },
+  'a set in Redis that always syncs passes': { ...REDIS, edits: { registers: 'set' } },
+  'a set in Redis that never syncs fails': {
+    ...REDIS,
+    edits: { registers: 'set', ...NO_SYNC },
+    failure: /^set: lost/,
+  },
+  'a queue in Redis that always syncs passes': { ...REDIS, edits: { registers: 'queue' } },
+  'a queue in Redis that never syncs fails': {
+    ...REDIS,
+    edits: { registers: 'queue', ...NO_SYNC },
+    failure: /^queue: lost/,
+  },
+  'locks in Redis that always syncs pass': { ...REDIS, edits: { registers: 'locks' } },
+  'locks in Redis that never syncs fail': {
+    ...REDIS,
+    edits: { registers: 'locks', ...NO_SYNC },
+    failure: /^fenced-lock/,
+  },
+  'Sentinel loses writes': { program: 'redis-server', file: 'sentinel-loses-writes', failure: LOST },
+  'PostgreSQL at SERIALIZABLE passes': POSTGRES,
+  'PostgreSQL at REPEATABLE READ shows write skew': {
+    ...POSTGRES,
+    edits: { 'ISOLATION: SERIALIZABLE': 'ISOLATION: REPEATABLE READ' },
+    failure: /G2-item/,
+  },
+  'a bank in PostgreSQL at SERIALIZABLE passes': { ...POSTGRES, edits: BANK },
+  'a bank in PostgreSQL at READ COMMITTED fails': {
+    ...POSTGRES,
+    edits: { ...BANK, 'ISOLATION: SERIALIZABLE': 'ISOLATION: READ COMMITTED' },
+    failure: /^bank: wrong total/,
+  },
+  'etcd passes': { program: 'etcd', file: 'etcd-keeps-writes', soakSeeds: 20, isSoakOnly: true },
+  'MongoDB with majorities passes': { ...MONGODB, soakSeeds: 20 },
+  'MongoDB with w: 1 loses writes': { ...MONGODB, edits: { 'w=majority': 'w=1' }, failure: LOST },
+  'our server passes with the storage log': OWN,
+  'our server passes with the storage json': {
+    ...OWN,
+    edits: { 'storage log': 'storage json' },
+    isSoakOnly: true,
+  },
+  'our server passes with the storage lmdb': {
+    ...OWN,
+    edits: { 'storage log': 'storage lmdb' },
+    isSoakOnly: true,
+  },
+  'our server fails without its sync': {
+    ...OWN,
+    edits: { 'command: >-\n      node': `${NO_SYNC_SCRIPT}\n    ${WITHOUT_DSYNC}` },
+    failure: /^(acknowledged-writes|recovery)/,
+    isSoakOnly: true,
+  },
+};
+
+for (const [title, { program, file: name, edits = {}, failure, soakSeeds = 5, isSoakOnly }] of Object.entries(
+  VARIANTS,
+)) {
+  if (isSoakOnly && !IS_SOAK) continue;
+  testWith([program], title, async (t) => {
+    const file = join(repositoryRoot, 'testcases/databases/rounds', `${name}.yaml`);
+    let text = readFileSync(file, 'utf8');
+    for (const [from, to] of Object.entries(edits)) {
+      t.true(text.includes(from), from);
+      text = text.replace(from, to);
+    }
+    const { build } = prepareTestcase({ file, text });
+    t.teardown(() => dropSnapshots(build(1)));
+    for (let seed = 1; seed <= (IS_SOAK || failure ? soakSeeds : 1); seed += 1) {
+      const { judged, tested } = await runInMacrotask(() => runAndJudge(build(seed)));
+      const found = judged.rows.find((row) => row.verdict === 'broken' && failure?.test(fingerprint(row)));
+      if (found !== undefined) {
+        t.log(`seed ${seed}: ${found.witness?.why}`);
+        return t.pass();
+      }
+      if (failure !== undefined) continue;
+      t.deepEqual(
+        judged.rows.filter(({ met }) => !met).map((row) => `${row.checker}: ${row.witness?.why ?? row.seen}`),
+        [],
+        `seed ${seed}`,
+      );
+      t.true((tested?.writesReadBack ?? 0) >= 10, `seed ${seed}`);
+    }
+    t.is(failure, undefined, 'no seed fails in this way');
+  });
+}
