@@ -113,7 +113,8 @@ for (const [title, { program, file: name, edits = {}, failure, soakSeeds = 5, is
       const found = judged.rows.find((row) => row.verdict === 'broken' && failure?.test(fingerprint(row)));
       if (found !== undefined) {
         t.log(`seed ${seed}: ${found.witness?.why}`);
-        return t.pass();
+        t.pass();
+        return;
       }
       if (failure !== undefined) continue;
       t.deepEqual(
