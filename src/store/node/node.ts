@@ -1,10 +1,9 @@
 import { must, unreachable } from '../../base/lib/assert.ts';
 import type { BatchedRequest } from '../../base/model/client-input.ts';
-import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
+import type { Key, NodeId } from '../../base/model/ids.ts';
 import { type Operation, UNAVAILABLE } from '../../base/model/operation.ts';
 import type { StoredRecord } from '../../base/model/record.ts';
 import type { Tick, Ticks } from '../../base/model/time.ts';
-import { TOMBSTONE_LIMIT_TIMER } from './cache/tombstone-limit.ts';
 import type { Effects } from './effect.ts';
 import type { Identity } from './identity/identity.ts';
 import type { Input } from './input.ts';
@@ -19,11 +18,9 @@ import type { Epoch } from './ownership/epoch.ts';
 import { stampEpoch } from './ownership/epoch-fence.ts';
 import type { Ownership } from './ownership/ownership.ts';
 import { isOwnershipMessage } from './ownership/ownership-message.ts';
-import { BUILD_TREES_TIMER } from './repair/anti-entropy.ts';
-import { EXPIRY_TIMER } from './repair/expiry.ts';
 import type { StorageSize } from './replication/record-store.ts';
 import type { Settings } from './settings.ts';
-import { type Timer, timerInstance, timerPurpose } from './timer.ts';
+import { routeTimer } from './timer-router.ts';
 
 /**
  * One node of the replicated store: a deterministic, synchronous state machine with no I/O.
@@ -194,7 +191,7 @@ export class Node {
         parts.ownership?.start(input.now, effects);
         return parts.membership.start(input.now, effects);
       case 'elapsed':
-        return this.#handleTimer(input.timer, input.now);
+        return routeTimer(input.timer, parts, input.now, effects);
       case 'requested':
         return this.#handleRequest(input, input.now);
       case 'requested-keys':
@@ -249,44 +246,6 @@ export class Node {
   #sendBatch(): void {
     this.#parts.log.endBatch(this.#effects);
     this.#effects.sendBatch();
-  }
-
-  #handleTimer(timer: Timer, now: Tick): void {
-    const parts = this.#parts;
-    const effects = this.#effects;
-    const instance = timerInstance(timer);
-    const purpose = must(timerPurpose(timer), 'purpose of timer', timer);
-    switch (purpose) {
-      case 'join':
-        return parts.membership.retryJoin(now, effects);
-      case 'gossip':
-        return parts.membership.onTimer(instance, now, effects);
-      case 'stabilize':
-        return parts.stabilizer.onTimer(now, effects);
-      case 'anti-entropy':
-        if (timer === BUILD_TREES_TIMER) return parts.antiEntropy?.continueBuilding(now, effects);
-        if (timer === EXPIRY_TIMER) return parts.expiry.onTimer(now, effects);
-        if (timer === TOMBSTONE_LIMIT_TIMER) return parts.tombstoneLimit?.onTimer(now, effects);
-        return parts.antiEntropy?.onTimer(now, effects);
-      case 'hand-off':
-        return parts.hintedHandoff.onTimer(now, effects);
-      case 'relearn':
-        return parts.relearning.onTimer(now, effects);
-      case 'ring':
-        return parts.ownership?.onTimer(now, effects);
-      case 'operation': {
-        // Several components share this kind of timer. Each ignores requests that it does not own.
-        const request = instance as RequestId;
-        parts.caching?.onTimer(request, now, effects);
-        parts.watches.onTimer(request, effects);
-        parts.lister.onTimeout(request, effects);
-        return parts.dispatcher.onTimer(request, now, effects);
-      }
-      case 'register':
-        return parts.dispatcher.consensus.onTimer(instance, now, effects);
-      default:
-        return unreachable(purpose);
-    }
   }
 
   #dispatch(from: NodeId, message: Message, now: Tick): void {

@@ -2,17 +2,20 @@ import type { Timer } from '../../base/lib/numbers.ts';
 
 export type { Timer } from '../../base/lib/numbers.ts';
 
-/** Identifies the component of a node that a timer belongs to. Reordering this list changes run digests. */
+/**
+ * How timers are numbered, and named in traces. Any change of this list changes the digests of all runs, so unrelated
+ * timers may share a purpose.
+ */
 const PURPOSES = [
-  'join', // Membership
-  'gossip', // The failure detector, which numbers its own instances
-  'stabilize', // Stabilizer
-  'operation', // Whichever component handles the request; the instance is its ID
-  'anti-entropy', // AntiEntropy (instances 0 and 3), Expiry (1) and TombstoneLimit (2)
-  'relearn', // Relearning
-  'register', // ConsensusRegister; the instance is a proposal's ID
-  'hand-off', // HintedHandoff
-  'ring', // Ownership
+  'join',
+  'gossip',
+  'stabilize',
+  'operation',
+  'anti-entropy',
+  'relearn',
+  'register',
+  'hand-off',
+  'ring',
 ] as const;
 
 type TimerPurpose = (typeof PURPOSES)[number];
@@ -24,6 +27,23 @@ type TimerPurpose = (typeof PURPOSES)[number];
 export function createTimerId(purpose: TimerPurpose, instance = 0): Timer {
   return (instance * PURPOSES.length + PURPOSES.indexOf(purpose)) as Timer;
 }
+
+/**
+ * The timers of which a node has one each. The others are numbered: `gossip` by the failure detector, `operation` by
+ * request, and `register` by proposal. `timer-router.ts` says which part handles each.
+ */
+export const TIMERS = {
+  join: createTimerId('join'),
+  ring: createTimerId('ring'),
+  stabilize: createTimerId('stabilize'),
+  handOff: createTimerId('hand-off'),
+  relearn: createTimerId('relearn'),
+  compare: createTimerId('anti-entropy'),
+  expiry: createTimerId('anti-entropy', 1),
+  tombstones: createTimerId('anti-entropy', 2),
+  buildTrees: createTimerId('anti-entropy', 3),
+  leases: createTimerId('operation', -1),
+} as const;
 
 /** The timer for the next gossip round. */
 export const GOSSIP_TIMER = createTimerId('gossip');

@@ -1,5 +1,5 @@
 import { unreachable } from '../../../base/lib/assert.ts';
-import type { NodeId, RequestId } from '../../../base/model/ids.ts';
+import type { NodeId } from '../../../base/model/ids.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import { compareVersion } from '../../../base/model/version.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
@@ -69,12 +69,6 @@ export class CacheRouter {
       default:
         return unreachable(message);
     }
-  }
-
-  /** Called for every `operation` timer. Each side ignores the request IDs that are not its own. */
-  onTimer(request: RequestId, now: Tick, effects: Effects): void {
-    this.directory.onTimer(request, now, effects);
-    this.cache.onQueryTimeout(request, now, effects);
   }
 
   /** Answers `borrow` with the durable record, and registers the sender for change notifications. */

@@ -51,7 +51,7 @@ export class Cache {
   readonly #copies: Lru<Key, CachedCopy>;
   readonly #queries = new Map<RequestId, CacheQuery>();
   readonly #prefetcher: Prefetcher;
-  /** Prefetches use negative request IDs, counting down from -2. `CopyDirectory` uses -1. */
+  /** Prefetches use negative request IDs, counting down from -2. `TIMERS.leases` uses -1. */
   #lastPrefetchId = -1;
   /** True while the `warm-start` strategy has yet to ask a peer for its hot keys. */
   #needsHotKeys: boolean;
@@ -63,6 +63,10 @@ export class Cache {
     this.#prefetcher = new Prefetcher(parts.settings);
     // With `validate`, every read contacts the replicas anyway, so warming up would gain nothing.
     this.#needsHotKeys = cachePrefetch === 'warm-start' && cacheCoherence !== 'validate';
+  }
+
+  isHandling(request: RequestId): boolean {
+    return this.#queries.has(request);
   }
 
   /** The number of cached records, including expired ones. */

@@ -1,4 +1,4 @@
-import type { Key, NodeId, RequestId } from '../../../base/model/ids.ts';
+import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import type { Tick, Ticks } from '../../../base/model/time.ts';
 import { compareVersion, type Version } from '../../../base/model/version.ts';
@@ -6,12 +6,9 @@ import type { Acknowledgement } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
 import type { Settings } from '../settings.ts';
-import { createTimerId } from '../timer.ts';
+import { TIMERS } from '../timer.ts';
 import { tracksCopies } from './cache-settings.ts';
 
-/** The pseudo request ID of the revocation timer. Negative IDs are the node's own, not a client's. */
-const LEASE_TIMER_REQUEST = -1;
-const LEASE_TIMER = createTimerId('operation', LEASE_TIMER_REQUEST);
 /** How many times an unanswered revocation is sent per lease duration. */
 const REVOKES_PER_LEASE = 4;
 /** The directory is not swept for expired copies until it has this many keys. */
@@ -134,9 +131,8 @@ export class CopyDirectory {
     return false;
   }
 
-  /** Called for every `operation` timer. On its own, drops expired leases and resends other revocations. */
-  onTimer(request: RequestId, now: Tick, effects: Effects): void {
-    if (request !== LEASE_TIMER_REQUEST) return;
+  /** Drops expired leases, and resends the other revocations. */
+  onTimer(now: Tick, effects: Effects): void {
     for (const [key, revocation] of [...this.#revocations]) {
       for (const [holder, expiresAt] of [...revocation.holders]) {
         if (expiresAt <= now) {
@@ -158,11 +154,11 @@ export class CopyDirectory {
 
   /** Sets the timer for the next resend, or for the first lease to expire if that comes sooner. */
   #schedule(now: Tick, effects: Effects): void {
-    if (this.#revocations.size === 0) return effects.cancelTimer(LEASE_TIMER);
+    if (this.#revocations.size === 0) return effects.cancelTimer(TIMERS.leases);
     let delay = Math.ceil(this.#settings.leaseTicks / REVOKES_PER_LEASE);
     for (const { holders } of this.#revocations.values())
       for (const expiresAt of holders.values()) delay = Math.min(delay, expiresAt - now);
-    effects.setTimer(LEASE_TIMER, Math.max(1, delay) as Ticks);
+    effects.setTimer(TIMERS.leases, Math.max(1, delay) as Ticks);
   }
 
   /** Removes all holders of a key, and returns those whose copies have not expired. */

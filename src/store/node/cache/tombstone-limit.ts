@@ -9,10 +9,7 @@ import type { RecordStore } from '../replication/record-store.ts';
 import type { PurgeGuard } from '../replication/version-check.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import { createTimerId } from '../timer.ts';
-
-/** It shares its purpose with `AntiEntropy`, because a new purpose would renumber all timers. */
-export const TOMBSTONE_LIMIT_TIMER = createTimerId('anti-entropy', 2);
+import { TIMERS } from '../timer.ts';
 
 /** A tombstone stays for this many operation timeouts, so that it outlives the read repairs of its value. */
 const MIN_LIFE_IN_TIMEOUTS = 5;
@@ -76,7 +73,7 @@ export class TombstoneLimit implements PurgeGuard {
   schedule(effects: Effects, delay = this.#settings.expiryIntervalTicks): void {
     if (this.#isScheduled || this.#tombstones.size === 0) return;
     this.#isScheduled = true;
-    effects.setTimer(TOMBSTONE_LIMIT_TIMER, delay);
+    effects.setTimer(TIMERS.tombstones, delay);
   }
 
   /** Handles one batch of surplus tombstones: purges the confirmed ones, and offers the others. */

@@ -7,10 +7,8 @@ import type { Repropose } from '../replication/consensus-register.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import { createTimerId } from '../timer.ts';
+import { TIMERS } from '../timer.ts';
 import type { WriteAheadLog } from './write-ahead-log.ts';
-
-const RELEARN_TIMER = createTimerId('relearn');
 
 type Recalled = Extract<Message, { kind: 'recalled' }>;
 
@@ -102,7 +100,7 @@ export class Relearning {
 
   start(effects: Effects): void {
     if (this.#log.state.lostKeys.size > 0)
-      effects.setTimer(RELEARN_TIMER, this.#settings.operationTimeoutTicks);
+      effects.setTimer(TIMERS.relearn, this.#settings.operationTimeoutTicks);
   }
 
   /** Called periodically during recovery. Retries the requests to all peers that have not finished. */
@@ -114,7 +112,7 @@ export class Relearning {
       if (!this.#finishedPeers.has(peer)) this.#advancePeer(peer, effects);
     this.#finishIfDone(effects);
     // Relearning has no retry setting of its own.
-    effects.setTimer(RELEARN_TIMER, this.#settings.offerRetryTicks);
+    effects.setTimer(TIMERS.relearn, this.#settings.offerRetryTicks);
   }
 
   /** Handles one page of the keys that this node should have. */

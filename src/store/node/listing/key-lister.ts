@@ -36,6 +36,10 @@ export class KeyLister {
     this.#view = view;
   }
 
+  isHandling(request: RequestId): boolean {
+    return this.#pages.has(request);
+  }
+
   start(request: RequestId, listing: RangeListing, clientTimeout: Ticks | undefined, effects: Effects): void {
     const timeout = ticks(Math.max(this.#settings.operationTimeoutTicks, clientTimeout ?? 0));
     effects.setTimer(createTimerId('operation', request), timeout);

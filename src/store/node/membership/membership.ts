@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../base/model/ids.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import type { Effects } from '../effect.ts';
-import { createTimerId } from '../timer.ts';
+import { TIMERS } from '../timer.ts';
 import type { DetectorOptions, FailureDetector, MembershipListener, MembershipView } from './detector.ts';
 import { HeartbeatDetector } from './heartbeat-detector.ts';
 import { IntroducerSchedule } from './introducer-schedule.ts';
@@ -9,7 +9,6 @@ import { type MembershipMessage, withClusterName } from './membership-message.ts
 import { SwimDetector } from './swim/swim-detector.ts';
 import { WaveGossip } from './waves/wave-gossip.ts';
 
-const JOIN_TIMER = createTimerId('join');
 /** The kinds of messages that tell a node that it has been admitted. */
 const ADMISSION_KINDS: ReadonlySet<MembershipMessage['kind']> = new Set(['joined', 'exchanged', 'waves']);
 
@@ -66,7 +65,7 @@ export class Membership {
     this.#detector.receive(from, message, now, effects);
     if (this.#isAdmitted || !ADMISSION_KINDS.has(message.kind)) return;
     this.#isAdmitted = true;
-    effects.cancelTimer(JOIN_TIMER);
+    effects.cancelTimer(TIMERS.join);
   }
 
   /** Called when the join timer fires. */
@@ -89,6 +88,6 @@ export class Membership {
     if (attempt === undefined) return;
     effects.note({ kind: 'join-requested', introducer: attempt.introducer });
     this.#detector.requestMembers(attempt.introducer, now, effects);
-    effects.setTimer(JOIN_TIMER, attempt.waitTicks);
+    effects.setTimer(TIMERS.join, attempt.waitTicks);
   }
 }

@@ -9,7 +9,7 @@ import type { Message } from '../message.ts';
 import { createAdoptionNote } from '../note.ts';
 import type { Ring } from '../ring/ring.ts';
 import type { Settings } from '../settings.ts';
-import { createTimerId } from '../timer.ts';
+import { TIMERS } from '../timer.ts';
 import type { Epoch, Owner } from './epoch.ts';
 import { createFirstEpoch, findOwner, isSameCluster, presentAndFutureOwners } from './epoch.ts';
 import { EpochConsensus, type EpochConsensusMessage } from './epoch-consensus.ts';
@@ -20,7 +20,6 @@ import type { OwnershipMessage } from './ownership-message.ts';
 import { isInPendingChange, type RingChangeRequest } from './ring-change-request.ts';
 import { RingLeader } from './ring-leader.ts';
 
-const RING_TIMER = createTimerId('ring');
 /** Keeps the choice of a gossip peer independent of the random timeouts of `EpochConsensus`. */
 const GOSSIP_PEER_DRAW = 1;
 
@@ -139,7 +138,7 @@ export class Ownership {
     // After disk damage, a missing epoch may just have been lost, so the node must learn it from the others.
     if (this.epoch === undefined && isFounder && log.state.lostKeys.size === 0)
       this.#adopt(createFirstEpoch(founders, settings.cluster), now, effects);
-    effects.setTimer(RING_TIMER, settings.ringIntervalTicks);
+    effects.setTimer(TIMERS.ring, settings.ringIntervalTicks);
   }
 
   /**
@@ -190,7 +189,7 @@ export class Ownership {
     this.#sendChangeRequests(now, effects);
     if (epoch !== undefined && this.#leader.findLeader(epoch) === this.#options.id)
       this.#advanceChange(epoch, now, effects);
-    effects.setTimer(RING_TIMER, settings.ringIntervalTicks);
+    effects.setTimer(TIMERS.ring, settings.ringIntervalTicks);
   }
 
   /**

@@ -9,7 +9,7 @@ import type { PurgeGuard } from '../replication/version-check.ts';
 import type { VersionClock } from '../replication/version-clock.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import { createTimerId } from '../timer.ts';
+import { TIMERS } from '../timer.ts';
 import { ComparisonRound } from './comparison-round.ts';
 import { FullMembership } from './full-membership.ts';
 import { leafOfSlice, sliceOfLeaf } from './hash-tree.ts';
@@ -19,9 +19,6 @@ import { SharedTrees } from './shared-trees.ts';
 import type { Stabilizer } from './stabilizer.ts';
 import { type ComparisonResult, TombstonePurge } from './tombstone-purge.ts';
 
-const PERIODIC_TIMER = createTimerId('anti-entropy');
-/** Continues to build the hash trees. */
-export const BUILD_TREES_TIMER = createTimerId('anti-entropy', 3);
 /** A soft limit on the keys in a reply: slices are never split, and none is added beyond the limit. */
 const MAX_ENTRIES_PER_REPLY = 1024;
 /** The maximum number of records requested in one message. */
@@ -131,7 +128,7 @@ export class AntiEntropy {
     this.onRingChanged();
   }
 
-  /** Called when `BUILD_TREES_TIMER` fires. */
+  /** Called when `TIMERS.buildTrees` fires. */
   continueBuilding(now: Tick, effects: Effects): void {
     this.#isBuildScheduled = false;
     this.#prepareToCompare(now, effects);
@@ -156,7 +153,7 @@ export class AntiEntropy {
       return false;
     if (this.#trees.build(getKeysPerStep(this.#settings))) return true;
     this.#isBuildScheduled = true;
-    effects.setTimer(BUILD_TREES_TIMER, ticks(1));
+    effects.setTimer(TIMERS.buildTrees, ticks(1));
     return false;
   }
 
@@ -352,7 +349,7 @@ export class AntiEntropy {
     // A node cannot serve its lost keys until it has compared with its peers, so hurry.
     const delay =
       this.#log.state.lostKeys.size > 0 ? Math.min(intervalPerPeer, offerRetryTicks) : intervalPerPeer;
-    effects.setTimer(PERIODIC_TIMER, ticks(Math.max(1, delay)));
+    effects.setTimer(TIMERS.compare, ticks(Math.max(1, delay)));
   }
 }
 

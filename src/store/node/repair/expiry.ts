@@ -7,11 +7,8 @@ import type { Repropose } from '../replication/consensus-register.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import { createTimerId } from '../timer.ts';
+import { TIMERS } from '../timer.ts';
 import type { Stabilizer } from './stabilizer.ts';
-
-/** It shares its purpose with `AntiEntropy`, because a new purpose would renumber all timers. */
-export const EXPIRY_TIMER = createTimerId('anti-entropy', 1);
 
 /**
  * Deletes values whose time to live has run out, even if nobody reads them. A replica writes a tombstone,
@@ -64,7 +61,7 @@ export class Expiry {
     this.#isScheduled = true;
     // Batches have the same size and spacing as those of rebalancing.
     const { stabilizeDelayTicks, expiryIntervalTicks } = this.#settings;
-    effects.setTimer(EXPIRY_TIMER, this.#dueKeys.length > 0 ? stabilizeDelayTicks : expiryIntervalTicks);
+    effects.setTimer(TIMERS.expiry, this.#dueKeys.length > 0 ? stabilizeDelayTicks : expiryIntervalTicks);
   }
 
   /** Processes one batch of keys. Batching keeps a mass expiry from blocking client requests. */

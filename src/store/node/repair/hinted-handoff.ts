@@ -7,10 +7,9 @@ import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import { createTimerId } from '../timer.ts';
+import { TIMERS } from '../timer.ts';
 import { type Hint, sizeOfHint } from './hint-store.ts';
 
-const HAND_OFF_TIMER = createTimerId('hand-off');
 const MAX_BATCH_SIZE = 256;
 
 /**
@@ -132,6 +131,6 @@ export class HintedHandoff {
   #schedule(effects: Effects): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
-    effects.setTimer(HAND_OFF_TIMER, this.#settings.hintReplayTicks);
+    effects.setTimer(TIMERS.handOff, this.#settings.hintReplayTicks);
   }
 }

@@ -8,12 +8,10 @@ import type { RecordStore } from '../replication/record-store.ts';
 import type { ReplicaPlacement } from '../ring/joint-ring.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import { createTimerId } from '../timer.ts';
+import { TIMERS } from '../timer.ts';
 import { getKeysPerStep, KeySweep } from './key-sweep.ts';
 import { PendingOffers, weighOffer } from './pending-offers.ts';
 import { type OfferPlan, planOffersAfterChange, planOffersBeforeChange } from './plan-offers.ts';
-
-const STABILIZE_TIMER = createTimerId('stabilize');
 
 /**
  * Rebalances records after a ring change ("stabilization"): restores N replicas of every key and drops
@@ -296,6 +294,6 @@ export class Stabilizer {
   #schedule(effects: Effects): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
-    effects.setTimer(STABILIZE_TIMER, this.#settings.stabilizeDelayTicks);
+    effects.setTimer(TIMERS.stabilize, this.#settings.stabilizeDelayTicks);
   }
 }

@@ -54,6 +54,10 @@ export class Watches {
     this.#watches.get(watchId)?.refresh(effects);
   }
 
+  isHandling(request: RequestId): boolean {
+    return this.#watches.has(request);
+  }
+
   /** Refreshes all watches, because their keys may have new replicas. */
   onRingChanged(effects: Effects): void {
     for (const watch of this.#watches.values()) watch.refresh(effects);

@@ -8,7 +8,6 @@ import { DRILL } from '../../../../src/store/node/profiles.ts';
 import { RecordedEffects } from '../recorded-effects.ts';
 
 const KEY = key('k');
-const LEASE_REQUEST = -1 as ReturnType<typeof requestId>;
 const version = (counter: number) => ({ counter, writer: nodeId(1), incarnation: 1 });
 const record = (counter: number) => ({ key: KEY, version: version(counter), value: `v${counter}` });
 const reply: Acknowledgement = {
@@ -63,10 +62,10 @@ test('lease: a replica waits for a copy that is not returned until the lease and
   lender.lend(2, 1000);
   lender.appendRecord(7, 1020);
   lender.directory.delayIfRevoking(reply);
-  lender.directory.onTimer(LEASE_REQUEST, tick(1089), lender.effects);
+  lender.directory.onTimer(tick(1089), lender.effects);
   t.deepEqual(lender.sentReplies, []);
   t.true(lender.directory.mayHaveLeases(tick(1089)));
-  lender.directory.onTimer(LEASE_REQUEST, tick(1090), lender.effects);
+  lender.directory.onTimer(tick(1090), lender.effects);
   t.deepEqual(lender.sentReplies, [reply]);
   t.false(lender.directory.mayHaveLeases(tick(1090)));
 });

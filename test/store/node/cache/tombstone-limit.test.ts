@@ -1,8 +1,8 @@
 import test from 'ava';
 import { key, requestId } from '../../../../src/base/model/ids.ts';
 import { ticks } from '../../../../src/base/model/time.ts';
-import { TOMBSTONE_LIMIT_TIMER } from '../../../../src/store/node/cache/tombstone-limit.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';
+import { TIMERS } from '../../../../src/store/node/timer.ts';
 import { createIntroducer, type LoneNode } from '../lone-node.ts';
 import { sends } from '../recorded-effects.ts';
 import { recordAt } from '../replication/records.ts';
@@ -19,14 +19,14 @@ function createFullReplica(): LoneNode {
   const node = createIntroducer(3, SETTINGS);
   node.receive(2, { kind: 'store', request: undefined, records: [OLDEST, ...NEWER] });
   node.syncDisk();
-  node.elapse(TOMBSTONE_LIMIT_TIMER);
+  node.elapse(TIMERS.tombstones);
   node.now += 5 * SETTINGS.operationTimeoutTicks;
   return node;
 }
 
 function confirm(node: LoneNode, replica: number): void {
   node.receive(replica, { kind: 'offered', held: [OLDEST], wanted: [] });
-  node.elapse(TOMBSTONE_LIMIT_TIMER);
+  node.elapse(TIMERS.tombstones);
   node.syncDisk();
 }
 
@@ -34,7 +34,7 @@ test('a tombstone beyond the capacity is purged once all other replicas have con
   const node = createFullReplica();
   const entries = [{ key: OLDEST.key, version: OLDEST.version }];
   t.deepEqual(
-    sends(node.elapse(TOMBSTONE_LIMIT_TIMER)),
+    sends(node.elapse(TIMERS.tombstones)),
     [...node.node.getReplicas(OLDEST.key)]
       .filter((to) => to !== 1)
       .map((to) => ({ to, message: { kind: 'offer', entries } })),
@@ -64,7 +64,7 @@ test('tombstones within the capacity are purged after hintLifeTicks', (t) => {
   node.syncDisk();
   const counts = [0, SETTINGS.hintLifeTicks - 1, 1].map((delay) => {
     node.now += delay;
-    node.elapse(TOMBSTONE_LIMIT_TIMER);
+    node.elapse(TIMERS.tombstones);
     return node.node.allKeys().length;
   });
   t.deepEqual(counts, [1, 1, 0]);

@@ -2,7 +2,7 @@ import test from 'ava';
 import { key } from '../../../../src/base/model/ids.ts';
 import { ticks } from '../../../../src/base/model/time.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';
-import { EXPIRY_TIMER } from '../../../../src/store/node/repair/expiry.ts';
+import { TIMERS } from '../../../../src/store/node/timer.ts';
 import { LoneNode } from '../lone-node.ts';
 
 const LOCK = key('lock');
@@ -21,7 +21,7 @@ test('a value expires in time even after failed attempts to replace it', (t) => 
   create(1, 'mine');
   create(2, 'yours');
   const look = () => {
-    node.elapse(EXPIRY_TIMER);
+    node.elapse(TIMERS.expiry);
     sync();
     return node.node.getRecord(LOCK)?.value;
   };
@@ -42,12 +42,12 @@ test('values that expire together are deleted in several steps', (t) => {
   node.now = 100;
   const deleted = [1, 2, 3].map(() => {
     const goesOn = node
-      .elapse(EXPIRY_TIMER)
+      .elapse(TIMERS.expiry)
       .some(
         (one) =>
           one.kind === 'set-timer' &&
           one.after === settings.stabilizeDelayTicks &&
-          one.timer === EXPIRY_TIMER,
+          one.timer === TIMERS.expiry,
       );
     node.syncDisk();
     return [names.filter((name) => node.node.getRecord(name)?.value === null).length, goesOn];
