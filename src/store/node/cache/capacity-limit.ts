@@ -49,6 +49,8 @@ export class CapacityLimit {
   /** Drops the values that exceed the limit. */
   evict(effects: Effects): void {
     for (const key of this.#keysToEvict) {
+      // A newer record is waiting to become durable. Dropping the key would lose that write or deletion too.
+      if (this.#store.getNewest(key) !== this.#store.getDurable(key)) continue;
       effects.note({ kind: 'record-evicted', key });
       this.#store.drop(key, effects);
     }

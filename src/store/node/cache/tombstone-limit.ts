@@ -23,11 +23,14 @@ interface Tombstone {
 }
 
 /**
- * Purges the tombstones of a replica with a capacity. Such replicas differ on purpose, so they cannot use the
+ * Spreads and purges the tombstones of a replica with a capacity. Such replicas differ on purpose, so they cannot use the
  * comparisons on which `TombstonePurge` relies.
  *
+ * Each tombstone is offered to the other replicas of its key until they confirm it. Without anti-entropy, a replica
+ * that missed the delete would otherwise keep the value.
+ *
  * Tombstones get the same capacity as values. Those beyond it, and those older than `hintLifeTicks`, are
- * offered to the other replicas of their key, oldest first, and purged once all have confirmed them. The
+ * purged once all replicas have confirmed them, oldest first. The
  * purge floor then refuses hints and handovers of the deleted value. It does not refuse read repairs, which
  * restore evicted values of other keys.
  */
@@ -38,6 +41,8 @@ export class TombstoneLimit implements PurgeGuard {
   readonly #store: RecordStore;
   /** The durable tombstones, oldest first. */
   readonly #tombstones = new Map<Key, Tombstone>();
+  /** Those that some replica may not have confirmed yet. */
+  readonly #unconfirmed = new Map<Key, Tombstone>();
   /** Those without `seenAt`. */
   readonly #newTombstones: Tombstone[] = [];
   /** The floors raised in this epoch, by slice. They apply before they are durable. */
@@ -54,6 +59,7 @@ export class TombstoneLimit implements PurgeGuard {
       (key, _before, after) => this.#onRecordChanged(key, after),
       () => {
         this.#tombstones.clear();
+        this.#unconfirmed.clear();
         this.#bytes = 0;
       },
     );
@@ -76,29 +82,54 @@ export class TombstoneLimit implements PurgeGuard {
     effects.setTimer(TIMERS.tombstones, delay);
   }
 
-  /** Handles one batch of surplus tombstones: purges the confirmed ones, and offers the others. */
+  /** Purges one batch of tombstones, and offers another. */
   onTimer(now: Tick, effects: Effects): void {
     this.#isScheduled = false;
     for (const tombstone of this.#newTombstones.splice(0)) tombstone.seenAt = now;
-    const { offersAtOnce, offerRetryTicks } = this.#settings;
-    const offers = new Map<NodeId, KeyVersion[]>();
-    let handledCount = 0;
-    for (const [key, { version, holders }] of this.#listSurplus(now)) {
-      const awaited = this.#view
-        .getReplicas(key)
-        .filter((node) => node !== this.#view.self && !holders.includes(node));
-      // A replica that is down may hold the deleted value, so the tombstone waits for it.
-      if (awaited.some((node) => !this.#view.isUp(node))) continue;
-      if (awaited.length === 0) this.#purge({ key, version }, effects);
-      for (const node of awaited) {
-        if (!offers.has(node)) offers.set(node, []);
-        offers.get(node)?.push({ key, version });
+    const handledCount = this.#purgeSurplus(now, effects) + this.#offerUnconfirmed(now, effects);
+    this.schedule(effects, handledCount > 0 ? this.#settings.offerRetryTicks : undefined);
+  }
+
+  /** Returns how many tombstones it has purged. */
+  #purgeSurplus(now: Tick, effects: Effects): number {
+    let count = 0;
+    for (const [key, tombstone] of this.#listSurplus(now)) {
+      // The key may have got a new replica since all confirmed it.
+      if (this.#listAwaited(key, tombstone).length > 0) {
+        this.#unconfirmed.set(key, tombstone);
+        continue;
       }
-      handledCount += 1;
-      if (handledCount === offersAtOnce) break;
+      this.#purge({ key, version: tombstone.version }, effects);
+      count += 1;
+      if (count === this.#settings.offersAtOnce) break;
+    }
+    return count;
+  }
+
+  /** Returns how many tombstones it has offered. */
+  #offerUnconfirmed(now: Tick, effects: Effects): number {
+    const offers = new Map<NodeId, KeyVersion[]>();
+    let count = 0;
+    for (const [key, tombstone] of this.#unconfirmed) {
+      // The delete itself may still be on its way to the others.
+      if (tombstone.seenAt === now) continue;
+      const awaited = this.#listAwaited(key, tombstone);
+      if (awaited.length === 0) this.#unconfirmed.delete(key);
+      const receivers = awaited.filter((node) => this.#view.isUp(node));
+      for (const node of receivers) {
+        if (!offers.has(node)) offers.set(node, []);
+        offers.get(node)?.push({ key, version: tombstone.version });
+      }
+      if (receivers.length > 0) count += 1;
+      if (count === this.#settings.offersAtOnce) break;
     }
     for (const [to, entries] of offers) effects.send(to, { kind: 'offer', entries });
-    this.schedule(effects, handledCount > 0 ? offerRetryTicks : undefined);
+    return count;
+  }
+
+  /** Returns the other replicas that may still hold the deleted value, including those that are down. */
+  #listAwaited(key: Key, { holders }: Tombstone): readonly NodeId[] {
+    return this.#view.getReplicas(key).filter((node) => node !== this.#view.self && !holders.includes(node));
   }
 
   /** Handles a replica's reply to an offer. `Stabilizer` sends the tombstones that the replica lacks. */
@@ -143,9 +174,11 @@ export class TombstoneLimit implements PurgeGuard {
 
   #onRecordChanged(key: Key, record: StoredRecord | undefined): void {
     if (this.#tombstones.delete(key)) this.#bytes -= estimateBytes(key);
+    this.#unconfirmed.delete(key);
     if (record?.value !== null) return;
     const tombstone = { version: record.version, seenAt: undefined, holders: NO_NODES };
     this.#tombstones.set(key, tombstone);
+    this.#unconfirmed.set(key, tombstone);
     this.#newTombstones.push(tombstone);
     this.#bytes += estimateBytes(key);
   }

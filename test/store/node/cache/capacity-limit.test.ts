@@ -59,3 +59,15 @@ test('tombstones are never evicted and do not count', (t) => {
   t.deepEqual(replica.put('e', '1'), []);
   t.is(replica.store.keys().length, 5);
 });
+
+test('an eviction spares a key whose deletion is not durable yet', (t) => {
+  const { store, log, capacity, effects } = new FullReplica();
+  for (const [counter, name] of ['a', 'b', 'c', 'a'].entries()) {
+    const version = { counter, writer: nodeId(1), incarnation: 1 };
+    store.put({ key: key(name), version, value: counter === 3 ? null : 'v' }, effects);
+  }
+  log.markDurable(2, effects);
+  capacity.evict(effects);
+  log.markDurable(4, effects);
+  t.is(store.getDurable(key('a'))?.value, null);
+});

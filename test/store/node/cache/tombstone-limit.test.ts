@@ -30,9 +30,9 @@ function confirm(node: LoneNode, replica: number): void {
   node.syncDisk();
 }
 
-test('a tombstone beyond the capacity is purged once all other replicas have confirmed it', (t) => {
+test('all tombstones are offered, and one beyond the capacity is purged once all replicas have confirmed it', (t) => {
   const node = createFullReplica();
-  const entries = [{ key: OLDEST.key, version: OLDEST.version }];
+  const entries = [OLDEST, ...NEWER].map(({ key, version }) => ({ key, version }));
   t.deepEqual(
     sends(node.elapse(TIMERS.tombstones)),
     [...node.node.getReplicas(OLDEST.key)]
