@@ -9,6 +9,8 @@ import { compareVersion, type Version } from '../../../base/model/version.ts';
 const CHARACTERS_PER_OFFER = 4_096;
 /** A replica needs longer to work through a window that is at least half full, so retries wait longer too. */
 const BUSY_RETRY_FACTOR = 8;
+/** Fewer offers than this are little work, even if they fill a small window. A long wait would only stall it. */
+const MIN_BUSY_WEIGHT = 256;
 /** A key that has changed again before this many confirmations is written faster than it can be confirmed. */
 const MAX_OUTDATED_CONFIRMATIONS = 8;
 
@@ -19,7 +21,7 @@ export function weighOffer(record: StoredRecord | undefined): number {
 
 /** Returns by how much to lengthen the wait before a retry, while offers of this weight are open. */
 export function getRetryFactor(openWeight: number, windowSize: number): number {
-  return 2 * openWeight >= windowSize ? BUSY_RETRY_FACTOR : 1;
+  return openWeight >= Math.max(MIN_BUSY_WEIGHT, windowSize / 2) ? BUSY_RETRY_FACTOR : 1;
 }
 
 interface Offer {
