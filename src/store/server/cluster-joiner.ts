@@ -6,7 +6,7 @@ import type { HttpClient } from './http-client.ts';
 import type { Log } from './log.ts';
 import { formatRejoinInstructions, getRingIdentity, isOtherCluster } from './other-cluster.ts';
 import type { Runtime } from './runtime/runtime.ts';
-import { scanForNodes } from './scan.ts';
+import { scanForNodes, type WantedNodes } from './scan.ts';
 import type { DataFolder } from './storage/folder.ts';
 import { StorageError } from './storage/storage-error.ts';
 
@@ -35,6 +35,7 @@ interface JoiningNode {
   /** Undefined until the node has booted. */
   readonly runtime: Pick<Runtime, 'epoch' | 'core'> | undefined;
   readonly isClosing: boolean;
+  readonly unreachableOwners: readonly NodeId[];
   /** Starts the node unless it is already running. `introducers` are the peers to ask for the member list. */
   boot(introducers: readonly NodeId[]): void;
   stopServing(): void;
@@ -72,7 +73,12 @@ export class ClusterJoiner {
     for (const seed of join) this.#node.mesh.dial(seed);
     const scanAddresses = scan.filter((seed) => seed !== address);
     if (scanAddresses.length > 0)
-      this.#stopScan = scanForNodes(scanAddresses, httpClient, (seed) => this.#node.mesh.dial(seed));
+      this.#stopScan = scanForNodes(
+        scanAddresses,
+        httpClient,
+        () => this.#wantedNodes,
+        (seed) => this.#node.mesh.dial(seed),
+      );
     // A founder without a replication factor was restored from a backup, and has not founded its cluster yet.
     if (folder.isFounder && folder.replicationFactor === undefined) return this.#foundCluster();
     // A restarted founder introduces itself; any other restarted node finds the members in its log.
@@ -114,9 +120,20 @@ export class ClusterJoiner {
     return peers.length + 1 >= configuration.expectNodes && peers.every(givesWay);
   }
 
-  /** Stops looking for a cluster. */
-  stop(): void {
+  /** A node that knows its ring looks only for owners that may have moved, and so leaves other clusters alone. */
+  get #wantedNodes(): WantedNodes {
+    const { runtime, unreachableOwners } = this.#node;
+    const hasRing = runtime !== undefined && (runtime.epoch !== undefined || this.#options.folder.isFounder);
+    return hasRing ? unreachableOwners : 'any';
+  }
+
+  cancelFounding(): void {
     clearTimeout(this.#foundingTimer);
+  }
+
+  /** Stops looking for a cluster and for its owners. */
+  stop(): void {
+    this.cancelFounding();
     this.#stopScan();
   }
 
@@ -139,7 +156,7 @@ export class ClusterJoiner {
     if (runtime === undefined) this.lastFailureByAddress.clear();
     else this.lastFailureByAddress.delete(address);
     if (replicas === NOT_ADMITTING || isClosing || runtime !== undefined) return undefined;
-    clearTimeout(this.#foundingTimer);
+    this.cancelFounding();
     // If saving fails, refuse the peer. The connection is retried later.
     const saveError = this.#saveIdentity({ replicas, founder: false });
     if (saveError !== undefined) return saveError;

@@ -220,7 +220,7 @@ export class LiveNode {
    */
   boot(introducers: readonly NodeId[]): void {
     if (this.runtime !== undefined || this.isClosing) return;
-    this.#joiner.stop();
+    this.#joiner.cancelFounding();
     this.#incarnation = new Incarnation(
       this.#options,
       {

@@ -52,6 +52,7 @@ function openJoiner(founderRuntime?: FounderRuntime) {
       },
       runtime: founderRuntime,
       isClosing: false,
+      unreachableOwners: [],
       boot: (introducers) => booted.push(introducers),
       stopServing: () => {},
       reset: () => {},

@@ -1,6 +1,7 @@
 import test from 'ava';
 import * as v from 'valibot';
 import { SCAN_TYPE } from '../../../src/store/server/scan-addresses.ts';
+import { temporaryFolder } from '../../cli/application.ts';
 import { openLoneServer } from './lone-server.ts';
 import { freePorts, until } from './running.ts';
 
@@ -45,3 +46,30 @@ test.serial('a node finds its cluster in a range of hosts', async (t) => {
   await until('two owners', async () => (joiner.node.runtime?.epoch?.owners.length === 2 ? true : undefined));
   t.is(joiner.node.addressOf(founder.node.id), `${host}:${port}`);
 });
+
+test.serial(
+  'nodes that all come back at new addresses find each other, and leave another cluster alone',
+  async (t) => {
+    const port = await freePorts(5);
+    const folders = [temporaryFolder(t), temporaryFolder(t)];
+    const startBoth = async (first: number, last: number) => {
+      const scan = `127.0.0.1:${first}-${last}`;
+      const servers = await Promise.all(
+        folders.map((data, index) => openLoneServer(t, { data, scan, listen: `127.0.0.1:${first + index}` })),
+      );
+      await until('two ready owners', async () =>
+        servers.every(({ node }) => node.unreadyReason === undefined && node.epoch.owners.length === 2)
+          ? true
+          : undefined,
+      );
+      return servers;
+    };
+    for (const server of await startBoth(port, port + 1)) await server.close();
+    const stranger = await openLoneServer(t, { listen: `127.0.0.1:${port + 4}` });
+    for (const { node } of await startBoth(port + 2, port + 4)) t.deepEqual(node.unreachableOwners, []);
+    t.deepEqual(
+      stranger.node.epoch.owners.map(({ id }) => id),
+      [stranger.node.id],
+    );
+  },
+);
