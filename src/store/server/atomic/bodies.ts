@@ -43,9 +43,21 @@ function parseBody<Schema extends v.GenericSchema>(schema: Schema, bodyText: str
   const parsed = v.safeParse(schema, body, { abortEarly: true });
   if (parsed.success) return parsed.output;
   const [issue] = parsed.issues;
+  const quotedPath = findQuotedNumber(issue);
+  if (quotedPath !== undefined)
+    throw badRequest(`${quotedPath} is invalid: it is a text; send it as a number, without quotes`);
   const problem =
     issue.expected === 'never' ? 'is unknown' : issue.input === undefined ? 'is missing' : 'is invalid';
   throw badRequest(`${v.getDotPath(issue) ?? 'the body'} ${problem}; allowed: ${issue.message}`);
+}
+
+/** Returns the path of a number that was sent as text, such as a token, also within an alternative of a union. */
+function findQuotedNumber(issue: v.BaseIssue<unknown>): string | undefined {
+  const isQuoted = ({ type, input }: v.BaseIssue<unknown>): boolean =>
+    type === 'number' && typeof input === 'string';
+  if (isQuoted(issue)) return v.getDotPath(issue) ?? undefined;
+  const inner = issue.issues?.find(isQuoted);
+  return inner === undefined ? undefined : `${v.getDotPath(issue)}.${v.getDotPath(inner)}`;
 }
 
 function toStoredValue(value: unknown, maxBytes: number, advice: string): string {

@@ -92,6 +92,12 @@ test.serial('a bad request is refused with what to do', async (t) => {
     [{ write: [] }, 400, /write is unknown; allowed: .*check, read, put, delete/],
     [{ put: [{ key: 'a' }] }, 400, /put.0.value is missing/],
     [{ check: [{ key: 'a' }] }, 400, /check.0 is invalid; allowed: .*rev/],
+    [
+      { check: [{ lock: 'a', token: '17' }] },
+      400,
+      /check.0.token is invalid: it is a text; .*without quotes/,
+    ],
+    [{ put: [{ key: 'a', value: 1, ttl_ms: '5' }] }, 400, /put.0.ttl_ms is invalid: it is a text/],
     [{ put: [{ key: 'a', value: 1, ttl_ms: 0 }] }, 400, /ttl_ms is invalid/],
     ['{"put":[{"key":"a","value":12345678901234567890}]}', 400, /does not fit/],
     [{ put: [{ key: 'a', value: 1 }], delete: ['a'] }, 400, /written twice/],
