@@ -9,8 +9,8 @@ test('a run with --loss writes its logs, and is reproduced by its command and fr
   const run = (line: string) => follow(line.split(' '), folder);
   const { status, stdout } = await run('read.conf --loss 0.1');
   t.is(status, 0);
-  t.regex(stdout, /tick 50 +lose 10%.*tick 300 .* 93 of 106 operations succeeded.* --seed 1 --loss 0\.1\n/s);
-  t.regex(readFileSync(join(folder, 'dbg.log'), 'utf8'), /coordinator: create fail/);
+  t.regex(stdout, /tick 50 +lose 10%.*tick 300 .* 104 of 106 operations succeeded.* --seed 1 --loss 0\.1\n/s);
+  t.regex(readFileSync(join(folder, 'dbg.log'), 'utf8'), /coordinator: read fail/);
   // The second folder holds only the report that the first command writes.
   for (const line of ['explain out/read/1 --report page', 'explain page']) {
     const explained = await run(line);

@@ -59,6 +59,7 @@ export const SUBJECTS: readonly Subject[] = [
       MEMBER_CHURN,
       REPEATED_POWER_CUTS,
       CRUD_UNDER_LOSS,
+      readHunt('repeated requests'),
     ],
   },
   {

@@ -26,6 +26,8 @@ export class Loopback implements Effects {
   readonly #stampEpoch: ((message: Message) => Message) | undefined;
   /** The driver's effects. Set only during a step, so that requesting an effect between steps throws. */
   driverEffects: Effects | undefined;
+  /** Called for each message that `send` gets for another node. */
+  onSend: ((to: NodeId, message: Message) => void) | undefined;
 
   constructor(self: NodeId, stampEpoch?: (message: Message) => Message) {
     this.#self = self;
@@ -44,6 +46,7 @@ export class Loopback implements Effects {
   }
 
   send(to: NodeId, message: Message): void {
+    if (to !== this.#self) this.onSend?.(to, message);
     if (this.#isBatching) {
       this.#outbox.add(to, message);
       return;

@@ -32,6 +32,8 @@ export class MessageRouter {
 
   receive(from: NodeId, message: ReplicaMessage, now: Tick, effects: Effects): void {
     const parts = this.#parts;
+    const { replies } = parts;
+    parts.resender?.onReceived(from, message);
     switch (message.kind) {
       // Client operations: requests to this replica, and the replies to this coordinator.
       case 'replicate':
@@ -39,7 +41,8 @@ export class MessageRouter {
         if (!this.#isAddressedToThisIncarnation(message))
           return this.#sendIncarnationIfUnknown(from, message, effects);
         if (!this.#mayReply(message, message.record.key, now)) return;
-        parts.replica.onReplicate(from, message, effects);
+        if (replies.replyAgain(from, message, effects)) return;
+        replies.add(from, message, parts.replica.onReplicate(from, message, effects), now, effects);
         return parts.stabilizer.onRecordArrived(message.record.key, message.replicas, now, effects);
       case 'replicated':
       case 'unheard':
@@ -48,20 +51,24 @@ export class MessageRouter {
       case 'promised':
       case 'accepted':
         return parts.dispatcher.receiveReply(from, message, now, effects);
-      case 'fetch':
+      case 'fetch': {
         if (!this.#mayReply(message, message.key, now)) return;
         parts.capacity?.recordUse(message.key);
-        return parts.replica.onFetch(from, message, effects);
+        const reply = parts.replica.onFetch(from, message, effects, replies.find(from, message));
+        return replies.add(from, message, reply, now, effects);
+      }
       case 'prepare':
         parts.clock.observe(message.ballot);
         parts.dispatcher.consensus.preparedBallots.forget(message.key);
         if (!this.#mayReply(message, message.key, now)) return;
-        return parts.acceptor.onPrepare(from, message, effects);
+        if (replies.replyAgain(from, message, effects)) return;
+        return replies.add(from, message, parts.acceptor.onPrepare(from, message, effects), now, effects);
       case 'accept':
         parts.clock.observe(message.nextBallot ?? message.record.version);
         parts.dispatcher.consensus.preparedBallots.forget(message.record.key);
         if (!this.#mayReply(message, message.record.key, now)) return;
-        parts.acceptor.onAccept(from, message, effects);
+        if (replies.replyAgain(from, message, effects)) return;
+        replies.add(from, message, parts.acceptor.onAccept(from, message, effects), now, effects);
         return parts.stabilizer.onRecordArrived(message.record.key, message.replicas, now, effects);
       case 'store':
         return this.#handleStore(from, message, now, effects);
@@ -86,7 +93,14 @@ export class MessageRouter {
         parts.tombstoneLimit?.onOffered(from, message.held);
         return parts.stabilizer.onOffered(from, message, effects);
       case 'hint':
-        return parts.hintedHandoff.storeHint(from, message, now, effects);
+        if (replies.replyAgain(from, message, effects)) return;
+        return replies.add(
+          from,
+          message,
+          parts.hintedHandoff.storeHint(from, message, now, effects),
+          now,
+          effects,
+        );
       case 'hinted':
         return parts.dispatcher.coordinator.onHinted(message.request, message.owner, effects);
       case 'recall':

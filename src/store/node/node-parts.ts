@@ -20,9 +20,11 @@ import { HintedHandoff } from './repair/hinted-handoff.ts';
 import { Stabilizer } from './repair/stabilizer.ts';
 import { Acceptor } from './replication/acceptor.ts';
 import type { Repropose } from './replication/consensus-register.ts';
+import { RecentReplies } from './replication/recent-replies.ts';
 import { RecordStore } from './replication/record-store.ts';
 import { Replica } from './replication/replica.ts';
 import { RequestDispatcher } from './replication/request-dispatcher.ts';
+import { Resender } from './replication/resender.ts';
 import { NO_PURGE_GUARD } from './replication/version-check.ts';
 import { VersionClock } from './replication/version-clock.ts';
 import { RingCache } from './ring/ring-cache.ts';
@@ -52,6 +54,8 @@ interface ClusterParts {
 interface CoordinatorParts {
   readonly clock: VersionClock;
   readonly dispatcher: RequestDispatcher;
+  /** Undefined if each request is sent once. */
+  readonly resender: Resender | undefined;
   readonly lister: KeyLister;
   readonly watches: Watches;
   /** Undefined if caches are off. */
@@ -63,6 +67,7 @@ interface ReplicaParts {
   readonly replica: Replica;
   /** Answers the Paxos rounds of compare-and-set. */
   readonly acceptor: Acceptor;
+  readonly replies: RecentReplies;
   /** Moves records to their new replicas after a ring change. */
   readonly stabilizer: Stabilizer;
   readonly hintedHandoff: HintedHandoff;
@@ -176,7 +181,11 @@ function createCoordinatorParts(
       : new CacheRouter({ id, incarnation, settings, view, store, log, effects, now, readUncached });
   const lister = new KeyLister(settings, view);
   const watches = new Watches({ incarnation, settings, view, store });
-  return { clock, dispatcher, lister, watches, caching };
+  const resender =
+    settings.resendIntervalTicks > 0
+      ? new Resender(settings, (request) => dispatcher.isHandling(request) || lister.isHandling(request))
+      : undefined;
+  return { clock, dispatcher, resender, lister, watches, caching };
 }
 
 function createReplicaParts(
@@ -213,6 +222,7 @@ function createReplicaParts(
   return {
     replica,
     acceptor,
+    replies: new RecentReplies(settings, log),
     stabilizer,
     hintedHandoff,
     relearning,

@@ -58,6 +58,9 @@ export class Node {
       hasHandedOver: () => this.#hasHandedOver(),
     });
     this.#router = new MessageRouter(id, incarnation, this.#parts);
+    const { resender } = this.#parts;
+    if (resender !== undefined)
+      this.#effects.onSend = (to, message) => resender.onSent(to, message, this.#now, this.#effects);
   }
 
   /** Processes one input, including any messages that the node sends to itself along the way. */
@@ -310,6 +313,8 @@ export class Node {
     parts.stabilizer.onRingChanged(effects);
     parts.antiEntropy?.onEpochChanged();
     parts.tombstoneLimit?.onEpochChanged();
+    parts.resender?.onEpochChanged();
+    parts.replies.onEpochChanged();
     parts.caching?.cache.onRingChanged(now, effects);
     parts.dispatcher.onRingChanged(now, effects);
     parts.lister.onRingChanged(effects);

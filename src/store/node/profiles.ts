@@ -31,6 +31,7 @@ export const CLASSIC: Settings = {
   quorum: 2,
   // The course requires a reply within 30 ticks.
   operationTimeoutTicks: ticks(30),
+  resendIntervalTicks: ticks(0),
   tokensPerNode: 1,
   stabilizeDelayTicks: ticks(2),
   // An offer, its reply, the records and their confirmation take four ticks, and replicas may notice a join
@@ -117,6 +118,8 @@ export const LAN: Settings = {
   quorum: 2,
   // Ten times a slow round trip plus two slow syncs. Keeps replies after a failure within 250 ms.
   operationTimeoutTicks: ticks(200),
+  // Real nodes are connected by TCP, which resends lost packets itself.
+  resendIntervalTicks: ticks(0),
   // A node's share of the ring varies by 1 / √tokens, or 6%. With three replicas, the fullest of 100 nodes
   // stores 1.09 times the mean.
   tokensPerNode: 256,

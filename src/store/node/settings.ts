@@ -108,6 +108,11 @@ export interface Settings extends CacheSettings, Protections {
   readonly quorum: number;
   /** How long a coordinator waits for an operation to complete. */
   readonly operationTimeoutTicks: Ticks;
+  /**
+   * How long a coordinator waits for a replica before it sends the request again. Must exceed a usual round trip plus
+   * a disk write, or the replica counts as overloaded and gets few repeats. 0 sends each request once.
+   */
+  readonly resendIntervalTicks: Ticks;
   /** If true, every reply counts toward a read quorum. If false, "not found" replies do not count. */
   readonly readCountsAnswers: boolean;
   /**

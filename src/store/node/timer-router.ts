@@ -19,6 +19,8 @@ const HANDLERS: Readonly<Record<TimerName, TimerHandler>> = {
   expiry: (parts, now, effects) => parts.expiry.onTimer(now, effects),
   tombstones: (parts, now, effects) => parts.tombstoneLimit?.onTimer(now, effects),
   leases: (parts, now, effects) => parts.caching?.directory.onTimer(now, effects),
+  resend: (parts, now, effects) => parts.resender?.onTimer(now, effects),
+  forgetReplies: (parts, now, effects) => parts.replies.onTimer(now, effects),
 };
 
 const HANDLER_BY_TIMER: ReadonlyMap<Timer, TimerHandler> = new Map(
@@ -42,6 +44,10 @@ function routeRequestTimer(request: RequestId, parts: NodeParts, now: Tick, effe
   const { watches, lister, caching, dispatcher } = parts;
   if (watches.isHandling(request)) return watches.onTimer(request, effects);
   if (lister.isHandling(request)) return lister.onTimeout(request, effects);
-  if (caching?.cache.isHandling(request) === true) caching.cache.onQueryTimeout(request, now, effects);
+  if (caching?.cache.isHandling(request) === true) {
+    caching.cache.onQueryTimeout(request, now, effects);
+    // The cache has started a normal read. Without resends that read gets this timer too, which digests depend on.
+    if (parts.resender !== undefined) return;
+  }
   dispatcher.onTimer(request, now, effects);
 }

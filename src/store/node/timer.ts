@@ -43,6 +43,8 @@ export const TIMERS = {
   tombstones: createTimerId('anti-entropy', 2),
   buildTrees: createTimerId('anti-entropy', 3),
   leases: createTimerId('operation', -1),
+  resend: createTimerId('register', -1),
+  forgetReplies: createTimerId('register', -2),
 } as const;
 
 /** The timer for the next gossip round. */

@@ -150,6 +150,10 @@ const FIELDS = {
   level: optional(consistencyLevel, 'default consistency level'),
   readAsksAll: onOff('a read asks all replicas at once, not only as many as must answer'),
   queryAsksAll: onOff('linearizable operations query all replicas at once, instead of a majority first'),
+  resendIntervalTicks: ticks(
+    0,
+    'how long a coordinator waits for a replica before it sends the request again; 0: never',
+  ),
   nextReplicaTicks: ticks(1, 'how long a read waits before it asks more replicas'),
   ballotPatienceTicks: ticks(1, 'timeout of a consensus round (ballot) at level cas'),
   ballotBackoffTicks: optional(

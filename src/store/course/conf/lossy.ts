@@ -9,7 +9,9 @@ import { chooseDetectorSettings } from './settings.ts';
 import type { ClassicTestcase } from './testcase.ts';
 import { getStartDelay } from './timeline.ts';
 
-const REPAIR_SETTINGS: Partial<Settings> = {
+const LOSSY_SETTINGS: Partial<Settings> = {
+  // A round trip takes two ticks, so an operation has ten tries before its deadline.
+  resendIntervalTicks: ticks(3),
   // Stabilization runs only when the members change, so it would never reach a replica that missed a write.
   antiEntropyIntervalTicks: ticks(10),
   // Under heavy loss live nodes remove each other, and must meet again afterwards.
@@ -43,7 +45,7 @@ export function buildLossy(testcase: ClassicTestcase, loss: Ratio, seed: number)
     grading: undefined,
     settings: {
       ...chooseDetectorSettings({ nodeCount, crud: undefined, dropMessages: true }),
-      ...REPAIR_SETTINGS,
+      ...LOSSY_SETTINGS,
     },
     acts: [...lossActs, ...script]
       .sort((a, b) => a.at - b.at)

@@ -46,7 +46,12 @@ export class HintedHandoff {
   }
 
   /** Stores a hint unless this node has the same or a newer one. */
-  storeHint(from: NodeId, message: Extract<Message, { kind: 'hint' }>, now: Tick, effects: Effects): void {
+  storeHint(
+    from: NodeId,
+    message: Extract<Message, { kind: 'hint' }>,
+    now: Tick,
+    effects: Effects,
+  ): Message | undefined {
     const { request, owner, record } = message;
     const { hints } = this.#log.state;
     const existingHint = hints.get(owner, record.key);
@@ -54,7 +59,7 @@ export class HintedHandoff {
       const bytes = sizeOfHint(record);
       if (hints.bytes + this.#pendingBytes + bytes > this.#settings.hintBytes) {
         effects.note({ kind: 'hint-dropped', owner, key: record.key, reason: 'full' });
-        return;
+        return undefined;
       }
       this.#pendingBytes += bytes;
       const expiresAt = addTicks(now, this.#settings.hintLifeTicks);
@@ -65,8 +70,10 @@ export class HintedHandoff {
       this.#schedule(effects);
     }
     // Only a sloppy write, whose hints count toward its quorum, has a request that waits for confirmation.
-    if (request !== undefined)
-      this.#log.sendWhenDurable({ to: from, message: { kind: 'hinted', request, owner } }, effects);
+    if (request === undefined) return undefined;
+    const reply: Message = { kind: 'hinted', request, owner };
+    this.#log.sendWhenDurable({ to: from, message: reply }, effects);
+    return reply;
   }
 
   /** Drops expired hints, and sends the next batch to each owner that is up. */

@@ -26,7 +26,7 @@ export class Acceptor {
   }
 
   /** Phase 1: promises the ballot and returns the stored record, or reports a higher ballot. */
-  onPrepare(from: NodeId, message: Extract<Message, { kind: 'prepare' }>, effects: Effects): void {
+  onPrepare(from: NodeId, message: Extract<Message, { kind: 'prepare' }>, effects: Effects): Message {
     const { request, key, ballot } = message;
     const storedRecord = this.#store.getNewest(key);
     const promised = this.getPromisedBallot(key);
@@ -40,10 +40,11 @@ export class Acceptor {
     const isRead = request !== undefined && higherBallot === undefined;
     const notes = isRead ? [createReadNote(request, key, storedRecord, storedRecord?.version)] : [];
     this.#store.log.sendWhenDurable({ to: from, message: reply, keys: [key], notes }, effects);
+    return reply;
   }
 
   /** Phase 2: stores the record, whose version is its ballot, or reports a higher ballot. */
-  onAccept(from: NodeId, message: Extract<Message, { kind: 'accept' }>, effects: Effects): void {
+  onAccept(from: NodeId, message: Extract<Message, { kind: 'accept' }>, effects: Effects): Message {
     const { request, verb, record, nextBallot } = message;
     const { key, version, value } = record;
     const storedRecord = this.#store.getNewest(key);
@@ -64,6 +65,7 @@ export class Acceptor {
         ? []
         : [{ kind: 'operation-judged', request, verb, success, key, value, version }];
     this.#store.log.sendWhenDurable({ to: from, message: reply, notes, keys: [key] }, effects);
+    return reply;
   }
 
   /** Returns the ballot promised for a key. The replica must refuse lower versions. */

@@ -87,6 +87,10 @@ export class ConsensusRegister {
     this.#spareReplicas = options.settings.queryAsksAll ? undefined : new SpareReplicas(options.view);
   }
 
+  isHandling(request: RequestId): boolean {
+    return this.#findByRequest(request) !== undefined;
+  }
+
   /** Starts a client operation. */
   start({ request, operation, deadline, extraTicks }: ClientRequest, now: Tick, effects: Effects): void {
     const { id, incarnation } = this.#options;

@@ -48,8 +48,8 @@ export class Replica {
     this.#purgeGuard = purgeGuard;
   }
 
-  /** Applies or refuses a client's write, and replies when the result is durable. */
-  onReplicate(from: NodeId, message: Replicate, effects: Effects): void {
+  /** Applies or refuses a client's write, and replies when the result is durable. Returns the reply. */
+  onReplicate(from: NodeId, message: Replicate, effects: Effects): Message {
     const { request, record, verb } = message;
     const { key, value, version } = record;
     const knownVersions = this.#findKnownVersions(record);
@@ -62,18 +62,29 @@ export class Replica {
     const reply: Message = { kind: 'replicated', request, judgement, version: newest };
     const note: Note = { kind: 'operation-judged', request, verb, success, key, value, version };
     this.#store.log.sendWhenDurable({ to: from, message: reply, keys: [key], notes: [note] }, effects);
+    return reply;
   }
 
-  /** Replies to a read with the durable record. */
-  onFetch(from: NodeId, message: Extract<Message, { kind: 'fetch' }>, effects: Effects): void {
+  /**
+   * Replies to a read with the durable record, and returns the reply. A repeat also gets the current record, since it
+   * cannot be told from a new read of a restarted coordinator. It is logged again only if the record has changed.
+   */
+  onFetch(
+    from: NodeId,
+    message: Extract<Message, { kind: 'fetch' }>,
+    effects: Effects,
+    earlierReply?: Message,
+  ): Message {
     const { request, key } = message;
     const record = this.#store.getDurable(key);
-    const notes = [createReadNote(request, key, record)];
+    const isLogged = earlierReply?.kind === 'fetched' && earlierReply.record === record;
+    const notes = isLogged ? [] : [createReadNote(request, key, record)];
     const promised = this.#getPromisedBallot(key);
     const reply: Message = { kind: 'fetched', request, record };
     // The spread goes last, because V8 builds such objects much faster.
     const fullReply = promised === undefined ? reply : { promised, ...reply };
     this.#store.log.sendWithoutSync({ to: from, message: fullReply, notes, keys: [key] }, effects);
+    return fullReply;
   }
 
   /**

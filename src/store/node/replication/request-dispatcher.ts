@@ -58,6 +58,11 @@ export class RequestDispatcher {
     return getTransferTicks(writtenValue(operation) ?? this.#store.getDurable(operation.key)?.value);
   }
 
+  isHandling(request: RequestId): boolean {
+    const protocols = [this.coordinator, this.#atomicRegister, this.#singleReads, this.consensus];
+    return protocols.some((protocol) => protocol.isHandling(request));
+  }
+
   start(
     request: RequestId,
     operation: Operation,

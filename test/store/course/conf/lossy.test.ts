@@ -3,20 +3,37 @@ import test from 'ava';
 import { loadTestcase } from '../../../../src/runner/open/load.ts';
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
 import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
+import { runTestcase } from '../../../../src/runner/open/run-testcase.ts';
 import { gradeRun, judgeRun } from '../../../../src/runner/run/judge-run.ts';
 import { testcases } from '../../../cli/application.ts';
 import { IS_SOAK } from '../../../soak.ts';
 
 const load = (name: string, loss?: string) => loadTestcase(join(testcases, `${name}.conf`), loss);
 
-for (const name of ['create', 'read', 'update', 'delete'])
-  test(`${name}.conf keeps the promises of a quorum with a loss of 0.1`, (t) => {
-    const { build } = load(name, '0.1');
-    for (let seed = 1; seed <= (IS_SOAK ? 200 : 2); seed += 1)
-      t.is(judgeRun(build(seed)).met, 'yes', `seed ${seed}`);
-  });
+for (const [loss, minShare] of [
+  ['0.1', 0.999],
+  ['0.3', 0.98],
+] as const)
+  for (const name of ['create', 'read', 'update', 'delete'])
+    test(`${name}.conf keeps the promises of a quorum with a loss of ${loss}`, (t) => {
+      const testcase = load(name, loss);
+      let [ok, asked] = [0, 0];
+      for (let seed = 1; seed <= (IS_SOAK ? 200 : 2); seed += 1) {
+        const { verdict, requestCounts } = runTestcase({
+          testcase,
+          scenario: testcase.build(seed),
+          folder: undefined,
+        });
+        t.is(verdict, 'holds', `seed ${seed}`);
+        ok += requestCounts.ok;
+        asked += requestCounts.asked;
+      }
+      if (IS_SOAK) t.log(`${ok} of ${asked} operations succeeded`);
+      // The other testcases have operations that are meant to fail.
+      if (name === 'create') t.true(ok >= minShare * asked, `${ok} of ${asked}`);
+    });
 
-test('without anti-entropy, a replica that missed a write stays without it', (t) => {
+test('without resends and anti-entropy, a replica that missed a write stays without it', (t) => {
   const { rows } = judgeRun({ ...load('create', '0.1').build(1), settings: {} });
   t.deepEqual(
     rows.filter(({ met }) => !met).map(({ checker }) => checker),
