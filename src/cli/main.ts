@@ -1,27 +1,20 @@
-/** Entry point of the CLI bundle: runs the command line, and turns its outcome into an exit status. */
-
-import type { ExitStatus } from '../base/os/exit-status.ts';
-import { exitWith } from './exit-with.ts';
-import { DEFAULT_OUT } from './flags.ts';
-
-const args = process.argv.slice(2);
-exitWith(start(args), args);
-
 /**
- * Runs a command line. Modules are imported dynamically so that load errors are reported: yargs reads the
+ * The entries of the main bundle. Modules are imported dynamically so that load errors are reported: yargs reads the
  * working directory, which may be gone.
  */
-async function start(args: readonly string[]): Promise<ExitStatus> {
-  // Paths alone need no parser, and loading and setting up yargs is a noticeable part of a short run.
-  if (args.length > 0 && args.every(isPlainPath)) {
-    const { run } = await import('./run/run.ts');
-    return run({ paths: args, seed: undefined, outFolder: DEFAULT_OUT, color: undefined });
-  }
-  const { runCommandLine } = await import('./command-line.ts');
-  return runCommandLine(args);
+import { exitWith } from './exit-with.ts';
+import { DEFAULT_OUT } from './flags.ts';
+import type { PlainRun } from './plain-run.ts';
+
+/** Parses any command line with yargs, and runs its command. */
+export function startCommand(args: readonly string[]): void {
+  const status = import('./command-line.ts').then(({ runCommandLine }) => runCommandLine(args));
+  exitWith(status, args);
 }
 
-/** Whether `arg` can be neither a flag nor a command, whose names have no dot and no slash. */
-function isPlainPath(arg: string): boolean {
-  return !arg.startsWith('-') && /[./]/.test(arg);
+/** Runs testcases of any kind with the default flags. */
+export function startRun(plainRun: PlainRun, args: readonly string[]): void {
+  const flags = { ...plainRun, outFolder: DEFAULT_OUT, color: undefined };
+  const status = import('./run/run.ts').then(({ run }) => run(flags));
+  exitWith(status, args);
 }

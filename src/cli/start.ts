@@ -1,15 +1,26 @@
 #!/usr/bin/env node
-/** The executable behind `./Application` and `orrery`: checks the Node version and runs a bundle. */
+/** The executable behind `./Application` and `orrery`, and the one place that decides what to load. */
 import './require-node-version.ts';
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import type * as Classic from './classic.ts';
+import type * as Main from './main.ts';
+import { matchPlainRun } from './plain-run.ts';
 import { runBundle } from './run-bundle.ts';
 
 const args = process.argv.slice(2);
-runBundle(join(__dirname, args.length > 0 && args.every(isClassicFile) ? 'classic.cjs' : 'orrery.cjs'));
+const plainRun = matchPlainRun(args);
+if (plainRun === undefined) load<typeof Main>('orrery.cjs').startCommand(args);
+else if (plainRun.paths.every(isClassicFile))
+  load<typeof Classic>('classic.cjs').startClassic(plainRun, args);
+else load<typeof Main>('orrery.cjs').startRun(plainRun, args);
 // When generating code caches at build time, also load the cluster bundle so that it gets one.
-if (process.env['ORRERY_WRITE_CODE_CACHE'] === 'live') runBundle(join(__dirname, 'live.cjs'));
+if (process.env['ORRERY_WRITE_CODE_CACHE'] === 'live') load('live.cjs');
 
-function isClassicFile(arg: string): boolean {
-  return arg.endsWith('.conf') && !arg.startsWith('-') && existsSync(arg) && statSync(arg).isFile();
+function load<Exports>(bundle: string): Exports {
+  return runBundle(join(__dirname, bundle)) as Exports;
+}
+
+function isClassicFile(path: string): boolean {
+  return path.endsWith('.conf') && existsSync(path) && statSync(path).isFile();
 }

@@ -1,34 +1,23 @@
-import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { joinWithAnd } from '../../base/lib/words.ts';
 import { type ExitStatus, getWorstStatus } from '../../base/os/exit-status.ts';
-import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { runGuarded } from '../../runner/open/internal-error.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
-import type { runTestcase } from '../../runner/open/run-testcase.ts';
+import { runTestcase } from '../../runner/open/run-testcase.ts';
 import { hasClassicLogs, type Testcase } from '../../runner/open/testcase.ts';
 import type { runAndWriteReport } from '../../runner/pages/write-report.ts';
-import { ActFormatter } from '../../runner/report/terminal/act-formatter.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatSummary, type RunSummary } from '../../runner/report/terminal/run.ts';
-import { createWording } from '../../runner/run/create-wording.ts';
-import { isService, runsServices } from '../../runner/run/scenario-kind.ts';
+import { runsServices } from '../../runner/run/scenario-kind.ts';
 import { dropSnapshots } from '../../runner/run/snapshots.ts';
 import { VERDICT_NAMES } from '../../runner/run/verdict.ts';
-import type { RareEvent } from '../../sim/trace/event.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
-import { createActDetails } from './act-details.ts';
-import type { formatFailedRun } from './format-failed-run.ts';
-import { RUN_FORMATTERS } from './run-formatter.ts';
-import { RunProgress } from './run-progress.ts';
+import { copyLogs } from './copy-logs.ts';
+import { formatFailedRun } from './format-failed-run.ts';
+import { RunPrinter } from './run-printer.ts';
 
 export interface RunOptions {
-  /** Runs one testcase: `runTestcase`, or `runPlan` if all are classic. */
-  readonly run: typeof runTestcase;
-  /** Explains a failure of services. It is passed in so that the classic bundle need not hold it. */
-  readonly explain?: typeof formatFailedRun;
   /** If `undefined`, each testcase uses its own seed. */
   readonly seed: number | undefined;
   /** Each run writes its files to `<testcase>/<seed>/` below this folder. */
@@ -43,8 +32,6 @@ export interface RunOptions {
   readonly color: boolean | undefined;
 }
 
-const CLASSIC_LOG_NAMES = ['dbg.log', 'stats.log', 'msgcount.log'];
-
 /** Runs each testcase once, prints its verdicts and writes its files. */
 export async function runTestcases(testcases: readonly Testcase[], options: RunOptions): Promise<ExitStatus> {
   const paint = await choosePaint(options.color);
@@ -54,9 +41,8 @@ export async function runTestcases(testcases: readonly Testcase[], options: RunO
     const { seed = testcase.seed } = options;
     const command = formatRunCommand(testcase, seed);
     const folder = join(options.outFolder, testcase.name, `${seed}`);
-    const explain = options.quiet ? undefined : options.explain;
+    const explain = options.quiet ? undefined : formatFailedRun;
     const context = {
-      run: options.run,
       explain,
       seed,
       command,
@@ -90,7 +76,6 @@ export async function runTestcases(testcases: readonly Testcase[], options: RunO
 }
 
 interface RunContext {
-  readonly run: typeof runTestcase;
   readonly seed: number;
   readonly command: string;
   readonly folder: string;
@@ -104,45 +89,13 @@ interface RunContext {
 function runAndPrint(testcase: Testcase, context: RunContext): RunSummary {
   const { seed, command, folder, isTraced, print, paint } = context;
   const scenario = testcase.build(seed);
-  const formatter = RUN_FORMATTERS[testcase.kind];
-  print(formatter.formatHead(testcase.name, scenario, paint));
-  const actFormatter = new ActFormatter(createActDetails(scenario), paint, createWording(scenario));
-  const progress = new RunProgress(scenario.endTick);
-  const onRareEvent = (event: RareEvent): void => {
-    // Maelstrom's built-in services run from the first tick to the last, so there is nothing to tell.
-    const lines = 'node' in event && isService(event.node, scenario) ? [] : actFormatter.add(event);
-    if (lines.length > 0) progress.clear();
-    print(lines);
-  };
-  const result = progress.showDuring(() =>
-    context.run({ testcase, scenario, folder, isTraced, onRareEvent }),
+  const printer = new RunPrinter(testcase, scenario, print, paint);
+  const result = printer.printDuring((onRareEvent) =>
+    runTestcase({ testcase, scenario, folder, isTraced, onRareEvent }),
   );
-  print(actFormatter.end());
   const copiedLogs = hasClassicLogs(testcase) ? copyLogs(folder) : [];
-  print(formatter.formatResult({ scenario, result, folder, copiedLogs, command }, paint));
+  const summary = printer.printResult({ result, folder, copiedLogs, command });
   const hasFailed = result.rows.some(({ met, witness }) => !met && witness !== undefined);
   if (hasFailed && runsServices(scenario)) print(context.explain?.(testcase, scenario, paint) ?? []);
-  return { ...result, score: formatter.formatScore(result) };
-}
-
-/**
- * Copies the logs of a classic testcase to the working directory, where the course's grading scripts expect
- * them. Returns the names of those copied, and warns about the rest.
- */
-function copyLogs(folder: string): readonly string[] {
-  const failures = new Map<string, string>();
-  for (const name of CLASSIC_LOG_NAMES) {
-    try {
-      copyFileSync(join(folder, name), name);
-    } catch (error) {
-      if (!isSystemError(error)) throw error;
-      failures.set(name, describeSystemError(error));
-    }
-  }
-  const reasons = [...new Set(failures.values())].join(', ');
-  if (failures.size > 0)
-    err.line(
-      `cannot copy ${joinWithAnd([...failures.keys()])} to the working directory: ${reasons}; see ${folder}`,
-    );
-  return CLASSIC_LOG_NAMES.filter((name) => !failures.has(name));
+  return summary;
 }

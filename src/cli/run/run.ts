@@ -2,12 +2,10 @@ import { extname } from 'node:path';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { findTestcases } from '../../runner/open/find.ts';
 import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
-import { runTestcase } from '../../runner/open/run-testcase.ts';
 import { loadAll, loadClassicTestcase, type Testcase } from '../../runner/open/testcase.ts';
-import { formatFailedRun } from './format-failed-run.ts';
 import { type RunOptions, runTestcases } from './run-testcases.ts';
 
-export interface RunFlags extends Omit<RunOptions, 'run' | 'explain' | 'writeReport'> {
+export interface RunFlags extends Omit<RunOptions, 'writeReport'> {
   /** Testcase files and folders, as given on the command line. */
   readonly paths: readonly string[];
   /** The value of `--loss`. */
@@ -30,9 +28,7 @@ export async function run({ paths, loss, report, ...options }: RunFlags): Promis
     ? (await import('../../runner/pages/write-report.ts')).runAndWriteReport
     : undefined;
   if (raced === undefined || (runs.length > 0 && !raced.isStopped))
-    statuses.push(
-      await runTestcases(runs, { ...options, run: runTestcase, explain: formatFailedRun, writeReport }),
-    );
+    statuses.push(await runTestcases(runs, { ...options, writeReport }));
   return statuses.includes(EXIT.failed)
     ? EXIT.failed
     : (statuses.find((status) => status !== EXIT.ok) ?? EXIT.ok);
