@@ -50,17 +50,41 @@ test-package: dist/.package
 $(suites:%=test-%): test-%: Application dist/.tests
 	@$(call run-tests,$(call tests-of,$*),8)
 
-soak: Application dist/.tests ## run long tests: many seeds, many keys
-	@for swarm in one-or-two-nodes majority-first watches-resume bounded-replicas more-keys-than-a-window more-deletions-than-a-window; do ./Application sweep testcases/swarm/$$swarm.yaml --seeds 1..1000 || exit; done
-	@SOAK=1 $(bin)/ava --timeout=60m dist/test/systems/servers/findings.test.js
+# Each target soak-NAME below is one line of `make soak`, and also runs alone. So is soak-swarm/NAME for each swarm.
+soak-lines = $(patsubst testcases/%.yaml,soak-%,$(shell grep -rl '^swarm:' testcases --include='*.yaml' | sort)) \
+  $(shell sed -n 's/^\(soak-[a-z0-9-]*\):.*/\1/p' Makefile)
+soak-tests = SOAK=1 $(bin)/ava --timeout=$(1) $(patsubst %,dist/test/%.test.js,$(2))
+soaking := Application dist/.tests
+# Without FIRST_SEED, each soak tries other seeds.
+FIRST_SEED ?= $$(($$(date +%s) % 80000 + 1))
+seed-count = 1000
+soak-swarm/bounded-replicas: seed-count = 5000
+$(addprefix soak-swarm/,transactions bank locks purged-locks transactions-on-lost-disks): seed-count = 10000
+sweep = first=$(FIRST_SEED); ./Application sweep $< --seeds $$first..$$((first + $(seed-count) - 1))
+
+soak: $(soaking) ## run long tests, and sweep all swarms: FIRST_SEED=1
+	@MAKEFLAGS= sh test/run-soak.sh $(FIRST_SEED) $(soak-lines)
+
+soak-swarm/%: testcases/swarm/%.yaml Application
+	@$(sweep)
+soak-regression/%: testcases/regression/%.yaml Application
+	@$(sweep)
+soak-findings: $(soaking)
+	@$(call soak-tests,60m,systems/servers/findings)
+soak-computing: $(soaking)
 	@export SOAK=1; $(call run-batches,$(computing) $(call tests-of,services) $(call tests-of,mutants),80) --timeout=20m
+soak-mixed-versions: $(soaking)
 	@$(bin)/ava --timeout=10m dist/test/store/server/mixed-versions.soak.js
-	@SOAK=1 $(bin)/ava --timeout=60m dist/test/systems/native/files/power-failure.test.js dist/test/systems/native/servers/servers.test.js dist/test/systems/native/tracer/kill.test.js
-	@SOAK=1 $(bin)/ava --timeout=60m $(patsubst %,dist/test/systems/native/snapshot/%.test.js,servers leaks)
-	@SOAK=1 $(bin)/ava --timeout=30m $(patsubst %,dist/test/runner/race/%.test.js,apps spellings/spellings)
-	@SOAK=1 $(bin)/ava --timeout=30m dist/test/runner/explore/explore.test.js
-	@SOAK=1 $(bin)/ava --timeout=20m $(patsubst %,dist/test/%.test.js,sim/traffic/decoder systems/servers/traffic systems/servers/story)
-	@for swarm in transactions bank locks purged-locks transactions-on-lost-disks; do ./Application sweep testcases/swarm/$$swarm.yaml --seeds 1..10000 || exit; done
+soak-native: $(soaking)
+	@$(call soak-tests,60m,$(addprefix systems/native/,files/power-failure servers/servers tracer/kill))
+soak-snapshots: $(soaking)
+	@$(call soak-tests,60m,systems/native/snapshot/servers systems/native/snapshot/leaks)
+soak-race: $(soaking)
+	@$(call soak-tests,30m,runner/race/apps runner/race/spellings/spellings)
+soak-explore: $(soaking)
+	@$(call soak-tests,30m,runner/explore/explore)
+soak-traffic: $(soaking)
+	@$(call soak-tests,20m,sim/traffic/decoder systems/servers/traffic systems/servers/story)
 
 site: dist/.site ## build the player: dist/site works from any web server, offline
 
