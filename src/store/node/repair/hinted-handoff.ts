@@ -7,10 +7,9 @@ import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import { createTimerId } from '../timer.ts';
+import { TIMERS } from '../timer.ts';
 import { type Hint, sizeOfHint } from './hint-store.ts';
 
-const HAND_OFF_TIMER = createTimerId('hand-off');
 const MAX_BATCH_SIZE = 256;
 
 /**
@@ -47,7 +46,12 @@ export class HintedHandoff {
   }
 
   /** Stores a hint unless this node has the same or a newer one. */
-  storeHint(from: NodeId, message: Extract<Message, { kind: 'hint' }>, now: Tick, effects: Effects): void {
+  storeHint(
+    from: NodeId,
+    message: Extract<Message, { kind: 'hint' }>,
+    now: Tick,
+    effects: Effects,
+  ): Message | undefined {
     const { request, owner, record } = message;
     const { hints } = this.#log.state;
     const existingHint = hints.get(owner, record.key);
@@ -55,7 +59,7 @@ export class HintedHandoff {
       const bytes = sizeOfHint(record);
       if (hints.bytes + this.#pendingBytes + bytes > this.#settings.hintBytes) {
         effects.note({ kind: 'hint-dropped', owner, key: record.key, reason: 'full' });
-        return;
+        return undefined;
       }
       this.#pendingBytes += bytes;
       const expiresAt = addTicks(now, this.#settings.hintLifeTicks);
@@ -66,8 +70,10 @@ export class HintedHandoff {
       this.#schedule(effects);
     }
     // Only a sloppy write, whose hints count toward its quorum, has a request that waits for confirmation.
-    if (request !== undefined)
-      this.#log.sendWhenDurable({ to: from, message: { kind: 'hinted', request, owner } }, effects);
+    if (request === undefined) return undefined;
+    const reply: Message = { kind: 'hinted', request, owner };
+    this.#log.sendWhenDurable({ to: from, message: reply }, effects);
+    return reply;
   }
 
   /** Drops expired hints, and sends the next batch to each owner that is up. */
@@ -132,6 +138,6 @@ export class HintedHandoff {
   #schedule(effects: Effects): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
-    effects.setTimer(HAND_OFF_TIMER, this.#settings.hintReplayTicks);
+    effects.setTimer(TIMERS.handOff, this.#settings.hintReplayTicks);
   }
 }
