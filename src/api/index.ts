@@ -1,4 +1,5 @@
 /** Public entry point of `orrery-sim`: runs simulated scenarios from a test, under one seed or many. */
+import { throwMasked } from '../base/os/secrets.ts';
 import type { ScenarioSource } from './open.ts';
 import { type RaceOptions, type RaceSummary, raceScenario } from './race.ts';
 import type { RunResult } from './result.ts';
@@ -102,7 +103,7 @@ export { SweepError } from './sweep-error.ts';
  * @throws if the scenario is invalid; the message gives the file, line and column, or the field
  */
 export function run(source: ScenarioSource, options: RunOptions = {}): Promise<RunResult> {
-  return runScenario(source, options);
+  return runScenario(source, options).catch(throwMasked);
 }
 
 /**
@@ -113,7 +114,7 @@ export function run(source: ScenarioSource, options: RunOptions = {}): Promise<R
  * @throws SweepError if any run did not pass; it lists the failures, the first few shrunk to small scenarios
  */
 export function sweep(source: ScenarioSource, options: SweepOptions = {}): Promise<SweepSummary> {
-  return sweepScenario(source, options);
+  return sweepScenario(source, options).catch(throwMasked);
 }
 
 /**
@@ -124,7 +125,7 @@ export function sweep(source: ScenarioSource, options: SweepOptions = {}): Promi
  * assert.ok(result.passed, result.explain());
  */
 export function race(source: ScenarioSource, options: RaceOptions = {}): Promise<RaceSummary> {
-  return raceScenario(source, options);
+  return raceScenario(source, options).catch(throwMasked);
 }
 
 /**
@@ -142,5 +143,5 @@ export function simulate(
   options: SimulateOptions,
   testFunction: (world: SimulatedWorld) => unknown,
 ): Promise<{ readonly runs: number }> {
-  return simulateSeeds(options, testFunction);
+  return simulateSeeds(options, testFunction).catch(throwMasked);
 }

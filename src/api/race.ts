@@ -4,6 +4,7 @@ import { availableParallelism } from 'node:os';
 import { MAX_SEED } from '../base/lib/random.ts';
 import { badUsage } from '../base/os/user-error.ts';
 import { DEFAULT_BUDGET_MS, type RaceResult } from '../runner/race/find-races.ts';
+import { AcceptedKeys } from '../runner/race/search/accepted-keys.ts';
 import { MAX_ALIKE } from '../runner/race/search/plan.ts';
 import type { RaceDepth } from '../runner/race/strategies/strategy.ts';
 import { formatRaceFinding, formatRaceSummary, isFailing } from '../runner/report/race.ts';
@@ -64,7 +65,7 @@ export async function raceScenario(source: ScenarioSource, options: RaceOptions)
     workers,
     depth,
     timeLimitMs: timeMs,
-    getAccepted: () => new Set(options.accepted),
+    getAccepted: () => new AcceptedKeys(options.accepted),
     outFolder: options.out,
     onSaved: ({ key }, command) => commands.set(key, [`  reproduce  ${command}`]),
   });

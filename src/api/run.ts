@@ -1,7 +1,9 @@
 /** Implements the library's `run`: simulates one scenario under one seed. */
+
 import { join } from 'node:path';
 import { MAX_SEED } from '../base/lib/random.ts';
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
+import { maskSecrets, maskText } from '../base/os/secrets.ts';
 import type { HistoryEvent } from '../check/history/event.ts';
 import { type Recording, recordRun } from '../runner/explain/recording.ts';
 import { InternalError } from '../runner/open/internal-error.ts';
@@ -79,12 +81,12 @@ function runAndCheck(
     title: scenario.title,
     seed,
     digest,
-    checks: listChecks(testcaseResult),
+    checks: maskSecrets(listChecks(testcaseResult)),
     command,
     history: () => kept?.history ?? recordHistory(scenario),
     events: () => getRecording().events.map(toPlainEvent),
   };
-  return { ...result, explain: () => explainRun(result, getRecording) };
+  return { ...result, explain: () => maskText(explainRun(result, getRecording)) };
 }
 
 /** Collects all events of a run, and its client history. */

@@ -1,4 +1,6 @@
 import { fstatSync, statSync, writeSync } from 'node:fs';
+import { escapeDirection } from '../base/lib/terminal-codes.ts';
+import { maskOutput } from '../base/os/secrets.ts';
 import { describeSystemError, isSystemError } from '../base/os/system-error.ts';
 import { badInput } from '../base/os/user-error.ts';
 import { waitForPipe } from '../base/os/wait-for-pipe.ts';
@@ -34,7 +36,13 @@ class Output {
     this.line(JSON.stringify(value, undefined, 2));
   }
 
+  /** Masks secrets, and escapes the characters that change the direction of text. */
   write(text: string): void {
+    this.writeVerbatim(escapeDirection(maskOutput(text)));
+  }
+
+  /** For data that must arrive unchanged. */
+  writeVerbatim(text: string): void {
     let unwrittenBytes = Buffer.from(text, 'utf8');
     while (this.#isOpen && unwrittenBytes.length > 0)
       unwrittenBytes = unwrittenBytes.subarray(this.#writeSome(unwrittenBytes));

@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { EXIT } from '../base/os/exit-status.ts';
 import { getOrAdd } from '../check/collections.ts';
-import { readAcceptedKeys } from '../runner/shell/accepted.ts';
+import { AcceptedFile, findAcceptedFile, type SearchName } from '../runner/shell/accepted.ts';
 import type { SearchSettings } from '../runner/shell/settings.ts';
 import { ERASE_LINE, err, out } from './output.ts';
 
@@ -29,17 +29,20 @@ export class SearchConsole {
   readonly #isTerminal = err.isTerminal;
   readonly #controller = new AbortController();
   readonly #stop = (): void => this.#controller.abort();
+  readonly #acceptedFiles = new Map<string | undefined, AcceptedFile>();
   #timer: NodeJS.Timeout | undefined;
   #formatProgress: (() => string) | undefined;
 
   constructor({ workers = availableParallelism(), timeLimitMs, accepted, json = false, junit }: SearchFlags) {
-    const keys = new Map<string, ReadonlySet<string>>();
     this.#isJson = json;
     this.settings = {
       workers,
       timeLimitMs,
       signal: this.#controller.signal,
-      getAccepted: (file) => getOrAdd(keys, accepted ?? file, () => readAcceptedKeys(file, accepted)),
+      getAccepted: (file) => {
+        const path = findAcceptedFile(file, accepted);
+        return getOrAdd(this.#acceptedFiles, path, () => new AcceptedFile(path)).keys;
+      },
       junitFile: junit,
       onProgress: (format) => {
         this.#formatProgress = format;
@@ -70,6 +73,10 @@ export class SearchConsole {
   print(lines: readonly string[]): void {
     if (this.#isTerminal && this.#formatProgress) err.write(ERASE_LINE);
     if (!this.#isJson) out.lines(lines);
+  }
+
+  warnOfUnusedKeys(search: SearchName): void {
+    for (const file of this.#acceptedFiles.values()) err.lines(file.formatUnused(search));
   }
 
   printResult(lines: readonly string[], json: string): void {

@@ -24,3 +24,14 @@ export function tryParseJson(text: string): unknown {
 export function isList(value: Json): value is readonly Json[] {
   return Array.isArray(value);
 }
+
+/** Returns a copy of arrays and plain objects in which each string is changed. Other values stay as they are. */
+export function mapTexts<Data>(data: Data, change: (text: string) => string): Data {
+  if (typeof data === 'string') return change(data) as Data;
+  if (Array.isArray(data)) return data.map((item: unknown) => mapTexts(item, change)) as Data;
+  if (typeof data !== 'object' || data === null || Object.getPrototypeOf(data) !== Object.prototype)
+    return data;
+  return Object.fromEntries(
+    Object.entries(data).map(([name, value]) => [name, mapTexts(value, change)]),
+  ) as Data;
+}

@@ -12,3 +12,11 @@ const CONTROL_SEQUENCES = new RegExp(`${ESCAPE}(${CSI}|${OSC}|${SHORT_SEQUENCE})
 export function removeTerminalCodes(text: string): string {
   return text.includes(ESCAPE) ? text.replace(CONTROL_SEQUENCES, '') : text;
 }
+
+/** Writes the characters that change the direction of text as JSON escapes them, so JSON keeps its meaning. */
+export function escapeDirection(text: string): string {
+  return text.replace(
+    /[\u200e\u200f\u202a-\u202e\u2066-\u2069]/g,
+    (sign) => `\\u${sign.charCodeAt(0).toString(16)}`,
+  );
+}

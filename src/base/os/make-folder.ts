@@ -1,16 +1,20 @@
 import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { maskText } from './secrets.ts';
 import { explainFailedWrite, explainFileError, isSystemError } from './system-error.ts';
 
 /** The permissions of files and folders that hold the values of a store: for their owner alone. */
 export const PRIVATE_FILE_MODE = 0o600;
 export const PRIVATE_FOLDER_MODE = 0o700;
 
-/** Writes a file, creating its folder if necessary. On failure, throws a `UserError` that gives `advice`. */
+/**
+ * Writes a file, creating its folder if necessary. On failure, throws a `UserError` that gives `advice`.
+ * A log or a text file is masked here. A page or a scenario would break, so the caller masks what goes into it.
+ */
 export function writeFile(path: string, text: string, advice: string, flag: 'w' | 'wx' = 'w'): void {
   explainFailedWrite(path, advice, () => {
     makeFolder(dirname(path));
-    writeFileSync(path, text, { flag });
+    writeFileSync(path, /\.(?:log|txt)$/.test(path) ? maskText(text) : text, { flag });
   });
 }
 

@@ -58,7 +58,7 @@ export function openSnapshotTarget(path: string): SnapshotTarget {
 }
 
 function writeToStdout(text: string): void {
-  out.write(text);
+  out.writeVerbatim(text);
   if (!out.isOpen)
     throw badInput(
       'the standard output was closed before the end of the snapshot: check the program that reads it',

@@ -25,7 +25,7 @@ class EscapedOutput {
 
   write(text: string): void {
     this.#isTerminal ??= this.#output.isTerminal;
-    this.#output.write(this.#isTerminal ? escapeControls(text) : text);
+    this.#output.writeVerbatim(this.#isTerminal ? escapeControls(text) : text);
   }
 
   line(text: string): void {

@@ -53,6 +53,7 @@ export async function exploreServices(
     ...(failing.length > 0 && !terminal.settings.signal.aborted ? [paint.faint(`  ${SHRUNK_HINT}`)] : []),
     ...(hasFailedClient ? [`  ${STATUS_HINT}`] : []),
   ];
+  terminal.warnOfUnusedKeys('explore');
   terminal.printResult(lines, formatJson(report));
   return EXIT_BY_SEARCH_VERDICT[exploration.verdict];
 }

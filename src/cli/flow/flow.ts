@@ -18,7 +18,7 @@ import {
   SERVED_PATHS,
 } from '../../runner/flow/find-description.ts';
 import { type GeneratedFlow, generateFlow } from '../../runner/flow/generate-flow.ts';
-import { formatMissed } from '../../runner/flow/script.ts';
+import { formatMissed, formatScript } from '../../runner/flow/script.ts';
 import { CLIENT_COMMAND, SimulatedServer } from '../../runner/flow/simulated-server.ts';
 import type { User } from '../../runner/flow/step.ts';
 import { isDenied } from '../../runner/flow/try-operation.ts';
@@ -28,8 +28,11 @@ import { readTestcase } from '../../runner/open/parse/testcase.ts';
 import { findServer } from '../../runner/race/play/fetch.ts';
 import { UntestableError } from '../../runner/race/play/flow.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { ProcessPlan } from '../../sim/scenario/services.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
+import { withEnvFiles } from '../../systems/services/load/env-files.ts';
+import { listSecretParts } from '../../systems/services/load/list-secrets.ts';
 import { err, out } from '../output.ts';
 import { FLOW_COMMAND, FLOW_FILE, ScenarioClients } from './scenario-clients.ts';
 
@@ -80,13 +83,32 @@ export async function flow(file: string, flags: FlowFlags = {}): Promise<ExitSta
     const generated = await runInMacrotask(() =>
       generateFlow(server, description, account, createProgress()),
     );
-    return save(file, generated, clients.withFlow(found.source), account !== undefined);
+    const script = formatScript(server, generated.steps, generated.missed, mapSecretVariables(plan, folder));
+    const envFile = script === generated.script ? undefined : plan?.envFile;
+    if (envFile)
+      out.line(`The flow reads secrets from variables, so its client needs envFile: [${envFile.join(', ')}]`);
+    return save(
+      file,
+      { ...generated, script },
+      clients.withFlow(found.source, envFile),
+      account !== undefined,
+    );
   } catch (error) {
     if (!(error instanceof UntestableError || error instanceof CustomProtocolError)) throw error;
     throw new UserError(EXIT.undecided, `the application does not run: ${error.message}`);
   } finally {
     server.close();
   }
+}
+
+/** Returns the names of the variables in a service's `envFile` that hold secrets, by their values. */
+function mapSecretVariables(plan: ProcessPlan | undefined, folder: string): ReadonlyMap<string, string> {
+  const { env = {} } = plan ? withEnvFiles({ ...plan, env: {} }, folder) : {};
+  return new Map(
+    Object.entries(env).flatMap(([name, value]) =>
+      listSecretParts(name, value).length > 0 ? [[value, name]] : [],
+    ),
+  );
 }
 
 function parseAccount(text: string): User {

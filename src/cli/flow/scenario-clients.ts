@@ -51,7 +51,7 @@ export class ScenarioClients {
   }
 
   /** Returns the scenario with the flow as its client, unless the owner has written one. All other text stays as it is. */
-  withFlow(openapi: string): string | undefined {
+  withFlow(openapi: string, envFile?: readonly string[]): string | undefined {
     const isOurs = ([, { command = '' }]: Clients[number]): boolean =>
       FIRST_COMMAND.test(command) || command === FLOW_COMMAND;
     if (this.#clients.length > 1 || !this.#clients.every(isOurs)) return undefined;
@@ -70,9 +70,19 @@ export class ScenarioClients {
       isScalar(command) && command.range
         ? this.#text.slice(0, command.range[0]).replace(FIRST_COMMENT, '') +
           (canAppend ? FLOW_COMMAND : `"${FLOW_COMMAND}"`) +
+          this.#formatEnvFile(envFile) +
           this.#text.slice(command.range[1])
-        : append(this.#text, 'clients', { [this.#name]: { command: FLOW_COMMAND } });
+        : append(this.#text, 'clients', { [this.#name]: { command: FLOW_COMMAND, envFile } });
     return text && (append(text, 'race', { openapi }) ?? text);
+  }
+
+  /** Returns the field as it follows the client's command, unless the client has one. */
+  #formatEnvFile(files: readonly string[] | undefined): string {
+    const client = this.#document.getIn(['clients', this.#name]);
+    if (files === undefined || !isMap(client) || client.has('envFile')) return '';
+    const [start = 0] = client.range ?? [];
+    const indent = ' '.repeat(start - this.#text.lastIndexOf('\n', start) - 1);
+    return `${client.flow ? ', "envFile"' : `\n${indent}envFile`}: ${JSON.stringify(files)}`;
   }
 
   get #name(): string {

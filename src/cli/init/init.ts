@@ -1,6 +1,7 @@
 import { lstatSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { escapeDirection } from '../../base/lib/terminal-codes.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { applicationCommand } from '../../base/os/home.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
@@ -93,7 +94,8 @@ function startAndCorrect(first: Compose.DraftedScenario): {
 }
 
 function printScenario(text: string): void {
-  out.lines([`Wrote ${FILE}:`, '', ...text.split('\n').map((line) => line && `  ${line}`)]);
+  // The draft has stand-ins in place of the secrets, and the user must see them as they are.
+  out.writeVerbatim(escapeDirection(`Wrote ${FILE}:\n\n${text.replace(/^(?=.)/gm, '  ')}\n`));
 }
 
 function writeScenario(text: string, flag: 'w' | 'wx'): void {

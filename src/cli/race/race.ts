@@ -52,6 +52,8 @@ async function race(
     formatLine('report', indexPath),
     `  To accept a finding, put its key into ${ACCEPTED_FILE} beside the scenario.`,
   ];
+  // The search for one finding leaves the keys of all others unused.
+  if (testcase.build(seed).race === undefined) terminal.warnOfUnusedKeys('race');
   terminal.printResult(
     ['', ...formatRaceSummary(result, paint), ...(result.verdict === 'failed' ? hints : [])],
     formatJson(result),

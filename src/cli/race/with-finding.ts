@@ -6,7 +6,7 @@ import { type FailingRun, Reproduction } from '../../runner/race/reproduce.ts';
 import { formatRaceSummary } from '../../runner/report/race.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
-import { readAcceptedKeys } from '../../runner/shell/accepted.ts';
+import { AcceptedFile, findAcceptedFile } from '../../runner/shell/accepted.ts';
 import { out, warn } from '../output.ts';
 import { EXIT_BY_SEARCH_VERDICT } from '../search-console.ts';
 
@@ -28,7 +28,7 @@ export async function withFinding(
   if (checker !== 'races') throw badUsage(`--checker is '${checker}'; allowed here: races`);
   const reproduction = new Reproduction(scenario);
   try {
-    const found = await reproduction.find(readAcceptedKeys(file));
+    const found = await reproduction.find(new AcceptedFile(findAcceptedFile(file)).keys);
     if ('finding' in found) {
       const saved = scenario.race?.schedule;
       if (saved !== undefined && !isDeepStrictEqual(saved, found.schedule))

@@ -60,6 +60,7 @@ export async function sweepTestcases(flags: SweepFlags, defaults: SweepDefaults)
   // These include the files left by an earlier sweep.
   const shrunkPaths = shrunk.map(({ outputPath }) => outputPath).filter((path) => existsSync(path));
   const hints = { folder, resumeCommand: formatResumeCommand(flags, defaults), shrunkPaths };
+  terminal.warnOfUnusedKeys('sweep');
   terminal.printResult(formatSweep(report, reporter.throughput, hints, paint), formatSweepJson(report));
   return report.verdict === 'crashed' ? EXIT.internalError : EXIT_BY_VERDICT[report.verdict];
 }

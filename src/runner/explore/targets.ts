@@ -1,4 +1,6 @@
 /** Reduces the points of a run to those that differ, and finds the timeouts of its programs. */
+import { MASK } from '../../base/os/masker.ts';
+import { maskText } from '../../base/os/secrets.ts';
 import {
   type Aim,
   type FaultPoint,
@@ -56,7 +58,7 @@ export function listTargets(
       const point = points[index];
       if (point === undefined) return [];
       const { kind, client, server, tick, isRoutine = false } = point;
-      const name = point.name.slice(0, MAX_NAME_LENGTH).trimEnd();
+      const name = cutBeforeSecret(point.name).slice(0, MAX_NAME_LENGTH).trimEnd();
       const filter = {
         kind,
         ...(name !== '' && name !== 'bytes' && { name }),
@@ -67,6 +69,12 @@ export function listTargets(
       return [{ likeness, aim: { ...filter, nth }, tick, isRoutine, isRepeat: index !== first }];
     }),
   );
+}
+
+/** An aim is saved in a scenario, and matches by the start of a name. */
+function cutBeforeSecret(name: string): string {
+  const masked = maskText(name);
+  return masked === name ? name : masked.slice(0, masked.indexOf(MASK));
 }
 
 /** Returns the timeouts of each host in ascending order, by host number. Ready-made servers have none that matter. */

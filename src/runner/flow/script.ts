@@ -1,4 +1,5 @@
 /** Writes a flow as a script for people to read and edit. All text from a description or a response is quoted here. */
+import { maskText } from '../../base/os/secrets.ts';
 import { nameOperation } from './description.ts';
 import type { Draft, Server } from './draft.ts';
 import { findNoun, toWords } from './known-values.ts';
@@ -66,12 +67,14 @@ const READ_MAIL = `async function readMail(address) {
   return (await fetch(\`\${MAIL}/messages?to=\${encodeURIComponent(address)}\`)).json();
 }`;
 
+/** @param variables the names of the variables from which the script reads secrets, by their values */
 export function formatScript(
   { url, mailUrl }: Pick<Server, 'url' | 'mailUrl'>,
   steps: readonly Step[],
   missed: Draft['refusals'],
+  variables: ReadonlyMap<string, string> = new Map(),
 ): string {
-  const writer = new StepWriter(steps);
+  const writer = new StepWriter(steps, variables);
   const hasMail = steps.some(({ isMailbox }) => isMailbox);
   const encodings = new Set(steps.map(({ body, encoding }) => body && encoding));
   const paragraphs = [
@@ -101,8 +104,8 @@ export function formatMissed(missed: Draft['refusals']): readonly string[] {
   return [...missed]
     .sort(([, a], [, b]) => Number(b.status >= 500) - Number(a.status >= 500))
     .map(([operation, { status, body }]) => {
-      const reason = `${status || ''} ${body.slice(0, MAX_REASON_LENGTH)}`.trim() || 'no response';
-      return `${nameOperation(operation)}: ${reason}`.replaceAll(/[\s\p{C}]+/gu, ' ');
+      const reason = `${status || ''} ${maskText(body).slice(0, MAX_REASON_LENGTH)}`.trim() || 'no response';
+      return `${maskText(nameOperation(operation))}: ${reason}`.replaceAll(/[\s\p{C}]+/gu, ' ');
     });
 }
 
@@ -118,8 +121,19 @@ function formatAccess(key: string | number): string {
 class StepWriter {
   /** Of the steps whose responses are used. Each begins with its user, so that none is a word of the language. */
   readonly #names = new Map<Step, string>();
+  /** The expression for each form of a secret, the longest first. */
+  readonly #secrets: readonly (readonly [text: string, expression: string])[];
 
-  constructor(steps: readonly Step[]) {
+  constructor(steps: readonly Step[], variables: ReadonlyMap<string, string>) {
+    this.#secrets = [...variables]
+      .flatMap(([value, name]) => {
+        const variable = `process.env${formatAccess(name)}`;
+        return [
+          [value, variable],
+          [encodeText(value), `encodeURIComponent(${variable})`],
+        ] as const;
+      })
+      .sort(([a], [b]) => b.length - a.length);
     const used = new Set(steps.flatMap(listSources));
     const counts = new Map<string, number>();
     for (const step of steps.filter((one) => one.credential || used.has(one))) {
@@ -142,7 +156,7 @@ class StepWriter {
   format(step: Step): readonly string[] {
     const { user, method, target, headers, body, encoding, credential } = step;
     const start = `${this.#names.has(step) ? `const ${this.#names.get(step)} = ` : ''}await `;
-    if (step.isMailbox) return [`${start}readMail(${quote(user.email)});`];
+    if (step.isMailbox) return [`${start}readMail(${this.#formatText(user.email)});`];
     const call = `${start}${user.name}.send(${quote(method)}, ${this.#formatTarget(target)}`;
     const fields = body === undefined ? 'undefined' : this.#formatValue(body, '', MAX_WIDTH - call.length);
     const content =
@@ -159,12 +173,23 @@ class StepWriter {
     ];
   }
 
+  #formatText(text: string): string {
+    const [secret, expression = ''] = this.#secrets.find(([one]) => text.includes(one)) ?? [];
+    if (secret === undefined) return quote(text);
+    return text
+      .split(secret)
+      .flatMap((part) => [expression, ...(part === '' ? [] : [this.#formatText(part)])])
+      .slice(1)
+      .join(' + ');
+  }
+
   /** Encoded text has no backtick, backslash or brace. */
   #formatTarget(target: Step['target']): string {
-    if (target.every((part) => typeof part === 'string')) return quote(target.join(''));
+    if (target.every((part) => typeof part === 'string')) return this.#formatText(target.join(''));
     if (target[0] instanceof Reference) return this.#formatValue(target[0]);
     const parts = target.map((part) => {
-      if (typeof part === 'string') return part;
+      if (typeof part === 'string')
+        return this.#formatText(part) === quote(part) ? part : `\${${this.#formatText(part)}}`;
       return encodeText(part.value) === `${part.value}`
         ? `\${${this.#formatValue(part)}}`
         : `\${encodeURIComponent(${this.#formatValue(part)})}`;
@@ -174,7 +199,7 @@ class StepWriter {
 
   #formatValue(value: Value, indent = '', width = MAX_WIDTH - 20): string {
     if (value === IMAGE) return 'createImage()';
-    if (typeof value !== 'object') return typeof value === 'string' ? quote(value) : `${value}`;
+    if (typeof value !== 'object') return typeof value === 'string' ? this.#formatText(value) : `${value}`;
     if (value instanceof Reference)
       return `${this.#names.get(value.step)}${value.keys.map(formatAccess).join('')}${value.pattern ? `.match(${value.pattern})[1]` : ''}`;
     if (!(value instanceof Map))

@@ -2,14 +2,13 @@
 
 import { must } from '../../base/lib/assert.ts';
 import { removeTerminalCodes } from '../../base/lib/terminal-codes.ts';
+import { maskText } from '../../base/os/secrets.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { formatLogLine } from '../../sim/trace/process-note.ts';
 import type { ServicesCode } from '../../systems/services/services-code.ts';
-import { listScenarioSecrets } from '../race/executors.ts';
 import { fetchInSession, type Reply } from '../race/play/fetch.ts';
 import { isFlowRequest, requireFlowPassed, toPlainScenario, UntestableError } from '../race/play/flow.ts';
 import { Session } from '../race/play/session.ts';
-import { maskSecrets } from '../recording/services/mask-secrets.ts';
 import { findErrorLine } from '../run/error-line.ts';
 import { dropSnapshots } from '../run/snapshots.ts';
 import type { Sent, Server } from './draft.ts';
@@ -111,10 +110,7 @@ export class SimulatedServer implements Server {
     const output = session.rareEvents
       .slice(eventCount)
       .flatMap((event) => (event.kind === 'noted' ? (formatLogLine(event.note) ?? []) : []));
-    const reason = maskSecrets(
-      findErrorLine(removeTerminalCodes(output.join('\n'))) ?? reply.body,
-      listScenarioSecrets(this.#scenario),
-    );
+    const reason = maskText(findErrorLine(removeTerminalCodes(output.join('\n'))) ?? reply.body);
     return hasDied ? { ...reply, status: 0, body: `a service dies: ${reason}` } : { ...reply, body: reason };
   }
 

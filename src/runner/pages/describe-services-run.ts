@@ -1,12 +1,13 @@
 import { dirname } from 'node:path';
+import { mapTexts } from '../../base/lib/json.ts';
+import { escapeDirection } from '../../base/lib/terminal-codes.ts';
+import { maskSecrets } from '../../base/os/secrets.ts';
 import type { Act } from '../../sim/scenario/act.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { withEnvFiles } from '../../systems/services/load/env-files.ts';
 import { observeRun } from '../explain/observe-run.ts';
 import { chooseRowToExplain, type Recording } from '../explain/recording.ts';
 import { explainFailure } from '../explain/story.ts';
 import { listFaultActs } from '../recording/change-scenario.ts';
-import { listSecrets, maskSecrets } from '../recording/services/mask-secrets.ts';
 import type { ServicesRun } from '../recording/services/services-run.ts';
 import { labelVerdict } from '../report/terminal/verdict-label.ts';
 import { findErrorSource } from '../run/error-line.ts';
@@ -66,8 +67,7 @@ export function describeServicesRun(recording: Recording, file: string, shown: S
     excerpts: readSourceExcerpts(traffic, scenario.hosts, folder),
     ...createRemoval(listFaultActs(scenario)),
   };
-  const plans = scenario.hosts.flatMap(({ process: plan }) => (plan ? [withEnvFiles(plan, folder)] : []));
-  return maskSecrets(run, listSecrets(plans));
+  return mapTexts(maskSecrets(run), escapeDirection);
 }
 
 function createRemoval(acts: readonly Act[]): Pick<ServicesRun, 'withoutFaults'> {

@@ -2,9 +2,7 @@
 
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { ServicesCode } from '../../systems/services/services-code.ts';
 import type { Testcase } from '../open/testcase.ts';
-import { listSecrets } from '../recording/services/mask-secrets.ts';
 import { dropSnapshots } from '../run/snapshots.ts';
 import { type Player, SimulatedPlayer } from './play/player.ts';
 import { type RaceTask, runTask, type TaskResult } from './tasks.ts';
@@ -20,15 +18,9 @@ export function createLocalExecutor(testcase: Testcase, seed: number): RaceExecu
   return createExecutor(scenario, new SimulatedPlayer(scenario));
 }
 
-export function listScenarioSecrets({ protocol, hosts }: Scenario): readonly string[] {
-  const code = protocol?.program as ServicesCode | undefined;
-  return listSecrets(hosts.flatMap(({ process }) => (process && code ? [code.resolvePlan(process)] : [])));
-}
-
 export function createExecutor(scenario: Scenario, player: Player): RaceExecutor {
-  const secrets = listScenarioSecrets(scenario);
   return {
-    run: (task) => runInMacrotask(() => runTask(player, task, secrets)),
+    run: (task) => runInMacrotask(() => runTask(player, task)),
     close: () => dropSnapshots(scenario),
   };
 }

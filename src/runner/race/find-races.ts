@@ -9,6 +9,7 @@ import type { RaceFinding, RecordedFinding, TrialRecord } from './finding.ts';
 import { withConclusion } from './finding-scenario.ts';
 import { type KnownRequest, listKnownRequests } from './operations.ts';
 import type { Survey, SurveyedRequest } from './play/survey.ts';
+import { AcceptedKeys } from './search/accepted-keys.ts';
 import { chooseRequests, listSuspects } from './search/choose-requests.ts';
 import { addPlanned, addTrial, learn, listTried, NO_COVERAGE, type RaceCoverage } from './search/coverage.ts';
 import { FindingGroups, type RaceGroup } from './search/finding-groups.ts';
@@ -92,7 +93,8 @@ class Search {
   #survey: Survey | undefined;
 
   constructor({ depth = 'default', ...options }: SearchOptions) {
-    const accepted = new Set([...options.accepted, ...(options.only.accepted ?? [])]);
+    const saved = options.only.accepted;
+    const accepted = saved ? new AcceptedKeys([...options.accepted, ...saved]) : options.accepted;
     this.#options = { ...options, accepted, depth };
     this.#gaps = new Gaps(accepted);
     this.#groups = new FindingGroups(accepted);

@@ -1,4 +1,5 @@
 /** Tells the operations of a flow apart by what they do, and names them. */
+import { maskText } from '../../base/os/secrets.ts';
 import { getOrAddNumber, groupBy } from '../../check/collections.ts';
 import { isRefused } from '../../check/races/observation.ts';
 import type { SurveyedRequest } from './play/survey.ts';
@@ -54,5 +55,7 @@ export function isNamed(
   request: Pick<KnownRequest, 'route' | 'name'> | undefined,
   wanted: string | undefined,
 ): boolean {
-  return wanted === undefined || request?.route === wanted || request?.name === wanted;
+  // A saved scenario has the name in masked form.
+  const isWanted = (name: string): boolean => name === wanted || maskText(name) === wanted;
+  return wanted === undefined || (request !== undefined && [request.route, request.name].some(isWanted));
 }

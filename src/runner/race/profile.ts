@@ -1,6 +1,7 @@
 /** Measures what one request does alone. */
 
 import type { Footprint } from '../../base/model/stored-data.ts';
+import { maskText } from '../../base/os/secrets.ts';
 import { listEffects } from '../../check/races/judge.ts';
 import { listVolatileFiles } from '../../check/races/leftovers.ts';
 import { listLogsInTurn } from '../../check/races/logs.ts';
@@ -53,16 +54,8 @@ export interface Profile {
   readonly jobs: readonly ProfiledJob[];
 }
 
-/**
- * @param secrets those of the scenario, which must not name an operation
- * @param idleMs how long to look for jobs after it
- */
-export function profileRequest(
-  player: Player,
-  index: number,
-  secrets: readonly string[],
-  idleMs?: number,
-): Profile {
+/** @param idleMs how long to look for jobs after it */
+export function profileRequest(player: Player, index: number, idleMs?: number): Profile {
   const { requests, restless, stores } = player.survey();
   const request = requireNamed(requests[index], 'request');
   const cast = {
@@ -132,9 +125,7 @@ export function profileRequest(
     shapes: [
       ...new Set(statements.flatMap(({ shape, isBackground }) => (isBackground ? [] : [shape]))),
     ].sort(),
-    switches: request.parameters.filter(
-      ([, value]) => !values.includes(value) && secrets.every((secret) => !value.includes(secret)),
-    ),
+    switches: request.parameters.filter(([, value]) => !values.includes(value) && maskText(value) === value),
     dependents: requests.flatMap(({ needs }, later) =>
       needs.some(({ from, text, isRenewed }) => from === index && !isRenewed && !words.has(text))
         ? [later]

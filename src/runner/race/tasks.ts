@@ -1,8 +1,8 @@
 /** The work of a search, in pieces that any process can do. */
+import { maskSecrets } from '../../base/os/secrets.ts';
 import type { RaceCast, RaceSchedule } from '../../sim/scenario/race-schedule.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { StoreError } from '../../systems/stores/wire.ts';
-import { maskSecrets } from '../recording/services/mask-secrets.ts';
 import { UntestableError } from './play/flow.ts';
 import type { Player } from './play/player.ts';
 import type { Survey } from './play/survey.ts';
@@ -29,32 +29,25 @@ export interface TaskResult {
   readonly runCount: number;
 }
 
-/** @param secrets are masked in all that is shown to people */
-export function runTask(player: Player, task: RaceTask, secrets: readonly string[]): TaskResult {
+/** Findings are masked here, before reports cut their texts. The rest comes back in later tasks, and stays as it is. */
+export function runTask(player: Player, task: RaceTask): TaskResult {
   const earlierCount = player.runCount;
   const result = catchGap(() => {
     if (task.kind === 'survey') return { survey: player.survey() };
-    if (task.kind === 'profile') return { profile: profileRequest(player, task.index, secrets, task.idleMs) };
+    if (task.kind === 'profile') return { profile: profileRequest(player, task.index, task.idleMs) };
     if (task.kind === 'try')
-      return { trial: withoutTraces(new Trial(player, task.knowledge, task.cast).advance(task.progress)) };
-    return { trial: withoutTraces(new Trial(player, task.knowledge, task.schedule).repeat(task.schedule)) };
+      return { trial: toShown(new Trial(player, task.knowledge, task.cast).advance(task.progress)) };
+    return { trial: toShown(new Trial(player, task.knowledge, task.schedule).repeat(task.schedule)) };
   });
-  const shown = result.profile ? result : maskSecrets(result, secrets);
-  return {
-    ...shown,
-    ...(shown.survey && { survey: { ...shown.survey, served: result.survey?.served } }),
-    // This comes back in the next task.
-    ...(shown.trial && { trial: { ...shown.trial, next: result.trial?.next } }),
-    runCount: player.runCount - earlierCount,
-  };
+  return { ...result, runCount: player.runCount - earlierCount };
 }
 
-function withoutTraces(trial: TrialResult): TrialResult {
+function toShown(trial: TrialResult): TrialResult {
   const findings = trial.findings.map(({ record, ...finding }) => ({
     ...finding,
     record: record && { ...record, trace: undefined },
   }));
-  return { ...trial, findings };
+  return { ...trial, findings: maskSecrets(findings) };
 }
 
 function catchGap(run: () => Omit<TaskResult, 'runCount'>): Omit<TaskResult, 'runCount'> {

@@ -1,4 +1,5 @@
 /** JUnit XML, for CI servers. */
+import { escapeDirection } from '../../base/lib/terminal-codes.ts';
 
 export interface JUnitTest {
   readonly name: string;
@@ -84,7 +85,7 @@ const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', 
 /** Escapes text for XML content and attributes. Characters that XML 1.0 forbids become U+FFFD. */
 function escapeXml(text: string): string {
   return (
-    text
+    escapeDirection(text)
       // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what must not pass
       .replaceAll(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g, '\ufffd')
       .replaceAll(/[&<>"]/g, (character) => ENTITIES[character] ?? character)

@@ -1,6 +1,7 @@
 /** `race` with its workers and files, for the command line and the library. */
 
 import { dirname, join } from 'node:path';
+import { maskSecrets } from '../../base/os/secrets.ts';
 import { listLacking } from '../flow/lacking.ts';
 import type { Testcase } from '../open/testcase.ts';
 import { pageParts } from '../pages/page-parts.ts';
@@ -82,7 +83,7 @@ export async function searchRaces(
     },
   });
   files.finish(result);
-  return { result, indexPath: saved?.indexPath };
+  return { result: maskSecrets(result), indexPath: saved?.indexPath };
 }
 
 function findTwin(key: string, { findings }: RaceResult): string | undefined {

@@ -1,5 +1,7 @@
 import { statSync } from 'node:fs';
+import { escapeDirection } from '../../base/lib/terminal-codes.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
+import { maskSecrets } from '../../base/os/secrets.ts';
 import { explainFailedWrite } from '../../base/os/system-error.ts';
 
 export const OUT_ADVICE = 'choose another folder with --out DIR';
@@ -40,11 +42,13 @@ export class ResultFiles<Result> {
     for (const { path, format, advice } of this.#files) {
       const stats = explainFailedWrite(path, advice, () => statSync(path, { throwIfNoEntry: false }));
       // A pipe cannot be rewritten.
-      if (stats === undefined || stats.isFile()) writeFile(path, format(soFar), advice);
+      if (stats === undefined || stats.isFile())
+        writeFile(path, escapeDirection(format(maskSecrets(soFar))), advice);
     }
   }
 
   finish(result: Result): void {
-    for (const { path, format, advice } of this.#files) writeFile(path, format(result), advice);
+    for (const { path, format, advice } of this.#files)
+      writeFile(path, escapeDirection(format(maskSecrets(result))), advice);
   }
 }

@@ -1,5 +1,6 @@
 import { closeSync, fsyncSync, openSync, readFileSync, renameSync, truncateSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
+import { maskSecrets } from '../../base/os/secrets.ts';
 import type { BatchResult } from './batch.ts';
 import type { SeedRange } from './seed-range.ts';
 
@@ -74,7 +75,7 @@ export class Journal {
   }
 
   add(result: BatchResult): void {
-    this.#write(result);
+    this.#write(maskSecrets(result));
   }
 
   close(): void {

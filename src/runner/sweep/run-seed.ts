@@ -4,6 +4,7 @@
  */
 
 import { must } from '../../base/lib/assert.ts';
+import { maskText } from '../../base/os/secrets.ts';
 import { isMissed, type PointsRow } from '../../check/points-table.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
@@ -77,5 +78,5 @@ const MAX_ERROR_LENGTH = 200;
 /** Replaces numbers, such as ticks and node IDs, with `#`, so that similar errors fall into one group. */
 function normalizeError(error: unknown): string {
   const text = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-  return text.slice(0, MAX_ERROR_LENGTH).replaceAll(/\d+/g, '#');
+  return maskText(text.slice(0, MAX_ERROR_LENGTH).replaceAll(/\d+/g, '#'));
 }

@@ -1,5 +1,7 @@
 /** Shrinks the run of a testcase file to the text of a new testcase file. */
+
 import { must } from '../../base/lib/assert.ts';
+import { maskSecrets } from '../../base/os/secrets.ts';
 import { relocateScenarioPaths } from '../../systems/protocol/load/relocate.ts';
 import type { OpenedRun } from '../open/open-run.ts';
 import type { Failure } from '../run/failures.ts';
@@ -22,6 +24,10 @@ export function shrinkFailure(
   options: ShrinkOptions,
 ): ShrunkTestcase {
   const shrunk = must(shrink(scenario, fingerprint, options), 'the same failure when the run is repeated');
-  const relocated = { ...shrunk, scenario: relocateScenarioPaths(shrunk.scenario, file, outputPath) };
+  const relocated = {
+    ...shrunk,
+    failure: maskSecrets(shrunk.failure),
+    scenario: relocateScenarioPaths(shrunk.scenario, file, outputPath),
+  };
   return { ...shrunk, text: formatRegression(relocated, { testcase: name, seed: scenario.seed }) };
 }

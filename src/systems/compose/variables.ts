@@ -22,7 +22,7 @@ export const PASSWORD = 'simulated';
 /** Frameworks demand 32 characters of a key. */
 const KEY = 'simulated-secret-0123456789abcdef';
 
-const SECRET_NAME = /PASS|PWD|SECRET|TOKEN|KEY|SALT|CREDENTIAL|PRIVATE|AUTH|(^|_)(PIN|PW|CODE)(_|$)/i;
+export const SECRET_NAME = /PASS|PWD|SECRET|TOKEN|KEY|SALT|CREDENTIAL|PRIVATE|AUTH|(^|_)(PIN|PW|CODE)(_|$)/i;
 /** A value counts as a secret unless its name is known to be harmless. */
 const HARMLESS_NAME =
   /(^|_|PG|DB|SQL|MAIL|SMTP)(PORT|HOST|HOSTNAME|SERVER|DB|DATABASE|SCHEMA|DIALECT|DRIVER|ENGINE|ENV|ENVIRONMENT|MODE|LEVEL|VERSION|TAG|IMAGE|DIR|TZ)$/i;
@@ -94,7 +94,8 @@ export function listReferences(text: string): readonly string[] {
   return [...text.matchAll(ENV_REFERENCE)].map(([, name = '']) => name);
 }
 
-function hideSecret(name: string, value: string): string {
+/** Returns what a scenario may have in place of a value. */
+export function hideSecret(name: string, value: string): string {
   const url = parseUrl(value);
   const isHarmless =
     /^(true|false|\d{1,4})$/i.test(value) ||

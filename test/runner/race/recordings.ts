@@ -25,7 +25,7 @@ export async function search(player: Player, { workers = 1, ...options }: Option
       async run(task) {
         // Each works at another speed.
         for (let turn = 0; turn < 3 * worker; turn += 1) await runInMacrotask(() => {});
-        return runInMacrotask(() => runTask(player, task, []));
+        return runInMacrotask(() => runTask(player, task));
       },
       close: () => {},
     })),

@@ -1,9 +1,9 @@
 /** Records the requests that the clients of a scenario make. */
 
+import { maskText } from '../../../base/os/secrets.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../../../sim/scenario/services.ts';
 import { formatLogLine } from '../../../sim/trace/process-note.ts';
-import { maskSecrets } from '../../recording/services/mask-secrets.ts';
 import { judge } from '../../run/judge.ts';
 import { surveyFiles } from '../files/data-files.ts';
 import { awaitLateStores, listStores, type Store } from '../stores/read-stores.ts';
@@ -211,13 +211,13 @@ function listOwnServices({ scenario, connections }: Session, { readable }: Store
 
 function toFlowRequest({ exchange, connection }: LiveExchange, index: number): FlowRequest {
   const { client, server, port, sent } = connection;
-  const body = maskSecrets(exchange.body ?? '', [])
+  const body = maskText(exchange.body ?? '')
     .replace(/\s+/g, ' ')
     .replace(LONG_TOKEN, '$1…');
   const start = body.slice(0, MAX_SHOWN_BODY);
   // After the open quote of a password, the rest of a title would be masked too.
   const shownBody = start === body ? body : `${start}…${start.split('"').length % 2 === 0 ? '"' : ''}`;
-  const target = exchange.summary.replace(/\?.*/, (query) => query.replace(LONG_TOKEN, '$1…'));
+  const target = maskText(exchange.summary).replace(/\?.*/, (query) => query.replace(LONG_TOKEN, '$1…'));
   const bytes = sent.slice(exchange.request.start, exchange.request.end);
   return {
     index,

@@ -1,7 +1,7 @@
 /** What the search knows of a scenario before any trial. It is plain data. */
 
 import type { Row } from '../../../base/model/stored-data.ts';
-import { maskSecrets } from '../../recording/services/mask-secrets.ts';
+import { maskLabelled } from '../../../base/os/masker.ts';
 import type { UnreadStore } from '../stores/stores.ts';
 import { type FlowRequest, listVariants } from './flow.ts';
 import { DELIVERY_HEADERS, parseMessage, toRequestRow } from './http-message.ts';
@@ -70,7 +70,7 @@ export function describeRequest(
   const parameters = row.flatMap(([path, value]) => {
     const [, name, ...deeper] = path.split('.');
     const text = `${name}=${value}`;
-    const isName = value !== null && NAME.test(value) && maskSecrets(text, []) === text;
+    const isName = value !== null && NAME.test(value) && maskLabelled(text) === text;
     return name !== undefined && deeper.length === 0 && isName ? [[name, value] as const] : [];
   });
   return {

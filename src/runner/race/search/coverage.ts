@@ -1,4 +1,5 @@
 /** What a search has covered, and what it knows of the application when its trials begin. */
+import { maskText } from '../../../base/os/secrets.ts';
 import { groupBy } from '../../../check/collections.ts';
 import { listMasked, mergeNoise } from '../../../check/races/noise.ts';
 import type { RaceFinding } from '../finding.ts';
@@ -75,9 +76,11 @@ export function learn(
     ...collect(({ logs }) => logs).flatMap((name) =>
       readTables.includes(name) ? [] : [{ name, reason: 'log' } as const],
     ),
-    ...[...accepted]
-      .flatMap((line) => /^ignore\s+(.+)/.exec(line)?.[1] ?? [])
-      .map((name) => ({ name, reason: 'accepted' }) as const),
+    ...listIgnored(accepted, [
+      ...readTables,
+      ...survey.restless,
+      ...collect(({ tables, jobs }) => [...tables.writes, ...jobs.flatMap((job) => job.tables.writes)]),
+    ]).map((name) => ({ name, reason: 'accepted' }) as const),
   ];
   // What only some operations append to may be their real effect too, such as payments that are captured or declined.
   const writers = requests.filter(({ isWriter }) => isWriter);
@@ -110,6 +113,18 @@ export function learn(
       ignored: [...ignored, ...survey.logFiles.map((name) => ({ name, reason: 'log' }) as const)],
     },
   };
+}
+
+/** Returns the names of the `ignore` lines. A line counts as used if it names one of `tables`, which it may do in masked form. */
+function listIgnored(accepted: ReadonlySet<string>, tables: readonly string[]): readonly string[] {
+  return [...accepted].flatMap((line) => {
+    const name = /^ignore\s+(.+)/.exec(line)?.[1];
+    if (name === undefined) return [];
+    const masked = maskText(name);
+    const table = tables.find((one) => `${masked}.`.startsWith(`${maskText(one)}.`));
+    const isKnown = table !== undefined && accepted.has(line);
+    return isKnown && masked === name ? table + name.slice(maskText(table).length) : name;
+  });
 }
 
 export function addPlanned(

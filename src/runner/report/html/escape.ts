@@ -1,6 +1,8 @@
+import { escapeDirection } from '../../../base/lib/terminal-codes.ts';
+
 /** Escapes text for use in the content or a quoted attribute of an HTML or SVG element. */
 export function escapeText(text: string): string {
-  return text
+  return escapeDirection(text)
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')
     .replaceAll('>', '&gt;')

@@ -41,6 +41,8 @@ static const struct runtime *find_runtime(const struct thread *thread) {
     const struct runtime *runtime = &runtimes[i];
     if (strncmp(slash + 1, runtime->name, strlen(runtime->name)) != 0) continue;
     const char *version = slash + 1 + strlen(runtime->name);
+    // Debian and Ubuntu have called Node `nodejs`.
+    if (strncmp(slash + 1, "nodejs", strlen("nodejs")) == 0) version += strlen("js");
     if (version[strspn(version, "-.0123456789")] != 0) continue;
     return runtime->hook == NULL || (join_path(path, host_folder, runtime->hook) && access(path, R_OK) == 0) ? runtime : NULL;
   }

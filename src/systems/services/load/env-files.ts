@@ -61,6 +61,17 @@ export function withEnvFiles(plan: ProcessPlan, folder: string): ProcessPlan {
   };
 }
 
+/** Lists the variables in the `envFile` of a plan, in both dialects, and also those that are overridden. */
+export function listFileVariables(
+  { envFile = [] }: ProcessPlan,
+  folder: string,
+): readonly (readonly [string, string])[] {
+  return envFile.flatMap((file) => {
+    const text = readEnvText(resolve(folder, file));
+    return [...parseNodeEnv(text), ...parseComposeEnv(text, () => undefined)];
+  });
+}
+
 /** Returns it as it is written, with its escapes. */
 function findParameter(url: string, key: string): string | undefined {
   const parameters = url.slice(url.indexOf('?') + 1).split('&');

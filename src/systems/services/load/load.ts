@@ -2,10 +2,12 @@
  * Bundles and loads a scenario's services: ordinary server code that runs on the simulated network and clock.
  * A service is either JavaScript, which is bundled, or an external command, which runs as a real process.
  */
+
 import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { must } from '../../../base/lib/assert.ts';
 import { INSTALL_ROOT } from '../../../base/os/home.ts';
+import { addSecrets } from '../../../base/os/secrets.ts';
 import type { LoadedCode } from '../../../sim/scenario/protocol-program.ts';
 import { isStandIn, isTraced, type ProcessPlan } from '../../../sim/scenario/services.ts';
 import { CommandProcess } from '../../native/command-process.ts';
@@ -24,7 +26,8 @@ import { type InitFiles, readAllInitFiles, resolveDatabases } from '../../server
 import { offerTls } from '../../servers/tls/offer.ts';
 import type { ServicesCode } from '../services-code.ts';
 import { CommandRunners } from './command-runners.ts';
-import { withEnvFiles } from './env-files.ts';
+import { listFileVariables, withEnvFiles } from './env-files.ts';
+import { listSecrets } from './list-secrets.ts';
 import { withMounts } from './mounts.ts';
 import { toTestRunnerPlan } from './test-runner.ts';
 
@@ -37,6 +40,7 @@ interface ServicesBundle {
   /** By `getScriptKey`, so that services with the same file share one. */
   readonly scripts: Readonly<Record<string, BundledService>>;
   readonly initFiles: InitFiles;
+  readonly secrets: readonly string[];
 }
 
 /** Bundles all services into one JSON string, which is stored with the testcase and sent to sweep workers. */
@@ -54,6 +58,7 @@ export function bundleServices(scenarioFile: string, declaredPlans: readonly Pro
     plans: Object.fromEntries(plans.map((plan) => [plan.service, plan])),
     scripts,
     initFiles: readAllInitFiles(plans, folder),
+    secrets: plans.flatMap((plan) => listSecrets(plan, listFileVariables(plan, folder))),
   };
   return JSON.stringify(bundle);
 }
@@ -73,7 +78,14 @@ function getScriptKey({ file, use }: ProcessPlan): string {
 
 /** Compiles the output of `bundleServices` into the plug-in through which the simulator runs the hosts. */
 export function loadServices(bundleJson: string): ServicesCode {
-  const { folder, plans: declaredPlans, scripts, initFiles } = JSON.parse(bundleJson) as ServicesBundle;
+  const {
+    folder,
+    plans: declaredPlans,
+    scripts,
+    initFiles,
+    secrets,
+  } = JSON.parse(bundleJson) as ServicesBundle;
+  addSecrets(secrets);
   const plans = resolveDatabases(declaredPlans, initFiles);
   const bundles = new Map(Object.entries(scripts));
   const programs = new Map([...bundles].map(([key, script]) => [key, loadBundle(key, script)]));

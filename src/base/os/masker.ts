@@ -1,0 +1,143 @@
+/**
+ * Finds secrets in text. The decoders cut long values, and what they keep decides verdicts, so it cannot be masked
+ * first. The masker therefore recognizes the pieces that a cut leaves, as well as whole secrets.
+ */
+
+export const MASK = '***';
+const PASSWORD = '(?:password|passwd|pwd|secret|api[_-]?key)';
+export const URL_PASSWORD = /(:\/\/[^\s/:@]*:)([^\s/]+)(?=@)/g;
+/** The first group of each is what precedes the secret. A code for a colour ends the secret. */
+const PATTERNS: readonly RegExp[] = [
+  URL_PASSWORD,
+  // `"password":"x"`, also inside a JSON string, and `password = 'x'`.
+  new RegExp(
+    String.raw`((?:${PASSWORD}|authorization)(?:\\?["'])?\s*(?:=>?|:)\s*(\\?["'\x60]))(?:(?!\2)(?:\\.|[^\\\n\x1b]))+`,
+    'gi',
+  ),
+  // `password=x` in a query or a connection string, but not a placeholder of SQL or of a scenario.
+  new RegExp(String.raw`(${PASSWORD}=)(?!\$[\d{]|[?=>'"\\\x60])[^\s&;,)'"\x60\x1b]+`, 'gi'),
+  /(authorization: *)(?:basic|bearer|digest|token) [^'"\p{Cc}]+/giu,
+];
+
+/** A piece of this length is masked wherever it stands. Shorter ones would match ordinary words. */
+const PIECE_LENGTH = 12;
+/** Beside the mark of a cut, this length is enough. */
+export const MIN_SECRET_LENGTH = 4;
+/** Such pieces occur by chance inside of digests, words and numbers. */
+const WHOLE_WORD_ONLY = /^(?:[\da-f]{0,5}|[A-Z]?[a-z]{0,5}|\d{0,8})$/;
+const CUT_MARK = /…|\.\.\./g;
+
+/** Masks the values that a text itself labels as secrets, as in `password=x`. */
+export function maskLabelled(text: string): string {
+  return PATTERNS.reduce((rest, pattern) => rest.replace(pattern, `$1${MASK}`), text);
+}
+
+export class Masker {
+  readonly #secrets = new Set<string>();
+  /** Short secrets, and all pieces of long ones, by their first characters. */
+  readonly #pieces = new Map<string, Set<string>>();
+  readonly #starts = new Set<string>();
+  readonly #ends = new Set<string>();
+
+  add(secret: string): void {
+    if (this.#secrets.has(secret)) return;
+    this.#secrets.add(secret);
+    for (const form of listForms(secret)) {
+      for (let at = 0; at === 0 || at + PIECE_LENGTH <= form.length; at += 1) {
+        const key = form.slice(at, at + MIN_SECRET_LENGTH);
+        this.#pieces.set(
+          key,
+          (this.#pieces.get(key) ?? new Set<string>()).add(form.slice(at, at + PIECE_LENGTH)),
+        );
+      }
+      for (let length = MIN_SECRET_LENGTH; length < PIECE_LENGTH; length += 1) {
+        this.#starts.add(form.slice(0, length));
+        this.#ends.add(form.slice(-length));
+      }
+    }
+  }
+
+  mask(text: string): string {
+    let result = '';
+    let maskedUntil = 0;
+    for (const [start, end] of this.#find(text)) {
+      if (start > maskedUntil || result === '') result += text.slice(maskedUntil, start) + MASK;
+      maskedUntil = Math.max(maskedUntil, end);
+    }
+    return maskLabelled(result + text.slice(maskedUntil));
+  }
+
+  /** Returns ranges, which may overlap, in the order of their starts. */
+  #find(text: string): readonly (readonly [number, number])[] {
+    if (this.#secrets.size === 0) return [];
+    const ranges: [number, number][] = [];
+    for (let at = 0; at + MIN_SECRET_LENGTH <= text.length; at += 1)
+      for (const piece of this.#pieces.get(text.slice(at, at + MIN_SECRET_LENGTH)) ?? []) {
+        const end = at + piece.length;
+        if (text.startsWith(piece, at) && (!WHOLE_WORD_ONLY.test(piece) || isWholeWord(text, at, end)))
+          ranges.push([at, end]);
+      }
+    for (const { index, 0: mark } of text.matchAll(CUT_MARK))
+      for (let length = MIN_SECRET_LENGTH; length < PIECE_LENGTH; length += 1) {
+        const [start, after] = [Math.max(0, index - length), index + mark.length];
+        if (this.#starts.has(text.slice(start, index))) ranges.push([start, index]);
+        if (this.#ends.has(text.slice(after, after + length))) ranges.push([after, after + length]);
+      }
+    return ranges.sort(([a], [b]) => a - b);
+  }
+}
+
+/** A word also begins after an escape, such as `\n`, `%20` or the code for a colour. */
+function isWholeWord(text: string, start: number, end: number): boolean {
+  const before = text.slice(Math.max(0, start - 4), start);
+  return /(?:^|[^a-z\d]|\\\w|%\w\w|\[\d+m)$/i.test(before) && !/[a-z\d]/i.test(text.charAt(end));
+}
+
+/** Lists the ways in which programs, and Orrery itself, write a secret. */
+function listForms(secret: string): ReadonlySet<string> {
+  const bytes = Buffer.from(secret);
+  const json = JSON.stringify(secret).slice(1, -1);
+  const percent = encodeURIComponent(bytes.toString());
+  const toHex = (sign: string): string => sign.charCodeAt(0).toString(16);
+  const toEscape = (sign: string): string => `\\u${toHex(sign).padStart(4, '0')}`;
+  const strictPercent = percent.replace(/[!'()*]/g, (sign) => `%${toHex(sign).toUpperCase()}`);
+  const asciiJson = json.replace(/[^ -~]/g, toEscape);
+  const forms = [
+    secret,
+    ...secret.split('\n').map((line) => line.trim()),
+    json,
+    JSON.stringify(json).slice(1, -1),
+    // The JSON of Python, of PHP and of Go.
+    asciiJson,
+    asciiJson.replaceAll('/', '\\/'),
+    json.replace(/[<>&]/g, toEscape),
+    percent,
+    percent.replace(/%../g, (code) => code.toLowerCase()),
+    strictPercent,
+    strictPercent.replaceAll('%2F', '/'),
+    strictPercent.replaceAll('%20', '+'),
+    new URLSearchParams({ '': secret }).toString().slice(1),
+    encodeURI(bytes.toString()),
+    // Literals of SQL.
+    secret.replaceAll("'", "''"),
+    secret.replace(/['"\\]/g, '\\$&'),
+    // Packets, as bytes and in hexadecimal.
+    bytes.toString('latin1'),
+    bytes.toString('hex'),
+    // The key of a failure has no numbers.
+    secret.replace(/\d+/g, '#'),
+    ...listBase64(bytes, 'base64'),
+    ...listBase64(bytes, 'base64url'),
+  ];
+  return new Set(forms.filter((form) => form.length >= MIN_SECRET_LENGTH));
+}
+
+/** Within longer data the bytes have one of three alignments, and share a character at each end with their neighbours. */
+function listBase64(bytes: Buffer, encoding: 'base64' | 'base64url'): readonly string[] {
+  const within = [0, 1, 2].map((offset) =>
+    Buffer.concat([Buffer.alloc(offset), bytes])
+      .toString(encoding)
+      .slice(Math.ceil((offset * 4) / 3), Math.floor(((offset + bytes.length) * 4) / 3)),
+  );
+  return [bytes.toString(encoding), ...within];
+}

@@ -1,0 +1,79 @@
+/** Decides which values of a scenario are masked. */
+import { unescape as decodePercents } from 'node:querystring';
+import { MIN_SECRET_LENGTH, URL_PASSWORD } from '../../../base/os/masker.ts';
+import type { ProcessPlan } from '../../../sim/scenario/services.ts';
+import { hideSecret, SECRET_NAME } from '../../compose/variables.ts';
+
+/** Such a variable is a secret even if the scenario itself holds its value. */
+const SECRET_VARIABLE = /pass(?:word|wd)?(?:_|$)|_pwd$|secret|token$|_key$/i;
+/** Such as `postgres`, `3600` or `15m`. To mask these wherever they stand would hide much, and give them away. */
+const COMMON_VALUE = /^(?:[a-z]{1,10}|True|False|TRUE|FALSE|\d{1,5}|\d{1,4}[a-z]{1,2}|\d{1,5}000+)$/;
+/** A word of a setting, such as `us-east-1`, `My Shop` or `/api/v1`. */
+const WORD = /^(?:[A-Z]?[a-z]{0,13}|[A-Z]{1,5}|[a-z]{0,3}\d|\d{1,5})$/;
+const UNPRONOUNCEABLE = /[b-df-hj-np-tv-xz]{6}/;
+/** More words may be a passphrase. */
+const MAX_WORDS = 3;
+const URL_PARTS = /^[a-z][\w+:]*:\/\/(?:([^:/?]*)(?::([^?]*))?@)?([^?#]*)(.*)$/i;
+
+/**
+ * @param plan with the values of its files in it
+ * @param fileVariables those of its `envFile`
+ */
+export function listSecrets(
+  plan: ProcessPlan,
+  fileVariables: readonly (readonly [string, string])[],
+): readonly string[] {
+  const named = [
+    ...('password' in plan && plan.password !== undefined ? [plan.password] : []),
+    ...Object.values(('runFiles' in plan && plan.runFiles) || {}).map((text) => text.trim()),
+    ...Object.entries(plan.env ?? {}).flatMap(([name, value]) => [
+      ...(SECRET_VARIABLE.test(name) ? [value] : []),
+      ...Array.from(value.matchAll(URL_PASSWORD), ([, , password = '']) => [
+        password,
+        decodePercents(password),
+      ]).flat(),
+    ]),
+  ];
+  return [
+    ...named.filter(isDistinctive),
+    ...fileVariables.flatMap(([name, value]) => listSecretParts(name, value)),
+  ];
+}
+
+/** Lists what `init` would not copy of a variable in a file, except for ordinary words. */
+export function listSecretParts(name: string, value: string): readonly string[] {
+  const shown = hideSecret(name, value);
+  if (shown === value) return [];
+  const [url, user = '', password = '', place = '', query = ''] = URL_PARTS.exec(value) ?? [];
+  if (url === undefined) return isSecret(name, value) ? [value] : [];
+  // The scheme and the host of a URL also stand in messages that must stay readable.
+  const parts: readonly (readonly [name: string, value: string])[] = [
+    ['password', password],
+    ...[user, ...place.split(/[/.:,;=@]/)].map((part) => ['', part] as const),
+    ...Array.from(
+      query.matchAll(/(?:([\w.-]+)=)?([^?&#]+)/g),
+      ([, key = '', part = '']) => [key, part] as const,
+    ),
+  ];
+  return parts.flatMap(([key, part]) =>
+    isSecret(key, part) && !shown.includes(part) ? [part, decodePercents(part)] : [],
+  );
+}
+
+function isSecret(name: string, value: string): boolean {
+  return isDistinctive(value) && (SECRET_NAME.test(name) || !isSetting(value));
+}
+
+function isDistinctive(value: string): boolean {
+  return value.length >= MIN_SECRET_LENGTH && (!COMMON_VALUE.test(value) || UNPRONOUNCEABLE.test(value));
+}
+
+/** Such values name routes, tables, hosts and folders, and so are part of keys and of commands. */
+function isSetting(value: string): boolean {
+  if (/^\d{1,3}(?:\.\d{1,3}){3}(?::\d+)?$/.test(value)) return true;
+  const words = value.match(/[^ ./:,_-]+/g) ?? [];
+  return (
+    (words.length <= MAX_WORDS || /^\.*\//.test(value)) &&
+    words.every((word) => WORD.test(word) && !UNPRONOUNCEABLE.test(word))
+  );
+}

@@ -1,0 +1,181 @@
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { inflateRawSync } from 'node:zlib';
+import type { ExecutionContext } from 'ava';
+import { escapeText } from '../../src/runner/report/html/escape.ts';
+import { needs, TRACER } from '../needs.ts';
+import { writeProject } from '../systems/compose/project.ts';
+import { repositoryRoot } from '../tidy/repository.ts';
+import { runApplication } from './application.ts';
+
+const { test } = needs(TRACER);
+
+const draw = (seed: string, length: number): string =>
+  createHash('shake256', { outputLength: length }).update(seed).digest('base64url').slice(0, length);
+const SECRETS = {
+  DOOR: 'Zq7xK',
+  HASH_SALT: 'Wv"k&9/Jj',
+  MAPS_APIKEY: draw('maps', 20),
+  PII: draw('pii', 64),
+  SIGNER: draw('signer', 700),
+};
+const IN_URL = draw('url', 16);
+const ENV = Object.entries({
+  ...SECRETS,
+  HOOK: `https://chat.example/in/${IN_URL}`,
+  PORT: 3000,
+  NOUN: 'members',
+})
+  .map(([name, value]) => `${name}='${value}'\n`)
+  .join('');
+const PIECES = [...Object.values(SECRETS), IN_URL]
+  .flatMap((secret) => [
+    secret,
+    JSON.stringify(secret).slice(1, -1),
+    encodeURIComponent(secret),
+    btoa(secret),
+    escapeText(secret),
+  ])
+  .flatMap((form) =>
+    Array.from({ length: Math.max(1, form.length - 11) }, (_, at) => form.slice(at, at + 12)),
+  );
+
+const TELL = `const values = ${JSON.stringify([...Object.keys(SECRETS), 'HOOK'])}.map((name) => process.env[name]);
+const all = [...values, JSON.stringify(values), ...values.map(encodeURIComponent), ...values.map(btoa)].join(' ');
+console.log(all);
+`;
+const serve = (count: string): string => `${TELL}
+const redis = new (require('ioredis'))('redis://cache');
+require('http').createServer(async (request, response) => {
+  console.error(all);
+  await redis.set('note', process.env.PII + all);
+  ${count};
+  response.end(all);
+}).listen(3000);`;
+
+/** Runs commands in a project, and fails if they print or write a secret. Returns what they have printed. */
+function runAll(t: ExecutionContext, folder: string, commands: Readonly<Record<string, number>>): string {
+  const assertClean = (place: string, text: string): void => {
+    const piece = PIECES.find((one) => text.includes(one));
+    t.is(piece && text.slice(Math.max(0, text.indexOf(piece) - 100)).slice(0, 200), undefined, place);
+  };
+  const outputs = Object.entries(commands).map(([command, expected]) => {
+    const { status, stdout, stderr } = runApplication(command.split(' '), folder);
+    t.is(status, expected, `${command}\n${stdout}${stderr}`);
+    assertClean(command, stdout + stderr);
+    if (command.includes('--json')) t.notThrows(() => JSON.parse(stdout));
+    for (const path of listFiles(folder)) {
+      const text = readFileSync(path, 'utf8');
+      const packed = Array.from(text.matchAll(/>([\w+/=]{200,})<\/script/g), ([, data = '']) =>
+        inflateRawSync(Buffer.from(data, 'base64')),
+      );
+      if (path.endsWith('report.html')) t.is(packed.length, 1);
+      assertClean(`${command}: ${path}`, [path, text, ...packed].join('\n'));
+    }
+    return stdout + stderr;
+  });
+  return outputs.join('');
+}
+
+function listFiles(folder: string): readonly string[] {
+  return readdirSync(folder)
+    .filter((name) => !['.env', 'node_modules', 'trace.ndjson'].includes(name))
+    .map((name) => join(folder, name))
+    .flatMap((path) => (statSync(path).isDirectory() ? listFiles(path) : path));
+}
+
+function writeShop(t: ExecutionContext, count: string, check = ''): string {
+  const folder = writeProject(t, {
+    '.env': ENV,
+    'server.js': serve(count),
+    'user.js': `${TELL} fetch('http://app:3000/members?k=' + process.env.PII, { method: 'POST', body: all }).then((response) => response.text()).then((text) => { ${check} });`,
+    'orrery.yaml': `services:
+  cache: { use: redis }
+  app: { file: server.js, port: 3000, after: cache, envFile: .env }
+clients:
+  user: { file: user.js, after: app, envFile: .env }`,
+  });
+  symlinkSync(join(repositoryRoot, 'node_modules'), join(folder, 'node_modules'));
+  return folder;
+}
+
+const ATOMIC = "await redis.incr('count')";
+const RACE = 'race --quick --workers 1 --junit race.xml --sarif race.sarif';
+const SWEEP = 'sweep orrery.yaml --seeds 1..2 --workers 1 --junit sweep.xml';
+const EXPLORE = 'explore orrery.yaml --workers 1 --runs 12 --junit explore.xml';
+
+test('an application that does not start gives no secret away', (t) => {
+  const folder = writeProject(t, {
+    '.env': ENV,
+    Procfile: 'web: node server.js',
+    'server.js': `${TELL} throw new Error('cannot use ' + all);`,
+    'openapi.yaml': 'openapi: 3.0.3\npaths:\n  /orders: { post: {} }\n',
+  });
+  const output = runAll(t, folder, { init: 3, flow: 2, 'run orrery.yaml': 3, [SWEEP]: 1, [RACE]: 2 });
+  t.regex(output, /cannot use \*\*\* \*\*\*/);
+});
+
+test('a written flow reads a secret from its variable, and runs', (t) => {
+  const folder = writeProject(t, {
+    '.env': ENV,
+    Procfile: 'web: node server.js',
+    'server.js': `${TELL}
+const schema = { type: 'object', required: ['plan'], properties: { plan: { type: 'string', enum: [process.env.PII] } } };
+const post = { requestBody: { content: { 'application/json': { schema } } } };
+require('http').createServer(async (request, response) => {
+  if (request.method === 'GET') return response.end(JSON.stringify({ openapi: '3.0.3', paths: { '/orders': { post }, '/closed': { post } } }));
+  const isRight = request.url === '/orders' && String(await request.toArray()).includes(process.env.PII);
+  response.writeHead(isRight ? 201 : 400).end(isRight ? '{}' : all);
+}).listen(3000);`,
+  });
+  runAll(t, folder, { init: 0, flow: 0, 'run orrery.yaml --report': 0 });
+  t.regex(readFileSync(join(folder, 'flow.mjs'), 'utf8'), /plan: process\.env\.PII/);
+});
+
+test('runs and searches that pass give no secret away', (t) => {
+  runAll(t, writeShop(t, ATOMIC), {
+    'run orrery.yaml --trace': 0,
+    'replay orrery.yaml': 0,
+    [SWEEP]: 0,
+    [RACE]: 0,
+    'explore orrery.yaml --workers 1 --runs 1': 2,
+    'explain orrery.yaml': 0,
+    'shrink orrery.yaml': 3,
+  });
+});
+
+for (const [failure, check, status] of [
+  ['an error', 'throw new Error(text)', 3],
+  ['an exit status', 'console.error(text); process.exit(1)', 1],
+] as const)
+  test(`a failure by ${failure} gives no secret away, and its shrunk scenario fails too`, (t) => {
+    runAll(t, writeShop(t, ATOMIC, check), {
+      'run orrery.yaml': status,
+      [SWEEP]: 1,
+      [`${SWEEP} --json`]: 1,
+      [EXPLORE]: 1,
+      'explain orrery.yaml --report page': status,
+      'shrink orrery.yaml --out small.yaml': 0,
+      'run small.yaml': status,
+    });
+  });
+
+test('a race gives no secret away, and keeps its key', (t) => {
+  const folder = writeShop(t, "await redis.set('count', all + (await redis.get('count')))");
+  const saved = 'out/race/race-post-members-count.yaml';
+  runAll(t, folder, {
+    [RACE]: 1,
+    [`${RACE} --json`]: 1,
+    [saved]: 1,
+    [`explain ${saved}`]: 1,
+    [`shrink ${saved}`]: 0,
+    [EXPLORE]: 1,
+  });
+  writeFileSync(
+    join(folder, 'orrery-accepted.txt'),
+    'race POST /members count  # known\rignore note # a log\r\nignroe hits\nignore hits\nrace POST /old count\nregister: stale read',
+  );
+  const output = runAll(t, folder, { [RACE]: 0 });
+  t.deepEqual(output.match(/(?<=accepted\.txt:)\d/g), ['3', '4', '5']);
+});
