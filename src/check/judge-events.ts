@@ -50,6 +50,7 @@ export function judgeEvents(table: EventTable, options: CheckOptions = {}): Hist
   splitTuples(table, options.independent);
   notes.push(...dropVersions(table));
   if (lacksCalls) clearResultsInCalls(table);
+  notes.push(...table.unread.formatNotes());
   if (table.isTruncated) notes.push('the file ends within its last record, which is left out');
 
   const pairs = outOfOrderRow === undefined ? pairEvents(table) : pairOrSuggestSorting(table);

@@ -85,3 +85,27 @@ test('init shows the standard output of an application that ends, without its co
   const folder = writeProject(t, { Procfile: 'web: sh a.sh', 'a.sh': 'echo "\x1b[31mno settings"; exit 1' });
   t.regex(runApplication(['init'], folder).stdout, /last output of app:\n +no settings\n/);
 });
+
+test('text of a compose file reaches the application as it is, and a skipped line of .env is named', (t) => {
+  const folder = writeProject(t, {
+    'compose.yaml': `services:\n  app: { build: ., command: node server.js, ports: ["3000:3000"], env_file: .env, environment: { PAGE: "$\${index} $$$\${host}" } }`,
+    '.env': 'A=1\nB 2\n',
+    'server.js': serve(
+      `response.writeHead(process.env.PAGE === '\${index} $\${host}' ? 204 : 500).end()`,
+      '3000',
+    ),
+  });
+  const { status, stderr } = runApplication(['init'], folder);
+  t.is(status, 0, stderr);
+  t.regex(stderr, /\.env:2: envFile skips text/);
+});
+
+test('characters that reverse the direction of text are escaped in output', (t) => {
+  const folder = writeProject(t, {
+    Procfile: 'web: node server.js',
+    'server.js': 'throw new Error("a\u202eb")',
+  });
+  const { stdout, stderr } = runApplication(['init'], folder);
+  t.true(stderr.includes('a\\u202eb'));
+  t.false((stdout + stderr).includes('\u202e'));
+});

@@ -2,7 +2,7 @@
  * The reader of `.env` files. They have no standard, and two dialects matter: that of `node --env-file`, which takes
  * values literally, and that of Compose, which has escapes and references. A line that assigns nothing is skipped.
  */
-import { interpolate, type LookUp } from './interpolate.ts';
+import { createEnvQuota, interpolate, type LookUp } from './interpolate.ts';
 
 /** Each matches a name, and then a value with its quotes or one without. */
 const NODE_ASSIGNMENT =
@@ -39,13 +39,22 @@ export function parseNodeEnv(text: string): ReadonlyMap<string, string> {
 /** A reference is resolved by `outer`, or else by the file's own variables, or else by `fallback`. */
 export function parseComposeEnv(text: string, outer: LookUp, fallback?: LookUp): ReadonlyMap<string, string> {
   const variables = new Map<string, string>();
+  const expansion = createEnvQuota();
   const lookUp: LookUp = (name) => outer(name) ?? variables.get(name) ?? fallback?.(name);
   for (const [, name = '', quoted, bare] of listAssignments(text, COMPOSE_ASSIGNMENT)) {
     const template = quoted === undefined ? bare?.split(' #', 1)[0]?.trim() : unquote(quoted);
-    const value = template === undefined ? outer(name) : interpolate(template, lookUp);
+    const value = template === undefined ? outer(name) : interpolate(template, lookUp, undefined, expansion);
     if (value !== undefined) variables.set(name, value);
   }
   return variables;
+}
+
+/** Returns the numbers of the lines that are no comments, and that `parseNodeEnv` skips wholly or after a closing quote. */
+export function listSkippedLines(text: string): readonly number[] {
+  const rest = text
+    .replace(/\r\n?/g, '\n')
+    .replace(NODE_ASSIGNMENT, (assignment) => assignment.replace(/[^\n]+/g, ''));
+  return rest.split('\n').flatMap((line, index) => (/^\s*(?:#|$)/.test(line) ? [] : index + 1));
 }
 
 /** In the result, a literal dollar sign is `$$`. */

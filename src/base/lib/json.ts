@@ -29,7 +29,11 @@ export function isList(value: Json): value is readonly Json[] {
 export function mapTexts<Data>(data: Data, change: (text: string) => string): Data {
   if (typeof data === 'string') return change(data) as Data;
   if (Array.isArray(data)) return data.map((item: unknown) => mapTexts(item, change)) as Data;
-  if (typeof data !== 'object' || data === null || Object.getPrototypeOf(data) !== Object.prototype)
+  if (
+    typeof data !== 'object' ||
+    data === null ||
+    ![Object.prototype, null].includes(Object.getPrototypeOf(data))
+  )
     return data;
   return Object.fromEntries(
     Object.entries(data).map(([name, value]) => [name, mapTexts(value, change)]),

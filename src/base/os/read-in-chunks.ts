@@ -42,7 +42,7 @@ export function readInChunks(
 }
 
 /** Reads until the buffer is full or the file ends, since one read from a pipe may return less. */
-function fillBuffer(fd: number, buffer: Buffer): Buffer {
+export function fillBuffer(fd: number, buffer: Buffer): Buffer {
   let length = 0;
   while (length < buffer.length) {
     const bytesRead = readSome(fd, buffer, length);

@@ -1,8 +1,9 @@
+import { LIMITS } from '../lib/limits.ts';
 import { readInChunks } from './read-in-chunks.ts';
 import { badInput } from './user-error.ts';
 
 /** Far above any real testcase. Guards against a wrong file, or an endless device like /dev/stdin. */
-export const MAX_CHARACTERS = 1 << 20;
+export const MAX_CHARACTERS = LIMITS.textFile;
 
 /** Reads a testcase file. Throws a `UserError` if it is unreadable, too long or not text. */
 export function readTestcaseText(file: string): string {

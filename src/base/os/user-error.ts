@@ -1,3 +1,4 @@
+import { LimitError } from '../lib/limits.ts';
 import { EXIT } from './exit-status.ts';
 
 /** An error that the user can fix, printed without a stack trace. It says what is wrong, and what to do. */
@@ -47,5 +48,19 @@ export async function convertUserErrors<T>(work: () => Promise<T>): Promise<T> {
     if (error instanceof Error && error.name === 'UserError' && 'status' in error)
       throw new UserError(error.status as UserError['status'], error.message);
     throw error;
+  }
+}
+
+/** Calls `read`, and names the input if it is past a limit. */
+export function withinLimits<T>(path: string, read: () => T): T {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error instanceof LimitError)) throw error;
+    const { line, message } = error;
+    throw new FileError(
+      { path, ...(line !== undefined && { line }) },
+      `${message}; check that this is the right input, or make it smaller`,
+    );
   }
 }

@@ -1,13 +1,18 @@
 import { type Json, tryParseJson } from '../../base/lib/json.ts';
+import { LIMITS, LimitError, requireShallow } from '../../base/lib/limits.ts';
+import { LineSplitter } from '../../base/lib/line-splitter.ts';
 import { wouldBeRounded } from '../../base/lib/long-numbers.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { findCanonicalName } from '../history/field-names.ts';
-import { type FormatReader, isTruncatedRecord, LineSplitter } from './format-reader.ts';
+import { HistoryError } from '../history/history-error.ts';
+import { CsvRow } from './csv-row.ts';
+import type { FormatReader } from './format-reader.ts';
 import { addRecord } from './record.ts';
 
 const DURATION_FIELDS = ['duration', 'nanoseconds', 'microseconds', 'milliseconds', 'seconds'] as const;
 const TIME_FIELDS: readonly (string | undefined)[] = ['time', 'callTime', 'returnTime', ...DURATION_FIELDS];
 const DELIMITERS = [',', ';', '\t', '|'] as const;
+const QUOTE_ADVICE = 'put the whole cell in quotes, and double each quote within it';
 
 /**
  * Returns the delimiter if `header` looks like the header row of a CSV history, and undefined otherwise. A
@@ -15,7 +20,7 @@ const DELIMITERS = [',', ';', '\t', '|'] as const;
  */
 export function findDelimiter(header: string): string | undefined {
   return DELIMITERS.find((delimiter) => {
-    const canonicalNames = splitCells(header, delimiter).map(findCanonicalName);
+    const canonicalNames = new CsvRow(delimiter, header).cells.map(findCanonicalName);
     const isTimed =
       canonicalNames.includes('callTime') ||
       (canonicalNames.includes('time') && DURATION_FIELDS.some((name) => canonicalNames.includes(name)));
@@ -23,7 +28,7 @@ export function findDelimiter(header: string): string | undefined {
   });
 }
 
-/** Reads a history in CSV (RFC 4180) into an `EventTable`. Lines before the header row are skipped. */
+/** Reads a history in CSV (RFC 4180) into an `EventTable`. Lines before the header row are noted. */
 export class CsvReader implements FormatReader {
   readonly #table: EventTable;
   readonly #lines: LineSplitter;
@@ -32,10 +37,10 @@ export class CsvReader implements FormatReader {
   #isTimeColumn: readonly boolean[] = [];
   /** True once the delimiter or a time has shown that a comma in a number is a decimal comma. */
   #hasDecimalComma = false;
-  /** The lines buffered so far of a record whose quoted cell spans several lines. */
-  #pendingRecord = '';
-  /** The line number where the current record starts. */
-  #recordLine = 0;
+  /** Whether the current line is the last, and has no line end. */
+  #isUnterminated = false;
+  /** The row that is being read. `swallowed` is a later line of it that looks like a row of its own. */
+  #open: { readonly row: CsvRow; readonly line: number; length: number; swallowed?: string } | undefined;
 
   constructor(table: EventTable, firstLineNumber: number) {
     this.#table = table;
@@ -47,51 +52,63 @@ export class CsvReader implements FormatReader {
   }
 
   finish(): void {
-    const { rest } = this.#lines;
-    // A last line without a newline was cut off, unless it is complete.
-    if (rest.trim() !== '' && isTruncatedRecord(this.#table, rest) && !this.#hasLastCell(rest)) {
-      this.#table.isTruncated = true;
-      return;
-    }
+    this.#isUnterminated = this.#lines.rest.trim() !== '';
     this.#lines.finish();
-    if (this.#pendingRecord !== '') this.#parseRecord(this.#pendingRecord, this.#recordLine);
+    if (this.#open === undefined) return;
+    if (this.#open.swallowed !== undefined || this.#table.size === 0 || !this.#isUnterminated)
+      throw new HistoryError(this.#open.line, `a quote begins a cell, and is never closed; ${QUOTE_ADVICE}`);
+    this.#table.isTruncated = true;
   }
 
   /** Returns true if an unterminated last line reaches the last column, so it was probably not cut off. */
-  #hasLastCell(record: string): boolean {
-    const lastCell = splitCells(record, this.#delimiter)[this.#columnNames.length - 1];
+  #hasLastCell(cells: readonly string[]): boolean {
+    const lastCell = cells[this.#columnNames.length - 1];
     // Only files with one row per operation are ordered by time. There, an operation that never returned has
     // an empty last cell.
     return this.#table.isOrderedByTime ? lastCell !== undefined : (lastCell ?? '') !== '';
   }
 
   #addLine(line: string, lineNumber: number): void {
-    const record = this.#pendingRecord === '' ? line : `${this.#pendingRecord}\n${line}`;
-    if (this.#pendingRecord === '') this.#recordLine = lineNumber;
-    // An odd number of quotes means that a quoted cell continues on the next line.
-    const isComplete = record.split('"').length % 2 === 1;
-    this.#pendingRecord = isComplete ? '' : record;
-    if (isComplete && record.trim() !== '') this.#parseRecord(record, this.#recordLine);
+    if (this.#open === undefined) {
+      if (line.trim() === '') return;
+      this.#delimiter ||= findDelimiter(line) ?? '';
+      if (this.#delimiter === '') return this.#table.unread.add('text', line, lineNumber);
+      this.#open = { row: new CsvRow(this.#delimiter, line), line: lineNumber, length: 0 };
+    } else {
+      this.#open.row.addLine(line);
+      const { length } = this.#columnNames;
+      if (line.split(this.#delimiter, length).length === length) this.#open.swallowed ??= line;
+    }
+    this.#open.length += line.length + 1;
+    const { row, line: firstLine, length, swallowed } = this.#open;
+    if (length > LIMITS.record)
+      throw new LimitError(`a row of more than ${LIMITS.record} characters`, firstLine);
+    if (row.hasStrayQuote)
+      throw new HistoryError(firstLine, `text follows the closing quote of a cell; ${QUOTE_ADVICE}`);
+    if (!row.isComplete) return;
+    this.#open = undefined;
+    if (swallowed !== undefined) this.#table.unread.add('rows', swallowed, firstLine);
+    if (this.#isUnterminated && this.#table.size > 0 && !this.#hasLastCell(row.cells))
+      this.#table.isTruncated = true;
+    else this.#addRow(row.cells, firstLine);
   }
 
-  /** Takes the first record that looks like a header as the column names, and adds all later ones. */
-  #parseRecord(record: string, lineNumber: number): void {
+  /** Takes the first row as the column names, and adds all later ones. */
+  #addRow(cells: readonly string[], lineNumber: number): void {
     if (this.#columnNames.length === 0) {
-      const delimiter = findDelimiter(record);
-      if (delimiter === undefined) return;
-      this.#delimiter = delimiter;
       // `addRecord` looks up `type` by its exact name. It resolves the spelling of the other columns itself.
-      this.#columnNames = splitCells(record, delimiter).map((name) =>
-        findCanonicalName(name) === 'type' ? 'type' : name,
-      );
+      this.#columnNames = cells.map((name) => (findCanonicalName(name) === 'type' ? 'type' : name));
       this.#isTimeColumn = this.#columnNames.map((name) => TIME_FIELDS.includes(findCanonicalName(name)));
-      this.#hasDecimalComma = delimiter === ';';
+      this.#hasDecimalComma = this.#delimiter === ';';
       return;
     }
     const fields: { [name: string]: Json } = {};
-    for (const [column, cell] of splitCells(record, this.#delimiter).entries()) {
+    for (const [column, cell] of cells.entries()) {
       const value = this.#isTimeColumn[column] ? this.#parseTimeCell(cell) : parseCell(cell);
-      if (value !== undefined) fields[this.#columnNames[column] ?? ''] = value;
+      if (value === undefined) continue;
+      requireShallow(value, lineNumber);
+      if (column >= this.#columnNames.length) this.#table.unread.add('cells', cell, lineNumber);
+      fields[this.#columnNames[column] ?? ''] = value;
     }
     if (Object.keys(fields).length > 0) addRecord(this.#table, fields, lineNumber);
   }
@@ -105,20 +122,6 @@ export class CsvReader implements FormatReader {
     const text = this.#hasDecimalComma ? cell.replace(',', '.') : cell;
     return /e/i.test(text) ? Number(text) : parseCell(text);
   }
-}
-
-function splitCells(record: string, delimiter: string): readonly string[] {
-  const cells: string[] = [];
-  for (let start = 0; start <= record.length; ) {
-    // In a quoted cell, "" is an escaped quote.
-    const quoted = record.charAt(start) === '"' ? /^"((?:[^"]|"")*)"/.exec(record.slice(start)) : null;
-    const [quotedCell = '', content = ''] = quoted ?? [];
-    const delimiterIndex = record.indexOf(delimiter, start + quotedCell.length);
-    const end = delimiterIndex < 0 ? record.length : delimiterIndex;
-    cells.push(quoted === null ? record.slice(start, end).trim() : content.replaceAll('""', '"'));
-    start = end + 1;
-  }
-  return cells;
 }
 
 /** CSV cells are untyped, so this parses any cell that looks like JSON. An empty cell is undefined. */

@@ -1,10 +1,11 @@
 import type { Json } from '../../base/lib/json.ts';
+import { LIMITS } from '../../base/lib/limits.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
 import { isObject } from '../json-shapes.ts';
 import { EdnCursor, EdnError, UnfinishedError } from './edn.ts';
 import { EdnEventParser } from './edn-event.ts';
-import { type FormatReader, isTruncatedRecord } from './format-reader.ts';
+import { type FormatReader, isTruncatedRecord, RecordBuffer } from './format-reader.ts';
 import { addRecord } from './record.ts';
 
 const LINE_FEED = 10;
@@ -17,8 +18,7 @@ export class EdnReader implements FormatReader {
   readonly #table: EventTable;
   readonly #eventParser: EdnEventParser;
   #lineNumber: number;
-  /** Unparsed text carried over to the next chunk. */
-  #unparsed = '';
+  readonly #buffer = new RecordBuffer((text) => this.#parse(text), LIMITS.record);
 
   constructor(table: EventTable, firstLineNumber: number) {
     this.#table = table;
@@ -27,15 +27,13 @@ export class EdnReader implements FormatReader {
   }
 
   push(chunk: string): void {
-    const text = this.#unparsed === '' ? chunk : this.#unparsed + chunk;
-    this.#unparsed = text.slice(this.#parse(text));
+    this.#buffer.push(chunk, () => this.#lineNumber);
   }
 
   finish(): void {
     // Append a delimiter, so that a token at the very end counts as complete.
-    const rest = `${this.#unparsed}\n`;
-    const end = this.#parse(rest);
-    const unparsedText = rest.slice(end);
+    this.push('\n');
+    const unparsedText = this.#buffer.flush();
     if (unparsedText.trim() === '') return;
     if (!isTruncatedRecord(this.#table, unparsedText))
       throw new HistoryError(
@@ -71,7 +69,10 @@ export class EdnReader implements FormatReader {
 
   #addValue(value: Json): void {
     // Skip stray program output between events.
-    if (this.#table.size > 0 && (value === null || typeof value !== 'object')) return;
+    if (this.#table.size > 0 && (value === null || typeof value !== 'object')) {
+      this.#table.unread.add('text', String(value), this.#lineNumber);
+      return;
+    }
     if (!isObject(value))
       throw new HistoryError(
         this.#lineNumber,

@@ -1,4 +1,5 @@
 import { canonicalJson, type Json } from '../../base/lib/json.ts';
+import { LIMITS } from '../../base/lib/limits.ts';
 import { isDelimiter, NAMED_CHARACTERS, STRING_ESCAPES, toScalar } from './edn-tokens.ts';
 
 /** Thrown when the text ends in the middle of a value. Streaming callers retry once they have more text. */
@@ -12,8 +13,6 @@ export class EdnError extends Error {
 }
 
 // Character codes.
-const TAB = 9;
-const CARRIAGE_RETURN = 13;
 const SPACE = 32;
 const QUOTE = 34;
 const HASH = 35;
@@ -33,8 +32,6 @@ const UNDERSCORE = 95;
 const OPEN_BRACE = 123;
 const CLOSE_BRACE = 125;
 
-/** Maximum nesting depth, to stay well clear of a stack overflow. */
-const MAX_DEPTH = 200;
 /** Integers with at most this many digits are exact in a double. */
 const MAX_DIGITS = 15;
 
@@ -67,10 +64,10 @@ export class EdnCursor {
 
   /** Skips whitespace and parses the next value. Throws `UnfinishedError` or `EdnError`. */
   read(depth = 0): Json {
-    this.skipBlanks();
+    if (depth > LIMITS.depth) throw new EdnError(`values are nested more than ${LIMITS.depth} deep`);
+    this.skipBlanks(depth);
     const text = this.#text;
     const firstCode = text.charCodeAt(this.position);
-    if (depth > MAX_DEPTH) throw new EdnError(`values are nested more than ${MAX_DEPTH} deep`);
     switch (firstCode) {
       case QUOTE:
         return this.#readString();
@@ -97,11 +94,12 @@ export class EdnCursor {
   }
 
   /** Skips whitespace, commas, comments and discarded values. Throws `UnfinishedError` at the end. */
-  skipBlanks(): void {
+  skipBlanks(depth = 0): void {
     const text = this.#text;
     for (; ; this.position++) {
       const code = text.charCodeAt(this.position);
-      if (code === SPACE || code === COMMA || (code >= TAB && code <= CARRIAGE_RETURN)) continue;
+      // Every control character ends a token, so none may begin one.
+      if (code <= SPACE || code === COMMA) continue;
       if (code === SEMICOLON) {
         this.position = text.indexOf('\n', this.position);
         if (this.position < 0) this.#throwUnfinished();
@@ -110,7 +108,7 @@ export class EdnCursor {
       // A discarded value: `#_ value`.
       if (code === HASH && text.charCodeAt(this.position + 1) === UNDERSCORE) {
         this.position += 2;
-        this.read();
+        this.read(depth + 1);
         // Compensate for the loop's increment, since `read` has already moved past the value.
         this.position--;
         continue;
@@ -128,7 +126,7 @@ export class EdnCursor {
   #readList(closingCode: number, depth: number): readonly Json[] {
     const list: Json[] = [];
     this.position++;
-    for (this.skipBlanks(); this.#text.charCodeAt(this.position) !== closingCode; this.skipBlanks())
+    for (this.skipBlanks(depth); this.#text.charCodeAt(this.position) !== closingCode; this.skipBlanks(depth))
       list.push(this.read(depth + 1));
     this.position++;
     return list;
@@ -137,7 +135,11 @@ export class EdnCursor {
   #readMap(depth: number): { readonly [name: string]: Json } {
     const map: { [name: string]: Json } = {};
     this.position++;
-    for (this.skipBlanks(); this.#text.charCodeAt(this.position) !== CLOSE_BRACE; this.skipBlanks()) {
+    for (
+      this.skipBlanks(depth);
+      this.#text.charCodeAt(this.position) !== CLOSE_BRACE;
+      this.skipBlanks(depth)
+    ) {
       const name = this.read(depth + 1);
       const value = this.read(depth + 1);
       const member = typeof name === 'string' ? name : canonicalJson(name);

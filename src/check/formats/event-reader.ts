@@ -1,5 +1,7 @@
+import { LimitError } from '../../base/lib/limits.ts';
 import { EventTable } from '../history/event-table.ts';
 import { type CanonicalName, findCanonicalName } from '../history/field-names.ts';
+import { HistoryError } from '../history/history-error.ts';
 import { CsvReader, findDelimiter } from './csv-reader.ts';
 import { EdnReader } from './edn-reader.ts';
 import type { FormatReader } from './format-reader.ts';
@@ -8,6 +10,7 @@ import { JsonReader } from './json-reader.ts';
 
 /** Format detection buffers text until it has a complete line or this many characters. */
 const DETECTION_CHARACTERS = 4096;
+const MAX_HEAD_CHARACTERS = 1 << 16;
 /** How many lines to search for a CSV header row. */
 const MAX_TITLE_LINES = 20;
 
@@ -30,6 +33,10 @@ export class EventReader implements FormatReader {
   }
 
   push(chunk: string): void {
+    explainLimit(() => this.#push(chunk));
+  }
+
+  #push(chunk: string): void {
     if (this.#reader !== undefined) {
       this.#reader.push(this.#hasCrLineEndings ? chunk.replaceAll('\r', '\n') : chunk);
       return;
@@ -39,16 +46,30 @@ export class EventReader implements FormatReader {
   }
 
   finish(): void {
-    if (this.#reader === undefined) this.#startReader();
-    this.#reader?.finish();
+    explainLimit(() => {
+      if (this.#reader === undefined) this.#startReader();
+      this.#reader?.finish();
+    });
   }
 
   #startReader(): void {
     this.#hasCrLineEndings = this.#head.includes('\r') && !this.#head.includes('\n');
     if (this.#hasCrLineEndings) this.#head = this.#head.replaceAll('\r', '\n');
-    this.#reader = createReader(this.#head, this.table, this.#firstLineNumber);
+    this.#reader = createReader(this.#head.slice(0, MAX_HEAD_CHARACTERS), this.table, this.#firstLineNumber);
     this.#reader.push(this.#head);
     this.#head = '';
+  }
+}
+
+function explainLimit(read: () => void): void {
+  try {
+    read();
+  } catch (error) {
+    if (!(error instanceof LimitError)) throw error;
+    throw new HistoryError(
+      error.line ?? 1,
+      `${error.message}; look for a quote or bracket that is not closed, or write smaller records`,
+    );
   }
 }
 

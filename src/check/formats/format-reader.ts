@@ -1,5 +1,10 @@
-/** Code shared by the readers of all history formats: their interface, line splitting, and truncation. */
+/** Code shared by the readers of all history formats: their interface, buffering, and truncation. */
+
+import { LimitError } from '../../base/lib/limits.ts';
 import type { EventTable } from '../history/event-table.ts';
+import { findCanonicalName } from '../history/field-names.ts';
+
+const SAMPLE_LENGTH = 4096;
 
 /** A streaming parser for one history format. Chunks may split anywhere. Throws `HistoryError`. */
 export interface FormatReader {
@@ -9,53 +14,54 @@ export interface FormatReader {
 
 /**
  * Returns true if `rest`, the unparsed end of the file, looks like one record that was cut off, as when the
- * writer is killed. If a later line of `rest` starts another record (`{` or `#jepsen.history.Op{`), the file
- * is malformed instead.
+ * writer is killed. If another record starts within `rest`, the file is malformed instead.
  *
  * Readers drop a truncated record. A lost completion just leaves its operation in flight. A lost call could
  * explain a value that others read, which `judgeEvents` takes into account.
  */
 export function isTruncatedRecord({ size }: EventTable, rest: string): boolean {
-  return size > 0 && !/\n\s*(\{|#[\w.]+\{)/.test(rest);
+  return size > 0 && !hasLaterRecord(rest);
 }
 
-const CARRIAGE_RETURN = 13;
+/** Whether a record (`{` or `#jepsen.history.Op{`) starts on a later line, or after another on the same line. */
+function hasLaterRecord(text: string): boolean {
+  if (/\n[^\S\n]*(?:#[\w.]+)?\{/.test(text)) return true;
+  // A value may be a list of objects too, but those have neither clients nor times.
+  const start = text.search(/\}[^\w{}]*(?:#[\w.]+)?\{/);
+  const names = start < 0 ? [] : (text.slice(start, start + SAMPLE_LENGTH).match(/[\w-]+/g) ?? []);
+  return names.some((name) =>
+    ['type', 'process', 'time', 'callTime'].includes(findCanonicalName(name) ?? ''),
+  );
+}
 
-/** Splits streamed text into lines, stripping LF or CRLF line endings. */
-export class LineSplitter {
-  readonly #onLine: (line: string, lineNumber: number) => void;
-  #lineNumber: number;
-  #incomplete = '';
+/**
+ * Holds the start of a record until its end arrives. A long record is parsed again only when its length has doubled,
+ * so the work is linear.
+ */
+export class RecordBuffer {
+  readonly #parse: (text: string) => number;
+  readonly #maxLength: number;
+  #text = '';
+  #unparsedLength = 0;
 
-  constructor(onLine: (line: string, lineNumber: number) => void, firstLineNumber: number) {
-    this.#onLine = onLine;
-    this.#lineNumber = firstLineNumber;
+  /** @param parse takes all complete records of a text, and returns the offset of the rest */
+  constructor(parse: (text: string) => number, maxLength: number) {
+    this.#parse = parse;
+    this.#maxLength = maxLength;
   }
 
-  /** The buffered text after the last newline. */
-  get rest(): string {
-    return this.#incomplete;
+  /** @throws LimitError */
+  push(chunk: string, getLine: () => number): void {
+    this.#text += chunk;
+    if (this.#text.length <= Math.min(2 * this.#unparsedLength, this.#maxLength)) return;
+    if (this.flush().length > this.#maxLength)
+      throw new LimitError(`a record of more than ${this.#maxLength} characters`, getLine());
   }
 
-  push(chunk: string): void {
-    const text = this.#incomplete === '' ? chunk : this.#incomplete + chunk;
-    let start = 0;
-    for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
-      const contentEnd = text.charCodeAt(end - 1) === CARRIAGE_RETURN ? end - 1 : end;
-      this.#onLine(text.slice(start, contentEnd), this.#lineNumber++);
-      start = end + 1;
-    }
-    this.#incomplete = text.slice(start);
-  }
-
-  /** Emits the last line if it has no trailing newline. */
-  finish(): void {
-    if (this.#incomplete !== '') this.#onLine(this.#incomplete, this.#lineNumber);
-    this.drop();
-  }
-
-  /** Discards the buffered text after the last newline. */
-  drop(): void {
-    this.#incomplete = '';
+  /** Parses what it can, and returns the rest. */
+  flush(): string {
+    this.#text = this.#text.slice(this.#parse(this.#text));
+    this.#unparsedLength = this.#text.length;
+    return this.#text;
   }
 }

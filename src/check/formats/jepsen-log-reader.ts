@@ -1,11 +1,12 @@
 import type { Json } from '../../base/lib/json.ts';
+import { LineSplitter } from '../../base/lib/line-splitter.ts';
 import { removeTerminalCodes } from '../../base/lib/terminal-codes.ts';
 import type { EventType } from '../history/event.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { HistoryError, shortenText } from '../history/history-error.ts';
 import { EdnCursor, EdnError, UnfinishedError } from './edn.ts';
 import { EdnReader } from './edn-reader.ts';
-import { type FormatReader, LineSplitter } from './format-reader.ts';
+import type { FormatReader } from './format-reader.ts';
 import { JsonReader } from './json-reader.ts';
 
 /**
@@ -14,13 +15,16 @@ import { JsonReader } from './json-reader.ts';
  */
 const EVENT_PATTERN = /(?:^\[?|\s)(\d+)\s+:(invoke|ok|fail|info)\s+:?([^\s:"]+)(?:\s+(.*))?$/;
 
+/** Jepsen's nemesis injects faults, and is no client. */
+const NEMESIS_PATTERN = /:nemesis\s+:(?:invoke|info)\s/;
+
 /** Matches a line that is cut off in or right after the event type. */
 const TRUNCATED_TYPE_PATTERN = /(?:^\[?|\s)\d+\s+:[a-z]*$/;
 
 /** Matches the start of an embedded EDN or JSON record: `{:` or `{"`. */
 const RECORD_PATTERN = /\{\s*([:"])/;
 /** Matches the event type in such a record: `:type :invoke` or `"type": "invoke"`. */
-const RECORD_TYPE_PATTERN = /\btype"?\s*:?\s*[":](invoke|ok|fail|info)\b/;
+const RECORD_TYPE_PATTERN = /\btype"?\s*(?::\s*)?[":](invoke|ok|fail|info)\b/;
 
 /** Patterns for the first line of files commonly passed by mistake, with a description for the error. */
 const OTHER_FORMATS: readonly (readonly [RegExp, string])[] = [
@@ -36,7 +40,7 @@ const SUPPORTED_FORMATS = 'JSON Lines, a JSON array, EDN maps, a Jepsen log, or 
 
 /**
  * Reads events from Jepsen's `history.txt` and log files, such as `INFO jepsen.util - 0 :invoke :write 1`,
- * and skips all other lines. This is also the fallback reader, so it reports the error for unknown formats.
+ * and notes all other lines. This is also the fallback reader, so it reports the error for unknown formats.
  */
 export class JepsenLogReader implements FormatReader {
   readonly #table: EventTable;
@@ -52,10 +56,14 @@ export class JepsenLogReader implements FormatReader {
   constructor(table: EventTable, firstLineNumber: number) {
     this.#table = table;
     this.#firstLineNumber = firstLineNumber;
-    this.#lines = new LineSplitter(
-      (line, lineNumber) => this.#addLine(removeTerminalCodes(line), lineNumber),
-      firstLineNumber,
-    );
+    this.#lines = new LineSplitter((line, lineNumber) => {
+      for (const part of removeTerminalCodes(line).split('\r')) {
+        const { size } = table;
+        this.#addLine(part, lineNumber);
+        if (table.size === size && part.trim() !== '' && !NEMESIS_PATTERN.test(part))
+          table.unread.add('text', part, lineNumber);
+      }
+    }, firstLineNumber);
   }
 
   push(chunk: string): void {
@@ -65,9 +73,7 @@ export class JepsenLogReader implements FormatReader {
   finish(): void {
     if (isTruncatedEvent(this.#table, removeTerminalCodes(this.#lines.rest))) {
       this.#table.isTruncated = true;
-      this.#lines.drop();
-    }
-    this.#lines.finish();
+    } else this.#lines.finish();
     if (this.#eventStyle === undefined && this.#firstLine !== '')
       throw new HistoryError(
         this.#firstLineNumber,

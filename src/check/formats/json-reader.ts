@@ -1,11 +1,12 @@
 import { isList, type Json, tryParseJson } from '../../base/lib/json.ts';
+import { LIMITS, requireShallow } from '../../base/lib/limits.ts';
 import { hasLongNumber, quoteLongNumbers } from '../../base/lib/long-numbers.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { type CanonicalFields, canonicalizeFields, type RawRecord } from '../history/field-names.ts';
 import { HistoryError, shortenText } from '../history/history-error.ts';
 import { isObject } from '../json-shapes.ts';
 import { FastLineParser, NO_MATCH } from './fast-line.ts';
-import { type FormatReader, isTruncatedRecord } from './format-reader.ts';
+import { type FormatReader, isTruncatedRecord, RecordBuffer } from './format-reader.ts';
 import { addRecord } from './record.ts';
 
 const LINE_FEED = 10;
@@ -19,8 +20,6 @@ const OPEN_BRACE = 123;
 const CLOSE_BRACE = 125;
 /** Returned in place of an offset if the text ends too early, so that the next chunk is needed. */
 const INCOMPLETE = -1;
-/** Maximum nesting depth, to stay well clear of a stack overflow. */
-const MAX_DEPTH = 200;
 const BAD_JSON =
   'bad JSON; expected one object such as {"type":"invoke","process":0,"operation":"read","key":"x"}';
 
@@ -37,8 +36,7 @@ export class JsonReader implements FormatReader {
   #hasLongNumbers = false;
   /** True as long as every object has been on a line by itself. */
   #isOneObjectPerLine = true;
-  /** Unparsed text carried over to the next chunk. */
-  #unparsed = '';
+  readonly #buffer = new RecordBuffer((text) => this.#parseObjects(text), LIMITS.jsonObject);
 
   constructor(table: EventTable, firstLineNumber: number) {
     this.#table = table;
@@ -46,25 +44,24 @@ export class JsonReader implements FormatReader {
   }
 
   push(chunk: string): void {
-    const text = this.#unparsed === '' ? chunk : this.#unparsed + chunk;
-    this.#hasLongNumbers = hasLongNumber(text);
-    this.#unparsed = text.slice(this.#parseObjects(text));
+    this.#buffer.push(chunk, () => this.#lineNumber);
   }
 
   finish(): void {
-    if (this.#unparsed === '') return;
-    if (this.#unparsed.charCodeAt(0) !== OPEN_BRACE) {
-      this.#skipStrayLine(this.#unparsed);
+    const rest = this.#buffer.flush();
+    if (rest === '') return;
+    if (rest.charCodeAt(0) !== OPEN_BRACE) {
+      this.#skipStrayLine(rest);
       return;
     }
-    // The rest starts an object. If it is neither valid nor cut off, `#addObjectOrThrow` reports the error.
-    if (this.#tryParseObject(this.#unparsed) === undefined && isTruncatedRecord(this.#table, this.#unparsed))
-      this.#table.isTruncated = true;
-    else this.#addObjectOrThrow(this.#unparsed);
+    // The rest starts an object. Unless it is cut off, `#addObjectOrThrow` reports the error.
+    if (isTruncatedRecord(this.#table, rest)) this.#table.isTruncated = true;
+    else this.#addObjectOrThrow(rest);
   }
 
   /** Parses all complete objects in `text`. Returns the offset where the unparsed remainder starts. */
   #parseObjects(text: string): number {
+    this.#hasLongNumbers = hasLongNumber(text);
     let position = 0;
     while (position < text.length) {
       const code = text.charCodeAt(position);
@@ -101,7 +98,7 @@ export class JsonReader implements FormatReader {
     // Try the rest of the line first, which saves looking for the matching brace.
     const lineEnd = this.#isOneObjectPerLine ? text.indexOf('\n', start) : INCOMPLETE;
     const hasWholeLine = lineEnd !== INCOMPLETE;
-    if (hasWholeLine && text.charCodeAt(lineEnd - 1) === CLOSE_BRACE) {
+    if (hasWholeLine && lineEnd - start <= LIMITS.record && text.charCodeAt(lineEnd - 1) === CLOSE_BRACE) {
       const record = this.#tryParseObject(text.slice(start, lineEnd));
       if (record !== undefined) {
         this.#addRecords(record);
@@ -143,13 +140,15 @@ export class JsonReader implements FormatReader {
 
   #tryParseObject(text: string): RawRecord | undefined {
     const parsed = tryParseJson(this.#hasLongNumbers ? quoteLongNumbers(text) : text) as Json | undefined;
+    if (text.length > 2 * LIMITS.depth) requireShallow(parsed, this.#lineNumber);
     return isObject(parsed) ? parsed : undefined;
   }
 
   /** Skips stray program output between events. Throws before the first event, and for a corrupt event. */
   #skipStrayLine(line: string): void {
-    if (this.#table.size > 0 && !line.includes('"type"')) return;
-    throw new HistoryError(this.#lineNumber, `${shortenText(line.trimEnd())}; expected a JSON object`);
+    this.#table.unread.add('text', line, this.#lineNumber);
+    if (this.#table.size === 0 || /"type"|^[^\w{]*\{\s*"/.test(line))
+      throw new HistoryError(this.#lineNumber, `${shortenText(line.trimEnd())}; expected a JSON object`);
   }
 }
 
@@ -177,7 +176,7 @@ function looksLikeHistoryRecord({ type, callTime, time, process, operation }: Ca
 
 /**
  * Returns the offset after the brace that closes the object at `start`, or `INCOMPLETE`. Stops early at
- * `MAX_DEPTH`, so that the caller reports bad JSON.
+ * `LIMITS.depth`, so that the caller reports bad JSON.
  */
 function findObjectEnd(text: string, start: number): number {
   let depth = 0;
@@ -187,7 +186,7 @@ function findObjectEnd(text: string, start: number): number {
       position = findStringEnd(text, position);
       if (position === INCOMPLETE) return INCOMPLETE;
     } else if (code === OPEN_BRACE || code === OPEN_BRACKET) {
-      if (++depth > MAX_DEPTH) return position;
+      if (++depth > LIMITS.depth) return position;
     } else if ((code === CLOSE_BRACE || code === CLOSE_BRACKET) && --depth === 0) return position + 1;
   }
   return INCOMPLETE;
@@ -204,7 +203,7 @@ function findStringEnd(text: string, start: number): number {
 }
 
 /** Matches a JSON string, bracket or newline. Strings match whole, to skip the brackets inside them. */
-const TOKEN = /"(?:[^"\\]|\\.)*"|[[\]{}\n]/g;
+const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[[\]{}\n]/g;
 
 /** For each top-level array in a JSON document, returns the 0-based line on which each object starts. */
 function findRecordLines(document: string): readonly (readonly number[])[] {

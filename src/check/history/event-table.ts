@@ -4,6 +4,7 @@ import { isPair } from '../json-shapes.ts';
 import type { EventType, ProcessName } from './event.ts';
 import type { Outcome } from './history.ts';
 import type { HistoryError } from './history-error.ts';
+import { UnreadInput } from './unread-input.ts';
 import { ABSENT, ValueTable } from './value-table.ts';
 
 /** Numeric codes for the `type` column. */
@@ -41,6 +42,7 @@ export class EventTable {
   hasValuesInFailures = false;
   /** True if the file ends mid-record. The partial record is dropped. */
   isTruncated = false;
+  readonly unread: UnreadInput = new UnreadInput();
   /** The error for the first time of an event that could not be read. It matters only if events are sorted. */
   unreadableTime: HistoryError | undefined;
   /** The dates so far that have their year last, and whether each leaves open which number is the month. */

@@ -1,4 +1,5 @@
 /** Where the text of a snapshot goes and comes from: a file, a pipe, or `-` for the standard streams. */
+
 import { randomUUID } from 'node:crypto';
 import {
   closeSync,
@@ -12,9 +13,9 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { PRIVATE_FILE_MODE } from '../../base/os/make-folder.ts';
 import { readInChunks } from '../../base/os/read-in-chunks.ts';
+import { readLines } from '../../base/os/read-stream.ts';
 import { explainFailedWrite, explainFileError } from '../../base/os/system-error.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import { err, out } from '../output.ts';
@@ -85,7 +86,7 @@ export function openSnapshotSource(path: string): SnapshotSource {
   const openStream = () => createReadStream('', { fd, start: 0, autoClose: false });
   return {
     path,
-    readLines: () => createInterface({ input: openStream(), crlfDelay: Number.POSITIVE_INFINITY }),
+    readLines: () => readLines(openStream(), path),
   };
 }
 

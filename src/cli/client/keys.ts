@@ -1,10 +1,10 @@
 /** Implements `put`, `delete` and `list`. */
 
 import { isUtf8 } from 'node:buffer';
-import { buffer } from 'node:stream/consumers';
 import type { Level } from '../../base/model/operation.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { parseDuration, parseInteger } from '../../base/os/parse-number.ts';
+import { readPipedBytes } from '../../base/os/read-stream.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
 import type { ListEntry } from '../../store/client/key-page.ts';
 import { type ListOptions, ListRefusedError } from '../../store/client/list.ts';
@@ -101,7 +101,7 @@ function findEtag(text: string | undefined, parse: (text: string) => unknown): s
 }
 
 async function readStandardInput(): Promise<string> {
-  const bytes = await buffer(process.stdin);
+  const bytes = await readPipedBytes();
   if (isUtf8(bytes)) return bytes.toString();
   throw badInput('standard input is not text in UTF-8: encode it first, for example with base64');
 }

@@ -1,8 +1,10 @@
 /** Shared by the client commands (`get`, `put`, …): creates the client, and prints its responses. */
+
 import { readFileSync } from 'node:fs';
+import { requireShallow } from '../../base/lib/limits.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { explainFileError } from '../../base/os/system-error.ts';
-import { badInput, badUsage, UserError } from '../../base/os/user-error.ts';
+import { badInput, badUsage, UserError, withinLimits } from '../../base/os/user-error.ts';
 import type { Answer } from '../../store/client/answer.ts';
 import { Client } from '../../store/client/client.ts';
 import {
@@ -110,6 +112,7 @@ export function parseValueArgument(text: string): unknown {
   } catch {
     return text;
   }
+  withinLimits('the value', () => requireShallow(value));
   // The line break that `echo` adds does not count.
   if (typeof value === 'number') return JSON.stringify(value) === text.replace(/\r?\n$/, '') ? value : text;
   const lossyNumber = findLossyNumber(text);

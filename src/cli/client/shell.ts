@@ -1,5 +1,5 @@
-import { createInterface } from 'node:readline';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { readLines } from '../../base/os/read-stream.ts';
 import { UserError } from '../../base/os/user-error.ts';
 import type { Answer } from '../../store/client/answer.ts';
 import type { Client } from '../../store/client/client.ts';
@@ -32,7 +32,7 @@ const RESPONSE_FORMATTERS = new Map([
 /** Implements `shell`: a REPL for a running cluster. At `exit` or the end of input, it prints latencies. */
 export async function shell(client: Client): Promise<ExitStatus> {
   const isInteractive = process.stdin.isTTY === true;
-  const lines = createInterface({ input: process.stdin });
+  const lines = readLines(process.stdin, 'the standard input');
   const prompt = () => (isInteractive ? out.write('orrery> ') : undefined);
   if (isInteractive) out.line(HELP);
   const latencies = new RequestLatencies();
@@ -47,7 +47,6 @@ export async function shell(client: Client): Promise<ExitStatus> {
       isInDoubt = true;
     prompt();
   }
-  lines.close();
   out.lines(latencies.format());
   return isInDoubt ? EXIT.undecided : EXIT.ok;
 }

@@ -1,7 +1,8 @@
 /** Implements `store txn` and `store locks`. */
-import { text } from 'node:stream/consumers';
+
 import { tryParseJson } from '../../base/lib/json.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { readPipedBytes } from '../../base/os/read-stream.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
 import type { Client } from '../../store/client/client.ts';
@@ -16,7 +17,7 @@ const EXAMPLE = '{"read":["a"],"put":[{"key":"b","value":1}]}';
 export async function sendTransaction(client: Client, argument: string | undefined): Promise<ExitStatus> {
   if (argument === undefined && process.stdin.isTTY)
     throw badUsage(`missing argument: a transaction, such as '${EXAMPLE}'`);
-  const json = argument ?? (await text(process.stdin));
+  const json = argument ?? new TextDecoder().decode(await readPipedBytes());
   const parsed = tryParseJson(json);
   const isObject = (part: unknown) => typeof part === 'object' && part !== null && !Array.isArray(part);
   const hasLists =

@@ -1,5 +1,6 @@
-import type { Json } from '../../base/lib/json.ts';
-import { badUsage } from '../../base/os/user-error.ts';
+import { type Json, tryParseJson } from '../../base/lib/json.ts';
+import { requireShallow } from '../../base/lib/limits.ts';
+import { badUsage, withinLimits } from '../../base/os/user-error.ts';
 import type { ModelName } from '../../check/judge-model.ts';
 import { ISOLATION_LEVELS } from '../../check/models/isolation.ts';
 import { STANDARD_INPUT } from '../arguments.ts';
@@ -113,9 +114,7 @@ export const checkCommand = defineCommand({
 
 function parseJsonOrText(text: string | undefined): Json | undefined {
   if (text === undefined) return undefined;
-  try {
-    return JSON.parse(text) as Json;
-  } catch {
-    return text;
-  }
+  const value = tryParseJson(text) as Json | undefined;
+  withinLimits('the value of a flag', () => requireShallow(value));
+  return value === undefined ? text : value;
 }

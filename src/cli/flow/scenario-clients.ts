@@ -1,7 +1,8 @@
 /** Reads and replaces the clients in the text of a scenario. */
 
-import { type Document, isMap, isScalar, parseDocument, stringify, visit } from 'yaml';
+import { type Document, isMap, isScalar, stringify, visit } from 'yaml';
 import { toPlainValue } from '../../sim/scenario/file/convert-yaml-tree.ts';
+import { cleanYaml, parseYaml } from '../../sim/scenario/file/parse-yaml.ts';
 
 export const FLOW_FILE = 'flow.mjs';
 export const FLOW_COMMAND = `node ${FLOW_FILE}`;
@@ -19,13 +20,13 @@ export class ScenarioClients {
 
   /** @param text of a valid scenario */
   constructor(text: string) {
-    this.#document = parseDocument(text, { merge: true });
+    this.#document = parseYaml(text, { merge: true }).document;
     visit(this.#document, {
       Scalar(_, node) {
         node.value = toPlainValue(node.value, node.source);
       },
     });
-    this.#text = text;
+    this.#text = cleanYaml(text);
     this.#clients = (Object.entries(this.#document.toJS().clients ?? {}) as Clients).filter(
       ([, { setup }]) => !setup,
     );

@@ -1,13 +1,14 @@
 /** Reads a `dbg.log`, the log of a student's program, in whatever encoding it was handed in. */
+import { LineSplitter } from '../../base/lib/line-splitter.ts';
 import { type FileDecoder, NotTextError, TextFileDecoder } from '../../base/os/decode-text.ts';
 import { readInChunks } from '../../base/os/read-in-chunks.ts';
-import { FileError, UserError } from '../../base/os/user-error.ts';
+import { FileError, UserError, withinLimits } from '../../base/os/user-error.ts';
 
 /** Decodes each byte as one character, and so never fails. */
 const LATIN1_DECODER: FileDecoder = { write: (chunk: Buffer) => chunk.toString('latin1'), end: () => {} };
 const EXPECTED_INPUT = 'a dbg.log that can be read';
 
-/** Streams the text of a log, in chunks that may end in the middle of a line. */
+/** Streams the text of a log, in chunks of whole lines. */
 type ReadChunks = (onChunk: (chunk: string) => void) => void;
 
 /**
@@ -16,13 +17,24 @@ type ReadChunks = (onChunk: (chunk: string) => void) => void;
  */
 export function readLogFile<Result>(path: string, parse: (readChunks: ReadChunks) => Result): Result {
   const parseWith = (decoder: FileDecoder): Result =>
-    parse((onChunk) => readInChunks(path, EXPECTED_INPUT, (text) => onChunk(normalizeSpace(text)), decoder));
+    parse((onChunk) => withinLimits(path, () => readWholeLines(path, decoder, onChunk)));
   try {
     return parseWith(new TextFileDecoder());
   } catch (error) {
     if (!(error instanceof UserError && error.cause instanceof NotTextError)) throw error;
     return parseWith(LATIN1_DECODER);
   }
+}
+
+function readWholeLines(path: string, decoder: FileDecoder, onChunk: (chunk: string) => void): void {
+  const lines: string[] = [];
+  const splitter = new LineSplitter((line) => lines.push(line));
+  const onText = (text: string): void => {
+    splitter.push(normalizeSpace(text));
+    if (lines.length > 0) onChunk(`${lines.splice(0).join('\n')}\n`);
+  };
+  readInChunks(path, EXPECTED_INPUT, onText, decoder);
+  onChunk(splitter.rest);
 }
 
 /** Converts CR to LF, and tabs and no-break spaces to spaces. CRLF yields a harmless empty line. */

@@ -1,10 +1,11 @@
 /** Reads the settings of `serve` and `cluster` from flags, `ORRERY_*` variables and a config file. */
+
 import { isIPv6 } from 'node:net';
-import { parseDocument } from 'yaml';
 import { findSimilarName } from '../../base/lib/similar-name.ts';
 import { parseInteger } from '../../base/os/parse-number.ts';
 import { readText } from '../../base/os/read-text.ts';
-import { badInput, badUsage } from '../../base/os/user-error.ts';
+import { badInput, badUsage, withinLimits } from '../../base/os/user-error.ts';
+import { parseYaml, toValue } from '../../sim/scenario/file/parse-yaml.ts';
 import type { Configuration, ConfigurationSource } from '../../store/server/configuration.ts';
 import { readConfiguration, toKebabCase } from '../../store/server/configuration.ts';
 import { NODE_SETTINGS } from '../../store/server/node-settings.ts';
@@ -130,11 +131,9 @@ function readEnvironment(environment: NodeJS.ProcessEnv): ConfigurationSource {
 
 /** Reads a YAML or JSON config file. Keys may be in kebab case, like flags, or in camel case. */
 function readConfigFile(path: string): ConfigurationSource {
-  const document = parseDocument(readText(path, 'configuration'));
-  const [error] = document.errors;
-  // Keep only the first line: the rest quotes the file, which may contain a token.
-  if (error !== undefined) throw badInput(`${path}: ${error.message.split('\n')[0]}`);
-  const values: unknown = document.toJS();
+  const { document, problem } = withinLimits(path, () => parseYaml(readText(path, 'configuration')));
+  if (problem !== undefined) throw badInput(`${path}: ${problem}`);
+  const values = toValue(document);
   if (typeof values !== 'object' || values === null || Array.isArray(values))
     throw badInput(`${path}: must be a mapping; allowed keys: ${SETTING_NAMES.map(toKebabCase).join(', ')}`);
   const originalNames = new Map(Object.keys(values).map((name) => [toCamelCase(name), name]));

@@ -71,11 +71,23 @@ export function describeFinding(diagnosed: Diagnosed): RecordedFinding {
     outcomes: outcomes.map((outcome) => ({ label: outcome.label, statuses: listStatuses(outcome.run) })),
     differences,
     ...(advice !== undefined && { advice }),
+    ...noteMissingSources(diagnosed),
     ...(ignorable.length > 0 && { ignorable }),
     trial: toTrialPlan(diagnosed),
     schedule,
     record: record && markCause(record, diagnosed, `${title}: ${effect}`),
   };
+}
+
+function noteMissingSources({
+  cause: { statements },
+  record,
+}: Diagnosed): Pick<RecordedFinding, 'sourceNote'> {
+  if (record === undefined || statements.length === 0 || statements.some(({ source }) => source)) return {};
+  const reason = record.traffic.exchanges.some(({ isOriginLost }) => isOriginLost)
+    ? 'they come from a second run, which took another course'
+    : 'the application has reported none. Node, Python, Ruby and PHP usually do; Bun, Deno and other runtimes do not';
+  return { sourceNote: `No source lines are shown, since ${reason}.` };
 }
 
 function listStatuses({ responses }: Observation): readonly (number | null)[] {

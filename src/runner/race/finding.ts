@@ -61,6 +61,8 @@ export interface RaceFinding {
   readonly outcomes: readonly { readonly label: string; readonly statuses: readonly (number | null)[] }[];
   readonly differences: readonly Difference[];
   readonly advice?: string;
+  /** Why no statement has a `source`. */
+  readonly sourceNote?: string;
   /** Tables or columns that may be mere bookkeeping. With a line `ignore NAME` the outcome would be right. */
   readonly ignorable?: readonly string[];
   /** A summary of `schedule`. */

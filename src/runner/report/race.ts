@@ -20,7 +20,7 @@ const MAX_SAME_CAUSE = 3;
  * @param twin the key of a finding with the same cause, whose statements have been shown
  */
 export function formatRaceFinding(finding: RaceFinding, paint: Paint, twin?: string): readonly string[] {
-  const { kind, title, effect, statements, advice, ignorable = [] } = finding;
+  const { kind, title, effect, statements, advice, sourceNote, ignorable = [] } = finding;
   const heading = `${paint.bad(kind.toUpperCase())}  ${paint.strong(sanitize(title))}`;
   if (twin !== undefined)
     return [heading, `  wrong: ${sanitize(effect)}`, `  The cause is that of ${sanitize(twin)}.`];
@@ -41,7 +41,7 @@ export function formatRaceFinding(finding: RaceFinding, paint: Paint, twin?: str
     ...formatTable(rows),
     ...formatOutcomes(finding, paint),
     `  wrong: ${sanitize(effect)}`,
-    ...(advice === undefined ? [] : [`  ${advice}`]),
+    ...[advice, sourceNote].flatMap((text) => (text === undefined ? [] : `  ${text}`)),
     ...ignorable.map(
       (name) =>
         `  If that is harmless, such as a log, a rate limit or a lookup, add to orrery-accepted.txt: ignore ${sanitize(name)}`,

@@ -2,11 +2,13 @@
  * Fills in `${host}`, `${index}`, `${address}` and `${peers}`, which let the hosts of a cluster share one command.
  * `${address.db1}` and `${peers.db}` are about others, and `${peers:{host}:2380}` has a template for each peer.
  */
+import { mapTexts } from '../../base/lib/json.ts';
 import type { ProcessPlan, ServiceHost } from '../scenario/services.ts';
 import { getAddress, HostNames } from './addresses.ts';
 
 const PLACEHOLDER =
   /\$(\$?)\{(host|index|address|peers)(?:\.([\w-]+))?(?::(?![-=?+])((?:[^{}]|\{\w+\})*))?\}/g;
+const FILLED_FIELDS = ['command', 'prepare', 'env', 'args', 'files', 'ready'];
 /** A file that starts with `#!`, or a command line such as `sh -c …`. */
 const SCRIPT = /^#!|\b(?:ba|da|z)?sh(?: -\w+)* -\w*c /;
 
@@ -16,18 +18,22 @@ export function fillPlaceholders(hosts: readonly ServiceHost[]): readonly Servic
   return hosts.map(({ number, process: plan }) => {
     if (plan === undefined) return { number };
     const fill = (text: string): string => fillText(text, names, number, plan);
-    const { service: _, ...fields } = plan;
-    const filled = Object.entries(fields)
-      .filter(([name]) => ['command', 'prepare', 'env', 'args', 'files', 'ready'].includes(name))
-      .map(([name, value]) => [name, mapTexts(value, fill)]);
-    return { number, process: { ...plan, ...Object.fromEntries(filled) } };
+    return { number, process: { ...plan, ...mapFilledTexts(plan, fill) } };
   });
 }
 
-function mapTexts(value: unknown, change: (text: string) => string): unknown {
-  if (typeof value === 'string') return change(value);
-  if (Array.isArray(value)) return value.map(change);
-  return Object.fromEntries(Object.entries(value ?? {}).map(([name, text]) => [name, change(text)]));
+/** Returns the fields of a service in the form from which `fillPlaceholders` gives their texts back. */
+export function escapePlaceholders(fields: object): Readonly<Record<string, unknown>> {
+  return mapFilledTexts(fields, (text) => text.replace(PLACEHOLDER, '$$$&'));
+}
+
+function mapFilledTexts(fields: object, change: (text: string) => string): Readonly<Record<string, unknown>> {
+  return Object.fromEntries(
+    Object.entries(fields).map(([name, value]) => [
+      name,
+      FILLED_FIELDS.includes(name) ? mapTexts(value, change) : value,
+    ]),
+  );
 }
 
 function fillText(text: string, names: HostNames, host: number, plan: ProcessPlan): string {

@@ -1,7 +1,8 @@
 /** The entry of `compose.cjs`. It is a bundle of its own, so that no other command loads its parsers. */
+
 import { must } from '../../base/lib/assert.ts';
 import { quotePath } from '../../base/os/quote.ts';
-import { badInput } from '../../base/os/user-error.ts';
+import { badInput, withinLimits } from '../../base/os/user-error.ts';
 import { ProgramError } from '../native/program-error.ts';
 import { NO_COMMAND } from './application.ts';
 import { correctDraft, LOCAL_HOSTS } from './corrections.ts';
@@ -82,7 +83,7 @@ function toScenario(draft: Draft, project: Folder, shell: ShellVariables): Draft
 
 function readOrRefuse(project: Folder, shell: ShellVariables): Draft {
   try {
-    return readProject(project, shell);
+    return withinLimits('a file of this project', () => readProject(project, shell));
   } catch (error) {
     throw error instanceof ProgramError ? badInput(`a command of this project: ${error.message}`) : error;
   }

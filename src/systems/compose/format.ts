@@ -1,6 +1,7 @@
 /** Writes a draft as a scenario for people to read and edit. */
 
 import { Document, isCollection, isScalar, isSeq, visit } from 'yaml';
+import { escapePlaceholders } from '../../sim/kernel/placeholders.ts';
 import { SERVER_PORTS } from '../../sim/scenario/services.ts';
 import { quoteWord } from '../native/command-words.ts';
 import type { Application, Draft, Server } from './draft.ts';
@@ -23,7 +24,7 @@ export function formatScenario(
 ): string {
   const shareEnv = createSharer();
   const services = [
-    ...servers.map((server) => ({ ...server, fields: toServerFields(server) })),
+    ...servers.map((server) => ({ ...server, fields: escapePlaceholders(toServerFields(server)) })),
     ...mailServers.map((server) => ({
       ...server,
       fields: { use: 'smtp', port: server.port, aliases: server.aliases },
@@ -155,7 +156,7 @@ function toApplicationFields(application: Application, shareEnv: (env: Fields) =
   const { command, cwd, port, hosts, after, ready, aliases, envFiles, env } = application;
   // `port` sets PORT.
   const variables = [...env].filter(([name, value]) => name !== 'PORT' || value !== `${port}`);
-  return {
+  const fields = escapePlaceholders({
     command,
     cwd: cwd === '.' ? undefined : cwd,
     port,
@@ -168,8 +169,9 @@ function toApplicationFields(application: Application, shareEnv: (env: Fields) =
     volumes: application.volumes?.slice(),
     files: { ...application.files },
     envFile: envFiles.length === 1 ? envFiles[0] : [...envFiles],
-    env: variables.length === 0 ? undefined : shareEnv(Object.fromEntries(variables)),
-  };
+    env: Object.fromEntries(variables),
+  });
+  return { ...fields, env: shareEnv(fields['env'] as Fields) };
 }
 
 function formatComments(comments: readonly string[]): string {

@@ -1,6 +1,8 @@
 /** Reads the `.env` files of a project, and decides what a scenario may show of each value. */
+
 import { basename, dirname } from 'node:path';
 import { parseComposeEnv, parseNodeEnv } from '../../base/lib/env-file.ts';
+import { withinLimits } from '../../base/os/user-error.ts';
 import { ENV_REFERENCE, readEnvText } from '../services/load/env-files.ts';
 import type { Folder } from './folder.ts';
 import { formatUrl, parseUrl, type ServerUrl } from './server-url.ts';
@@ -72,11 +74,14 @@ export function readEnvFiles(
   for (const file of files) {
     const text = readEnvText(project.locate(file));
     const literals = parseNodeEnv(text);
-    for (const [name, value] of parseComposeEnv(
-      text,
-      (other) => outer.get(other)?.value,
-      (other) => variables.get(other)?.value,
-    ))
+    const values = withinLimits(file, () =>
+      parseComposeEnv(
+        text,
+        (other) => outer.get(other)?.value,
+        (other) => variables.get(other)?.value,
+      ),
+    );
+    for (const [name, value] of values)
       variables.set(name, { value, shown: hideSecret(name, value), file, literal: literals.get(name) });
   }
   return variables;

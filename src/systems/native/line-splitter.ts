@@ -9,7 +9,8 @@ export class LineSplitter {
 
   /** Returns the lines that `bytes` complete. */
   write(bytes: Uint8Array): readonly string[] {
-    const lines = `${this.#partialLine}${this.#decoder.write(bytes)}`.split('\n');
+    const lines = this.#decoder.write(bytes).split('\n');
+    lines[0] = this.#partialLine + lines[0];
     this.#partialLine = lines.pop() ?? '';
     return lines;
   }

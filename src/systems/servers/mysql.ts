@@ -64,8 +64,8 @@ export function getMysqlRecipe(settings: RecipeSettings): Recipe {
   const logins = users.map((name) => [
     client,
     '--no-defaults',
-    '--ssl-mode=DISABLED',
-    '--get-server-public-key',
+    // Beside a MySQL without its client, `mysql` may be a link to that of MariaDB, which has other options.
+    ...(basename(client) === 'mariadb' ? ['--skip-ssl'] : ['--ssl-mode=DISABLED', '--get-server-public-key']),
     '-h127.0.0.1',
     `-P${port}`,
     `--user=${name}`,

@@ -1,9 +1,17 @@
 /** The entry of `openapi.cjs`. It is a bundle of its own, so that no other command loads its libraries. */
-import { existsSync, realpathSync } from 'node:fs';
-import { join, resolve, sep } from 'node:path';
+
+import { existsSync, realpathSync, statSync } from 'node:fs';
+import { basename, join, resolve, sep } from 'node:path';
 import { $RefParser, type FileInfo, JSONParserErrorGroup } from '@apidevtools/json-schema-ref-parser';
-import { parse } from 'yaml';
-import { type Description, type DescriptionText, isObject, isScalar } from '../description.ts';
+import { InputBudget, LimitError } from '../../../base/lib/limits.ts';
+import { cleanYaml, parseYaml, toValue } from '../../../sim/scenario/file/parse-yaml.ts';
+import {
+  type Description,
+  type DescriptionText,
+  isObject,
+  isScalar,
+  MAX_DESCRIPTION_BYTES,
+} from '../description.ts';
 import { readOperations, toList, toObject } from './operations.ts';
 
 const MAX_OPERATIONS = 1000;
@@ -17,15 +25,28 @@ export async function parseDescription(
 ): Promise<Description | string> {
   const parser = new $RefParser();
   const problems = new Set<string>();
+  const budget = new InputBudget(MAX_DESCRIPTION_BYTES);
+  // The library goes on after an error in a referenced file.
+  let excess: string | undefined;
+  const readPart = (file: string): string => {
+    try {
+      if (excess !== undefined) return '{}';
+      if (statSync(file).size > MAX_DESCRIPTION_BYTES) throw new LimitError(`${basename(file)} is too large`);
+      return cleanYaml(budget.addFile(readFile(file)));
+    } catch (error) {
+      if (error instanceof LimitError) excess = error.message;
+      throw error;
+    }
+  };
   const read = ({ url }: FileInfo): string => {
     const file = folder !== undefined && url.startsWith('/') ? decodeURIComponent(url) : '';
     if (existsSync(file) && realpathSync(file).startsWith(join(realpathSync(folder ?? '.'), sep)))
-      return readFile(file);
+      return readPart(file);
     problems.add(`${shorten(file || url)} is no file of the project, and is not fetched`);
     return '{}';
   };
   try {
-    const document = parseText(text);
+    const document = parseText(budget.addFile(text), budget);
     if (!isObject(document) || !/^[23]\b/.test(`${document['openapi'] ?? document['swagger']}`))
       return 'it has no field openapi or swagger with the version 2 or 3';
     if (Object.keys(toObject(document['paths'])).length > MAX_OPERATIONS)
@@ -40,6 +61,7 @@ export async function parseDescription(
       return shorten(error instanceof Error ? error.message : `${error}`);
     for (const { message } of error.errors) problems.add(shorten(message));
   }
+  if (excess !== undefined) return excess;
   const { paths, servers, basePath, components, securityDefinitions, consumes } = toObject(parser.schema);
   const operations = readOperations(paths, consumes, (reference) =>
     problems.add(shorten(`the reference ${reference} forms a circle`)),
@@ -59,12 +81,14 @@ export async function parseDescription(
   };
 }
 
-function parseText(text: string): unknown {
+function parseText(text: string, budget: InputBudget): unknown {
   try {
     return JSON.parse(text);
   } catch {
     // This is slower, and also says in which line JSON is damaged.
-    return parse(text, { merge: true, uniqueKeys: false, logLevel: 'error', maxAliasCount: 10_000 });
+    const { document, problem } = parseYaml(text, { merge: true, uniqueKeys: false }, budget);
+    if (problem !== undefined) throw new SyntaxError(problem);
+    return toValue(document);
   }
 }
 

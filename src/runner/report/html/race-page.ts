@@ -89,7 +89,7 @@ function formatCard(
   twins: readonly RaceGroup[],
   saved: ReadonlyMap<string, SavedFinding>,
 ): readonly string[] {
-  const { key, kind, effect, advice, ignorable = [], statements, alsoShownBy } = finding;
+  const { key, kind, effect, advice, sourceNote, ignorable = [], statements, alsoShownBy } = finding;
   const { command, excerpts = [] } = saved.get(key) ?? {};
   const formatTitle = (one: RaceGroup): string => {
     const link = saved.get(one.key)?.link;
@@ -110,6 +110,7 @@ function formatCard(
     formatRow(found, 'bad'),
     ...right.map((row) => formatRow(row, 'right')),
     '</table></div><div>',
+    ...(sourceNote === undefined ? [] : [`<p class="faint">${toText(sourceNote)}</p>`]),
     ...(advice === undefined ? [] : [`<p class="advice"><strong>Fix.</strong> ${toText(advice)}</p>`]),
     ...ignorable.map(
       (name) =>

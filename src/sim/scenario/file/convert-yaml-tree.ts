@@ -1,12 +1,13 @@
-import { type Document, isAlias, isMap, isScalar, isSeq, type ParsedNode } from 'yaml';
+import { isAlias, isMap, isScalar, isSeq, type ParsedNode } from 'yaml';
 import { type Place, ScenarioError } from '../scenario-error.ts';
+import type { ParsedYaml } from './parse-yaml.ts';
 import type { LocatedContent, PositionTree } from './positions.ts';
 
 /** The maximum nesting depth of lists and maps in a testcase. */
-export const MAX_DEPTH = 40;
+const MAX_DEPTH = 40;
 const MAX_VALUES = 200_000;
 const MAX_ALIASES = 1000;
-const ALLOWED_SIZE = `at most ${MAX_VALUES} values, ${MAX_ALIASES} aliases and ${MAX_DEPTH} levels, counted with all aliases expanded`;
+export const ALLOWED_SIZE = `at most ${MAX_VALUES} values, ${MAX_ALIASES} aliases and ${MAX_DEPTH} levels, counted with all aliases expanded`;
 
 /**
  * Converts the `yaml` package's syntax tree into plain JavaScript values, plus a parallel tree of source
@@ -15,7 +16,7 @@ const ALLOWED_SIZE = `at most ${MAX_VALUES} values, ${MAX_ALIASES} aliases and $
  * @throws ScenarioError if the document exceeds a size limit
  */
 export function convertYamlTree(
-  document: Document.Parsed,
+  targets: ParsedYaml['targets'],
   contents: ParsedNode,
   getPlace: (offset: number) => Place,
 ): LocatedContent {
@@ -30,8 +31,7 @@ export function convertYamlTree(
     if (isAlias(parsedNode)) aliasCount += 1;
     if (valueCount > MAX_VALUES || aliasCount > MAX_ALIASES || depth > MAX_DEPTH)
       throw new ScenarioError(place, 'the file is too large', ALLOWED_SIZE);
-    const node = isAlias(parsedNode) ? parsedNode.resolve(document) : parsedNode;
-    if (node === undefined) throw new ScenarioError(place, 'unknown anchor', 'an anchor defined earlier');
+    const node = isAlias(parsedNode) ? targets.get(parsedNode) : parsedNode;
     const children = new Map<string, PositionTree>();
     const positions: PositionTree = { valuePlace: place, keyPlace, children };
     const addChild = (key: string, child: LocatedContent): unknown => {

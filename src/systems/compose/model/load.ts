@@ -1,6 +1,8 @@
 /** Builds the model of a project's compose files: interpolation, then `extends`, `include`, merging and profiles. */
+
 import { dirname } from 'node:path';
-import { badInput } from '../../../base/os/user-error.ts';
+import { InputBudget, requireDepth } from '../../../base/lib/limits.ts';
+import { badInput, withinLimits } from '../../../base/os/user-error.ts';
 import type { Folder } from '../folder.ts';
 import type { Variables } from '../variables.ts';
 import { type Fields, mapFields, toFields, toList, toText } from './fields.ts';
@@ -17,6 +19,8 @@ export interface VariableSource {
   fillUnset(name: string): string;
 }
 
+/** What a character of a service counts in the budget, each time that it is read or extended. */
+const MERGE_COST = 8;
 const USUAL_NAMES = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
 
 export function listDevelopmentFiles(project: Folder): readonly string[] {
@@ -92,6 +96,9 @@ interface OpenFile extends ComposeFile {
 
 class Loader {
   readonly unset = new Set<string>();
+  readonly #budget = new InputBudget();
+  /** Many services may extend the same file. */
+  readonly #parsed = new Map<string, ComposeFile & { readonly scope: Variables }>();
   readonly #project: Folder;
   readonly #source: VariableSource;
 
@@ -117,6 +124,7 @@ class Loader {
     let model: Fields = {};
     for (const path of paths) {
       if (callers.includes(path)) throw badInput(`${path}: includes or extends itself; remove the cycle`);
+      withinLimits(path, () => requireDepth(callers.length));
       const file = this.#open(path, folder, scope);
       const { include, services, secrets, configs } = file.fields;
       for (const other of toList(include))
@@ -143,7 +151,16 @@ class Loader {
       this.unset.add(name);
       return this.#source.fillUnset(name);
     };
-    return { ...parseComposeFile(this.#project, path, scope, onUnset), path, folder, scope };
+    const known = this.#parsed.get(path);
+    const file =
+      known?.scope === scope
+        ? known
+        : {
+            ...withinLimits(path, () => parseComposeFile(this.#project, path, scope, onUnset, this.#budget)),
+            scope,
+          };
+    this.#parsed.set(path, file);
+    return { ...file, path, folder };
   }
 
   #readService(file: OpenFile, name: string, callers: readonly string[]): Fields {
@@ -153,6 +170,10 @@ class Loader {
     const written = toFields(fields['services'])[name];
     if (written === undefined)
       throw badInput(`${path}: no service ${name}; correct the extends that names it`);
+    withinLimits(path, () => {
+      requireDepth(callers.length);
+      this.#budget.expansion.spend(MERGE_COST * JSON.stringify(written).length);
+    });
     const { extends: parent, ...own } = normalizeService(written, folder, scope);
     if (parent === undefined) return own;
     const { service, file: otherPath } = toLongForm(parent, 'service');

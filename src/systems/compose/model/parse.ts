@@ -1,8 +1,10 @@
-import { isNode, isPair, parseDocument, visit } from 'yaml';
+import { isNode, isPair, visit } from 'yaml';
 import { interpolate } from '../../../base/lib/interpolate.ts';
+import type { InputBudget } from '../../../base/lib/limits.ts';
 import { badInput } from '../../../base/os/user-error.ts';
+import { parseYaml, toValue } from '../../../sim/scenario/file/parse-yaml.ts';
 import type { Folder } from '../folder.ts';
-import type { Variables } from '../variables.ts';
+import { listReferences, type Variables } from '../variables.ts';
 import { type Fields, isFields, mapFields, toFields } from './fields.ts';
 import type { FieldPath } from './merge.ts';
 
@@ -24,30 +26,33 @@ const COPIED_FIELDS = [
 
 /**
  * Parses and interpolates one file.
- * @throws UserError
+ * @throws UserError, LimitError
  */
 export function parseComposeFile(
   project: Folder,
   file: string,
   scope: Variables,
   onUnset: (name: string) => string,
+  budget: InputBudget,
 ): ComposeFile {
   const fill = (value: unknown, path: FieldPath): unknown => {
     if (Array.isArray(value)) return value.map((item) => fill(item, path));
     if (isFields(value)) return mapFields(value, (item, key) => fill(item, [...path, key]));
     const form = path.slice(2).some((key) => COPIED_FIELDS.includes(key)) ? 'shown' : 'value';
-    return typeof value === 'string' ? interpolate(value, (name) => scope.get(name)?.[form], onUnset) : value;
+    if (typeof value !== 'string') return value;
+    // Unlike the other placeholders, this one has no escape.
+    const [name] = form === 'shown' ? listReferences(value) : [];
+    if (name !== undefined)
+      throw badInput(
+        `${file}: ${path.join('.')} has the text \${envFile.${name}}, which a scenario would fill in; move it to an env_file`,
+      );
+    return interpolate(value, (other) => scope.get(other)?.[form], onUnset, budget.expansion);
   };
   if (!project.hasFile(file)) throw badInput(`${file}: no such compose file; correct the path that names it`);
-  const document = parseDocument(project.read(file).replace(/\r\n?/g, '\n'), {
-    merge: true,
-    intAsBigInt: true,
-    logLevel: 'error',
-  });
-  // The rest of the message quotes the file, which may hold secrets.
-  const refuse = ({ message }: Error): Error =>
-    badInput(`${file}: ${message.split(/:?\n/)[0]}; correct the file`);
-  if (document.errors[0] !== undefined) throw refuse(document.errors[0]);
+  const text = budget.addFile(project.read(file)).replaceAll('\r\n', '\n');
+  const { document, problem } = parseYaml(text, { merge: true, intAsBigInt: true }, budget);
+  const refuse = (message: string): Error => badInput(`${file}: ${message}; correct the file`);
+  if (problem !== undefined) throw refuse(problem);
   const resets: FieldPath[] = [];
   visit(document, {
     Pair(_, pair, ancestors) {
@@ -65,10 +70,12 @@ export function parseComposeFile(
       if (typeof scalar.value === 'bigint') scalar.value = `${scalar.value}`;
     },
   });
+  let content: unknown;
   try {
-    return { fields: toFields(fill(document.toJS({ maxAliasCount: 10_000 }), [])), resets };
+    content = toValue(document);
   } catch (error) {
-    // An alias has no anchor, contains itself, or is merged though it is no map.
-    throw refuse(error as Error);
+    // An alias is merged though it is no map.
+    throw refuse((error as Error).message);
   }
+  return { fields: toFields(fill(content, [])), resets };
 }

@@ -1,4 +1,5 @@
-import { parseDocument } from 'yaml';
+import { withinLimits } from '../../../base/os/user-error.ts';
+import { parseYaml, toValue } from '../../../sim/scenario/file/parse-yaml.ts';
 import type { Folder } from '../folder.ts';
 import { toFields, toList, toText } from '../model/fields.ts';
 import { joinWords } from '../shell-line.ts';
@@ -12,8 +13,8 @@ export function readEcosystem(call: string, folder: Folder): string | undefined 
     .read(file)
     .replace(/(^|\s)\/\/.*|(^|\s)\/\*[\s\S]*?\*\//g, '')
     .replace(/^\s*(module\.exports\s*=|export default)|;\s*$/g, '');
-  const document = parseDocument(text, { logLevel: 'silent' });
-  const content: unknown = document.errors.length > 0 || /process\.|[(`]/.test(text) ? {} : document.toJS();
+  const { document } = withinLimits(file, () => parseYaml(text));
+  const content: unknown = document.errors.length > 0 || /process\.|[(`]/.test(text) ? {} : toValue(document);
   const [app, ...others] = toList(toFields(content)['apps'] ?? content).map(toFields);
   if (app?.['script'] === undefined || others.length > 0 || 'cwd' in app)
     return call.replace(/\bpm2 /, 'pm2-runtime ').replace(' --no-daemon', '');

@@ -1,8 +1,11 @@
-import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { closeSync, openSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
 import { detectEncoding } from '../../../base/lib/detect-encoding.ts';
-import { parseComposeEnv, parseNodeEnv } from '../../../base/lib/env-file.ts';
-import { badInput } from '../../../base/os/user-error.ts';
+import { listSkippedLines, parseComposeEnv, parseNodeEnv } from '../../../base/lib/env-file.ts';
+import { LIMITS, Quota } from '../../../base/lib/limits.ts';
+import { formatCount } from '../../../base/lib/words.ts';
+import { fillBuffer } from '../../../base/os/read-in-chunks.ts';
+import { badInput, withinLimits } from '../../../base/os/user-error.ts';
 import type { ProcessPlan } from '../../../sim/scenario/services.ts';
 import { quoteWord, splitCommand } from '../../native/command-words.ts';
 
@@ -11,6 +14,8 @@ export const ENV_REFERENCE = /\$\{envFile\.([^{}\s:]+)(?::([\w.-]+))?\}/g;
 
 /** In a script of the shell. */
 const CLOSED_QUOTES = /\\.|'[^']*'|"(?:\\.|[^"\\])*"/g;
+
+const warnedFiles = new Set<string>();
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -23,10 +28,12 @@ export function withEnvFiles(plan: ProcessPlan, folder: string): ProcessPlan {
   if (plan.envFile === undefined) return plan;
   const texts = plan.envFile.map((file) => readEnvText(resolve(folder, file)));
   const own = new Map(Object.entries(plan.env ?? {}).filter(([, text]) => text.search(ENV_REFERENCE) < 0));
-  const values = parseComposeEnv(
-    texts.join('\n'),
-    () => undefined,
-    (name) => own.get(name),
+  const values = withinLimits(plan.envFile.join(', '), () =>
+    parseComposeEnv(
+      texts.join('\n'),
+      () => undefined,
+      (name) => own.get(name),
+    ),
   );
   const fill = (text: string, isScript = false): string =>
     text.replace(ENV_REFERENCE, (_, name: string, key: string | undefined, at: number) => {
@@ -68,7 +75,8 @@ export function listFileVariables(
 ): readonly (readonly [string, string])[] {
   return envFile.flatMap((file) => {
     const text = readEnvText(resolve(folder, file));
-    return [...parseNodeEnv(text), ...parseComposeEnv(text, () => undefined)];
+    warnOfSkippedLines(resolve(folder, file), text);
+    return [...parseNodeEnv(text), ...withinLimits(file, () => parseComposeEnv(text, () => undefined))];
   });
 }
 
@@ -78,11 +86,35 @@ function findParameter(url: string, key: string): string | undefined {
   return parameters.find((parameter) => parameter.startsWith(`${key}=`))?.slice(key.length + 1);
 }
 
-/** Reads UTF-8 or UTF-16. Other bytes, as in a comment in Latin-1, are no error. */
+/**
+ * Reads UTF-8 or UTF-16. Other bytes, as in a comment in Latin-1, are no error.
+ * @throws UserError
+ */
 export function readEnvText(path: string): string {
+  const bytes = readStart(path, LIMITS.envFile + 1);
+  withinLimits(path, () => new Quota(LIMITS.envFile, 'bytes').spend(bytes.length));
+  return new TextDecoder(detectEncoding(bytes).replace('utf', 'utf-')).decode(bytes);
+}
+
+/** Warns once for each file. The lines themselves may hold secrets. */
+function warnOfSkippedLines(path: string, text: string): void {
+  const [first, ...others] = listSkippedLines(text);
+  if (first === undefined || warnedFiles.has(path)) return;
+  warnedFiles.add(path);
+  const more = others.length === 0 ? '' : `, here and in ${formatCount(others.length, 'later line')}`;
+  process.stderr.write(
+    `warning: ${relative('.', path)}:${first}: envFile skips text${more}; write NAME=value, or begin a comment with #\n`,
+  );
+}
+
+function readStart(path: string, maxBytes: number): Buffer {
   try {
-    const bytes = readFileSync(path);
-    return new TextDecoder(detectEncoding(bytes).replace('utf', 'utf-')).decode(bytes);
+    const fd = openSync(path, 'r');
+    try {
+      return fillBuffer(fd, Buffer.allocUnsafe(maxBytes));
+    } finally {
+      closeSync(fd);
+    }
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     throw badInput(`envFile: cannot read ${path} (${code}); give a file, relative to the scenario`);
