@@ -1,5 +1,7 @@
 /** The result types of the library's `sweep`, and the error that reports its failures to a test runner. */
+
 import { formatCount } from '../base/lib/words.ts';
+import { maskSecrets } from '../base/os/secrets.ts';
 import { withoutDefaults } from '../runner/open/parse/format-scenario.ts';
 import { wrapText } from '../runner/report/terminal/story.ts';
 import type { Scenario } from './scenario.ts';
@@ -59,7 +61,8 @@ export class SweepError extends Error {
       ].join('\n\n'),
     );
     this.summary = summary;
-    this.failures = failures;
+    // The scenarios must still run.
+    this.failures = failures.map(({ shrunk, text, ...rest }) => ({ ...maskSecrets(rest), shrunk, text }));
   }
 }
 

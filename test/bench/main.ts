@@ -9,6 +9,7 @@ import { benchCheckFiles } from './check-files.ts';
 import { benchColdStart } from './cold-start.ts';
 import { benchDecoding } from './decoding.ts';
 import { BenchHistory } from './history.ts';
+import { benchInputs } from './inputs.ts';
 import { benchKernel } from './kernel.ts';
 import { benchLarge } from './large.ts';
 import { benchLevels } from './levels.ts';
@@ -51,6 +52,7 @@ const BENCHMARKS: Readonly<Record<string, () => readonly Figure[] | Promise<read
   broadcast: benchBroadcast,
   services: benchServices,
   'services-memory': benchServicesMemory,
+  inputs: benchInputs,
   decoding: benchDecoding,
   packages: benchPackages,
   snapshots: benchSnapshots,

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -178,4 +179,20 @@ test('a race gives no secret away, and keeps its key', (t) => {
   );
   const output = runAll(t, folder, { [RACE]: 0 });
   t.deepEqual(output.match(/(?<=accepted\.txt:)\d/g), ['3', '4', '5']);
+});
+
+test('the errors of the library give no secret away', (t) => {
+  const folder = writeShop(t, ATOMIC, 'throw new Error(text)');
+  const script = `const { run, sweep } = require(process.argv[1]);
+run('orrery.yaml').catch(console.log).then(() => sweep('orrery.yaml', { seeds: 1 })).catch(console.log);`;
+  const output = execFileSync(process.execPath, ['-e', script, repositoryRoot], {
+    cwd: folder,
+    encoding: 'utf8',
+  });
+  t.regex(output, /ProtocolError.*SweepError/s);
+  t.is(
+    PIECES.find((piece) => output.includes(piece)),
+    undefined,
+    output,
+  );
 });

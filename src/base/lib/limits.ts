@@ -15,11 +15,12 @@ export const LIMITS = {
   envExpansion: MEGA,
   /** What the aliases, variables and `extends` of one input expand to. */
   expansion: 32 * MEGA,
-  yamlTokens: 1_000_000,
+  yamlTokens: 1_500_000,
+  yamlValues: 200_000,
   yamlKeys: 20_000,
   yamlAliases: 10_000,
-  /** The files of one input. */
-  files: 2000,
+  composeFiles: 500,
+  openApiFiles: 2000,
   /** Of any nesting. It stays well clear of a stack overflow. */
   depth: 200,
 } as const;
@@ -59,10 +60,11 @@ export class InputBudget {
     LIMITS.expansion,
     'characters when aliases and references are expanded',
   );
-  readonly #files = new Quota(LIMITS.files, 'files to read');
+  readonly #files: Quota;
   readonly #characters: Quota;
 
-  constructor(maxCharacters: number = LIMITS.textFile) {
+  constructor(maxCharacters: number = LIMITS.textFile, maxFiles = 1) {
+    this.#files = new Quota(maxFiles, 'files to read');
     this.#characters = new Quota(maxCharacters, 'characters in all files together');
   }
 

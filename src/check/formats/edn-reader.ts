@@ -57,6 +57,9 @@ export class EdnReader implements FormatReader {
         if ('[]()'.includes(text.charAt(cursor.position))) cursor.position++;
         // The fast path adds the event itself. Anything that it declines goes to the general parser.
         else if (!this.#eventParser.tryParse(cursor, this.#lineNumber)) this.#addValue(cursor.read());
+        if (cursor.swallowed !== undefined)
+          this.#table.unread.add('rows', cursor.swallowed, this.#lineNumber);
+        cursor.swallowed = undefined;
         this.#countLines(text, parsedLength, cursor.position);
         parsedLength = cursor.position;
       }

@@ -32,6 +32,7 @@ const UNDERSCORE = 95;
 const OPEN_BRACE = 123;
 const CLOSE_BRACE = 125;
 
+const RECORD_BOUNDARY = /\}[\s,]*(?:#[\w.]+)?\{\s*:/;
 /** Integers with at most this many digits are exact in a double. */
 const MAX_DIGITS = 15;
 
@@ -44,6 +45,8 @@ export class EdnCursor {
   readonly #text: string;
   /** The offset of the next character to read. */
   position: number;
+  /** The last string that seems to reach from one record into the next, as it does after a stray quote. */
+  swallowed: string | undefined;
 
   constructor(text: string, position: number) {
     this.#text = text;
@@ -69,8 +72,11 @@ export class EdnCursor {
     const text = this.#text;
     const firstCode = text.charCodeAt(this.position);
     switch (firstCode) {
-      case QUOTE:
-        return this.#readString();
+      case QUOTE: {
+        const string = this.#readString();
+        if (RECORD_BOUNDARY.test(string)) this.swallowed = string;
+        return string;
+      }
       case OPEN_BRACKET:
         return this.#readList(CLOSE_BRACKET, depth);
       case OPEN_PARENTHESIS:

@@ -53,7 +53,9 @@ export class RecordBuffer {
   /** @throws LimitError */
   push(chunk: string, getLine: () => number): void {
     this.#text += chunk;
-    if (this.#text.length <= Math.min(2 * this.#unparsedLength, this.#maxLength)) return;
+    // An attempt shortly before the one at the limit would be wasted.
+    const isNearLimit = 8 * this.#unparsedLength > this.#maxLength;
+    if (this.#text.length <= (isNearLimit ? this.#maxLength : 2 * this.#unparsedLength)) return;
     if (this.flush().length > this.#maxLength)
       throw new LimitError(`a record of more than ${this.#maxLength} characters`, getLine());
   }

@@ -1,5 +1,5 @@
 import { isList, type Json, tryParseJson } from '../../base/lib/json.ts';
-import { LIMITS, requireShallow } from '../../base/lib/limits.ts';
+import { LIMITS, requireDepth, requireShallow } from '../../base/lib/limits.ts';
 import { hasLongNumber, quoteLongNumbers } from '../../base/lib/long-numbers.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { type CanonicalFields, canonicalizeFields, type RawRecord } from '../history/field-names.ts';
@@ -105,7 +105,7 @@ export class JsonReader implements FormatReader {
         return lineEnd;
       }
     }
-    const end = findObjectEnd(text, start);
+    const end = findObjectEnd(text, start, this.#lineNumber);
     // The line was not one object, or the object is an array element. Stop trying whole lines.
     if (hasWholeLine || text.charCodeAt(end) === COMMA) this.#isOneObjectPerLine = false;
     if (end !== INCOMPLETE) this.#addObjectOrThrow(text.slice(start, end));
@@ -175,10 +175,10 @@ function looksLikeHistoryRecord({ type, callTime, time, process, operation }: Ca
 }
 
 /**
- * Returns the offset after the brace that closes the object at `start`, or `INCOMPLETE`. Stops early at
- * `LIMITS.depth`, so that the caller reports bad JSON.
+ * Returns the offset after the brace that closes the object at `start`, or `INCOMPLETE`.
+ * @throws LimitError
  */
-function findObjectEnd(text: string, start: number): number {
+function findObjectEnd(text: string, start: number, line: number): number {
   let depth = 0;
   for (let position = start; position < text.length; position++) {
     const code = text.charCodeAt(position);
@@ -186,7 +186,7 @@ function findObjectEnd(text: string, start: number): number {
       position = findStringEnd(text, position);
       if (position === INCOMPLETE) return INCOMPLETE;
     } else if (code === OPEN_BRACE || code === OPEN_BRACKET) {
-      if (++depth > LIMITS.depth) return position;
+      requireDepth(++depth, line);
     } else if ((code === CLOSE_BRACE || code === CLOSE_BRACKET) && --depth === 0) return position + 1;
   }
   return INCOMPLETE;

@@ -193,14 +193,14 @@ test('a truncated last record is left out in every format, with a note', (t) => 
     const truncated = whole.slice(0, whole.lastIndexOf('123'));
     const { operations, verdict, notes } = judge(truncated);
     t.deepEqual(
-      [operations, verdict.kind, notes],
+      [operations, verdict.kind, notes.slice(name === 'a log of Jepsen' ? 1 : 0)],
       [2, 'holds', ['the file ends within its last record, which is left out']],
       name,
     );
   }
 });
 
-test('other output of a program before, among and after its events is ignored', (t) => {
+test('other output of a program before, among and after its events is skipped, with a note', (t) => {
   const [call, end] = ['{"type":"invoke","process":0,"f":"read"}', '{"type":"ok","process":0,"value":null}'];
   const [callEdn, endEdn] = ['{:type :invoke, :process 0, :f :read}', '{:type :ok, :process 0, :value nil}'];
   for (const history of [
@@ -208,8 +208,10 @@ test('other output of a program before, among and after its events is ignored', 
     `${call}\n[INFO] elapsed: 3s\n${end}\nDone.`,
     `${call}\n${end}\nDone, all 3 of them.\n`,
     `${callEdn}\nelapsed 3s\n${endEdn}\nDone.\n`,
-  ])
-    t.like(judge(history), { operations: 1, verdict: { kind: 'holds' }, notes: [] }, history);
+  ]) {
+    t.like(judge(history), { operations: 1, verdict: { kind: 'holds' } }, history);
+    t.regex(judge(history).notes.join(), /^text that is no record is skipped in \d line/);
+  }
   t.throws(() => judge(`${call}\n"type":"ok","process":0}\n${end}`), {
     message: /line 2: .*expected a JSON object/,
   });

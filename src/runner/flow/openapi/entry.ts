@@ -3,7 +3,7 @@
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { basename, join, resolve, sep } from 'node:path';
 import { $RefParser, type FileInfo, JSONParserErrorGroup } from '@apidevtools/json-schema-ref-parser';
-import { InputBudget, LimitError } from '../../../base/lib/limits.ts';
+import { InputBudget, LIMITS, LimitError } from '../../../base/lib/limits.ts';
 import { cleanYaml, parseYaml, toValue } from '../../../sim/scenario/file/parse-yaml.ts';
 import {
   type Description,
@@ -25,7 +25,7 @@ export async function parseDescription(
 ): Promise<Description | string> {
   const parser = new $RefParser();
   const problems = new Set<string>();
-  const budget = new InputBudget(MAX_DESCRIPTION_BYTES);
+  const budget = new InputBudget(MAX_DESCRIPTION_BYTES, LIMITS.openApiFiles);
   // The library goes on after an error in a referenced file.
   let excess: string | undefined;
   const readPart = (file: string): string => {

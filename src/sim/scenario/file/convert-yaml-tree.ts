@@ -1,11 +1,12 @@
 import { isAlias, isMap, isScalar, isSeq, type ParsedNode } from 'yaml';
+import { LIMITS } from '../../../base/lib/limits.ts';
 import { type Place, ScenarioError } from '../scenario-error.ts';
 import type { ParsedYaml } from './parse-yaml.ts';
 import type { LocatedContent, PositionTree } from './positions.ts';
 
 /** The maximum nesting depth of lists and maps in a testcase. */
 const MAX_DEPTH = 40;
-const MAX_VALUES = 200_000;
+const MAX_VALUES = LIMITS.yamlValues;
 const MAX_ALIASES = 1000;
 export const ALLOWED_SIZE = `at most ${MAX_VALUES} values, ${MAX_ALIASES} aliases and ${MAX_DEPTH} levels, counted with all aliases expanded`;
 

@@ -42,10 +42,12 @@ export function parseYaml(
   options: YamlOptions = {},
   budget: InputBudget = new InputBudget(),
 ): ParsedYaml {
+  const cleanText = cleanYaml(text);
+  if (text.length > LIMITS.yamlValues) countTokens(cleanText);
   const lineCounter = new LineCounter();
   const composer = new Composer({ logLevel: 'error', ...options, uniqueKeys: false });
   const [first, second] = composer.compose(
-    parseTokens(cleanYaml(text), lineCounter),
+    parseTokens(cleanText, lineCounter),
     /* forceDoc */ true,
     text.length,
   );
@@ -89,12 +91,22 @@ export function cleanYaml(text: string): string {
   return result;
 }
 
-function* parseTokens(text: string, lineCounter: LineCounter): Generator<CST.Token> {
-  const parser = new Parser(lineCounter.addNewLine);
-  const tokens = new Quota(LIMITS.yamlTokens, 'words, signs and spaces of YAML');
-  lineCounter.addNewLine(0);
+/** Refuses a large text before it is parsed, which costs ten times as much. */
+function countTokens(text: string): void {
+  const tokens = new Quota(LIMITS.yamlTokens, 'words, signs and spaces');
+  const values = new Quota(LIMITS.yamlValues, 'values');
   for (const token of new Lexer().lex(text)) {
     if (token !== CST.SCALAR) tokens.spend(1);
+    // A colon shows that the scalar before it was a key.
+    if (token === ':') values.spend(-1);
+    else if (token === CST.SCALAR || /^["'*[{]/.test(token)) values.spend(1);
+  }
+}
+
+function* parseTokens(text: string, lineCounter: LineCounter): Generator<CST.Token> {
+  const parser = new Parser(lineCounter.addNewLine);
+  lineCounter.addNewLine(0);
+  for (const token of new Lexer().lex(text)) {
     yield* parser.next(token);
     const [open, line] = [parser.stack.at(-1), lineCounter.lineStarts.length];
     // The package recurses, and V8 can abort the process when it nearly runs out of stack.

@@ -1,7 +1,7 @@
 /** Builds the model of a project's compose files: interpolation, then `extends`, `include`, merging and profiles. */
 
 import { dirname } from 'node:path';
-import { InputBudget, requireDepth } from '../../../base/lib/limits.ts';
+import { InputBudget, LIMITS, requireDepth } from '../../../base/lib/limits.ts';
 import { badInput, withinLimits } from '../../../base/os/user-error.ts';
 import type { Folder } from '../folder.ts';
 import type { Variables } from '../variables.ts';
@@ -96,7 +96,7 @@ interface OpenFile extends ComposeFile {
 
 class Loader {
   readonly unset = new Set<string>();
-  readonly #budget = new InputBudget();
+  readonly #budget = new InputBudget(LIMITS.textFile, LIMITS.composeFiles);
   /** Many services may extend the same file. */
   readonly #parsed = new Map<string, ComposeFile & { readonly scope: Variables }>();
   readonly #project: Folder;
