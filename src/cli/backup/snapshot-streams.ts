@@ -1,4 +1,5 @@
 /** Where the text of a snapshot goes and comes from: a file, a pipe, or `-` for the standard streams. */
+
 import { randomUUID } from 'node:crypto';
 import {
   closeSync,
@@ -12,9 +13,9 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { PRIVATE_FILE_MODE } from '../../base/os/make-folder.ts';
 import { readInChunks } from '../../base/os/read-in-chunks.ts';
+import { readLines } from '../../base/os/read-stream.ts';
 import { explainFailedWrite, explainFileError } from '../../base/os/system-error.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import { err, out } from '../output.ts';
@@ -58,7 +59,7 @@ export function openSnapshotTarget(path: string): SnapshotTarget {
 }
 
 function writeToStdout(text: string): void {
-  out.write(text);
+  out.writeVerbatim(text);
   if (!out.isOpen)
     throw badInput(
       'the standard output was closed before the end of the snapshot: check the program that reads it',
@@ -85,7 +86,7 @@ export function openSnapshotSource(path: string): SnapshotSource {
   const openStream = () => createReadStream('', { fd, start: 0, autoClose: false });
   return {
     path,
-    readLines: () => createInterface({ input: openStream(), crlfDelay: Number.POSITIVE_INFINITY }),
+    readLines: () => readLines(openStream(), path),
   };
 }
 

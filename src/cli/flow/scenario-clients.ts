@@ -1,7 +1,8 @@
 /** Reads and replaces the clients in the text of a scenario. */
 
-import { type Document, isMap, isScalar, parseDocument, stringify, visit } from 'yaml';
+import { type Document, isMap, isScalar, stringify, visit } from 'yaml';
 import { toPlainValue } from '../../sim/scenario/file/convert-yaml-tree.ts';
+import { cleanYaml, parseYaml } from '../../sim/scenario/file/parse-yaml.ts';
 
 export const FLOW_FILE = 'flow.mjs';
 export const FLOW_COMMAND = `node ${FLOW_FILE}`;
@@ -19,13 +20,13 @@ export class ScenarioClients {
 
   /** @param text of a valid scenario */
   constructor(text: string) {
-    this.#document = parseDocument(text, { merge: true });
+    this.#document = parseYaml(text, { merge: true }).document;
     visit(this.#document, {
       Scalar(_, node) {
         node.value = toPlainValue(node.value, node.source);
       },
     });
-    this.#text = text;
+    this.#text = cleanYaml(text);
     this.#clients = (Object.entries(this.#document.toJS().clients ?? {}) as Clients).filter(
       ([, { setup }]) => !setup,
     );
@@ -51,7 +52,7 @@ export class ScenarioClients {
   }
 
   /** Returns the scenario with the flow as its client, unless the owner has written one. All other text stays as it is. */
-  withFlow(openapi: string): string | undefined {
+  withFlow(openapi: string, envFile?: readonly string[]): string | undefined {
     const isOurs = ([, { command = '' }]: Clients[number]): boolean =>
       FIRST_COMMAND.test(command) || command === FLOW_COMMAND;
     if (this.#clients.length > 1 || !this.#clients.every(isOurs)) return undefined;
@@ -70,9 +71,19 @@ export class ScenarioClients {
       isScalar(command) && command.range
         ? this.#text.slice(0, command.range[0]).replace(FIRST_COMMENT, '') +
           (canAppend ? FLOW_COMMAND : `"${FLOW_COMMAND}"`) +
+          this.#formatEnvFile(envFile) +
           this.#text.slice(command.range[1])
-        : append(this.#text, 'clients', { [this.#name]: { command: FLOW_COMMAND } });
+        : append(this.#text, 'clients', { [this.#name]: { command: FLOW_COMMAND, envFile } });
     return text && (append(text, 'race', { openapi }) ?? text);
+  }
+
+  /** Returns the field as it follows the client's command, unless the client has one. */
+  #formatEnvFile(files: readonly string[] | undefined): string {
+    const client = this.#document.getIn(['clients', this.#name]);
+    if (files === undefined || !isMap(client) || client.has('envFile')) return '';
+    const [start = 0] = client.range ?? [];
+    const indent = ' '.repeat(start - this.#text.lastIndexOf('\n', start) - 1);
+    return `${client.flow ? ', "envFile"' : `\n${indent}envFile`}: ${JSON.stringify(files)}`;
   }
 
   get #name(): string {

@@ -1,6 +1,8 @@
 /** Reads the `.env` files of a project, and decides what a scenario may show of each value. */
+
 import { basename, dirname } from 'node:path';
 import { parseComposeEnv, parseNodeEnv } from '../../base/lib/env-file.ts';
+import { withinLimits } from '../../base/os/user-error.ts';
 import { ENV_REFERENCE, readEnvText } from '../services/load/env-files.ts';
 import type { Folder } from './folder.ts';
 import { formatUrl, parseUrl, type ServerUrl } from './server-url.ts';
@@ -22,7 +24,7 @@ export const PASSWORD = 'simulated';
 /** Frameworks demand 32 characters of a key. */
 const KEY = 'simulated-secret-0123456789abcdef';
 
-const SECRET_NAME = /PASS|PWD|SECRET|TOKEN|KEY|SALT|CREDENTIAL|PRIVATE|AUTH|(^|_)(PIN|PW|CODE)(_|$)/i;
+export const SECRET_NAME = /PASS|PWD|SECRET|TOKEN|KEY|SALT|CREDENTIAL|PRIVATE|AUTH|(^|_)(PIN|PW|CODE)(_|$)/i;
 /** A value counts as a secret unless its name is known to be harmless. */
 const HARMLESS_NAME =
   /(^|_|PG|DB|SQL|MAIL|SMTP)(PORT|HOST|HOSTNAME|SERVER|DB|DATABASE|SCHEMA|DIALECT|DRIVER|ENGINE|ENV|ENVIRONMENT|MODE|LEVEL|VERSION|TAG|IMAGE|DIR|TZ)$/i;
@@ -72,11 +74,14 @@ export function readEnvFiles(
   for (const file of files) {
     const text = readEnvText(project.locate(file));
     const literals = parseNodeEnv(text);
-    for (const [name, value] of parseComposeEnv(
-      text,
-      (other) => outer.get(other)?.value,
-      (other) => variables.get(other)?.value,
-    ))
+    const values = withinLimits(file, () =>
+      parseComposeEnv(
+        text,
+        (other) => outer.get(other)?.value,
+        (other) => variables.get(other)?.value,
+      ),
+    );
+    for (const [name, value] of values)
       variables.set(name, { value, shown: hideSecret(name, value), file, literal: literals.get(name) });
   }
   return variables;
@@ -94,7 +99,8 @@ export function listReferences(text: string): readonly string[] {
   return [...text.matchAll(ENV_REFERENCE)].map(([, name = '']) => name);
 }
 
-function hideSecret(name: string, value: string): string {
+/** Returns what a scenario may have in place of a value. */
+export function hideSecret(name: string, value: string): string {
   const url = parseUrl(value);
   const isHarmless =
     /^(true|false|\d{1,4})$/i.test(value) ||
