@@ -2,7 +2,9 @@
  * Extracts calls from a trace for the workload checkers. A call is one client request to a program that
  * speaks the Maelstrom protocol, together with its reply.
  */
+
 import type { Json } from '../../base/lib/json.ts';
+import { findServer } from '../../sim/trace/event.ts';
 import type { ClientOperation } from '../operation.ts';
 import type { CallEvents, IndexedEvent, TraceIndex } from '../trace/trace-index.ts';
 import type { TraceWitness } from '../trace/witness.ts';
@@ -43,18 +45,19 @@ export function readCalls(trace: TraceIndex, getNodeName: (node: number) => stri
     const replyText = events.returned?.event.text;
     const reply = replyText === undefined ? undefined : (JSON.parse(replyText) as MessageBody);
     const outcome = toOutcome(reply);
+    const server = events.returned === undefined ? event.node : findServer(events.returned.event);
     return {
       events,
       request: JSON.parse(event.text) as MessageBody,
       reply: outcome === 'ok' ? reply : undefined,
       outcome,
-      nodeName: getNodeName(event.node),
+      nodeName: server === undefined ? 'the adapter' : getNodeName(server),
       isFinal: event.isFinal === true,
     };
   });
 }
 
-function toOutcome(reply: MessageBody | undefined): ClientOperation['outcome'] {
+export function toOutcome(reply: MessageBody | undefined): ClientOperation['outcome'] {
   if (reply === undefined) return 'unknown';
   if (reply['type'] !== 'error') return 'ok';
   return DEFINITE_ERRORS.has(reply['code']) ? 'failed' : 'unknown';

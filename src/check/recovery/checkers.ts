@@ -1,6 +1,8 @@
 /** The checkers of final reads: `acknowledged-writes`, `convergence` and `recovery`. They see only what clients saw. */
+
 import { must } from '../../base/lib/assert.ts';
 import { formatCount } from '../../base/lib/words.ts';
+import { findServer } from '../../sim/trace/event.ts';
 import { shorten } from '../../sim/trace/format/name.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
 import { groupBy } from '../collections.ts';
@@ -47,9 +49,11 @@ export function checkNoLostWrite(run: RecoveredRun): Judgement {
     const isElement = write.kind === 'add';
     const what = isElement ? `the element ${write.value} of` : `the write of ${formatValue(write)} to`;
     const when = wording.time((write.end ?? write.call).event.tick);
+    const server = findServer(write.end?.event);
+    const by = server === undefined ? '' : ` by ${wording.name(server)}`;
     const found = isElement ? 'no host has it' : formatReads(reads, wording);
     const more = losses.length === 1 ? '' : `; ${losses.length} writes are lost in all`;
-    const why = `${what} ${write.key} was acknowledged at ${when}, but in the end ${found}${more}`;
+    const why = `${what} ${write.key} was acknowledged${by} at ${when}, but in the end ${found}${more}`;
     return { verdict: fail('an acknowledged write is lost', why, [write, ...reads]), seen };
   }
   const unreadCount = keys.filter(
@@ -62,9 +66,9 @@ export function checkNoLostWrite(run: RecoveredRun): Judgement {
 
 export function checkFinalAgreement({ keys, wording, targetCount }: RecoveredRun): Judgement {
   const served = keys.filter(({ reads }) => reads.length > 0);
-  const hostCount = new Set(served.flatMap(({ reads }) => reads.map(({ call }) => call.event.node))).size;
+  const hostCount = listServers(served.flatMap(({ reads }) => reads)).length;
   const hosts = `${hostCount < targetCount ? `${hostCount} of ` : ''}${formatCount(targetCount, 'host')}`;
-  const seen = `${formatCount(served.length, 'key')}, served by ${hosts}`;
+  const seen = `${formatCount(served.length, 'key')}${hostCount === 0 ? '' : `, served by ${hosts}`}`;
   const diverged = served.filter(({ reads }) => disagree(reads));
   const [first] = diverged;
   if (first === undefined)
@@ -105,8 +109,15 @@ export function checkRecovery({
   const unserved = keys.filter(({ reads }) => reads.length === 0);
   if (unserved.length > 0) {
     const why = `after the faults, no host serves ${unserved.length} of ${formatCount(keys.length, 'key')}${lastError}`;
-    const reads = attempts.filter(({ key }) => key === unserved[0]?.key);
-    return { verdict: fail('reads are not served again', why, reads.slice(-2)), seen };
+    const reads = attempts.filter((access) => !isWrite(access));
+    const asked = new Set(reads.map(({ key }) => key));
+    const example =
+      unserved.find(({ key, acknowledged }) => asked.has(key) && acknowledged.length > 0) ?? unserved[0];
+    const proof = [
+      ...(example?.acknowledged.slice(-1) ?? []),
+      ...reads.filter(({ key }) => key === example?.key).slice(-2),
+    ];
+    return { verdict: fail('reads are not served again', why, proof), seen };
   }
   const writes = attempts.filter(isWrite);
   const write = writes.find(({ outcome }) => outcome === 'ok');
@@ -134,8 +145,14 @@ function formatValue({ value }: Access): string {
 /** Formats what the hosts have, such as `db1 and db2 have "a", and db3 has no value`. */
 function formatReads(reads: readonly Access[], wording: Wording): string {
   const parts = [...groupBy(reads, ({ value }) => value).values()].map((alike) => {
-    const hosts = wording.names(alike.map(({ call }) => call.event.node).sort((a, b) => a - b));
-    return `${hosts} ${alike.length === 1 ? 'has' : 'have'} ${formatValue(must(alike[0], 'a read'))}`;
+    const hosts = listServers(alike);
+    const subject =
+      hosts.length === 0 ? 'a read finds' : `${wording.names(hosts)} ${hosts.length === 1 ? 'has' : 'have'}`;
+    return `${subject} ${formatValue(must(alike[0], 'a read'))}`;
   });
   return parts.join(', and ');
+}
+
+function listServers(reads: readonly Access[]): readonly number[] {
+  return [...new Set(reads.flatMap(({ end }) => findServer(end?.event) ?? []))].sort((a, b) => a - b);
 }

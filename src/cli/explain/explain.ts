@@ -172,6 +172,7 @@ function recordSmallestRun(
     row?.witness === undefined || shrinkTimeMs === 0
       ? undefined
       : shrink(scenario, fingerprint(row), {
+          knownFailure: { fingerprint: fingerprint(row), row },
           runs: MAX_SHRINK_RUNS,
           shouldStop: () => performance.now() > deadline,
         });

@@ -1,6 +1,6 @@
 /** The `shrink` command: reduces a failing run to a minimal scenario, and saves it as a testcase. */
 
-import { existsSync } from 'node:fs';
+import { existsSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { Budget } from '../../base/os/budget.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
@@ -24,6 +24,7 @@ import { createWording } from '../../runner/run/create-wording.ts';
 import { type Failure, findFailures } from '../../runner/run/failures.ts';
 import { parseFingerprint } from '../../runner/run/fingerprint.ts';
 import { gradeRun } from '../../runner/run/judge-run.ts';
+import { runsMaelstrom, runsServices } from '../../runner/run/scenario-kind.ts';
 import { simulate } from '../../runner/run/simulate.ts';
 import { formatRegressionName } from '../../runner/shrink/regression.ts';
 import type { ShrinkOptions } from '../../runner/shrink/shrink.ts';
@@ -66,8 +67,12 @@ export async function runShrinkCommand(options: ShrinkCommandOptions): Promise<E
 
   const wording = createWording(scenario);
   const progress = new ProgressLine(options.maxRuns);
+  // Programs take minutes to shrink, and whoever stops that keeps the best result so far.
+  const isSlow = runsServices(scenario) || runsMaelstrom(scenario);
+  const onText = isSlow ? (text: string) => replaceFile(file, text) : undefined;
+  if (isSlow) out.line(`  each improvement is saved to ${file}`);
   const shrunk = await runGuarded(command, () =>
-    shrinkFailure(run, failure, file, createLimits(options, progress, wording)),
+    shrinkFailure(run, failure, file, { ...createLimits(options, progress, wording), onText }),
   );
   progress.clear();
 
@@ -104,9 +109,17 @@ function chooseFile({ outFile }: ShrinkCommandOptions, defaultName: string): str
   return file;
 }
 
+/** Leaves the old text or the new one, whenever the process is stopped. */
+function replaceFile(file: string, text: string): void {
+  if (!existsSync(file)) return writeFile(file, text, FILE_ADVICE, 'wx');
+  const draft = `${file}.${process.pid}`;
+  writeFile(draft, text, FILE_ADVICE);
+  renameSync(draft, file);
+}
+
 function saveShrunk(shrunk: ShrinkResult, file: string, options: ShrinkCommandOptions): ExitStatus {
   out.write(shrunk.text);
-  writeFile(file, shrunk.text, FILE_ADVICE, 'wx');
+  replaceFile(file, shrunk.text);
   out.lines(['', `  file       ${file}`, `  reproduce  ${applicationCommand()} ${quotePath(file)}`]);
   if (!shrunk.isMinimal)
     err.line(

@@ -10,7 +10,7 @@ import { formatExplainHint } from '../../runner/open/run-command.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatSweepJson } from '../../runner/report/sweep-result.ts';
 import { listGaps, recommendRounds } from '../../runner/report/terminal/coverage.ts';
-import { formatSweep } from '../../runner/report/terminal/sweep.ts';
+import { formatFirstFailure, formatSweep } from '../../runner/report/terminal/sweep.ts';
 import { SweepReporter } from '../../runner/shell/sweep-report.ts';
 import type { Executor } from '../../runner/sweep/backlog.ts';
 import type { JournalHeader, StoredJournal } from '../../runner/sweep/journal.ts';
@@ -122,6 +122,7 @@ async function runSweep(
   const release = (): void => {
     for (const cleanUp of cleanups.splice(0)) cleanUp();
   };
+  let hasAnnounced = false;
   try {
     // Read this before the journal gets a new header, which names a new queue.
     const previousQueue = readQueueName(folder);
@@ -143,7 +144,14 @@ async function runSweep(
           : { kind: 'queue', executor: startQueueExecutor(flags, header, broker, reporter) },
       signal: terminal.settings.signal,
       onProgress: (state) => reporter.addProgress(state),
-      onFinding: (soFar) => reporter.update(soFar),
+      onFinding: (soFar) => {
+        reporter.update(soFar);
+        if (hasAnnounced || soFar.left === 0) return;
+        const lines = formatFirstFailure(reporter.createReport(soFar));
+        hasAnnounced = lines.length > 0;
+        terminal.print([]);
+        err.lines(lines);
+      },
       onSwept: (summary) => {
         release();
         reporter.finish(summary);

@@ -1,15 +1,21 @@
 /** Runs a scenario so that it can be explained: with all events and, for services, their use of sockets. */
+
 import { groupBy } from '../../check/collections.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { SocketEvent } from '../../sim/trace/socket-event.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { runUntilFailure } from '../run/failures.ts';
+import type { JudgedRun } from '../run/judge.ts';
 import { type RunVerdicts, runAndJudge } from '../run/judge-run.ts';
 import { simulate } from '../run/simulate.ts';
 import type { ObservedRun, PlacedSocketEvent } from '../traffic/describe-traffic.ts';
+import { DiskRecorder } from '../trail/disk-recorder.ts';
+import type { PlacedDiskEvent } from '../trail/sighting.ts';
+import { isOfCluster } from '../trail/tell-cluster.ts';
 
 export interface Observation extends ObservedRun {
+  readonly disks: readonly PlacedDiskEvent[];
   /** An error of the user's code ends a run without verdicts. */
   readonly outcome: RunVerdicts | CustomProtocolError;
 }
@@ -18,14 +24,36 @@ export function observeRun(scenario: Scenario): Observation {
   const events: TraceEvent[] = [];
   const sockets: PlacedSocketEvent[] = [];
   const record = (event: SocketEvent) => void sockets.push({ ...event, eventIndex: events.length - 1 });
+  const disks = new DiskRecorder(events);
+  const observer = { record, findsOrigins: false, disks: scenario.workload && disks };
+  const onEvent = (event: TraceEvent): void => {
+    events.push(event);
+    disks.followsChanges ||= event.kind === 'requested';
+  };
   let outcome: Observation['outcome'];
   try {
-    outcome = runAndJudge(scenario, (event) => void events.push(event), { record, findsOrigins: false });
+    outcome = runAndJudge(scenario, onEvent, observer);
   } catch (error) {
     if (!(error instanceof CustomProtocolError)) throw error;
     outcome = error;
   }
-  return { scenario, events, sockets: addOrigins(scenario, sockets), outcome };
+  const needsOrigins = outcome instanceof Error || !isClusterRun(scenario, outcome.judged);
+  return {
+    scenario,
+    events,
+    sockets: needsOrigins ? addOrigins(scenario, sockets) : sockets,
+    disks: disks.events,
+    outcome,
+  };
+}
+
+/** Whether a run is shown by its hosts and the operations of its workload, and not by requests and statements. */
+export function isClusterRun(scenario: Scenario, { rows }: JudgedRun): boolean {
+  return (
+    scenario.workload?.target !== undefined &&
+    !scenario.hosts.some(({ process }) => process?.role === 'client') &&
+    rows.every((row) => row.witness === undefined || isOfCluster(scenario, row))
+  );
 }
 
 /**

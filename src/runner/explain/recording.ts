@@ -3,6 +3,7 @@ import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { JudgedRow, JudgedRun } from '../run/judge.ts';
 import type { RunVerdicts } from '../run/judge-run.ts';
 import type { PlacedSocketEvent } from '../traffic/describe-traffic.ts';
+import type { PlacedDiskEvent } from '../trail/sighting.ts';
 import { observeRun } from './observe-run.ts';
 
 /** A finished run with its full trace and its verdicts: the input for explaining a failure. */
@@ -11,13 +12,15 @@ export interface Recording extends Omit<RunVerdicts, 'unreachedGoals'> {
   readonly events: readonly TraceEvent[];
   /** For services, what they did with their sockets. `describeTraffic` decodes it. */
   readonly sockets?: readonly PlacedSocketEvent[] | undefined;
+  /** For a workload on services, what happened to their files. */
+  readonly disks?: readonly PlacedDiskEvent[] | undefined;
 }
 
 /** Simulates and checks a scenario, keeping all events. The verdicts refer to the same event objects. */
 export function recordRun(scenario: Scenario): Recording {
-  const { events, sockets, outcome } = observeRun(scenario);
+  const { events, sockets, disks, outcome } = observeRun(scenario);
   if (outcome instanceof Error) throw outcome;
-  return { events, sockets, ...outcome };
+  return { events, sockets, disks, ...outcome };
 }
 
 /** Picks the violation to explain: the first unexpected one, or else the first expected one. */

@@ -15,6 +15,7 @@ import { formatActiveHostFaults } from '../steps/host-faults.ts';
 import { composeLines, type LineDraft, type StoryLine } from '../steps/line.ts';
 import { describeTraffic } from '../traffic/describe-traffic.ts';
 import { type TrafficStory, tellTraffic, toStoryLines } from '../traffic/traffic-story.ts';
+import { isOfCluster, tellCluster } from '../trail/tell-cluster.ts';
 import { CausalGraph } from './causal-graph.ts';
 import { createFocus, type Focus } from './focus.ts';
 import { draftCallLines } from './format-calls.ts';
@@ -65,12 +66,19 @@ export function explainFailure(recording: Recording, row: JudgedRow, witness: Tr
     isExpected: row.met,
     why: witness.why,
   };
+  if (isOfCluster(recording.scenario, row)) return { ...heading, ...tellByTrail(recording, witness) };
   return { ...heading, ...(tellByTraffic(recording, witness) ?? tellByEvents(recording, witness)) };
 }
 
 type Steps = Omit<Story, 'checker' | 'meaning' | 'isExpected' | 'why'>;
 
-/** Tells what services did in requests and statements. A failure of a workload is told by its operations. */
+function tellByTrail(recording: Recording, witness: TraceWitness): Steps {
+  const lines = tellCluster(recording, witness);
+  const slice = lines.map(({ eventIndex }) => eventIndex);
+  return { conditions: [], lines, from: lines[0]?.tick ?? 0, to: lines.at(-1)?.tick ?? 0, slice };
+}
+
+/** Tells what services did in requests and statements. A failure of scripted requests is told by its operations. */
 function tellByTraffic(recording: Recording, witness: TraceWitness): Steps | undefined {
   const isOfPrograms = witness.events.every(
     (event) => event.kind === 'noted' && event.note.kind !== 'decided',

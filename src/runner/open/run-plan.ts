@@ -10,9 +10,11 @@ import { ClientHistory, chooseHistoryModel } from '../run/client-history.ts';
 import type { Judge, JudgedRun } from '../run/judge.ts';
 import type { RequestCounts, ScenarioResult } from '../run/result.ts';
 import { formatClassicJson, formatScenarioJson } from '../run/result.ts';
+import { runsServices } from '../run/scenario-kind.ts';
 import { type RunListeners, type SimulatedRun, simulate } from '../run/simulate.ts';
 import { formatTraceLine } from '../run/trace.ts';
 import { getPointsVerdict, getScenarioVerdict } from '../run/verdict.ts';
+import { HostLogFiles } from './host-log-files.ts';
 import { RunFolder } from './run-folder.ts';
 import { formatPathFromRun } from './saved-run.ts';
 import { hasClassicLogs, type Testcase } from './testcase.ts';
@@ -106,6 +108,7 @@ function executeAndRecord(
   const skippedActs: SkippedAct[] = [];
   const warnings = new Set<string>();
   const files = folder === undefined ? undefined : openFiles(folder, plan);
+  const hostLogs = folder && runsServices(scenario) ? new HostLogFiles(folder, scenario) : undefined;
   // Tells external programs where to write their logs during the run.
   if (folder !== undefined) scenario.protocol?.runner?.saveLogs(join(folder.path, 'node-logs'));
   const writeDebugLog = (chunk: string): void => {
@@ -121,6 +124,7 @@ function executeAndRecord(
     }
     if (event.kind === 'act-skipped') skippedActs.push(event);
     if (event.kind === 'noted' && event.note.kind === 'warned') warnings.add(event.note.text);
+    hostLogs?.add(event);
     plan.onRareEvent?.(event);
   };
   const onEvent = (event: TraceEvent): void => {
@@ -133,6 +137,7 @@ function executeAndRecord(
       ...(grader === undefined ? {} : { dbgLog: writeDebugLog }),
       ...(files?.trace === undefined && plan.onEvent === undefined ? {} : { onEvent }),
       onRareEvent,
+      sockets: hostLogs?.observer,
     });
     return {
       simulatedRun: { digest, messages },
@@ -144,6 +149,7 @@ function executeAndRecord(
     // Flush even if the run threw, since the preceding events show the cause.
     files?.history?.flush();
     files?.trace?.flush();
+    hostLogs?.flush();
     folder?.close();
   }
 }

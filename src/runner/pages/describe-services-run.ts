@@ -4,10 +4,11 @@ import { escapeDirection } from '../../base/lib/terminal-codes.ts';
 import { maskSecrets } from '../../base/os/secrets.ts';
 import type { Act } from '../../sim/scenario/act.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { observeRun } from '../explain/observe-run.ts';
+import { isClusterRun, observeRun } from '../explain/observe-run.ts';
 import { chooseRowToExplain, type Recording } from '../explain/recording.ts';
 import { explainFailure } from '../explain/story.ts';
 import { listFaultActs } from '../recording/change-scenario.ts';
+import { describeCluster } from '../recording/services/cluster-run.ts';
 import type { ServicesRun } from '../recording/services/services-run.ts';
 import { labelVerdict } from '../report/terminal/verdict-label.ts';
 import { findErrorSource } from '../run/error-line.ts';
@@ -45,9 +46,16 @@ export function recordServices(scenario: Scenario): ShownFailure & { readonly re
 export function describeServicesRun(recording: Recording, file: string, shown: ShownFailure): ServicesRun {
   const { scenario, judged, events, digest } = recording;
   const row = judged.rows.find(({ checker }) => checker === shown.checker) ?? chooseRowToExplain(judged);
-  const traffic = shown.traffic ?? describeTraffic(recording, row?.witness);
+  const cluster =
+    shown.traffic === undefined && isClusterRun(scenario, judged)
+      ? describeCluster(recording, row?.witness)
+      : undefined;
+  const traffic =
+    shown.traffic ??
+    (cluster ? describeTraffic({ scenario, events: [] }) : describeTraffic(recording, row?.witness));
   const isOfWorkload = row?.witness?.events.some(({ kind }) => kind === 'requested' || kind === 'called');
-  const story = row?.witness && isOfWorkload ? explainFailure(recording, row, row.witness) : undefined;
+  const story =
+    row?.witness && (isOfWorkload || cluster) ? explainFailure(recording, row, row.witness) : undefined;
   const folder = dirname(file);
   const { style } = labelVerdict({ verdict: getScenarioVerdict(judged, undefined), rows: judged.rows });
   const run: ServicesRun = {
@@ -63,6 +71,7 @@ export function describeServicesRun(recording: Recording, file: string, shown: S
     remarks: [...scenario.remarks, ...noteLostOrigins(traffic)],
     endMs: events.at(-1)?.tick ?? 0,
     traffic,
+    cluster,
     evidence: story?.lines.map(({ tick, text }) => ({ tick, text })) ?? [],
     excerpts: readSourceExcerpts(traffic, scenario.hosts, folder),
     ...createRemoval(listFaultActs(scenario)),

@@ -152,12 +152,19 @@ export function fingerprint({ checker, verdict, witness }: JudgedRow): string {
 
 /** Returns the scenario's own expectations, followed by the required checkers that it does not name. */
 function listExpectations(scenario: Scenario, trace: StoreTrace): readonly Expectation[] {
-  const { expectations } = scenario;
+  // These come first, and so are explained first: a lost write is the cause of the stale reads that follow it.
+  const leading = scenario.recoveryTicks === undefined ? [] : RECOVERY_CHECKERS;
+  const expectations = [
+    ...leading.map(
+      (checker) =>
+        scenario.expectations.find((named) => named.checker === checker) ?? { checker, wanted: 'holds' },
+    ),
+    ...scenario.expectations.filter(({ checker }) => !leading.includes(checker)),
+  ];
   const hasIdleWorkload =
     scenario.workload?.target !== undefined &&
     checkWorkload(trace, listAccesses(trace, scenario), scenario.hosts).verdict.kind !== 'holds';
   const unnamedCheckers = [
-    ...(scenario.recoveryTicks === undefined ? [] : RECOVERY_CHECKERS),
     ...listRequiredCheckers(scenario, trace),
     ...(trace.unsimulatedCalls.length > 0 ? ['fully-simulated' as const] : []),
     ...(trace.hangs.length > 0 ? ['no-hang' as const] : []),

@@ -26,7 +26,6 @@ export function removeHosts(search: ShrinkSearch): void {
 
 /** Returns the scenario without its workload and that workload's hosts, or undefined if an act needs one of them. */
 export function removeWorkload(scenario: Scenario): Scenario | undefined {
-  if (scenario.recoveryTicks !== undefined) return undefined;
   return scenario.hosts
     .filter(isWorkloadHost)
     .reduceRight<Scenario | undefined>((rest, { number }) => rest && removeHost(rest, number), {

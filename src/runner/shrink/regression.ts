@@ -19,7 +19,10 @@ export interface Origin {
  * The scenario keeps the original expectation, so as a testcase it fails until the bug is fixed. If the
  * original expected the violation, the testcase passes for as long as the violation occurs.
  */
-export function formatRegression({ scenario, failure }: ShrinkResult, { testcase, seed }: Origin): string {
+export function formatRegression(
+  { scenario, failure }: Pick<ShrinkResult, 'scenario' | 'failure'>,
+  { testcase, seed }: Origin,
+): string {
   const { row: checkerResult, fingerprint } = failure;
   // A run that an error aborted has no checker result, and only its fingerprint describes it.
   const violation =

@@ -1,5 +1,7 @@
 import { hashText } from '../../base/lib/hash.ts';
+import { withImpliedEnd } from '../../sim/scenario/expand/schedule.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Failure } from '../run/failures.ts';
 import { findFailures } from '../run/failures.ts';
 
 /** Which failure shrinking must preserve, and its limits. */
@@ -14,6 +16,8 @@ export interface ShrinkSearchOptions {
   readonly shouldStop?: (() => boolean) | undefined;
   /** An extra condition that a candidate must meet. Only called for candidates that reproduce the failure. */
   readonly admits?: ((candidate: Scenario) => boolean) | undefined;
+  /** Called with each candidate that becomes the best. */
+  readonly onKept?: ((scenario: Scenario, failure: Failure) => void) | undefined;
   /** Called after each run. */
   readonly onRun?: ((search: ShrinkSearch) => void) | undefined;
 }
@@ -26,9 +30,9 @@ export class ShrinkSearch {
   readonly checker: string;
   readonly #options: ShrinkSearchOptions;
   readonly #rejectedHashes = new Set<string>();
+  readonly #failures = new WeakMap<Scenario, Failure>();
   #best: Scenario;
   #runs = 0;
-  #isLiveness = false;
 
   constructor(scenario: Scenario, options: ShrinkSearchOptions) {
     this.#best = scenario;
@@ -38,11 +42,16 @@ export class ShrinkSearch {
 
   /** Whether the failure is that of an `eventually`. Known once a run has reproduced it. */
   get isLiveness(): boolean {
-    return this.#isLiveness;
+    return this.failure?.isLiveness === true;
   }
 
   get best(): Scenario {
     return this.#best;
+  }
+
+  /** How `best` fails. Known once a run has reproduced it. */
+  get failure(): Failure | undefined {
+    return this.#failures.get(this.#best);
   }
 
   get runs(): number {
@@ -57,7 +66,8 @@ export class ShrinkSearch {
   }
 
   /** Runs a candidate, and makes it `best` if it reproduces the failure. Returns whether it did. */
-  keepIfFails(candidate: Scenario): boolean {
+  keepIfFails(proposed: Scenario): boolean {
+    const candidate = withImpliedEnd(proposed);
     const candidateText = JSON.stringify(candidate);
     // Two differently seeded hashes and the length make a collision unlikely. One would only skip a
     // candidate.
@@ -66,12 +76,18 @@ export class ShrinkSearch {
     this.#runs += 1;
     const { targetFingerprint, admits, onRun } = this.#options;
     const failure = findFailures(candidate).find(({ fingerprint }) => fingerprint === targetFingerprint);
-    this.#isLiveness ||= failure?.isLiveness === true;
     const isAccepted = failure !== undefined && (admits?.(candidate) ?? true);
-    if (isAccepted) this.#best = candidate;
+    if (isAccepted) this.keep(candidate, failure);
     else this.#rejectedHashes.add(candidateHash);
     onRun?.(this);
     return isAccepted;
+  }
+
+  /** Makes a scenario `best` that is known to fail in this way. */
+  keep(scenario: Scenario, failure: Failure): void {
+    this.#best = scenario;
+    this.#failures.set(scenario, failure);
+    this.#options.onKept?.(scenario, failure);
   }
 
   /** Rolls `best` back to an earlier scenario. Used when a multi-step reduction does not pay off. */

@@ -1,7 +1,8 @@
 /** The entry point of shrinking: repeats all passes until none makes the scenario smaller. */
+
 import { CHECKER_NAMES, type Expectation } from '../../sim/scenario/expectation.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { type Failure, findFailures } from '../run/failures.ts';
+import type { Failure } from '../run/failures.ts';
 import { parseFingerprint } from '../run/fingerprint.ts';
 import { removeActGroups, removeHostsFromFaults } from './act-groups.ts';
 import { removeHosts } from './fewer-hosts.ts';
@@ -13,10 +14,11 @@ import {
   weakenFaults,
 } from './network.ts';
 import { resetActNumbers, resetStartTicksAndRemarks } from './normalize.ts';
+import { halveTimes, removeRounds } from './rounds.ts';
 import { ShrinkSearch } from './search.ts';
 import { measureSize, type Size } from './size.ts';
 import { closeGaps, endEarlier, shortenFaults } from './times.ts';
-import { replaceWorkload, shortenWorkload } from './workload.ts';
+import { removeClients, replaceWorkload, shortenWorkload } from './workload.ts';
 
 export interface ShrinkOptions {
   /** After this many runs, the best scenario so far is returned, even if it is not minimal. */
@@ -25,6 +27,10 @@ export interface ShrinkOptions {
   readonly shouldStop?: () => boolean;
   /** An extra condition that the result must meet, for example that it passes on a build without the bug. */
   readonly admits?: (candidate: Scenario) => boolean;
+  /** How the scenario fails, if the caller has just run it. That saves a run. */
+  readonly knownFailure?: Failure;
+  /** Called with each scenario that is the smallest so far. */
+  readonly onKept?: (scenario: Scenario, failure: Failure) => void;
   /** Called after each run with the number of runs and the current size. */
   readonly onProgress?: (runs: number, size: Size) => void;
 }
@@ -61,6 +67,15 @@ const PASSES: readonly ((search: ShrinkSearch) => void)[] = [
   endEarlier,
 ];
 
+/** The passes for a run with a time for recovery, which keeps its hosts, its heal and its final reads. */
+const ROUND_PASSES: typeof PASSES = [
+  removeRounds,
+  removeActGroups,
+  removeHostsFromFaults,
+  removeClients,
+  halveTimes,
+];
+
 /** The passes for an `eventually`, which a correct program fails too if it has less time, work or peers. */
 const FAULT_PASSES: typeof PASSES = [
   removeActGroups,
@@ -94,29 +109,31 @@ export function shrink(
     runs: options.runs,
     shouldStop: options.shouldStop,
     admits: options.admits,
+    onKept: options.onKept,
     onRun: ({ runs, best }) => options.onProgress?.(runs, measureSize(best)),
   });
-  if (!search.keepIfFails(scenario)) return undefined;
+  if (options.knownFailure !== undefined) search.keep(scenario, options.knownFailure);
+  else if (!search.keepIfFails(scenario)) return undefined;
   const { isLiveness } = search;
   // Drop the other expectations, so that later runs need fewer checkers. `no-hang` gives an `eventually` more time.
-  if (!isLiveness) search.keepIfFails({ ...scenario, expectations: selectExpectation(scenario, checker) });
+  const passes = scenario.recoveryTicks === undefined ? PASSES : ROUND_PASSES;
+  if (!isLiveness && passes === PASSES)
+    search.keepIfFails({ ...scenario, expectations: selectExpectation(scenario, checker) });
   // The length of the JSON serves as the measure of progress.
   for (let previousLength = Number.POSITIVE_INFINITY; ; ) {
-    for (const pass of isLiveness ? FAULT_PASSES : PASSES) pass(search);
+    for (const pass of isLiveness ? FAULT_PASSES : passes) pass(search);
     const textLength = JSON.stringify(search.best).length;
     if (search.isOutOfBudget || textLength >= previousLength) break;
     previousLength = textLength;
   }
   resetActNumbers(search);
-  const result = search.best;
-  // The search keeps only the scenario, so run it once more to get the details of its failure.
-  const failure = findFailures(result).find(({ fingerprint }) => fingerprint === targetFingerprint);
+  const { best: result, failure } = search;
   if (failure === undefined) return undefined;
   const isMinimal = !search.isOutOfBudget;
   return {
     scenario: result,
     failure,
-    runs: search.runs + 1, // Includes that last run.
+    runs: search.runs,
     before: originalSize,
     after: measureSize(result),
     isMinimal,

@@ -32,9 +32,8 @@ const SAFETY_CHECKERS: readonly (CheckerName | 'protocol' | 'assertion')[] = [
   'txn-rw-register',
 ];
 
-/** A run with a time for recovery keeps its heal, after which its final reads begin. */
-function isSafetyViolation({ checker, best }: ShrinkSearch): boolean {
-  return best.recoveryTicks === undefined && SAFETY_CHECKERS.some((name) => name === checker);
+function isSafetyViolation({ checker }: ShrinkSearch): boolean {
+  return SAFETY_CHECKERS.some((name) => name === checker);
 }
 
 /** Ends the run as early as possible. Unless the failure violates safety, the final heal moves too. */

@@ -29,14 +29,24 @@ export function shortenWorkload(search: ShrinkSearch): void {
   const withoutWorkload = removeWorkload(search.best);
   if (withoutWorkload !== undefined && search.keepIfFails(withoutWorkload)) return;
   minimizeNumber(workload.operations, 1, (operations) => tryChange({ operations }));
-  // The operations are shared among the clients, so reduce both together to keep each client's share.
-  const operationsPerClient = Math.ceil((search.best.workload?.operations ?? 0) / workload.clients);
-  const minClients = Math.max(1, search.best.hosts.filter(isWorkloadHost).length);
-  minimizeNumber(workload.clients, minClients, (clients) =>
-    tryChange({ clients, operations: clients * operationsPerClient }),
-  );
+  removeClients(search);
   minimizeNumber(workload.keys, 1, (keys) => tryChange({ keys }));
   tryChange({ retries: 0 });
+}
+
+/** The operations are shared among the clients, so this reduces both together to keep each client's share. */
+export function removeClients(search: ShrinkSearch): void {
+  const { best } = search;
+  const { workload } = best;
+  if (workload === undefined) return;
+  const operationsPerClient = Math.ceil(workload.operations / workload.clients);
+  const minClients = Math.max(1, best.hosts.filter(isWorkloadHost).length);
+  minimizeNumber(workload.clients, minClients, (clients) =>
+    search.keepIfFails({
+      ...best,
+      workload: { ...workload, clients, operations: clients * operationsPerClient },
+    }),
+  );
 }
 
 /** Larger workloads are not converted, since removing their requests one by one would take too long. */

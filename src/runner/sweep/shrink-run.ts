@@ -2,6 +2,7 @@
 
 import { must } from '../../base/lib/assert.ts';
 import { maskSecrets } from '../../base/os/secrets.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { relocateScenarioPaths } from '../../systems/protocol/load/relocate.ts';
 import type { OpenedRun } from '../open/open-run.ts';
 import type { Failure } from '../run/failures.ts';
@@ -16,18 +17,23 @@ export interface ShrunkTestcase extends ShrinkResult {
 /**
  * Finds the smallest scenario that fails in the same way as the given run.
  * @param outputPath where the testcase will be saved, so that its relative paths resolve
+ * @param onText gets the testcase after each improvement
  */
 export function shrinkFailure(
   { file, name, scenario }: Pick<OpenedRun, 'file' | 'name' | 'scenario'>,
-  { fingerprint }: Failure,
+  failure: Failure,
   outputPath: string,
-  options: ShrinkOptions,
+  { onText, ...options }: ShrinkOptions & { readonly onText?: ((text: string) => void) | undefined },
 ): ShrunkTestcase {
-  const shrunk = must(shrink(scenario, fingerprint, options), 'the same failure when the run is repeated');
-  const relocated = {
-    ...shrunk,
-    failure: maskSecrets(shrunk.failure),
-    scenario: relocateScenarioPaths(shrunk.scenario, file, outputPath),
-  };
-  return { ...shrunk, text: formatRegression(relocated, { testcase: name, seed: scenario.seed }) };
+  const format = (smaller: Scenario, itsFailure: Failure): string =>
+    formatRegression(
+      { scenario: relocateScenarioPaths(smaller, file, outputPath), failure: maskSecrets(itsFailure) },
+      { testcase: name, seed: scenario.seed },
+    );
+  const onKept: ShrinkOptions['onKept'] = (...kept) => onText?.(format(...kept));
+  const shrunk = must(
+    shrink(scenario, failure.fingerprint, { ...options, knownFailure: failure, onKept }),
+    'a result',
+  );
+  return { ...shrunk, text: format(shrunk.scenario, shrunk.failure) };
 }

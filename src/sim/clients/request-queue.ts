@@ -6,6 +6,7 @@ import type { KeyPage, Listing } from '../../base/model/listing.ts';
 import { type Operation, type OperationResult, writtenValue } from '../../base/model/operation.ts';
 import type { WatchEvent } from '../../base/model/watch-event.ts';
 import type { Act } from '../scenario/act.ts';
+import type { Served } from '../trace/event.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import type { Host } from '../world/host.ts';
 import type { ExternalRequests } from '../world/hosting.ts';
@@ -164,7 +165,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
     this.#world.setClientTimer(delayTicks, TIMER_KIND.callback, /* client */ 0, this.#callbackCount);
   }
 
-  recordCall(event: CallEvent, host: number): void {
+  recordCall(event: CallEvent & Served, host: number): void {
     this.#recorder.recordRare({ ...event, tick: this.now, node: this.#world.host(host).nodeId });
   }
 
@@ -186,8 +187,9 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
 
   // Nodes call the next three methods during a step.
 
-  reply(host: Host, request: RequestId, outcome: OperationResult): void {
-    this.#recorder.recordRare({ kind: 'replied', tick: this.now, node: host.nodeId, request, outcome });
+  reply(host: Host, request: RequestId, outcome: OperationResult, served?: Served): void {
+    const event = { kind: 'replied', tick: this.now, node: host.nodeId, request, outcome } as const;
+    this.#recorder.recordRare(served === undefined ? event : { ...event, ...served });
     const client = this.#removeRequest(host, request);
     if (client !== undefined) this.#clients?.handleReply(client, request, outcome);
   }

@@ -88,6 +88,7 @@ export class Kernel implements Machine {
   readonly onNote = new Set<(note: CommonNote) => void>();
   /** Set by the host before each step. */
   now = 0;
+  onRead: Machine['onRead'];
   readonly #options: KernelOptions;
   #processes: readonly KernelProcess[] = [];
   readonly #loopback = new Queue<Packet>();

@@ -20,6 +20,8 @@ export interface Machine {
   readonly dice: Dice;
   /** Set only in a run that is to be explained. */
   readonly observer: SocketObserver | undefined;
+  /** Is told from which host a process has just read bytes. */
+  onRead?: ((from: number) => void) | undefined;
   readonly gates: ReadGates;
   readonly monitor: Monitor | undefined;
   /** Set once the run has stalls. */

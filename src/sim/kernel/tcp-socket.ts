@@ -319,6 +319,7 @@ export class TcpSocket {
         : '';
     this.#readBytes += bytes.length;
     this.#watcher?.onRead(bytes.length);
+    if (event === 'data' || event === 'end') this.#machine.onRead?.(this.remoteHost);
     if (event === 'data') this.observe({ kind: 'read', byteCount: bytes.length });
     else this.#reported[event] = true;
     if (event === 'error') this.observe({ kind: 'error', code: error ?? 'ECONNRESET' });

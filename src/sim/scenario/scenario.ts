@@ -139,3 +139,7 @@ export function listTargetHosts({ hosts, workload }: Scenario): readonly number[
     process === undefined ? service === undefined : workload?.target?.includes(process.service) === true;
   return hosts.filter(isTarget).map(({ number }) => number);
 }
+
+export function hasAdapter({ hosts }: Scenario): boolean {
+  return hosts.some(({ process }) => process?.use === 'workload' && process.adapter !== undefined);
+}

@@ -91,7 +91,7 @@ type ClientEvent =
       /** The workload client that sent the request. Undefined if the request is scripted in the scenario. */
       readonly client?: number;
     }
-  | { readonly kind: 'replied'; readonly request: RequestId; readonly outcome: OperationResult }
+  | ({ readonly kind: 'replied'; readonly request: RequestId; readonly outcome: OperationResult } & Served)
   /** A client asks for a page of keys. */
   | {
       readonly kind: 'keys-requested';
@@ -123,7 +123,24 @@ type ClientEvent =
       readonly isFinal?: true;
     }
   /** A call has ended. `text` is the reply, and is absent if the call timed out. */
-  | { readonly kind: 'returned'; readonly client: number; readonly call: number; readonly text?: string };
+  | ({
+      readonly kind: 'returned';
+      readonly client: number;
+      readonly call: number;
+      readonly text?: string;
+    } & Served);
+
+/** In a workload on services, `node` is only the host that the client was offered. It may have gone to another. */
+export interface Served {
+  /** The host whose message has completed the operation; 0 if the traffic does not tell. Absent if it is `node`. */
+  readonly servedBy?: number;
+}
+
+/** Returns the node that has replied, if that is known. */
+export function findServer(event: RareEvent | undefined): number | undefined {
+  if (event?.kind !== 'replied' && event?.kind !== 'returned') return undefined;
+  return (event.servedBy ?? event.node) || undefined;
+}
 
 /** A record in a node's final state, with the replicas that should store it according to that node's ring. */
 export interface PlacedRecord extends StoredRecord {

@@ -24,6 +24,8 @@ export type ProcessNote =
   | { readonly kind: 'process-killed'; readonly signal: string }
   /** An error has ended the process, and the scenario allows for that. */
   | { readonly kind: 'process-threw'; readonly message: string }
+  /** The process had ended by itself, and the run starts it again as a supervisor would. */
+  | { readonly kind: 'process-restarted' }
   /** The user's code starts to wait at this source position. */
   | { readonly kind: 'process-waits'; readonly place: string }
   /** Anything else that is only there to be read, such as a refused system call. */

@@ -17,6 +17,7 @@ export const PROCESS_NOTES: VariantTable<ProcessNote> = {
   },
   'process-killed': { code: 0x7b, fields: { signal: text }, format: ({ signal }) => `is ended by ${signal}` },
   'process-threw': { code: 0x7c, fields: { message: text }, format: ({ message }) => `throws ${message}` },
+  'process-restarted': { code: 0x6f, fields: {}, format: () => 'is started again' },
   'process-waits': { code: 0x7d, fields: { place: text }, format: ({ place }) => `waits (${place})` },
   'process-remark': { code: 0x7e, fields: { text }, format: (note) => note.text },
   'goal-reached': { code: 0x7f, fields: { goal: text }, format: ({ goal }) => goal },

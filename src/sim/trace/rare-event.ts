@@ -11,6 +11,7 @@ import { RECORD_FIELDS, value } from './fields/record.ts';
 import { formatListing, formatSelection } from './format/listing.ts';
 import { formatProgramBody } from './format/name.ts';
 import { formatOperation, formatOutcome, formatWatchEvent } from './format/operation.ts';
+import { nameCallee, nameReplier } from './format/parties.ts';
 import type { Wording } from './format/wording.ts';
 import { LEGACY_EVENT_HASHES } from './legacy-hashes.ts';
 
@@ -80,7 +81,7 @@ export const RARE_EVENTS: VariantTable<SimulatorEvent, 'kind' | 'tick' | 'node',
     fields: { client: optional(uint), request, operation, expected: value },
     format: (event, wording) => {
       const sender = event.client === undefined ? 'the scenario' : `client ${event.client}`;
-      return `${sender} calls ${wording.name(event.node)}: ${formatOperation(event.operation)} (operation ${event.request})`;
+      return `${sender} calls ${nameCallee(event, wording)}: ${formatOperation(event.operation)} (operation ${event.request})`;
     },
   },
   'gave-up': {
@@ -90,9 +91,9 @@ export const RARE_EVENTS: VariantTable<SimulatorEvent, 'kind' | 'tick' | 'node',
   },
   replied: {
     code: 16,
-    fields: { request, outcome },
+    fields: { request, outcome, servedBy: optional(uint) },
     format: (event, wording) =>
-      `${wording.name(event.node)} replies to operation ${event.request}: ${formatOutcome(event.outcome)}`,
+      `${nameReplier(event, wording)} replies to operation ${event.request}: ${formatOutcome(event.outcome)}`,
   },
   'act-skipped': {
     code: 17,
@@ -140,15 +141,15 @@ export const RARE_EVENTS: VariantTable<SimulatorEvent, 'kind' | 'tick' | 'node',
     code: 30,
     fields: { client: uint, call: uint, text, isFinal: optional(trueIfPresent) },
     format: (event, wording) =>
-      `client ${event.client} calls ${wording.name(event.node)}: ${formatProgramBody(event.text)} (call ${event.call})`,
+      `client ${event.client} calls ${nameCallee(event, wording)}: ${formatProgramBody(event.text)} (call ${event.call})`,
   },
   returned: {
     code: 31,
-    fields: { client: uint, call: uint, text: optional(text) },
+    fields: { client: uint, call: uint, text: optional(text), servedBy: optional(uint) },
     format: (event, wording) =>
       event.text === undefined
-        ? `client ${event.client} gives up on call ${event.call} to ${wording.name(event.node)}`
-        : `${wording.name(event.node)} replies to call ${event.call}: ${formatProgramBody(event.text)}`,
+        ? `client ${event.client} gives up on call ${event.call} to ${nameCallee(event, wording)}`
+        : `${nameReplier(event, wording)} replies to call ${event.call}: ${formatProgramBody(event.text)}`,
   },
   'recovery-began': { code: 32, fields: {}, format: () => 'the load has ended' },
   'read-pass-began': {

@@ -2,6 +2,7 @@
  * What the processes of services do with their sockets, loopback included. These events are not part of the
  * trace or its digest, and exist only in a run that has an observer.
  */
+import type { DiskObserver } from './disk-event.ts';
 import type { FileWatch } from './file-watch.ts';
 
 export type SocketEvent = { readonly tick: number; readonly host: number } & (
@@ -38,6 +39,7 @@ export interface Origin {
 
 export interface SocketObserver {
   record(event: SocketEvent): void;
+  readonly disks?: DiskObserver | undefined;
   readonly onListen?: (host: number, port: number) => void;
   /** A program has looked up a name that no host has. */
   readonly onUnknownName?: (name: string) => void;

@@ -12,7 +12,7 @@ export interface HostedNode {
   /** Handles a message from another node. */
   receive(from: NodeId, message: AnyMessage, now: Tick): void;
   /** Called when the power fails, outside of a step. Returns entries that still reach the disk. */
-  losePower?(unsynced?: 'lost'): readonly AnyLogEntry[];
+  losePower?(now: Tick, unsynced?: 'lost'): readonly AnyLogEntry[];
   /** Returns a timer's name for the trace, if the node names its timers. */
   timerName?(timer: Timer): string;
   /** Returns the node's members and records for observers and checkers. Must not have side effects. */

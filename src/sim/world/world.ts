@@ -118,7 +118,7 @@ export class World<Node extends HostedNode> {
     host.state = 'crashed';
     host.timers.clear();
     host.deferredEvents.length = 0;
-    host.disk.crash(this.now, host.node?.losePower?.(unsynced));
+    host.disk.crash(this.now, host.node?.losePower?.(this.now, unsynced));
     this.#recorder.recordRare({ kind: 'host-crashed', tick: this.now, node: host.nodeId });
   }
 

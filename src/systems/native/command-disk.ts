@@ -1,9 +1,10 @@
 import type { ByteRange, InodeId } from '../../sim/kernel/disk/change.ts';
+import { DiskReporter } from '../../sim/kernel/disk/disk-reporter.ts';
 import { type ByteHolder, PageCache } from '../../sim/kernel/disk/page-cache.ts';
 import { getList, type Survivor } from '../../sim/kernel/disk/survivors.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import { MAX_MAPPED_BYTES, MappedFile } from './mapped-file.ts';
-import type { ServerFiles } from './server-program.ts';
+import type { ServerFiles, ServerProgram } from './server-program.ts';
 import { type ContentChange, changesContent, type FileChange, type NameChange } from './undo-log.ts';
 
 /** How often writes through mappings are looked for, so that they are written back without a sync too. */
@@ -12,8 +13,8 @@ const MAPPING_SCAN_MS = 5000;
 const disks = new WeakMap<Kernel, CommandDisk>();
 
 /** Returns the disk of a kernel's commands. It outlives each of their processes. */
-export function getCommandDisk(kernel: Kernel, files: ServerFiles): CommandDisk {
-  const disk = disks.get(kernel) ?? new CommandDisk(kernel, files);
+export function getCommandDisk(kernel: Kernel, program: ServerProgram): CommandDisk {
+  const disk = disks.get(kernel) ?? new CommandDisk(kernel, program);
   disks.set(kernel, disk);
   return disk;
 }
@@ -35,10 +36,16 @@ export class CommandDisk implements ByteHolder<FileChange> {
   /** The files that have had a writable shared mapping in this boot. */
   readonly #mapped = new Map<number, MappedFile>();
 
-  constructor(kernel: Kernel, files: ServerFiles) {
+  constructor(kernel: Kernel, program: ServerProgram) {
     this.#kernel = kernel;
-    this.#files = files;
-    this.#cache = new PageCache(kernel, kernel.disk, this);
+    this.#files = program.files;
+    const observer = kernel.observer?.disks;
+    this.#cache = new PageCache(
+      kernel,
+      kernel.disk,
+      this,
+      observer && new DiskReporter(kernel, observer, program.inspectFiles()),
+    );
   }
 
   add(change: FileChange): void {

@@ -91,7 +91,7 @@ export class CommandProcess implements RunningProgram {
     const options = prepareServer(kernel, hostKey);
     const hooks = this.#log.origins && readOriginHooks();
     this.#program = startServer({ ...options, runFiles: { ...options.runFiles, ...hooks } });
-    this.#disk = getCommandDisk(kernel, this.#program.files);
+    this.#disk = getCommandDisk(kernel, this.#program);
     this.#fileCalls = new FileCalls(
       kernel,
       process,

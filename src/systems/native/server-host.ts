@@ -1,3 +1,4 @@
+import { RealFileInspector } from './file-inspector.ts';
 import type { HostFolder } from './host-folder.ts';
 import { KILLED, type ProgramEnd } from './program-end.ts';
 import { readLastLines } from './program-runner.ts';
@@ -34,6 +35,7 @@ export class ServerHost implements ServerFiles {
     let endReason: ProgramEnd | undefined;
     return {
       files: this,
+      inspectFiles: () => new RealFileInspector(() => replay.getRealHost(), command.workingFolder),
       workingFolder: command.workingFolder,
       run: (now, inputs) => {
         if (endReason !== undefined) return { records: [], wakeAt: undefined, ended: endReason };

@@ -1,3 +1,4 @@
+import type { FileInspector } from '../../sim/kernel/disk/disk-reporter.ts';
 import type { SnapshotPoint } from '../../sim/kernel/program.ts';
 import type { HostIdentity } from './host-folder.ts';
 import type { ProgramEnd } from './program-end.ts';
@@ -142,6 +143,8 @@ export interface ServerFiles {
  */
 export interface ServerProgram {
   readonly files: ServerFiles;
+  /** For an observer. Unlike `files`, it leaves no mark in the log of a snapshot. */
+  inspectFiles(): FileInspector<FileChange>;
   /** Where it starts, as it sees that folder. */
   readonly workingFolder: string;
   /**

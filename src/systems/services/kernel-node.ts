@@ -60,12 +60,15 @@ export class KernelNode implements ServingNode {
   #restartDelayMs = FIRST_RESTART_MS;
   #restartedAt = -Infinity;
   #readiness: Readiness | undefined;
+  /** On a workload's host: the hosts from which it has read in this step. */
+  readonly #senders = new Set<number>();
   readonly #lastLines: string[] = [];
   #gateway: ReturnType<ServicesCode['startGateway']> | undefined;
 
   constructor(kernel: Kernel, options: KernelNodeOptions) {
     this.#kernel = kernel;
     this.#options = options;
+    if (options.host.runsWorkload) kernel.onRead = (from) => this.#senders.add(from);
     kernel.onNote.add((note) => {
       const line = formatLogLine(note);
       if (line !== undefined && this.#lastLines.push(line) > QUOTED_LINES) this.#lastLines.shift();
@@ -118,6 +121,12 @@ export class KernelNode implements ServingNode {
     this.#beginStep(now);
     this.#process?.post(() => this.#program?.workload && task(this.#program.workload));
     this.#endStep();
+  }
+
+  /** On a workload's host: the host whose bytes have caused what happens now, unless there are none or several. */
+  get sender(): number | undefined {
+    const [host, other] = this.#senders;
+    return other === undefined ? host : undefined;
   }
 
   get folderPath(): string | undefined {
@@ -180,7 +189,8 @@ export class KernelNode implements ServingNode {
     this.#endStep();
   }
 
-  losePower(unsynced?: 'lost'): readonly AnyLogEntry[] {
+  losePower(now: Tick, unsynced?: 'lost'): readonly AnyLogEntry[] {
+    this.#kernel.now = now;
     return this.#kernel.disk.losePower(unsynced);
   }
 
@@ -304,7 +314,10 @@ export class KernelNode implements ServingNode {
     const delayMs = typeof onError === 'object' ? onError.restart : this.#restartDelayMs;
     this.#restartDelayMs = Math.min(MAX_RESTART_MS, 2 * this.#restartDelayMs);
     this.#restartedAt = this.#kernel.now + delayMs;
-    this.#stopRestartTimer = this.#kernel.startTimer(delayMs, () => this.#start());
+    this.#stopRestartTimer = this.#kernel.startTimer(delayMs, () => {
+      this.#kernel.record({ kind: 'process-restarted' });
+      this.#start();
+    });
   }
 
   #sendOperation({ request, operation }: BatchedRequest): void {
@@ -325,6 +338,7 @@ export class KernelNode implements ServingNode {
   #beginStep(now: Tick): void {
     const { host, progress } = this.#options;
     this.#kernel.now = now;
+    if (this.#senders.size > 0) this.#senders.clear();
     // For the watchdog, which reports where a run hangs.
     progress.steps += 1;
     progress.host = host.number;

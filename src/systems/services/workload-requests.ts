@@ -1,6 +1,6 @@
 import { must } from '../../base/lib/assert.ts';
 import { requestId } from '../../base/model/ids.ts';
-import type { AtomicClientsWorld, CallOutcome } from '../../sim/clients/atomic-clients.ts';
+import type { AtomicClientsWorld, CallEvent, CallOutcome } from '../../sim/clients/atomic-clients.ts';
 import type { ClientOperation } from '../../sim/clients/clients.ts';
 import type { Route } from '../../sim/clients/cluster-client.ts';
 import type { LeaderWorld } from '../../sim/clients/leader-watch.ts';
@@ -8,9 +8,10 @@ import { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { AdapterCall, WorkloadProgram } from '../../sim/kernel/program.ts';
 import type { CallBody } from '../../sim/scenario/maelstrom/call-workload.ts';
 import type { Answer } from '../../sim/scenario/protocol.ts';
-import { listTargetHosts, type Scenario } from '../../sim/scenario/scenario.ts';
+import { hasAdapter, listTargetHosts, type Scenario } from '../../sim/scenario/scenario.ts';
 import { isWorkloadHost } from '../../sim/scenario/services.ts';
 import type { WorkloadPlan } from '../../sim/scenario/workload.ts';
+import type { Served } from '../../sim/trace/event.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { World } from '../../sim/world/world.ts';
@@ -40,9 +41,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     this.#scenario = scenario;
     this.#plan = must(workload, 'a workload');
     this.#world = world;
-    this.#hasAdapter = hosts.some(
-      ({ process }) => process?.use === 'workload' && process.adapter !== undefined,
-    );
+    this.#hasAdapter = hasAdapter(scenario);
     this.targets = listTargetHosts(scenario);
     this.#ownHosts = hosts.filter(isWorkloadHost).map(({ number }) => number);
   }
@@ -69,7 +68,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
             answer.kind === 'ok' || (answer.kind === 'failed' && answer.reason !== 'unavailable');
           if (this.#aborts.delete(request) && isServed)
             this.#lastSuccessTick = Math.max(this.#lastSuccessTick, sentAt);
-          this.reply(target, requestId(request), answer);
+          this.reply(target, requestId(request), answer, this.#findServer(target.number));
         },
       );
       this.#aborts.set(request, abort);
@@ -88,6 +87,18 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
       if (typeof outcome === 'object') this.#lastSuccessTick = Math.max(this.#lastSuccessTick, sentAt);
       onOutcome(outcome);
     });
+  }
+
+  override recordCall(event: CallEvent, host: number): void {
+    super.recordCall(event.kind === 'returned' ? { ...event, ...this.#findServer(host) } : event, host);
+  }
+
+  /** Call this when an operation ends. Without an adapter, only a redirect leads away from the offered host. */
+  #findServer(offered: number): Served {
+    const stepping = this.#world.effects.steppingHost;
+    const sender = stepping && this.#world.host(stepping.number).node?.sender;
+    const servedBy = sender ?? (this.#hasAdapter ? 0 : offered);
+    return servedBy === offered ? {} : { servedBy };
   }
 
   askLeads(host: number, onAnswer: (leads: boolean) => void): void {

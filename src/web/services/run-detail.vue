@@ -30,6 +30,8 @@ const KEYS = [
   <FieldList v-if="checks.length > 0" :fields="checks" data-checks />
   <p v-else>Nothing was checked.</p>
   <slot></slot>
-  <h3>Keys</h3>
-  <FieldList :fields="KEYS" />
+  <template v-if="!run.cluster">
+    <h3>Keys</h3>
+    <FieldList :fields="KEYS" />
+  </template>
 </template>

@@ -2,7 +2,8 @@ import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
 import type { ServicesRun } from './services-run.ts';
 
 /** The sentence on top of the page: the pattern in the traffic, or else the failure, or else the outcome. */
-export function formatServicesHeadline({ traffic, checks, verdict }: ServicesRun): string {
+export function formatServicesHeadline({ traffic, cluster, checks, verdict }: ServicesRun): string {
+  if (cluster && (verdict === 'holds' || checks.some(({ why }) => why !== ''))) return cluster.headline;
   if (traffic.failure !== undefined) return traffic.clash?.sentence ?? `failed: ${traffic.failure.text}`;
   const unmet = checks.filter(({ met }) => !met);
   const undecided = unmet.filter((check) => check.verdict === 'undecided');

@@ -2,6 +2,7 @@ import type { JudgedRow } from '../../run/judge.ts';
 import { VERDICT_NAMES, type Verdict } from '../../run/verdict.ts';
 import type { RunTraffic } from '../../traffic/run-traffic.ts';
 import type { Removal } from '../change.ts';
+import type { ClusterRun } from './cluster-run.ts';
 
 /** All that the page of services shows. It is plain data with its secrets masked, and has no packets. */
 export interface ServicesRun {
@@ -17,6 +18,8 @@ export interface ServicesRun {
   readonly remarks: readonly string[];
   readonly endMs: number;
   readonly traffic: RunTraffic;
+  /** Set if the run is shown by its hosts. `traffic` is then empty. */
+  readonly cluster?: ClusterRun | undefined;
   /** The operations of a workload that prove the failure. Empty for any other failure. */
   readonly evidence: readonly { readonly tick: number; readonly text: string }[];
   readonly excerpts: readonly SourceExcerpt[];

@@ -33,6 +33,11 @@ export function formatServicesPage(run: ServicesRun, frame: ReportFrame, parts: 
     ...(advice === undefined ? [] : [`<p><strong>Fix.</strong> ${escapeText(advice)}</p>`]),
     ...formatTable('Checks', ['checker', 'result', 'seen'], checks.map(formatCheck)),
     ...formatTable('What happened', ['ms', 'where', 'what', 'line'], formatSteps(traffic)),
+    ...formatTable(
+      'What happened',
+      ['ms', 'what'],
+      run.cluster ? run.evidence.map(({ tick, text }) => [`${tick}`, text]) : [],
+    ),
     ...formatOddsSection(frame),
     ...formatFooter(frame),
   ];

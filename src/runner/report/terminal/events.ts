@@ -3,6 +3,7 @@ import type { RareEvent } from '../../../sim/trace/event.ts';
 import { formatListing, formatSelection } from '../../../sim/trace/format/listing.ts';
 import { formatVersion } from '../../../sim/trace/format/name.ts';
 import { formatWatchEvent } from '../../../sim/trace/format/operation.ts';
+import { nameCallee, nameReplier } from '../../../sim/trace/format/parties.ts';
 import { formatTimeColumn, type Wording } from '../../../sim/trace/format/wording.ts';
 import { describeEvent, TRACE_FORMAT } from '../../run/trace.ts';
 import { formatDamage } from './node-actions.ts';
@@ -26,10 +27,10 @@ function formatEventText(event: RareEvent, wording: Wording): string {
   switch (event.kind) {
     case 'requested': {
       const sender = event.client === undefined ? 'the scenario' : `client ${event.client}`;
-      return `${sender} calls ${wording.label(event.node)}: ${formatOperation(event.operation)} (request ${event.request})`;
+      return `${sender} calls ${nameCallee(event, wording, 'label')}: ${formatOperation(event.operation)} (request ${event.request})`;
     }
     case 'replied':
-      return `${wording.label(event.node)} replies to request ${event.request}: ${formatOutcome(event.outcome)}`;
+      return `${nameReplier(event, wording, 'label')} replies to request ${event.request}: ${formatOutcome(event.outcome)}`;
     case 'keys-requested':
       return `client ${event.client} calls ${wording.label(event.node)}: ${formatListing(event.listing)} (listing ${event.request})`;
     case 'keys-replied': {

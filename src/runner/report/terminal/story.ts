@@ -29,7 +29,7 @@ export function formatStory(story: Story, paint: Paint, wording: Wording): reado
     ...wrapText(failure, INDENT, HANGING_INDENT).map((line) => paint.bad(line)),
     '',
     ...conditionLines.map((line) => paint.faint(line)),
-    '',
+    ...(conditions.length === 0 && wording.isOfServices ? [] : ['']),
     ...formatSteps(lines, paint, wording),
   ];
 }

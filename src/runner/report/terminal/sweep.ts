@@ -106,6 +106,15 @@ export function formatSweep(
   ];
 }
 
+/** Formats the first failure that is not accepted, for a sweep that goes on. Empty if there is none. */
+export function formatFirstFailure({ testcases }: SweepReport): readonly string[] {
+  for (const { testcase, groups, commandFor } of testcases)
+    for (const { kind, failure, seeds, isAccepted } of groups)
+      if (kind === 'broken' && !isAccepted)
+        return [`first failure: ${testcase}: ${failure}`, `  reproduce  ${commandFor(seeds[0] ?? 0)}`];
+  return [];
+}
+
 function createRow(
   { testcase, runs: runCount, held: passedCount, digest, groups, unjudged }: SweptTestcaseReport,
   paint: Paint,

@@ -3,6 +3,7 @@ import type { Machine } from '../machine.ts';
 import type { KernelProcess } from '../process.ts';
 import { alters, type Change, type InodeId } from './change.ts';
 import type { DiskLog } from './disk-log.ts';
+import type { DiskReporter } from './disk-reporter.ts';
 import { chooseSurvivors, getList, type Survivor } from './survivors.ts';
 
 /** Whoever holds the bytes of a host's files. Both methods return entries for the disk's log, if it keeps any. */
@@ -40,6 +41,7 @@ export class PageCache<C extends Change> {
   readonly #machine: CacheMachine;
   readonly #disk: DiskLog;
   readonly #holder: ByteHolder<C>;
+  readonly #reporter: DiskReporter<C> | undefined;
   #changeCount = 0;
   readonly #metadata: Numbered<C>[] = [];
   readonly #writes = new Map<InodeId, Numbered<C>[]>();
@@ -50,7 +52,8 @@ export class PageCache<C extends Change> {
   #isBlocked = false;
   readonly #postponed = new Queue<() => void>();
 
-  constructor(machine: CacheMachine, disk: DiskLog, holder: ByteHolder<C>) {
+  constructor(machine: CacheMachine, disk: DiskLog, holder: ByteHolder<C>, reporter?: DiskReporter<C>) {
+    this.#reporter = reporter;
     this.#machine = machine;
     this.#disk = disk;
     this.#holder = holder;
@@ -58,12 +61,18 @@ export class PageCache<C extends Change> {
       // A host without power can start no timer, and writes nothing back.
       this.#pendingTimers.add('metadata').add('contents');
       holder.reportChanges?.();
-      return holder.keep(unsynced === 'lost' ? [] : this.#chooseSurvivors());
+      const changes = inOrder([...this.#inFlight, this.#metadata, ...this.#writes.values()].flat());
+      const survivors =
+        unsynced === 'lost' || disk.isStalled ? [] : chooseSurvivors(changes, machine.dice, disk);
+      reporter?.reportPowerFailure(changes, survivors);
+      return holder.keep(survivors);
     };
   }
 
   add(change: C): void {
+    const report = this.#reporter?.inspect(change);
     this.#inTurn(() => {
+      report?.();
       this.#changeCount += 1;
       if (change.kind === 'rename') this.#machine.monitor?.onRename(this.#machine.host);
       const isWrite = change.kind === 'write';
@@ -120,6 +129,7 @@ export class PageCache<C extends Change> {
   #startSync(inode: InodeId, error: 'EIO' | undefined, onDone: () => void): void {
     const writes = this.#writes.get(inode) ?? [];
     this.#writes.delete(inode);
+    this.#reporter?.report('sync', inOrder(writes));
     if (error !== undefined) return this.#writeBack([], onDone);
     const metadataCount = this.#metadata.findLastIndex(({ change }) => alters(change, inode)) + 1;
     this.#writeBack([...this.#metadata.splice(0, metadataCount), ...writes], onDone);
@@ -161,16 +171,10 @@ export class PageCache<C extends Change> {
     this.#disk.save(null, () => {
       this.#inFlight.delete(batch);
       this.#holder.onDurable?.(changes);
+      this.#reporter?.report('durable', changes);
       reportDone?.();
       onDone();
     });
-  }
-
-  #chooseSurvivors(): readonly Survivor<C>[] {
-    const { isStalled, tearsWrites } = this.#disk;
-    if (isStalled) return [];
-    const changes = inOrder([...this.#inFlight, this.#metadata, ...this.#writes.values()].flat());
-    return chooseSurvivors(changes, this.#machine.dice, { tearsWrites });
   }
 }
 

@@ -1,6 +1,7 @@
 import type { Profile } from '../../../base/model/profile.ts';
 import { estimateMaxLatency } from '../faults/links/latency.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
+import type { Scenario } from '../scenario.ts';
 import type { WorkloadPlan } from '../workload.ts';
 import { expandEntries } from './acts.ts';
 import { planCallTimes } from './calls.ts';
@@ -36,13 +37,25 @@ export function planSchedule(file: ScenarioFile, context: ExpansionContext): Sch
   const lastActTick = expandEntries(file, context).reduce((max, { lastTick }) => Math.max(max, lastTick), 0);
   const healFields = file.heal ?? getDefaultHeal(file, callTimes?.endTick, lastActTick);
   const heal = healFields && { ...healFields, convergeTicks };
-  if (file.end !== undefined) return { heal, endTick: file.end };
-  if (heal !== undefined) return { heal, endTick: heal.at + convergeTicks };
+  const plan = { heal, workload: planWorkload(file), network: file.network, profile: file.profile };
+  return { heal, endTick: file.end ?? getDefaultEnd(plan, lastActTick) };
+}
+
+function getDefaultEnd(
+  { heal, workload, network, profile }: Pick<Scenario, 'heal' | 'workload' | 'network' | 'profile'>,
+  lastActTick: number,
+): number {
+  if (heal !== undefined) return heal.at + heal.convergeTicks;
   // Without `heal`, `converge` does not apply: the run ends the default time after its last activity.
-  const workload = planWorkload(file);
-  const latency = estimateMaxLatency(file.network.latency, LATENCY_TAIL_FACTOR);
+  const latency = estimateMaxLatency(network.latency, LATENCY_TAIL_FACTOR);
   const workloadEndTick = workload === undefined ? 0 : estimateWorkloadEnd(workload, latency);
-  return { heal: undefined, endTick: Math.max(lastActTick, workloadEndTick) + CONVERGE_TICKS[file.profile] };
+  return Math.max(lastActTick, workloadEndTick) + CONVERGE_TICKS[profile];
+}
+
+/** A file cannot state the end of a run that waits for its clients, so after a change that end must follow anew. */
+export function withImpliedEnd(scenario: Scenario): Scenario {
+  if (scenario.startup?.endsWithClients !== true) return scenario;
+  return { ...scenario, endTick: getDefaultEnd(scenario, scenario.acts.at(-1)?.at ?? 0) };
 }
 
 /** Final reads wait for services themselves, for as long as it takes. */

@@ -5,6 +5,8 @@ import { nodeName } from './name.ts';
 export interface Wording {
   /** Whether the hosts run the user's services. */
   readonly isOfServices: boolean;
+  /** Whether the workload has an adapter, which need not call the host that it is offered. */
+  readonly hasAdapter?: boolean;
   /** `n3`, or `shop1`. */
   readonly name: (node: number) => string;
   /** `n1, n2 and n3`, or `shop1 and db1`. */

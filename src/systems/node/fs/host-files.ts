@@ -1,6 +1,7 @@
 import { constants } from 'node:fs';
 import { posix } from 'node:path';
 import type { InodeId } from '../../../sim/kernel/disk/change.ts';
+import { DiskReporter } from '../../../sim/kernel/disk/disk-reporter.ts';
 import { PageCache } from '../../../sim/kernel/disk/page-cache.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import { EPOCH_MS } from '../../sandbox/globals/define-date.ts';
@@ -29,6 +30,8 @@ export class HostFiles {
   readonly #kernel: Kernel;
   /** The service's current process. */
   #process: ServiceProcess;
+  /** The latest name of each file that was created or moved. */
+  readonly #places = new Map<InodeId, Place>();
   #nextNumber = 1;
   /** Total bytes written to this disk, including before restarts. */
   #writtenBytes = 0;
@@ -47,10 +50,28 @@ export class HostFiles {
     this.#kernel = kernel;
     this.tree = createInitialFiles(serviceFolder);
     for (const change of readChanges(kernel.disk.saved)) this.#apply(change);
-    this.cache = new PageCache(kernel, kernel.disk, {
-      writeBack: (changes) => withoutTruncatedWrites(changes).map((change) => toLogEntry({ change })),
-      keep: (survivors) => survivors.map(toLogEntry),
-    });
+    const observer = kernel.observer?.disks;
+    const reporter =
+      observer &&
+      new DiskReporter<FileChange>(kernel, observer, {
+        getPath: ({ inode }) => this.#getPath(inode).replace(`${WORKING_DIRECTORY}/`, ''),
+        readBytes: ({ bytes }) => bytes.toString('latin1'),
+      });
+    this.cache = new PageCache(
+      kernel,
+      kernel.disk,
+      {
+        writeBack: (changes) => withoutTruncatedWrites(changes).map((change) => toLogEntry({ change })),
+        keep: (survivors) => survivors.map(toLogEntry),
+      },
+      reporter,
+    );
+  }
+
+  /** The ID of an initial file is its path. */
+  #getPath(inode: InodeId): string {
+    const place = this.#places.get(inode);
+    return place === undefined ? `${inode}` : posix.join(this.#getPath(place.folder), place.name);
   }
 
   #switchTo(process: ServiceProcess): void {
@@ -150,6 +171,9 @@ export class HostFiles {
 
   #apply(change: FileChange): void {
     this.tree.apply(change);
+    if (change.kind === 'create') this.#places.set(change.inode, change);
+    if (change.kind === 'rename')
+      this.#places.set(change.inode, { folder: change.toFolder, name: change.toName });
     this.#nextNumber = change.number + 1;
     if (change.kind === 'write') this.#writtenBytes += change.length;
   }

@@ -1,0 +1,37 @@
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { nameServiceHosts } from '../../sim/scenario/services.ts';
+import type { DiskObserver } from '../../sim/trace/disk-event.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
+import { LineBuffer } from '../../sim/trace/line-buffer.ts';
+import type { SocketObserver } from '../../sim/trace/socket-event.ts';
+import { formatHostLogLine, type LogLine, listDroppedLines, toLogLines } from '../run/host-log.ts';
+import type { RunFolder } from './run-folder.ts';
+
+/** Writes a log file for each host of services into the folder of a run, such as `db1.log`. */
+export class HostLogFiles {
+  /** Hears what power failures drop. Undefined if the scenario has none. */
+  readonly observer: SocketObserver | undefined;
+  readonly #files: readonly LineBuffer[];
+
+  constructor(folder: RunFolder, { hosts, acts }: Scenario) {
+    this.#files = nameServiceHosts(hosts).map((name) => new LineBuffer(folder.open(`${name}.log`)));
+    const disks: DiskObserver = {
+      followsChanges: false,
+      record: (event) => this.#write(listDroppedLines(event)),
+    };
+    const mayLosePower = acts.some(({ kind }) => kind === 'crash' || kind === 'aim');
+    this.observer = mayLosePower ? { record: () => {}, findsOrigins: false, disks } : undefined;
+  }
+
+  add(event: RareEvent): void {
+    this.#write(toLogLines(event, this.#files.length));
+  }
+
+  flush(): void {
+    for (const file of this.#files) file.flush();
+  }
+
+  #write(lines: readonly LogLine[]): void {
+    for (const line of lines) this.#files[line.host - 1]?.add(formatHostLogLine(line));
+  }
+}

@@ -1,0 +1,62 @@
+/** The log of a host: what its programs print, between lines on what happens to the host. */
+import { type DiskEvent, formatDroppedFile } from '../../sim/trace/disk-event.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
+import { formatLogLine } from '../../sim/trace/process-note.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
+
+export interface LogLine {
+  readonly tick: number;
+  readonly host: number;
+  readonly text: string;
+  /** False for what a program has printed. */
+  readonly isOwn: boolean;
+}
+
+export function toLogLines(event: TraceEvent, hostCount: number): readonly LogLine[] {
+  if (!('node' in event)) return [];
+  const text = describe(event);
+  const isOwn = event.kind !== 'noted' || event.note.kind !== 'said';
+  return text === undefined
+    ? []
+    : [{ tick: event.tick, host: hostNumber(event.node, hostCount), text, isOwn }];
+}
+
+export function listDroppedLines(event: DiskEvent): readonly LogLine[] {
+  if (event.kind !== 'power-failure') return [];
+  const { tick, host, dropped } = event;
+  return dropped.map((file) => ({
+    tick,
+    host,
+    text: `the power failure drops ${formatDroppedFile(file)}`,
+    isOwn: true,
+  }));
+}
+
+/** A mark in each line tells the simulator's own words from a program's, whatever that prints. */
+export function formatHostLogLine({ tick, text, isOwn }: LogLine): string {
+  const prefix = `${`${tick}`.padStart(7)} ms ${isOwn ? '*' : '|'} `;
+  return text
+    .split('\n')
+    .map((line) => prefix + sanitize(line))
+    .join('\n');
+}
+
+function describe(event: TraceEvent): string | undefined {
+  switch (event.kind) {
+    case 'noted':
+      return formatLogLine(event.note);
+    case 'host-started':
+      return 'starts';
+    case 'host-crashed':
+      return 'is without power';
+    case 'host-paused':
+      return 'is paused';
+    case 'host-resumed':
+      return 'resumes';
+    case 'leader-changed':
+      return 'leads';
+    default:
+      return undefined;
+  }
+}

@@ -1,0 +1,105 @@
+/**
+ * Shrinking passes for a run with a time for recovery. One run of a real cluster takes seconds, so these passes take
+ * large steps, and try the shortest candidates first.
+ */
+import { assert, must } from '../../base/lib/assert.ts';
+import type { Act } from '../../sim/scenario/act.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { groupActs, isHealing, sortActs } from './act-groups.ts';
+import { ddmin, minimizeNumber } from './ddmin.ts';
+import type { ShrinkSearch } from './search.ts';
+
+/** Faults that overlap in time, with their ends. */
+type Round = readonly Act[];
+
+function listRounds(scenario: Scenario): readonly Round[] {
+  const rounds: Act[][] = [];
+  let endTick = -1;
+  for (const group of groupActs(scenario)) {
+    const [start, end = start] = group;
+    if (start === undefined || end === undefined || isHealing(group)) continue;
+    if (start.at > endTick) rounds.push([]);
+    rounds.at(-1)?.push(...group);
+    endTick = Math.max(endTick, end.at);
+  }
+  return rounds;
+}
+
+const getStart = (round: Round): number => Math.min(...round.map(({ at }) => at));
+const getEnd = (round: Round): number => Math.max(0, ...round.map(({ at }) => at));
+
+/** Mostly one round is enough, and a run with one round is short. */
+export function removeRounds(search: ShrinkSearch): void {
+  const scenario = search.best;
+  const rounds = listRounds(scenario);
+  const fails = (kept: readonly Round[]): boolean => search.keepIfFails(keepRounds(scenario, rounds, kept));
+  if (rounds.length < 2 || rounds.some((round) => fails([round]))) return;
+  // Up to its heal, a run of the first rounds is the very run that has failed.
+  const count = minimizeNumber(rounds.length, 2, (length) => fails(rounds.slice(0, length)));
+  ddmin(rounds.slice(0, count), fails);
+}
+
+/** Cuts out the time of the other rounds, in whole intervals, so that a fault meets the requests as it did before. */
+function keepRounds(scenario: Scenario, all: readonly Round[], kept: readonly Round[]): Scenario {
+  const interval = getInterval(scenario);
+  const ticks = new Map<Act, number>();
+  let cutTicks = 0;
+  for (const [index, round] of all.entries()) {
+    const next = all[index + 1];
+    if (kept.includes(round))
+      for (const act of round) ticks.set(act, act.at - (cutTicks - (cutTicks % interval)));
+    // A fault from the very start, such as constant loss, takes no time of its own.
+    else if (next !== undefined && getStart(round) > 0) cutTicks += getStart(next) - getStart(round);
+  }
+  const acts = scenario.acts.flatMap((act) => (ticks.has(act) ? [{ ...act, at: ticks.get(act) ?? 0 }] : []));
+  return withFaults(scenario, acts);
+}
+
+/** Replaces the acts. The heal keeps its distance from the last one, and the load lasts until then. */
+function withFaults(scenario: Scenario, acts: readonly Act[]): Scenario {
+  const { heal, workload } = scenario;
+  assert(
+    heal !== undefined && workload !== undefined,
+    'a run with a time for recovery has a heal and a workload',
+  );
+  const restTicks = heal.at - getEnd(listFaults(scenario));
+  const at = Math.min(heal.at, Math.max(getEnd(acts), workload.startTick) + Math.max(1, restTicks));
+  const healing = scenario.acts.flatMap((act) =>
+    act.kind === 'heal' && act.at === heal.at ? [{ ...act, at }] : [],
+  );
+  const operations = workload.clients * (workload.batch ?? 1) * Math.ceil(at / getInterval(scenario));
+  return {
+    ...scenario,
+    acts: sortActs([...acts, ...healing]),
+    workload: { ...workload, operations: Math.min(operations, workload.operations) },
+    heal: { ...heal, at },
+    endTick: scenario.endTick - (heal.at - at),
+  };
+}
+
+function listFaults({ acts }: Scenario): readonly Act[] {
+  return acts.filter(({ kind }) => kind !== 'heal');
+}
+
+function getInterval({ workload }: Scenario): number {
+  const { loop } = must(workload, 'a workload');
+  return Math.max(1, loop.kind === 'open' ? loop.everyTicks : loop.thinkTicks);
+}
+
+/** Halves each stretch between two acts for as long as the run fails, down to the interval of the requests. */
+export function halveTimes(search: ShrinkSearch): void {
+  const interval = getInterval(search.best);
+  const ticks = [
+    ...new Set([search.best.workload?.startTick ?? 0, ...listFaults(search.best).map(({ at }) => at)]),
+  ];
+  ticks.sort((a, b) => b - a);
+  for (const [index, start] of ticks.slice(1).entries())
+    for (let length = (ticks[index] ?? 0) - start; length >= 2 * interval; ) {
+      const cutTicks = Math.floor(length / 2 / interval) * interval;
+      const acts = listFaults(search.best).map((act) =>
+        act.at > start ? { ...act, at: act.at - cutTicks } : act,
+      );
+      if (!search.keepIfFails(withFaults(search.best, acts))) break;
+      length -= cutTicks;
+    }
+}

@@ -1,0 +1,105 @@
+/** Tells the observer of a run what the page cache does. It changes nothing in the run. */
+
+import type { DiskFact, DiskObserver } from '../../trace/disk-event.ts';
+import type { Machine } from '../machine.ts';
+import type { ByteRange, Change, InodeId, Write } from './change.ts';
+import { getList, type Survivor } from './survivors.ts';
+
+/** Shows what the disk model itself never sees: names and bytes. */
+export interface FileInspector<C extends Change> {
+  /** Returns the path that the changed file has now, or last had. */
+  getPath(change: C): string;
+  /** Returns what a write has just written, with one Latin-1 character per byte. */
+  readBytes(write: C & Write): string;
+}
+
+export class DiskReporter<C extends Change> {
+  readonly #machine: Pick<Machine, 'now' | 'host'>;
+  readonly #observer: DiskObserver;
+  readonly #files: FileInspector<C>;
+  readonly #numbers = new WeakMap<Change, number>();
+  #writeCount = 0;
+
+  constructor(machine: Pick<Machine, 'now' | 'host'>, observer: DiskObserver, files: FileInspector<C>) {
+    this.#machine = machine;
+    this.#observer = observer;
+    this.#files = files;
+  }
+
+  /** Looks at a change as soon as it is made, and returns the function that reports it when its time has come. */
+  inspect(change: C): (() => void) | undefined {
+    const fact = this.#observer.followsChanges ? this.#describe(change) : undefined;
+    return fact && (() => this.#record(fact));
+  }
+
+  report(kind: 'sync' | 'durable', all: readonly C[]): void {
+    const changes = all.flatMap((change) => this.#numbers.get(change) ?? []);
+    if (changes.length > 0) this.#record({ kind, changes });
+  }
+
+  reportPowerFailure(unsynced: readonly C[], survivors: readonly Survivor<C>[]): void {
+    const survived = new Map(survivors.map(({ change, ranges = [] }) => [change, ranges]));
+    const byPath = new Map<string, C[]>();
+    for (const change of unsynced)
+      if (change.kind !== 'attributes') getList(byPath, this.#files.getPath(change)).push(change);
+    const files = [...byPath].map(([path, changes]) => ({
+      path,
+      byteCount: countBytes(
+        changes.flatMap((change) =>
+          change.kind === 'write' ? subtract(change, survived.get(change) ?? []) : [],
+        ),
+      ),
+      hasLostMetadata: changes.some((change) => change.kind !== 'write' && !survived.has(change)),
+    }));
+    this.#record({
+      kind: 'power-failure',
+      dropped: files.filter(({ byteCount, hasLostMetadata }) => byteCount > 0 || hasLostMetadata),
+      kept: [...survived].flatMap(([write, ranges]) =>
+        ranges.map((range) => ({ change: this.#numbers.get(write) ?? 0, ...range })),
+      ),
+    });
+  }
+
+  #describe(change: C): DiskFact | undefined {
+    const locate = (): { file: InodeId; path: string } => ({
+      file: change.inode,
+      path: this.#files.getPath(change),
+    });
+    switch (change.kind) {
+      case 'write': {
+        this.#numbers.set(change, ++this.#writeCount);
+        const bytes = this.#files.readBytes(change as C & Write);
+        return { kind: 'write', ...locate(), change: this.#writeCount, offset: change.offset, bytes };
+      }
+      case 'resize':
+        return { kind: 'resize', ...locate(), size: change.size };
+      case 'rename':
+      case 'unlink':
+        return { kind: change.kind, ...locate() };
+      default:
+        return undefined;
+    }
+  }
+
+  #record(fact: DiskFact): void {
+    this.#observer.record({ ...fact, tick: this.#machine.now, host: this.#machine.host });
+  }
+}
+
+/** Returns the gaps that the ascending `parts` leave in `whole`. */
+function subtract(whole: ByteRange, parts: readonly ByteRange[]): readonly ByteRange[] {
+  const starts = [whole.offset, ...parts.map(({ offset, length }) => offset + length)];
+  return starts.map((offset, index) => ({
+    offset,
+    length: (parts[index]?.offset ?? whole.offset + whole.length) - offset,
+  }));
+}
+
+function countBytes(ranges: readonly ByteRange[]): number {
+  let [count, end] = [0, 0];
+  for (const { offset, length } of ranges.toSorted((a, b) => a.offset - b.offset)) {
+    count += Math.max(0, offset + length - Math.max(offset, end));
+    end = Math.max(end, offset + length);
+  }
+  return count;
+}

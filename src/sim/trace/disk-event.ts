@@ -1,0 +1,51 @@
+/** What happens to the files of services. Like socket events, these are no part of the trace or its digest. */
+import { formatCount } from '../../base/lib/words.ts';
+
+/** `change` numbers the changes of one boot, and `file` identifies a file within one boot, whatever its path. */
+export type DiskEvent = { readonly tick: number; readonly host: number } & DiskFact;
+
+export type DiskFact =
+  | ({ readonly file: number | string; readonly path: string } & (
+      | {
+          readonly kind: 'write';
+          readonly change: number;
+          readonly offset: number;
+          /** One Latin-1 character per byte. */
+          readonly bytes: string;
+        }
+      | { readonly kind: 'resize'; readonly size: number }
+      /** `path` is the new name. */
+      | { readonly kind: 'rename' }
+      | { readonly kind: 'unlink' }
+    ))
+  /** The program asks for a sync of these changes. The kernel also writes changes back without one. */
+  | { readonly kind: 'sync'; readonly changes: readonly number[] }
+  | { readonly kind: 'durable'; readonly changes: readonly number[] }
+  | {
+      readonly kind: 'power-failure';
+      readonly dropped: readonly DroppedFile[];
+      /** The parts of unsynced writes that have reached the disk nonetheless. */
+      readonly kept: readonly { readonly change: number; readonly offset: number; readonly length: number }[];
+    };
+
+/** What a power failure has taken from one file. */
+export interface DroppedFile {
+  readonly path: string;
+  /** Bytes that were written several times count once. */
+  readonly byteCount: number;
+  /** Whether its creation, renaming, removal or resizing is undone. */
+  readonly hasLostMetadata: boolean;
+}
+
+export interface DiskObserver {
+  record(event: DiskEvent): void;
+  /** While this is false, it only hears of power failures, and so costs nothing. */
+  readonly followsChanges: boolean;
+}
+
+/** Formats a loss such as `4 kB of data/log`. */
+export function formatDroppedFile({ path, byteCount, hasLostMetadata }: DroppedFile): string {
+  const size = byteCount < 1000 ? formatCount(byteCount, 'byte') : `${Math.round(byteCount / 1000)} kB`;
+  if (byteCount === 0) return `a change to the name or size of ${path}`;
+  return `${size} of ${path}${hasLostMetadata ? ' with its new name or size' : ''}`;
+}

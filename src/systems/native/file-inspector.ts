@@ -1,0 +1,63 @@
+/** Shows the names and bytes of a command's files to the observer of a run. */
+import { lstatSync, readdirSync } from 'node:fs';
+import { isSystemError } from '../../base/os/system-error.ts';
+import type { Write } from '../../sim/kernel/disk/change.ts';
+import type { FileInspector } from '../../sim/kernel/disk/disk-reporter.ts';
+import type { RealHost } from './real-host.ts';
+import { changesContent, type FileChange } from './undo-log.ts';
+
+const MAX_READ_BYTES = 16 << 20;
+
+export class RealFileInspector implements FileInspector<FileChange> {
+  readonly #getHost: () => RealHost;
+  readonly #workingFolder: string;
+  /** By real inode number. A file that is removed keeps its last path. */
+  readonly #paths = new Map<number, string>();
+
+  constructor(getHost: () => RealHost, workingFolder: string) {
+    this.#getHost = getHost;
+    this.#workingFolder = workingFolder;
+  }
+
+  getPath(change: FileChange): string {
+    const { folder, inodeIds } = this.#getHost();
+    const inode = inodeIds.findReal(Number(change.inode));
+    if (!changesContent(change))
+      this.#paths.set(
+        inode,
+        Buffer.from(change.kind === 'rename' ? change.toPath : change.path, 'latin1').toString(),
+      );
+    // The tracer reports a write without a name.
+    if (!this.#paths.has(inode)) this.#scan(folder.path, '');
+    const path = this.#paths.get(inode) ?? 'a deleted file';
+    this.#paths.set(inode, path);
+    return path.startsWith(`${this.#workingFolder}/`) ? path.slice(this.#workingFolder.length + 1) : path;
+  }
+
+  readBytes({ inode, offset, length }: Write): string {
+    return (
+      unlessDenied(() =>
+        this.#getHost().readFile(Number(inode), offset, Math.min(length, MAX_READ_BYTES)).toString('latin1'),
+      ) ?? ''
+    );
+  }
+
+  #scan(root: string, folder: string): void {
+    for (const name of unlessDenied(() => readdirSync(root + folder).sort()) ?? []) {
+      const path = `${folder}/${name}`;
+      const status = unlessDenied(() => lstatSync(root + path));
+      if (status?.isFile()) this.#paths.set(status.ino, path);
+      else if (status?.isDirectory() && path !== '/inodes') this.#scan(root, path);
+    }
+  }
+}
+
+/** A program may take away the rights to its files. What they hold is then not seen. */
+function unlessDenied<Result>(read: () => Result): Result | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (isSystemError(error)) return undefined;
+    throw error;
+  }
+}
