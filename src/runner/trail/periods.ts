@@ -120,7 +120,7 @@ export function formatPeriod({ condition, hosts, text = '' }: Period, { names }:
     case 'paused':
       return `${names(hosts)} ${isOne ? 'is' : 'are'} paused`;
     case 'stalled':
-      return `the ${isOne ? `disk of ${names(hosts)} stalls` : `disks of ${names(hosts)} stall`}, so that no sync completes`;
+      return `the ${isOne ? `disk of ${names(hosts)} stalls` : `disks of ${names(hosts)} stall`}`;
     case 'leading':
       return `${names(hosts)} leads`;
     case 'cut-off':

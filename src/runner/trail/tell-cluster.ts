@@ -20,7 +20,7 @@ import { describeReach, type RankedStep, tellSightings } from './tell-trail.ts';
 import { findTrail, listHolders, listOperations, type Trail } from './trail.ts';
 
 /** With its heading, a story then fits a screen of 25 lines. */
-const MAX_LINES = 17;
+const MAX_LINES = 15;
 const LINE_LENGTH = 78;
 const MAX_NAMED_FILES = 3;
 const MAX_CALL_LENGTH = 200;
@@ -125,6 +125,10 @@ function tellFaults(
 ): readonly RankedStep[] {
   const wording = createWording(run.scenario);
   const writeTick = trail?.write.reply?.tick ?? from.tick;
+  const last = trail?.sightings.at(-1);
+  const goneTick =
+    last && ['dropped', 'truncated', 'replaced', 'deleted'].includes(last.kind) ? last.tick : Infinity;
+  const rankLater = (period: Period): number => (period.from.tick > goneTick ? 6 : 2);
   return joinPeriods(listPeriods(run))
     .filter((period) => period.from.tick <= to.tick && (period.to?.tick ?? Infinity) > from.tick)
     .flatMap((period): readonly RankedStep[] => {
@@ -132,7 +136,7 @@ function tellFaults(
       if (period.condition === 'leading')
         return listTargetHosts(run.scenario).length === 1
           ? []
-          : [{ ...period.from, text, rank: period.from.tick < from.tick ? 3 : 2 }];
+          : [{ ...period.from, text, rank: period.from.tick < from.tick ? 3 : rankLater(period) }];
       const until = period.to === undefined ? '' : ` until ${wording.time(period.to.tick)}`;
       const isActive = (tick: number): boolean =>
         period.from.tick <= tick && tick < (period.to?.tick ?? Infinity);
@@ -141,7 +145,8 @@ function tellFaults(
           kind === 'dropped' && tick === period.from.tick && period.hosts.includes(host),
       );
       const losses = period.condition === 'crashed' ? `; ${describeLosses(run, period, dropped)}` : '';
-      const rank = dropped.length > 0 || isActive(writeTick) || isActive(to.tick) ? 0 : 2;
+      const isDecisive = dropped.length > 0 || isActive(writeTick) || isActive(to.tick);
+      const rank = isDecisive ? 0 : rankLater(period);
       return [{ ...period.from, text: `${text}${until}${losses}`, rank }];
     });
 }

@@ -8,7 +8,7 @@ import { createWording } from '../run/create-wording.ts';
 import type { Place, Sighting, WatchedRun } from './sighting.ts';
 import { listHolders, type Trail } from './trail.ts';
 
-/** A step that is in the story only if there is room, unless its rank is 0. Lower ranks come first. */
+/** A step that is in the story only if there is room, unless its rank is 0 or 1. Lower ranks come first. */
 export interface RankedStep extends Place {
   readonly text: string;
   readonly rank: number;
@@ -73,6 +73,7 @@ export function tellSightings(
       group.hosts.push(draft.host);
     }
   }
+  groups.sort((a, b) => drafts.indexOf(a.last) - drafts.indexOf(b.last));
   return groups.map(({ last: { tick, eventIndex, rank, format }, hosts }) => ({
     tick,
     eventIndex,

@@ -163,7 +163,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
       this.listRunningHosts().length > 0
         ? 'the run has ended; set a later end'
         : 'no host of its target listens at the end';
-    if (count > 0) warn(`the workload has not sent ${count} of its operations, since ${reason}`);
+    if (count > 0) return warn(`the workload has not sent ${count} of its operations, since ${reason}`);
 
     const lastFault = this.#scenario.acts.findLast(
       ({ kind }) => kind !== 'heal' && kind !== 'request' && kind !== 'aim',

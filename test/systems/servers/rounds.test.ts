@@ -65,7 +65,7 @@ const VARIANTS: Readonly<Record<string, Variant>> = {
   'PostgreSQL at REPEATABLE READ shows write skew': {
     ...POSTGRES,
     edits: { 'ISOLATION: SERIALIZABLE': 'ISOLATION: REPEATABLE READ' },
-    failure: /G2-item/,
+    failure: /G2 write skew/,
   },
   'a bank in PostgreSQL at SERIALIZABLE passes': { ...POSTGRES, edits: BANK },
   'a bank in PostgreSQL at READ COMMITTED fails': {

@@ -47,6 +47,8 @@ const FILES = {
   'wrong.js':
     'export const read = () => ({ rows: [] }); export const put = () => {}; export const cas = () => 1;',
 };
+/** One for each key. */
+const FINAL_READS = 4;
 const STORE = 'store: { file: store.js, port: 8080 }';
 const LINEARIZABLE = 'expect: { register: linearizable }';
 
@@ -85,7 +87,10 @@ test('only its target gets operations', async (t) => {
     FILES,
   );
   t.is(met, 'yes');
-  t.deepEqual([count(log, 'store1 prints serves'), count(log, 'other1 prints serves')], [0, 30]);
+  t.deepEqual(
+    [count(log, 'store1 prints serves'), count(log, 'other1 prints serves')],
+    [0, 30 + FINAL_READS],
+  );
 });
 
 test("a workload's hosts are written back, and neither all nor random chooses them", (t) => {
@@ -124,7 +129,7 @@ faults: [{ at: 500, ${fault}: store1, until: 3000 }]\n${LINEARIZABLE}`;
 test('a workload waits for a service that is slow to listen', async (t) => {
   const services = 'services: { store: { file: store.js, env: { DELAY: 900 } } }';
   const { log } = await runProject(t, `${services}\nworkload: { operations: 30 }\n${LINEARIZABLE}`, FILES);
-  t.is(count(log, 'store1 prints serves'), 30);
+  t.is(count(log, 'store1 prints serves'), 30 + FINAL_READS);
 });
 
 test('operations that are left when the target stays down are reported', async (t) => {
@@ -160,7 +165,7 @@ for (const kind of ['registers', 'cas', 'crud', 'counters'])
       FILES,
     );
     t.is(met, 'yes');
-    t.regex(seen, /^60 operations, linearizable/);
+    t.regex(seen, kind === 'counters' ? /^63 operations, linearizable/ : /^64 operations, linearizable/);
     t.true(log.includes('workload1 prints store1 2 x'));
   });
 

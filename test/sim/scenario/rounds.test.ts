@@ -1,0 +1,117 @@
+import { join } from 'node:path';
+import test from 'ava';
+import { prepareTestcase } from '../../../src/runner/open/load.ts';
+import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
+import { parseScenario } from '../../../src/runner/open/parse/scenario-file.ts';
+import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
+import { groupActs } from '../../../src/runner/shrink/act-groups.ts';
+import { buildScenario } from '../../../src/sim/scenario/build.ts';
+import { repositoryRoot } from '../../tidy/repository.ts';
+
+const cluster = (swarm: string, hosts = 5, more = '') =>
+  `services: { db: { command: db, hosts: ${hosts}, port: 80 }${more} }\nworkload: { target: db }\nswarm: { ${swarm} }`;
+
+function buildSeeds(text: string, count: number, first = 1) {
+  const file = parseScenario(text, 'x.yaml');
+  return Array.from({ length: count }, (_, index) => buildScenario(file, first + index));
+}
+
+test('any three seeds in a row begin with a power failure of all, a stalled disk and a long partition', (t) => {
+  for (const first of [0, 1, 2, 777]) {
+    const rounds = buildSeeds(cluster('rounds: 1, failover: 2000'), 3, first).map(groupActs);
+    const [crash, stall, cut] = ['crash', 'set-disk', 'isolate'].map((kind) =>
+      rounds.find((groups) => groups[0]?.[0]?.kind === kind),
+    );
+    t.like(crash?.[0]?.[0], { unsynced: 'lost', hosts: { numbers: [1, 2, 3, 4, 5] } });
+    t.is(stall?.[1]?.[0]?.kind, 'crash');
+    const [start, end] = cut?.[0] ?? [];
+    t.is((end?.at ?? 0) - (start?.at ?? 0), 6000);
+  }
+});
+
+test('without a failover, a partition lasts 30 s', (t) => {
+  const groups = buildSeeds(cluster('rounds: 1, failover: none'), 3).flatMap(groupActs);
+  t.true(groups.some(([start, end]) => start?.kind === 'isolate' && end?.at === start.at + 30_000));
+});
+
+test('rounds are written down as ordinary faults, and read back unchanged', (t) => {
+  const all =
+    'faults: [crash, disk, partition, lost, clock, slow, loss, latency, term, connection, flapping, swizzle]';
+  for (const text of [
+    cluster('rounds: 12'),
+    cluster('rounds: 8', 1),
+    cluster(`rounds: 12, ${all}`),
+    'title: x\nswarm: { rounds: 8 }',
+  ])
+    for (const scenario of buildSeeds(text, 4)) t.notRegex(formatScenario(scenario), /swarm/);
+});
+
+test('by default no round loses a disk or moves a clock, and faults narrows the kinds', (t) => {
+  const listKinds = (swarm: string) =>
+    new Set(
+      buildSeeds(cluster(swarm), 10).flatMap(({ acts }) =>
+        acts.map((act) => ('disk' in act ? act.disk.kind : act.kind)),
+      ),
+    );
+  const usual = 'crash heal install-fault isolate kept kill pause remove-fault resume sound stall';
+  t.deepEqual([...listKinds('rounds: 12')].sort(), usual.split(' '));
+  t.deepEqual([...listKinds('rounds: 12, faults: [pause]')].sort(), ['heal', 'pause', 'resume']);
+});
+
+test('with majority: true a round hits a minority at most', (t) => {
+  for (const act of buildSeeds(cluster('rounds: 12, majority: true'), 20).flatMap(({ acts }) => acts)) {
+    if ('hosts' in act && act.hosts.kind === 'numbers') t.true(act.hosts.numbers.length <= 2);
+    if (act.kind === 'install-fault')
+      t.true(act.linkFault.kind === 'partition' && act.linkFault.groups.some(({ length }) => length >= 3));
+  }
+});
+
+test('rounds also hit the services behind the target, unless they are spared', (t) => {
+  const text = cluster(
+    'rounds: 6',
+    1,
+    ', data: { command: data, hosts: 2 }, dns: { command: dns, spared: true }',
+  );
+  const hosts = buildSeeds(text, 5).flatMap(({ acts }) =>
+    acts.flatMap((act) => ('hosts' in act && act.hosts.kind === 'numbers' ? act.hosts.numbers : [])),
+  );
+  t.deepEqual([...new Set(hosts)].sort(), [1, 2, 3]);
+});
+
+test('rounds that could test nothing are refused', (t) => {
+  for (const [text, message] of [
+    [cluster('rounds: 6, majority: true', 2), /no host to hit/],
+    [cluster('rounds: 6, faults: [partition]', 1), /partition cannot affect these hosts/],
+    [`${cluster('rounds: 6')}\nend: 9000`, /end and rounds exclude each other/],
+    [cluster('rounds: 6').replace(/workload.*/, ''), /rounds need a workload/],
+    [cluster('failover: 100'), /applies only to rounds/],
+    [cluster('rounds: 6').replace('target: db', 'kind: bank'), /bank needs an adapter/],
+  ] as const)
+    t.throws(() => parseScenario(text, 'x.yaml'), { message });
+});
+
+function listUnmet(text: string, seed: number) {
+  const testcase = prepareTestcase({
+    file: join(repositoryRoot, 'testcases/protocols/x.yaml'),
+    text: `title: x\ncluster: { nodes: 3 }\n${text}`,
+  });
+  return runAndJudge(testcase.build(seed))
+    .judged.rows.slice(0, 3)
+    .flatMap((row) => (row.met ? [] : [`${row.checker}: ${row.witness?.why ?? row.seen}`]));
+}
+
+for (const kind of ['registers', 'crud', 'counters', 'list-append', 'bank', 'locks'])
+  test(`the built-in store recovers from rounds with the workload ${kind}`, (t) => {
+    t.deepEqual(
+      listUnmet(`network: {}\nworkload: { kind: ${kind} }\nswarm: { rounds: 2, failover: 400 }`, 1),
+      [],
+    );
+  });
+
+test('rounds tell a custom protocol that keeps its writes from one that does not', (t) => {
+  t.deepEqual(listUnmet('protocol: raft.ts\nswarm: { rounds: 2 }', 1), []);
+  t.regex(
+    listUnmet('protocol: hasty-raft.ts\nswarm: { rounds: 2 }', 3).join(),
+    /^acknowledged-writes: the write/,
+  );
+});

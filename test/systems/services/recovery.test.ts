@@ -1,0 +1,152 @@
+import test from 'ava';
+import { listGaps, recommendRounds } from '../../../src/runner/report/terminal/coverage.ts';
+import { runProject } from './run-project.ts';
+import { CLUSTER_FILES, formatCluster, loadCluster, POWER_FAILURE, runCluster } from './small-cluster.ts';
+
+const NO_SYNC = 'NO_SYNC: db1 db2 db3';
+const withRounds = (env: string, swarm: string) =>
+  `services: { db: { file: store.js, hosts: 3, port: 80, env: { ${env} } } }\nworkload: { adapter: client.js }\nswarm: { ${swarm} }`;
+const withoutRecovery = (env: string, rest: string) =>
+  `services: { db: { file: store.js, port: 80, env: { ${env} } } }\ntimeFrom: ready\nworkload: { adapter: client.js, operations: 20 }\nexpect: { register: linearizable }\n${rest}`;
+
+test('a correct store passes, and its run ends as soon as all is read', async (t) => {
+  const { unmet, endTick, tested, scenario } = await runCluster(t, formatCluster(''));
+  t.is(unmet, '');
+  t.true(endTick < 3500);
+  t.like(tested, { faults: { 'power failure of all hosts': 1 }, restarts: 0 });
+  t.regex(listGaps(scenario).join(), /stale reads were not checked.*register: linearizable/);
+});
+
+test('a write that no host has is lost, unless the scenario leaves that unchecked', async (t) => {
+  const { unmet } = await runCluster(t, formatCluster(NO_SYNC));
+  t.regex(
+    unmet,
+    /^acknowledged-writes broken: .* acknowledged by db1 .* db1, db2 and db3 have no value[^\n]*$/,
+  );
+  const rest = `${POWER_FAILURE}\nexpect: { acknowledged-writes: unchecked }`;
+  t.is((await runCluster(t, formatCluster(NO_SYNC, rest))).unmet, '');
+});
+
+test('lag is no loss, but a replica that never catches up fails convergence', async (t) => {
+  t.is((await runCluster(t, formatCluster('LAG: 9000'))).unmet, '');
+  t.regex((await runCluster(t, formatCluster('STOPS_COPYING: 1'))).unmet, /^convergence broken: [^\n]*$/);
+});
+
+test("a follower's refusal is no value, and hides no loss", async (t) => {
+  const { unmet, judged } = await runCluster(t, formatCluster('LEADER_READS: 1'));
+  t.is(unmet, '');
+  t.regex(judged.rows[1]?.seen ?? '', /served by 1 of 3 hosts/);
+  t.regex(
+    (await runCluster(t, formatCluster(`LEADER_READS: 1, ${NO_SYNC}`))).unmet,
+    /^acknowledged-writes broken/,
+  );
+});
+
+test('a cluster that refuses reads or writes for good fails recovery, with its error', async (t) => {
+  t.regex(
+    (await runCluster(t, formatCluster('REFUSES: reads'))).unmet,
+    /recovery broken: .*no host serves.*bucket not found/,
+  );
+  t.regex(
+    (await runCluster(t, formatCluster('REFUSES: writes'))).unmet,
+    /recovery broken: .*no host accepts a write.*bucket not found/,
+  );
+});
+
+test('a process that ends by itself is restarted and counted', async (t) => {
+  const { unmet, tested } = await runCluster(t, formatCluster('EXITS_ONCE: 1', ''));
+  t.is(unmet, '');
+  t.is(tested?.restarts, 3);
+});
+
+test('a host that cannot start again fails recovery with its last lines, although the others serve', async (t) => {
+  const { unmet, judged } = await runCluster(
+    t,
+    formatCluster('CANNOT_START: 1', 'faults: [{ at: 500, kill: db3, until: 600 }]'),
+  );
+  t.regex(unmet, /^recovery broken: db3 did not start again[^\n]*$/);
+  t.regex(JSON.stringify(judged.rows[2]?.witness?.events), /the manifest is corrupt/);
+});
+
+test('an adapter that never works leaves the run undecided', async (t) => {
+  const client = "exports.read = exports.put = () => { throw new Error('wrong password'); };";
+  const { judged, unmet } = await runCluster(t, formatCluster(''), { 'client.js': client });
+  t.is(judged.met, 'undecided');
+  t.regex(unmet, /wrong password/);
+});
+
+test('leader is the host that the adapter names, or else the one that gets the most packets', async (t) => {
+  const text = formatCluster('', 'faults: [{ at: 1000, crash: leader, until: 1100 }]');
+  const findCrashes = async (scenario: string) =>
+    (await runProject(t, scenario, CLUSTER_FILES)).log.filter((line) => line.endsWith('host-crashed'));
+  t.deepEqual(await findCrashes(text), ['db1 host-crashed']);
+  t.deepEqual(await findCrashes(text.replace('once:', 'env: { LEADER: db3 }, once:')), ['db3 host-crashed']);
+});
+
+test('an operation is aborted at its timeout, and is no hang', async (t) => {
+  const files = {
+    'store.js': "require('node:http').createServer(() => {}).listen(80);",
+    'client.js': `exports.read = exports.put = ({ signal, service, port, host }) => {
+      const start = Date.now();
+      signal.addEventListener('abort', () => console.log(service, port, Date.now() - start));
+      return fetch('http://' + host);
+    };`,
+  };
+  const { log, judged } = await runProject(t, withoutRecovery('', 'end: 1000'), files);
+  t.true(log.includes('workload1 prints db 80 300'));
+  t.false(judged.rows.some(({ checker }) => checker === 'no-hang'));
+});
+
+test('rounds find a missing sync, and pass the store that has it', async (t) => {
+  for (const seed of [1, 2, 3]) {
+    t.regex(
+      (await runCluster(t, withRounds(NO_SYNC, 'rounds: 2, failover: 300'), {}, seed)).unmet,
+      /^acknowledged-writes broken/,
+    );
+    t.is((await runCluster(t, withRounds('', 'rounds: 4, failover: 300'), {}, seed)).unmet, '');
+  }
+});
+
+test('the failover time is measured once, and travels with the testcase', (t) => {
+  const fixed = loadCluster(t, withRounds('', 'rounds: 1'));
+  t.is(fixed.source.failover, 'none');
+  t.regex(fixed.build(1).remarks.join(), /no write succeeded for 30 s/);
+  // This client takes a write for done once db1 has been silent for four seconds.
+  const client = `let lastSeen = Date.now();
+    exports.put = ({ key, value }) => Date.now() - lastSeen > 4000 || require('./ask.js')('db1', { key, value });
+    setInterval(() => require('./ask.js')('db1', { key: 'k' }).then(() => { lastSeen = Date.now(); }, () => {}), 100);`;
+  const { failover } = loadCluster(t, withRounds('', 'rounds: 1'), { 'client.js': client }).source;
+  t.true(Number(failover) >= 4000 && Number(failover) <= 4400, `${failover}`);
+});
+
+test('without rounds, final reads find a loss after the last operation', async (t) => {
+  t.regex((await runCluster(t, withoutRecovery(NO_SYNC, POWER_FAILURE))).unmet, /^register broken[^\n]*$/);
+  t.is((await runCluster(t, withoutRecovery('', POWER_FAILURE))).unmet, '');
+});
+
+test('without rounds, final reads that all fail make a pass undecided', async (t) => {
+  const { unmet } = await runCluster(t, withoutRecovery('REFUSES: reads', POWER_FAILURE));
+  t.regex(unmet, /^workload undecided: no final read succeeded.*bucket not found$/);
+});
+
+test('an end that leaves no operation after the last fault gets a warning', async (t) => {
+  const { met, log } = await runProject(
+    t,
+    withoutRecovery(NO_SYNC, `${POWER_FAILURE}\nend: 2000`),
+    CLUSTER_FILES,
+  );
+  t.is(met, 'yes');
+  t.regex(log.join('\n'), /no operation succeeded after the last fault.*remove end/);
+});
+
+test('a disk fault ends on a host that is down', async (t) => {
+  const faults =
+    'faults: [{ at: 1, disk: { host: db1, stall: true }, until: 30 }, { at: 20, crash: db1, until: 40 }]';
+  t.is((await runCluster(t, withoutRecovery('', faults))).unmet, '');
+});
+
+test('only a swarm of a cluster without rounds is advised to have them', (t) => {
+  const advise = (text: string) => recommendRounds(loadCluster(t, text).build(1)).join();
+  t.regex(advise(withoutRecovery('', 'swarm: true')), /rounds: 6/);
+  t.is(advise(withoutRecovery('', POWER_FAILURE)) + advise(withRounds('', 'rounds: 1, failover: 100')), '');
+});
