@@ -51,7 +51,7 @@ $(suites:%=test-%): test-%: Application dist/.tests
 	@$(call run-tests,$(call tests-of,$*),8)
 
 # Each target soak-NAME below is one line of `make soak`, and also runs alone. So is soak-swarm/NAME for each swarm.
-soak-lines = $(patsubst testcases/%.yaml,soak-%,$(shell grep -rl '^swarm:' testcases --include='*.yaml' | sort)) \
+soak-lines = $(patsubst testcases/%.yaml,soak-%,$(shell grep -rl '^swarm:' testcases --include='*.yaml' --exclude-dir=databases | sort)) \
   $(shell sed -n 's/^\(soak-[a-z0-9-]*\):.*/\1/p' Makefile)
 soak-tests = SOAK=1 $(bin)/ava --timeout=$(1) $(patsubst %,dist/test/%.test.js,$(2))
 soaking := Application dist/.tests
@@ -71,6 +71,8 @@ soak-regression/%: testcases/regression/%.yaml Application
 	@$(sweep)
 soak-findings: $(soaking)
 	@$(call soak-tests,60m,systems/servers/findings)
+soak-rounds: $(soaking)
+	@$(call soak-tests,60m,systems/servers/rounds)
 soak-computing: $(soaking)
 	@export SOAK=1; $(call run-batches,$(computing) $(call tests-of,services) $(call tests-of,mutants),80) --timeout=20m
 soak-mixed-versions: $(soaking)

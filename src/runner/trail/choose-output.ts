@@ -14,7 +14,7 @@ const TELLING_WORDS = [
   /\b(?:fatal|panic|error|err|warn|warning|wrn)\b/i,
 ];
 
-/** Returns lines that these hosts print within the span, and that are unlike all that was printed before. */
+/** Returns lines that these hosts print within the span, and that are unlike all that their host has printed before. */
 export function chooseOutput(
   { events, scenario }: WatchedRun,
   hosts: ReadonlySet<number>,
@@ -29,7 +29,7 @@ export function chooseOutput(
     const isOfInterest = eventIndex > from.eventIndex;
     if (isOfInterest && !hosts.has(hostNumber(event.node, scenario.hosts.length))) continue;
     const message = getMessage(event.note.text);
-    const shape = message.replace(/\w*\d\w*/g, '#');
+    const shape = `${event.node} ${message.replace(/\w*\d\w*/g, '#')}`;
     const level = TELLING_WORDS.findIndex((words) => words.test(message));
     if (isOfInterest && level >= 0 && !shapes.has(shape)) {
       const text = `${name(event.node)} prints: ${sanitize(shorten(message, MAX_LINE_LENGTH))}`;

@@ -20,7 +20,7 @@ import { describeReach, type RankedStep, tellSightings } from './tell-trail.ts';
 import { findTrail, listHolders, listOperations, type Trail } from './trail.ts';
 
 /** With its heading, a story then fits a screen of 25 lines. */
-const MAX_LINES = 15;
+const MAX_LINES = 16;
 const LINE_LENGTH = 78;
 const MAX_NAMED_FILES = 3;
 const MAX_CALL_LENGTH = 200;
@@ -41,10 +41,11 @@ export function tellCluster(run: WatchedRun, witness: TraceWitness): readonly St
   const to = locate(must(witness.events.at(-1) ?? run.events.at(-1), 'an event'));
   const ack = trail?.write.reply && locate(trail.write.reply);
   const holders = trail && listHolders(trail, to.eventIndex);
+  const faults = tellFaults(run, trail, from, to);
   const steps = [
     ...tellWitness(run, witness, trail, locate),
     ...(trail === undefined ? [] : tellSightings(trail, run, ack)),
-    ...tellFaults(run, trail, from, to),
+    ...faults,
     ...chooseOutput(run, holders ?? new Set(), from, to),
   ];
 
@@ -57,8 +58,12 @@ export function tellCluster(run: WatchedRun, witness: TraceWitness): readonly St
         return rank <= 1 || room >= 0;
       }),
   );
-  return steps
-    .filter((step) => kept.has(step))
+  const omitted = faults.filter((step) => !kept.has(step));
+  const gap = omitted.slice(-1).map((step) => ({
+    ...step,
+    text: `(up to here, ${formatCount(omitted.length, 'fault or change of leader is', 'faults or changes of leader are')} left out)`,
+  }));
+  return [...steps.filter((step) => kept.has(step)), ...gap]
     .sort((a, b) => a.tick - b.tick || a.eventIndex - b.eventIndex)
     .map(({ rank, ...step }) => ({ ...step, weight: rank === 0 ? 'strong' : 'plain' }));
 }

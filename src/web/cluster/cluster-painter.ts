@@ -12,6 +12,8 @@ const PLOT_HEIGHT = 104;
 const LANE_HEIGHT = 30;
 const LANES_TOP = FAULTS_HEIGHT + PLOT_HEIGHT + 10;
 const AXIS_HEIGHT = 20;
+/** The mark of a file stands beside that of a message of the same moment. */
+const MARK_OFFSET = 12;
 const PIXELS_PER_AXIS_LABEL = 110;
 
 export const CONDITIONS: Readonly<Record<HostCondition, { readonly word: string; readonly color: string }>> =
@@ -138,8 +140,7 @@ export class ClusterPainter {
     ctx.textAlign = 'center';
     for (const sighting of trail) {
       const [x, y] = [toX(sighting.tick), this.#toLaneY(sighting.host)];
-      if (sighting.kind !== 'sent')
-        ctx.fillText(FATE_MARKS[sighting.kind], x + (sighting.kind === 'written' ? 11 : 0), y);
+      if (sighting.kind !== 'sent') ctx.fillText(FATE_MARKS[sighting.kind], x + MARK_OFFSET, y);
       else if (servers.includes(sighting.to)) {
         const { received, to } = sighting;
         const [endX, endY] = received

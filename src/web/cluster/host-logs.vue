@@ -42,7 +42,8 @@ const rows = computed(() =>
 function scrollToMoment(): void {
   scroller.value?.scrollTo({ top: current.value * LINE_HEIGHT - scroller.value.clientHeight / 3 });
 }
-onMounted(scrollToMoment);
+// The virtualizer scrolls to its start when it first gets its element.
+onMounted(() => requestAnimationFrame(scrollToMoment));
 watch([lines, () => props.moment], scrollToMoment, { flush: 'post' });
 </script>
 

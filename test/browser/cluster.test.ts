@@ -1,0 +1,42 @@
+import { dirname } from 'node:path';
+import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
+import { runAndWriteReport } from '../../src/runner/pages/write-report.ts';
+import { MARKUP } from '../runner/recording/services/example-run.ts';
+import { CLUSTER_FILES, formatCluster, loadCluster } from '../systems/services/small-cluster.ts';
+import { axe, barriers } from './barriers.ts';
+import { inBrowser, openAt } from './page.ts';
+
+inBrowser(
+  'the page of a cluster shows the trail beside the logs of its moment, and output stays text',
+  async (t) => {
+    const store = `console.log(${JSON.stringify(MARKUP)});${CLUSTER_FILES['store.js']}`;
+    const testcase = loadCluster(t, formatCluster('NO_SYNC: db1 db2 db3'), { 'store.js': store });
+    const file = await runInMacrotask(() =>
+      runAndWriteReport(testcase, testcase.build(1), dirname(testcase.file), 'again'),
+    );
+    const { page, complaints } = await openAt(`file://${file}`, { width: 1280, height: 720 });
+    t.regex(await page.locator('[data-headline]').innerText(), /acknowledged by db1/);
+    t.regex(await page.locator('[data-legend]').innerText(), /no power/);
+
+    await page.locator('[data-story] button', { hasText: 'power fails' }).click();
+    await page.locator('[data-log] [aria-current]', { hasText: 'without power' }).waitFor();
+    t.regex(
+      await page.locator('[data-log]').innerText(),
+      /db2 the power failure drops \d+ bytes of data\.log/,
+    );
+    t.true((await page.locator('[data-log]').innerText()).includes(MARKUP));
+    t.is(await page.locator('img').count(), 0);
+
+    const timeline = page.locator('[data-timeline]');
+    const whole = await timeline.screenshot();
+    await page.getByRole('button', { name: 'Zoom to the write' }).click();
+    t.regex((await timeline.getAttribute('aria-label')) ?? '', /from \d to \d\d ms/);
+    t.false(whole.equals(await timeline.screenshot()));
+
+    await page.getByLabel('Host', { exact: true }).selectOption('db3');
+    t.notRegex(await page.locator('[data-log]').innerText(), /db[12]/);
+    t.deepEqual(complaints, []);
+    await page.evaluate(axe);
+    t.deepEqual(await barriers(page), []);
+  },
+);
