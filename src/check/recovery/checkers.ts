@@ -8,6 +8,7 @@ import type { Wording } from '../../sim/trace/format/wording.ts';
 import { groupBy } from '../collections.ts';
 import type { EventOf, IndexedEvent, TraceIndex } from '../trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../trace/witness.ts';
+import type { Undecided } from '../verdict.ts';
 import { broken, holds, undecided, type Verdict, vacuous } from '../verdict.ts';
 import { type Access, isWrite } from './accesses.ts';
 import { disagree, type KeyReadBack } from './read-back.ts';
@@ -56,12 +57,24 @@ export function checkNoLostWrite(run: RecoveredRun): Judgement {
     const why = `${what} ${write.key} was acknowledged${by} at ${when}, but in the end ${found}${more}`;
     return { verdict: fail('an acknowledged write is lost', why, [write, ...reads]), seen };
   }
+  const doubt = findDoubtfulQueue(keys);
+  if (doubt !== undefined) return { verdict: doubt, seen };
   const unreadCount = keys.filter(
     ({ acknowledged, reads }) => acknowledged.length > 0 && reads.length === 0,
   ).length;
   if (unreadCount > 0)
     return { verdict: undecided(`no host served ${formatCount(unreadCount, 'written key')}`), seen };
   return { verdict: count === 0 ? vacuous('no write was acknowledged whose loss could show') : holds, seen };
+}
+
+export function findDoubtfulQueue(keys: readonly KeyReadBack[]): Undecided | undefined {
+  const queue = keys.find(({ isInDoubt }) => isInDoubt);
+  return (
+    queue &&
+    undecided(
+      `elements of ${queue.key} are missing, but a final dequeue that threw may have taken them; return false if a dequeue has no effect`,
+    )
+  );
 }
 
 export function checkFinalAgreement({ keys, wording, targetCount }: RecoveredRun): Judgement {
@@ -71,6 +84,14 @@ export function checkFinalAgreement({ keys, wording, targetCount }: RecoveredRun
   const seen = `${formatCount(served.length, 'key')}${hostCount === 0 ? '' : `, served by ${hosts}`}`;
   const diverged = served.filter(({ reads }) => disagree(reads));
   const [first] = diverged;
+  const unsettled = served.find(({ latestReads }) => disagree(latestReads));
+  if (first === undefined && unsettled !== undefined) {
+    const found = formatReads(unsettled.latestReads, wording);
+    return {
+      verdict: undecided(`a host stopped serving ${unsettled.key} while the hosts disagreed: ${found}`),
+      seen,
+    };
+  }
   if (first === undefined)
     return { verdict: served.length === 0 ? undecided('no final read succeeded') : holds, seen };
   const more = diverged.length === 1 ? '' : `; ${diverged.length} keys differ in all`;

@@ -18,6 +18,8 @@ export interface KeyReadBack {
   readonly latestReads: readonly Access[];
   /** The acknowledged writes that none of `reads` shows, and that nothing may have replaced. */
   readonly lost: readonly Access[];
+  /** Whether an element is missing that only a failed dequeue of the final reads can have taken. */
+  readonly isInDoubt: boolean;
 }
 
 /** Returns the keys in the order of their first use. A key whose only uses are failed writes is left out. */
@@ -35,13 +37,23 @@ export function readBack(accesses: readonly Access[], { readPasses }: TraceIndex
     const acknowledged = all.filter(
       ({ kind, outcome }) => (kind === 'put' || kind === 'add') && outcome === 'ok',
     );
-    const findLost = acknowledged[0]?.kind === 'add' ? findLostElements : findLostValue;
+    const result = { key, acknowledged, reads, latestReads, lost: [], isInDoubt: false };
+    const [firstRead] = served;
+    if (firstRead === undefined) return result;
+    if (acknowledged[0]?.kind !== 'add') return { ...result, lost: findLostValue(all, acknowledged, reads) };
+
+    // Each dequeue of unknown fate may have taken one element, unless the queue had been found empty at the end.
+    const takes = all.filter(
+      ({ kind, outcome, call }) =>
+        kind === 'take' && outcome === 'unknown' && call.position < firstRead.call.position,
+    );
+    const missing = findMissingElements(all, acknowledged, reads);
+    const excused = new Set(missing.slice(0, takes.length));
     return {
-      key,
-      acknowledged,
-      reads,
-      latestReads,
-      lost: reads.length === 0 ? [] : findLost(all, acknowledged, reads),
+      ...result,
+      acknowledged: acknowledged.filter((write) => !excused.has(write)),
+      lost: missing.slice(takes.length),
+      isInDoubt: excused.size > takes.filter((take) => getPass(take) === 0).length,
     };
   });
 }
@@ -68,8 +80,7 @@ function findLostValue(
   return reads.some(({ value }) => allowed.has(value)) ? [] : [last];
 }
 
-/** Each dequeue of unknown fate may have taken one element. */
-function findLostElements(
+function findMissingElements(
   all: readonly Access[],
   acknowledged: readonly Access[],
   reads: readonly Access[],
@@ -79,6 +90,5 @@ function findLostElements(
     ...reads.flatMap((read) => (read.kind === 'read' ? (read.elements ?? []) : [])),
     ...takes.flatMap(({ outcome, value }) => (outcome === 'ok' ? [value] : [])),
   ]);
-  const unknownCount = takes.filter(({ outcome }) => outcome === 'unknown').length;
-  return acknowledged.filter(({ value }) => !found.has(value)).slice(unknownCount);
+  return acknowledged.filter(({ value }) => !found.has(value));
 }

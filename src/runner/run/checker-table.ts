@@ -69,7 +69,7 @@ import { createWording } from './create-wording.ts';
 import { checkSuccessfulCalls, collectCalls, createWorkloadCheckers } from './judge-calls.ts';
 import { listClientHosts } from './judge-clients.ts';
 import { checkRegister, toTraceVerdict } from './judge-register.ts';
-import { byFinalReads, checkQueue, listAccesses } from './recovery/judge-recovery.ts';
+import { byFinalReads, checkFinalBalances, checkQueue, listAccesses } from './recovery/judge-recovery.ts';
 import { runsMaelstrom } from './scenario-kind.ts';
 
 /** The longest that an operation may take: the 200 ms timeout of `lan` and `drill`, plus round trips. */
@@ -142,8 +142,10 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
   recovery: byFinalReads(checkRecovery),
   set: ({ trace, scenario }) => judgeWorkload('set', collectCalls(trace, scenario)),
   queue: byFinalReads(checkQueue),
-  bank: ({ trace, scenario }) =>
-    checkBankTotal(collectCalls(trace, scenario), INITIAL_BALANCE * (scenario.workload?.keys ?? 0)),
+  bank: ({ trace, scenario }) => {
+    const calls = collectCalls(trace, scenario);
+    return checkFinalBalances(checkBankTotal(calls, INITIAL_BALANCE * (scenario.workload?.keys ?? 0)), calls);
+  },
   'fenced-lock': ({ trace, scenario }) => checkFencedLock(trace, collectCalls(trace, scenario)),
   register: checkRegister,
   ...createWorkloadCheckers(),

@@ -24,7 +24,7 @@ import { formatFingerprint } from './fingerprint.ts';
 import { collectCalls } from './judge-calls.ts';
 import type { Coverage } from './recovery/coverage.ts';
 import { CoverageCounter } from './recovery/coverage-counter.ts';
-import { listAccesses } from './recovery/judge-recovery.ts';
+import { isChecked, listAccesses } from './recovery/judge-recovery.ts';
 import { runsMaelstrom } from './scenario-kind.ts';
 
 /** One row of the verdict table: a checker's result, and whether the scenario expected it. */
@@ -188,8 +188,8 @@ function listRequiredCheckers(scenario: Scenario, trace: StoreTrace): readonly C
   const hasAssertions =
     protocol?.program?.hasAlways === true || trace.passedAssertions.size + trace.failedAssertions.length > 0;
   const hasOtherJudge =
-    expectations.length > 0 ||
-    scenario.recoveryTicks !== undefined ||
+    expectations.some(({ wanted }) => wanted !== UNCHECKED) ||
+    RECOVERY_CHECKERS.some((checker) => isChecked(scenario, checker)) ||
     isAtomicWorkload(scenario.workload) ||
     hosts.some(({ process }) => process?.role === 'client');
   if (protocol?.file === SERVICES_PLACEHOLDER && (hasAssertions || !hasOtherJudge))

@@ -2,9 +2,11 @@
  * Shrinking passes for a run with a time for recovery. One run of a real cluster takes seconds, so these passes take
  * large steps, and try the shortest candidates first.
  */
+
 import { assert, must } from '../../base/lib/assert.ts';
 import type { Act } from '../../sim/scenario/act.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { extendLoad, getRequestInterval } from '../../sim/scenario/workload.ts';
 import { groupActs, isHealing, sortActs } from './act-groups.ts';
 import { ddmin, minimizeNumber } from './ddmin.ts';
 import type { ShrinkSearch } from './search.ts';
@@ -67,7 +69,7 @@ function withFaults(scenario: Scenario, acts: readonly Act[]): Scenario {
   const healing = scenario.acts.flatMap((act) =>
     act.kind === 'heal' && act.at === heal.at ? [{ ...act, at }] : [],
   );
-  const operations = workload.clients * (workload.batch ?? 1) * Math.ceil(at / getInterval(scenario));
+  const { operations } = extendLoad(workload, at);
   return {
     ...scenario,
     acts: sortActs([...acts, ...healing]),
@@ -82,8 +84,7 @@ function listFaults({ acts }: Scenario): readonly Act[] {
 }
 
 function getInterval({ workload }: Scenario): number {
-  const { loop } = must(workload, 'a workload');
-  return Math.max(1, loop.kind === 'open' ? loop.everyTicks : loop.thinkTicks);
+  return getRequestInterval(must(workload, 'a workload'));
 }
 
 /** Halves each stretch between two acts for as long as the run fails, down to the interval of the requests. */

@@ -30,6 +30,8 @@ class HostCopies {
   readonly #pattern: RegExp;
   readonly #searches = new Map<number | string, PieceSearch>();
   readonly #copies = new Set<Copy>();
+  /** What takes back a change of a name or size, by its number. */
+  readonly #undos = new Map<number, () => void>();
   #copyCount = 0;
 
   constructor(pattern: RegExp) {
@@ -52,6 +54,12 @@ class HostCopies {
     const named = [...this.#copies].find((other) => other.path === path);
     const same = [...this.#copies].find((other) => other.file === file);
     const copy = same ?? (named?.file === undefined ? named : undefined);
+    const oldPath = same?.path ?? '';
+    if (event.kind !== 'write' && (same ?? named))
+      this.#undos.set(event.change, () => {
+        if (same !== undefined) same.path = oldPath;
+        for (const one of [same, named]) if (one !== undefined) this.#copies.add(one);
+      });
     switch (event.kind) {
       case 'write': {
         const match = getOrAdd(this.#searches, file, () => new PieceSearch(this.#pattern)).add(
@@ -81,23 +89,28 @@ class HostCopies {
         const fates = named === same ? [] : this.#remove(named, 'replaced');
         if (same === undefined) return fates;
         same.path = path;
-        return [];
+        return [['renamed', same]];
       }
     }
   }
 
-  #losePower({ kept }: Extract<DiskEvent, { readonly kind: 'power-failure' }>): readonly Fate[] {
-    const fates = this.#listUnsynced().flatMap((copy): readonly Fate[] => {
+  /** The value is dropped from each path that has had it before the failure, and does not have it afterwards. */
+  #losePower({ kept, undone }: Extract<DiskEvent, { readonly kind: 'power-failure' }>): readonly Fate[] {
+    const before = [...this.#copies].map((copy) => ({ ...copy }));
+    for (const change of undone.toReversed()) this.#undos.get(change)?.();
+    for (const copy of this.#copies) {
       const hasSurvived = kept.some(({ change, offset, length }) => {
         const match = copy.matches.get(change);
         return match !== undefined && offset < match.end && match.end <= offset + length;
       });
+      if (copy.state !== 'durable' && !hasSurvived) this.#copies.delete(copy);
       copy.state = 'durable';
-      return hasSurvived ? [] : this.#remove(copy, 'dropped');
-    });
-    for (const copy of this.#copies) copy.file = undefined;
+      copy.file = undefined;
+    }
     this.#searches.clear();
-    return fates;
+    this.#undos.clear();
+    const paths = new Set([...this.#copies].map(({ path }) => path));
+    return before.filter(({ path }) => !paths.has(path)).map((copy) => ['dropped', copy]);
   }
 
   #listUnsynced(): readonly Copy[] {

@@ -24,6 +24,8 @@ export interface Period {
 export function listPeriods({ events, scenario }: WatchedRun): readonly Period[] {
   const wording = createWording(scenario);
   const periods: Period[] = [];
+  /** A host that has lost its disk gets a new node ID. */
+  const nodeIds = new Map<number, number>();
   const open = new Map<string, Period>();
   for (const [eventIndex, event] of events.entries()) {
     const place = { tick: event.tick, eventIndex };
@@ -56,6 +58,15 @@ export function listPeriods({ events, scenario }: WatchedRun): readonly Period[]
         break;
       case 'host-started':
         end(`process ${host}`);
+        if (event.node !== (nodeIds.get(host) ?? host))
+          periods.push({
+            condition: 'impaired',
+            hosts: [host],
+            text: `${wording.name(host)} starts with an empty disk, or that of another host`,
+            from: place,
+            to: place,
+          });
+        nodeIds.set(host, event.node);
         break;
       case 'host-paused':
         begin(`pause ${host}`, 'paused');

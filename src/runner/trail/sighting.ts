@@ -14,8 +14,7 @@ export type PlacedDiskEvent = DiskEvent & Place;
 /** One thing that was seen to happen to a value. What was not seen may have happened nonetheless. */
 export type Sighting = Place & {
   readonly host: number;
-} & /** `received` is absent if the other process has never read this message. */
-  (
+} /** `received` is absent if the other process has never read this message. */ & (
     | { readonly kind: 'sent'; readonly to: number; readonly received?: Place }
     /** `copy` is the same for the sightings in one file of a host, even if the file is renamed. */
     | { readonly kind: FileFate; readonly path: string; readonly copy: number }
@@ -27,6 +26,7 @@ export type FileFate =
   | 'sync-began'
   | 'synced'
   | 'stored'
+  | 'renamed'
   | 'dropped'
   | 'truncated'
   | 'replaced'
@@ -38,4 +38,9 @@ export interface WatchedRun {
   readonly events: readonly TraceEvent[];
   readonly sockets?: readonly (SocketEvent & Place)[] | undefined;
   readonly disks?: readonly PlacedDiskEvent[] | undefined;
+}
+
+/** Whether the value is gone from a file. */
+export function isRemoval({ kind }: Sighting): boolean {
+  return kind === 'dropped' || kind === 'truncated' || kind === 'replaced' || kind === 'deleted';
 }

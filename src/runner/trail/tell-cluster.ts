@@ -1,4 +1,5 @@
 /** Tells the failure of a workload on services: its operations, the trail of its value, and the faults in between. */
+
 import { must } from '../../base/lib/assert.ts';
 import { formatCount, joinWithAnd, joinWithOr } from '../../base/lib/words.ts';
 import { groupBy } from '../../check/collections.ts';
@@ -16,6 +17,7 @@ import type { StoryLine } from '../steps/line.ts';
 import { chooseOutput } from './choose-output.ts';
 import { formatPeriod, joinPeriods, listPeriods, type Period } from './periods.ts';
 import type { Place, Sighting, WatchedRun } from './sighting.ts';
+import { isRemoval } from './sighting.ts';
 import { describeReach, type RankedStep, tellSightings } from './tell-trail.ts';
 import { findTrail, listHolders, listOperations, type Trail } from './trail.ts';
 
@@ -55,7 +57,7 @@ export function tellCluster(run: WatchedRun, witness: TraceWitness): readonly St
       .toSorted((a, b) => a.rank - b.rank || a.eventIndex - b.eventIndex)
       .filter(({ text, rank }) => {
         room -= Math.ceil(text.length / LINE_LENGTH);
-        return rank <= 1 || room >= 0;
+        return rank === 0 || room >= 0;
       }),
   );
   const omitted = faults.filter((step) => !kept.has(step));
@@ -131,8 +133,7 @@ function tellFaults(
   const wording = createWording(run.scenario);
   const writeTick = trail?.write.reply?.tick ?? from.tick;
   const last = trail?.sightings.at(-1);
-  const goneTick =
-    last && ['dropped', 'truncated', 'replaced', 'deleted'].includes(last.kind) ? last.tick : Infinity;
+  const goneTick = last && isRemoval(last) ? last.tick : Infinity;
   const rankLater = (period: Period): number => (period.from.tick > goneTick ? 6 : 2);
   return joinPeriods(listPeriods(run))
     .filter((period) => period.from.tick <= to.tick && (period.to?.tick ?? Infinity) > from.tick)

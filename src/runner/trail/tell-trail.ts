@@ -1,14 +1,17 @@
 /** Puts the trail of a value into words. It says what was seen, and of the rest only that it was not seen. */
+
 import { must } from '../../base/lib/assert.ts';
 import { joinWithOr } from '../../base/lib/words.ts';
+import { getOrAdd, groupBy } from '../../check/collections.ts';
 import { listTargetHosts } from '../../sim/scenario/scenario.ts';
 import { isWorkloadHost } from '../../sim/scenario/services.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
 import { createWording } from '../run/create-wording.ts';
 import type { Place, Sighting, WatchedRun } from './sighting.ts';
+import { isRemoval } from './sighting.ts';
 import { listHolders, type Trail } from './trail.ts';
 
-/** A step that is in the story only if there is room, unless its rank is 0 or 1. Lower ranks come first. */
+/** A step that is in the story only if there is room, unless its rank is 0. Lower ranks come first. */
 export interface RankedStep extends Place {
   readonly text: string;
   readonly rank: number;
@@ -24,11 +27,12 @@ export function tellSightings(
 ): readonly RankedStep[] {
   const { name, names, time } = createWording(scenario);
   const isClient = (host: number): boolean => isWorkloadHost(must(scenario.hosts[host - 1], 'host', host));
+  const mainPaths = new Map<string, string>();
   const told = new Set<string>();
   const isNew = (...parts: readonly unknown[]): boolean =>
     !told.has(parts.join()) && told.add(parts.join()).size > 0;
 
-  const drafts = sightings.flatMap((sighting): readonly Draft[] => {
+  const drafts = withoutRewrites(sightings).flatMap((sighting): readonly Draft[] => {
     const { host } = sighting;
     if (sighting.kind === 'sent') {
       const { to, received } = sighting;
@@ -54,8 +58,10 @@ export function tellSightings(
       return drafts;
     }
     const format = formatFileFate(sighting, sightings);
-    if (format === undefined || !isNew(sighting.kind, host, sighting.path)) return [];
-    return [{ ...sighting, rank: isNew(sighting.kind, host) ? 1 : 4, format }];
+    if (format === undefined) return [];
+    // What a host does with its first file tells the most.
+    const isMain = getOrAdd(mainPaths, `${sighting.kind} ${host}`, () => sighting.path) === sighting.path;
+    return [{ ...sighting, rank: isMain ? 1 : 4, format }];
   });
 
   const groups: { last: Draft; readonly hosts: number[] }[] = [];
@@ -80,6 +86,26 @@ export function tellSightings(
     rank,
     text: format(names(hosts.sort((a, b) => a - b)), hosts.length === 1 ? 's' : ''),
   }));
+}
+
+/**
+ * Some stores write all their data anew for each change. Of the copies at one path this keeps how the first began and
+ * how the last ended, and also how the last began if a power failure drops it.
+ */
+function withoutRewrites(sightings: readonly Sighting[]): readonly Sighting[] {
+  const inFiles = sightings.filter((one) => one.kind !== 'sent');
+  const copies = groupBy(inFiles, ({ host, copy }) => `${host} ${copy}`);
+  const kept = new Set<Sighting>();
+  for (const series of groupBy(
+    copies.values(),
+    (copy) => `${copy[0]?.host} ${copy.findLast((one) => !isRemoval(one))?.path}`,
+  ).values()) {
+    const last = series.at(-1) ?? [];
+    const dropIndex = last.findIndex(({ kind }) => kind === 'dropped');
+    for (const one of series[0] ?? []) if (!isRemoval(one)) kept.add(one);
+    for (const one of dropIndex < 0 ? last.filter(isRemoval) : last.slice(0, dropIndex)) kept.add(one);
+  }
+  return sightings.filter((one) => one.kind === 'sent' || kept.has(one));
 }
 
 interface Draft extends Place {
@@ -111,6 +137,8 @@ function formatFileFate(
       return (who, s) => `${who} complete${s} a sync of ${path}`;
     case 'stored':
       return (who) => `the kernel of ${who} writes ${path} to the disk by itself`;
+    case 'renamed':
+      return (who, s) => `${who} rename${s} that file to ${path}`;
     case 'truncated':
       return (who, s) => `${who} truncate${s} ${path}, which held it`;
     case 'replaced':
@@ -139,5 +167,5 @@ export function describeReach(trail: Trail, { scenario }: WatchedRun, { eventInd
   const unsynced =
     listHosts('written').length > 0 ? 'no copy of it was seen to be synced' : 'it was not seen in any file';
   const elsewhere = unseen.length === 0 ? '' : `, and it was not seen on ${joinWithOr(unseen.map(name))}`;
-  return `by then ${durable.length > 0 ? `it was synced on ${names(durable)}` : unsynced}${elsewhere}`;
+  return `by then ${durable.length > 0 ? `it had reached the disk of ${names(durable)}` : unsynced}${elsewhere}`;
 }

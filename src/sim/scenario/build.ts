@@ -12,6 +12,7 @@ import type { HostPlan, Scenario, SettingsOverrides } from './scenario.ts';
 import { SERVICES_PLACEHOLDER, splitRaceField } from './services.ts';
 import { listSettingRemarks } from './setting-remarks.ts';
 import { randomizeSwarm } from './swarm.ts';
+import { extendLoad } from './workload.ts';
 
 /** The value in `cluster.zones` for a host that has no zone. */
 const NO_ZONE = 'none';
@@ -32,6 +33,10 @@ export function buildScenario(parsedFile: ScenarioFile, seed: number, failover?:
   const { latency, addresses, reads } = file.network;
   const startup = planStartup(file);
   const stalls = file.network.stalls ?? getDefaultStalls(file, startup, seed);
+  const workload = planWorkload(file);
+  const isEndless =
+    file.swarm?.rounds !== undefined ||
+    (file.recovery !== undefined && !file.fieldsInFile.includes('workload.operations'));
   const scenario: Scenario = {
     title: file.title,
     why: file.why,
@@ -51,7 +56,7 @@ export function buildScenario(parsedFile: ScenarioFile, seed: number, failover?:
       ...(reads && { reads }),
       ...(stalls !== undefined && { stalls }),
     },
-    workload: planWorkload(file),
+    workload: workload && heal && isEndless ? extendLoad(workload, heal.at) : workload,
     acts: expandActs(file, context, heal),
     heal: heal === undefined ? undefined : { at: heal.at, convergeTicks: heal.convergeTicks },
     ...(file.services && file.swarm && file.heal === undefined && { hasDefaultHeal: true }),

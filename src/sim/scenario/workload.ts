@@ -124,3 +124,16 @@ export function listSharedKeys({ keys }: WorkloadPlan): readonly string[] {
 export function getLeaseTicks({ ttl, timeoutTicks }: WorkloadPlan): number {
   return ttl ?? Math.ceil(timeoutTicks / 2);
 }
+
+export const MAX_OPERATIONS = 10_000_000;
+
+/** Returns the least time between two requests of a client. */
+export function getRequestInterval({ loop }: WorkloadPlan): number {
+  return Math.max(1, loop.kind === 'open' ? loop.everyTicks : loop.thinkTicks);
+}
+
+/** Gives a workload so many operations that it lasts until this tick. */
+export function extendLoad(plan: WorkloadPlan, tick: number): WorkloadPlan {
+  const operations = plan.clients * (plan.batch ?? 1) * Math.ceil(tick / getRequestInterval(plan));
+  return { ...plan, operations: Math.min(MAX_OPERATIONS, operations) };
+}

@@ -5,10 +5,9 @@ import { formatCount } from '../../base/lib/words.ts';
 export type DiskEvent = { readonly tick: number; readonly host: number } & DiskFact;
 
 export type DiskFact =
-  | ({ readonly file: number | string; readonly path: string } & (
+  | ({ readonly change: number; readonly file: number | string; readonly path: string } & (
       | {
           readonly kind: 'write';
-          readonly change: number;
           readonly offset: number;
           /** One Latin-1 character per byte. */
           readonly bytes: string;
@@ -24,6 +23,8 @@ export type DiskFact =
   | {
       readonly kind: 'power-failure';
       readonly dropped: readonly DroppedFile[];
+      /** The changes of names and sizes that are lost, in order. */
+      readonly undone: readonly number[];
       /** The parts of unsynced writes that have reached the disk nonetheless. */
       readonly kept: readonly { readonly change: number; readonly offset: number; readonly length: number }[];
     };
@@ -33,8 +34,8 @@ export interface DroppedFile {
   readonly path: string;
   /** Bytes that were written several times count once. */
   readonly byteCount: number;
-  /** Whether its creation, renaming, removal or resizing is undone. */
-  readonly hasLostMetadata: boolean;
+  /** The last change of its name or size, if that is undone. */
+  readonly undone: keyof typeof UNDONE_WORDS | undefined;
 }
 
 export interface DiskObserver {
@@ -43,9 +44,18 @@ export interface DiskObserver {
   readonly followsChanges: boolean;
 }
 
+const UNDONE_WORDS = {
+  create: 'the creation of',
+  link: 'the creation of',
+  unlink: 'the removal of',
+  rename: 'the unsynced rename to',
+  resize: 'the new size of',
+  attributes: 'the new attributes of',
+} as const;
+
 /** Formats a loss such as `4 kB of data/log`. */
-export function formatDroppedFile({ path, byteCount, hasLostMetadata }: DroppedFile): string {
+export function formatDroppedFile({ path, byteCount, undone }: DroppedFile): string {
   const size = byteCount < 1000 ? formatCount(byteCount, 'byte') : `${Math.round(byteCount / 1000)} kB`;
-  if (byteCount === 0) return `a change to the name or size of ${path}`;
-  return `${size} of ${path}${hasLostMetadata ? ' with its new name or size' : ''}`;
+  if (undone === undefined || (undone === 'resize' && byteCount > 0)) return `${size} of ${path}`;
+  return `${UNDONE_WORDS[undone]} ${path}${byteCount > 0 ? ` (${size})` : ''}`;
 }

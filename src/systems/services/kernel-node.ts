@@ -42,7 +42,7 @@ const QUOTED_LINES = 12;
 const FIRST_RESTART_MS = 250;
 const MAX_RESTART_MS = 8000;
 /** A process that had to be restarted counts as up once it has run for this long. */
-const STEADY_MS = 5000;
+export const STEADY_MS = 5000;
 
 /**
  * One boot of a host that runs a service. It passes the world's events to the kernel, and does the job of a

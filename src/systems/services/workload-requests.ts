@@ -171,7 +171,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     const lastFaultTick = origin + (lastFault?.at ?? Infinity);
     if (this.#lastSuccessTick < lastFaultTick && lastFaultTick < this.now && !this.finalReads?.hasBegun)
       warn(
-        `no operation succeeded after the last fault, so a loss of data would not show; ${this.#plan.finalReads ? 'add heal' : 'remove end'} to get final reads`,
+        `no operation succeeded after the last fault, so a loss of data would not show; ${this.#plan.finalReads ? 'add heal' : 'remove end, or set finalReads: true,'} to get final reads`,
       );
   }
 }

@@ -32,6 +32,7 @@ const FATE_MARKS: Readonly<Record<FileFate, string>> = {
   'sync-began': '',
   synced: '■',
   stored: '■',
+  renamed: '',
   dropped: '✕',
   truncated: '✕',
   replaced: '✕',

@@ -177,3 +177,37 @@ test('a run that ends with its client can be written down after its heal is remo
   const { scenario } = await shrinkToTexts(t, text, { 'user.js': 'process.exit(1);' });
   t.notRegex(formatScenario(scenario), /heal/);
 });
+
+/** Tells the failure of a store that saves all of its data for each write, and never loads it. */
+function tellRewrites(t: ExecutionContext, save: string, faults: string) {
+  const store = `const fs = require('node:fs'), data = {};
+    require('node:net').createServer((socket) => socket.on('data', (line) => {
+      const { key, value } = JSON.parse(line);
+      if (value) { data[key] = value; const text = JSON.stringify(data); ${save} }
+      socket.end(JSON.stringify({ value: data[key] }));
+    })).listen(80);`;
+  return tell(
+    t,
+    formatCluster('', `network: { reads: whole }\n${faults}`)
+      .replace('hosts: 3', 'hosts: 1')
+      .replace('once: 2/3', 'once: 1, reads: 0, clients: 1'),
+    { 'store.js': store },
+  );
+}
+
+test('a file that is written anew with the value has not lost it', async (t) => {
+  const story = await tellRewrites(t, "fs.writeFileSync('all', text, { flush: true });", POWER_FAILURE);
+  t.regex(
+    story,
+    /completes a sync of all\n.*acknowledges.*\npower fails.*no written data\ndb1 truncates all, which held it\n/,
+  );
+});
+
+test('a rename that is not synced is named as the loss', async (t) => {
+  const save = "fs.writeFileSync('next', text, { flush: true }); fs.renameSync('next', 'all');";
+  const story = await tellRewrites(t, save, 'faults: [{ at: 100, crash: all, unsynced: lost, until: 150 }]');
+  t.regex(
+    story,
+    /db1 renames that file to all\n.*\npower fails.* loses the unsynced rename to all, which held it\na read/,
+  );
+});

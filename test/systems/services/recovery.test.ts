@@ -1,4 +1,4 @@
-import test from 'ava';
+import test, { type ExecutionContext } from 'ava';
 import { listGaps, recommendRounds } from '../../../src/runner/report/terminal/coverage.ts';
 import { runProject } from './run-project.ts';
 import { CLUSTER_FILES, formatCluster, loadCluster, POWER_FAILURE, runCluster } from './small-cluster.ts';
@@ -149,4 +149,71 @@ test('only a swarm of a cluster without rounds is advised to have them', (t) => 
   const advise = (text: string) => recommendRounds(loadCluster(t, text).build(1)).join();
   t.regex(advise(withoutRecovery('', 'swarm: true')), /rounds: 6/);
   t.is(advise(withoutRecovery('', POWER_FAILURE)) + advise(withRounds('', 'rounds: 1, failover: 100')), '');
+});
+
+/** Runs a workload whose adapter keeps the data itself. `isLate()` says whether the final reads have begun. */
+function runInMemory(
+  t: ExecutionContext,
+  fields: string,
+  client: string,
+  rest = 'heal: 1000\nrecovery: 3000',
+) {
+  const text = `services: { db: { file: idle.js, hosts: 3, port: 80 } }\ntimeFrom: ready\nworkload: { adapter: client.js, once: 1/2, every: 100, ${fields} }\n${rest}`;
+  const files = {
+    'idle.js': "require('node:net').createServer().listen(80);",
+    'client.js': `const start = Date.now(), age = () => Date.now() - start, isLate = () => age() > 1005, data = {};${client}`,
+  };
+  return runCluster(t, text, files);
+}
+
+test('dequeues that followers refuse again and again excuse no lost element', async (t) => {
+  const client = `exports.enqueue = ({ key, value }) => key === 'k4' || (data[key] ??= []).push(value);
+    exports.dequeue = ({ host, key }) => { if (host !== 'db2') throw new Error('not the leader'); return data[key]?.shift(); };`;
+  t.regex(
+    (await runInMemory(t, 'kind: queue', client)).unmet,
+    /^acknowledged-writes broken[\s\S]*queue broken/,
+  );
+});
+
+test('the final balances of a bank must add up', async (t) => {
+  const client = `exports.transfer = ({ from, to, amount }) =>
+      (data[from] ?? 10) >= amount && Boolean(Object.assign(data, { [from]: (data[from] ?? 10) - amount, [to]: (data[to] ?? 10) + amount }));
+    exports.balances = ({ keys }) => keys.map((key) => (isLate() && key === 'k0' ? 999 : data[key]));`;
+  t.regex(
+    (await runInMemory(t, 'kind: bank', client)).unmet,
+    /^bank broken: a read adds up to \d+ instead of 40$/,
+  );
+});
+
+test('a host that disagrees and then falls silent does not pass convergence', async (t) => {
+  const client = `exports.put = ({ key, value }) => (data[key] = value);
+    exports.read = ({ host, key }) => { if (host !== 'db3') return data[key]; if (age() > 1500) throw new Error('busy'); };`;
+  t.regex((await runInMemory(t, '', client)).unmet, /^convergence undecided: a host stopped serving/);
+});
+
+test('without rounds too, a set may lag', async (t) => {
+  const client = `exports.add = ({ value }) => (data[value] = age());
+    exports.members = ({ host }) => Object.keys(data).filter((value) => host === 'db1' || age() > data[value] + 5000);`;
+  t.is((await runInMemory(t, 'kind: set, operations: 30', client, '')).unmet, '');
+});
+
+test('without rounds, the adapter of a load that only writes needs no read', async (t) => {
+  t.is(
+    (
+      await runInMemory(
+        t,
+        'reads: 0, operations: 9',
+        'exports.put = () => {};',
+        'expect: { workload: holds }',
+      )
+    ).unmet,
+    '',
+  );
+});
+
+test('with a time for recovery, the load lasts as long as the faults', (t) => {
+  t.is(
+    loadCluster(t, formatCluster('').replace('heal: 2000', 'heal: 60000')).build(1).workload?.operations,
+    900,
+  );
 });

@@ -32,6 +32,9 @@ export class CoverageCounter {
 
   end(trace: TraceIndex): Coverage {
     const names = [...this.#faults.values()].map(({ kind, hosts }) => `${kind}${this.#formatExtent(hosts)}`);
+    // No event says what a host finds on its disk, but a restart is never skipped.
+    for (const act of this.#scenario.acts)
+      if (act.kind === 'restart' && act.disk.kind !== 'kept') names.push(`${act.disk.kind} disk`);
     const run = readRecovery(trace, this.#scenario);
     return {
       faults: Object.fromEntries(

@@ -22,7 +22,7 @@ import type { Recorder } from '../../../sim/trace/recorder.ts';
 import type { Host } from '../../../sim/world/host.ts';
 import { hasLastingFault } from '../../../sim/world/host-controls.ts';
 import type { World } from '../../../sim/world/world.ts';
-import { KernelNode } from '../../../systems/services/kernel-node.ts';
+import { KernelNode, STEADY_MS } from '../../../systems/services/kernel-node.ts';
 import { isChecked, listAccesses } from './judge-recovery.ts';
 
 /** `partial`: some host has not served the key. */
@@ -86,6 +86,10 @@ export class FinalReads {
     return must(this.#queue.clusterClient, 'the client of the workload');
   }
 
+  get #awaitsHost(): boolean {
+    return isChecked(this.#scenario, 'recovery') && this.#listDownNodes().length > 0;
+  }
+
   *#run(): Script<void> {
     const world = this.#world;
     const { recoveryTicks = DEFAULT_RECOVERY_TICKS } = this.#scenario;
@@ -96,6 +100,8 @@ export class FinalReads {
     if (isChecked(this.#scenario, 'recovery'))
       while (!(yield* this.#tryWrite()) && world.now < deadline) yield* sleep(this.#queue, WRITE_RETRY_TICKS);
     yield* this.#readUntilSettled(deadline, Math.ceil(recoveryTicks / GRACE_DIVISOR));
+    // A process that has been restarted just now may yet stay up.
+    if (this.#awaitsHost) yield* sleep(this.#queue, STEADY_MS);
     this.#recorder.recordRare({ kind: 'recovery-ended', tick: world.now, down: this.#listDownNodes() });
     this.#state = 'over';
   }
@@ -113,7 +119,7 @@ export class FinalReads {
     let graceEnd = world.now + graceTicks;
     let pauseTicks = FIRST_PAUSE_TICKS;
     for (;;) {
-      const isDown = isChecked(this.#scenario, 'recovery') && this.#listDownNodes().length > 0;
+      const isDown = this.#awaitsHost;
       if (doubts.size === 0 && !isDown) return;
       if (isDown || doubts.has('unserved') || doubts.has('diverged')) graceEnd = world.now + graceTicks;
       if (world.now >= Math.min(deadline, graceEnd)) break;
@@ -183,9 +189,11 @@ export class FinalReads {
     const isPartial = latestReads.length < this.#targets.length;
     const checksAgreement = isChecked(this.#scenario, 'convergence');
     if (reads.length === 0) return 'unserved';
-    if (checksAgreement && disagree(latestReads)) return 'diverged';
+    // The own checkers of these look for lost elements, so they too must wait for a replica that lags.
+    const hasElements = this.#plan.kind === 'set' || this.#plan.kind === 'queue';
+    if ((checksAgreement || hasElements) && disagree(latestReads)) return 'diverged';
     // The write may yet turn up at a host that has not served the key.
-    if (lost.length > 0 && isChecked(this.#scenario, 'acknowledged-writes'))
+    if (lost.length > 0 && (hasElements || isChecked(this.#scenario, 'acknowledged-writes')))
       return reads.length < this.#targets.length ? 'unserved' : 'lost';
     return checksAgreement && isPartial ? 'partial' : undefined;
   }

@@ -1,13 +1,16 @@
 /** Connects the checkers of final reads to a scenario. */
 
+import { type CallRecord, createCallWitness, toOperations } from '../../../check/calls/call-history.ts';
 import { judgeWorkload } from '../../../check/calls/judge-workload.ts';
+import { judgeModel } from '../../../check/judge-model.ts';
 import { type Access, listCallAccesses, listOperationAccesses } from '../../../check/recovery/accesses.ts';
 import type { RecoveredRun } from '../../../check/recovery/checkers.ts';
+import { findDoubtfulQueue } from '../../../check/recovery/checkers.ts';
 import { readBack } from '../../../check/recovery/read-back.ts';
 import { quoteLastError } from '../../../check/recovery/workload.ts';
 import type { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Judgement } from '../../../check/trace/witness.ts';
-import { undecided } from '../../../check/verdict.ts';
+import { broken, holds, mergeVerdicts, undecided } from '../../../check/verdict.ts';
 import { type CheckerName, UNCHECKED } from '../../../sim/scenario/expectation.ts';
 import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
 import { INITIAL_BALANCE, isAtomicWorkload, listSharedKeys } from '../../../sim/scenario/workload.ts';
@@ -74,6 +77,20 @@ export function checkQueue({ keys }: RecoveredRun, { trace, scenario }: CheckerI
   );
   const judgement = judgeWorkload('queue', calls);
   const undrained = keys.find(({ reads }) => reads.length === 0);
-  if (undrained === undefined || judgement.verdict.kind === 'broken') return judgement;
-  return { ...judgement, verdict: undecided(`the queue ${undrained.key} could not be emptied`) };
+  const doubt = undrained
+    ? undecided(`the queue ${undrained.key} could not be emptied`)
+    : findDoubtfulQueue(keys);
+  return { ...judgement, verdict: mergeVerdicts([judgement.verdict, doubt ?? holds]) };
+}
+
+/** Adds the final reads to the verdict on a bank. Each of them has all accounts among which some money moves. */
+export function checkFinalBalances(judgement: Judgement, calls: readonly CallRecord[]): Judgement {
+  const verdicts = calls.flatMap((call) => {
+    const balances = call.reply?.['balances'];
+    if (!Array.isArray(balances)) return [];
+    const operations = toOperations([call], () => ({ f: 'read', output: balances }));
+    const verdict = judgeModel('bank', operations, { initial: INITIAL_BALANCE * balances.length });
+    return verdict.kind === 'broken' ? [broken(createCallWitness(verdict.anomaly, verdict.why, [call]))] : [];
+  });
+  return { ...judgement, verdict: mergeVerdicts([judgement.verdict, ...verdicts]) };
 }

@@ -18,7 +18,7 @@ export class DiskReporter<C extends Change> {
   readonly #observer: DiskObserver;
   readonly #files: FileInspector<C>;
   readonly #numbers = new WeakMap<Change, number>();
-  #writeCount = 0;
+  #changeCount = 0;
 
   constructor(machine: Pick<Machine, 'now' | 'host'>, observer: DiskObserver, files: FileInspector<C>) {
     this.#machine = machine;
@@ -38,7 +38,9 @@ export class DiskReporter<C extends Change> {
   }
 
   reportPowerFailure(unsynced: readonly C[], survivors: readonly Survivor<C>[]): void {
-    const survived = new Map(survivors.map(({ change, ranges = [] }) => [change, ranges]));
+    const survived = new Map<Change, readonly ByteRange[]>(
+      survivors.map(({ change, ranges = [] }) => [change, ranges]),
+    );
     const byPath = new Map<string, C[]>();
     for (const change of unsynced)
       if (change.kind !== 'attributes') getList(byPath, this.#files.getPath(change)).push(change);
@@ -49,11 +51,16 @@ export class DiskReporter<C extends Change> {
           change.kind === 'write' ? subtract(change, survived.get(change) ?? []) : [],
         ),
       ),
-      hasLostMetadata: changes.some((change) => change.kind !== 'write' && !survived.has(change)),
+      undone: changes
+        .flatMap((change: Change) => (change.kind === 'write' || survived.has(change) ? [] : [change.kind]))
+        .at(-1),
     }));
     this.#record({
       kind: 'power-failure',
-      dropped: files.filter(({ byteCount, hasLostMetadata }) => byteCount > 0 || hasLostMetadata),
+      dropped: files.filter(({ byteCount, undone }) => byteCount > 0 || undone),
+      undone: unsynced.flatMap((change) =>
+        change.kind === 'write' || survived.has(change) ? [] : (this.#numbers.get(change) ?? []),
+      ),
       kept: [...survived].flatMap(([write, ranges]) =>
         ranges.map((range) => ({ change: this.#numbers.get(write) ?? 0, ...range })),
       ),
@@ -61,15 +68,16 @@ export class DiskReporter<C extends Change> {
   }
 
   #describe(change: C): DiskFact | undefined {
-    const locate = (): { file: InodeId; path: string } => ({
+    this.#numbers.set(change, ++this.#changeCount);
+    const locate = (): { change: number; file: InodeId; path: string } => ({
+      change: this.#changeCount,
       file: change.inode,
       path: this.#files.getPath(change),
     });
     switch (change.kind) {
       case 'write': {
-        this.#numbers.set(change, ++this.#writeCount);
         const bytes = this.#files.readBytes(change as C & Write);
-        return { kind: 'write', ...locate(), change: this.#writeCount, offset: change.offset, bytes };
+        return { kind: 'write', ...locate(), offset: change.offset, bytes };
       }
       case 'resize':
         return { kind: 'resize', ...locate(), size: change.size };

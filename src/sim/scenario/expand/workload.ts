@@ -1,5 +1,6 @@
 import type { Profile } from '../../../base/model/profile.ts';
 import type { Selection } from '../../../base/model/watch-event.ts';
+import { RECOVERY_CHECKERS } from '../expectation.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import type { WatchPlan, WorkloadPlan } from '../workload.ts';
 import { isAtomicKind } from '../workload.ts';
@@ -30,9 +31,14 @@ export function planWorkload(file: ScenarioFile): WorkloadPlan | undefined {
   // These are in the plans of the workload's hosts.
   const { adapter: _adapter, http: _http, hosts: _hosts, env: _env, ...passthroughFields } = fields;
   const { startTick, timeoutTicks } = DEFAULT_TIMES[file.profile];
+  // The adapter of a load that only writes need not be able to read, unless a checker wants that.
+  const needsReads = file.expect.some(
+    ({ checker }) => checker === 'register' || RECOVERY_CHECKERS.includes(checker),
+  );
+  const canRead = file.workload.adapter === undefined || fields.reads.numerator > 0 || needsReads;
   const hasFinalReads =
     file.recovery !== undefined ||
-    (file.services !== undefined && (file.end === undefined || isAtomicKind(fields.kind)));
+    (file.services !== undefined && ((file.end === undefined && canRead) || isAtomicKind(fields.kind)));
   return {
     ...(hasFinalReads && { finalReads: true }),
     ...passthroughFields,

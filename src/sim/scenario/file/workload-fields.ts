@@ -1,5 +1,5 @@
 import type * as v from 'valibot';
-import { isAtomicKind } from '../workload.ts';
+import { isAtomicKind, MAX_OPERATIONS } from '../workload.ts';
 import {
   boolean,
   consistencyLevel,
@@ -54,7 +54,7 @@ const uncheckedWorkload = objectOf({
   ),
   clients: optional(integer(1, 1000), 'number of clients', 3),
   keys: optional(integer(1, 100_000), 'number of keys: k0, k1 …', 4),
-  operations: optional(integer(1, 10_000_000), 'number of operations of all clients together', 300),
+  operations: optional(integer(1, MAX_OPERATIONS), 'number of operations of all clients together', 300),
   reads: optional(share, 'share of reads', '1/2'),
   once: optional(share, 'share of writes that go to a new key, which is never overwritten; 2/3 with rounds'),
   finalReads: optional(

@@ -31,7 +31,6 @@ const CLIENTS_PER_HOST = 2;
 const MIN_CLIENTS = 4;
 const SERVICE_TIMEOUT_MS = 2000;
 const ONCE_SHARE: Ratio = { numerator: 2, denominator: 3 };
-const MAX_OPERATIONS = 10_000_000;
 
 /** Whether a run has to measure the failover time first. The built-in store has no leader to replace. */
 export function needsFailover(file: ScenarioFile): boolean {
@@ -69,7 +68,6 @@ export function expandRounds(
   const ownEntries = expandEntries(file, { seed: options.seed, hostCount: file.cluster.nodes });
   const healTick =
     ownEntries.reduce((tick, entry) => Math.max(tick, entry.lastTick), lastTick) + failoverTicks;
-  const operations = load.clients * (load.batch ?? 1) * Math.ceil(healTick / timing.intervalTicks);
   const { loss, duplicate, ...network } = file.network;
   return {
     ...file,
@@ -79,7 +77,7 @@ export function expandRounds(
       ...(loss && (isStated('network') || isStated('swarm.loss')) && { loss }),
       ...(duplicate && (isStated('network') || isStated('swarm.duplicate')) && { duplicate }),
     },
-    workload: { ...load, operations: Math.min(MAX_OPERATIONS, operations) },
+    workload: load,
     faults: [...file.faults, ...entries],
     heal: { at: healTick, play: true },
     recovery: file.recovery ?? Math.max(DEFAULT_RECOVERY_TICKS, FAILOVERS_PER_RECOVERY * failoverTicks),
