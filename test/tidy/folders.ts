@@ -81,7 +81,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'store/torture': ['node:'],
   'runner/open': ['node:', 'yaml'],
   'runner/pages': ['node:'],
-  'runner/flow': ['node:', 'yaml', 'openapi-sampler', '@apidevtools/json-schema-ref-parser'],
+  'runner/flow': ['node:', 'openapi-sampler', '@apidevtools/json-schema-ref-parser'],
   'runner/race': ['node:'],
   'runner/shell': ['node:'],
   'runner/sweep': ['node:', 'bullmq', 'ioredis'],

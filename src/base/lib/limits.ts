@@ -1,6 +1,6 @@
 /** The limits of all inputs. Sizes count characters. `docs/reference/limits.md` lists them for users. */
 
-const MEGA = 2 ** 20;
+const MEGA = 1 << 20;
 
 export const LIMITS = {
   /** A line of a history or of a log, and a record of CSV or EDN. */

@@ -1,14 +1,15 @@
 /** Gives an application the paths that its container has: its code, volumes, secrets and configs. */
+
 import { posix } from 'node:path';
 import { isMountable } from '../native/mount-points.ts';
 import { findProject, isWithin } from '../native/project.ts';
+import { PASSWORD } from '../services/load/hide-secret.ts';
 import { isSecretPath } from '../services/load/mounts.ts';
 import { type Container, findInProject, translatePaths } from './container.ts';
 import type { Application } from './draft.ts';
 import type { Folder } from './folder.ts';
 import { findServerKind } from './images.ts';
 import type { ComposeModel, ComposeService, FileSource } from './model/model.ts';
-import { PASSWORD } from './variables.ts';
 
 interface AttachedFile extends FileSource {
   readonly target: string;

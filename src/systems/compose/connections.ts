@@ -2,7 +2,10 @@
  * Leads applications to their servers. A variable changes only if it names a server that is not there, such as a
  * laptop's or one in a cloud, or if it holds a secret password of a server, for which both sides get a stand-in.
  */
+
 import { SERVER_PORTS, type ServerName } from '../../sim/scenario/services.ts';
+import { PASSWORD } from '../services/load/hide-secret.ts';
+import { formatUrl, parseUrl, type ServerUrl } from '../services/load/server-url.ts';
 import {
   type Application,
   addServer,
@@ -14,8 +17,7 @@ import {
 } from './draft.ts';
 import type { Folder } from './folder.ts';
 import { listMissingVariables } from './missing-variables.ts';
-import { formatUrl, parseUrl, type ServerUrl } from './server-url.ts';
-import { listReferences, PASSWORD } from './variables.ts';
+import { listReferences } from './variables.ts';
 
 const ACCOUNT = ['database', 'user', 'password'] as const;
 type Part = 'host' | 'port' | (typeof ACCOUNT)[number];

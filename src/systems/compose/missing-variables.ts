@@ -1,7 +1,8 @@
 /** Variables that an application reads, and for which no file has a value. */
+import { PASSWORD } from '../services/load/hide-secret.ts';
 import type { Application } from './draft.ts';
 import type { Folder } from './folder.ts';
-import { isExample, makeUpValue, PASSWORD } from './variables.ts';
+import { isExample, makeUpValue } from './variables.ts';
 
 const SOURCE_FILE = /\.([cm]?[jt]s|py|rb|go|php|prisma)$/;
 const MAX_SOURCE_FILES = 2000;

@@ -1,11 +1,13 @@
 /** Reads a database or cache from its command, and the variables that its official image and Bitnami's document. */
+
 import type { ServerName } from '../../sim/scenario/services.ts';
 import { splitCommand } from '../native/command-words.ts';
+import { PASSWORD } from '../services/load/hide-secret.ts';
 import { type Container, findInProject } from './container.ts';
 import type { Server } from './draft.ts';
 import { findServerKind } from './images.ts';
 import { needsShell, unwrapShell } from './shell-line.ts';
-import { listReferences, PASSWORD } from './variables.ts';
+import { listReferences } from './variables.ts';
 
 const INIT_FOLDER = '/docker-entrypoint-initdb.d';
 const SERVER_PROGRAM =

@@ -147,7 +147,7 @@ const mistakes: readonly (readonly [string, string, number, RegExp])[] = [
     'JSON nested without end',
     `{"type":"invoke","process":0,"f":"write","value":${'['.repeat(5000)}`,
     1,
-    /bad JSON/,
+    /nested more than 200/,
   ],
   [
     'a transaction with steps of another kind',
@@ -193,7 +193,7 @@ test('a truncated last record is left out in every format, with a note', (t) => 
     const truncated = whole.slice(0, whole.lastIndexOf('123'));
     const { operations, verdict, notes } = judge(truncated);
     t.deepEqual(
-      [operations, verdict.kind, notes.slice(name === 'a log of Jepsen' ? 1 : 0)],
+      [operations, verdict.kind, notes.slice(/^a log of Jepsen$|spreadsheet/.test(name) ? 1 : 0)],
       [2, 'holds', ['the file ends within its last record, which is left out']],
       name,
     );

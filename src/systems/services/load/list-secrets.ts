@@ -2,7 +2,7 @@
 import { unescape as decodePercents } from 'node:querystring';
 import { MIN_SECRET_LENGTH, URL_PASSWORD } from '../../../base/os/masker.ts';
 import type { ProcessPlan } from '../../../sim/scenario/services.ts';
-import { hideSecret, SECRET_NAME } from '../../compose/variables.ts';
+import { hideSecret, SECRET_NAME } from './hide-secret.ts';
 
 /** Such a variable is a secret even if the scenario itself holds its value. */
 const SECRET_VARIABLE = /pass(?:word|wd)?(?:_|$)|_pwd$|secret|token$|_key$/i;
