@@ -42,8 +42,8 @@ const FORM: readonly Row[] = [
     '1:8: Unresolved tag: tag:yaml.org,2002:binary; allowed: values without tags',
   ],
   ['an anchor in itself', 'title: &a [*a]\n', '1:12: the file is too large'],
-  ['a bomb of anchors', bomb(), 'the file is too large; allowed: at most 200000 values'],
-  ['brackets without end', '['.repeat(100_000), '1:1: nested too deep; allowed: at most 40 levels'],
+  ['a bomb of anchors', bomb(), 'references are expanded; allowed: at most 200000 values'],
+  ['brackets without end', '['.repeat(100_000), '1:1: the file is too large: nested more than 200 deep'],
   [
     'a list as a name',
     '? [a]\n: b\ntitle: a\n',

@@ -5,6 +5,7 @@ import {
   Composer,
   CST,
   type Document,
+  type ErrorCode,
   isAlias,
   isMap,
   isNode,
@@ -34,7 +35,7 @@ export interface ParsedYaml {
 const VALUE_SIZE = 32;
 
 /**
- * Returns the first document. A second one is among its errors.
+ * Returns the first document. A second one is among its errors, and so is an expansion past the budget.
  * @throws LimitError
  */
 export function parseYaml(
@@ -128,17 +129,19 @@ function checkTree(
   const targets = new Map<Alias, Node | undefined>();
   const aliases = new Quota(LIMITS.yamlAliases, 'anchors and aliases');
   const anchors = new Map<string, Node>();
+  let offset = 0;
+  const addError = (code: ErrorCode, message: string): void =>
+    void document.errors.push(new YAMLParseError([offset, offset + 1], code, message));
   const visit = (node: unknown, depth: number, isCopy: boolean): void => {
     if (!isNode(node)) return;
+    if (!isCopy) offset = node.range?.[0] ?? offset;
     requireDepth(depth);
     expansion.spend(VALUE_SIZE + (isScalar(node) ? (node.source?.length ?? 0) : 0));
     if (!isCopy && (isAlias(node) || node.anchor !== undefined)) aliases.spend(1);
     if (isAlias(node)) {
       if (!isCopy) {
         const target = anchors.get(node.source);
-        const [start = 0] = node.range ?? [];
-        if (target === undefined)
-          document.errors.push(new YAMLParseError([start, start + 1], 'BAD_ALIAS', 'unknown anchor'));
+        if (target === undefined) addError('BAD_ALIAS', 'unknown anchor');
         targets.set(node, target);
       }
       visit(targets.get(node), depth, true);
@@ -149,19 +152,20 @@ function checkTree(
     if (!isMap(node)) return;
     const names = new Set<unknown>();
     for (const { key, value } of node.items) {
+      visit(key, depth + 1, isCopy);
       if (isScalar(key) && !isCopy && uniqueKeys !== false) {
-        const [start = 0] = key.range ?? [];
-        if (names.has(key.value))
-          document.errors.push(
-            new YAMLParseError([start, start + 1], 'DUPLICATE_KEY', 'Map keys must be unique'),
-          );
+        if (names.has(key.value)) addError('DUPLICATE_KEY', 'Map keys must be unique');
         names.add(key.value);
       }
-      visit(key, depth + 1, isCopy);
       visit(value, depth + 1, isCopy);
     }
   };
-  visit(document.contents, 0, false);
+  try {
+    visit(document.contents, 0, false);
+  } catch (error) {
+    if (!(error instanceof LimitError)) throw error;
+    addError('RESOURCE_EXHAUSTION', `the file is too large: ${error.message}`);
+  }
   return targets;
 }
 

@@ -13,6 +13,7 @@ const ALLOWED_BY_CODE: Readonly<Record<string, string>> = {
   TAB_AS_INDENT: 'blanks as indentation',
   MULTIPLE_DOCS: 'one document a file',
   BAD_ALIAS: 'an anchor defined earlier',
+  RESOURCE_EXHAUSTION: ALLOWED_SIZE,
   NON_STRING_KEY: 'plain names',
 };
 
