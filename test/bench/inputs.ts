@@ -23,7 +23,8 @@ const GROWING_INPUTS: readonly GrowingInput[] = [
     ([name, format]): GrowingInput => [
       name,
       'check h',
-      0,
+      // Without reads there is nothing to judge, so only reading is measured.
+      2,
       (scale) => ({ h: format(Array.from({ length: 10_000 * scale }, (_, index) => `v${index}`)) }),
     ],
   ),
@@ -36,7 +37,7 @@ const GROWING_INPUTS: readonly GrowingInput[] = [
   [
     '.env',
     'run a.yaml',
-    0,
+    2,
     (scale) => ({
       'a.yaml': 'services:\n  app: { use: redis }\nclients:\n  user: { file: a.js, envFile: .env }\n',
       'a.js': '',

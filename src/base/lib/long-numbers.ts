@@ -46,6 +46,6 @@ export function quoteLongNumbers(text: string): string {
 /** Returns whether `text` is a long decimal literal that does not survive a round trip through `Number`. */
 export function wouldBeRounded(text: string): boolean {
   if (text.length <= EXACT_DIGITS || !/^-?\d+(\.\d+)?$/.test(text)) return false;
-  const withoutTrailingZeros = text.includes('.') ? text.replace(/\.?0+$/, '') : text;
+  const withoutTrailingZeros = text.includes('.') ? text.replace(/\.?(?<!0)0+$/, '') : text;
   return String(Number(text)) !== withoutTrailingZeros;
 }

@@ -25,7 +25,9 @@ const PIECE_LENGTH = 12;
 export const MIN_SECRET_LENGTH = 4;
 /** Such pieces occur by chance inside of digests, words and numbers. */
 const WHOLE_WORD_ONLY = /^(?:[\da-f]{0,5}|[A-Z]?[a-z]{0,5}|\d{0,8})$/;
-const CUT_MARK = /…|\.\.\./g;
+const CUT_MARKS = ['…', '...'];
+/** A secret is indexed by anchors of `MIN_SECRET_LENGTH` characters, so far apart that each piece contains one. */
+const ANCHOR_DISTANCE = PIECE_LENGTH - MIN_SECRET_LENGTH + 1;
 
 /** Masks the values that a text itself labels as secrets, as in `password=x`. */
 export function maskLabelled(text: string): string {
@@ -34,27 +36,26 @@ export function maskLabelled(text: string): string {
 
 export class Masker {
   readonly #secrets = new Set<string>();
-  /** Short secrets, and all pieces of long ones, by their first characters. */
-  readonly #pieces = new Map<string, Set<string>>();
-  readonly #starts = new Set<string>();
-  readonly #ends = new Set<string>();
+  /** By anchor, the parts of secrets around it, each with the anchor's offset in it. */
+  readonly #surroundings = new Map<string, (readonly [part: string, offset: number])[]>();
 
   add(secret: string): void {
     if (this.#secrets.has(secret)) return;
     this.#secrets.add(secret);
     for (const form of listForms(secret)) {
-      for (let at = 0; at === 0 || at + PIECE_LENGTH <= form.length; at += 1) {
-        const key = form.slice(at, at + MIN_SECRET_LENGTH);
-        this.#pieces.set(
-          key,
-          (this.#pieces.get(key) ?? new Set<string>()).add(form.slice(at, at + PIECE_LENGTH)),
-        );
-      }
-      for (let length = MIN_SECRET_LENGTH; length < PIECE_LENGTH; length += 1) {
-        this.#starts.add(form.slice(0, length));
-        this.#ends.add(form.slice(-length));
-      }
+      const last = form.length - MIN_SECRET_LENGTH;
+      for (let at = 0; at < last; at += ANCHOR_DISTANCE) this.#addAnchor(form, at);
+      this.#addAnchor(form, last);
     }
+  }
+
+  #addAnchor(form: string, at: number): void {
+    const anchor = form.slice(at, at + MIN_SECRET_LENGTH);
+    const offset = Math.min(at, PIECE_LENGTH);
+    const part = form.slice(at - offset, at + PIECE_LENGTH);
+    const known = this.#surroundings.get(anchor);
+    if (known === undefined) this.#surroundings.set(anchor, [[part, offset]]);
+    else if (!known.some((other) => other[0] === part && other[1] === offset)) known.push([part, offset]);
   }
 
   mask(text: string): string {
@@ -72,19 +73,27 @@ export class Masker {
     if (this.#secrets.size === 0) return [];
     const ranges: [number, number][] = [];
     for (let at = 0; at + MIN_SECRET_LENGTH <= text.length; at += 1)
-      for (const piece of this.#pieces.get(text.slice(at, at + MIN_SECRET_LENGTH)) ?? []) {
-        const end = at + piece.length;
-        if (text.startsWith(piece, at) && (!WHOLE_WORD_ONLY.test(piece) || isWholeWord(text, at, end)))
-          ranges.push([at, end]);
-      }
-    for (const { index, 0: mark } of text.matchAll(CUT_MARK))
-      for (let length = MIN_SECRET_LENGTH; length < PIECE_LENGTH; length += 1) {
-        const [start, after] = [Math.max(0, index - length), index + mark.length];
-        if (this.#starts.has(text.slice(start, index))) ranges.push([start, index]);
-        if (this.#ends.has(text.slice(after, after + length))) ranges.push([after, after + length]);
+      for (const [part, offset] of this.#surroundings.get(text.slice(at, at + MIN_SECRET_LENGTH)) ?? []) {
+        const range = matchAround(text, at, part, offset);
+        if (range !== undefined) ranges.push(range);
       }
     return ranges.sort(([a], [b]) => a - b);
   }
+}
+
+/** Extends the match of an anchor in both directions, and returns its range if that is to be masked. */
+function matchAround(text: string, at: number, part: string, offset: number): [number, number] | undefined {
+  const [first, last] = [at - offset, at - offset + part.length];
+  let [start, end] = [at, at];
+  while (start > first && text[start - 1] === part[start - 1 - first]) start -= 1;
+  while (end < last && text[end] === part[end - first]) end += 1;
+  // A shorter match can reach an end of the part only if the secret ends there too.
+  const isSecret =
+    end - start >= PIECE_LENGTH ||
+    ((start === first || CUT_MARKS.some((mark) => text.endsWith(mark, start))) &&
+      (end === last || CUT_MARKS.some((mark) => text.startsWith(mark, end))) &&
+      (!WHOLE_WORD_ONLY.test(part) || isWholeWord(text, start, end)));
+  return isSecret ? [start, end] : undefined;
 }
 
 /** A word also begins after an escape, such as `\n`, `%20` or the code for a colour. */

@@ -13,7 +13,7 @@ import { JsonReader } from './json-reader.ts';
  * Matches an event as `jepsen.util/op->str` prints it, after any logger prefix. Captures process, type,
  * operation and value. Old Knossos histories wrap the line in brackets.
  */
-const EVENT_PATTERN = /(?:^\[?|\s)(\d+)\s+:(invoke|ok|fail|info)\s+:?([^\s:"]+)(?:\s+(.*))?$/;
+const EVENT_PATTERN = /(?:^\[?|\s)(\d+)\s+:(invoke|ok|fail|info)\s+:?([^\s:"]+)(?:\s+(.*))?$/s;
 
 /** Jepsen's nemesis injects faults, and is no client. */
 const NEMESIS_PATTERN = /:nemesis\s+:(?:invoke|info)\s/;

@@ -53,7 +53,8 @@ test('a secret is masked wherever a cut divides it', (t) => {
     t.is(mask(`a ${secret.slice(0, length)}… b`, [secret]), 'a ***… b');
     t.is(mask(`a …${secret.slice(-length)} b`, [secret]), 'a …*** b');
   }
-  t.is(mask(`(${secret.slice(9, 21)})`, [secret]), '(***)');
+  for (let at = 0; at + 12 <= secret.length; at += 1)
+    t.is(mask(`(${secret.slice(at, at + 12)})`, [secret]), '(***)');
 });
 
 test('a secret is masked in JSON, percent and base64 encoding', (t) => {
