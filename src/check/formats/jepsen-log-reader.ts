@@ -91,6 +91,9 @@ export class JepsenLogReader implements FormatReader {
       match[1] === ':' ? new EdnReader(this.#table, lineNumber) : new JsonReader(this.#table, lineNumber);
     reader.push(record);
     reader.finish();
+    const around = line.slice(0, match.index) + line.slice(match.index + record.length);
+    if (this.#table.isTruncated || RECORD_TYPE_PATTERN.test(around))
+      this.#table.unread.add('text', line, lineNumber);
     // A cut-off record here means that the logger shortened the line, not that the file is truncated.
     this.#table.isTruncated = false;
   }

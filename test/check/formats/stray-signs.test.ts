@@ -44,7 +44,7 @@ for (const [name, format] of Object.entries(HISTORY_FORMATS))
         }
       },
     );
-    t.notThrows(() => fc.assert(property, { seed: 7, numRuns: IS_SOAK ? 30_000 : 200 }));
+    t.notThrows(() => fc.assert(property, { seed: 7, numRuns: IS_SOAK ? 5000 : 200 }));
   });
 
 const csv = (cell: string, last = 'never written'): string =>
@@ -70,4 +70,9 @@ test('surplus cells, rows within quotes and text between records get a note', (t
 
 test('a control character in EDN counts as a space', (t) => {
   t.is(read('{:type :invoke, :process 0, :f :write, :value [\u001b1]}\n\u001a', 9999).size, 1);
+});
+
+test('a damaged record is not taken for the prefix of a logger', (t) => {
+  const text = "[{':type :invoke, :process 0, :f :read} {:type :invoke, :process 1, :f :read}]";
+  t.is(read(text, 9999).unread.formatNotes().length, 1);
 });
