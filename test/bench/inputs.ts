@@ -31,7 +31,7 @@ const GROWING_INPUTS: readonly GrowingInput[] = [
   [
     'dbg.log',
     'grade --log dbg.log --as create',
-    1,
+    2,
     (scale) => ({ 'dbg.log': `131\n${repeatLines(20_000 * scale, () => ' 1.0.0.0:0 [0] APP')}` }),
   ],
   [
