@@ -23,20 +23,21 @@ const GROWING_INPUTS: readonly GrowingInput[] = [
     ([name, format]): GrowingInput => [
       name,
       'check h',
-      0,
+      // Without reads there is nothing to judge, so only reading is measured.
+      2,
       (scale) => ({ h: format(Array.from({ length: 10_000 * scale }, (_, index) => `v${index}`)) }),
     ],
   ),
   [
     'dbg.log',
     'grade --log dbg.log --as create',
-    1,
+    2,
     (scale) => ({ 'dbg.log': `131\n${repeatLines(20_000 * scale, () => ' 1.0.0.0:0 [0] APP')}` }),
   ],
   [
     '.env',
     'run a.yaml',
-    0,
+    2,
     (scale) => ({
       'a.yaml': 'services:\n  app: { use: redis }\nclients:\n  user: { file: a.js, envFile: .env }\n',
       'a.js': '',

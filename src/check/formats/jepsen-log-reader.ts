@@ -13,7 +13,7 @@ import { JsonReader } from './json-reader.ts';
  * Matches an event as `jepsen.util/op->str` prints it, after any logger prefix. Captures process, type,
  * operation and value. Old Knossos histories wrap the line in brackets.
  */
-const EVENT_PATTERN = /(?:^\[?|\s)(\d+)\s+:(invoke|ok|fail|info)\s+:?([^\s:"]+)(?:\s+(.*))?$/;
+const EVENT_PATTERN = /(?:^\[?|\s)(\d+)\s+:(invoke|ok|fail|info)\s+:?([^\s:"]+)(?:\s+(.*))?$/s;
 
 /** Jepsen's nemesis injects faults, and is no client. */
 const NEMESIS_PATTERN = /:nemesis\s+:(?:invoke|info)\s/;
@@ -91,6 +91,9 @@ export class JepsenLogReader implements FormatReader {
       match[1] === ':' ? new EdnReader(this.#table, lineNumber) : new JsonReader(this.#table, lineNumber);
     reader.push(record);
     reader.finish();
+    const around = line.slice(0, match.index) + line.slice(match.index + record.length);
+    if (this.#table.isTruncated || RECORD_TYPE_PATTERN.test(around))
+      this.#table.unread.add('text', line, lineNumber);
     // A cut-off record here means that the logger shortened the line, not that the file is truncated.
     this.#table.isTruncated = false;
   }
