@@ -8,6 +8,7 @@
 #include "runtimes.h"
 
 #include <stdlib.h>
+#include <sys/mman.h>
 
 #include "fs/fs.h"
 
@@ -33,6 +34,23 @@ static const struct runtime {
   { .name = "mongod", .uses_processor_randomness = true },
 };
 
+/**
+ * The server of a cluster is often called `node` too. Node.js exports node::Start, or imports it from libnode. A
+ * static build may have no symbols, but has the names of its variables.
+ */
+static bool is_nodejs(const char *executable) {
+  static const char symbol[] = "_ZN4node5StartEiPPc", variable[] = "NODE_PENDING_DEPRECATION";
+  const int fd = open(executable, O_RDONLY | O_CLOEXEC);
+  if (fd < 0) return false;
+  const off_t size = lseek(fd, 0, SEEK_END);
+  void *bytes = size > 0 ? mmap(NULL, size, PROT_READ, MAP_PRIVATE, fd, 0) : MAP_FAILED;
+  close(fd);
+  if (bytes == MAP_FAILED) return false;
+  const bool is_found = memmem(bytes, size, symbol, strlen(symbol)) != NULL || memmem(bytes, size, variable, strlen(variable)) != NULL;
+  munmap(bytes, size);
+  return is_found;
+}
+
 static const struct runtime *find_runtime(const struct thread *thread) {
   char link[64], path[PATH_MAX] = "";
   sprintf(link, "/proc/%d/exe", thread->tid);
@@ -44,6 +62,7 @@ static const struct runtime *find_runtime(const struct thread *thread) {
     // Debian and Ubuntu have called Node `nodejs`.
     if (strncmp(slash + 1, "nodejs", strlen("nodejs")) == 0) version += strlen("js");
     if (version[strspn(version, "-.0123456789")] != 0) continue;
+    if (strcmp(runtime->name, "node") == 0 && !is_nodejs(link)) return NULL;
     return runtime->hook == NULL || (join_path(path, host_folder, runtime->hook) && access(path, R_OK) == 0) ? runtime : NULL;
   }
   return NULL;

@@ -88,6 +88,14 @@ traced('a program is told the name of its host', 'uname', async (t) => {
   t.deepEqual(printed.slice(0, 2), ['probe1: probe1', 'probe1: probe1']);
 });
 
+traced('a program that is only called node gets no options of Node.js', '/bin/echo', async (t) => {
+  const printed = await runService(
+    t,
+    'sh -c \'cp /bin/echo node; ./node a; node -p "typeof require.cache[process.argv[1]]" /run/orrery.cjs\'',
+  );
+  t.deepEqual(printed.slice(0, 2), ['probe1: a', 'probe1: object']);
+});
+
 traced('standard error is in the trace, in order with standard output', 'sh -c true', async (t) => {
   const script = 'echo a; echo b >&2; echo c; echo d >/dev/stderr; echo e; printf f >&2';
   t.deepEqual(
