@@ -42,8 +42,9 @@ static bool is_nodejs(const char *executable) {
   static const char symbol[] = "_ZN4node5StartEiPPc", variable[] = "NODE_PENDING_DEPRECATION";
   const int fd = open(executable, O_RDONLY | O_CLOEXEC);
   if (fd < 0) return false;
-  const off_t size = lseek(fd, 0, SEEK_END);
-  void *bytes = size > 0 ? mmap(NULL, size, PROT_READ, MAP_PRIVATE, fd, 0) : MAP_FAILED;
+  struct stat status;
+  const size_t size = fstat(fd, &status) == 0 ? (size_t)status.st_size : 0;
+  void *bytes = mmap(NULL, size, PROT_READ, MAP_PRIVATE, fd, 0);
   close(fd);
   if (bytes == MAP_FAILED) return false;
   const bool is_found = memmem(bytes, size, symbol, strlen(symbol)) != NULL || memmem(bytes, size, variable, strlen(variable)) != NULL;
