@@ -25,7 +25,8 @@ export function fieldTable(below?: string): string {
   );
   return table(
     HEAD,
-    fieldsOf(value).flatMap((field) => rowsOf(field, '')),
+    // The fields of `workload.http` repeat for each route, and have a page of their own.
+    fieldsOf(value).flatMap((field) => (field.name === 'http' ? [rowOf(field, '')] : rowsOf(field, ''))),
   );
 }
 
