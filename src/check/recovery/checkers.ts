@@ -55,7 +55,10 @@ export function checkNoLostWrite(run: RecoveredRun): Judgement {
     const found = isElement ? 'no host has it' : formatReads(reads, wording);
     const more = losses.length === 1 ? '' : `; ${losses.length} writes are lost in all`;
     const why = `${what} ${write.key} was acknowledged${by} at ${when}, but in the end ${found}${more}`;
-    return { verdict: fail('an acknowledged write is lost', why, [write, ...reads]), seen };
+    return {
+      verdict: fail('an acknowledged write is lost', why, [write, ...reads]),
+      seen: `${losses.length} of ${formatCount(count, 'acknowledged write')} lost`,
+    };
   }
   const doubt = findDoubtfulQueue(keys);
   if (doubt !== undefined) return { verdict: doubt, seen };

@@ -47,11 +47,14 @@ export class CustomProtocolError extends Error {
 /** The process of a command has failed. Like an error that a program throws, `onError` can allow for it. */
 export class ProcessEndError extends Error {
   readonly facts: ErrorFacts;
+  /** Such as `exit status 1`. */
+  readonly reason: string;
 
   constructor(reason: string, errorOutput: string) {
     const details = errorOutput === '' ? '' : `\nIt wrote last to its standard error:\n${errorOutput}`;
     super(`it ended: ${reason}${details}`);
     this.facts = { errorOutput };
+    this.reason = reason;
   }
 }
 

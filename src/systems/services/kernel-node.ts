@@ -15,7 +15,7 @@ import type { Host } from '../../sim/world/host.ts';
 import type { HostInput, NodeView } from '../../sim/world/hosted-node.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import type { Progress } from '../protocol/time-limit.ts';
-import { CustomProtocolError } from '../sandbox/custom-protocol-error.ts';
+import { CustomProtocolError, ProcessEndError } from '../sandbox/custom-protocol-error.ts';
 import { addErrorContext, getMessage, isProgramError, listErrorDetails } from '../sandbox/error-context.ts';
 import { Readiness } from './readiness.ts';
 import type { ServicesCode } from './services-code.ts';
@@ -297,7 +297,10 @@ export class KernelNode implements ServingNode {
     const mayFail = onError !== undefined || this.#kernel.hasRefusedCall || this.#options.isSupervised();
     if (!isProgramError(error) || !mayFail) throw error;
     // Omit the source location: its path depends on the machine, and would change the run's digest.
-    this.#kernel.record({ kind: 'process-threw', message: getMessage(thrown) });
+    // The log of a process that is restarted again and again has its last lines already.
+    const isBrief = thrown instanceof ProcessEndError && this.#options.isSupervised();
+    const message = isBrief ? `a fatal error (${thrown.reason})` : getMessage(thrown);
+    this.#kernel.record({ kind: 'process-threw', message });
     this.#end();
     this.#hasFailed = true;
     if (typeof onError === 'object' && !this.#options.isSupervised())

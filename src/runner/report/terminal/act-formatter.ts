@@ -39,6 +39,8 @@ export class ActFormatter {
   /** Requests of the scenario, by request number. */
   readonly #requests = new Map<number, ScenarioRequest>();
   readonly #startedHosts = new Set<number>();
+  /** A process that ends in the same way again and again is reported once. */
+  readonly #restartWarnings = new Set<string>();
   readonly #ringChanges = new RingChanges();
   /** The tick of the most recent `healed` event. */
   #healedAt: number | undefined;
@@ -126,6 +128,10 @@ export class ActFormatter {
       return this.#addText(tick, this.#paint.strong('all services are ready'));
     if (note.kind === 'exited')
       return this.#addText(tick, `${this.#wording.label(node)} exits with status ${note.status}`);
+    if (note.kind === 'warned' && note.cause === 'restart') {
+      if (this.#restartWarnings.has(note.text)) return;
+      this.#restartWarnings.add(note.text);
+    }
     if (note.kind === 'warned') return this.#addText(tick, `warning: ${sanitize(note.text)}`);
     if (note.kind === 'fault-hit') return this.#addText(tick, this.#paint.strong(sanitize(note.text)));
     const ringChange = note.kind === 'epoch-adopted' ? this.#ringChanges.add(note) : undefined;
