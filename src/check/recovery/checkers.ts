@@ -52,9 +52,13 @@ export function checkNoLostWrite(run: RecoveredRun): Judgement {
     const when = wording.time((write.end ?? write.call).event.tick);
     const server = findServer(write.end?.event);
     const by = server === undefined ? '' : ` by ${wording.name(server)}`;
+    const hasFoundValue = run.accesses.some(({ kind, value }) => kind === 'read' && value !== null);
+    const hint = hasFoundValue
+      ? ''
+      : '. No read of this run has found any value, so check how the workload reads';
     const found = isElement ? 'no host has it' : formatReads(reads, wording);
     const more = losses.length === 1 ? '' : `; ${losses.length} writes are lost in all`;
-    const why = `${what} ${write.key} was acknowledged${by} at ${when}, but in the end ${found}${more}`;
+    const why = `${what} ${write.key} was acknowledged${by} at ${when}, but in the end ${found}${more}${hint}`;
     return {
       verdict: fail('an acknowledged write is lost', why, [write, ...reads]),
       seen: `${losses.length} of ${formatCount(count, 'acknowledged write')} lost`,

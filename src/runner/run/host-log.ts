@@ -1,4 +1,5 @@
 /** The log of a host: what its programs print, between lines on what happens to the host. */
+import { removeTerminalCodes } from '../../base/lib/terminal-codes.ts';
 import { type DiskEvent, formatDroppedFile } from '../../sim/trace/disk-event.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
@@ -14,12 +15,19 @@ export interface LogLine {
 }
 
 export function toLogLines(event: TraceEvent, hostCount: number): readonly LogLine[] {
+  if (event.kind === 'fault-installed')
+    return (event.groups?.flat() ?? []).map((host) => ({
+      tick: event.tick,
+      host,
+      text: 'a partition cuts it off from some hosts',
+      isOwn: true,
+    }));
   if (!('node' in event)) return [];
   const text = describe(event);
   const isOwn = event.kind !== 'noted' || event.note.kind !== 'said';
   return text === undefined
     ? []
-    : [{ tick: event.tick, host: hostNumber(event.node, hostCount), text, isOwn }];
+    : [{ tick: event.tick, host: hostNumber(event.node, hostCount), text: toPlainText(text), isOwn }];
 }
 
 export function listDroppedLines(event: DiskEvent): readonly LogLine[] {
@@ -42,10 +50,17 @@ export function formatHostLogLine({ tick, text, isOwn }: LogLine): string {
     .join('\n');
 }
 
+/** Colors are removed and tabs become spaces, since a mark in their place would hide a secret from the masking that follows. */
+export function toPlainText(printed: string): string {
+  return removeTerminalCodes(printed).replace(/[\t\r]/g, ' ');
+}
+
 function describe(event: TraceEvent): string | undefined {
   switch (event.kind) {
     case 'noted':
-      return formatLogLine(event.note);
+      return event.note.kind === 'process-waits' ? undefined : formatLogLine(event.note);
+    case 'disk-changed':
+      return event.fault === 'sound' ? undefined : `its disk has the fault ${event.fault}`;
     case 'host-started':
       return 'starts';
     case 'host-crashed':

@@ -70,6 +70,7 @@ const PASSES: readonly ((search: ShrinkSearch) => void)[] = [
 /** The passes for a run with a time for recovery, which keeps its hosts, its heal and its final reads. */
 const ROUND_PASSES: typeof PASSES = [
   removeRounds,
+  resetActNumbers,
   removeActGroups,
   removeHostsFromFaults,
   removeClients,

@@ -1,8 +1,10 @@
 /** Chooses the few lines of the hosts' output that may say why a value is gone. They are hints, and decide nothing. */
+
 import { tryParseJson } from '../../base/lib/json.ts';
 import { sanitize, shorten } from '../../sim/trace/format/name.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import { createWording } from '../run/create-wording.ts';
+import { toPlainText } from '../run/host-log.ts';
 import type { Place, WatchedRun } from './sighting.ts';
 import type { RankedStep } from './tell-trail.ts';
 
@@ -28,7 +30,7 @@ export function chooseOutput(
     if (event.kind !== 'noted' || event.note.kind !== 'said') continue;
     const isOfInterest = eventIndex > from.eventIndex;
     if (isOfInterest && !hosts.has(hostNumber(event.node, scenario.hosts.length))) continue;
-    const message = getMessage(event.note.text);
+    const message = toPlainText(getMessage(event.note.text));
     const shape = `${event.node} ${message.replace(/\w*\d\w*/g, '#')}`;
     const level = TELLING_WORDS.findIndex((words) => words.test(message));
     if (isOfInterest && level >= 0 && !shapes.has(shape)) {

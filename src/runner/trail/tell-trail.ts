@@ -17,7 +17,7 @@ export interface RankedStep extends Place {
   readonly rank: number;
 }
 
-/** What several hosts do within this time is told in one step, at the time of the last. */
+/** What several hosts do within this time is told in one step. */
 const NEAR_MS = 50;
 
 export function tellSightings(
@@ -64,28 +64,38 @@ export function tellSightings(
     return [{ ...sighting, rank: isMain ? 1 : 4, format }];
   });
 
-  const groups: { last: Draft; readonly hosts: number[] }[] = [];
+  return joinDrafts(drafts, ack).map(({ first: { tick, eventIndex, rank, format }, lastTick, hosts }) => {
+    const text = format(names(hosts.sort((a, b) => a - b)), hosts.length === 1 ? 's' : '');
+    return { tick, eventIndex, rank, text: lastTick === tick ? text : `${text} (by ${time(lastTick)})` };
+  });
+}
+
+interface JoinedDraft {
+  readonly first: Draft;
+  readonly hosts: number[];
+  lastTick: number;
+}
+
+/** Joins what several hosts do alike. The steps of each host keep their order, and their side of the acknowledgement. */
+function joinDrafts(drafts: readonly Draft[], ack: Place | undefined): readonly JoinedDraft[] {
+  const steps: JoinedDraft[] = [];
   const isBeforeAck = ({ eventIndex }: Place): boolean => eventIndex < (ack?.eventIndex ?? 0);
-  for (const draft of drafts.sort((a, b) => a.eventIndex - b.eventIndex)) {
-    const group = groups.findLast(
-      ({ last }) =>
-        draft.tick - last.tick <= NEAR_MS &&
-        isBeforeAck(last) === isBeforeAck(draft) &&
-        last.format('', '') === draft.format('', ''),
-    );
-    if (group === undefined) groups.push({ last: draft, hosts: [draft.host] });
+  for (const draft of drafts.toSorted((a, b) => a.eventIndex - b.eventIndex)) {
+    const step = steps
+      .slice(steps.findLastIndex(({ hosts }) => hosts.includes(draft.host)) + 1)
+      .find(
+        ({ first }) =>
+          draft.tick - first.tick <= NEAR_MS &&
+          isBeforeAck(first) === isBeforeAck(draft) &&
+          first.format('', '') === draft.format('', ''),
+      );
+    if (step === undefined) steps.push({ first: draft, hosts: [draft.host], lastTick: draft.tick });
     else {
-      group.last = draft;
-      group.hosts.push(draft.host);
+      step.hosts.push(draft.host);
+      step.lastTick = draft.tick;
     }
   }
-  groups.sort((a, b) => drafts.indexOf(a.last) - drafts.indexOf(b.last));
-  return groups.map(({ last: { tick, eventIndex, rank, format }, hosts }) => ({
-    tick,
-    eventIndex,
-    rank,
-    text: format(names(hosts.sort((a, b) => a - b)), hosts.length === 1 ? 's' : ''),
-  }));
+  return steps;
 }
 
 /**

@@ -85,7 +85,7 @@ test('the story of a missing sync names the file, and the power failure that dro
   const story = await tell(t, formatCluster(NO_SYNC));
   t.regex(
     story,
-    /db1 receives it from the client\ndb1 writes it to data\.log, without a sync\ndb1 acknowledges it.*\ndb2 and db3 receive it from db1\n/,
+    /db1 receives it from the client\ndb1 writes it to data\.log, without a sync\ndb1 acknowledges it.*\ndb2 and db3 receive it from db1.*\n/,
   );
   t.regex(
     story,

@@ -191,6 +191,13 @@ test('a host that disagrees and then falls silent does not pass convergence', as
   t.regex((await runInMemory(t, '', client)).unmet, /^convergence undecided: a host stopped serving/);
 });
 
+test('a loss comes with a hint if no read has ever found a value', async (t) => {
+  t.regex(
+    (await runInMemory(t, '', 'exports.put = exports.read = () => {};')).unmet,
+    /check how the workload reads$/,
+  );
+});
+
 test('without rounds too, a set may lag', async (t) => {
   const client = `exports.add = ({ value }) => (data[value] = age());
     exports.members = ({ host }) => Object.keys(data).filter((value) => host === 'db1' || age() > data[value] + 5000);`;

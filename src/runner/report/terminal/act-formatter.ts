@@ -41,6 +41,8 @@ export class ActFormatter {
   readonly #startedHosts = new Set<number>();
   /** A process that ends in the same way again and again is reported once. */
   readonly #restartWarnings = new Set<string>();
+  /** By the ID of the fault. Only its start says which hosts were chosen for it. */
+  readonly #installations = new Map<number, RareEvent>();
   readonly #ringChanges = new RingChanges();
   /** The tick of the most recent `healed` event. */
   #healedAt: number | undefined;
@@ -104,9 +106,13 @@ export class ActFormatter {
       case 'act-skipped':
         return this.#addText(tick, this.#paint.bad(`skipped: ${event.act}, because ${event.reason}`));
       case 'fault-installed':
+        this.#installations.set(event.fault, event);
         return this.#addText(tick, this.#paint.strong(this.#details.detailOf(event) ?? event.name));
       case 'fault-removed':
-        return this.#addText(tick, `no longer: ${this.#details.detailOf(event) ?? `fault ${event.fault}`}`);
+        return this.#addText(
+          tick,
+          `no longer: ${this.#details.detailOf(this.#installations.get(event.fault) ?? event) ?? `fault ${event.fault}`}`,
+        );
       case 'healed':
         this.#healedAt = tick;
         return this.#addText(tick, this.#paint.strong('heal: all faults end'));
