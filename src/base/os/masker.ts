@@ -4,6 +4,8 @@
  */
 
 export const MASK = '***';
+/** Ends a masked key, and must survive when the key is masked again on its way out. */
+export const KEY_TAG = String.raw` \[[\da-f]{8}\]`;
 const PASSWORD = '(?:password|passwd|pwd|secret|api[_-]?key)';
 export const URL_PASSWORD = /(:\/\/[^\s/:@]*:)([^\s/]+)(?=@)/g;
 /** The first group of each is what precedes the secret. A code for a colour ends the secret. */
@@ -11,7 +13,7 @@ const PATTERNS: readonly RegExp[] = [
   URL_PASSWORD,
   // `"password":"x"`, also inside a JSON string, and `password = 'x'`.
   new RegExp(
-    String.raw`((?:${PASSWORD}|authorization)(?:\\?["'])?\s*(?:=>?|:)\s*(\\?["'\x60]))(?:(?!\2)(?:\\.|[^\\\n\x1b]))+`,
+    String.raw`((?:${PASSWORD}|authorization)(?:\\?["'])?\s*(?:=>?|:)\s*(\\?["'\x60]))(?:(?!\2|${KEY_TAG})(?:\\.|[^\\\n\x1b]))+`,
     'gi',
   ),
   // `password=x` in a query or a connection string, but not a placeholder of SQL or of a scenario.

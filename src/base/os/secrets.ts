@@ -2,21 +2,64 @@
  * The masker of this process. Loading services tells it their secrets, and the terminal, `writeFile` and the folder
  * of a run pass all text through it. Until then it changes nothing, so the values of the store stay as they are.
  */
+import { hashText } from '../lib/hash.ts';
 import { mapTexts, tryParseJson } from '../lib/json.ts';
-import { Masker } from './masker.ts';
+import { KEY_TAG, MASK, Masker, maskLabelled } from './masker.ts';
 
 /** The group is set for the name of a field. */
 const JSON_STRING = /"[^"\\]*(?:\\.[^"\\]*)*"(\s*:)?/g;
 
-let masker: Masker | undefined;
+const FINAL_TAG = new RegExp(`${KEY_TAG}$`);
 
-export function addSecrets(secrets: readonly string[]): void {
+let masker: Masker | undefined;
+/** The longest come first, since one may contain another. */
+let credentials: readonly string[] = [];
+
+/** @param newCredentials those of `secrets` that `listCredentials` returns */
+export function addSecrets(secrets: readonly string[], newCredentials: readonly string[] = []): void {
+  credentials = [...new Set([...credentials, ...newCredentials])].sort((a, b) => b.length - a.length);
   masker ??= new Masker();
   for (const secret of secrets) masker.add(secret);
 }
 
 export function maskText(text: string): string {
   return masker?.mask(text) ?? text;
+}
+
+export function hasCredential(text: string): boolean {
+  return credentials.some((credential) => text.includes(credential));
+}
+
+/** Returns a key of `race` as version 0.4.0 printed it. Files of accepted keys still have that form. */
+export function toLegacyKey(key: string): string {
+  return maskLabelled(credentials.reduce((rest, credential) => rest.replaceAll(credential, MASK), key));
+}
+
+/** Masks a text that identifies something. If that changes it, a tag keeps it distinct: `POST /*** [5d41402a]`. */
+export function maskKey(key: string, masked = maskText(key)): string {
+  return masked === key || hasKeyTag(key) ? key : masked.trimEnd() + getKeyTag(key);
+}
+
+export function hasKeyTag(key: string): boolean {
+  return key.includes(MASK) && FINAL_TAG.test(key);
+}
+
+export function removeKeyTag(key: string): string {
+  return hasKeyTag(key) ? key.replace(FINAL_TAG, '') : key;
+}
+
+/** The result is the same for a key and for its masked form. */
+export function getKeyTag(key: string): string {
+  if (hasKeyTag(key)) return key.slice(removeKeyTag(key).length);
+  return ` [${(hashText(key.trim(), 0) >>> 0).toString(16).padStart(8, '0')}]`;
+}
+
+/** Returns the first `length` characters in masked form. A secret that the cut divides is masked too. */
+export function maskStart(text: string, length: number): string {
+  const [start, whole] = [maskText(text.slice(0, length)), maskText(text)];
+  let end = 0;
+  while (end < start.length && start[end] === whole[end]) end += 1;
+  return end === start.length ? start : start.slice(0, end) + MASK;
 }
 
 /** Returns a copy of plain data with its strings masked. Use it before they are escaped, wrapped or compressed. */

@@ -1,5 +1,5 @@
 /** Tells the operations of a flow apart by what they do, and names them. */
-import { maskText } from '../../base/os/secrets.ts';
+import { maskKey, toLegacyKey } from '../../base/os/secrets.ts';
 import { getOrAddNumber, groupBy } from '../../check/collections.ts';
 import { isRefused } from '../../check/races/observation.ts';
 import type { SurveyedRequest } from './play/survey.ts';
@@ -56,6 +56,7 @@ export function isNamed(
   wanted: string | undefined,
 ): boolean {
   // A saved scenario has the name in masked form.
-  const isWanted = (name: string): boolean => name === wanted || maskText(name) === wanted;
+  const isWanted = (name: string): boolean =>
+    name === wanted || maskKey(name) === wanted || toLegacyKey(name) === wanted;
   return wanted === undefined || (request !== undefined && [request.route, request.name].some(isWanted));
 }

@@ -1,7 +1,7 @@
 /** Measures what one request does alone. */
 
 import type { Footprint } from '../../base/model/stored-data.ts';
-import { maskText } from '../../base/os/secrets.ts';
+import { hasCredential } from '../../base/os/secrets.ts';
 import { listEffects } from '../../check/races/judge.ts';
 import { listVolatileFiles } from '../../check/races/leftovers.ts';
 import { listLogsInTurn } from '../../check/races/logs.ts';
@@ -125,7 +125,7 @@ export function profileRequest(player: Player, index: number, idleMs?: number): 
     shapes: [
       ...new Set(statements.flatMap(({ shape, isBackground }) => (isBackground ? [] : [shape]))),
     ].sort(),
-    switches: request.parameters.filter(([, value]) => !values.includes(value) && maskText(value) === value),
+    switches: request.parameters.filter(([, value]) => !values.includes(value) && !hasCredential(value)),
     dependents: requests.flatMap(({ needs }, later) =>
       needs.some(({ from, text, isRenewed }) => from === index && !isRenewed && !words.has(text))
         ? [later]

@@ -1,5 +1,5 @@
 /** The work of a search, in pieces that any process can do. */
-import { maskSecrets } from '../../base/os/secrets.ts';
+import { maskKey, maskSecrets } from '../../base/os/secrets.ts';
 import type { RaceCast, RaceSchedule } from '../../sim/scenario/race-schedule.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { StoreError } from '../../systems/stores/wire.ts';
@@ -44,10 +44,15 @@ export function runTask(player: Player, task: RaceTask): TaskResult {
 
 function toShown(trial: TrialResult): TrialResult {
   const findings = trial.findings.map(({ record, ...finding }) => ({
-    ...finding,
-    record: record && { ...record, trace: undefined },
+    ...maskSecrets({ ...finding, record: record && { ...record, trace: undefined } }),
+    // Findings are grouped and accepted by these. `FindingGroups` masks the key, and drops the other two.
+    key: finding.key,
+    widerKeys: finding.widerKeys,
+    signatures: finding.signatures,
+    ...(finding.operations && { operations: finding.operations.map((name) => maskKey(name)) }),
+    ...(finding.ignorable && { ignorable: finding.ignorable.map((name) => maskKey(name)) }),
   }));
-  return { ...trial, findings: maskSecrets(findings) };
+  return { ...trial, findings };
 }
 
 function catchGap(run: () => Omit<TaskResult, 'runCount'>): Omit<TaskResult, 'runCount'> {

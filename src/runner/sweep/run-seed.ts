@@ -4,11 +4,11 @@
  */
 
 import { must } from '../../base/lib/assert.ts';
-import { maskText } from '../../base/os/secrets.ts';
+import { maskKey, maskStart, maskText } from '../../base/os/secrets.ts';
 import { isMissed, type PointsRow } from '../../check/points-table.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
-import { formatFingerprint } from '../run/fingerprint.ts';
+import { formatFingerprint, parseFingerprint } from '../run/fingerprint.ts';
 import { withoutIdleRows } from '../run/idle-rows.ts';
 import { fingerprint } from '../run/judge.ts';
 import { gradeRun, runAndJudge } from '../run/judge-run.ts';
@@ -28,10 +28,10 @@ export function runSeed({ kind, build }: SweptTestcase, seed: number): SeedOutco
   } catch (error) {
     // A bug in the user's protocol is an ordinary failure, not a simulator crash.
     if (error instanceof CustomProtocolError) {
-      const failures = [formatFingerprint({ checker: 'protocol', reason: normalizeError(error.message) })];
+      const failures = [identifyError('protocol', error.message)];
       return { verdict: 'broken', failures, vacuous: [], digest: NO_DIGEST };
     }
-    return crashedOutcome(normalizeError(error));
+    return crashedOutcome(parseFingerprint(identifyError('crash', error)).reason);
   }
 }
 
@@ -63,7 +63,10 @@ function runScenario(scenario: Scenario): SeedOutcome {
     ...unreachedGoals,
   ];
   const unmetChecks = checks.filter((check) => !check.met && check.verdict !== 'undecided');
-  const failures = [...unmetChecks.map(fingerprint), ...missedPoints.map(identifyPointsRow)];
+  const failures = [
+    ...unmetChecks.map((check) => maskKey(fingerprint(check))),
+    ...missedPoints.map(identifyPointsRow),
+  ];
   const outcome = { vacuous, digest, ...(tested && { tested }) };
   if (failures.length > 0) return { verdict: 'broken', failures, ...outcome };
   // A check that could not decide counts as a milder kind of failure.
@@ -77,7 +80,12 @@ function runScenario(scenario: Scenario): SeedOutcome {
 const MAX_ERROR_LENGTH = 200;
 
 /** Replaces numbers, such as ticks and node IDs, with `#`, so that similar errors fall into one group. */
-function normalizeError(error: unknown): string {
+function identifyError(checker: string, error: unknown): string {
   const text = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-  return maskText(text.slice(0, MAX_ERROR_LENGTH).replaceAll(/\d+/g, '#'));
+  const format = (start: string): string =>
+    formatFingerprint({ checker, reason: start.replaceAll(/\d+/g, '#') });
+  return maskKey(
+    format(text.slice(0, MAX_ERROR_LENGTH)),
+    maskText(format(maskStart(text, MAX_ERROR_LENGTH))),
+  );
 }

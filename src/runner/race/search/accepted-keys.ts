@@ -1,21 +1,25 @@
-import { maskText } from '../../../base/os/secrets.ts';
+import { getKeyTag, hasKeyTag, toLegacyKey } from '../../../base/os/secrets.ts';
+import { groupBy } from '../../../check/collections.ts';
 
 /**
- * A set that remembers which of its keys were asked for. It compares keys as they are printed, with their secrets
- * masked, so it must be created after the scenario is loaded.
+ * A set that remembers which of its keys were asked for. A masked key is compared by its tag, since different keys
+ * can have the same masked text.
  */
 export class AcceptedKeys extends Set<string> {
-  readonly #masked = new Set(Array.from(this, maskText));
+  readonly #byTag = groupBy([...this], getKeyTag);
   readonly #used = new Set<string>();
 
   override has(key: string): boolean {
-    const masked = maskText(key);
-    if (!this.#masked.has(masked) && !super.has(key)) return false;
-    this.#used.add(masked);
-    return true;
+    const forms = /^(?:race|crash|retry|leak|order|skip) /.test(key) ? [key, toLegacyKey(key)] : [key];
+    const matches = [
+      ...forms.filter((form) => super.has(form)),
+      ...(this.#byTag.get(getKeyTag(key)) ?? []).filter((one) => hasKeyTag(one) || hasKeyTag(key)),
+    ];
+    for (const match of matches) this.#used.add(match);
+    return matches.length > 0;
   }
 
   isUsed(key: string): boolean {
-    return this.#used.has(maskText(key));
+    return this.#used.has(key);
   }
 }

@@ -1,5 +1,5 @@
 /** What a search has covered, and what it knows of the application when its trials begin. */
-import { maskText } from '../../../base/os/secrets.ts';
+import { maskKey, maskText, removeKeyTag } from '../../../base/os/secrets.ts';
 import { groupBy } from '../../../check/collections.ts';
 import { listMasked, mergeNoise } from '../../../check/races/noise.ts';
 import type { RaceFinding } from '../finding.ts';
@@ -120,10 +120,12 @@ function listIgnored(accepted: ReadonlySet<string>, tables: readonly string[]): 
   return [...accepted].flatMap((line) => {
     const name = /^ignore\s+(.+)/.exec(line)?.[1];
     if (name === undefined) return [];
-    const masked = maskText(name);
-    const table = tables.find((one) => `${masked}.`.startsWith(`${maskText(one)}.`));
-    const isKnown = table !== undefined && accepted.has(line);
-    return isKnown && masked === name ? table + name.slice(maskText(table).length) : name;
+    const unmasked =
+      tables
+        .map((table) => table + removeKeyTag(name).slice(maskText(table).length))
+        .find((one) => one !== name && maskKey(one) === name) ?? name;
+    const isKnown = tables.some((table) => `${unmasked}.`.startsWith(`${table}.`)) && accepted.has(line);
+    return isKnown ? unmasked : name;
   });
 }
 

@@ -1,4 +1,5 @@
 /** Groups findings by their cause. The result does not depend on the order in which they come in. */
+import { maskKey } from '../../../base/os/secrets.ts';
 import { getOrAdd } from '../../../check/collections.ts';
 import type { RaceFinding, RecordedFinding } from '../finding.ts';
 import { compareOrders, type Order } from './task-queue.ts';
@@ -14,6 +15,7 @@ export interface RaceGroup extends RaceFinding {
 
 interface Member extends Pick<RecordedFinding, 'harm' | 'signatures'> {
   readonly finding: Omit<RaceGroup, 'alsoShownBy'>;
+  readonly unmaskedKey: string;
   readonly order: Order;
 }
 
@@ -32,25 +34,31 @@ export class FindingGroups {
 
   /** Whether a race has been found in which this operation is held. */
   isRacing(operation: string | undefined): boolean {
-    return this.#racing.has(operation);
+    return this.#racing.has(operation && maskKey(operation));
   }
 
   /** @returns the finding if it now stands for a group that fails the search */
   add(recorded: RecordedFinding, order: Order): RaceFinding | undefined {
-    const { record: _record, widerKeys: _keys, harm, signatures, ...finding } = recorded;
-    const { key, kind, isMild, operations } = finding;
+    const { record: _record, widerKeys: _keys, harm, signatures, ...fields } = recorded;
+    const finding = { ...fields, key: maskKey(recorded.key) };
+    const { kind, isMild, operations } = finding;
     const isAccepted = this.isAccepted(recorded);
     const member = {
       finding: { ...finding, isAccepted },
+      unmaskedKey: recorded.key,
       harm,
       signatures,
       order: [Number(isMild), Number(isAccepted), ...order],
     };
-    const members = getOrAdd(this.#members, key, () => []);
+    const members = getOrAdd(this.#members, recorded.key, () => []);
     members.push(member);
     members.sort(compareMembers);
     if (kind === 'race' && !isMild) this.#racing.add(operations?.[0]);
     return members[0] === member && !isMild && !isAccepted ? finding : undefined;
+  }
+
+  listUnmaskedKeys(): readonly string[] {
+    return [...this.#members.keys()];
   }
 
   /** The most harmful come first. */
@@ -61,12 +69,12 @@ export class FindingGroups {
         Number(a.finding.isMild) - Number(b.finding.isMild) || a.harm - b.harm || compareMembers(a, b),
     );
     const causes = new Map<string, string>();
-    return firsts.map(({ finding, signatures }) => {
+    return firsts.map(({ finding, signatures, unmaskedKey }) => {
       const own = finding.isMild || finding.isAccepted ? [] : signatures;
       const [sameCauseAs] = own.flatMap((signature) => causes.get(signature) ?? []);
       for (const signature of own) causes.set(signature, sameCauseAs ?? finding.key);
       const titles = this.#members
-        .get(finding.key)
+        .get(unmaskedKey)
         ?.flatMap(({ finding: { isMild, title } }) =>
           isMild === finding.isMild && title !== finding.title ? [title] : [],
         );

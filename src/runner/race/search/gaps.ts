@@ -1,5 +1,6 @@
 /** What a search has left out, and whether it may still pass. */
 
+import { maskKey } from '../../../base/os/secrets.ts';
 import { isRefused } from '../../../check/races/observation.ts';
 import type { RacePlan, RaceSettings } from '../../../sim/scenario/services.ts';
 import { isNamed, type KnownRequest } from '../operations.ts';
@@ -45,7 +46,11 @@ export class Gaps {
   add(text: string, subject?: string): void {
     if (subject !== undefined && this.isSkipped(subject)) return this.note(text);
     this.isIncomplete = true;
-    this.note(subject === undefined ? text : `${text}\nto pass without it, accept the key: skip ${subject}`);
+    this.note(
+      subject === undefined
+        ? text
+        : `${text}\nto pass without it, accept the key: ${maskKey(`skip ${subject}`)}`,
+    );
   }
 
   addError(request: Survey['requests'][number] | undefined, error: string): void {

@@ -67,7 +67,7 @@ export class Trials {
   /** Returns whether there was time for all. */
   async run(trials: readonly RankedTrial[], knowledge: Knowledge): Promise<boolean> {
     const { queue, groups } = this.#options;
-    const confirmedKeys = groups.list().map(({ key }) => key);
+    const confirmedKeys = groups.listUnmaskedKeys();
     const all = trials.map(
       (trial, index): OpenTrial => ({
         ...trial,

@@ -15,6 +15,27 @@ const UNPRONOUNCEABLE = /[b-df-hj-np-tv-xz]{6}/;
 const MAX_WORDS = 3;
 const URL_PARTS = /^[a-z][\w+:]*:\/\/(?:([^:/?]*)(?::([^?]*))?@)?([^?#]*)(.*)$/i;
 
+/** Lists the values that are passwords or keys by their place. Keys of `race` depend on this list, so it must not change. */
+export function listCredentials(plan: ProcessPlan): readonly string[] {
+  return listNamedValues(plan, (password) => [password]).filter(
+    (value) => !/^(?:.{0,5}|[a-z]{6,10}|\d{6})$/s.test(value),
+  );
+}
+
+/** @param listSpellings is applied to the password of a URL */
+function listNamedValues(
+  plan: ProcessPlan,
+  listSpellings: (password: string) => string[],
+): readonly string[] {
+  return [
+    ...('password' in plan && plan.password !== undefined ? [plan.password] : []),
+    ...Object.entries(plan.env ?? {}).flatMap(([name, value]) => [
+      ...(SECRET_VARIABLE.test(name) ? [value] : []),
+      ...[...value.matchAll(URL_PASSWORD)].flatMap(([, , password = '']) => listSpellings(password)),
+    ]),
+  ];
+}
+
 /**
  * @param plan with the values of its files in it
  * @param fileVariables those of its `envFile`
@@ -24,17 +45,11 @@ export function listSecrets(
   fileVariables: readonly (readonly [string, string])[],
 ): readonly string[] {
   const named = [
-    ...('password' in plan && plan.password !== undefined ? [plan.password] : []),
+    ...listNamedValues(plan, (password) => [password, decodePercents(password)]),
     ...Object.values(('runFiles' in plan && plan.runFiles) || {}).map((text) => text.trim()),
-    ...Object.entries(plan.env ?? {}).flatMap(([name, value]) => [
-      ...(SECRET_VARIABLE.test(name) ? [value] : []),
-      ...Array.from(value.matchAll(URL_PASSWORD), ([, , password = '']) => [
-        password,
-        decodePercents(password),
-      ]).flat(),
-    ]),
   ];
   return [
+    ...listCredentials(plan),
     ...named.filter(isDistinctive),
     ...fileVariables.flatMap(([name, value]) => listSecretParts(name, value)),
   ];

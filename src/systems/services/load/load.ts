@@ -27,7 +27,7 @@ import { offerTls } from '../../servers/tls/offer.ts';
 import type { ServicesCode } from '../services-code.ts';
 import { CommandRunners } from './command-runners.ts';
 import { listFileVariables, withEnvFiles } from './env-files.ts';
-import { listSecrets } from './list-secrets.ts';
+import { listCredentials, listSecrets } from './list-secrets.ts';
 import { withMounts } from './mounts.ts';
 import { toTestRunnerPlan } from './test-runner.ts';
 
@@ -85,7 +85,7 @@ export function loadServices(bundleJson: string): ServicesCode {
     initFiles,
     secrets,
   } = JSON.parse(bundleJson) as ServicesBundle;
-  addSecrets(secrets);
+  addSecrets(secrets, Object.values(declaredPlans).flatMap(listCredentials));
   const plans = resolveDatabases(declaredPlans, initFiles);
   const bundles = new Map(Object.entries(scripts));
   const programs = new Map([...bundles].map(([key, script]) => [key, loadBundle(key, script)]));
