@@ -30,6 +30,9 @@ const WHOLE_WORD_ONLY = /^(?:[\da-f]{0,5}|[A-Z]?[a-z]{0,5}|\d{0,8})$/;
 const CUT_MARKS = ['…', '...'];
 /** A secret is indexed by anchors of `MIN_SECRET_LENGTH` characters, so far apart that each piece contains one. */
 const ANCHOR_DISTANCE = PIECE_LENGTH - MIN_SECRET_LENGTH + 1;
+export const UNPRONOUNCEABLE = /[b-df-hj-np-tv-xz]{6}/;
+/** A word that can make a piece with the signs around it, or the domain of a mail address. */
+const ORDINARY_PART = /(?<=@)[a-z\d.-]+\.[a-z]{2,}(?=>?$)|(?<![A-Za-z\d])[A-Za-z][a-z]{9,14}(?![A-Za-z\d])/g;
 
 /** Masks the values that a text itself labels as secrets, as in `password=x`. */
 export function maskLabelled(text: string): string {
@@ -38,12 +41,16 @@ export function maskLabelled(text: string): string {
 
 export class Masker {
   readonly #secrets = new Set<string>();
+  readonly #ordinaryParts = new Set<string>();
   /** By anchor, the parts of secrets around it, each with the anchor's offset in it. */
   readonly #surroundings = new Map<string, (readonly [part: string, offset: number])[]>();
 
   add(secret: string): void {
     if (this.#secrets.has(secret)) return;
     this.#secrets.add(secret);
+    if (!secret.includes('\n'))
+      for (const [part] of secret.matchAll(ORDINARY_PART))
+        if (!UNPRONOUNCEABLE.test(part)) this.#ordinaryParts.add(part);
     for (const form of listForms(secret)) {
       const last = form.length - MIN_SECRET_LENGTH;
       for (let at = 0; at < last; at += ANCHOR_DISTANCE) this.#addAnchor(form, at);
@@ -63,11 +70,23 @@ export class Masker {
   mask(text: string): string {
     let result = '';
     let maskedUntil = 0;
-    for (const [start, end] of this.#find(text)) {
-      if (start > maskedUntil || result === '') result += text.slice(maskedUntil, start) + MASK;
-      maskedUntil = Math.max(maskedUntil, end);
+    for (const [start, end] of mergeRanges(this.#find(text))) {
+      if (this.#isOrdinary(text, start, end)) continue;
+      result += text.slice(maskedUntil, start) + MASK;
+      maskedUntil = end;
     }
     return maskLabelled(result + text.slice(maskedUntil));
+  }
+
+  /** Whether a match is only a word or a domain that a secret has too, as `bob@example.com` shares with a sender's address. */
+  #isOrdinary(text: string, start: number, end: number): boolean {
+    const match = text.slice(start, end);
+    return (
+      // The names of two addresses may end alike.
+      this.#ordinaryParts.has(match.replace(/^[a-z]{0,3}@|^[\W_]|[\W_]$/g, '')) &&
+      !CUT_MARKS.some((mark) => text.endsWith(mark, start) || text.startsWith(mark, end)) &&
+      ![...this.#secrets].some((secret) => match.includes(secret))
+    );
   }
 
   /** Returns ranges, which may overlap, in the order of their starts. */
@@ -81,6 +100,16 @@ export class Masker {
       }
     return ranges.sort(([a], [b]) => a - b);
   }
+}
+
+function mergeRanges(sorted: readonly (readonly [number, number])[]): readonly (readonly [number, number])[] {
+  const merged: [number, number][] = [];
+  for (const [start, end] of sorted) {
+    const last = merged.at(-1);
+    if (last === undefined || start > last[1]) merged.push([start, end]);
+    else last[1] = Math.max(last[1], end);
+  }
+  return merged;
 }
 
 /** Extends the match of an anchor in both directions, and returns its range if that is to be masked. */

@@ -1,6 +1,6 @@
 /** Decides which values of a scenario are masked. */
 import { unescape as decodePercents } from 'node:querystring';
-import { MIN_SECRET_LENGTH, URL_PASSWORD } from '../../../base/os/masker.ts';
+import { MIN_SECRET_LENGTH, UNPRONOUNCEABLE, URL_PASSWORD } from '../../../base/os/masker.ts';
 import type { ProcessPlan } from '../../../sim/scenario/services.ts';
 import { hideSecret, SECRET_NAME } from './hide-secret.ts';
 
@@ -10,7 +10,6 @@ const SECRET_VARIABLE = /pass(?:word|wd)?(?:_|$)|_pwd$|secret|token$|_key$/i;
 const COMMON_VALUE = /^(?:[a-z]{1,10}|True|False|TRUE|FALSE|\d{1,5}|\d{1,4}[a-z]{1,2}|\d{1,5}000+)$/;
 /** A word of a setting, such as `us-east-1`, `My Shop` or `/api/v1`. */
 const WORD = /^(?:[A-Z]?[a-z]{0,13}|[A-Z]{1,5}|[a-z]{0,3}\d|\d{1,5})$/;
-const UNPRONOUNCEABLE = /[b-df-hj-np-tv-xz]{6}/;
 /** More words may be a passphrase. */
 const MAX_WORDS = 3;
 const URL_PARTS = /^[a-z][\w+:]*:\/\/(?:([^:/?]*)(?::([^?]*))?@)?([^?#]*)(.*)$/i;
