@@ -34,3 +34,7 @@ test('a key that is cut within a secret shows none of it, and keeps its tag', (t
   const code = `[maskStart('a Ab3dE9xQ', 8), maskText(maskKey('password="abc'))].join()`;
   t.regex(String(evaluate(code)), /^a \*{3},password="\*{3} \[\w{8}\]$/);
 });
+
+test('wrapping does not divide a secret', (t) => {
+  t.notRegex(String(evaluate(`wrapText('x'.repeat(95) + ' red fox 42', '', '')`)), /red|fox/);
+});

@@ -1,8 +1,9 @@
+import { maskText } from '../../../base/os/secrets.ts';
 import { measureWidth } from './table.ts';
 
 /** Word-wraps each line of help output at `columns`. Continuations of list entries get a hanging indent. */
 export function wrapLines(text: string, columns: number): string {
-  return text
+  return maskText(text)
     .split('\n')
     .flatMap((line) => wrapLine(line, columns))
     .join('\n');
