@@ -38,3 +38,7 @@ test('a key that is cut within a secret shows none of it, and keeps its tag', (t
 test('wrapping does not divide a secret', (t) => {
   t.notRegex(String(evaluate(`wrapText('x'.repeat(95) + ' red fox 42', '', '')`)), /red|fox/);
 });
+
+test('a field of JSON that is named as a password is masked', (t) => {
+  t.is(evaluate(`maskOutput('{"password": "Json9","a":["b"]}')`), '{"password": "***","a":["b"]}');
+});

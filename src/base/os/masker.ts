@@ -7,6 +7,7 @@ export const MASK = '***';
 /** Ends a masked key, and must survive when the key is masked again on its way out. */
 export const KEY_TAG = String.raw` \[[\da-f]{8}\]`;
 const PASSWORD = '(?:password|passwd|pwd|secret|api[_-]?key)';
+export const SECRET_FIELD = new RegExp(`(?:${PASSWORD}|authorization)$`, 'i');
 export const URL_PASSWORD = /(:\/\/[^\s/:@]*:)([^\s/]+)(?=@)/g;
 /** The first group of each is what precedes the secret. A code for a colour ends the secret. */
 const PATTERNS: readonly RegExp[] = [

@@ -4,10 +4,10 @@
  */
 import { hashText } from '../lib/hash.ts';
 import { mapTexts, tryParseJson } from '../lib/json.ts';
-import { KEY_TAG, MASK, Masker, maskLabelled } from './masker.ts';
+import { KEY_TAG, MASK, Masker, maskLabelled, SECRET_FIELD } from './masker.ts';
 
 /** The group is set for the name of a field. */
-const JSON_STRING = /"[^"\\]*(?:\\.[^"\\]*)*"(\s*:)?/g;
+const JSON_STRING = /"[^"\\]*(?:\\.[^"\\]*)*"(\s*:\s*)?/g;
 
 const FINAL_TAG = new RegExp(`${KEY_TAG}$`);
 
@@ -78,9 +78,20 @@ export function maskOutput(text: string): string {
   if (masker === undefined) return text;
   const isJson = (part: string): boolean => /^[[{]/.test(part) && tryParseJson(part) !== undefined;
   if (!isJson(text) && !text.trimEnd().split('\n').every(isJson)) return maskText(text);
-  return text.replace(JSON_STRING, (literal, colon: string | undefined) =>
-    colon === undefined ? JSON.stringify(maskText(JSON.parse(literal))) : literal,
+  return mapJsonStrings(text, (value, field) =>
+    value !== '' && SECRET_FIELD.test(field) ? MASK : maskText(value),
   );
+}
+
+/** @param change gets each string that is a value, and the name of its field, which is empty in a list */
+function mapJsonStrings(json: string, change: (value: string, field: string) => string): string {
+  let field = { name: '', end: 0 };
+  return json.replace(JSON_STRING, (literal, colon: string | undefined, at: number) => {
+    if (colon === undefined)
+      return JSON.stringify(change(JSON.parse(literal), at === field.end ? field.name : ''));
+    field = { name: literal.slice(1, -colon.length - 1), end: at + literal.length };
+    return literal;
+  });
 }
 
 /** Masks what a test runner prints of an error and of its causes, and throws the error. */

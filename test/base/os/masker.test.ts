@@ -109,3 +109,18 @@ test('a word or a domain that a secret also has stays readable', (t) => {
   t.is(mask(text, secrets), text);
   t.is(mask(secrets.join(' '), secrets), '*** *** ***');
 });
+
+test('numeric passwords, phrases, and the items of lists and of JSON are secrets', (t) => {
+  for (const [name, value, part = value] of [
+    ['DB_PASSWORD', '4821xq'],
+    ['ADMIN_PIN', '73914'],
+    ['SEED_PHRASE', 'Purple-Monkey-Dishwasher'],
+    ['API_KEYS', 'Ab3dE9xQ,Zk4mP0sT', 'Zk4mP0sT'],
+    ['GCP_CREDENTIALS', '{"user":"svc","token":"Zx81Qp7w"}', 'Zx81Qp7w'],
+  ] as [string, string, string?][])
+    t.is(mask(`svc ${part}`, listSecretParts(name, value)), 'svc ***');
+  t.deepEqual(listSecretParts('TOKEN_TTL', '86400'), []);
+  t.deepEqual(listSecrets({ service: 'app', file: 'app.js', env: { DB_PASSWORD: '12345000' } }, []), [
+    '12345000',
+  ]);
+});

@@ -1,5 +1,7 @@
 /** Decides which values of a scenario are masked. */
+
 import { unescape as decodePercents } from 'node:querystring';
+import { tryParseJson } from '../../../base/lib/json.ts';
 import { MIN_SECRET_LENGTH, UNPRONOUNCEABLE, URL_PASSWORD } from '../../../base/os/masker.ts';
 import type { ProcessPlan } from '../../../sim/scenario/services.ts';
 import { hideSecret, SECRET_NAME } from './hide-secret.ts';
@@ -12,6 +14,11 @@ const COMMON_VALUE = /^(?:[a-z]{1,10}|True|False|TRUE|FALSE|\d{1,5}|\d{1,4}[a-z]
 const WORD = /^(?:[A-Z]?[a-z]{0,13}|[A-Z]{1,5}|[a-z]{0,3}\d|\d{1,5})$/;
 /** More words may be a passphrase. */
 const MAX_WORDS = 3;
+/** Under such a name even a number is a secret, unlike under `TOKEN_TTL`. */
+const PASSWORD_NAME = /(?:password|passwd|passcode|secret|(?:^|_)(?:pass|pwd?|pins?))$/i;
+const PHRASE_NAME = /PHRASE|MNEMONIC|SEED$/i;
+/** A string of JSON, with the name of its field. The last group is set if the string is itself a name. */
+const JSON_MEMBER = /(?:"([\w.-]*)"\s*:\s*)?("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?/g;
 const URL_PARTS = /^[a-z][\w+:]*:\/\/(?:([^:/?]*)(?::([^?]*))?@)?([^?#]*)(.*)$/i;
 
 /** Lists the values that are passwords or keys by their place. Keys of `race` depend on this list, so it must not change. */
@@ -59,7 +66,7 @@ export function listSecretParts(name: string, value: string): readonly string[] 
   const shown = hideSecret(name, value);
   if (shown === value) return [];
   const [url, user = '', password = '', place = '', query = ''] = URL_PARTS.exec(value) ?? [];
-  if (url === undefined) return isSecret(name, value) ? [value] : [];
+  if (url === undefined) return isSecret(name, value) ? [value, ...listItems(name, value)] : [];
   // The scheme and the host of a URL also stand in messages that must stay readable.
   const parts: readonly (readonly [name: string, value: string])[] = [
     ['password', password],
@@ -74,8 +81,26 @@ export function listSecretParts(name: string, value: string): readonly string[] 
   );
 }
 
+/** Lists the secrets within JSON or a list, which an application uses one by one. */
+function listItems(name: string, value: string): readonly string[] {
+  if (/^[[{]/.test(value) && tryParseJson(value) !== undefined)
+    return [...value.matchAll(JSON_MEMBER)].flatMap(([, field = name, literal = '', colon]) => {
+      const item = String(JSON.parse(literal));
+      if (colon !== undefined) return [];
+      if (URL_PARTS.test(item)) return listSecretParts(field, item);
+      return isSecret(field, item) ? [item] : [];
+    });
+  if (!SECRET_NAME.test(name)) return [];
+  const items = value.split(/[,;]/).map((item) => item.trim());
+  return [
+    ...items.filter((item) => isSecret(name, item)),
+    ...value.split(/[\s,;:|]/).filter((item) => isSecret('', item)),
+  ].filter((item) => item !== value);
+}
+
 function isSecret(name: string, value: string): boolean {
-  return isDistinctive(value) && (SECRET_NAME.test(name) || !isSetting(value));
+  if (PASSWORD_NAME.test(name) && value.length >= MIN_SECRET_LENGTH && /\d/.test(value)) return true;
+  return isDistinctive(value) && (SECRET_NAME.test(name) || PHRASE_NAME.test(name) || !isSetting(value));
 }
 
 function isDistinctive(value: string): boolean {
