@@ -42,3 +42,10 @@ test('wrapping does not divide a secret', (t) => {
 test('a field of JSON that is named as a password is masked', (t) => {
   t.is(evaluate(`maskOutput('{"password": "Json9","a":["b"]}')`), '{"password": "***","a":["b"]}');
 });
+
+test('the masked values of a history are equal only if the real values are', (t) => {
+  t.deepEqual(evaluate(`['["secret=a"]', '["secret=b","secret=a"]'].map(createHistoryMask())`), [
+    '["secret=*** [1]"]',
+    '["secret=*** [2]","secret=*** [1]"]',
+  ]);
+});

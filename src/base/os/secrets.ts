@@ -83,6 +83,21 @@ export function maskOutput(text: string): string {
   );
 }
 
+/**
+ * Returns a function that masks whole lines of one history. A checker compares values, so equal strings must stay equal,
+ * in whichever field, and distinct strings distinct. Each masked string therefore gets a number.
+ */
+export function createHistoryMask(): (lines: string) => string {
+  const numbers = new Map<string, number>();
+  const mask = (value: string): string => {
+    const masked = maskText(value);
+    if (!masked.includes(MASK)) return value;
+    if (!numbers.has(value)) numbers.set(value, numbers.size + 1);
+    return `${masked} [${numbers.get(value)}]`;
+  };
+  return (lines) => (masker === undefined ? lines : mapJsonStrings(lines, mask));
+}
+
 /** @param change gets each string that is a value, and the name of its field, which is empty in a list */
 function mapJsonStrings(json: string, change: (value: string, field: string) => string): string {
   let field = { name: '', end: 0 };

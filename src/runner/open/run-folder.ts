@@ -1,11 +1,12 @@
 import { closeSync, openSync, unlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeFolder } from '../../base/os/make-folder.ts';
-import { maskOutput, maskText } from '../../base/os/secrets.ts';
+import { createHistoryMask, maskOutput, maskText } from '../../base/os/secrets.ts';
 import { explainFailedWrite, isSystemError } from '../../base/os/system-error.ts';
 import type { WriteChunk } from '../run/simulate.ts';
 
 const RESULT_FILE = 'result.json';
+const HISTORY_FILE = 'history.ndjson';
 /** The only file whose secrets are not masked. */
 const RAW_FILE = 'trace.ndjson';
 const WRITE_ERROR_ADVICE = 'choose another folder with --out DIR';
@@ -55,16 +56,22 @@ export class RunFolder {
     const path = join(this.path, name);
     const fd = explainFailedWrite(path, WRITE_ERROR_ADVICE, () => openSync(path, 'w'));
     this.#fds.push(fd);
-    const mask = name === RAW_FILE ? String : /json$/.test(name) ? maskOutput : maskText;
+    const mask = chooseMask(name);
     return (chunk) => explainFailedWrite(path, WRITE_ERROR_ADVICE, () => writeFileSync(fd, mask(chunk)));
   }
 
   #removeEarlierRun(): void {
     explainFailedWrite(this.path, WRITE_ERROR_ADVICE, () => {
-      for (const name of [RESULT_FILE, 'history.ndjson', RAW_FILE, 'report.html'])
+      for (const name of [RESULT_FILE, HISTORY_FILE, RAW_FILE, 'report.html'])
         removeIfExists(join(this.path, name));
     });
   }
+}
+
+function chooseMask(name: string): (chunk: string) => string {
+  if (name === RAW_FILE) return String;
+  if (name === HISTORY_FILE) return createHistoryMask();
+  return /json$/.test(name) ? maskOutput : maskText;
 }
 
 /** Deletes a file if it exists. Avoids `rmSync`, which loads an extra module. */
