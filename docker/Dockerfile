@@ -8,7 +8,7 @@ WORKDIR /build
 COPY package.json package-lock.json ./
 RUN npm ci --ignore-scripts --no-audit --no-fund
 COPY . .
-RUN npm run prepack && mkdir /package && npm pack --ignore-scripts --pack-destination /package
+RUN npm run prepare && mkdir /package && npm pack --ignore-scripts --pack-destination /package
 # Packages that one feature alone needs: an image has them all.
 RUN node -p 'const p = require("./package.json"); Object.keys(p.peerDependenciesMeta).map((name) => name + "@" + p.devDependencies[name]).join(" ")' >/package/peers
 
