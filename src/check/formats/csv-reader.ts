@@ -83,8 +83,12 @@ export class CsvReader implements FormatReader {
     const { row, line: firstLine, length, swallowed } = this.#open;
     if (length > LIMITS.record)
       throw new LimitError(`a row of more than ${LIMITS.record} characters`, firstLine);
-    if (row.hasStrayQuote)
-      throw new HistoryError(firstLine, `text follows the closing quote of a cell; ${QUOTE_ADVICE}`);
+    if (row.hasStrayQuote) {
+      const hasAllCells = [0, row.cells.length].includes(this.#columnNames.length);
+      if (lineNumber !== firstLine || !row.isComplete || !hasAllCells)
+        throw new HistoryError(firstLine, `text follows the closing quote of a cell; ${QUOTE_ADVICE}`);
+      this.#table.unread.add('quotes', line, lineNumber);
+    }
     if (!row.isComplete) return;
     this.#open = undefined;
     if (swallowed !== undefined) this.#table.unread.add('rows', swallowed, firstLine);

@@ -2,7 +2,12 @@ import { isList, type Json, tryParseJson } from '../../base/lib/json.ts';
 import { LIMITS, requireDepth, requireShallow } from '../../base/lib/limits.ts';
 import { hasLongNumber, quoteLongNumbers } from '../../base/lib/long-numbers.ts';
 import type { EventTable } from '../history/event-table.ts';
-import { type CanonicalFields, canonicalizeFields, type RawRecord } from '../history/field-names.ts';
+import {
+  type CanonicalFields,
+  canonicalizeFields,
+  findCanonicalName,
+  type RawRecord,
+} from '../history/field-names.ts';
 import { HistoryError, shortenText } from '../history/history-error.ts';
 import { isObject } from '../json-shapes.ts';
 import { FastLineParser, NO_MATCH } from './fast-line.ts';
@@ -147,9 +152,17 @@ export class JsonReader implements FormatReader {
   /** Skips stray program output between events. Throws before the first event, and for a corrupt event. */
   #skipStrayLine(line: string): void {
     this.#table.unread.add('text', line, this.#lineNumber);
-    if (this.#table.size === 0 || /"type"|^[^\w{]*\{\s*"/.test(line))
+    if (this.#table.size === 0 || isDamagedRecord(line))
       throw new HistoryError(this.#lineNumber, `${shortenText(line.trimEnd())}; expected a JSON object`);
   }
+}
+
+/** A line of a log may have a time and a process too, but it has no operation beside them. */
+function isDamagedRecord(line: string): boolean {
+  if (line.includes('"type"')) return true;
+  if (!/^[^\w{]*\{\s*"/.test(line)) return false;
+  const names = Array.from(line.matchAll(/"([\w-]+)"\s*:/g), ([, name = '']) => findCanonicalName(name));
+  return names.includes('operation') && names.some((name) => name !== undefined && name !== 'operation');
 }
 
 /**

@@ -4,6 +4,7 @@ import { formatShortValue } from './history-error.ts';
 const DESCRIPTIONS = {
   text: 'text that is no record is skipped',
   cells: 'cells beyond those of the header are skipped',
+  quotes: 'text after a closing quote is read as part of the cell',
   rows: 'text that looks like a record is read as part of a quoted value',
 };
 type Kind = keyof typeof DESCRIPTIONS;
@@ -14,7 +15,7 @@ export class UnreadInput {
 
   add(kind: Kind, text: string, line: number): void {
     const entry = this.#byKind.get(kind) ?? {
-      first: formatShortValue(text.trim()),
+      first: `${formatShortValue(text.trim())} in line ${line}`,
       count: 1,
       lastLine: line,
     };

@@ -55,8 +55,9 @@ test('an inch mark in a cell is an ordinary character', (t) => {
   t.not(judgeText(csv('24" screen', '"24"" screen"')).verdict.kind, 'broken');
 });
 
-test('a quote that is not closed, or is followed by text, is refused with its line', (t) => {
-  for (const cell of ['"open', '"a" b']) t.throws(() => judgeText(csv(cell)), { message: /line 3: .*quote/ });
+test('a quote that is not closed, or is followed by text in a malformed row, is refused with its line', (t) => {
+  for (const cell of ['"open', '"a" b,c', '"a\nb" c'])
+    t.throws(() => judgeText(csv(cell)), { message: /line 3: .*quote/ });
 });
 
 test('surplus cells, rows within quotes and text between records get a note', (t) => {
@@ -75,4 +76,20 @@ test('a control character in EDN counts as a space', (t) => {
 test('a damaged record is not taken for the prefix of a logger', (t) => {
   const text = "[{':type :invoke, :process 0, :f :read} {:type :invoke, :process 1, :f :read}]";
   t.is(read(text, 9999).unread.formatNotes().length, 1);
+});
+
+test('a cell with backslashes before its quotes is read whole, with a note', (t) => {
+  const { verdict, notes } = judgeText(csv('"key \\"x\\" a"', '"key \\"y\\" a"'));
+  t.is(verdict.kind, 'broken');
+  t.regex(notes.join(), /closing quote .* in line 3/);
+});
+
+test('a blank may precede a quoted cell of two lines', (t) => {
+  t.is(read(csv(' "a\nb"'), 9999).size, 6);
+});
+
+test('a stray line with JSON is refused only if it has the fields of a history', (t) => {
+  const first = '{"type":"invoke","process":0,"f":"read"}\n';
+  t.regex(read(`${first}> {"msg":"hi"}\n`, 9999).unread.formatNotes().join(), /in line 2/);
+  t.throws(() => read(`${first}> {"op":"get","start":1}\n`, 9999), { message: /line 2/ });
 });
