@@ -6,7 +6,6 @@ const MODULES = [
   'runner/race/search/accepted-keys',
   'runner/race/search/finding-groups',
   'runner/report/terminal/story',
-  'runner/shell/accepted',
 ];
 
 /** The masker belongs to the process, and other tests share this one. */

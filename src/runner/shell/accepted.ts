@@ -13,6 +13,7 @@ const KEY_FORMS = {
   sweep: /^[\w-]+: /,
 };
 export type SearchName = keyof typeof KEY_FORMS;
+const FREE_TEXT_KEY = /^(?:protocol|assertion|always|sometimes):\s/;
 const MAX_SHOWN_LINES = 20;
 const MAX_SHOWN_LENGTH = 120;
 /** No key is longer. */
@@ -62,7 +63,9 @@ function listReadings(line: string): readonly string[] {
   if (line === '' || line.startsWith('#')) return [];
   const [, word, name = ''] = /^(ignore|skip)\s+(.+)/.exec(line) ?? [];
   if (word !== undefined) return [`${word} ${name.split(/\s#/, 1)[0]?.trimEnd()}`];
-  const starts = Array.from(line.slice(0, MAX_KEY_LENGTH).matchAll(/\s#/g), ({ index }) =>
+  // These keys quote the application. Read as a comment, their `#` would also accept a failure with a shorter text.
+  const commentStart = FREE_TEXT_KEY.test(line) ? /(?:\s\s|\t)#/g : /\s#/g;
+  const starts = Array.from(line.slice(0, MAX_KEY_LENGTH).matchAll(commentStart), ({ index }) =>
     line.slice(0, index).trimEnd(),
   );
   return [line, ...starts].flatMap((key) => [key, toPlainSpaces(key)]);
