@@ -73,7 +73,7 @@ export class Masker {
     let maskedUntil = 0;
     for (const [start, end] of mergeRanges(this.#find(text))) {
       if (this.#isOrdinary(text, start, end)) continue;
-      result += text.slice(maskedUntil, start) + MASK;
+      if (start > maskedUntil || result === '') result += text.slice(maskedUntil, start) + MASK;
       maskedUntil = end;
     }
     return maskLabelled(result + text.slice(maskedUntil));
@@ -107,7 +107,7 @@ function mergeRanges(sorted: readonly (readonly [number, number])[]): readonly (
   const merged: [number, number][] = [];
   for (const [start, end] of sorted) {
     const last = merged.at(-1);
-    if (last === undefined || start > last[1]) merged.push([start, end]);
+    if (last === undefined || start >= last[1]) merged.push([start, end]);
     else last[1] = Math.max(last[1], end);
   }
   return merged;

@@ -105,7 +105,7 @@ test('any other value of a file of variables is a secret, also inside a URL', (t
 
 test('a word or a domain that a secret also has stays readable', (t) => {
   const secrets = ['noreply@example.com', 'reservations-dev-secret', 'extraordinary'];
-  const text = 'POST /reservations bob@example.com andy@example.com';
+  const text = 'POST /reservations reservations-reservations.yaml bob@example.com andy@example.com';
   t.is(mask(text, secrets), text);
   t.is(mask(secrets.join(' '), secrets), '*** *** ***');
 });
