@@ -2,21 +2,64 @@
  * The masker of this process. Loading services tells it their secrets, and the terminal, `writeFile` and the folder
  * of a run pass all text through it. Until then it changes nothing, so the values of the store stay as they are.
  */
+import { hashText } from '../lib/hash.ts';
 import { mapTexts, tryParseJson } from '../lib/json.ts';
-import { Masker } from './masker.ts';
+import { KEY_TAG, MASK, Masker, maskLabelled, SECRET_FIELD } from './masker.ts';
 
 /** The group is set for the name of a field. */
-const JSON_STRING = /"[^"\\]*(?:\\.[^"\\]*)*"(\s*:)?/g;
+const JSON_STRING = /"[^"\\]*(?:\\.[^"\\]*)*"(\s*:\s*)?/g;
+
+const FINAL_TAG = new RegExp(`${KEY_TAG}$`);
 
 let masker: Masker | undefined;
+/** The longest come first, since one may contain another. */
+let credentials: readonly string[] = [];
 
-export function addSecrets(secrets: readonly string[]): void {
+/** @param newCredentials those of `secrets` that `listCredentials` returns */
+export function addSecrets(secrets: readonly string[], newCredentials: readonly string[] = []): void {
+  credentials = [...new Set([...credentials, ...newCredentials])].sort((a, b) => b.length - a.length);
   masker ??= new Masker();
   for (const secret of secrets) masker.add(secret);
 }
 
 export function maskText(text: string): string {
   return masker?.mask(text) ?? text;
+}
+
+export function hasCredential(text: string): boolean {
+  return credentials.some((credential) => text.includes(credential));
+}
+
+/** Returns a key of `race` as version 0.4.0 printed it. Files of accepted keys still have that form. */
+export function toLegacyKey(key: string): string {
+  return maskLabelled(credentials.reduce((rest, credential) => rest.replaceAll(credential, MASK), key));
+}
+
+/** Masks a text that identifies something. If that changes it, a tag keeps it distinct: `POST /*** [5d41402a]`. */
+export function maskKey(key: string, masked = maskText(key)): string {
+  return masked === key || hasKeyTag(key) ? key : masked.trimEnd() + getKeyTag(key);
+}
+
+export function hasKeyTag(key: string): boolean {
+  return key.includes(MASK) && FINAL_TAG.test(key);
+}
+
+export function removeKeyTag(key: string): string {
+  return hasKeyTag(key) ? key.replace(FINAL_TAG, '') : key;
+}
+
+/** The result is the same for a key and for its masked form. */
+export function getKeyTag(key: string): string {
+  if (hasKeyTag(key)) return key.slice(removeKeyTag(key).length);
+  return ` [${(hashText(key.trim(), 0) >>> 0).toString(16).padStart(8, '0')}]`;
+}
+
+/** Returns the first `length` characters in masked form. A secret that the cut divides is masked too. */
+export function maskStart(text: string, length: number): string {
+  const [start, whole] = [maskText(text.slice(0, length)), maskText(text)];
+  let end = 0;
+  while (end < start.length && start[end] === whole[end]) end += 1;
+  return end === start.length ? start : start.slice(0, end) + MASK;
 }
 
 /** Returns a copy of plain data with its strings masked. Use it before they are escaped, wrapped or compressed. */
@@ -35,9 +78,35 @@ export function maskOutput(text: string): string {
   if (masker === undefined) return text;
   const isJson = (part: string): boolean => /^[[{]/.test(part) && tryParseJson(part) !== undefined;
   if (!isJson(text) && !text.trimEnd().split('\n').every(isJson)) return maskText(text);
-  return text.replace(JSON_STRING, (literal, colon: string | undefined) =>
-    colon === undefined ? JSON.stringify(maskText(JSON.parse(literal))) : literal,
+  return mapJsonStrings(text, (value, field) =>
+    value !== '' && SECRET_FIELD.test(field) ? MASK : maskText(value),
   );
+}
+
+/**
+ * Returns a function that masks whole lines of one history. A checker compares values, so equal strings must stay equal,
+ * in whichever field, and distinct strings distinct. Each masked string therefore gets a number.
+ */
+export function createHistoryMask(): (lines: string) => string {
+  const numbers = new Map<string, number>();
+  const mask = (value: string): string => {
+    const masked = maskText(value);
+    if (!masked.includes(MASK)) return value;
+    if (!numbers.has(value)) numbers.set(value, numbers.size + 1);
+    return `${masked} [${numbers.get(value)}]`;
+  };
+  return (lines) => (masker === undefined ? lines : mapJsonStrings(lines, mask));
+}
+
+/** @param change gets each string that is a value, and the name of its field, which is empty in a list */
+function mapJsonStrings(json: string, change: (value: string, field: string) => string): string {
+  let field = { name: '', end: 0 };
+  return json.replace(JSON_STRING, (literal, colon: string | undefined, at: number) => {
+    if (colon === undefined)
+      return JSON.stringify(change(JSON.parse(literal), at === field.end ? field.name : ''));
+    field = { name: literal.slice(1, -colon.length - 1), end: at + literal.length };
+    return literal;
+  });
 }
 
 /** Masks what a test runner prints of an error and of its causes, and throws the error. */
