@@ -28,6 +28,7 @@ export type {
 } from '../sim/scenario/race-schedule.ts';
 export type {
   Adapter,
+  AdapterArgs,
   AdapterContext,
   AdapterOperation,
   AdapterResult,

@@ -25,7 +25,8 @@ export type AdapterStep =
   | readonly [kind: 'append', key: string, value: number]
   | readonly [kind: 'r', key: string, list: readonly number[] | null];
 
-type With<Fields> = AdapterContext & Readonly<Fields>;
+/** What the functions for transactions, sets, queues and locks are called with. */
+export type AdapterArgs<Fields> = AdapterContext & Readonly<Fields>;
 
 export type AdapterWrite = AdapterOperation & { readonly value: string };
 export type AdapterResult<Value> = Value | PromiseLike<Value>;
@@ -53,32 +54,32 @@ export interface Adapter {
   leads?(context: AdapterContext): AdapterResult<boolean>;
 
   /** `list-append`: runs the steps in one transaction, and returns them with the lists filled in. */
-  txn?(call: With<{ steps: readonly AdapterStep[] }>): AdapterResult<readonly AdapterStep[] | false>;
+  txn?(call: AdapterArgs<{ steps: readonly AdapterStep[] }>): AdapterResult<readonly AdapterStep[] | false>;
 
   /** `bank`: moves the amount unless `from` has less, and returns whether it did. A new account holds `initial`. */
   transfer?(
-    call: With<{ from: string; to: string; amount: number; initial: number }>,
+    call: AdapterArgs<{ from: string; to: string; amount: number; initial: number }>,
   ): AdapterResult<boolean>;
   /** `bank`: reads the accounts in one transaction. One that was never written has no balance. */
   balances?(
-    call: With<{ keys: readonly string[] }>,
+    call: AdapterArgs<{ keys: readonly string[] }>,
   ): AdapterResult<readonly (number | string | null | undefined)[] | false>;
 
   /** `set`: adds an element. */
-  add?(call: With<{ key: string; value: number }>): unknown;
+  add?(call: AdapterArgs<{ key: string; value: number }>): unknown;
   /** `set`: returns all elements, in any order. */
-  members?(call: With<{ key: string }>): AdapterResult<readonly (number | string)[]>;
+  members?(call: AdapterArgs<{ key: string }>): AdapterResult<readonly (number | string)[]>;
 
   /** `queue`: adds an element. */
-  enqueue?(call: With<{ key: string; value: number }>): unknown;
+  enqueue?(call: AdapterArgs<{ key: string; value: number }>): unknown;
   /** `queue`: removes an element and returns it, or nothing if the queue is empty. */
-  dequeue?(call: With<{ key: string }>): AdapterResult<number | string | null | undefined | false>;
+  dequeue?(call: AdapterArgs<{ key: string }>): AdapterResult<number | string | null | undefined | false>;
 
   /** `locks`: takes the lock for at least `ttl` ms and returns its fencing token, or `false` if it is held. */
-  acquire?(call: With<{ key: string; ttl: number }>): AdapterResult<number | string | false>;
+  acquire?(call: AdapterArgs<{ key: string; ttl: number }>): AdapterResult<number | string | false>;
   /** `locks`: each of these returns whether the token still held the lock, and does nothing otherwise. */
-  renew?(call: With<{ key: string; token: number; ttl: number }>): AdapterResult<boolean>;
-  release?(call: With<{ key: string; token: number }>): AdapterResult<boolean>;
+  renew?(call: AdapterArgs<{ key: string; token: number; ttl: number }>): AdapterResult<boolean>;
+  release?(call: AdapterArgs<{ key: string; token: number }>): AdapterResult<boolean>;
   /** Stores `value`, where `read` finds it. */
-  write?(call: With<{ key: string; token: number; value: string }>): AdapterResult<boolean>;
+  write?(call: AdapterArgs<{ key: string; token: number; value: string }>): AdapterResult<boolean>;
 }
