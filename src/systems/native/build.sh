@@ -17,7 +17,9 @@ trap 'rm -rf "$temporary"' EXIT
 cc $flags -fPIC -ffreestanding -fno-stack-protector -fcf-protection=none -fno-asynchronous-unwind-tables \
   -nostdlib -shared -Wl,--hash-style=both,--build-id=none,-soname=linux-vdso.so.1 -T "$here/tracer/x86_64/vdso/layout.lds" \
   -o "$temporary/vdso.so" "$here/tracer/x86_64/vdso/clock.c"
-$compiler -static "$@" '-Wl,--defsym=data_start_address=ADDR(.data)' \
+cc $flags -fPIC -fno-stack-protector -nostdlib -shared -s -Wl,--build-id=none \
+  -o "$temporary/random_device.so" "$here/tracer/x86_64/preload/random_device.c"
+$compiler -static "$@" '-Wl,--defsym=data_start_address=ADDR(.data)' -DRANDOM_DEVICE="\"$temporary/random_device.so\"" \
   -DVDSO="\"$temporary/vdso.so\"" -o "$temporary/pace" "$here"/tracer/*.c "$here"/tracer/*/*.c
 # Replace the file instead of writing into it, since the old tracer may still be running.
 mv "$temporary/pace" "$out"

@@ -26,7 +26,7 @@ needs(TRACER, 'java').test('the JVM compiles in the foreground', async (t) => {
   t.regex(lines.join(), /-XX:-BackgroundCompilation/);
 });
 
-needs(TRACER, 'cc').test('a run with MongoDB warns on a machine without cpuid_fault', (t) => {
+needs(TRACER, 'cc').test('a MongoDB with no shared libstdc++ warns without cpuid_fault', (t) => {
   const scenario = { services: { db: { command: './mongod 9' } }, clients: { user: { command: 'sleep 1' } } };
   const cwd = createFiles(t, { 'run.json': JSON.stringify(scenario) });
   copyFileSync('/bin/sleep', join(cwd, 'mongod'));

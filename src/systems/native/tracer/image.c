@@ -20,6 +20,10 @@
 __asm__(".section .rodata\n.balign 4096\n.globl vdso_start, vdso_end\nvdso_start: .incbin \"" VDSO "\"\nvdso_end: .byte 0\n.text");
 extern const char vdso_start[], vdso_end[];
 
+/** Embeds the shared object built from x86_64/preload, which runtimes.c hands to a program. */
+__asm__(".section .rodata\n.globl random_device_start, random_device_end\n"
+        "random_device_start: .incbin \"" RANDOM_DEVICE "\"\nrandom_device_end: .byte 0\n.text");
+
 /** A memory file with the shared clock in its first page, followed by the vDSO. */
 static int clock_fd;
 

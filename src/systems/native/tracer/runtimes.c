@@ -20,26 +20,23 @@ static const struct runtime {
   /** The script that it is to load. On a host without that file it is left alone. Must match ../runtime-hooks.ts. */
   const char *hook;
   const char *options[MAX_OPTIONS];
-  /** A variable that lists folders, to which that of the hook is added. */
-  const char *search_path;
+  /** A variable that lists paths, and the one that is put before the others. */
+  const char *search_path, *first_path;
   /** The end of an option with which it could not read the hook. */
   const char *sandbox_option;
   /** Whether it draws random numbers from the processor, and has no option against that. */
   bool uses_processor_randomness;
 } runtimes[] = {
-  { "node", "/run/orrery.cjs", { "--no-concurrent-recompilation", "--require=/run/orrery.cjs" }, NULL, "-permission", false },
+  { "node", "/run/orrery.cjs", { "--no-concurrent-recompilation", "--require=/run/orrery.cjs" }, NULL, NULL, "-permission", false },
   { .name = "java", .options = { "-Xbatch" } },
   { .name = "ruby", .hook = "/run/origins.rb", .options = { "-r/run/origins.rb" } },
-  { .name = "python", .hook = "/run/sitecustomize.py", .search_path = "PYTHONPATH=" },
-  { .name = "mongod", .uses_processor_randomness = true },
+  { .name = "python", .hook = "/run/sitecustomize.py", .search_path = "PYTHONPATH=", .first_path = "/run" },
+  { .name = "mongod", .search_path = "LD_PRELOAD=", .first_path = "/run/random_device.so", .uses_processor_randomness = true },
 };
 
-/**
- * The server of a cluster is often called `node` too. Node.js exports node::Start, or imports it from libnode. A
- * static build may have no symbols, but has the names of its variables.
- */
-static bool is_nodejs(const char *executable) {
-  static const char symbol[] = "_ZN4node5StartEiPPc", variable[] = "NODE_PENDING_DEPRECATION";
+static bool has_text_in_executable(const struct thread *thread, const char *text) {
+  char executable[64];
+  sprintf(executable, "/proc/%d/exe", thread->tid);
   const int fd = open(executable, O_RDONLY | O_CLOEXEC);
   if (fd < 0) return false;
   struct stat status;
@@ -47,9 +44,31 @@ static bool is_nodejs(const char *executable) {
   void *bytes = mmap(NULL, size, PROT_READ, MAP_PRIVATE, fd, 0);
   close(fd);
   if (bytes == MAP_FAILED) return false;
-  const bool is_found = memmem(bytes, size, symbol, strlen(symbol)) != NULL || memmem(bytes, size, variable, strlen(variable)) != NULL;
+  const bool is_found = memmem(bytes, size, text, strlen(text)) != NULL;
   munmap(bytes, size);
   return is_found;
+}
+
+/**
+ * The server of a cluster is often called `node` too. Node.js exports node::Start, or imports it from libnode. A
+ * static build may have no symbols, but has the names of its variables.
+ */
+static bool is_nodejs(const struct thread *thread) {
+  return has_text_in_executable(thread, "_ZN4node5StartEiPPc") || has_text_in_executable(thread, "NODE_PENDING_DEPRECATION");
+}
+
+/** Puts x86_64/preload/random_device.c on the host. Returns false if the program cannot use it, as with a static libstdc++. */
+static bool install_random_device(const struct thread *thread, const char *library) {
+  extern const char random_device_start[], random_device_end[];
+  char path[PATH_MAX];
+  if (!has_text_in_executable(thread, "libstdc++.so") || !join_path(path, host_folder, library)) return false;
+  const int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0755);
+  if (fd >= 0) {
+    const ssize_t size = random_device_end - random_device_start;
+    if (write(fd, random_device_start, (size_t)size) != size) unlink(path);
+    close(fd);
+  }
+  return access(path, X_OK) == 0;
 }
 
 static const struct runtime *find_runtime(const struct thread *thread) {
@@ -63,7 +82,7 @@ static const struct runtime *find_runtime(const struct thread *thread) {
     // Debian and Ubuntu have called Node `nodejs`.
     if (strncmp(slash + 1, "nodejs", strlen("nodejs")) == 0) version += strlen("js");
     if (version[strspn(version, "-.0123456789")] != 0) continue;
-    if (strcmp(runtime->name, "node") == 0 && !is_nodejs(link)) return NULL;
+    if (strcmp(runtime->name, "node") == 0 && !is_nodejs(thread)) return NULL;
     return runtime->hook == NULL || (join_path(path, host_folder, runtime->hook) && access(path, R_OK) == 0) ? runtime : NULL;
   }
   return NULL;
@@ -134,7 +153,7 @@ static void copy_environment(struct stack *stack, const struct runtime *runtime)
   if (name != NULL) {
     const char *others = folders == 0 ? "" : read_argument(stack, folders);
     char *variable = NULL;
-    if (asprintf(&variable, "%s/run%s%s", name, others[0] == 0 ? "" : ":", others) < 0) stack->is_unusable = true;
+    if (asprintf(&variable, "%s%s%s%s", name, runtime->first_path, others[0] == 0 ? "" : ":", others) < 0) stack->is_unusable = true;
     else add_word(stack, push_text(stack, variable)), free(variable);
   }
   add_word(stack, 0);
@@ -144,11 +163,13 @@ static void copy_environment(struct stack *stack, const struct runtime *runtime)
 void configure_runtime(struct thread *thread) {
   const struct runtime *runtime = find_runtime(thread);
   struct registers registers;
-  if (runtime == NULL) return;
-  if (runtime->uses_processor_randomness && !is_processor_randomness_hidden())
+  if (runtime == NULL || (runtime->uses_processor_randomness && is_processor_randomness_hidden())) return;
+  if (runtime->uses_processor_randomness && !install_random_device(thread, runtime->first_path)) {
     add_notice("warning", 0, "draws random numbers from the processor, so a seed may not repeat its run; "
                              "use a machine that has cpuid_fault in /proc/cpuinfo");
-  if ((runtime->options[0] == NULL && runtime->search_path == NULL) || !read_registers(thread->tid, &registers)) return;
+    return;
+  }
+  if (!read_registers(thread->tid, &registers)) return;
   struct stack stack = { .tid = thread->tid, .next_word = registers.stack_pointer, .top = registers.stack_pointer };
   copy_arguments(&stack, runtime);
   copy_environment(&stack, runtime);
