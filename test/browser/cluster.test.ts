@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
 import { runAndWriteReport } from '../../src/runner/pages/write-report.ts';
@@ -15,7 +16,8 @@ inBrowser(
       runAndWriteReport(testcase, testcase.build(1), dirname(testcase.file), 'again'),
     );
     const { page, complaints } = await openAt(`file://${file}`, { width: 1280, height: 720 });
-    t.regex(await page.locator('[data-headline]').innerText(), /acknowledged by db1/);
+    const headline = await page.locator('[data-headline]').innerText();
+    t.regex(headline, /acknowledged by db1/);
     t.regex(await page.locator('[data-legend]').innerText(), /no power/);
 
     await page.locator('[data-story] button', { hasText: 'power fails' }).click();
@@ -30,13 +32,16 @@ inBrowser(
     const timeline = page.locator('[data-timeline]');
     const whole = await timeline.screenshot();
     await page.getByRole('button', { name: 'Zoom to the write' }).click();
-    t.regex((await timeline.getAttribute('aria-label')) ?? '', /from \d to \d\d ms/);
+    const label = (await timeline.getAttribute('aria-label')) ?? '';
+    const [from = 0, to = 0] = (label.match(/\d+/g) ?? []).map(Number);
+    const acknowledged = Number(/ at (\d+) ms/.exec(headline)?.[1]);
+    t.true(from < acknowledged && acknowledged < to && to - from < 100, label);
     t.false(whole.equals(await timeline.screenshot()));
 
     await page.getByLabel('Host', { exact: true }).selectOption('db3');
     t.notRegex(await page.locator('[data-log]').innerText(), /db[12]/);
     t.deepEqual(complaints, []);
-    await page.evaluate(axe);
+    await page.evaluate(readFileSync(axe, 'utf8'));
     t.deepEqual(await barriers(page), []);
   },
 );
