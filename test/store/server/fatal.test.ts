@@ -1,4 +1,4 @@
-import { rmSync, writeFileSync } from 'node:fs';
+import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
@@ -52,8 +52,9 @@ test('a node that loses its folder to another process exits, even if nobody writ
   const data = join(temporaryFolder(t), 'n1');
   const { node } = await start(t, ['--data', data]);
   await node.says('listening');
-  rmSync(join(data, 'lock'));
-  writeFileSync(join(data, 'lock'), '1 1\n');
+  // In one step, since a node that looks in between reports a missing lock instead.
+  writeFileSync(join(data, 'other'), '1 1\n');
+  renameSync(join(data, 'other'), join(data, 'lock'));
   t.is(await node.ended, 3);
   t.regex(node.output, /n1 is in use by process 1,/);
 });
