@@ -1,4 +1,4 @@
-/** `FUZZ_SECONDS` gives each parser that much time, and `FUZZ_SEED` other inputs. */
+/** `FUZZ_SECONDS` gives each parser that much processor time, and `FUZZ_SEED` other inputs. */
 import test from 'ava';
 import fc from 'fast-check';
 import { listSkippedLines, parseComposeEnv, parseNodeEnv } from '../../../src/base/lib/env-file.ts';
@@ -84,12 +84,12 @@ for (const [name, [samples, parse]] of Object.entries(PARSERS))
           throw error;
       }
     });
-    const [start, deadline] = [process.cpuUsage(), performance.now() + SECONDS * 1000];
+    const start = process.cpuUsage();
     let seed = SEED;
     do
       t.notThrows(() =>
         fc.assert(property, { seed: seed++, numRuns: SECONDS > 0 ? 1000 : 100, endOnFailure: true }),
       );
-    while (t.passed && performance.now() < deadline);
+    while (t.passed && process.cpuUsage(start).user < SECONDS * 1e6);
     if (SECONDS > 0) t.log(`${process.cpuUsage(start).user / 1e6} s of processor time`);
   });
