@@ -3,6 +3,7 @@
  * other calls are passed to the kernel or refused, as call_policy.c says.
  */
 #include "fs/fs.h"
+#include "go.h"
 #include "sockets.h"
 
 #include <errno.h>
@@ -10,6 +11,7 @@
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 #include <stdio.h>
+#include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
@@ -279,13 +281,18 @@ static void add_socket_rule(void) {
   emit(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EAFNOSUPPORT, 0, 0);
 }
 
-/** Intercepts fcntl(2) only for the owner of a file and a server's locks, and ioctl(2) only for the commands of sockets (0x89…). */
+/**
+ * Intercepts fcntl(2) only for the owner of a file, and ioctl(2) only for the commands of sockets (0x89…). A server also
+ * stops at locks, and at the two calls that can change O_NONBLOCK.
+ */
 static void add_command_rules(void) {
-  const uint8_t fcntl_instructions = 14, ioctl_instructions = 12;
+  const uint8_t fcntl_instructions = 16, ioctl_instructions = 14;
+  const uint32_t for_servers = has_network() ? SECCOMP_RET_TRACE : SECCOMP_RET_ALLOW;
   emit(BPF_JMP | BPF_JEQ | BPF_K, SYS_fcntl, 0, fcntl_instructions);
   emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[1]), 0, 0);
-  return_if_equal(F_SETLK, has_network() ? SECCOMP_RET_TRACE : SECCOMP_RET_ALLOW);
-  return_if_equal(F_SETLKW, has_network() ? SECCOMP_RET_TRACE : SECCOMP_RET_ALLOW);
+  return_if_equal(F_SETLK, for_servers);
+  return_if_equal(F_SETLKW, for_servers);
+  return_if_equal(F_SETFL, for_servers);
   return_if_equal(F_SETOWN, SECCOMP_RET_TRACE);
   return_if_equal(F_GETOWN, SECCOMP_RET_TRACE);
   return_if_equal(F_SETOWN_EX, SECCOMP_RET_TRACE);
@@ -293,6 +300,7 @@ static void add_command_rules(void) {
   emit(BPF_RET | BPF_K, SECCOMP_RET_ALLOW, 0, 0);
   emit(BPF_JMP | BPF_JEQ | BPF_K, SYS_ioctl, 0, ioctl_instructions);
   emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[1]), 0, 0);
+  return_if_equal(FIONBIO, for_servers);
   emit(BPF_ALU | BPF_RSH | BPF_K, 8, 0, 0);
   return_if_equal(0x89, SECCOMP_RET_TRACE);
   // The commands of file systems (flags, extended flags, clones) would change files past the view and its undo log.
@@ -322,6 +330,22 @@ static void add_mapping_rule(void) {
   emit(BPF_RET | BPF_K, SECCOMP_RET_ALLOW, 0, 0);
 }
 
+/**
+ * Allows the epoll_pwait(2) with a timeout of 0 that Go makes before each real wait. It cannot block, and Go reads the clock
+ * between two of them, so time passes. A C library is told apart by the size of the signal mask, which Go does not set.
+ */
+static void add_go_poll_rule(void) {
+  const uint8_t instructions_below = 8;
+  emit(BPF_JMP | BPF_JEQ | BPF_K, SYS_epoll_pwait, 0, instructions_below);
+  emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[2]), 0, 0);
+  emit(BPF_JMP | BPF_JEQ | BPF_K, NETPOLL_EVENT_COUNT, 0, instructions_below - 3);
+  emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[5]), 0, 0);
+  emit(BPF_JMP | BPF_JEQ | BPF_K, sizeof(uint64_t), instructions_below - 5, 0);
+  emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[3]), 0, 0);
+  return_if_equal(0, SECCOMP_RET_ALLOW);
+  emit(BPF_RET | BPF_K, SECCOMP_RET_TRACE, 0, 0);
+}
+
 /** Returns the handler that runs when a thread enters a call, or NULL if the call goes to the kernel. */
 before_handler *find_handler(uint64_t number) {
   if (number < CALL_TABLE_SIZE && calls[number].before != NULL && (has_network() || !calls[number].is_for_servers))
@@ -348,6 +372,7 @@ void install_filter(void) {
   // A shell may have made a server's standard output a file on its disk, or its standard error.
   if (!has_network()) add_output_rule();
   if (has_network()) add_mapping_rule();
+  if (has_network()) add_go_poll_rule();
   add_socket_rule();
   add_command_rules();
   // One rule for each range of calls with the same action. The tracer refuses all beyond the last range.

@@ -1,5 +1,5 @@
 /** Virtual time: handlers for the system calls that read a clock, sleep or yield. */
-#include "tracer.h"
+#include "go.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -111,7 +111,9 @@ static enum action sleep_until(struct thread *thread, nanoseconds deadline) {
 
 /** nanosleep(duration, remaining) */
 enum action emulate_nanosleep(struct thread *thread) {
-  return sleep_until(thread, virtual_clock->now + read_timespec(thread, thread->call.arg1));
+  const nanoseconds duration = read_timespec(thread, thread->call.arg1);
+  recognize_monitor(thread, duration);
+  return sleep_until(thread, virtual_clock->now + duration);
 }
 
 /** clock_nanosleep(clock, flags, time, remaining) */

@@ -10,11 +10,15 @@
 
 #include <arpa/inet.h>
 #include <errno.h>
+#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
+
+/** The `activity_count` at which all output had been collected, or 0 if some may be left. */
+static uint64_t collected_at;
 
 static bool is_pending_for(const struct socket *socket, const struct socket *server) {
   return socket->stage == PENDING && socket->local.sin_port == server->local.sin_port &&
@@ -84,6 +88,7 @@ static void open_connection(struct socket *socket, int port) {
   while (read(socket->tracer_end, filler, sizeof filler) > 0) continue;
   socket->local.sin_port = htons(port);
   socket->stage = OPEN;
+  collected_at = 0;
 }
 
 static bool deliver_input(struct socket *socket);
@@ -218,10 +223,21 @@ static bool collect_output(struct socket *socket) {
 /** Moves pending data between the socket pairs and the simulator. Returns whether any was moved. */
 bool transfer_socket_data(void) {
   bool has_moved = false;
-  for (int i = 0; i < socket_slot_count; i++) {
+  // One poll(2) replaces a read(2) of each socket.
+  struct pollfd polled[socket_slot_count + 1];
+  int count = 0;
+  for (int i = 0; i < socket_slot_count; i++)
+    if (sockets[i].tracer_end != NO_FD) polled[count++] = (struct pollfd){ sockets[i].tracer_end, POLLIN, 0 };
+  while (count > 0 && collected_at != activity_count && poll(polled, count, 0) < 0)
+    if (errno != EINTR) end_program("network-failed", errno);
+  collected_at = activity_count;
+  for (int i = 0, next = 0; i < socket_slot_count; i++) {
     if (sockets[i].tracer_end == NO_FD) continue;
+    // The end of the input may be all that keeps a socket from being closed.
+    const bool may_have_output = polled[next++].revents != 0 || sockets[i].is_eof_pending;
     if (sockets[i].stage == OPEN && deliver_input(&sockets[i])) has_moved = true;
-    if (collect_output(&sockets[i])) has_moved = true;
+    if (may_have_output && collect_output(&sockets[i])) has_moved = true;
+    if (may_have_output && sockets[i].send_window <= 0) collected_at = 0;
   }
   if (has_moved) recheck_parked_threads();
   return has_moved;

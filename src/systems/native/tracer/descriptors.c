@@ -36,6 +36,7 @@ static bool run_to_stop(struct detour *detour, int request, int wanted) {
   for (;;) {
     siginfo_t info;
     int status = 0;
+    activity_count++;
     if (ptrace(request, detour->tid, 0, 0) != 0) return false;
     // The end of the thread is left for the main loop to collect.
     while (waitid(P_PID, detour->tid, &info, WEXITED | WSTOPPED | WNOWAIT | __WALL) != 0)

@@ -17,9 +17,22 @@
 
 /** Like fstat(2), for a descriptor of the program. Returns false if it is not open. */
 bool stat_descriptor(struct thread *thread, int descriptor, struct stat *status) {
+  // The handlers of one stop ask for the same socket several times.
+  static struct known_socket {
+    uint64_t activity_count;
+    pid_t tid;
+    int descriptor;
+    struct stat status;
+  } last;
+  if (last.activity_count == activity_count && last.tid == thread->tid && last.descriptor == descriptor) {
+    *status = last.status;
+    return true;
+  }
   char path[64];
   snprintf(path, sizeof path, "/proc/%d/fd/%d", thread->tid, descriptor);
-  return stat(path, status) == 0;
+  if (stat(path, status) != 0) return false;
+  if (S_ISSOCK(status->st_mode)) last = (struct known_socket){ activity_count, thread->tid, descriptor, *status };
+  return true;
 }
 
 /** Replaces the thread's call with an open(2) of one of the tracer's descriptors, through /proc. */

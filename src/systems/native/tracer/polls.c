@@ -2,6 +2,7 @@
  * Handles `poll`, `select`, `epoll_wait` and other calls that wait for files. None may block in the kernel,
  * so if nothing is ready, the thread is parked: it stays stopped, and retries after another thread has run.
  */
+#include "go.h"
 #include "sockets.h"
 
 #include <fcntl.h>
@@ -89,7 +90,7 @@ static enum action time_out_or_park(struct thread *thread) {
   if (timeout <= 0 && ++thread->idle_poll_count <= MAX_IDLE_POLLS) return finish_call(thread, NOTHING_READY);
   // The thread is busy-waiting. Make it sleep, so that virtual time advances.
   if (timeout <= 0) timeout = MILLISECOND;
-  return park_until(thread, timeout == NEVER ? NEVER : virtual_clock->now + timeout, NOTHING_READY);
+  return park_until(thread, timeout == NEVER ? NEVER : virtual_clock->now + round_up_go_timeout(thread, timeout), NOTHING_READY);
 }
 
 /** Returns the result if a file was ready or the call failed. Otherwise parks the thread until it retries. */

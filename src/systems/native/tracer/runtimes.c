@@ -34,7 +34,7 @@ static const struct runtime {
   { .name = "mongod", .search_path = "LD_PRELOAD=", .first_path = "/run/random_device.so", .uses_processor_randomness = true },
 };
 
-static bool has_text_in_executable(const struct thread *thread, const char *text) {
+bool has_text_in_executable(const struct thread *thread, const char *text) {
   char executable[64];
   sprintf(executable, "/proc/%d/exe", thread->tid);
   const int fd = open(executable, O_RDONLY | O_CLOEXEC);

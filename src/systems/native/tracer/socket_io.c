@@ -8,6 +8,7 @@
 #include "sockets.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <linux/sockios.h>
 #include <poll.h>
 #include <sys/ioctl.h>
@@ -199,6 +200,23 @@ static enum action attempt_on_duplicate(struct transfer *transfer) {
   return action;
 }
 
+/** Returns whether the call sets the flags of a file. A socket must then be asked again whether it blocks. */
+bool notice_flag_change(struct thread *thread) {
+  const int command = (int)thread->call.arg2;
+  if (!(thread->call.number == SYS_fcntl && command == F_SETFL) && !(thread->call.number == SYS_ioctl && command == FIONBIO)) return false;
+  struct stat status;
+  const bool is_socket = stat_descriptor(thread, (int)thread->call.arg1, &status) && S_ISSOCK(status.st_mode);
+  struct socket *socket = is_socket ? find_socket_by_inode(status.st_ino) : NULL;
+  if (socket != NULL) socket->is_known_nonblocking = false;
+  return true;
+}
+
+static bool is_socket_nonblocking(struct thread *thread, struct socket *socket) {
+  if (socket == NULL) return is_nonblocking(thread);
+  if (!socket->is_known_nonblocking) socket->is_known_nonblocking = is_nonblocking(thread);
+  return socket->is_known_nonblocking;
+}
+
 /** Reads the thread's call. Returns 0, or a negated errno. */
 static int begin_transfer(struct thread *thread, short events, struct transfer *transfer) {
   struct stat status;
@@ -210,7 +228,7 @@ static int begin_transfer(struct thread *thread, short events, struct transfer *
   if (transfer->socket != NULL && transfer->flags & (MSG_OOB | MSG_FASTOPEN)) return -EOPNOTSUPP;
   if (transfer->flags & MSG_ERRQUEUE && events == POLLIN) return -EAGAIN;
   if (thread->is_retry && thread->wait.timeout_result > 0) transfer->done = thread->wait.timeout_result;
-  transfer->may_wait = !(transfer->flags & MSG_DONTWAIT) && !is_nonblocking(thread);
+  transfer->may_wait = !(transfer->flags & MSG_DONTWAIT) && !is_socket_nonblocking(thread, transfer->socket);
   return count_messages(thread) == 0 ? 0 : read_message(thread, 0, &transfer->message);
 }
 

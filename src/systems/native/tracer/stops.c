@@ -14,7 +14,7 @@
 #include "signals.h"
 #include "spins.h"
 
-bool has_any_thread_run;
+uint64_t activity_count = 1;
 
 /** musl's WIFSTOPPED multiplies the status, which overflows an int at a system call stop. */
 bool is_stop_status(int status) {
@@ -24,7 +24,7 @@ bool is_stop_status(int status) {
 /** @param request PTRACE_CONT, or PTRACE_SYSCALL to stop again when the current system call returns */
 void resume_thread(struct thread *thread, int request, int signal) {
   thread->state = RUNNING;
-  has_any_thread_run = true;
+  activity_count++;
   ptrace(request, thread->tid, 0, (void *)(long)signal);
 }
 
@@ -58,6 +58,7 @@ static bool is_turn_over(const struct thread *thread) {
 static enum action handle_call_entry(struct thread *thread) {
   read_registers(thread->tid, &thread->call);
   record_handled_call(thread->call.number);
+  if (notice_flag_change(thread)) return CONTINUE;
   if (is_hook_call(thread)) return answer_hook(thread);
   if (ask_for_stack(thread)) return CONTINUE;
   if (is_range_lock(thread)) return is_watched_call(thread) ? follow_call(thread, CONTINUE) : CONTINUE;

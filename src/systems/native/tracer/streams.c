@@ -149,8 +149,9 @@ static bool read_pipe(int fd, struct buffer *buffer) {
 /** Collects the output that went through the pipes rather than through an intercepted call. */
 static void drain_output_pipes(void) {
   // Skip the reads if nothing can have been written.
-  if (!has_any_thread_run) return;
-  has_any_thread_run = false;
+  static uint64_t drained_at;
+  if (drained_at == activity_count) return;
+  drained_at = activity_count;
   read_pipe(stderr_pipe[0], &piped_stderr);
   read_pipe(stdout_pipe[0], &piped_stdout);
   // The pipes are drained before each write to standard error, so what that has is the older part.
@@ -185,7 +186,7 @@ static bool read_blocking_pipe(const int pipe[2], struct buffer *buffer) {
 bool unblock_output_writer(void) {
   const bool had_stdout = read_blocking_pipe(stdout_pipe, &piped_stdout);
   const bool had_stderr = read_blocking_pipe(stderr_pipe, &piped_stderr);
-  has_any_thread_run = true;
+  activity_count++;
   check_output_limit(pending_output.size + piped_stdout.size + piped_stderr.size);
   return had_stdout || had_stderr;
 }

@@ -3,6 +3,7 @@
  * return yet is parked: it stays stopped until it is woken, its file is ready, or its virtual deadline
  * passes.
  */
+#include "go.h"
 #include "hand_offs.h"
 
 #include <unistd.h>
@@ -52,6 +53,7 @@ void remove_thread(struct thread *thread) {
   if (thread->stat_fd > 0) close(thread->stat_fd);
   close_awaited_file(thread);
   thread->tid = FREE_SLOT_TID;
+  activity_count++;
 }
 
 /** Makes the thread's current system call return `result`. At entry, this also skips the call. */
@@ -144,10 +146,14 @@ static struct thread *choose_thread(void) {
   return chosen;
 }
 
+static nanoseconds get_wake_time(const struct thread *thread) {
+  return thread->state == PARKED ? thread->wait.deadline + get_monitor_oversleep(thread) : NEVER;
+}
+
 static nanoseconds next_deadline(void) {
   nanoseconds next = next_timer_deadline();
   for_each_thread(thread) {
-    if (thread->state == PARKED && thread->wait.deadline < next) next = thread->wait.deadline;
+    if (get_wake_time(thread) < next) next = get_wake_time(thread);
     if (thread->delay_end > virtual_clock->now && thread->delay_end < next) next = thread->delay_end;
   }
   return next;
@@ -156,8 +162,7 @@ static nanoseconds next_deadline(void) {
 static void expire_deadlines(void) {
   fire_timers();
   for_each_thread(thread)
-    if (thread->state == PARKED && thread->wait.deadline <= virtual_clock->now)
-      wake_thread(thread, thread->wait.timeout_result);
+    if (get_wake_time(thread) <= virtual_clock->now) wake_thread(thread, thread->wait.timeout_result);
 }
 
 /** Prepares a parked thread to retry its call, because the awaited event may have happened. */

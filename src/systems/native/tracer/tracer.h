@@ -64,6 +64,9 @@ struct thread {
   bool is_retry;
   /** The number of consecutive polls that found nothing. Used to detect busy-waiting. */
   int idle_poll_count;
+  /** For go.c: whether it is the monitor of a Go program, and the address of the call with which the monitor sleeps. */
+  enum { MONITOR_UNKNOWN, NOT_MONITOR, GO_MONITOR } monitor;
+  uint64_t monitor_sleep_address;
   /** The vfork(2) child that borrows this thread's memory until it exits or calls execve. */
   pid_t vfork_child;
   /** Where to write the virtual id before the thread first runs (CLONE_CHILD_SETTID), or 0. */
@@ -152,8 +155,8 @@ nanoseconds run_until_idle(void);
 /* stops.c */
 /** The virtual duration of a system call. Not 0, so that a loop that polls a clock sees time pass. */
 static const nanoseconds CALL_TIME = 100;
-/** Whether any thread has run since the output was last read. */
-extern bool has_any_thread_run;
+/** Grows whenever a thread runs or ends. While it stays the same, the program cannot have written or closed anything. */
+extern uint64_t activity_count;
 bool is_stop_status(int status);
 void resume_thread(struct thread *thread, int request, int signal);
 void run_thread(struct thread *thread);
@@ -357,6 +360,7 @@ bool has_network(void);
 void apply_records(char *bytes, size_t size);
 bool transfer_socket_data(void);
 void flush_sockets(void);
+bool notice_flag_change(struct thread *thread);
 
 /* protocol.c */
 void use_pipes(int new_requests_fd, int new_replies_fd);
