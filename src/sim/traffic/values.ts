@@ -22,8 +22,12 @@ export function toLine(text: string): string {
   return cut(text.replaceAll(/\s+/g, ' ').trim(), MAX_SUMMARY_LENGTH);
 }
 
+const HEX_OF_BYTE = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
+
 export function toHex(bytes: string): string {
-  return Array.from(bytes, (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0')).join('');
+  let text = '';
+  for (let index = 0; index < bytes.length; index += 1) text += HEX_OF_BYTE[bytes.charCodeAt(index)];
+  return text;
 }
 
 /** Decodes UTF-8. Bytes that are not valid stay as they are. */
@@ -45,8 +49,12 @@ export function isText(text: string): boolean {
 
 /** Formats bytes as text if they are text, and otherwise in hexadecimal. */
 export function formatBytes(bytes: string, maxLength = MAX_VALUE_LENGTH): string {
-  const text = cut(decodeUtf8(bytes.slice(0, (maxLength + 1) * MAX_CHARACTER_BYTES)), maxLength);
-  return isText(text) ? text : cut(`\\x${toHex(bytes.slice(0, maxLength))}`, maxLength);
+  // A control character of ASCII shows that it is no text, without decoding.
+  if (!/[^\t\n\r\x20-\uffff]/.test(bytes.slice(0, maxLength))) {
+    const text = cut(decodeUtf8(bytes.slice(0, (maxLength + 1) * MAX_CHARACTER_BYTES)), maxLength);
+    if (isText(text)) return text;
+  }
+  return cut(`\\x${toHex(bytes.slice(0, Math.ceil(maxLength / 2)))}`, maxLength);
 }
 
 /** Formats milliseconds since 1970 as in ISO 8601. Source: Howard Hinnant, `civil_from_days`. */
