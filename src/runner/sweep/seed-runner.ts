@@ -1,4 +1,5 @@
 /** Runs the seeds of a sweep. Real programs may not follow the seed, so some of their runs are made twice. */
+import { getOrAdd } from '../../check/collections.ts';
 import { isDeepStrictEqual } from 'node:util';
 import { must } from '../../base/lib/assert.ts';
 import { withoutSnapshots } from '../../systems/native/snapshot/host-snapshots.ts';
@@ -16,13 +17,13 @@ export interface SeedRunnerOptions {
 
 /**
  * Returns the function that runs the seeds of one process. For a testcase with commands, it repeats the first seed
- * that it gets, and every seed that fails.
+ * with each kind of failure.
  */
 export function createSeedRunner(
   testcases: readonly SweptTestcase[],
   { checksSetUp = true, onRepeat }: SeedRunnerOptions = {},
 ): RunSeed {
-  const begun = new Set<number>();
+  const failuresByTestcase = new Map<number, Set<string>>();
   return (index, seed) => {
     const { kind, build } = must(testcases[index], 'testcase', index);
     let hasCommands = false;
@@ -35,12 +36,13 @@ export function createSeedRunner(
       },
     };
     const outcome = runSeed(testcase, seed);
-    const isFirst = !begun.has(index);
-    begun.add(index);
-    if (!hasCommands || (outcome.verdict === 'passed' && !isFirst)) return outcome;
+    const repeatsSetUp = checksSetUp && !failuresByTestcase.has(index);
+    const known = getOrAdd(failuresByTestcase, index, () => new Set());
+    if (!hasCommands || (!repeatsSetUp && outcome.failures.every((failure) => known.has(failure)))) return outcome;
+    for (const failure of outcome.failures) known.add(failure);
     onRepeat?.();
     const repeat = (): SeedOutcome => runSeed(testcase, seed);
-    const second = isFirst && checksSetUp ? withoutSnapshots(repeat) : repeat();
+    const second = repeatsSetUp ? withoutSnapshots(repeat) : repeat();
     return isDeepStrictEqual(second, outcome) ? outcome : { ...outcome, isUnrepeatable: true };
   };
 }
