@@ -1,0 +1,30 @@
+import { mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import test from 'ava';
+import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
+import { prepareTestcase } from '../../../../src/runner/open/load.ts';
+import { runAndJudge } from '../../../../src/runner/run/judge-run.ts';
+import { dropSnapshots } from '../../../../src/runner/run/snapshots.ts';
+import { needs, TRACER } from '../../../needs.ts';
+import { compileRaft, RAFT_BUGS, RAFT_FOLDER } from './raft-store.ts';
+
+const folder = realpathSync(mkdtempSync(join(tmpdir(), 'orrery-raft-')));
+test.after.always(() => rmSync(folder, { recursive: true }));
+
+/** Runs a scenario beside the compiled store, and lists the checkers that do not pass. */
+async function findFailures(text: string): Promise<string[]> {
+  compileRaft(folder);
+  const scenario = prepareTestcase({ file: join(folder, 'run.yaml'), text }).build(1);
+  const { judged } = await runInMacrotask(() => runAndJudge(scenario));
+  dropSnapshots(scenario);
+  return judged.rows.filter(({ met }) => !met).map(({ checker, verdict }) => `${checker}: ${verdict}`);
+}
+
+for (const bug of RAFT_BUGS) {
+  needs(TRACER, 'cc').serial(`the scenario of ${bug} fails only with that bug`, async (t) => {
+    const text = readFileSync(join(RAFT_FOLDER, 'scenarios', `${bug}.yaml`), 'utf8');
+    t.deepEqual(await findFailures(text), []);
+    t.deepEqual(await findFailures(text.replace('./raft', `./raft --bug ${bug}`)), ['register: broken']);
+  });
+}
