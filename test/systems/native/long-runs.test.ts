@@ -36,8 +36,10 @@ traced('a sweep runs one seed of a real program twice', 'sed --version', (t) => 
   t.deepEqual(sweepNode(t, LEAVE_SEED, 'holds'), { status: 0, warnedOf: 'seed 1', runs: 4 });
 });
 
-traced('a sweep runs every failing seed of a real program again', 'sed --version', (t) => {
-  t.deepEqual(sweepNode(t, LEAVE_SEED, 'broken'), { status: 1, warnedOf: 'seeds 1, 2, 3', runs: 6 });
+traced('a sweep repeats one seed of a real program for each kind of failure', 'sed --version', (t) => {
+  t.deepEqual(sweepNode(t, LEAVE_SEED, 'broken'), { status: 1, warnedOf: 'seed 1', runs: 4 });
+  const failLater = '[ $(wc -l <"$(dirname "$0")/starts") -le 2 ] || exit 1';
+  t.deepEqual(sweepNode(t, failLater, 'holds'), { status: 1, warnedOf: undefined, runs: 5 });
 });
 
 traced('a long run shows its time and its busiest host on a terminal', 'script -V', (t) => {
