@@ -84,9 +84,10 @@ export function toStoreAnswer(
   operation: ClientRequest,
   { status, body }: StoreResponse,
 ): Answer | undefined {
-  const json = tryParseJson(body) as Json | undefined;
+  // A failed parse costs a stack trace, so only a route that looks at fields pays for one.
+  const readJson = (): Json | undefined => tryParseJson(body) as Json | undefined;
   const hasField = ([path, wanted]: readonly [string, Json]): boolean => {
-    const found = findField(json, path, operation);
+    const found = findField(readJson(), path, operation);
     return typeof wanted === 'string' && typeof found === 'string'
       ? toRegExp(wanted, operation).test(found)
       : found === wanted;
@@ -99,7 +100,7 @@ export function toStoreAnswer(
         (pattern.body === undefined || toRegExp(pattern.body.trim(), operation).test(body.trim())) &&
         Object.entries(pattern.json ?? {}).every(hasField) &&
         (pattern.lacks === undefined ||
-          (json !== undefined && findField(json, pattern.lacks, operation) === undefined)),
+          (readJson() !== undefined && findField(readJson(), pattern.lacks, operation) === undefined)),
     );
   if (matches(route.refused, [status])) return { kind: 'failed', reason: 'unavailable' };
   // A server error may say `found: false` too, and proves nothing about the key.
@@ -110,7 +111,7 @@ export function toStoreAnswer(
   if (route.value === undefined) return { kind: 'ok', value: body };
   const value = route.value.includes('{value}')
     ? toRegExp(route.value.trim(), operation).exec(body.trim())?.[1]
-    : findField(json, route.value, operation);
+    : findField(readJson(), route.value, operation);
   return typeof value === 'string' || typeof value === 'number'
     ? { kind: 'ok', value: `${value}` }
     : undefined;

@@ -71,7 +71,7 @@ export class SimulatedSocket extends Duplex implements SocketHandler {
   /** For a TLS socket, the plain socket that it was upgraded from. */
   readonly #handle = new Handle();
   /** Where the program has connected to, and from where in its code. */
-  #opening: { readonly target: string; readonly site: Error } | undefined;
+  #opening: { readonly target: string; readonly site: Error | undefined } | undefined;
   #plainSocket: SimulatedSocket | undefined;
   /** Where the first of the bytes that wait in the stream were written. */
   #origin: Origin | undefined;
@@ -121,7 +121,9 @@ export class SimulatedSocket extends Duplex implements SocketHandler {
     const { process, autoSelect } = this.#network;
     const { lookup, family, hints, localAddress } = options;
     const hostname = options.host || 'localhost';
-    this.#opening = { target: `${hostname}:${port}`, site: new Error() };
+    // A workload without an adapter connects for each request, and has no code of the user to point at.
+    const hasUserCode = process.plan.use !== 'workload' || process.plan.adapter !== undefined;
+    this.#opening = { target: `${hostname}:${port}`, site: hasUserCode ? new Error() : undefined };
     const all = (options.autoSelectFamily ?? autoSelect.isEnabled) && !family && !localAddress;
     const attemptTimeoutMs = options.autoSelectFamilyAttemptTimeout ?? autoSelect.attemptTimeoutMs;
     lookUp(process, hostname, { lookup, family, hints, all }, (result) => {
@@ -278,7 +280,7 @@ export class SimulatedSocket extends Duplex implements SocketHandler {
     const { process } = this.#network;
     const peer = this.#connection && process.kernel.names.getName(this.#connection.remoteHost);
     if (this.#opening === undefined) return `on a connection with ${peer ?? 'a peer'}`;
-    const line = process.findUserLine(this.#opening.site);
+    const line = this.#opening.site ? process.findUserLine(this.#opening.site) : '';
     return `on the connection to ${this.#opening.target}${peer ? ` (${peer})` : ''}${line && `, opened at ${line}`}`;
   }
 
