@@ -22,7 +22,8 @@ export class BenchHistory {
   /** What this figure was lately, the latest last. */
   of(what: string): readonly number[] {
     const found = this.#past.flatMap(({ figures }) => figures.filter((figure) => figure.what === what));
-    return found.slice(-SHOWN).map(({ value }) => value);
+    // JSON has null in place of Infinity.
+    return found.slice(-SHOWN).map(({ value }) => value ?? Infinity);
   }
 
   add(run: Past & { readonly node: string; readonly at: string }): void {

@@ -6,6 +6,8 @@ import { benchAntiEntropy } from './anti-entropy.ts';
 import { benchBroadcast } from './broadcast.ts';
 import { benchCheck } from './check.ts';
 import { benchCheckFiles } from './check-files.ts';
+import { benchClusterCost } from './cluster-cost.ts';
+import { benchClusters } from './clusters.ts';
 import { benchColdStart } from './cold-start.ts';
 import { benchDecoding } from './decoding.ts';
 import { BenchHistory } from './history.ts';
@@ -32,7 +34,9 @@ import { benchWorkloads } from './workloads.ts';
 
 const FOLDER = join(repositoryRoot, 'out/bench');
 
-const BENCHMARKS: Readonly<Record<string, () => readonly Figure[] | Promise<readonly Figure[]>>> = {
+const BENCHMARKS: Readonly<
+  Record<string, () => readonly Figure[] | Promise<readonly Figure[]> | AsyncIterable<Figure>>
+> = {
   start: benchColdStart,
   simulation: benchSimulation,
   swarm: benchSwarm,
@@ -57,6 +61,8 @@ const BENCHMARKS: Readonly<Record<string, () => readonly Figure[] | Promise<read
   packages: benchPackages,
   snapshots: benchSnapshots,
   race: benchRace,
+  clusters: benchClusters,
+  'cluster-cost': benchClusterCost,
   workloads: benchWorkloads,
 };
 
@@ -69,7 +75,7 @@ const history = new BenchHistory(join(FOLDER, 'history.ndjson'));
 const figures: Figure[] = [];
 for (const [name, bench] of Object.entries(BENCHMARKS)) {
   if (asked.length > 0 && !asked.includes(name)) continue;
-  for (const figure of await bench()) {
+  for await (const figure of await bench()) {
     process.stdout.write(`${line(figure)}\n`);
     figures.push(figure);
   }

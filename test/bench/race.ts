@@ -1,12 +1,11 @@
 /** `orrery race` with one worker, beside release 0.3.0. It needs `perf`, since `time` misses traced processes. */
 
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { buildReleased } from '../store/server/build-released.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
+import { startCounted } from './counted-command.ts';
 import type { Figure } from './measure.ts';
 import { installMarket } from './snapshots.ts';
 
@@ -64,21 +63,13 @@ export async function benchRace(): Promise<readonly Figure[]> {
 
 /** Returns the CPU seconds of all processes: in all, and until the first finding. */
 async function search(cwd: string, program: string, words: readonly string[], expected: string) {
-  const counts = join(cwd, 'counts.csv');
-  const readSeconds = (): number =>
-    [...readFileSync(counts, 'utf8').matchAll(/,([\d.]+),msec,task-clock/g)].reduce(
-      (sum, [, ms]) => sum + Number(ms) / 1000,
-      0,
-    );
-  const perf = ['stat', '-e', 'task-clock', '-x,', '-I', '200', '-o', counts];
   const command = [program, 'race', ...words, '--workers', '1', '--time', '1h'];
-  const child = spawn('perf', [...perf, ...command], { cwd, stdio: ['ignore', 'pipe', 'ignore'] });
   let [text, first] = ['', Infinity];
-  createInterface(child.stdout).on('line', (line) => {
+  const { readSeconds, ended } = startCounted(cwd, command, (line) => {
     if (line.startsWith('RACE')) first = Math.min(first, readSeconds());
     text += `${line}\n`;
   });
-  await once(child, 'close');
+  await ended;
   if (!text.includes(expected) || /for lack of time|accept the key/.test(text))
     throw new Error(`the search is incomplete, or has missed the bug:\n${text}`);
   const [runCount, scheduleCount] = [
