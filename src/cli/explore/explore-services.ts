@@ -1,6 +1,8 @@
 import type { ExitStatus } from '../../base/os/exit-status.ts';
-import type { ExploreFinding } from '../../runner/explore/explore-faults.ts';
+import type { ExploreFinding } from '../../runner/explore/search.ts';
+import { isCalm } from '../../runner/explore/trial.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
+import { formatLabeled, listGaps } from '../../runner/report/terminal/coverage.ts';
 import {
   formatExploreFinding,
   formatFaultExploration,
@@ -44,13 +46,12 @@ export async function exploreServices(
     );
   });
   const failing = exploration.findings.filter(({ isAccepted }) => !isAccepted);
-  const hasFailedClient = failing.some(
-    ({ checker, trial }) => checker === 'clients' && trial.faults.length > 0,
-  );
+  const hasFailedClient = failing.some(({ checker, trial }) => checker === 'clients' && !isCalm(trial));
   const lines = [
     '',
     ...formatFaultExploration(exploration, paint),
     ...(failing.length > 0 && !terminal.settings.signal.aborted ? [paint.faint(`  ${SHRUNK_HINT}`)] : []),
+    ...(failing.length === 0 ? listGaps(scenario).flatMap((gap) => formatLabeled('note', gap)) : []),
     ...(hasFailedClient ? [`  ${STATUS_HINT}`] : []),
   ];
   terminal.warnOfUnusedKeys('explore');

@@ -1,4 +1,5 @@
 /** One run of an exploration, reduced to what the search needs. */
+
 import type { Act } from '../../sim/scenario/act.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../sim/scenario/expand/expansion.ts';
 import {
@@ -16,13 +17,19 @@ import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error
 import { findErrorLine, toFileAndLine } from '../run/error-line.ts';
 import { withoutIdleRows } from '../run/idle-rows.ts';
 import { fingerprint, type JudgedRow, judge } from '../run/judge.ts';
+import type { Coverage } from '../run/recovery/coverage.ts';
 import { simulate } from '../run/simulate.ts';
 import type { Terrain } from './fault-menu.ts';
+import type { Moment } from './rounds/moments.ts';
+import type { RoundsPlan } from './rounds/plan.ts';
+import { withRoundsPlan } from './rounds/plan.ts';
 import { listTargets, listTimeouts, type Target } from './targets.ts';
 
 export interface Trial {
   readonly seed: number;
   readonly faults: readonly AimedFault[];
+  /** For a scenario with rounds, in place of `faults`. */
+  readonly rounds?: RoundsPlan;
 }
 
 export interface TrialFailure {
@@ -50,6 +57,10 @@ export interface TrialResult {
   /** All that can make a run new: its kinds of points, and its lines of output without their numbers. */
   readonly features: readonly string[];
   readonly terrain: Terrain;
+  /** If the run has chosen its faults itself: the trial that repeats it, and its kinds of rare moments. */
+  readonly played?: Trial;
+  readonly moments?: readonly Moment[];
+  readonly tested?: Coverage | undefined;
 }
 
 /** How many points after a fault count as the recovery from it. */
@@ -60,8 +71,13 @@ const MAX_FEATURE_LENGTH = 60;
 const CONNECTION_ERROR =
   /\bE(?:CONNRESET|CONNREFUSED|PIPE|TIMEDOUT|NOTFOUND)\b|fetch failed|terminat(?:ed|ing)\b|socket hang up|(?:connection|socket) (?:is )?(?:closed|lost|reset|refused)/i;
 
-/** Returns the scenario with the trial's faults in place of those of a swarm. It also fails by a hang. */
-export function withTrial(scenario: Scenario, { faults }: Trial): Scenario {
+export function isCalm({ faults, rounds }: Trial): boolean {
+  return rounds === undefined ? faults.length === 0 : rounds.kind === 'calm';
+}
+
+/** Returns the scenario with the trial's faults in place of those of a swarm. Without rounds, it also fails by a hang. */
+export function withTrial(scenario: Scenario, { faults, rounds }: Trial): Scenario {
+  if (rounds !== undefined) return withRoundsPlan(scenario, rounds);
   const ownActs = scenario.acts.filter(({ number }) => number < FIRST_SWARM_ACT_NUMBER);
   const lastEntry = Math.max(0, ...ownActs.map(({ number }) => Math.floor(number / NUMBERS_PER_ENTRY)));
   const acts = faults.map(
@@ -208,7 +224,7 @@ function describeViolation(row: JudgedRow): TrialFailure | undefined {
   return { key: fingerprint(row), checker, text: witness.why, place: toFileAndLine(place) };
 }
 
-function describeError({ message, facts }: CustomProtocolError, { hosts }: Scenario): TrialFailure {
+export function describeError({ message, facts }: CustomProtocolError, { hosts }: Scenario): TrialFailure {
   const [firstLine = ''] = message.split('\n');
   // The first line on a command only has its exit status.
   const cause = findErrorLine(facts.errorOutput ?? '');

@@ -6,7 +6,7 @@ import { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { isAtomicWorkload } from '../../sim/scenario/workload.ts';
+import { FIRST_PROBE_ID, isAtomicWorkload } from '../../sim/scenario/workload.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Hosting } from '../../sim/world/hosting.ts';
 import { Simulation } from '../../sim/world/simulation.ts';
@@ -172,8 +172,8 @@ function startClients(scenario: Scenario, world: World<ServingNode>, queue: Requ
     ...(queue instanceof WorkloadRequests
       ? { hosts: queue.targets, waitsForHost: recoveryTicks === undefined }
       : { hosts: hosts.map(({ number }) => number) }),
-    // The scenario's scripted requests take the first IDs.
-    firstRequestId: acts.filter((act) => act.kind === 'request').length,
+    // The scenario's scripted requests take the first IDs, except those that a search adds while the run goes on.
+    firstRequestId: acts.filter((act) => act.kind === 'request' && act.request < FIRST_PROBE_ID).length,
     lastTick,
   });
   queue.setClients(clients);

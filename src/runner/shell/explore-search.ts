@@ -1,15 +1,14 @@
 /** `explore` for services, with its workers and files. */
+
 import { join } from 'node:path';
 import { must } from '../../base/lib/assert.ts';
+import { formatCount } from '../../base/lib/words.ts';
 import { Budget } from '../../base/os/budget.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
 import { runInOrder } from '../../base/os/run-in-order.ts';
-import {
-  type ExploreFinding,
-  exploreFaults,
-  type FaultExploration,
-  nameFailure,
-} from '../explore/explore-faults.ts';
+import { exploreFaults } from '../explore/explore-faults.ts';
+import { exploreRounds } from '../explore/rounds/explore-rounds.ts';
+import { type ExploreFinding, type FaultExploration, nameFailure } from '../explore/search.ts';
 import { withTrial } from '../explore/trial.ts';
 import { formatMovedScenario } from '../open/moved-scenario.ts';
 import { formatRunCommand } from '../open/run-command.ts';
@@ -50,10 +49,13 @@ export async function searchFaults(
     search.junitFile,
     (report) => formatExploreJUnit(testcase.name, report),
   );
+  const { roundLimits } = testcase.build(seed);
+  const explore: typeof exploreFaults = (options) =>
+    roundLimits ? exploreRounds(options, roundLimits) : exploreFaults(options);
   const budget = new Budget(search.timeLimitMs, signal);
   const workers = createWorkers('explore', testcase, seed, search);
   try {
-    const exploration = await exploreFaults({
+    const exploration = await explore({
       seed,
       signal,
       accepted,
@@ -65,7 +67,8 @@ export async function searchFaults(
       isOutOfBudget: (runCount) => runCount >= search.maxRuns || budget.isSpent,
       patience: RANDOM_PATIENCE,
       ignores: ({ checker }) => search.ignoresStatus && checker === 'clients',
-      onProgress: (done, planned) => search.onProgress?.(() => `${done} of ${planned}  runs`),
+      onProgress: (done, planned) =>
+        search.onProgress?.(() => (roundLimits ? formatCount(done, 'run') : `${done} of ${planned}  runs`)),
       onFinding: (finding, soFar) => {
         const failing = withTrial(testcase.build(finding.trial.seed), finding.trial);
         writeFile(

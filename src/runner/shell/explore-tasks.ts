@@ -1,5 +1,7 @@
 /** What a worker of `explore` does: it runs trials, and shrinks those that fail. */
+
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
+import { runRounds } from '../explore/rounds/run-rounds.ts';
 import { runTrial, type Trial, type TrialResult, withTrial } from '../explore/trial.ts';
 import type { Testcase } from '../open/testcase.ts';
 import { dropSnapshots } from '../run/snapshots.ts';
@@ -22,7 +24,7 @@ export function createExploreExecutor(testcase: Testcase, seed: number): Explore
     run: ({ trial, shrink }) =>
       runInMacrotask(() => {
         const scenario = testcase.build(trial.seed);
-        if (shrink === undefined) return { result: runTrial(scenario, trial) };
+        if (shrink === undefined) return { result: (trial.rounds ? runRounds : runTrial)(scenario, trial) };
         return {
           shrunk: shrinkSeed(
             { ...testcase, build: () => withTrial(scenario, trial) },

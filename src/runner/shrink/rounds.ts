@@ -33,12 +33,34 @@ const getEnd = (round: Round): number => Math.max(0, ...round.map(({ at }) => at
 /** Mostly one round is enough, and a run with one round is short. */
 export function removeRounds(search: ShrinkSearch): void {
   const scenario = search.best;
+  // The faults of an aimed run follow each other without a rest, and each depends on the time of those before it.
+  if (hasProbes(scenario)) return removeLastFaults(search);
   const rounds = listRounds(scenario);
   const fails = (kept: readonly Round[]): boolean => search.keepIfFails(keepRounds(scenario, rounds, kept));
   if (rounds.length < 2 || rounds.some((round) => fails([round]))) return;
   // Up to its heal, a run of the first rounds is the very run that has failed.
   const count = minimizeNumber(rounds.length, 2, (length) => fails(rounds.slice(0, length)));
   ddmin(rounds.slice(0, count), fails);
+}
+
+function hasProbes({ acts }: Scenario): boolean {
+  return acts.some((act) => act.kind === 'request' && act.viaWorkload);
+}
+
+/** Keeps as few of the first faults as it can. Up to the last of them, the run is the very one that has failed. */
+function removeLastFaults(search: ShrinkSearch): void {
+  const scenario = search.best;
+  const groups = groupActs(scenario).filter((group) => !isHealing(group));
+  const starts = [...new Set(groups.flatMap(([act]) => (act && act.kind !== 'request' ? [act.at] : [])))];
+  minimizeNumber(starts.length, Math.min(1, starts.length), (count) => {
+    const kept = new Set(groups.filter((group) => getStart(group) < (starts[count] ?? Infinity)).flat());
+    return search.keepIfFails(
+      withFaults(
+        scenario,
+        scenario.acts.filter((act) => kept.has(act)),
+      ),
+    );
+  });
 }
 
 /** Cuts out the time of the other rounds, in whole intervals, so that a fault meets the requests as it did before. */

@@ -67,7 +67,7 @@ export function createFirstWrite({ kind }: WorkloadPlan, key: Key, value: string
 }
 
 /** With `once`, a value is random enough to be found by its bytes in packets and files. */
-function drawValue(
+export function drawValue(
   plan: WorkloadPlan,
   stream: RandomStream,
   client: number,

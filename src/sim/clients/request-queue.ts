@@ -70,7 +70,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
 
   /** Sends a request that is scripted in the scenario. Called by the simulator at the request's tick. */
   sendScripted({ request, operation, expected }: Extract<Act, { kind: 'request' }>, host: ServingHost): void {
-    this.#recordRequest(host, request, operation, expected);
+    this.recordRequest(host, request, operation, expected);
     const clientRequest: ClientInput = { kind: 'requested', request: requestId(request), operation };
     this.#world.deliverRequest(host, (node, now) => node.request(clientRequest, now));
   }
@@ -83,7 +83,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
     const host = this.#world.host(hostNumber);
     for (const { client, request, operation } of operations) {
       this.#clientByRequest.set(request, client);
-      this.#recordRequest(host, request, operation, writtenValue(operation), client);
+      this.recordRequest(host, request, operation, writtenValue(operation), client);
     }
     this.deliverOperations(host, operations);
   }
@@ -207,7 +207,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
   }
 
   /** @param expected the value that a scripted read must return, or that a workload client writes */
-  #recordRequest(
+  protected recordRequest(
     host: Host,
     id: number,
     operation: Operation,

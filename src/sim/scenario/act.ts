@@ -48,6 +48,8 @@ export type Action =
       readonly absent?: true;
       /** The number of the host that receives the request. Defaults to a random live host. */
       readonly by?: number;
+      /** For services: an additional client of the workload sends it, by the adapter or the routes. */
+      readonly viaWorkload?: true;
     }
   /** A client calls a program that speaks the Maelstrom protocol. */
   | ({ readonly kind: 'call' } & ProgramCall);

@@ -60,6 +60,7 @@ export function buildScenario(parsedFile: ScenarioFile, seed: number, failover?:
     acts: expandActs(file, context, heal),
     heal: heal === undefined ? undefined : { at: heal.at, convergeTicks: heal.convergeTicks },
     ...(file.services && file.swarm && file.heal === undefined && { hasDefaultHeal: true }),
+    ...(file.services && file.roundLimits && { roundLimits: file.roundLimits }),
     endTick,
     ...(file.recovery !== undefined && { recoveryTicks: file.recovery }),
     expectations: file.expect,

@@ -6,6 +6,7 @@ import type { Expectation } from './expectation.ts';
 import type { LatencyShape } from './faults/links/latency-shape.ts';
 import type { ServiceName } from './maelstrom/services.ts';
 import type { CustomProtocol } from './protocol-program.ts';
+import type { RoundLimits } from './rounds/limits.ts';
 import type { ProcessPlan, RacePlan, RaceSettings, StartupPlan } from './services.ts';
 import type { WorkloadPlan } from './workload.ts';
 
@@ -43,6 +44,8 @@ export interface Scenario {
   readonly heal: { readonly at: number; readonly convergeTicks: number } | undefined;
   /** Whether `heal` is the default of a swarm of services. Not part of a scenario file. */
   readonly hasDefaultHeal?: true;
+  /** Set if the faults of services were drawn in rounds. Not part of a scenario file. */
+  readonly roundLimits?: RoundLimits;
   /** The first tick that is not simulated, unless final reads follow. */
   readonly endTick: number;
   /**

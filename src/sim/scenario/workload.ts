@@ -126,6 +126,8 @@ export function getLeaseTicks({ ttl, timeoutTicks }: WorkloadPlan): number {
 }
 
 export const MAX_OPERATIONS = 10_000_000;
+/** The requests that a search aims at a cluster have IDs that no workload reaches. */
+export const FIRST_PROBE_ID = 10 * MAX_OPERATIONS;
 
 /** Returns the least time between two requests of a client. */
 export function getRequestInterval({ loop }: WorkloadPlan): number {

@@ -1,3 +1,4 @@
+import type { Act } from '../scenario/act.ts';
 import type { Survey } from '../scenario/faults/aimed/aimed-fault.ts';
 
 /** How a tool runs a scenario. None of this is part of the scenario, or saved with it. */
@@ -11,6 +12,11 @@ export interface SimulationOptions {
   readonly snapshotTicks?: ReadonlySet<number>;
   /** Gets the places for aimed faults that the run passes. */
   readonly survey?: Survey;
+  /**
+   * Asked in each tick, counted as the scenario counts, for acts to run after the planned ones. A scenario that has
+   * them in its plan runs in the same way.
+   */
+  readonly improvise?: (tick: number) => readonly Act[];
   /** Whether the tool drives the run, and itself decides on delays and hangs. */
   readonly isDriven?: true;
   /** For a run whose trace and digest nobody reads. Its course is the same. */

@@ -105,6 +105,8 @@ export class Simulation<Node extends HostedNode> {
       this.#nextActIndex += 1;
       act = acts[this.#nextActIndex];
     }
+    if (this.#options.improvise === undefined) return;
+    for (const improvised of this.#options.improvise(tick)) this.#actRunner.run(improvised);
   }
 
   /** Simulates all remaining ticks. */

@@ -1,11 +1,15 @@
 import { must } from '../../base/lib/assert.ts';
 import { requestId } from '../../base/model/ids.ts';
+import type { Operation } from '../../base/model/operation.ts';
 import type { AtomicClientsWorld, CallEvent, CallOutcome } from '../../sim/clients/atomic-clients.ts';
 import type { ClientOperation } from '../../sim/clients/clients.ts';
 import type { Route } from '../../sim/clients/cluster-client.ts';
+import { numberSession } from '../../sim/clients/cluster-client.ts';
 import type { LeaderWorld } from '../../sim/clients/leader-watch.ts';
 import { RequestQueue } from '../../sim/clients/request-queue.ts';
+import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { AdapterCall, WorkloadProgram } from '../../sim/kernel/program.ts';
+import type { Act } from '../../sim/scenario/act.ts';
 import type { CallBody } from '../../sim/scenario/maelstrom/call-workload.ts';
 import type { Answer } from '../../sim/scenario/protocol.ts';
 import { hasAdapter, listTargetHosts, type Scenario } from '../../sim/scenario/scenario.ts';
@@ -17,6 +21,15 @@ import type { Host } from '../../sim/world/host.ts';
 import type { World } from '../../sim/world/world.ts';
 import { fromCall, fromOperation, LEADS_CALL } from './adapter-functions.ts';
 import { type KernelNode, replyOnce } from './kernel-node.ts';
+
+/** Begins work in the workload's program, and returns what aborts it. */
+type Start<Outcome> = (
+  program: WorkloadProgram,
+  route: Route,
+  reply: (outcome: Outcome) => void,
+) => () => void;
+
+const TIMED_OUT: Answer = { kind: 'unknown', reason: 'timeout' };
 
 /**
  * Sends the operations of a workload on services. They leave from the workload's own hosts, and so cross the
@@ -32,6 +45,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   readonly #hasAdapter: boolean;
   /** For each operation in flight, by request ID. */
   readonly #aborts = new Map<number, () => void>();
+  readonly #busyClients = new Set<number>();
   /** When the latest operation that succeeded was sent. */
   #lastSuccessTick = -1;
 
@@ -57,12 +71,9 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   protected override deliverOperations(target: Host, operations: readonly ClientOperation[]): void {
     for (const { client, request, operation } of operations) {
       const sentAt = this.now;
-      const abort = this.#start<Answer>(
-        { client, host: target.number },
-        (program, route, reply) =>
-          this.#hasAdapter
-            ? program.callAdapter(fromOperation(operation), route, reply)
-            : program.sendHttp(operation, route, reply),
+      const abort = this.#start(
+        this.#toOwnRoute({ client, host: target.number }),
+        this.#toStart(operation),
         (answer) => {
           const isServed =
             answer.kind === 'ok' || (answer.kind === 'failed' && answer.reason !== 'unavailable');
@@ -73,6 +84,36 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
       );
       this.#aborts.set(request, abort);
     }
+  }
+
+  override sendScripted(act: Extract<Act, { kind: 'request' }>, target: Host<ServingNode>): void {
+    if (!act.viaWorkload) return super.sendScripted(act, target);
+    const { request, operation, expected } = act;
+    // An adapter may keep a connection for each client, so an additional client has one host and one open request.
+    let client = this.#plan.clients + target.number;
+    while (this.#busyClients.has(client)) client += this.#world.hosts.length;
+    this.#busyClients.add(client);
+    const lastSession = numberSession(this.#plan, {
+      client: this.#plan.clients,
+      host: this.#world.hosts.length,
+    });
+    this.recordRequest(target, request, operation, expected, lastSession + client);
+    this.#startWithTimeout({ client, host: target.number }, this.#toStart(operation), TIMED_OUT, (answer) => {
+      this.#busyClients.delete(client);
+      this.reply(target, requestId(request), answer, this.#findServer(target.number));
+    });
+  }
+
+  #toStart(operation: Operation): Start<Answer> {
+    return (program, route, reply) =>
+      this.#hasAdapter
+        ? program.callAdapter(fromOperation(operation), route, reply)
+        : program.sendHttp(operation, route, reply);
+  }
+
+  /** The operations of a batch, and final reads, have client numbers of their own. */
+  #toOwnRoute(route: Route): Route {
+    return { ...route, client: ((route.client - 1) % this.#plan.clients) + 1 };
   }
 
   override recordTimeout(client: number, request: number): void {
@@ -111,31 +152,32 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     call: AdapterCall<Outcome>,
     onOutcome: (outcome: Outcome) => void,
   ): void {
+    const start: Start<Outcome> = (program, ownRoute, reply) => program.callAdapter(call, ownRoute, reply);
+    this.#startWithTimeout(this.#toOwnRoute(route), start, call.ifThrown, onOutcome);
+  }
+
+  #startWithTimeout<Outcome>(
+    route: Route,
+    start: Start<Outcome>,
+    ifLate: Outcome,
+    onOutcome: (outcome: Outcome) => void,
+  ): void {
     let isOver = false;
     const finish = (outcome: Outcome): void => {
       if (isOver) return;
       isOver = true;
       onOutcome(outcome);
     };
-    const abort = this.#start(
-      route,
-      (program, ownRoute, reply) => program.callAdapter(call, ownRoute, reply),
-      finish,
-    );
+    const abort = this.#start(route, start, finish);
     this.schedule(this.#plan.timeoutTicks, () => {
       if (!isOver) abort();
-      finish(call.ifThrown);
+      finish(ifLate);
     });
   }
 
   /** Starts work in the process of the client's host, and returns what aborts it. Only its first reply counts. */
-  #start<Outcome>(
-    route: Route,
-    start: (program: WorkloadProgram, route: Route, reply: (outcome: Outcome) => void) => () => void,
-    reply: (outcome: Outcome) => void,
-  ): () => void {
-    // The operations of a batch, and final reads, have client numbers of their own.
-    const client = ((route.client - 1) % this.#plan.clients) + 1;
+  #start<Outcome>(route: Route, start: Start<Outcome>, reply: (outcome: Outcome) => void): () => void {
+    const { client } = route;
     const host = this.#world.host(
       must(this.#ownHosts[(client - 1) % this.#ownHosts.length], 'host of', client),
     );
@@ -143,7 +185,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
       this.#world.queueRequest(host, (node, now) => node.useWorkload(now, task));
     let started: { readonly program: WorkloadProgram; readonly abort: () => void } | undefined;
     post((program) => {
-      started = { program, abort: start(program, { ...route, client }, replyOnce(reply)) };
+      started = { program, abort: start(program, route, replyOnce(reply)) };
     });
     // After a restart of the host there is nothing left to abort.
     return () => post((program) => program === started?.program && started.abort());

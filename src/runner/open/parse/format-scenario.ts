@@ -63,7 +63,7 @@ function setLayout(document: Document): void {
 }
 
 /** Returns a string that is the same for equal scenarios. The JSON round trip drops undefined values. */
-function canonicalize({ hasDefaultHeal: _, ...scenario }: Scenario): string {
+function canonicalize({ hasDefaultHeal: _, roundLimits: _limits, ...scenario }: Scenario): string {
   return canonicalJson(JSON.parse(JSON.stringify(scenario)));
 }
 

@@ -1,21 +1,41 @@
 import { formatCount } from '../../../base/lib/words.ts';
+import { groupBy } from '../../../check/collections.ts';
 import { describeAimedFault } from '../../../sim/scenario/faults/aimed/describe.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../../../sim/scenario/services.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
-import type { Coverage, ExploreFinding, FaultExploration } from '../../explore/explore-faults.ts';
+import type { RoundsPlan } from '../../explore/rounds/plan.ts';
+import type { Coverage, ExploreFinding, FaultExploration } from '../../explore/search.ts';
 import type { Trial } from '../../explore/trial.ts';
+import { formatCoverage } from './coverage.ts';
 import type { Paint } from './paint.ts';
 
 const MAX_PLACES = 10;
+const MAX_CAUSES = 3;
 
 /** Says what each fault of a trial does. */
-export function describeTrial({ faults }: Trial, { hosts }: Scenario): readonly string[] {
+export function describeTrial({ faults, rounds }: Trial, { hosts }: Scenario): readonly string[] {
+  if (rounds !== undefined) return describeRoundsPlan(rounds);
   const names = nameServiceHosts(hosts);
   return faults.map((fault) => {
     const text = describeAimedFault(fault, fault.aim, (host) => names[host - 1] ?? '');
     return fault.aim.nth === 1 ? text : `${text} (match ${fault.aim.nth})`;
   });
+}
+
+/** The saved scenario has each fault, so this only says what the run has mostly aimed at. */
+function describeRoundsPlan(plan: RoundsPlan): readonly string[] {
+  if (plan.kind !== 'played')
+    return plan.kind === 'plain' ? ['the cluster gets plain rounds, as in a sweep'] : [];
+  const causes = groupBy(
+    plan.strikes.flatMap(({ cause }) => cause ?? []),
+    ({ label }) => label,
+  );
+  const commonest = [...causes].sort(([, a], [, b]) => b.length - a.length).slice(0, MAX_CAUSES);
+  return [
+    `the cluster gets ${formatCount(plan.strikes.length, 'fault')}`,
+    ...commonest.map(([label, { length }]) => `${length} of them just as a host ${label}`),
+  ];
 }
 
 export function formatExploreFinding(
@@ -36,20 +56,23 @@ export function formatExploreFinding(
 
 /** Says what an exploration has covered, and its verdict. */
 export function formatFaultExploration(exploration: FaultExploration, paint: Paint): readonly string[] {
-  const { verdict, points, singleFaults, secondFaults, randomRuns, runs, doubts, untriedTimeouts } =
+  const { verdict, points, singleFaults, secondFaults, randomRuns, runs, doubts, untriedTimeouts, rounds } =
     exploration;
   const findings = exploration.findings.filter(({ isAccepted }) => !isAccepted);
-  if (verdict === 'failed' && points.planned === 0)
+  if (verdict === 'failed' && runs === 1)
     return [`  ${paint.bad('the scenario fails as it is')}, so no fault was tried`];
   const share = ({ done, planned }: Coverage): string => `${done} of ${planned}`;
   const failures = findings.length === 0 ? 'no failure' : formatCount(findings.length, 'distinct failure');
   const paints = { passed: paint.good, failed: paint.bad, undecided: paint.strong };
   const timeouts = untriedTimeouts.map((ms) => `${ms} ms`).join(', ');
   return [
-    `  ${paints[verdict](`${share(points)} points, ${failures}`)}`,
+    `  ${paints[verdict](`${rounds ? `faults at ${share(points)} kinds of rare moments` : `${share(points)} points`}, ${failures}`)}`,
     paint.faint(
-      `  ${formatCount(runs, 'run')}: ${share(singleFaults)} with one fault, ${share(secondFaults)} with a second, ${randomRuns} random`,
+      rounds
+        ? `  ${formatCount(runs, 'run')}: 1 without faults, ${rounds.aimedRuns} with aimed faults, ${rounds.plainRuns} with plain rounds`
+        : `  ${formatCount(runs, 'run')}: ${share(singleFaults)} with one fault, ${share(secondFaults)} with a second, ${randomRuns} random`,
     ),
+    ...(rounds?.tested ? formatCoverage(rounds.tested) : []),
     ...(verdict === 'passed' && secondFaults.done < secondFaults.planned
       ? ['  the budget ended before all second faults were tried; raise --time or --runs for the rest']
       : []),

@@ -1,6 +1,7 @@
 import { planServices } from '../expand/services.ts';
 import type { FaultEntry } from '../faults/entry-types.ts';
 import { isTraced, SERVICES_PLACEHOLDER } from '../services.ts';
+import { isAtomicKind } from '../workload.ts';
 import type { AnyHosts } from './hosts.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
 
@@ -43,6 +44,13 @@ export function findRefusal(file: ScenarioFile, entry: FaultEntry): Refusal | un
           allowed: 'a fault with a tick',
         };
       return findHostWithoutDisk(file, [entry.aim.sync ?? entry.aim.rename ?? 0], false);
+    case 'operation':
+      return entry.operation.workload && !(services && file.workload && !isAtomicKind(file.workload.kind))
+        ? {
+            problem: 'there is no workload of single operations on services',
+            allowed: 'an operation without workload',
+          }
+        : undefined;
     case 'join':
       return (
         services && {

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { MAX_SEED } from '../../../base/lib/random.ts';
+import type { RoundLimits } from '../rounds/limits.ts';
 import type { SettingsOverrides } from '../scenario.ts';
 import { CLASSIC_GRADINGS } from '../scenario.ts';
 import { createClusterField } from './cluster-fields.ts';
@@ -118,4 +119,6 @@ export type ScenarioFile = v.InferOutput<ReturnType<typeof createScenarioSchema>
    * `workload.think`. A swarm (random scenario) leaves these unchanged.
    */
   readonly fieldsInFile: readonly string[];
+  /** Set once `swarm.rounds` has been expanded. */
+  readonly roundLimits?: RoundLimits;
 };

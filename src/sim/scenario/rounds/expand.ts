@@ -1,6 +1,6 @@
 /**
  * Expands `swarm.rounds` into fields that a file could state itself: faults, a load that lasts as long as they do,
- * `heal` and `recovery`. Nothing else knows of rounds, so a shrunk scenario needs no `swarm`.
+ * `heal` and `recovery`. A run knows nothing of rounds, so a shrunk scenario needs no `swarm`.
  */
 import * as v from 'valibot';
 import { must } from '../../../base/lib/assert.ts';
@@ -78,6 +78,12 @@ export function expandRounds(
       ...(duplicate && (isStated('network') || isStated('swarm.duplicate')) && { duplicate }),
     },
     workload: load,
+    roundLimits: {
+      ...cluster,
+      kinds,
+      failoverTicks,
+      hasDefaultPace: !isStated('workload.every') && !isStated('workload.think'),
+    },
     faults: [...file.faults, ...entries],
     heal: { at: healTick, play: true },
     recovery: file.recovery ?? Math.max(DEFAULT_RECOVERY_TICKS, FAILOVERS_PER_RECOVERY * failoverTicks),

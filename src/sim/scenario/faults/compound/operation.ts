@@ -44,6 +44,7 @@ export const operation = defineCompoundFault({
         // `expect: null` demands that the key is absent, whereas a missing `expect` demands nothing.
         ...(expect === null && clientOperation.kind === 'read' ? { absent: true } : {}),
         ...(coordinator === 'any' ? {} : { by: coordinator }),
+        ...(fields.workload && { viaWorkload: true }),
       },
     ];
   },
@@ -85,6 +86,10 @@ function defineFields(kit: FieldKit) {
       expect: optional(
         valueOrNull,
         'value that a read must return, for the checker expected-reads; null: the key is absent',
+      ),
+      workload: optional(
+        trueFlag,
+        'for services: send it as the workload does, by its adapter or its routes',
       ),
       request: optional(requestId, 'number of the operation, from 0'),
     }),
@@ -160,6 +165,7 @@ export function toOperationFields(act: Extract<Act, { kind: 'request' }>): Reado
   if (clientOperation.sloppy === true) fields['sloppy'] = true;
   if ('ttl' in clientOperation && clientOperation.ttl !== undefined) fields['ttl'] = clientOperation.ttl;
   if (by !== undefined) fields['by'] = `n${by}`;
+  if (act.viaWorkload) fields['workload'] = true;
   // A write's expected result merely repeats its value, so only reads and deletes need `expect`.
   if (writtenValue === null && (expectedResult !== null || expectsAbsent)) fields['expect'] = expectedResult;
   return { ...fields, request };

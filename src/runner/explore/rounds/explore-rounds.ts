@@ -1,0 +1,107 @@
+/** The search of `orrery explore` for a cluster: it aims each run at the rare moments that have had the fewest faults. */
+
+import { Dice, MAX_SEED, openStream } from '../../../base/lib/random.ts';
+import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
+import { addCoverage } from '../../run/recovery/coverage.ts';
+import { type ExploreOptions, type FaultExploration, Search } from '../search.ts';
+import type { Trial } from '../trial.ts';
+import type { Moment } from './moments.ts';
+import type { RoundsPlan, Tactics } from './plan.ts';
+import type { Blow } from './strike.ts';
+import { BLOWS } from './strike.ts';
+
+/** Runs are drawn in batches that do not depend on the number of workers. The first are small, to learn moments early. */
+const FIRST_BATCH_SIZE = 2;
+const MAX_BATCH_SIZE = 32;
+/** One run in so many has plain rounds, which also stall disks, and have the other faults that the scenario names. */
+const RUNS_PER_PLAIN_RUN = 8;
+const AIM_COUNTS = [1, 2, 4, 8];
+/** A situation comes more seldom than its label, so a run waits for more of them. */
+const SITUATION_COUNTS = [0, 8, 24];
+const BLOW_COUNTS = [1, 2, 3, 6];
+
+/** For each kind of moment, how many faults have answered it. */
+type FaultCounts = Map<string, number>;
+
+export async function exploreRounds(
+  options: ExploreOptions,
+  { kinds }: RoundLimits,
+): Promise<FaultExploration> {
+  const dice = new Dice(openStream(options.seed, 'explore'));
+  const blows = (Object.keys(BLOWS) as Blow[]).filter((blow) => kinds.includes(BLOWS[blow]));
+  const [labels, situations]: readonly [FaultCounts, FaultCounts] = [new Map(), new Map()];
+  const count = ({ label, situation }: Moment, faultCount: number): void => {
+    labels.set(label, (labels.get(label) ?? 0) + faultCount);
+    situations.set(situation, (situations.get(situation) ?? 0) + faultCount);
+  };
+  const search = new Search(options, ({ trial: { rounds: plan }, result }) => {
+    for (const moment of result.moments ?? []) count(moment, 0);
+    if (plan?.kind === 'played') for (const { cause } of plan.strikes) if (cause) count(cause, 1);
+    const { aimedRuns = 0, plainRuns = 0, tested } = search.coverage.rounds ?? {};
+    search.coverage = {
+      ...search.coverage,
+      points: { done: [...labels.values()].filter(Boolean).length, planned: labels.size },
+      rounds: {
+        aimedRuns: aimedRuns + Number(plan?.kind === 'played'),
+        plainRuns: plainRuns + Number(plan?.kind === 'plain'),
+        tested: addCoverage(tested, result.tested),
+      },
+    };
+  });
+  const toTrial = (offset: number, rounds: RoundsPlan): Trial => ({
+    seed: (options.seed + offset) % (MAX_SEED + 1),
+    faults: [],
+    rounds,
+  });
+  let [runCount, plainCount] = [0, 0];
+  const drawTrial = (): Trial => {
+    runCount += 1;
+    if (blows.length === 0 || runCount % RUNS_PER_PLAIN_RUN === FIRST_BATCH_SIZE)
+      return toTrial(plainCount++, { kind: 'plain' });
+    const aims = [...drawAims(dice, labels, AIM_COUNTS), ...drawAims(dice, situations, SITUATION_COUNTS)];
+    return toTrial(runCount, { kind: 'aimed', tactics: drawTactics(dice, aims, blows) });
+  };
+
+  const baseline = await search.runBaseline(toTrial(0, { kind: 'calm' }));
+  // Faults would not help a scenario that tests nothing even without them.
+  if (baseline === undefined || baseline.doubts.length > 0) return search.conclude();
+  for (let size = FIRST_BATCH_SIZE; ; size = Math.min(MAX_BATCH_SIZE, 2 * size)) {
+    const { done } = await search.runTrials(Array.from({ length: size }, drawTrial));
+    if (done < size) break;
+  }
+  if (runsTooFew(search, blows))
+    search.doubts.add(
+      'the budget ended before the search had tried both aimed faults and plain rounds; raise --time or --runs',
+    );
+  search.doubtUnreached();
+  return search.conclude();
+}
+
+function runsTooFew({ coverage: { rounds, points } }: Search, blows: readonly Blow[]): boolean {
+  return !rounds?.plainRuns || (blows.length > 0 && points.done === 0);
+}
+
+/** Of two random kinds, each aim is the one that has had fewer faults. */
+function drawAims(dice: Dice, faultCounts: FaultCounts, aimCounts: readonly number[]): readonly string[] {
+  const entries = [...faultCounts];
+  return Array.from({ length: Math.min(entries.length, dice.pick(aimCounts)) }, () => {
+    const [[one, oneCount], [other, otherCount]] = [dice.pick(entries), dice.pick(entries)];
+    return oneCount <= otherCount ? one : other;
+  });
+}
+
+function drawTactics(dice: Dice, aims: readonly string[], blows: readonly Blow[]): Tactics {
+  // A quick restart makes a host forget what it has not saved.
+  const restarts = blows.filter((blow) => blow === 'crash' || blow === 'kill');
+  return {
+    aims,
+    blows: Array.from({ length: dice.pick(BLOW_COUNTS) }, () => dice.pick(blows)),
+    sideBlow: dice.pick([...blows, ...restarts, ...restarts, ...restarts]),
+    eagerness: aims.length === 0 ? 10 : dice.pick([50, 90]),
+    mercy: dice.pick([50, 90]),
+    spread: dice.pick([0, 20, 60]),
+    patience: dice.pick([30, 30, 70, 150]),
+    reads: dice.pick([15, 50]),
+    writes: dice.pick([10, 40]),
+  };
+}

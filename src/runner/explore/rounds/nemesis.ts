@@ -1,0 +1,141 @@
+/**
+ * Chooses faults while a run goes on, in answer to its rare moments. One run thus tries dozens of aimed faults, each in
+ * the state that the earlier ones have left. Jepsen calls the source of its faults the nemesis.
+ */
+
+import { must } from '../../../base/lib/assert.ts';
+import { Dice, openStream } from '../../../base/lib/random.ts';
+import type { Act } from '../../../sim/scenario/act.ts';
+import type { HostGroup } from '../../../sim/scenario/rounds/cluster.ts';
+import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { RareEvent } from '../../../sim/trace/event.ts';
+import type { Moment } from './moments.ts';
+import { MomentWatch } from './moments.ts';
+import type { Tactics } from './plan.ts';
+import { Prober } from './prober.ts';
+import type { Strike } from './strike.ts';
+import { BLOWS, MAX_STRIKES, toActs } from './strike.ts';
+
+/** The lengths of faults, in percent of the failover time. */
+const LENGTHS = [1, 10, 40, 100, 200, 200];
+const SIDE_LENGTHS = [1, 1, 10];
+/** In percent: how often a fault hits the host that had the moment, and how often it holds only one of its links. */
+const OWN_HOST_CHANCE = 75;
+const ONE_LINK_CHANCE = 30;
+/** A host that is cut off gets some writes, so that its data differs from that of the others. */
+const WRITE_COUNTS = [0, 1, 1, 2, 6];
+/** With `majority: true`, a host counts as failed for so many failover times after its fault, as in plain rounds. */
+const RECOVERY_FAILOVERS = 3;
+
+export class Nemesis {
+  readonly strikes: Strike[] = [];
+  /** The kinds of rare moments that the run has had. */
+  readonly moments = new Map<string, Moment>();
+  readonly watch: MomentWatch;
+  readonly prober: Prober;
+  readonly #limits: RoundLimits;
+  readonly #tactics: Tactics;
+  readonly #dice: Dice;
+  readonly #firstTick: number;
+  readonly #lastTick: number;
+  #tick = -1;
+  /** When it strikes, unless a moment comes first. */
+  #dueTick = 0;
+
+  constructor(scenario: Scenario, tactics: Tactics) {
+    this.#limits = must(scenario.roundLimits, 'rounds');
+    this.#tactics = tactics;
+    this.watch = new MomentWatch(this.#limits, scenario.hosts.length);
+    this.prober = new Prober(scenario);
+    this.#dice = new Dice(openStream(scenario.seed, 'explore/nemesis'));
+    this.#firstTick = must(scenario.workload, 'a workload').startTick + this.#limits.failoverTicks;
+    this.#lastTick = must(scenario.heal, 'a heal').at - this.#limits.failoverTicks;
+  }
+
+  addEvent(event: RareEvent): void {
+    this.watch.addEvent(event);
+    this.prober.addEvent(event);
+  }
+
+  /** Returns the acts of a tick. A replay of the run, which locates an endless loop, gets the same ones. */
+  improvise(tick: number): readonly Act[] {
+    if (tick > this.#tick && tick < this.#lastTick) {
+      this.#tick = tick;
+      const moments = this.watch.take();
+      if (tick >= this.#firstTick) this.#react(moments);
+    }
+    const hasFaultAct = this.strikes.some(({ at, until }) => at === tick || until === tick);
+    const acts = hasFaultAct ? [...this.strikes.flatMap(toActs), ...this.prober.acts] : this.prober.acts;
+    return acts.filter(({ at }) => at === tick);
+  }
+
+  #react(moments: readonly Moment[]): void {
+    const { aims, eagerness, reads, writes } = this.#tactics;
+    for (const moment of moments) {
+      this.moments.set(moment.situation, moment);
+      if (this.#isLucky(reads)) this.prober.read(this.#tick, moment.host);
+      if (this.#isLucky(writes)) this.prober.write(this.#tick, moment.host);
+    }
+    const isAim = ({ label, situation }: Moment): boolean =>
+      aims.length === 0 || aims.includes(label) || aims.includes(situation);
+    const cause = moments.find((moment) => isAim(moment) && this.#isLucky(eagerness));
+    if (cause !== undefined || this.#tick >= this.#dueTick) this.#attack(cause);
+  }
+
+  /** Ending the earlier faults brings back hosts with old state just when another host goes. */
+  #attack(cause: Moment | undefined): void {
+    const { blows, sideBlow, mercy, spread, patience } = this.#tactics;
+    const { groups } = this.#limits;
+    const ownGroup = groups.find(({ hosts }) => hosts.some((host) => host === cause?.host));
+    const group = ownGroup ?? this.#dice.pick(groups);
+    const subject = ownGroup && cause ? cause.host : this.watch.findBusiest(group.hosts);
+    const host = this.#isLucky(OWN_HOST_CHANCE) ? subject : this.#dice.pick(group.hosts);
+    if (!this.#hasSpareHost(group)) return;
+    for (const strike of this.strikes)
+      if (strike.until > this.#tick && this.#isLucky(mercy)) strike.until = this.#tick;
+    this.#strike({ blow: this.#dice.pick(blows), host, cause }, LENGTHS);
+    for (const other of group.hosts)
+      if (other !== host && this.#isLucky(spread) && this.#hasSpareHost(group))
+        this.#strike({ blow: sideBlow, host: other, cause }, SIDE_LENGTHS);
+    if (!this.#isStopped(host))
+      for (let count = this.#dice.pick(WRITE_COUNTS); count > 0; count -= 1)
+        this.prober.write(this.#tick, host);
+    this.#dueTick = this.#tick + this.#drawTicks(patience);
+  }
+
+  #strike({ blow, host, cause }: Pick<Strike, 'blow' | 'host' | 'cause'>, lengths: readonly number[]): void {
+    const isOnLinks = BLOWS[blow] === 'partition';
+    if (this.strikes.length >= MAX_STRIKES || (!isOnLinks && this.#isStopped(host))) return;
+    const others = this.#limits.servers.filter((other) => isOnLinks && other !== host);
+    const isOneLink = isOnLinks && blow !== 'isolate' && (blow === 'cut' || this.#isLucky(ONE_LINK_CHANCE));
+    const peers = isOneLink ? [this.#dice.pick(others)] : others;
+    const until = Math.min(this.#lastTick, this.#tick + this.#drawTicks(this.#dice.pick(lengths)));
+    this.strikes.push({ blow, host, peers, at: this.#tick, until, cause });
+  }
+
+  #isStopped(host: number): boolean {
+    return this.strikes.some(
+      (strike) => strike.host === host && strike.until > this.#tick && BLOWS[strike.blow] !== 'partition',
+    );
+  }
+
+  /** Whether the scenario lets one more host of the group fail. */
+  #hasSpareHost({ hosts, minority }: HostGroup): boolean {
+    const { keepsMajority, failoverTicks } = this.#limits;
+    const isHurt = (other: number): boolean =>
+      this.strikes.some(
+        (strike) => strike.host === other && strike.until + RECOVERY_FAILOVERS * failoverTicks > this.#tick,
+      );
+    return !keepsMajority || hosts.filter(isHurt).length < minority;
+  }
+
+  #isLucky(percent: number): boolean {
+    return this.#dice.below(100) < percent;
+  }
+
+  /** Returns a share of the failover time, give or take half of it. */
+  #drawTicks(percent: number): number {
+    return Math.ceil((this.#limits.failoverTicks * percent * (50 + this.#dice.below(100))) / 10_000);
+  }
+}
