@@ -35,7 +35,7 @@ bundle := $(bin)/esbuild --bundle --platform=node --target=node20 --log-level=wa
   --alias:string-width=./src/cli/string-width.ts --minify-whitespace --line-limit=160 \
   --external:esbuild --external:undici --external:lmdb --external:bullmq --external:ioredis $(patsubst %,--external:@opentelemetry/%,exporter-trace-otlp-http resources sdk-trace-base)
 
-.PHONY: all test test-real $(suites:%=test-%) soak site package docs screenshots lint format bench clean help
+.PHONY: all test test-real $(suites:%=test-%) soak site package pack docs screenshots lint format bench clean help
 
 all: Application ## build ./Application (the default); `make lint` checks the types
 
@@ -72,7 +72,9 @@ soak-regression/%: testcases/regression/%.yaml Application
 soak-findings: $(soaking)
 	@$(call soak-tests,60m,systems/servers/findings)
 soak-rounds: $(soaking)
-	@$(call soak-tests,60m,systems/servers/rounds)
+	@$(call soak-tests,120m,systems/servers/rounds)
+soak-raft: $(soaking)
+	@$(call soak-tests,60m,runner/explore/raft/raft)
 soak-computing: $(soaking)
 	@export SOAK=1; $(call run-batches,$(computing) $(call tests-of,services) $(call tests-of,mutants),80) --timeout=20m
 soak-mixed-versions: $(soaking)
@@ -91,6 +93,9 @@ soak-traffic: $(soaking)
 site: dist/.site ## build the player: dist/site works from any web server, offline
 
 package: dist/.package ## build all that `npm pack` takes
+
+pack: dist/.package ## make the file that a project installs
+	@node src/api/pack/check-tracer.mjs && sh src/api/pack/pack.sh .
 
 lint: dist/.lint ## check format, lint rules and types
 

@@ -2,7 +2,7 @@ import test from 'ava';
 import { version } from '../../src/base/os/home.ts';
 import { pages, readPage } from './pages.ts';
 
-test('pages install Orrery from the file that npm pack makes, since the registry does not have it', (t) => {
+test('pages install Orrery from the file that make pack makes, since the registry does not have it', (t) => {
   const sources = pages.flatMap(
     (path) => readPage(path).match(/(?<=(npm install|npx) .*)\S*orrery-sim\S*/g) ?? [],
   );

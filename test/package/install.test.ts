@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, realpathSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import test from 'ava';
 import { freePorts, Running } from '../store/server/running.ts';
 import { InstalledPackage } from './installed.ts';
@@ -45,6 +45,13 @@ test.before(() => {
 });
 
 test.after.always(() => installed?.remove());
+
+test('the package has no script of which npm would warn', (t) => {
+  const manifest = JSON.parse(
+    readFileSync(`${installed.folder}/node_modules/orrery-sim/package.json`, 'utf8'),
+  );
+  t.like(manifest, { name: 'orrery-sim', scripts: undefined });
+});
 
 test('the package brings few others', (t) => {
   const packages = installed.packages();

@@ -5,17 +5,16 @@ import { join } from 'node:path';
 import type { CommandResult } from '../cli/application.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
-/** Somebody's own project, with the package installed from the file that `npm pack` leaves. */
+/** Somebody's own project, with the package installed from the file that `make pack` leaves. */
 export class InstalledPackage {
   readonly folder = mkdtempSync(join(tmpdir(), 'orrery-project-'));
   readonly command = join(this.folder, 'node_modules/.bin/orrery');
 
   constructor(dependencies: Readonly<Record<string, string>> = {}) {
-    const packed = execFileSync(
-      'npm',
-      ['pack', '--ignore-scripts', '--silent', '--pack-destination', this.folder],
-      { cwd: repositoryRoot, encoding: 'utf8' },
-    );
+    const packed = execFileSync('sh', ['src/api/pack/pack.sh', this.folder], {
+      cwd: repositoryRoot,
+      encoding: 'utf8',
+    });
     this.write('package.json', JSON.stringify({ private: true, type: 'module', dependencies }));
     execFileSync('npm', ['install', '--no-audit', '--no-fund', '--silent', `./${packed.trim()}`], {
       cwd: this.folder,

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,8 +7,10 @@ import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
 import { prepareTestcase } from '../../../../src/runner/open/load.ts';
 import { runAndJudge } from '../../../../src/runner/run/judge-run.ts';
 import { dropSnapshots } from '../../../../src/runner/run/snapshots.ts';
+import { application } from '../../../cli/application.ts';
 import { needs, TRACER } from '../../../needs.ts';
-import { compileRaft, RAFT_BUGS, RAFT_FOLDER } from './raft-store.ts';
+import { IS_SOAK } from '../../../soak.ts';
+import { compileRaft, RAFT_BUGS, RAFT_FOLDER, writeRaftScenario } from './raft-store.ts';
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'orrery-raft-')));
 test.after.always(() => rmSync(folder, { recursive: true }));
@@ -28,3 +31,10 @@ for (const bug of RAFT_BUGS) {
     t.deepEqual(await findFailures(text.replace('./raft', `./raft --bug ${bug}`)), ['register: broken']);
   });
 }
+
+needs(TRACER, 'cc').serial('a search finds nothing in the store without a bug', (t) => {
+  const budget = IS_SOAK ? ['--time', '20m'] : ['--runs', '4'];
+  const words = ['explore', writeRaftScenario(folder), '--workers', '1', ...budget];
+  const { status, stdout } = spawnSync(application, words, { cwd: folder, encoding: 'utf8' });
+  t.is(status, 0, stdout);
+});
