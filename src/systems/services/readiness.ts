@@ -12,6 +12,9 @@ const ATTEMPT_TIMEOUT_MS = 10_000;
 export type StartProbe = (command: string, probe: KernelProcess, onEnd: OnResult) => void;
 type OnResult = (failure: string | undefined) => void;
 
+/** May return a function that says whether an attempt that is still open at its timeout has succeeded. */
+type Attempt = (probe: KernelProcess, onResult: OnResult) => (() => boolean) | undefined;
+
 /** Watches one process of a service. Create it before the process runs. */
 export class Readiness {
   readonly #kernel: Kernel;
@@ -74,12 +77,13 @@ export class Readiness {
     if (this.#port === undefined && (port !== undefined || 'path' in ready)) return;
     this.#isProbing = true;
     this.#tryLater(1, (probe, onResult) => {
-      if ('path' in ready) requestPath(this.#kernel, probe, this.#port ?? 0, ready.path, onResult);
-      else this.#startProbe(ready.command, probe, onResult);
+      if ('path' in ready) return requestPath(this.#kernel, probe, this.#port ?? 0, ready.path, onResult);
+      this.#startProbe(ready.command, probe, onResult);
+      return undefined;
     });
   }
 
-  #tryLater(delayMs: number, attempt: (probe: KernelProcess, onResult: OnResult) => void): void {
+  #tryLater(delayMs: number, attempt: Attempt): void {
     this.#service.startTimer(delayMs, () => {
       const probe = this.#kernel.spawn(this.#onError);
       const forget = this.#service.hold(() => probe.end());
@@ -91,8 +95,13 @@ export class Readiness {
         if (failure !== undefined)
           this.#tryLater(Math.min(MAX_RETRY_MS, Math.max(FIRST_RETRY_MS, 2 * delayMs)), attempt);
       };
-      probe.startTimer(ATTEMPT_TIMEOUT_MS, () => onResult(`no result within ${ATTEMPT_TIMEOUT_MS / 1000} s`));
-      probe.post(() => attempt(probe, onResult));
+      let hasSucceeded: ReturnType<Attempt>;
+      probe.startTimer(ATTEMPT_TIMEOUT_MS, () =>
+        onResult(hasSucceeded?.() ? undefined : `no result within ${ATTEMPT_TIMEOUT_MS / 1000} s`),
+      );
+      probe.post(() => {
+        hasSucceeded = attempt(probe, onResult);
+      });
     });
   }
 }
@@ -104,7 +113,7 @@ function requestPath(
   port: number,
   path: string,
   onResult: OnResult,
-): void {
+): () => boolean {
   // With real addresses, a server that only listens on loopback is of no use to others.
   const socket = kernel.tcp.connect(probe, { host: kernel.host }, port);
   let response = '';
@@ -123,4 +132,6 @@ function requestPath(
     onEnd: finish,
     onError: finish,
   };
+  // Some servers ignore `Connection: close`.
+  return () => /^HTTP\/1\.[01] 2/.test(response);
 }

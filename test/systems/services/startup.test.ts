@@ -189,3 +189,14 @@ clients: { seed: { file: user.mjs, setup: true }, user: { file: user.mjs, hosts:
   t.regex(text, /seed: \{ file: user.mjs, setup: true \}/);
   t.notRegex(text, /^end:/m);
 });
+
+test('a server that answers its ready check but leaves the connection open is ready', async (t) => {
+  const scenario = `services: { app: { file: app.js, port: 80, ready: { path: /health } } }
+clients: { user: { file: user.mjs } }`;
+  const { met } = await runProject(t, scenario, {
+    'app.js': `require('node:net').createServer((socket) => socket.on('error', () => {})
+      .on('data', () => socket.write('HTTP/1.1 200 OK\\r\\nContent-Length: 0\\r\\n\\r\\n'))).listen(80);`,
+    'user.mjs': "await fetch('http://app'); process.exit(0);",
+  });
+  t.is(met, 'yes');
+});
