@@ -11,6 +11,9 @@ import { groupActs, isHealing, sortActs } from './act-groups.ts';
 import { ddmin, minimizeNumber } from './ddmin.ts';
 import type { ShrinkSearch } from './search.ts';
 
+/** With more faults and requests, as an aimed run has, trying each round alone would use up all runs. */
+const MAX_SEPARATE_GROUPS = 24;
+
 /** Faults that overlap in time, with their ends. */
 type Round = readonly Act[];
 
@@ -33,18 +36,13 @@ const getEnd = (round: Round): number => Math.max(0, ...round.map(({ at }) => at
 /** Mostly one round is enough, and a run with one round is short. */
 export function removeRounds(search: ShrinkSearch): void {
   const scenario = search.best;
-  // The faults of an aimed run follow each other without a rest, and each depends on the time of those before it.
-  if (hasProbes(scenario)) return removeLastFaults(search);
   const rounds = listRounds(scenario);
+  if (groupActs(scenario).length > MAX_SEPARATE_GROUPS) return removeLastFaults(search);
   const fails = (kept: readonly Round[]): boolean => search.keepIfFails(keepRounds(scenario, rounds, kept));
   if (rounds.length < 2 || rounds.some((round) => fails([round]))) return;
   // Up to its heal, a run of the first rounds is the very run that has failed.
   const count = minimizeNumber(rounds.length, 2, (length) => fails(rounds.slice(0, length)));
   ddmin(rounds.slice(0, count), fails);
-}
-
-function hasProbes({ acts }: Scenario): boolean {
-  return acts.some((act) => act.kind === 'request' && act.viaWorkload);
 }
 
 /** Keeps as few of the first faults as it can. Up to the last of them, the run is the very one that has failed. */

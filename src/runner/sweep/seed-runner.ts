@@ -1,7 +1,8 @@
 /** Runs the seeds of a sweep. Real programs may not follow the seed, so some of their runs are made twice. */
-import { getOrAdd } from '../../check/collections.ts';
+
 import { isDeepStrictEqual } from 'node:util';
 import { must } from '../../base/lib/assert.ts';
+import { getOrAdd } from '../../check/collections.ts';
 import { withoutSnapshots } from '../../systems/native/snapshot/host-snapshots.ts';
 import { runsCommands } from '../run/scenario-kind.ts';
 import type { SeedOutcome } from './batch.ts';
@@ -17,7 +18,7 @@ export interface SeedRunnerOptions {
 
 /**
  * Returns the function that runs the seeds of one process. For a testcase with commands, it repeats the first seed
- * with each kind of failure.
+ * of the sweep, and the first with each kind of failure.
  */
 export function createSeedRunner(
   testcases: readonly SweptTestcase[],
@@ -36,13 +37,14 @@ export function createSeedRunner(
       },
     };
     const outcome = runSeed(testcase, seed);
-    const repeatsSetUp = checksSetUp && !failuresByTestcase.has(index);
+    // Of several testcases, the worker that checks the set-up may never get some.
+    const isFirst = (checksSetUp || testcases.length > 1) && !failuresByTestcase.has(index);
     const known = getOrAdd(failuresByTestcase, index, () => new Set());
-    if (!hasCommands || (!repeatsSetUp && outcome.failures.every((failure) => known.has(failure)))) return outcome;
+    if (!hasCommands || (!isFirst && outcome.failures.every((failure) => known.has(failure)))) return outcome;
     for (const failure of outcome.failures) known.add(failure);
     onRepeat?.();
     const repeat = (): SeedOutcome => runSeed(testcase, seed);
-    const second = repeatsSetUp ? withoutSnapshots(repeat) : repeat();
+    const second = isFirst && checksSetUp ? withoutSnapshots(repeat) : repeat();
     return isDeepStrictEqual(second, outcome) ? outcome : { ...outcome, isUnrepeatable: true };
   };
 }

@@ -62,6 +62,11 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
     return this.#world.now;
   }
 
+  /** Whether no client of the workload waits for a reply. */
+  isIdle(): boolean {
+    return this.clusterClient?.isIdle() ?? true;
+  }
+
   listRunningHosts(): readonly number[] {
     return this.#world.hosts
       .filter(({ state }) => state === 'up' || state === 'paused')

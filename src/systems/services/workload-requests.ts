@@ -86,6 +86,10 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     }
   }
 
+  override isIdle(): boolean {
+    return super.isIdle() && this.#busyClients.size === 0;
+  }
+
   override sendScripted(act: Extract<Act, { kind: 'request' }>, target: Host<ServingNode>): void {
     if (!act.viaWorkload) return super.sendScripted(act, target);
     const { request, operation, expected } = act;

@@ -20,12 +20,12 @@ import { writeRaftScenario } from './raft/raft-store.ts';
 
 const TACTICS: Tactics = {
   aims: [],
-  blows: ['crash', 'kill', 'pause', 'isolate', 'cut', 'hold-out', 'hold-in'],
-  sideBlow: 'crash',
-  eagerness: 30,
-  mercy: 50,
-  spread: 50,
-  patience: 70,
+  effects: ['crash', 'kill', 'pause', 'isolate', 'cut', 'hold-out', 'hold-in'],
+  sideEffect: 'crash',
+  answerPercent: 30,
+  endPercent: 50,
+  sidePercent: 50,
+  waitPercent: 70,
   reads: 30,
   writes: 30,
 };
@@ -45,7 +45,7 @@ async function improvise(t: ExecutionContext, text: string) {
       { improvise: (tick) => nemesis.improvise(tick) },
     ),
   );
-  return { base, digest: `${digest}`, strikes: nemesis.strikes, probes: nemesis.prober.acts };
+  return { base, digest: `${digest}`, faults: nemesis.faults, probes: nemesis.prober.acts };
 }
 
 function explore(t: ExecutionContext, text: string, runs: number, workers = 1) {
@@ -58,17 +58,21 @@ function explore(t: ExecutionContext, text: string, runs: number, workers = 1) {
 }
 
 test('a run that chooses its faults is repeated exactly by the file that lists them', async (t) => {
-  const { base, digest, strikes, probes } = await improvise(t, withRounds());
-  t.true(strikes.some(({ cause }) => cause !== undefined) && probes.length > 0);
-  const text = formatScenario(withRoundsPlan(base, { kind: 'played', strikes, probes }));
+  const { base, digest, faults, probes } = await improvise(t, withRounds());
+  t.true(faults.some(({ cause }) => cause !== undefined) && probes.length > 0);
+  const text = formatScenario(withRoundsPlan(base, { kind: 'played', faults, probes }));
   t.like(await runCluster(t, text), { digest });
 });
 
-test('with majority, a host has recovered before another is hit', async (t) => {
-  const { strikes } = await improvise(t, withRounds('majority: true'));
-  t.true(new Set(strikes.map(({ host }) => host)).size > 1);
-  for (const [index, { host, at }] of strikes.entries())
-    t.true(strikes.slice(0, index).every((earlier) => earlier.host === host || earlier.until + 1500 <= at));
+test('with majority, a host has recovered before the next fault', async (t) => {
+  const { faults } = await improvise(t, withRounds('majority: true'));
+  t.false(
+    faults.some(({ peers }) => peers.length === 1),
+    'a fault of one link harms two hosts',
+  );
+  t.true(faults.length > 1);
+  for (const [index, { at }] of faults.entries())
+    t.true(faults.slice(0, index).every((earlier) => earlier.until + 1500 <= at));
 });
 
 test('a workload without new keys gets no additional operations', async (t) => {
@@ -125,3 +129,22 @@ needs(TRACER, 'cc').test(
     t.is(run(), 0);
   },
 );
+
+test('the final reads wait for such an operation, which may yet be acknowledged', async (t) => {
+  const text = formatCluster(
+    '',
+    'faults: [{ at: 1990, operation: { put: mine, value: x, workload: true } }]',
+  );
+  const client = `${CLUSTER_FILES['client.js']}
+    const { put } = exports;
+    exports.put = (call) => (call.key === 'mine' ? new Promise((resolve) => setTimeout(resolve, 490)) : put(call));`;
+  t.regex((await runCluster(t, text, { 'client.js': client })).unmet, /to mine was acknowledged/);
+});
+
+test('aimed faults begin after those that the file lists', async (t) => {
+  const { faults } = await improvise(
+    t,
+    `${withRounds('majority: true')}\nfaults: [{ at: 100, crash: db2, until: 2000 }]`,
+  );
+  t.is(faults[0]?.at, 4000);
+});

@@ -7,8 +7,8 @@ import { type ExploreOptions, type FaultExploration, Search } from '../search.ts
 import type { Trial } from '../trial.ts';
 import type { Moment } from './moments.ts';
 import type { RoundsPlan, Tactics } from './plan.ts';
-import type { Blow } from './strike.ts';
-import { BLOWS } from './strike.ts';
+import type { FaultEffect } from './timed-fault.ts';
+import { SWARM_KIND_BY_EFFECT } from './timed-fault.ts';
 
 /** Runs are drawn in batches that do not depend on the number of workers. The first are small, to learn moments early. */
 const FIRST_BATCH_SIZE = 2;
@@ -18,7 +18,7 @@ const RUNS_PER_PLAIN_RUN = 8;
 const AIM_COUNTS = [1, 2, 4, 8];
 /** A situation comes more seldom than its label, so a run waits for more of them. */
 const SITUATION_COUNTS = [0, 8, 24];
-const BLOW_COUNTS = [1, 2, 3, 6];
+const EFFECT_COUNTS = [1, 2, 3, 6];
 
 /** For each kind of moment, how many faults have answered it. */
 type FaultCounts = Map<string, number>;
@@ -28,7 +28,9 @@ export async function exploreRounds(
   { kinds }: RoundLimits,
 ): Promise<FaultExploration> {
   const dice = new Dice(openStream(options.seed, 'explore'));
-  const blows = (Object.keys(BLOWS) as Blow[]).filter((blow) => kinds.includes(BLOWS[blow]));
+  const effects = (Object.keys(SWARM_KIND_BY_EFFECT) as FaultEffect[]).filter((effect) =>
+    kinds.includes(SWARM_KIND_BY_EFFECT[effect]),
+  );
   const [labels, situations]: readonly [FaultCounts, FaultCounts] = [new Map(), new Map()];
   const count = ({ label, situation }: Moment, faultCount: number): void => {
     labels.set(label, (labels.get(label) ?? 0) + faultCount);
@@ -36,7 +38,7 @@ export async function exploreRounds(
   };
   const search = new Search(options, ({ trial: { rounds: plan }, result }) => {
     for (const moment of result.moments ?? []) count(moment, 0);
-    if (plan?.kind === 'played') for (const { cause } of plan.strikes) if (cause) count(cause, 1);
+    if (plan?.kind === 'played') for (const { cause } of plan.faults) if (cause) count(cause, 1);
     const { aimedRuns = 0, plainRuns = 0, tested } = search.coverage.rounds ?? {};
     search.coverage = {
       ...search.coverage,
@@ -56,10 +58,10 @@ export async function exploreRounds(
   let [runCount, plainCount] = [0, 0];
   const drawTrial = (): Trial => {
     runCount += 1;
-    if (blows.length === 0 || runCount % RUNS_PER_PLAIN_RUN === FIRST_BATCH_SIZE)
+    if (effects.length === 0 || runCount % RUNS_PER_PLAIN_RUN === FIRST_BATCH_SIZE)
       return toTrial(plainCount++, { kind: 'plain' });
     const aims = [...drawAims(dice, labels, AIM_COUNTS), ...drawAims(dice, situations, SITUATION_COUNTS)];
-    return toTrial(runCount, { kind: 'aimed', tactics: drawTactics(dice, aims, blows) });
+    return toTrial(runCount, { kind: 'aimed', tactics: drawTactics(dice, aims, effects) });
   };
 
   const baseline = await search.runBaseline(toTrial(0, { kind: 'calm' }));
@@ -69,16 +71,17 @@ export async function exploreRounds(
     const { done } = await search.runTrials(Array.from({ length: size }, drawTrial));
     if (done < size) break;
   }
-  if (runsTooFew(search, blows))
+  const { rounds, points } = search.coverage;
+  if (rounds?.aimedRuns && points.planned === 0)
+    search.doubts.add(
+      'no rare moment was seen, so no fault could be aimed; let the system log to its standard output',
+    );
+  else if (!rounds?.plainRuns || (effects.length > 0 && points.done === 0))
     search.doubts.add(
       'the budget ended before the search had tried both aimed faults and plain rounds; raise --time or --runs',
     );
   search.doubtUnreached();
   return search.conclude();
-}
-
-function runsTooFew({ coverage: { rounds, points } }: Search, blows: readonly Blow[]): boolean {
-  return !rounds?.plainRuns || (blows.length > 0 && points.done === 0);
 }
 
 /** Of two random kinds, each aim is the one that has had fewer faults. */
@@ -90,17 +93,17 @@ function drawAims(dice: Dice, faultCounts: FaultCounts, aimCounts: readonly numb
   });
 }
 
-function drawTactics(dice: Dice, aims: readonly string[], blows: readonly Blow[]): Tactics {
+function drawTactics(dice: Dice, aims: readonly string[], effects: readonly FaultEffect[]): Tactics {
   // A quick restart makes a host forget what it has not saved.
-  const restarts = blows.filter((blow) => blow === 'crash' || blow === 'kill');
+  const restarts = effects.filter((effect) => effect === 'crash' || effect === 'kill');
   return {
     aims,
-    blows: Array.from({ length: dice.pick(BLOW_COUNTS) }, () => dice.pick(blows)),
-    sideBlow: dice.pick([...blows, ...restarts, ...restarts, ...restarts]),
-    eagerness: aims.length === 0 ? 10 : dice.pick([50, 90]),
-    mercy: dice.pick([50, 90]),
-    spread: dice.pick([0, 20, 60]),
-    patience: dice.pick([30, 30, 70, 150]),
+    effects: Array.from({ length: dice.pick(EFFECT_COUNTS) }, () => dice.pick(effects)),
+    sideEffect: dice.pick([...effects, ...restarts, ...restarts, ...restarts]),
+    answerPercent: aims.length === 0 ? 10 : dice.pick([50, 90]),
+    endPercent: dice.pick([50, 90]),
+    sidePercent: dice.pick([0, 20, 60]),
+    waitPercent: dice.pick([30, 30, 70, 150]),
     reads: dice.pick([15, 50]),
     writes: dice.pick([10, 40]),
   };

@@ -1,9 +1,9 @@
 /**
- * Finds the rare moments of a cluster without knowing its protocol. A moment is rare if its host has not done the like
+ * Finds the rare moments of a cluster without knowing its protocol. A moment is rare if its host has had none of its kind
  * for a while. That leaves out heartbeats and the steady load, and keeps elections, catching up and snapshots.
  */
 
-import { maskText } from '../../../base/os/secrets.ts';
+import { maskStart, maskText } from '../../../base/os/secrets.ts';
 import { RANDOM_VALUE_LENGTH } from '../../../sim/clients/draw-operation.ts';
 import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
 import type { DiskEvent } from '../../../sim/trace/disk-event.ts';
@@ -23,7 +23,7 @@ export interface Moment {
   readonly situation: string;
 }
 
-/** The share of the failover time for which the like must not have happened. Heartbeats come more often. */
+/** The share of the failover time that must have passed since the last moment of a kind. Heartbeats come more often. */
 const QUIET_SHARE = 0.3;
 const MAX_LINE_LENGTH = 160;
 /** The kind of a message usually stands in its first bytes. */
@@ -77,13 +77,13 @@ export class MomentWatch implements SocketObserver {
       this.#peerConnections.add(event.connection);
     if (event.kind !== 'write' || !this.#peerConnections.has(event.connection)) return;
     if (this.#lastSenders.push(host) > MESSAGES_PER_HOST * this.#servers.length) this.#lastSenders.shift();
-    const head = event.bytes.slice(0, MESSAGE_HEAD_LENGTH);
+    if (!isText(event.bytes.slice(0, MESSAGE_HEAD_LENGTH))) return;
+    const head = maskStart(event.bytes, MESSAGE_HEAD_LENGTH);
     // The last word may be cut off.
-    if (isText(head))
-      this.#add(
-        host,
-        `sends "${toShape(event.bytes.length > head.length ? head.replace(/\W*\w*$/, '') : head)}"`,
-      );
+    this.#add(
+      host,
+      `sends "${toShape(event.bytes.length > MESSAGE_HEAD_LENGTH ? head.replace(/\W*\w*$/, '') : head)}"`,
+    );
   }
 
   addEvent(event: RareEvent): void {

@@ -13,23 +13,22 @@ import type { RareEvent } from '../../../sim/trace/event.ts';
 import type { Moment } from './moments.ts';
 import { MomentWatch } from './moments.ts';
 import type { Tactics } from './plan.ts';
+import { findQuietTick, RECOVERY_FAILOVERS } from './plan.ts';
 import { Prober } from './prober.ts';
-import type { Strike } from './strike.ts';
-import { BLOWS, MAX_STRIKES, toActs } from './strike.ts';
+import type { TimedFault } from './timed-fault.ts';
+import { MAX_FAULTS, SWARM_KIND_BY_EFFECT, toActs } from './timed-fault.ts';
 
 /** The lengths of faults, in percent of the failover time. */
 const LENGTHS = [1, 10, 40, 100, 200, 200];
 const SIDE_LENGTHS = [1, 1, 10];
 /** In percent: how often a fault hits the host that had the moment, and how often it holds only one of its links. */
-const OWN_HOST_CHANCE = 75;
-const ONE_LINK_CHANCE = 30;
+const OWN_HOST_PERCENT = 75;
+const ONE_LINK_PERCENT = 30;
 /** A host that is cut off gets some writes, so that its data differs from that of the others. */
 const WRITE_COUNTS = [0, 1, 1, 2, 6];
-/** With `majority: true`, a host counts as failed for so many failover times after its fault, as in plain rounds. */
-const RECOVERY_FAILOVERS = 3;
 
 export class Nemesis {
-  readonly strikes: Strike[] = [];
+  readonly faults: TimedFault[] = [];
   /** The kinds of rare moments that the run has had. */
   readonly moments = new Map<string, Moment>();
   readonly watch: MomentWatch;
@@ -40,7 +39,7 @@ export class Nemesis {
   readonly #firstTick: number;
   readonly #lastTick: number;
   #tick = -1;
-  /** When it strikes, unless a moment comes first. */
+  /** When it starts a fault, unless a moment comes first. */
   #dueTick = 0;
 
   constructor(scenario: Scenario, tactics: Tactics) {
@@ -49,7 +48,7 @@ export class Nemesis {
     this.watch = new MomentWatch(this.#limits, scenario.hosts.length);
     this.prober = new Prober(scenario);
     this.#dice = new Dice(openStream(scenario.seed, 'explore/nemesis'));
-    this.#firstTick = must(scenario.workload, 'a workload').startTick + this.#limits.failoverTicks;
+    this.#firstTick = findQuietTick(scenario) + this.#limits.failoverTicks;
     this.#lastTick = must(scenario.heal, 'a heal').at - this.#limits.failoverTicks;
   }
 
@@ -65,72 +64,81 @@ export class Nemesis {
       const moments = this.watch.take();
       if (tick >= this.#firstTick) this.#react(moments);
     }
-    const hasFaultAct = this.strikes.some(({ at, until }) => at === tick || until === tick);
-    const acts = hasFaultAct ? [...this.strikes.flatMap(toActs), ...this.prober.acts] : this.prober.acts;
+    const hasFaultAct = this.faults.some(({ at, until }) => at === tick || until === tick);
+    const acts = hasFaultAct ? [...this.faults.flatMap(toActs), ...this.prober.acts] : this.prober.acts;
     return acts.filter(({ at }) => at === tick);
   }
 
   #react(moments: readonly Moment[]): void {
-    const { aims, eagerness, reads, writes } = this.#tactics;
+    const { aims, answerPercent, reads, writes } = this.#tactics;
     for (const moment of moments) {
       this.moments.set(moment.situation, moment);
-      if (this.#isLucky(reads)) this.prober.read(this.#tick, moment.host);
-      if (this.#isLucky(writes)) this.prober.write(this.#tick, moment.host);
+      if (this.#drawPercent(reads)) this.prober.read(this.#tick, moment.host);
+      if (this.#drawPercent(writes)) this.prober.write(this.#tick, moment.host);
     }
     const isAim = ({ label, situation }: Moment): boolean =>
       aims.length === 0 || aims.includes(label) || aims.includes(situation);
-    const cause = moments.find((moment) => isAim(moment) && this.#isLucky(eagerness));
-    if (cause !== undefined || this.#tick >= this.#dueTick) this.#attack(cause);
+    const cause = moments.find((moment) => isAim(moment) && this.#drawPercent(answerPercent));
+    if (cause !== undefined || this.#tick >= this.#dueTick) this.#changeFaults(cause);
   }
 
   /** Ending the earlier faults brings back hosts with old state just when another host goes. */
-  #attack(cause: Moment | undefined): void {
-    const { blows, sideBlow, mercy, spread, patience } = this.#tactics;
+  #changeFaults(cause: Moment | undefined): void {
+    const { effects, sideEffect, endPercent, sidePercent, waitPercent } = this.#tactics;
     const { groups } = this.#limits;
     const ownGroup = groups.find(({ hosts }) => hosts.some((host) => host === cause?.host));
     const group = ownGroup ?? this.#dice.pick(groups);
     const subject = ownGroup && cause ? cause.host : this.watch.findBusiest(group.hosts);
-    const host = this.#isLucky(OWN_HOST_CHANCE) ? subject : this.#dice.pick(group.hosts);
+    const host = this.#drawPercent(OWN_HOST_PERCENT) ? subject : this.#dice.pick(group.hosts);
     if (!this.#hasSpareHost(group)) return;
-    for (const strike of this.strikes)
-      if (strike.until > this.#tick && this.#isLucky(mercy)) strike.until = this.#tick;
-    this.#strike({ blow: this.#dice.pick(blows), host, cause }, LENGTHS);
+    for (const fault of this.faults)
+      if (fault.until > this.#tick && this.#drawPercent(endPercent)) fault.until = this.#tick;
+    this.#startFault({ effect: this.#dice.pick(effects), host, cause }, LENGTHS);
     for (const other of group.hosts)
-      if (other !== host && this.#isLucky(spread) && this.#hasSpareHost(group))
-        this.#strike({ blow: sideBlow, host: other, cause }, SIDE_LENGTHS);
+      if (other !== host && this.#drawPercent(sidePercent) && this.#hasSpareHost(group))
+        this.#startFault({ effect: sideEffect, host: other, cause }, SIDE_LENGTHS);
     if (!this.#isStopped(host))
       for (let count = this.#dice.pick(WRITE_COUNTS); count > 0; count -= 1)
         this.prober.write(this.#tick, host);
-    this.#dueTick = this.#tick + this.#drawTicks(patience);
+    this.#dueTick = this.#tick + this.#drawTicks(waitPercent);
   }
 
-  #strike({ blow, host, cause }: Pick<Strike, 'blow' | 'host' | 'cause'>, lengths: readonly number[]): void {
-    const isOnLinks = BLOWS[blow] === 'partition';
-    if (this.strikes.length >= MAX_STRIKES || (!isOnLinks && this.#isStopped(host))) return;
+  #startFault(
+    { effect, host, cause }: Pick<TimedFault, 'effect' | 'host' | 'cause'>,
+    lengths: readonly number[],
+  ): void {
+    const isOnLinks = SWARM_KIND_BY_EFFECT[effect] === 'partition';
+    if (this.faults.length >= MAX_FAULTS || (!isOnLinks && this.#isStopped(host))) return;
     const others = this.#limits.servers.filter((other) => isOnLinks && other !== host);
-    const isOneLink = isOnLinks && blow !== 'isolate' && (blow === 'cut' || this.#isLucky(ONE_LINK_CHANCE));
+    // A fault of one link harms two hosts, and may so cost the majority.
+    const isOneLink =
+      isOnLinks &&
+      !this.#limits.keepsMajority &&
+      effect !== 'isolate' &&
+      (effect === 'cut' || this.#drawPercent(ONE_LINK_PERCENT));
     const peers = isOneLink ? [this.#dice.pick(others)] : others;
     const until = Math.min(this.#lastTick, this.#tick + this.#drawTicks(this.#dice.pick(lengths)));
-    this.strikes.push({ blow, host, peers, at: this.#tick, until, cause });
+    this.faults.push({ effect, host, peers, at: this.#tick, until, cause });
   }
 
   #isStopped(host: number): boolean {
-    return this.strikes.some(
-      (strike) => strike.host === host && strike.until > this.#tick && BLOWS[strike.blow] !== 'partition',
+    return this.faults.some(
+      (fault) =>
+        fault.host === host && fault.until > this.#tick && SWARM_KIND_BY_EFFECT[fault.effect] !== 'partition',
     );
   }
 
   /** Whether the scenario lets one more host of the group fail. */
   #hasSpareHost({ hosts, minority }: HostGroup): boolean {
     const { keepsMajority, failoverTicks } = this.#limits;
-    const isHurt = (other: number): boolean =>
-      this.strikes.some(
-        (strike) => strike.host === other && strike.until + RECOVERY_FAILOVERS * failoverTicks > this.#tick,
+    const hasFailed = (other: number): boolean =>
+      this.faults.some(
+        (fault) => fault.host === other && fault.until + RECOVERY_FAILOVERS * failoverTicks > this.#tick,
       );
-    return !keepsMajority || hosts.filter(isHurt).length < minority;
+    return !keepsMajority || hosts.filter(hasFailed).length < minority;
   }
 
-  #isLucky(percent: number): boolean {
+  #drawPercent(percent: number): boolean {
     return this.#dice.below(100) < percent;
   }
 

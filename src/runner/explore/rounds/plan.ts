@@ -8,22 +8,22 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { extendLoad } from '../../../sim/scenario/workload.ts';
 import { sortActs } from '../../shrink/act-groups.ts';
 import { allowsProbes } from './prober.ts';
-import type { Blow, Strike } from './strike.ts';
-import { toActs } from './strike.ts';
+import type { FaultEffect, TimedFault } from './timed-fault.ts';
+import { toActs } from './timed-fault.ts';
 
 /** How one run behaves. Each run has only a few habits, so that it repeats them (Groce et al., Swarm Testing, 2012). */
 export interface Tactics {
   /** The labels or situations of the moments that it answers. Without any, it answers all. */
   readonly aims: readonly string[];
-  readonly blows: readonly Blow[];
+  readonly effects: readonly FaultEffect[];
   /** What briefly hits the other hosts at the same time. */
-  readonly sideBlow: Blow;
+  readonly sideEffect: FaultEffect;
   /** In percent: how often it answers such a moment, ends each earlier fault then, and hits each other host. */
-  readonly eagerness: number;
-  readonly mercy: number;
-  readonly spread: number;
-  /** In percent of the failover time: how long it waits for a moment, before it strikes without one. */
-  readonly patience: number;
+  readonly answerPercent: number;
+  readonly endPercent: number;
+  readonly sidePercent: number;
+  /** In percent of the failover time: how long it waits for a moment, before it starts a fault without one. */
+  readonly waitPercent: number;
   /** In percent: how often a host gets a read at a rare moment, and how often a write. */
   readonly reads: number;
   readonly writes: number;
@@ -34,29 +34,38 @@ export type RoundsPlan =
   | { readonly kind: 'calm' | 'plain' }
   | { readonly kind: 'aimed'; readonly tactics: Tactics }
   /** What an aimed run has done. */
-  | { readonly kind: 'played'; readonly strikes: readonly Strike[]; readonly probes: readonly Act[] };
+  | { readonly kind: 'played'; readonly faults: readonly TimedFault[]; readonly probes: readonly Act[] };
 
 /** The lengths of the load, in failover times. The first and the last of them have no faults. */
 const FAILOVERS = { calm: 3, aimed: 14, played: 14 };
+
+/** With `majority: true`, a host counts as failed for so many failover times after its fault, as in plain rounds. */
+export const RECOVERY_FAILOVERS = 3;
+
+function listOwnActs({ acts }: Scenario): readonly Act[] {
+  return acts.filter(({ number }) => number < FIRST_SWARM_ACT_NUMBER && number !== HEAL_ACT_NUMBER);
+}
+
+/** Returns when the load has begun, and the cluster has recovered from the faults that the file lists. */
+export function findQuietTick(scenario: Scenario): number {
+  const lastTick = listOwnActs(scenario).at(-1)?.at ?? 0;
+  const restTicks =
+    lastTick === 0 ? 0 : RECOVERY_FAILOVERS * must(scenario.roundLimits, 'rounds').failoverTicks;
+  return Math.max(must(scenario.workload, 'a workload').startTick, lastTick + restTicks);
+}
 
 /** Returns the scenario with this plan in place of its rounds. The faults that its file lists stay. */
 export function withRoundsPlan(scenario: Scenario, plan: RoundsPlan): Scenario {
   if (plan.kind === 'plain') return scenario;
   const { failoverTicks, hasDefaultPace } = must(scenario.roundLimits, 'rounds');
   const [load, heal] = [must(scenario.workload, 'a workload'), must(scenario.heal, 'a heal')];
-  const ownActs = scenario.acts.filter(
-    ({ number }) => number < FIRST_SWARM_ACT_NUMBER && number !== HEAL_ACT_NUMBER,
-  );
-  const at = Math.max(
-    load.startTick + FAILOVERS[plan.kind] * failoverTicks,
-    (ownActs.at(-1)?.at ?? 0) + failoverTicks,
-  );
-  const played = plan.kind === 'played' ? [...plan.strikes.flatMap(toActs), ...plan.probes] : [];
+  const at = findQuietTick(scenario) + FAILOVERS[plan.kind] * failoverTicks;
+  const played = plan.kind === 'played' ? [...plan.faults.flatMap(toActs), ...plan.probes] : [];
   const isLight = plan.kind !== 'calm' && hasDefaultPace && allowsProbes(load);
   return {
     ...scenario,
     workload: extendLoad(isLight ? { ...load, loop: { kind: 'open', everyTicks: failoverTicks } } : load, at),
-    acts: sortActs([...ownActs, ...played, { kind: 'heal', at, number: HEAL_ACT_NUMBER }]),
+    acts: sortActs([...listOwnActs(scenario), ...played, { kind: 'heal', at, number: HEAL_ACT_NUMBER }]),
     heal: { ...heal, at },
     endTick: scenario.endTick - heal.at + at,
   };

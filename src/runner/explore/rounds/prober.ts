@@ -16,7 +16,7 @@ import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.t
 import type { WorkloadPlan } from '../../../sim/scenario/workload.ts';
 import { FIRST_PROBE_ID, isAtomicWorkload } from '../../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
-import { MAX_STRIKES } from './strike.ts';
+import { MAX_FAULTS } from './timed-fault.ts';
 
 /** A read asks for one of so many keys that were written last. A host may lag, or may have lost old data. */
 const KEY_COUNTS = [1, 1, 3, Infinity, Infinity];
@@ -73,7 +73,7 @@ export class Prober {
     // A host behind a proxy is reached through that.
     const by = this.#targets.includes(host) ? host : this.#dice.pick(this.#targets);
     // These numbers follow those of all faults, as the acts do within a tick.
-    const number = FIRST_SWARM_ACT_NUMBER + (MAX_STRIKES + index) * NUMBERS_PER_ENTRY;
+    const number = FIRST_SWARM_ACT_NUMBER + (MAX_FAULTS + index) * NUMBERS_PER_ENTRY;
     this.acts.push({
       kind: 'request',
       at,

@@ -14,8 +14,8 @@ export function runRounds(base: Scenario, trial: Trial): TrialResult {
   const nemesis = trial.rounds?.kind === 'aimed' ? new Nemesis(scenario, trial.rounds.tactics) : undefined;
   const result = runAndSummarize(scenario, trial, nemesis);
   if (nemesis === undefined) return result;
-  const { strikes, prober, moments } = nemesis;
-  const played: Trial = { ...trial, rounds: { kind: 'played', strikes, probes: prober.acts } };
+  const { faults, prober, moments } = nemesis;
+  const played: Trial = { ...trial, rounds: { kind: 'played', faults, probes: prober.acts } };
   return { ...result, played, moments: [...moments.values()] };
 }
 
@@ -30,13 +30,7 @@ function runAndSummarize(scenario: Scenario, trial: Trial, nemesis: Nemesis | un
   const summarizeRows = (rows: readonly JudgedRow[]): TrialResult => ({
     ...summarize(scenario, trial, createSurvey(), events, rows),
     features: [],
-    // Dense faults may leave the load no success, which says nothing against the other runs.
-    doubts: rows
-      .filter(
-        ({ met, witness, vacuous, checker }) =>
-          !met && !witness && !vacuous && !(nemesis && checker === 'workload'),
-      )
-      .map(({ checker, seen }) => `${checker}: ${seen}`),
+    doubts: listDoubts(rows, trial),
   });
   try {
     const improvise = (tick: number): readonly Act[] => nemesis?.improvise(tick) ?? [];
@@ -46,4 +40,17 @@ function runAndSummarize(scenario: Scenario, trial: Trial, nemesis: Nemesis | un
     return { ...summarizeRows([]), failures: [describeError(error, scenario)] };
   }
   return { ...summarizeRows(judge.end().rows), tested: judge.measureCoverage() };
+}
+
+function listDoubts(rows: readonly JudgedRow[], { rounds }: Trial): readonly string[] {
+  // Dense faults may leave the load without a success. That is no doubt if the cluster serves again afterwards.
+  const excusesLoad =
+    rounds?.kind === 'aimed' &&
+    rows.some(({ checker, verdict }) => checker === 'recovery' && verdict === 'holds');
+  return rows
+    .filter(
+      ({ verdict, vacuous, checker }) =>
+        verdict === 'undecided' && !vacuous && !(excusesLoad && checker === 'workload'),
+    )
+    .map(({ checker, seen }) => `${checker}: ${seen}`);
 }

@@ -28,12 +28,12 @@ function describeRoundsPlan(plan: RoundsPlan): readonly string[] {
   if (plan.kind !== 'played')
     return plan.kind === 'plain' ? ['the cluster gets plain rounds, as in a sweep'] : [];
   const causes = groupBy(
-    plan.strikes.flatMap(({ cause }) => cause ?? []),
+    plan.faults.flatMap(({ cause }) => cause ?? []),
     ({ label }) => label,
   );
   const commonest = [...causes].sort(([, a], [, b]) => b.length - a.length).slice(0, MAX_CAUSES);
   return [
-    `the cluster gets ${formatCount(plan.strikes.length, 'fault')}`,
+    `the cluster gets ${formatCount(plan.faults.length, 'fault')}`,
     ...commonest.map(([label, { length }]) => `${length} of them just as a host ${label}`),
   ];
 }

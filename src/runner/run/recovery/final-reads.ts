@@ -94,7 +94,7 @@ export class FinalReads {
     const world = this.#world;
     const { recoveryTicks = DEFAULT_RECOVERY_TICKS } = this.#scenario;
     do yield* sleep(this.#queue, IDLE_POLL_TICKS);
-    while (!this.#client.isIdle());
+    while (!this.#queue.isIdle());
     const deadline = world.now + recoveryTicks;
     this.#recorder.recordRare({ kind: 'recovery-began', tick: world.now });
     if (isChecked(this.#scenario, 'recovery'))

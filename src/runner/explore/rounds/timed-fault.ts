@@ -8,7 +8,7 @@ import type { SwarmKind } from '../../../sim/scenario/swarm/kinds.ts';
 import type { Moment } from './moments.ts';
 
 /** Each with the kind in `swarm.faults` that allows it. To TCP, a link that is held is one that was cut for a while. */
-export const BLOWS = {
+export const SWARM_KIND_BY_EFFECT = {
   crash: 'crash',
   kill: 'kill',
   pause: 'pause',
@@ -18,11 +18,11 @@ export const BLOWS = {
   'hold-in': 'partition',
 } as const satisfies Record<string, SwarmKind>;
 
-export type Blow = keyof typeof BLOWS;
+export type FaultEffect = keyof typeof SWARM_KIND_BY_EFFECT;
 
 /** One fault of one host. Its ticks are those of the scenario. */
-export interface Strike {
-  readonly blow: Blow;
+export interface TimedFault {
+  readonly effect: FaultEffect;
   readonly host: number;
   /** The other ends of the links that it affects. */
   readonly peers: readonly number[];
@@ -33,11 +33,11 @@ export interface Strike {
 }
 
 /** A run has at most this many, even if each fault causes the moment for the next. */
-export const MAX_STRIKES = 200;
+export const MAX_FAULTS = 200;
 
-/** Returns the acts that begin and end a strike. */
+/** Returns the acts that begin and end a fault. */
 export function toActs(
-  { blow, host, peers, at, until }: Strike,
+  { effect, host, peers, at, until }: TimedFault,
   index: number,
 ): readonly [start: Act, end: Act] {
   const number = FIRST_SWARM_ACT_NUMBER + index * NUMBERS_PER_ENTRY;
@@ -51,14 +51,14 @@ export function toActs(
     { ...start, kind: 'install-fault', fault: number, linkFault },
     { ...end, kind: 'remove-fault', fault: number },
   ];
-  switch (blow) {
+  switch (effect) {
     case 'crash':
-      return [{ ...start, kind: blow, unsynced: 'lost', hosts }, restart];
+      return [{ ...start, kind: effect, unsynced: 'lost', hosts }, restart];
     case 'kill':
-      return [{ ...start, kind: blow, hosts }, restart];
+      return [{ ...start, kind: effect, hosts }, restart];
     case 'pause':
       return [
-        { ...start, kind: blow, hosts },
+        { ...start, kind: effect, hosts },
         { ...end, kind: 'resume', hosts },
       ];
     case 'isolate':
