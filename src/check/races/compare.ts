@@ -3,6 +3,7 @@ import { subtract, type TableChange } from '../../base/model/stored-data.ts';
 import { addToList, getOrAddNumber } from '../collections.ts';
 import { listColumn } from './noise.ts';
 import { type DataRules, NEW, type NormalRow, normalize } from './normalize.ts';
+import { getToleranceMs, listEffects, type Observation } from './observation.ts';
 
 type Changes = readonly TableChange[];
 type Rows = readonly NormalRow[];
@@ -36,6 +37,11 @@ export function matchData(
   );
   if (lifetimes.has('maybe-cached')) return 'different';
   return (['expires-late', 'expires-soon'] as const).find((lifetime) => lifetimes.has(lifetime)) ?? 'equal';
+}
+
+/** Compares the data and the calls of whole runs. */
+export function matchRuns(run: Observation, right: readonly Observation[], rules: DataRules): DataMatch {
+  return matchData(listEffects(run), right.map(listEffects), rules, getToleranceMs(run, ...right));
 }
 
 /** Returns the tables whose lasting rows differ, however generated identifiers are renamed. */

@@ -5,9 +5,19 @@ import type { DataAccess } from '../../sim/traffic/exchange.ts';
 import { isOnFile } from '../../sim/traffic/files.ts';
 import { listWrongTables } from './compare.ts';
 import { type Difference, listDifferences } from './differences.ts';
-import { getToleranceMs, listEffects, type Violation } from './judge.ts';
+import type { Violation } from './judge.ts';
+import { listNewFiles } from './leftovers.ts';
 import { type DataRules, ignoring } from './normalize.ts';
-import { isRefused, isWriting, type Observation, reportsError, type Statement } from './observation.ts';
+import {
+  getToleranceMs,
+  isRefused,
+  isWriting,
+  listEffects,
+  type Observation,
+  reportsError,
+  type Statement,
+} from './observation.ts';
+import type { Question } from './question.ts';
 import { listOpen, listWrites, type Runs, type Story, tellCrash, tellRace, tellRepetition } from './story.ts';
 
 export interface Cause extends Story {
@@ -30,7 +40,7 @@ export interface Evidence extends Runs {
   /** All runs that it may equal. */
   readonly right: readonly Observation[];
   readonly rules: DataRules;
-  readonly isConcurrent: boolean;
+
   /** How many statements at the start could be held without harm. */
   readonly harmlessCount: number;
 }
@@ -38,10 +48,36 @@ export interface Evidence extends Runs {
 type Origin = Pick<Cause, 'table' | 'staleRead' | 'hasOtherSuspects'>;
 type GetTables = (statement: Statement) => Pick<Footprint, 'reads' | 'writes'>;
 
+const RACE = { findOrigin: findStaleRead, tell: tellRace };
+const CRASH = { findOrigin: findHalfWrite, tell: tellCrash };
+const IN_TURN = { findOrigin: findRepetition, tell: tellRepetition };
+const METHODS: Readonly<Record<Question['kind'], typeof RACE>> = {
+  overlap: RACE,
+  'job-overlap': RACE,
+  'job-hosts': RACE,
+  witness: RACE,
+  burst: RACE,
+  kill: CRASH,
+  'job-kill': CRASH,
+  retry: IN_TURN,
+  order: IN_TURN,
+  leak: IN_TURN,
+};
+
 export function diagnose(given: Evidence): Cause {
-  const { run, violations, shown } = given;
-  const data = violations.find((violation) => violation.kind === 'data');
-  const rules = ignoring(given.rules, ...(data?.logs ?? []));
+  const { run, violations, shown, question } = given;
+  const method = METHODS[question.kind];
+  const { findOrigin, tell } = method;
+  const data = violations.find(
+    ({ kind, rule }) =>
+      (kind === 'data' || kind === 'log-rows') && rule !== 'unused-file' && rule !== 'session-file',
+  );
+  const rules = ignoring(
+    given.rules,
+    ...(data?.kind === 'data'
+      ? data.setAside.filter((name) => !listNewFiles(run.changes).includes(name))
+      : []),
+  );
   const evidence = { ...given, rules };
   const all =
     data === undefined
@@ -50,15 +86,15 @@ export function diagnose(given: Evidence): Cause {
           [run, ...shown].map(listEffects),
           rules,
           getToleranceMs(run, ...shown),
-          run.killed ? 'mixture' : 'unique',
+          method === CRASH ? 'mixture' : 'unique',
         );
   // In the minutes after the kill of a job, other timers keep their books.
   const written = listWrites(shown[0]).flatMap(({ tables }) => tables.writes);
   const own = all.filter(
     ({ table }) => written.includes(table) || shown[0]?.calls.some(({ name }) => name === table),
   );
-  const differences = given.isJob && run.killed && own.length > 0 ? own : all;
-  const findOrigin = run.killed ? findHalfWrite : evidence.isConcurrent ? findStaleRead : findRepetition;
+  const differences = question.kind === 'job-kill' && own.length > 0 ? own : all;
+
   const listNames = (accesses: readonly DataAccess[]): readonly string[] =>
     accesses.map(({ name }) => toKeyShape(name));
   const origin = findOrigin(evidence, differences, ({ tables }) => tables);
@@ -66,7 +102,7 @@ export function diagnose(given: Evidence): Cause {
     reads: listNames(reads),
     writes: listNames(writes),
   }));
-  const tell = run.killed ? tellCrash : evidence.isConcurrent ? tellRace : tellRepetition;
+
   const story = tell(evidence, differences, origin);
   const sent = run.statements.slice(0, run.killed?.statementCount);
   return {
@@ -76,7 +112,7 @@ export function diagnose(given: Evidence): Cause {
     namedTables: [
       named.table,
       ...(differences.length === 0 && run.statements.every(isOnFile) ? [''] : []),
-      ...(named.staleRead || run.killed ? [] : differences.map(({ table }) => table)),
+      ...(named.staleRead || method === CRASH ? [] : differences.map(({ table }) => table)),
     ],
     ...story,
     foldedCount: sent.filter(
@@ -84,7 +120,7 @@ export function diagnose(given: Evidence): Cause {
     ).length,
     differences,
     ignorable:
-      data === undefined || (given.isJob && run.killed)
+      data === undefined || question.kind === 'job-kill'
         ? violations.flatMap((one) => (one.kind === 'lost-value' ? [one.column] : []))
         : listIgnorable(evidence, origin),
   };
@@ -125,7 +161,7 @@ function findStaleRead(
 }
 
 function findHalfWrite(
-  { shown, isJob }: Evidence,
+  { shown, question }: Evidence,
   differences: readonly Difference[],
   getTables: GetTables,
 ): Origin {
@@ -136,7 +172,8 @@ function findHalfWrite(
   );
   // The first write of a job is often to a queue that all jobs share.
   const own = later.find(
-    (name) => isJob && name !== first && differences.some(({ table }) => table === name),
+    (name) =>
+      question.kind === 'job-kill' && name !== first && differences.some(({ table }) => table === name),
   );
   return { table: own ?? first ?? differences[0]?.table ?? '' };
 }
@@ -154,15 +191,13 @@ function findRepetition(
 }
 
 /** Returns the least that must be ignored for the run to be right, if something is then left to compare. */
-function listIgnorable(
-  { run, right, rules, isConcurrent }: Evidence,
-  { staleRead }: Origin,
-): readonly string[] {
+function listIgnorable({ run, right, rules, question }: Evidence, { staleRead }: Origin): readonly string[] {
   // What a request has read and acted on, or what makes its retry fail, is more than bookkeeping.
   const isActedOn = run.retry
     ? isRefused(run.retry.status)
     : staleRead !== undefined && !run.responses.some(reportsError);
-  const list = run.killed ? ({ changes }: Observation) => changes : listEffects;
+  const isConcurrent = METHODS[question.kind] === RACE;
+  const list = question.kind === 'kill' ? ({ changes }: Observation) => changes : listEffects;
   const toleranceMs = run.startMs + getToleranceMs(run, ...right);
   const changed = new Set(right.flatMap((other) => listWrongTables(list(other), [], rules, 0)));
   for (const other of right) {

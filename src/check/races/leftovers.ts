@@ -1,6 +1,7 @@
 /** Recognizes the files that a killed process may leave without harm. */
 import { type Row, subtract, type TableChange } from '../../base/model/stored-data.ts';
 import { isRefused, type Observation } from './observation.ts';
+import type { RaceCase } from './question.ts';
 
 /** Returns the tables in which files have only been created. No row needs to know of those. */
 export function listNewFiles(changes: readonly TableChange[]): readonly string[] {
@@ -10,12 +11,9 @@ export function listNewFiles(changes: readonly TableChange[]): readonly string[]
 }
 
 /** Returns the new files of a kind that no complete run leaves, such as locks, and files that were to be renamed. */
-export function listTemporaryFiles(
-  { changes }: Observation,
-  complete: readonly (() => Observation)[],
-): readonly string[] {
-  return listNewFiles(changes).filter((name) =>
-    complete.every((observe) => observe().changes.every((change) => change.name !== name)),
+export function listTemporaryFiles({ run, references }: RaceCase): readonly string[] {
+  return listNewFiles(run.changes).filter((name) =>
+    references.every(({ observe }) => observe().changes.every((change) => change.name !== name)),
   );
 }
 

@@ -1,6 +1,9 @@
 /** Recognizes logs: tables that refused requests append to as well. The caller rules out those that anything reads. */
+
+import type { DataMatch } from './compare.ts';
 import { type DataRules, normalize } from './normalize.ts';
 import { type Observation, reportsError } from './observation.ts';
+import type { Deviation } from './question.ts';
 import { isServerError } from './responses.ts';
 
 /** Returns the tables that a run has only appended to, with more rows than the run `without` an actor. */
@@ -47,4 +50,19 @@ export function listLogsOfLoser(
       first === own.length - 1 && rows.some(({ schema, text }) => schema.name === name && !usual.has(text))
     );
   });
+}
+
+/**
+ * Tells a deviation of the logs from one of the other data.
+ * @param matchWithout compares the data without some tables
+ * @param setAside the tables that a finding of other data does not show
+ */
+export function* compareWithLogs(
+  { logs, hasRefusal }: Omit<Extract<Deviation, { kind: 'log-rows' }>, 'kind'>,
+  matchWithout: (tables: readonly string[]) => DataMatch,
+  setAside = logs,
+): Iterable<Deviation> {
+  const match = matchWithout(logs);
+  if (match !== 'equal') yield { kind: 'data', match, setAside };
+  if (logs.length > 0 && matchWithout([]) !== match) yield { kind: 'log-rows', logs, hasRefusal };
 }

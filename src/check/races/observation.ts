@@ -117,3 +117,15 @@ export function toResponseTable({ request, content }: Response): TableChange {
 export function listLastingRows({ changes }: Observation): readonly Row[] {
   return changes.flatMap(({ lifetime, added }) => (lifetime ? [] : added));
 }
+
+export function listEffects({ changes, calls }: Observation): readonly TableChange[] {
+  return [...changes, ...calls];
+}
+
+export function getToleranceMs(...runs: readonly Observation[]): number {
+  return Math.max(...runs.map(({ lengthMs }) => lengthMs));
+}
+
+export function countSuccesses({ responses }: Observation): number {
+  return responses.filter((response) => !reportsError(response)).length;
+}

@@ -4,6 +4,7 @@ import { isOnFile } from '../../sim/traffic/files.ts';
 import type { Chain } from './chain.ts';
 import type { Difference } from './differences.ts';
 import { isWriting, type Observation, reportsError, type Statement } from './observation.ts';
+import type { Question } from './question.ts';
 
 export type Pattern =
   /** Both find no row. Both insert one, or a constraint refuses the second. */
@@ -209,7 +210,7 @@ function isBeforeCommit(message: Statement, { statements }: Observation): boolea
 export function findCrashPattern(
   { statements, killed }: Observation,
   writes: readonly Statement[],
-  isJob: boolean,
+  { kind }: Question,
 ): Pattern | undefined {
   // The scripts of a queue also run when it has no job.
   const [before = [], after = []] = [
@@ -220,8 +221,8 @@ export function findCrashPattern(
       isWriting(one) && one.isCommitted && !(one.protocol === 'redis' && one.isOpaque) ? [one.shape] : [],
     ),
   );
-  if (isJob && after.length === 0) return 'job-unfinished';
-  if (isJob) return after.some((shape) => before.includes(shape)) ? 'job-repeated' : undefined;
+  if (kind === 'job-kill' && after.length === 0) return 'job-unfinished';
+  if (kind === 'job-kill') return after.some((shape) => before.includes(shape)) ? 'job-repeated' : undefined;
   const protocols = new Set(writes.map(({ protocol }) => protocol));
   if (protocols.size === 1 && statements[(killed?.statementCount ?? 0) - 1]?.fileVerb === 'truncate')
     return 'rewritten-in-place';

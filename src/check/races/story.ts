@@ -4,6 +4,7 @@ import { type Chain, type Clues, traceBack } from './chain.ts';
 import type { Difference } from './differences.ts';
 import { isWriting, type Observation, type Statement } from './observation.ts';
 import { findCrashPattern, findRacePattern, isDeadlocked, type Pattern } from './patterns.ts';
+import type { Question } from './question.ts';
 
 const MAX_STATEMENTS = 8;
 const MAX_UNSENT = 2;
@@ -11,9 +12,7 @@ const MAX_UNSENT = 2;
 export interface Runs extends Pick<Clues, 'run' | 'heldAt'> {
   /** The right runs that are shown beside it. */
   readonly shown: readonly Observation[];
-  /** Whether one request is sent again, and whether the first actor is a job. */
-  readonly isRepeated: boolean;
-  readonly isJob: boolean;
+  readonly question: Question;
 }
 
 export interface Story {
@@ -43,7 +42,7 @@ export function listOpen({ damage, statements }: Observation): readonly Statemen
 }
 
 export function tellRace(
-  { run, shown, heldAt, isJob }: Runs,
+  { run, shown, heldAt, question }: Runs,
   differences: readonly Difference[],
   { table, staleRead }: Pick<Clues, 'table' | 'staleRead'>,
 ): Story {
@@ -51,8 +50,7 @@ export function tellRace(
   const chain = traceBack({ run, otherFirst: shown[1], differences, table, staleRead, heldAt });
   const found = findRacePattern({ run, shown, chain, differences });
   const isSameJob =
-    isJob &&
-    run.responses.length === 1 &&
+    question.kind === 'job-hosts' &&
     (found === 'stale-check' || found === 'several-rows' || found === 'counter');
   const end = statements.findIndex(isDeadlocked);
   // The statement that closes the cycle may come after the one that fails.
@@ -80,16 +78,20 @@ export function tellRace(
   };
 }
 
-export function tellCrash({ run, shown, isJob }: Runs, differences: readonly Difference[]): Story {
+export function tellCrash({ run, shown, question }: Runs, differences: readonly Difference[]): Story {
   const count = run.killed?.statementCount;
   const sent = run.statements.slice(0, count);
   const whole = listWrites(shown.at(-1));
-  const pattern = findCrashPattern(run, whole, isJob);
+  const pattern = findCrashPattern(run, whole, question);
   const written = sortByDamage(sent.filter(isWriting).reverse(), differences);
   const resent = run.statements
     .slice(count)
     .filter(
-      (one) => isJob && one.isCommitted && isWriting(one) && written.some(({ shape }) => shape === one.shape),
+      (one) =>
+        question.kind === 'job-kill' &&
+        one.isCommitted &&
+        isWriting(one) &&
+        written.some(({ shape }) => shape === one.shape),
     );
   return {
     chain: { write: written[0] },
@@ -104,11 +106,11 @@ export function tellCrash({ run, shown, isJob }: Runs, differences: readonly Dif
   };
 }
 
-export function tellRepetition({ run, isRepeated }: Runs, differences: readonly Difference[]): Story {
+export function tellRepetition({ run, question }: Runs, differences: readonly Difference[]): Story {
   const open = differences.length === 0 ? listOpen(run) : [];
   const writes = sortByDamage(run.statements.filter(isWriting).reverse(), differences);
   const statements = pickStatements(run.statements, open.length > 0 ? open : writes);
-  const repetition = isRepeated && differences.length > 0 ? 'repeated' : undefined;
+  const repetition = question.kind === 'retry' && differences.length > 0 ? 'repeated' : undefined;
   return {
     chain: { write: open.at(-1) ?? writes[0] },
     pattern: open.length > 0 ? 'open-transaction' : repetition,

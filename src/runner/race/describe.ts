@@ -4,15 +4,17 @@ import { unreachable } from '../../base/lib/assert.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import type { Cause } from '../../check/races/diagnose.ts';
 import type { Violation } from '../../check/races/judge.ts';
-import type { Damage, Observation, Statement } from '../../check/races/observation.ts';
+import type { Damage, Observation } from '../../check/races/observation.ts';
 import type { RaceSchedule } from '../../sim/scenario/race-schedule.ts';
 import type { Clash } from '../traffic/run-traffic.ts';
 import { abbreviate } from '../traffic/story-rows.ts';
 import { advise } from './advice.ts';
-import type { RaceStatement, RecordedFinding, TrialPlan, TrialRecord } from './finding.ts';
+import type { FindingIdentity, RaceStatement, RecordedFinding, TrialPlan, TrialRecord } from './finding.ts';
 import type { KnownRequest } from './operations.ts';
 import { formatStatements, nameActor } from './statement-lines.ts';
 import type { Strategy } from './strategies/strategy.ts';
+
+const STRAY_FILE = 'the data is right, but the kill leaves a file unused, or a temporary one half written';
 
 interface LabeledRun {
   readonly label: string;
@@ -33,12 +35,12 @@ export interface Diagnosed {
   readonly record: TrialRecord | undefined;
 }
 
-export function describeFinding(diagnosed: Diagnosed): RecordedFinding {
+export function describeFinding(diagnosed: Diagnosed): Omit<RecordedFinding, keyof FindingIdentity> {
   const { strategy, schedule, requests, outcomes, violations, cause, record, job } = diagnosed;
   const [{ run }] = outcomes;
   const { kind } = strategy;
-  const { pattern, table, namedTables, differences, ignorable } = cause;
-  const { name, route } = requests[0] ?? {};
+  const { pattern, differences, ignorable } = cause;
+  const rule = violations[0]?.rule;
   const involved = requests.slice(0, kind === 'race' ? 2 : 1);
   const title = strategy.formatTitle(
     schedule,
@@ -48,21 +50,10 @@ export function describeFinding(diagnosed: Diagnosed): RecordedFinding {
   );
   const effect = violations[0] === undefined ? '' : formatEffect(violations[0], diagnosed);
   const advice = advise(pattern, cause.protocols);
-  // A transaction that is left open also makes the request race with itself, on whichever of its tables.
-  const races = kind === 'leak' ? ['', ...run.statements.flatMap(({ tables }) => tables.writes)] : [];
   return {
-    key: `${kind} ${job?.name ?? name} ${table}`.trim(),
-    widerKeys: [
-      // A job that is held beside a request once had the key of its own request.
-      ...(job && involved.length < 2 ? [] : [table, ...namedTables]).map(
-        (other) => `${kind} ${route} ${other}`,
-      ),
-      ...races.map((other) => `race ${route} ${other}`),
-    ].map((key) => key.trim()),
-    harm: rankHarm(diagnosed),
-    signatures: listSignatures(diagnosed),
     kind,
-    isMild: violations.every(({ isMild }) => isMild),
+    isMild: rule !== undefined,
+    ...(rule && { rule }),
     title,
     effect,
     routes: involved.map((request) => request.route),
@@ -108,21 +99,24 @@ function formatEffect(violation: Violation, diagnosed: Diagnosed): string {
     case 'damage':
       return [...new Set(violation.damage.map(formatDamage))].join(', ');
     case 'data':
+    case 'log-rows':
       return formatWrongData(violation, diagnosed);
+    case 'repeated-message':
     case 'stray-call':
       return 'the data is right, but the kill separates it from a call to another service';
-    case 'stray-file':
-      return 'the data is right, but the kill leaves a file unused, or a temporary one half written';
+    case 'temporary-file':
+      return STRAY_FILE;
     case 'stale-lock':
       return `its lock or empty folder stays, and 35 s after the restart a retry gets ${run.retry?.status ?? 'no response'}`;
     case 'server-error':
-      return violation.isMild
+      if (violation.rule === 'timeout')
+        return 'the data is right, but a request has timed out during the hold';
+      return violation.rule
         ? `the data is right, but ${responses}`
         : `a request gets a server error that no serial order gives: ${responses}`;
     case 'successes':
-      return `${violation.count} succeed, and in turn ${violation.isMild ? '' : 'only '}${violation.rightCount}`;
-    case 'timeout':
-      return 'the data is right, but a request has timed out during the hold';
+      return `${violation.count} succeed, and in turn ${violation.rule ? '' : 'only '}${violation.rightCount}`;
+
     case 'double-success':
       return 'both succeed, although every serial order refuses one';
     case 'lost-value':
@@ -132,7 +126,7 @@ function formatEffect(violation: Violation, diagnosed: Diagnosed): string {
     case 'refusal':
       return `the data is right, but a request is refused that succeeds in every serial order${violation.isSilent ? '' : `: ${responses}`}`;
     case 'stale-response':
-      return `a cache in memory gives a response that no serial order gives, ${violation.isMild ? 'for less than two minutes' : 'also minutes later'}`;
+      return `a cache in memory gives a response that no serial order gives, ${violation.rule ? 'for less than two minutes' : 'also minutes later'}`;
     case 'status':
       return `the data is right, but ${responses}`;
     case 'body':
@@ -143,16 +137,19 @@ function formatEffect(violation: Violation, diagnosed: Diagnosed): string {
 }
 
 function formatWrongData(
-  { match, isMild }: Extract<Violation, { kind: 'data' }>,
+  violation: Violation,
   { outcomes: [{ run }], cause, strategy, job, requests }: Diagnosed,
 ): string {
   const { killed, retry } = run;
+  const { rule } = violation;
+  const match = violation.kind === 'data' ? violation.match : 'different';
+  if (rule === 'unused-file' || rule === 'session-file') return STRAY_FILE;
   if (killed?.isDown) return `it has happened in part, and ${killed.host} does not start again`;
   if (cause.pattern === 'job-repeated') return 'the job is done again, and takes effect twice';
   if (cause.pattern === 'job-unfinished')
     return `the job is lost or stuck: ${Math.floor(run.lengthMs / 60_000)} minutes later it is not done`;
   if (killed && retry)
-    return `it has happened in part; a retry gets ${retry.status ?? 'no response'} and ${isMild ? 'repairs it' : 'does not repair it'}`;
+    return `it has happened in part; a retry gets ${retry.status ?? 'no response'} and ${rule ? 'repairs it' : 'does not repair it'}`;
   if (killed) return 'it has happened in part';
   if (cause.pattern === 'repeated') return 'it takes effect twice';
   const what =
@@ -186,29 +183,6 @@ function listStatements({ cause, strategy, outcomes: [{ run }] }: Diagnosed): re
       text: `sent again: ${line.text}`,
     })),
   ];
-}
-
-/** Lower is worse. */
-function rankHarm({ violations: [worst], cause, outcomes: [{ run }] }: Diagnosed): number {
-  const hasWrongCall = cause.differences.some(({ table }) => run.calls.some(({ name }) => name === table));
-  const isLasting = worst?.kind === 'data' && worst.match === 'different' && cause.ignorable.length === 0;
-  return [
-    worst?.kind === 'foreign-data' || (hasWrongCall && !run.killed),
-    (isLasting && !run.killed) || worst?.kind === 'successes' || worst?.kind === 'lost-value',
-    worst?.kind === 'damage' || worst?.kind === 'double-success',
-    isLasting,
-    true,
-  ].indexOf(true);
-}
-
-/** Two findings have one cause if the same code reads and writes, or if each holds the other half of one pair. */
-function listSignatures({ cause: { chain }, strategy, requests: [a, b], job }: Diagnosed): readonly string[] {
-  const { read, write, otherRead, otherWrite } = chain;
-  if (strategy.kind !== 'race' || read === undefined || write === undefined) return [];
-  const name = (actor: string | undefined, ...statements: readonly (Statement | undefined)[]): string =>
-    JSON.stringify(statements.map((statement) => [statement?.shape, statement?.source ?? actor]));
-  const own = name(job?.name ?? a?.name, read, write);
-  return [own, `${[own, name(b?.name, otherRead, otherWrite)].sort()}`];
 }
 
 function toTrialPlan({ strategy, schedule: { from, actors, steps } }: Diagnosed): TrialPlan {

@@ -160,9 +160,9 @@ class Search {
     this.#beginPhase('survey', () => [0, 1]);
     for (const worker of this.#options.executors.keys())
       this.#addEarlyTask({ kind: 'survey' }, `worker ${worker}`, [], (result) => {
-        if (first === undefined && result.error !== undefined) this.#gaps.add(result.error);
+        if (first === undefined && result.kind === 'gap') this.#gaps.add(result.error);
         first ??= result;
-        this.#survey = first.survey;
+        if (first.kind === 'survey') this.#survey = first.survey;
       });
     return this.#queue.work(() => first === undefined);
   }
@@ -179,7 +179,10 @@ class Search {
     const listKnown = (positions: readonly number[]): readonly KnownRequest[] =>
       listKnownRequests(
         requests,
-        requests.map((_, index) => (positions.includes(index) ? results.get(index)?.profile : undefined)),
+        requests.map((_, index) => {
+          const result = results.get(index);
+          return positions.includes(index) && result?.kind === 'profile' ? result.profile : undefined;
+        }),
       );
     this.#beginPhase('profiles', () => [results.size, chosen.length - results.size]);
     for (const index of chosen) {
@@ -202,8 +205,8 @@ class Search {
     }
     const isDone = await this.#queue.work(({ task }) => task.kind !== 'survey');
     for (const index of chosen) {
-      const error = results.get(index)?.error;
-      if (error !== undefined) this.#gaps.addError(requests[index], error);
+      const result = results.get(index);
+      if (result?.kind === 'gap') this.#gaps.addError(requests[index], result.error);
     }
     return isDone ? listKnown(chosen) : undefined;
   }
@@ -217,8 +220,8 @@ class Search {
     const { knowledge } = learn(survey, known, accepted, depth);
     // Any other table may still turn out to be a log.
     const isRead = ({ table }: { readonly table: string }): boolean => knowledge.readTables.includes(table);
-    this.#addEarlyTask({ kind: 'try', cast, knowledge }, nameState(cast.from), order, ({ trial }) => {
-      for (const finding of trial?.findings ?? [])
+    this.#addEarlyTask({ kind: 'try', cast, knowledge }, nameState(cast.from), order, (result) => {
+      for (const finding of result.kind === 'trial' ? result.trial.findings : [])
         if (!finding.isMild && (finding.differences.length === 0 || finding.differences.some(isRead)))
           this.#add(finding, [EARLY_RANK, ...order]);
     });
@@ -226,8 +229,10 @@ class Search {
 
   /** If a saved schedule no longer fails, the code may only have moved, so that is no pass. */
   async #repeat(schedule: RaceSchedule, knowledge: Knowledge): Promise<void> {
-    this.#addEarlyTask({ kind: 'repeat', schedule, knowledge }, nameState(schedule.from), [], ({ trial }) => {
-      if (!trial?.findings.some((finding) => !finding.isMild && !this.#groups.isAccepted(finding))) return;
+    this.#addEarlyTask({ kind: 'repeat', schedule, knowledge }, nameState(schedule.from), [], (result) => {
+      if (result.kind !== 'trial') return;
+      const { trial } = result;
+      if (!trial.findings.some((finding) => !finding.isMild && !this.#groups.isAccepted(finding))) return;
       this.#coverage = addTrial(addPlanned(this.#coverage, 1), trial);
       for (const finding of trial.findings) this.#add(finding, []);
     });
@@ -265,7 +270,7 @@ class Search {
     const { steps } = this.#trials;
     for (const step of steps) {
       if (survey !== undefined) gaps.addStep(survey, step);
-      if (step.trial !== undefined) coverage = addTrial(coverage, step.trial);
+      if (step.kind === 'trial') coverage = addTrial(coverage, step.trial);
     }
     if (this.#trials.hasSkippedCopy) gaps.note('a second host');
     if (end === 'stopped') gaps.add(STOPPED);

@@ -49,6 +49,8 @@ export interface RaceFinding {
   readonly kind: 'race' | 'crash' | 'retry' | 'leak' | 'order';
   /** A mild finding leaves the lasting data right, and does not fail the run. */
   readonly isMild: boolean;
+  /** The name of the rule that makes it mild. */
+  readonly rule?: string;
   readonly title: string;
   /** One line on what goes wrong. */
   readonly effect: string;
@@ -91,3 +93,5 @@ export interface RecordedFinding extends RaceFinding {
   /** A mild finding may have none. */
   readonly record: TrialRecord | undefined;
 }
+
+export type FindingIdentity = Pick<RecordedFinding, 'key' | 'widerKeys' | 'harm' | 'signatures'>;

@@ -1,8 +1,7 @@
 import type { TableChange } from '../../base/model/stored-data.ts';
 import { subtract } from '../../base/model/stored-data.ts';
-import { listEffects } from '../../check/races/judge.ts';
 import { type ControlKind, measureNoise, type Noise } from '../../check/races/noise.ts';
-import { type Observation, toResponseTable } from '../../check/races/observation.ts';
+import { listEffects, type Observation, toResponseTable } from '../../check/races/observation.ts';
 import type { RaceSchedule } from '../../sim/scenario/race-schedule.ts';
 import type { Player } from './play/player.ts';
 

@@ -2,12 +2,11 @@
 
 import type { Footprint } from '../../base/model/stored-data.ts';
 import { hasCredential } from '../../base/os/secrets.ts';
-import { listEffects } from '../../check/races/judge.ts';
 import { listVolatileFiles } from '../../check/races/leftovers.ts';
 import { listLogsInTurn } from '../../check/races/logs.ts';
 import { mergeNoise, type Noise } from '../../check/races/noise.ts';
 import { isIgnored } from '../../check/races/normalize.ts';
-import { isRefused, type Observation } from '../../check/races/observation.ts';
+import { isRefused, listEffects, type Observation } from '../../check/races/observation.ts';
 import { inTurn, type RaceCast } from '../../sim/scenario/race-schedule.ts';
 import { isOnFile } from '../../sim/traffic/files.ts';
 import { isSafeMethod } from '../traffic/effects.ts';

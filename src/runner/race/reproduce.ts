@@ -54,8 +54,8 @@ export class Reproduction {
   /** Plays another schedule, once `find` has found one. Returns undefined if it passes, or does not fit. */
   async judge(schedule: RaceSchedule): Promise<RaceFinding | undefined> {
     const knowledge = must(this.#knowledge, 'the profiles');
-    const { trial } = await this.#executor.run({ kind: 'repeat', schedule, knowledge });
-    return trial?.findings.find(({ isMild }) => !isMild);
+    const result = await this.#executor.run({ kind: 'repeat', schedule, knowledge });
+    return result.kind === 'trial' ? result.trial.findings.find(({ isMild }) => !isMild) : undefined;
   }
 
   listEvents(schedule: RaceSchedule): Promise<readonly TraceEvent[]> {

@@ -20,24 +20,30 @@ export type RaceTask =
     }
   | { readonly kind: 'repeat'; readonly schedule: RaceSchedule; readonly knowledge: Knowledge };
 
-/** It has the field of the task's kind, or an `error`. */
-export interface TaskResult {
-  readonly survey?: Survey;
-  readonly profile?: Profile;
-  readonly trial?: TrialResult;
-  readonly error?: string;
-  readonly runCount: number;
-}
+export type TaskOutcome =
+  | { readonly kind: 'survey'; readonly survey: Survey }
+  | { readonly kind: 'profile'; readonly profile: Profile }
+  | { readonly kind: 'trial'; readonly trial: TrialResult }
+  | { readonly kind: 'gap'; readonly error: string };
+
+export type TaskResult = TaskOutcome & { readonly runCount: number };
 
 /** Findings are masked here, before reports cut their texts. The rest comes back in later tasks, and stays as it is. */
 export function runTask(player: Player, task: RaceTask): TaskResult {
   const earlierCount = player.runCount;
   const result = catchGap(() => {
-    if (task.kind === 'survey') return { survey: player.survey() };
-    if (task.kind === 'profile') return { profile: profileRequest(player, task.index, task.idleMs) };
+    if (task.kind === 'survey') return { kind: 'survey', survey: player.survey() };
+    if (task.kind === 'profile')
+      return { kind: 'profile', profile: profileRequest(player, task.index, task.idleMs) };
     if (task.kind === 'try')
-      return { trial: toShown(new Trial(player, task.knowledge, task.cast).advance(task.progress)) };
-    return { trial: toShown(new Trial(player, task.knowledge, task.schedule).repeat(task.schedule)) };
+      return {
+        kind: 'trial',
+        trial: toShown(new Trial(player, task.knowledge, task.cast).advance(task.progress)),
+      };
+    return {
+      kind: 'trial',
+      trial: toShown(new Trial(player, task.knowledge, task.schedule).repeat(task.schedule)),
+    };
   });
   return { ...result, runCount: player.runCount - earlierCount };
 }
@@ -55,13 +61,14 @@ function toShown(trial: TrialResult): TrialResult {
   return { ...trial, findings };
 }
 
-function catchGap(run: () => Omit<TaskResult, 'runCount'>): Omit<TaskResult, 'runCount'> {
+function catchGap(run: () => TaskOutcome): TaskOutcome {
   try {
     return run();
   } catch (error) {
-    if (error instanceof StoreError) return { error: `a store cannot be read: ${error.message}` };
+    if (error instanceof StoreError)
+      return { kind: 'gap', error: `a store cannot be read: ${error.message}` };
     if (error instanceof UntestableError || error instanceof CustomProtocolError)
-      return { error: error.message };
+      return { kind: 'gap', error: error.message };
     throw error;
   }
 }

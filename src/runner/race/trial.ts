@@ -1,8 +1,8 @@
 /** Takes a trial one step further: plays its next schedule, judges it, and confirms and diagnoses it if it fails. */
 
-import { matchData } from '../../check/races/compare.ts';
+import { matchRuns } from '../../check/races/compare.ts';
 import { type Cause, diagnose } from '../../check/races/diagnose.ts';
-import { getToleranceMs, judge, listEffects, type Violation } from '../../check/races/judge.ts';
+import { judge, type RaceJudgement } from '../../check/races/judge.ts';
 import {
   type ControlKind,
   extendNoise,
@@ -16,6 +16,7 @@ import type { RaceCast, RaceSchedule } from '../../sim/scenario/race-schedule.ts
 import { type Diagnosed, describeFinding } from './describe.ts';
 import type { RecordedFinding, TrialRecord } from './finding.ts';
 import { focusOnRequests } from './focus.ts';
+import { identifyFinding } from './identify.ts';
 import { measureSchedule } from './measure.ts';
 import type { Player } from './play/player.ts';
 import { getStrategy } from './strategies/all-strategies.ts';
@@ -42,21 +43,19 @@ export interface TrialProgress {
   readonly laterCount: number;
 }
 
-interface Judged {
+interface Judged extends RaceJudgement {
   readonly run: Observation;
-  readonly violations: readonly Violation[];
 }
 
-/** It has either `next` or a `conclusion`. */
 export interface TrialResult extends Pick<Conclusion, 'followUps'> {
-  readonly next?: TrialProgress | undefined;
-  readonly conclusion?: Conclusion;
+  readonly state: ({ readonly kind: 'open' } & TrialProgress) | ({ readonly kind: 'done' } & Conclusion);
   readonly findings: readonly RecordedFinding[];
   readonly scheduleCount: number;
   /** The places at which it has found more noise. */
   readonly masked: readonly string[];
   /** The tables that a refused request has shown to be logs. */
   readonly logs: readonly string[];
+  readonly usedRules: readonly string[];
 }
 
 export class Trial {
@@ -66,6 +65,7 @@ export class Trial {
   readonly #strategy: Strategy;
   readonly #context: TrialContext;
   readonly #logs = new Set<string>();
+  readonly #usedRules = new Set<string>();
   readonly #findings: RecordedFinding[] = [];
   #failedKeys: readonly string[] = [];
   /** What a trial learns stays in it, so that no result depends on the worker that gets it. */
@@ -84,8 +84,7 @@ export class Trial {
       survey,
       depth: knowledge.depth,
       observe: (schedule) => player.play(schedule),
-      isSameData: (a, b) =>
-        matchData(listEffects(b), [listEffects(a)], this.#rules, getToleranceMs(a, b)) === 'equal',
+      isSameData: (a, b) => matchRuns(b, [a], this.#rules) === 'equal',
     };
   }
 
@@ -103,7 +102,7 @@ export class Trial {
       attempt = attempts.next(outcome);
     }
     const result = { ...this.#sumUp(noise), followUps: attempt.value.followUps };
-    if (attempt.done) return { ...result, conclusion: attempt.value };
+    if (attempt.done) return { ...result, state: { kind: 'done', ...attempt.value } };
     const { priority = 0, laterCount = 0 } = attempt.value;
     const next = {
       outcomes,
@@ -112,42 +111,46 @@ export class Trial {
       ],
       noise: this.#rules.noise === this.#knowledge.noise ? undefined : this.#rules.noise,
     };
-    return { ...result, next: { ...next, priority, laterCount } };
+    return { ...result, state: { kind: 'open', ...next, priority, laterCount } };
   }
 
   /** Plays the schedule of a finding. */
   repeat(schedule: RaceSchedule): TrialResult {
     this.#scheduleCount += 1;
     this.#report(schedule);
-    return { ...this.#sumUp(this.#knowledge.noise), conclusion: { isTried: true } };
+    return { ...this.#sumUp(this.#knowledge.noise), state: { kind: 'done', isTried: true } };
   }
 
-  #sumUp(earlierNoise: Noise): TrialResult {
+  #sumUp(earlierNoise: Noise): Omit<TrialResult, 'state'> {
     const { noise } = this.#rules;
     const masked = noise === earlierNoise ? [] : listMasked(noise);
-    return { findings: this.#findings, scheduleCount: this.#scheduleCount, masked, logs: [...this.#logs] };
+    return {
+      findings: this.#findings,
+      scheduleCount: this.#scheduleCount,
+      masked,
+      logs: [...this.#logs],
+      usedRules: [...this.#usedRules],
+    };
   }
 
   #test(planned: RaceSchedule): Outcome {
     this.#scheduleCount += 1;
     const run = this.#player.play(planned);
-    const violations = this.#judgeWithControls(planned, run);
-    const end = (final: readonly Violation[]): Outcome => ({ waits: run.waits, verdict: toVerdict(final) });
-    if (violations.length === 0) return end(violations);
-    for (const name of violations.flatMap(({ logs = [] }) => logs)) this.#logs.add(name);
-    const schedule =
-      toVerdict(violations) === 'wrong' ? this.#markHarmless(planned, { run, violations }) : planned;
-    const finding = this.#describe(schedule, { run, violations });
-    if (!finding.isMild && this.#hasFailed(finding)) return end(violations);
+    const judged = this.#judgeWithControls(planned, run);
+    const end = ({ verdict }: Judged): Outcome => ({ waits: run.waits, verdict });
+    if (judged.verdict === 'right') return end(judged);
+    const schedule = judged.verdict === 'wrong' ? this.#markHarmless(planned, judged) : planned;
+    const finding = this.#describe(schedule, judged);
+    if (!finding.isMild && this.#hasFailed(finding)) return end(judged);
     // A poller may yet put the data right.
     const isKnown = this.#knowledge.confirmedKeys.includes(finding.key) && !this.#context.survey.hasPollers;
     if (finding.isMild || isKnown) {
       this.#findings.push(finding);
-      return end(violations);
+      return end(judged);
     }
     const measured = finding.differences.map(({ label }) => label);
     const fails = (other: RaceSchedule): boolean =>
-      toVerdict(this.#judge(other, this.#player.play(other))) === 'wrong';
+      this.#judge(other, this.#player.play(other)).verdict === 'wrong';
     return end(this.#report(this.#strategy.confirm(schedule, run, fails), measured));
   }
 
@@ -172,24 +175,20 @@ export class Trial {
     const run = this.#player.play(earlier);
     const isHarmless =
       run.waits[0] === 'none' &&
-      this.#judge(earlier, run).every(({ kind }) => kind === 'body' || kind === 'refusal');
+      this.#judge(earlier, run).violations.every(({ kind }) => kind === 'body' || kind === 'refusal');
     return isHarmless ? this.#markHarmless({ ...schedule, harmless: statement + 1 }, judged) : schedule;
   }
 
   /** @param measured the differences that controls of a shorter run have not explained */
-  #report(schedule: RaceSchedule, measured?: readonly string[]): readonly Violation[] {
+  #report(schedule: RaceSchedule, measured?: readonly string[]): Judged {
     const { observation: run, record } = this.#player.record(schedule);
-    const violations = this.#judgeWithControls(schedule, run, measured);
-    if (violations.length > 0) this.#findings.push(this.#describe(schedule, { run, violations }, record));
-    return violations;
+    const judged = this.#judgeWithControls(schedule, run, measured);
+    if (judged.verdict !== 'right') this.#findings.push(this.#describe(schedule, judged, record));
+    return judged;
   }
 
   /** The profiles know the noise of each request alone. If that leaves a doubt, these very runs get controls. */
-  #judgeWithControls(
-    schedule: RaceSchedule,
-    run: Observation,
-    measured?: readonly string[],
-  ): readonly Violation[] {
+  #judgeWithControls(schedule: RaceSchedule, run: Observation, measured?: readonly string[]): Judged {
     const serial = this.#strategy
       .expect(schedule, this.#context)
       .references.flatMap((one) => (one.omits ? [] : [one.schedule]));
@@ -202,14 +201,16 @@ export class Trial {
       (noise) => extendNoise(noise, measure([schedule], 'all')),
       (noise) => mergeNoise([noise, measure(serial.slice(0, 1), 'clock')]),
     ];
-    let violations = this.#judge(schedule, run);
+    let judged = this.#judge(schedule, run);
     for (const control of controls) {
-      if (!this.#mayBeNoise(schedule, { run, violations }, measured)) break;
+      if (!this.#mayBeNoise(schedule, judged, measured)) break;
       this.#rules = { ...this.#rules, noise: control(this.#rules.noise) };
-      violations = this.#judge(schedule, run);
-      if (this.#hasWrongCount(schedule, { run, violations })) break;
+      judged = this.#judge(schedule, run);
+      if (this.#hasWrongCount(schedule, judged)) break;
     }
-    return violations;
+    for (const name of judged.logs) this.#logs.add(name);
+    for (const name of judged.usedRules) this.#usedRules.add(name);
+    return judged;
   }
 
   /** No mask changes the number of rows in a table with a fixed name. */
@@ -231,15 +232,16 @@ export class Trial {
       worst?.kind === 'stale-response'
     )
       return measured === undefined;
-    if (worst?.kind !== 'data' || worst.isMild) return false;
+    if (worst?.kind !== 'data' || worst.rule) return false;
     const finding = this.#describe(schedule, outcome);
     return !this.#hasFailed(finding) && !finding.differences.some(({ label }) => measured?.includes(label));
   }
 
-  #judge(schedule: RaceSchedule, run: Observation): readonly Violation[] {
-    const { references, ignored = [], ...limits } = this.#strategy.expect(schedule, this.#context);
-    return judge(run, {
-      ...limits,
+  #judge(schedule: RaceSchedule, run: Observation): Judged {
+    const { references, ignored = [], question } = this.#strategy.expect(schedule, this.#context);
+    const judgement = judge({
+      run,
+      question,
       rules: ignoring(this.#rules, ...ignored),
       readTables: this.#knowledge.readTables,
       references: references.map((reference) => ({
@@ -248,6 +250,7 @@ export class Trial {
         observe: () => this.#player.play(reference.schedule),
       })),
     });
+    return { ...judgement, run };
   }
 
   #diagnose(
@@ -258,6 +261,7 @@ export class Trial {
       label,
       references,
       subject,
+      question,
       ignored = [],
       firstActor = 0,
     } = this.#strategy.expect(schedule, this.#context);
@@ -276,9 +280,7 @@ export class Trial {
       shown: shown.map((one) => one.run),
       right: right.map((one) => one.run),
       rules: ignoring(this.#rules, ...ignored),
-      isConcurrent: this.#strategy.kind === 'race',
-      isRepeated: this.#strategy.kind === 'retry',
-      isJob: subject !== undefined,
+      question,
       heldAt: schedule.steps.findLast((step) => 'hold' in step)?.statement,
       harmlessCount: schedule.harmless ?? 0,
     });
@@ -296,18 +298,14 @@ export class Trial {
         ? []
         : [{ ...surveyed, name: this.#knowledge.names[request] ?? surveyed.route }];
     });
-    return describeFinding({
+    const diagnosed = {
       strategy: this.#strategy,
       schedule,
       requests,
       violations: judged.violations,
       ...this.#diagnose(schedule, judged),
       record,
-    });
+    };
+    return { ...identifyFinding(diagnosed), ...describeFinding(diagnosed) };
   }
-}
-
-function toVerdict(violations: readonly Violation[]): Outcome['verdict'] {
-  if (violations.length === 0) return 'right';
-  return violations.every(({ isMild }) => isMild) ? 'mild' : 'wrong';
 }

@@ -60,6 +60,7 @@ export function listCoverageRows({
     ],
     ['masked', formatNames(masked)],
     ['ignored', formatNames(ignored.map(({ name, reason }) => `${name} (${IGNORED[reason]})`))],
+    ['excused by', coverage.rules?.join(', ') ?? ''],
   ];
   return rows.filter(([, text]) => text !== '');
 }

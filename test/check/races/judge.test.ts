@@ -60,8 +60,16 @@ function grade(
     reference([1], [null, first], 1),
     reference([], [null, null], 0),
   ];
-  const [worst] = judge(run, { references, rules: measure(), readTables });
-  return worst === undefined ? 'right' : `${worst.isMild ? 'mild ' : ''}${worst.kind}`;
+  const [worst] = judge({
+    run,
+    question: { kind: 'overlap' },
+    references,
+    rules: measure(),
+    readTables,
+  }).violations;
+  return worst === undefined
+    ? 'right'
+    : `${worst.rule ? 'mild ' : ''}${worst.rule === 'timeout' ? worst.rule : worst.kind}`;
 }
 
 for (const [replies, count, expected] of [
@@ -149,9 +157,12 @@ test('a file that a kill leaves unused fails only if it blocks the retry', (t) =
   ];
   const killed = { actor: 0, host: 'app1', statementCount: 0, isDown: false };
   const isMild = (status: number) =>
-    judge(
-      { ...observe([{ status: null }], 0), changes: [file], killed, retry: { status, changes: [file] } },
-      { references, rules: measure(), readTables: [] },
-    )[0]?.isMild;
+    judge({
+      run: { ...observe([{ status: null }], 0), changes: [file], killed, retry: { status, changes: [file] } },
+      question: { kind: 'kill' },
+      references,
+      rules: measure(),
+      readTables: [],
+    }).verdict === 'mild';
   t.deepEqual([201, 401, 409, 500].map(isMild), [true, true, false, false]);
 });

@@ -1,6 +1,6 @@
 import test from 'ava';
 import { findRaces, type SearchOptions } from '../../../src/runner/race/find-races.ts';
-import type { RaceTask, TaskResult } from '../../../src/runner/race/tasks.ts';
+import type { RaceTask, TaskOutcome, TaskResult } from '../../../src/runner/race/tasks.ts';
 
 const REQUEST = {
   route: 'POST /add',
@@ -30,7 +30,14 @@ const PROFILE = {
   unseen: [],
   leavesTransaction: false,
 };
-const TRIAL = { conclusion: { isTried: true }, findings: [], scheduleCount: 1, masked: [], logs: [] };
+const TRIAL = {
+  state: { kind: 'done', isTried: true },
+  findings: [],
+  scheduleCount: 1,
+  masked: [],
+  logs: [],
+  usedRules: [],
+} as const;
 const SURVEY = {
   requests: [REQUEST],
   stores: [{ name: 'db1', kind: 'postgres' }],
@@ -40,18 +47,18 @@ const SURVEY = {
   hasPollers: false,
   services: [],
 };
-const RESULTS: Readonly<Record<RaceTask['kind'], Partial<TaskResult>>> = {
-  survey: { survey: SURVEY },
-  profile: { profile: PROFILE },
-  try: { trial: TRIAL },
-  repeat: { trial: TRIAL },
+const RESULTS: Readonly<Record<RaceTask['kind'], TaskOutcome>> = {
+  survey: { kind: 'survey', survey: SURVEY },
+  profile: { kind: 'profile', profile: PROFILE },
+  try: { kind: 'trial', trial: TRIAL },
+  repeat: { kind: 'trial', trial: TRIAL },
 };
 /** The survey, a profile, a pair, a cut, and a pair with a changed field. */
 const TASK_COUNT = 5;
 
 /** Searches with an executor whose results `change` may replace. Tasks count from 1. */
 async function search(
-  change: (number: number, task: RaceTask) => Partial<TaskResult> | undefined,
+  change: (number: number, task: RaceTask) => TaskOutcome | undefined,
   only = {},
   more: Partial<SearchOptions> = {},
 ) {
@@ -71,7 +78,7 @@ async function search(
 test('a search passes only if none of its tasks has an error', async (t) => {
   t.like(await search(() => undefined), { verdict: 'passed', count: TASK_COUNT });
   for (let failing = 1; failing <= TASK_COUNT; failing += 1)
-    t.like(await search((number) => (number === failing ? { error: 'no' } : undefined)), {
+    t.like(await search((number) => (number === failing ? { kind: 'gap', error: 'no' } : undefined)), {
       verdict: 'undecided',
     });
 });
@@ -79,7 +86,9 @@ test('a search passes only if none of its tasks has an error', async (t) => {
 test('a search in which no plan shows anything is no pass', async (t) =>
   t.like(
     await search((_, { kind }) =>
-      kind === 'try' ? { trial: { ...TRIAL, conclusion: { isTried: false } } } : undefined,
+      kind === 'try'
+        ? { kind: 'trial', trial: { ...TRIAL, state: { kind: 'done', isTried: false } } }
+        : undefined,
     ),
     {
       verdict: 'undecided',
@@ -107,7 +116,7 @@ test.serial('a search is no pass wherever its time ends before the last task', a
 test('a saved schedule that does not fit or no longer fails leads to the search', async (t) => {
   const steps = [{ start: 0 }, { start: 1 }, { settle: 'long' }];
   const schedule = { strategy: 'pair', from: { before: 0 }, actors: [{ request: 0 }, { request: 0 }], steps };
-  for (const result of [{ error: 'no such statement' }, undefined])
+  for (const result of [{ kind: 'gap', error: 'no such statement' }, undefined] as const)
     t.like(await search((_, { kind }) => (kind === 'repeat' ? result : undefined), { schedule }), {
       count: TASK_COUNT + 1,
     });
@@ -115,7 +124,7 @@ test('a saved schedule that does not fit or no longer fails leads to the search'
 
 test('a committed write that no reader sees is a gap', async (t) => {
   const { verdict, notTried } = await search((_, { kind }) =>
-    kind === 'profile' ? { profile: { ...PROFILE, unseen: ['counts'] } } : undefined,
+    kind === 'profile' ? { kind: 'profile', profile: { ...PROFILE, unseen: ['counts'] } } : undefined,
   );
   t.is(verdict, 'undecided');
   t.regex(notTried.join(), /accept the key: skip counts/);
@@ -129,9 +138,9 @@ test('trials that a cap or a secret rules out are counted', async (t) => {
   ];
   const { coverage } = await search((number, { kind }) =>
     kind === 'survey'
-      ? { survey: { ...SURVEY, requests } }
+      ? { kind: 'survey', survey: { ...SURVEY, requests } }
       : number === 2
-        ? { profile: { ...PROFILE, dependents: [1] } }
+        ? { kind: 'profile', profile: { ...PROFILE, dependents: [1] } }
         : undefined,
   );
   t.deepEqual(coverage?.dropped, { fields: 2, secret: 1, alike: 2 });
@@ -139,10 +148,12 @@ test('trials that a cap or a secret rules out are counted', async (t) => {
 
 test('a parameter that chooses the statements names the operation', async (t) => {
   const { coverage } = await search((_, task) => {
-    if (task.kind === 'survey') return { survey: { ...SURVEY, requests: [REQUEST, REQUEST] } };
+    if (task.kind === 'survey')
+      return { kind: 'survey', survey: { ...SURVEY, requests: [REQUEST, REQUEST] } };
     if (task.kind !== 'profile') return undefined;
     const action = ['like', 'vote'][task.index] ?? '';
     return {
+      kind: 'profile',
       profile: {
         ...PROFILE,
         shapes: [action],
@@ -179,7 +190,7 @@ test('a suspect is tried before the other requests are measured, and repeated on
   ] as const) {
     const tasks: RaceTask[] = [];
     const { coverage } = await search(
-      (_, task) => (tasks.push(task) === 1 ? { survey: { ...SURVEY, requests } } : undefined),
+      (_, task) => (tasks.push(task) === 1 ? { kind: 'survey', survey: { ...SURVEY, requests } } : undefined),
       {},
       { depth },
     );

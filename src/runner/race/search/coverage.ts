@@ -37,6 +37,8 @@ export interface RaceCoverage {
   /** The places of generated values. */
   readonly masked: readonly string[];
   readonly ignored: readonly { readonly name: string; readonly reason: 'restless' | 'log' | 'accepted' }[];
+  /** The names of the rules that have excused a difference. */
+  readonly rules?: readonly string[];
 }
 
 export const NO_COVERAGE: RaceCoverage = {
@@ -51,6 +53,7 @@ export const NO_COVERAGE: RaceCoverage = {
   compared: [],
   masked: [],
   ignored: [],
+  rules: [],
 };
 
 /** @param accepted the lines of the file of accepted keys */
@@ -141,9 +144,9 @@ export function addPlanned(
 
 export function addTrial(
   coverage: RaceCoverage,
-  { scheduleCount, masked, logs, conclusion }: TrialResult,
+  { scheduleCount, masked, logs, usedRules, state }: TrialResult,
 ): RaceCoverage {
-  const { isTried, needlessCount = 0, omittedCount = 0, droppedFor } = conclusion ?? {};
+  const { isTried, needlessCount = 0, omittedCount = 0, droppedFor } = state.kind === 'done' ? state : {};
   const newLogs = logs.filter((log) => coverage.ignored.every(({ name }) => name !== log));
   // One that has turned out to be pointless is no longer planned.
   const { trials, schedules, ...rest } = addPlanned(
@@ -160,19 +163,22 @@ export function addTrial(
       omitted: schedules.omitted + omittedCount,
     },
     masked: masked.length === 0 ? coverage.masked : [...new Set([...coverage.masked, ...masked])],
+    rules: [...new Set([...(coverage.rules ?? []), ...usedRules])].sort(),
     ignored: [...coverage.ignored, ...newLogs.map((name) => ({ name, reason: 'log' }) as const)],
   };
 }
 
 export function listTried(steps: readonly TrialStep[]): RaceCoverage['tried'] {
-  const all = steps.flatMap(({ cast, names: [held = '', other], trial }) => {
-    const { kind } = getStrategy(cast.strategy);
-    const results: readonly RaceCoverage['tried'][number]['result'][] = [
-      ...(trial?.findings.map(({ isMild }) => (isMild ? 'mild' : 'failed')) ?? []),
-      ...(trial?.conclusion?.isTried ? (['passed'] as const) : []),
-    ];
-    return results.map((result) => ({ held, beside: kind === 'race' ? other : undefined, kind, result }));
-  });
+  const all = steps
+    .filter((step) => step.kind === 'trial')
+    .flatMap(({ cast, names: [held = '', other], trial }) => {
+      const { kind } = getStrategy(cast.strategy);
+      const results: readonly RaceCoverage['tried'][number]['result'][] = [
+        ...trial.findings.map(({ isMild }) => (isMild ? 'mild' : 'failed')),
+        ...(trial.state.kind === 'done' && trial.state.isTried ? (['passed'] as const) : []),
+      ];
+      return results.map((result) => ({ held, beside: kind === 'race' ? other : undefined, kind, result }));
+    });
   const groups = groupBy(all, ({ held, beside, kind }) => JSON.stringify([held, beside, kind]));
   return [...groups.values()].flatMap((group) =>
     ['failed', 'mild', 'passed']

@@ -57,9 +57,11 @@ export class Gaps {
     this.add(`${request?.summary}: ${error}`, request?.route);
   }
 
-  addStep({ requests }: Survey, { cast: { from }, trial, error }: TrialStep): void {
-    for (const note of trial?.conclusion?.notes ?? []) this.note(note);
-    if (error === undefined) return;
+  addStep({ requests }: Survey, step: TrialStep): void {
+    if (step.kind === 'trial' && step.trial.state.kind === 'done')
+      for (const note of step.trial.state.notes ?? []) this.note(note);
+    if (step.kind !== 'gap') return;
+    const [{ from }, error] = [step.cast, step.error];
     if (from.copiedHost === undefined) this.addError(requests[from.before], error);
     else this.add(`a second host, since on one host a request waits for the other: ${error}`, SECOND_HOST);
   }

@@ -2,7 +2,7 @@
 import type { RaceCast } from '../../../sim/scenario/race-schedule.ts';
 import type { RecordedFinding } from '../finding.ts';
 import { PRIORITY } from '../strategies/strategy.ts';
-import type { TaskResult } from '../tasks.ts';
+import type { TaskOutcome } from '../tasks.ts';
 import type { Knowledge, TrialProgress } from '../trial.ts';
 import type { FindingGroups } from './finding-groups.ts';
 import type { RankedTrial } from './plan.ts';
@@ -16,11 +16,11 @@ export interface TrialsOptions {
 }
 
 /** What has come of one task. */
-export interface TrialStep extends Pick<TaskResult, 'trial' | 'error'> {
+export type TrialStep = TaskOutcome & {
   readonly cast: RaceCast;
   readonly names: readonly string[];
   readonly order: Order;
-}
+};
 
 interface OpenTrial extends RankedTrial {
   readonly knowledge: Knowledge;
@@ -58,7 +58,9 @@ export class Trials {
       ({ task }) => (task.kind === 'try' && task.progress) || [],
     );
     const leftCount = begun.reduce((sum, { laterCount }) => sum + laterCount + 1, 0);
-    const begunCount = begun.length + this.#steps.filter(({ trial }) => trial?.next === undefined).length;
+    const begunCount =
+      begun.length +
+      this.#steps.filter((step) => step.kind !== 'trial' || step.trial.state.kind === 'done').length;
     const doneCount = this.#steps.length;
     const meanLength = begunCount === 0 ? 1 : (doneCount + leftCount) / begunCount;
     return [doneCount, leftCount + Math.round((this.plannedCount - begunCount) * meanLength)];
@@ -80,11 +82,11 @@ export class Trials {
     for (const trial of all) if (!isLaterPair(trial)) this.#add(trial);
     const isDone = await queue.work((item) => isTry(item) && item.getRank() <= PRIORITY.likely);
     // Idle workers have gone ahead, and what they have found must not count yet.
-    const likely = this.steps.filter(
-      ({ order: [priority = 0], trial }) => trial && priority <= PRIORITY.likely,
-    );
+    const likely = this.steps
+      .filter((step) => step.kind === 'trial')
+      .filter(({ order: [priority = 0] }) => priority <= PRIORITY.likely);
     const found = likely
-      .flatMap(({ trial }) => trial?.findings ?? [])
+      .flatMap(({ trial }) => trial.findings)
       .flatMap(({ key, isMild }) => (isMild ? [] : [key]));
     const later = { ...knowledge, confirmedKeys: [...new Set([...confirmedKeys, ...found])] };
     // A request that makes its own copy wait, as in a server with one worker, would make most others wait too.
@@ -110,14 +112,16 @@ export class Trials {
       order,
       state: nameState(cast.from),
       onResult: (result) => {
-        const { trial } = result;
-        const { findings = [], followUps = [], next } = trial ?? {};
-        const kept = trial && {
-          trial: { ...trial, findings: findings.map((finding) => ({ ...finding, record: undefined })) },
+        if (result.kind !== 'trial') return void this.#steps.push({ ...result, cast, names, order });
+        const { findings, followUps = [], state } = result.trial;
+        const trial = {
+          ...result.trial,
+          findings: findings.map((finding) => ({ ...finding, record: undefined })),
         };
-        this.#steps.push({ ...result, ...kept, cast, names, order });
+        this.#steps.push({ kind: 'trial', trial, cast, names, order });
         for (const followUp of followUps) this.#follow(open, followUp);
-        if (next !== undefined) this.#add({ ...open, priority: Math.max(priority, next.priority) }, next);
+        if (state.kind === 'open')
+          this.#add({ ...open, priority: Math.max(priority, state.priority) }, state);
         for (const finding of findings) onFinding(finding, order);
       },
     });

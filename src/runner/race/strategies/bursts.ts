@@ -1,7 +1,6 @@
 /** Sends many copies of a request at once. No more of them may succeed than in turn, and all must end. */
 
-import { countSuccesses } from '../../../check/races/judge.ts';
-import { type Observation, reportsError } from '../../../check/races/observation.ts';
+import { countSuccesses, type Observation, reportsError } from '../../../check/races/observation.ts';
 import {
   inTurn,
   type RaceCast,

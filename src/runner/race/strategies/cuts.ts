@@ -93,7 +93,7 @@ export const CUTS: Strategy = {
           { schedule: waitLong(withSteps(before, ...whole.steps)) },
         );
     }
-    return { label: 'cut off', references };
+    return { label: 'cut off', question: { kind: 'kill' }, references };
   },
   // A start costs much, so the process stays down unless the data is half written.
   confirm(schedule, { statements }) {

@@ -55,7 +55,7 @@ export const JOB_CUTS: Strategy = {
     return {
       label: 'cut off',
       subject: focusOnJob(job, context),
-      question: { kind: 'job' },
+      question: { kind: 'job-kill' },
       ignored: [...listClaimColumns(job), ...listRecoveryColumns(job, run)],
       references: [
         { label: 'done once', schedule: withSteps(lead, finish, { settle: 'short' }) },

@@ -57,7 +57,7 @@ export const JOB_HOSTS: Strategy = {
     return {
       label: 'on all hosts',
       subject: focusOnJob(job, context),
-      question: { kind: 'data' },
+      question: { kind: 'job-hosts' },
       ignored: [...listClaimColumns(job), ...local.flatMap(({ tables }) => tables.writes)],
       references: [
         { label: 'on one host', schedule: endLike(schedule, onHost(job.host)) },

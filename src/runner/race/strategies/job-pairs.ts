@@ -56,6 +56,7 @@ export const JOB_PAIRS: Strategy = {
     );
     return {
       label: 'at once',
+      question: { kind: 'job-overlap' },
       subject: focusOnJob(found.job, context),
       ignored: listClaimColumns(found.job).filter((column) => !assigned.includes(column)),
       references: [

@@ -31,7 +31,10 @@ export const LEAKS: Strategy = {
     return {
       label: 'in turn',
       references: [],
-      maxOpenTransactions: damage.filter(({ kind }) => kind === 'open-transaction').length,
+      question: {
+        kind: 'leak',
+        maxOpenTransactions: damage.filter(({ kind }) => kind === 'open-transaction').length,
+      },
     };
   },
   confirm: waitLong,

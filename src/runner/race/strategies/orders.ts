@@ -38,7 +38,7 @@ export const ORDERS: Strategy = {
   },
   expect: (schedule) => ({
     label: 'reversed',
-    question: { kind: 'data' },
+    question: { kind: 'order' },
     references: [{ label: 'in order', schedule: endLike(schedule, inTurn(schedule, 0, 1)) }],
   }),
   confirm: waitLong,

@@ -62,7 +62,7 @@ export const PAIRS: Strategy = {
       { omits: [0], schedule: serial(1) },
       { omits: [0, 1], schedule: serial() },
     ];
-    return { label: 'at once', references };
+    return { label: 'at once', question: { kind: 'overlap' }, references };
   },
   confirm: waitLong,
   isFair: isFairOverlap,

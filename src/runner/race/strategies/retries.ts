@@ -44,6 +44,7 @@ export const RETRIES: Strategy = {
     const restart = schedule.steps.findIndex((step) => 'restart' in step);
     return {
       label: 'retried',
+      question: { kind: 'retry' },
       ...(restart < 0
         ? { references: [{ label: 'once', schedule: endLike(schedule, inTurn(schedule, 0)) }] }
         : // A key may expire in that time without any restart.

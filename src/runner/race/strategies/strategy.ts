@@ -1,7 +1,7 @@
 /** What a strategy is. `all-strategies.ts` lists them. */
 
-import type { Reference, Standard } from '../../../check/races/judge.ts';
 import type { Observation } from '../../../check/races/observation.ts';
+import type { Question, Reference } from '../../../check/races/question.ts';
 import type { RaceCast, RaceSchedule } from '../../../sim/scenario/race-schedule.ts';
 import type { RaceSettings } from '../../../sim/scenario/services.ts';
 import type { RaceFinding } from '../finding.ts';
@@ -78,7 +78,8 @@ export interface Outcome extends Pick<Observation, 'waits'> {
   readonly verdict: 'right' | 'mild' | 'wrong';
 }
 
-export interface Expectation extends Pick<Standard, 'maxOpenTransactions' | 'question'> {
+export interface Expectation {
+  readonly question: Question;
   /** More tables and columns that are not compared. */
   readonly ignored?: readonly string[];
   /** The actors before this one only prepare the race. */

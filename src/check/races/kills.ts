@@ -1,0 +1,96 @@
+/** Compares a run in which a process was killed. Keys that expire are meant to outlast a kill, and do not count. */
+import { subtract, type TableChange } from '../../base/model/stored-data.ts';
+import { matchData } from './compare.ts';
+import {
+  listNewFiles,
+  listTemporaryFiles,
+  listVolatileFiles,
+  mayBeLockedOut,
+  mayBlockRetry,
+  withRemovals,
+} from './leftovers.ts';
+import { compareWithLogs } from './logs.ts';
+import { ignoring } from './normalize.ts';
+import { getToleranceMs, listEffects, type Observation, reportsError } from './observation.ts';
+import { type Deviation, listSerial, type RaceCase } from './question.ts';
+
+/** A request that is cut off must have happened wholly or not at all. */
+export function* compareKilled(given: RaceCase): Iterable<Deviation> {
+  const {
+    run,
+    rules: { logs },
+  } = given;
+  const whole = listSerial(given);
+  const temporary = listTemporaryFiles(given);
+  const setAside = [...logs, ...temporary];
+  if (temporary.length > 0) yield { kind: 'temporary-file' };
+  if (
+    mayBeLockedOut(run, whole[0] ?? run) &&
+    whole.every(({ responses }) => !reportsError(responses[0])) &&
+    hasHappened('not-at-all', given, setAside)
+  )
+    yield { kind: 'stale-lock' };
+  yield* compareWithLogs(
+    { logs, hasRefusal: false },
+    (tables) => (hasHappened('either', given, [...tables, ...temporary]) ? 'equal' : 'different'),
+    setAside,
+  );
+  if (
+    hasHappened('either', given, setAside) &&
+    !hasHappened('either', given, setAside, listEffects(run), listEffects)
+  )
+    yield { kind: 'stray-call' };
+}
+
+/** Whether the changes are those of a request that has happened to this extent, apart from some tables. */
+export function hasHappened(
+  extent: 'wholly' | 'not-at-all' | 'either',
+  { run, references, rules }: RaceCase,
+  setAside: readonly string[],
+  changes = run.changes,
+  list = (other: Observation): readonly TableChange[] => other.changes,
+): boolean {
+  const right = references.flatMap(({ omits, observe }) =>
+    extent === (omits.length === 0 ? 'not-at-all' : 'wholly') ? [] : [observe()],
+  );
+  const toleranceMs = run.startMs + getToleranceMs(run, ...right);
+  return matchData(changes, right.map(list), ignoring(rules, ...setAside), toleranceMs) !== 'different';
+}
+
+export function isRepairedByRetry(given: RaceCase, setAside: readonly string[]): boolean {
+  return given.run.retry !== undefined && hasHappened('wholly', given, setAside, given.run.retry.changes);
+}
+
+/** Whether all has happened but the removal of files, or nothing but the creation of files that let a retry pass. */
+export function leavesUnusedFile(given: RaceCase, setAside: readonly string[]): boolean {
+  const { run, rules } = given;
+  const [done = run] = listSerial(given);
+  const ignored = [...setAside, ...listVolatileFiles([run, ...listSerial(given)])];
+  const hasBegun = run.changes.some(({ name }) => ![...rules.ignored, ...setAside].includes(name));
+  if (hasBegun && hasHappened('wholly', given, ignored, withRemovals(run.changes, done.changes))) return true;
+  return (
+    !mayBlockRetry(run.retry) &&
+    !isRepairedByRetry(given, setAside) &&
+    hasHappened('not-at-all', given, [...ignored, ...listNewFiles(run.changes)])
+  );
+}
+
+/** A job must be done once. If one of its calls is missing, it is lost. */
+export function* compareKilledJob(given: RaceCase): Iterable<Deviation> {
+  const { run, references, rules } = given;
+  const temporary = listTemporaryFiles(given);
+  const setAside = [...rules.logs, ...temporary];
+  const listCalls = ({ calls }: Observation): readonly string[] =>
+    calls.flatMap(({ name, added }) => (rules.ignored.includes(name) ? [] : added.map(() => name)));
+  const hasMoreCalls = (a: Observation, b: Observation): boolean =>
+    subtract(listCalls(a), listCalls(b)).length > 0;
+  const isLike = (other: Observation, ignored: readonly string[]): boolean =>
+    !hasMoreCalls(other, run) &&
+    matchData(run.changes, [other.changes], ignoring(rules, ...ignored), run.startMs + run.lengthMs) !==
+      'different';
+  const right = references.find(({ observe }) => isLike(observe(), setAside))?.observe();
+  if (right === undefined) return yield { kind: 'data', match: 'different', setAside };
+  if (temporary.length > 0) yield { kind: 'temporary-file' };
+  if (!isLike(right, temporary)) yield { kind: 'log-rows', logs: rules.logs, hasRefusal: false };
+  if (hasMoreCalls(run, right)) yield { kind: 'repeated-message' };
+}
