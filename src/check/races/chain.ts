@@ -1,5 +1,6 @@
 /** Goes back from the damage of a race: to the write that did it, and to the read that this write relied on. */
 import { overlap } from '../../sim/traffic/exchange.ts';
+import { getUnit } from '../../sim/traffic/units.ts';
 import type { Difference } from './differences.ts';
 import { isWriting, mayConflict, type Observation, type Statement } from './observation.ts';
 
@@ -100,7 +101,7 @@ function findBest(
 }
 
 function isWriteOf({ protocol, shape, tables, writes }: Statement, { table, column }: Difference): boolean {
-  if (protocol === 'http') return table.endsWith(shape.slice(shape.indexOf(' ') + 1));
+  if (getUnit(protocol) === 'service') return table.endsWith(shape.slice(shape.indexOf(' ') + 1));
   const toField = (path = ''): string | undefined => path.split(/[.[]/, 1)[0];
   return (
     tables.writes.includes(table) &&

@@ -3,6 +3,7 @@
 import { type Footprint, toKeyShape } from '../../base/model/stored-data.ts';
 import type { DataAccess } from '../../sim/traffic/exchange.ts';
 import { isOnFile } from '../../sim/traffic/files.ts';
+import { actsOn } from '../../sim/traffic/units.ts';
 import { listWrongTables } from './compare.ts';
 import { type Difference, listDifferences } from './differences.ts';
 import type { Violation } from './judge.ts';
@@ -149,10 +150,10 @@ function findStaleRead(
     .map(({ table }) => table)
     .filter((table) => !run.changes.some(({ name, lifetime }) => name === table && lifetime));
   const staleRead =
-    candidates.find((read) => read.protocol !== 'sqlite' && readsAny(read, wrong)) ?? candidates.at(-1);
+    candidates.find((read) => !actsOn('database', read) && readsAny(read, wrong)) ?? candidates.at(-1);
   const table =
     // A transaction of SQLite may have read any table.
-    (staleRead?.protocol === 'sqlite' ? differences[0]?.table : undefined) ??
+    (actsOn('database', staleRead) ? differences[0]?.table : undefined) ??
     (staleRead && getTables(staleRead).reads.find((name) => changed.includes(name))) ??
     differences[0]?.table ??
     changed[0] ??
@@ -168,7 +169,7 @@ function findHalfWrite(
   const isLasting = (file: string): boolean =>
     shown.at(-1)?.changes.some(({ name }) => name === file) === true;
   const [first, ...later] = listWrites(shown.at(-1)).flatMap((write) =>
-    getTables(write).writes.filter((name) => write.protocol !== 'files' || isLasting(name)),
+    getTables(write).writes.filter((name) => !actsOn('file', write) || isLasting(name)),
   );
   // The first write of a job is often to a queue that all jobs share.
   const own = later.find(

@@ -1,6 +1,7 @@
 /** What one run of a schedule has shown. It is plain data that survives JSON. */
 import type { Footprint, Row, TableChange } from '../../base/model/stored-data.ts';
 import type { Exchange } from '../../sim/traffic/exchange.ts';
+import { getUnit } from '../../sim/traffic/units.ts';
 
 export interface Observation {
   /** By actor; null for one that the schedule does not start. */
@@ -93,7 +94,7 @@ export function isWriting({ tables, protocol, isBackground, expects }: Statement
   return (
     !isBackground &&
     expects !== 'event' &&
-    (tables.writes.length > 0 || tables.isUnknown || protocol === 'http')
+    (tables.writes.length > 0 || tables.isUnknown || getUnit(protocol) === 'service')
   );
 }
 

@@ -1,6 +1,7 @@
 /** Recognizes the well-known causes, for which there is advice. In doubt it names none. */
 import { overlap } from '../../sim/traffic/exchange.ts';
 import { isOnFile } from '../../sim/traffic/files.ts';
+import { actsOn } from '../../sim/traffic/units.ts';
 import type { Chain } from './chain.ts';
 import type { Difference } from './differences.ts';
 import { isWriting, type Observation, reportsError, type Statement } from './observation.ts';
@@ -31,12 +32,6 @@ export type Pattern =
   | 'job-unfinished'
   | 'job-repeated';
 
-/** The codes of PostgreSQL, MySQL and MongoDB. */
-const DUPLICATE_KEY = ['23505', '1062', '11000'];
-const DEADLOCK = ['40P01', '1213'];
-const AGGREGATE = /\b(?:count|sum|min|max|avg)\s*\(/i;
-const RANGE = /(?<![<>-])[<>](?![<>])|&&|\b(?:between|overlaps)\b|\$[gl]te?\b/i;
-
 export interface RaceFacts {
   readonly run: Observation;
   readonly shown: readonly Observation[];
@@ -57,20 +52,20 @@ export function findRacePattern(facts: RaceFacts): Pattern | undefined {
   if (isWriting(read))
     return isBeforeCommit(read, run) ? findEarlyWritePattern(read, differences) : undefined;
   if (write === undefined || otherWrite === undefined || !isWriting(write)) return undefined;
-  if (read.protocol !== 'redis' && write.protocol === 'redis')
+  if (!actsOn('key', read) && actsOn('key', write))
     return run.changes.some(({ name, lifetime }) => lifetime && write.tables.writes.includes(name))
       ? 'stale-cache'
       : undefined;
-  if (DUPLICATE_KEY.includes(write.result?.error ?? ''))
-    return isMissing(read) ? 'insert-refused' : undefined;
-  if (read.protocol === 'redis') return findKeyPattern(read, write, facts);
-  if (isMissing(read) && isInsert(otherWrite) && !RANGE.test(read.shape) && read.reads[0]?.where.length)
+  if (write.result?.errorClass === 'duplicate-key') return isMissing(read) ? 'insert-refused' : undefined;
+  if (actsOn('key', read)) return findKeyPattern(read, write, facts);
+  if (isMissing(read) && isInsert(otherWrite) && !read.hasRange && read.reads[0]?.where.length)
     return run.statements.some((one) => one.by === 0 && isInsert(one) && overlap(one.writes, read.reads))
       ? 'both-insert'
       : undefined;
-  const isOneRow = read.result?.rowCount === 1 && !AGGREGATE.test(read.shape) && !isInsert(otherWrite);
+  const isOneRow =
+    read.result?.rowCount === 1 && (read.aggregate ?? 'exists') === 'exists' && !isInsert(otherWrite);
   if (isOneRow || isSameRow(write, otherWrite)) return findRowPattern(write, otherWrite, facts);
-  return write.protocol === 'http' ? undefined : 'several-rows';
+  return actsOn('service', write) ? undefined : 'several-rows';
 }
 
 function findFilePattern(read: Statement, { chain: { write, otherWrite } }: RaceFacts): Pattern | undefined {
@@ -84,17 +79,17 @@ function isEmptying(statement: Statement | undefined): boolean {
 }
 
 function findEarlyWritePattern(
-  { tables, shape }: Statement,
+  { tables, verb }: Statement,
   differences: readonly Difference[],
 ): Pattern | undefined {
   if (differences.some(({ table }) => tables.writes.includes(table)))
-    return /^(?:DEL|UNLINK) /i.test(shape) ? 'evicted-before-commit' : undefined;
+    return verb === 'delete' ? 'evicted-before-commit' : undefined;
   return differences.length > 0 ? 'message-before-commit' : undefined;
 }
 
 function findRowPattern(write: Statement, otherWrite: Statement, facts: RaceFacts): Pattern | undefined {
   const { shown, differences, chain } = facts;
-  if (write.protocol === 'http') return 'call-before-write';
+  if (actsOn('service', write)) return 'call-before-write';
   const own = differences.filter(
     ({ table }) => write.tables.writes.includes(table) && otherWrite.tables.writes.includes(table),
   );
@@ -102,7 +97,7 @@ function findRowPattern(write: Statement, otherWrite: Statement, facts: RaceFact
     ({ column, found, right }) =>
       column === undefined && right.every((count) => Number(found) > Number(count)),
   );
-  if (isBack && isDelete(otherWrite)) return 'saved-after-delete';
+  if (isBack && otherWrite.verb === 'delete') return 'saved-after-delete';
   const isOld = ({ table, column, found }: Difference): boolean =>
     shown.some(({ changes }) =>
       changes.some(
@@ -112,7 +107,7 @@ function findRowPattern(write: Statement, otherWrite: Statement, facts: RaceFact
       ),
     );
   const isWide = write.writes.every(({ columns }) => columns === undefined || columns.length > 1);
-  if (own.some(isOld) && isWide && !isDelete(write)) return 'saved-whole';
+  if (own.some(isOld) && isWide && write.verb !== 'delete') return 'saved-whole';
   if (isCounted(own, facts) && write.shape === otherWrite.shape) return 'counter';
   // Each has read the row that the other writes.
   return chain.otherRead && !overlap(chain.otherRead.reads, chain.read?.reads)
@@ -123,13 +118,13 @@ function findRowPattern(write: Statement, otherWrite: Statement, facts: RaceFact
 function findKeyPattern(read: Statement, write: Statement, facts: RaceFacts): Pattern | undefined {
   const sets = facts.run.statements.filter((one) => one.by === 0 && overlap(one.writes, read.reads));
   if (sets.length === 0) return undefined;
-  const isPlain = sets.every(({ shape }) => /^(?:SET|P?SETEX) /i.test(shape));
+  const isPlain = sets.every(({ verb }) => verb === 'set');
   const own = facts.differences.filter(
     ({ table, column }) => read.tables.reads.includes(table) && column === 'value',
   );
   if (isPlain && isCounted(own, facts)) return 'counter';
   if (isPlain && isMissing(read) && own.length === 0) return 'both-insert';
-  return write.protocol === 'redis' && facts.differences.length > 0 ? 'stale-check' : undefined;
+  return actsOn('key', write) && facts.differences.length > 0 ? 'stale-check' : undefined;
 }
 
 /** Whether only numbers are wrong, and nothing refuses a request in turn. */
@@ -152,23 +147,17 @@ function isSameRow(a: Statement, b: Statement): boolean {
   return !isInsert(a) && !isInsert(b) && overlap(a.writes, b.writes);
 }
 
-function isMissing({ result, shape }: Statement): boolean {
+function isMissing({ result, aggregate }: Statement): boolean {
   const [value, ...more] = result?.rows?.flat() ?? [];
   const isNo =
-    /\bcount\s*\(|\bexists\b/i.test(shape) && more.length === 0 && ['0', 'f', 'false'].includes(value ?? '');
+    (aggregate === 'count' || aggregate === 'exists') &&
+    more.length === 0 &&
+    ['0', 'f', 'false'].includes(value ?? '');
   return result?.rowCount === 0 || isNo;
 }
 
-function isInsert({ outline, shape }: Statement): boolean {
-  return outline?.changes.includes('insert') ?? /^\S+\.insert\(/.test(shape);
-}
-
-function isDelete({ outline, shape }: Statement): boolean {
-  return outline?.changes.includes('delete') ?? /^\S+\.delete\(/.test(shape);
-}
-
 export function isDeadlocked({ result }: Statement): boolean {
-  return DEADLOCK.includes(result?.error ?? '');
+  return result?.errorClass === 'deadlock';
 }
 
 /** Two that send the same statements cannot have another order: they upgrade a lock, or share a gap. */
@@ -218,7 +207,7 @@ export function findCrashPattern(
     statements.slice(killed?.statementCount),
   ].map((part) =>
     part.flatMap((one) =>
-      isWriting(one) && one.isCommitted && !(one.protocol === 'redis' && one.isOpaque) ? [one.shape] : [],
+      isWriting(one) && one.isCommitted && !(actsOn('key', one) && one.isOpaque) ? [one.shape] : [],
     ),
   );
   if (kind === 'job-kill' && after.length === 0) return 'job-unfinished';
@@ -228,4 +217,8 @@ export function findCrashPattern(
     return 'rewritten-in-place';
   if (protocols.size > 1) return 'two-systems';
   return new Set(writes.map(({ host }) => host)).size === 1 ? 'two-writes' : undefined;
+}
+
+function isInsert({ verb }: Statement): boolean {
+  return verb === 'insert' || verb === 'upsert';
 }

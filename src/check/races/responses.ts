@@ -1,6 +1,7 @@
 /** Compares the responses of a run with those that the same requests get one after the other. */
 
 import { subtract } from '../../base/model/stored-data.ts';
+import { getUnit } from '../../sim/traffic/units.ts';
 import { listWrongTables } from './compare.ts';
 import { listDifferences } from './differences.ts';
 import { type DataRules, normalize } from './normalize.ts';
@@ -60,7 +61,7 @@ export function mayBeRefused(
   const toWords = ({ responses }: Observation): string =>
     `${responses[actor]?.status} ${`${responses[actor]?.content}`.replaceAll(/[\d.]+/g, '')}`;
   const isHidden =
-    run.statements.length === 0 || run.statements.some(({ protocol }) => protocol === 'sqlite');
+    run.statements.length === 0 || run.statements.some(({ protocol }) => getUnit(protocol) === 'database');
   if (isHidden && serial.some((other) => toWords(other) === toWords(run))) return false;
   const wrong = listDifferences(
     [run, ...serial].map(({ changes }) => changes),

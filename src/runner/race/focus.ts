@@ -1,4 +1,5 @@
 import type { Observation, Statement } from '../../check/races/observation.ts';
+import { actsOn } from '../../sim/traffic/units.ts';
 import { isPassedOn } from './strategies/hold-points.ts';
 
 /** Prepares a run for its diagnosis: two actors from `first` on become A and B. Others, and proxies, go to the background. */
@@ -7,7 +8,7 @@ export function focusOnRequests(run: Observation, first: number): Observation {
     const { by } = statement;
     if (typeof by !== 'number') return statement;
     const isForwarded =
-      statement.protocol === 'http' &&
+      actsOn('service', statement) &&
       run.calls.length === 0 &&
       isPassedOn(
         statement,

@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import { groupBy } from '../../check/collections.ts';
 import type { Observation, Statement } from '../../check/races/observation.ts';
 import { inTurn, type RaceCast, type RaceSchedule, withSteps } from '../../sim/scenario/race-schedule.ts';
+import { getUnit } from '../../sim/traffic/units.ts';
 import { isAcceptedChange } from '../traffic/effects.ts';
 import { mayHaveWritten } from './strategies/hold-points.ts';
 
@@ -28,7 +29,8 @@ export interface Job {
 export function isEffective(statement: Statement): boolean {
   const { isBackground, isCommitted, protocol, tables, result, expects } = statement;
   if (isAcceptedChange(statement)) return !isBackground;
-  if (!isCommitted || !mayHaveWritten(statement) || (protocol === 'redis' && tables.isUnknown)) return false;
+  if (!isCommitted || !mayHaveWritten(statement) || (getUnit(protocol) === 'key' && tables.isUnknown))
+    return false;
   return expects !== 'event' && (!isBackground || (result?.changedCount ?? result?.rowCount ?? 0) > 0);
 }
 

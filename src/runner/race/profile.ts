@@ -9,6 +9,7 @@ import { isIgnored } from '../../check/races/normalize.ts';
 import { isRefused, listEffects, type Observation } from '../../check/races/observation.ts';
 import { inTurn, type RaceCast } from '../../sim/scenario/race-schedule.ts';
 import { isOnFile } from '../../sim/traffic/files.ts';
+import { actsOn, getUnit } from '../../sim/traffic/units.ts';
 import { isSafeMethod } from '../traffic/effects.ts';
 import { isAccepted, listJobs, MAX_PAUSE_MS, watchJobs } from './jobs.ts';
 import { measureSchedule } from './measure.ts';
@@ -90,8 +91,8 @@ export function profileRequest(player: Player, index: number, idleMs?: number): 
   // A process that keeps SQLite locked shows no transactions.
   const usesFiles =
     isWriter &&
-    stores.some(({ kind }) => kind === 'sqlite') &&
-    statements.every(({ protocol }) => protocol !== 'sqlite');
+    stores.some(({ kind }) => getUnit(kind) === 'database') &&
+    statements.every(({ protocol }) => getUnit(protocol) !== 'database');
   // The second time it is often refused, or answered from a cache, which takes another path.
   const repeated = isWriter || statements.length > 0 ? inTurn(cast, 0, 1) : inTurn(cast, 0);
   const twice = player.play(repeated);
@@ -117,10 +118,11 @@ export function profileRequest(player: Player, index: number, idleMs?: number): 
     isTemporary:
       changed.every(({ name }) => listVolatileFiles([once]).includes(name)) &&
       statements.every(
-        ({ protocol, tables }) => protocol === 'files' || (tables.writes.length === 0 && !tables.isUnknown),
+        ({ protocol, tables }) =>
+          getUnit(protocol) === 'file' || (tables.writes.length === 0 && !tables.isUnknown),
       ),
     hasHiddenReads:
-      usesFiles || statements.some(({ tables, protocol }) => tables.isUnknown && protocol !== 'redis'),
+      usesFiles || statements.some(({ tables, protocol }) => tables.isUnknown && getUnit(protocol) !== 'key'),
     shapes: [
       ...new Set(statements.flatMap(({ shape, isBackground }) => (isBackground ? [] : [shape]))),
     ].sort(),
@@ -150,7 +152,7 @@ function profileJobs(player: Player, cast: RaceCast, idleMs: number | undefined)
       tables: {
         reads: [...new Set(statements.flatMap(({ tables }) => tables.reads))],
         writes: [...new Set(statements.flatMap(({ tables }) => tables.writes))],
-        isUnknown: statements.some(({ tables, protocol }) => tables.isUnknown && protocol !== 'redis'),
+        isUnknown: statements.some(({ tables, protocol }) => tables.isUnknown && getUnit(protocol) !== 'key'),
       },
     })),
   );
@@ -174,7 +176,7 @@ function listUnseen(
     const isPlain =
       write.isCommitted &&
       (write.result?.changedCount ?? 0) > 0 &&
-      write.protocol !== 'redis' &&
+      !actsOn('key', write) &&
       others.length === 0;
     if (
       table === undefined ||
@@ -186,7 +188,7 @@ function listUnseen(
     const mayBeUndone = statements.some(
       (other) =>
         other.tables.isUnknown ||
-        /^rollback/i.test(other.shape) ||
+        other.verb === 'undo' ||
         (other !== write && other.tables.writes.includes(table)),
     );
     return mayBeUndone ? [] : [table];

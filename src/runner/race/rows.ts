@@ -7,11 +7,11 @@ export interface RowAccess extends Pick<DataAccess, 'name' | 'where'> {
   readonly use: 'read' | 'insert' | 'write';
 }
 
-export type Accessing = Pick<Statement, 'reads' | 'writes' | 'tables' | 'outline' | 'shape'>;
+export type Accessing = Pick<Statement, 'reads' | 'writes' | 'tables' | 'verb' | 'isLocking' | 'shape'>;
 
 export function listRowAccesses(statements: readonly Accessing[]): readonly RowAccess[] {
-  const accesses = statements.flatMap(({ reads, writes, tables, outline }): readonly RowAccess[] => {
-    const use = `${outline?.changes}` === 'insert' ? 'insert' : 'write';
+  const accesses = statements.flatMap(({ reads, writes, tables, verb }): readonly RowAccess[] => {
+    const use = verb === 'insert' ? 'insert' : 'write';
     const isNamed = (table: string): boolean =>
       [...reads, ...writes].some(({ name }) => `.${table}`.endsWith(`.${toKeyShape(name)}`));
     // Behind a view or a cascade, any row may be meant. The check of a foreign key is left out.

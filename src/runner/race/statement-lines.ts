@@ -3,8 +3,7 @@
 import type { Cause } from '../../check/races/diagnose.ts';
 import type { Statement } from '../../check/races/observation.ts';
 import type { DataAccess, ExchangeResult } from '../../sim/traffic/exchange.ts';
-import { getWord, isSymbol, nest, type SqlNode, splitAt, tokenize } from '../../sim/traffic/sql/tokens.ts';
-import { toLine } from '../../sim/traffic/values.ts';
+import { formatLiteral, toLine } from '../../sim/traffic/values.ts';
 import { isColumn } from '../traffic/effects.ts';
 import { abbreviate } from '../traffic/story-rows.ts';
 import { MAX_RESULT_LENGTH, MAX_STATEMENT_LENGTH, type RaceStatement } from './finding.ts';
@@ -43,6 +42,7 @@ export function formatStatements(
 function shortenStatement(statement: Statement, keyColumns: readonly string[]): string {
   const {
     outline,
+    verb,
     reads,
     writes: [write, ...moreWrites],
   } = statement;
@@ -50,51 +50,25 @@ function shortenStatement(statement: Statement, keyColumns: readonly string[]): 
   if (line.length <= MAX_STATEMENT_LENGTH || outline === undefined || moreWrites.length > 0) return line;
   const { name, where, columns } = write ?? reads.find((read) => read.where.length > 0) ?? { where: [] };
   const pairs = (some: DataAccess['where']): readonly string[] =>
-    some.map(([column, value]) => `${column} = ${formatValue(value)}`);
+    some.map(([column, value]) => `${column} = ${formatLiteral(value)}`);
   const condition = where.length === 0 ? '…' : `WHERE ${pairs(where).join(' AND ')} …`;
   if (write === undefined)
     return where.length === 0 || /\bwhere\b/i.test(line.slice(0, MAX_STATEMENT_LENGTH - MIN_CONDITION_LENGTH))
       ? line
       : `SELECT … FROM ${name} … ${condition}`;
-  if (`${outline.changes}` === 'insert') {
+  if (verb === 'insert') {
     const shown = where.filter(([column]) => keyColumns.includes(column)).slice(0, MAX_COLUMNS);
-    const [names, values] = [shown.map(([column]) => column), shown.map(([, value]) => formatValue(value))];
+    const [names, values] = [shown.map(([column]) => column), shown.map(([, value]) => formatLiteral(value))];
     return shown.length === 0
       ? line
       : `INSERT INTO ${name} (${names.join(', ')}, …) VALUES (${values.join(', ')}, …)`;
   }
-  const assignments = listAssignments(statement).filter(
+  const assignments = (statement.assignments ?? []).filter(
     ([column]) => keyColumns.includes(column) && columns?.includes(column),
   );
-  const shown = assignments.slice(0, MAX_COLUMNS).map((assignment) => assignment.join(' = '));
-  if (shown.length === 0 || `${outline.changes}` !== 'update') return line;
+  const shown = assignments.slice(0, MAX_COLUMNS).map(([, text]) => text);
+  if (shown.length === 0 || verb !== 'update') return line;
   return `UPDATE ${name} SET ${shown.join(', ')}${shown.length < (columns?.length ?? 0) ? ', …' : ''} ${condition}`;
-}
-
-/** Returns the columns of an UPDATE with their expressions. */
-function listAssignments({ text, parameters, protocol }: Statement): readonly (readonly [string, string])[] {
-  const nodes = nest(tokenize(text, protocol === 'mysql' ? protocol : 'postgres'));
-  const clause = nodes.slice(nodes.findIndex((node) => getWord(node) === 'set') + 1);
-  const end = clause.findIndex((node) => ['where', 'from', 'returning'].includes(getWord(node)));
-  const format = (node: SqlNode): string => {
-    if (node.kind === 'group') return '(…)';
-    return node.kind === 'parameter' ? formatValue(parameters[Number(node.value)] ?? null) : node.source;
-  };
-  return splitAt(clause.slice(0, end < 0 ? undefined : end), ',').map((item) => {
-    const sign = item.findIndex((node) => isSymbol(node, '='));
-    return [
-      item[sign - 1]?.value ?? '',
-      item
-        .slice(sign + 1)
-        .map(format)
-        .join(' '),
-    ];
-  });
-}
-
-function formatValue(value: string | null): string {
-  if (value === null) return 'NULL';
-  return /^-?[\d.]+$/.test(value) ? value : `'${toLine(value)}'`;
 }
 
 /** A wide row gets cut, so it begins with `keyColumns`. */

@@ -63,14 +63,12 @@ export function isSafeMethod(request: string): boolean {
   return /^(?:GET|HEAD|OPTIONS) /.test(request);
 }
 
-export const LOCKING_READ = /\bfor (?:no key )?(?:update|share)\b|\block in share mode\b/i;
-
 const LATE_REPLY_MS = 100;
 
 /** Marks the statements that were answered only after a transaction that had locked their rows had ended. */
 export function addLockWaits(exchanges: readonly TimedExchange[]): readonly TimedExchange[] {
-  const listLocks = ({ reads, writes, shape }: TimedExchange) =>
-    LOCKING_READ.test(shape) ? [...reads, ...writes] : writes;
+  const listLocks = ({ reads, writes, isLocking }: TimedExchange) =>
+    isLocking ? [...reads, ...writes] : writes;
   const byTransaction = groupBy(exchanges, ({ transaction }) => transaction);
   const getEndTick = ({ answered }: TimedExchange): number => answered?.tick ?? 0;
   const ends = [...indexTransactionEnds(exchanges).values()].sort((a, b) => getEndTick(a) - getEndTick(b));

@@ -54,8 +54,24 @@ export interface SqlOutline {
   readonly changes: readonly RowChange[];
 }
 
+/** What a command does, in terms that all stores share. */
+export interface Meaning {
+  /** How it changes data. `set` overwrites a key whether it exists or not, and `undo` is a rollback, also to a savepoint. */
+  readonly verb?: RowChange | 'upsert' | 'set' | 'undo';
+  /** Set if it locks the rows that it reads. */
+  readonly isLocking?: true;
+  /** Set if a condition compares by order or overlap. */
+  readonly hasRange?: true;
+  /** How it reduces rows to one value. */
+  readonly aggregate?: 'count' | 'exists' | 'sum' | 'other';
+  /** The columns that an UPDATE sets, each with its text, such as `n = n + 1`. */
+  readonly assignments?: readonly (readonly [column: string, text: string])[];
+}
+
+export type ErrorClass = 'duplicate-key' | 'deadlock';
+
 /** What a client asks for. */
-export interface Command {
+export interface Command extends Meaning {
   readonly role: ExchangeRole;
   /** As it was sent: a statement with its placeholders, or a method and a path. */
   readonly text: string;
@@ -84,6 +100,7 @@ export interface ExchangeResult {
   readonly summary: string;
   /** Set if the server reports an error: its code, such as `40001`. For HTTP, a status from 400 on. */
   readonly error?: string;
+  readonly errorClass?: ErrorClass;
   readonly columns?: readonly string[];
   /** The first rows. A document or a value of Redis is a row too. */
   readonly rows?: readonly (readonly ValueText[])[];

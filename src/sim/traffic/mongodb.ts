@@ -11,7 +11,7 @@ import {
 } from './bson.ts';
 import { type ByteStream, expectThat, Fields, type Parsing } from './bytes.ts';
 import { type Conversation, createCommand, type OpenExchange, type ProtocolParser } from './conversation.ts';
-import type { Command, DataAccess, ExchangeResult } from './exchange.ts';
+import type { Command, DataAccess, ErrorClass, ExchangeResult, Meaning } from './exchange.ts';
 import {
   createChangeResult,
   createErrorResult,
@@ -23,6 +23,8 @@ import {
   toLine,
 } from './values.ts';
 
+const ERROR_CLASSES = new Map<string, ErrorClass>([['11000', 'duplicate-key']]);
+
 const OPCODES = { reply: 1, query: 2004, message: 2013 };
 const FLAGS = { hasChecksum: 1, moreToCome: 2 };
 const HEADER_BYTES = 16;
@@ -31,6 +33,7 @@ const SETUP_NAME =
 /** What drivers add to every command. */
 const ROUTINE_FIELD = /^(?:\$.*|lsid|txnNumber|autocommit|startTransaction|ordered|apiVersion)$/;
 const JOINING_STAGE = /^\$(?:lookup|graphLookup|unionWith|merge|out|changeStream)$/;
+const RANGE_OPERATOR = /^\$[gl]te?$/;
 const SECRET_FIELDS = ['pwd'];
 
 interface Message {
@@ -145,15 +148,28 @@ function describeCommand(body: BsonDocument): Command {
     shape: format(args, 'shape'),
     reads,
     writes,
-    ...((reads.length + writes.length === 0 || usesOtherData(body.get('pipeline'))) && { isOpaque: true }),
+    ...((reads.length + writes.length === 0 || hasField(body.get('pipeline'), JOINING_STAGE)) && {
+      isOpaque: true,
+    }),
+    ...describeMeaning(name, body),
     // The cursor may be that of a change stream.
     expects: name === 'getMore' ? 'event' : 'reply',
   });
 }
 
-function usesOtherData(value: BsonValue | undefined): boolean {
-  if (Array.isArray(value)) return value.some(usesOtherData);
-  return [...asDocument(value)].some(([field, member]) => JOINING_STAGE.test(field) || usesOtherData(member));
+function describeMeaning(name: string, body: BsonDocument): Meaning {
+  const modification = getText(body.get('remove')) === 'true' ? 'delete' : 'update';
+  const verb = name.toLowerCase() === 'findandmodify' ? modification : name;
+  return {
+    ...((verb === 'insert' || verb === 'update' || verb === 'delete') && { verb }),
+    ...(hasField(body, RANGE_OPERATOR) && { hasRange: true }),
+    ...(name === 'count' && { aggregate: 'count' }),
+  };
+}
+
+function hasField(value: BsonValue | undefined, name: RegExp): boolean {
+  if (Array.isArray(value)) return value.some((item) => hasField(item, name));
+  return [...asDocument(value)].some(([field, member]) => name.test(field) || hasField(member, name));
 }
 
 interface Analysis {
@@ -229,7 +245,11 @@ function toResult(body: BsonDocument, { role, writes }: Command): ExchangeResult
   const [writeError] = listDocuments(body.get('writeErrors'));
   const error = getText(body.get('ok')) === '0' ? body : writeError;
   if (error !== undefined)
-    return createErrorResult(getText(error.get('code')) ?? '?', getText(error.get('errmsg')) ?? '');
+    return createErrorResult(
+      getText(error.get('code')) ?? '?',
+      getText(error.get('errmsg')) ?? '',
+      ERROR_CLASSES,
+    );
   if (role === 'setup') return { summary: 'OK' };
   const cursor = asDocument(body.get('cursor'));
   if (cursor.size > 0) return toRows(listDocuments(cursor.get('firstBatch') ?? cursor.get('nextBatch')));

@@ -2,11 +2,16 @@
 import { Queue } from '../../base/lib/queue.ts';
 import { type ByteStream, expectThat, Fields, type Parsing } from './bytes.ts';
 import { type Conversation, createCommand, type OpenExchange, type ProtocolParser } from './conversation.ts';
-import type { Command, ExchangeResult, ValueText } from './exchange.ts';
+import type { Command, ErrorClass, ExchangeResult, ValueText } from './exchange.ts';
 import { readBinary, readLength, readNulls, readText, type ValueType } from './mysql-values.ts';
 import { describeSql } from './sql/describe-sql.ts';
 import { tokenize } from './sql/tokens.ts';
 import { createChangeResult, createErrorResult, decodeUtf8, formatBytes, RowCollector } from './values.ts';
+
+const ERROR_CLASSES = new Map<string, ErrorClass>([
+  ['1062', 'duplicate-key'],
+  ['1213', 'deadlock'],
+]);
 
 const COMMANDS = {
   quit: 1,
@@ -361,5 +366,5 @@ function readError(fields: Fields): ExchangeResult {
   expectThat(fields.unsigned(1) === FIRST_BYTES.error);
   const code = fields.unsigned(2);
   // The SQL state precedes the message.
-  return createErrorResult(`${code}`, formatBytes(fields.rest().replace(/^#.{5}/, '')));
+  return createErrorResult(`${code}`, formatBytes(fields.rest().replace(/^#.{5}/, '')), ERROR_CLASSES);
 }

@@ -8,7 +8,7 @@
 import { Queue } from '../../base/lib/queue.ts';
 import { type ByteStream, expectThat, Fields, type Parsing } from './bytes.ts';
 import { type Conversation, createCommand, type OpenExchange, type ProtocolParser } from './conversation.ts';
-import type { ExchangeResult, ValueText } from './exchange.ts';
+import type { ErrorClass, ExchangeResult, ValueText } from './exchange.ts';
 import { formatBinaryValue } from './postgres-values.ts';
 import { describeSql } from './sql/describe-sql.ts';
 import {
@@ -19,6 +19,11 @@ import {
   RowCollector,
   toLine,
 } from './values.ts';
+
+const ERROR_CLASSES = new Map<string, ErrorClass>([
+  ['23505', 'duplicate-key'],
+  ['40P01', 'deadlock'],
+]);
 
 const MAJOR_VERSION = 3;
 /** In place of a version: Cancel, SSL and GSSENC requests. */
@@ -328,5 +333,9 @@ function readError(fields: Fields): ExchangeResult {
   const parts = new Map<string, string>();
   for (let code = fields.bytes(1); code !== '\0'; code = fields.bytes(1))
     parts.set(code, fields.zeroTerminated());
-  return createErrorResult(formatBytes(parts.get('C') ?? ''), formatBytes(parts.get('M') ?? ''));
+  return createErrorResult(
+    formatBytes(parts.get('C') ?? ''),
+    formatBytes(parts.get('M') ?? ''),
+    ERROR_CLASSES,
+  );
 }

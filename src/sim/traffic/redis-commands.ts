@@ -1,6 +1,6 @@
 /** Which keys a command of Redis reads and writes. `@ioredis/commands` has the output of its `COMMAND`. */
 import { exists, getKeyIndexes, hasFlag } from '@ioredis/commands';
-import type { Command, DataAccess, ExchangeRole } from './exchange.ts';
+import type { Command, DataAccess, ExchangeRole, Meaning } from './exchange.ts';
 import { cut, MASK, MAX_TEXT_LENGTH, toLine } from './values.ts';
 
 /** They may use keys that they do not name. */
@@ -15,6 +15,11 @@ const ROLES = new Map<string, ExchangeRole>([
   ['EXEC', 'commit'],
   ['DISCARD', 'rollback'],
 ]);
+const MEANINGS: readonly (readonly [name: RegExp, Meaning])[] = [
+  [/^(?:SET|P?SETEX)$/, { verb: 'set' }],
+  [/^(?:DEL|UNLINK|HDEL|SREM|ZREM)$/, { verb: 'delete' }],
+  [/^EXISTS$/, { aggregate: 'exists' }],
+];
 const BLOCKING_NAME = /^(?:B[LRZ]\w*(?:POP|MOVE)\w*|WAIT|WAITAOF)$/;
 /** Their second argument is the only field of a hash that they touch. */
 const FIELD_NAME = /^H(?:GET|EXISTS|SET|SETNX|INCRBY|INCRBYFLOAT)$/;
@@ -82,6 +87,7 @@ export function describeRedisCommand(words: readonly string[]): Command {
         : `${name} ${key.replaceAll(/[\w-]+/g, (part) => (/\d/.test(part) ? '?' : part))}`,
     reads,
     writes,
+    ...MEANINGS.find(([names]) => names.test(name))?.[1],
     ...(keys.isOpaque && { isOpaque: true }),
     expects: isBlocking ? 'event' : 'reply',
   };

@@ -1,6 +1,6 @@
 /** Turns bytes into text for people, within limits. */
 import { formatCount } from '../../base/lib/words.ts';
-import type { ExchangeResult, ValueText } from './exchange.ts';
+import type { ErrorClass, ExchangeResult, ValueText } from './exchange.ts';
 
 /** What stands for a password. */
 export const MASK = '***';
@@ -122,6 +122,18 @@ export function createChangeResult(changedCount: number, noun = 'row'): Exchange
   return { summary: `${formatCount(changedCount, noun)} changed`, changedCount };
 }
 
-export function createErrorResult(code: string, message: string): ExchangeResult {
-  return { summary: toLine(`error ${code}: ${message}`), error: code };
+/** @param classes by the codes of this server */
+export function createErrorResult(
+  code: string,
+  message: string,
+  classes?: ReadonlyMap<string, ErrorClass>,
+): ExchangeResult {
+  const errorClass = classes?.get(code);
+  return { summary: toLine(`error ${code}: ${message}`), error: code, ...(errorClass && { errorClass }) };
+}
+
+/** Formats a value as SQL would have it. */
+export function formatLiteral(value: ValueText): string {
+  if (value === null) return 'NULL';
+  return /^-?(?:0|[1-9]\d*)(?:\.\d+)?$/.test(value) ? value : `'${value.replaceAll("'", "''")}'`;
 }

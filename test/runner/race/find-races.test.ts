@@ -40,7 +40,7 @@ const TRIAL = {
 } as const;
 const SURVEY = {
   requests: [REQUEST],
-  stores: [{ name: 'db1', kind: 'postgres' }],
+  stores: [{ name: 'db1', kind: 'postgres' as const }],
   unreadStores: [],
   logFiles: [],
   restless: [],

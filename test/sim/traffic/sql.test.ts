@@ -116,3 +116,16 @@ test('a statement is opaque if its text does not tell what it uses', (t) => {
   ];
   for (const sql of statements) t.true(describeSql(sql, [], 'mysql').isOpaque, sql.slice(0, 50));
 });
+
+test('the meaning of a statement comes from its keywords, and not from its names or literals', (t) => {
+  for (const [sql, meaning] of Object.entries({
+    'SELECT * FROM a FOR NO KEY UPDATE': { isLocking: true, verb: undefined },
+    'SELECT "for update", b->>\'<\' FROM a WHERE b <> 1': { isLocking: undefined, hasRange: undefined },
+    'SELECT COUNT(*) FROM a WHERE b >= 1': { aggregate: 'count', hasRange: true },
+    'INSERT INTO a SELECT * FROM b FOR UPDATE': { verb: 'insert' },
+    'INSERT INTO a VALUES (1) ON CONFLICT (b) DO UPDATE SET c = 1': { verb: 'upsert' },
+    'UPDATE a SET b = b + $1 WHERE c = 2': { verb: 'update', assignments: [['b', 'b = b + 7']] },
+    'ROLLBACK TO SAVEPOINT a': { verb: 'undo' },
+  }))
+    t.like(describeSql(sql, ['7'], 'postgres'), meaning, sql);
+});

@@ -7,7 +7,7 @@ import { nameServiceHosts, runsApplication } from '../../../sim/scenario/service
 import { isOnFile } from '../../../sim/traffic/files.ts';
 import { cut, toLine } from '../../../sim/traffic/values.ts';
 import { findErrorLine } from '../../run/error-line.ts';
-import { hasSucceeded, indexTransactionEnds, isAcceptedChange, LOCKING_READ } from '../../traffic/effects.ts';
+import { hasSucceeded, indexTransactionEnds, isAcceptedChange } from '../../traffic/effects.ts';
 import { type FlowRun, hasEnded } from './flow-run.ts';
 import {
   findHeader,
@@ -164,7 +164,7 @@ function listOpenTransactions(run: FlowRun, statements: readonly Statement[]): r
         run.statements[last]?.connection.isOpen;
       // A poller may just be in the middle of one.
       if (!isOpen || own.every(({ isBackground }) => isBackground)) return [];
-      const hasLocks = own.some(({ tables, shape }) => tables.writes.length > 0 || LOCKING_READ.test(shape));
+      const hasLocks = own.some(({ tables, isLocking }) => tables.writes.length > 0 || isLocking);
       return [{ kind: 'open-transaction', statement: last, hasLocks } as const];
     },
   );

@@ -1,7 +1,6 @@
 /** What the requests have done in the flow itself. That costs no run, but a request may get the late work of another. */
 import { getOrAddNumber } from '../../../check/collections.ts';
 import { runsApplication } from '../../../sim/scenario/services.ts';
-import { LOCKING_READ } from '../../traffic/effects.ts';
 import { type Accessing, listRowAccesses, type RowAccess, shareRow } from '../rows.ts';
 import type { Stores } from '../stores/stores.ts';
 import type { LiveExchange, Session } from './session.ts';
@@ -26,10 +25,17 @@ export function listFlowStatements(
   const lists = new Map(requests.map((request): [LiveExchange, Accessing[]] => [request, []]));
   let current: Accessing[] | undefined;
   for (const live of exchanges) {
-    const { reads, writes, outline, shape, role } = live.exchange;
+    const { reads, writes, verb, isLocking, shape, role } = live.exchange;
     current = lists.get(live) ?? current;
     if (role === 'command' && !lists.has(live) && runsApplication(scenario.hosts[live.connection.client - 1]))
-      current?.push({ reads, writes, shape, tables: stores.getFootprint(live), ...(outline && { outline }) });
+      current?.push({
+        reads,
+        writes,
+        shape,
+        tables: stores.getFootprint(live),
+        ...(verb && { verb }),
+        ...(isLocking && { isLocking }),
+      });
   }
   const times = requests.map(({ connection, exchange }) => connection.findTimes(exchange));
   let busyUntil = 0;
@@ -64,7 +70,7 @@ function writesAfterReading(statements: readonly Accessing[]): boolean {
   return statements.some((statement) => {
     const rows = listRowAccesses([statement]);
     if (statement.writes.length > 0) return shareRow(read, rows);
-    if (!LOCKING_READ.test(statement.shape)) read.push(...rows);
+    if (!statement.isLocking) read.push(...rows);
     return false;
   });
 }

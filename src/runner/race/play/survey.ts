@@ -2,6 +2,7 @@
 
 import type { Row } from '../../../base/model/stored-data.ts';
 import { maskLabelled } from '../../../base/os/masker.ts';
+import type { WireProtocol } from '../../../sim/traffic/exchange.ts';
 import type { UnreadStore } from '../stores/stores.ts';
 import { type FlowRequest, listVariants } from './flow.ts';
 import { DELIVERY_HEADERS, parseMessage, toRequestRow } from './http-message.ts';
@@ -10,7 +11,7 @@ import type { Sketch } from './sketch.ts';
 
 export interface Survey {
   readonly requests: readonly SurveyedRequest[];
-  readonly stores: readonly { readonly name: string; readonly kind: string }[];
+  readonly stores: readonly { readonly name: string; readonly kind: WireProtocol }[];
   readonly unreadStores: readonly UnreadStore[];
   /** The body at the URL in `race.openapi`. */
   readonly served?: string | undefined;

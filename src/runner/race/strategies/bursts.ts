@@ -8,6 +8,7 @@ import {
   type RaceStep,
   withSteps,
 } from '../../../sim/scenario/race-schedule.ts';
+import { actsOn } from '../../../sim/traffic/units.ts';
 import { RESPONSE_TIMEOUT_MS } from '../play/flow-run.ts';
 import type { Profile } from '../profile.ts';
 import { hasVerbs } from './fair-steps.ts';
@@ -51,7 +52,7 @@ export const BURSTS: Strategy = {
     yield { schedule: send(cast, 0, once.statements.find((one) => !isPolling(one))?.shape) };
     const counts =
       fields === undefined &&
-      once.statements.some(({ outline }) => outline?.calls.some((name) => /^(?:count|sum)$/i.test(name)));
+      once.statements.some(({ aggregate }) => aggregate === 'count' || aggregate === 'sum');
     return {
       isTried: true,
       notes: counts && write ? [`a limit of ${route}, since its copies do not add up`] : [],
@@ -132,7 +133,7 @@ function hasLimit(cast: RaceCast, context: TrialContext): boolean {
     inTurn({ ...cast, actors: cast.actors.slice(0, 2) }, 0),
   );
   const reads = statements.some(
-    (one) => !isPolling(one) && (one.reads.length > 0 || one.tables.isUnknown || one.protocol === 'sqlite'),
+    (one) => !isPolling(one) && (one.reads.length > 0 || one.tables.isUnknown || actsOn('database', one)),
   );
   return reads && cast.actors.length > 1 && addsUp(cast, context);
 }

@@ -3,6 +3,7 @@
 import { groupBy } from '../../../check/collections.ts';
 import type { Statement } from '../../../check/races/observation.ts';
 import { inTurn, withSteps } from '../../../sim/scenario/race-schedule.ts';
+import { getUnit } from '../../../sim/traffic/units.ts';
 import { isAcceptedChange } from '../../traffic/effects.ts';
 import { listJobs } from '../jobs.ts';
 import { hasVerbs } from './fair-steps.ts';
@@ -56,7 +57,7 @@ export const CUTS: Strategy = {
           ? [`cutting off the writes of ${route} that its response does not wait for`]
           : []),
         ...(run.changes.length > 0 &&
-        survey.stores.some(({ kind }) => kind === 'sqlite') &&
+        survey.stores.some(({ kind }) => getUnit(kind) === 'database') &&
         commits.length === 0
           ? ['holding or cutting off a request between its statements to SQLite, which shows no locks']
           : []),
@@ -86,7 +87,7 @@ export const CUTS: Strategy = {
       // And a file is only to blame for a refused retry if the request survives a restart without it.
       if (
         !isSameData(observe(whole), observe(after)) ||
-        observe(whole).statements.some(({ protocol }) => protocol === 'files')
+        observe(whole).statements.some(({ protocol }) => getUnit(protocol) === 'file')
       )
         references.push(
           { schedule: before, omits: [0] },

@@ -1,7 +1,7 @@
 /** Chooses the statements of a request after which it is worth holding. Only known accesses rule one out. */
 
 import { mayConflict, type Statement, type Wait } from '../../../check/races/observation.ts';
-import { LOCKING_READ } from '../../traffic/effects.ts';
+import { actsOn, getUnit } from '../../../sim/traffic/units.ts';
 import { listRowAccesses, shareRow } from '../rows.ts';
 
 /** A statement that looks like background work may still be the request's own, if the response has waited for it. */
@@ -22,7 +22,7 @@ export function mayHaveWritten(statement: Statement): boolean {
 
 /** Whether a call is all that its host does, as in a proxy. */
 export function isPassedOn(call: Statement, statements: readonly Statement[]): boolean {
-  return call.protocol === 'http' && statements.every((other) => other === call || other.host !== call.host);
+  return actsOn('service', call) && statements.every((other) => other === call || other.host !== call.host);
 }
 
 /**
@@ -39,7 +39,7 @@ export function listPoints(
   ];
   const own = statements.filter((statement) => !isPolling(statement) && !isPassedOn(statement, statements));
   const conflicts = ({ tables, protocol }: Statement): boolean =>
-    protocol === 'http' || footprints.some((theirs) => mayConflict(tables, theirs));
+    getUnit(protocol) === 'service' || footprints.some((theirs) => mayConflict(tables, theirs));
   const isCommit = ({ role, transaction }: Statement): boolean =>
     role === 'commit' &&
     own.some((statement) => statement.transaction === transaction && statement.role === 'command');
@@ -69,12 +69,12 @@ export function listLikelyPoints(
   const isOwn = (statement: Statement): boolean =>
     !isPolling(statement) && !isPassedOn(statement, statements);
   const isChange = (statement: Statement): boolean =>
-    isOwn(statement) && (mayWrite(statement) || statement.protocol === 'http');
+    isOwn(statement) && (mayWrite(statement) || actsOn('service', statement));
   const findAfter = (position: number, test: (statement: Statement) => boolean): number =>
     statements.findIndex((statement, index) => index > position && test(statement));
   // Holding after the reads that follow makes these stale too. Behind a lock the other request could not pass.
   const endReads = (read: number): number => {
-    const end = findAfter(read, (next) => isChange(next) || LOCKING_READ.test(next.shape));
+    const end = findAfter(read, (next) => isChange(next) || next.isLocking === true);
     return points.findLast((point) => point >= read && point < end) ?? -1;
   };
   const reading = points.flatMap((point) => {
@@ -104,15 +104,15 @@ export function listLikelyPoints(
     const isCommit = ({ role, protocol }: Statement): boolean =>
       role === 'commit' && protocol !== call?.protocol;
     return (
-      call !== undefined && isChange(call) && (call.protocol === 'http' || findAfter(point, isCommit) >= 0)
+      call !== undefined && isChange(call) && (actsOn('service', call) || findAfter(point, isCommit) >= 0)
     );
   });
   const ranked = gaps.sort((a, b) => a.rank - b.rank || a.point - b.point).map(({ point }) => point);
   // Nothing shows what has been read before a file or SQLite is locked.
   const unlocked = points.filter((point) => {
     const [statement, next] = statements.slice(point, point + 2);
-    return statement?.protocol === 'sqlite'
-      ? statement.fileVerb === 'read' && next?.fileVerb === 'lock'
+    return actsOn('database', statement)
+      ? statement?.fileVerb === 'read' && next?.fileVerb === 'lock'
       : statement?.fileVerb === 'lock' && point > (points[0] ?? 0);
   });
   const emptied = points.filter((point) => statements[point]?.fileVerb === 'truncate');
@@ -148,7 +148,7 @@ export function needsSecondHost(statements: readonly Statement[], waits: Readonl
         wait === 'none' &&
         statements
           .slice(point + 1, later + 1)
-          .every((statement) => !mayWrite(statement) && statement.protocol !== 'http'),
+          .every((statement) => !mayWrite(statement) && !actsOn('service', statement)),
     );
   return [...waits].some(([point, wait]) => wait === 'in-memory' && !isCovered(point));
 }

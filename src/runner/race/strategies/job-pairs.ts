@@ -1,6 +1,7 @@
 /** Holds a job while a request runs. The outcome must be that of one after the other. */
 import { mayConflict } from '../../../check/races/observation.ts';
 import { type RaceSchedule, type RaceStep, withSteps } from '../../../sim/scenario/race-schedule.ts';
+import { actsOn } from '../../../sim/traffic/units.ts';
 import { listAssigned, listClaimColumns } from '../jobs.ts';
 import { shareRow } from '../rows.ts';
 import { hasShortWaits, hasVerbs } from './fair-steps.ts';
@@ -30,7 +31,7 @@ export const JOB_PAIRS: Strategy = {
     const own = job.statements.map((statement) => ({ ...statement, isBackground: false }));
     // The scripts of a queue are its own business.
     const points = listPoints(own, other).filter(
-      (point) => own[point]?.protocol !== 'redis' || !job.statements[point]?.isBackground,
+      (point) => !actsOn('key', own[point]) || !job.statements[point]?.isBackground,
     );
     const likely = listLikelyPoints(own, points, other);
     const planned = context.depth === 'quick' ? likely : [...new Set([...likely, ...points])];

@@ -15,6 +15,7 @@ import {
   type RaceStep,
 } from '../../../sim/scenario/race-schedule.ts';
 import { isOnFile } from '../../../sim/traffic/files.ts';
+import { getUnit } from '../../../sim/traffic/units.ts';
 import { isAcceptedChange } from '../../traffic/effects.ts';
 import { listJobs } from '../jobs.ts';
 import type { KnownRequest } from '../operations.ts';
@@ -238,7 +239,7 @@ function listAtOnce(cast: RaceCast, { observe, survey }: TrialContext, ms: numbe
   const isAlike =
     a?.route === b?.route && a?.procedure === b?.procedure && first[0]?.shape === second[0]?.shape;
   const isGapless = [first, second].every((own) => own.some(mayWrite) && listPoints(own).length === 0);
-  if (!isAlike && !isGapless && survey.stores.every(({ kind }) => kind !== 'sqlite')) return [];
+  if (!isAlike && !isGapless && survey.stores.every(({ kind }) => getUnit(kind) !== 'database')) return [];
   const gather = (...statements: readonly (Statement | undefined)[]): readonly RaceStep[] =>
     statements.every((one) => one !== undefined)
       ? [{ gather: [...new Set(statements.map(({ shape }) => shape))], ms }]
@@ -272,7 +273,8 @@ function followUp(
     services.filter((service) => service === services[host]).length === 1;
   const [once, twice] = [observe(inTurn(cast, 0)), observe(inTurn(cast, 0, 1))];
   // Hosts share no files.
-  const usesFiles = stores.some(({ kind }) => kind === 'sqlite') || twice.statements.some(isOnFile);
+  const usesFiles =
+    stores.some(({ kind }) => getUnit(kind) === 'database') || twice.statements.some(isOnFile);
   if (usesFiles && !hasOneHost && host === otherHost && actors[1]?.elsewhere)
     return { followUps: [onOneHost(cast)] };
   if (hasOneHost && !usesFiles && needsSecondHost(once.statements, waits))

@@ -1,6 +1,7 @@
 import type { Command, ExchangeRole, ValueText } from '../exchange.ts';
-import { cut, MASK, MAX_TEXT_LENGTH, toLine } from '../values.ts';
+import { cut, formatLiteral, MASK, MAX_TEXT_LENGTH, toLine } from '../values.ts';
 import { AccessFinder } from './accesses.ts';
+import { describeMeaning } from './meaning.ts';
 import { outlineSql } from './outline.ts';
 import {
   canNest,
@@ -66,6 +67,7 @@ function parseSql(sql: string, parameters: readonly ValueText[], dialect: SqlDia
   const shape = joinTokens(tokens, ({ kind, source }) =>
     kind === 'literal' || kind === 'parameter' ? '?' : source,
   );
+  const outline = outlineSql(statements);
   const isOpaque =
     finder.hasUnclearTarget ||
     !statements.every(isPlain) ||
@@ -80,7 +82,8 @@ function parseSql(sql: string, parameters: readonly ValueText[], dialect: SqlDia
     shape: cut(shape.replaceAll(/(?<=\?)(?:, ?\?)+/g, ''), MAX_TEXT_LENGTH),
     reads: finder.reads,
     writes: finder.writes,
-    outline: outlineSql(statements),
+    outline,
+    ...describeMeaning(tokens, outline, formatValue),
     ...(isOpaque && { isOpaque }),
     expects: 'reply',
   };
@@ -136,9 +139,4 @@ function maskPasswords(tokens: readonly Token[]): readonly Token[] {
 
 function joinTokens(tokens: readonly Token[], format: (token: Token) => string): string {
   return tokens.map((token, index) => (token.isSpaced && index > 0 ? ' ' : '') + format(token)).join('');
-}
-
-function formatLiteral(value: ValueText): string {
-  if (value === null) return 'NULL';
-  return /^-?(?:0|[1-9]\d*)(?:\.\d+)?$/.test(value) ? value : `'${value.replaceAll("'", "''")}'`;
 }
