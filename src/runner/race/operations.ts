@@ -2,6 +2,7 @@
 import { maskKey, toLegacyKey } from '../../base/os/secrets.ts';
 import { getOrAddNumber, groupBy } from '../../check/collections.ts';
 import { isRefused } from '../../check/races/observation.ts';
+import { toLegacyRoute } from '../../sim/traffic/http.ts';
 import type { SurveyedRequest } from './play/survey.ts';
 import type { Profile } from './profile.ts';
 
@@ -57,6 +58,6 @@ export function isNamed(
 ): boolean {
   // A saved scenario has the name in masked form.
   const isWanted = (name: string): boolean =>
-    name === wanted || maskKey(name) === wanted || toLegacyKey(name) === wanted;
+    [name, maskKey(name), toLegacyKey(name), toLegacyRoute(name)].some((form) => form === wanted);
   return wanted === undefined || (request !== undefined && [request.route, request.name].some(isWanted));
 }

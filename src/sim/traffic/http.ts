@@ -12,7 +12,7 @@ const STREAM_TYPE = /event-stream|ndjson|json-seq|stream\+json|x-mixed-replace|s
 const STATUS_LINE = /^HTTP\/1\.[01] (([1-5]\d\d)(?: .*)?)$/;
 const SECRET_HEADER = /^(?:proxy-)?authorization$/i;
 /** A segment of a path that is probably an ID: a number, or a long word with a digit. */
-const ID_SEGMENT = /(?<=\/)(?:\d+|(?=[^/]*\d)[^/]{8,})(?=\/|$)/g;
+const ID_SEGMENT = /^(?:\d+|(?=.*\d).{8,})$/s;
 const MAX_HEADERS = 2000;
 
 export const HTTP: ProtocolParser = {
@@ -50,9 +50,23 @@ export function describeRequest(method: string, target: string, headers: readonl
   const [route = ''] = text.split('?');
   return createCommand('command', text, {
     summary: toLine(text),
-    shape: route.replace(ID_SEGMENT, '?'),
+    shape: route.replace(/(?<=\/)[^/]+/g, (segment) =>
+      ID_SEGMENT.test(decodePercents(segment)) ? '?' : segment,
+    ),
     headers,
   });
+}
+
+/** Unlike `decodeURIComponent`, this accepts any text. */
+export function decodePercents(text: string): string {
+  return text.replace(/(?:%[\da-f]{2})+/gi, (escapes) =>
+    decodeUtf8(escapes.replace(/%(..)/g, (_, hex) => String.fromCharCode(Number.parseInt(hex, 16)))),
+  );
+}
+
+/** Returns a text with its route as 0.4.0 has named it, which took the digits of an escape for those of an ID. */
+export function toLegacyRoute(text: string): string {
+  return text.replace(/(?<=\/)(?=[^/ #]*%)[^/ #]+/g, (segment) => (ID_SEGMENT.test(segment) ? '?' : segment));
 }
 
 /** @param statusText such as `404 Not Found` */

@@ -1,5 +1,6 @@
 import { getKeyTag, hasKeyTag, toLegacyKey } from '../../../base/os/secrets.ts';
 import { groupBy } from '../../../check/collections.ts';
+import { toLegacyRoute } from '../../../sim/traffic/http.ts';
 
 /**
  * A set that remembers which of its keys were asked for. A masked key is compared by its tag, since different keys
@@ -10,7 +11,9 @@ export class AcceptedKeys extends Set<string> {
   readonly #used = new Set<string>();
 
   override has(key: string): boolean {
-    const forms = /^(?:race|crash|retry|leak|order|skip) /.test(key) ? [key, toLegacyKey(key)] : [key];
+    const forms = /^(?:race|crash|retry|leak|order|skip) /.test(key)
+      ? [key, toLegacyRoute(key)].flatMap((form) => [form, toLegacyKey(form)])
+      : [key];
     const matches = [
       ...forms.filter((form) => super.has(form)),
       ...(this.#byTag.get(getKeyTag(key)) ?? []).filter((one) => hasKeyTag(one) || hasKeyTag(key)),

@@ -2,6 +2,7 @@
 import { maskKey, maskText, removeKeyTag } from '../../../base/os/secrets.ts';
 import { groupBy } from '../../../check/collections.ts';
 import { listMasked, mergeNoise } from '../../../check/races/noise.ts';
+import { toLegacyRoute } from '../../../sim/traffic/http.ts';
 import type { RaceFinding } from '../finding.ts';
 import type { KnownRequest } from '../operations.ts';
 import type { Survey } from '../play/survey.ts';
@@ -123,6 +124,8 @@ function listIgnored(accepted: ReadonlySet<string>, tables: readonly string[]): 
   return [...accepted].flatMap((line) => {
     const name = /^ignore\s+(.+)/.exec(line)?.[1];
     if (name === undefined) return [];
+    const calls = tables.filter((table) => table !== name && toLegacyRoute(table) === name);
+    if (calls.length > 0 && accepted.has(line)) return [name, ...new Set(calls)];
     const unmasked =
       tables
         .map((table) => table + removeKeyTag(name).slice(maskText(table).length))
