@@ -18,6 +18,8 @@ export function identifyFinding(diagnosed: Diagnosed): FindingIdentity {
       ...(job && requests.length < 2 ? [] : [table, ...namedTables]).map(
         (other) => `${kind} ${route} ${other}`,
       ),
+      // The pages of a full-text index were once compared, and could name a finding.
+      `${kind} ${job?.name ?? name} ${table.replace(/_(?:content|docsize)$/, '_data')}`,
       ...races.map((other) => `race ${route} ${other}`),
     ].map((key) => key.trim()),
     harm: rankHarm(diagnosed),

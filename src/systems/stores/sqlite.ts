@@ -20,8 +20,11 @@ import { rollBack } from './sqlite-journal.ts';
 import { StoreError } from './wire.ts';
 
 const MAGIC = 'SQLite format 3\0';
-const TABLES =
-  "SELECT name FROM sqlite_master WHERE type = 'table' AND rootpage > 0 AND name NOT GLOB 'sqlite_*'";
+/** The pages of a full-text index depend on its history. Its tables `_content` and `_docsize` say which texts it has. */
+const TABLES = `SELECT name FROM sqlite_master WHERE type = 'table' AND rootpage > 0 AND name NOT GLOB 'sqlite_*' AND name NOT IN (
+  SELECT name || column2 FROM sqlite_master,
+    (VALUES ('5', '_data'), ('5', '_idx'), ('5', '_config'), ('34', '_segments'), ('34', '_segdir'), ('34', '_stat'))
+  WHERE type = 'table' AND rootpage = 0 AND lower(sql) GLOB '*using*fts[' || column1 || ']*')`;
 /** A column that is computed when it is read may need a function of the application. */
 const COLUMNS = 'SELECT name, upper(type) AS type, pk FROM pragma_table_xinfo(?) WHERE hidden <> 2';
 const REFERENCES = `SELECT "from", m.name || '.' || coalesce("to", (SELECT name FROM pragma_table_info(m.name) WHERE pk), '') AS target

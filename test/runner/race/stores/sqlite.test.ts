@@ -56,3 +56,20 @@ for (const mode of ['DELETE', 'PERSIST', 'WAL'])
         t.deepEqual([authors.length, ...new Set(authors)], [6000, 0.1 + 0.2]);
       },
     );
+
+needs(anyProgram('python3')).test('of a full-text index, the texts are read and the pages are not', (t) => {
+  const folder = dirname(writeProject(t, ''));
+  execFileSync('python3', [
+    '-c',
+    'import sqlite3, sys; sqlite3.connect(sys.argv[1]).executescript(sys.argv[2])',
+    join(folder, 'db'),
+    'CREATE VIRTUAL TABLE a USING fts5(text); CREATE VIRTUAL TABLE b USING FTS4(text); CREATE TABLE b_data (n)',
+  ]);
+  t.deepEqual(
+    openSqlite(folder)
+      .listTables()
+      .map(({ path }) => path)
+      .sort(),
+    ['a_content', 'a_docsize', 'b_content', 'b_data', 'b_docsize'],
+  );
+});
