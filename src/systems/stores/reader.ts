@@ -20,6 +20,8 @@ export interface StoredTable {
   readonly scope: string;
   /** The expressions that select its values, if the reader needs them. */
   readonly expressions?: readonly string[];
+  /** Set if its values are of a type that can be read only as bytes. */
+  readonly rawType?: string | undefined;
   toRow(record: string): Row;
 }
 

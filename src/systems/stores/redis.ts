@@ -1,20 +1,21 @@
 /** Reads the keys of Redis, as one table for each shape of key. Source: its "Serialization protocol". */
 
 import { isUtf8 } from 'node:buffer';
-import {
-  addValue,
-  type Row,
-  SOON_MS,
-  type TableSchema,
-  toKeyShape,
-  toRow,
-} from '../../base/model/stored-data.ts';
+import { addValue, type Row, SOON_MS, toKeyShape, toRow } from '../../base/model/stored-data.ts';
 import { formatBytes } from '../../sim/traffic/values.ts';
 import { dropInternalFields, findQueuePrefix, isBookkeeping } from './bullmq.ts';
 import { MAX_SMALL_ROWS, type StoredTable, type StoreReader } from './reader.ts';
 import { type Account, StoreError, type Wire } from './wire.ts';
 
 type Reply = string | null | readonly Reply[];
+
+interface StoredKey {
+  readonly key: string;
+  readonly type: string;
+  /** It is -1 if the key does not expire. */
+  readonly lifeMs: number;
+  readonly value: Reply;
+}
 
 const READ_COMMANDS: Readonly<Record<string, (key: string) => readonly string[]>> = {
   string: (key) => ['GET', key],
@@ -36,24 +37,24 @@ export function openRedis(connect: () => Wire, { greetings }: Account): StoreRea
   return {
     listTables(since) {
       const [keyspace] = call(wire, [['INFO', 'keyspace']]);
+      // Only servers that have HPTTL count such hashes. The second name is that of Valkey.
+      const hasExpiringFields = /(?:subexpiry|keys_with_volatile_items)=[1-9]/.test(`${keyspace}`);
       return [...`${keyspace}`.matchAll(/^db(\d+):(?:keys=(\d+))?/gm)].flatMap(([, database = '', count]) => {
         if (database !== '0') call(wire, [['SELECT', database]]);
         const earlier = since?.tables.filter((table) => table.database === database) ?? [];
         const large = earlier.filter((table) => getKeys(table).size > MAX_SMALL_ROWS);
         const small = earlier.flatMap((table) => (large.includes(table) ? [] : [...getKeys(table).keys()]));
-        if (since !== undefined && large.length > 0) {
-          const tables = readTables(wire, database, [...new Set([...since.keys, ...small])], large);
+        if (since !== undefined && large.length > 0 && !hasExpiringFields) {
+          const keys = [...new Set([...since.keys, ...small])];
+          const tables = toTables(database, keys, readKeys(wire, keys), large);
           // Otherwise keys have expired, or have been written by something else.
           if (tables.reduce((sum, table) => sum + getKeys(table).size, 0) === Number(count)) return tables;
         }
-        return readTables(
-          wire,
-          database,
-          call(wire, [['KEYS', '*']])
-            .flat()
-            .map(String),
-          [],
-        );
+        const keys = call(wire, [['KEYS', '*']])
+          .flat()
+          .map(String);
+        const found = readKeys(wire, keys);
+        return toTables(database, keys, hasExpiringFields ? splitHashes(wire, found) : found, []);
       });
     },
     readRecords: (wanted) => wanted.map((table) => [...getKeys(table).values()].flat()),
@@ -69,32 +70,44 @@ function getKeys(table: StoredTable | undefined): Map<string, readonly string[]>
 }
 
 /** @param kept tables whose other keys are as they were. They are not changed */
-function readTables(
-  wire: Wire,
+function toTables(
   database: string,
   keys: readonly string[],
+  found: readonly StoredKey[],
   kept: readonly StoredTable[],
 ): readonly StoredTable[] {
   const tables = new Map(kept.map((table) => [table.path, table]));
-  const edit = (schema: TableSchema): Map<string, readonly string[]> => {
+  const edit = ({
+    schema,
+    rawType,
+  }: Pick<StoredTable, 'schema' | 'rawType'>): Map<string, readonly string[]> => {
     const path = `${database} ${schema.lifetime} ${schema.name}`;
     const old = tables.get(path);
     if (old !== undefined && !kept.includes(old)) return getKeys(old);
-    const table = { schema, database, scope: database, path, toRow: parseRecord };
+    const table = { schema, rawType, database, scope: database, path, toRow: parseRecord };
     tables.set(path, table);
     contents.set(table, new Map(getKeys(old)));
     return getKeys(table);
   };
-  for (const table of kept)
-    for (const key of keys) if (getKeys(table).has(key)) edit(table.schema).delete(key);
-  for (const { key, schema, records } of readKeys(wire, keys)) edit(schema).set(key, records);
+  for (const table of kept) for (const key of keys) if (getKeys(table).has(key)) edit(table).delete(key);
+  const queues = found.flatMap(({ key, value }) => findQueuePrefix(key, value) ?? []);
+  for (const { key, type, lifeMs, value } of found) {
+    const queue = queues.find((prefix) => key.startsWith(prefix));
+    const expiring = lifeMs > SOON_MS ? 'expires-late' : 'expires-soon';
+    const lifetime = lifeMs === -1 ? type === 'string' && 'maybe-cached' : expiring;
+    const table = edit({
+      schema: { name: toKeyShape(formatBytes(key)), key: ['key'], ...(lifetime && { lifetime }) },
+      rawType: type in READ_COMMANDS ? undefined : type,
+    });
+    const records = (type === 'stream' ? listEntries(value) : [sortMembers(type, value)])
+      .filter((part) => queue === undefined || !isBookkeeping(key.slice(queue.length), part))
+      .map((part) => JSON.stringify([key, type, part, queue !== undefined]));
+    table.set(key, [...(table.get(key) ?? []), ...records]);
+  }
   return [...tables.values()];
 }
 
-function readKeys(
-  wire: Wire,
-  keys: readonly string[],
-): readonly { readonly key: string; readonly schema: TableSchema; readonly records: readonly string[] }[] {
+function readKeys(wire: Wire, keys: readonly string[]): readonly StoredKey[] {
   const facts = call(
     wire,
     keys.flatMap((key) => [
@@ -110,20 +123,32 @@ function readKeys(
     wire,
     found.map(({ key, type }) => READ_COMMANDS[type]?.(key) ?? ['DUMP', key]),
   );
-  const queues = found.flatMap(({ key }, index) => findQueuePrefix(key, values[index]) ?? []);
-  return found.map(({ key, type, lifeMs }, index) => {
-    const queue = queues.find((prefix) => key.startsWith(prefix));
-    const expiring = lifeMs > SOON_MS ? 'expires-late' : 'expires-soon';
-    const lifetime = lifeMs === -1 ? type === 'string' && 'maybe-cached' : expiring;
-    const value = values[index] ?? null;
-    return {
-      key,
-      schema: { name: toKeyShape(formatBytes(key)), key: ['key'], ...(lifetime && { lifetime }) },
-      records: (type === 'stream' ? listEntries(value) : [sortMembers(type, value)])
-        .filter((part) => queue === undefined || !isBookkeeping(key.slice(queue.length), part))
-        .map((part) => JSON.stringify([key, type, part, queue !== undefined])),
-    };
+  return found.map((one, index) => ({ ...one, value: values[index] ?? null }));
+}
+
+/** Makes each field that expires a row of its own, with its lifetime. */
+function splitHashes(wire: Wire, found: readonly StoredKey[]): readonly StoredKey[] {
+  const hashes = found.filter(({ type, value }) => type === 'hash' && toList(value).length > 0);
+  const lives = call(
+    wire,
+    hashes.map(({ key, value }) => {
+      const fields = toPairs(value).map(([field]) => field);
+      return ['HPTTL', key, 'FIELDS', `${fields.length}`, ...fields];
+    }),
+  );
+  const parts = hashes.flatMap((hash, index) => {
+    const fields = toPairs(hash.value).map((value, at) => ({
+      ...hash,
+      value,
+      lifeMs: Number(lives[index]?.[at]),
+    }));
+    const lasting = fields.flatMap(({ lifeMs, value }) => (lifeMs === -1 ? value : []));
+    return [
+      ...(lasting.length > 0 ? [{ ...hash, value: lasting }] : []),
+      ...fields.filter(({ lifeMs }) => lifeMs >= 0),
+    ];
   });
+  return [...found.filter(({ type }) => type !== 'hash'), ...parts];
 }
 
 /** Leaves out the IDs, which are times. */

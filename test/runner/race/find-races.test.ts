@@ -203,3 +203,10 @@ test('an operation that the settings name and the flow lacks is a gap', async (t
   t.like(await search(() => undefined, {}, { settings: { repeated: ['POST /ad'] } }), {
     verdict: 'undecided',
   }));
+
+test('what is not understood is a gap that can be accepted', async (t) => {
+  const survey = { ...SURVEY, unclear: [{ name: 'db1', reason: 'its traffic cannot be decoded' }] };
+  const change = (number: number) => (number === 1 ? ({ kind: 'survey', survey } as const) : undefined);
+  t.like(await search(change), { verdict: 'undecided' });
+  t.like(await search(change, {}, { accepted: new Set(['skip db1']) }), { verdict: 'passed' });
+});

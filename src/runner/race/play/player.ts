@@ -70,6 +70,7 @@ export class SimulatedPlayer implements Player {
         })),
         stores: flow.stores.readable.map(({ name, kind }) => ({ name, kind })),
         unreadStores: flow.stores.unread,
+        unclear: flow.stores.unclear,
         served: flow.served,
         unseenRequests: flow.unseen,
         logFiles: flow.stores.logFiles,

@@ -3,7 +3,7 @@
 import type { Row } from '../../../base/model/stored-data.ts';
 import { maskLabelled } from '../../../base/os/masker.ts';
 import type { WireProtocol } from '../../../sim/traffic/exchange.ts';
-import type { UnreadStore } from '../stores/stores.ts';
+import type { UnreadStore } from '../stores/read-stores.ts';
 import { type FlowRequest, listVariants } from './flow.ts';
 import { DELIVERY_HEADERS, parseMessage, toRequestRow } from './http-message.ts';
 import { isInProcess } from './in-process.ts';
@@ -13,6 +13,8 @@ export interface Survey {
   readonly requests: readonly SurveyedRequest[];
   readonly stores: readonly { readonly name: string; readonly kind: WireProtocol }[];
   readonly unreadStores: readonly UnreadStore[];
+  /** The servers and tables that are compared, but not fully understood. */
+  readonly unclear?: readonly UnreadStore[];
   /** The body at the URL in `race.openapi`. */
   readonly served?: string | undefined;
   /** What a test sends to itself that is left out, each as a sentence. */

@@ -92,11 +92,12 @@ export class Gaps {
 
   /** Records the data that is not compared, and the requests that give nothing to try. */
   addSurvey(
-    { restless, stores, unreadStores, unseenRequests = [] }: Survey,
+    { restless, stores, unreadStores, unclear = [], unseenRequests = [] }: Survey,
     requests: readonly KnownRequest[],
     only: RacePlan,
   ): void {
-    for (const { name, reason } of unreadStores) this.add(`the data of ${name}: ${reason}`, name);
+    for (const { name, reason } of [...unreadStores, ...unclear])
+      this.add(`the data of ${name}: ${reason}`, name);
     for (const text of unseenRequests) this.add(text, 'own process');
     const writers = requests.filter(({ isWriter }) => isWriter);
     // Responses and calls can still show a race, but are too little for a pass.

@@ -1,7 +1,13 @@
 /** Finds the stores of an application in its traffic and files, and opens them in a running session. */
 
 import { groupBy } from '../../../check/collections.ts';
-import { DEFAULT_IDLE_MS, isDatabase, isStandIn, nameServiceHosts } from '../../../sim/scenario/services.ts';
+import {
+  DEFAULT_IDLE_MS,
+  isDatabase,
+  isStandIn,
+  nameServiceHosts,
+  runsApplication,
+} from '../../../sim/scenario/services.ts';
 import { FILE_PORT } from '../../../sim/traffic/files.ts';
 import { openFiles } from '../../../systems/stores/files.ts';
 import { openMongodb } from '../../../systems/stores/mongodb.ts';
@@ -82,6 +88,30 @@ export function listStores(
     ];
   });
   return [...servers, ...local];
+}
+
+export interface UnreadStore {
+  readonly name: string;
+  readonly reason: string;
+}
+
+/** Returns the servers to which the application has a connection whose decoder has stopped. */
+export function listUndecoded({
+  exchanges,
+  scenario: { hosts },
+}: Pick<Session, 'exchanges' | 'scenario'>): readonly UnreadStore[] {
+  const names = nameServiceHosts(hosts);
+  const stopped = exchanges.filter(
+    ({ exchange, connection: { decoder, client, server } }) =>
+      exchange.protocol === 'unknown' &&
+      decoder.protocol !== 'unknown' &&
+      runsApplication(hosts[client - 1]) &&
+      hosts[client - 1]?.process?.service !== hosts[server - 1]?.process?.service,
+  );
+  return [...new Set(stopped.map(({ connection }) => names[connection.server - 1] ?? ''))].map((name) => ({
+    name,
+    reason: 'a part of its traffic cannot be decoded; turn off compression and TLS if it has them',
+  }));
 }
 
 const keptReaders = new WeakMap<Session, Map<Store, StoreReader>>();

@@ -18,18 +18,13 @@ import { type Sequence, spreadSequences } from '../../../systems/stores/sequence
 import { StoreError, unlessRefused } from '../../../systems/stores/wire.ts';
 import { FileStatements } from '../files/file-statements.ts';
 import type { LiveExchange, Session } from '../play/session.ts';
-import { keepReader, type Store, withReader } from './read-stores.ts';
+import { keepReader, listUndecoded, type Store, type UnreadStore, withReader } from './read-stores.ts';
 import { type InitialState, StoreState, type Writes } from './store-state.ts';
 
 /** The decoder has neither cut nor converted such a key. */
 const EXACT_KEY = /^(?!\\x)[ -~]*$/;
 const NOTHING: Footprint = { reads: [], writes: [], isUnknown: false };
 const ANYTHING: Footprint = { ...NOTHING, isUnknown: true };
-
-export interface UnreadStore {
-  readonly name: string;
-  readonly reason: string;
-}
 
 /** Brings a new session to one and the same state, and closes it after `use`. Only one may be open at a time. */
 export type Visit = <Result>(use: (session: Session) => Result) => Result;
@@ -46,6 +41,8 @@ export class Stores {
   readonly readable: readonly Store[];
   readonly unread: readonly UnreadStore[];
   readonly logFiles: readonly string[];
+  /** The servers and tables that are compared, but not fully understood. */
+  readonly unclear: readonly UnreadStore[];
   readonly #sqliteTables = new Map<Store, readonly string[]>();
   readonly #hosts: ReadonlySet<number>;
   readonly #resolvers = new Map<Store, FootprintResolver>();
@@ -62,6 +59,7 @@ export class Stores {
       name,
       reason: 'its format is unknown',
     }));
+    const unclear = [...listUndecoded(session)];
     this.logFiles = listFiles('logs');
     this.readable = stores.filter((store) => {
       if (store.kind === 'files' && store.files?.changed.length === 0) return false;
@@ -69,6 +67,9 @@ export class Stores {
         withReader(session, store, (reader) => {
           const tables = reader.listTables();
           reader.readRecords(tables, 1);
+          for (const { schema, rawType } of tables)
+            if (rawType)
+              unclear.push({ name: schema.name, reason: `its type ${rawType} can be read only as bytes` });
           if (store.kind === 'sqlite')
             this.#sqliteTables.set(
               store,
@@ -85,6 +86,7 @@ export class Stores {
       }
     });
     this.unread = unread;
+    this.unclear = unclear;
     this.#hosts = new Set(stores.flatMap(({ host, files }) => (files ? [] : [host])));
   }
 

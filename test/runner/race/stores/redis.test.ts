@@ -1,3 +1,7 @@
+import test from 'ava';
+import { withApplicationIn } from '../../../../src/runner/race/play/in-process.ts';
+import { listUndecoded, openWire } from '../../../../src/runner/race/stores/read-stores.ts';
+import { openRedis } from '../../../../src/systems/stores/redis.ts';
 import { testWith } from '../../../systems/servers/installed.ts';
 import { type Server, withServer } from './bench.ts';
 
@@ -80,3 +84,43 @@ testWith(['redis-server'], 'of many keys, those that were written are read again
     },
   ),
 );
+
+testWith(['redis-server'], 'a connection whose decoder stops is reported', (t) =>
+  withServer(t, SERVER, ({ stores, run }) => {
+    t.deepEqual(stores.unclear, []);
+    run(({ session }) => {
+      const wire = openWire(session, 1, SERVER.port, 2);
+      // The decoder does not know inline commands.
+      wire.write(Buffer.from('*1\r\n$4\r\nPING\r\nINCR a\r\n'));
+      wire.readLine();
+      const scenario = withApplicationIn(session.scenario, [2]);
+      t.deepEqual(
+        listUndecoded({ exchanges: session.exchanges, scenario }).map(({ name }) => name),
+        ['db1'],
+      );
+    });
+  }),
+);
+
+test('a field that expires has its own lifetime, and the type of a module is marked', (t) => {
+  // These are the replies to INFO, KEYS, TYPE and PTTL of each key, HGETALL, DUMP and HPTTL.
+  const replies =
+    '+db0:keys=2,subexpiry=1 *2 +holds +seen +hash :-1 +MBbloom-- :-1 *4 +a +1 +b +2 +bytes *2 :-1 :600000'.split(
+      ' ',
+    );
+  const wire = { write: () => {}, read: () => Buffer.alloc(0), readLine: () => replies.shift() ?? '' };
+  const reader = openRedis(() => wire, { user: undefined, password: '', greetings: [] });
+  t.deepEqual(
+    reader
+      .listTables()
+      .map((table) => [
+        table.rawType ?? table.schema.lifetime,
+        `${reader.readRecords([table]).flat().map(table.toRow)}`,
+      ]),
+    [
+      ['MBbloom--', 'key,seen,value,bytes'],
+      [undefined, 'key,holds,a,1'],
+      ['expires-late', 'key,holds,b,2'],
+    ],
+  );
+});
