@@ -8,6 +8,8 @@ export interface TableSchema {
   readonly name: string;
   /** What its rows are, if not those of a database. */
   readonly noun?: 'calls' | 'files';
+  /** Set if it can carry messages: a list, a stream, or a key of a known queue. */
+  readonly isQueue?: true;
   /** The columns that the database numbers by itself. */
   readonly serials?: readonly string[];
   /** The columns of the primary key. */

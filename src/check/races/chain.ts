@@ -1,6 +1,6 @@
 /** Goes back from the damage of a race: to the write that did it, and to the read that this write relied on. */
 import { overlap } from '../../sim/traffic/exchange.ts';
-import { getUnit } from '../../sim/traffic/units.ts';
+import { actsOn, getUnit } from '../../sim/traffic/units.ts';
 import type { Difference } from './differences.ts';
 import { isWriting, mayConflict, type Observation, type Statement } from './observation.ts';
 
@@ -100,17 +100,26 @@ function findBest(
   return tests.reduce((left, test) => (left.some(test) ? left.filter(test) : left), statements)[0];
 }
 
-function isWriteOf({ protocol, shape, tables, writes }: Statement, { table, column }: Difference): boolean {
-  if (getUnit(protocol) === 'service') return table.endsWith(shape.slice(shape.indexOf(' ') + 1));
-  const toField = (path = ''): string | undefined => path.split(/[.[]/, 1)[0];
-  return (
-    tables.writes.includes(table) &&
-    writes.some(({ columns }) => columns === undefined || columns.map(toField).includes(toField(column)))
-  );
-}
-
 /** Whether a read gets something else once the other actor has run. */
 function hasOtherResult({ summary, result }: Statement, run: Observation | undefined): boolean {
   const twin = run?.statements.find((other) => other.by === 0 && other.summary === summary);
   return twin !== undefined && JSON.stringify(twin.result) !== JSON.stringify(result);
+}
+
+/** @param table may also be the calls of a route */
+export function isWriteTo({ protocol, shape, tables }: Statement, table: string): boolean {
+  return getUnit(protocol) === 'service'
+    ? table.endsWith(shape.slice(shape.indexOf(' ') + 1))
+    : tables.writes.includes(table);
+}
+
+function isWriteOf(write: Statement, { table, column }: Difference): boolean {
+  const toField = (path = ''): string | undefined => path.split(/[.[]/, 1)[0];
+  return (
+    isWriteTo(write, table) &&
+    (actsOn('service', write) ||
+      write.writes.some(
+        ({ columns }) => columns === undefined || columns.map(toField).includes(toField(column)),
+      ))
+  );
 }

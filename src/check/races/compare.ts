@@ -1,5 +1,6 @@
 /** Compares the changes of a run with those of runs that are known to be right. */
 import { subtract, type TableChange } from '../../base/model/stored-data.ts';
+import { isText } from '../../sim/traffic/values.ts';
 import { addToList, getOrAddNumber } from '../collections.ts';
 import { listColumn } from './noise.ts';
 import { type DataRules, NEW, type NormalRow, normalize } from './normalize.ts';
@@ -42,6 +43,15 @@ export function matchData(
 /** Compares the data and the calls of whole runs. */
 export function matchRuns(run: Observation, right: readonly Observation[], rules: DataRules): DataMatch {
   return matchData(listEffects(run), right.map(listEffects), rules, getToleranceMs(run, ...right));
+}
+
+/** Bytes with a generated part are masked as a whole, but their length still shows a list that grows. */
+export function isSameData(a: Observation, b: Observation, rules: DataRules): boolean {
+  const countBytes = ({ changes }: Observation): number =>
+    changes
+      .flatMap(({ added }) => added.flat())
+      .reduce((sum, [, value]) => sum + (value && !isText(value) ? value.length : 0), 0);
+  return countBytes(a) === countBytes(b) && matchRuns(b, [a], rules) === 'equal';
 }
 
 /** Returns the tables whose lasting rows differ, however generated identifiers are renamed. */

@@ -1,6 +1,7 @@
 /** Compares a run with its references, in the way that its question calls for. */
 import { unreachable } from '../../base/lib/assert.ts';
 import { matchRuns } from './compare.ts';
+import { compareEdits } from './edits.ts';
 import { compareKilled, compareKilledJob } from './kills.ts';
 import { compareWithLogs } from './logs.ts';
 import { ignoring } from './normalize.ts';
@@ -24,6 +25,8 @@ export function* findDeviations(given: RaceCase): Iterable<Deviation> {
       return yield* compareWithLogs({ logs: rules.logs, hasRefusal: false }, (logs) =>
         matchRuns(run, listSerial(given), ignoring(rules, ...logs)),
       );
+    case 'edit':
+      return yield* compareEdits(given, question);
     case 'kill':
       return yield* compareKilled(given);
     case 'job-kill':

@@ -1,9 +1,10 @@
 /** Finds the cause of what the judge has found. The terminal, the page and the key of a finding all use this one. */
 
-import { type Footprint, toKeyShape } from '../../base/model/stored-data.ts';
+import { type Footprint, toKeyShape, toRow } from '../../base/model/stored-data.ts';
 import type { DataAccess } from '../../sim/traffic/exchange.ts';
 import { isOnFile } from '../../sim/traffic/files.ts';
 import { actsOn } from '../../sim/traffic/units.ts';
+import { isWriteTo } from './chain.ts';
 import { listWrongTables } from './compare.ts';
 import { type Difference, listDifferences } from './differences.ts';
 import type { Violation } from './judge.ts';
@@ -41,6 +42,8 @@ export interface Evidence extends Runs {
   /** All runs that it may equal. */
   readonly right: readonly Observation[];
   readonly rules: DataRules;
+  /** The tables that any request of the flow reads. */
+  readonly readTables: readonly string[];
 
   /** How many statements at the start could be held without harm. */
   readonly harmlessCount: number;
@@ -63,6 +66,7 @@ const METHODS: Readonly<Record<Question['kind'], typeof RACE>> = {
   retry: IN_TURN,
   order: IN_TURN,
   leak: IN_TURN,
+  edit: IN_TURN,
 };
 
 export function diagnose(given: Evidence): Cause {
@@ -80,15 +84,16 @@ export function diagnose(given: Evidence): Cause {
       : []),
   );
   const evidence = { ...given, rules };
+  const edit = violations.find((one) => one.kind === 'overwritten');
   const all =
-    data === undefined
+    (data ?? edit) === undefined
       ? []
       : listDifferences(
           [run, ...shown].map(listEffects),
           rules,
           getToleranceMs(run, ...shown),
           method === CRASH ? 'mixture' : 'unique',
-        );
+        ).filter(({ table, column }) => !edit || (table === edit.table && column === edit.column));
   // In the minutes after the kill of a job, other timers keep their books.
   const written = listWrites(shown[0]).flatMap(({ tables }) => tables.writes);
   const own = all.filter(
@@ -120,10 +125,7 @@ export function diagnose(given: Evidence): Cause {
       (one) => one.role === 'command' && !one.isBackground && !story.statements.includes(one),
     ).length,
     differences,
-    ignorable:
-      data === undefined || question.kind === 'job-kill'
-        ? violations.flatMap((one) => (one.kind === 'lost-value' ? [one.column] : []))
-        : listIgnorable(evidence, origin),
+    ignorable: data === undefined || question.kind === 'job-kill' ? [] : listIgnorable(evidence, origin),
   };
 }
 
@@ -192,7 +194,10 @@ function findRepetition(
 }
 
 /** Returns the least that must be ignored for the run to be right, if something is then left to compare. */
-function listIgnorable({ run, right, rules, question }: Evidence, { staleRead }: Origin): readonly string[] {
+function listIgnorable(
+  { run, right, rules, question, readTables }: Evidence,
+  { staleRead }: Origin,
+): readonly string[] {
   // What a request has read and acted on, or what makes its retry fail, is more than bookkeeping.
   const isActedOn = run.retry
     ? isRefused(run.retry.status)
@@ -205,6 +210,8 @@ function listIgnorable({ run, right, rules, question }: Evidence, { staleRead }:
     const differences = listDifferences([list(run), list(other)], rules, toleranceMs);
     const [table, ...more] = new Set(differences.map((difference) => difference.table));
     if (table === undefined || more.length > 0) continue;
+    // A response may depend on whatever a request reads, or gets back from a write or a call.
+    if (readTables.includes(table) || isInResponse(table, run)) continue;
     // A file that has lost its content is no bookkeeping.
     if (
       run.changes.some(({ name, noun, removed }) => name === table && noun === 'files' && removed.length > 0)
@@ -233,4 +240,15 @@ function listIgnorable({ run, right, rules, question }: Evidence, { staleRead }:
     } else if ([...changed].some((name) => name !== table)) return [table];
   }
   return [];
+}
+
+function isInResponse(table: string, { statements, responses }: Observation): boolean {
+  const returned = statements.flatMap((one) =>
+    isWriteTo(one, table)
+      ? [...(one.result?.rows?.flat() ?? []), ...toRow({ body: one.result?.body }).map(([, value]) => value)]
+      : [],
+  );
+  return responses.some((response) =>
+    response?.content.some(([, value]) => value && returned.includes(value)),
+  );
 }

@@ -3,14 +3,14 @@ import { subtract, type TableChange } from '../../base/model/stored-data.ts';
 import { matchData } from './compare.ts';
 import {
   listNewFiles,
+  listSessionFiles,
   listTemporaryFiles,
-  listVolatileFiles,
   mayBeLockedOut,
   mayBlockRetry,
   withRemovals,
 } from './leftovers.ts';
 import { compareWithLogs } from './logs.ts';
-import { ignoring } from './normalize.ts';
+import { ignoring, normalize } from './normalize.ts';
 import { getToleranceMs, listEffects, type Observation, reportsError } from './observation.ts';
 import { type Deviation, listSerial, type RaceCase } from './question.ts';
 
@@ -65,7 +65,7 @@ export function isRepairedByRetry(given: RaceCase, setAside: readonly string[]):
 export function leavesUnusedFile(given: RaceCase, setAside: readonly string[]): boolean {
   const { run, rules } = given;
   const [done = run] = listSerial(given);
-  const ignored = [...setAside, ...listVolatileFiles([run, ...listSerial(given)])];
+  const ignored = [...setAside, ...listSessionFiles(given)];
   const hasBegun = run.changes.some(({ name }) => ![...rules.ignored, ...setAside].includes(name));
   if (hasBegun && hasHappened('wholly', given, ignored, withRemovals(run.changes, done.changes))) return true;
   return (
@@ -86,11 +86,31 @@ export function* compareKilledJob(given: RaceCase): Iterable<Deviation> {
     subtract(listCalls(a), listCalls(b)).length > 0;
   const isLike = (other: Observation, ignored: readonly string[]): boolean =>
     !hasMoreCalls(other, run) &&
-    matchData(run.changes, [other.changes], ignoring(rules, ...ignored), run.startMs + run.lengthMs) !==
-      'different';
+    matchData(
+      run.changes,
+      [other.changes],
+      ignoring(rules, ...ignored, ...listRepeated(given, other)),
+      run.startMs + run.lengthMs,
+    ) !== 'different';
   const right = references.find(({ observe }) => isLike(observe(), setAside))?.observe();
   if (right === undefined) return yield { kind: 'data', match: 'different', setAside };
   if (temporary.length > 0) yield { kind: 'temporary-file' };
   if (!isLike(right, temporary)) yield { kind: 'log-rows', logs: rules.logs, hasRefusal: false };
-  if (hasMoreCalls(run, right)) yield { kind: 'repeated-message' };
+  if (hasMoreCalls(run, right) || listRepeated(given, right).length > 0) yield { kind: 'repeated-message' };
+}
+
+/** Returns the queues that have all messages of the job done `once`, and more. A list that a request reads is data. */
+function listRepeated({ run, rules, queriedTables }: RaceCase, once: Observation): readonly string[] {
+  const queues = once.changes.filter(
+    ({ name, isQueue, added, removed }) =>
+      isQueue && added.flat().length > removed.flat().length && !queriedTables.includes(name),
+  );
+  if (queues.length === 0) return [];
+  const versions = normalize([run.changes, once.changes], rules, Infinity);
+  return queues.flatMap(({ name }) => {
+    const [found = [], right = []] = versions.map((rows) =>
+      rows.flatMap(({ schema, cells }) => (schema.name === name ? cells : [])),
+    );
+    return found.length > right.length && subtract(right, found).length === 0 ? [name] : [];
+  });
 }

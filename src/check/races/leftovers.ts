@@ -1,7 +1,11 @@
 /** Recognizes the files that a killed process may leave without harm. */
 import { type Row, subtract, type TableChange } from '../../base/model/stored-data.ts';
+import { listColumn } from './noise.ts';
 import { isRefused, type Observation } from './observation.ts';
-import type { RaceCase } from './question.ts';
+import { listSerial, type RaceCase } from './question.ts';
+import { listLongWords } from './tokens.ts';
+
+const MIN_SESSION_LENGTH = 16;
 
 /** Returns the tables in which files have only been created. No row needs to know of those. */
 export function listNewFiles(changes: readonly TableChange[]): readonly string[] {
@@ -17,13 +21,24 @@ export function listTemporaryFiles({ run, references }: RaceCase): readonly stri
   );
 }
 
-/** Returns the files that a restarted container would not have, such as the sessions of PHP. */
-export function listVolatileFiles(runs: readonly Observation[]): readonly string[] {
-  return runs.flatMap(({ changes }) =>
-    changes.flatMap(({ name, noun }) =>
-      noun === 'files' && /^(?:[\w-]+\.)?\/(?:tmp|run|dev\/shm)\//.test(name) ? [name] : [],
-    ),
-  );
+/** Returns the files that are named after a cookie or token of the request, as the sessions of PHP are. */
+export function listSessionFiles(given: RaceCase): readonly string[] {
+  return listSerial(given).flatMap(({ changes, responses: [response] }) => {
+    const words = [
+      ...(response?.credentials ?? []),
+      ...(response?.cookies.map(([, value]) => value) ?? []),
+    ].flatMap(listLongWords);
+    const isSession = (path: string): boolean =>
+      words.some(
+        (word) =>
+          word.length >= MIN_SESSION_LENGTH &&
+          !response?.named.includes(word) &&
+          path.split('/').at(-1)?.includes(word),
+      );
+    return changes.flatMap(({ name, noun, added, removed }) =>
+      noun === 'files' && listColumn([...added, ...removed], 'path').some(isSession) ? [name] : [],
+    );
+  });
 }
 
 /** Returns the changes as if the files that a complete run removes were gone too. */
@@ -43,7 +58,7 @@ export function withRemovals(
   return [...changes.filter(({ name }) => completed.every((table) => table.name !== name)), ...completed];
 }
 
-/** Whether a killed request has created a file of a fixed name that it would have removed, or a folder, and no retry has got past that. */
+/** Whether a killed request has created a file of a fixed name that it would have removed, or looks for and renames, or a folder, and no retry has got past that. */
 export function mayBeLockedOut(
   { statements, killed, responses, retry }: Observation,
   whole: Observation,
@@ -53,9 +68,12 @@ export function mayBeLockedOut(
       isCommitted && verbs.includes(fileVerb) ? writes.map(({ name }) => name) : [],
     );
   const sent = statements.slice(0, killed?.statementCount);
-  const left = subtract(listPaths(sent, 'create', 'mkdir'), listPaths(sent, 'remove'));
+  const left = subtract(listPaths(sent, 'create', 'mkdir'), listPaths(sent, 'remove', 'rename'));
+  const isLookedUp = (path: string): boolean =>
+    sent.some(({ reads }) => reads.some(({ name }) => name === path));
   const isLock = (path: string): boolean =>
-    !path.includes('*') && listPaths(whole.statements, 'remove').includes(path);
+    !path.includes('*') &&
+    listPaths(whole.statements, 'remove', ...(isLookedUp(path) ? ['rename'] : [])).includes(path);
   return (
     left.some((path) => isLock(path) || listPaths(sent, 'mkdir').includes(path)) &&
     isRefused(responses[0]?.status) &&

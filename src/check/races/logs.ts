@@ -3,7 +3,7 @@
 import type { DataMatch } from './compare.ts';
 import { type DataRules, normalize } from './normalize.ts';
 import { type Observation, reportsError } from './observation.ts';
-import type { Deviation } from './question.ts';
+import { type Deviation, listSerial, type RaceCase } from './question.ts';
 import { isServerError } from './responses.ts';
 
 /** Returns the tables that a run has only appended to, with more rows than the run `without` an actor. */
@@ -64,5 +64,13 @@ export function* compareWithLogs(
 ): Iterable<Deviation> {
   const match = matchWithout(logs);
   if (match !== 'equal') yield { kind: 'data', match, setAside };
-  if (logs.length > 0 && matchWithout([]) !== match) yield { kind: 'log-rows', logs, hasRefusal };
+  if (logs.length === 0 || matchWithout([]) === match) return;
+  // Each log may also fit another reference than the next.
+  const wrong = logs.filter((log) => matchWithout(logs.filter((other) => other !== log)) !== match);
+  yield { kind: 'log-rows', logs: wrong.length > 0 ? wrong : logs, hasRefusal };
+}
+
+/** Whether a run has appended more rows to a table than any serial order. */
+export function hasExtraRows(given: RaceCase, table: string): boolean {
+  return listSerial(given).every((other) => listAppended(given.run, other).includes(table));
 }

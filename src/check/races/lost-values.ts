@@ -1,33 +1,44 @@
 /** Finds a generated value, such as a token, that a response has given out and the other request has overwritten. */
 import { type DataRules, isIgnored, normalize } from './normalize.ts';
 import { type Observation, reportsError, toResponseTable } from './observation.ts';
+import { listLongWords } from './tokens.ts';
+
+/** The time is in its query, as seconds since 1970, as a date, or inside a JWT. */
+const SIGNED_LINK = /^(?:https?:\/)?\/\S*[?&][\w-]+=(?:\d{10}(?:\d{3})?(?:&|$)|\d{4}-?\d\d-?\d\dT|eyJ)/;
 
 export interface LostValue {
   /** Where every serial order stores it, as `table.column`. */
   readonly column: string;
   /** Whether that had a value before, as a revision has. */
   readonly isRenewed: boolean;
+  /** Whether that holds a link with its own time of expiry, which stays valid without being stored. */
+  readonly isSignedLink: boolean;
 }
 
 /** @param serial each costs a run, so it is only called when needed */
-export function findLostValue(
+export function listLostValues(
   run: Observation,
   serial: readonly (() => Observation)[],
   rules: DataRules,
-): LostValue | undefined {
+): readonly LostValue[] {
   const [first, ...others] = serial;
   const given = listGiven(run, rules);
-  if (first === undefined || given.length === 0) return undefined;
+  if (first === undefined || given.length === 0) return [];
   const usual = listGiven(first(), rules);
   const suspects = given.flatMap(({ field, columns }) =>
     listHomes(usual, field).flatMap((column) => (columns.includes(column) ? [] : [{ field, column }])),
   );
-  const { column } =
-    suspects.find(({ field, column }) =>
+  return suspects
+    .filter(({ field, column }) =>
       others.every((observe) => listHomes(listGiven(observe(), rules), field).includes(column)),
-    ) ?? {};
-  if (column === undefined) return undefined;
-  return { column, isRenewed: listCells(run, 'removed', rules).some(([name]) => name === column) };
+    )
+    .map(({ column }) => ({
+      column,
+      isRenewed: listCells(run, 'removed', rules).some(([name]) => name === column),
+      isSignedLink: listCells(run, 'added', rules).some(
+        ([name, value]) => name === column && SIGNED_LINK.test(value),
+      ),
+    }));
 }
 
 /** A generated value of a response, and the columns to which its run has written it. */
@@ -41,12 +52,15 @@ function listGiven(run: Observation, rules: DataRules): readonly Given[] {
   return run.responses.flatMap((response, actor) => {
     if (!response || reportsError(response)) return [];
     const rows = normalize([[toResponseTable(response)]], rules, Infinity).flat();
-    return rows
-      .flatMap(({ identifiers }) => identifiers)
-      .map(({ place, id }) => ({
-        field: `${actor} ${place}`,
-        columns: cells.flatMap(([column, value]) => (value.includes(id) ? [column] : [])),
-      }));
+    const inCookies = response.cookies.flatMap(([name, value]) =>
+      listLongWords(value).flatMap((id, index) =>
+        rules.isGiven(id) ? [] : [{ place: `cookie ${name} ${index}`, id }],
+      ),
+    );
+    return [...rows.flatMap(({ identifiers }) => identifiers), ...inCookies].map(({ place, id }) => ({
+      field: `${actor} ${place}`,
+      columns: cells.flatMap(([column, value]) => (value.includes(id) ? [column] : [])),
+    }));
   });
 }
 

@@ -1,6 +1,6 @@
 /** What one run of a schedule has shown. It is plain data that survives JSON. */
 import type { Footprint, Row, TableChange } from '../../base/model/stored-data.ts';
-import type { Exchange } from '../../sim/traffic/exchange.ts';
+import type { Exchange, Header } from '../../sim/traffic/exchange.ts';
 import { getUnit } from '../../sim/traffic/units.ts';
 
 export interface Observation {
@@ -12,6 +12,8 @@ export interface Observation {
   /** What outside services have been asked to do: a table for each route, with a row for each call. */
   readonly calls: readonly TableChange[];
   readonly damage: readonly Damage[];
+  /** How many lines the log files have in the end. */
+  readonly logLineCount: number;
   /** The time from the first step to the last statement or response, and the time before that step. */
   readonly lengthMs: number;
   readonly startMs: number;
@@ -32,18 +34,28 @@ export interface Kill {
   readonly isDown: boolean;
 }
 
-export interface Response {
-  readonly method: string;
+/** What a request has sent. */
+export interface RequestValues {
+  /** Whether its method promises to change nothing. */
+  readonly isSafe: boolean;
+  /** The segments of its path, and the values of its query and body. */
+  readonly named: readonly string[];
+  /** Its cookies, its headers that authorize it, and the tokens that it has from earlier responses. */
+  readonly credentials: readonly string[];
+  /** The values of its query and body that are no credentials. */
+  readonly inputs: readonly string[];
+}
+
+export interface Response extends RequestValues {
   /** The position of its request in the flow. */
   readonly request: number;
-  /** Whether the request has a body, a query, or an ID in its path. */
-  readonly hasInput: boolean;
-  /** Set if its route says that it ends a session. Nothing else tells that from the use of a one-time code. */
-  readonly endsSession?: true;
+
   /** Null if there was none. */
   readonly status: number | null;
   /** The body, `Location`, `Retry-After`, and the names of the cookies that it sets. */
   readonly content: Row;
+  /** The cookies that it sets, without those that it clears. */
+  readonly cookies: readonly Header[];
   readonly durationMs: number;
   /** Set if it came while a reply to this actor, or to another, was held. */
   readonly duringHold?: 'own' | 'other';

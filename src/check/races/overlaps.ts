@@ -1,7 +1,7 @@
 /** Compares the data and the responses of two actors with those of their serial orders. */
 import { matchData, matchRuns } from './compare.ts';
 import { compareWithLogs, listLogsInTurn, listLogsOfLoser } from './logs.ts';
-import { findLostValue } from './lost-values.ts';
+import { listLostValues } from './lost-values.ts';
 import { ignoring } from './normalize.ts';
 import { getToleranceMs, listEffects, type Observation, reportsError } from './observation.ts';
 import { type Deviation, listSerial, listWhole, type RaceCase } from './question.ts';
@@ -12,15 +12,22 @@ import {
   isServerError,
   mayBeRefused,
 } from './responses.ts';
+import { findSharedValue } from './successes.ts';
 
 export function* compareOverlap(given: RaceCase): Iterable<Deviation> {
   const whole = listWhole(given).map(({ observe }) => observe);
   if (!whole.some((observe) => endsLike(given, observe()))) yield* compareOutcome(given);
-  const lost = findLostValue(given.run, whole, given.rules);
-  if (lost !== undefined) yield { kind: 'lost-value', ...lost };
+  const { run, rules, question } = given;
+  for (const lost of listLostValues(run, whole, rules)) yield { kind: 'lost-value', ...lost };
+  if (
+    question.kind === 'overlap' &&
+    !run.responses.some(reportsError) &&
+    whole.every((observe) => observe().logLineCount < run.logLineCount)
+  )
+    yield { kind: 'log-lines' };
 }
 
-function endsLike({ run, rules }: RaceCase, other: Observation): boolean {
+export function endsLike({ run, rules }: RaceCase, other: Observation): boolean {
   return (
     run.responses.every(
       (_, actor) => other.responses[actor] === null || isSameResponse(run, other, actor, rules),
@@ -51,7 +58,7 @@ function* compareOutcome(given: RaceCase): Iterable<Deviation> {
       : compareWithLogs(
           { logs: rules.logs, hasRefusal: false },
           (logs) => matchRuns(run, serial, ignoring(rules, ...logs)),
-          [],
+          given.requestLogs,
         );
   if (whole.every(({ order }) => order.length === run.responses.length))
     yield* compareResponses(losers, given);
@@ -75,7 +82,11 @@ function compareWithout(losers: readonly number[], given: RaceCase): Iterable<De
     )
     .filter((name) => !readTables.includes(name))
     .concat(rules.logs);
-  return compareWithLogs({ logs, hasRefusal: true }, (tables) =>
+  // An unusual success is only a refusal if some of its effect is missing.
+  const hasRefusal =
+    losers.some((actor) => reportsError(run.responses[actor])) ||
+    matchRuns(run, serial, ignoring(rules, ...rules.logs)) !== 'equal';
+  return compareWithLogs({ logs: [...new Set(logs)], hasRefusal }, (tables) =>
     matchData(
       listEffects(run),
       usable.map(({ observe }) => listEffects(observe())),
@@ -105,6 +116,8 @@ function compareResponses(losers: readonly number[], given: RaceCase): readonly 
     );
   if (losers.length === 0 && actors.every(isAsIfFirst) && admitsOnlyOne(given, run))
     found.push({ kind: 'double-success' });
+  const value = given.question.kind === 'overlap' && losers.length === 0 ? findSharedValue(given) : undefined;
+  if (value !== undefined) found.push({ kind: 'shared-value', value });
   for (const actor of actors) {
     const word = findForeignWord(run, actor, serial, rules);
     if (word !== undefined) found.push({ kind: 'foreign-data', actor, word });

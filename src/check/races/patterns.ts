@@ -14,6 +14,7 @@ export type Pattern =
   /** Both read one row, and write it. */
   | 'counter'
   | 'stale-check'
+  | 'deleted-twice'
   | 'saved-whole'
   | 'saved-after-delete'
   | 'several-rows'
@@ -57,6 +58,7 @@ export function findRacePattern(facts: RaceFacts): Pattern | undefined {
       ? 'stale-cache'
       : undefined;
   if (write.result?.errorClass === 'duplicate-key') return isMissing(read) ? 'insert-refused' : undefined;
+  if (isDeletedTwice(read, run)) return 'deleted-twice';
   if (actsOn('key', read)) return findKeyPattern(read, write, facts);
   if (isMissing(read) && isInsert(otherWrite) && !read.hasRange && read.reads[0]?.where.length)
     return run.statements.some((one) => one.by === 0 && isInsert(one) && overlap(one.writes, read.reads))
@@ -66,6 +68,18 @@ export function findRacePattern(facts: RaceFacts): Pattern | undefined {
     read.result?.rowCount === 1 && (read.aggregate ?? 'exists') === 'exists' && !isInsert(otherWrite);
   if (isOneRow || isSameRow(write, otherWrite)) return findRowPattern(write, otherWrite, facts);
   return actsOn('service', write) ? undefined : 'several-rows';
+}
+
+/** Whether a request goes on although the one thing that it has read was no longer there to delete. */
+function isDeletedTwice(read: Statement, { statements }: Observation): boolean {
+  return (
+    read.result?.rowCount === 1 &&
+    !isMissing(read) &&
+    statements.some(
+      ({ by, verb, writes, result }) =>
+        by === 0 && verb === 'delete' && result?.changedCount === 0 && overlap(writes, read.reads),
+    )
+  );
 }
 
 function findFilePattern(read: Statement, { chain: { write, otherWrite } }: RaceFacts): Pattern | undefined {
@@ -123,7 +137,12 @@ function findKeyPattern(read: Statement, write: Statement, facts: RaceFacts): Pa
     ({ table, column }) => read.tables.reads.includes(table) && column === 'value',
   );
   if (isPlain && isCounted(own, facts)) return 'counter';
-  if (isPlain && isMissing(read) && own.length === 0) return 'both-insert';
+  // In turn, the request that finds the key leaves it alone.
+  const isSetOnce = facts.shown.every(
+    ({ statements }) =>
+      statements.filter(({ verb, writes }) => verb === 'set' && overlap(writes, read.reads)).length === 1,
+  );
+  if (sets[0]?.verb === 'set' && isMissing(read) && (own.length === 0 || isSetOnce)) return 'both-insert';
   return actsOn('key', write) && facts.differences.length > 0 ? 'stale-check' : undefined;
 }
 

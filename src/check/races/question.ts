@@ -5,14 +5,18 @@ import type { DataRules } from './normalize.ts';
 import type { Damage, Observation } from './observation.ts';
 
 export type Question =
-  /** Do two requests, or a job and a request, end as they do in turn? Does a repeated request end like a single one? */
-  | { readonly kind: 'overlap' | 'job-overlap' | 'retry' }
+  /** Do two requests end as they do in turn? `listBatched` plays the orders in which both come before their jobs. */
+  | { readonly kind: 'overlap'; readonly listBatched: () => readonly Observation[] }
+  /** Do a job and a request end as they do in turn? Does a repeated request end like a single one? */
+  | { readonly kind: 'job-overlap' | 'retry' }
   /** Is the data the same in another order, or with a job on several hosts? */
   | { readonly kind: 'order' | 'job-hosts' }
   /** Has a killed request happened wholly or not at all? Is a killed job done once? */
   | { readonly kind: 'kill' | 'job-kill' }
   /** Does an actor that comes after all others get its usual response? That shows what they have left in memory. */
   | { readonly kind: 'witness'; readonly actor: number }
+  /** Does an edit survive a later write of older data? That write `isGuarded` if it sends a version or an ETag. */
+  | { readonly kind: 'edit'; readonly versions: readonly string[]; readonly isGuarded: boolean }
   /** Do all requests end, and as many succeed as in turn? */
   | { readonly kind: 'burst'; readonly hasLimit: boolean }
   /** Do transactions stay open? Some drivers begin one without locks for each read, and reuse it. */
@@ -34,8 +38,11 @@ export interface RaceCase {
   readonly question: Question;
   readonly references: readonly Reference[];
   readonly rules: DataRules;
-  /** The tables that any request of the flow reads. */
+  /** The tables that any request of the flow or its jobs may read, and those that a request queries before it responds. */
   readonly readTables: readonly string[];
+  readonly queriedTables: readonly string[];
+  /** The logs to which every writing operation appends. */
+  readonly requestLogs: readonly string[];
 }
 
 /** One way in which a run differs from its references. Only `rules.ts` says whether it matters. */
@@ -51,8 +58,16 @@ export type Deviation =
   | { readonly kind: 'server-error'; readonly actors: readonly number[]; readonly hasWinner: boolean }
   /** `isSilent` if its status is that of a success. */
   | { readonly kind: 'refusal'; readonly actor: number; readonly isSilent: boolean }
-  | { readonly kind: 'double-success' | 'stale-response' | 'status' | 'body' }
+  | { readonly kind: 'double-success' | 'stale-response' | 'status' | 'body' | 'log-lines' }
   | ({ readonly kind: 'lost-value' } & LostValue)
+  /** Both responses have a stored value that every serial order hands out once. */
+  | { readonly kind: 'shared-value'; readonly value: string }
+  | {
+      readonly kind: 'overwritten';
+      readonly table: string;
+      readonly column: string;
+      readonly isGuarded: boolean;
+    }
   | { readonly kind: 'successes'; readonly count: number; readonly rightCount: number }
   | { readonly kind: 'foreign-data'; readonly actor: number; readonly word: string };
 

@@ -4,7 +4,7 @@ import { subtract } from '../../base/model/stored-data.ts';
 import { getUnit } from '../../sim/traffic/units.ts';
 import { listWrongTables } from './compare.ts';
 import { listDifferences } from './differences.ts';
-import { type DataRules, normalize } from './normalize.ts';
+import { type DataRules, ignoring, normalize } from './normalize.ts';
 import {
   mayConflict,
   type Observation,
@@ -83,25 +83,6 @@ export function mayBeRefused(
   );
 }
 
-/** Whether requests without any input only delete what they are authorized by. That is as idempotent as a DELETE. */
-export function isLogout(
-  run: Observation,
-  serial: readonly Observation[],
-  { ignored, logs }: DataRules,
-): boolean {
-  if (run.responses.every((response) => response?.endsSession)) return true;
-  const changes = run.changes.filter(
-    ({ name, lifetime }) => !ignored.includes(name) && !logs.includes(name) && lifetime !== 'expires-soon',
-  );
-  return (
-    changes.every(({ added }) => added.length === 0) &&
-    run.responses.every((response) => response?.hasInput === false) &&
-    serial.every(({ responses }) =>
-      responses.some((response) => response?.status === 401 || response?.status === 403),
-    )
-  );
-}
-
 /**
  * Whether the last request of a serial run is refused, whatever its status: it leaves no effect, and its response
  * has less than half in common with its success.
@@ -116,7 +97,11 @@ export function isRefusedInTurn(
 ): boolean {
   const [response, usual] = [run.responses[actor], success.responses[actor]];
   if (reportsError(response)) return true;
-  if (response?.method === 'GET' || isSameResponse(run, success, actor, rules)) return false;
+  // A read that fills a cache often says so.
+  const onlyFills = success.changes.every(
+    ({ lifetime, added, removed }) => removed.length <= (lifetime ? added.length : 0),
+  );
+  if ((response?.isSafe && onlyFills) || isSameResponse(run, success, actor, rules)) return false;
   const [own = [], expected = []] = listContents(
     [
       [run, actor],
@@ -134,7 +119,12 @@ export function isRefusedInTurn(
   );
   return (
     hasWritten &&
-    listWrongTables(run.changes, without().changes, rules, run.startMs + run.lengthMs).length === 0
+    listWrongTables(
+      run.changes,
+      without().changes,
+      ignoring(rules, ...rules.logs),
+      run.startMs + run.lengthMs,
+    ).length === 0
   );
 }
 

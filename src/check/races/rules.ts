@@ -1,12 +1,14 @@
 /** The rules that excuse a deviation. The first that applies counts, and a deviation without one fails the run. */
 import { SOON_MS } from '../../base/model/stored-data.ts';
-import { matchData } from './compare.ts';
+import { matchRuns } from './compare.ts';
 import { hasHappened, isRepairedByRetry, leavesUnusedFile } from './kills.ts';
-import { listVolatileFiles } from './leftovers.ts';
-import { getToleranceMs } from './observation.ts';
-import { admitsOnlyOne } from './overlaps.ts';
+import { listSessionFiles } from './leftovers.ts';
+import { hasExtraRows } from './logs.ts';
+import { admitsOnlyOne, endsLike } from './overlaps.ts';
 import { type Deviation, listSerial, type RaceCase } from './question.ts';
-import { hasTimedOut, isLogout } from './responses.ts';
+import { isLostToDuplicateKey } from './refusals.ts';
+import { hasTimedOut } from './responses.ts';
+import { endsCredential, isSameEdit, removesOnly } from './successes.ts';
 
 interface Rule<Name> {
   readonly name: Name;
@@ -21,13 +23,41 @@ export type RuleName = (typeof RULES)[number]['name'];
 
 export const RULES = defineRules([
   {
+    name: 'job-runs-later',
+    verdict: 'right',
+    reason: 'The outcome is that of both requests in turn, and their background work after both.',
+    excuses: (one, given) =>
+      given.question.kind === 'overlap' &&
+      one.kind !== 'damage' &&
+      one.kind !== 'lost-value' &&
+      one.kind !== 'log-lines' &&
+      given.question
+        .listBatched()
+        .some((other) =>
+          one.kind === 'data'
+            ? matchRuns(given.run, [other], given.rules) === 'equal'
+            : endsLike(given, other),
+        ),
+  },
+  {
     name: 'log',
     verdict: 'right',
     reason:
       'A request that is refused, killed or swapped with another may leave more or fewer rows in a log.',
     excuses: (one, { question }) =>
+      one.kind === 'log-rows' && (one.hasRefusal || ['kill', 'job-kill', 'order'].includes(question.kind)),
+  },
+  {
+    name: 'request-log',
+    verdict: 'right',
+    reason:
+      'A log that every writing operation appends to may have fewer rows, or a row for a request that is sent again.',
+    excuses: (one, given) =>
       one.kind === 'log-rows' &&
-      (one.hasRefusal || ['kill', 'job-kill', 'order', 'job-hosts'].includes(question.kind)),
+      one.logs.every(
+        (log) =>
+          given.requestLogs.includes(log) && (given.question.kind === 'retry' || !hasExtraRows(given, log)),
+      ),
   },
   {
     name: 'temporary-file',
@@ -48,14 +78,11 @@ export const RULES = defineRules([
   {
     name: 'session-file',
     verdict: 'mild',
-    reason: 'After a kill, only files differ that a restarted container would not have.',
+    reason: 'After a kill, only a session differs: a file that is named after a cookie of the request.',
     excuses: (one, given) =>
       one.kind === 'data' &&
       given.question.kind === 'kill' &&
-      hasHappened('either', given, [
-        ...one.setAside,
-        ...listVolatileFiles([given.run, ...listSerial(given)]),
-      ]),
+      hasHappened('either', given, [...one.setAside, ...listSessionFiles(given)]),
   },
   {
     name: 'unused-file',
@@ -80,7 +107,8 @@ export const RULES = defineRules([
   {
     name: 'repeated-message',
     verdict: 'mild',
-    reason: 'A killed job repeats a call, since nothing can send it exactly once.',
+    reason:
+      'A killed job repeats a call, or a message in a queue that no request reads. The effect of its consumer still counts.',
     excuses: ({ kind }) => kind === 'repeated-message',
   },
   {
@@ -100,42 +128,59 @@ export const RULES = defineRules([
   {
     name: 'logout',
     verdict: 'mild',
-    reason: 'Two requests end the same session.',
-    excuses: ({ kind }, given) =>
-      kind === 'double-success' && isLogout(given.run, listSerial(given), given.rules),
+    reason: 'Both requests end the credential that they carry, and get nothing for it.',
+    excuses: ({ kind }, given) => kind === 'double-success' && endsCredential(given),
   },
   {
     name: 'removed-twice',
     verdict: 'mild',
-    reason: 'Two requests delete the same thing.',
-    excuses: ({ kind }, given) => kind === 'double-success' && hasMethods(given, 'DELETE'),
+    reason:
+      'Both requests remove the same thing or mark it as removed, and get nothing that they have not named.',
+    excuses: ({ kind }, given) => kind === 'double-success' && removesOnly(given),
   },
   {
     name: 'same-edit',
     verdict: 'mild',
-    reason: 'Two idempotent requests want the same data.',
-    excuses: ({ kind }, given) =>
-      kind === 'double-success' && hasMethods(given, 'DELETE', 'PUT', 'PATCH') && !losesEdit(given),
+    reason: 'Both requests only replace values by the same ones, which they have sent.',
+    excuses: ({ kind }, given) => kind === 'double-success' && isSameEdit(given),
   },
   {
     name: 'renewed-value',
     verdict: 'mild',
     reason:
       'A response has a generated value that is not kept, in a column whose values replace each other, as revisions do.',
-    excuses: (one, given) =>
-      one.kind === 'lost-value' && (one.isRenewed || hasMethods(given, 'DELETE', 'PUT', 'PATCH')),
+    excuses: (one) => one.kind === 'lost-value' && one.isRenewed,
+  },
+  {
+    name: 'signed-link',
+    verdict: 'mild',
+    reason: 'A response has a link that is not kept, but carries its own time of expiry and so needs no row.',
+    excuses: (one) => one.kind === 'lost-value' && one.isSignedLink,
   },
   {
     name: 'conflict',
     verdict: 'mild',
-    reason: 'A request is refused without effect, so its client can try again.',
-    excuses: ({ kind }) => kind === 'refusal',
+    reason:
+      'A request is refused without effect, as for a lock, a version or serialization. It must not be lost to a duplicate key.',
+    excuses: (one, given) => one.kind === 'refusal' && !isLostToDuplicateKey(given, one.actor),
+  },
+  {
+    name: 'last-write-wins',
+    verdict: 'mild',
+    reason: 'A write of what an earlier GET has returned undoes another edit, and sends no version or ETag.',
+    excuses: (one) => one.kind === 'overwritten' && !one.isGuarded,
   },
   {
     name: 'overload',
     verdict: 'mild',
     reason: 'Fewer requests of a burst succeed than in turn.',
     excuses: (one) => one.kind === 'successes' && one.count < one.rightCount,
+  },
+  {
+    name: 'log-file',
+    verdict: 'mild',
+    reason: 'A text file that is only appended to, and never read, has more lines than in any serial order.',
+    excuses: ({ kind }) => kind === 'log-lines',
   },
   {
     name: 'other-response',
@@ -149,16 +194,4 @@ export const RULES = defineRules([
 /** Keeps the names as a type. */
 function defineRules<Name extends string>(rules: readonly Rule<Name>[]): readonly Rule<Name>[] {
   return rules;
-}
-
-function hasMethods({ run }: RaceCase, ...methods: readonly string[]): boolean {
-  return run.responses.every((response) => methods.includes(response?.method ?? ''));
-}
-
-/** Whether the requests want different data, so that one of two successes has left nothing. */
-function losesEdit(given: RaceCase): boolean {
-  const { run, rules } = given;
-  return listSerial(given).some(
-    (other) => matchData(run.changes, [other.changes], rules, getToleranceMs(run, other)) === 'different',
-  );
 }

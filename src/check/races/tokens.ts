@@ -36,6 +36,21 @@ export function listTokens(value: string): readonly Token[] {
   return tokens;
 }
 
+export function isTime(value: string | null): boolean {
+  const [first, ...more] = listTokens(value ?? '');
+  return first?.kind === 'time' && more.length === 0;
+}
+
+/** Whether a store has a value as it was sent. Each has its own way to write a boolean. */
+export function isSameValue(sent: string, stored: string | null): boolean {
+  return sent === stored || ['true t', 'true 1', 'false f', 'false 0'].includes(`${sent} ${stored}`);
+}
+
+/** Returns the words that are too long to guess. */
+export function listLongWords(text: string): readonly string[] {
+  return text.match(/[\w-]{8,}/g) ?? [];
+}
+
 /** Days since 1970. Source: Howard Hinnant, `days_from_civil`. */
 function countDays(year: number, month: number, day: number): number {
   const years = month <= 2 ? year - 1 : year;

@@ -41,6 +41,15 @@ export const ADVICE: Readonly<Record<Pattern, ByServer>> = {
       'Read and write in one transaction that starts with BEGIN IMMEDIATE, on a connection with a busy timeout. Await nothing else inside it.',
     files: 'Hold one lock from the read to the write: flock, or a mutex if there is only one process.',
   },
+  'deleted-twice': {
+    ...forSql(
+      'Both requests read the row before either deletes it. Delete it first, and go on only if that has removed a row.',
+    ),
+    mongodb:
+      'Both requests read the document before either deletes it. Take it with findOneAndDelete, and go on only if that returns it.',
+    redis:
+      'Both requests read the value before either deletes it. Delete it first, and go on only if that has removed something.',
+  },
   'saved-whole': {
     ...forSql(`${ONLY_CHANGED} Update only the columns that change.`),
     mongodb: `${ONLY_CHANGED} Use $set with only the fields that change.`,

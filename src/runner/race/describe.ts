@@ -2,6 +2,7 @@
 
 import { unreachable } from '../../base/lib/assert.ts';
 import { formatCount } from '../../base/lib/words.ts';
+import { maskText } from '../../base/os/secrets.ts';
 import type { Cause } from '../../check/races/diagnose.ts';
 import type { Violation } from '../../check/races/judge.ts';
 import type { Damage, Observation } from '../../check/races/observation.ts';
@@ -11,10 +12,11 @@ import { abbreviate } from '../traffic/story-rows.ts';
 import { advise } from './advice.ts';
 import type { FindingIdentity, RaceStatement, RecordedFinding, TrialPlan, TrialRecord } from './finding.ts';
 import type { KnownRequest } from './operations.ts';
+import { toCell } from './outcome-table.ts';
 import { formatStatements, nameActor } from './statement-lines.ts';
 import type { Strategy } from './strategies/strategy.ts';
 
-const STRAY_FILE = 'the data is right, but the kill leaves a file unused, or a temporary one half written';
+const STRAY_FILE = 'the data is right, but the kill leaves a file unused, or that of a session half written';
 
 interface LabeledRun {
   readonly label: string;
@@ -102,6 +104,11 @@ function formatEffect(violation: Violation, diagnosed: Diagnosed): string {
     case 'log-rows':
       return formatWrongData(violation, diagnosed);
     case 'repeated-message':
+      return 'the data is right, but a call or message is sent again';
+    case 'log-lines':
+      return 'the data is right, but a log file has more lines than in any serial order';
+    case 'shared-value':
+      return `both responses hand out ${toCell(maskText(violation.value))}, which every serial order hands out once`;
     case 'stray-call':
       return 'the data is right, but the kill separates it from a call to another service';
     case 'temporary-file':
@@ -119,11 +126,15 @@ function formatEffect(violation: Violation, diagnosed: Diagnosed): string {
 
     case 'double-success':
       return 'both succeed, although every serial order refuses one';
+    case 'overwritten':
+      return `the edit of ${violation.table}.${violation.column} is overwritten${violation.isGuarded ? ', although the request sends the version or ETag from before it' : ' with the value from before it'}`;
     case 'lost-value':
       return `a response gives out a value that ${violation.column} does not keep, although it does in every serial order`;
     case 'foreign-data':
       return `the response to ${nameActor(violation.actor)} has ${violation.word}, which belongs to the other request`;
     case 'refusal':
+      if (!violation.rule)
+        return `a request that every serial order accepts is lost to a duplicate key${violation.isSilent ? '' : `: ${responses}`}`;
       return `the data is right, but a request is refused that succeeds in every serial order${violation.isSilent ? '' : `: ${responses}`}`;
     case 'stale-response':
       return `a cache in memory gives a response that no serial order gives, ${violation.rule ? 'for less than two minutes' : 'also minutes later'}`;

@@ -36,8 +36,11 @@ function rankHarm({ violations: [worst], cause, outcomes: [{ run }] }: Diagnosed
     cause.ignorable.length === 0;
   return [
     worst?.kind === 'foreign-data' || (hasWrongCall && !run.killed),
-    (isLasting && !run.killed) || worst?.kind === 'successes' || worst?.kind === 'lost-value',
-    worst?.kind === 'damage' || worst?.kind === 'double-success',
+    (isLasting && !run.killed) ||
+      worst?.kind === 'successes' ||
+      worst?.kind === 'lost-value' ||
+      worst?.kind === 'overwritten',
+    worst?.kind === 'damage' || worst?.kind === 'double-success' || worst?.kind === 'shared-value',
     isLasting,
     true,
   ].indexOf(true);

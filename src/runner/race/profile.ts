@@ -2,7 +2,6 @@
 
 import type { Footprint } from '../../base/model/stored-data.ts';
 import { hasCredential } from '../../base/os/secrets.ts';
-import { listVolatileFiles } from '../../check/races/leftovers.ts';
 import { listLogsInTurn } from '../../check/races/logs.ts';
 import { mergeNoise, type Noise } from '../../check/races/noise.ts';
 import { isIgnored } from '../../check/races/normalize.ts';
@@ -20,6 +19,9 @@ import type { SurveyedRequest } from './play/survey.ts';
 import { listRowAccesses, type RowAccess } from './rows.ts';
 import { isPolling } from './strategies/hold-points.ts';
 
+/** A restarted container would not have such a file. Its name may begin with that of its host. */
+const VOLATILE_FILE = /^(?:[\w-]+\.)?\/(?:tmp|run|dev\/shm)\//;
+
 export interface ProfiledJob extends Pick<Profile, 'tables' | 'rows'> {
   readonly id: string;
   /** Set if it only comes once the flow has ended, within this time. */
@@ -32,6 +34,8 @@ export interface Profile {
   /** Its writes are the tables that change, and those that its statements name. */
   readonly tables: Footprint;
   readonly rows: readonly RowAccess[];
+  /** The tables of the plain reads that its response waits for. */
+  readonly queried: readonly string[];
   readonly isWriter: boolean;
   /** Whether all that it writes are files that do not last. */
   readonly isTemporary: boolean;
@@ -114,9 +118,12 @@ export function profileRequest(player: Player, index: number, idleMs?: number): 
       isUnknown: isUnknown || usesFiles,
     },
     rows: listRowAccesses(statements),
+    queried: statements.flatMap(({ isAwaited, isOfWorker, expects, tables }) =>
+      isAwaited && !isOfWorker && expects === 'reply' && tables.writes.length === 0 ? tables.reads : [],
+    ),
     isWriter,
     isTemporary:
-      changed.every(({ name }) => listVolatileFiles([once]).includes(name)) &&
+      changed.every(({ name, noun }) => noun === 'files' && VOLATILE_FILE.test(name)) &&
       statements.every(
         ({ protocol, tables }) =>
           getUnit(protocol) === 'file' || (tables.writes.length === 0 && !tables.isUnknown),

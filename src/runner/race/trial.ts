@@ -1,6 +1,6 @@
 /** Takes a trial one step further: plays its next schedule, judges it, and confirms and diagnoses it if it fails. */
 
-import { matchRuns } from '../../check/races/compare.ts';
+import { isSameData } from '../../check/races/compare.ts';
 import { type Cause, diagnose } from '../../check/races/diagnose.ts';
 import { judge, type RaceJudgement } from '../../check/races/judge.ts';
 import {
@@ -12,6 +12,7 @@ import {
 } from '../../check/races/noise.ts';
 import { type DataRules, ignoring } from '../../check/races/normalize.ts';
 import { type Observation, reportsError } from '../../check/races/observation.ts';
+import type { RaceCase } from '../../check/races/question.ts';
 import type { RaceCast, RaceSchedule } from '../../sim/scenario/race-schedule.ts';
 import { type Diagnosed, describeFinding } from './describe.ts';
 import type { RecordedFinding, TrialRecord } from './finding.ts';
@@ -23,8 +24,9 @@ import { getStrategy } from './strategies/all-strategies.ts';
 import type { Conclusion, Outcome, RaceDepth, Strategy, TrialContext } from './strategies/strategy.ts';
 
 /** What the profiles of all requests have shown. */
-export interface Knowledge extends Omit<DataRules, 'isGiven'> {
-  readonly readTables: readonly string[];
+export interface Knowledge
+  extends Omit<DataRules, 'isGiven'>,
+    Pick<RaceCase, 'readTables' | 'queriedTables' | 'requestLogs'> {
   /** Of the operations, by position in the flow. */
   readonly names: readonly string[];
   readonly depth: RaceDepth;
@@ -84,7 +86,7 @@ export class Trial {
       survey,
       depth: knowledge.depth,
       observe: (schedule) => player.play(schedule),
-      isSameData: (a, b) => matchRuns(b, [a], this.#rules) === 'equal',
+      isSameData: (a, b) => isSameData(a, b, ignoring(this.#rules, ...knowledge.requestLogs)),
     };
   }
 
@@ -175,7 +177,9 @@ export class Trial {
     const run = this.#player.play(earlier);
     const isHarmless =
       run.waits[0] === 'none' &&
-      this.#judge(earlier, run).violations.every(({ kind }) => kind === 'body' || kind === 'refusal');
+      this.#judge(earlier, run).violations.every(
+        ({ kind, rule }) => rule === 'conflict' || kind === 'body' || kind === 'log-lines',
+      );
     return isHarmless ? this.#markHarmless({ ...schedule, harmless: statement + 1 }, judged) : schedule;
   }
 
@@ -244,6 +248,8 @@ export class Trial {
       question,
       rules: ignoring(this.#rules, ...ignored),
       readTables: this.#knowledge.readTables,
+      queriedTables: this.#knowledge.queriedTables,
+      requestLogs: this.#knowledge.requestLogs,
       references: references.map((reference) => ({
         order: reference.schedule.steps.flatMap((step) => ('start' in step ? [step.start] : [])),
         omits: reference.omits ?? [],
@@ -282,6 +288,7 @@ export class Trial {
       rules: ignoring(this.#rules, ...ignored),
       question,
       heldAt: schedule.steps.findLast((step) => 'hold' in step)?.statement,
+      readTables: this.#knowledge.readTables,
       harmlessCount: schedule.harmless ?? 0,
     });
     return {

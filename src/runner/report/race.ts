@@ -84,7 +84,10 @@ export function formatRaceSummary(result: RaceResult, paint: Paint): readonly st
     ),
     ...findings
       .filter((group) => !isFailing(group))
-      .map(({ isAccepted, title, effect }) => [isAccepted ? 'accepted' : 'mild', `${title}: ${effect}`]),
+      .map(({ isAccepted, title, effect, rule }) => [
+        isAccepted ? 'accepted' : 'mild',
+        `${title}: ${effect}${rule ? ` (rule ${rule})` : ''}`,
+      ]),
     ...(result.warnings ?? []).slice(0, MAX_WARNINGS).map((text) => ['warning', text]),
     ...notTried.map((text) => ['not tried', text]),
     ...listCoverageRows(result),

@@ -60,6 +60,22 @@ export function openFiles(folder: string, selection: FileSelection): StoreReader
   };
 }
 
+/** Counts the lines of the files whose paths have these shapes. */
+export function countLines(folder: string, workingFolder: string, shapes: readonly string[]): number {
+  return asStoreError(() =>
+    shapes
+      .flatMap((shape) => expand(folder, resolve(workingFolder, shape).split('/').slice(1)))
+      .filter((file) => shapes.includes(toFileShape(toShownPath(file.slice(folder.length), workingFolder))))
+      .reduce((sum, file) => sum + countBreaks(readFileSync(file)), 0),
+  );
+}
+
+function countBreaks(bytes: Buffer): number {
+  let count = 0;
+  for (let at = bytes.indexOf('\n'); at >= 0; at = bytes.indexOf('\n', at + 1)) count += 1;
+  return count;
+}
+
 /** Lists files that may match. A link to outside of the project would lead to the machine's own files. */
 function expand(path: string, [name, ...rest]: readonly string[]): readonly string[] {
   const own = lstatSync(path, { throwIfNoEntry: false });

@@ -96,7 +96,12 @@ function toTables(
     const expiring = lifeMs > SOON_MS ? 'expires-late' : 'expires-soon';
     const lifetime = lifeMs === -1 ? type === 'string' && 'maybe-cached' : expiring;
     const table = edit({
-      schema: { name: toKeyShape(formatBytes(key)), key: ['key'], ...(lifetime && { lifetime }) },
+      schema: {
+        name: toKeyShape(formatBytes(key)),
+        key: ['key'],
+        ...(lifetime && { lifetime }),
+        ...((type === 'list' || type === 'stream' || queue !== undefined) && { isQueue: true }),
+      },
       rawType: type in READ_COMMANDS ? undefined : type,
     });
     const records = (type === 'stream' ? listEntries(value) : [sortMembers(type, value)])

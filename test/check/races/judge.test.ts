@@ -2,18 +2,20 @@ import test from 'ava';
 import { toRow } from '../../../src/base/model/stored-data.ts';
 import { judge } from '../../../src/check/races/judge.ts';
 import type { Observation, Response, Statement } from '../../../src/check/races/observation.ts';
-import { isLogout } from '../../../src/check/races/responses.ts';
 import { change, measure } from './changes.ts';
 
 type Reply = number | null | (Partial<Response> & { readonly body?: object });
 
-function observe(replies: readonly Reply[], count: number, method = 'POST'): Observation {
+function observe(replies: readonly Reply[], count: number): Observation {
   const toResponse = (reply: NonNullable<Reply>): Response => {
     const { body = {}, ...fields } = typeof reply === 'number' ? { status: reply } : reply;
     return {
-      method,
       request: 0,
-      hasInput: true,
+      isSafe: false,
+      named: [],
+      credentials: [],
+      inputs: [],
+      cookies: [],
       status: 200,
       durationMs: 5,
       content: toRow({ body }),
@@ -27,6 +29,7 @@ function observe(replies: readonly Reply[], count: number, method = 'POST'): Obs
     calls: [],
     damage: [],
     waits: [],
+    logLineCount: 0,
     lengthMs: 10,
     startMs: 0,
   };
@@ -62,7 +65,9 @@ function grade(
   ];
   const [worst] = judge({
     run,
-    question: { kind: 'overlap' },
+    question: { kind: 'overlap', listBatched: () => [] },
+    requestLogs: [],
+    queriedTables: [],
     references,
     rules: measure(),
     readTables,
@@ -99,9 +104,9 @@ test('an unusual response does not excuse an update that is lost', (t) => {
   t.is(grade(run, 200, 200, 2), 'data');
 });
 
-test('where every order refuses one, two successes fail, unless their method is idempotent', (t) => {
+test('where every order refuses one, two successes fail, unless they remove something', (t) => {
   t.is(grade(observe([200, 200], 1), 200, 401, 1), 'double-success');
-  t.is(grade(observe([200, 200], 1, 'DELETE'), 200, 404, 1), 'mild double-success');
+  t.is(grade(observe([200, 200], 1), 200, 404, 1), 'mild double-success');
   t.is(grade(observe([500, 200], 1), 200, 409, 1), 'mild server-error');
 });
 
@@ -133,19 +138,15 @@ test('a failed login that is not counted is a lost update', (t) =>
   t.is(grade(observe([401, 401], 1), 401, 401, 2), 'data'));
 
 test('logging out twice is mild, and using up one code twice is not', (t) => {
-  const deleting = (...replies: Reply[]) => ({
-    ...observe(replies, 0),
-    changes: [change('sessions', [], [{ id: 1 }])],
-  });
-  const isMild = (hasInput: boolean) =>
-    isLogout(deleting({ hasInput }, { hasInput }), [deleting(200, 401), deleting(401, 200)], measure());
-  t.deepEqual([isMild(false), isMild(true)], [true, false]);
-});
-
-test('a logout that succeeds twice is mild, also with a token in its body', (t) => {
-  t.is(grade(observe([204, 204], 1), 204, 404, 1), 'double-success');
-  const logout = { status: 204, endsSession: true } as const;
-  t.is(grade(observe([logout, logout], 1), 204, 404, 1), 'mild double-success');
+  const gradeTwice = (reply: Reply, refusal: number) => grade(observe([reply, reply], 1), reply, refusal, 1);
+  const credentials = ['Bearer abc'];
+  t.is(gradeTwice({ credentials }, 401), 'mild double-success');
+  t.is(gradeTwice({ credentials }, 404), 'mild double-success');
+  t.is(gradeTwice({ credentials }, 403), 'double-success');
+  t.is(gradeTwice({ credentials, inputs: ['123456'] }, 401), 'double-success');
+  t.is(gradeTwice({ inputs: ['123456'] }, 404), 'double-success');
+  t.is(gradeTwice({ credentials, cookies: [['session', 'new']] }, 401), 'double-success');
+  t.is(gradeTwice({ isSafe: true }, 404), 'double-success');
 });
 
 test('a file that a kill leaves unused fails only if it blocks the retry', (t) => {
@@ -160,9 +161,63 @@ test('a file that a kill leaves unused fails only if it blocks the retry', (t) =
     judge({
       run: { ...observe([{ status: null }], 0), changes: [file], killed, retry: { status, changes: [file] } },
       question: { kind: 'kill' },
+      requestLogs: [],
+      queriedTables: [],
       references,
       rules: measure(),
       readTables: [],
     }).verdict === 'mild';
   t.deepEqual([201, 401, 409, 500].map(isMild), [true, true, false, false]);
+});
+
+test('a duplicate key loses a request, unless it is a lock or the other request does the same work', (t) => {
+  const refuse = (status: number, table: string) => ({
+    ...observe([status, 200], 1),
+    statements: [
+      {
+        ...write(0, table),
+        isCommitted: false,
+        result: { summary: '', errorClass: 'duplicate-key' },
+      } as const,
+    ],
+  });
+  t.is(grade(refuse(409, 'counts'), 200, 200, 2), 'refusal');
+  t.is(grade(refuse(409, 'locks'), 200, 200, 2), 'mild refusal');
+  t.is(grade(refuse(400, 'counts'), 200, 200, 1), 'refusal');
+  const run = refuse(409, 'counts');
+  const logged = {
+    ...run,
+    statements: [...run.statements, write(0, 'audit')],
+    changes: [...run.changes, change('audit', [{ status: 409 }])],
+  };
+  t.is(grade(logged, 200, 200, 1), 'mild refusal');
+});
+
+test('a killed job may repeat a message, but not lose one, or repeat an item that a request queries', (t) => {
+  const queue = (...items: string[]) => ({
+    ...observe([201], 1),
+    changes: [change('topic', [{ items }], [], { isQueue: true })],
+  });
+  const references = [{ order: [0], omits: [], observe: () => queue('a', 'b') }];
+  const getVerdict = (run: Observation, ...queriedTables: string[]) =>
+    judge({
+      run,
+      question: { kind: 'job-kill' },
+      references,
+      rules: measure(),
+      readTables: ['topic'],
+      queriedTables,
+      requestLogs: [],
+    }).verdict;
+  t.is(getVerdict(queue('a', 'a', 'b')), 'mild');
+  t.is(getVerdict(queue('a', 'a', 'a')), 'wrong');
+  t.is(getVerdict(queue('a', 'a', 'b'), 'topic'), 'wrong');
+});
+
+test('a GET that uses up a link is refused in turn, also with status 200', (t) => {
+  const granted = { isSafe: true, body: { token: 'signed' } };
+  t.is(
+    grade(observe([granted, granted], 1), granted, { isSafe: true, body: { error: 'used' } }, 1),
+    'double-success',
+  );
 });

@@ -74,6 +74,7 @@ test('the result does not depend on the workers', async (t) => {
 /** The fix of each of these does what its advice says. */
 const ADVISED = {
   'advice-postgres.cjs': {
+    'race POST /code codes': ADVICE['deleted-twice'].postgres,
     'race POST /names names': ADVICE['both-insert'].postgres,
     'race POST /albums albums': ADVICE['insert-refused'].postgres,
     'race POST /views views': ADVICE.counter.postgres,
@@ -86,12 +87,15 @@ const ADVISED = {
   },
   'advice-mysql.cjs': { 'race POST /albums albums': ADVICE['insert-refused'].mysql },
   'advice-mongodb.cjs': {
+    'race POST /code codes': ADVICE['deleted-twice'].mongodb,
     'race POST /names names': ADVICE['both-insert'].mongodb,
     'race POST /albums albums': ADVICE['insert-refused'].mongodb,
     'race POST /views views': ADVICE.counter.mongodb,
     'race POST /take shelves': ADVICE['stale-check'].mongodb,
   },
   'advice-redis.cjs': {
+    'race POST /code code': ADVICE['deleted-twice'].redis,
+    'race POST /owner owner': ADVICE['both-insert'].redis,
     'race POST /prize prize': ADVICE['both-insert'].redis,
     'race POST /views views': ADVICE.counter.redis,
     'race POST /marks marks': ADVICE['stale-check'].redis,

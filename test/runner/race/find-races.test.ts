@@ -19,6 +19,7 @@ const PROFILE = {
   isWriter: true,
   isTemporary: false,
   rows: [],
+  queried: [],
   jobs: [],
   dependents: [],
   fillsMemory: false,

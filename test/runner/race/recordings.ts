@@ -93,9 +93,10 @@ export async function searchForReal(app: App, isFixed: boolean) {
   return result;
 }
 
+export function readRecording(app: App, isFixed: boolean): readonly [call: string, result: unknown][] {
+  return JSON.parse(`${brotliDecompressSync(readFileSync(getPath(app, isFixed)))}`);
+}
+
 export function searchRecording(app: App, isFixed: boolean, options?: Options) {
-  return search(
-    remember(new Map(JSON.parse(`${brotliDecompressSync(readFileSync(getPath(app, isFixed)))}`))),
-    { settings: app.settings, ...options },
-  );
+  return search(remember(new Map(readRecording(app, isFixed))), { settings: app.settings, ...options });
 }

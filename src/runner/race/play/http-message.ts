@@ -4,6 +4,7 @@ import { isUtf8 } from 'node:buffer';
 import { brotliDecompressSync, unzipSync } from 'node:zlib';
 import { type Row, toRow } from '../../../base/model/stored-data.ts';
 import type { Exchange, Header } from '../../../sim/traffic/exchange.ts';
+import { decodePercents } from '../../../sim/traffic/http.ts';
 import { MAIL_SHAPE } from '../../../sim/traffic/smtp.ts';
 
 /** More of a body is not compared. */
@@ -109,4 +110,13 @@ export function toResponseRow({ headers, body }: HttpMessage): Row {
     return name === 'location' || name === 'retry-after' ? [[name, value]] : [];
   });
   return [...shown, ...(body === '' ? [] : toRow({ body }))];
+}
+
+/** Returns the cookies that a response sets. One that is empty, or has expired before any simulation, is being cleared. */
+export function listCookies({ headers }: HttpMessage): readonly Header[] {
+  return headers.flatMap(([header, text]): readonly Header[] => {
+    const [, name, value] = (header === 'set-cookie' && /^([^=]*)="?([^;"]+)/.exec(text)) || [];
+    const isCleared = /max-age=[-0]|expires=[^;]*\b(?:19\d\d|200\d)\b/i.test(text);
+    return name === undefined || value === undefined || isCleared ? [] : [[name, decodePercents(value)]];
+  });
 }

@@ -8,15 +8,17 @@ import { isOnFile } from '../../../sim/traffic/files.ts';
 import { cut, toLine } from '../../../sim/traffic/values.ts';
 import { findErrorLine } from '../../run/error-line.ts';
 import { hasSucceeded, indexTransactionEnds, isAcceptedChange } from '../../traffic/effects.ts';
+import type { FlowRequest } from './flow.ts';
 import { type FlowRun, hasEnded } from './flow-run.ts';
 import {
   findHeader,
   IDEMPOTENCY_KEY,
+  listCookies,
   parseMessage,
   toCallRow,
-  toRequestRow,
   toResponseRow,
 } from './http-message.ts';
+import { listRequestValues } from './request-values.ts';
 import type { LiveExchange } from './session.ts';
 import type { StepRunner } from './steps.ts';
 
@@ -25,6 +27,7 @@ const MAX_ERROR_LENGTH = 160;
 export interface Application {
   /** The services that use a store, or call one that does. All others are outside. */
   readonly services: ReadonlySet<string>;
+  readonly requests: readonly FlowRequest[];
   getFootprint(statement: LiveExchange): Footprint;
 }
 
@@ -33,7 +36,7 @@ export function observe(
   steps: StepRunner,
   actorCount: number,
   application: Application,
-): Omit<Observation, 'changes'> {
+): Omit<Observation, 'changes' | 'logLineCount'> {
   const { run, killed, waits } = steps;
   const { scenario, world } = run.session;
   const names = nameServiceHosts(scenario.hosts);
@@ -65,7 +68,7 @@ export function observe(
   });
   const hangs = [...steps.sent.values()].every(hasEnded) ? [] : [{ kind: 'hang' } as const];
   return {
-    responses: Array.from({ length: actorCount }, (_, actor) => describeResponse(steps, actor)),
+    responses: Array.from({ length: actorCount }, (_, actor) => describeResponse(steps, actor, application)),
     statements,
     calls: listCalls(run, application),
     damage: [...listDeaths(steps, names), ...hangs, ...listOpenTransactions(run, statements)],
@@ -82,20 +85,22 @@ export function observe(
   };
 }
 
-function describeResponse({ sent, endedDuringHold, run }: StepRunner, actor: number): Response | null {
+function describeResponse(
+  { sent, endedDuringHold, run }: StepRunner,
+  actor: number,
+  { requests }: Application,
+): Response | null {
   const own = sent.get(actor);
   if (own === undefined) return null;
   const { request, socket, status = null, sentAt, respondedAt = run.session.now } = own;
   const duringHold = endedDuringHold.get(actor);
+  const message = parseMessage(socket.received);
   return {
-    method: request.route.split(' ', 1)[0] ?? '',
+    ...listRequestValues(request, requests),
     request: request.index,
-    hasInput:
-      request.route.includes('?') ||
-      toRequestRow(parseMessage(request.bytes)).some(([name, value]) => name !== 'path' && value !== ''),
-    ...(/\b(?:log|sign)[-_]?out\b|\brevoke\b/i.test(request.route) && { endsSession: true }),
     status,
-    content: toResponseRow(parseMessage(socket.received)),
+    content: toResponseRow(message),
+    cookies: listCookies(message),
     durationMs: respondedAt - sentAt,
     ...(duringHold && { duringHold }),
   };

@@ -114,10 +114,11 @@ export class Stage {
         if (mode === 'recorded') recording ??= recordRun(runner);
         const seen = observe(runner, actors.length, {
           services,
+          requests: this.flow.requests,
           getFootprint: (live) => stores.getFootprint(live),
         });
         return {
-          seen,
+          seen: { ...seen, logLineCount: stores.countLogLines(run.session) },
           readings: [...readings, baseline.readChanges(run.session)],
           recording,
           retried: runner.retried,

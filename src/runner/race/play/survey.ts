@@ -2,11 +2,13 @@
 
 import type { Row } from '../../../base/model/stored-data.ts';
 import { maskLabelled } from '../../../base/os/masker.ts';
+import { listLongWords } from '../../../check/races/tokens.ts';
 import type { WireProtocol } from '../../../sim/traffic/exchange.ts';
 import type { UnreadStore } from '../stores/read-stores.ts';
 import { type FlowRequest, listVariants } from './flow.ts';
 import { DELIVERY_HEADERS, parseMessage, toRequestRow } from './http-message.ts';
 import { isInProcess } from './in-process.ts';
+import { type Echo, findEcho } from './request-values.ts';
 import type { Sketch } from './sketch.ts';
 
 export interface Survey {
@@ -44,6 +46,7 @@ export interface SurveyedRequest extends Pick<FlowRequest, 'route' | 'summary' |
   /** Set if a test serves it in its own process, which can be neither restarted nor copied. */
   readonly isInProcess?: true;
   readonly needs: readonly Secret[];
+  readonly echo?: Echo | undefined;
   readonly sketch?: Sketch | undefined;
 }
 
@@ -56,8 +59,7 @@ export interface Secret {
 }
 
 const NAME = /^[A-Za-z][A-Za-z_./:-]{1,60}\d?$/;
-/** Too long to guess. */
-const LONG_WORD = /[\w-]{8,}/g;
+
 /** Up to the first field of an operation, and past its alias. */
 const GRAPHQL_FIELD =
   /(?:^\s*|\b(?:mutation|query)\b[^({]*(?:\([^)]*\)[^{]*)?)\{\s*(?:\w+\s*:\s*)?([A-Za-z_]\w*)/;
@@ -88,6 +90,7 @@ export function describeRequest(
     parameters,
     ...(isInProcess(request) && { isInProcess: true }),
     needs: secrets,
+    echo: findEcho(request, requests),
   };
 }
 
@@ -104,8 +107,7 @@ export function listSecretsOfFlow(
   requests: readonly FlowRequest[],
   control: readonly FlowRequest[],
 ): readonly (readonly Secret[])[] {
-  const listWords = (text: string): readonly string[] =>
-    text.replaceAll(/%[\dA-F]{2}/g, ' ').match(LONG_WORD) ?? [];
+  const listWords = (text: string): readonly string[] => listLongWords(text.replaceAll(/%[\dA-F]{2}/g, ' '));
   const fixed = new Set(control.flatMap(({ bytes }) => listWords(bytes)));
   const sources = new Map<string, number | undefined>();
   return requests.map(({ bytes, response, index }) => {

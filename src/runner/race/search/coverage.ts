@@ -93,9 +93,11 @@ export function learn(
     writers.every(({ tables }) => tables.writes.includes(log));
   const knowledge = {
     noise: mergeNoise(requests.map(({ noise }) => noise)),
-    ignored: ignored.flatMap(({ name, reason }) => (reason !== 'log' || isGeneral(name) ? [name] : [])),
+    ignored: ignored.flatMap(({ name, reason }) => (reason === 'log' ? [] : [name])),
+    requestLogs: ignored.flatMap(({ name, reason }) => (reason === 'log' && isGeneral(name) ? [name] : [])),
     logs: ignored.flatMap(({ name, reason }) => (reason === 'log' ? [name] : [])),
     readTables,
+    queriedTables: collect(({ queried }) => queried),
     depth,
     confirmedKeys: [],
     names: survey.requests.map(

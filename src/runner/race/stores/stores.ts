@@ -12,6 +12,7 @@ import { getOrAdd } from '../../../check/collections.ts';
 import { nameServiceHosts } from '../../../sim/scenario/services.ts';
 import type { DataAccess, Exchange } from '../../../sim/traffic/exchange.ts';
 import { isOnFile } from '../../../sim/traffic/files.ts';
+import { countLines } from '../../../systems/stores/files.ts';
 import { FootprintResolver } from '../../../systems/stores/footprints.ts';
 import type { StoredTable, StoreReader } from '../../../systems/stores/reader.ts';
 import { type Sequence, spreadSequences } from '../../../systems/stores/sequences.ts';
@@ -44,6 +45,7 @@ export class Stores {
   /** The servers and tables that are compared, but not fully understood. */
   readonly unclear: readonly UnreadStore[];
   readonly #sqliteTables = new Map<Store, readonly string[]>();
+  readonly #local: readonly Store[];
   readonly #hosts: ReadonlySet<number>;
   readonly #resolvers = new Map<Store, FootprintResolver>();
   /** At the end of the flow, of the stores whose readers can stay logged in. */
@@ -86,6 +88,7 @@ export class Stores {
       }
     });
     this.unread = unread;
+    this.#local = stores.filter(({ kind }) => kind === 'files');
     this.unclear = unclear;
     this.#hosts = new Set(stores.flatMap(({ host, files }) => (files ? [] : [host])));
   }
@@ -114,6 +117,13 @@ export class Stores {
   /** From now on, what the application does with its data files is among the statements of a session. */
   watchFiles({ fileWatches }: Session): void {
     for (const { host, files } of this.readable) if (files) fileWatches.set(host, new FileStatements(files));
+  }
+
+  countLogLines({ world }: Session): number {
+    return this.#local.reduce((sum, { host, files }) => {
+      const folder = world.host(host).node?.folderPath;
+      return sum + (folder && files ? countLines(folder, files.workingFolder, files.logs) : 0);
+    }, 0);
   }
 
   /** Call this before a start state is saved. */

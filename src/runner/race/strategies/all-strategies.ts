@@ -2,6 +2,7 @@ import { requireNamed } from '../play/steps.ts';
 import { BURSTS } from './bursts.ts';
 import { CACHES } from './caches.ts';
 import { CUTS } from './cuts.ts';
+import { EDITS } from './edits.ts';
 import { JOB_CUTS } from './job-cuts.ts';
 import { JOB_HOSTS } from './job-hosts.ts';
 import { JOB_PAIRS } from './job-pairs.ts';
@@ -17,6 +18,7 @@ export const STRATEGIES: readonly Strategy[] = [
   CUTS,
   LEAKS,
   CACHES,
+  EDITS,
   ORDERS,
   BURSTS,
   JOB_HOSTS,

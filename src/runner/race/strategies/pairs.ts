@@ -21,6 +21,7 @@ import { listJobs } from '../jobs.ts';
 import type { KnownRequest } from '../operations.ts';
 import { UntestableError } from '../play/flow.ts';
 import { shareRow } from '../rows.ts';
+import { listBatched } from './batched-orders.ts';
 import { isFairOverlap } from './fair-steps.ts';
 import { getHoldMs, holdBeside } from './hold.ts';
 import {
@@ -46,14 +47,14 @@ import {
 } from './strategy.ts';
 
 const MAX_REPEATS = 6;
-const MAX_VARIED_FIELDS = 4;
+export const MAX_VARIED_FIELDS = 4;
 
 export const PAIRS: Strategy = {
   name: 'pair',
   kind: 'race',
   plan: planPairs,
   search: searchPair,
-  expect(schedule) {
+  expect(schedule, context) {
     const serial = (...order: readonly number[]): RaceSchedule =>
       endLike(schedule, inTurn(schedule, ...order));
     const references = [
@@ -63,7 +64,11 @@ export const PAIRS: Strategy = {
       { omits: [0], schedule: serial(1) },
       { omits: [0, 1], schedule: serial() },
     ];
-    return { label: 'at once', question: { kind: 'overlap' }, references };
+    return {
+      label: 'at once',
+      question: { kind: 'overlap', listBatched: () => listBatched(schedule, context) },
+      references,
+    };
   },
   confirm: waitLong,
   isFair: isFairOverlap,

@@ -2,13 +2,14 @@
 const { serve, isFixed } = require('./serve.cjs');
 
 const db = new (require('mongodb').MongoClient)('mongodb://app:secret@db/app').db();
-const [names, albums, views, shelves] = ['names', 'albums', 'views', 'shelves'].map((name) =>
+const [names, albums, views, shelves, codes] = ['names', 'albums', 'views', 'shelves', 'codes'].map((name) =>
   db.collection(name),
 );
 
 Promise.all([
   names.createIndex('name', { unique: isFixed }),
   albums.createIndex('name', { unique: true }),
+  codes.insertOne({ _id: 1, owner: 'ann' }),
   views.insertOne({ _id: 1, total: 0 }),
   shelves.insertOne({ _id: 1, stock: 1 }),
 ]).then(() =>
@@ -30,6 +31,11 @@ Promise.all([
       const { total } = await views.findOne({ _id: 1 });
       await views.updateOne({ _id: 1 }, isFixed ? { $inc: { total: 1 } } : { $set: { total: total + 1 } });
       return 200;
+    },
+    'POST /code': async () => {
+      const code = await (isFixed ? codes.findOneAndDelete({ _id: 1 }) : codes.findOne({ _id: 1 }));
+      if (code && !isFixed) await codes.deleteOne({ _id: 1 });
+      return code ? [200, code] : 410;
     },
     'POST /take': async () => {
       const { stock } = await shelves.findOne({ _id: 1 });

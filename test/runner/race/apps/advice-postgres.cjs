@@ -45,6 +45,11 @@ const routes = {
     await query(`UPDATE views SET total = ${isFixed ? 'total + 1' : total + 1} WHERE id = 1`);
     return 200;
   },
+  'POST /code': async () => {
+    const [code] = await query(isFixed ? 'DELETE FROM codes RETURNING owner' : 'SELECT owner FROM codes');
+    if (code && !isFixed) await query('DELETE FROM codes');
+    return code ? [200, code] : 410;
+  },
   'POST /take': () =>
     transact(async (sql) => {
       const [{ stock }] = await sql(`SELECT stock FROM shelves WHERE id = 1 ${lock}`);
@@ -80,7 +85,8 @@ const routes = {
     }),
 };
 
-create(`CREATE TABLE names (name text ${isFixed ? 'UNIQUE' : ''}); CREATE TABLE albums (name text UNIQUE);
+create(`CREATE TABLE codes AS SELECT 'ann' AS owner;
+  CREATE TABLE names (name text ${isFixed ? 'UNIQUE' : ''}); CREATE TABLE albums (name text UNIQUE);
   CREATE TABLE views AS SELECT 1 AS id, 0 AS total; CREATE TABLE shelves AS SELECT 1 AS id, 1 AS stock;
   CREATE TABLE people AS SELECT 1 AS id, 'old' AS bio, 'Rome' AS city; CREATE TABLE stays (first int, last int);
   CREATE TABLE drafts (id int PRIMARY KEY, text text); INSERT INTO drafts VALUES (1, 'old');

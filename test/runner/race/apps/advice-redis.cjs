@@ -6,15 +6,24 @@ const Redis = require('ioredis');
 const APPEND = "redis.call('SET', KEYS[1], (redis.call('GET', KEYS[1]) or '') .. 'x')";
 
 // Each request has a connection of its own.
-const route = (work) => () => {
+const route = (work) => (body) => {
   const redis = new Redis({ host: 'redis', enableReadyCheck: false });
-  return work(redis).finally(() => redis.disconnect());
+  return work(redis, body).finally(() => redis.disconnect());
 };
 
+route((redis) => redis.set('code', 'ann'))();
 serve({
   'POST /prize': route(async (redis) => {
     if ((await redis.get('prize')) !== null) return 409;
     return (await redis.set('prize', 'taken', ...(isFixed ? ['NX'] : []))) === null ? 409 : 200;
+  }),
+  'POST /owner': route(async (redis, { name }) => {
+    if ((await redis.get('owner')) !== null) return 409;
+    return (await redis.set('owner', name, ...(isFixed ? ['NX'] : []))) === null ? 409 : 200;
+  }),
+  'POST /code': route(async (redis) => {
+    const owner = await redis.get('code');
+    return owner !== null && ((await redis.del('code')) === 1 || !isFixed) ? [200, { owner }] : 410;
   }),
   'POST /views': route(async (redis) => {
     await (isFixed ? redis.incrby('views', 1) : redis.set('views', Number(await redis.get('views')) + 1));

@@ -1,4 +1,4 @@
-// Serves routes such as 'POST /join'. A handler gets the JSON body and the headers, and returns the status, or that and a body.
+// Serves routes such as 'POST /join'. A handler gets the JSON body, the headers and the response, and returns the status, or that and a body.
 exports.serve = (routes) =>
   require('node:http')
     .createServer(async (request, response) => {
@@ -9,6 +9,7 @@ exports.serve = (routes) =>
         const result = await routes[`${request.method} ${request.url}`](
           JSON.parse(text || '{}'),
           request.headers,
+          response,
         );
         [response.statusCode, body] = [result].flat();
       } catch (error) {
