@@ -2,6 +2,7 @@ import { checkerTable, levelTable, partitionTable, profileTable } from './tables
 import { commandTable, flagTables } from './tables/commands.ts';
 import { simulatorLimits, storeLimits } from './tables/limits.ts';
 import { memberTable } from './tables/members.ts';
+import { raceRuleTable } from './tables/race-rules.ts';
 import { controllerTable, parameterTable, routeTable } from './tables/routes.ts';
 import { faultTable, fieldTable } from './tables/scenario-fields.ts';
 
@@ -20,6 +21,7 @@ const TABLES: Readonly<Record<string, () => string>> = {
   profiles: profileTable,
   levels: levelTable,
   checkers: checkerTable,
+  'race-rules': raceRuleTable,
   'store-limits': storeLimits,
   'simulator-limits': simulatorLimits,
   'node-routes': routeTable,

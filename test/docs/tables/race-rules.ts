@@ -1,0 +1,9 @@
+import { RULES } from '../../../src/check/races/rules.ts';
+import { code, plain, table } from './table.ts';
+
+export function raceRuleTable(): string {
+  return table(
+    ['rule', 'result', 'excuses'],
+    RULES.map(({ name, verdict, reason }) => [code(name), verdict, plain(reason)]),
+  );
+}
