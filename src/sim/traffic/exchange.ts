@@ -66,6 +66,8 @@ export interface Meaning {
   readonly aggregate?: 'count' | 'exists' | 'sum' | 'other';
   /** The columns that an UPDATE sets, each with its text, such as `n = n + 1`. */
   readonly assignments?: readonly (readonly [column: string, text: string])[];
+  /** The columns to which it adds an amount that is no constant, as in `n = n + $1`. */
+  readonly addsTo?: readonly string[];
 }
 
 export type ErrorClass = 'duplicate-key' | 'deadlock';

@@ -125,6 +125,8 @@ test('the meaning of a statement comes from its keywords, and not from its names
     'INSERT INTO a SELECT * FROM b FOR UPDATE': { verb: 'insert' },
     'INSERT INTO a VALUES (1) ON CONFLICT (b) DO UPDATE SET c = 1': { verb: 'upsert' },
     'UPDATE a SET b = b + $1 WHERE c = 2': { verb: 'update', assignments: [['b', 'b = b + 7']] },
+    'UPDATE a SET b = b + $1, c = c + 1': { addsTo: ['b'] },
+    'INSERT INTO a VALUES ($1) ON CONFLICT (c) DO UPDATE SET b = a.b + excluded.b': { addsTo: ['b'] },
     'ROLLBACK TO SAVEPOINT a': { verb: 'undo' },
   }))
     t.like(describeSql(sql, ['7'], 'postgres'), meaning, sql);

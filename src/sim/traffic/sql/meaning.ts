@@ -25,7 +25,11 @@ export function describeMeaning(
     (['min', 'max', 'avg'].some((name) => calls.includes(name))
       ? 'other'
       : calls.includes('exists') && 'exists');
+  const addsTo = tokens.flatMap(({ value }, index) =>
+    verb && value && isSymbol(tokens[index + 1], '+') && tokens[index + 2]?.kind !== 'literal' ? [value] : [],
+  );
   return {
+    ...(addsTo.length > 0 && { addsTo }),
     ...(verb && { verb }),
     ...(unlocked !== syntax && { isLocking: true }),
     ...(RANGE.test(syntax) && { hasRange: true }),
