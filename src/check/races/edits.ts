@@ -12,10 +12,13 @@ export function toFieldName(path: string): string {
 }
 
 /** Returns the fields that a request sends back, and that the application then counts up. */
-export function listVersions({ changes }: Observation, echoed: Row): readonly string[] {
+export function listVersions({ changes, statements }: Observation, echoed: Row): readonly string[] {
   const has = (rows: readonly Row[], name: string, value: string | null): boolean =>
     rows.flat().some(([column, other]) => toFieldName(column) === name && other === value);
+  // An amount of 1 that is added to a stored 1 has the same effect.
+  const amounts = statements.flatMap(({ addsTo = [] }) => addsTo.map(toFieldName));
   return echoed.flatMap(([name, value]) =>
+    !(value === '1' && amounts.includes(name)) &&
     changes.some(
       ({ added, removed }) =>
         has(removed, name, value) && !has(added, name, value) && has(added, name, `${Number(value) + 1}`),

@@ -99,7 +99,7 @@ export function* compareKilledJob(given: RaceCase): Iterable<Deviation> {
   if (hasMoreCalls(run, right) || listRepeated(given, right).length > 0) yield { kind: 'repeated-message' };
 }
 
-/** Returns the queues that have all messages of the job done `once`, and more. A list that a request reads is data. */
+/** Returns the queues that have all messages of the job done `once`, and copies of them. A list that a request reads is data. */
 function listRepeated({ run, rules, queriedTables }: RaceCase, once: Observation): readonly string[] {
   const queues = once.changes.filter(
     ({ name, isQueue, added, removed }) =>
@@ -107,10 +107,18 @@ function listRepeated({ run, rules, queriedTables }: RaceCase, once: Observation
   );
   if (queues.length === 0) return [];
   const versions = normalize([run.changes, once.changes], rules, Infinity);
+  // A copy may be stored under a key of its own, whose last part is its ID in the rest of the queue.
+  const ids = (versions[0] ?? []).flatMap(({ schema: { isQueue, key }, cells }) =>
+    cells.flatMap(([column, value]) =>
+      isQueue && key?.includes(column) ? [value, value?.split(':').at(-1)] : [],
+    ),
+  );
   return queues.flatMap(({ name }) => {
     const [found = [], right = []] = versions.map((rows) =>
       rows.flatMap(({ schema, cells }) => (schema.name === name ? cells : [])),
     );
-    return found.length > right.length && subtract(right, found).length === 0 ? [name] : [];
+    const extra = subtract(found, right);
+    const areCopies = extra.every((cell) => ids.includes(cell[1]) || subtract([cell], right).length === 0);
+    return extra.length > 0 && areCopies && subtract(right, found).length === 0 ? [name] : [];
   });
 }

@@ -3,8 +3,8 @@ import { type DataRules, isIgnored, normalize } from './normalize.ts';
 import { type Observation, reportsError, toResponseTable } from './observation.ts';
 import { listLongWords } from './tokens.ts';
 
-/** The time is in its query, as seconds since 1970, as a date, or inside a JWT. */
-const SIGNED_LINK = /^(?:https?:\/)?\/\S*[?&][\w-]+=(?:\d{10}(?:\d{3})?(?:&|$)|\d{4}-?\d\d-?\d\dT|eyJ)/;
+/** The time is in its query, as seconds since 1970 that fall between 2017 and 2033, as a date, or inside a JWT. */
+const SIGNED_LINK = /^(?:https?:\/)?\/\S*[?&][\w-]+=(?:1[5-9]\d{8}(?:\d{3})?(?:&|$)|20\d\d-?\d\d-?\d\dT|eyJ)/;
 
 export interface LostValue {
   /** Where every serial order stores it, as `table.column`. */
@@ -32,12 +32,13 @@ export function listLostValues(
     .filter(({ field, column }) =>
       others.every((observe) => listHomes(listGiven(observe(), rules), field).includes(column)),
     )
-    .map(({ column }) => ({
+    .map(({ field, column }) => ({
       column,
       isRenewed: listCells(run, 'removed', rules).some(([name]) => name === column),
-      isSignedLink: listCells(run, 'added', rules).some(
-        ([name, value]) => name === column && SIGNED_LINK.test(value),
-      ),
+      // A token that has a column of its own is looked up there.
+      isSignedLink:
+        listHomes(usual, field).length === 1 &&
+        listCells(run, 'added', rules).some(([name, value]) => name === column && SIGNED_LINK.test(value)),
     }));
 }
 

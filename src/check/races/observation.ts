@@ -38,6 +38,8 @@ export interface Kill {
 export interface RequestValues {
   /** Whether its method promises to change nothing. */
   readonly isSafe: boolean;
+  /** Set if its method is DELETE. */
+  readonly isDelete?: true;
   /** The segments of its path, and the values of its query and body. */
   readonly named: readonly string[];
   /** Its cookies, its headers that authorize it, and the tokens that it has from earlier responses. */

@@ -4,6 +4,9 @@ import { ignoring } from './normalize.ts';
 import type { Observation } from './observation.ts';
 import { listSerial, type RaceCase } from './question.ts';
 
+/** Conflict, Too Early and Too Many Requests all ask the client to try again. */
+const UNDER_WAY_STATUSES = [409, 425, 429];
+
 export function isLostToDuplicateKey(given: RaceCase, actor: number): boolean {
   const { run, rules, readTables } = given;
   const serial = listSerial(given);
@@ -20,7 +23,8 @@ export function isLostToDuplicateKey(given: RaceCase, actor: number): boolean {
   );
   // The other request is doing the very same work, as under one idempotency key.
   const isUnderWay = (): boolean =>
-    (run.responses[actor]?.status === 409 || serial.flatMap(listTables).length > 0) &&
+    (UNDER_WAY_STATUSES.includes(run.responses[actor]?.status ?? 0) ||
+      serial.flatMap(listTables).length > 0) &&
     matchRuns(run, serial, ignoring(rules, ...rules.logs, ...records)) === 'equal';
   return listTables(run).some(isKept) && !isUnderWay();
 }

@@ -25,7 +25,8 @@ export const RULES = defineRules([
   {
     name: 'job-runs-later',
     verdict: 'right',
-    reason: 'The outcome is that of both requests in turn, and their background work after both.',
+    reason:
+      'The outcome is that of both requests in turn, and their background work after both. This does not count if every serial order refuses one.',
     excuses: (one, given) =>
       given.question.kind === 'overlap' &&
       one.kind !== 'damage' &&
@@ -37,21 +38,23 @@ export const RULES = defineRules([
           one.kind === 'data'
             ? matchRuns(given.run, [other], given.rules) === 'equal'
             : endsLike(given, other),
-        ),
+        ) &&
+      // If a request checks what only its job writes, the batched order has the bug too.
+      !admitsOnlyOne(given),
   },
   {
     name: 'log',
     verdict: 'right',
     reason:
-      'A request that is refused, killed or swapped with another may leave more or fewer rows in a log.',
+      'A log may have more or fewer rows if a request is refused or killed, or if two deliveries arrive in the opposite order.',
     excuses: (one, { question }) =>
       one.kind === 'log-rows' && (one.hasRefusal || ['kill', 'job-kill', 'order'].includes(question.kind)),
   },
   {
     name: 'request-log',
-    verdict: 'right',
+    verdict: 'mild',
     reason:
-      'A log that every writing operation appends to may have fewer rows, or a row for a request that is sent again.',
+      'A log that every writing operation appends to has fewer rows, or an extra row for a request that is sent again.',
     excuses: (one, given) =>
       one.kind === 'log-rows' &&
       one.logs.every(
@@ -128,14 +131,14 @@ export const RULES = defineRules([
   {
     name: 'logout',
     verdict: 'mild',
-    reason: 'Both requests end the credential that they carry, and get nothing for it.',
+    reason: 'Both requests end the credential in their headers, and get nothing for it.',
     excuses: ({ kind }, given) => kind === 'double-success' && endsCredential(given),
   },
   {
     name: 'removed-twice',
     verdict: 'mild',
     reason:
-      'Both requests remove the same thing or mark it as removed, and get nothing that they have not named.',
+      'Two DELETE requests remove the same thing or mark it as removed, and get nothing that they have not named.',
     excuses: ({ kind }, given) => kind === 'double-success' && removesOnly(given),
   },
   {
@@ -161,7 +164,7 @@ export const RULES = defineRules([
     name: 'conflict',
     verdict: 'mild',
     reason:
-      'A request is refused without effect, as for a lock, a version or serialization. It must not be lost to a duplicate key.',
+      'A request is refused without effect, as for a lock, a version or serialization. A refusal that is caused by a duplicate key still fails.',
     excuses: (one, given) => one.kind === 'refusal' && !isLostToDuplicateKey(given, one.actor),
   },
   {

@@ -1,6 +1,6 @@
 /** Measures what one request does alone. */
 
-import type { Footprint } from '../../base/model/stored-data.ts';
+import { type Footprint, subtract } from '../../base/model/stored-data.ts';
 import { hasCredential } from '../../base/os/secrets.ts';
 import { listLogsInTurn } from '../../check/races/logs.ts';
 import { mergeNoise, type Noise } from '../../check/races/noise.ts';
@@ -34,7 +34,7 @@ export interface Profile {
   /** Its writes are the tables that change, and those that its statements name. */
   readonly tables: Footprint;
   readonly rows: readonly RowAccess[];
-  /** The tables of the plain reads that its response waits for. */
+  /** The tables that it reads, or may take items from, before it responds. */
   readonly queried: readonly string[];
   readonly isWriter: boolean;
   /** Whether all that it writes are files that do not last. */
@@ -118,9 +118,7 @@ export function profileRequest(player: Player, index: number, idleMs?: number): 
       isUnknown: isUnknown || usesFiles,
     },
     rows: listRowAccesses(statements),
-    queried: statements.flatMap(({ isAwaited, isOfWorker, expects, tables }) =>
-      isAwaited && !isOfWorker && expects === 'reply' && tables.writes.length === 0 ? tables.reads : [],
-    ),
+    queried: listQueried({ statements, changes: once.changes }),
     isWriter,
     isTemporary:
       changed.every(({ name, noun }) => noun === 'files' && VOLATILE_FILE.test(name)) &&
@@ -164,6 +162,25 @@ function profileJobs(player: Player, cast: RaceCast, idleMs: number | undefined)
     })),
   );
   return all.filter((job) => job === all.find(({ id }) => id === job.id));
+}
+
+/** A pop or a script may hand out what it touches, unless that has only grown. */
+export function listQueried({
+  statements,
+  changes,
+}: Pick<Observation, 'statements' | 'changes'>): readonly string[] {
+  const reduced = changes.flatMap(({ name, added, removed }) =>
+    subtract(removed.flat(), added.flat()).length > 0 ? [name] : [],
+  );
+  const hasGrown = (table: string): boolean =>
+    !reduced.includes(table) && changes.some(({ name }) => name === table);
+  return statements.flatMap(({ isAwaited, isOfWorker, isBackground, expects, tables, result }) => {
+    if (!isAwaited || isOfWorker) return [];
+    const read = expects === 'reply' && tables.writes.length === 0 ? tables.reads : [];
+    if (isBackground) return read;
+    const taken = tables.writes.filter((table) => result?.changedCount === 0 || !hasGrown(table));
+    return [...read, ...taken, ...(tables.isUnknown ? reduced : [])];
+  });
 }
 
 function countReads({ statements }: Observation, actor: number): number {

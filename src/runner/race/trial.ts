@@ -236,7 +236,7 @@ export class Trial {
       worst?.kind === 'stale-response'
     )
       return measured === undefined;
-    if (worst?.kind !== 'data' || worst.rule) return false;
+    if ((worst?.kind !== 'data' && worst?.kind !== 'log-rows') || worst.rule) return false;
     const finding = this.#describe(schedule, outcome);
     return !this.#hasFailed(finding) && !finding.differences.some(({ label }) => measured?.includes(label));
   }

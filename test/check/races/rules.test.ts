@@ -16,7 +16,7 @@ const EXAMPLES: Readonly<Record<RuleName, readonly [fixed: string, key: string, 
   'session-file': ['rules-kills.cjs', 'crash POST /accounts accounts'],
   'unused-file': ['promises.cjs', 'crash PUT /avatar avatars/*.txt'],
   'repaired-by-retry': ['prices.cjs', 'crash POST /join members', 'members.py'],
-  'separated-call': ['outcomes.cjs', 'race POST /pay orders'],
+  'separated-call': ['outcomes.cjs', 'crash POST /orders orders', 'jobs.cjs'],
   'repeated-message': ['rules-kills.cjs', 'crash job:app topic'],
   timeout: ['rules-responses.cjs', 'race POST /quotes quotes'],
   'error-for-refusal': ['rules-responses.cjs', 'race POST /handles handles'],
@@ -61,6 +61,30 @@ test('ignore is not offered for data that a response depends on', async (t) => {
       ),
       [],
     );
+});
+
+test('a request log is not listed as compared, and its row for a retry is reported', async (t) => {
+  const { coverage, findings } = await searchOnce('rules-logs.cjs', true);
+  t.true(coverage?.ignored.some(({ name }) => name === 'ledger'));
+  t.false(coverage?.compared.includes('ledger'));
+  t.true(findings.some(({ kind, rule }) => kind === 'retry' && rule === 'request-log'));
+});
+
+test('extra rows in a log get a control run before they fail', async (t) => {
+  const app = must(
+    APPS.find(({ file }) => file === 'rules-logs.cjs'),
+    'application',
+  );
+  const player = remember(new Map(readRecording(app, false)));
+  const controlled = new Set<string | undefined>();
+  await search({
+    ...player,
+    control(schedule, ...rest) {
+      if (schedule.strategy !== 'profile') controlled.add(app.flow[schedule.actors[0]?.request ?? 0]);
+      return player.control(schedule, ...rest);
+    },
+  });
+  t.true(controlled.has('POST /refund'));
 });
 
 const JOB_ID = /"job":"\w+"/;

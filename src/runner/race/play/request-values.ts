@@ -31,6 +31,7 @@ export function listRequestValues(
   );
   return {
     isSafe: isSafeMethod(route),
+    ...(route.startsWith('DELETE ') && { isDelete: true }),
     named: [...path.split('/').filter(Boolean).map(decodePercents), ...values],
     credentials: [...headers.map(([, value]) => decodePercents(value)), ...tokens],
     inputs: values.filter((value) => !tokens.includes(value)),

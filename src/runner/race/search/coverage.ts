@@ -107,7 +107,9 @@ export function learn(
   const operations = new Map(
     requests.map(({ operation, name, isWriter }) => [operation, { name, isWriter }]),
   );
-  const compared = collect(({ tables }) => tables.writes).filter((name) => !knowledge.ignored.includes(name));
+  const compared = collect(({ tables }) => tables.writes).filter(
+    (name) => !knowledge.ignored.includes(name) && !knowledge.requestLogs.includes(name),
+  );
   return {
     knowledge,
     coverage: {

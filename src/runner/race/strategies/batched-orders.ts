@@ -52,14 +52,14 @@ export function listBatched(
 }
 
 /** Whether two jobs have read the same before either has written it. Such a run is not serial. */
-function haveOverlapped(statements: readonly Statement[]): boolean {
+export function haveOverlapped(statements: readonly Statement[]): boolean {
   return statements.some((read, index) => {
     const later = statements.slice(index + 1);
     const end = later.findIndex(({ writes }) => overlap(writes, read.reads));
     return (
       read.writes.length === 0 &&
       !read.isLocking &&
-      later.slice(0, Math.max(0, end)).some(({ summary }) => summary === read.summary)
+      later.slice(0, Math.max(0, end)).some(({ reads }) => overlap(reads, read.reads))
     );
   });
 }
