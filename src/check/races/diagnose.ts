@@ -1,13 +1,25 @@
 /** Finds the cause of what the judge has found. The terminal, the page and the key of a finding all use this one. */
 
-import { type Footprint, toKeyShape } from '../../base/model/stored-data.ts';
+import { type Footprint, toKeyShape, toRow } from '../../base/model/stored-data.ts';
 import type { DataAccess } from '../../sim/traffic/exchange.ts';
 import { isOnFile } from '../../sim/traffic/files.ts';
+import { actsOn } from '../../sim/traffic/units.ts';
+import { isWriteTo } from './chain.ts';
 import { listWrongTables } from './compare.ts';
 import { type Difference, listDifferences } from './differences.ts';
-import { getToleranceMs, listEffects, type Violation } from './judge.ts';
+import type { Violation } from './judge.ts';
+import { listNewFiles } from './leftovers.ts';
 import { type DataRules, ignoring } from './normalize.ts';
-import { isRefused, isWriting, type Observation, reportsError, type Statement } from './observation.ts';
+import {
+  getToleranceMs,
+  isRefused,
+  isWriting,
+  listEffects,
+  type Observation,
+  reportsError,
+  type Statement,
+} from './observation.ts';
+import type { Question } from './question.ts';
 import { listOpen, listWrites, type Runs, type Story, tellCrash, tellRace, tellRepetition } from './story.ts';
 
 export interface Cause extends Story {
@@ -30,7 +42,9 @@ export interface Evidence extends Runs {
   /** All runs that it may equal. */
   readonly right: readonly Observation[];
   readonly rules: DataRules;
-  readonly isConcurrent: boolean;
+  /** The tables that any request of the flow reads. */
+  readonly readTables: readonly string[];
+
   /** How many statements at the start could be held without harm. */
   readonly harmlessCount: number;
 }
@@ -38,27 +52,55 @@ export interface Evidence extends Runs {
 type Origin = Pick<Cause, 'table' | 'staleRead' | 'hasOtherSuspects'>;
 type GetTables = (statement: Statement) => Pick<Footprint, 'reads' | 'writes'>;
 
+const RACE = { findOrigin: findStaleRead, tell: tellRace };
+const CRASH = { findOrigin: findHalfWrite, tell: tellCrash };
+const IN_TURN = { findOrigin: findRepetition, tell: tellRepetition };
+const METHODS: Readonly<Record<Question['kind'], typeof RACE>> = {
+  overlap: RACE,
+  'job-overlap': RACE,
+  'job-hosts': RACE,
+  witness: RACE,
+  burst: RACE,
+  kill: CRASH,
+  'job-kill': CRASH,
+  retry: IN_TURN,
+  order: IN_TURN,
+  leak: IN_TURN,
+  edit: IN_TURN,
+};
+
 export function diagnose(given: Evidence): Cause {
-  const { run, violations, shown } = given;
-  const data = violations.find((violation) => violation.kind === 'data');
-  const rules = ignoring(given.rules, ...(data?.logs ?? []));
+  const { run, violations, shown, question } = given;
+  const method = METHODS[question.kind];
+  const { findOrigin, tell } = method;
+  const data = violations.find(
+    ({ kind, rule }) =>
+      (kind === 'data' || kind === 'log-rows') && rule !== 'unused-file' && rule !== 'session-file',
+  );
+  const rules = ignoring(
+    given.rules,
+    ...(data?.kind === 'data'
+      ? data.setAside.filter((name) => !listNewFiles(run.changes).includes(name))
+      : []),
+  );
   const evidence = { ...given, rules };
+  const edit = violations.find((one) => one.kind === 'overwritten');
   const all =
-    data === undefined
+    (data ?? edit) === undefined
       ? []
       : listDifferences(
           [run, ...shown].map(listEffects),
           rules,
           getToleranceMs(run, ...shown),
-          run.killed ? 'mixture' : 'unique',
-        );
+          method === CRASH ? 'mixture' : 'unique',
+        ).filter(({ table, column }) => !edit || (table === edit.table && column === edit.column));
   // In the minutes after the kill of a job, other timers keep their books.
   const written = listWrites(shown[0]).flatMap(({ tables }) => tables.writes);
   const own = all.filter(
     ({ table }) => written.includes(table) || shown[0]?.calls.some(({ name }) => name === table),
   );
-  const differences = given.isJob && run.killed && own.length > 0 ? own : all;
-  const findOrigin = run.killed ? findHalfWrite : evidence.isConcurrent ? findStaleRead : findRepetition;
+  const differences = question.kind === 'job-kill' && own.length > 0 ? own : all;
+
   const listNames = (accesses: readonly DataAccess[]): readonly string[] =>
     accesses.map(({ name }) => toKeyShape(name));
   const origin = findOrigin(evidence, differences, ({ tables }) => tables);
@@ -66,7 +108,7 @@ export function diagnose(given: Evidence): Cause {
     reads: listNames(reads),
     writes: listNames(writes),
   }));
-  const tell = run.killed ? tellCrash : evidence.isConcurrent ? tellRace : tellRepetition;
+
   const story = tell(evidence, differences, origin);
   const sent = run.statements.slice(0, run.killed?.statementCount);
   return {
@@ -76,17 +118,14 @@ export function diagnose(given: Evidence): Cause {
     namedTables: [
       named.table,
       ...(differences.length === 0 && run.statements.every(isOnFile) ? [''] : []),
-      ...(named.staleRead || run.killed ? [] : differences.map(({ table }) => table)),
+      ...(named.staleRead || method === CRASH ? [] : differences.map(({ table }) => table)),
     ],
     ...story,
     foldedCount: sent.filter(
       (one) => one.role === 'command' && !one.isBackground && !story.statements.includes(one),
     ).length,
     differences,
-    ignorable:
-      data === undefined || (given.isJob && run.killed)
-        ? violations.flatMap((one) => (one.kind === 'lost-value' ? [one.column] : []))
-        : listIgnorable(evidence, origin),
+    ignorable: data === undefined || question.kind === 'job-kill' ? [] : listIgnorable(evidence, origin),
   };
 }
 
@@ -113,10 +152,10 @@ function findStaleRead(
     .map(({ table }) => table)
     .filter((table) => !run.changes.some(({ name, lifetime }) => name === table && lifetime));
   const staleRead =
-    candidates.find((read) => read.protocol !== 'sqlite' && readsAny(read, wrong)) ?? candidates.at(-1);
+    candidates.find((read) => !actsOn('database', read) && readsAny(read, wrong)) ?? candidates.at(-1);
   const table =
     // A transaction of SQLite may have read any table.
-    (staleRead?.protocol === 'sqlite' ? differences[0]?.table : undefined) ??
+    (actsOn('database', staleRead) ? differences[0]?.table : undefined) ??
     (staleRead && getTables(staleRead).reads.find((name) => changed.includes(name))) ??
     differences[0]?.table ??
     changed[0] ??
@@ -125,18 +164,19 @@ function findStaleRead(
 }
 
 function findHalfWrite(
-  { shown, isJob }: Evidence,
+  { shown, question }: Evidence,
   differences: readonly Difference[],
   getTables: GetTables,
 ): Origin {
   const isLasting = (file: string): boolean =>
     shown.at(-1)?.changes.some(({ name }) => name === file) === true;
   const [first, ...later] = listWrites(shown.at(-1)).flatMap((write) =>
-    getTables(write).writes.filter((name) => write.protocol !== 'files' || isLasting(name)),
+    getTables(write).writes.filter((name) => !actsOn('file', write) || isLasting(name)),
   );
   // The first write of a job is often to a queue that all jobs share.
   const own = later.find(
-    (name) => isJob && name !== first && differences.some(({ table }) => table === name),
+    (name) =>
+      question.kind === 'job-kill' && name !== first && differences.some(({ table }) => table === name),
   );
   return { table: own ?? first ?? differences[0]?.table ?? '' };
 }
@@ -155,20 +195,23 @@ function findRepetition(
 
 /** Returns the least that must be ignored for the run to be right, if something is then left to compare. */
 function listIgnorable(
-  { run, right, rules, isConcurrent }: Evidence,
+  { run, right, rules, question, readTables }: Evidence,
   { staleRead }: Origin,
 ): readonly string[] {
   // What a request has read and acted on, or what makes its retry fail, is more than bookkeeping.
   const isActedOn = run.retry
     ? isRefused(run.retry.status)
     : staleRead !== undefined && !run.responses.some(reportsError);
-  const list = run.killed ? ({ changes }: Observation) => changes : listEffects;
+  const isConcurrent = METHODS[question.kind] === RACE;
+  const list = question.kind === 'kill' ? ({ changes }: Observation) => changes : listEffects;
   const toleranceMs = run.startMs + getToleranceMs(run, ...right);
   const changed = new Set(right.flatMap((other) => listWrongTables(list(other), [], rules, 0)));
   for (const other of right) {
     const differences = listDifferences([list(run), list(other)], rules, toleranceMs);
     const [table, ...more] = new Set(differences.map((difference) => difference.table));
     if (table === undefined || more.length > 0) continue;
+    // A response may depend on whatever a request reads, or gets back from a write or a call.
+    if (readTables.includes(table) || isInResponse(table, run)) continue;
     // A file that has lost its content is no bookkeeping.
     if (
       run.changes.some(({ name, noun, removed }) => name === table && noun === 'files' && removed.length > 0)
@@ -197,4 +240,15 @@ function listIgnorable(
     } else if ([...changed].some((name) => name !== table)) return [table];
   }
   return [];
+}
+
+function isInResponse(table: string, { statements, responses }: Observation): boolean {
+  const returned = statements.flatMap((one) =>
+    isWriteTo(one, table)
+      ? [...(one.result?.rows?.flat() ?? []), ...toRow({ body: one.result?.body }).map(([, value]) => value)]
+      : [],
+  );
+  return responses.some((response) =>
+    response?.content.some(([, value]) => value && returned.includes(value)),
+  );
 }

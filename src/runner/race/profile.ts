@@ -1,15 +1,14 @@
 /** Measures what one request does alone. */
 
-import type { Footprint } from '../../base/model/stored-data.ts';
+import { type Footprint, subtract } from '../../base/model/stored-data.ts';
 import { hasCredential } from '../../base/os/secrets.ts';
-import { listEffects } from '../../check/races/judge.ts';
-import { listVolatileFiles } from '../../check/races/leftovers.ts';
 import { listLogsInTurn } from '../../check/races/logs.ts';
 import { mergeNoise, type Noise } from '../../check/races/noise.ts';
 import { isIgnored } from '../../check/races/normalize.ts';
-import { isRefused, type Observation } from '../../check/races/observation.ts';
+import { isRefused, listEffects, type Observation } from '../../check/races/observation.ts';
 import { inTurn, type RaceCast } from '../../sim/scenario/race-schedule.ts';
 import { isOnFile } from '../../sim/traffic/files.ts';
+import { actsOn, getUnit } from '../../sim/traffic/units.ts';
 import { isSafeMethod } from '../traffic/effects.ts';
 import { isAccepted, listJobs, MAX_PAUSE_MS, watchJobs } from './jobs.ts';
 import { measureSchedule } from './measure.ts';
@@ -19,6 +18,9 @@ import { requireNamed } from './play/steps.ts';
 import type { SurveyedRequest } from './play/survey.ts';
 import { listRowAccesses, type RowAccess } from './rows.ts';
 import { isPolling } from './strategies/hold-points.ts';
+
+/** A restarted container would not have such a file. Its name may begin with that of its host. */
+const VOLATILE_FILE = /^(?:[\w-]+\.)?\/(?:tmp|run|dev\/shm)\//;
 
 export interface ProfiledJob extends Pick<Profile, 'tables' | 'rows'> {
   readonly id: string;
@@ -32,6 +34,8 @@ export interface Profile {
   /** Its writes are the tables that change, and those that its statements name. */
   readonly tables: Footprint;
   readonly rows: readonly RowAccess[];
+  /** The tables that it reads, or may take items from, before it responds. */
+  readonly queried: readonly string[];
   readonly isWriter: boolean;
   /** Whether all that it writes are files that do not last. */
   readonly isTemporary: boolean;
@@ -91,8 +95,8 @@ export function profileRequest(player: Player, index: number, idleMs?: number): 
   // A process that keeps SQLite locked shows no transactions.
   const usesFiles =
     isWriter &&
-    stores.some(({ kind }) => kind === 'sqlite') &&
-    statements.every(({ protocol }) => protocol !== 'sqlite');
+    stores.some(({ kind }) => getUnit(kind) === 'database') &&
+    statements.every(({ protocol }) => getUnit(protocol) !== 'database');
   // The second time it is often refused, or answered from a cache, which takes another path.
   const repeated = isWriter || statements.length > 0 ? inTurn(cast, 0, 1) : inTurn(cast, 0);
   const twice = player.play(repeated);
@@ -114,14 +118,16 @@ export function profileRequest(player: Player, index: number, idleMs?: number): 
       isUnknown: isUnknown || usesFiles,
     },
     rows: listRowAccesses(statements),
+    queried: listQueried({ statements, changes: once.changes }),
     isWriter,
     isTemporary:
-      changed.every(({ name }) => listVolatileFiles([once]).includes(name)) &&
+      changed.every(({ name, noun }) => noun === 'files' && VOLATILE_FILE.test(name)) &&
       statements.every(
-        ({ protocol, tables }) => protocol === 'files' || (tables.writes.length === 0 && !tables.isUnknown),
+        ({ protocol, tables }) =>
+          getUnit(protocol) === 'file' || (tables.writes.length === 0 && !tables.isUnknown),
       ),
     hasHiddenReads:
-      usesFiles || statements.some(({ tables, protocol }) => tables.isUnknown && protocol !== 'redis'),
+      usesFiles || statements.some(({ tables, protocol }) => tables.isUnknown && getUnit(protocol) !== 'key'),
     shapes: [
       ...new Set(statements.flatMap(({ shape, isBackground }) => (isBackground ? [] : [shape]))),
     ].sort(),
@@ -151,11 +157,30 @@ function profileJobs(player: Player, cast: RaceCast, idleMs: number | undefined)
       tables: {
         reads: [...new Set(statements.flatMap(({ tables }) => tables.reads))],
         writes: [...new Set(statements.flatMap(({ tables }) => tables.writes))],
-        isUnknown: statements.some(({ tables, protocol }) => tables.isUnknown && protocol !== 'redis'),
+        isUnknown: statements.some(({ tables, protocol }) => tables.isUnknown && getUnit(protocol) !== 'key'),
       },
     })),
   );
   return all.filter((job) => job === all.find(({ id }) => id === job.id));
+}
+
+/** A pop or a script may hand out what it touches, unless that has only grown. */
+export function listQueried({
+  statements,
+  changes,
+}: Pick<Observation, 'statements' | 'changes'>): readonly string[] {
+  const reduced = changes.flatMap(({ name, added, removed }) =>
+    subtract(removed.flat(), added.flat()).length > 0 ? [name] : [],
+  );
+  const hasGrown = (table: string): boolean =>
+    !reduced.includes(table) && changes.some(({ name }) => name === table);
+  return statements.flatMap(({ isAwaited, isOfWorker, isBackground, expects, tables, result }) => {
+    if (!isAwaited || isOfWorker) return [];
+    const read = expects === 'reply' && tables.writes.length === 0 ? tables.reads : [];
+    if (isBackground) return read;
+    const taken = tables.writes.filter((table) => result?.changedCount === 0 || !hasGrown(table));
+    return [...read, ...taken, ...(tables.isUnknown ? reduced : [])];
+  });
 }
 
 function countReads({ statements }: Observation, actor: number): number {
@@ -175,7 +200,7 @@ function listUnseen(
     const isPlain =
       write.isCommitted &&
       (write.result?.changedCount ?? 0) > 0 &&
-      write.protocol !== 'redis' &&
+      !actsOn('key', write) &&
       others.length === 0;
     if (
       table === undefined ||
@@ -187,7 +212,7 @@ function listUnseen(
     const mayBeUndone = statements.some(
       (other) =>
         other.tables.isUnknown ||
-        /^rollback/i.test(other.shape) ||
+        other.verb === 'undo' ||
         (other !== write && other.tables.writes.includes(table)),
     );
     return mayBeUndone ? [] : [table];

@@ -2,6 +2,7 @@
 import { maskKey, maskText, removeKeyTag } from '../../../base/os/secrets.ts';
 import { groupBy } from '../../../check/collections.ts';
 import { listMasked, mergeNoise } from '../../../check/races/noise.ts';
+import { toLegacyRoute } from '../../../sim/traffic/http.ts';
 import type { RaceFinding } from '../finding.ts';
 import type { KnownRequest } from '../operations.ts';
 import type { Survey } from '../play/survey.ts';
@@ -37,6 +38,8 @@ export interface RaceCoverage {
   /** The places of generated values. */
   readonly masked: readonly string[];
   readonly ignored: readonly { readonly name: string; readonly reason: 'restless' | 'log' | 'accepted' }[];
+  /** The names of the rules that have excused a difference. */
+  readonly rules?: readonly string[];
 }
 
 export const NO_COVERAGE: RaceCoverage = {
@@ -51,6 +54,7 @@ export const NO_COVERAGE: RaceCoverage = {
   compared: [],
   masked: [],
   ignored: [],
+  rules: [],
 };
 
 /** @param accepted the lines of the file of accepted keys */
@@ -89,9 +93,11 @@ export function learn(
     writers.every(({ tables }) => tables.writes.includes(log));
   const knowledge = {
     noise: mergeNoise(requests.map(({ noise }) => noise)),
-    ignored: ignored.flatMap(({ name, reason }) => (reason !== 'log' || isGeneral(name) ? [name] : [])),
+    ignored: ignored.flatMap(({ name, reason }) => (reason === 'log' ? [] : [name])),
+    requestLogs: ignored.flatMap(({ name, reason }) => (reason === 'log' && isGeneral(name) ? [name] : [])),
     logs: ignored.flatMap(({ name, reason }) => (reason === 'log' ? [name] : [])),
     readTables,
+    queriedTables: collect(({ queried }) => queried),
     depth,
     confirmedKeys: [],
     names: survey.requests.map(
@@ -101,7 +107,9 @@ export function learn(
   const operations = new Map(
     requests.map(({ operation, name, isWriter }) => [operation, { name, isWriter }]),
   );
-  const compared = collect(({ tables }) => tables.writes).filter((name) => !knowledge.ignored.includes(name));
+  const compared = collect(({ tables }) => tables.writes).filter(
+    (name) => !knowledge.ignored.includes(name) && !knowledge.requestLogs.includes(name),
+  );
   return {
     knowledge,
     coverage: {
@@ -120,6 +128,8 @@ function listIgnored(accepted: ReadonlySet<string>, tables: readonly string[]): 
   return [...accepted].flatMap((line) => {
     const name = /^ignore\s+(.+)/.exec(line)?.[1];
     if (name === undefined) return [];
+    const calls = tables.filter((table) => table !== name && toLegacyRoute(table) === name);
+    if (calls.length > 0 && accepted.has(line)) return [name, ...new Set(calls)];
     const unmasked =
       tables
         .map((table) => table + removeKeyTag(name).slice(maskText(table).length))
@@ -141,9 +151,9 @@ export function addPlanned(
 
 export function addTrial(
   coverage: RaceCoverage,
-  { scheduleCount, masked, logs, conclusion }: TrialResult,
+  { scheduleCount, masked, logs, usedRules, state }: TrialResult,
 ): RaceCoverage {
-  const { isTried, needlessCount = 0, omittedCount = 0, droppedFor } = conclusion ?? {};
+  const { isTried, needlessCount = 0, omittedCount = 0, droppedFor } = state.kind === 'done' ? state : {};
   const newLogs = logs.filter((log) => coverage.ignored.every(({ name }) => name !== log));
   // One that has turned out to be pointless is no longer planned.
   const { trials, schedules, ...rest } = addPlanned(
@@ -160,19 +170,22 @@ export function addTrial(
       omitted: schedules.omitted + omittedCount,
     },
     masked: masked.length === 0 ? coverage.masked : [...new Set([...coverage.masked, ...masked])],
+    rules: [...new Set([...(coverage.rules ?? []), ...usedRules])].sort(),
     ignored: [...coverage.ignored, ...newLogs.map((name) => ({ name, reason: 'log' }) as const)],
   };
 }
 
 export function listTried(steps: readonly TrialStep[]): RaceCoverage['tried'] {
-  const all = steps.flatMap(({ cast, names: [held = '', other], trial }) => {
-    const { kind } = getStrategy(cast.strategy);
-    const results: readonly RaceCoverage['tried'][number]['result'][] = [
-      ...(trial?.findings.map(({ isMild }) => (isMild ? 'mild' : 'failed')) ?? []),
-      ...(trial?.conclusion?.isTried ? (['passed'] as const) : []),
-    ];
-    return results.map((result) => ({ held, beside: kind === 'race' ? other : undefined, kind, result }));
-  });
+  const all = steps
+    .filter((step) => step.kind === 'trial')
+    .flatMap(({ cast, names: [held = '', other], trial }) => {
+      const { kind } = getStrategy(cast.strategy);
+      const results: readonly RaceCoverage['tried'][number]['result'][] = [
+        ...trial.findings.map(({ isMild }) => (isMild ? 'mild' : 'failed')),
+        ...(trial.state.kind === 'done' && trial.state.isTried ? (['passed'] as const) : []),
+      ];
+      return results.map((result) => ({ held, beside: kind === 'race' ? other : undefined, kind, result }));
+    });
   const groups = groupBy(all, ({ held, beside, kind }) => JSON.stringify([held, beside, kind]));
   return [...groups.values()].flatMap((group) =>
     ['failed', 'mild', 'passed']

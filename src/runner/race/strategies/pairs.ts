@@ -15,11 +15,13 @@ import {
   type RaceStep,
 } from '../../../sim/scenario/race-schedule.ts';
 import { isOnFile } from '../../../sim/traffic/files.ts';
+import { getUnit } from '../../../sim/traffic/units.ts';
 import { isAcceptedChange } from '../../traffic/effects.ts';
 import { listJobs } from '../jobs.ts';
 import type { KnownRequest } from '../operations.ts';
 import { UntestableError } from '../play/flow.ts';
 import { shareRow } from '../rows.ts';
+import { listBatched } from './batched-orders.ts';
 import { isFairOverlap } from './fair-steps.ts';
 import { getHoldMs, holdBeside } from './hold.ts';
 import {
@@ -45,14 +47,14 @@ import {
 } from './strategy.ts';
 
 const MAX_REPEATS = 6;
-const MAX_VARIED_FIELDS = 4;
+export const MAX_VARIED_FIELDS = 4;
 
 export const PAIRS: Strategy = {
   name: 'pair',
   kind: 'race',
   plan: planPairs,
   search: searchPair,
-  expect(schedule) {
+  expect(schedule, context) {
     const serial = (...order: readonly number[]): RaceSchedule =>
       endLike(schedule, inTurn(schedule, ...order));
     const references = [
@@ -62,7 +64,11 @@ export const PAIRS: Strategy = {
       { omits: [0], schedule: serial(1) },
       { omits: [0, 1], schedule: serial() },
     ];
-    return { label: 'at once', references };
+    return {
+      label: 'at once',
+      question: { kind: 'overlap', listBatched: () => listBatched(schedule, context) },
+      references,
+    };
   },
   confirm: waitLong,
   isFair: isFairOverlap,
@@ -238,7 +244,7 @@ function listAtOnce(cast: RaceCast, { observe, survey }: TrialContext, ms: numbe
   const isAlike =
     a?.route === b?.route && a?.procedure === b?.procedure && first[0]?.shape === second[0]?.shape;
   const isGapless = [first, second].every((own) => own.some(mayWrite) && listPoints(own).length === 0);
-  if (!isAlike && !isGapless && survey.stores.every(({ kind }) => kind !== 'sqlite')) return [];
+  if (!isAlike && !isGapless && survey.stores.every(({ kind }) => getUnit(kind) !== 'database')) return [];
   const gather = (...statements: readonly (Statement | undefined)[]): readonly RaceStep[] =>
     statements.every((one) => one !== undefined)
       ? [{ gather: [...new Set(statements.map(({ shape }) => shape))], ms }]
@@ -272,7 +278,8 @@ function followUp(
     services.filter((service) => service === services[host]).length === 1;
   const [once, twice] = [observe(inTurn(cast, 0)), observe(inTurn(cast, 0, 1))];
   // Hosts share no files.
-  const usesFiles = stores.some(({ kind }) => kind === 'sqlite') || twice.statements.some(isOnFile);
+  const usesFiles =
+    stores.some(({ kind }) => getUnit(kind) === 'database') || twice.statements.some(isOnFile);
   if (usesFiles && !hasOneHost && host === otherHost && actors[1]?.elsewhere)
     return { followUps: [onOneHost(cast)] };
   if (hasOneHost && !usesFiles && needsSecondHost(once.statements, waits))
