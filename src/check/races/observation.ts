@@ -40,6 +40,8 @@ export interface RequestValues {
   readonly isSafe: boolean;
   /** Set if its method is DELETE. */
   readonly isDelete?: true;
+  /** Set if its method is PUT or PATCH. */
+  readonly isEdit?: true;
   /** The segments of its path, and the values of its query and body. */
   readonly named: readonly string[];
   /** Its cookies, its headers that authorize it, and the tokens that it has from earlier responses. */

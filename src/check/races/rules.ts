@@ -144,7 +144,7 @@ export const RULES = defineRules([
   {
     name: 'same-edit',
     verdict: 'mild',
-    reason: 'Both requests only replace values by the same ones, which they have sent.',
+    reason: 'Both requests use PUT or PATCH, and only replace values by the same ones, which they have sent.',
     excuses: ({ kind }, given) => kind === 'double-success' && isSameEdit(given),
   },
   {

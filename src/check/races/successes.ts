@@ -64,7 +64,9 @@ export function removesOnly(given: RaceCase): boolean {
 /** Whether the requests only replace values by ones that both have sent. To fill a column or turn a flag is a claim. */
 export function isSameEdit(given: RaceCase): boolean {
   const isFilled = (value: string | null): boolean => !EMPTY.test(value ?? '');
+  // No effect tells an edit from a claim that replaces `free` by `taken`, so the method must say so too.
   return (
+    given.run.responses.every((one) => one?.isEdit) &&
     storesOnlyInputs(given) &&
     listChanges(given).every((change) =>
       listNewCells(change, given).every(

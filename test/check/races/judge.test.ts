@@ -305,12 +305,14 @@ test('a logout may mark its session, and be refused with 403 or a redirect', (t)
 });
 
 test('turning a flag or replaying a code is no mere edit', (t) => {
-  t.is(judgeRow({ shelf: 1 }, { shelf: 2 }, sending('2'), 409), 'mild');
-  t.is(judgeRow({ shelf: 1 }, { shelf: 2 }, sending('2'), 403), 'wrong');
-  t.is(judgeRow({ taken: 'f' }, { taken: 't' }, sending('true'), 409), 'wrong');
-  t.is(judgeRow({ taken: 0 }, { taken: 1 }, sending('true'), 409), 'wrong');
-  t.is(judgeRow({ free: 't' }, { free: 'f' }, sending('false'), 409), 'wrong');
-  t.is(judgeRow({ last: 111111 }, { last: 123456 }, sending('123456'), 400), 'wrong');
+  const putting = (value: string) => ({ ...sending(value), isEdit: true }) as const;
+  t.is(judgeRow({ state: 'free' }, { state: 'taken' }, sending('taken'), 409), 'wrong');
+  t.is(judgeRow({ shelf: 1 }, { shelf: 2 }, putting('2'), 409), 'mild');
+  t.is(judgeRow({ shelf: 1 }, { shelf: 2 }, putting('2'), 403), 'wrong');
+  t.is(judgeRow({ taken: 'f' }, { taken: 't' }, putting('true'), 409), 'wrong');
+  t.is(judgeRow({ taken: 0 }, { taken: 1 }, putting('true'), 409), 'wrong');
+  t.is(judgeRow({ free: 't' }, { free: 'f' }, putting('false'), 409), 'wrong');
+  t.is(judgeRow({ last: 111111 }, { last: 123456 }, putting('123456'), 400), 'wrong');
 });
 
 test('a response that repeats its key still hands out its other values', (t) => {

@@ -32,6 +32,7 @@ export function listRequestValues(
   return {
     isSafe: isSafeMethod(route),
     ...(route.startsWith('DELETE ') && { isDelete: true }),
+    ...(/^(?:PUT|PATCH) /.test(route) && { isEdit: true }),
     named: [...path.split('/').filter(Boolean).map(decodePercents), ...values],
     credentials: [...headers.map(([, value]) => decodePercents(value)), ...tokens],
     inputs: values.filter((value) => !tokens.includes(value)),
