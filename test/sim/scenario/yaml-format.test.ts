@@ -65,7 +65,8 @@ test('every scenario of the shelf is right, and read back as it was written', (t
   const files = filesUnder('testcases').filter((path) => path.endsWith('.yaml'));
   for (const file of files) {
     const parsed = parseScenario(readFileSync(join(repositoryRoot, file), 'utf8'), file);
-    const scenario = buildScenario(parsed, parsed.seed);
+    // A written scenario lists its faults, and has no swarm whose limits a search could use.
+    const { roundLimits: _, ...scenario } = buildScenario(parsed, parsed.seed);
     assertSame(t, readBack(scenario), scenario, file);
     t.not(parsed.why, '', file);
     t.not(parsed.source, '', file);

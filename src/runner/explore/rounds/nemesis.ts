@@ -6,8 +6,7 @@
 import { must } from '../../../base/lib/assert.ts';
 import { Dice, openStream } from '../../../base/lib/random.ts';
 import type { Act } from '../../../sim/scenario/act.ts';
-import type { HostGroup } from '../../../sim/scenario/rounds/cluster.ts';
-import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
+import type { HostGroup, RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import type { Moment } from './moments.ts';

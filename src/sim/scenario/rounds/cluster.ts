@@ -7,26 +7,7 @@ import { listTargets } from '../expand/workload-hosts.ts';
 import { DEFAULT_REPLICAS } from '../file/cluster-fields.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import type { SwarmRanges } from '../file/swarm-fields.ts';
-
-/** Hosts among which a majority is counted. */
-export interface HostGroup {
-  readonly hosts: readonly number[];
-  /** The most hosts that leave a majority. */
-  readonly minority: number;
-}
-
-export interface RoundCluster {
-  /** The hosts that the workload goes to. */
-  readonly targets: readonly number[];
-  /** The hosts of all services, without clients. */
-  readonly servers: readonly number[];
-  /** The hosts to hit: the targets are one group, and each other service is one, since it may hold the data. */
-  readonly groups: readonly HostGroup[];
-  /** Whether the leader, which is one of the targets, may be hit. */
-  readonly canHitLeader: boolean;
-  /** Whether the scenario says that only a minority may fail. */
-  readonly keepsMajority: boolean;
-}
+import type { RoundCluster } from './limits.ts';
 
 export function describeCluster(file: ScenarioFile, swarm: SwarmRanges): RoundCluster {
   const keepsMajority = swarm.majority && file.fieldsInFile.includes('swarm.majority');

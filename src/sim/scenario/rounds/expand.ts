@@ -2,6 +2,7 @@
  * Expands `swarm.rounds` into fields that a file could state itself: faults, a load that lasts as long as they do,
  * `heal` and `recovery`. A run knows nothing of rounds, so a shrunk scenario needs no `swarm`.
  */
+
 import * as v from 'valibot';
 import { must } from '../../../base/lib/assert.ts';
 import type { Ratio } from '../../../base/lib/ratio.ts';
@@ -12,7 +13,7 @@ import type { ScenarioFile } from '../file/scenario-fields.ts';
 import type { SwarmRanges } from '../file/swarm-fields.ts';
 import { workloadField } from '../file/workload-fields.ts';
 import { SwarmRandom } from '../swarm/swarm-random.ts';
-import { describeCluster, type RoundCluster } from './cluster.ts';
+import { describeCluster } from './cluster.ts';
 import {
   DEFAULT_RECOVERY_TICKS,
   describeFailover,
@@ -21,6 +22,7 @@ import {
   MIN_FAILOVER_TICKS,
 } from './failover.ts';
 import { listRoundKinds } from './faults.ts';
+import type { RoundCluster } from './limits.ts';
 import { drawRounds } from './schedule.ts';
 
 type WorkloadSection = NonNullable<ScenarioFile['workload']>;

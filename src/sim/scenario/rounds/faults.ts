@@ -10,8 +10,8 @@ import type { SwarmRanges } from '../file/swarm-fields.ts';
 import type { DrawnEntry } from '../swarm/fault-generator.ts';
 import { FAULT_GENERATORS, type SwarmKind } from '../swarm/kinds.ts';
 import { SwarmRandom } from '../swarm/swarm-random.ts';
-import type { RoundCluster } from './cluster.ts';
 import { MIN_FAILOVER_TICKS } from './failover.ts';
+import type { RoundCluster } from './limits.ts';
 
 export type RoundTarget = 'one' | 'minority' | 'majority' | 'all' | 'leader';
 

@@ -1,5 +1,24 @@
 import type { SwarmKind } from '../swarm/kinds.ts';
-import type { RoundCluster } from './cluster.ts';
+
+/** Hosts among which a majority is counted. */
+export interface HostGroup {
+  readonly hosts: readonly number[];
+  /** The most hosts that leave a majority. */
+  readonly minority: number;
+}
+
+export interface RoundCluster {
+  /** The hosts that the workload goes to. */
+  readonly targets: readonly number[];
+  /** The hosts of all services, without clients. */
+  readonly servers: readonly number[];
+  /** The hosts to hit: the targets are one group, and each other service is one, since it may hold the data. */
+  readonly groups: readonly HostGroup[];
+  /** Whether the leader, which is one of the targets, may be hit. */
+  readonly canHitLeader: boolean;
+  /** Whether the scenario says that only a minority may fail. */
+  readonly keepsMajority: boolean;
+}
 
 /** What a scenario with `rounds` allows. A search that chooses the faults itself keeps to it. */
 export interface RoundLimits extends RoundCluster {

@@ -8,16 +8,19 @@ import { compile } from './record-program.ts';
 const withClient = (command: string) =>
   `services: { redis: { use: redis } }\nclients: { app: { command: ${command} } }`;
 
-needs(TRACER, 'go', 'cc').test('while C code waits, a goroutine is no later than on a real machine', async (t) => {
-  const built = compile('sh', '-c', 'CGO_ENABLED=1 CC=cc go build -o "$OUT/app" c_wait.go');
-  const { log } = await runProject(t, withClient('sh start.sh'), {
-    'app.txt': readFileSync(join(built, 'app'), 'base64'),
-    'start.sh': 'base64 -d app.txt >app && chmod +x app && exec ./app',
-  });
-  const microseconds = Number(/late by (\d+)/.exec(log.join())?.[1]);
-  // On a real machine too, Go's monitor has to look twice, and sleeps for up to 10 ms each time.
-  t.true(microseconds <= 20_000, log.join('\n'));
-});
+needs(TRACER, 'go', 'cc').test(
+  'while C code waits, a goroutine is no later than on a real machine',
+  async (t) => {
+    const built = compile('sh', '-c', 'CGO_ENABLED=1 CC=cc go build -o "$OUT/app" c_wait.go');
+    const { log } = await runProject(t, withClient('sh start.sh'), {
+      'app.txt': readFileSync(join(built, 'app'), 'base64'),
+      'start.sh': 'base64 -d app.txt >app && chmod +x app && exec ./app',
+    });
+    const microseconds = Number(/late by (\d+)/.exec(log.join())?.[1]);
+    // On a real machine too, Go's monitor has to look twice, and sleeps for up to 10 ms each time.
+    t.true(microseconds <= 20_000, log.join('\n'));
+  },
+);
 
 needs(TRACER, 'python3').test('a socket blocks again when either call has cleared its flag', async (t) => {
   const { log } = await runProject(t, withClient('python3 app.py'), {
