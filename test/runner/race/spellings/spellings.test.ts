@@ -59,7 +59,11 @@ for (const { server, spelling, bugs } of process.env['SOAK']
         const wrong: string[] = [];
         for (const route of routes) {
           const only = route.endsWith('transfer') ? { route, crash: true } : { route, beside: route };
-          const { verdict, text } = await search(player, { only });
+          // Traffic that cannot be decoded is a gap, so a fixed twin passes only once that is accepted.
+          const hasGap = spelling === 'compressed' && route.includes('/fixed/');
+          if (hasGap) t.is((await search(player, { only })).verdict, 'undecided');
+          const accepted = new Set(hasGap ? ['skip db1'] : []);
+          const { verdict, text } = await search(player, { only, accepted });
           if (verdict !== (route.includes('/bug/') ? 'failed' : 'passed')) wrong.push(`${route}\n${text}`);
         }
         t.is(wrong.length, 0, wrong.join('\n'));
