@@ -20,6 +20,9 @@ workload: { kind: zipf, level: linearizable, clients: 5, keys: 4, operations: 50
 faults:
   - { at: 50, clock: { host: n2, drift: 26/25 } }
   - { at: 50, clock: { host: n3, drift: 24/25 } }
+  # Both clocks are right again at the heal, which would otherwise make one jump and the other run at half speed.
+  - { at: 775, clock: { host: n2, drift: 24/25 } }
+  - { at: 775, clock: { host: n3, drift: 26/25 } }
 heal: 1500
 converge: 3500
 expect: { staleness: holds, register: linearizable, acknowledged-writes: holds, convergence: holds, exact-replicas: holds, ring-agreement: holds }
