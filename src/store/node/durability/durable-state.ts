@@ -4,8 +4,8 @@ import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import { RESERVED_PREFIX } from '../../../base/model/reserved-keys.ts';
 import { compareVersion, type Version } from '../../../base/model/version.ts';
-import type { ProcessIdentity } from '../identity/identity-message.ts';
-import { fromProcessEntry, toProcessEntry } from '../identity/process-entry.ts';
+import { toProcessEntry } from '../identity/process-entry.ts';
+import { ProcessTable } from '../identity/process-table.ts';
 import type { LogEntry } from '../log-entry.ts';
 import type { Seat } from '../membership/seat.ts';
 import type { Epoch } from '../ownership/epoch.ts';
@@ -55,8 +55,7 @@ export class DurableState {
   readonly #purgeFloors = new Map<number, Version>();
   /** The peers that this node has helped recover from a damaged disk, with their incarnation at the time. */
   readonly relearnedIncarnations = new Map<NodeId, number>();
-  /** The latest process known to run as each node, including this one. */
-  readonly processes = new Map<NodeId, ProcessIdentity>();
+  readonly processes = new ProcessTable();
   /** The highest counter of any version or ballot ever logged, even if its record has since been deleted. */
   maxVersionCounter = 0;
   /** The estimated size on disk of all entries that were ever applied. */
@@ -104,7 +103,10 @@ export class DurableState {
   get entryCount(): number {
     let count = this.records.size + this.promises.size + this.hints.size + this.#purgeFloors.size;
     count +=
-      this.members.size + this.everSeenNodes.size + this.relearnedIncarnations.size + this.processes.size;
+      this.members.size +
+      this.everSeenNodes.size +
+      this.relearnedIncarnations.size +
+      this.processes.latest.size;
     count += this.changeRequests.size + this.lostEntryCount;
     // These take one entry each, if they are set.
     count += Number(this.epoch !== undefined) + Number(this.epochVote !== undefined);
@@ -119,6 +121,7 @@ export class DurableState {
   apply(entry: LogEntry): void {
     const entryBytes = sizeOfEntry(entry);
     this.appliedBytes += ENTRY_OVERHEAD_BYTES + entryBytes;
+    if (this.processes.apply(entry)) return;
     switch (entry.kind) {
       case 'put':
         this.#contentBytes += entryBytes;
@@ -150,13 +153,9 @@ export class DurableState {
         return;
       case 'hint':
         return this.hints.put(entry);
-      case 'hint-over': {
-        // Process identities are stored in this kind too, because version 0.1.0 would reject a new kind.
-        const process = fromProcessEntry(entry);
-        if (process !== undefined) this.processes.set(entry.owner, process);
-        else this.hints.remove(entry.owner, entry.key, entry.version);
+      case 'hint-over':
+        this.hints.remove(entry.owner, entry.key, entry.version);
         return;
-      }
       case 'lost':
         this.lostKeys.add(entry.key);
         this.#lostEntries.push(entry);
@@ -261,6 +260,8 @@ export class DurableState {
   toSnapshot(): Iterable<LogEntry> {
     const { epoch, epochVote: vote, abstainUpTo, maxVersionCounter: counter } = this;
     const entries: LogEntry[] = [
+      // At the end of a log, these would look like processes that have stored nothing.
+      ...Array.from(this.processes.latest, ([node, process]) => toProcessEntry(node, process)),
       // The order matters: `epoch` and `met` entries clear the purge floors, so `purge` entries follow them.
       ...this.#lostEntries,
       ...(epoch === undefined ? [] : [{ kind: 'epoch', epoch, anew: false } as const]),
@@ -275,7 +276,6 @@ export class DurableState {
         this.relearnedIncarnations,
         ([node, incarnation]): LogEntry => ({ kind: 'peer-relearned', node, incarnation }),
       ),
-      ...Array.from(this.processes, ([node, process]) => toProcessEntry(node, process)),
       ...Array.from(
         this.#purgeFloors,
         ([slice, floor]): LogEntry => ({ kind: 'purge', slice, floor, keys: [] }),

@@ -1,3 +1,4 @@
+import { must } from '../../../base/lib/assert.ts';
 import type { NodeId } from '../../../base/model/ids.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
@@ -8,15 +9,9 @@ import { createFirstEpoch, isSameCluster, presentAndFutureOwners } from '../owne
 import type { ClaimVerdict, IdentityMessage, ProcessIdentity } from './identity-message.ts';
 import { isSameProcess } from './identity-message.ts';
 import { toProcessEntry } from './process-entry.ts';
+import type { Predecessor } from './process-table.ts';
 
 type ClaimedMessage = Extract<IdentityMessage, { readonly kind: 'claimed' }>;
-
-/** What a claim says about the claimant's disk. */
-interface DiskState {
-  readonly predecessor: ProcessIdentity | undefined;
-  readonly isOutdated: boolean;
-  readonly logLength: number;
-}
 
 /**
  * A starting process's claim to the node ID on its disk. Claims keep two processes from running as the same
@@ -33,10 +28,10 @@ interface DiskState {
 export class Claim {
   readonly #options: NodeOptions;
   readonly #log: WriteAheadLog;
-  /** The previous process that used this disk, if the disk records one. */
-  readonly #predecessor: ProcessIdentity | undefined;
-  /** The length of the log at startup. */
-  readonly #initialLogLength: number;
+  /** The first is the last process that has stored something on this disk. The others have only started. */
+  readonly #predecessors: readonly Predecessor[];
+  /** For the owners that remember one of those others, which one. */
+  readonly #namedPredecessors = new Map<NodeId, Predecessor>();
   readonly #startedAt: Tick;
   /** The identity that this process claims. */
   #process: ProcessIdentity;
@@ -50,12 +45,11 @@ export class Claim {
     const { id, incarnation, founders = [], settings } = options;
     this.#options = options;
     this.#log = log;
-    this.#predecessor = log.state.processes.get(id);
-    this.#initialLogLength = log.durableLength;
+    this.#predecessors = log.state.processes.listPredecessors(id, log.durableLength);
     this.#startedAt = now;
     this.#process = {
       // The boot count in `options` may be behind what the log records, so stay above the predecessor's.
-      incarnation: Math.max(incarnation, (this.#predecessor?.incarnation ?? 0) + 1),
+      incarnation: Math.max(incarnation, (log.state.processes.latest.get(id)?.incarnation ?? 0) + 1),
       nonce: processNonce,
     };
     const isFounder = founders.some((founder) => founder.id === id);
@@ -91,15 +85,11 @@ export class Claim {
    * the epoch number, in order to learn of newer owners.
    */
   sendClaim(effects: Effects): void {
-    const disk = {
-      predecessor: this.#predecessor,
-      isOutdated: this.#isDiskOutdated,
-      logLength: this.#initialLogLength,
-    };
     for (const to of this.#registrars) {
       effects.send(to, { kind: 'epoch', number: this.#epoch?.number ?? 0 });
       if (this.#verdicts.get(to)?.verdict === 'granted') continue;
-      this.#sendClaimTo(to, disk, effects);
+      const predecessor = this.#namedPredecessors.get(to) ?? must(this.#predecessors[0], 'a predecessor');
+      this.#sendClaimTo(to, predecessor, this.#isDiskOutdated, effects);
     }
   }
 
@@ -109,14 +99,30 @@ export class Claim {
    */
   reportLogLength(effects: Effects): void {
     // This process is now the last one to have used the disk, so it names itself as the predecessor.
-    const disk = { predecessor: this.#process, isOutdated: false, logLength: this.#log.durableLength };
-    for (const to of this.#registrars) this.#sendClaimTo(to, disk, effects);
+    const self = { process: this.#process, logLength: this.#log.durableLength };
+    for (const to of this.#registrars) this.#sendClaimTo(to, self, /* isOutdated */ false, effects);
   }
 
   /** Adopts `epoch` if it is newer and belongs to this cluster. */
   updateEpoch(epoch: Epoch): void {
     const isNewer = epoch.number > (this.#epoch?.number ?? 0);
     if (isNewer && isSameCluster(epoch, this.#options.settings.cluster, this.#epoch)) this.#epoch = epoch;
+  }
+
+  /**
+   * Claims again if an owner has refused because it remembers an incarnation that has started on this disk after the
+   * named predecessor. Returns whether that is so. The refusal then says nothing about the disk.
+   */
+  namePredecessor(from: NodeId, { verdict, newestIncarnation }: ClaimedMessage, effects: Effects): boolean {
+    if (verdict !== 'outdated') return false;
+    const predecessor = this.#predecessors.find(
+      ({ process }, index) => index > 0 && process?.incarnation === newestIncarnation,
+    );
+    if (predecessor === undefined) return false;
+    if (this.#namedPredecessors.get(from) !== predecessor)
+      this.#sendClaimTo(from, predecessor, this.#isDiskOutdated, effects);
+    this.#namedPredecessors.set(from, predecessor);
+    return true;
   }
 
   /** Records an owner's reply. Returns whether it differs from that owner's previous verdict. */
@@ -189,7 +195,12 @@ export class Claim {
     return this.#options.introducers.filter((id) => id !== this.#options.id);
   }
 
-  #sendClaimTo(to: NodeId, { predecessor, isOutdated, logLength }: DiskState, effects: Effects): void {
+  #sendClaimTo(
+    to: NodeId,
+    { process: predecessor, logLength }: Predecessor,
+    isOutdated: boolean,
+    effects: Effects,
+  ): void {
     const message: IdentityMessage = {
       kind: 'claim',
       claimant: this.#process,

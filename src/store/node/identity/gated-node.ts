@@ -63,7 +63,7 @@ export class GatedNode {
 
   /** Returns whether the latest process that this node knows for `node` has this nonce. */
   knowsProcess(node: NodeId, nonce: number): boolean {
-    return this.#identity?.log.state.processes.get(node)?.nonce === nonce;
+    return this.#identity?.log.state.processes.latest.get(node)?.nonce === nonce;
   }
 
   /** Returns whether startup is blocked because another process is running as this node. */

@@ -19,13 +19,13 @@ export type IdentityMessage =
   | {
       readonly kind: 'claim';
       readonly claimant: ProcessIdentity;
-      /** The previous process that used this disk; absent if the disk records none. */
+      /** An earlier process on this disk, after which nothing was stored; absent if the disk was empty. */
       readonly predecessor?: ProcessIdentity;
       /** Set if the claimant knows that its disk is incomplete, and will recover from the other owners. */
       readonly relearns?: true;
       /**
-       * The number of entries ever appended to the log; until the grant, the count at startup. A lower count
-       * than the owner has heard before reveals an old copy of the disk.
+       * The number of entries ever appended to the log; until the grant, the count that the predecessor left.
+       * A lower count than the owner has heard before reveals an old copy of the disk.
        */
       readonly logLength: number;
     }
@@ -35,7 +35,10 @@ export type IdentityMessage =
       /** Echoed from the claim that this message answers. */
       readonly claimant: ProcessIdentity;
       readonly verdict: ClaimVerdict;
-      /** The newest incarnation of the node that the owner remembers. */
+      /**
+       * The newest incarnation of the node that the owner remembers. If the claim has named that one as its
+       * predecessor, this is the claimant's own instead, which shows that naming it again will not help.
+       */
       readonly newestIncarnation: number;
     };
 

@@ -24,21 +24,25 @@ export class Registrar {
 
   constructor(log: WriteAheadLog) {
     this.#log = log;
-    this.#knownProcesses = new Map(log.state.processes);
+    this.#knownProcesses = new Map(log.state.processes.latest);
   }
 
   /** Answers a claim. `isNodeUp` says whether the failure detector considers the claimed node to be up. */
   receive(from: NodeId, claim: ClaimMessage, isNodeUp: boolean, effects: Effects): void {
-    const { claimant, logLength } = claim;
+    const { claimant, predecessor, logLength } = claim;
     const verdict = this.#judge(from, claim, isNodeUp);
     if (verdict === 'granted') {
-      this.#logLengths.set(from, logLength);
       if (!isSameProcess(this.#knownProcesses.get(from), claimant)) {
+        this.#logLengths.delete(from);
         this.#knownProcesses.set(from, claimant);
         this.#log.append(toProcessEntry(from, claimant), effects);
       }
+      // Reports may overtake each other.
+      this.#logLengths.set(from, Math.max(logLength, this.#logLengths.get(from) ?? 0));
     }
-    const newestIncarnation = this.#knownProcesses.get(from)?.incarnation ?? 0;
+    const knownIncarnation = this.#knownProcesses.get(from)?.incarnation ?? 0;
+    const newestIncarnation =
+      predecessor?.incarnation === knownIncarnation ? claimant.incarnation : knownIncarnation;
     const reply: IdentityMessage = { kind: 'claimed', claimant, verdict, newestIncarnation };
     this.#log.sendWhenDurable({ to: from, message: reply }, effects);
   }

@@ -64,6 +64,14 @@ export class Process {
     return this.#take();
   }
 
+  /** Stores one entry, as a granted process does, and reports the length of its log. */
+  storeAndReport(): readonly Packet[] {
+    this.identity.log.append({ kind: 'counter', counter: 7 }, this.#effects);
+    this.sync();
+    this.identity.claim.reportLogLength(this.#effects);
+    return this.#take();
+  }
+
   /** Makes all appended entries durable. */
   sync(): readonly Packet[] {
     const letters = this.#take();
@@ -79,7 +87,7 @@ export class Process {
   }
 }
 
-/** The log of one of the owners of a ring, which was granted as incarnation 1. */
+/** The log of one of the owners of a ring, which was granted as incarnation 1 and has stored something. */
 export function logOf(owners: readonly number[], id: number): readonly LogEntry[] {
   const names = owners.map((owner) => toProcessEntry(nodeId(owner), { incarnation: 1, nonce: owner }));
   const epoch: LogEntry = { kind: 'epoch', epoch: epochOf(1, owners), anew: false };
@@ -87,5 +95,6 @@ export function logOf(owners: readonly number[], id: number): readonly LogEntry[
     epoch,
     ...names.filter((_, nth) => owners[nth] !== id),
     ...names.filter((_, nth) => owners[nth] === id),
+    { kind: 'counter', counter: 1 },
   ];
 }

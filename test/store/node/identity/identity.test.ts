@@ -61,6 +61,61 @@ test('a copy that was made while the node ran is recognised by the length of its
   t.true(outdated.identity.claim.isDiskOutdated);
 });
 
+/** Returns the log after starts of node 3 of which no owner has heard. */
+function afterUnheardStarts(log: readonly LogEntry[], count: number): readonly LogEntry[] {
+  if (count === 0) return log;
+  const process = new Process(3, 70 + count, log);
+  process.sync();
+  return afterUnheardStarts(process.log, count - 1);
+}
+
+for (const count of [1, 2, 5]) {
+  for (const [what, log] of older)
+    test(`${count} interrupted starts do not hide ${what}, even from owners that have restarted`, (t) => {
+      const owners = [owner(1), owner(2)];
+      settle(owner(3), owners);
+      const outdated = new Process(3, 99, afterUnheardStarts(log, count));
+      settle(
+        outdated,
+        owners.map(({ id, log: entries }) => new Process(id, 20 + id, entries)),
+      );
+      t.true(outdated.isGranted);
+      t.true(outdated.identity.claim.isDiskOutdated);
+    });
+
+  test(`${count} interrupted starts do not make up for one missing entry`, (t) => {
+    const owners = [owner(1), owner(2)];
+    const third = owner(3);
+    settle(third, owners);
+    const copy = [...third.log];
+    for (const packet of third.storeAndReport()) owners.find(({ id }) => id === packet.to)?.receive(packet);
+    const outdated = new Process(3, 99, afterUnheardStarts(copy, count));
+    settle(outdated, owners);
+    t.true(outdated.identity.claim.isDiskOutdated);
+  });
+}
+
+test('the newest disk never counts as outdated, whichever owners have heard of its earlier starts', (t) => {
+  fc.assert(
+    fc.property(fc.array(fc.tuple(fc.subarray([1, 2]), fc.boolean()), { maxLength: 6 }), (starts) => {
+      const owners = [owner(1), owner(2)];
+      let third = owner(3);
+      for (const [ids, stores] of starts) {
+        settle(
+          third,
+          owners.filter(({ id }) => ids.includes(id)),
+        );
+        if (stores && ids.length > 0) third.storeAndReport();
+        third = new Process(3, third.name + 1, third.log);
+      }
+      settle(third, owners);
+      t.true(third.isGranted);
+      t.is(third.identity.log.state.lostEntryCount, 0);
+    }),
+    { seed: 42, numRuns: 200 },
+  );
+});
+
 test('one dead owner of three delays a claim only for a time, and does not count as a grant', (t) => {
   const third = owner(3);
   settle(third, [owner(1)]);
