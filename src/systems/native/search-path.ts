@@ -7,6 +7,7 @@
 import {
   accessSync,
   constants,
+  existsSync,
   mkdtempSync,
   readdirSync,
   realpathSync,
@@ -63,6 +64,8 @@ export function createSearchPath(words: readonly string[], project: Project): Se
 }
 
 export function isExecutable(path: string): boolean {
+  // Most paths of a search are missing, and an exception costs a stack trace.
+  if (!existsSync(path)) return false;
   try {
     accessSync(path, constants.X_OK);
     return statSync(path).isFile();
@@ -82,7 +85,7 @@ function listSystemFolders(): readonly string[] {
 function normalize(folders: readonly string[]): readonly string[] {
   const resolve = (folder: string): readonly string[] => {
     try {
-      return folder === '' ? [] : [isAbsolute(folder) ? realpathSync(folder) : folder];
+      return folder === '' ? [] : [isAbsolute(folder) ? realpathSync.native(folder) : folder];
     } catch {
       return [];
     }

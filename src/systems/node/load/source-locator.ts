@@ -1,5 +1,6 @@
 import { SourceMap } from 'node:module';
 import { resolve } from 'node:path';
+import { Lru } from '../../../base/lib/lru.ts';
 import { BUNDLE_SUFFIX, type SourcePosition, type StackTranslator } from '../process/stack.ts';
 import type { BundledService } from './bundle.ts';
 
@@ -13,6 +14,9 @@ const BUNDLE_POSITION_PATTERN = /(?<=\(| at | at async )(?!async )([^()\n]*)\.se
 /** Matches the `file:line:column` at the end of any stack frame. */
 const FRAME_POSITION_PATTERN = /(?:\(| at (?:async )?)(([^()\n]*):\d+:\d+)\)?$/gm;
 
+/** Each timer of a service takes a stack trace, and nearly all of those are repeats. */
+const STACK_CACHE_LIMITS = { entries: 1000, bytes: 4_000_000 };
+
 interface ParsedMap {
   readonly map: SourceMap;
   readonly sources: ReadonlySet<string>;
@@ -21,6 +25,8 @@ interface ParsedMap {
 /** Maps the positions in stack traces of bundled services back to the original source files. */
 export class SourceLocator implements StackTranslator {
   readonly #bundles: Bundles;
+  readonly #translations = new Lru<string, string>(STACK_CACHE_LIMITS);
+  readonly #positions = new Lru<string, readonly string[]>(STACK_CACHE_LIMITS);
   #maps: ReadonlyMap<string, ParsedMap> | undefined;
 
   /** @param bundles by name, each with its source map as JSON */
@@ -30,12 +36,11 @@ export class SourceLocator implements StackTranslator {
 
   /** Rewrites the bundle positions in a stack trace to source positions, relative to the scenario. */
   translateStack(stack: string): string {
-    return stack.replace(
-      BUNDLE_POSITION_PATTERN,
-      (position, bundle: string, line: string, column: string) => {
+    return remember(this.#translations, stack, () =>
+      stack.replace(BUNDLE_POSITION_PATTERN, (position, bundle: string, line: string, column: string) => {
         const source = this.#findRelative(bundle, Number(line), Number(column));
         return source === undefined ? position : `${source.path}:${source.line}:${source.column}`;
-      },
+      }),
     );
   }
 
@@ -79,10 +84,12 @@ export class SourceLocator implements StackTranslator {
   /** Lists the error's stack positions that are in a service's source files, innermost first. */
   #listPositions(error: unknown): readonly string[] {
     const { stack = '' } = (error ?? {}) as Partial<Error>;
-    const maps = [...this.#parsedMaps.values()];
-    return [...this.translateStack(`${stack}`).matchAll(FRAME_POSITION_PATTERN)].flatMap(
-      ([, position = '', file = '']) => (maps.some(({ sources }) => sources.has(file)) ? [position] : []),
-    );
+    return remember(this.#positions, `${stack}`, () => {
+      const maps = [...this.#parsedMaps.values()];
+      return [...this.translateStack(`${stack}`).matchAll(FRAME_POSITION_PATTERN)].flatMap(
+        ([, position = '', file = '']) => (maps.some(({ sources }) => sources.has(file)) ? [position] : []),
+      );
+    });
   }
 
   /** Parses the source maps lazily, on first use. */
@@ -95,6 +102,14 @@ export class SourceLocator implements StackTranslator {
     );
     return this.#maps;
   }
+}
+
+function remember<Value>(cache: Lru<string, Value>, stack: string, compute: () => Value): Value {
+  const known = cache.use(stack);
+  if (known !== undefined) return known;
+  const value = compute();
+  cache.put(stack, value, stack.length);
+  return value;
 }
 
 function isUserCode(position: string): boolean {
