@@ -153,7 +153,8 @@ export class Search {
     const knownCount = this.#features.size + this.findings.size;
     for (const feature of features) this.#features.add(feature);
     for (const doubt of doubts) if (this.doubts.size < MAX_DOUBTS) this.doubts.add(doubt);
-    if (result.failures.length === 0)
+    // A checker of a cluster that has seen something only without faults has not been put to the test.
+    if (result.failures.length === 0 && trial.rounds?.kind !== 'calm')
       this.#unreached = (this.#unreached ?? unreached).filter((goal) => unreached.includes(goal));
     for (const failure of failures) {
       const finding = this.findings.get(failure.key) ?? {

@@ -3,8 +3,10 @@ import { dirname } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
+import { exploreRounds } from '../../../src/runner/explore/rounds/explore-rounds.ts';
 import { Nemesis } from '../../../src/runner/explore/rounds/nemesis.ts';
 import { type Tactics, withRoundsPlan } from '../../../src/runner/explore/rounds/plan.ts';
+import type { Trial } from '../../../src/runner/explore/trial.ts';
 import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
 import { runApplication, temporaryFolder } from '../../cli/application.ts';
@@ -34,10 +36,10 @@ const withRounds = (swarm = '', load = '') => `services: { db: { file: store.js,
 workload: { adapter: client.js, ${load} }
 swarm: { rounds: 1, failover: 500, ${swarm} }`;
 
-async function improvise(t: ExecutionContext, text: string) {
+async function improvise(t: ExecutionContext, text: string, tactics = TACTICS) {
   const base = loadCluster(t, text).build(1);
-  const scenario = withRoundsPlan(base, { kind: 'aimed', tactics: TACTICS });
-  const nemesis = new Nemesis(scenario, TACTICS);
+  const scenario = withRoundsPlan(base, { kind: 'aimed', tactics });
+  const nemesis = new Nemesis(scenario, tactics);
   const { digest } = await runInMacrotask(() =>
     simulate(
       scenario,
@@ -147,4 +149,29 @@ test('aimed faults begin after those that the file lists', async (t) => {
     `${withRounds('majority: true')}\nfaults: [{ at: 100, crash: db2, until: 2000 }]`,
   );
   t.is(faults[0]?.at, 4000);
+});
+
+test('a host that is cut off is asked for a key that has just been written', async (t) => {
+  const { faults, probes } = await improvise(t, withRounds(), { ...TACTICS, reads: 0 });
+  const reads = probes.filter((act) => act.kind === 'request' && act.operation.kind === 'read');
+  t.true(reads.length > 0);
+  for (const read of reads)
+    t.true(
+      faults.some(
+        ({ host, at, until }) => 'by' in read && host === read.by && at <= read.at && read.at <= until,
+      ),
+    );
+});
+
+test('a checker that sees something only in the run without faults leaves the search undecided', async (t) => {
+  const run = async ({ rounds }: Trial) =>
+    ({
+      failures: [],
+      features: [],
+      doubts: [],
+      unreached: rounds?.kind === 'calm' ? [] : ['register'],
+    }) as never;
+  const options = { seed: 1, runners: [run], patience: 0, isOutOfBudget: (count: number) => count >= 3 };
+  const { doubts } = await exploreRounds(options, { kinds: ['stall'] } as never);
+  t.deepEqual(doubts, ['no run reached register']);
 });

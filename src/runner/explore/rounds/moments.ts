@@ -23,6 +23,8 @@ export interface Moment {
   readonly situation: string;
 }
 
+export const ACKNOWLEDGEMENT = 'acknowledges a write';
+
 /** The share of the failover time that must have passed since the last moment of a kind. Heartbeats come more often. */
 const QUIET_SHARE = 0.3;
 const MAX_LINE_LENGTH = 160;
@@ -89,7 +91,7 @@ export class MomentWatch implements SocketObserver {
   addEvent(event: RareEvent): void {
     if (event.kind === 'requested' && event.operation.kind !== 'read') this.#openWrites.add(event.request);
     if (event.kind === 'replied' && this.#openWrites.delete(event.request) && event.outcome.kind === 'ok')
-      this.#add(hostNumber(findServer(event) ?? event.node, this.#hostCount), 'acknowledges a write');
+      this.#add(hostNumber(findServer(event) ?? event.node, this.#hostCount), ACKNOWLEDGEMENT);
     if (event.kind === 'noted' && event.note.kind === 'said')
       this.#add(
         hostNumber(event.node, this.#hostCount),

@@ -7,12 +7,13 @@ import { must } from '../../../base/lib/assert.ts';
 import { Dice, openStream } from '../../../base/lib/random.ts';
 import type { Act } from '../../../sim/scenario/act.ts';
 import type { HostGroup, RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
+import { RECOVERY_FAILOVERS } from '../../../sim/scenario/rounds/limits.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import type { Moment } from './moments.ts';
-import { MomentWatch } from './moments.ts';
+import { ACKNOWLEDGEMENT, MomentWatch } from './moments.ts';
 import type { Tactics } from './plan.ts';
-import { findQuietTick, RECOVERY_FAILOVERS } from './plan.ts';
+import { findQuietTick } from './plan.ts';
 import { Prober } from './prober.ts';
 import type { TimedFault } from './timed-fault.ts';
 import { MAX_FAULTS, SWARM_KIND_BY_EFFECT, toActs } from './timed-fault.ts';
@@ -75,10 +76,18 @@ export class Nemesis {
       if (this.#drawPercent(reads)) this.prober.read(this.#tick, moment.host);
       if (this.#drawPercent(writes)) this.prober.write(this.#tick, moment.host);
     }
+    if (moments.some(({ label }) => label === ACKNOWLEDGEMENT)) this.#readAtAbsentHosts();
     const isAim = ({ label, situation }: Moment): boolean =>
       aims.length === 0 || aims.includes(label) || aims.includes(situation);
     const cause = moments.find((moment) => isAim(moment) && this.#drawPercent(answerPercent));
     if (cause !== undefined || this.#tick >= this.#dueTick) this.#changeFaults(cause);
+  }
+
+  /** A host that is cut off or paused has no rare moments, and is the most likely to have missed the latest write. */
+  #readAtAbsentHosts(): void {
+    for (const { effect, host, until } of this.faults)
+      if (until > this.#tick && effect !== 'crash' && effect !== 'kill')
+        this.prober.read(this.#tick, host, 1);
   }
 
   /** Ending the earlier faults brings back hosts with old state just when another host goes. */

@@ -4,6 +4,7 @@ import { must } from '../../../base/lib/assert.ts';
 import type { Act } from '../../../sim/scenario/act.ts';
 import { HEAL_ACT_NUMBER } from '../../../sim/scenario/expand/acts.ts';
 import { FIRST_SWARM_ACT_NUMBER } from '../../../sim/scenario/expand/expansion.ts';
+import { RECOVERY_FAILOVERS } from '../../../sim/scenario/rounds/limits.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { extendLoad } from '../../../sim/scenario/workload.ts';
 import { sortActs } from '../../shrink/act-groups.ts';
@@ -38,9 +39,6 @@ export type RoundsPlan =
 
 /** The lengths of the load, in failover times. The first and the last of them have no faults. */
 const FAILOVERS = { calm: 3, aimed: 14, played: 14 };
-
-/** With `majority: true`, a host counts as failed for so many failover times after its fault, as in plain rounds. */
-export const RECOVERY_FAILOVERS = 3;
 
 function listOwnActs({ acts }: Scenario): readonly Act[] {
   return acts.filter(({ number }) => number < FIRST_SWARM_ACT_NUMBER && number !== HEAL_ACT_NUMBER);

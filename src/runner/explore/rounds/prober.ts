@@ -62,8 +62,8 @@ export class Prober {
     );
   }
 
-  read(at: number, host: number): void {
-    const keys = this.#writtenKeys.slice(-this.#dice.pick(KEY_COUNTS));
+  read(at: number, host: number, keyCount = this.#dice.pick(KEY_COUNTS)): void {
+    const keys = this.#writtenKeys.slice(-keyCount);
     if (keys.length > 0) this.#send(at, host, { kind: 'read', key: this.#dice.pick(keys) });
   }
 

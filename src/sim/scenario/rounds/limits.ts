@@ -1,5 +1,8 @@
 import type { SwarmKind } from '../swarm/kinds.ts';
 
+/** A host counts as recovered so many failover times after its fault has ended. */
+export const RECOVERY_FAILOVERS = 3;
+
 /** Hosts among which a majority is counted. */
 export interface HostGroup {
   readonly hosts: readonly number[];

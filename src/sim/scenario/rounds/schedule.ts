@@ -1,4 +1,5 @@
 /** Decides what each round does, and when. Lengths are multiples of the failover time. */
+
 import { must } from '../../../base/lib/assert.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
 import type { FaultEntry } from '../faults/entry-types.ts';
@@ -10,6 +11,7 @@ import {
   type RoundContext,
   type RoundTarget,
 } from './faults.ts';
+import { RECOVERY_FAILOVERS } from './limits.ts';
 
 export interface RoundTiming {
   readonly startTick: number;
@@ -69,7 +71,7 @@ export function drawRounds(
       DESTRUCTIVE_KINDS.some((name) => name === kind || name === previous?.kind);
     const earliest =
       (previous?.until ?? startTick) +
-      drawTicks('rest', needsRest ? [index === 0 ? 1 : 3] : [0.1, 0.5, 2, 2, 2]);
+      drawTicks('rest', needsRest ? [index === 0 ? 1 : RECOVERY_FAILOVERS] : [0.1, 0.5, 2, 2, 2]);
     const requestTick = startTick + Math.ceil((earliest - startTick) / intervalTicks) * intervalTicks;
     // A disk stalls while it is idle: a sync that is caught midway would hold up the next writes.
     const at =
