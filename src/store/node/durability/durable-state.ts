@@ -4,7 +4,6 @@ import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import { RESERVED_PREFIX } from '../../../base/model/reserved-keys.ts';
 import { compareVersion, type Version } from '../../../base/model/version.ts';
-import { toProcessEntry } from '../identity/process-entry.ts';
 import { ProcessTable } from '../identity/process-table.ts';
 import type { LogEntry } from '../log-entry.ts';
 import type { Seat } from '../membership/seat.ts';
@@ -106,7 +105,7 @@ export class DurableState {
       this.members.size +
       this.everSeenNodes.size +
       this.relearnedIncarnations.size +
-      this.processes.latest.size;
+      this.processes.entryCount;
     count += this.changeRequests.size + this.lostEntryCount;
     // These take one entry each, if they are set.
     count += Number(this.epoch !== undefined) + Number(this.epochVote !== undefined);
@@ -259,9 +258,10 @@ export class DurableState {
    */
   toSnapshot(): Iterable<LogEntry> {
     const { epoch, epochVote: vote, abstainUpTo, maxVersionCounter: counter } = this;
+    const { head, tail } = this.processes.toEntries();
     const entries: LogEntry[] = [
       // At the end of a log, these would look like processes that have stored nothing.
-      ...Array.from(this.processes.latest, ([node, process]) => toProcessEntry(node, process)),
+      ...head,
       // The order matters: `epoch` and `met` entries clear the purge floors, so `purge` entries follow them.
       ...this.#lostEntries,
       ...(epoch === undefined ? [] : [{ kind: 'epoch', epoch, anew: false } as const]),
@@ -302,6 +302,7 @@ export class DurableState {
           if (record !== undefined) yield { kind: 'put', record };
         }
         if (counter > 0) yield { kind: 'counter', counter };
+        yield* tail;
       },
     };
   }

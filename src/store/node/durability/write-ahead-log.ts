@@ -185,7 +185,6 @@ export class WriteAheadLog {
   #snapshotIfLong(effects: Effects): void {
     const { snapshotAfterEntries, snapshotAfterBytes, snapshotGrowth } = this.#settings;
     if (snapshotAfterEntries === 0 || this.#snapshotInProgress !== undefined) return;
-    if (this.state.processes.hasTail) return;
     const { entryCount, bytes, appliedBytes } = this.state;
     const hasManyEntries = this.#entryCount > Math.max(snapshotAfterEntries, snapshotGrowth * entryCount);
     const hasManyBytes = appliedBytes - this.#freedBytes > BYTES_GROWTH * bytes + snapshotAfterBytes;

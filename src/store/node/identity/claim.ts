@@ -31,7 +31,7 @@ export class Claim {
   /** The first is the last process that has stored something on this disk. The others have only started. */
   readonly #predecessors: readonly Predecessor[];
   /** For the owners that remember one of those others, which one. */
-  readonly #namedPredecessors = new Map<NodeId, Predecessor>();
+  readonly #namedPredecessors = new Map<NodeId, Predecessor & { readonly namedAt: Tick }>();
   readonly #startedAt: Tick;
   /** The identity that this process claims. */
   #process: ProcessIdentity;
@@ -113,15 +113,24 @@ export class Claim {
    * Claims again if an owner has refused because it remembers an incarnation that has started on this disk after the
    * named predecessor. Returns whether that is so. The refusal then says nothing about the disk.
    */
-  namePredecessor(from: NodeId, { verdict, newestIncarnation }: ClaimedMessage, effects: Effects): boolean {
-    if (verdict !== 'outdated') return false;
+  namePredecessor(
+    from: NodeId,
+    { claimant, verdict, newestIncarnation }: ClaimedMessage,
+    now: Tick,
+    effects: Effects,
+  ): boolean {
+    if (verdict !== 'outdated' || !isSameProcess(this.#process, claimant)) return false;
     const predecessor = this.#predecessors.find(
       ({ process }, index) => index > 0 && process?.incarnation === newestIncarnation,
     );
     if (predecessor === undefined) return false;
-    if (this.#namedPredecessors.get(from) !== predecessor)
-      this.#sendClaimTo(from, predecessor, this.#isDiskOutdated, effects);
-    this.#namedPredecessors.set(from, predecessor);
+    if (this.#verdicts.get(from)?.verdict === 'granted') return true;
+    const named = this.#namedPredecessors.get(from);
+    // At first, this may be a late reply to the earlier claim. But version 0.4.0 refuses the new one in the same words.
+    if (named !== undefined && named.process === predecessor.process)
+      return now - named.namedAt < this.#options.settings.suspectAfterTicks;
+    this.#namedPredecessors.set(from, { ...predecessor, namedAt: now });
+    this.#sendClaimTo(from, predecessor, this.#isDiskOutdated, effects);
     return true;
   }
 
@@ -171,8 +180,14 @@ export class Claim {
     return (
       hasWaited &&
       2 * (grantCount + ownVotes) > owners.length &&
-      !otherOwners.some((id) => this.#isRefusedBy(id, now))
+      !otherOwners.some((id) => this.#isRefusedBy(id, now) || this.#awaitsSecondVerdict(id, now))
     );
+  }
+
+  /** The wait is longer than the time for which `namePredecessor` ignores refusals. It ends, since the owner may die. */
+  #awaitsSecondVerdict(id: NodeId, now: Tick): boolean {
+    const namedAt = this.#namedPredecessors.get(id)?.namedAt ?? -Infinity;
+    return !this.#verdicts.has(id) && now - namedAt < 2 * this.#options.settings.suspectAfterTicks;
   }
 
   /** A refusal expires after a while, because the other process may have died. */

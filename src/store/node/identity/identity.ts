@@ -37,7 +37,7 @@ export class Identity {
   receive(from: NodeId, message: IdentityMessage, isSenderUp: boolean, now: Tick, effects: Effects): void {
     if (message.kind === 'claim') return this.#registrar.receive(from, message, isSenderUp, effects);
     const { verdict, newestIncarnation } = message;
-    if (this.claim.namePredecessor(from, message, effects)) return;
+    if (this.claim.namePredecessor(from, message, now, effects)) return;
     const isNewVerdict = this.claim.receive(from, message, now);
     if (!isNewVerdict || verdict === 'granted') return;
     effects.note({ kind: 'claim-refused', by: from, because: verdict });

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../base/model/ids.ts';
 import type { LogEntry } from '../log-entry.ts';
 import type { ProcessIdentity } from './identity-message.ts';
-import { fromProcessEntry } from './process-entry.ts';
+import { fromProcessEntry, toProcessEntry } from './process-entry.ts';
 
 /** An earlier process on a disk, and the length of the log when it ended. An empty disk has had no process. */
 export interface Predecessor {
@@ -13,21 +13,38 @@ export interface Predecessor {
 export class ProcessTable {
   readonly latest = new Map<NodeId, ProcessIdentity>();
   /** The entries at the end of the log that only name a process, each with the process that it has replaced. */
-  #tail: { readonly node: NodeId; readonly replaced: ProcessIdentity | undefined }[] = [];
+  #tail: {
+    readonly entry: LogEntry;
+    readonly node: NodeId;
+    readonly replaced: ProcessIdentity | undefined;
+  }[] = [];
 
-  /** Whether a snapshot would forget some of what `listPredecessors` returns. */
-  get hasTail(): boolean {
-    return this.#tail.length > 0;
+  /** The number of entries that `toEntries` returns. */
+  get entryCount(): number {
+    return this.#tail.reduce(
+      (count, { replaced }) => count + Number(replaced !== undefined),
+      this.latest.size,
+    );
+  }
+
+  /** Returns the entries with which a snapshot must begin and end, to give the same table. */
+  toEntries(): { readonly head: readonly LogEntry[]; readonly tail: readonly LogEntry[] } {
+    const earlier = new Map<NodeId, ProcessIdentity | undefined>(this.latest);
+    for (const { node, replaced } of [...this.#tail].reverse()) earlier.set(node, replaced);
+    return {
+      head: [...earlier].flatMap(([node, process]) => (process ? [toProcessEntry(node, process)] : [])),
+      tail: this.#tail.map(({ entry }) => entry),
+    };
   }
 
   /** Call this for every entry of the log. Returns whether the entry names a process. */
   apply(entry: LogEntry): boolean {
     const process = entry.kind === 'hint-over' ? fromProcessEntry(entry) : undefined;
     if (entry.kind !== 'hint-over' || process === undefined) {
-      if (this.hasTail) this.#tail = [];
+      if (this.#tail.length > 0) this.#tail = [];
       return false;
     }
-    this.#tail.push({ node: entry.owner, replaced: this.latest.get(entry.owner) });
+    this.#tail.push({ entry, node: entry.owner, replaced: this.latest.get(entry.owner) });
     this.latest.set(entry.owner, process);
     return true;
   }

@@ -63,8 +63,8 @@ export class JsonFileEngine implements Engine {
   }
 
   async write(firstIndex: number, entries: readonly LogEntry[]): Promise<void> {
-    // A retried write applies its entries a second time, which is harmless: they are idempotent.
-    for (const entry of entries) this.#state.apply(entry);
+    // A retried write begins with entries that are applied already.
+    for (const entry of entries.slice(Math.max(0, this.#nextIndex - firstIndex))) this.#state.apply(entry);
     this.#nextIndex = firstIndex + entries.length;
     await replaceFile(this.#path, this.#serialize());
   }
@@ -107,7 +107,11 @@ export class JsonFileEngine implements Engine {
     const puts = Object.entries(file.keys).map(
       ([keyText, jsonRecord]): LogEntry => ({ kind: 'put', record: fromJsonRecord(keyText, jsonRecord) }),
     );
-    return { nextIndex: file.nextIndex, entries: [...file.rest.map(fromJsonEntry), ...puts] };
+    const rest = file.rest.map(fromJsonEntry);
+    // As in a snapshot, the records come before the counter. What follows that must stay at the end.
+    const counterIndex = rest.findIndex(({ kind }) => kind === 'counter');
+    const tail = counterIndex === -1 ? [] : rest.splice(counterIndex);
+    return { nextIndex: file.nextIndex, entries: [...rest, ...puts, ...tail] };
   }
 }
 

@@ -116,6 +116,45 @@ test('the newest disk never counts as outdated, whichever owners have heard of i
   );
 });
 
+test('a snapshot keeps the starts that have stored nothing', (t) => {
+  const log = afterUnheardStarts(logOf(RING, 3), 2);
+  const { id, identity } = new Process(3, 99, log);
+  const { state } = new Process(3, 99, identity.log.state.toEntries()).identity.log;
+  t.deepEqual(
+    state.processes
+      .listPredecessors(id, log.length)
+      .map(({ process, logLength }) => [process?.incarnation, logLength]),
+    [
+      [1, 5],
+      [2, 6],
+      [3, 7],
+    ],
+  );
+});
+
+test('a refusal of an earlier process is ignored, and one that an owner keeps repeating counts', (t) => {
+  const third = new Process(3, 99, afterUnheardStarts(logOf(RING, 3), 1));
+  third.sync();
+  const refuse = (incarnation: number, nonce: number) =>
+    third.receive({
+      from: owner(1),
+      to: third.id,
+      message: {
+        kind: 'claimed',
+        claimant: { incarnation, nonce },
+        verdict: 'outdated',
+        newestIncarnation: 2,
+      },
+    });
+  t.deepEqual(refuse(2, 71), []);
+  t.like(refuse(3, 99)[0], { message: { predecessor: { incarnation: 2, nonce: 71 } } });
+  refuse(3, 99);
+  t.false(third.identity.claim.isDiskOutdated);
+  third.now = addTicks(third.now, ticks(DRILL.suspectAfterTicks));
+  refuse(3, 99);
+  t.true(third.identity.claim.isDiskOutdated);
+});
+
 test('one dead owner of three delays a claim only for a time, and does not count as a grant', (t) => {
   const third = owner(3);
   settle(third, [owner(1)]);
