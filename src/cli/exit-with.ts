@@ -2,8 +2,7 @@ import { EXIT, type ExitStatus } from '../base/os/exit-status.ts';
 import { applicationCommand } from '../base/os/home.ts';
 import { quote } from '../base/os/quote.ts';
 import { isSystemError } from '../base/os/system-error.ts';
-import { UserError } from '../base/os/user-error.ts';
-import { InternalError, isUserError } from '../runner/open/internal-error.ts';
+import { getErrorStatus, InternalError, isUserError } from '../runner/open/internal-error.ts';
 import { maskCredentials } from './credentials.ts';
 import { err } from './output.ts';
 
@@ -25,7 +24,7 @@ export function exitWith(command: Promise<ExitStatus>, args: readonly string[]):
 function printError(error: unknown, args: readonly string[]): ExitStatus {
   if (isUserError(error)) {
     err.line(error.message);
-    return error instanceof UserError ? error.status : EXIT.badInput;
+    return getErrorStatus(error);
   }
   const internalError = error instanceof InternalError ? error : undefined;
   const cause = internalError === undefined ? error : internalError.cause;

@@ -1,7 +1,9 @@
+import { EXIT } from '../../base/os/exit-status.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { UserError } from '../../base/os/user-error.ts';
 import { ScenarioError } from '../../sim/scenario/scenario-error.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
+import { TracerError } from '../../systems/sandbox/tracer-error.ts';
 
 /** Wraps an unexpected error, which indicates a bug in Orrery, with the command that reproduces it. */
 export class InternalError extends Error {
@@ -33,6 +35,14 @@ export function runGuarded<T>(command: string, simulate: () => T): Promise<T> {
 }
 
 /** Whether the user can fix the error, in which case its message is printed without a stack trace. */
-export function isUserError(error: unknown): error is UserError | ScenarioError | CustomProtocolError {
-  return error instanceof UserError || error instanceof ScenarioError || error instanceof CustomProtocolError;
+export function isUserError(
+  error: unknown,
+): error is UserError | ScenarioError | CustomProtocolError | TracerError {
+  return [UserError, ScenarioError, CustomProtocolError, TracerError].some((type) => error instanceof type);
+}
+
+/** Returns the exit status for an error that the user can fix. */
+export function getErrorStatus(error: Error): UserError['status'] {
+  if (error instanceof UserError) return error.status;
+  return error instanceof TracerError ? EXIT.undecided : EXIT.badInput;
 }

@@ -2,9 +2,8 @@
 
 import { setMaxListeners } from 'node:events';
 import { must } from '../../base/lib/assert.ts';
-import { EXIT } from '../../base/os/exit-status.ts';
 import { UserError } from '../../base/os/user-error.ts';
-import { isUserError } from '../open/internal-error.ts';
+import { getErrorStatus, isUserError } from '../open/internal-error.ts';
 import { loadTestcase, prepareTestcase } from '../open/load.ts';
 import type { Testcase, TestcaseText } from '../open/testcase.ts';
 import { createLocalExecutor } from '../race/executors.ts';
@@ -86,7 +85,7 @@ export async function handleTaskRequest({ start, task }: TaskRequest): Promise<T
   } catch (error) {
     if (!isUserError(error)) throw error;
     return {
-      error: { status: error instanceof UserError ? error.status : EXIT.badInput, message: error.message },
+      error: { status: getErrorStatus(error), message: error.message },
     };
   }
 }

@@ -8,6 +8,7 @@ import type { TcpSocket } from '../../sim/kernel/tcp-socket.ts';
 import type { Listener } from '../../sim/kernel/tcp-stack.ts';
 import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
 import { ProcessEndError } from '../sandbox/custom-protocol-error.ts';
+import { TracerError } from '../sandbox/tracer-error.ts';
 import { type CommandDisk, getCommandDisk } from './command-disk.ts';
 import { FileCalls } from './file-calls.ts';
 import { parseStack } from './origins/origin-reports.ts';
@@ -197,6 +198,7 @@ export class CommandProcess implements RunningProgram {
 
   #handleEnd(end: ProgramEnd): void {
     this.#log.end();
+    if (end.kind === 'tracer') throw new TracerError(this.#kernel.hostName, end.text);
     if (this.#onProbeEnd !== undefined)
       return this.#onProbeEnd(isCleanExit(end) ? undefined : `${end.text} ${this.#log.lastLine}`.trim());
     const signal = this.#lastSignal;

@@ -8,6 +8,8 @@ export type ProgramEnd = { readonly text: string } & (
   | { readonly kind: 'signal'; readonly signal: number }
   /** `field` is the one of a service's `limits` that raises the limit. */
   | { readonly kind: 'limit'; readonly field: 'memoryMb' | 'cpuSeconds' }
+  /** The tracer or the real machine has failed, which says nothing about the program. */
+  | { readonly kind: 'tracer' }
   | { readonly kind: 'other' }
 );
 
@@ -26,6 +28,14 @@ export function toProgramEnd(reply: TracerReply, plan: ProgramPlan): ProgramEnd 
       return { kind: 'limit', field: 'memoryMb', text };
     case 'time-limit':
       return { kind: 'limit', field: 'cpuSeconds', text };
+    case 'tracer-failed':
+    case 'tracer-crashed':
+    case 'fork-failed':
+    case 'copy-failed':
+    case 'open-failed':
+    case 'memory-file-failed':
+    case 'network-failed':
+      return { kind: 'tracer', text };
     default:
       return { kind: 'other', text };
   }

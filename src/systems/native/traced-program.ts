@@ -40,7 +40,7 @@ export class TracedProgram {
       this.#tracer = startTracer(tracerPath, plan);
     } catch (error) {
       this.#endReason = {
-        kind: 'other',
+        kind: 'tracer',
         text: `it could not be traced: ${error instanceof Error ? error.message : error}`,
       };
     }

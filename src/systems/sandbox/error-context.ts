@@ -1,8 +1,10 @@
 /** Turns what a user's code has thrown into an error that says where and when that happened. */
+
 import { InvariantError } from '../../base/lib/assert.ts';
 import type { LoadedCode } from '../../sim/scenario/protocol-program.ts';
 import { CustomProtocolError, type ErrorOrigin, ProcessEndError } from './custom-protocol-error.ts';
 import { formatValue } from './globals/format-value.ts';
+import { TracerError } from './tracer-error.ts';
 
 const MAX_FRAMES = 6;
 const MAX_CAUSES = 4;
@@ -38,8 +40,8 @@ export function addErrorContext(
   origin: ErrorOrigin,
   lines: readonly string[] = [],
 ): Error {
-  // A bug in the simulator must not be blamed on the user's code.
-  if (error instanceof InvariantError) return error;
+  // A failure of the simulator must not be blamed on the user's code.
+  if (error instanceof InvariantError || error instanceof TracerError) return error;
   const innerErrors = listInnerErrors(error);
   const location = [error, ...innerErrors].map(code.locateError).find((text) => text !== '');
   const locationText = location === undefined ? '' : ` (${location})`;

@@ -76,8 +76,10 @@ int main(int argc, char **argv) {
   signal(SIGPIPE, SIG_IGN);
   // Under `ulimit -f`, a write then fails with an error that the tracer can report.
   signal(SIGXFSZ, SIG_IGN);
-  // Have the kernel reap the tracers.
+  // Have the kernel reap the tracers, and the processes that they leave behind. The first process of a container may
+  // not do that, and a search would then use up all process IDs.
   signal(SIGCHLD, SIG_IGN);
+  prctl(PR_SET_CHILD_SUBREAPER, 1);
   int requests[2], replies[2];
   if (pipe2(requests, O_CLOEXEC) != 0 || pipe2(replies, O_CLOEXEC) != 0) return 1;
   use_pipes(requests[0], replies[1]);

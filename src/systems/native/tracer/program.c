@@ -98,7 +98,7 @@ static void start_program(char **command) {
   pid_t parent = getpid();
   if (pipe2(gate, O_CLOEXEC) != 0 || pipe2(exec_error_pipe, O_CLOEXEC | O_NONBLOCK) != 0) end_program("start-failed", errno);
   pid_t child = fork();
-  if (child < 0) end_program("start-failed", errno);
+  if (child < 0) end_program("fork-failed", errno);
   if (child == 0) {
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     // The tracer may have died before the line above took effect.

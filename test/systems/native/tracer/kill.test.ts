@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { draw, openStream, scale } from '../../../../src/base/lib/random.ts';
 import { IS_SOAK } from '../../../soak.ts';
+import { startTraced } from './record-program.ts';
 import { traced } from './traced.ts';
 
 const KILLS = IS_SOAK ? 100 : 24;
@@ -46,3 +47,15 @@ traced(
     t.true(sawPrograms >= KILLS / 4, `only ${sawPrograms} kills met programs`);
   },
 );
+
+traced('an orphan is not left to the first process, which may never reap it', 'sh -c true', (t) => {
+  const mark = `${process.pid}-orphan`;
+  const program = startTraced(['sh', '-c', '(sleep 9 &); exec sleep 9'], { mark });
+  t.teardown(() => program.kill());
+  program.run(0);
+  program.run(1e9);
+  const isOurs = (pid: number): boolean =>
+    pid === process.pid ||
+    (pid > 1 && isOurs(Number(/PPid:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1])));
+  t.deepEqual(processesWith(mark).map(Number).map(isOurs), [true, true]);
+});

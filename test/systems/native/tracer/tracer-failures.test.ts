@@ -1,8 +1,8 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { temporaryFolder } from '../../../cli/application.ts';
+import { application, temporaryFolder } from '../../../cli/application.ts';
 import { tracer } from './record-program.ts';
 import { traced } from './traced.ts';
 
@@ -28,3 +28,13 @@ for (const { lack, ulimit, inputBytes, ended } of FAILURES)
     writeFileSync(limited, `#!/bin/sh\nulimit ${ulimit}\nexec '${tracer}' "$@"\n`, { mode: 0o755 });
     t.is(`${execFileSync(process.execPath, [script, limited, `${inputBytes}`])}`, ended);
   });
+
+traced('a search whose tracer fails has no verdict, even if the service may end', 'sh -c true', (t) => {
+  const cwd = temporaryFolder(t);
+  writeFileSync(join(cwd, 'tracer'), `#!/bin/sh\nulimit -f 1\nexec '${tracer}' "$@"\n`, { mode: 0o755 });
+  writeFileSync(join(cwd, 'run.yaml'), 'services: { db: { command: sleep 1 } }\nonError: crash');
+  const env = { ...process.env, ORRERY_TRACER: join(cwd, 'tracer') };
+  const { status, stderr } = spawnSync(application, ['explore', 'run.yaml'], { cwd, env, encoding: 'utf8' });
+  t.is(status, 2, stderr);
+  t.regex(stderr, /db1 could not be run, so there is no verdict/);
+});
