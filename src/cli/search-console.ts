@@ -54,7 +54,8 @@ export class SearchConsole {
   async attend<Result>(search: () => Promise<Result>, logIntervalMs?: number): Promise<Result> {
     const intervalMs = this.#isTerminal ? TERMINAL_INTERVAL_MS : logIntervalMs;
     if (intervalMs !== undefined) this.#timer = setInterval(() => this.#printProgress(), intervalMs).unref();
-    process.once('SIGINT', this.#stop).once('SIGTERM', this.#stop);
+    // `timeout` sends its signal twice: to the process, and to its group.
+    process.once('SIGINT', this.#stop).on('SIGTERM', this.#stop);
     try {
       return await search();
     } finally {
@@ -62,10 +63,11 @@ export class SearchConsole {
     }
   }
 
-  /** Ends the progress, and lets signals kill the process again. */
+  /** Ends the progress, and lets signals kill the process again, unless it is already stopping. */
   release(): void {
     clearInterval(this.#timer);
-    process.off('SIGINT', this.#stop).off('SIGTERM', this.#stop);
+    process.off('SIGINT', this.#stop);
+    if (!this.#controller.signal.aborted) process.off('SIGTERM', this.#stop);
     this.print([]);
     this.#formatProgress = undefined;
   }

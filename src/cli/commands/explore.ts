@@ -49,6 +49,7 @@ export const exploreCommand = defineCommand({
       .epilogue(
         formatExamples(
           ['explore orrery.yaml', 'break each kind of message of the services in turn'],
+          ['explore cluster.yaml', 'with swarm.rounds: aim faults at elections and other rare moments'],
           ['explore lock.yaml', 'try all runs with at most two packets out of order'],
           ['explore lock.yaml --deviations 3 --late 20', 'try three, each at most 20 ticks late'],
         ),

@@ -14,6 +14,9 @@ import { choosePaint } from '../paint.ts';
 import { EXIT_BY_SEARCH_VERDICT, SearchConsole, type SearchFlags } from '../search-console.ts';
 import { withQueue } from '../sweep/search-queue.ts';
 
+/** The search of a cluster goes on until its time is up, and must not look like a hang in a log. */
+const LOG_INTERVAL_MS = 30_000;
+
 export type ServiceExploreOptions = SearchFlags & Pick<ExploreSearch, 'maxRuns' | 'ignoresStatus'>;
 
 const SHRUNK_HINT = 'The saved scenarios are shrunk, so their faults may be milder.';
@@ -44,7 +47,7 @@ export async function exploreServices(
       (settings) =>
         searchFaults(testcase, seed, { ...settings, maxRuns, ignoresStatus, outFolder, onFinding }),
     );
-  });
+  }, scenario.roundLimits && LOG_INTERVAL_MS);
   const failing = exploration.findings.filter(({ isAccepted }) => !isAccepted);
   const hasFailedClient = failing.some(({ checker, trial }) => checker === 'clients' && !isCalm(trial));
   const lines = [

@@ -78,7 +78,7 @@ export async function exploreRounds(
     );
   else if (!rounds?.plainRuns || (effects.length > 0 && points.done === 0))
     search.doubts.add(
-      'the budget ended before the search had tried both aimed faults and plain rounds; raise --time or --runs',
+      'the search ended before it had tried both aimed faults and plain rounds; let it run longer',
     );
   search.doubtUnreached();
   return search.conclude();

@@ -12,6 +12,7 @@ import type { Paint } from './paint.ts';
 
 const MAX_PLACES = 10;
 const MAX_CAUSES = 3;
+const FEW_AIMED_RUNS = 100;
 
 /** Says what each fault of a trial does. */
 export function describeTrial({ faults, rounds }: Trial, { hosts }: Scenario): readonly string[] {
@@ -75,6 +76,11 @@ export function formatFaultExploration(exploration: FaultExploration, paint: Pai
     ...(rounds?.tested ? formatCoverage(rounds.tested) : []),
     ...(verdict === 'passed' && secondFaults.done < secondFaults.planned
       ? ['  the budget ended before all second faults were tried; raise --time or --runs for the rest']
+      : []),
+    ...(verdict === 'passed' && rounds !== undefined && rounds.aimedRuns < FEW_AIMED_RUNS
+      ? [
+          `  this was a short search: a bug of consensus can take more than ${FEW_AIMED_RUNS} aimed runs; raise --time or --runs`,
+        ]
       : []),
     ...(exploration.healedPoints === 0
       ? []
