@@ -60,7 +60,9 @@ export function findRacePattern(facts: RaceFacts): Pattern | undefined {
   if (write.result?.errorClass === 'duplicate-key') return isMissing(read) ? 'insert-refused' : undefined;
   if (isDeletedTwice(read, run)) return 'deleted-twice';
   if (actsOn('key', read)) return findKeyPattern(read, write, facts);
-  if (isMissing(read) && isInsert(otherWrite) && !read.hasRange && read.reads[0]?.where.length)
+  // A count may be compared with a limit, which no unique key can keep.
+  const isOfSeveral = read.hasRange || read.aggregate === 'count';
+  if (isMissing(read) && isInsert(otherWrite) && !isOfSeveral && read.reads[0]?.where.length)
     return run.statements.some((one) => one.by === 0 && isInsert(one) && overlap(one.writes, read.reads))
       ? 'both-insert'
       : undefined;

@@ -147,3 +147,15 @@ for (const app of APPS)
       t.false(renamed.keys.some((key) => app.keys.includes(key)));
     }
   });
+
+test('two inserts after a count get no advice to add a unique key, which would not keep a limit', async (t) => {
+  const app = must(
+    APPS.find(({ file }) => file === 'advice-postgres.cjs'),
+    'the application',
+  );
+  const calls = JSON.parse(JSON.stringify(readRecording(app, false)), (_, value) =>
+    /^SELECT .* FROM names/.test(value?.shape) ? { ...value, aggregate: 'count' } : value,
+  );
+  const { findings } = await search(remember(new Map(calls)));
+  t.regex(`${findings.find(({ key }) => key === 'race POST /names names')?.advice}`, /SERIALIZABLE/);
+});

@@ -55,7 +55,12 @@ export const BURSTS: Strategy = {
       once.statements.some(({ aggregate }) => aggregate === 'count' || aggregate === 'sum');
     return {
       isTried: true,
-      notes: counts && write ? [`a limit of ${route}, since its copies do not add up`] : [],
+      notes:
+        counts && write
+          ? [
+              `a limit of ${route}, since the same request adds nothing a second time; send it as two users in the flow`,
+            ]
+          : [],
     };
   },
   expect: (schedule, context) => ({
