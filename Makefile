@@ -168,7 +168,9 @@ dist/.bundles: $(sources) package.json
 	  compose=src/systems/compose/entry.ts openapi=src/runner/flow/openapi/entry.ts \
 	  application=src/cli/start.ts index=src/api/entry.ts library=src/api/index.ts \
 	  $(foreach entry,check client,$(entry)=src/api/$(entry).ts) protocol=src/sim/scenario/protocol.ts redis=src/systems/redis/main.ts \
-	  $(foreach entry,http smtp,$(entry)=src/systems/stand-ins/$(entry).ts) origins=src/systems/node/origins/preload.ts
+	  $(foreach entry,http smtp,$(entry)=src/systems/stand-ins/$(entry).ts) origins=src/systems/node/origins/preload.ts \
+	  flow-hook=src/runner/flow/hook/preload.ts
+	@mkdir -p dist/orrery_flow && cp src/runner/flow/hook/python/*.py dist/orrery_flow/
 	@cp src/store/server/grpc/*.proto $(addprefix src/systems/native/origins/,origins.rb sitecustomize.py) dist/
 	@touch $@
 

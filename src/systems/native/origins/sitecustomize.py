@@ -42,6 +42,8 @@ def restore_search_path():
         os.environ["PYTHONPATH"] = others
 
 
+if os.path.isdir("/run/orrery_flow"):
+    import orrery_flow  # See runner/flow/hook.
 restore_search_path()
 try:
     install()
