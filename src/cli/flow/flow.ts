@@ -8,18 +8,13 @@ import { readTestcaseText } from '../../base/os/read-text.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput, badUsage, UserError } from '../../base/os/user-error.ts';
-import type { DescriptionText } from '../../runner/flow/description.ts';
-import {
-  extractDescription,
-  findDescriptionFile,
-  isUrl,
-  parseDescription,
-  readDescriptionFile,
-  SERVED_PATHS,
-} from '../../runner/flow/find-description.ts';
+import { isUrl, parseDescription, readDescriptionFile } from '../../runner/flow/find-description.ts';
+import { type FoundOperations, findOperations } from '../../runner/flow/find-operations.ts';
 import { type GeneratedFlow, generateFlow } from '../../runner/flow/generate-flow.ts';
+import { CLIENT_COMMAND } from '../../runner/flow/instrument.ts';
+import { formatRoutesFile, ROUTES_FILE } from '../../runner/flow/routes.ts';
 import { formatMissed, formatScript } from '../../runner/flow/script.ts';
-import { CLIENT_COMMAND, SimulatedServer } from '../../runner/flow/simulated-server.ts';
+import { SimulatedServer } from '../../runner/flow/simulated-server.ts';
 import type { User } from '../../runner/flow/step.ts';
 import { isDenied } from '../../runner/flow/try-operation.ts';
 import { prepareTestcase } from '../../runner/open/load.ts';
@@ -47,7 +42,19 @@ const MAX_LISTED = 10;
 const PROGRESS_MS = 15_000;
 
 /** Implements the `flow` command. */
-export async function flow(file: string, flags: FlowFlags = {}): Promise<ExitStatus> {
+export async function flow(file: string, flags: FlowFlags): Promise<ExitStatus> {
+  const { reachedCount, nextSteps } = await writeFlow(file, flags);
+  out.lines(nextSteps);
+  return reachedCount > 0 ? EXIT.ok : EXIT.undecided;
+}
+
+export interface WrittenFlow extends FoundOperations {
+  /** Of the operations that write. Without any, no flow is written. */
+  readonly reachedCount: number;
+  readonly nextSteps: readonly string[];
+}
+
+export async function writeFlow(file: string, flags: FlowFlags = {}): Promise<WrittenFlow> {
   const folder = dirname(file);
   const path = join(folder, FLOW_FILE);
   const account = flags.account === undefined ? undefined : parseAccount(flags.account);
@@ -63,22 +70,22 @@ export async function flow(file: string, flags: FlowFlags = {}): Promise<ExitSta
   const named =
     flags.openapi !== undefined && isFile(flags.openapi)
       ? relative(folder, flags.openapi)
-      : (flags.openapi ?? written.raceSettings?.openapi);
+      : (flags.openapi ?? [written.raceSettings?.openapi].find((name) => name !== ROUTES_FILE));
   const url = chooseUrl(written, flags.url ?? (named && isUrl(named) ? named : clients.findUrl()));
   // A bad file is refused before anything starts.
   const given = named !== undefined && isFile(named) ? readDescriptionFile(folder, named) : undefined;
-  const parsed = given && (await parseDescription(given));
+  const parsed = given && { description: await parseDescription(given), source: given.source };
   const testcase = prepareTestcase({ file, text: clients.withOnly(CLIENT_COMMAND) });
   const server = new SimulatedServer(testcase.build(flags.seed ?? testcase.seed), url);
   try {
     const plan = written.hosts[(findServer(written, url) ?? 0) - 1]?.process;
-    const found =
-      given ??
-      (await runInMacrotask(() =>
-        discover(server, named, folder, plan && 'cwd' in plan ? plan.cwd : undefined),
-      ));
-    const description = parsed ?? (await parseDescription(found));
-    out.line(`Trying the ${formatCount(description.operations.length, 'operation')} of ${found.source}.`);
+    const { description, source, routes }: FoundOperations =
+      parsed ?? (await findOperations(server, named, folder, plan && 'cwd' in plan ? plan.cwd : undefined));
+    const origin =
+      routes === undefined
+        ? source
+        : `the running application${source === ROUTES_FILE ? '' : ` and of ${source}`}`;
+    out.line(`Trying the ${formatCount(description.operations.length, 'operation')} of ${origin}.`);
     out.lines(description.warnings.map((warning) => `  warning: ${sanitize(warning)}`));
     const generated = await runInMacrotask(() =>
       generateFlow(server, description, account, createProgress()),
@@ -87,12 +94,17 @@ export async function flow(file: string, flags: FlowFlags = {}): Promise<ExitSta
     const envFile = script === generated.script ? undefined : plan?.envFile;
     if (envFile)
       out.line(`The flow reads secrets from variables, so its client needs envFile: [${envFile.join(', ')}]`);
-    return save(
+    if (routes !== undefined) {
+      write(join(folder, ROUTES_FILE), formatRoutesFile(routes), 'w');
+      out.line(`Wrote ${join(folder, ROUTES_FILE)}, from which race knows the routes.`);
+    }
+    const nextSteps = save(
       file,
       { ...generated, script },
-      clients.withFlow(found.source, envFile),
+      clients.withFlow(source, envFile),
       account !== undefined,
     );
+    return { description, source, reachedCount: generated.reached.length, nextSteps };
   } catch (error) {
     if (!(error instanceof UntestableError || error instanceof CustomProtocolError)) throw error;
     throw new UserError(EXIT.undecided, `the application does not run: ${error.message}`);
@@ -133,28 +145,6 @@ function chooseUrl(scenario: Scenario, given: string | undefined): URL {
   );
 }
 
-/** What the application serves is never out of date, so that comes first. */
-function discover(
-  server: SimulatedServer,
-  named: string | undefined,
-  folder: string,
-  subfolder?: string,
-): DescriptionText {
-  for (const [url, { status, body }] of server.browse(named === undefined ? SERVED_PATHS : [named])) {
-    const text = status === 200 ? extractDescription(body) : undefined;
-    if (text !== undefined) return { source: url.href, text };
-    if (named !== undefined)
-      throw badInput(
-        `GET ${url} gets ${status || 'no response'}, and no OpenAPI description; give another --openapi`,
-      );
-  }
-  const file = findDescriptionFile(folder, subfolder);
-  if (file !== undefined) return readDescriptionFile(folder, file);
-  throw badInput(
-    `no OpenAPI description is in the usual files, or at the usual paths of ${server.url.origin}; name it with --openapi, or write the flow by hand`,
-  );
-}
-
 function createProgress(): (count: number) => void {
   let shownAt = performance.now();
   return (count) => {
@@ -164,13 +154,16 @@ function createProgress(): (count: number) => void {
   };
 }
 
-/** @param scenario the new text of the scenario, if it is to change */
+/**
+ * Returns the lines that say what to do next.
+ * @param scenario the new text of the scenario, if it is to change
+ */
 function save(
   file: string,
   { script, steps, reached, missed }: GeneratedFlow,
   scenario: string | undefined,
   hasAccount: boolean,
-): ExitStatus {
+): readonly string[] {
   const path = join(dirname(file), FLOW_FILE);
   const share = `${reached.length} of ${reached.length + missed.size} operations that write`;
   const command = (name: string): string =>
@@ -181,6 +174,7 @@ function save(
       ? `Wrote ${path}, with ${formatCount(steps.length, 'request')}. It reaches ${share}.`
       : `No flow is written, since it would reach ${share}.`,
   );
+  for (const { grant } of steps) if (grant) out.line(`  set-up       ${sanitize(grant.command)}`);
   const lines = formatMissed(missed);
   out.lines(
     [
@@ -192,15 +186,14 @@ function save(
     out.line(
       `If the set-up creates a user with more rights: ${reached.length > 0 ? `rm ${quotePath(path)} && ` : ''}${command('flow')} --account NAME:PASSWORD`,
     );
-  if (reached.length === 0) return EXIT.undecided;
+  if (reached.length === 0) return [];
   if (scenario !== undefined) write(file, scenario, 'w');
-  out.lines([
+  return [
     scenario === undefined
       ? `Give a client of ${file} the command \`${FLOW_COMMAND}\`. Then:`
-      : `It is now the client of ${file}. Next:`,
+      : `${FLOW_FILE} is now the client of ${file}. Next:`,
     `  ${command('race')}`,
-  ]);
-  return EXIT.ok;
+  ];
 }
 
 function write(path: string, text: string, flag: 'w' | 'wx'): void {

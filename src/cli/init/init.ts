@@ -6,12 +6,12 @@ import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { applicationCommand } from '../../base/os/home.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput, convertUserErrors } from '../../base/os/user-error.ts';
-import { findDescriptionFile } from '../../runner/flow/find-description.ts';
-import { isUserError, runGuarded } from '../../runner/open/internal-error.ts';
+import { runGuarded } from '../../runner/open/internal-error.ts';
+import { findLastError } from '../../runner/run/error-line.ts';
 import type * as Compose from '../../systems/compose/entry.ts';
-import { flow } from '../flow/flow.ts';
 import { err, out } from '../output.ts';
 import { runBundle } from '../run-bundle.ts';
+import { chooseFlow } from './choose-flow.ts';
 import { type Start, startDraft } from './start-draft.ts';
 import { ADAPTER_FILE, ADAPTER_TEXT, type DraftedStore, draftStore } from './store/draft-store.ts';
 
@@ -47,7 +47,7 @@ export async function init(): Promise<ExitStatus> {
     out.lines([...missingSteps, ...lastSteps].map((step) => `  ${step}`));
     return EXIT.undecided;
   }
-  const { draft, start } = await runGuarded(runCommand, () => startAndCorrect(first));
+  const { draft, start } = await runGuarded(runCommand, () => addSeed(startAndCorrect(first)));
   writeFile(FILE, draft.text, 'w');
   // The nodes of a store need not respond to `GET /`, or speak HTTP at all.
   const store =
@@ -57,10 +57,9 @@ export async function init(): Promise<ExitStatus> {
   out.lines(['Its start:', ...start.lines.map((line) => `  ${line}`)]);
   if (start.error !== undefined) err.line(start.error);
   out.line('');
-  const isDescribed = draft.mayServeOpenApi || findDescriptionFile('.', draft.cwd) !== undefined;
-  const needsFlow = start.status === EXIT.ok && isDescribed && draft.apiTests === undefined;
-  if (!needsFlow || !(await tryFlow()))
-    out.lines(formatNextSteps(start.status, draft, runCommand, isDescribed && !needsFlow));
+  const chosen = start.status === EXIT.ok ? await chooseFlow(FILE, draft) : undefined;
+  if (chosen?.text !== undefined) writeFile(FILE, chosen.text, 'w');
+  out.lines(chosen?.nextSteps ?? formatNextSteps(start.status, draft, runCommand));
   return start.status;
 }
 
@@ -89,21 +88,24 @@ function saveStore({ text, routes }: DraftedStore, start: Start): ExitStatus {
   return routes.kind === 'found' ? EXIT.ok : EXIT.undecided;
 }
 
-/** The scenario is of use without a flow too. */
-async function tryFlow(): Promise<boolean> {
-  try {
-    return (await flow(FILE)) === EXIT.ok;
-  } catch (error) {
-    if (!isUserError(error)) throw error;
-    out.line(`${applicationCommand()} flow has written nothing: ${error.message}`);
-    return false;
-  }
-}
-
-function startAndCorrect(first: Compose.DraftedScenario): {
+interface StartedDraft {
   readonly draft: Compose.DraftedScenario;
   readonly start: Start;
-} {
+}
+
+/** The application starts without its seed script, so a script that fails is left out. */
+function addSeed({ draft, start }: StartedDraft): StartedDraft {
+  const seeded = start.status === EXIT.ok ? draft.withSeed() : undefined;
+  if (seeded === undefined) return { draft, start };
+  out.line('Starting it again, with its seed script.');
+  const next = startDraft(FILE, seeded);
+  if (next.status === EXIT.ok) return { draft: seeded, start: next };
+  const error = findLastError([...(next.observed?.outputs.values() ?? []), next.error ?? '']);
+  out.line(`The seed script is left out, since it fails or does not end${error ? `: ${error}` : '.'}`);
+  return { draft, start };
+}
+
+function startAndCorrect(first: Compose.DraftedScenario): StartedDraft {
   out.line('Starting a draft.');
   let [draft, start] = [first, startDraft(FILE, first)];
   for (let count = 1; count < MAX_STARTS && start.observed !== undefined; count += 1) {
@@ -141,7 +143,6 @@ function formatNextSteps(
   status: ExitStatus,
   { client, apiTests }: Compose.DraftedScenario,
   runCommand: string,
-  offersFlow: boolean,
 ): readonly string[] {
   if (status !== EXIT.ok)
     return [
@@ -154,9 +155,6 @@ function formatNextSteps(
     ...(apiTests === undefined
       ? []
       : [`  or make ${apiTests} the flow, with the client in the file's last comment`]),
-    ...(offersFlow
-      ? [`  or have one written from the OpenAPI description: ${applicationCommand()} flow`]
-      : []),
     `  ${runCommand}`,
   ];
 }

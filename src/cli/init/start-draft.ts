@@ -10,6 +10,7 @@ import type { DraftedScenario } from '../../systems/compose/entry.ts';
 import type { ObservedStart } from '../../systems/compose/observed-start.ts';
 import { lastLines } from '../../systems/native/program-runner.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
+import { TracerError } from '../../systems/sandbox/tracer-error.ts';
 import { StartWatch } from './start-watch.ts';
 
 export interface Start {
@@ -40,7 +41,7 @@ function startText(file: string, text: string, client: DraftedScenario['client']
     const startup = { timeFrom: 'ready', endsWithClients: true, awaitsStatements: true } as const;
     return play({ ...build(seed), startup }, client);
   } catch (error) {
-    if (!isUserError(error)) throw error;
+    if (!isUserError(error) || error instanceof TracerError) throw error;
     return { status: EXIT.badInput, lines: [], error: error.message };
   }
 }

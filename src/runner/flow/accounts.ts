@@ -1,11 +1,13 @@
 /** Signs users up and logs them in. Names only order the operations; the responses decide which are which. */
-import { Attempt, listFieldNames, listFields } from './attempt.ts';
+
+import { Attempt } from './attempt.ts';
 import type { Description, Operation } from './description.ts';
 import { type Draft, hasSucceeded } from './draft.ts';
 import { listLeaves, listMailParts } from './known-values.ts';
-import { createUser, EMAIL, PASSWORD, USERNAME } from './sample-values.ts';
-import type { Step, User } from './step.ts';
-import { isDenied, tryAs, tryWithMail } from './try-operation.ts';
+import { CREDENTIAL_HEADER, listFieldNames, listFields } from './learn-input.ts';
+import { createUser, EMAIL, PASSWORD, PASSWORDS, USERNAME } from './sample-values.ts';
+import type { Grant, Step, User } from './step.ts';
+import { discoverFields, isDenied, tryAs, tryWithMail } from './try-operation.ts';
 
 const SIGN_UP = /regist|sign.?up|join/i;
 const LOGIN = /log.?in|sign.?in|token|session|authenticate|jwt|auth\/?$/i;
@@ -16,6 +18,7 @@ const TOKENS = [
   /^(?:key|api_?key|data|)$/i,
 ];
 const MIN_TOKEN_LENGTH = 16;
+const TOO_MANY_REQUESTS = 429;
 const MAX_GUARD_PROBES = 12;
 
 type Scheme = Pick<NonNullable<Step['credential']>, 'header' | 'prefix'>;
@@ -29,15 +32,18 @@ export class Accounts {
   #scheme: Scheme | undefined;
 
   constructor(draft: Draft, description: Description) {
-    const candidates = description.operations.filter((operation) => {
+    const posts = description.operations.filter(
+      ({ method, path }) => method === 'POST' && !/\{|passw|reset/i.test(path),
+    );
+    for (const operation of posts) if (operation.isUndescribed) discoverFields(draft, operation);
+    const candidates = posts.filter((operation) => {
       const names = listFieldNames(operation);
       const hasCredentials =
         names.some((name) => PASSWORD.test(name)) && names.some((name) => !PASSWORD.test(name));
       const isNamed =
-        names.length === 0 && /(?:register|sign.?up|log.?in|sign.?in)\/?$/i.test(operation.path);
-      return (
-        operation.method === 'POST' && !/\{|passw|reset/i.test(operation.path) && (hasCredentials || isNamed)
-      );
+        (names.length === 0 || operation.isUndescribed) &&
+        /(?:register|sign.?up|log.?in|sign.?in)\/?$/i.test(operation.path);
+      return hasCredentials || isNamed;
     });
     const rank = ({ path }: Operation): number => (SIGN_UP.test(path) ? 0 : LOGIN.test(path) ? 2 : 1);
     this.#draft = draft;
@@ -62,15 +68,9 @@ export class Accounts {
   }
 
   signUp(user: User): boolean {
-    const draft = this.#draft;
-    const operation = this.#signUps.find((one) => tryAs(draft, one, user, true));
-    if (operation === undefined) return false;
-    this.#signUps = [operation];
-    this.#logins = this.#logins.filter((one) => one !== operation);
-    const step = draft.steps.at(-1);
-    this.#confirm(user);
-    if (!this.logIn(user)) this.adoptToken(step);
-    return true;
+    const step = this.#register(user);
+    if (step !== undefined && !this.logIn(user)) this.adoptToken(step);
+    return step !== undefined;
   }
 
   logIn(user: User): boolean {
@@ -83,6 +83,50 @@ export class Accounts {
     );
     if (operation !== undefined) this.#logins = [operation];
     return operation !== undefined;
+  }
+
+  /** Signs up a user, and gives the account the first role in the database with which one of these operations is no longer denied. */
+  signUpWithRole(user: User, denied: readonly Operation[]): boolean {
+    const draft = this.#draft;
+    const isAllowed = (operation: Operation): boolean => {
+      const { status, reports = [] } = draft.probe(new Attempt(draft, operation, user).toRequest()).reply;
+      // An invalid role gives a server error too, but before the body is read.
+      return (
+        !isDenied({ status }) && ((status > 0 && status < 500) || reports.some(({ kind }) => kind === 'body'))
+      );
+    };
+    const tryGrant = (grant: Grant): boolean => {
+      const step = draft.probe({ user, method: '', target: [], grant });
+      if (!hasSucceeded(step)) return false;
+      draft.steps.push(step);
+      // A token may hold the role, so the login comes after the change.
+      return this.logIn(user) && denied.slice(0, MAX_GUARD_PROBES).some(isAllowed);
+    };
+    return draft.keepIf(
+      () =>
+        this.#register(user) !== undefined &&
+        draft.server.listGrants(draft.steps, user).some((grant) => draft.keepIf(() => tryGrant(grant))),
+    );
+  }
+
+  /** Returns the step from `start` on after which none of these users can log in, unless it has only ended the one account that it is about. */
+  findWipe(users: readonly User[], start: number): Step | undefined {
+    const { steps, server } = this.#draft;
+    const logins = users.flatMap(
+      (user) =>
+        steps.find((step) => step.user === user && step.operation && step.operation === this.#logins[0]) ??
+        [],
+    );
+    const worksAfter =
+      (count: number) =>
+      (login: Step): boolean =>
+        [login.reply.status, TOO_MANY_REQUESTS].includes(server.send(steps.slice(0, count), login).status);
+    if (logins.length < 2 || start >= steps.length || logins.some(worksAfter(steps.length))) return undefined;
+    const index = steps.findIndex((_, at) => at >= start && !logins.some(worksAfter(at + 1)));
+    const { user, operation } = steps[index] ?? {};
+    const victims = logins.filter(worksAfter(index));
+    const isUnnamed = operation?.parameters.path.length === 0 && victims.some((login) => login.user !== user);
+    return victims.length === logins.length || isUnnamed ? steps[index] : undefined;
   }
 
   /** Makes the user of a step send the token of its response from then on. Returns whether it has one. */
@@ -105,26 +149,52 @@ export class Accounts {
   #findScheme(user: User, use: (scheme: Scheme) => void): Scheme {
     const { operations, keyHeaders } = this.#description;
     const usual = { header: 'authorization', prefix: 'Bearer ' };
-    const schemes = [
+    const listSchemes = (read: readonly string[]): readonly Scheme[] => [
       usual,
-      ...[...keyHeaders, usual.header].map((header) => ({ header, prefix: '' })),
+      ...[...keyHeaders, ...read, usual.header].map((header) => ({ header, prefix: '' })),
       ...['Token ', 'JWT '].map((prefix) => ({ ...usual, prefix })),
     ];
-    const isDeniedTo = (one: User, operation: Operation): boolean =>
-      isDenied(this.#draft.probe(new Attempt(this.#draft, operation, one).toRequest()).reply);
+    const ask = (one: User, operation: Operation): Step['reply'] =>
+      this.#draft.probe(new Attempt(this.#draft, operation, one).toRequest()).reply;
     const rank = ({ method, path }: Operation): number =>
       Number(method !== 'GET') + Number(!/\/(?:me|user|profile)\/?$/.test(path));
     for (const guard of operations
       .filter(({ path }) => !LOGIN.test(path))
       .sort((a, b) => rank(a) - rank(b))
       .slice(0, MAX_GUARD_PROBES)) {
-      if (!isDeniedTo(createUser('stranger'), guard)) continue;
-      for (const scheme of schemes) {
+      const { status, reports = [] } = ask(createUser('stranger'), guard);
+      const read = reports
+        .flatMap((one) => (one.kind === 'header' ? one.path : []))
+        .filter((name) => CREDENTIAL_HEADER.test(name));
+      if (!isDenied({ status }) && (status < 400 || read.length === 0)) continue;
+      let tolerated: Scheme | undefined;
+      for (const scheme of listSchemes(read.filter((name) => name !== usual.header))) {
         use(scheme);
-        if (!isDeniedTo(user, guard)) return scheme;
+        const reply = ask(user, guard);
+        if (reply.status > 0 && reply.status < 400) return scheme;
+        if (!isDenied(reply) && reply.status !== status) tolerated ??= scheme;
       }
+      if (tolerated !== undefined) return tolerated;
     }
     return usual;
+  }
+
+  #register(user: User): Step | undefined {
+    const draft = this.#draft;
+    const passwords = new Set([draft.steps[0]?.user.password ?? user.password, ...PASSWORDS]);
+    const operation = this.#signUps.find((one) =>
+      [...passwords].some(
+        (password, index) =>
+          (index === 0 || PASSWORD.test(draft.refusals.get(one)?.body ?? '')) &&
+          tryAs(draft, one, Object.assign(user, { password }), true),
+      ),
+    );
+    if (operation === undefined) return undefined;
+    this.#signUps = [operation];
+    this.#logins = this.#logins.filter((one) => one !== operation);
+    const step = draft.steps.at(-1);
+    this.#confirm(user);
+    return step;
   }
 
   #confirm(user: User): void {

@@ -1,19 +1,38 @@
 /** Fills in one operation for one user, and changes that after each refusal. */
+
 import type { Complaints } from './complaints.ts';
-import type { Field, Operation, Scalar, ScalarSchema, Schema } from './description.ts';
+import type { Encoding, Field, Operation, ScalarSchema, Schema } from './description.ts';
 import type { Draft } from './draft.ts';
-import { isIdentifier, listKnownValues, listMailSecrets, SECRET } from './known-values.ts';
-import { createUser, listIdentities, listSamples, PASSWORD, USERNAME } from './sample-values.ts';
-import { encodeText, IMAGE, Reference, type Request, type User, type Value, type Values } from './step.ts';
+import { findNoun, isIdentifier, listKnownValues, listMailSecrets, SECRET, toWords } from './known-values.ts';
+import { GUESSED, isGuess, learnInput, listFieldNames } from './learn-input.ts';
+import { createUser, isListName, listIdentities, listSamples, PASSWORD, USERNAME } from './sample-values.ts';
+import {
+  encodeText,
+  IMAGE,
+  Reference,
+  type Request,
+  toPlain,
+  type User,
+  type Value,
+  type Values,
+} from './step.ts';
+import { applyStyles } from './styles.ts';
 
 const NEW_PASSWORD = /new/i;
-const UNTYPED: ScalarSchema = { kind: 'string', examples: [] };
+/** An optional field is left out once it is refused, but one of an unknown type first gets this many other values. */
+const GUESSES = 4;
 
 export class Attempt {
   /** Which of the known values the references take. */
   choice = 0;
   /** Whether optional fields are left out. */
   isMinimal = false;
+  /** The hook wraps a body, which an application can notice. */
+  isWatched: boolean;
+  /** In place of that of the operation. */
+  encoding: Encoding | undefined;
+  /** A field that is sent with another schema, or without one is left out. */
+  override: { readonly name: string; readonly schema?: Schema } | undefined;
   readonly #draft: Draft;
   readonly #operation: Operation;
   readonly #user: User;
@@ -21,91 +40,112 @@ export class Attempt {
   readonly #isPersonal: boolean;
   /** By the names of fields: how often a response has named each, and the values that it has asked for. */
   readonly #refusalCounts = new Map<string, number>();
-  readonly #choices = new Map<string, readonly Scalar[]>();
+  readonly #choices = new Map<string, readonly Value[]>();
   readonly #demanded = new Set<string>();
-  readonly #sent = new Set<string>();
+  readonly #sent = new Map<string, unknown>();
   /** Set if the description has no body, and a response has asked for an upload. */
   #sendsImage = false;
+  /** Set once an empty body has been refused unread, as by `if not data` in Python. */
+  #avoidsEmpty = false;
 
   constructor(draft: Draft, operation: Operation, user: User, isPersonal = false) {
     this.#draft = draft;
     this.#operation = operation;
     this.#user = user;
     this.#isPersonal = isPersonal;
+    this.isWatched = operation.isUndescribed === true;
   }
 
   toRequest(): Request {
     const operation = this.#operation;
-    const { method, path, parameters, encoding } = operation;
+    const { method, path, parameters, mediaType, basePath = this.#draft.basePath } = operation;
     const fill = (fields: readonly Field[]): Values =>
-      this.#fillObject(
-        fields.filter(({ name, isRequired }) => isRequired || this.#demanded.has(name)),
-        path,
+      applyStyles(
+        this.#fillObject(
+          fields.filter(({ name, isRequired }) => isRequired || this.#demanded.has(name)),
+          path,
+        ),
+        fields,
       );
-    const toPart = (value: Value = ''): string | Reference =>
-      value instanceof Reference
-        ? value
-        : typeof value === 'object'
-          ? toPart([...value.values()][0])
-          : encodeText(value);
+    const toPart = (value: Value): string | Reference =>
+      value instanceof Reference ? value : encodeText(value);
     this.#sent.clear();
-    const segments = `${this.#draft.basePath}${path}`.split(/\{([^{}]+)\}/).map((part, index) => {
+    const segments = `${basePath}${path}`.split(/\{([^{}]+)\}/).flatMap((part, index) => {
       if (index % 2 === 0) return part.replaceAll(/[^\w/.:@~-]+/g, encodeText);
-      const { schema = UNTYPED } = parameters.path.find(({ name }) => name === part) ?? {};
+      const { schema = GUESSED, style } = parameters.path.find(({ name }) => name === part) ?? {};
       const parent = path.slice(0, path.indexOf(`{${part}}`));
-      return toPart(this.#listValues(part, 'examples' in schema ? schema : UNTYPED, parent, true)[0] ?? 1);
+      const [value = 1] = this.#listValues(part, 'examples' in schema ? schema : GUESSED, parent, true);
+      return [typeof style === 'object' ? style.prefix : '', toPart(value)];
     });
     const query = [...fill(parameters.query)].flatMap(([name, value], index) => [
       `${index === 0 ? '?' : '&'}${encodeText(name)}=`,
       toPart(value),
     ]);
+    const headers = new Map(
+      [...fill(parameters.header)].map(([name, value]) => [
+        name,
+        typeof value === 'string' ? value.replaceAll(/[^ -~]/g, '') : toPart(value),
+      ]),
+    );
+    const cookies = [...fill(parameters.cookie)].map((pair) =>
+      pair.map((part) => encodeText(toPlain(part))).join('='),
+    );
+    if (cookies.length > 0) headers.set('cookie', cookies.join('; '));
+    const encoding = this.#sendsImage ? 'multipart' : (this.encoding ?? operation.encoding);
+    if (mediaType !== undefined && encoding === 'json') headers.set('content-type', mediaType);
+    const body = this.#fillBody(encoding);
     return {
       user: this.#user,
       operation,
       method,
       target: [...segments, ...query],
-      headers: new Map(
-        [...fill(parameters.header)].map(([name, value]) => [
-          name,
-          typeof value === 'string' ? value.replaceAll(/[^ -~]/g, '') : toPart(value),
-        ]),
-      ),
-      body: this.#fillBody(),
-      encoding: this.#sendsImage ? 'multipart' : encoding,
+      headers,
+      body,
+      encoding,
+      isWatched: this.isWatched,
     };
   }
 
-  /** Returns whether the response has named anything. */
-  repair({ demanded, mentions, listChoices }: Complaints): boolean {
-    const named = [...this.#sent].filter(mentions);
+  /** Returns `learned` if the operation has got new fields, and `changed` if the response has named any that were sent. */
+  repair(complaints: Complaints): 'learned' | 'changed' | undefined {
+    const { demanded, mentions, listChoices } = complaints;
     const missing = demanded.filter((name) => !this.#sent.has(name) && !this.#demanded.has(name));
-    for (const name of missing) this.#demanded.add(name);
-    for (const name of named) {
-      const choices = this.#choices.has(name) ? [] : listChoices(name);
-      if (choices.length > 0) this.#choices.set(name, choices);
+    for (const name of demanded) this.#demanded.add(name);
+    if (learnInput(this.#operation, complaints, this.#findCreation()?.body)) return 'learned';
+    const named = [...this.#sent].filter(([name, value]) => mentions(name, value));
+    for (const [name, value] of named) {
+      const choices = listChoices(name, value).filter((choice) => !this.#choices.get(name)?.includes(choice));
+      if (choices.length > 0) this.#choices.set(name, [...choices, ...(this.#choices.get(name) ?? [])]);
       this.#refusalCounts.set(name, choices.length > 0 ? 0 : (this.#refusalCounts.get(name) ?? 0) + 1);
     }
-    this.#sendsImage ||= this.#operation.body === undefined && mentions('multipart');
-    return named.length + missing.length > 0 || this.#sendsImage;
+    this.#sendsImage ||= this.#sent.size === 0 && mentions('multipart');
+    const isUnread = complaints.isRefusal && this.#operation.isUndescribed === true && this.#sent.size === 0;
+    this.#avoidsEmpty ||= isUnread;
+    return named.length + missing.length > 0 || this.#sendsImage || isUnread ? 'changed' : undefined;
   }
 
   /** For a refusal that names nothing, such as one of a duplicate: takes the next value of each field that passes a test. */
   vary(test: (name: string) => boolean): void {
-    for (const name of [...this.#sent].filter(test))
+    for (const name of [...this.#sent.keys()].filter(test))
       this.#refusalCounts.set(name, (this.#refusalCounts.get(name) ?? 0) + 1);
   }
 
-  #fillBody(): Value | undefined {
-    const { body, method, path } = this.#operation;
+  #findCreation(): Operation | undefined {
+    const { method, path } = this.#operation;
+    if (method !== 'PUT' && method !== 'PATCH') return undefined;
+    return this.#draft.steps.find(
+      ({ operation }) => operation?.method === 'POST' && findNoun(operation.path) === findNoun(path),
+    )?.operation;
+  }
+
+  #fillBody(encoding: Encoding): Value | undefined {
+    const { body, path } = this.#operation;
     if (this.#sendsImage) return new Map([['file', IMAGE]]);
     const value = body && this.#fill('', body, path);
-    const unknown = [...this.#demanded].filter((name) => !this.#sent.has(name));
-    if (unknown.length === 0 || method === 'GET') return value;
-    const added = this.#fillObject(
-      unknown.map((name) => ({ name, isRequired: true, schema: UNTYPED })),
-      path,
-    );
-    return new Map([...(value instanceof Map ? value : []), ...added]);
+    if (this.#avoidsEmpty && value instanceof Map && value.size === 0) return new Map([['name', 'Sample']]);
+    return encoding === 'form' && value instanceof Map && body?.kind === 'object'
+      ? applyStyles(value, body.fields)
+      : value;
   }
 
   #fillObject(fields: readonly Field[], parent: string): Values {
@@ -115,18 +155,28 @@ export class Attempt {
       : fields.find(({ name, schema }) => !isIdentifier(name) && schema.kind !== 'list');
     return new Map(
       fields.flatMap((field) => {
-        const { name, isRequired, schema } = field;
-        const isRefused = (this.#refusalCounts.get(name) ?? 0) > 0;
+        const { name, isRequired } = field;
+        const { schema } = this.override?.name === name ? this.override : field;
+        if (schema === undefined) return [];
+        const allowedRefusals = isGuess(schema) && !isIdentifier(name) ? GUESSES : 0;
+        const isRefused = (this.#refusalCounts.get(name) ?? 0) > allowedRefusals;
         const isCredential =
           'examples' in schema &&
           (PASSWORD.test(name) || listIdentities(name, schema, this.#user).length > 0);
         const isOwnId =
-          parent === this.#operation.path && /^_?id$/.test(name) && this.#operation.method === 'POST';
-        const isNeeded = isRequired || this.#demanded.has(name) || (isCredential && this.#isPersonal);
+          parent === this.#operation.path &&
+          /^_?id$/.test(name) &&
+          this.#operation.method === 'POST' &&
+          !isGuess(schema);
+        const isNeeded =
+          isRequired ||
+          schema.kind === 'unknown' ||
+          this.#demanded.has(name) ||
+          (isCredential && this.#isPersonal);
         if (!isNeeded && (isRefused || isOwnId || (this.isMinimal && field !== kept))) return [];
         const value = this.#fill(name, schema, parent);
         if (value === undefined || (!isNeeded && value instanceof Map && value.size === 0)) return [];
-        this.#sent.add(name);
+        this.#sent.set(name, toPlain(value));
         return [[name, value] as const];
       }),
     );
@@ -136,11 +186,13 @@ export class Attempt {
     const count = this.#refusalCounts.get(name) ?? 0;
     const isUpload = this.#operation.encoding === 'multipart';
     if (schema.kind === 'file') return isUpload ? IMAGE : undefined;
+    if (schema.kind === 'unknown') return isListName(name) ? [new Map()] : new Map();
     if (schema.kind === 'object') return this.#fillObject(schema.fields, name || parent);
     if (schema.kind !== 'list')
       return this.#listValues(name, schema, parent, false)[PASSWORD.test(name) ? 0 : count];
-    const item = this.#fill(name, schema.item, parent);
-    return item === undefined || (item instanceof Map && item.size === 0) ? [] : [item];
+    const item = schema.item.kind === 'unknown' ? new Map() : this.#fill(name, schema.item, parent);
+    const isEmpty = item instanceof Map && item.size === 0 && !this.#operation.isUndescribed;
+    return item === undefined || isEmpty ? [] : [item];
   }
 
   #listValues(name: string, schema: ScalarSchema, parent: string, isInPath: boolean): readonly Value[] {
@@ -153,7 +205,13 @@ export class Attempt {
       const other = listIdentities(name, schema, createUser(`user${steps.length}`)).slice(0, 1);
       const createsUser =
         operation.method === 'POST' && listFieldNames(operation).some((field) => PASSWORD.test(field));
-      return this.#isPersonal ? own : createsUser ? [...other, ...own] : [...own.slice(0, 1), ...other];
+      const friend = steps.find((step) => step.user !== user)?.user;
+      const friends = friend ? listIdentities(name, schema, friend).slice(0, 1) : [];
+      return this.#isPersonal
+        ? own
+        : createsUser
+          ? [...other, ...own]
+          : [...own.slice(0, 1), ...friends, ...other];
     }
     const last = steps.at(-1);
     const sources = SECRET.test(name) ? steps.filter((step) => step.user === user) : steps;
@@ -165,7 +223,12 @@ export class Attempt {
     const isVaried = !isInPath || operation.parameters.path.at(-1)?.name === name;
     const samples = [...own, ...listSamples(name, schema, steps.length + 1)];
     const choice = isVaried ? Math.min(this.choice, known.length) : 0;
-    return [...new Set([...(this.#choices.get(name) ?? []), ...known.slice(choice, choice + 1), ...samples])];
+    const [best, next] = [known.slice(choice, choice + 1), known.slice(choice + 1, choice + 2)];
+    // Two IDs of one kind, as in a transfer, mostly must differ.
+    const isTaken = [...this.#sent].some(
+      ([other, value]) => haveSameEnd(name, other) && best.some((one) => toPlain(one) === value),
+    );
+    return [...new Set([...(this.#choices.get(name) ?? []), ...(isTaken ? next : []), ...best, ...samples])];
   }
 
   #choosePassword(name: string): string {
@@ -185,13 +248,6 @@ export class Attempt {
   }
 }
 
-/** Returns the fields of an operation at any depth. */
-export function listFields({ body, parameters }: Operation): readonly Field[] {
-  const list = (schema: Schema | undefined): readonly Field[] =>
-    schema?.kind === 'object' ? schema.fields.flatMap((field) => [field, ...list(field.schema)]) : [];
-  return [...list(body), ...parameters.path, ...parameters.query];
-}
-
-export function listFieldNames(operation: Operation): readonly string[] {
-  return listFields(operation).map(({ name }) => name);
+function haveSameEnd(name: string, other: string): boolean {
+  return `${toWords(name).slice(-2)}` === `${toWords(other).slice(-2)}`;
 }

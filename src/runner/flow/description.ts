@@ -1,4 +1,4 @@
-/** What an OpenAPI description says, as plain data of a bounded size. */
+/** The operations of an application, as plain data of a bounded size. */
 
 export type Scalar = string | number | boolean;
 
@@ -6,6 +6,8 @@ export type Schema =
   | { readonly kind: 'object'; readonly fields: readonly Field[] }
   | { readonly kind: 'list'; readonly item: Schema }
   | { readonly kind: 'file' }
+  /** A field that is known only by its name. It is sent once as an empty object, to see what is read of that. */
+  | { readonly kind: 'unknown' }
   | ScalarSchema;
 
 export interface ScalarSchema {
@@ -15,13 +17,24 @@ export interface ScalarSchema {
   /** A value that keeps its rules, if it has any. */
   readonly sample?: Scalar | undefined;
   readonly format?: string | undefined;
+  /** Set if nothing declares its type. */
+  readonly isGuessed?: boolean;
 }
 
 export interface Field {
   readonly name: string;
   readonly isRequired: boolean;
   readonly schema: Schema;
+  /** How a parameter, or a field of a form, becomes text. */
+  readonly style?: Style | undefined;
 }
+
+/** For `color: { r: 1 }`: `r=1`, `color[r]=1`, `color={"r":1}`, or `color=r,1` with these signs. */
+export type Style =
+  | 'spread'
+  | 'deep'
+  | 'json'
+  | { readonly prefix: string; readonly afterKey: string; readonly separator: string };
 
 export type Encoding = 'json' | 'form' | 'multipart';
 
@@ -30,9 +43,16 @@ export interface Operation {
   /** As in `/pets/{id}`. */
   readonly path: string;
   readonly id: string | undefined;
-  readonly parameters: Readonly<Record<'path' | 'query' | 'header', readonly Field[]>>;
-  readonly body: Schema | undefined;
-  readonly encoding: Encoding;
+  /** Set if it has a server of its own. */
+  readonly basePath?: string | undefined;
+  /** Set if it comes from the route table, which says little about its input. */
+  readonly isUndescribed?: boolean;
+  /** These three grow with what the application turns out to read. */
+  parameters: Readonly<Record<'path' | 'query' | 'header' | 'cookie', readonly Field[]>>;
+  body: Schema | undefined;
+  encoding: Encoding;
+  /** Set for a kind of JSON, such as `application/merge-patch+json`. */
+  readonly mediaType?: string | undefined;
   /** Where its response has parameters of other operations. */
   readonly links: readonly {
     readonly to: string;

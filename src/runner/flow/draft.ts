@@ -4,17 +4,29 @@ import type { Reply } from '../race/play/fetch.ts';
 import { findHeader } from '../race/play/http-message.ts';
 import { isObject, type Operation } from './description.ts';
 import { encodeRequest } from './encode-request.ts';
-import { encodeText, LONG_INTEGER, type Request, type Step, type User } from './step.ts';
+import {
+  encodeText,
+  type Grant,
+  LONG_INTEGER,
+  type ObservedReply,
+  type Request,
+  type Step,
+  type User,
+} from './step.ts';
 
-export type Sent = Pick<Step, 'bytes' | 'isMailbox'>;
+export type Sent = Pick<Step, 'bytes' | 'isMailbox' | 'grant'>;
 
 export interface Server {
   readonly url: URL;
   readonly mailUrl: URL | undefined;
   /** Returns the reply of an application that has got nothing but the `earlier` requests. */
-  send(earlier: readonly Sent[], request: Sent): Reply;
-  /** Returns at which request the script fails, if it does. */
-  runScript(script: string): { readonly position: number; readonly reason: string } | undefined;
+  send(earlier: readonly Sent[], request: Sent): ObservedReply;
+  /** Returns the changes of the user's row that may give more rights, the likeliest first. */
+  listGrants(earlier: readonly Sent[], user: User): readonly Grant[];
+  /** Returns after how many successful requests the script fails, if it does. */
+  runScript(
+    script: string,
+  ): { readonly position: number; readonly reason: string; readonly isRefused: boolean } | undefined;
 }
 
 export class Draft {
@@ -25,6 +37,8 @@ export class Draft {
   steps: Step[] = [];
   /** The latest response of each operation that has not. */
   readonly refusals = new Map<Operation, Pick<Reply, 'status' | 'body'>>();
+  /** The operations whose guessed fields have been varied one by one. */
+  readonly varied = new Set<Operation>();
 
   constructor(server: Server) {
     this.server = server;
@@ -35,7 +49,7 @@ export class Draft {
   }
 
   encode(request: Request): string {
-    return encodeRequest(request, this.server.url.host, this.steps);
+    return request.grant?.command ?? encodeRequest(request, this.server.url.host, this.steps);
   }
 
   /** Sends a request after the steps so far, and does not keep it. */

@@ -1,5 +1,7 @@
-/** Gives a request the bytes that the script's `send` would give it; see `script.ts`. */
+/** Gives a request the bytes that the script's `send` would give it, and the marks for the hook. */
+
 import { formatRequest } from '../race/play/fetch.ts';
+import { BODY_END, WATCH_HEADER } from './hook/report.ts';
 import { encodeText, IMAGE, IMAGE_BASE64, type Request, type Step, toPlain } from './step.ts';
 
 const BOUNDARY = 'orrery-boundary';
@@ -10,13 +12,24 @@ export function encodeRequest(request: Request, host: string, earlier: readonly 
   const headers = isMailbox
     ? new Map<string, string>()
     : collectHeaders(earlier.filter((step) => step.user === user));
-  for (const [name, value] of request.headers ?? []) headers.set(name, String(toPlain(value)));
   const [type, body] = encodeBody(request) ?? [];
   if (type !== undefined) headers.set('content-type', type);
+  for (const [name, value] of request.headers ?? [])
+    headers.set(
+      name,
+      name === 'cookie' ? addCookies(headers.get(name), String(value)) : String(toPlain(value)),
+    );
+  if (request.isWatched) headers.set(WATCH_HEADER, '1');
   const parts = target.map((part, index) =>
     typeof part === 'string' ? part : index === 0 ? part.value : encodeText(part.value),
   );
   return formatRequest(`${method} ${parts.join('')}`, host, [...headers], body);
+}
+
+/** A cookie that the application has set beats a made-up one. */
+function addCookies(kept: string | undefined, added: string): string {
+  const pairs = [added, kept ?? []].flat().flatMap((text) => text.split('; '));
+  return [...new Map(pairs.map((pair) => [pair.split('=')[0], pair])).values()].join('; ');
 }
 
 function collectHeaders(steps: readonly Step[]): Map<string, string> {
@@ -34,9 +47,14 @@ function collectHeaders(steps: readonly Step[]): Map<string, string> {
   return headers;
 }
 
-function encodeBody({ body, encoding }: Request): readonly [type: string, body: Buffer] | undefined {
+function encodeBody({
+  body,
+  encoding,
+  isWatched,
+}: Request): readonly [type: string, body: Buffer] | undefined {
   if (body === undefined) return undefined;
-  if (encoding === 'json') return ['application/json', Buffer.from(JSON.stringify(toPlain(body)) ?? '')];
+  if (encoding === 'json')
+    return ['application/json', Buffer.from(`${JSON.stringify(toPlain(body))}${isWatched ? BODY_END : ''}`)];
   const fields = Object.entries(Object(toPlain(body))).flatMap(([name, value]) =>
     [value].flat().map((item) => [name, item] as const),
   );
@@ -49,7 +67,7 @@ function encodeBody({ body, encoding }: Request): readonly [type: string, body: 
     `--${BOUNDARY}\r\nContent-Disposition: form-data; name="${name.replaceAll(/["\r\n]/g, encodeText)}"`,
     ...(value === IMAGE
       ? ['; filename="image.png"\r\nContent-Type: image/png\r\n\r\n', Buffer.from(IMAGE_BASE64, 'base64')]
-      : [`\r\n\r\n${value}`]),
+      : [`\r\n\r\n${typeof value === 'object' ? JSON.stringify(value) : value}`]),
     '\r\n',
   ]);
   return [

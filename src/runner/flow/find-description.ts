@@ -53,12 +53,15 @@ export function extractDescription(body: string): string | undefined {
 /** @throws UserError */
 export async function parseDescription(found: DescriptionText): Promise<Description> {
   requireSmall(found.source, found.text);
-  const bundle = createRequire(import.meta.url)(join(INSTALL_ROOT, 'dist/openapi.cjs')) as typeof OpenApi;
-  const description = await bundle.parseDescription(found, readFile);
+  const description = await loadOpenApi().parseDescription(found, readFile);
   if (typeof description !== 'string') return description;
   throw badInput(
     `${found.source}: ${sanitize(description)}; correct this OpenAPI description, or name another`,
   );
+}
+
+export function loadOpenApi(): typeof OpenApi {
+  return createRequire(import.meta.url)(join(INSTALL_ROOT, 'dist/openapi.cjs'));
 }
 
 function readFile(path: string): string {

@@ -1,14 +1,16 @@
 /** Builds a flow from a description: log in, then create, read, act, update, and delete last. */
+
 import { badInput } from '../../base/os/user-error.ts';
 import { Accounts } from './accounts.ts';
-import { Attempt, listFieldNames } from './attempt.ts';
+import { Attempt } from './attempt.ts';
 import { type Description, isWriting, type Operation } from './description.ts';
 import { Draft, type Server } from './draft.ts';
 import { findNoun } from './known-values.ts';
+import { listFieldNames } from './learn-input.ts';
 import { createUser, PASSWORD } from './sample-values.ts';
 import { formatScript } from './script.ts';
 import { listSources, type Step, type User } from './step.ts';
-import { tryAs, tryWithMail } from './try-operation.ts';
+import { isDenied, tryAs, tryWithMail } from './try-operation.ts';
 
 const MAX_ROUNDS = 3;
 /** A limit of time would give another file on another machine. */
@@ -36,39 +38,112 @@ export function generateFlow(
 ): GeneratedFlow {
   const draft = new Draft(server);
   chooseBasePath(draft, description);
-  const accounts = new Accounts(draft, description);
-  const pair = ['ann', 'bob'].map(createUser);
-  const members = pair.filter((user) => accounts.signUp(user));
-  const admins = [account ?? accounts.findExampleUser() ?? []].flat().filter((user) => accounts.logIn(user));
-  if (account !== undefined && admins.length === 0)
-    throw badInput('the login with --account fails; give a user that the set-up of the scenario creates');
-  const users = members.length + admins.length > 0 ? [...members, ...admins] : pair.slice(0, 1);
-  const tried = new Set<Operation>();
-  const add = (operation: Operation): void => {
+  const builder = new FlowBuilder(draft, description, account, onProgress);
+  for (const phases of [PHASES.slice(0, 4), ...PHASES.slice(4).map((phase) => [phase])])
+    builder.addPhases(phases);
+  return finish(draft, description);
+}
+
+class FlowBuilder {
+  readonly #draft: Draft;
+  readonly #description: Description;
+  readonly #accounts: Accounts;
+  readonly #onProgress: (count: number) => void;
+  readonly #tried = new Set<Operation>();
+  readonly #wiping = new Set<Operation>();
+  /** The denied operations for which a role has been looked for. */
+  readonly #escalated = new Set<Operation>();
+  readonly #pair = ['ann', 'bob'].map(createUser);
+  readonly #members: readonly User[];
+  readonly #admins: readonly User[];
+
+  constructor(
+    draft: Draft,
+    description: Description,
+    account: User | undefined,
+    onProgress: (count: number) => void,
+  ) {
+    const accounts = new Accounts(draft, description);
+    this.#draft = draft;
+    this.#description = description;
+    this.#accounts = accounts;
+    this.#onProgress = onProgress;
+    this.#members = this.#pair.filter((user) => accounts.signUp(user));
+    this.#admins = [account ?? accounts.findExampleUser() ?? []]
+      .flat()
+      .filter((user) => accounts.logIn(user));
+    if (account !== undefined && this.#admins.length === 0)
+      throw badInput('the login with --account fails; give a user that the set-up of the scenario creates');
+  }
+
+  addPhases(phases: readonly Phase[]): void {
+    const draft = this.#draft;
+    // What comes later in a round may create what an earlier operation needs.
+    const countsAtTry = new Map<Operation, number>();
+    for (let round = 0; round < MAX_ROUNDS; round += 1)
+      for (const phase of phases) {
+        const isOpen = (operation: Operation): boolean =>
+          (round === 0 || draft.refusals.get(operation)?.status !== 403) &&
+          countsAtTry.get(operation) !== draft.steps.length;
+        this.#addAll(listOperations(this.#description, phase).filter(isOpen), (operation) =>
+          countsAtTry.set(operation, draft.steps.length),
+        );
+      }
+  }
+
+  #addAll(operations: readonly Operation[], onTried: (operation: Operation) => void): void {
+    const draft = this.#draft;
+    const start = draft.steps.length;
+    const listOpen = (): readonly Operation[] =>
+      operations.filter((one) => !draft.has(one) && !this.#wiping.has(one));
+    for (const operation of listOpen()) {
+      this.#add(operation);
+      onTried(operation);
+    }
+    const wipe = this.#accounts.findWipe(this.#members, start);
+    if (wipe?.operation !== undefined) {
+      draft.steps.length = draft.steps.indexOf(wipe);
+      this.#wiping.add(wipe.operation);
+      draft.refusals.set(wipe.operation, { status: 0, body: 'left out, since nobody can log in after it' });
+    }
+    if (wipe?.operation !== undefined || this.#addManager(listOpen())) this.#addAll(operations, onTried);
+  }
+
+  #addManager(open: readonly Operation[]): boolean {
+    const denied = open.filter(
+      (one) =>
+        isWriting(one) &&
+        !this.#escalated.has(one) &&
+        isDenied(this.#draft.refusals.get(one) ?? { status: 0 }),
+    );
+    for (const operation of denied) this.#escalated.add(operation);
+    const isNeeded =
+      denied.length > 0 && this.#members.length > 0 && !this.#draft.steps.some(({ grant }) => grant);
+    return isNeeded && this.#accounts.signUpWithRole(createUser('manager'), denied);
+  }
+
+  get #users(): readonly User[] {
+    const users = [
+      ...this.#members,
+      ...this.#admins,
+      ...this.#draft.steps.flatMap(({ grant, user }) => (grant ? [user] : [])),
+    ];
+    return users.length > 0 ? users : this.#pair.slice(0, 1);
+  }
+
+  #add(operation: Operation): void {
+    const [draft, accounts] = [this.#draft, this.#accounts];
     if (draft.probeCount >= MAX_PROBES) return;
-    const phase = getPhase(operation);
-    const ordered = orderUsers(draft, operation, users);
+    const ordered = orderUsers(draft, operation, this.#users);
     const tryFor = (user: User): boolean =>
       tryWithMail(draft, operation, user) || tryAs(draft, operation, user);
-    const mayBeLoggedOut = PHASES.indexOf(phase) >= PHASES.indexOf('password');
+    const mayBeLoggedOut = PHASES.indexOf(getPhase(operation)) >= PHASES.indexOf('password');
     const isAdded =
       ordered.some(tryFor) ||
       (mayBeLoggedOut && ordered.some((user) => draft.keepIf(() => accounts.logIn(user) && tryFor(user))));
     if (isAdded && /refresh/i.test(operation.path)) accounts.adoptToken(draft.steps.at(-1));
-    onProgress(tried.add(operation).size);
-  };
-  for (const phases of [PHASES.slice(0, 4), ...PHASES.slice(4).map((phase) => [phase])]) {
-    // What comes later in a round may create what an earlier operation needs.
-    const countsAtTry = new Map<Operation, number>();
-    for (let round = 0; round < MAX_ROUNDS; round += 1)
-      for (const operation of phases.flatMap((phase) => listOperations(description, phase))) {
-        const isHopeless = round > 0 && draft.refusals.get(operation)?.status === 403;
-        if (draft.has(operation) || isHopeless || countsAtTry.get(operation) === draft.steps.length) continue;
-        add(operation);
-        countsAtTry.set(operation, draft.steps.length);
-      }
+    this.#onProgress(this.#tried.add(operation).size);
   }
-  return finish(draft, description);
 }
 
 function getPhase(operation: Operation): Phase {
@@ -118,7 +193,7 @@ function orderUsers({ steps }: Draft, operation: Operation, users: readonly User
 /** The servers of a description are often those of another deployment. */
 function chooseBasePath(draft: Draft, { basePaths, operations }: Description): void {
   const probes = operations
-    .filter(({ path }) => path !== '/' && !path.includes('{'))
+    .filter(({ path, basePath }) => basePath === undefined && path !== '/' && !path.includes('{'))
     .sort((a, b) => Number(isWriting(b)) - Number(isWriting(a)))
     .slice(0, MAX_BASE_PROBES);
   const isServed = (basePath: string): boolean => {
@@ -148,12 +223,16 @@ function finish(draft: Draft, { operations }: Description): GeneratedFlow {
     if (failure === undefined)
       return { script, steps, missed, reached: writing.filter((one) => draft.has(one)) };
     draft.probeCount += steps.length;
+    const requests = steps.flatMap(({ grant }, index) => (grant ? [] : [index]));
+    const next = requests[failure.position] ?? steps.length - 1;
     const dropped = new Set(
       steps
-        .slice(Math.min(failure.position, steps.length - 1))
+        .slice(!failure.isRefused && steps[next - 1]?.grant ? next - 1 : next)
         .slice(0, draft.probeCount < 2 * MAX_PROBES ? 1 : undefined),
     );
-    for (const step of steps) if (listSources(step).some((source) => dropped.has(source))) dropped.add(step);
+    const demoted = [...dropped].find(({ grant }) => grant)?.user;
+    for (const step of steps)
+      if (step.user === demoted || listSources(step).some((source) => dropped.has(source))) dropped.add(step);
     for (const step of dropped)
       if (step.operation) draft.refusals.set(step.operation, { status: 0, body: failure.reason });
     draft.steps = steps.filter((step) => !dropped.has(step));

@@ -69,6 +69,9 @@ export function listKnownValues(steps: readonly Step[], place: Place): readonly 
   );
   const isGone = (leaf: Reference): boolean =>
     gone.some((other) => other.value === leaf.value && describe(other).noun === describe(leaf).noun);
+  // An update may change a key that is no ID, such as a slug.
+  const isOwn = (leaf: Reference): boolean =>
+    describe(leaf).key === 'id' ? leaf.step.method === 'POST' : leaf.step.method !== 'GET';
   const ranked = steps
     .toReversed()
     .filter(({ isMailbox }) => !isMailbox)
@@ -84,10 +87,7 @@ export function listKnownValues(steps: readonly Step[], place: Place): readonly 
     ])
     .map((known) => ({ ...known, rank: rank(known.leaf, place) }))
     .filter((known) => known.rank > 0 && !isGone(known.leaf))
-    .sort(
-      (a, b) =>
-        b.rank - a.rank || Number(b.leaf.step.method === 'POST') - Number(a.leaf.step.method === 'POST'),
-    );
+    .sort((a, b) => b.rank - a.rank || Number(isOwn(b.leaf)) - Number(isOwn(a.leaf)));
   return ranked
     .filter(({ leaf }, index) => ranked.findIndex((other) => other.leaf.value === leaf.value) === index)
     .map(({ value }) => value);
@@ -117,15 +117,15 @@ function rank(leaf: Reference, { operation, name, parent, schema, isInPath }: Pl
   if (typeof value === 'boolean' || value === '' || schema.kind === 'boolean') return 0;
   const [found, wanted] = [describe(leaf), splitName(name, findNoun(parent))];
   const isSameName = `${toWords(`${keys.at(-1)}`)}` === `${toWords(name)}`;
+  const fits = isInPath || schema.isGuessed === true || schema.kind === typeof value;
   // Any other field is the content of its request, unless it is named for what it refers to.
-  if (found.key === 'id' && found.noun === toNoun(name) && (isInPath || schema.kind === typeof value))
-    return 3;
+  if (found.key === 'id' && found.noun === toNoun(name) && fits) return 3;
   if (!isInPath && wanted.key !== 'id' && !SECRET.test(name)) return 0;
   if (found.key === wanted.key && found.noun === wanted.noun) return 4;
   if (isSameName && (wanted.key !== 'id' || toWords(name).length > 1)) return 3;
   if (found.key === wanted.key && (found.noun.endsWith(wanted.noun) || wanted.noun.endsWith(found.noun)))
     return 2;
-  return Number(found.key === wanted.key && (isInPath || schema.kind === typeof value));
+  return Number(found.key === wanted.key && fits);
 }
 
 /** Returns the parts of the latest mails that may be the secret for a field. */

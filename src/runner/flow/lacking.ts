@@ -1,7 +1,11 @@
 /** Compares a flow with the description of its application, for the coverage of `race`. */
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { UserError } from '../../base/os/user-error.ts';
 import { isRefused } from '../../check/races/observation.ts';
-import type { Survey } from '../race/play/survey.ts';
+import type { Survey, SurveyedRequest } from '../race/play/survey.ts';
+import type { FlowCoverage } from '../race/search/coverage.ts';
 import { type Description, isWriting, nameOperation, type Operation } from './description.ts';
 import {
   extractDescription,
@@ -10,27 +14,38 @@ import {
   parseDescription,
   readDescriptionFile,
 } from './find-description.ts';
+import { addRoutes, ROUTES_FILE } from './routes.ts';
 
 /** Returns undefined without a description, and a sentence if it cannot be read. */
 export async function listLacking(
   folder: string,
   named: string | undefined,
   { requests, served = '' }: Survey,
-): Promise<readonly string[] | string | undefined> {
-  const source = named ?? findDescriptionFile(folder);
+): Promise<FlowCoverage | string | undefined> {
+  const routesFile = existsSync(join(folder, ROUTES_FILE)) ? ROUTES_FILE : undefined;
+  const source = named ?? findDescriptionFile(folder) ?? routesFile;
   if (source === undefined) return undefined;
   try {
     const found = isUrl(source)
       ? { source, text: extractDescription(served) ?? '' }
       : readDescriptionFile(folder, source);
-    return listUnused(
-      await parseDescription(found),
-      requests.flatMap(({ summary, status }) => (isRefused(status) ? [] : [summary])),
-    );
+    const routes = routesFile && (await parseDescription(readDescriptionFile(folder, routesFile)));
+    return measureFlow(addRoutes(await parseDescription(found), routes), requests);
   } catch (error) {
     if (error instanceof UserError) return error.message;
     throw error;
   }
+}
+
+export function measureFlow(
+  description: Description,
+  requests: readonly Pick<SurveyedRequest, 'summary' | 'status'>[],
+): FlowCoverage {
+  const accepted = requests.flatMap(({ summary, status }) => (isRefused(status) ? [] : [summary]));
+  return {
+    lacking: listUnused(description, accepted),
+    knownWriterCount: description.operations.filter(isWriting).length,
+  };
 }
 
 /** Returns the writing operations that none of the requests, such as `POST /v1/pets/7?all=1`, is for. */

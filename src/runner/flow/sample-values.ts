@@ -7,6 +7,9 @@ export const PASSWORD = /passw|^pass$|pwd/i;
 export const EMAIL = /e-?mail(?:_?address)?$/i;
 export const USERNAME = /^(?:user_?name|login|identifier|identity|handle|nick_?name)$/i;
 
+/** The later ones are for an application that allows only short passwords, or no signs. */
+export const PASSWORDS = ['Qv7#kestrel@42', 'Qv7#kes@4', 'Qv7kestrel42'] as const;
+
 /** The simulated clock starts on 2020-01-01. */
 const DATES: readonly (readonly [RegExp, string])[] = [
   [/birth|born|dob/, '1990-01-01'],
@@ -22,8 +25,37 @@ const TEXTS: readonly (readonly [RegExp, string])[] = [
   [/colou?r$/, '#336699'],
 ];
 
+/** For a field whose type nothing declares. */
+const UNTYPED: readonly (readonly [RegExp, Scalar])[] = [
+  [/^(?:is|has) |\b(?:done|completed|published|active|enabled|available|public|private|featured)$/, true],
+  [/\b(?:stock|capacity|balance|inventory|limit|total)\b/, 100],
+  [
+    /\b(?:ids?|price|amount|quantity|qty|count|rating|score|stars|seats|guests|cost|position|duration|lat|lng|latitude|longitude)$/,
+    1,
+  ],
+  [/\bage$/, 30],
+  [/\byear$/, 2019],
+  [/\brole$/, 'user'],
+];
+
+/** Whether a field of this name hardly ever has fields of its own. */
+export function isPlainName(name: string): boolean {
+  const words = toWords(name).join(' ');
+  return (
+    (/(?:name|title|description|text|content|body|bio|token|status|type|date|code)$/.test(words) ||
+      [PASSWORD, EMAIL, ...[...UNTYPED, ...TEXTS].map(([pattern]) => pattern)].some((pattern) =>
+        pattern.test(words),
+      )) &&
+    !/\bids$/.test(words)
+  );
+}
+
+export function isListName(name: string): boolean {
+  return /[^su]s$|list$/i.test(name);
+}
+
 export function createUser(name: string): User {
-  return { name, email: `${name}@example.com`, username: `${name}tester`, password: 'Qv7#kestrel@42' };
+  return { name, email: `${name}@example.com`, username: `${name}tester`, password: PASSWORDS[0] };
 }
 
 /** Returns the values of a field that says who a user is, or none for any other field. */
@@ -40,23 +72,24 @@ export function listIdentities(
 /** @param number makes texts differ from those of other requests */
 export function listSamples(
   name: string,
-  { kind, examples, sample, format }: ScalarSchema,
+  { kind, examples, sample, format, isGuessed }: ScalarSchema,
   number: number,
 ): readonly Scalar[] {
   const words = toWords(name).join(' ');
-  const pick = (table: typeof TEXTS, text: string): readonly string[] =>
+  const pick = (table: typeof UNTYPED, text: string): readonly Scalar[] =>
     table.flatMap(([pattern, value]) => (pattern.test(text) ? [value] : [])).slice(0, 1);
   const given = sample === undefined ? [] : [sample];
   if (kind === 'boolean') return [...examples, true, false];
   if (kind === 'number') return [...examples, Math.max(1, Number(sample ?? 1)), ...given, 10, 2020];
   const [date = ''] = pick(DATES, `${words} `);
   const dates = format === 'date' ? [date] : [`${date}T12:00:00Z`, date];
-  const isDate = format?.startsWith('date') ?? /\b(?:date|at|birthday|dob)\b/.test(words);
+  const isDate = format?.startsWith('date') ?? /\b(?:date|at|birthday|dob|deadline|time)\b/.test(words);
   const guessed = isDate ? dates : pick(TEXTS, format === undefined ? words : `${words} ${format}`);
   const letters = [...`${number}`].map((digit) => 'abcdefghij'[Number(digit)]).join('');
   // The last ones are for a description that has no type, or a wrong one.
   return [
     ...examples,
+    ...(isGuessed ? pick(UNTYPED, words) : []),
     ...guessed,
     ...given,
     `${toWords(name).at(-1) ?? 'text'}${number}`,

@@ -5,6 +5,7 @@ import type { Draft, Server } from './draft.ts';
 import { findNoun, toWords } from './known-values.ts';
 import {
   encodeText,
+  type Grant,
   IMAGE,
   IMAGE_BASE64,
   LONG_INTEGER,
@@ -21,12 +22,17 @@ const MAX_WIDTH = 110;
 const MAX_REASON_LENGTH = 140;
 const IDENTIFIER = /^[A-Za-z_$][\w$]*$/;
 
+const IMPORT_EXEC = "import { execFileSync } from 'node:child_process';";
+const IMPORT_REQUIRE = "import { createRequire } from 'node:module';";
+
 const CREATE_USER = `/** A client that keeps its cookies, and throws if a request is refused. */
 function createUser() {
   const headers = { accept: 'application/json, */*' };
   const cookies = new Map();
   async function send(method, path, body, moreHeaders) {
     const isJson = body !== undefined && !(body instanceof FormData || body instanceof URLSearchParams);
+    const moreCookies = moreHeaders?.cookie?.split('; ').filter((pair) => !cookies.has(pair.split('=')[0]));
+    if (moreCookies) moreHeaders.cookie = [...moreCookies, ...cookies.values()].join('; ');
     const response = await fetch(BASE + path, {
       method,
       headers: { ...headers, ...(isJson && { 'content-type': 'application/json' }), ...moreHeaders },
@@ -53,7 +59,8 @@ function createUser() {
 }`;
 
 const FILL = `function fill(form, fields) {
-  for (const [name, value] of Object.entries(fields)) for (const item of [value].flat()) form.append(name, item);
+  for (const [name, value] of Object.entries(fields))
+    for (const item of [value].flat()) form.append(name, item?.constructor === Object ? JSON.stringify(item) : item);
   return form;
 }`;
 
@@ -80,6 +87,9 @@ export function formatScript(
   const paragraphs = [
     [
       '// Written by `orrery flow`. Edit it as you like: `orrery race` tries what it sends.',
+      ...steps.flatMap(({ grant }) =>
+        grant === undefined ? [] : grant.server.use === 'mongodb' ? IMPORT_REQUIRE : IMPORT_EXEC,
+      ),
       "import { setTimeout as sleep } from 'node:timers/promises';",
       '',
       `const BASE = ${quote(url.origin)};`,
@@ -156,6 +166,11 @@ class StepWriter {
   format(step: Step): readonly string[] {
     const { user, method, target, headers, body, encoding, credential } = step;
     const start = `${this.#names.has(step) ? `const ${this.#names.get(step)} = ` : ''}await `;
+    if (step.grant)
+      return [
+        '// Set-up: some operations are denied to the other users, so this one gets a role in the database.',
+        ...this.#formatGrant(step.grant),
+      ];
     if (step.isMailbox) return [`${start}readMail(${this.#formatText(user.email)});`];
     const call = `${start}${user.name}.send(${quote(method)}, ${this.#formatTarget(target)}`;
     const fields = body === undefined ? 'undefined' : this.#formatValue(body, '', MAX_WIDTH - call.length);
@@ -170,6 +185,35 @@ class StepWriter {
     return [
       line,
       `${user.name}.headers${formatAccess(credential.header)} = ${credential.prefix ? `\`${credential.prefix}\${${token}}\`` : token};`,
+    ];
+  }
+
+  #formatGrant({ server, port, database, command }: Grant): readonly string[] {
+    const { use, service, user = use === 'postgres' ? use : 'root', password = '' } = server;
+    const login = use === 'mongodb' && password === '' ? '' : `${encodeText(user)}:${encodeText(password)}@`;
+    const url = `${use}://${login}${service}:${port}`;
+    const run = (program: string, ...args: readonly string[]): readonly string[] => [
+      `execFileSync(${quote(program)}, ${this.#formatValue(args)});`,
+    ];
+    if (use === 'postgres') return run('psql', `${url}/${encodeText(database)}`, '-c', command);
+    if (use === 'mysql')
+      return run(
+        'mysql',
+        '-h',
+        service,
+        '-P',
+        `${port}`,
+        '-u',
+        user,
+        `--password=${password}`,
+        '-e',
+        command,
+      );
+    return [
+      "const { MongoClient } = createRequire(process.cwd() + '/')('mongodb');",
+      `const mongo = await MongoClient.connect(${this.#formatText(url)});`,
+      `await mongo.db(${quote(database)}).command(${command});`,
+      'await mongo.close();',
     ];
   }
 

@@ -1,22 +1,26 @@
 /** The application in its simulation, where each request can be tried after any others. */
 
-import { must } from '../../base/lib/assert.ts';
-import { removeTerminalCodes } from '../../base/lib/terminal-codes.ts';
-import { maskText } from '../../base/os/secrets.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { formatLogLine } from '../../sim/trace/process-note.ts';
-import type { ServicesCode } from '../../systems/services/services-code.ts';
-import { fetchInSession, type Reply } from '../race/play/fetch.ts';
-import { isFlowRequest, requireFlowPassed, toPlainScenario, UntestableError } from '../race/play/flow.ts';
+import { fetchInSession, formatRequest, type Reply } from '../race/play/fetch.ts';
+import {
+  isFlowRequest,
+  listOutput,
+  requireFlowPassed,
+  toPlainScenario,
+  UntestableError,
+} from '../race/play/flow.ts';
+import { parseMessage } from '../race/play/http-message.ts';
 import { Session } from '../race/play/session.ts';
-import { findErrorLine } from '../run/error-line.ts';
+import { findLastError } from '../run/error-line.ts';
 import { dropSnapshots } from '../run/snapshots.ts';
+import { describeLastError, followStatements, isFutile } from './databases.ts';
 import type { Sent, Server } from './draft.ts';
+import { applyGrant, listGrants } from './grants.ts';
+import { REPORT_MARK, ROUTES_PATH, type Route } from './hook/report.ts';
+import { readReports, withHook, withScript } from './instrument.ts';
 import { JWT_START, PAUSE_MS } from './script.ts';
+import type { Grant, ObservedReply, User } from './step.ts';
 
-/** The only client of the scenario. Runs with and without a script share their set-up. */
-export const CLIENT_COMMAND =
-  "sh -c 'if test -e /run/flow.mjs; then exec node /run/flow.mjs; fi; exec sleep 1000000'";
 /** A process that dies within this time after a response has died of the request. */
 const AFTERMATH_MS = 5;
 
@@ -29,7 +33,7 @@ export class SimulatedServer implements Server {
 
   constructor(scenario: Scenario, url: URL) {
     const mail = scenario.hosts.find(({ process }) => process?.use === 'smtp')?.process;
-    this.#scenario = toPlainScenario(scenario);
+    this.#scenario = withHook(toPlainScenario(scenario));
     this.url = url;
     this.mailUrl = mail && new URL(`http://${mail.service}`);
   }
@@ -50,12 +54,37 @@ export class SimulatedServer implements Server {
     }
   }
 
-  send(earlier: readonly Sent[], request: Sent): Reply {
-    if (this.#played.some((bytes, index) => earlier[index]?.bytes !== bytes)) this.#leave();
-    this.#session ??= this.#start();
-    for (const step of earlier.slice(this.#played.length)) this.#play(this.#session, step);
-    this.#session.saveSnapshot();
-    return this.#play(this.#session, request);
+  /** Returns none if the framework is unknown. */
+  listRoutes(): readonly Route[] {
+    const { reports = [] } = this.send([], { bytes: formatRequest(`GET ${ROUTES_PATH}`, this.url.host) });
+    this.#leave();
+    return reports.flatMap((report) => (report.kind === 'routes' ? report.routes : []));
+  }
+
+  send(earlier: readonly Sent[], request: Sent): ObservedReply {
+    const session = this.#reach(earlier);
+    const [exitCount, eventCount] = [session.exits.length, session.rareEvents.length];
+    const statements = followStatements(session);
+    const reply = this.#play(session, request);
+    const hasDied = session.exits
+      .slice(exitCount)
+      .some(({ host }) => session.world.host(host).node?.exitStatus !== 0);
+    const lines = listOutput(session, eventCount);
+    const error = describeLastError(session, statements);
+    if (error !== undefined) this.#leave();
+    const cause = error ?? findLastError(lines.filter((line) => !line.includes(REPORT_MARK)));
+    return {
+      ...reply,
+      reports: readReports(lines),
+      isFutile: isFutile(statements),
+      ...(hasDied ? { status: 0, cause: `a service dies: ${cause ?? reply.body}` } : { cause }),
+    };
+  }
+
+  listGrants(earlier: readonly Sent[], user: User): readonly Grant[] {
+    const grants = listGrants(this.#reach(earlier), user);
+    this.#leave();
+    return grants;
   }
 
   runScript(script: string): ReturnType<Server['runScript']> {
@@ -73,6 +102,7 @@ export class SimulatedServer implements Server {
       if (results.length === 0) throw error;
       return {
         position: results.filter((result) => result && !result.error).length,
+        isRefused: results.at(-1)?.error !== undefined,
         reason: results.at(-1)?.error ? `${results.at(-1)?.summary} when the script runs` : error.message,
       };
     } finally {
@@ -96,22 +126,21 @@ export class SimulatedServer implements Server {
     return session;
   }
 
-  #play(session: Session, { bytes, isMailbox }: Sent): Reply {
-    const [exitCount, eventCount] = [session.exits.length, session.rareEvents.length];
+  #reach(earlier: readonly Sent[]): Session {
+    if (this.#played.some((bytes, index) => earlier[index]?.bytes !== bytes)) this.#leave();
+    this.#session ??= this.#start();
+    for (const step of earlier.slice(this.#played.length)) this.#play(this.#session, step);
+    this.#session.saveSnapshot();
+    return this.#session;
+  }
+
+  #play(session: Session, { bytes, isMailbox, grant }: Sent): Reply {
+    this.#played.push(bytes);
+    if (grant) return { ...parseMessage(''), status: applyGrant(session, grant) ? 200 : 400 };
     if (isMailbox) session.play(PAUSE_MS);
     const reply = fetchInSession(session, (isMailbox && this.mailUrl) || this.url, bytes);
     session.play(reply.body.includes(JWT_START) && !isMailbox ? PAUSE_MS : AFTERMATH_MS);
-    this.#played.push(bytes);
-    const hasDied = session.exits
-      .slice(exitCount)
-      .some(({ host }) => session.world.host(host).node?.exitStatus !== 0);
-    if (!hasDied && reply.status < 500) return reply;
-    // The output says more than the response.
-    const output = session.rareEvents
-      .slice(eventCount)
-      .flatMap((event) => (event.kind === 'noted' ? (formatLogLine(event.note) ?? []) : []));
-    const reason = maskText(findErrorLine(removeTerminalCodes(output.join('\n'))) ?? reply.body);
-    return hasDied ? { ...reply, status: 0, body: `a service dies: ${reason}` } : { ...reply, body: reason };
+    return reply;
   }
 
   #leave(): void {
@@ -119,19 +148,4 @@ export class SimulatedServer implements Server {
     this.#session = undefined;
     this.#played = [];
   }
-}
-
-function withScript(scenario: Scenario, script: string): Scenario {
-  const protocol = must(scenario.protocol, 'protocol');
-  const code = protocol.program as ServicesCode;
-  const program: ServicesCode = {
-    ...code,
-    resolvePlan(written) {
-      const plan = code.resolvePlan(written);
-      return plan.command === CLIENT_COMMAND
-        ? { ...plan, runFiles: { ...plan.runFiles, '/run/flow.mjs': script } }
-        : plan;
-    },
-  };
-  return { ...scenario, protocol: { ...protocol, program } };
 }

@@ -1,13 +1,17 @@
 /** A request of a flow, with the places in earlier responses from which its values come. */
+
+import type { DatabasePlan } from '../../sim/scenario/services.ts';
 import type { Reply } from '../race/play/fetch.ts';
-import type { Encoding, Operation, Scalar } from './description.ts';
+import type { Encoding, Operation, Scalar, Schema } from './description.ts';
+import type { Report } from './hook/report.ts';
 
 export interface User {
   /** Of its variable in the script. */
   readonly name: string;
   readonly email: string;
   readonly username: string;
-  readonly password: string;
+  /** It changes if the sign-up refuses it. */
+  password: string;
 }
 
 /** A value of an earlier response. */
@@ -37,6 +41,14 @@ export const IMAGE: unique symbol = Symbol('image');
 export type Value = Scalar | Reference | typeof IMAGE | readonly Value[] | Values;
 export type Values = ReadonlyMap<string, Value>;
 
+export interface Grant {
+  readonly server: DatabasePlan;
+  readonly port: number;
+  readonly database: string;
+  /** SQL, or a command of MongoDB as JSON. */
+  readonly command: string;
+}
+
 export interface Request {
   readonly user: User;
   /** Absent for a link in a mail. */
@@ -47,13 +59,26 @@ export interface Request {
   readonly headers?: Values;
   readonly body?: Value | undefined;
   readonly encoding?: Encoding;
+  /** Whether it has the marks for the hook. */
+  readonly isWatched?: boolean;
   /** Whether it lists the user's mails. */
   readonly isMailbox?: boolean;
+  /** Set if it is no request, and gives the user a role in the database. */
+  readonly grant?: Grant | undefined;
+}
+
+/** A reply, with what the simulation has shown of its handler. */
+export interface ObservedReply extends Reply {
+  readonly reports?: readonly Report<Schema>[];
+  /** The error of a database, or the one that the application has printed. */
+  readonly cause?: string | undefined;
+  /** Whether it has tried to write to a database, and has changed nothing. */
+  readonly isFutile?: boolean;
 }
 
 export interface Step extends Request {
   readonly bytes: string;
-  readonly reply: Reply;
+  readonly reply: ObservedReply;
   /** The body of the reply, if it is JSON. Otherwise the `id` at the end of its `Location`. */
   readonly data: unknown;
   /** The header that its user sends from now on. */

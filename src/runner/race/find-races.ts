@@ -11,7 +11,15 @@ import { type KnownRequest, listKnownRequests } from './operations.ts';
 import type { Survey, SurveyedRequest } from './play/survey.ts';
 import { AcceptedKeys } from './search/accepted-keys.ts';
 import { chooseRequests, listSuspects } from './search/choose-requests.ts';
-import { addPlanned, addTrial, learn, listTried, NO_COVERAGE, type RaceCoverage } from './search/coverage.ts';
+import {
+  addPlanned,
+  addTrial,
+  type FlowCoverage,
+  learn,
+  listTried,
+  NO_COVERAGE,
+  type RaceCoverage,
+} from './search/coverage.ts';
 import { FindingGroups, type RaceGroup } from './search/finding-groups.ts';
 import { Gaps, SECOND_HOST } from './search/gaps.ts';
 import { isWanted, MAX_ALIKE, planTrials } from './search/plan.ts';
@@ -42,8 +50,8 @@ export interface SearchOptions {
    * @param soFar the result if the search were stopped now
    */
   readonly onFinding?: (finding: RaceFinding, record: TrialRecord, soFar: RaceResult) => void;
-  /** Returns the writing operations of the application's description that the flow lacks, or why that is not known. */
-  readonly listLacking?: ((survey: Survey) => Promise<readonly string[] | string | undefined>) | undefined;
+  /** Compares the flow with the known operations of the application, or returns why it cannot. */
+  readonly listLacking?: ((survey: Survey) => Promise<FlowCoverage | string | undefined>) | undefined;
   /** Gets a function that measures the progress. */
   readonly onProgress?: (measure: () => RaceProgress) => void;
 }
@@ -120,6 +128,9 @@ class Search {
     if (!(await this.#playFlow())) return false;
     const survey = this.#survey;
     if (survey === undefined) return true;
+    const lacking = await this.#options.listLacking?.(survey);
+    if (typeof lacking === 'string') this.#gaps.note(`listing what the flow lacks: ${lacking}`);
+    else this.#coverage = { ...this.#coverage, ...lacking };
     const idleMs = settings.idle ?? (depth === 'quick' ? undefined : DEFAULT_IDLE_MS);
     const isNeeded = ({ route }: SurveyedRequest, index: number): boolean =>
       (idleMs !== undefined && index === survey.requests.length - 1) ||
@@ -131,12 +142,10 @@ class Search {
     const { knowledge, coverage } = learn(survey, requests, accepted, depth);
     this.#gaps.addSurvey(survey, requests, only);
     this.#gaps.addSettings(settings, requests);
-    const lacking = await this.#options.listLacking?.(survey);
-    if (typeof lacking === 'string') this.#gaps.note(`listing what the flow lacks: ${lacking}`);
     this.#coverage = {
+      ...this.#coverage,
       ...coverage,
       repeatedCount: survey.requests.length - chosen.length,
-      ...(typeof lacking === 'object' && { lacking }),
     };
     if (schedule !== undefined) {
       if (
@@ -167,7 +176,7 @@ class Search {
     return this.#queue.work(() => first === undefined);
   }
 
-  /** The suspects come first, and each is tried as soon as its name is known. Returns undefined if the time ends. */
+  /** The suspects come first. Each operation is tried as soon as its name is known. Returns undefined if the time ends. */
   async #profile(
     survey: Survey,
     chosen: readonly number[],
@@ -191,6 +200,7 @@ class Search {
         requests[other]?.procedure === requests[index]?.procedure;
       const [namesakes, own] = [chosen.filter(isNamesake), suspects.filter(isNamesake)];
       const turn = own.length > 0 ? suspects.findIndex(isNamesake) : suspects.length;
+      const early = own.length > 0 || this.#options.only.schedule ? own : namesakes.slice(0, 1);
       this.#addEarlyTask(
         { kind: 'profile', index, ...(index === requests.length - 1 && { idleMs }) },
         nameState({ before: index }),
@@ -198,8 +208,7 @@ class Search {
         (result) => {
           results.set(index, result);
           if (namesakes.every((other) => results.has(other)))
-            for (const suspect of own)
-              this.#trySuspect(survey, listKnown(namesakes), suspect, [turn, suspect]);
+            for (const one of early) this.#tryWithItself(survey, listKnown(namesakes), one, [turn, one]);
         },
       );
     }
@@ -212,7 +221,7 @@ class Search {
   }
 
   /** Tries the likeliest hold before the other profiles are known. Its trial repeats that later, with all of them. */
-  #trySuspect(survey: Survey, known: readonly KnownRequest[], index: number, order: Order): void {
+  #tryWithItself(survey: Survey, known: readonly KnownRequest[], index: number, order: Order): void {
     const { only, accepted, depth } = this.#options;
     const cast = pairWithItself(index);
     if (!known.some((request) => request.index === index && request.isWriter) || !isWanted(cast, known, only))

@@ -93,7 +93,9 @@ export function formatRaceSummary(result: RaceResult, paint: Paint): readonly st
     ...listCoverageRows(result),
   ];
   const paintVerdict = { passed: paint.good, failed: paint.bad, undecided: paint.strong }[verdict];
-  const work = `${formatCount(requestCount, 'request')}, ${formatCount(triedCount, 'trial')} in ${formatCount(runCount, 'run')}`;
+  const { knownWriterCount = 0, lacking = [] } = result.coverage ?? {};
+  const share = `; the flow reaches ${knownWriterCount - lacking.length} of ${formatCount(knownWriterCount, 'writing operation')}`;
+  const work = `${formatCount(requestCount, 'request')}, ${formatCount(triedCount, 'trial')} in ${formatCount(runCount, 'run')}${knownWriterCount > 0 ? share : ''}`;
   return [
     ...new Set(
       rows.map(

@@ -118,6 +118,10 @@ export function readApplication(source: ApplicationSource): Application | string
     ready: source.healthCheck === undefined ? undefined : toReadyCheck(source.healthCheck, container, folder),
     migration: migrate?.command,
     migrates,
+    seed:
+      stack?.seed === undefined || /seed/.test(`${expanded} ${stack.expand?.(migration ?? '')} ${scripts}`)
+        ? undefined
+        : adapt(stack.seed).command,
     limits: COMPILER.test(`${expanded} ${stack?.expand?.(`${migration ?? ''}\n${scripts}`)}`)
       ? COMPILER_LIMITS
       : undefined,

@@ -8,6 +8,8 @@ export interface Draft {
   readonly comments: string[];
   /** The name by which the client calls the application, if that refuses its own. */
   clientHost?: string;
+  /** The application whose seed script runs. */
+  readonly seeded?: string | undefined;
   readonly servers: Server[];
   readonly mailServers: Service[];
   readonly applications: Application[];
@@ -59,7 +61,9 @@ export interface Application extends Service {
   readonly hosts?: number | undefined;
   /** The command that creates its tables, unless `command` does. */
   migration?: string | undefined;
-  /** Whether its own command does that, also through a script. */
+  /** The command that puts the first rows into them. */
+  readonly seed?: string | undefined;
+  /** Whether its own command creates the tables, also through a script. */
   readonly migrates?: boolean;
   /** The command of tests that send it requests. */
   readonly apiTests?: string | undefined;

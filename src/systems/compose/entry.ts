@@ -15,12 +15,6 @@ import type { ObservedStart } from './observed-start.ts';
 import { readProject, type ShellVariables } from './read-project.ts';
 import { withStartOrder } from './start-order.ts';
 
-const MANIFESTS =
-  'package.json requirements.txt requirements/base.txt pyproject.toml Pipfile Gemfile go.mod composer.json pom.xml'.split(
-    ' ',
-  );
-const OPENAPI_PACKAGE = /swag|openapi|fastapi|spectacular|yasg|ninja|smorest|restx|springdoc/i;
-
 export interface DraftedScenario {
   readonly text: string;
   /** Like `text`, but its client also calls the application by the names of a developer's machine. */
@@ -32,10 +26,11 @@ export interface DraftedScenario {
   readonly client: FirstClient;
   /** The command of the tests that a comment offers as a client. */
   readonly apiTests: string | undefined;
-  /** The folder of the application, and whether its packages may serve an OpenAPI description. */
-  readonly cwd: string;
-  readonly mayServeOpenApi: boolean;
+  /** Like `text`, with those tests as its client. */
+  readonly testsText: string;
   readonly equalServices: EqualServices | undefined;
+  /** Returns the draft that also runs the project's seed script, if it has one. */
+  withSeed(): DraftedScenario | undefined;
   /** Returns the next draft, and how it differs from this one. */
   correct(start: ObservedStart): { readonly next: DraftedScenario; readonly changes: readonly string[] };
 }
@@ -55,7 +50,7 @@ function toScenario(draft: Draft, project: Folder, shell: ShellVariables): Draft
     missingSteps.map((step) => (cwd === '.' ? step : `(cd ${quotePath(cwd)} && ${step})`)),
   );
   const client = chooseClient(draft);
-  const { apiTests, cwd = '.' } = draft.applications.find(({ name }) => name === client.after) ?? {};
+  const { apiTests, seed } = draft.applications.find(({ name }) => name === client.after) ?? {};
   return {
     text: formatScenario(withStartOrder(draft), { ...client, otherUrls: [] }),
     probeText: formatScenario(withStartOrder(draft), client),
@@ -63,10 +58,9 @@ function toScenario(draft: Draft, project: Folder, shell: ShellVariables): Draft
     incomplete: draft.applications.filter(({ command }) => command === NO_COMMAND).map(({ name }) => name),
     client,
     apiTests,
-    cwd,
-    mayServeOpenApi: [project, project.open(cwd)].some((folder) =>
-      MANIFESTS.some((name) => OPENAPI_PACKAGE.test(folder.peek(name))),
-    ),
+    testsText: formatScenario(withStartOrder(draft), { ...client, runsTests: true }),
+    withSeed: () =>
+      seed === undefined ? undefined : toScenario({ ...draft, seeded: client.after }, project, shell),
     equalServices: findEqualServices(draft),
     correct(start) {
       const copy = structuredClone(draft);

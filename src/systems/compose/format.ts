@@ -4,7 +4,7 @@ import { Document, isCollection, isScalar, isSeq, visit } from 'yaml';
 import { escapePlaceholders } from '../../sim/kernel/placeholders.ts';
 import { SERVER_PORTS } from '../../sim/scenario/services.ts';
 import { quoteWord } from '../native/command-words.ts';
-import type { Application, Draft, Server } from './draft.ts';
+import { type Application, chooseFreeName, type Draft, type Server } from './draft.ts';
 import { isInstalled, joinWords } from './shell-line.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -16,12 +16,13 @@ export interface FirstClient {
   readonly after: string;
   /** It calls these too, after `url`. */
   readonly otherUrls?: readonly string[];
+  /** Whether the application's own tests take its place. */
+  readonly runsTests?: boolean;
 }
 
-export function formatScenario(
-  { servers, mailServers, applications, leftOut, comments }: Draft,
-  client: FirstClient,
-): string {
+export function formatScenario(draft: Draft, client: FirstClient): string {
+  const { servers, mailServers, applications, leftOut, comments, seeded } = draft;
+  const target = applications.find(({ name }) => name === client.after);
   const shareEnv = createSharer();
   const services = [
     ...servers.map((server) => ({ ...server, fields: escapePlaceholders(toServerFields(server)) })),
@@ -34,7 +35,10 @@ export function formatScenario(
       fields: toApplicationFields(application, shareEnv),
     })),
   ];
-  const clients = [toClientEntry(client)];
+  const clients = [
+    ...(target && seeded ? [toSeedEntry(target, chooseFreeName(draft, 'seed'))] : []),
+    target && client.runsTests ? toTestsEntry(target, chooseFreeName(draft, 'tests')) : toClientEntry(client),
+  ];
   const sections = { services: toSection(services), clients: toSection(clients) };
   const document = new Document(sections, { anchorPrefix: 'env' });
   document.commentBefore = formatComments([
@@ -49,8 +53,8 @@ export function formatScenario(
       const entry = [...services, ...clients].find(({ name }) => name === key.value);
       if (entry !== undefined && path.length === SERVICE_DEPTH)
         key.commentBefore = formatComments(entry.comments);
-      if (key.value === 'clients' && path.length < SERVICE_DEPTH)
-        value.comment = formatTestsClient(applications.find(({ name }) => name === client.after));
+      if (key.value === 'clients' && path.length < SERVICE_DEPTH && !client.runsTests)
+        value.comment = formatTestsClient(target);
       if (key.value === 'services' && path.length < SERVICE_DEPTH)
         value.comment = formatComments(
           [...leftOut].map(([name, reason]) => `${name} is left out: ${reason}.`),
@@ -99,25 +103,38 @@ function toClientEntry({ name, url, otherUrls = [], after }: FirstClient): Entry
 /** A test runner compiles and loads the whole application in one go. */
 const TEST_LIMITS = { cpuSeconds: 120, memoryMb: 4096 };
 
+function toTestsEntry(application: Application, name: string): Entry {
+  const env = new Map([...application.env, ['NODE_ENV', 'test']]);
+  const fields = {
+    command: application.apiTests,
+    ...toSurroundings({ ...application, env, limits: TEST_LIMITS }),
+  };
+  return { name, comments: [], fields };
+}
+
+/** It is a client, so that it also waits for an application that creates its tables when it starts. */
+function toSeedEntry(application: Application, name: string): Entry {
+  const fields = {
+    setup: true,
+    ...escapePlaceholders({ command: application.seed }),
+    ...toSurroundings(application),
+  };
+  return { name, comments: ["The project's seed script fills the tables."], fields };
+}
+
+/** Returns the fields with which another command of the project finds what the application finds. */
+function toSurroundings(application: Application): Fields {
+  const { cwd, limits, mounts, volumes, files, envFile, env } = toApplicationFields(
+    { ...application, port: undefined },
+    (own) => own,
+  );
+  return { cwd, limits, mounts, volumes, files, envFile, env };
+}
+
 /** Returns a comment with a client that runs the application's own tests. */
 function formatTestsClient(application: Application | undefined): string {
   if (application?.apiTests === undefined) return '';
-  const variables = new Map([...application.env, ['NODE_ENV', 'test']]);
-  const { cwd, envFile, env, files, mounts, volumes } = toApplicationFields(
-    { ...application, env: variables, port: undefined },
-    (own) => own,
-  );
-  const fields = {
-    command: application.apiTests,
-    cwd,
-    limits: TEST_LIMITS,
-    mounts,
-    volumes,
-    files,
-    envFile,
-    env,
-  };
-  const text = new Document(toSection([{ name: 'tests', comments: [], fields }])).toString({ lineWidth: 0 });
+  const text = new Document(toSection([toTestsEntry(application, 'tests')])).toString({ lineWidth: 0 });
   return `The project's own tests can be the flow, in place of the client above:\n${text.trimEnd()}`.replace(
     /^/gm,
     ' ',

@@ -33,6 +33,9 @@ export function withStartOrder(draft: Draft): Draft {
       });
       jobsByFolder.set(cwd, name);
     }
+    // A file of SQLite is on the application's own host. `prepare` would not get its variables.
+    const seed = application.name === draft.seeded ? application.seed : undefined;
+    const before = hasDatabase ? [] : [migration ?? [], seed ?? []].flat();
     applications.push({
       ...application,
       // Under Compose, an application that starts before its database is often just restarted.
@@ -40,10 +43,8 @@ export function withStartOrder(draft: Draft): Draft {
         jobsByFolder.get(cwd) ?? servers,
         application.after.filter((name) => awaitable.includes(name)),
       ].flat(),
-      // A file of SQLite is on the application's own host. `prepare` would not get its variables.
-      command:
-        migration === undefined || hasDatabase ? command : toCommand(`${migration} && exec ${command}`),
+      command: before.length === 0 ? command : toCommand([...before, `exec ${command}`].join(' && ')),
     });
   }
-  return { ...draft, applications };
+  return { ...draft, applications, seeded: hasDatabase ? draft.seeded : undefined };
 }

@@ -58,6 +58,7 @@ export function openMongodb(connect: () => Wire, account: Account): StoreReader 
           JSON.stringify(document),
         ),
       ),
+    execute: ($db, command) => void call(wire, { ...JSON.parse(command), $db }),
     readCatalog: () => ({
       relations: listCollections().map(
         ({ name, isView }): Relation => ({ name, kind: isView ? 'opaque' : 'table' }),

@@ -35,6 +35,7 @@ export function openMysql(connect: () => Wire, account: Account): StoreReader {
     readCatalog: () => readCatalog(select),
     // The run goes on, so this ends no session, and waits as little as the server allows.
     listSequences: () => listSequences((sql) => toTexts(query(wire, ['SET lock_wait_timeout = 0', sql]))),
+    execute: (_, sql) => void query(wire, [sql]),
     close: () => logOut(wire),
   };
 }

@@ -59,3 +59,6 @@ FROM pg_sequence JOIN pg_class c ON c.oid = seqrelid WHERE relpersistence <> 't'
 export const END_BLOCKERS = `SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'relation' AND mode = 'AccessExclusiveLock'`;
 export const FIND_SUPERUSER =
   'SELECT rolname AS name FROM pg_roles WHERE rolsuper AND rolcanlogin ORDER BY oid LIMIT 1';
+
+export const LIST_ALLOWED = `(SELECT typname AS name, enumlabel::text AS value FROM pg_enum JOIN pg_type t ON t.oid = enumtypid ORDER BY enumsortorder)
+UNION ALL SELECT conname, (regexp_matches(pg_get_constraintdef(oid), $$'([[:alnum:]_-]+)'$$, 'g'))[1] FROM pg_constraint WHERE contype = 'c'`;

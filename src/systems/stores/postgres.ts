@@ -4,6 +4,7 @@ import type { ForeignKey, Relation } from './catalog.ts';
 import {
   END_BLOCKERS,
   FIND_SUPERUSER,
+  LIST_ALLOWED,
   LIST_FOREIGN_KEYS,
   LIST_FUNCTIONS,
   LIST_RELATIONS,
@@ -95,6 +96,11 @@ export function openPostgres(connect: () => Wire, account: Account): StoreReader
       ),
     }),
     listSequences: () => collect((_, database) => listSequences(() => use(database))),
+    execute: (database, sql) => void query(use(database), [sql]),
+    listAllowed: (name) =>
+      collect((wire) => queryObjects<{ name: string; value: string }>(wire, LIST_ALLOWED)).flatMap((one) =>
+        one.name === name ? [one.value] : [],
+      ),
     close,
   };
 }

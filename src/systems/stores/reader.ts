@@ -46,6 +46,10 @@ export interface StoreReader {
   };
   readCatalog?(): Catalog;
   listSequences?(): readonly (Sequence & { restart(next: bigint): void })[];
+  /** Runs SQL, or a command of MongoDB as JSON. */
+  execute?(database: string, command: string): void;
+  /** Returns the texts that a constraint or an enumerated type of this name allows. */
+  listAllowed?(name: string): readonly string[];
   close?(): void;
 }
 

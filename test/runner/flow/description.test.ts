@@ -6,7 +6,9 @@ import {
   readDescriptionFile,
 } from '../../../src/runner/flow/find-description.ts';
 import { listUnused } from '../../../src/runner/flow/lacking.ts';
+import { addRoutes, describeRoutes } from '../../../src/runner/flow/routes.ts';
 import type { Step } from '../../../src/runner/flow/step.ts';
+import { findLastError } from '../../../src/runner/run/error-line.ts';
 import { writeProject } from '../../systems/compose/project.ts';
 
 const parse = (document: unknown) =>
@@ -141,7 +143,25 @@ test('the field that a validator misses is found in its response', (t) => {
     { message: "body must have required property 'due_at'" },
     { errors: [{ path: 'due_at', msg: 'is required', value: 'title' }] },
   ]) {
-    const { demanded, mentions } = readComplaints({ data } as Step);
+    const { demanded, mentions } = readComplaints({ data, reply: {} } as Step);
     t.deepEqual([...new Set(demanded), mentions('due_at'), mentions('title')], ['due_at', true, false]);
   }
+});
+
+test('the routes that a description lacks are added to it', async (t) => {
+  const paths = ['/v1/pets', '/v1/users/:id(\\d+)/pets', '/v1//toys{/:id}', '/files/*'];
+  const routes = await describeRoutes(paths.map((path) => ({ method: 'POST', path })));
+  t.deepEqual(
+    addRoutes(await parse(withBody({})), routes).operations.map(({ path }) => path),
+    ['/pets', '/v1/toys/{id}', '/v1/users/{id}/pets'],
+  );
+});
+
+test('the cause of a server error is the last error in the log, also in JSON', (t) => {
+  const harmless = 'RangeError: unknown locale';
+  t.is(findLastError([harmless, 'TypeError: no lid', '    at handleError (a.js:1:1)']), 'TypeError: no lid');
+  t.is(
+    findLastError([harmless, JSON.stringify({ level: 50, err: { message: 'no "lid"' }, msg: 'failed' })]),
+    'Error: no "lid"',
+  );
 });

@@ -33,6 +33,7 @@ serial('a written flow is the same each time, is never overwritten, and lets rac
   t.is(read('flow.mjs'), script);
   const { stdout } = run('race', '--quick', '--workers', '1');
   t.regex(stdout, /race POST \/v2\/posts\/\?\/likes likes\.txt/);
+  t.regex(stdout, /failed: .*the flow reaches 10 of 12 writing operations/);
   t.regex(stdout, /flow lacks +POST \/bans, POST \/'/);
 });
 

@@ -70,6 +70,37 @@ const CASES: readonly (readonly [string, Files, object, ...string[]])[] = [
     { command: "sh -c 'npm run db:migrate && exec npm start'" },
   ],
   [
+    'a script that is rewritten keeps its arguments and its hook, and does not remove the build',
+    nodeProject(
+      {
+        start: 'node .',
+        wipe: 'rm -rf built',
+        preschema: 'node check',
+        schema: 'npm run wipe && npm run build && node schema',
+        migrate: 'npm run schema -- up --all',
+      },
+      'better-sqlite3',
+    ),
+    {
+      command: String.raw`sh -c 'sh -c '\''npm run preschema && node schema up --all'\'' && exec npm start'`,
+    },
+  ],
+  [
+    'a migration tool without a direction goes up',
+    nodeProject({ start: 'node .', migrate: 'db-migrate' }, 'better-sqlite3'),
+    { command: "sh -c 'npm run migrate up && exec npm start'" },
+  ],
+  [
+    'a hook that prepares a build is left out',
+    nodeProject({ prestart: 'rimraf dist', start: 'nodemon a.js' }),
+    { command: 'node a.js' },
+  ],
+  [
+    'a redirection is no argument of a script',
+    { ...nodeProject({ start: 'nodemon a.js' }), Procfile: 'web: yarn dotenv yarn start 2>&1' },
+    { command: "sh -c 'npx dotenv node a.js 2>&1'" },
+  ],
+  [
     'a Procfile is a line for a shell',
     { ...nodeProject({}), Procfile: 'web: node a.js --port $PORT\r\n' },
     { command: "sh -c 'node a.js --port $PORT'", port: 3000 },

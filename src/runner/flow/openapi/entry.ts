@@ -11,8 +11,10 @@ import {
   isObject,
   isScalar,
   MAX_DESCRIPTION_BYTES,
+  type Schema,
 } from '../description.ts';
-import { readOperations, toList, toObject } from './operations.ts';
+import { readOperations, toBasePath } from './operations.ts';
+import { SchemaReader, toList, toObject } from './schemas.ts';
 
 const MAX_OPERATIONS = 1000;
 const MAX_WARNINGS = 3;
@@ -63,22 +65,34 @@ export async function parseDescription(
   }
   if (excess !== undefined) return excess;
   const { paths, servers, basePath, components, securityDefinitions, consumes } = toObject(parser.schema);
-  const operations = readOperations(paths, consumes, (reference) =>
-    problems.add(shorten(`the reference ${reference} forms a circle`)),
-  );
+  const operations = readOperations(paths, consumes, (problem) => problems.add(shorten(problem)));
   if (operations.length > MAX_OPERATIONS) return `it has more than ${MAX_OPERATIONS} operations`;
   if (operations.length === 0) return [...problems][0] ?? 'it has no operation below paths';
   const schemes = Object.values(toObject(toObject(components)['securitySchemes'] ?? securityDefinitions)).map(
     toObject,
   );
+  for (const { type, scheme = type, in: place } of schemes)
+    if (
+      place === 'query' ||
+      /^(?:basic|digest|mutualTLS|openIdConnect)$/i.test(isScalar(scheme) ? `${scheme}` : '')
+    )
+      problems.add(
+        `${place === 'query' ? 'a key in the query' : `the security scheme ${scheme}`} is not used`,
+      );
+  const moreCount = problems.size - MAX_WARNINGS;
   return {
     operations,
     basePaths: [...new Set([...toList(servers), { url: basePath }].map(toBasePath))],
     keyHeaders: schemes.flatMap(({ name, in: place }) =>
       place === 'header' && typeof name === 'string' && /^[\w-]+$/.test(name) ? [name.toLowerCase()] : [],
     ),
-    warnings: [...problems].slice(0, MAX_WARNINGS),
+    warnings: [...[...problems].slice(0, MAX_WARNINGS), ...(moreCount > 0 ? [`and ${moreCount} more`] : [])],
   };
+}
+
+/** Reads a JSON Schema without references. */
+export function readSchema(schema: unknown): Schema {
+  return new SchemaReader(() => {}).read(schema, undefined);
 }
 
 function parseText(text: string, budget: InputBudget): unknown {
@@ -94,14 +108,4 @@ function parseText(text: string, budget: InputBudget): unknown {
 
 function shorten(message: string): string {
   return message.replace(/:?\n.*/s, '').slice(0, MAX_MESSAGE_LENGTH);
-}
-
-function toBasePath(server: unknown): string {
-  const { url, variables } = toObject(server);
-  const filled = (typeof url === 'string' ? url : '').replaceAll(
-    /\{(\w+)\}/g,
-    (_, name) => `${[toObject(toObject(variables)[name])['default']].find(isScalar)}`,
-  );
-  const segments = filled.replace(/^(?:\w+:)?\/\/[^/]*/, '').split('/');
-  return segments.flatMap((segment) => (/^\w[\w.~-]*$/.test(segment) ? [`/${segment}`] : [])).join('');
 }

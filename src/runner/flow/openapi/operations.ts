@@ -1,14 +1,8 @@
 /** Reads the operations of a description whose references are resolved. Any part of it may have a wrong type, or contain itself. */
-import { sample } from 'openapi-sampler';
-import {
-  type Encoding,
-  type Field,
-  isObject,
-  isScalar,
-  type Operation,
-  type Scalar,
-  type Schema,
-} from '../description.ts';
+
+import { type Encoding, type Field, isObject, isScalar, type Operation, type Style } from '../description.ts';
+import { encodeText } from '../step.ts';
+import { findExample, MAX_VALUE_LENGTH, type Node, SchemaReader, toList, toObject } from './schemas.ts';
 
 const METHODS = ['get', 'post', 'put', 'patch', 'delete'];
 const ENCODINGS: readonly (readonly [Encoding, RegExp])[] = [
@@ -16,30 +10,15 @@ const ENCODINGS: readonly (readonly [Encoding, RegExp])[] = [
   ['form', /urlencoded/],
   ['multipart', /multipart/],
 ];
-/** Of each operation. What lies beyond is left out. */
-const MAX_KEYS = 5000;
-const MAX_PARTS = 10;
-const MAX_DEPTH = 5;
-const MAX_VALUE_LENGTH = 1000;
-const MAX_EXAMPLES = 4;
-
-type Node = Readonly<Record<string, unknown>>;
-
-export function toObject(value: unknown): Node {
-  return isObject(value) ? value : {};
-}
-
-export function toList(value: unknown): readonly unknown[] {
-  return Array.isArray(value) ? value : [];
-}
 
 export function readOperations(
   paths: unknown,
   consumes: unknown,
-  onCircle: (reference: string) => void,
+  warn: (problem: string) => void,
 ): readonly Operation[] {
+  const onCircle = (reference: string): void => warn(`the reference ${reference} forms a circle`);
   return Object.entries(toObject(paths)).flatMap(([path, item]) => {
-    const { $ref, parameters } = toObject(item);
+    const { $ref, parameters, servers } = toObject(item);
     if (typeof $ref === 'string') onCircle($ref);
     return Object.entries(toObject(item)).flatMap(([method, operation]) => {
       if (
@@ -51,10 +30,15 @@ export function readOperations(
         return [];
       const all = [...toList(parameters), ...toList(operation['parameters'])];
       const template = path.replace(/^\/?/, '/').replaceAll(/(?<=\/):(\w+)/g, '{$1}');
+      const types = Object.keys(toObject(toObject(operation['requestBody'])['content']));
+      if (types.length > 0 && !ENCODINGS.some(([, type]) => type.test(`${types}`)))
+        warn(
+          `${method.toUpperCase()} ${template} gets no body, since ${types.join(' or ')} is not supported`,
+        );
       return readOperation(
         method,
         template,
-        { consumes, ...operation, parameters: all },
+        { consumes, servers, ...operation, parameters: all },
         new SchemaReader(onCircle),
       );
     });
@@ -62,7 +46,7 @@ export function readOperations(
 }
 
 function readOperation(method: string, path: string, node: Node, reader: SchemaReader): Operation {
-  const { operationId, parameters, requestBody, responses, consumes } = node;
+  const { operationId, parameters, requestBody, responses, consumes, servers } = node;
   const listFields = (place: string): readonly Field[] => {
     const own = toList(parameters)
       .map(toObject)
@@ -73,27 +57,19 @@ function readOperation(method: string, path: string, node: Node, reader: SchemaR
             {
               name,
               isRequired: one['required'] === true,
-              schema: reader.read(one['schema'] ?? one, findExample(one)),
+              schema: reader.read(
+                toObject(Object.values(toObject(one['content']))[0] ?? one)['schema'] ?? one,
+                findExample(one),
+              ),
+              style: readStyle(one),
             },
           ]
         : [],
     );
   };
   const [declared, form] = [listFields('path'), listFields('formData')];
-  const contents = Object.entries(toObject(toObject(requestBody)['content']));
-  const bodies = [
-    ...ENCODINGS.flatMap(([encoding, type]) =>
-      contents
-        .filter(([name]) => type.test(name))
-        .slice(0, 1)
-        .map(([, content]) => ({
-          encoding,
-          body: reader.read(
-            toObject(content)['schema'] ?? { type: 'object' },
-            findExample(toObject(content)),
-          ),
-        })),
-    ),
+  const bodies: readonly Body[] = [
+    ...readBodies(requestBody, reader),
     ...listFields('body').map(({ schema }) => ({ encoding: 'json' as const, body: schema })),
     ...(form.length === 0
       ? []
@@ -104,16 +80,20 @@ function readOperation(method: string, path: string, node: Node, reader: SchemaR
           } as const,
         ]),
   ];
-  const { encoding = 'json', body } = bodies[0] ?? {};
+  const { encoding = 'json', body, mediaType } = bodies[0] ?? {};
   return {
     method: method.toUpperCase(),
     path,
     id: typeof operationId === 'string' ? operationId : undefined,
+    basePath: toList(servers).map(toBasePath)[0],
+    mediaType,
     parameters: {
+      cookie: listFields('cookie'),
       path: [...path.matchAll(/\{([^{}]+)\}/g)].map(([, name = '']) => ({
         name,
         isRequired: true,
-        schema: declared.find((field) => field.name === name)?.schema ?? { kind: 'string', examples: [] },
+        schema: { kind: 'string', examples: [] },
+        ...declared.find((field) => field.name === name),
       })),
       query: listFields('query'),
       header: listFields('header').filter(({ name }) =>
@@ -131,6 +111,55 @@ function readOperation(method: string, path: string, node: Node, reader: SchemaR
   };
 }
 
+type Body = Pick<Operation, 'body' | 'encoding' | 'mediaType'>;
+
+function readBodies(requestBody: unknown, reader: SchemaReader): readonly Body[] {
+  const contents = Object.entries(toObject(toObject(requestBody)['content']));
+  return ENCODINGS.flatMap(([encoding, type]) => {
+    const [name, content] = contents.find(([one]) => type.test(one)) ?? [];
+    if (name === undefined) return [];
+    const { schema = { type: 'object' }, encoding: styles } = toObject(content);
+    const body = reader.read(schema, findExample(toObject(content)));
+    const withStyle = (field: Field): Field => {
+      const own = toObject(toObject(styles)[field.name]);
+      // Without a style, a form has an object as JSON.
+      const isJson = !('style' in own || 'explode' in own) && field.schema.kind === 'object';
+      return { ...field, style: isJson ? 'json' : readStyle(own) };
+    };
+    return {
+      encoding,
+      body:
+        encoding === 'form' && body.kind === 'object'
+          ? { ...body, fields: body.fields.map(withStyle) }
+          : body,
+      mediaType: /^[\w.-]+\/[\w.-]+\+json$/.test(name) ? name : undefined,
+    };
+  });
+}
+
+function readStyle(parameter: Node): Style {
+  const { name, in: place, content } = parameter;
+  const { style = place === 'path' || place === 'header' ? 'simple' : 'form', explode = style === 'form' } =
+    parameter;
+  if (content !== undefined) return 'json';
+  if (style === 'deepObject') return 'deep';
+  if (style === 'form' && explode === true) return 'spread';
+  const separator = style === 'spaceDelimited' ? ' ' : style === 'pipeDelimited' ? '|' : ',';
+  const prefix =
+    style === 'label' ? '.' : style === 'matrix' && isScalar(name) ? `;${encodeText(name)}=` : '';
+  return { prefix, separator, afterKey: explode === true ? '=' : separator };
+}
+
+export function toBasePath(server: unknown): string {
+  const { url, variables } = toObject(server);
+  const filled = (typeof url === 'string' ? url : '').replaceAll(
+    /\{(\w+)\}/g,
+    (_, name) => `${[toObject(toObject(variables)[name])['default']].find(isScalar)}`,
+  );
+  const segments = filled.replace(/^(?:\w+:)?\/\/[^/]*/, '').split('/');
+  return segments.flatMap((segment) => (/^\w[\w.~-]*$/.test(segment) ? [`/${segment}`] : [])).join('');
+}
+
 function readLink(link: unknown): Operation['links'] {
   const { operationId: to, parameters } = toObject(link);
   return Object.entries(toObject(parameters)).flatMap(([name, expression]) => {
@@ -139,98 +168,4 @@ function readLink(link: unknown): Operation['links'] {
       ? [{ to, parameter: name.replace(/^(?:path|query)\./, ''), keys }]
       : [];
   });
-}
-
-function findExample({ example, examples, 'x-example': older }: Node): unknown {
-  return example ?? older ?? toList(examples)[0] ?? toObject(Object.values(toObject(examples))[0])['value'];
-}
-
-class SchemaReader {
-  readonly #onCircle: (reference: string) => void;
-  #leftCount = MAX_KEYS;
-
-  constructor(onCircle: (reference: string) => void) {
-    this.#onCircle = onCircle;
-  }
-
-  /** @param outerExample its part of the example of what contains it */
-  read(given: unknown, outerExample: unknown, parents: readonly unknown[] = []): Schema {
-    const node = this.#flatten(given, 0);
-    const { type: types, properties, required, items, format, contentMediaType } = node;
-    const example = outerExample ?? findExample(node);
-    const type =
-      [types].flat().find((name) => name !== 'null') ?? (Array.isArray(example) ? 'array' : typeof example);
-    const within = [...parents, properties];
-    if (parents.length >= MAX_DEPTH || (isObject(properties) && parents.includes(properties)))
-      return { kind: 'object', fields: [] };
-    if (type === 'file' || format === 'binary' || contentMediaType === 'application/octet-stream')
-      return { kind: 'file' };
-    if (type === 'array' || isObject(items))
-      return { kind: 'list', item: this.read(items, toList(example)[0], within) };
-    if (type !== 'object' && !isObject(properties)) return readScalar(node, type, example);
-    const known = toObject(properties);
-    const fields = Object.keys({ ...known, ...(!isObject(properties) && toObject(example)) }).flatMap(
-      (name) => {
-        if (this.#leftCount <= 0 || toObject(known[name])['readOnly'] === true) return [];
-        return [
-          {
-            name,
-            isRequired: toList(required).includes(name),
-            schema: this.read(known[name], toObject(example)[name], within),
-          },
-        ];
-      },
-    );
-    return { kind: 'object', fields };
-  }
-
-  /** Merges the parts of `allOf`, and the first choice that is not null. */
-  #flatten(given: unknown, depth: number): Node {
-    const node = toObject(given);
-    const { allOf, oneOf, anyOf, $ref } = node;
-    if (this.#leftCount <= 0) return {};
-    this.#leftCount -= 1 + Object.keys(node).length + Object.keys(toObject(node['properties'])).length;
-    if (typeof $ref === 'string' && $ref.startsWith('#')) this.#onCircle($ref);
-    if (this.#leftCount <= 0 || depth > MAX_DEPTH) return node;
-    const choices = toList(oneOf ?? anyOf).filter((choice) => toObject(choice)['type'] !== 'null');
-    const parts = [
-      ...[...toList(allOf).slice(0, MAX_PARTS), ...choices.slice(0, 1)].map((part) =>
-        this.#flatten(part, depth + 1),
-      ),
-      node,
-    ];
-    const lists = [...new Set(parts.map(({ properties }) => properties))].filter(isObject);
-    return Object.assign({}, ...parts, {
-      required: parts.flatMap(({ required }) => toList(required)),
-      properties: lists.length > 1 ? Object.assign({}, ...lists) : lists[0],
-    });
-  }
-}
-
-function readScalar(node: Node, type: unknown, example: unknown): Schema {
-  const kind = type === 'integer' || type === 'number' ? 'number' : type === 'boolean' ? type : 'string';
-  // Generators give the name of the type as an example.
-  const isUsable = (value: unknown): value is Scalar =>
-    isScalar(value) && value !== 'string' && value !== '' && `${value}`.length <= MAX_VALUE_LENGTH;
-  const examples = [
-    ...new Set([node['const'], example, node['default'], ...toList(node['enum']).slice(0, MAX_EXAMPLES)]),
-  ].filter(isUsable);
-  const isBound = (name: string, value: unknown): boolean =>
-    name === 'pattern' || name === 'format'
-      ? typeof value === 'string' && !/\{[\d,]*\d{3}|\)\{/.test(value)
-      : /^(?:exclusive)?m(?:in|ax)(?:imum|Length)$/i.test(name) &&
-        isScalar(value) &&
-        (name !== 'minLength' || Number(value) <= MAX_VALUE_LENGTH);
-  const rules = Object.entries(node).filter(([name, value]) => isBound(name, value));
-  const format = typeof node['format'] === 'string' ? node['format'] : undefined;
-  try {
-    const value =
-      rules.length > 0
-        ? sample({ ...Object.fromEntries(rules), type: kind }, { enablePatterns: true, quiet: true })
-        : undefined;
-    return { kind, examples, format, sample: isUsable(value) ? value : undefined };
-  } catch {
-    // The pattern has a syntax that the library does not know.
-    return { kind, examples, format };
-  }
 }

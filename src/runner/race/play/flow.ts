@@ -2,8 +2,9 @@
 
 import { maskText } from '../../../base/os/secrets.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { nameServiceHosts } from '../../../sim/scenario/services.ts';
+import { nameServiceHosts, runsApplication } from '../../../sim/scenario/services.ts';
 import { formatLogLine } from '../../../sim/trace/process-note.ts';
+import { findLastError } from '../../run/error-line.ts';
 import { judge } from '../../run/judge.ts';
 import { surveyFiles } from '../files/data-files.ts';
 import { awaitLateStores, listStores, type Store } from '../stores/read-stores.ts';
@@ -106,9 +107,44 @@ export function requireFlowPassed(session: Session): void {
     const lines = [
       `the flow fails without any race: ${failure?.seen}`,
       ...(output ?? []).slice(-QUOTED_LINES),
+      ...describeDeaths(session),
+      ...describeServerError(session),
     ];
     throw new UntestableError(lines.join('\n'));
   }
+}
+
+/** Returns what the application has printed, from the event at `start` on. */
+export function listOutput(
+  { rareEvents, scenario }: Session,
+  start: number,
+  host?: number,
+): readonly string[] {
+  return rareEvents
+    .slice(start)
+    .flatMap((event) =>
+      event.kind === 'noted' &&
+      event.node === (host ?? event.node) &&
+      runsApplication(scenario.hosts[event.node - 1])
+        ? (formatLogLine(event.note) ?? [])
+        : [],
+    );
+}
+
+function describeDeaths(session: Session): readonly string[] {
+  const { hosts } = session.scenario;
+  return session.exits
+    .filter(({ host }) => !hosts[host - 1]?.process?.role && session.world.host(host).node?.exitStatus !== 0)
+    .map(({ host }) => {
+      const error = findLastError(listOutput(session, 0, host));
+      return `${nameServiceHosts(hosts)[host - 1]} dies without any race${error ? `: ${maskText(error)}` : '; run the scenario to see why'}`;
+    });
+}
+
+function describeServerError(session: Session): readonly string[] {
+  const last = session.exchanges.findLast((live) => isFlowRequest(session.scenario, live));
+  const error = (last?.exchange.result?.status ?? 0) >= 500 && findLastError(listOutput(session, 0));
+  return error ? [`the last error of the application: ${maskText(error)}`] : [];
 }
 
 /** @throws UntestableError if the flow fails, or makes no request */
@@ -129,15 +165,8 @@ export function recordFlow(scenario: Scenario): Flow {
 
 function readFlow(session: Session, listDataFiles: ReturnType<typeof surveyFiles>): Flow {
   const { scenario } = session;
-  const dead = session.exits
-    .map(({ host }) => host)
-    .find(
-      (host) => !scenario.hosts[host - 1]?.process?.role && session.world.host(host).node?.exitStatus !== 0,
-    );
-  if (dead !== undefined)
-    throw new UntestableError(
-      `${nameServiceHosts(scenario.hosts)[dead - 1]} dies without any race; run the scenario to see why`,
-    );
+  const [death] = describeDeaths(session);
+  if (death !== undefined) throw new UntestableError(death);
   const sent = session.exchanges.filter((live) => isFlowRequest(scenario, live));
   const requests = sent.map(toFlowRequest);
   if (requests.length === 0) throw new UntestableError('the clients make no request in plain HTTP/1.1');

@@ -19,8 +19,10 @@ export interface RaceCoverage {
   readonly repeatedCount: number;
   /** Requests are one operation if they have the same name, and statements of the same shapes. */
   readonly operations: readonly { readonly name: string; readonly isWriter: boolean }[];
-  /** The writing operations that the flow does not reach, if an OpenAPI description is known. */
+  /** The writing operations that the flow does not reach, if the application's operations are known. */
   readonly lacking?: readonly string[];
+  /** How many writing operations are known, with those that it lacks. */
+  readonly knownWriterCount?: number;
   readonly trials: { readonly planned: number; readonly done: number };
   /** Those planned and not run would wait for the same lock as an earlier one. Only a quick search has `omitted` ones. */
   readonly schedules: { readonly planned: number; readonly run: number; readonly omitted: number };
@@ -41,6 +43,8 @@ export interface RaceCoverage {
   /** The names of the rules that have excused a difference. */
   readonly rules?: readonly string[];
 }
+
+export type FlowCoverage = Required<Pick<RaceCoverage, 'lacking' | 'knownWriterCount'>>;
 
 export const NO_COVERAGE: RaceCoverage = {
   depth: 'default',

@@ -103,7 +103,7 @@ export class Gaps {
     // Responses and calls can still show a race, but are too little for a pass.
     if (stores.length === 0)
       this.add(
-        'the data: the services use no PostgreSQL, MySQL, MongoDB, Redis or SQLite, and change no file',
+        'the data: the services use no PostgreSQL, MySQL, MongoDB, Redis or SQLite, and change no file; SQLite in memory is not seen, so give it a file',
         'data',
       );
     else if (writers.every(({ isTemporary }) => isTemporary))

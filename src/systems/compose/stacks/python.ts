@@ -31,6 +31,7 @@ export function readPythonStack(folder: Folder): Stack | undefined {
     start: findStart(folder),
     port: PORT,
     migration: findMigration(folder),
+    seed: findSeed(folder),
     adapt(line) {
       const adapted = line
         .replace(/\b(poetry|pipenv|uv|pdm) run /g, '')
@@ -86,6 +87,16 @@ function findMigration(folder: Folder): string | undefined {
   if (isDjango(folder)) return 'python manage.py migrate';
   if (folder.hasFile('alembic.ini')) return 'alembic upgrade heads';
   return folder.hasFile('migrations/alembic.ini') ? 'flask db upgrade' : undefined;
+}
+
+function findSeed(folder: Folder): string | undefined {
+  const [command] = folder
+    .listSources(4)
+    .flatMap((file) => /management\/commands\/(seed\w*)\.py$/.exec(file)?.[1] ?? []);
+  const script = command
+    ? `manage.py ${command}`
+    : folder.find('seed.py', 'seeds.py', 'seed_db.py', 'seed_data.py');
+  return script && `python ${script}`;
 }
 
 /** Projects of Flask often have a `manage.py` too. */

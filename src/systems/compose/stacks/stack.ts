@@ -13,6 +13,8 @@ export interface Stack {
   readonly migration: string | undefined;
   /** A command that may create the tables. It is tried if one is missing. */
   readonly setUpScript?: string | undefined;
+  /** A command that fills the tables for development. */
+  readonly seed?: string | undefined;
   /** The command of tests that send requests to the application. */
   readonly apiTests?: string | undefined;
   /** Makes a line run what is installed and built here, without watching files or going into the background. */

@@ -1,0 +1,77 @@
+/** Has a flow written for a new scenario, and takes the project's own tests instead if they reach more. */
+
+import { stringify } from 'yaml';
+import { applicationCommand } from '../../base/os/home.ts';
+import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
+import { isWriting } from '../../runner/flow/description.ts';
+import { measureFlow } from '../../runner/flow/lacking.ts';
+import { isUserError } from '../../runner/open/internal-error.ts';
+import { prepareTestcase } from '../../runner/open/load.ts';
+import {
+  type FlowRequest,
+  recordFlow,
+  toPlainScenario,
+  UntestableError,
+} from '../../runner/race/play/flow.ts';
+import { dropSnapshots } from '../../runner/run/snapshots.ts';
+import type { DraftedScenario } from '../../systems/compose/entry.ts';
+import { writeFlow } from '../flow/flow.ts';
+import { out } from '../output.ts';
+
+export interface ChosenFlow {
+  /** The new text of the scenario, if the tests become its client. */
+  readonly text?: string;
+  readonly nextSteps: readonly string[];
+}
+
+/** Returns undefined if there is no flow. The scenario is of use without one too. */
+export async function chooseFlow(
+  file: string,
+  { apiTests, testsText }: DraftedScenario,
+): Promise<ChosenFlow | undefined> {
+  const written = await unlessFailing(`${applicationCommand()} flow has written nothing`, () =>
+    writeFlow(file),
+  );
+  if (written === undefined) return undefined;
+  const { description, source, reachedCount } = written;
+  const own = reachedCount > 0 ? written : undefined;
+  if (apiTests === undefined || reachedCount === description.operations.filter(isWriting).length) return own;
+  out.line(`Running ${apiTests}, which may reach more.`);
+  const requests = await unlessFailing('The tests cannot be the flow', () =>
+    runInMacrotask(() => listRequests(file, testsText)),
+  );
+  if (requests === undefined) return own;
+  const { knownWriterCount, lacking } = measureFlow(description, requests);
+  const testedCount = knownWriterCount - lacking.length;
+  out.line(`The tests reach ${testedCount} of those operations.`);
+  if (testedCount <= reachedCount) return own;
+  return {
+    text: testsText + stringify({ race: { openapi: source } }),
+    nextSteps: [`They are now the client of ${file}. Next:`, `  ${applicationCommand()} race`],
+  };
+}
+
+function listRequests(file: string, text: string): readonly FlowRequest[] {
+  const { build, seed } = prepareTestcase({ file, text });
+  const scenario = toPlainScenario(build(seed));
+  try {
+    return recordFlow(scenario).requests;
+  } finally {
+    dropSnapshots(scenario);
+  }
+}
+
+async function unlessFailing<Result>(
+  consequence: string,
+  work: () => Promise<Result>,
+): Promise<Result | undefined> {
+  try {
+    return await work();
+  } catch (error) {
+    if (!isUserError(error) && !(error instanceof UntestableError)) throw error;
+    out.line(
+      `${consequence}: ${error instanceof UntestableError ? error.message.split('\n')[0] : error.message}`,
+    );
+    return undefined;
+  }
+}
