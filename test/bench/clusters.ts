@@ -3,7 +3,7 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { RAFT_BUGS, writeRaftScenario } from '../runner/explore/raft/raft-store.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
-import { startCounted } from './counted-command.ts';
+import { timeFirstFinding } from './counted-command.ts';
 import type { Figure } from './measure.ts';
 
 const FOLDER = join(repositoryRoot, 'out/bench/clusters');
@@ -20,7 +20,12 @@ export async function* benchClusters(): AsyncGenerator<Figure> {
   for (const bug of RAFT_BUGS.filter((name) => BUGS?.includes(name) ?? true))
     for (const [name, { flags, finding }] of Object.entries(COMMANDS)) {
       if (SEARCHES?.includes(name) === false) continue;
-      const value = await timeFirstFinding([name, writeRaftScenario(FOLDER, bug), ...flags], finding);
+      const value = await timeFirstFinding(
+        FOLDER,
+        [name, writeRaftScenario(FOLDER, bug), ...flags],
+        finding,
+        Number(CAP),
+      );
       yield {
         what: `${bug}: CPU time to the first failure by ${name}`,
         value,
@@ -28,23 +33,4 @@ export async function* benchClusters(): AsyncGenerator<Figure> {
         ...(name === 'explore' && { bar: Number(CAP) }),
       };
     }
-}
-
-/** Returns Infinity if nothing is found within the cap. */
-async function timeFirstFinding(words: readonly string[], finding: RegExp): Promise<number> {
-  const lines: string[] = [];
-  let seconds: number | undefined;
-  const finish = (result: number): void => {
-    if (seconds === undefined) stop();
-    seconds ??= result;
-  };
-  const command = [join(repositoryRoot, 'Application'), ...words, '--workers', '1'];
-  const { readSeconds, ended, stop } = startCounted(FOLDER, command, (line) => {
-    lines.push(line);
-    if (finding.test(line)) finish(readSeconds());
-  });
-  const timer = setInterval(() => readSeconds() > Number(CAP) && finish(Infinity), 1000);
-  await ended.finally(() => clearInterval(timer));
-  if (seconds === undefined) throw new Error(`the search has ended early:\n${lines.join('\n')}`);
-  return seconds;
 }

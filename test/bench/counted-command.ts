@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { repositoryRoot } from '../tidy/repository.ts';
 
 export interface CountedCommand {
   /** Returns the CPU seconds of the command and all its descendants so far. */
@@ -34,4 +35,28 @@ export function startCounted(
       if (pid > 0) process.kill(pid, 'SIGINT');
     },
   };
+}
+
+/** Returns the CPU seconds until a search with one worker prints a finding, or Infinity if nothing is found within the cap. */
+export async function timeFirstFinding(
+  cwd: string,
+  words: readonly string[],
+  finding: RegExp,
+  capSeconds: number,
+): Promise<number> {
+  const lines: string[] = [];
+  let seconds: number | undefined;
+  const finish = (result: number): void => {
+    if (seconds === undefined) stop();
+    seconds ??= result;
+  };
+  const command = [join(repositoryRoot, 'Application'), ...words, '--workers', '1'];
+  const { readSeconds, ended, stop } = startCounted(cwd, command, (line) => {
+    lines.push(line);
+    if (finding.test(line)) finish(readSeconds());
+  });
+  const timer = setInterval(() => readSeconds() > capSeconds && finish(Infinity), 1000);
+  await ended.finally(() => clearInterval(timer));
+  if (seconds === undefined) throw new Error(`the search has ended early:\n${lines.join('\n')}`);
+  return seconds;
 }

@@ -10,6 +10,7 @@ import { benchClusterCost } from './cluster-cost.ts';
 import { benchClusters } from './clusters.ts';
 import { benchColdStart } from './cold-start.ts';
 import { benchDecoding } from './decoding.ts';
+import { benchFirstFinding } from './first-finding.ts';
 import { BenchHistory } from './history.ts';
 import { benchInputs } from './inputs.ts';
 import { benchKernel } from './kernel.ts';
@@ -62,6 +63,7 @@ const BENCHMARKS: Readonly<
   snapshots: benchSnapshots,
   race: benchRace,
   clusters: benchClusters,
+  'first-finding': benchFirstFinding,
   'cluster-cost': benchClusterCost,
   workloads: benchWorkloads,
 };

@@ -85,7 +85,11 @@ export class Draft {
 
 export function hasSucceeded({ reply: { status, headers }, data, operation }: Step): boolean {
   const { success, ok, error, errors } = isObject(data) ? data : { success: true };
-  if (success === false || ok === false || error || Object.keys(errors ?? {}).length > 0) return false;
+  // Some applications send these fields empty with every response.
+  const hasError = [error, errors].some((one) =>
+    typeof one === 'object' ? Object.keys(one ?? {}).length > 0 : one,
+  );
+  if (success === false || ok === false || hasError) return false;
   const asksForLogin = headers.some(
     ([name, value]) => name === 'location' && /log-?in|sign-?in/i.test(value),
   );

@@ -1,5 +1,6 @@
 import test from 'ava';
 import { readComplaints } from '../../../src/runner/flow/complaints.ts';
+import { hasSucceeded } from '../../../src/runner/flow/draft.ts';
 import {
   extractDescription,
   parseDescription,
@@ -163,5 +164,13 @@ test('the cause of a server error is the last error in the log, also in JSON', (
   t.is(
     findLastError([harmless, JSON.stringify({ level: 50, err: { message: 'no "lid"' }, msg: 'failed' })]),
     'Error: no "lid"',
+  );
+});
+
+test('an empty list of errors is no refusal', (t) => {
+  const reply = { status: 200, headers: [] };
+  t.deepEqual(
+    [[], {}, null, ['no'], 'no'].map((error) => hasSucceeded({ reply, data: { error } } as unknown as Step)),
+    [true, true, true, false, false],
   );
 });
