@@ -149,7 +149,7 @@ needs(TRACER, 'curl', 'nginx', succeeds('ls /usr/sbin/php-fpm*', 'php-fpm')).tes
       'code/index.php': '<?php http_response_code(getenv("STATUS"));',
     });
     const { stdout, stderr } = runApplication(['init'], folder);
-    t.regex(stdout + stderr, /GET http:\/\/web:80\/: 202\n\nIt starts/);
+    t.regex(stdout + stderr, /GET http:\/\/web:80\/: 202\n\n.*flow has written nothing.*\nIt starts/);
   },
 );
 

@@ -171,7 +171,7 @@ function save(
   if (reached.length > 0) write(path, script, 'wx');
   out.line(
     reached.length > 0
-      ? `Wrote ${path}, with ${formatCount(steps.length, 'request')}. It reaches ${share}.`
+      ? `Wrote ${path}, with ${formatCount(steps.filter(({ grant }) => !grant).length, 'request')}. It reaches ${share}.`
       : `No flow is written, since it would reach ${share}.`,
   );
   for (const { grant } of steps) if (grant) out.line(`  set-up       ${sanitize(grant.command)}`);
@@ -187,6 +187,7 @@ function save(
       `If the set-up creates a user with more rights: ${reached.length > 0 ? `rm ${quotePath(path)} && ` : ''}${command('flow')} --account NAME:PASSWORD`,
     );
   if (reached.length === 0) return [];
+  if (missed.size > 0) out.line(`To have those tested too, add their requests to ${path}.`);
   if (scenario !== undefined) write(file, scenario, 'w');
   return [
     scenario === undefined

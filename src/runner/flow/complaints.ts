@@ -111,9 +111,12 @@ function listMessages(
         : /^(?:input|target|_original|loc)$/.test(key)
     )
       return [];
+    // As in Zod's `fieldErrors: { message: […] }`, a field may have such a name too.
+    const isOfField =
+      field !== '' && Array.isArray(member) && !/^_?(?:errors|details|issues|messages)$/.test(key);
     const isGeneral =
       /^(?:messages?|msg|errors?|details?|issues|code|type|data)$/.test(key) ||
       (depth === 0 && !Array.isArray(member));
-    return listMessages(member, named ?? (isGeneral ? field : key), depth + 1);
+    return listMessages(member, named ?? (isGeneral && !isOfField ? field : key), depth + 1);
   });
 }

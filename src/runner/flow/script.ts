@@ -1,5 +1,7 @@
 /** Writes a flow as a script for people to read and edit. All text from a description or a response is quoted here. */
+
 import { maskText } from '../../base/os/secrets.ts';
+import { cut } from '../../sim/traffic/values.ts';
 import { nameOperation } from './description.ts';
 import type { Draft, Server } from './draft.ts';
 import { findNoun, toWords } from './known-values.ts';
@@ -19,7 +21,7 @@ import {
 export const PAUSE_MS = 1000;
 export const JWT_START = 'eyJ';
 const MAX_WIDTH = 110;
-const MAX_REASON_LENGTH = 140;
+const MAX_REASON_LENGTH = 240;
 const IDENTIFIER = /^[A-Za-z_$][\w$]*$/;
 
 const IMPORT_EXEC = "import { execFileSync } from 'node:child_process';";
@@ -114,7 +116,7 @@ export function formatMissed(missed: Draft['refusals']): readonly string[] {
   return [...missed]
     .sort(([, a], [, b]) => Number(b.status >= 500) - Number(a.status >= 500))
     .map(([operation, { status, body }]) => {
-      const reason = `${status || ''} ${maskText(body).slice(0, MAX_REASON_LENGTH)}`.trim() || 'no response';
+      const reason = `${status || ''} ${cut(maskText(body), MAX_REASON_LENGTH)}`.trim() || 'no response';
       return `${maskText(nameOperation(operation))}: ${reason}`.replaceAll(/[\s\p{C}]+/gu, ' ');
     });
 }

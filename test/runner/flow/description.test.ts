@@ -174,3 +174,9 @@ test('an empty list of errors is no refusal', (t) => {
     [true, true, true, false, false],
   );
 });
+
+test('a refused field may be named like a part of the refusal', (t) => {
+  const data = { error: { fieldErrors: { type: ['expected one of "bug"|"idea"'], message: ['Too small'] } } };
+  const { mentions, listChoices } = readComplaints({ data, reply: {} } as Step);
+  t.deepEqual([mentions('message'), ...listChoices('type', 'type1')], [true, 'bug']);
+});
