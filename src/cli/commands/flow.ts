@@ -3,7 +3,7 @@ import { parseSeed } from '../parse-number.ts';
 
 export const flowCommand = defineCommand({
   command: 'flow [testcase]',
-  describe: 'write flow.mjs, the requests for race, from the routes of the application',
+  describe: "write flow.mjs, the requests for race, from an application's routes",
   builder: (parser) =>
     parser
       .positional('testcase', {

@@ -29,6 +29,7 @@ import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error
 import { withEnvFiles } from '../../systems/services/load/env-files.ts';
 import { listSecretParts } from '../../systems/services/load/list-secrets.ts';
 import { err, out } from '../output.ts';
+import { markReplaceable, readReplaceable } from './replaceable.ts';
 import { FLOW_COMMAND, FLOW_FILE, ScenarioClients } from './scenario-clients.ts';
 
 export interface FlowFlags {
@@ -54,11 +55,16 @@ export interface WrittenFlow extends FoundOperations {
   readonly nextSteps: readonly string[];
 }
 
-export async function writeFlow(file: string, flags: FlowFlags = {}): Promise<WrittenFlow> {
+export async function writeFlow(
+  file: string,
+  flags: FlowFlags,
+  { isReplaceable } = { isReplaceable: false },
+): Promise<WrittenFlow> {
   const folder = dirname(file);
   const path = join(folder, FLOW_FILE);
   const account = flags.account === undefined ? undefined : parseAccount(flags.account);
-  if (lstatSync(path, { throwIfNoEntry: false }))
+  const replaced = readReplaceable(path);
+  if (replaced === undefined && lstatSync(path, { throwIfNoEntry: false }))
     throw badInput(`${path} exists already; edit it, or remove it to have a new one written`);
   if (!existsSync(file)) throw badInput(`${file} does not exist; write it with ${applicationCommand()} init`);
   const text = readTestcaseText(file);
@@ -71,7 +77,8 @@ export async function writeFlow(file: string, flags: FlowFlags = {}): Promise<Wr
     flags.openapi !== undefined && isFile(flags.openapi)
       ? relative(folder, flags.openapi)
       : (flags.openapi ?? [written.raceSettings?.openapi].find((name) => name !== ROUTES_FILE));
-  const url = chooseUrl(written, flags.url ?? (named && isUrl(named) ? named : clients.findUrl()));
+  const earlierUrl = clients.findUrl() ?? replaced?.match(/^const BASE = '(.*)';$/m)?.[1];
+  const url = chooseUrl(written, flags.url ?? (named && isUrl(named) ? named : earlierUrl));
   // A bad file is refused before anything starts.
   const given = named !== undefined && isFile(named) ? readDescriptionFile(folder, named) : undefined;
   const parsed = given && { description: await parseDescription(given), source: given.source };
@@ -100,7 +107,7 @@ export async function writeFlow(file: string, flags: FlowFlags = {}): Promise<Wr
     }
     const nextSteps = save(
       file,
-      { ...generated, script },
+      { ...generated, script: isReplaceable ? markReplaceable(script) : script },
       clients.withFlow(source, envFile),
       account !== undefined,
     );
@@ -168,7 +175,7 @@ function save(
   const share = `${reached.length} of ${reached.length + missed.size} operations that write`;
   const command = (name: string): string =>
     `${applicationCommand()} ${name}${file === 'orrery.yaml' ? '' : ` ${quotePath(file)}`}`;
-  if (reached.length > 0) write(path, script, 'wx');
+  if (reached.length > 0) write(path, script, readReplaceable(path) === undefined ? 'wx' : 'w');
   out.line(
     reached.length > 0
       ? `Wrote ${path}, with ${formatCount(steps.filter(({ grant }) => !grant).length, 'request')}. It reaches ${share}.`

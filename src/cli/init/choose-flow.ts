@@ -30,7 +30,7 @@ export async function chooseFlow(
   { apiTests, testsText }: DraftedScenario,
 ): Promise<ChosenFlow | undefined> {
   const written = await unlessFailing(`${applicationCommand()} flow has written nothing`, () =>
-    writeFlow(file),
+    writeFlow(file, {}, { isReplaceable: true }),
   );
   if (written === undefined) return undefined;
   const { description, source, reachedCount } = written;

@@ -66,6 +66,7 @@ export function addRoutes(description: Description, routes: Description | undefi
   const added = all.filter((route) => isWriting(route) && !described.includes(route));
   return {
     ...description,
+    warnings: [...description.warnings, ...(routes?.warnings ?? [])],
     operations: [...description.operations, ...added.map((one) => ({ ...one, basePath: '' }))],
   };
 }

@@ -1,4 +1,4 @@
-import { readFileSync, rmSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { runApplication } from '../../cli/application.ts';
@@ -60,4 +60,7 @@ serial('init writes a flow if there is a description', (t) => {
     readFileSync(join(folder, 'orrery.yaml'), 'utf8'),
     /clients:\n +user:\n +command: node flow\.mjs.*openapi: docs\/openapi\.yaml/s,
   );
+  const path = join(folder, 'flow.mjs');
+  writeFileSync(path, readFileSync(path, 'utf8').replace('/notes', '/mine'));
+  t.regex(runApplication(['flow'], folder).stderr, /exists already/);
 });

@@ -54,8 +54,10 @@ const RESULTS: Readonly<Record<RaceTask['kind'], TaskOutcome>> = {
   try: { kind: 'trial', trial: TRIAL },
   repeat: { kind: 'trial', trial: TRIAL },
 };
-/** The survey, a profile, a pair, a cut, and a pair with a changed field. */
-const TASK_COUNT = 5;
+/** The survey, a profile, an early pair, the same pair again, a cut, and a pair with a changed field. */
+const TASK_COUNT = 6;
+/** It is repeated in full, so its error leaves nothing untried. */
+const EARLY_PAIR = 3;
 
 /** Searches with an executor whose results `change` may replace. Tasks count from 1. */
 async function search(
@@ -80,7 +82,7 @@ test('a search passes only if none of its tasks has an error', async (t) => {
   t.like(await search(() => undefined), { verdict: 'passed', count: TASK_COUNT });
   for (let failing = 1; failing <= TASK_COUNT; failing += 1)
     t.like(await search((number) => (number === failing ? { kind: 'gap', error: 'no' } : undefined)), {
-      verdict: 'undecided',
+      verdict: failing === EARLY_PAIR ? 'passed' : 'undecided',
     });
 });
 
@@ -119,7 +121,8 @@ test('a saved schedule that does not fit or no longer fails leads to the search'
   const schedule = { strategy: 'pair', from: { before: 0 }, actors: [{ request: 0 }, { request: 0 }], steps };
   for (const result of [{ kind: 'gap', error: 'no such statement' }, undefined] as const)
     t.like(await search((_, { kind }) => (kind === 'repeat' ? result : undefined), { schedule }), {
-      count: TASK_COUNT + 1,
+      // The saved schedule takes the place of the early pair.
+      count: TASK_COUNT,
     });
 });
 

@@ -101,6 +101,11 @@ const CASES: readonly (readonly [string, Files, object, ...string[]])[] = [
     { command: "sh -c 'npx dotenv node a.js 2>&1'" },
   ],
   [
+    'a watcher passes on the arguments of its script',
+    { ...nodeProject({ start: 'nodemon a.js' }), Procfile: 'web: npm start -- --quiet' },
+    { command: 'node a.js --quiet' },
+  ],
+  [
     'a Procfile is a line for a shell',
     { ...nodeProject({}), Procfile: 'web: node a.js --port $PORT\r\n' },
     { command: "sh -c 'node a.js --port $PORT'", port: 3000 },

@@ -70,7 +70,9 @@ export function readScripts(
         ? [callScript(hook)]
         : [],
     );
-    return [...pre, adapt(body + args, depth + 1), ...post].join(' && ');
+    // A watcher is replaced together with its own arguments, so the caller's are added afterwards.
+    const main = body.search(SCRIPT_CALL) < 0 ? adapt(body, depth + 1) + args : adapt(body + args, depth + 1);
+    return [...pre, main, ...post].join(' && ');
   };
   const adapt = (line: string, depth: number): string =>
     removeSupervisor(removeBuild(removeCleaning(line, expand)), folder, entryFile).replace(

@@ -7,16 +7,42 @@ const multer = require('multer');
 
 class Paint {}
 IsIn(['red', 'blue'])(Paint.prototype, 'shade');
-const accept = (isValid, message = '') => (request, response) => isValid(request) ? response.end() : response.status(400).send(message);
+const accept =
+  (isValid, message = '') =>
+  (request, response) =>
+    isValid(request) ? response.end() : response.status(400).send(message);
 const schema = Joi.object({ size: Joi.number().min(37).required() });
 
 express()
-  .post('/form', express.urlencoded(), accept(({ body }) => body?.title))
+  .post(
+    '/form',
+    express.urlencoded(),
+    accept(({ body }) => body?.title),
+  )
   .use(express.json())
-  .post('/joi', accept(({ body }) => !schema.validate(body).error))
-  .post('/class', accept(({ body }) => validateSync(plainToInstance(Paint, body)).length === 0))
-  .post('/upload', multer().single('scan'), accept(({ file }) => file))
-  .post('/header', accept((request) => request.get('Idempotency-Key'), 'no idempotency key'))
-  .post('/query', accept(({ query }) => query.shelf, 'which shelf?'))
-  .post('/optional', accept(({ body }) => structuredClone(body).bio !== null))
+  .post(
+    '/joi',
+    accept(({ body }) => !schema.validate(body).error),
+  )
+  .post(
+    '/class',
+    accept(({ body }) => validateSync(plainToInstance(Paint, body)).length === 0),
+  )
+  .post(
+    '/upload',
+    multer().single('scan'),
+    accept(({ file }) => file),
+  )
+  .post(
+    '/header',
+    accept((request) => request.get('Idempotency-Key'), 'no idempotency key'),
+  )
+  .post(
+    '/query',
+    accept(({ query }) => query.shelf, 'which shelf?'),
+  )
+  .post(
+    '/optional',
+    accept(({ body }) => structuredClone(body).bio !== null),
+  )
   .listen(80);

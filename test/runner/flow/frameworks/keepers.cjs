@@ -6,7 +6,8 @@ const TABLE = `CREATE TABLE keepers (email text, password text, role text, kind 
 async function openSql(query) {
   await query(TABLE);
   return {
-    add: ({ email, password, kind = null }) => query(`INSERT INTO keepers VALUES (?, ?, 'user', ?)`, [email, password, kind]),
+    add: ({ email, password, kind = null }) =>
+      query(`INSERT INTO keepers VALUES (?, ?, 'user', ?)`, [email, password, kind]),
     find: async (email) => (await query('SELECT * FROM keepers WHERE email = ?', [email]))[0],
     remove: (role) => query('DELETE FROM keepers WHERE role = ?', [role]),
   };
@@ -14,8 +15,13 @@ async function openSql(query) {
 
 const OPENERS = {
   postgres() {
-    const pool = new (require('pg').Pool)({ host: 'db', user: 'postgres', database: 'club', password: 'honey' });
-    const number = (sql, count = 0) => sql.replaceAll('?', () => `$${++count}`);
+    const pool = new (require('pg').Pool)({
+      host: 'db',
+      user: 'postgres',
+      database: 'club',
+      password: 'honey',
+    });
+    const number = (sql) => sql.split('?').reduce((text, part, index) => `${text}$${index}${part}`);
     return openSql(async (sql, values) => (await pool.query(number(sql), values)).rows);
   },
   mysql() {
@@ -23,7 +29,9 @@ const OPENERS = {
     return openSql(async (sql, values) => (await pool.query(sql, values))[0]);
   },
   async mongodb() {
-    const keepers = (await require('mongodb').MongoClient.connect('mongodb://root:honey@db/club')).db().collection('keepers');
+    const keepers = (await require('mongodb').MongoClient.connect('mongodb://root:honey@db/club'))
+      .db()
+      .collection('keepers');
     return {
       add: ({ email, password }) => keepers.insertOne({ email, password, role: 'user' }),
       find: (email) => keepers.findOne({ email }),
@@ -37,7 +45,9 @@ OPENERS[process.argv[2]]().then(({ add, find, remove }) =>
     .use(express.json())
     .post('/signup', ({ body }, response) => add(body).then(() => response.end()))
     .post('/login', async ({ body: { email, password } }, response) =>
-      password && (await find(email))?.password === password ? response.json({ token: `token-of-${email}` }) : response.sendStatus(401),
+      password && (await find(email))?.password === password
+        ? response.json({ token: `token-of-${email}` })
+        : response.sendStatus(401),
     )
     .post('/demo', (_, response) => remove('user').then(() => response.end()))
     .post('/guests/removal', (_, response) => remove('guest').then(() => response.end()))
