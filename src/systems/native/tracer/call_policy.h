@@ -19,7 +19,7 @@ struct call_policy {
   enum policy policy;
   int error;
 };
-/** By call number, so each processor has its own; see x86_64/call_table.c. */
+/** By call number; see call_table.c. */
 extern const struct call_policy policies[CALL_TABLE_SIZE];
 
 bool is_allowed_call(uint64_t number);

@@ -26,7 +26,7 @@
 #define SERVERS_ONLY .is_for_servers = true
 
 /** By call number: the handler that runs before the kernel's call or in its place, and the one after it. */
-const struct call_handlers calls[CALL_TABLE_SIZE] = {
+const struct call_handlers calls[CALL_TABLE_SIZE + ABSENT_CALL_COUNT] = {
   // Clocks
   [SYS_clock_gettime] = { emulate_clock_gettime },
   [SYS_gettimeofday] = { emulate_gettimeofday },

@@ -2,6 +2,7 @@
  * Gets duplicates of the program's descriptors. Containers refuse pidfd_getfd(2), and /proc cannot open sockets,
  * so the thread is made to send its descriptor to the tracer (SCM_RIGHTS in unix(7)). That costs two stops.
  */
+#include "call_instruction.h"
 #include "sockets.h"
 
 #include <errno.h>
@@ -154,6 +155,8 @@ static int find_sender(struct thread *thread, struct detour *detour, bool *is_te
   // The program may have closed the socket, as execve does.
   if (owner->sender != NO_FD && stat_descriptor(thread, owner->sender, &status) && status.st_ino == owner->sender_inode)
     return owner->sender;
+  // The filter tests the first argument of `socket`, and may see that of a call that is replaced. So another call goes first.
+  if (detour->is_at_entry) make_call(detour, SYS_getpid, 0, 0, 0);
   const int low = (int)make_call(detour, SYS_socket, AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
   if (low < 0) return low;
   const int high = (int)make_call(detour, SYS_fcntl, low, F_DUPFD_CLOEXEC, MIN_SENDER_DESCRIPTOR);

@@ -40,10 +40,8 @@ enum action open_for_program(struct thread *thread, int fd, int flags) {
   char path[64] = { 0 };
   snprintf(path, sizeof path, "/proc/%d/fd/%d", getpid(), fd);
   struct registers call = thread->call;
-  call.number = SYS_open;
-  call.arg1 = scratch_address(thread);
-  call.arg2 = flags;
-  write_memory(thread->tid, call.arg1, path, sizeof path);
+  call.number = SYS_openat, call.arg1 = AT_FDCWD, call.arg2 = scratch_address(thread), call.arg3 = flags;
+  write_memory(thread->tid, call.arg2, path, sizeof path);
   return run_modified_call(thread, &call);
 }
 

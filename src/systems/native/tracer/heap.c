@@ -75,7 +75,7 @@ void *realloc(void *bytes, size_t size) {
   return larger;
 }
 
-/** The bounds of the writable data. build.sh defines the first, and end(3) describes the others. */
+/** The bounds of the writable data. data_start.lds defines the first, and end(3) describes the others. */
 extern char data_start_address[], _edata[], _end[];
 
 struct range get_initialized_variables(void) {

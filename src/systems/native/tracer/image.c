@@ -14,13 +14,13 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "x86_64/vdso/addresses.h"
+#include "call_instruction.h"
 
-/** Embeds the shared object built from x86_64/vdso, which is linked to run at VDSO_ADDRESS. */
+/** Embeds the shared object built from vdso/, which is linked to run at VDSO_ADDRESS. */
 __asm__(".section .rodata\n.balign 4096\n.globl vdso_start, vdso_end\nvdso_start: .incbin \"" VDSO "\"\nvdso_end: .byte 0\n.text");
 extern const char vdso_start[], vdso_end[];
 
-/** Embeds the shared object built from x86_64/preload, which runtimes.c hands to a program. */
+/** Embeds the shared object built from preload/, which runtimes.c hands to a program. */
 __asm__(".section .rodata\n.globl random_device_start, random_device_end\n"
         "random_device_start: .incbin \"" RANDOM_DEVICE "\"\nrandom_device_end: .byte 0\n.text");
 
@@ -112,9 +112,10 @@ void prepare_program(struct thread *thread) {
     if (!read_memory(thread->tid, address, &entry, sizeof entry) || entry.a_type == AT_NULL) return;
     if (entry.a_type == AT_RANDOM) fill_randomly(thread, entry.a_un.a_val, 16);
     if (entry.a_type == AT_EXECFN) hide_real_name(thread->tid, entry.a_un.a_val);
-    if (entry.a_type != AT_SYSINFO_EHDR) continue;
+    Elf64_auxv_t shown = { entry.a_type, { hide_features(entry.a_type, entry.a_un.a_val) } };
     // Without a vDSO the program falls back to system calls, which are slower but return the same time.
-    entry = is_mapped ? (Elf64_auxv_t){ AT_SYSINFO_EHDR, { VDSO_ADDRESS } } : (Elf64_auxv_t){ AT_IGNORE, { 0 } };
-    write_memory(thread->tid, address, &entry, sizeof entry);
+    if (entry.a_type == AT_SYSINFO_EHDR)
+      shown = is_mapped ? (Elf64_auxv_t){ AT_SYSINFO_EHDR, { VDSO_ADDRESS } } : (Elf64_auxv_t){ AT_IGNORE, { 0 } };
+    if (memcmp(&shown, &entry, sizeof entry) != 0) write_memory(thread->tid, address, &shown, sizeof shown);
   }
 }

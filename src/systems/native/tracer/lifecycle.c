@@ -39,7 +39,8 @@ enum action add_child(struct thread *thread, bool is_vfork) {
   // The kernel stores the real id for the parent and for the child. Overwrite both with the virtual id.
   if (thread->call.number == SYS_clone && thread->call.arg1 & CLONE_PARENT_SETTID)
     write_memory(thread->tid, thread->call.arg3, &child->virtual_id, sizeof child->virtual_id);
-  if (thread->call.number == SYS_clone && thread->call.arg1 & CLONE_CHILD_SETTID) child->id_address = thread->call.arg4;
+  if (thread->call.number == SYS_clone && thread->call.arg1 & CLONE_CHILD_SETTID)
+    child->id_address = thread->call.CLONE_CHILD_ID_ARGUMENT;
   if (!is_vfork) return STOP_AFTER_CALL;
   // vfork: the kernel suspends the parent until the child exits or calls execve. The parent then stops at the
   // exit of its call.

@@ -16,6 +16,7 @@ bool write_memory(pid_t tid, uint64_t address, const void *from, size_t size) {
 
 /** Reads a NUL-terminated string and returns its length, or `capacity` if it is too long or unreadable. */
 size_t read_string(pid_t tid, uint64_t address, char *to, size_t capacity) {
+  // Larger pages are multiples of this.
   const size_t PAGE = 4096;
   for (size_t size = 0; size < capacity;) {
     // Read page by page, since the next page may not be mapped.

@@ -16,7 +16,7 @@
 #include <unistd.h>
 
 /** The resident and mapped memory reported for every process. */
-enum { RESIDENT_PAGES = 16384, MAPPED_PAGES = 262144, PAGE_BYTES = 4096 };
+enum { RESIDENT_BYTES = 64 << 20, MAPPED_BYTES = 1 << 30 };
 
 /** Kernel settings that servers check at startup, with values that trigger no warnings. */
 static const struct {
@@ -26,7 +26,7 @@ static const struct {
   { "/proc/sys/kernel/random/entropy_avail", "256\n" },
   { "/proc/sys/net/core/somaxconn", "4096\n" },
   { "/sys/kernel/mm/transparent_hugepage/enabled", "always [madvise] never\n" },
-  { "/sys/devices/system/clocksource/clocksource0/current_clocksource", "tsc\n" },
+  { "/sys/devices/system/clocksource/clocksource0/current_clocksource", CLOCK_SOURCE "\n" },
   { "/sys/devices/system/cpu/online", "0\n" },
   { "/sys/devices/system/cpu/possible", "0\n" },
   { "/sys/devices/system/cpu/present", "0\n" },
@@ -106,7 +106,7 @@ static int format_status(struct thread *thread, char *text, size_t capacity) {
   if (signals == NULL || signals_end == NULL) signals = signals_end = "";
   for_each_thread(other) thread_count += other->pid == thread->pid;
   const int user = has_network() ? VIRTUAL_USER_ID : getuid(), group = has_network() ? VIRTUAL_USER_ID : getgid();
-  const int mapped = MAPPED_PAGES * (PAGE_BYTES / 1024), resident = RESIDENT_PAGES * (PAGE_BYTES / 1024);
+  const int mapped = MAPPED_BYTES / 1024, resident = RESIDENT_BYTES / 1024;
   return snprintf(text, capacity,
                   "%.*s\nState:\tR (running)\nTgid:\t%d\nPid:\t%d\nPPid:\t%d\nTracerPid:\t0\nUid:\t%d\t%d\t%d\t%d\n"
                   "Gid:\t%d\t%d\t%d\t%d\nVmPeak:\t%8d kB\nVmSize:\t%8d kB\nVmHWM:\t%8d kB\nVmRSS:\t%8d kB\n"
@@ -123,8 +123,8 @@ static int format_stat(struct thread *thread, int id, char *text, size_t capacit
   if (thread != NULL) read_proc_file(thread, "comm", name, sizeof name);
   // Fields 14, 23 and 24 are the user time in 1/100 s, mapped bytes and resident pages.
   return snprintf(text, capacity, "%d (%.*s) R 1 %d %d 0 -1 0 0 0 0 0 %ld 0 0 0 20 0 1 0 0 %ld %d 18446744073709551615\n", id,
-                  (int)strcspn(name, "\n"), name, id, id, virtual_clock->now / (SECOND / 100), (long)MAPPED_PAGES * PAGE_BYTES,
-                  RESIDENT_PAGES);
+                  (int)strcspn(name, "\n"), name, id, id, virtual_clock->now / (SECOND / 100), (long)MAPPED_BYTES,
+                  RESIDENT_BYTES / getpagesize());
 }
 
 /**
@@ -136,8 +136,9 @@ static int format_proc_file(const char *name, int id, char *text, size_t capacit
   if (strcmp(name, "stat") == 0 && id == 0)
     return snprintf(text, capacity, "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\n");
   if (strcmp(name, "stat") == 0) return format_stat(described, id, text, capacity);
+  const int resident_pages = RESIDENT_BYTES / getpagesize();
   if (strcmp(name, "statm") == 0)
-    return snprintf(text, capacity, "%d %d 0 0 0 %d 0\n", MAPPED_PAGES, RESIDENT_PAGES, RESIDENT_PAGES);
+    return snprintf(text, capacity, "%d %d 0 0 0 %d 0\n", MAPPED_BYTES / getpagesize(), resident_pages, resident_pages);
   if (strcmp(name, "uptime") == 0) return snprintf(text, capacity, "%ld.00 0.00\n", read_clock(CLOCK_MONOTONIC) / SECOND);
   const long total = MACHINE_MEMORY_BYTES / 1024;
   if (strcmp(name, "meminfo") == 0)

@@ -1,6 +1,6 @@
 /**
  * Gives options to the runtimes of languages, whichever script or process starts them. They are put on the new stack
- * after execve (System V ABI for x86-64, "Initial Stack and Register State"), so /proc/…/cmdline does not have them.
+ * after execve (System V ABI, "Process Initialization"), so /proc/…/cmdline does not have them.
  *
  * Node and the JVM compile hot code in a background thread. Only one thread runs at a time, so that one would wait
  * until the hot code has ended in the interpreter. They are told to compile in the foreground.
@@ -57,7 +57,7 @@ static bool is_nodejs(const struct thread *thread) {
   return has_text_in_executable(thread, "_ZN4node5StartEiPPc") || has_text_in_executable(thread, "NODE_PENDING_DEPRECATION");
 }
 
-/** Puts x86_64/preload/random_device.c on the host. Returns false if the program cannot use it, as with a static libstdc++. */
+/** Puts preload/random_device.c on the host. Returns false if the program cannot use it, as with a static libstdc++. */
 static bool install_random_device(const struct thread *thread, const char *library) {
   extern const char random_device_start[], random_device_end[];
   char path[PATH_MAX];
@@ -118,7 +118,7 @@ static uint64_t push_text(struct stack *stack, const char *text) {
   return push(stack, text, strlen(text) + 1);
 }
 
-/** Returns a string of the program in a buffer that the next call reuses. One argument has at most 32 pages. */
+/** Returns a string of the program in a buffer that the next call reuses. Longer ones than 128 KiB read as empty. */
 static const char *read_argument(const struct stack *stack, uint64_t address) {
   static char text[32 * 4096];
   return read_string(stack->tid, address, text, sizeof text) < sizeof text ? text : "";

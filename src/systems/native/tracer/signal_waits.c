@@ -88,15 +88,10 @@ void interrupt_call(struct thread *thread) {
  * Called when a thread has stopped to receive a signal.
  * @param is_restartable whether the signal has just interrupted a call that SA_RESTART applies to
  */
-void prepare_delivery(struct thread *thread, bool is_restartable) {
+void prepare_delivery(struct thread *thread, int signal, bool is_restartable) {
   siginfo_t info;
-  if (ptrace(PTRACE_GETSIGINFO, thread->tid, 0, &info) == 0) {
-    translate_signal_info(&info);
-    ptrace(PTRACE_SETSIGINFO, thread->tid, 0, &info);
-  }
-  if (!is_restartable) return;
-  // The kernel knows the flags of the handler. It turns this result into EINTR, or restarts the call.
-  struct registers registers = thread->call;
-  registers.result = -KERNEL_ERESTARTSYS;
-  write_registers(thread->tid, &registers);
+  if (ptrace(PTRACE_GETSIGINFO, thread->tid, 0, &info) != 0) return;
+  if (is_restartable) restart_or_interrupt(thread, signal);
+  translate_signal_info(&info);
+  ptrace(PTRACE_SETSIGINFO, thread->tid, 0, &info);
 }

@@ -5,14 +5,19 @@
 #include "tracer.h"
 
 /** The kernel's internal errors for a call to restart range between these; see include/linux/errno.h. */
-enum { KERNEL_ERESTARTSYS = 512, KERNEL_ERESTART_RESTARTBLOCK = 516 };
+enum { KERNEL_ERESTARTSYS = 512, KERNEL_ERESTARTNOHAND = 514, KERNEL_ERESTART_RESTARTBLOCK = 516 };
+
+/** Whether a result says that the call was interrupted, and the kernel will restart it. */
+static inline bool is_restart(int64_t result) {
+  return result <= -KERNEL_ERESTARTSYS && result >= -KERNEL_ERESTART_RESTARTBLOCK;
+}
 
 /* signal_waits.c */
 before_handler before_sigtimedwait;
 after_handler after_sigtimedwait;
 bool awaits_signal(struct thread *thread, int signal);
 void interrupt_call(struct thread *thread);
-void prepare_delivery(struct thread *thread, bool is_restartable);
+void prepare_delivery(struct thread *thread, int signal, bool is_restartable);
 bool names_sender(const siginfo_t *info);
 void translate_signal_info(siginfo_t *info);
 

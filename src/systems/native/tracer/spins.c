@@ -16,6 +16,7 @@
 #include <sys/wait.h>
 #include <time.h>
 
+#include "call_instruction.h"
 #include "call_policy.h"
 
 enum { MAX_LOOP_INSTRUCTIONS = 512 };
@@ -31,9 +32,11 @@ static int await_stop(const struct thread *thread) {
 /** Executes one instruction and updates `state`. Returns SPINS if the loop may go on, else as `examine_loop`. */
 static int step(const struct thread *thread, struct processor_state *state) {
   if (may_be_call_instruction(thread->tid, state->general.instruction_pointer)) return COMPUTES;
-  ptrace(PTRACE_SINGLESTEP, thread->tid, 0, 0);
-  const int status = await_stop(thread);
-  if (!is_stop_status(status) || status >> 8 != SIGTRAP) return status;
+  if (!emulate_step(thread->tid, &state->general)) {
+    ptrace(PTRACE_SINGLESTEP, thread->tid, 0, 0);
+    const int status = await_stop(thread);
+    if (!is_stop_status(status) || status >> 8 != SIGTRAP) return status;
+  }
   read_processor_state(thread->tid, state);
   return SPINS;
 }
@@ -107,7 +110,8 @@ static void report_place(const char *kind, const struct thread *thread) {
     if (fscanf(file, "%31[^\n]", name) != 1) name[0] = 0;
     fclose(file);
   }
-  if (!read_registers(thread->tid, &registers)) return;
+  int64_t restart_error;
+  if (!read_stopped_registers(thread, &registers, &restart_error)) return;
   format_place(thread, registers.instruction_pointer, place, sizeof place);
   const bool is_in_call = registers.number != (uint64_t)NO_CALL;
   snprintf(text, sizeof text, "thread %d (%s) %s%s at %s", thread->virtual_id, name,

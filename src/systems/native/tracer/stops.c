@@ -79,11 +79,6 @@ static enum action handle_call_entry(struct thread *thread) {
   return is_watched ? follow_call(thread, action) : action;
 }
 
-/** Whether a call was interrupted, and the kernel will restart it. */
-static bool is_restart(int64_t result) {
-  return result <= -KERNEL_ERESTARTSYS && result >= -KERNEL_ERESTART_RESTARTBLOCK;
-}
-
 /** Runs the `after` handler of a system call that has returned, unless the kernel will restart the call. */
 static enum action handle_call_return(struct thread *thread, bool was_interrupted) {
   struct registers registers;
@@ -107,8 +102,9 @@ static enum action handle_call_return(struct thread *thread, bool was_interrupte
  */
 static enum action handle_event_stop(struct thread *thread) {
   struct registers registers;
-  read_registers(thread->tid, &registers);
-  return is_restart(registers.result) ? park_blocked_thread(thread) : CONTINUE;
+  int64_t restart_error;
+  read_stopped_registers(thread, &registers, &restart_error);
+  return restart_error != 0 ? park_blocked_thread(thread) : CONTINUE;
 }
 
 /** Handles one stop, and sets `*signal` if the thread must receive a signal when it resumes. */
@@ -137,7 +133,7 @@ static enum action handle_stop(struct thread *thread, int status, int *signal) {
   if (WSTOPSIG(status) == SIGSEGV && emulate_instruction(thread)) return CONTINUE;
   // Any other signal is passed on to the program. One that it ignores leaves a retry as it is.
   if (thread->is_retry && will_handle_signal(thread, WSTOPSIG(status))) thread->is_retry = false;
-  prepare_delivery(thread, is_restartable);
+  prepare_delivery(thread, WSTOPSIG(status), is_restartable);
   *signal = WSTOPSIG(status);
   return CONTINUE;
 }

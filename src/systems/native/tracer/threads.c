@@ -3,6 +3,7 @@
  * return yet is parked: it stays stopped until it is woken, its file is ready, or its virtual deadline
  * passes.
  */
+#include "call_instruction.h"
 #include "go.h"
 #include "hand_offs.h"
 

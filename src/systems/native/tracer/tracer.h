@@ -13,7 +13,7 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-#include "x86_64/processor.h"
+#include "processor.h"
 
 typedef int64_t nanoseconds;
 static const nanoseconds SECOND = 1000000000, MILLISECOND = 1000000, MICROSECOND = 1000, NEVER = INT64_MAX;
@@ -183,14 +183,14 @@ struct call_handlers {
   bool is_for_servers;
 };
 enum { CALL_TABLE_SIZE = 512 };
-extern const struct call_handlers calls[CALL_TABLE_SIZE];
+extern const struct call_handlers calls[CALL_TABLE_SIZE + ABSENT_CALL_COUNT];
 before_handler *find_handler(uint64_t number);
 void install_filter(void);
 
 /* clock.c */
 /**
  * Shared with the program, whose `clock_gettime` reads and advances it without a system call (see
- * x86_64/vdso/clock.c). `limit` ends the current step, and `epoch` is the wall-clock time at which `now` was 0.
+ * vdso/clock.c). `limit` ends the current step, and `epoch` is the wall-clock time at which `now` was 0.
  */
 struct clock {
   nanoseconds now, limit, epoch;

@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { machine as getProcessorName } from 'node:os';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
@@ -45,18 +46,21 @@ function readSource(name: string): string {
 }
 
 traced('every system call in the headers of the kernel is classified', CC, (t) => {
-  const macros = execFileSync('cc', ['-E', '-dM', '-'], { input: '#include <asm/unistd_64.h>' }).toString();
-  const known = [...macros.matchAll(/#define __NR_(\w+) (\d+)/g)].map(([, name, id]) => `${id}, ${name}`);
-  const table = readSource('x86_64/call_table.c');
+  const macros = execFileSync('cc', ['-E', '-dM', '-'], { input: '#include <asm/unistd.h>' }).toString();
+  const known = [...macros.matchAll(/#define __NR_(?!syscalls|arch_specific)(\w+) (\w+)/g)];
+  const table = readSource('call_table.c') + readSource(`${getProcessorName()}/own_calls.h`);
   t.true(known.length > 300);
   t.deepEqual(
-    known.filter((call) => !table.includes(`(${call})`)),
+    known.filter(
+      ([, name, number]) => !table.includes(`(${name})`) && !table.includes(`(${name}, ${number})`),
+    ),
     [],
   );
   // A handler would override a refusal.
   const handled = [...readSource('calls.c').matchAll(/\[SYS_(\w+)\]/g)].map(([, name]) => name);
+  const allRows = table + readSource('x86_64/own_calls.h');
   t.deepEqual(
-    handled.filter((name) => !new RegExp(`ALLOW\\(\\d+, ${name}\\)`).test(table)),
+    handled.filter((name) => !new RegExp(`ALLOW\\(${name}[,)]`).test(allRows)),
     [],
   );
 });

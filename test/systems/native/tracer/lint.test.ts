@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
+import { machine } from 'node:os';
 import { join } from 'node:path';
 import { needs, succeeds, TRACER } from '../../../needs.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
@@ -19,18 +20,23 @@ const EXEMPT =
   signals snapshot/adopted snapshot/descriptor_tables snapshot/epolls snapshot/folder snapshot/mappings
   snapshot/open_files snapshot/processes snapshot/remote_calls snapshot/snapshot snapshot/socket_pairs
   snapshot/storage snapshot/thread_states socket_io socket_options socket_table sockets spins stops
-  streams threads timer_files timer_signals timers unix_sockets users x86_64/call_loop x86_64/call_table
-  x86_64/processor x86_64/vdso/clock`
+  streams threads timer_files timer_signals timers unix_sockets users x86_64/snapshots call_table
+  x86_64/instructions vdso/clock`
     .split(/\s+/)
     .map((name) => `${name}.c`);
 
-const { test } = needs(TRACER, succeeds('gcc -fanalyzer -fsyntax-only -xc /dev/null', "GCC's analyzer"));
-
-for (const file of readdirSync(SOURCES, { recursive: true, encoding: 'utf8' }))
-  if (file.endsWith('.c') && !EXEMPT.includes(file))
-    test(`${file} passes the analyzer and the strict warnings`, (t) => {
-      t.like(spawnSync('gcc', [...FLAGS, file], { cwd: SOURCES, encoding: 'utf8' }), {
-        status: 0,
-        stderr: '',
-      });
+for (const file of readdirSync(SOURCES, { recursive: true, encoding: 'utf8' })) {
+  if (!file.endsWith('.c') || EXEMPT.includes(file)) continue;
+  const processor = /^(x86_64|aarch64)\//.exec(file)?.[1] ?? machine();
+  const compiler = processor === machine() ? 'gcc' : `${processor}-linux-gnu-gcc`;
+  const analyzer = succeeds(
+    `${compiler} -fanalyzer -fsyntax-only -xc /dev/null`,
+    `the analyzer of ${compiler}`,
+  );
+  needs(TRACER, analyzer).test(`${file} passes the analyzer and the strict warnings`, (t) => {
+    t.like(spawnSync(compiler, [...FLAGS, '-I', processor, file], { cwd: SOURCES, encoding: 'utf8' }), {
+      status: 0,
+      stderr: '',
     });
+  });
+}

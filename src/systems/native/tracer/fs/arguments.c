@@ -1,8 +1,6 @@
 /** Reads and replaces the arguments of calls that take a path. */
 #include "fs.h"
 
-#include "../x86_64/vdso/addresses.h"
-
 /** Returns the arguments as those of the call's newest form, which is named at the right. */
 struct arguments get_arguments(const struct thread *thread) {
   const uint64_t a1 = thread->call.arg1, a2 = thread->call.arg2, a3 = thread->call.arg3, a4 = thread->call.arg4;

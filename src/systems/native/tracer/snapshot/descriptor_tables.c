@@ -115,7 +115,7 @@ void replace_descriptors_by_channel(struct process *process) {
   for_each_number(number, numbers)
     if (*number != pair[1]) add_call(SYS_close, *number);
   if (pair[1] != process->channel) {
-    add_call(SYS_dup2, pair[1], process->channel);
+    add_call(SYS_dup3, pair[1], process->channel);
     add_call(SYS_close, pair[1]);
   }
   run_calls(process->pid);

@@ -4,8 +4,6 @@
 #include <stdlib.h>
 #include <sys/mman.h>
 
-#include "../x86_64/vdso/addresses.h"
-
 static bool starts_with(const char *text, const char *start) {
   return strncmp(text, start, strlen(start)) == 0;
 }
@@ -63,7 +61,7 @@ static bool is_saved_already(const struct mapping *mapping) {
 }
 
 static void save_present_pages(pid_t pid, struct mapping *mapping, uint64_t start, size_t size) {
-  _Alignas(PAGE_BYTES) char block[512 << 10];
+  _Alignas(MAX_PAGE_SIZE) char block[512 << 10];
   for (size_t done = 0; done < size; done += sizeof block) {
     const size_t length = size - done < sizeof block ? size - done : sizeof block;
     require(read_memory(pid, start + done, block, length), "read its shared memory");
@@ -74,23 +72,25 @@ static void save_present_pages(pid_t pid, struct mapping *mapping, uint64_t star
 /** Saves at most MAX_PAGES of shared memory. */
 enum { MAX_PAGES = 65536 };
 static void save_pages(pid_t pid, struct mapping *mapping, uint64_t start, size_t count) {
+  const size_t page_size = getpagesize();
   unsigned char is_present[MAX_PAGES];
   memset(is_present, 1, count);
   if (mapping->has_holes) {
     const uint64_t address = add_data(NULL, count);
-    add_call(SYS_mincore, start, count * PAGE_BYTES, address);
+    add_call(SYS_mincore, start, count * page_size, address);
     run_calls(pid);
     require(read_memory(pid, address, is_present, count), "read from a process");
   }
   for (size_t first = 0, end = 0; first < count; first = end) {
     while (end < count && (is_present[end] & 1) == (is_present[first] & 1)) end++;
-    const uint64_t address = start + first * PAGE_BYTES, size = (end - first) * PAGE_BYTES;
+    const uint64_t address = start + first * page_size, size = (end - first) * page_size;
     if (is_present[first] & 1) save_present_pages(pid, mapping, address, size);
     else *append(mapping->parts) = (struct memory_part){ NULL, address, size, NULL };
   }
 }
 
 void freeze_mappings(struct process *process) {
+  const size_t page_size = getpagesize();
   // V8 keeps its heap out of forks, and some libraries have a page wiped to notice one.
   for_each(mapping, process->mappings) {
     if (mapping->is_left_out_of_forks) add_call(SYS_madvise, mapping->start, mapping->size, MADV_DOFORK);
@@ -99,8 +99,8 @@ void freeze_mappings(struct process *process) {
   run_calls(process->pid);
   for_each(mapping, process->mappings) {
     if (!mapping->is_shared || mapping->entry != NULL || is_saved_already(mapping)) continue;
-    for (size_t done = 0, count = mapping->size / PAGE_BYTES; done < count; done += MAX_PAGES)
-      save_pages(process->pid, mapping, mapping->start + done * PAGE_BYTES, count - done < MAX_PAGES ? count - done : MAX_PAGES);
+    for (size_t done = 0, count = mapping->size / page_size; done < count; done += MAX_PAGES)
+      save_pages(process->pid, mapping, mapping->start + done * page_size, count - done < MAX_PAGES ? count - done : MAX_PAGES);
   }
 }
 
@@ -119,7 +119,7 @@ void add_mapping_calls(const struct process *process) {
     const struct entry *entry = mapping->entry;
     if (entry != NULL && entry->was_replaced) {
       const bool is_writable = entry->status.st_mode & S_IWUSR || mapping->protection & PROT_WRITE;
-      add_call(SYS_open, add_data(entry->path, strlen(entry->path) + 1), is_writable ? O_RDWR : O_RDONLY);
+      add_call(SYS_openat, AT_FDCWD, add_data(entry->path, strlen(entry->path) + 1), is_writable ? O_RDWR : O_RDONLY);
       add_call(SYS_mmap, mapping->start, mapping->size, mapping->protection, MAP_SHARED | MAP_FIXED, 0, mapping->offset);
       add_call(SYS_close, 0);
     }

@@ -83,19 +83,24 @@ void freeze_processes(void) {
   }
 }
 
+static int add_clone_call(int flags, const struct saved_thread *thread) {
+  const struct registers call = { .CLONE_CHILD_ID_ARGUMENT = thread->clear_tid_address };
+  return add_call(SYS_clone, flags | CLONE_CHILD_CLEARTID, 0, 0, call.arg4, call.arg5);
+}
+
 /** Gives each template a fork with one thread and no files. The other threads get their ids too. */
 void fork_processes(void) {
-  const int thread_flags = CLONE_VM | CLONE_FS | CLONE_FILES | CLONE_SIGHAND | CLONE_THREAD | CLONE_SYSVSEM | CLONE_CHILD_CLEARTID;
+  const int thread_flags = CLONE_VM | CLONE_FS | CLONE_FILES | CLONE_SIGHAND | CLONE_THREAD | CLONE_SYSVSEM;
   for_each(process, get_snapshot()->processes) {
     // Collects the fork of the last run, and in time those that were templates of later snapshots.
     for (int i = 0; i < 2; i++) add_optional_call(SYS_wait4, -1, 0, WNOHANG | __WALL);
     add_rollback_calls(process);
-    int call = add_call(SYS_clone, CLONE_CHILD_CLEARTID, 0, 0, process->threads->clear_tid_address);
+    int call = add_clone_call(0, process->threads);
     run_calls(process->pid);
     process->new_pid = process->threads->new_tid = get_call_result(call);
     wait_for_ptrace_stop(process->new_pid);
     if (process->threads->next == NULL) continue;
-    for_each(thread, process->threads->next) add_call(SYS_clone, thread_flags, 0, 0, thread->clear_tid_address);
+    for_each(thread, process->threads->next) add_clone_call(thread_flags, thread);
     run_calls(process->new_pid);
     call = 0;
     for_each(thread, process->threads->next) wait_for_ptrace_stop(thread->new_tid = get_call_result(call++));

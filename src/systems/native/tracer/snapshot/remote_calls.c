@@ -9,17 +9,14 @@
 #include <sys/ptrace.h>
 #include <sys/wait.h>
 
+#include "../call_instruction.h"
 #include "../call_policy.h"
-#include "../x86_64/call_loop.h"
-#include "../x86_64/vdso/addresses.h"
 
 enum { MAX_CALLS = 8192, MAX_DATA_BYTES = 320 << 10 };
-enum {
-  AREA = CLOCK_ADDRESS + (64 << 10),
-  CALLS = AREA + PAGE_BYTES,
-  DATA = CALLS + MAX_CALLS * sizeof(struct listed_call),
-  AREA_END = DATA + MAX_DATA_BYTES,
-};
+#define AREA (VDSO_ADDRESS + (64 << 10))
+#define CALLS (AREA + PAGE_BYTES)
+#define DATA (CALLS + MAX_CALLS * sizeof(struct listed_call))
+#define AREA_END (DATA + MAX_DATA_BYTES)
 
 static struct buffer list, data, optional_flags;
 static bool has_run;
@@ -64,18 +61,45 @@ void enter_call(pid_t tid) {
   run_to_call(tid);
 }
 
+/**
+ * Leads a thread from the entry of some call to the entry of a saved one. Writing the registers is not enough, since the
+ * kernel may keep its own copy of the first argument, with which it would restart the call.
+ */
+void enter_saved_call(pid_t tid, const struct registers *saved) {
+  struct registers call = *saved;
+  call.number = SYS_getpid;
+  rewind_to_call(tid, call);
+  run_to_call(tid);
+  write_registers(tid, saved);
+}
+
+/** Has a thread at the entry of some call make `call` instead, and stop at its exit. Returns the result. */
+int64_t run_to_call_exit(pid_t tid, const struct registers *call) {
+  struct registers registers;
+  write_registers(tid, call);
+  ptrace(PTRACE_SYSCALL, tid, 0, 0);
+  wait_for_ptrace_stop(tid);
+  read_registers(tid, &registers);
+  return registers.result;
+}
+
+/** Unlike `write_memory`, PTRACE_POKETEXT also updates the instruction cache, on processors that need that. */
+static void write_call_loop(pid_t tid) {
+  for (size_t size = call_loop_end - call_loop_start, done = 0; done < size; done += sizeof(long)) {
+    long word = 0;
+    memcpy(&word, call_loop_start + done, size - done < sizeof word ? size - done : sizeof word);
+    require(ptrace(PTRACE_POKETEXT, tid, AREA + done, word) == 0, "write to a process");
+  }
+}
+
 void add_call_area(pid_t tid) {
   struct registers call;
   enter_call(tid);
   read_registers(tid, &call);
   call.number = SYS_mmap, call.arg1 = AREA, call.arg2 = AREA_END - AREA, call.arg3 = PROT_READ | PROT_WRITE | PROT_EXEC;
   call.arg4 = MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED_NOREPLACE, call.arg5 = -1, call.arg6 = 0;
-  write_registers(tid, &call);
-  ptrace(PTRACE_SYSCALL, tid, 0, 0);
-  wait_for_ptrace_stop(tid);
-  read_registers(tid, &call);
-  if (call.result != AREA) give_up(REPORT_IT, "it has no room for the tracer's code at address %#x", AREA);
-  require(write_memory(tid, AREA, call_loop_start, call_loop_end - call_loop_start), "write to a process");
+  if (run_to_call_exit(tid, &call) != AREA) give_up(REPORT_IT, "it has no room for the tracer's code at address %#lx", AREA);
+  write_call_loop(tid);
 }
 
 /** For a thread at the entry of a call, as after `run_calls`. It is at the entry of another afterwards. */
@@ -83,11 +107,8 @@ void remove_call_area(pid_t tid) {
   struct registers call;
   read_registers(tid, &call);
   call.number = SYS_munmap, call.arg1 = AREA, call.arg2 = AREA_END - AREA;
-  // It returns to a call instruction with the result 0, which is the number of an intercepted call.
-  _Static_assert(SYS_read == 0, "the result of munmap leads into read");
-  call.instruction_pointer = find_call_instruction(tid);
-  write_registers(tid, &call);
-  run_to_call(tid);
+  run_to_call_exit(tid, &call);
+  enter_call(tid);
 }
 
 static void begin_list(void) {

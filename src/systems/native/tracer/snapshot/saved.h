@@ -7,6 +7,7 @@
 
 #include <sys/uio.h>
 
+/** The unit in which the contents of files are saved. The pages of memory are multiples of it. */
 enum { PAGE_BYTES = 4096 };
 
 /** All lists are linked through `next`, and live in the storage of their snapshot. */
@@ -112,6 +113,8 @@ struct saved_thread {
   /** The kind of ptrace stop that it is in. */
   enum { AT_CALL_ENTRY, AT_CALL_EXIT, OUTSIDE_CALL } stop;
   struct registers registers;
+  /** See `read_stopped_registers`. */
+  int64_t restart_error;
   struct iovec extended_state;
   uint64_t signal_mask, clear_tid_address, robust_list, robust_list_size;
   stack_t signal_stack;
@@ -191,6 +194,8 @@ bool restore_contents(int fd, struct contents contents);
 
 /* remote_calls.c */
 void enter_call(pid_t tid);
+void enter_saved_call(pid_t tid, const struct registers *saved);
+int64_t run_to_call_exit(pid_t tid, const struct registers *call);
 void add_call_area(pid_t tid);
 void remove_call_area(pid_t tid);
 int wait_for_ptrace_stop(pid_t tid);

@@ -91,17 +91,20 @@ static bool are_pages_equal(const char *a, const char *b) {
 
 /** Returns the size of the whole pages of zeros at the start of some bytes, or 0 if copying them is cheaper than a call. */
 static size_t measure_hole(const char *bytes, size_t size) {
+  const size_t page_size = getpagesize();
   size_t length = 0;
-  while ((uintptr_t)bytes % PAGE_BYTES == 0 && size - length >= PAGE_BYTES && are_pages_equal(bytes + length, zeros)) length += PAGE_BYTES;
+  while ((uintptr_t)bytes % page_size == 0 && size - length >= PAGE_BYTES && are_pages_equal(bytes + length, zeros)) length += PAGE_BYTES;
+  length -= length % page_size;
   return length < MIN_HOLE_BYTES ? 0 : length;
 }
 
 /** Adds the memory at `start`, of which `bytes` is a copy with the same offset in its page, to a list. */
 void save_memory(struct memory_part **parts, uint64_t start, const char *bytes, size_t size, bool may_have_holes) {
+  const size_t page_size = getpagesize();
   for (size_t first = 0, end; first < size; first = end) {
     const size_t hole = may_have_holes ? measure_hole(bytes + first, size - first) : 0;
     end = may_have_holes ? first + hole : size;
-    while (hole == 0 && end < size && measure_hole(bytes + end, size - end) == 0) end += PAGE_BYTES - (start + end) % PAGE_BYTES;
+    while (hole == 0 && end < size && measure_hole(bytes + end, size - end) == 0) end += page_size - (start + end) % page_size;
     if (end > size) end = size;
     *append(*parts) = (struct memory_part){ NULL, start + first, end - first, hole > 0 ? NULL : keep_copy(bytes + first, end - first) };
   }

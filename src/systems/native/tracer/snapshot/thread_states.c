@@ -4,8 +4,6 @@
 #include <sys/prctl.h>
 #include <sys/ptrace.h>
 
-#include "../x86_64/call_loop.h"
-
 enum signal_queue { OF_THREAD, OF_PROCESS };
 
 static struct pending_signal *read_pending_signals(pid_t tid, enum signal_queue queue) {
@@ -20,24 +18,19 @@ static struct pending_signal *read_pending_signals(pid_t tid, enum signal_queue 
   return signals;
 }
 
-static bool will_restart(const struct registers *registers) {
-  const int64_t result = registers->result;
-  return (int64_t)registers->number != NO_CALL && result <= -KERNEL_ERESTARTSYS && result >= -KERNEL_ERESTART_RESTARTBLOCK;
-}
-
 void inspect_thread(struct process *process, const struct thread *thread) {
   char state[MAX_EXTENDED_STATE_SIZE];
   siginfo_t stop;
   struct saved_thread *saved = append(process->threads);
   const pid_t tid = saved->tid = thread->tid;
   saved->extended_state = (struct iovec){ state, sizeof state };
-  require(read_registers(tid, &saved->registers) && read_extended_state(tid, &saved->extended_state) &&
+  require(read_stopped_registers(thread, &saved->registers, &saved->restart_error) && read_extended_state(tid, &saved->extended_state) &&
           ptrace(PTRACE_GETSIGINFO, tid, 0, &stop) == 0 && ptrace(PTRACE_GETSIGMASK, tid, sizeof(uint64_t), &saved->signal_mask) == 0,
           "read the state of a thread");
   saved->extended_state.iov_base = keep_copy(state, saved->extended_state.iov_len);
   saved->stop = stop.si_code >> 8 == PTRACE_EVENT_SECCOMP ? AT_CALL_ENTRY : stop.si_code == (SIGTRAP | 0x80) ? AT_CALL_EXIT : OUTSIDE_CALL;
   // Only the kernel knows how such a call goes on.
-  if (will_restart(&saved->registers) && (int64_t)saved->registers.result == -KERNEL_ERESTART_RESTARTBLOCK)
+  if (saved->restart_error == -KERNEL_ERESTART_RESTARTBLOCK)
     give_up(BE_READY_LATER, "one of its threads sleeps in the kernel");
   saved->signals = read_pending_signals(tid, OF_THREAD);
   if (tid == process->pid) process->signals = read_pending_signals(tid, OF_PROCESS);
@@ -92,22 +85,33 @@ static void add_thread_calls(const struct process *process, const struct saved_t
   if (!(thread->signal_stack.ss_flags & SS_DISABLE)) add_call(SYS_sigaltstack, add_data(&thread->signal_stack, sizeof(stack_t)));
 }
 
-/** Gives a thread at the entry of some call its saved state. With the registers, that becomes the entry of the saved call. */
+/** Leads a thread from the entry of its saved call to the exit, as if the call had been interrupted. */
+static void skip_to_restart(const struct saved_thread *thread) {
+  struct registers registers = thread->registers;
+  registers.number = SYS_getpid;
+  run_to_call_exit(thread->new_tid, &registers);
+  registers = thread->registers;
+  registers.result = thread->restart_error;
+  write_registers(thread->new_tid, &registers);
+}
+
+/** Gives a thread at the entry of some call its saved state. */
 static void place_thread(const struct saved_thread *thread) {
   const pid_t tid = thread->new_tid;
   struct registers registers = thread->registers;
-  const bool is_interrupted = will_restart(&registers);
+  const bool is_interrupted = thread->restart_error != 0;
+  if (thread->stop != AT_CALL_ENTRY && !is_interrupted) registers.number = NO_CALL;
+  if (registers.number == (uint64_t)NO_CALL) write_registers(tid, &registers);
+  else enter_saved_call(tid, &registers);
   // sigsuspend(2) has replaced the signal mask for its duration, so the kernel has to make that call again.
-  const bool is_suspended = is_interrupted && registers.number == SYS_rt_sigsuspend;
-  if (thread->stop != AT_CALL_ENTRY && !is_suspended) registers.number = NO_CALL;
-  write_registers(tid, &registers);
+  if (is_interrupted && registers.number != SYS_rt_sigsuspend) skip_to_restart(thread);
   set_signal_mask(tid, thread->signal_mask);
   if (thread->stop == OUTSIDE_CALL || is_interrupted) {
     // This stop comes before the kernel delivers signals and restarts calls.
     ptrace(PTRACE_INTERRUPT, tid, 0, 0);
     ptrace(PTRACE_CONT, tid, 0, 0);
     if (wait_for_ptrace_stop(tid) >> 16 != PTRACE_EVENT_STOP) give_up(REPORT_IT, "one of its threads could not be stopped");
-    write_registers(tid, &thread->registers);
+    if (!is_interrupted) write_registers(tid, &thread->registers);
   }
   require(write_extended_state(tid, thread->extended_state), "restore the registers of a thread");
 }

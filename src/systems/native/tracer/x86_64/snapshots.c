@@ -1,9 +1,10 @@
-#include "call_loop.h"
+/** What snapshots need on x86-64. ../processor.h describes the functions. */
+#include "../processor.h"
 
 #include <elf.h>
 #include <sys/ptrace.h>
 
-/** rbx points to a `struct listed_call`. It needs no stack, and runs at any address. 39 is getpid. */
+/** rbx points to a `struct listed_call`. 39 is getpid. */
 __asm__(".section .rodata\n.globl call_loop_start, call_loop_end\n"
         "call_loop_start:\n"
         "1: mov (%rbx), %rax\n test %rax, %rax\n js 2f\n"
@@ -13,7 +14,6 @@ __asm__(".section .rodata\n.globl call_loop_start, call_loop_end\n"
         "2: mov $39, %eax\n syscall\n"
         "call_loop_end: .byte 0\n.text");
 
-/** Makes a stopped thread run its copy of the loop, at `code`, when it is resumed. */
 void aim_at_call_loop(pid_t tid, uint64_t code, uint64_t list) {
   struct registers registers;
   read_registers(tid, &registers);
@@ -23,7 +23,6 @@ void aim_at_call_loop(pid_t tid, uint64_t code, uint64_t list) {
   write_registers(tid, &registers);
 }
 
-/** Shortens `state` to the size that this processor needs. */
 bool read_extended_state(pid_t tid, struct iovec *state) {
   return ptrace(PTRACE_GETREGSET, tid, NT_X86_XSTATE, state) == 0;
 }

@@ -4,11 +4,12 @@
  */
 #include <sys/syscall.h>
 
+#include "../processor.h"
+
 unsigned draw_number(void) __asm__("_ZNSt13random_device9_M_getvalEv");
 
 unsigned draw_number(void) {
   unsigned number = 0;
-  long call = SYS_getrandom;
-  __asm__ volatile("syscall" : "+a"(call) : "D"(&number), "S"(sizeof number), "d"(0L) : "rcx", "r11", "memory");
+  call_kernel(SYS_getrandom, (long)&number, sizeof number, 0);
   return number;
 }

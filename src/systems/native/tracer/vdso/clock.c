@@ -8,7 +8,7 @@
 #include <sys/time.h>
 #include <time.h>
 
-#include "addresses.h"
+#include "../processor.h"
 
 enum { NANOSECONDS_PER_READ = 100, NANOSECONDS_PER_SECOND = 1000000000 };
 
@@ -19,12 +19,6 @@ struct clock {
 static volatile struct clock *const virtual_clock = (struct clock *)CLOCK_ADDRESS;
 /** The initial value of the monotonic clocks. Must match UPTIME in tracer/clock.c. */
 static const int64_t uptime = 1000L * NANOSECONDS_PER_SECOND;
-
-static long call_kernel(long number, long a, long b) {
-  long result;
-  __asm__ volatile("syscall" : "=a"(result) : "a"(number), "D"(a), "S"(b) : "rcx", "r11", "memory");
-  return result;
-}
 
 /** Advances the clock and stores the new time in `*now`. Returns 0 instead if that would pass the limit. */
 static int advance_clock(int64_t *now) {
@@ -39,7 +33,7 @@ int __vdso_clock_gettime(int clock, struct timespec *time) {
   int is_wall_clock = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
   int is_monotonic = clock == CLOCK_MONOTONIC || clock == CLOCK_MONOTONIC_RAW || clock == CLOCK_MONOTONIC_COARSE ||
                      clock == CLOCK_BOOTTIME;
-  if ((!is_wall_clock && !is_monotonic) || !advance_clock(&now)) return call_kernel(SYS_clock_gettime, clock, (long)time);
+  if ((!is_wall_clock && !is_monotonic) || !advance_clock(&now)) return call_kernel(SYS_clock_gettime, clock, (long)time, 0);
   now += is_wall_clock ? virtual_clock->epoch : uptime;
   time->tv_sec = now / NANOSECONDS_PER_SECOND;
   time->tv_nsec = now % NANOSECONDS_PER_SECOND;
@@ -48,7 +42,7 @@ int __vdso_clock_gettime(int clock, struct timespec *time) {
 
 int __vdso_gettimeofday(struct timeval *time, void *zone) {
   int64_t now;
-  if (zone != 0 || time == 0 || !advance_clock(&now)) return call_kernel(SYS_gettimeofday, (long)time, (long)zone);
+  if (zone != 0 || time == 0 || !advance_clock(&now)) return call_kernel(SYS_gettimeofday, (long)time, (long)zone, 0);
   now += virtual_clock->epoch;
   time->tv_sec = now / NANOSECONDS_PER_SECOND;
   time->tv_usec = now % NANOSECONDS_PER_SECOND / 1000;
@@ -57,7 +51,7 @@ int __vdso_gettimeofday(struct timeval *time, void *zone) {
 
 long __vdso_time(long *seconds) {
   int64_t now;
-  if (!advance_clock(&now)) return call_kernel(SYS_time, (long)seconds, 0);
+  if (!advance_clock(&now)) return call_kernel(SYS_time, (long)seconds, 0, 0);
   now = (now + virtual_clock->epoch) / NANOSECONDS_PER_SECOND;
   if (seconds != 0) *seconds = now;
   return now;
