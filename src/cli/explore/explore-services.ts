@@ -40,12 +40,8 @@ export async function exploreServices(
     ]);
   const { exploration, report } = await terminal.attend(() => {
     terminal.print([formatHeadline(testcase.name, scenario.title, seed, paint)]);
-    return withQueue(
-      options,
-      { search: 'explore', file: testcase.file, seed },
-      terminal.settings,
-      (settings) =>
-        searchFaults(testcase, seed, { ...settings, maxRuns, ignoresStatus, outFolder, onFinding }),
+    return withQueue(options, { search: 'explore', testcase, seed }, terminal.settings, (settings) =>
+      searchFaults(testcase, seed, { ...settings, maxRuns, ignoresStatus, outFolder, onFinding }),
     );
   }, scenario.roundLimits && LOG_INTERVAL_MS);
   const failing = exploration.findings.filter(({ isAccepted }) => !isAccepted);

@@ -44,7 +44,7 @@ async function race(
     ]);
   const { result, indexPath = '' } = await terminal.attend(() => {
     terminal.print([formatHeadline(testcase.name, testcase.build(seed).title, seed, paint)]);
-    return withQueue(flags, { search: 'race', file: testcase.file, seed }, terminal.settings, (settings) =>
+    return withQueue(flags, { search: 'race', testcase, seed }, terminal.settings, (settings) =>
       searchRaces(testcase, seed, { ...settings, depth, sarifFile: flags.sarif, outFolder, onSaved }),
     );
   }, LOG_INTERVAL_MS);

@@ -21,7 +21,7 @@ export interface WorkerFlags {
  */
 export async function runWorkerCommand({ queueUrl, workers, leaseMs }: WorkerFlags): Promise<ExitStatus> {
   const broker = await connectToRedis(queueUrl);
-  const build = identifyBuild();
+  const build = { ...identifyBuild([]), processor: process.arch };
   err.line(`${workers} workers of build ${build.program} wait for sweeps at ${broker.address}`);
   const abortController = new AbortController();
   const abort = (): void => abortController.abort();
@@ -36,7 +36,7 @@ export async function runWorkerCommand({ queueUrl, workers, leaseMs }: WorkerFla
       onSweep: ({ name, id }) => err.line(`sweep ${name} (${id})`),
     });
   } catch (error) {
-    if (error instanceof OtherBuildError) throw badInput(`${error.message}; install the same build here`);
+    if (error instanceof OtherBuildError) throw badInput(`${error.message}; ${error.advice}`);
     throw error;
   } finally {
     broker.close();

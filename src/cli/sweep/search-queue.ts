@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { relative } from 'node:path';
 import { Budget } from '../../base/os/budget.ts';
 import { badUsage } from '../../base/os/user-error.ts';
+import type { Testcase } from '../../runner/open/testcase.ts';
 import { hashProject, type QueuedSearch } from '../../runner/shell/queue/channel.ts';
 import { RemoteWorkers } from '../../runner/shell/queue/remote-workers.ts';
 import type { SearchSettings } from '../../runner/shell/settings.ts';
@@ -15,12 +16,12 @@ import { checkQueueUrl, connectToRedis } from './redis.ts';
 /** Runs `race` or `explore` on the workers of `--queue`, if that is given. */
 export async function withQueue<Result>(
   { queue }: SearchFlags,
-  { search, file: path, seed }: Pick<QueuedSearch, 'search' | 'file' | 'seed'>,
+  { search, testcase, seed }: Pick<QueuedSearch, 'search' | 'seed'> & { readonly testcase: Testcase },
   settings: SearchSettings,
   run: (settings: SearchSettings) => Promise<Result>,
 ): Promise<Result> {
   if (queue === undefined) return run(settings);
-  const file = relative('', path);
+  const file = relative('', testcase.file);
   if (file.startsWith('../')) throw badUsage('with --queue, start the search in the folder of its project');
   const broker = await connectToRedis(checkQueueUrl(queue));
   const id = `search-${Date.now()}-${randomBytes(3).toString('hex')}`;
@@ -30,7 +31,7 @@ export async function withQueue<Result>(
     file,
     seed,
     hash: hashProject(file),
-    build: identifyBuild(),
+    build: identifyBuild([testcase.build(seed)]),
   };
   const budget = new Budget(settings.timeLimitMs, settings.signal);
   const workers = new RemoteWorkers(broker, queued, budget, (text) => err.line(sanitize(text)));

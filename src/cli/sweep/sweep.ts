@@ -13,6 +13,7 @@ import { listGaps, recommendRounds } from '../../runner/report/terminal/coverage
 import { formatFirstFailure, formatSweep } from '../../runner/report/terminal/sweep.ts';
 import { SweepReporter } from '../../runner/shell/sweep-report.ts';
 import type { Executor } from '../../runner/sweep/backlog.ts';
+import { identifyBuild } from '../../runner/sweep/build.ts';
 import type { JournalHeader, StoredJournal } from '../../runner/sweep/journal.ts';
 import type { Broker } from '../../runner/sweep/queue/broker.ts';
 import {
@@ -141,7 +142,7 @@ async function runSweep(
       target:
         broker === undefined
           ? { kind: 'workers', workers: flags.workers, runTimeoutMs: flags.runTimeoutMs }
-          : { kind: 'queue', executor: startQueueExecutor(flags, header, broker, reporter) },
+          : { kind: 'queue', executor: startQueueExecutor(flags, prepared, broker) },
       signal: terminal.settings.signal,
       onProgress: (state) => reporter.addProgress(state),
       onFinding: (soFar) => {
@@ -190,16 +191,16 @@ function printMissedPoints({ testcases }: SweepSummary, loaded: readonly Testcas
 /** Prints the command that starts a worker, and returns an executor that submits batches to the queue. */
 function startQueueExecutor(
   flags: SweepFlags,
-  header: JournalHeader,
+  { testcases, header, reporter }: PreparedSweep,
   broker: Broker,
-  reporter: SweepReporter,
 ): Executor {
   err.line(`workers: ${formatWorkerCommand(flags)}`);
   const { runTimeoutMs } = flags;
+  const build = identifyBuild(testcases.map((testcase) => testcase.build(header.seeds.from)));
   return createQueueExecutor(
     broker,
     header,
-    { name: formatSweepName(flags.paths), runTimeoutMs },
+    { name: formatSweepName(flags.paths), runTimeoutMs, build },
     (count) => {
       reporter.workerCount = count;
     },

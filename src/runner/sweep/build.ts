@@ -3,7 +3,9 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { INSTALL_ROOT, version } from '../../base/os/home.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { prepareTestcase } from '../open/load.ts';
+import { runsCommands } from '../run/scenario-kind.ts';
 import type { Build } from './queue/sweep-registry.ts';
 import { runSeed } from './run-seed.ts';
 
@@ -25,10 +27,11 @@ expect: { register: linearizable }
 `;
 const PROBE_SEED = 1;
 
-/** Returns the version, bundle hash and probe digest that queue workers compare before joining a sweep. */
-export function identifyBuild(): Build {
+/** Returns what queue workers compare before they join a sweep or a search of these scenarios. */
+export function identifyBuild(scenarios: readonly Scenario[]): Build {
   const { digest } = runSeed(prepareTestcase({ file: 'probe.yaml', text: PROBE_TESTCASE }), PROBE_SEED);
-  return { version, program: hashProgram(), digest, node: process.versions.node };
+  const build = { version, program: hashProgram(), digest, node: process.versions.node };
+  return scenarios.some(runsCommands) ? { ...build, processor: process.arch } : build;
 }
 
 /** Returns a short SHA-256 hash of the main bundle. */

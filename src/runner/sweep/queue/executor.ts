@@ -2,12 +2,12 @@
 import { randomBytes } from 'node:crypto';
 import { must } from '../../../base/lib/assert.ts';
 import type { Executor } from '../backlog.ts';
-import { identifyBuild } from '../build.ts';
 import type { Journal, JournalHeader, StoredJournal } from '../journal.ts';
 import { readJournalIfValid } from '../resume.ts';
 import type { Broker } from './broker.ts';
 import { QueueDispatcher } from './dispatcher.ts';
 import { deleteSweep, fetchStoredResults } from './leftovers.ts';
+import type { QueuedSweep } from './sweep-registry.ts';
 
 /** Creates a unique queue name. A resumed sweep gets a new queue too. */
 export function createQueueName(): string {
@@ -41,11 +41,11 @@ export async function drainAndDeleteQueue(
 export function createQueueExecutor(
   broker: Broker,
   { queue, testcases }: JournalHeader,
-  { name, runTimeoutMs }: { readonly name: string; readonly runTimeoutMs: number },
+  { name, runTimeoutMs, build }: Pick<QueuedSweep, 'name' | 'runTimeoutMs' | 'build'>,
   onWorkerCount: (count: number) => void,
 ): Executor {
   // Workers identify a sweep by the name of its queue. `name` is only for display.
   const id = must(queue, 'the name of the queue');
-  const sweep = { id, name, build: identifyBuild(), testcases, runTimeoutMs, since: Date.now() };
+  const sweep = { id, name, build, testcases, runTimeoutMs, since: Date.now() };
   return (backlog, onResult) => new QueueDispatcher(broker, sweep, backlog, onResult, onWorkerCount);
 }

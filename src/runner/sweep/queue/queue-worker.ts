@@ -8,7 +8,13 @@ import type { Broker } from './broker.ts';
 import { QueueInbox } from './inbox.ts';
 import { formatWorkerName, type PartialResult } from './job.ts';
 import { deleteWorkerKeys } from './leftovers.ts';
-import { type Build, describeMismatch, type QueuedSweep, SweepRegistry } from './sweep-registry.ts';
+import {
+  type Build,
+  describeMismatch,
+  needsOtherProcessor,
+  type QueuedSweep,
+  SweepRegistry,
+} from './sweep-registry.ts';
 
 export interface QueueWorkerOptions {
   /** This machine's build. Only sweeps with a matching build are served. */
@@ -30,6 +36,14 @@ export interface QueueWorkerOptions {
 /** Thrown if there are open sweeps but none matches this build. The message describes one mismatch. */
 export class OtherBuildError extends Error {
   override readonly name = 'OtherBuildError';
+  readonly advice: string;
+
+  constructor({ name, build }: QueuedSweep, localBuild: Build) {
+    super(`cannot work for sweep ${name} of another build: ${describeMismatch(build, localBuild)}`);
+    this.advice = needsOtherProcessor(build, localBuild)
+      ? `start the worker on ${build.processor}`
+      : 'install the same build here';
+  }
 }
 
 const POLL_INTERVAL_MS = 500;
@@ -65,10 +79,7 @@ async function findSweep(
   const sweeps = await new SweepRegistry(broker).list();
   const compatibleSweeps = sweeps.filter((sweep) => describeMismatch(sweep.build, build) === undefined);
   const [oldest] = sweeps;
-  if (oldest !== undefined && compatibleSweeps.length === 0)
-    throw new OtherBuildError(
-      `cannot work for sweep ${oldest.name} of another build: ${describeMismatch(oldest.build, build)}`,
-    );
+  if (oldest !== undefined && compatibleSweeps.length === 0) throw new OtherBuildError(oldest, build);
   for (const sweep of compatibleSweeps) {
     if (sweep.id === exceptId) continue;
     const queue = broker.openQueue(sweep.id);

@@ -56,6 +56,12 @@ export interface Build {
   readonly digest: string;
   /** The version of Node.js. Only used in messages: it may differ as long as the digests match. */
   readonly node: string;
+  /** As in `process.arch`. A sweep or search has one only if it runs real programs, whose runs depend on it. */
+  readonly processor?: string;
+}
+
+export function needsOtherProcessor({ processor }: Build, localBuild: Build): boolean {
+  return processor !== undefined && processor !== localBuild.processor;
 }
 
 /** Returns why two builds are incompatible, or `undefined` if their results can be combined. */
@@ -64,6 +70,11 @@ export function describeMismatch(sweepBuild: Build, localBuild: Build): string |
     return `the sweep uses version ${sweepBuild.version}, but this machine has ${localBuild.version}`;
   if (sweepBuild.program !== localBuild.program)
     return `the sweep uses build ${sweepBuild.program}, but this machine has ${localBuild.program}`;
+  if (needsOtherProcessor(sweepBuild, localBuild))
+    return (
+      `its real programs repeat a seed only on one kind of processor, which is ${sweepBuild.processor}, ` +
+      `but this machine has ${localBuild.processor}`
+    );
   if (sweepBuild.digest === localBuild.digest) return undefined;
   return (
     `a probe run has digest ${sweepBuild.digest} under the sweep's Node.js ${sweepBuild.node}, ` +
