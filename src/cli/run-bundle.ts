@@ -14,7 +14,8 @@ import { Script } from 'node:vm';
  * @returns the bundle's exports
  */
 export function runBundle(path: string): unknown {
-  const cachePath = path.replace(/\.cjs$/, '.cache');
+  // V8 does not notice the cache of another processor, and crashes on it.
+  const cachePath = path.replace(/\.cjs$/, `.${process.arch}.cache`);
   // V8 parses one-byte strings twice as fast. This is safe because only comments in a bundle are non-ASCII.
   const text = readFileSync(path, 'latin1');
   const source = `(function (exports, require, module, __filename, __dirname) {${text}\n})`;

@@ -91,7 +91,12 @@ for (const [title, place, program] of [
     const folder = temporaryFolder(t);
     const home = join(folder, place);
     mkdirSync(join(home, 'dist'), { recursive: true });
-    for (const file of ['package.json', 'dist/application.cjs', 'dist/orrery.cjs', 'dist/orrery.cache'])
+    for (const file of [
+      'package.json',
+      'dist/application.cjs',
+      'dist/orrery.cjs',
+      `dist/orrery.${process.arch}.cache`,
+    ])
       copyFileSync(join(repositoryRoot, file), join(home, file));
     const link = join(folder, 'link'.repeat(30));
     symlinkSync(join(home, 'dist/application.cjs'), link);
