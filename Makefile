@@ -12,7 +12,7 @@ tsc = GOGC=400 $(bin)/tsc $(1) --checkers 2
 generated := src/api/scenario-fields.ts src/scenario
 src := $(shell find src -mindepth 1 $(patsubst %,-path % -prune -o,src/web $(generated)) -print)
 page := $(shell find src/web -not -name '*.md' -not -path '*/pictures*'; find testcases -name '*.conf' -o -name '*.yaml')
-tests := $(shell find test -name '*.test.ts')
+tests := $(shell find test -name '*.test.ts' -not -path 'test/arm64/*')
 # Tests that start commands, clusters, servers or browsers belong to a suite: all in a folder that has a file
 # SUITE.suite, and those named *.SUITE.test.ts. The rest only compute.
 markers := $(shell find test -name '*.suite')
@@ -35,7 +35,7 @@ bundle := $(bin)/esbuild --bundle --platform=node --target=node20 --log-level=wa
   --alias:string-width=./src/cli/string-width.ts --minify-whitespace --line-limit=160 \
   --external:esbuild --external:undici --external:lmdb --external:bullmq --external:ioredis $(patsubst %,--external:@opentelemetry/%,exporter-trace-otlp-http resources sdk-trace-base)
 
-.PHONY: all test test-real $(suites:%=test-%) soak site package pack docs screenshots lint format bench clean help
+.PHONY: all test test-real test-arm64 $(suites:%=test-%) soak site package pack docs screenshots lint format bench clean help
 
 all: Application ## build ./Application (the default); `make lint` checks the types
 
@@ -49,6 +49,20 @@ test-browser test-cli test-store: dist/.site
 test-package: dist/.package
 $(suites:%=test-%): test-%: Application dist/.tests
 	@$(call run-tests,$(call tests-of,$*),8)
+
+# An emulated Arm machine, whose disk is built once. docs/internals/contributing.md lists what this needs.
+arm-image := $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/orrery-arm64
+$(arm-image)/root.img: test/arm64/build-image.sh test/arm64/init package-lock.json
+	@test/arm64/build-image.sh $(@D)
+
+arm-tests := test/arm64 $(patsubst %,test/systems/native/%.test.ts,files/view servers/servers snapshot/servers snapshot/states \
+  $(addprefix tracer/,calls go machine processes repeat signals sockets waits))
+# The disk lacks these programs. Any other test that would be skipped fails.
+not-on-arm := Ruby Java MariaDB MongoDB nginx haproxy
+
+test-arm64: Application dist/.tests dist/tracers/aarch64/pace $(arm-image)/root.img ## run tests of real programs on an emulated Arm machine
+	@node dist/test/write-batches.js dist/batches/$@ 100 $(sort $(shell find $(or $(FILE),$(arm-tests)) -name '*.test.ts')) --
+	@test/arm64/run.sh $(arm-image) "NO_SKIPS=1 $(bin)/ava --serial --timeout=60m $(not-on-arm:%=--match='!*%*') $(AVA) dist/batches/$@/*.js"
 
 # Each target soak-NAME below is one line of `make soak`, and also runs alone. So is soak-swarm/NAME for each swarm.
 soak-lines = $(patsubst testcases/%.yaml,soak-%,$(shell grep -rl '^swarm:' testcases --include='*.yaml' --exclude-dir=databases | sort)) \
@@ -153,11 +167,17 @@ dist/.sources: $(sources)
 	@cp src/store/server/grpc/*.proto dist/src/store/server/grpc/
 	@touch $@
 
-# The tracer for programs in virtual time, where there is a C compiler for its machine.
-dist/.pace: $(shell find src/systems/native -name '*.[ch]' -o -name '*.lds' -o -name build.sh)
-	@mkdir -p dist/src/systems/native
-	@if [ "$$(uname -sm)" = 'Linux x86_64' ] && command -v cc >/dev/null; then src/systems/native/build.sh dist/pace && cp dist/pace dist/src/systems/native/; fi
-	@touch $@
+# The tracer for programs in virtual time, where there is a C compiler for its machine. A package also gets the tracers
+# of the other processors for which there is a cross compiler.
+tracer-sources := $(shell find src/systems/native -name '*.[ch]' -o -name '*.lds' -o -name build.sh)
+processors := $(if $(filter Linux,$(shell uname -s)),x86_64 aarch64)
+processor := $(filter $(shell uname -m),$(processors))
+own-tracer := $(if $(shell command -v cc),$(processor:%=dist/tracers/%/pace))
+cross-tracers := $(foreach other,$(filter-out $(processor),$(processors)),$(if $(shell command -v $(other)-linux-gnu-gcc),dist/tracers/$(other)/pace))
+
+dist/tracers/%/pace: $(tracer-sources)
+	@PROCESSOR=$* src/systems/native/build.sh $@
+	@mkdir -p dist/src/systems/native && ln -sfn ../../../tracers dist/src/systems/native/tracers
 
 # The player as one script, which `--report` puts into a page with the recorded run.
 dist/report.js: $(sources) $(filter-out testcases/%,$(page))
@@ -176,7 +196,7 @@ dist/.bundles: $(sources) package.json
 
 # V8's code caches are written by a run, and anew with each bundle. With the word `run` it takes the main bundle.
 # The tracer comes first: it needs no packages, and is compiled while they are installed.
-Application: dist/.pace dist/report.js dist/.bundles | $(old-paths)
+Application: $(own-tracer) dist/report.js dist/.bundles | $(old-paths)
 	@chmod +x dist/application.cjs && rm -f $@ && install src/cli/launcher.sh $@
 	@rm -rf dist/*.cache && mkdir -p dist/warm-up
 	@cd dist/warm-up && ORRERY_WRITE_CODE_CACHE=live ../../$@ run ../../testcases/read.conf >read.log && \
@@ -193,7 +213,7 @@ dist/.site: dist/.sources $(page)
 	@touch $@
 
 # What the npm package holds besides: types, one file for each entry, and the licences of what the bundles hold.
-dist/.package: Application dist/.site
+dist/.package: Application dist/.site $(cross-tracers)
 	@$(bin)/dts-bundle-generator --silent --no-check --config src/api/pack/types.json
 	@node dist/src/api/pack/notices.js dist/bundles.json dist/third-party.txt
 	@touch $@

@@ -17,8 +17,8 @@ COPY --from=build /package /package
 RUN npm install --global --no-audit --no-fund /package/*.tgz $(cat /package/peers) && rm -r /package
 
 FROM installed AS race
-# The tracer is built only for linux/amd64, and this image is of no use without it.
-RUN test -x "$(npm root --global)/orrery-sim/dist/pace"
+# The tracer is built only for linux/amd64 and linux/arm64, and this image is of no use without it.
+RUN test -x "$(npm root --global)/orrery-sim/dist/tracers/$(uname -m)/pace"
 RUN apt-get update && apt-get install -y --no-install-recommends curl mariadb-server postgresql redis-server && rm -rf /var/lib/apt/lists/*
 # Writable for whichever user `docker run --user` names.
 ENV XDG_CACHE_HOME=/var/tmp

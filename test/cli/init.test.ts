@@ -70,7 +70,8 @@ test('init refuses at once on another kind of machine', (t) => {
   const args = ['-r', './mac.cjs', join(repositoryRoot, 'dist/application.cjs'), 'init'];
   const { status, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
   t.is(status, 3);
-  t.regex(stderr, /only on Linux on x86-64, and this is darwin/);
+  t.regex(stderr, /only on Linux on x86-64 or arm64, and this is darwin/);
+  t.regex(stderr, /^ +docker run --rm .* -v "\$\{PWD\}:\/project" orrery-race COMMAND$/m);
   t.false(readdirSync(folder).includes('orrery.yaml'));
 });
 

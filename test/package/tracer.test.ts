@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { machine } from 'node:os';
 import { join } from 'node:path';
 import test from 'ava';
 import { anyProgram, needs, TRACER } from '../needs.ts';
@@ -7,6 +8,7 @@ import { repositoryRoot } from '../tidy/repository.ts';
 import { InstalledPackage } from './installed.ts';
 
 let installed: InstalledPackage;
+let packedTracers: string[];
 const locate = (path: string): string => join(installed.folder, 'node_modules/orrery-sim', path);
 
 test.before(() => {
@@ -15,7 +17,8 @@ test.before(() => {
     'orrery.yaml',
     'services: { app: { command: sleep 1 } }\nclients: { user: { command: "true" } }',
   );
-  rmSync(locate('dist/pace'), { force: true });
+  packedTracers = readdirSync(locate('dist/tracers')).sort();
+  rmSync(locate('dist/tracers'), { recursive: true });
 });
 
 test.after.always(() => installed?.remove());
@@ -28,6 +31,15 @@ function runScenario(variables: NodeJS.ProcessEnv = {}) {
     encoding: 'utf8',
   });
 }
+
+needs(TRACER, 'x86_64-linux-gnu-gcc', 'aarch64-linux-gnu-gcc').serial(
+  'the package has a tracer for each processor that has a compiler',
+  (t) => {
+    t.deepEqual(packedTracers, ['aarch64', 'x86_64']);
+    const notices = readFileSync(locate('dist/third-party.txt'), 'utf8');
+    for (const processor of packedTracers) t.true(notices.includes(`dist/tracers/${processor}/pace`));
+  },
+);
 
 needs(TRACER).serial('the notices name the C library of the tracer', (t) => {
   const library = anyProgram('musl-gcc').isMet ? /^# musl libc/m : /^# GNU C Library/m;
@@ -60,7 +72,10 @@ needs(TRACER).serial('a failed build of the tracer quotes the compiler', (t) => 
 });
 
 needs(TRACER).serial('ORRERY_TRACER names the tracer, and a wrong path is an error', (t) => {
-  t.like(runScenario({ ORRERY_TRACER: join(repositoryRoot, 'dist/pace') }), { status: 0, stderr: '' });
+  t.like(runScenario({ ORRERY_TRACER: join(repositoryRoot, `dist/tracers/${machine()}/pace`) }), {
+    status: 0,
+    stderr: '',
+  });
   const { status, stderr } = runScenario({ ORRERY_TRACER: 'none' });
   t.is(status, 3);
   t.regex(stderr, /ORRERY_TRACER: none is no executable file/);

@@ -1,5 +1,5 @@
 /**
- * Writes the third-party notices, with the licence text of every bundled package and of the C library in the tracer
+ * Writes the third-party notices, with the licence text of every bundled package and of the C library in each tracer
  * beside the output file, as those licences require.
  * Usage: `node notices.js <esbuild metafile> <output file>`
  */
@@ -31,8 +31,8 @@ const packageFolders = new Set(
   Object.keys(inputs).flatMap((path) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []),
 );
 const notices = [...packageFolders].sort(compareText).map(readNotice);
-const tracer = join(dirname(must(noticesFile, 'a file')), 'pace');
-if (existsSync(tracer)) notices.push(readLibcNotice(tracer));
+const tracers = join(dirname(must(noticesFile, 'a file')), 'tracers');
+if (existsSync(tracers)) notices.push(...readdirSync(tracers).sort(compareText).map(readLibcNotice));
 writeFileSync(must(noticesFile, 'a file'), `${notices.join('\n\n')}\n`);
 
 function readNotice(folder: string): string {
@@ -44,12 +44,13 @@ function readNotice(folder: string): string {
   );
 }
 
-function readLibcNotice(executable: string): string {
+function readLibcNotice(processor: string): string {
+  const executable = join(tracers, processor, 'pace');
   // Every program with glibc reads this variable when it starts.
   const { title, source, licenceFiles } = readFileSync(executable).includes('GLIBC_TUNABLES') ? GLIBC : MUSL;
   return [
     `# ${title}`,
-    `Statically linked into the tracer, dist/pace. Source and licence: ${source}`,
+    `Statically linked into the tracer, dist/tracers/${processor}/pace. Source and licence: ${source}`,
     'src/systems/native/build.sh links the tracer anew, from its sources in this package.',
     ...licenceFiles.filter(existsSync).map((file) => readFileSync(file, 'utf8').trim()),
   ].join('\n\n');

@@ -9,6 +9,7 @@ import { badInput, convertUserErrors } from '../../base/os/user-error.ts';
 import { runGuarded } from '../../runner/open/internal-error.ts';
 import { findLastError } from '../../runner/run/error-line.ts';
 import type * as Compose from '../../systems/compose/entry.ts';
+import { describeUnsupportedPlatform } from '../../systems/native/platform.ts';
 import { err, out } from '../output.ts';
 import { runBundle } from '../run-bundle.ts';
 import { chooseFlow } from './choose-flow.ts';
@@ -20,11 +21,8 @@ const MAX_STARTS = 5;
 
 /** Implements the `init` command: writes a scenario for the working directory, starts it, and corrects it. */
 export async function init(): Promise<ExitStatus> {
-  const { platform, arch } = process;
-  if (platform !== 'linux' || arch !== 'x64')
-    throw badInput(
-      `applications are simulated only on Linux on x86-64, and this is ${platform} on ${arch}; use such a machine or virtual machine`,
-    );
+  const unsupported = describeUnsupportedPlatform();
+  if (unsupported !== undefined) throw badInput(`init needs the tracer, which ${unsupported}`);
   const runCommand = `${applicationCommand()} ${FILE}`;
   if (lstatSync(FILE, { throwIfNoEntry: false }) !== undefined)
     throw badInput(

@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { machine } from 'node:os';
 import { join } from 'node:path';
 import { findCacheFolder } from '../../base/os/cache-folder.ts';
 import { INSTALL_ROOT } from '../../base/os/home.ts';
@@ -41,7 +42,7 @@ function reportMissing(rest: string): TracerLookup {
 }
 
 function hashSources(): string {
-  const hash = createHash('sha256').update(readFileSync(SCRIPT));
+  const hash = createHash('sha256').update(machine()).update(readFileSync(SCRIPT));
   for (const name of readdirSync(SOURCES, { recursive: true, encoding: 'utf8' }).sort())
     if (/\.(c|h|lds)$/.test(name)) hash.update(`${name}\0`).update(readFileSync(join(SOURCES, name)));
   return hash.digest('hex');

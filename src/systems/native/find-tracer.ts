@@ -1,12 +1,14 @@
 /** Finds the executable that runs programs in virtual time, and builds it if the package came without one. */
+import { machine } from 'node:os';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { badInput } from '../../base/os/user-error.ts';
 import { buildTracer, type TracerLookup } from './build-tracer.ts';
+import { describeUnsupportedPlatform } from './platform.ts';
 import { isExecutable } from './search-path.ts';
 
-/** `make` builds the tracer next to the compiled code, and the npm package ships it there. */
-const TRACER_PATH = fileURLToPath(new URL('./pace', import.meta.url));
+/** `make` builds the tracers next to the compiled code, one for each processor, and the npm package ships them there. */
+const TRACER_PATH = fileURLToPath(new URL(`./tracers/${machine()}/pace`, import.meta.url));
 
 let lookup: TracerLookup | undefined;
 
@@ -23,11 +25,8 @@ export function findTracer(): string | undefined {
 }
 
 function search(): TracerLookup {
-  if (process.platform !== 'linux' || process.arch !== 'x64')
-    return {
-      kind: 'missing',
-      reason: 'runs only on Linux on x86-64; use a virtual machine or CI runner of that kind',
-    };
+  const reason = describeUnsupportedPlatform();
+  if (reason !== undefined) return { kind: 'missing', reason };
   const chosen = process.env['ORRERY_TRACER'];
   if (!chosen) return isExecutable(TRACER_PATH) ? { kind: 'found', path: TRACER_PATH } : buildTracer();
   if (!isExecutable(chosen))

@@ -144,29 +144,41 @@ function countLinks(fd: number): number {
   }
 }
 
+type TimeoutArgument = readonly [index: number, type: 'milliseconds' | 'pointer'];
+
 /**
- * The timeout argument of each blocking system call, by its number in Linux's syscall_64.tbl. A timeout is
- * either in milliseconds, with -1 for none, or a pointer, with NULL for none.
+ * The timeout argument of each blocking system call, by processor and by the call's number in Linux's <asm/unistd.h>. A
+ * timeout is either in milliseconds, with -1 for none, or a pointer, with NULL for none.
  */
-const TIMEOUT_ARGUMENTS = new Map<number, readonly [index: number, type: 'milliseconds' | 'pointer']>([
-  [7, [2, 'milliseconds']], // poll
-  [23, [4, 'pointer']], // select
-  [35, [0, 'pointer']], // nanosleep
-  [202, [3, 'pointer']], // futex
-  [230, [2, 'pointer']], // clock_nanosleep
-  [232, [3, 'milliseconds']], // epoll_wait
-  [270, [4, 'pointer']], // pselect6
-  [271, [2, 'pointer']], // ppoll
-  [281, [3, 'milliseconds']], // epoll_pwait
-  [441, [3, 'pointer']], // epoll_pwait2
-]);
+const TIMEOUT_ARGUMENTS: Partial<Record<NodeJS.Architecture, Readonly<Record<number, TimeoutArgument>>>> = {
+  x64: {
+    7: [2, 'milliseconds'], // poll
+    23: [4, 'pointer'], // select
+    35: [0, 'pointer'], // nanosleep
+    202: [3, 'pointer'], // futex
+    230: [2, 'pointer'], // clock_nanosleep
+    232: [3, 'milliseconds'], // epoll_wait
+    270: [4, 'pointer'], // pselect6
+    271: [2, 'pointer'], // ppoll
+    281: [3, 'milliseconds'], // epoll_pwait
+    441: [3, 'pointer'], // epoll_pwait2
+  },
+  arm64: {
+    22: [3, 'milliseconds'], // epoll_pwait
+    72: [4, 'pointer'], // pselect6
+    73: [2, 'pointer'], // ppoll
+    98: [3, 'pointer'], // futex
+    101: [0, 'pointer'], // nanosleep
+    115: [2, 'pointer'], // clock_nanosleep
+    441: [3, 'pointer'], // epoll_pwait2
+  },
+};
 
 /**
  * Whether a program's main thread is blocked with a timeout, which `WatchedProgram` cannot simulate. Other
  * threads are ignored, since language runtimes run their own timers there. False if `/proc` does not tell.
  */
 export function waitsForTime(pid: number): boolean {
-  if (process.arch !== 'x64') return false;
   let call: string;
   try {
     call = readFileSync(`/proc/${pid}/syscall`, 'latin1');
@@ -175,7 +187,7 @@ export function waitsForTime(pid: number): boolean {
   }
   // The line holds the number of the call in decimal, and then its arguments in hexadecimal.
   const [callNumber, ...args] = call.split(' ');
-  const timeoutArgument = TIMEOUT_ARGUMENTS.get(Number(callNumber));
+  const timeoutArgument = TIMEOUT_ARGUMENTS[process.arch]?.[Number(callNumber)];
   if (timeoutArgument === undefined) return false;
   const [index, type] = timeoutArgument;
   const timeout = BigInt(args[index] ?? '0x0');

@@ -5,6 +5,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <fenv.h>
 #include <poll.h>
 #include <pthread.h>
 #include <signal.h>
@@ -27,6 +28,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#define PAGE getpagesize()
+
 /** Each case runs up to this call in its own process, and goes on after the snapshot. */
 static int turn;
 static void await_snapshot(void) {
@@ -48,13 +51,13 @@ static void pipes(void) {
   struct stat before, after;
   pipe(full), pipe(closed), pipe(shared);
   write(full[1], "queued", 6), write(closed[1], "last", 4), close(closed[1]);
-  fcntl(full[0], F_SETPIPE_SZ, 8192), fstat(full[0], &before);
+  fcntl(full[0], F_SETPIPE_SZ, 2 * PAGE), fstat(full[0], &before);
   const int twin = fcntl(shared[0], F_DUPFD_CLOEXEC, 300);
   for (int i = 0; i < 300; i++) dup(shared[1]);
   await_snapshot();
   fcntl(shared[0], F_SETFL, O_NONBLOCK), fstat(full[0], &after);
   const char *first = take(closed[0]);
-  printf("pipes: %s %s %s %s %d %d %d %d\n", take(full[0]), first, take(closed[0]), take(twin), fcntl(full[0], F_GETPIPE_SZ),
+  printf("pipes: %s %s %s %s %d %d %d %d\n", take(full[0]), first, take(closed[0]), take(twin), fcntl(full[0], F_GETPIPE_SZ) / PAGE,
          fcntl(twin, F_GETFD), fcntl(full[0], F_GETFD), before.st_ino == after.st_ino);
 }
 
@@ -97,27 +100,27 @@ static void epolls(void) {
 }
 
 static char *map(int flags, int fd) {
-  return mmap(NULL, 3 * 4096, PROT_READ | PROT_WRITE, flags, fd, 0);
+  return mmap(NULL, 3 * PAGE, PROT_READ | PROT_WRITE, flags, fd, 0);
 }
 
 static void memory(void) {
   const int file = open("mapped", O_RDWR | O_CREAT, 0644), memory_file = memfd_create("m", 0);
-  ftruncate(file, 3 * 4096), ftruncate(memory_file, 3 * 4096);
-  char *areas[] = { map(MAP_SHARED | MAP_ANONYMOUS, -1), shmat(shmget(IPC_PRIVATE, 3 * 4096, 0600), NULL, 0), map(MAP_SHARED, file),
+  ftruncate(file, 3 * PAGE), ftruncate(memory_file, 3 * PAGE);
+  char *areas[] = { map(MAP_SHARED | MAP_ANONYMOUS, -1), shmat(shmget(IPC_PRIVATE, 3 * PAGE, 0600), NULL, 0), map(MAP_SHARED, file),
                     map(MAP_SHARED, memory_file), map(MAP_PRIVATE | MAP_ANONYMOUS, -1), map(MAP_PRIVATE | MAP_ANONYMOUS, -1) };
-  madvise(areas[4], 3 * 4096, MADV_DONTFORK), madvise(areas[5], 3 * 4096, MADV_WIPEONFORK);
+  madvise(areas[4], 3 * PAGE, MADV_DONTFORK), madvise(areas[5], 3 * PAGE, MADV_WIPEONFORK);
   for (int i = 0; i < 6; i++) areas[i][0] = 1;
   // Pages of zeros that exist, between two that hold more. One area is locked.
   char *zeroed[2];
   for (int i = 0; i < 2; i++) {
-    zeroed[i] = memset(mmap(NULL, 12 * 4096, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0), 0, 12 * 4096);
-    zeroed[i][4095] = zeroed[i][11 * 4096] = 1;
+    zeroed[i] = memset(mmap(NULL, 12 * PAGE, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0), 0, 12 * PAGE);
+    zeroed[i][PAGE - 1] = zeroed[i][11 * PAGE] = 1;
   }
-  mlock(zeroed[1], 12 * 4096);
+  mlock(zeroed[1], 12 * PAGE);
   await_snapshot();
   printf("memory:");
-  for (int i = 0; i < 2; i++) printf(" %d%d%d", zeroed[i][4095]++, zeroed[i][4096]++, zeroed[i][11 * 4096]++);
-  for (int i = 0; i < 6; i++) printf(" %d%d", areas[i][0]++, areas[i][8192]++);
+  for (int i = 0; i < 2; i++) printf(" %d%d%d", zeroed[i][PAGE - 1]++, zeroed[i][PAGE]++, zeroed[i][11 * PAGE]++);
+  for (int i = 0; i < 6; i++) printf(" %d%d", areas[i][0]++, areas[i][2 * PAGE]++);
   char byte = 0;
   int status;
   pread(file, &byte, 1, 0);
@@ -229,11 +232,12 @@ static void threads(void) {
   int ends[2];
   pthread_t thread;
   // Rounding up shows that the vector unit keeps its state.
-  __builtin_ia32_ldmxcsr(__builtin_ia32_stmxcsr() | 0x4000);
+  fesetround(FE_UPWARD);
   pipe(ends), pthread_create(&thread, NULL, work, ends);
   await_snapshot();
   write(ends[1], "woken", 5), pthread_join(thread, NULL);
-  printf(" joined %x\n", __builtin_ia32_stmxcsr() & 0x6000);
+  volatile double tiny = 1e-30;
+  printf(" joined, rounds %s\n", 1 + tiny > 1 ? "up" : "down");
 }
 
 static void watches(void) {
@@ -253,6 +257,26 @@ static void watches(void) {
   rmdir("/tmp/moved/new"), rmdir("/tmp/moved");
 }
 
+/** Both children are saved while they block in the kernel. A signal ends the call of one, and restarts that of the other. */
+static void interruptions(void) {
+  const int lock = open("interrupted", O_RDWR | O_CREAT, 0644);
+  pid_t waiters[2];
+  int status;
+  flock(lock, LOCK_EX);
+  for (int i = 0; i < 2; i++) {
+    sigaction(SIGUSR1, &(struct sigaction){ .sa_sigaction = note_signal, .sa_flags = SA_SIGINFO | (i == 1 ? SA_RESTART : 0) }, NULL);
+    if ((waiters[i] = fork()) != 0) continue;
+    close(lock);
+    _exit(flock(open("interrupted", O_RDWR), LOCK_EX) == 0 ? 0 : errno);
+  }
+  // No process runs between the snapshot and the signals, so these find the calls as they were restored.
+  usleep(70000);
+  kill(waiters[0], SIGUSR1), kill(waiters[1], SIGUSR1), await_snapshot(), close(lock);
+  printf("interruptions:");
+  for (int i = 0; i < 2; i++) waitpid(waiters[i], &status, 0), printf(" %s", strerror(WEXITSTATUS(status)));
+  puts("");
+}
+
 static void randomness(void) {
   unsigned before, after;
   getrandom(&before, sizeof before, 0);
@@ -262,7 +286,7 @@ static void randomness(void) {
 }
 
 int main(int argc, char **argv) {
-  void (*const cases[])(void) = { pipes, sockets, epolls, memory, files, locks, signals, threads, children, watches, randomness };
+  void (*const cases[])(void) = { pipes, sockets, epolls, memory, files, locks, signals, threads, children, watches, interruptions, randomness };
   const char *obstacle = argc > 1 ? argv[1] : "";
   setvbuf(stdout, NULL, _IOLBF, 0);
   if (strcmp(obstacle, "fifo") == 0) mkfifo("/tmp/fifo", 0600), open("/tmp/fifo", O_RDWR);

@@ -5,7 +5,7 @@ import { loadStates } from './states.ts';
 
 const EXPECTED = [
   'ready',
-  'pipes: queued last end nothing 8192 1 0 1',
+  'pipes: queued last end nothing 2 1 0 1',
   'sockets: bye end back reset one two early late /tmp/socket',
   'epoll: 5, ready 2 0 9',
   'memory: 101 101 10 10 10 10 10 10, file 2, wiped 0',
@@ -13,8 +13,9 @@ const EXPECTED = [
   'locks: releasing',
   'locks: granted, 10+5',
   'signals: 14 10 from itself 7 8 12',
-  'threads: woken 7 worker 1 joined 4000',
+  'threads: woken 7 worker 1 joined, rounds up',
   'watches: nothing 2 new 3 5',
+  'interruptions: Interrupted system call Success',
   'children: 3 0 1 15 4 none',
 ];
 

@@ -9,7 +9,7 @@ import { loadVariants } from './runs.ts';
 export function compileStates(t: ExecutionContext): string {
   const folder = createFiles(t, {});
   const source = join(repositoryRoot, 'test/systems/native/snapshot/states.c');
-  execFileSync('cc', ['-D_GNU_SOURCE', '-w', '-pthread', '-o', join(folder, 'states'), source]);
+  execFileSync('cc', ['-D_GNU_SOURCE', '-w', '-pthread', '-o', join(folder, 'states'), source, '-lm']);
   return folder;
 }
 

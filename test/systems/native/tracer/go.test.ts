@@ -6,7 +6,7 @@ import { runUntil, startTraced } from './record-program.ts';
 import { traced } from './traced.ts';
 
 /** Written in Go, with as many goroutines as it finds work for. */
-const compiler = join(repositoryRoot, 'node_modules/@typescript/typescript-linux-x64/lib/tsc');
+const compiler = join(repositoryRoot, `node_modules/@typescript/typescript-linux-${process.arch}/lib/tsc`);
 
 traced(
   'a large Go program takes no virtual time, and allocates the same memory each time',

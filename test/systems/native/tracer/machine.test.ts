@@ -5,7 +5,8 @@ const SETTINGS = {
   '/proc/sys/vm/overcommit_memory': '1',
   '/proc/sys/net/core/somaxconn': '4096',
   '/sys/kernel/mm/transparent_hugepage/enabled': 'always [madvise] never',
-  '/sys/devices/system/clocksource/clocksource0/current_clocksource': 'tsc',
+  '/sys/devices/system/clocksource/clocksource0/current_clocksource':
+    process.arch === 'arm64' ? 'arch_sys_counter' : 'tsc',
 };
 
 traced('a program reads the same settings of the kernel on every machine', 'sh -c true', (t) => {
