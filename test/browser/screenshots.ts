@@ -109,18 +109,22 @@ async function takeLive(browser: Browser): Promise<void> {
   }
 }
 
-/** The report of the wallet, which needs PostgreSQL. */
-async function takeServices(browser: Browser): Promise<void> {
+/** The page that `explain` writes for a testcase of real programs, which must be installed. */
+async function takeReport(
+  browser: Browser,
+  name: string,
+  testcase: string,
+  pose?: (page: Page) => Promise<void>,
+): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'orrery-picture-'));
   try {
-    const testcase = 'services/a-balance-read-before-it-is-written-loses-a-deposit.yaml';
     const args = ['explain', testcase, '--time', '0', '--report', folder];
     execFileSync(join(repositoryRoot, 'Application'), args, { cwd: folder });
     const page = await browser.newPage({ viewport: { width: 1320, height: 800 }, colorScheme: 'dark' });
     await page.goto(`file://${join(folder, 'report.html')}`);
-    await page.locator('[data-clash]').last().click();
+    await pose?.(page);
     await page.waitForTimeout(SETTLED_MS);
-    await page.screenshot({ path: join(FOLDER, 'services.png') });
+    await page.screenshot({ path: join(FOLDER, `${name}.png`) });
     await page.close();
   } finally {
     rmSync(folder, { recursive: true });
@@ -133,7 +137,11 @@ const site = await serveSite();
 const browser = await launch();
 try {
   for (const picture of PICTURES) if (isWanted(picture.name)) await take(browser, site.url, picture);
-  if (isWanted('services')) await takeServices(browser);
+  if (isWanted('services')) {
+    const wallet = 'services/a-balance-read-before-it-is-written-loses-a-deposit.yaml';
+    await takeReport(browser, 'services', wallet, (page) => page.locator('[data-clash]').last().click());
+  }
+  if (isWanted('cluster')) await takeReport(browser, 'cluster', 'databases/rounds/sentinel-loses-writes.yaml');
   if (isWanted('live')) await takeLive(browser);
 } finally {
   await browser.close();
