@@ -1,7 +1,7 @@
 import { type Block, blocksIn } from './markdown.ts';
 import type { Reader } from './reader.ts';
 
-/** Stands for any lines of an output that a page leaves out; once in a block. */
+/** Stands for any lines of an output that a page leaves out. */
 const LEFT_OUT = '…';
 
 /**
@@ -68,8 +68,17 @@ function shorten(printed: string, shown: string): string {
   const lines = shown.split('\n');
   const at = lines.indexOf(LEFT_OUT);
   if (at === -1) return printed;
+  if (at !== lines.lastIndexOf(LEFT_OUT)) return hasExcerpts(printed, lines) ? shown : printed;
   const all = printed.split('\n');
   return [...all.slice(0, at), LEFT_OUT, ...all.slice(all.length - (lines.length - at - 1))].join('\n');
+}
+
+/** Whether the output consists of these lines, with any lines in place of each `…`. */
+function hasExcerpts(printed: string, lines: readonly string[]): boolean {
+  const patterns = lines
+    .slice(0, -1)
+    .map((line) => (line === LEFT_OUT ? '(?:.*\\n)*' : `${line.replace(/[^\w ]/g, '\\$&')}\\n`));
+  return new RegExp(`^${patterns.join('')}$`).test(printed);
 }
 
 /** Without digests, times and the like, but with addresses; columns are as wide as their numbers. */

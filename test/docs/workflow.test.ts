@@ -3,8 +3,9 @@ import { needs } from '../needs.ts';
 import { blocksIn } from './markdown.ts';
 import { readPage } from './pages.ts';
 
-needs('actionlint').test('the workflow in the guide is valid', (t) => {
-  const input =
-    blocksIn(readPage('docs/guide/race.md')).find(({ text }) => text.includes('runs-on:'))?.text ?? '';
-  t.like(spawnSync('actionlint', ['-'], { input, encoding: 'utf8' }), { status: 0, stdout: '' });
-});
+for (const path of ['docs/guide/race.md', 'docs/guide/your-cluster.md']) {
+  needs('actionlint').test(`the workflow in ${path} is valid`, (t) => {
+    const input = blocksIn(readPage(path)).find(({ text }) => text.includes('runs-on:'))?.text ?? '';
+    t.like(spawnSync('actionlint', ['-'], { input, encoding: 'utf8' }), { status: 0, stdout: '' });
+  });
+}
