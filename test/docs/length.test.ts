@@ -12,9 +12,9 @@ test('the guide has at most 18 000 words', (t) => {
   t.true(total > 0 && total <= 18_000, `${total} words: move fields, options and limits to docs/reference`);
 });
 
-test('no page outside of the reference has more than 4 000 words', (t) => {
+test('no page outside of the reference has more than 3 600 words', (t) => {
   t.deepEqual(
-    pages.filter((path) => !path.startsWith('docs/reference/') && countWords(path) > 4_000),
+    pages.filter((path) => !path.startsWith('docs/reference/') && countWords(path) > 3_600),
     [],
   );
 });
