@@ -141,7 +141,8 @@ try {
     const wallet = 'services/a-balance-read-before-it-is-written-loses-a-deposit.yaml';
     await takeReport(browser, 'services', wallet, (page) => page.locator('[data-clash]').last().click());
   }
-  if (isWanted('cluster')) await takeReport(browser, 'cluster', 'databases/rounds/sentinel-loses-writes.yaml');
+  if (isWanted('cluster'))
+    await takeReport(browser, 'cluster', 'databases/rounds/sentinel-loses-writes.yaml');
   if (isWanted('live')) await takeLive(browser);
 } finally {
   await browser.close();
