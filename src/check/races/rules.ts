@@ -26,7 +26,7 @@ export const RULES = defineRules([
     name: 'job-runs-later',
     verdict: 'right',
     reason:
-      'The outcome is that of both requests in turn, and their background work after both. This does not count if every serial order refuses one.',
+      'The outcome is the same as if both requests had run in a serial order, and their background jobs had run after both. The rule does not apply if every serial order refuses one of the requests.',
     excuses: (one, given) =>
       given.question.kind === 'overlap' &&
       one.kind !== 'damage' &&
@@ -46,7 +46,7 @@ export const RULES = defineRules([
     name: 'log',
     verdict: 'right',
     reason:
-      'A log may have more or fewer rows if a request is refused or killed, or if two deliveries arrive in the opposite order.',
+      'A log table has more or fewer rows after a request was refused or killed, or after two deliveries were swapped.',
     excuses: (one, { question }) =>
       one.kind === 'log-rows' && (one.hasRefusal || ['kill', 'job-kill', 'order'].includes(question.kind)),
   },
@@ -54,7 +54,7 @@ export const RULES = defineRules([
     name: 'request-log',
     verdict: 'mild',
     reason:
-      'A log that every writing operation appends to has fewer rows, or an extra row for a request that is sent again.',
+      'A log table to which every writing operation appends has fewer rows, or has an extra row for a request that was sent again.',
     excuses: (one, given) =>
       one.kind === 'log-rows' &&
       one.logs.every(
@@ -66,13 +66,13 @@ export const RULES = defineRules([
     name: 'temporary-file',
     verdict: 'right',
     reason:
-      'A kill may leave a file that no complete run keeps, such as a lock. It must not block the retry.',
+      'A kill leaves a file that a complete request removes again, such as a lock file, and that file does not block the retry.',
     excuses: ({ kind }) => kind === 'temporary-file',
   },
   {
     name: 'short-lived-cache',
     verdict: 'mild',
-    reason: 'A cached value is wrong, but for less than two minutes.',
+    reason: 'A cached value is wrong, but expires in less than two minutes.',
     excuses: (one, { run }) =>
       one.kind === 'data'
         ? one.match === 'expires-soon'
@@ -81,7 +81,7 @@ export const RULES = defineRules([
   {
     name: 'session-file',
     verdict: 'mild',
-    reason: 'After a kill, only a session differs: a file that is named after a cookie of the request.',
+    reason: 'After a kill, only a session file differs. A session file is a file that is named after a cookie of the request.',
     excuses: (one, given) =>
       one.kind === 'data' &&
       given.question.kind === 'kill' &&
@@ -90,34 +90,34 @@ export const RULES = defineRules([
   {
     name: 'unused-file',
     verdict: 'mild',
-    reason: 'A kill leaves only a file that was to be removed, or a new file that does not block the retry.',
+    reason: 'After a kill, the only difference is a file that the request would have removed, or a new file that does not block the retry.',
     excuses: (one, given) =>
       one.kind === 'data' && given.question.kind === 'kill' && leavesUnusedFile(given, one.setAside),
   },
   {
     name: 'repaired-by-retry',
     verdict: 'mild',
-    reason: 'A killed request has happened in part, and sending it again completes it.',
+    reason: 'A killed request is half done, but sending the request again completes it.',
     excuses: (one, given) => one.kind === 'data' && isRepairedByRetry(given, one.setAside),
   },
   {
     name: 'separated-call',
     verdict: 'mild',
     reason:
-      'A kill separates the data of a request from its call to another service. No transaction spans both.',
+      'A kill comes between a write to the database and a call to another service, so only one of them happens. No transaction could cover both.',
     excuses: ({ kind }) => kind === 'stray-call',
   },
   {
     name: 'repeated-message',
     verdict: 'mild',
     reason:
-      'A killed job repeats a call, or a message in a queue that no request reads. The effect of its consumer still counts.',
+      'A job that was killed repeats an outgoing call, or repeats a message in a queue that no request reads. If the consumer of the message then does its work twice, that still fails.',
     excuses: ({ kind }) => kind === 'repeated-message',
   },
   {
     name: 'timeout',
     verdict: 'mild',
-    reason: 'A request gives up while a reply is held, which takes longer than a real reply.',
+    reason: 'A request times out because Orrery has paused it for longer than a real reply would take.',
     excuses: (one, given) =>
       one.kind === 'server-error' &&
       one.actors.every((actor) => hasTimedOut(given.run, actor, listSerial(given))),
@@ -125,58 +125,58 @@ export const RULES = defineRules([
   {
     name: 'error-for-refusal',
     verdict: 'mild',
-    reason: 'One request gets a 5xx where every serial order refuses one too.',
+    reason: 'One request gets a 5xx response, and every serial order refuses one of the requests too.',
     excuses: (one, given) => one.kind === 'server-error' && one.hasWinner && admitsOnlyOne(given),
   },
   {
     name: 'logout',
     verdict: 'mild',
-    reason: 'Both requests end the credential in their headers, and get nothing for it.',
+    reason: 'Two requests both succeed in revoking the credential in their headers, and gain nothing by it.',
     excuses: ({ kind }, given) => kind === 'double-success' && endsCredential(given),
   },
   {
     name: 'removed-twice',
     verdict: 'mild',
     reason:
-      'Two DELETE requests remove the same thing or mark it as removed, and get nothing that they have not named.',
+      'Two DELETE requests both succeed in removing the same thing, or in marking it as removed, and gain nothing by it.',
     excuses: ({ kind }, given) => kind === 'double-success' && removesOnly(given),
   },
   {
     name: 'same-edit',
     verdict: 'mild',
-    reason: 'Both requests use PUT or PATCH, and only replace values by the same ones, which they have sent.',
+    reason: 'Two PUT or PATCH requests both succeed in making the same edit, and store only values that they have sent.',
     excuses: ({ kind }, given) => kind === 'double-success' && isSameEdit(given),
   },
   {
     name: 'renewed-value',
     verdict: 'mild',
     reason:
-      'A response has a generated value that is not kept, in a column whose values replace each other, as revisions do.',
+      'A response contains a generated value that is no longer stored, in a column where each new value replaces the last, such as a revision.',
     excuses: (one) => one.kind === 'lost-value' && one.isRenewed,
   },
   {
     name: 'signed-link',
     verdict: 'mild',
-    reason: 'A response has a link that is not kept, but carries its own time of expiry and so needs no row.',
+    reason: 'A response contains a link that is not stored. The link carries its own expiry time, so it works without being stored.',
     excuses: (one) => one.kind === 'lost-value' && one.isSignedLink,
   },
   {
     name: 'conflict',
     verdict: 'mild',
     reason:
-      'A request is refused without effect, as for a lock, a version or serialization. A refusal that is caused by a duplicate key still fails.',
+      'A request is refused and has no effect, for example because of a lock, a version check or a serialization failure. A refusal that is caused by a duplicate key still fails.',
     excuses: (one, given) => one.kind === 'refusal' && !isLostToDuplicateKey(given, one.actor),
   },
   {
     name: 'last-write-wins',
     verdict: 'mild',
-    reason: 'A write of what an earlier GET has returned undoes another edit, and sends no version or ETag.',
+    reason: 'A client writes back data from an earlier GET, without a version or an ETag, and so undoes another edit.',
     excuses: (one) => one.kind === 'overwritten' && !one.isGuarded,
   },
   {
     name: 'overload',
     verdict: 'mild',
-    reason: 'Fewer requests of a burst succeed than in turn.',
+    reason: 'Fewer requests succeed in a burst than when they are sent one after the other.',
     excuses: (one) => one.kind === 'successes' && one.count < one.rightCount,
   },
   {
@@ -189,7 +189,7 @@ export const RULES = defineRules([
     name: 'other-response',
     verdict: 'mild',
     reason:
-      'Statuses or bodies differ in another way, such as a total that already counts the other request.',
+      'The statuses or bodies of the responses differ in a way that is not listed as a failure above. An example is a total that already includes the other request.',
     excuses: ({ kind }) => kind === 'status' || kind === 'body',
   },
 ]);

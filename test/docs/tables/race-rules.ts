@@ -3,7 +3,7 @@ import { code, plain, table } from './table.ts';
 
 export function raceRuleTable(): string {
   return table(
-    ['rule', 'result', 'excuses'],
+    ['rule', 'result', 'applies when'],
     RULES.map(({ name, verdict, reason }) => [code(name), verdict, plain(reason)]),
   );
 }
