@@ -81,7 +81,8 @@ export const RULES = defineRules([
   {
     name: 'session-file',
     verdict: 'mild',
-    reason: 'After a kill, only a session file differs. A session file is a file that is named after a cookie of the request.',
+    reason:
+      'After a kill, only a session file differs. A session file is a file that is named after a cookie of the request.',
     excuses: (one, given) =>
       one.kind === 'data' &&
       given.question.kind === 'kill' &&
@@ -90,7 +91,8 @@ export const RULES = defineRules([
   {
     name: 'unused-file',
     verdict: 'mild',
-    reason: 'After a kill, the only difference is a file that the request would have removed, or a new file that does not block the retry.',
+    reason:
+      'After a kill, the only difference is a file that the request would have removed, or a new file that does not block the retry.',
     excuses: (one, given) =>
       one.kind === 'data' && given.question.kind === 'kill' && leavesUnusedFile(given, one.setAside),
   },
@@ -144,7 +146,8 @@ export const RULES = defineRules([
   {
     name: 'same-edit',
     verdict: 'mild',
-    reason: 'Two PUT or PATCH requests both succeed in making the same edit, and store only values that they have sent.',
+    reason:
+      'Two PUT or PATCH requests both succeed in making the same edit, and store only values that they have sent.',
     excuses: ({ kind }, given) => kind === 'double-success' && isSameEdit(given),
   },
   {
@@ -157,7 +160,8 @@ export const RULES = defineRules([
   {
     name: 'signed-link',
     verdict: 'mild',
-    reason: 'A response contains a link that is not stored. The link carries its own expiry time, so it works without being stored.',
+    reason:
+      'A response contains a link that is not stored. The link carries its own expiry time, so it works without being stored.',
     excuses: (one) => one.kind === 'lost-value' && one.isSignedLink,
   },
   {
@@ -170,7 +174,8 @@ export const RULES = defineRules([
   {
     name: 'last-write-wins',
     verdict: 'mild',
-    reason: 'A client writes back data from an earlier GET, without a version or an ETag, and so undoes another edit.',
+    reason:
+      'A client writes back data from an earlier GET, without a version or an ETag, and so undoes another edit.',
     excuses: (one) => one.kind === 'overwritten' && !one.isGuarded,
   },
   {

@@ -18,8 +18,8 @@ export function checkerTable(): string {
       plain(CHECKER_MEANINGS[checker]),
       listAllowedValues(checker).map(code).join(', '),
       [
-        REQUIRED_STORE_CHECKERS.includes(checker) ? 'always' : 'where it is named',
-        PROTOCOL_CHECKERS.includes(checker) ? 'custom protocols too' : '',
+        REQUIRED_STORE_CHECKERS.includes(checker) ? 'always' : 'if `expect` names it',
+        PROTOCOL_CHECKERS.includes(checker) ? 'also for custom protocols' : '',
       ]
         .filter((when) => when !== '')
         .join('; '),
@@ -41,7 +41,7 @@ export function partitionTable(): string {
 
 function meanings(what: string, words: Readonly<Record<string, string>>): string {
   return table(
-    [what, 'means'],
+    [what, 'meaning'],
     Object.entries(words).map(([name, meaning]) => [code(name), plain(meaning)]),
   );
 }

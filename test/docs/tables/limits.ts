@@ -11,7 +11,7 @@ const number = (value: number): string => value.toLocaleString('en').replaceAll(
 /** Limits of the store: what is limited, the limit, its flag, and the answer beyond it. */
 export function storeLimits(): string {
   return table(
-    ['what', 'at most', 'changed by', 'beyond it'],
+    ['what', 'at most', 'changed by', 'if exceeded'],
     [
       ['a key', `${number(LIMITS.keyBytes)} bytes in UTF-8`, '', '414'],
       ['a value, as JSON', ...flag('maxValueBytes', 'bytes'), '413'],

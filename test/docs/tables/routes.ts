@@ -13,7 +13,7 @@ export function routeTable(): string {
       )
       .join('<br>'),
   ]);
-  return table(['request', 'what it does', 'answers'], rows);
+  return table(['request', 'what it does', 'responses'], rows);
 }
 
 /** Parameters and headers, each with the requests that take it. */
@@ -30,7 +30,7 @@ export function parameterTable(): string {
       taken.set(shown + description, known);
     }
   const rows = [...taken.values()].map(({ cells, routes }) => [...cells, routes.join(', ')]);
-  return table(['parameter or header', 'meaning', 'taken by'], rows);
+  return table(['parameter or header', 'meaning', 'accepted by'], rows);
 }
 
 export function controllerTable(): string {
