@@ -69,6 +69,8 @@ export interface BatchResult extends Batch {
   /** The seeds that were run twice with different outcomes, if there are any. */
   readonly unrepeatable?: readonly number[];
   readonly tested?: Coverage;
+  /** With rounds: for each kind of fault, the number of passing runs that had it. */
+  readonly passedFaults?: readonly (readonly [fault: string, runs: number])[];
 }
 
 /** Aggregates the outcomes of consecutive seeds. */
@@ -84,6 +86,7 @@ export class BatchTally {
     [kind: FailureKind, fingerprint: string, seeds: number[], faults?: readonly string[]]
   >();
   readonly #vacuousCounts = new Map<string, number>();
+  readonly #passedFaultCounts = new Map<string, number>();
   readonly #unrepeatable: number[] = [];
 
   constructor(testcaseIndex: number, firstSeed: number) {
@@ -101,7 +104,11 @@ export class BatchTally {
     this.#tested = addCoverage(this.#tested, tested);
     if (isUnrepeatable) this.#unrepeatable.push(seed);
     for (const claim of vacuous) this.#vacuousCounts.set(claim, (this.#vacuousCounts.get(claim) ?? 0) + 1);
-    if (verdict === 'passed') return;
+    if (verdict === 'passed') {
+      for (const fault of Object.keys(tested?.faults ?? {}))
+        this.#passedFaultCounts.set(fault, (this.#passedFaultCounts.get(fault) ?? 0) + 1);
+      return;
+    }
     for (const fingerprint of new Set(failures)) {
       const key = `${verdict} ${fingerprint}`;
       const group = this.#failures.get(key) ?? [verdict, fingerprint, []];
@@ -125,7 +132,7 @@ export class BatchTally {
       sum: `${this.#digestSum}`,
       failures: [...this.#failures.values()],
       vacuous: [...this.#vacuousCounts],
-      ...(this.#tested && { tested: this.#tested }),
+      ...(this.#tested && { tested: this.#tested, passedFaults: [...this.#passedFaultCounts] }),
       ...(this.#unrepeatable.length === 0 ? {} : { unrepeatable: [...this.#unrepeatable] }),
     };
   }

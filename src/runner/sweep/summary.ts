@@ -5,6 +5,13 @@ import { addCoverage, type Coverage, intersectFaults } from '../run/recovery/cov
 import { type BatchResult, FAILURE_KINDS, type FailureKind } from './batch.ts';
 import { DigestSum } from './digest-sum.ts';
 
+/** A kind of fault that tells a group of failing runs from the passing runs. */
+export interface SuspectFault {
+  readonly fault: string;
+  /** The number of passing runs that had the fault too. */
+  readonly passed: number;
+}
+
 /** Runs that failed in the same way. */
 export interface FailureGroup {
   readonly kind: FailureKind;
@@ -15,6 +22,8 @@ export interface FailureGroup {
   readonly seeds: readonly number[];
   /** With rounds: the kinds of faults that all of these runs had. */
   readonly faults?: readonly string[];
+  /** Those of `faults` that fewer than half of the passing runs had. Absent if there are none, or if no run passed. */
+  readonly suspects?: readonly SuspectFault[];
   /** Set in a report if the failure is known, and does not fail the sweep. */
   readonly isAccepted?: true;
 }
@@ -52,6 +61,7 @@ export class TestcaseTally {
   readonly #digestSum = new DigestSum();
   readonly #groups = new Map<string, FailureGroup>();
   readonly #vacuousCounts = new Map<string, number>();
+  readonly #passedFaultCounts = new Map<string, number>();
   #tested: Coverage | undefined;
   #unrepeatable: readonly number[] = [];
 
@@ -62,6 +72,8 @@ export class TestcaseTally {
     this.#unrepeatable = mergeSeeds(this.#unrepeatable, result.unrepeatable ?? []);
     for (const [claim, count] of result.vacuous)
       this.#vacuousCounts.set(claim, (this.#vacuousCounts.get(claim) ?? 0) + count);
+    for (const [fault, count] of result.passedFaults ?? [])
+      this.#passedFaultCounts.set(fault, (this.#passedFaultCounts.get(fault) ?? 0) + count);
     for (const [kind, failure, seeds, faults] of result.failures) {
       const key = `${kind} ${failure}`;
       const earlier = this.#groups.get(key) ?? { count: 0, seeds: [] };
@@ -97,12 +109,24 @@ export class TestcaseTally {
       runs,
       ...this.#counts,
       digest: `${this.#digestSum}`,
-      groups: [...this.#groups.values()].sort(compareGroups),
+      groups: [...this.#groups.values()].map((group) => this.#addSuspects(group)).sort(compareGroups),
       vacuous,
       unjudged: vacuous.filter(({ count }) => count === runs).map(({ claim }) => claim),
       ...(this.#tested && { tested: this.#tested }),
       ...(this.#unrepeatable.length === 0 ? {} : { unrepeatable: this.#unrepeatable }),
     };
+  }
+
+  /**
+   * A fault that is common in all runs is shared by the failing runs whatever their cause is, so it is no suspect. A few
+   * passing runs do not clear a fault, because most bugs also need the fault to come at the right moment.
+   */
+  #addSuspects(group: FailureGroup): FailureGroup {
+    if (group.kind !== 'broken') return group;
+    const suspects = (group.faults ?? [])
+      .map((fault) => ({ fault, passed: this.#passedFaultCounts.get(fault) ?? 0 }))
+      .filter(({ passed }) => 2 * passed < this.#counts.held);
+    return suspects.length === 0 ? group : { ...group, suspects };
   }
 }
 

@@ -92,7 +92,7 @@ function handleKeyInput(event: Event) {
       </span>
     </p>
     <table class="small">
-      <thead><tr><th>node</th><th>holds</th><th>version</th></tr></thead>
+      <thead><tr><th>node</th><th>stores</th><th>version</th></tr></thead>
       <tbody>
         <tr
           v-for="{ node, value, version } in storedRecords" :key="node"

@@ -77,7 +77,7 @@ test('failures are grouped, each group with a command that reproduces it', async
   const { status, stdout } = await follow(args, folder);
   t.is(status, 1);
   t.regex(stdout, /\n {2}✗ {2}failing: register: holds; 4 seeds: 1, 2, 3, 4\n/);
-  t.regex(stdout, /\n {2}failed: 4 runs\n/);
+  t.regex(stdout, /\n {2}failed: 4 of 4 runs\n/);
   const [, seed = ''] = /reproduce {2}\S*Application failing\.yaml --seed (\d+)\n/.exec(stdout) ?? [];
   t.is((await follow(['failing.yaml', '--seed', seed], folder)).status, 1);
   t.true(existsSync(join(folder, 'out/sweep/failing/summary.json')));
@@ -128,7 +128,7 @@ test.serial('a sweep that was killed, and one ended by Ctrl-C, resume to the sam
   t.is(readFileSync(journal, 'utf8'), kept);
   const stopped = await interrupt([...args, '--resume'], folder, journal, 'SIGINT');
   t.is(stopped.status, 1, stopped.stdout);
-  t.regex(stopped.stdout, /\n {2}failed: \d+ runs, \d+ runs left: stopped\n/);
+  t.regex(stopped.stdout, /\n {2}failed: \d+ of \d+ runs, \d+ runs left: stopped\n/);
   t.regex(stopped.stdout, /\n {2}resume +\S*Application sweep failing\.yaml --seeds 1\.\.200 .*--resume\n/);
   const alone = ['sweep', 'failing.yaml', '--seeds', '200', '--workers', '1', '--json'];
   const rest = await follow([...alone, '--resume'], folder);

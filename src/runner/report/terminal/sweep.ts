@@ -137,8 +137,8 @@ function createMark(verdict: FailureGroup['kind'] | 'held', paint: Paint): Cell 
 
 /** Formats the seeds that failed in the same way, with commands that reproduce the first few. */
 function formatGroup(
-  { kind, failure, count: seedCount, seeds, isAccepted, faults = [] }: FailureGroup,
-  { testcase, commandFor }: SweptTestcaseReport,
+  { kind, failure, count: seedCount, seeds, isAccepted, suspects = [] }: FailureGroup,
+  { testcase, held: passedCount, commandFor }: SweptTestcaseReport,
   paint: Paint,
 ): readonly string[] {
   const printedSeeds = seeds.slice(0, MAX_COMMANDS);
@@ -150,9 +150,10 @@ function formatGroup(
   const mark = createMark(kind, paint);
   return [
     `  ${mark.paint?.(mark.text)}  ${testcase}: ${failure}; ${formatCount(seedCount, 'seed')}: ${seedList}`,
-    ...(kind === 'broken' && faults.length > 0
-      ? [`       ${seedCount === 1 ? 'it had  ' : 'each had'}   ${faults.join(', ')}`]
-      : []),
+    ...suspects.map(
+      ({ fault, passed }) =>
+        `       ${seedCount === 1 ? 'it had  ' : 'each had'}   ${fault}, which ${passed} of ${formatCount(passedCount, 'passing run')} had`,
+    ),
     ...printedSeeds.map((seed) => `       reproduce  ${commandFor(seed)}`),
   ];
 }
@@ -180,7 +181,7 @@ function formatUnrepeatable({ testcase, unrepeatable }: SweptTestcaseReport): re
 }
 
 function formatVerdict(
-  { verdict, ended, left: remainingCount }: SweepReport,
+  { verdict, ended, left: remainingCount, testcases }: SweepReport,
   runCount: number,
   paint: Paint,
 ): string {
@@ -189,7 +190,11 @@ function formatVerdict(
     remainingCount === undefined || remainingCount === 0
       ? ''
       : `, ${formatCount(remainingCount, 'run')} left`;
-  const text = `${verdict === 'crashed' ? verdict : VERDICT_NAMES[verdict]}: ${formatCount(runCount, 'run')}${remaining}${ending}`;
+  // A sweep can be undecided without an undecided run, for example if it was stopped.
+  const affectedCount =
+    verdict === 'holds' ? 0 : testcases.reduce((sum, testcase) => sum + testcase[verdict], 0);
+  const runsText = `${affectedCount === 0 ? '' : `${affectedCount} of `}${formatCount(runCount, 'run')}`;
+  const text = `${verdict === 'crashed' ? verdict : VERDICT_NAMES[verdict]}: ${runsText}${remaining}${ending}`;
   if (verdict === 'holds') return paint.good(text);
   if (verdict === 'crashed') return paint.bad(`${text}; a crash is a bug in Orrery, please report it`);
   return verdict === 'undecided' ? text : paint.bad(text);
