@@ -6,19 +6,19 @@ function countWords(path: string): number {
   return readPage(path).match(/\S+/g)?.length ?? 0;
 }
 
-test('the guide has at most 18 000 words', (t) => {
+test('the guide has at most 12 000 words', (t) => {
   const guide = pages.filter((path) => path.startsWith('docs/guide/'));
   const total = guide.reduce((sum, path) => sum + countWords(path), 0);
-  t.true(total > 0 && total <= 18_000, `${total} words: move fields, options and limits to docs/reference`);
+  t.true(total > 0 && total <= 12_000, `${total} words: move fields, options and limits to docs/reference`);
 });
 
-test('no page outside of the reference has more than 3 600 words', (t) => {
+test('no page outside of the reference has more than 3 000 words', (t) => {
   t.deepEqual(
-    pages.filter((path) => !path.startsWith('docs/reference/') && countWords(path) > 3_600),
+    pages.filter((path) => !path.startsWith('docs/reference/') && countWords(path) > 3_000),
     [],
   );
 });
 
-test('the README has at most 175 lines', (t) => {
-  t.true(readPage('README.md').trimEnd().split('\n').length <= 175);
+test('the README has at most 120 lines', (t) => {
+  t.true(readPage('README.md').trimEnd().split('\n').length <= 120);
 });

@@ -100,7 +100,7 @@ export const NODE_SETTINGS = {
     defaultValue: 1_000,
     help: 'time to wait for replicas to reply',
   },
-  /** `docs/store/consistency.md#caches-at-coordinators` explains these modes and the prefetch strategies. */
+  /** `docs/store/caches.md` explains these modes and the prefetch strategies. */
   cache: {
     type: enumType(['off', 'ttl', 'validate', 'invalidate', 'update', 'lease']),
     defaultValue: 'off',
