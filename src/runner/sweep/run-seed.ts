@@ -8,6 +8,7 @@ import { maskKey, maskStart, maskText } from '../../base/os/secrets.ts';
 import { isMissed, type PointsRow } from '../../check/points-table.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
+import { TracerError } from '../../systems/sandbox/tracer-error.ts';
 import { formatFingerprint, parseFingerprint } from '../run/fingerprint.ts';
 import { withoutIdleRows } from '../run/idle-rows.ts';
 import { fingerprint } from '../run/judge.ts';
@@ -30,6 +31,10 @@ export function runSeed({ kind, build }: SweptTestcase, seed: number): SeedOutco
     if (error instanceof CustomProtocolError) {
       const failures = [identifyError('protocol', error.message)];
       return { verdict: 'broken', failures, vacuous: [], digest: NO_DIGEST };
+    }
+    if (error instanceof TracerError) {
+      const failures = [identifyError('tracer', error.message)];
+      return { verdict: 'undecided', failures, vacuous: [], digest: NO_DIGEST };
     }
     return crashedOutcome(parseFingerprint(identifyError('crash', error)).reason);
   }

@@ -29,12 +29,17 @@ for (const { lack, ulimit, inputBytes, ended } of FAILURES)
     t.is(`${execFileSync(process.execPath, [script, limited, `${inputBytes}`])}`, ended);
   });
 
-traced('a search whose tracer fails has no verdict, even if the service may end', 'sh -c true', (t) => {
-  const cwd = temporaryFolder(t);
-  writeFileSync(join(cwd, 'tracer'), `#!/bin/sh\nulimit -f 1\nexec '${tracer}' "$@"\n`, { mode: 0o755 });
-  writeFileSync(join(cwd, 'run.yaml'), 'services: { db: { command: sleep 1 } }\nonError: crash');
-  const env = { ...process.env, ORRERY_TRACER: join(cwd, 'tracer') };
-  const { status, stderr } = spawnSync(application, ['explore', 'run.yaml'], { cwd, env, encoding: 'utf8' });
-  t.is(status, 2, stderr);
-  t.regex(stderr, /db1 could not be run, so there is no verdict/);
-});
+for (const words of [['explore'], ['sweep', '--seeds', '1..2', '--workers', '1']])
+  traced(`${words[0]} has no verdict if the tracer fails, even if the service may end`, 'sh -c true', (t) => {
+    const cwd = temporaryFolder(t);
+    writeFileSync(join(cwd, 'tracer'), `#!/bin/sh\nulimit -f 1\nexec '${tracer}' "$@"\n`, { mode: 0o755 });
+    writeFileSync(join(cwd, 'run.yaml'), 'services: { db: { command: sleep 1 } }\nonError: crash');
+    const env = { ...process.env, ORRERY_TRACER: join(cwd, 'tracer') };
+    const { status, stdout, stderr } = spawnSync(application, [...words, 'run.yaml'], {
+      cwd,
+      env,
+      encoding: 'utf8',
+    });
+    t.is(status, 2, stdout + stderr);
+    t.regex(stdout + stderr, /db[1#] could not be run, so there is no verdict/);
+  });
