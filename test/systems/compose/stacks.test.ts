@@ -1,4 +1,5 @@
 import test from 'ava';
+import { needs, succeeds } from '../../needs.ts';
 import { draft, type Files, nodeProject } from './project.ts';
 
 const VENV = {
@@ -217,3 +218,13 @@ test('a migration runs once after the database, with the variables of the applic
   });
   t.is(text.match(/postgres:\/\//g)?.length, 1);
 });
+
+needs(succeeds('! python3 -c "import aiomysql"')).test(
+  'a Python project that names SQLite gets no server for a driver that is not installed',
+  (t) => {
+    const listServices = (url: string): readonly string[] =>
+      Object.keys(draft(t, { 'requirements.txt': 'aiomysql', 'app.py': `URL = '${url}'` }).services);
+    t.deepEqual(listServices('sqlite:///shop.db'), ['app']);
+    t.deepEqual(listServices(''), ['db', 'app']);
+  },
+);

@@ -6,6 +6,17 @@ import type { Stack } from './stack.ts';
 const MARKS = ['requirements.txt', 'pyproject.toml', 'Pipfile', 'manage.py', 'setup.py'];
 const REQUIREMENTS = [...MARKS, 'requirements/base.txt', 'requirements/prod.txt'];
 const PORT = 8000;
+/** By package. */
+const DRIVER_MODULES: Readonly<Record<string, string>> = {
+  mysqlclient: 'MySQLdb',
+  'mysql-connector': 'mysql',
+  pymysql: 'pymysql',
+  aiomysql: 'aiomysql',
+  mariadb: 'mariadb',
+  psycopg: 'psycopg',
+  psycopg2: 'psycopg2',
+  asyncpg: 'asyncpg',
+};
 
 export function readPythonStack(folder: Folder): Stack | undefined {
   const mark = folder.find(...MARKS);
@@ -27,7 +38,10 @@ export function readPythonStack(folder: Folder): Stack | undefined {
   const isMissing = environment !== existing;
   return {
     mark,
-    dependencies,
+    dependencies:
+      environment === undefined && fallsBackToSqlite(folder, dependencies)
+        ? `${dependencies}\nsqlite`
+        : dependencies,
     start: findStart(folder),
     port: PORT,
     migration: findMigration(folder),
@@ -49,13 +63,28 @@ export function readPythonStack(folder: Folder): Stack | undefined {
   };
 }
 
-/** Whether the `python3` in PATH has the project's web framework. This runs no code of the project. */
 function hasFramework(dependencies: string): boolean {
   const framework = /\b(django|fastapi|flask|starlette|aiohttp|tornado|sanic|falcon|litestar)\b/.exec(
     dependencies,
   )?.[0];
-  if (framework === undefined) return true;
-  const script = `import importlib.util as u, sys; sys.exit(u.find_spec('${framework}') is None)`;
+  return framework === undefined || hasModule(framework);
+}
+
+/** SQLite is part of Python, so no project lists it. One that names it often lists a driver only for production. */
+function fallsBackToSqlite(folder: Folder, dependencies: string): boolean {
+  const drivers = Object.entries(DRIVER_MODULES).filter(([name]) =>
+    new RegExp(`\\b${name}\\b`).test(dependencies),
+  );
+  return (
+    drivers.length > 0 &&
+    folder.listSources(2).some((file) => file.endsWith('.py') && folder.peek(file).includes('sqlite')) &&
+    !drivers.some(([, module]) => hasModule(module))
+  );
+}
+
+/** Whether the `python3` in PATH has it. This runs no code of the project. */
+function hasModule(name: string): boolean {
+  const script = `import importlib.util as u, sys; sys.exit(u.find_spec('${name}') is None)`;
   return spawnSync('python3', ['-c', script], { cwd: '/', stdio: 'ignore' }).status === 0;
 }
 
