@@ -7,7 +7,7 @@ const ANY_ERROR = /^.*(?:Error|Exception|panic|FATAL)\b.*$/m;
 const JSON_MESSAGE = /"(?:message|msg|error)": ?"((?:[^"\\]|\\.)*)"/;
 const STACK_FRAME = /\(([^()\n]+:\d+):\d+\)$/m;
 
-/** Returns the line of a program's last output that says why it ended. */
+/** Returns the first error in a program's last output, which says why it ended. Accepted keys of `explore` contain it as it is. */
 export function findErrorLine(output: string): string | undefined {
   return (NAMED_ERROR.exec(output) ?? ANY_ERROR.exec(output))?.[0].trim();
 }
@@ -22,9 +22,7 @@ export function findLastError(log: readonly string[]): string | undefined {
         line.startsWith('{') && /"err|"level":[56]0/i.test(line) ? JSON_MESSAGE.exec(line) : null;
       return message === null ? line : `Error: ${message[1]?.replaceAll(/\\n.*|\\(.)/g, '$1')}`;
     });
-  return (
-    lines.findLast((line) => NAMED_ERROR.test(line)) ?? lines.findLast((line) => ANY_ERROR.test(line))
-  )?.trim();
+  return findErrorLine(lines.reverse().join('\n'));
 }
 
 /** Returns `file:line` of an error. For a command, that is the first frame of the stack that it has printed. */
