@@ -8,14 +8,14 @@ import { readTestcaseText } from '../../base/os/read-text.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput, badUsage, UserError } from '../../base/os/user-error.ts';
-import { isUrl, parseDescription, readDescriptionFile } from '../../runner/flow/find-description.ts';
-import { type FoundOperations, findOperations } from '../../runner/flow/find-operations.ts';
+import { isUrl, readDescriptionFile } from '../../runner/flow/find-description.ts';
+import { type FoundOperations, findOperations, parseFound } from '../../runner/flow/find-operations.ts';
 import { type GeneratedFlow, generateFlow } from '../../runner/flow/generate-flow.ts';
 import { CLIENT_COMMAND } from '../../runner/flow/instrument.ts';
 import { formatRoutesFile, ROUTES_FILE } from '../../runner/flow/routes.ts';
 import { formatMissed, formatScript } from '../../runner/flow/script.ts';
 import { SimulatedServer } from '../../runner/flow/simulated-server.ts';
-import type { User } from '../../runner/flow/step.ts';
+import { findSqliteGrant, type User } from '../../runner/flow/step.ts';
 import { isDenied } from '../../runner/flow/try-operation.ts';
 import { prepareTestcase } from '../../runner/open/load.ts';
 import { readScenarioFile } from '../../runner/open/parse/scenario-file.ts';
@@ -31,6 +31,7 @@ import { listSecretParts } from '../../systems/services/load/list-secrets.ts';
 import { err, out } from '../output.ts';
 import { markReplaceable, readReplaceable } from './replaceable.ts';
 import { FLOW_COMMAND, FLOW_FILE, ScenarioClients } from './scenario-clients.ts';
+import { setField } from './set-field.ts';
 
 export interface FlowFlags {
   readonly openapi?: string | undefined;
@@ -80,14 +81,21 @@ export async function writeFlow(
   const earlierUrl = clients.findUrl() ?? replaced?.match(/^const BASE = '(.*)';$/m)?.[1];
   const url = chooseUrl(written, flags.url ?? (named && isUrl(named) ? named : earlierUrl));
   // A bad file is refused before anything starts.
-  const given = named !== undefined && isFile(named) ? readDescriptionFile(folder, named) : undefined;
-  const parsed = given && { description: await parseDescription(given), source: given.source };
+  const given = await parseFound(
+    named !== undefined && isFile(named) ? readDescriptionFile(folder, named) : undefined,
+  );
   const testcase = prepareTestcase({ file, text: clients.withOnly(CLIENT_COMMAND) });
   const server = new SimulatedServer(testcase.build(flags.seed ?? testcase.seed), url);
   try {
     const plan = written.hosts[(findServer(written, url) ?? 0) - 1]?.process;
-    const { description, source, routes }: FoundOperations =
-      parsed ?? (await findOperations(server, named, folder, plan && 'cwd' in plan ? plan.cwd : undefined));
+    const { description, source, routes } = await findOperations(server, {
+      folder,
+      subfolder: plan && 'cwd' in plan ? plan.cwd : undefined,
+      served: named,
+      given,
+      // `race.openapi` does not limit the operations, since this command sets it.
+      usesRoutes: flags.openapi === undefined,
+    });
     const origin =
       routes === undefined
         ? source
@@ -195,7 +203,16 @@ function save(
     );
   if (reached.length === 0) return [];
   if (missed.size > 0) out.line(`To have those tested too, add their requests to ${path}.`);
-  if (scenario !== undefined) write(file, scenario, 'w');
+  const grant = findSqliteGrant(steps);
+  const ready = { command: grant?.ready };
+  const withRole = grant && scenario && setField(scenario, ['services', grant.service], 'ready', ready);
+  if (scenario !== undefined) write(file, withRole ?? scenario, 'w');
+  if (grant !== undefined)
+    out.line(
+      withRole === undefined
+        ? `For the set-up, give ${grant.service} the field ready: ${JSON.stringify(ready)}`
+        : `The set-up is now the ready command of ${grant.service}.`,
+    );
   return [
     scenario === undefined
       ? `Give a client of ${file} the command \`${FLOW_COMMAND}\`. Then:`

@@ -1,8 +1,10 @@
 /** Reads and replaces the clients in the text of a scenario. */
 
 import { type Document, isMap, isScalar, stringify, visit } from 'yaml';
+import { createsRoleTrigger } from '../../runner/flow/sqlite.ts';
 import { toPlainValue } from '../../sim/scenario/file/convert-yaml-tree.ts';
 import { cleanYaml, parseYaml } from '../../sim/scenario/file/parse-yaml.ts';
+import { setField } from './set-field.ts';
 
 export const FLOW_FILE = 'flow.mjs';
 export const FLOW_COMMAND = `node ${FLOW_FILE}`;
@@ -42,6 +44,8 @@ export class ScenarioClients {
   withOnly(command: string): string {
     const { clients = {}, services, network, disk, seed } = this.#document.toJS();
     const setUp = (Object.entries(clients) as Clients).filter(([, { setup }]) => setup);
+    for (const service of Object.values<{ ready?: { readonly command?: unknown } }>(services))
+      if (createsRoleTrigger(`${service.ready?.command}`)) delete service.ready;
     return JSON.stringify({
       services,
       network,
@@ -74,7 +78,9 @@ export class ScenarioClients {
           this.#formatEnvFile(envFile) +
           this.#text.slice(command.range[1])
         : append(this.#text, 'clients', { [this.#name]: { command: FLOW_COMMAND, envFile } });
-    return text && (append(text, 'race', { openapi }) ?? text);
+    return (
+      text && (append(text, 'race', { openapi }) ?? setField(text, ['race'], 'openapi', openapi) ?? text)
+    );
   }
 
   /** Returns the field as it follows the client's command, unless the client has one. */

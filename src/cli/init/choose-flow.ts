@@ -4,7 +4,7 @@ import { stringify } from 'yaml';
 import { applicationCommand } from '../../base/os/home.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { isWriting } from '../../runner/flow/description.ts';
-import { measureFlow } from '../../runner/flow/lacking.ts';
+import { measureFlow } from '../../runner/flow/flow-coverage.ts';
 import { isUserError } from '../../runner/open/internal-error.ts';
 import { prepareTestcase } from '../../runner/open/load.ts';
 import {

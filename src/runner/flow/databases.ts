@@ -5,7 +5,6 @@ import { unlessRefused } from '../../systems/stores/wire.ts';
 import type { Session } from '../race/play/session.ts';
 import { listStores, type Store, withReader } from '../race/stores/read-stores.ts';
 
-/** The statements of SQLite are not seen. */
 const PROTOCOLS: readonly WireProtocol[] = ['postgres', 'mysql', 'mongodb', 'redis'];
 /** PostgreSQL names the rule that a value breaks, but not what that allows. */
 const BROKEN_RULE = /(?:check constraint|for enum) "?(\w+)/;
@@ -28,8 +27,11 @@ export function followStatements(session: Session): ReadonlySet<Exchange> {
   return statements;
 }
 
-/** Whether the statements have tried to write, and have changed nothing. */
-export function isFutile(statements: ReadonlySet<Exchange>): boolean {
+/**
+ * Whether the statements have tried to write, and have changed nothing.
+ * @param sqliteWrites for each writing transaction of SQLite, whether it has changed anything
+ */
+export function isFutile(statements: ReadonlySet<Exchange>, sqliteWrites: readonly boolean[]): boolean {
   const writes = [...statements].filter((one) => one.role === 'command' && one.writes.length > 0);
   const undone = [...statements].flatMap(
     (one) => (one.transactionEnd === 'rolled-back' && one.transaction) || [],
@@ -37,7 +39,8 @@ export function isFutile(statements: ReadonlySet<Exchange>): boolean {
   const isVoid = ({ result, transaction = '' }: Exchange): boolean =>
     result?.changedCount === 0 || result?.error !== undefined || undone.includes(transaction);
   // In Redis, a write that changes nothing mostly clears a cache.
-  return writes.some(({ protocol }) => protocol !== 'redis') && writes.every(isVoid);
+  const hasTried = sqliteWrites.length > 0 || writes.some(({ protocol }) => protocol !== 'redis');
+  return hasTried && writes.every(isVoid) && !sqliteWrites.includes(true);
 }
 
 /** This may ask the database, so the session must not be used for further steps. */

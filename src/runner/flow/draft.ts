@@ -26,6 +26,7 @@ export interface Server {
   /** Returns after how many successful requests the script fails, if it does. */
   runScript(
     script: string,
+    steps: readonly Sent[],
   ): { readonly position: number; readonly reason: string; readonly isRefused: boolean } | undefined;
 }
 

@@ -20,22 +20,27 @@ export interface FoundOperations {
   readonly routes?: Description | undefined;
 }
 
-/**
- * @param named the path or URL of a description, which is then the only source
- * @throws UserError
- */
+export interface OperationSources {
+  readonly folder: string;
+  readonly subfolder: string | undefined;
+  /** The path or URL at which the application serves its description. */
+  readonly served: string | undefined;
+  /** A description that has been read already. */
+  readonly given: FoundOperations | undefined;
+  readonly usesRoutes: boolean;
+}
+
+/** @throws UserError */
 export async function findOperations(
   server: SimulatedServer,
-  named: string | undefined,
-  folder: string,
-  subfolder?: string,
+  sources: OperationSources,
 ): Promise<FoundOperations> {
   const routes = await describeRoutes(
-    named === undefined ? await runInMacrotask(() => server.listRoutes()) : [],
+    sources.usesRoutes ? await runInMacrotask(() => server.listRoutes()) : [],
   );
-  const found = await runInMacrotask(() => discover(server, named, folder, subfolder));
+  const found = sources.given ?? (await parseFound(await runInMacrotask(() => discover(server, sources))));
   if (found !== undefined) {
-    const description = addRoutes(await parseDescription(found), routes);
+    const description = addRoutes(found.description, routes);
     const hasMore = description.operations.some((one) => one.isUndescribed);
     return { description, source: found.source, routes: hasMore ? routes : undefined };
   }
@@ -45,17 +50,20 @@ export async function findOperations(
   );
 }
 
+/** @throws UserError */
+export async function parseFound(text: DescriptionText | undefined): Promise<FoundOperations | undefined> {
+  return text && { description: await parseDescription(text), source: text.source };
+}
+
 /** What the application serves is never out of date, so that comes first. */
 function discover(
   server: SimulatedServer,
-  named: string | undefined,
-  folder: string,
-  subfolder?: string,
+  { served, folder, subfolder }: OperationSources,
 ): DescriptionText | undefined {
-  for (const [url, { status, body }] of server.browse(named === undefined ? SERVED_PATHS : [named])) {
+  for (const [url, { status, body }] of server.browse(served === undefined ? SERVED_PATHS : [served])) {
     const text = status === 200 ? extractDescription(body) : undefined;
     if (text !== undefined) return { source: url.href, text };
-    if (named !== undefined)
+    if (served !== undefined)
       throw badInput(
         `GET ${url} gets ${status || 'no response'}, and no OpenAPI description; give another --openapi`,
       );

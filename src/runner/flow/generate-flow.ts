@@ -219,7 +219,7 @@ function finish(draft: Draft, { operations }: Description): GeneratedFlow {
         .map((one) => [one, draft.refusals.get(one) ?? { status: 0, body: 'not tried' }]),
     );
     const script = formatScript(draft.server, steps, missed);
-    const failure = steps.length > 0 ? draft.server.runScript(script) : undefined;
+    const failure = steps.length > 0 ? draft.server.runScript(script, steps) : undefined;
     if (failure === undefined)
       return { script, steps, missed, reached: writing.filter((one) => draft.has(one)) };
     draft.probeCount += steps.length;

@@ -22,6 +22,10 @@ export function withScript(scenario: Scenario, script: string): Scenario {
   return withFiles(scenario, { '/run/flow.mjs': script }, ({ command }) => command === CLIENT_COMMAND);
 }
 
+export function withReadyCommand(scenario: Scenario, service: string, command: string): Scenario {
+  return withPlans(scenario, (plan) => (plan.service === service ? { ...plan, ready: { command } } : plan));
+}
+
 export function withHook(scenario: Scenario): Scenario {
   const dist = join(INSTALL_ROOT, 'dist');
   const python = readdirSync(join(dist, 'orrery_flow'))
@@ -37,16 +41,22 @@ export function withHook(scenario: Scenario): Scenario {
 }
 
 function withFiles(scenario: Scenario, files: Files, isMeant: (plan: ProcessPlan) => boolean): Scenario {
+  return withPlans(scenario, (plan, written) =>
+    plan.command !== undefined && isMeant(written)
+      ? { ...plan, runFiles: { ...plan.runFiles, ...files } }
+      : plan,
+  );
+}
+
+function withPlans(
+  scenario: Scenario,
+  change: (resolved: ProcessPlan, written: ProcessPlan) => ProcessPlan,
+): Scenario {
   const protocol = must(scenario.protocol, 'protocol');
   const code = protocol.program as ServicesCode;
   const program: ServicesCode = {
     ...code,
-    resolvePlan(written) {
-      const plan = code.resolvePlan(written);
-      return plan.command !== undefined && isMeant(written)
-        ? { ...plan, runFiles: { ...plan.runFiles, ...files } }
-        : plan;
-    },
+    resolvePlan: (written) => change(code.resolvePlan(written), written),
   };
   return { ...scenario, protocol: { ...protocol, program } };
 }

@@ -7,12 +7,12 @@ import type { Draft, Server } from './draft.ts';
 import { findNoun, toWords } from './known-values.ts';
 import {
   encodeText,
-  type Grant,
   IMAGE,
   IMAGE_BASE64,
   LONG_INTEGER,
   listSources,
   Reference,
+  type ServerGrant,
   type Step,
   type Value,
 } from './step.ts';
@@ -90,7 +90,7 @@ export function formatScript(
     [
       '// Written by `orrery flow`. Edit it as you like: `orrery race` tries what it sends.',
       ...steps.flatMap(({ grant }) =>
-        grant === undefined ? [] : grant.server.use === 'mongodb' ? IMPORT_REQUIRE : IMPORT_EXEC,
+        grant?.kind !== 'server' ? [] : grant.server.use === 'mongodb' ? IMPORT_REQUIRE : IMPORT_EXEC,
       ),
       "import { setTimeout as sleep } from 'node:timers/promises';",
       '',
@@ -168,6 +168,11 @@ class StepWriter {
   format(step: Step): readonly string[] {
     const { user, method, target, headers, body, encoding, credential } = step;
     const start = `${this.#names.has(step) ? `const ${this.#names.get(step)} = ` : ''}await `;
+    if (step.grant?.kind === 'sqlite')
+      return [
+        `// Set-up: some operations are denied to the other users, so this one gets a role from a trigger. ${step.grant.service} needs`,
+        `//   ready: ${JSON.stringify({ command: step.grant.ready })}`,
+      ];
     if (step.grant)
       return [
         '// Set-up: some operations are denied to the other users, so this one gets a role in the database.',
@@ -190,7 +195,7 @@ class StepWriter {
     ];
   }
 
-  #formatGrant({ server, port, database, command }: Grant): readonly string[] {
+  #formatGrant({ server, port, database, command }: ServerGrant): readonly string[] {
     const { use, service, user = use === 'postgres' ? use : 'root', password = '' } = server;
     const login = use === 'mongodb' && password === '' ? '' : `${encodeText(user)}:${encodeText(password)}@`;
     const url = `${use}://${login}${service}:${port}`;

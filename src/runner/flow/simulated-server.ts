@@ -1,6 +1,7 @@
 /** The application in its simulation, where each request can be tried after any others. */
 
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { fetchInSession, formatRequest, type Reply } from '../race/play/fetch.ts';
 import {
   isFlowRequest,
@@ -17,9 +18,10 @@ import { describeLastError, followStatements, isFutile } from './databases.ts';
 import type { Sent, Server } from './draft.ts';
 import { applyGrant, listGrants } from './grants.ts';
 import { REPORT_MARK, ROUTES_PATH, type Route } from './hook/report.ts';
-import { readReports, withHook, withScript } from './instrument.ts';
+import { readReports, withHook, withReadyCommand, withScript } from './instrument.ts';
 import { JWT_START, PAUSE_MS } from './script.ts';
-import type { Grant, ObservedReply, User } from './step.ts';
+import { SqliteWatch } from './sqlite.ts';
+import { findSqliteGrant, type Grant, type ObservedReply, type User } from './step.ts';
 
 /** A process that dies within this time after a response has died of the request. */
 const AFTERMATH_MS = 5;
@@ -30,6 +32,8 @@ export class SimulatedServer implements Server {
   readonly #scenario: Scenario;
   #session: Session | undefined;
   #played: string[] = [];
+  /** Those of the session, by host. */
+  readonly #watches = new Map<number, SqliteWatch>();
 
   constructor(scenario: Scenario, url: URL) {
     const mail = scenario.hosts.find(({ process }) => process?.use === 'smtp')?.process;
@@ -65,6 +69,8 @@ export class SimulatedServer implements Server {
     const session = this.#reach(earlier);
     const [exitCount, eventCount] = [session.exits.length, session.rareEvents.length];
     const statements = followStatements(session);
+    const watches = [...this.#watches.values()];
+    for (const { writes } of watches) writes.length = 0;
     const reply = this.#play(session, request);
     const hasDied = session.exits
       .slice(exitCount)
@@ -76,25 +82,38 @@ export class SimulatedServer implements Server {
     return {
       ...reply,
       reports: readReports(lines),
-      isFutile: isFutile(statements),
+      isFutile: isFutile(
+        statements,
+        watches.flatMap(({ writes }) => writes),
+      ),
       ...(hasDied ? { status: 0, cause: `a service dies: ${cause ?? reply.body}` } : { cause }),
     };
   }
 
   listGrants(earlier: readonly Sent[], user: User): readonly Grant[] {
-    const grants = listGrants(this.#reach(earlier), user);
+    const grants = listGrants(this.#reach(earlier), user, this.#watches);
     this.#leave();
     return grants;
   }
 
-  runScript(script: string): ReturnType<Server['runScript']> {
+  runScript(script: string, steps: readonly Sent[]): ReturnType<Server['runScript']> {
     this.#leave();
-    const session = new Session(withScript(this.#scenario, script), 'brief');
+    const grant = findSqliteGrant(steps);
+    const scenario = grant ? withReadyCommand(this.#scenario, grant.service, grant.ready) : this.#scenario;
+    const session = new Session(withScript(scenario, script), 'brief');
     try {
       session.playUntil(() => session.isOver);
       requireFlowPassed(session);
       return undefined;
     } catch (error) {
+      if (
+        grant !== undefined &&
+        session.world.hosting.startup?.readyTick === undefined &&
+        (error instanceof CustomProtocolError || error instanceof UntestableError)
+      ) {
+        const reason = `the trigger that gives a role cannot be created when ${grant.service} starts`;
+        return { position: steps.findIndex((step) => step.grant === grant), isRefused: false, reason };
+      }
       if (!(error instanceof UntestableError)) throw error;
       const results = session.exchanges.flatMap((live) =>
         isFlowRequest(session.scenario, live) ? [live.exchange.result] : [],
@@ -123,6 +142,12 @@ export class SimulatedServer implements Server {
     this.#session = session;
     session.playUntil(() => client.node !== undefined || session.isOver);
     if (client.node === undefined) requireFlowPassed(session);
+    for (const { number, process: plan } of this.#scenario.hosts)
+      if (plan?.command !== undefined && plan.role === undefined) {
+        const watch = new SqliteWatch();
+        this.#watches.set(number, watch);
+        session.fileWatches.set(number, watch);
+      }
     return session;
   }
 

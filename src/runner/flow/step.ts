@@ -41,12 +41,27 @@ export const IMAGE: unique symbol = Symbol('image');
 export type Value = Scalar | Reference | typeof IMAGE | readonly Value[] | Values;
 export type Values = ReadonlyMap<string, Value>;
 
-export interface Grant {
+/** A change in a database that gives a user a role. */
+export type Grant = ServerGrant | SqliteGrant;
+
+export interface ServerGrant {
+  readonly kind: 'server';
   readonly server: DatabasePlan;
   readonly port: number;
   readonly database: string;
   /** SQL, or a command of MongoDB as JSON. */
   readonly command: string;
+}
+
+export interface SqliteGrant {
+  readonly kind: 'sqlite';
+  readonly service: string;
+  readonly host: number;
+  /** SQL. */
+  readonly command: string;
+  /** Commands for that host: one that changes the user's row, and one that changes it once the user signs up. */
+  readonly now: string;
+  readonly ready: string;
 }
 
 export interface Request {
@@ -93,6 +108,10 @@ function listReferences(value: Value): readonly Reference[] {
 /** Returns the earlier steps whose responses a step uses. */
 export function listSources({ target, headers, body }: Step): readonly Step[] {
   return listReferences([target, headers ?? [], body ?? []]).map(({ step }) => step);
+}
+
+export function findSqliteGrant(steps: readonly Pick<Step, 'grant'>[]): SqliteGrant | undefined {
+  return steps.map(({ grant }) => grant).find((grant) => grant?.kind === 'sqlite');
 }
 
 export function toPlain(value: Value, resolve = (reference: Reference): unknown => reference.value): unknown {

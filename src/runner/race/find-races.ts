@@ -51,7 +51,7 @@ export interface SearchOptions {
    */
   readonly onFinding?: (finding: RaceFinding, record: TrialRecord, soFar: RaceResult) => void;
   /** Compares the flow with the known operations of the application, or returns why it cannot. */
-  readonly listLacking?: ((survey: Survey) => Promise<FlowCoverage | string | undefined>) | undefined;
+  readonly readFlowCoverage?: ((survey: Survey) => Promise<FlowCoverage | string | undefined>) | undefined;
   /** Gets a function that measures the progress. */
   readonly onProgress?: (measure: () => RaceProgress) => void;
 }
@@ -128,9 +128,9 @@ class Search {
     if (!(await this.#playFlow())) return false;
     const survey = this.#survey;
     if (survey === undefined) return true;
-    const lacking = await this.#options.listLacking?.(survey);
-    if (typeof lacking === 'string') this.#gaps.note(`listing what the flow lacks: ${lacking}`);
-    else this.#coverage = { ...this.#coverage, ...lacking };
+    const flowCoverage = await this.#options.readFlowCoverage?.(survey);
+    if (typeof flowCoverage === 'string') this.#gaps.note(`listing what the flow lacks: ${flowCoverage}`);
+    else this.#coverage = { ...this.#coverage, ...flowCoverage };
     const idleMs = settings.idle ?? (depth === 'quick' ? undefined : DEFAULT_IDLE_MS);
     const isNeeded = ({ route }: SurveyedRequest, index: number): boolean =>
       (idleMs !== undefined && index === survey.requests.length - 1) ||

@@ -2,7 +2,7 @@
 
 import { dirname, join } from 'node:path';
 import { maskSecrets } from '../../base/os/secrets.ts';
-import { listLacking } from '../flow/lacking.ts';
+import { readFlowCoverage } from '../flow/flow-coverage.ts';
 import type { Testcase } from '../open/testcase.ts';
 import { pageParts } from '../pages/page-parts.ts';
 import { DEFAULT_BUDGET_MS, findRaces, type RaceResult } from '../race/find-races.ts';
@@ -69,9 +69,9 @@ export async function searchRaces(
     signal,
     accepted,
     depth: search.depth,
-    listLacking:
+    readFlowCoverage:
       scenario.race?.route === undefined
-        ? (survey) => listLacking(dirname(testcase.file), scenario.raceSettings?.openapi, survey)
+        ? (survey) => readFlowCoverage(dirname(testcase.file), scenario.raceSettings?.openapi, survey)
         : undefined,
     onProgress: (measure) => search.onProgress?.(() => formatRaceProgress(measure())),
     onFinding: (finding, record, soFar) => {

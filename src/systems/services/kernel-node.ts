@@ -140,6 +140,21 @@ export class KernelNode implements ServingNode {
     this.#endStep();
   }
 
+  /** Starts a command beside the service. `onEnd` gets why it has failed, or undefined. */
+  runCommand(now: Tick, command: string, onEnd: (failure: string | undefined) => void): void {
+    const { code, host } = this.#options;
+    this.useKernel(now, (kernel) => {
+      const process = kernel.spawn((error) => {
+        throw this.#addContext(error);
+      });
+      const end = (failure: string | undefined): void => {
+        process.end();
+        onEnd(failure);
+      };
+      process.post(() => code.startProbe(kernel, process, host, { command, onEnd: end }));
+    });
+  }
+
   record(note: CommonNote): void {
     this.#kernel.record(note);
   }

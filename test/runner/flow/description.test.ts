@@ -6,7 +6,7 @@ import {
   parseDescription,
   readDescriptionFile,
 } from '../../../src/runner/flow/find-description.ts';
-import { listUnused } from '../../../src/runner/flow/lacking.ts';
+import { listUnused } from '../../../src/runner/flow/flow-coverage.ts';
 import { addRoutes, describeRoutes } from '../../../src/runner/flow/routes.ts';
 import type { Step } from '../../../src/runner/flow/step.ts';
 import { findLastError } from '../../../src/runner/run/error-line.ts';
@@ -156,6 +156,19 @@ test('the routes that a description lacks are added to it', async (t) => {
     addRoutes(await parse(withBody({})), routes).operations.map(({ path }) => path),
     ['/pets', '/v1/toys/{id}', '/v1/users/{id}/pets'],
   );
+});
+
+test('an example is tried with its declared type first', async (t) => {
+  for (const [type, example, examples] of [
+    ['number', '1234.5', [1234.5, '1234.5']],
+    ['integer', '12345678901234567890', ['12345678901234567890']],
+    ['boolean', 'false', [false, 'false']],
+    ['string', 123456, ['123456', 123456]],
+    [undefined, 7, [7]],
+  ] as const) {
+    const [{ body } = {}] = (await parse(withBody({ type, example }))).operations;
+    t.deepEqual(body && 'examples' in body && body.examples, examples);
+  }
 });
 
 test('the cause of a server error is the last error in the log, also in JSON', (t) => {

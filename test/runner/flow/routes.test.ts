@@ -1,6 +1,7 @@
-import { readFileSync, symlinkSync } from 'node:fs';
+import { readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
+import { stringify } from 'yaml';
 import { runApplication } from '../../cli/application.ts';
 import { anyProgram, needs, succeeds, TRACER } from '../../needs.ts';
 import { type Files, writeProject } from '../../systems/compose/project.ts';
@@ -12,6 +13,7 @@ function openProject(t: ExecutionContext, files: Files) {
   const folder = writeProject(t, files);
   symlinkSync(join(repositoryRoot, 'node_modules'), join(folder, 'node_modules'));
   return {
+    folder,
     run: (...words: string[]) => {
       const { stdout, stderr } = runApplication(words, folder);
       return stdout + stderr;
@@ -25,7 +27,7 @@ function openFixture(t: ExecutionContext, command: string, use?: string) {
   const db = use && { use, database: 'club', password: 'honey' };
   return openProject(t, {
     [file]: readFileSync(join(repositoryRoot, 'test/runner/flow/frameworks', file), 'utf8'),
-    'orrery.yaml': { services: { db, app: { command, port: 80, after: use && 'db' } } },
+    'orrery.yaml': stringify({ services: { db, app: { command, port: 80, after: use && 'db' } } }),
   });
 }
 
@@ -88,6 +90,28 @@ for (const [use, need] of [
     },
   );
 
+const withSqlite = needs(TRACER, anyProgram('sqlite3'), succeeds('/usr/bin/python3 -c "import flask"'));
+
+for (const mode of ['delete', 'wal'])
+  withSqlite.serial(`with SQLite in the mode ${mode}, a flow gets a role, and no futile request`, (t) => {
+    const { folder, run, read } = openFixture(t, `/usr/bin/python3 keepers.py ${mode}`);
+    const output = run('flow');
+    t.regex(output, /reaches 3 of 4.*set-up .*ADMIN/s);
+    t.regex(output, /removal: 200 but its writes change nothing/);
+    t.regex(run('race', '--quick', '--workers', '1'), / passed: .*reaches 3 of 4/m);
+    const files = ['orrery.yaml', 'flow.mjs'];
+    const texts = files.map(read);
+    rmSync(join(folder, 'flow.mjs'));
+    run('flow');
+    t.deepEqual(files.map(read), texts);
+  });
+
+withSqlite.serial('a role is left out if the table of SQLite does not exist at the start', (t) => {
+  const { run, read } = openFixture(t, '/usr/bin/python3 keepers.py late');
+  t.regex(run('flow'), /reaches 2 of 4.*POST \/hives: the trigger that gives a role cannot be created/s);
+  t.notRegex(read('orrery.yaml'), /ready/);
+});
+
 serial('requests have the styles, media types, cookies and servers of their description', (t) => {
   const schema = { required: ['city'], properties: { city: { example: 'Oslo' } } };
   const parameter = (fields: object) => ({ parameters: [{ name: 'at', required: true, schema, ...fields }] });
@@ -130,6 +154,23 @@ serial('init runs the seed script, and takes the tests if they reach more', (t) 
   });
   t.regex(run('init'), /reaches 1 of 2.*The tests reach 2/s);
   t.regex(read('orrery.yaml'), /^ {2}tests:\n +command: npm run test/m);
+});
+
+serial('a second flow keeps the undescribed routes, and --openapi becomes the description of race', (t) => {
+  const { folder, run, read } = openProject(t, {
+    'package.json': { scripts: { start: 'node server.js' } },
+    'server.js': express(
+      ['/rooms', '/doors'].map((path) => `.post('${path}', (_, response) => response.end())`).join(''),
+    ),
+    'openapi.yaml': 'openapi: 3.1.0\npaths: { /rooms: { post: {} } }',
+    'doors.yaml': 'openapi: 3.1.0\npaths: { /doors: { post: {} } }',
+  });
+  t.regex(run('init'), /reaches 2 of 2/);
+  t.regex(read('orrery.yaml'), /^race:\n {2}openapi: openapi\.yaml\n$/m);
+  t.regex(run('flow'), /reaches 2 of 2/);
+  rmSync(join(folder, 'flow.mjs'));
+  t.regex(run('flow', '--openapi', 'doors.yaml'), /reaches 1 of 1/);
+  t.regex(read('orrery.yaml'), /^race:\n {2}openapi: "doors\.yaml"\n$/m);
 });
 
 serial('race shows the error of which the application dies', (t) => {

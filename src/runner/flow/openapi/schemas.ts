@@ -90,9 +90,9 @@ function readScalar(node: Node, type: unknown, example: unknown): Schema {
   // Generators give the name of the type as an example.
   const isUsable = (value: unknown): value is Scalar =>
     isScalar(value) && value !== 'string' && value !== '' && `${value}`.length <= MAX_VALUE_LENGTH;
-  const examples = [
-    ...new Set([node['const'], example, node['default'], ...toList(node['enum']).slice(0, MAX_EXAMPLES)]),
-  ].filter(isUsable);
+  const given = [node['const'], example, node['default'], ...toList(node['enum']).slice(0, MAX_EXAMPLES)];
+  // The written value follows the converted one, since the declared type may be what is wrong.
+  const examples = [...new Set(given.filter(isUsable).flatMap((value) => [convert(value, type), value]))];
   const isBound = (name: string, value: unknown): boolean =>
     name === 'pattern' || name === 'format'
       ? typeof value === 'string' && !/\{[\d,]*\d{3}|\)\{/.test(value)
@@ -112,4 +112,13 @@ function readScalar(node: Node, type: unknown, example: unknown): Schema {
     // The pattern has a syntax that the library does not know.
     return { kind, examples, format };
   }
+}
+
+/** Gives an example its declared type. People quote numbers, and YAML reads `password: 123456` as one. */
+function convert(value: Scalar, type: unknown): Scalar {
+  const text = `${value}`;
+  if (type === 'string') return text;
+  if (type === 'boolean' && (text === 'true' || text === 'false')) return text === 'true';
+  const isNumber = (type === 'number' || type === 'integer') && /^-?\d{1,15}(?:\.\d+)?$/.test(text);
+  return isNumber ? Number(text) : value;
 }

@@ -217,6 +217,20 @@ export class Session {
     return own;
   }
 
+  /** Runs a command beside the service of a host, as a `ready` check does. Returns whether it has succeeded in time. */
+  runCommand(host: number, command: string, timeoutMs: number): boolean {
+    let hasSucceeded: boolean | undefined;
+    this.#actions.push(() =>
+      this.world.callNode(this.world.host(host), (node, now) =>
+        node.runCommand(now, command, (failure) => {
+          hasSucceeded = failure === undefined;
+        }),
+      ),
+    );
+    this.playUntil(() => hasSucceeded !== undefined, timeoutMs);
+    return hasSucceeded === true;
+  }
+
   close(): void {
     closeSimulation(this.#simulation);
   }

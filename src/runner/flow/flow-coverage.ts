@@ -17,7 +17,7 @@ import {
 import { addRoutes, ROUTES_FILE } from './routes.ts';
 
 /** Returns undefined without a description, and a sentence if it cannot be read. */
-export async function listLacking(
+export async function readFlowCoverage(
   folder: string,
   named: string | undefined,
   { requests, served = '' }: Survey,
@@ -29,7 +29,10 @@ export async function listLacking(
     const found = isUrl(source)
       ? { source, text: extractDescription(served) ?? '' }
       : readDescriptionFile(folder, source);
-    const routes = routesFile && (await parseDescription(readDescriptionFile(folder, routesFile)));
+    const routes =
+      routesFile === undefined || routesFile === source
+        ? undefined
+        : await parseDescription(readDescriptionFile(folder, routesFile));
     return measureFlow(addRoutes(await parseDescription(found), routes), requests);
   } catch (error) {
     if (error instanceof UserError) return error.message;
