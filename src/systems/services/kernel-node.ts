@@ -144,14 +144,14 @@ export class KernelNode implements ServingNode {
   runCommand(now: Tick, command: string, onEnd: (failure: string | undefined) => void): void {
     const { code, host } = this.#options;
     this.useKernel(now, (kernel) => {
-      const process = kernel.spawn((error) => {
+      const probe = kernel.spawn((error) => {
         throw this.#addContext(error);
       });
       const end = (failure: string | undefined): void => {
-        process.end();
+        probe.end();
         onEnd(failure);
       };
-      process.post(() => code.startProbe(kernel, process, host, { command, onEnd: end }));
+      probe.post(() => code.startProbe(kernel, probe, host, { command, onEnd: end }));
     });
   }
 
