@@ -168,12 +168,13 @@ dist/.sources: $(sources)
 	@touch $@
 
 # The tracer for programs in virtual time, where there is a C compiler for its machine. A package also gets the tracers
-# of the other processors for which there is a cross compiler.
+# of the other processors for which there is a cross compiler with its C library.
 tracer-sources := $(shell find src/systems/native -name '*.[ch]' -o -name '*.lds' -o -name build.sh)
 processors := $(if $(filter Linux,$(shell uname -s)),x86_64 aarch64)
 processor := $(filter $(shell uname -m),$(processors))
-own-tracer := $(if $(shell command -v cc),$(processor:%=dist/tracers/%/pace))
-cross-tracers := $(foreach other,$(filter-out $(processor),$(processors)),$(if $(shell command -v $(other)-linux-gnu-gcc),dist/tracers/$(other)/pace))
+own-tracer := $(if $(shell command -v cc 2>/dev/null),$(processor:%=dist/tracers/%/pace))
+can-build = $(filter /%,$(shell $(1)-linux-gnu-gcc -print-file-name=libc.a 2>/dev/null))
+cross-tracers := $(foreach other,$(filter-out $(processor),$(processors)),$(if $(call can-build,$(other)),dist/tracers/$(other)/pace))
 
 dist/tracers/%/pace: $(tracer-sources)
 	@PROCESSOR=$* src/systems/native/build.sh $@

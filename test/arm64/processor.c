@@ -48,12 +48,26 @@ static void count_exclusively(void) {
   printf("sum %lu, flag %d\n", sum, flag);
 }
 
+static int lock = 1;
+
+static void *unlock_later(void *unused) {
+  usleep(10000);
+  __atomic_store_n(&lock, 0, __ATOMIC_RELEASE);
+  return unused;
+}
+
+/**
+ * Only the instruction pointer changes in this loop, and its lowest byte is least at the store. A thread that was parked
+ * there would overwrite the unlock.
+ */
 static void spin_exclusively(void) {
   pthread_t thread;
-  uint64_t sum = 7;
-  pthread_create(&thread, NULL, set_flag_later, NULL);
-  while (!flag) add_exclusively(&sum, 0);
-  printf("sum %lu\n", sum);
+  uint64_t was_locked, has_failed;
+  pthread_create(&thread, NULL, unlock_later, NULL);
+  __asm__ volatile("b 1f\n .balign 256\n .skip 252\n"
+                   "1: ldaxr %w0, %2\n stxr %w1, %w3, %2\n cbnz %w1, 1b\n cbnz %w0, 1b"
+                   : "=&r"(was_locked), "=&r"(has_failed), "+Q"(lock) : "r"(1));
+  puts("has the lock");
 }
 
 /** The thread is saved at the exit of its poll, where the kernel hides x7. */

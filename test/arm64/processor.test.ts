@@ -29,6 +29,14 @@ test.serial('a run warns if the kernel cannot trap the counter', (t) => {
   t.regex(output, /db1 can read the processor's counter, so a seed may not repeat its run; use Linux 6\.12/);
 });
 
+test.serial('a run of Maelstrom nodes warns once if the kernel cannot trap the counter', (t) => {
+  const scenario = join(repositoryRoot, 'testcases/programs/a-count-on-disk-repeats-no-id.yaml');
+  const { stderr } = spawnSync('./old-kernel', [join(repositoryRoot, 'Application'), scenario], {
+    cwd: folder,
+  });
+  t.is(`${stderr}`.match(/^warning: each node can read the processor's counter/gm)?.length, 1, `${stderr}`);
+});
+
 test.serial('a program finds no feature that could differ between runs, and signs no pointer', async (t) => {
   t.deepEqual(await runCase('features'), ['vectors 1, hidden 0 0, signature 0']);
 });
@@ -38,7 +46,7 @@ test.serial('a loop of store-exclusives that computes is not taken for a spin', 
 });
 
 test.serial('a loop of store-exclusives that spins lets the other threads run', async (t) => {
-  t.is((await runCase('spin')).at(-1), 'sum 7');
+  t.is((await runCase('spin')).at(-1), 'has the lock');
 });
 
 test.serial('a snapshot keeps the registers that the kernel hides at the exit of a call', async (t) => {

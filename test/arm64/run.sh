@@ -11,7 +11,8 @@ copy=$temporary/checkout
 mkdir "$copy"
 (cd "$checkout" && cp -a .gitignore Application Makefile package.json dist src test testcases "$copy")
 ln -s ../node_modules "$copy/node_modules"
-printf '(%s\n)\necho $? >status\n' "$2" >"$copy/command"
+# Emulation makes programs ten to thirty times slower.
+printf 'export ORRERY_CPU_SECONDS=600\n(%s\n)\necho $? >status\n' "$2" >"$copy/command"
 mke2fs -q -t ext4 -d "$copy" "$temporary/checkout.img" 4G >/dev/null
 # The default has all that can differ between runs: random numbers, pointer authentication and scalable vectors.
 qemu-system-aarch64 -machine virt -cpu "${ARM_CPU:-max,pauth-impdef=on,sve128=on,sme=off}" -smp "${ARM_CORES:-2}" -m 6G \

@@ -32,7 +32,8 @@ const packageFolders = new Set(
 );
 const notices = [...packageFolders].sort(compareText).map(readNotice);
 const tracers = join(dirname(must(noticesFile, 'a file')), 'tracers');
-if (existsSync(tracers)) notices.push(...readdirSync(tracers).sort(compareText).map(readLibcNotice));
+for (const processor of existsSync(tracers) ? readdirSync(tracers).sort(compareText) : [])
+  if (existsSync(join(tracers, processor, 'pace'))) notices.push(readLibcNotice(processor));
 writeFileSync(must(noticesFile, 'a file'), `${notices.join('\n\n')}\n`);
 
 function readNotice(folder: string): string {

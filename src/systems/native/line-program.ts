@@ -3,6 +3,14 @@ import { LineSplitter } from './line-splitter.ts';
 import type { ProgramPlan } from './program-plan.ts';
 import { TracedProgram } from './traced-program.ts';
 
+/** The tracer's warnings are about the machine, so a process prints each of them once. */
+const printedWarnings = new Set<string>();
+
+function printWarning(text: string): void {
+  if (!printedWarnings.has(text)) process.stderr.write(`warning: each node ${text}\n`);
+  printedWarnings.add(text);
+}
+
 /** A traced program that communicates in lines, over standard input and output. */
 export class LineProgram implements SteppedProgram {
   readonly #program: TracedProgram;
@@ -31,6 +39,8 @@ export class LineProgram implements SteppedProgram {
   run(now: number): ProgramStep {
     this.startStep(now);
     const { records, wakeAt, ended } = this.#program.finishStep();
+    for (const { kind, bytes } of records)
+      if (kind === 'warning') printWarning(Buffer.from(bytes).toString());
     const lines = records.flatMap(({ kind, bytes }) => (kind === 'output' ? this.#stdout.write(bytes) : []));
     if (ended !== undefined) return { lines, wakeAt, ended: ended.text };
     if (this.#input === '') return { lines, wakeAt };

@@ -1,3 +1,5 @@
+import { badInput } from '../../base/os/user-error.ts';
+
 /** Everything needed to start a program as a simulated node: command, files, environment and limits. */
 export interface ProgramPlan {
   /** The name of its host or node, such as `db1` or `n0`. */
@@ -33,4 +35,18 @@ export interface ProgramLimits {
   readonly outputBytes: number;
   /** Real time that one step may take. */
   readonly stepMs: number;
+}
+
+const MIB = 1024 * 1024;
+const MAX_CPU_SECONDS = 86_400;
+
+/** `ORRERY_CPU_SECONDS` gives all programs more time on a slow machine, such as an emulated one. */
+export function getDefaultLimits(): ProgramLimits {
+  const text = process.env['ORRERY_CPU_SECONDS'] || '20';
+  const seconds = Number(text);
+  if (!Number.isInteger(seconds) || seconds < 1 || seconds > MAX_CPU_SECONDS)
+    throw badInput(
+      `ORRERY_CPU_SECONDS is ${text}; set it to a whole number from 1 to ${MAX_CPU_SECONDS}, or unset it`,
+    );
+  return { memoryBytes: 1024 * MIB, outputBytes: 256 * MIB, stepMs: seconds * 1000 };
 }

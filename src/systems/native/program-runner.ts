@@ -15,12 +15,9 @@ import { createEnvironment, findProgram } from './environment.ts';
 import { findTracer } from './find-tracer.ts';
 import { getLauncher } from './launcher.ts';
 import { LineProgram } from './line-program.ts';
-import type { ProgramLimits, ProgramPlan } from './program-plan.ts';
+import { getDefaultLimits, type ProgramPlan } from './program-plan.ts';
 import { WatchedProgram } from './watched-program.ts';
 
-const MIB = 1024 * 1024;
-/** The resource limits for all programs. A program that exceeds one is killed. */
-export const LIMITS: ProgramLimits = { memoryBytes: 1024 * MIB, outputBytes: 256 * MIB, stepMs: 20_000 };
 /** The number of lines of standard error that an error message quotes. */
 const MAX_ERROR_LINES = 12;
 /** How many earlier lines it quotes as well, if they look like the cause. */
@@ -77,7 +74,7 @@ export class CommandRunner implements ProgramRunner {
       environment: createEnvironment(seed, env),
       errorFile: logFile,
       seed,
-      limits: LIMITS,
+      limits: getDefaultLimits(),
     });
     this.#programs.push(program);
     return program;

@@ -5,7 +5,7 @@ import { findProgram, serverEnvironment } from './environment.ts';
 import type { HostFolder } from './host-folder.ts';
 import { listLinkedPackages } from './linked-packages.ts';
 import type { ProgramLimits } from './program-plan.ts';
-import { LIMITS } from './program-runner.ts';
+import { getDefaultLimits } from './program-plan.ts';
 import { listPossiblePaths, type Project, toMountedPath, toViewPath } from './project.ts';
 import { NODE_HOOK } from './runtime-hooks.ts';
 import { createSearchPath, SCRIPTS_MOUNT, type SearchPath } from './search-path.ts';
@@ -44,7 +44,7 @@ export class ServerCommand {
     const program = name.includes('/') ? resolve(project.workingFolder, name) : name;
     this.#program = mayBeBuilt && program !== name ? program : findProgram(program, name);
     this.#limits = {
-      ...LIMITS,
+      ...getDefaultLimits(),
       ...(limits?.memoryMb && { memoryBytes: limits.memoryMb * 1024 * 1024 }),
       ...(limits?.cpuSeconds && { stepMs: limits.cpuSeconds * 1000 }),
     };

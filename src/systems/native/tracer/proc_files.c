@@ -37,6 +37,7 @@ static const struct {
   const char *name, *text;
 } constants[] = {
   { "cpuinfo", CPUINFO },
+  { "smaps", SMAPS },
   { "loadavg", "0.00 0.00 0.00 1/1 1\n" },
   { "cgroup", "0::/\n" },
   // For an empty attr/current, getpidcon(3) succeeds with NULL, on which `ss -p` and `netstat -p` crash.

@@ -14,7 +14,7 @@
  * - `CLONE_CHILD_ID_ARGUMENT`: the member of `struct registers` in which clone(2) takes the address for the child's id.
  * - `CLOCK_ADDRESS`, where no program has memory of its own, and `MAX_PAGE_SIZE`.
  * - `RED_ZONE_SIZE`: how many bytes below its stack pointer a function may use.
- * - `CPUINFO` and `CLOCK_SOURCE`: what a program reads in /proc and /sys.
+ * - `CPUINFO`, `SMAPS` and `CLOCK_SOURCE`: what a program reads in /proc and /sys.
  *
  * The folder also has own_calls.h, with the rows of call_table.c for its own calls, and vdso.lds, with the names under
  * which programs look for the functions of the vDSO. Layouts such as `struct stat` come from the C library's headers.

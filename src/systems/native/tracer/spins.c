@@ -29,10 +29,14 @@ static int await_stop(const struct thread *thread) {
   return status;
 }
 
+/** Whether the latest `step` has completed an atomic operation of several instructions; see `emulate_step`. */
+static bool was_step_emulated;
+
 /** Executes one instruction and updates `state`. Returns SPINS if the loop may go on, else as `examine_loop`. */
 static int step(const struct thread *thread, struct processor_state *state) {
   if (may_be_call_instruction(thread->tid, state->general.instruction_pointer)) return COMPUTES;
-  if (!emulate_step(thread->tid, &state->general)) {
+  was_step_emulated = emulate_step(thread->tid, &state->general);
+  if (!was_step_emulated) {
     ptrace(PTRACE_SINGLESTEP, thread->tid, 0, 0);
     const int status = await_stop(thread);
     if (!is_stop_status(status) || status >> 8 != SIGTRAP) return status;
@@ -49,15 +53,19 @@ int examine_loop(struct thread *thread) {
   static struct processor_state loop[MAX_LOOP_INSTRUCTIONS];
   struct processor_state state;
   int length = 0, least = 0, outcome;
+  bool follows_atomic[MAX_LOOP_INSTRUCTIONS + 1];
   read_processor_state(thread->tid, &state);
   if (state.general.number != (uint64_t)NO_CALL) return COMPUTES;
   do {
     if (length == MAX_LOOP_INSTRUCTIONS) return COMPUTES;
-    loop[length] = state;
-    if (memcmp(&state, &loop[least], sizeof state) < 0) least = length;
-    length++;
+    loop[length++] = state;
     if ((outcome = step(thread, &state)) != SPINS) return outcome;
+    follows_atomic[length] = was_step_emulated;
   } while (memcmp(&state, &loop[0], sizeof state) != 0);
+  follows_atomic[0] = follows_atomic[length];
+  // Other threads must not run in the middle of an atomic operation, so the states right after one count as less than all others.
+  for (int i = 1; i < length; i++)
+    if (follows_atomic[i] == follows_atomic[least] ? memcmp(&loop[i], &loop[least], sizeof state) < 0 : follows_atomic[i]) least = i;
   // Ends at the least state, which does not depend on where the thread was interrupted.
   for (int i = 1; i <= CONFIRMING_ROUNDS * length + least; i++) {
     if ((outcome = step(thread, &state)) != SPINS) return outcome;

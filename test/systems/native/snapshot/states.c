@@ -51,14 +51,14 @@ static void pipes(void) {
   struct stat before, after;
   pipe(full), pipe(closed), pipe(shared);
   write(full[1], "queued", 6), write(closed[1], "last", 4), close(closed[1]);
-  fcntl(full[0], F_SETPIPE_SZ, 2 * PAGE), fstat(full[0], &before);
+  fcntl(full[0], F_SETPIPE_SZ, 2 * PAGE), fcntl(shared[0], F_SETPIPE_SZ, 65536), fstat(full[0], &before);
   const int twin = fcntl(shared[0], F_DUPFD_CLOEXEC, 300);
   for (int i = 0; i < 300; i++) dup(shared[1]);
   await_snapshot();
   fcntl(shared[0], F_SETFL, O_NONBLOCK), fstat(full[0], &after);
   const char *first = take(closed[0]);
-  printf("pipes: %s %s %s %s %d %d %d %d\n", take(full[0]), first, take(closed[0]), take(twin), fcntl(full[0], F_GETPIPE_SZ) / PAGE,
-         fcntl(twin, F_GETFD), fcntl(full[0], F_GETFD), before.st_ino == after.st_ino);
+  printf("pipes: %s %s %s %s %d %d %d %d %d\n", take(full[0]), first, take(closed[0]), take(twin), fcntl(full[0], F_GETPIPE_SZ) / PAGE,
+         fcntl(twin, F_GETPIPE_SZ), fcntl(twin, F_GETFD), fcntl(full[0], F_GETFD), before.st_ino == after.st_ino);
 }
 
 static void sockets(void) {

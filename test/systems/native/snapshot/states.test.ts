@@ -5,7 +5,7 @@ import { loadStates } from './states.ts';
 
 const EXPECTED = [
   'ready',
-  'pipes: queued last end nothing 2 1 0 1',
+  'pipes: queued last end nothing 2 65536 1 0 1',
   'sockets: bye end back reset one two early late /tmp/socket',
   'epoll: 5, ready 2 0 9',
   'memory: 101 101 10 10 10 10 10 10, file 2, wiped 0',

@@ -57,6 +57,11 @@ enum { ABSENT_CALL_COUNT = ABSENT_CALLS_END - SYS_access };
 enum { MAX_PAGE_SIZE = 65536, RED_ZONE_SIZE = 128 };
 
 #define CLOCK_SOURCE "arch_sys_counter"
+/**
+ * /proc/…/smaps: all memory as one mapping. On arm64, Redis tests the kernel for a bug of fork(2), and exits unless it finds
+ * dirty shared pages here (`checkLinuxMadvFreeForkBug` in its syscheck.c).
+ */
+#define SMAPS "00000000-ffffffffffff rw-p 00000000 00:00 0\nShared_Dirty:         64 kB\n"
 /** /proc/cpuinfo: one processor, with the features that all have. Programs find more in their auxiliary vector. */
 #define CPUINFO \
   "processor\t: 0\nBogoMIPS\t: 2000.00\nFeatures\t: fp asimd\nCPU implementer\t: 0x00\nCPU architecture: 8\n" \

@@ -8,7 +8,7 @@
  * | the keys of pointer authentication | turns them off, which Linux can do since 5.13, and warns otherwise |
  * | RNDR, PACGA, memory tags, the feature registers | cannot trap them, so it tells programs that they are not there |
  */
-#include "../tracer.h"
+#include "../sockets.h"
 
 #include <elf.h>
 #include <sys/auxv.h>
@@ -38,9 +38,8 @@ void trap_instructions(struct thread *thread) {
                                inject_call(thread, SYS_prctl, set_enabled_keys, all_keys, 0, 0, 0, 0) != 0;
   if (has_warned || (is_counter_trapped && !has_random_keys)) return;
   has_warned = true;
-  add_notice("warning", 0, has_random_keys
-    ? "signs its pointers with random keys, so a seed may not repeat its run; use Linux 6.12 or later"
-    : "can read the processor's counter, so a seed may not repeat its run; use Linux 6.12 or later");
+  add_text_record("warning", 0, 0, "%s, so a seed may not repeat its run; use Linux 6.12 or later",
+                  has_random_keys ? "signs its pointers with random keys" : "can read the processor's counter");
 }
 
 static uint32_t read_instruction(pid_t tid, uint64_t address) {
@@ -97,7 +96,7 @@ bool is_atomic_instruction(pid_t tid, uint64_t address) {
 
 /**
  * A store-exclusive fails after every stop, so a loop around one would never end, and would look like a spin. No other
- * thread has run since the load, so the tracer makes the store succeed.
+ * thread has run since the load, because spins.c parks no thread between the two. So the tracer makes the store succeed.
  */
 bool emulate_step(pid_t tid, const struct registers *named) {
   const uint32_t instruction = read_instruction(tid, named->instruction_pointer);

@@ -128,7 +128,8 @@ void close_open_files(void) {
 }
 
 static void create_pipe(const struct open_file *first) {
-  const int default_size = 65536;
+  // See "Pipe capacity" in pipe(7).
+  const int default_size = 16 * getpagesize();
   int ends[2];
   require(pipe2(ends, O_CLOEXEC | O_NONBLOCK) == 0, "create a pipe");
   if (first->pipe_size != default_size) require(fcntl(ends[0], F_SETPIPE_SZ, first->pipe_size) >= 0, "restore the size of a pipe");

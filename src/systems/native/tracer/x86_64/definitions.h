@@ -43,6 +43,7 @@ enum { FIRST_FOREIGN_CALL = 0x40000000, ABSENT_CALL_COUNT = 0 };
 enum { MAX_PAGE_SIZE = 4096, RED_ZONE_SIZE = 128 };
 
 #define CLOCK_SOURCE "tsc"
+#define SMAPS ""
 /** /proc/cpuinfo: one processor, with the features that all have. Programs ask the `cpuid` instruction for more. */
 #define CPUINFO \
   "processor\t: 0\nvendor_id\t: GenuineIntel\ncpu family\t: 6\nmodel\t\t: 6\nmodel name\t: Simulated processor\n" \
