@@ -2,10 +2,11 @@ import { assert } from '../../../base/lib/assert.ts';
 import { badInput } from '../../../base/os/user-error.ts';
 import type { ProcessPlan } from '../../../sim/scenario/services.ts';
 import { ProgramError } from '../../native/program-error.ts';
+import { getDefaultLimits } from '../../native/program-plan.ts';
 import { ServerRunner } from '../../native/server-runner.ts';
 
-/** Commands compute in real time and have their own timeouts, so the watchdog of a run gives them this long. */
-const COMMAND_TIMEOUT_MS = 60_000;
+/** Commands compute in real time and have their own timeouts, so the watchdog of a run gives them this many default steps. */
+const COMMAND_STEP_COUNT = 3;
 
 /** The runners of a scenario's commands. Hosts share one unless placeholders make their plans differ. */
 export class CommandRunners {
@@ -19,7 +20,8 @@ export class CommandRunners {
     this.#folder = folder;
     const commands = plans.filter((plan) => plan.command !== undefined);
     const ownTimeouts = commands.map(({ limits }) => 1000 * (limits?.cpuSeconds ?? 0));
-    this.extraTimeMs = commands.length === 0 ? 0 : ownTimeouts.reduce((a, b) => a + b, COMMAND_TIMEOUT_MS);
+    const defaultMs = COMMAND_STEP_COUNT * getDefaultLimits().stepMs;
+    this.extraTimeMs = commands.length === 0 ? 0 : ownTimeouts.reduce((a, b) => a + b, defaultMs);
     try {
       // A program whose name has a placeholder is only known for a host.
       for (const plan of commands) if (!/^\S*\$\{/.test(plan.command)) this.get(plan);
