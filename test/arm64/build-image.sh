@@ -17,6 +17,8 @@ mmdebstrap --quiet --variant=extract --architectures=arm64 --include="$(echo $pa
 cp "$root/usr/share/base-passwd/passwd.master" "$root/etc/passwd"
 cp "$root/usr/share/base-passwd/group.master" "$root/etc/group"
 echo '127.0.0.1 localhost' >"$root/etc/hosts"
+rmdir "$root/var/run"
+ln -s /run "$root/var/run"
 ln -s gcc "$root/usr/bin/cc"
 ln -s mawk "$root/usr/bin/awk"
 ln -s which.debianutils "$root/usr/bin/which"
