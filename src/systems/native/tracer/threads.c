@@ -181,6 +181,16 @@ static void prepare_to_resume(struct thread *thread) {
   if (!thread->may_block) repeat_call(thread);
 }
 
+/** Since when some thread has always been runnable, or NEVER. */
+static nanoseconds busy_since = NEVER;
+
+/** Sleeps and timers normally end when all threads are parked. That never happens while one of them polls the clock in a loop. */
+static void expire_deadlines_if_busy(void) {
+  const nanoseconds max_lateness = 5 * MILLISECOND;
+  if (busy_since == NEVER) busy_since = virtual_clock->now;
+  if (virtual_clock->now - busy_since >= max_lateness) expire_deadlines();
+}
+
 /**
  * Runs threads until all are parked, or the virtual clock has reached its limit. Returns the time at which
  * the program must run next, or NEVER.
@@ -194,10 +204,12 @@ nanoseconds run_until_idle(void) {
       continue;
     }
     // All threads are parked. Jump to the next deadline, unless that lies beyond the limit.
+    busy_since = NEVER;
     nanoseconds deadline = next_deadline();
     if (deadline > virtual_clock->limit) return deadline;
     if (deadline > virtual_clock->now) virtual_clock->now = deadline;
     expire_deadlines();
   }
+  expire_deadlines_if_busy();
   return virtual_clock->now;
 }

@@ -136,6 +136,12 @@ traced('a thread that spins lets the others run, at the same place in each run',
   t.deepEqual(runServer(machine('spin')), lines);
 });
 
+traced('a thread that polls the clock does not keep a sleeping thread from waking', CC, (t) => {
+  const [output, ...rest] = runServer(machine('clock'));
+  t.regex(output ?? '', /^output flag 1 after 1\d ms\n$/);
+  t.deepEqual(rest, ['exit status 0']);
+});
+
 traced('a thread that computes keeps its turn, and is named when its time is up', CC, (t) => {
   const [hang, ...rest] = runServer(machine('count'), 1000);
   t.regex(hang ?? '', /^hang thread \d+ \(machine\) outside any system call at machine\+0x\w+$/);

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/syscall.h>
 #include <sys/uio.h>
+#include <time.h>
 #include <unistd.h>
 
 static volatile int flag;
@@ -44,6 +45,14 @@ int main(int argc, char **argv) {
     pthread_create(&thread, NULL, set_flag_later, NULL);
     while (!flag) continue;
     puts("the flag is set");
+  }
+  if (strcmp(argv[1], "clock") == 0) {
+    struct timespec start, now;
+    clock_gettime(CLOCK_MONOTONIC, &start);
+    pthread_create(&thread, NULL, set_flag_later, NULL);
+    do clock_gettime(CLOCK_MONOTONIC, &now);
+    while (!flag && now.tv_sec == start.tv_sec);
+    printf("flag %d after %ld ms\n", flag, (now.tv_nsec - start.tv_nsec) / 1000000);
   }
   if (strcmp(argv[1], "count") == 0) {
     pthread_create(&thread, NULL, set_flag_later, NULL);
