@@ -1,23 +1,27 @@
 /** A worker of a queue on another kind of processor takes all work but real programs. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { APPLICATION_FILE } from '../../../src/base/os/home.ts';
 import { needs, TRACER } from '../../needs.ts';
 import { createFiles } from '../../systems/native/files/run-command.ts';
+import { repositoryRoot } from '../../tidy/repository.ts';
 import { redisFor } from './redis-server.ts';
 
 const FILES = {
   'real.yaml': 'services: { app: { command: sleep 1 } }\nclients: { user: { command: "true" } }',
   'store.yaml':
-    'cluster: { nodes: 3 }\nworkload: { kind: registers, operations: 9 }\nexpect: { register: linearizable }\nend: 500',
+    'title: store\ncluster: { nodes: 3 }\nworkload: { kind: registers, operations: 9 }\nexpect: { register: linearizable }\nend: 500',
   'other.cjs': "Object.defineProperty(process, 'arch', { value: 'riscv64' });",
 };
+const MAELSTROM_NODES = join(repositoryRoot, 'testcases/programs/a-count-on-disk-repeats-no-id.yaml');
 const REASON = `repeat a seed only on one kind of processor, which is ${process.arch}, but this machine has riscv64`;
-const { serial } = needs(TRACER, 'redis-server');
+const { serial } = needs(TRACER, 'redis-server', 'python3');
 
 /** Starts a command with `--queue`, and a worker for it. */
 async function startWithWorker(t: ExecutionContext, ...words: string[]) {
+  t.timeout(120_000);
   const cwd = createFiles(t, FILES);
   const { url } = await redisFor(t);
   const start = (...args: string[]) => {
@@ -35,7 +39,7 @@ async function startWithWorker(t: ExecutionContext, ...words: string[]) {
 }
 
 serial('it refuses a sweep of real programs, and says why', async (t) => {
-  const { worker } = await startWithWorker(t, 'sweep', 'real.yaml', '--seeds', '1..2');
+  const { worker } = await startWithWorker(t, 'sweep', MAELSTROM_NODES, '--seeds', '1..2');
   const text = (await worker.stderr.toArray()).join('').replaceAll(/\s+/g, ' ');
   t.true(text.includes(`${REASON}; start the worker on ${process.arch}`), text);
   t.is((await worker.status)[0], 3);
