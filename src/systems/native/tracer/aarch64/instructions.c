@@ -100,8 +100,9 @@ bool is_atomic_instruction(pid_t tid, uint64_t address) {
  */
 bool emulate_step(pid_t tid, const struct registers *named) {
   const uint32_t instruction = read_instruction(tid, named->instruction_pointer);
-  if (!is_store_exclusive(instruction)) return false;
-  union register_file registers = { *named };
+  union register_file registers;
+  // `named` lacks some flags, so it must not be written back.
+  if (!is_store_exclusive(instruction) || !read_registers(tid, &registers.named)) return false;
   const size_t size = 1u << (instruction >> 30);
   const uint64_t address = registers.x[instruction >> 5 & REGISTER_BITS];
   const uint32_t sources[] = { instruction & REGISTER_BITS, instruction >> 10 & REGISTER_BITS };

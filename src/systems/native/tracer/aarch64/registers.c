@@ -32,11 +32,12 @@ void write_registers(pid_t tid, const struct registers *registers) {
 }
 
 void read_processor_state(pid_t tid, struct processor_state *state) {
-  const uint64_t software_step_flag = 1 << 21;
+  // Only N, Z, C and V are results. The kernel changes other bits when it steps or switches threads.
+  const uint64_t condition_flags = 0xf0000000;
   *state = (struct processor_state){ 0 };
   read_registers(tid, &state->general);
   ptrace(PTRACE_GETREGSET, tid, NT_PRFPREG, &(struct iovec){ &state->floating, offsetof(struct user_fpsimd_struct, fpcr) + sizeof(uint32_t) });
-  state->general.pstate &= ~software_step_flag;
+  state->general.pstate &= condition_flags;
 }
 
 void prepare_call(pid_t tid, struct registers call) {
