@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
+import { must } from '../../src/base/lib/assert.ts';
 import { APPS } from '../runner/race/apps.ts';
 import { searchForReal } from '../runner/race/recordings.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
@@ -28,9 +29,12 @@ test.serial('three members of etcd pass rounds of faults, with the same digest t
   t.is(runTestcase('testcases/databases/rounds/etcd-keeps-writes.yaml').digest, first.digest);
 });
 
-for (const wallet of APPS.filter(({ file }) => file === 'withdraw.cjs'))
-  test.serial('race finds the bug of the wallet, and its fix passes', async (t) => {
-    const [buggy, fixed] = [await searchForReal(wallet, false), await searchForReal(wallet, true)];
-    t.deepEqual(buggy.keys, wallet.keys, buggy.text);
-    t.is(fixed.verdict, 'passed', fixed.text);
-  });
+test.serial('race finds the bug of the wallet, and its fix passes', async (t) => {
+  const wallet = must(
+    APPS.find(({ file }) => file === 'withdraw.cjs'),
+    'the wallet',
+  );
+  const [buggy, fixed] = [await searchForReal(wallet, false), await searchForReal(wallet, true)];
+  t.deepEqual(buggy.keys, wallet.keys, buggy.text);
+  t.is(fixed.verdict, 'passed', fixed.text);
+});
