@@ -50,7 +50,7 @@ test-package: dist/.package
 $(suites:%=test-%): test-%: Application dist/.tests
 	@$(call run-tests,$(call tests-of,$*),8)
 
-# An emulated Arm machine, whose disk is built once. docs/internals/contributing.md lists what this needs.
+# An emulated Arm machine, whose disk is built once. test/arm64/README.md lists what this needs.
 arm-image := $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/orrery-arm64
 $(arm-image)/root.img: test/arm64/build-image.sh test/arm64/init package-lock.json
 	@test/arm64/build-image.sh $(@D)
