@@ -1,7 +1,7 @@
-title: After a go-on, a change of the ring always ends, whichever nodes got the halts and go-ons before it
+title: After a go-on for the newest ring, a change ends, whichever nodes got the halts and go-ons before it
 why: >-
-  The heal sends a last go-on to a random node. That node may be behind, cut off or outside the ring, and halts may still be undecided.
-  The go-on must prevail over all of them
+  The heal sends a last go-on to a random node, which may be outside the ring, while halts may still be undecided. The go-on must prevail
+  over all of them. It names the newest ring of any node, so this swarm does not cover a real node that has missed the latest decisions
 source: the failure of swarm/leases under seed 63454
 swarm:
   nodes: { min: 5, max: 6 }
