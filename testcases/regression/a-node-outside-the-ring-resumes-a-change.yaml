@@ -2,7 +2,7 @@ title: A go-on that is sent to a node outside the ring prevails over an earlier 
 why: >-
   The halt follows a go-on, so it names the next epoch, and it waits while no majority can vote. Only owners hear of it. Node 5 waits to
   join and is no owner, so its go-on named the current epoch and was overtaken by the halt. The change then stayed paused for ever
-source: shrunk from swarm/leases, seed 63454
+source: written after the failure of swarm/leases under seed 63454
 seed: 26
 cluster: { nodes: 5 }
 settings: { joinPatienceTicks: 100000, stabilizeDelayTicks: 800, removeAfterTicks: 100000 }

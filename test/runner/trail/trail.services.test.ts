@@ -212,7 +212,7 @@ test('a rename that is not synced is named as the loss', async (t) => {
   );
 });
 
-test('a host that does not start again is quoted from its error on, however long its stack trace is', async (t) => {
+test('a host that does not start again is quoted from its error on, although a long stack trace follows', async (t) => {
   const story = await tell(t, formatCluster('PANICS: 1', 'faults: [{ at: 500, kill: db3, until: 600 }]'));
   t.regex(story, /db3 prints: panic: EOF\ndb3 prints: +errors\.go:114\n/);
 });

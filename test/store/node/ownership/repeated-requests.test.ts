@@ -1,7 +1,5 @@
 import test from 'ava';
-import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
-import { playSimulation } from '../../../../src/runner/run/simulation.ts';
-import { createRecorder } from '../../../../src/runner/run/trace.ts';
+import { listAdoptedEpochs } from './adopted-epochs.ts';
 
 /** Runs four nodes under these faults, and returns the epochs of n1, such as `1,2,3 to 1,2,3,4`. */
 function listEpochs(faults: readonly string[], seed: number): readonly string[] {
@@ -11,16 +9,7 @@ settings: { joinPatienceTicks: 100000, stabilizeDelayTicks: 400 }
 network: { latency: { min: 1, max: 8 } }
 faults: [{ at: 300, operation: { put: k, value: v } }, ${faults.map((fault) => `{ ${fault} }`).join(', ')}]
 end: 2500`;
-  const epochs: string[] = [];
-  const recorder = createRecorder({
-    onEvent: (event) => {
-      if (event.kind !== 'noted' || event.node !== 1 || event.note.kind !== 'epoch-adopted') return;
-      const { owners, target } = event.note;
-      epochs.push(target === undefined ? owners.join() : `${owners.join()} to ${target.join()}`);
-    },
-  });
-  playSimulation(readScenarioFile(text, 't.yaml').build(seed), recorder);
-  return epochs;
+  return listAdoptedEpochs(text, seed);
 }
 
 const JOIN = 'at: 700, join: n4';
