@@ -30,8 +30,13 @@ const PROBE_SEED = 1;
 /** Returns what queue workers compare before they join a sweep or a search of these scenarios. */
 export function identifyBuild(scenarios: readonly Scenario[]): Build {
   const { digest } = runSeed(prepareTestcase({ file: 'probe.yaml', text: PROBE_TESTCASE }), PROBE_SEED);
-  const build = { version, program: hashProgram(), digest, node: process.versions.node };
-  return scenarios.some(runsCommands) ? { ...build, processor: process.arch } : build;
+  const node = process.versions.node;
+  return { version, program: hashProgram(), digest, node, ...identifyProcessor(scenarios) };
+}
+
+/** A seed gives the same run on every kind of processor, unless the scenario runs real programs. */
+export function identifyProcessor(scenarios: readonly Scenario[]): { readonly processor?: string } {
+  return scenarios.some(runsCommands) ? { processor: process.arch } : {};
 }
 
 /** Returns a short SHA-256 hash of the main bundle. */

@@ -8,9 +8,8 @@ import { makeFolder } from '../../base/os/make-folder.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
 import type { Testcase } from '../open/testcase.ts';
-import { runsCommands } from '../run/scenario-kind.ts';
 import { defaultSeeds } from './bounds.ts';
-import { hashProgram } from './build.ts';
+import { hashProgram, identifyProcessor } from './build.ts';
 import type { JournalHeader, StoredJournal } from './journal.ts';
 import { Journal, JournalError, journalPath, readJournal } from './journal.ts';
 import type { SeedRange } from './seed-range.ts';
@@ -42,11 +41,10 @@ export function createHeader(
 ): JournalHeader {
   const defaultRange = previous?.header.seeds ?? defaultSeeds(timeLimitMs);
   const testcases = loadedTestcases.map(({ source: { program, ...source } }) => source);
-  const hasCommands = loadedTestcases.some(({ build, seed }) => runsCommands(build(seed)));
   const header: JournalHeader = {
     journal: JOURNAL_FORMAT_VERSION,
     program: hashProgram(),
-    ...(hasCommands && { processor: process.arch }),
+    ...identifyProcessor(loadedTestcases.map(({ build, seed }) => build(seed))),
     testcases,
     seeds: seeds ?? defaultRange,
   };
