@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { readlinkSync } from 'node:fs';
 import type { NetworkedPlan, ProgramPlan } from './program-plan.ts';
 import { TracerPipes } from './tracer-pipes.ts';
 
@@ -14,7 +15,7 @@ class TracerSpawner {
   readonly #pipes: TracerPipes;
 
   constructor(tracerPath: string) {
-    const child = spawn(tracerPath, [`${process.pid}`], { stdio: 'ignore' });
+    const child = spawn(tracerPath, [readlinkSync('/proc/thread-self')], { stdio: 'ignore' });
     // A failed spawn is reported below. The `error` event arrives only after the simulation, and would crash
     // the process without a listener.
     child.on('error', () => undefined);

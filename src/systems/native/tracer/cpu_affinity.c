@@ -15,13 +15,13 @@
 /** How many steps (requests of the simulator) pass between checks whether it has moved to another CPU. */
 enum { STEPS_PER_CHECK = 64 };
 
-pid_t simulator_pid; // Set by `main`.
+const char *simulator_thread; // Set by `main`.
 
-/** Returns the CPU that the simulator last ran on (field 39 of /proc/pid/stat), or -1. */
+/** Returns the CPU that the simulator last ran on (field 39 of its file `stat`), or -1. */
 static int read_simulator_cpu(void) {
   static int stat_fd = NO_FD;
   char path[64], text[512];
-  snprintf(path, sizeof path, "/proc/%d/stat", simulator_pid);
+  snprintf(path, sizeof path, "/proc/%s/stat", simulator_thread);
   if (stat_fd == NO_FD) stat_fd = open(path, O_RDONLY | O_CLOEXEC);
   ssize_t size = pread(stat_fd, text, sizeof text - 1, 0);
   text[size > 0 ? size : 0] = 0;

@@ -1,8 +1,8 @@
 /**
- * Usage: pace PARENT
+ * Usage: pace PID/task/TID
  *
- * A fork server that starts one tracer per program on behalf of the simulator, whose process id is PARENT.
- * Forking this small process is much faster than forking the simulator.
+ * A fork server that starts one tracer per program on behalf of the simulator, which is the thread TID of the parent
+ * process PID. Forking this small process is much faster than forking the simulator.
  *
  * Each request from the simulator describes a program (see `enum field` in program.c). This server answers by
  * publishing the new tracer's pipes: it moves them to fixed descriptors, which the simulator opens through
@@ -67,11 +67,11 @@ static void send_ready(void) {
 
 int main(int argc, char **argv) {
   if (argc != 2) {
-    fprintf(stderr, "usage: pace PARENT\nOrrery runs programs in virtual time with it.\n");
+    fprintf(stderr, "usage: pace PID/task/TID\nOrrery runs programs in virtual time with it.\n");
     return 2;
   }
-  simulator_pid = atoi(argv[1]);
-  die_with_parent(simulator_pid);
+  simulator_thread = argv[1];
+  die_with_parent(atoi(simulator_thread));
   close_inherited_descriptors();
   signal(SIGPIPE, SIG_IGN);
   // Under `ulimit -f`, a write then fails with an error that the tracer can report.

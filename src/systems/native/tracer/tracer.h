@@ -371,8 +371,8 @@ bool is_simulator_gone(void);
 void write_reply(const char *bytes, size_t size);
 
 /* cpu_affinity.c */
-/** The id of the simulator's process. */
-extern pid_t simulator_pid;
+/** The folder in /proc of the thread that runs the simulator. Under a test runner, that is often not the main thread. */
+extern const char *simulator_thread;
 before_handler emulate_sched_getaffinity, emulate_sched_setaffinity, emulate_getcpu;
 void pin_to_simulator_cpu(void);
 void forget_pinned_cpu(void);
