@@ -12,22 +12,33 @@ const longFiles = args.slice(files.length + 1);
 const needsOwnWorker = (file: string): boolean =>
   /test\.before\(|getLauncher\(/.test(readFileSync(file, 'utf8'));
 const alone = files.filter((file) => longFiles.includes(file) || needsOwnWorker(file));
-/** The tests of real programs are the slowest, and must not be left to one core at the end. */
-const rank = (file: string): number => (file.startsWith('test/systems/') ? 0 : 1);
 const shared = files.filter((file) => !alone.includes(file)).sort((a, b) => rank(a) - rank(b));
-const locate = (file: string): string => relative(folder, join('dist', file.replace(/\.ts$/, '.js')));
+const count = Math.ceil(shared.length / Number(size));
+const batches = Array.from({ length: count }, (_, index) =>
+  shared.filter((_, position) => Math.floor((position * count) / shared.length) === index),
+);
 
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
 for (const file of alone) {
   const name = file.replace(/^test|\.test\.ts$/g, '').replaceAll('/', '-');
-  writeFileSync(join(folder, `00${name}.js`), `import '${locate(file)}';\n`);
+  writeFileSync(join(folder, `${rank(file)}${name}.js`), `import '${locate(file)}';\n`);
 }
-const count = Math.ceil(shared.length / Number(size));
-for (let index = 0; index < count; index += 1) {
-  const batch = shared.filter((_, position) => Math.floor((position * count) / shared.length) === index);
+for (const [index, batch] of batches.entries())
   writeFileSync(
-    join(folder, `${String(index + 1).padStart(2, '0')}.js`),
+    join(folder, `${rank(batch[0] ?? '')}${String(index + 1).padStart(2, '0')}.js`),
     `import { declareBatch } from '${locate('test/batch.ts')}';\nawait declareBatch(${JSON.stringify(batch)});\n`,
   );
+
+/** Tests with a lower rank start earlier. The slow ones must not be left to one core at the end. */
+function rank(file: string): number {
+  // Tests of real clusters mostly wait, so they run next to the longest test, which keeps a core busy.
+  if (file === 'test/runner/race/apps.test.ts') return 0;
+  if (/^test\/store\/(client|server|torture)\//.test(file)) return 1;
+  if (alone.includes(file)) return 2;
+  return file.startsWith('test/systems/') ? 3 : 4;
+}
+
+function locate(file: string): string {
+  return relative(folder, join('dist', file.replace(/\.ts$/, '.js')));
 }
