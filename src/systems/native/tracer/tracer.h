@@ -371,7 +371,7 @@ bool is_simulator_gone(void);
 void write_reply(const char *bytes, size_t size);
 
 /* cpu_affinity.c */
-/** The folder in /proc of the thread that runs the simulator. Under a test runner, that is often not the main thread. */
+/** The simulator's thread, as `PID/task/TID` below /proc. Under a test runner, it is often not the main thread. */
 extern const char *simulator_thread;
 before_handler emulate_sched_getaffinity, emulate_sched_setaffinity, emulate_getcpu;
 void pin_to_simulator_cpu(void);

@@ -1,0 +1,31 @@
+/**
+ * `run-in-worker.js TRACER MAIN_CPU WORKER_CPU`: starts a server from a worker thread, with each thread on its own CPU,
+ * and prints the CPUs that the server may use.
+ */
+import { execFileSync } from 'node:child_process';
+import { readFileSync, readlinkSync } from 'node:fs';
+import { basename } from 'node:path';
+import { isMainThread, Worker } from 'node:worker_threads';
+import { TracedProgram } from '../../../../src/systems/native/traced-program.ts';
+import { planServer } from './record-program.ts';
+
+const args = process.argv.slice(2);
+const [tracerPath = '', mainCpu = '', workerCpu = ''] = args;
+const thread = basename(readlinkSync('/proc/thread-self'));
+execFileSync('taskset', ['-pc', isMainThread ? mainCpu : workerCpu, thread]);
+
+if (isMainThread) new Worker(new URL(import.meta.url), { argv: args });
+else {
+  const server = new TracedProgram(tracerPath, planServer(['sleep', '1']));
+  server.run(0, []);
+  for (const pid of listDescendants(thread)) {
+    const status = readFileSync(`/proc/${pid}/status`, 'utf8');
+    if (/^Name:\tsleep$/m.test(status)) console.log(/^Cpus_allowed_list:\t(.*)/m.exec(status)?.[1]);
+  }
+  server.kill();
+}
+
+function listDescendants(id: string): readonly string[] {
+  const children = readFileSync(`/proc/${id}/task/${id}/children`, 'utf8').match(/\d+/g) ?? [];
+  return children.flatMap((child) => [child, ...listDescendants(child)]);
+}
