@@ -15,7 +15,7 @@ test('once both abstaining owners are given up, the third has the ring alone, an
   t.is(epochs.at(-1), '1,5,6', 'a host with an empty disk joins under a new ID');
 });
 
-test('giving up only one of them changes nothing, although it does if no disk was damaged', (t) => {
+test('giving up a single owner changes the ring only if no disk was damaged', (t) => {
   const onlyOne = TESTCASE.replaceAll('[n2, n3]', 'n3');
   t.deepEqual(listAdoptedEpochs(onlyOne), ['1,2,3']);
   t.true(listAdoptedEpochs(onlyOne.replace(/^.*rot: .*\n/gm, '')).includes('1,2'));
