@@ -7,5 +7,5 @@ cluster: { nodes: 3, tokens: 4 }
 settings: { intentsOnReads: off }
 network: { latency: { min: 1, max: 1 } }
 workload: { kind: bank, clients: 5, keys: 4, reads: 1/2, think: 5, timeout: 1000 }
-end: 1200
+end: 3000
 expect: { bank: broken }
