@@ -1,6 +1,6 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
+import { readdirSync, readlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
@@ -9,6 +9,7 @@ import { dropSnapshots } from '../../../../src/runner/run/snapshots.ts';
 import { getLauncher } from '../../../../src/systems/native/launcher.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 import { createFiles } from '../files/run-command.ts';
+import { listOwnProcesses, readOrEmpty } from '../processes.ts';
 import { tracedSerially } from '../tracer/traced.ts';
 import { chooseFault, loadVariants, runFromSnapshot } from './runs.ts';
 import { compileStates, planStates } from './states.ts';
@@ -16,29 +17,6 @@ import { compileStates, planStates } from './states.ts';
 const IS_SOAK = Boolean(process.env['SOAK']);
 const RUNS = IS_SOAK ? 2000 : 40;
 const KILLS = IS_SOAK ? 40 : 2;
-
-function readOrEmpty(path: string): string {
-  try {
-    return readFileSync(path, 'latin1');
-  } catch {
-    return '';
-  }
-}
-
-/** Includes zombies. */
-function listDescendants(pid: string): readonly string[] {
-  const threads = existsSync(`/proc/${pid}`) ? readdirSync(`/proc/${pid}/task`) : [];
-  const children = threads
-    .flatMap((thread) => readOrEmpty(`/proc/${pid}/task/${thread}/children`).split(' '))
-    .filter(Boolean);
-  return children.flatMap((child) => [child, ...listDescendants(child)]);
-}
-
-/** Other test files run in other threads of this process. */
-function listOwnProcesses(): readonly string[] {
-  const children = readOrEmpty('/proc/thread-self/children').split(' ').filter(Boolean);
-  return children.flatMap((child) => [child, ...listDescendants(child)]);
-}
 
 /** Pipes to tracers, logs and snapshots are all in the launcher's folder. */
 function countOwnDescriptors(folder: string): number {

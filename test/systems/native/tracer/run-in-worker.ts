@@ -7,6 +7,7 @@ import { readFileSync, readlinkSync } from 'node:fs';
 import { basename } from 'node:path';
 import { isMainThread, Worker } from 'node:worker_threads';
 import { TracedProgram } from '../../../../src/systems/native/traced-program.ts';
+import { listOwnProcesses } from '../processes.ts';
 import { planServer } from './record-program.ts';
 
 const args = process.argv.slice(2);
@@ -18,14 +19,9 @@ if (isMainThread) new Worker(new URL(import.meta.url), { argv: args });
 else {
   const server = new TracedProgram(tracerPath, planServer(['sleep', '1']));
   server.run(0, []);
-  for (const pid of listDescendants(thread)) {
+  for (const pid of listOwnProcesses()) {
     const status = readFileSync(`/proc/${pid}/status`, 'utf8');
     if (/^Name:\tsleep$/m.test(status)) console.log(/^Cpus_allowed_list:\t(.*)/m.exec(status)?.[1]);
   }
   server.kill();
-}
-
-function listDescendants(id: string): readonly string[] {
-  const children = readFileSync(`/proc/${id}/task/${id}/children`, 'utf8').match(/\d+/g) ?? [];
-  return children.flatMap((child) => [child, ...listDescendants(child)]);
 }
