@@ -12,7 +12,6 @@ export function listAdoptedEpochs(text: string, seed?: number): readonly string[
       epochs.push(target === undefined ? owners.join() : `${owners.join()} to ${target.join()}`);
     },
   });
-  const file = readScenarioFile(text, 't.yaml');
-  playSimulation(file.build(seed ?? file.seed), recorder);
+  playSimulation(readScenarioFile(text, 't.yaml').build(seed), recorder);
   return epochs;
 }
