@@ -88,7 +88,7 @@ soak-findings: $(soaking)
 soak-rounds: $(soaking)
 	@$(call soak-tests,120m,systems/servers/rounds)
 soak-raft: $(soaking)
-	@$(call soak-tests,60m,runner/explore/raft/raft)
+	@$(call soak-tests,60m,runner/search/explore/raft/raft)
 soak-computing: $(soaking)
 	@export SOAK=1; $(call run-batches,$(computing) $(call tests-of,services) $(call tests-of,mutants),80) --timeout=20m
 soak-mixed-versions: $(soaking)
@@ -98,9 +98,9 @@ soak-native: $(soaking)
 soak-snapshots: $(soaking)
 	@$(call soak-tests,60m,systems/native/snapshot/servers systems/native/snapshot/leaks)
 soak-race: $(soaking)
-	@$(call soak-tests,30m,runner/race/apps runner/race/spellings/spellings)
+	@$(call soak-tests,30m,runner/search/race/apps runner/search/race/spellings/spellings)
 soak-explore: $(soaking)
-	@$(call soak-tests,30m,runner/explore/explore)
+	@$(call soak-tests,30m,runner/search/explore/explore)
 soak-traffic: $(soaking)
 	@$(call soak-tests,20m,sim/traffic/decoder systems/servers/traffic systems/servers/story)
 
@@ -186,12 +186,12 @@ dist/report.js: $(sources) $(filter-out testcases/%,$(page))
 
 dist/.bundles: $(sources) package.json
 	@$(bundle) --metafile=dist/bundles.json orrery=src/cli/main.ts classic=src/cli/classic.ts live=src/cli/live/entry.ts \
-	  compose=src/systems/compose/entry.ts openapi=src/runner/flow/openapi/entry.ts \
+	  compose=src/systems/compose/entry.ts openapi=src/runner/search/flow/openapi/entry.ts \
 	  application=src/cli/start.ts index=src/api/entry.ts library=src/api/index.ts \
 	  $(foreach entry,check client,$(entry)=src/api/$(entry).ts) protocol=src/sim/scenario/protocol.ts redis=src/systems/redis/main.ts \
 	  $(foreach entry,http smtp,$(entry)=src/systems/stand-ins/$(entry).ts) origins=src/systems/node/origins/preload.ts \
-	  flow-hook=src/runner/flow/hook/preload.ts
-	@mkdir -p dist/orrery_flow && cp src/runner/flow/hook/python/*.py dist/orrery_flow/
+	  flow-hook=src/runner/search/flow/hook/preload.ts
+	@mkdir -p dist/orrery_flow && cp src/runner/search/flow/hook/python/*.py dist/orrery_flow/
 	@cp src/store/server/grpc/*.proto $(addprefix src/systems/native/origins/,origins.rb sitecustomize.py) dist/
 	@touch $@
 

@@ -33,7 +33,7 @@ for (const [index, batch] of batches.entries())
 /** Tests with a lower rank start earlier. The slow ones must not be left to one core at the end. */
 function rank(file: string): number {
   // Tests of real clusters mostly wait, so they run next to the longest test, which keeps a core busy.
-  if (file === 'test/runner/race/apps.test.ts') return 0;
+  if (file === 'test/runner/search/race/apps.test.ts') return 0;
   if (/^test\/store\/(client|server|torture)\//.test(file)) return 1;
   if (alone.includes(file)) return 2;
   return file.startsWith('test/systems/') ? 3 : 4;

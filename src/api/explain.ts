@@ -2,13 +2,13 @@
 
 import { formatCount } from '../base/lib/words.ts';
 import { chooseRowToExplain, type Recording } from '../runner/explain/recording.ts';
+import type { StoryLine } from '../runner/explain/steps/line.ts';
 import { explainFailure, type Story } from '../runner/explain/story.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
 import { formatSteps, wrapText } from '../runner/report/terminal/story.ts';
 import { formatTrafficStory } from '../runner/report/terminal/traffic-story.ts';
 import { createWording } from '../runner/run/create-wording.ts';
 import type { JudgedRow } from '../runner/run/judge.ts';
-import type { StoryLine } from '../runner/steps/line.ts';
 import { CHECKER_NAMES } from '../sim/scenario/expectation.ts';
 import type { TraceEvent } from '../sim/trace/event.ts';
 import type { Check, RunResult } from './result.ts';

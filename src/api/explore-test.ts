@@ -1,6 +1,12 @@
 /** Implements `simulate({ faults: 'explore' })`. */
-import { exploreFaults } from '../runner/explore/explore-faults.ts';
-import { createSurvey, summarize, type Trial, toOptional, withTrial } from '../runner/explore/trial.ts';
+import { exploreFaults } from '../runner/search/explore/explore-faults.ts';
+import {
+  createSurvey,
+  summarize,
+  type Trial,
+  toOptional,
+  withTrial,
+} from '../runner/search/explore/trial.ts';
 import { toAimFields } from '../sim/scenario/faults/aimed/entry.ts';
 import { renameHosts } from '../sim/scenario/format/rename-hosts.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';

@@ -13,11 +13,17 @@ export type { Json } from '../base/lib/json.ts';
 export type { EventType, HistoryEvent, ProcessName } from '../check/history/event.ts';
 export type { Verb } from '../check/history/verb.ts';
 export type { Difference } from '../check/races/differences.ts';
-export type { RaceResult } from '../runner/race/find-races.ts';
-export type { CutPlan, PairPlan, RaceFinding, RaceStatement, TrialPlan } from '../runner/race/finding.ts';
-export type { RaceCoverage } from '../runner/race/search/coverage.ts';
-export type { RaceGroup } from '../runner/race/search/finding-groups.ts';
-export type { RaceDepth, RaceDropReason } from '../runner/race/strategies/strategy.ts';
+export type { RaceResult } from '../runner/search/race/find-races.ts';
+export type {
+  CutPlan,
+  PairPlan,
+  RaceFinding,
+  RaceStatement,
+  TrialPlan,
+} from '../runner/search/race/finding.ts';
+export type { RaceCoverage } from '../runner/search/race/search/coverage.ts';
+export type { RaceGroup } from '../runner/search/race/search/finding-groups.ts';
+export type { RaceDepth, RaceDropReason } from '../runner/search/race/strategies/strategy.ts';
 export type { Answer, ClientRequest, Handlers, NodeContext } from '../sim/scenario/protocol.ts';
 export type {
   RaceActor,

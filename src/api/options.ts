@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { MAX_SEED } from '../base/lib/random.ts';
 import { findSimilarName } from '../base/lib/similar-name.ts';
 import { badUsage } from '../base/os/user-error.ts';
-import type { SeedRange } from '../runner/sweep/seed-range.ts';
+import type { SeedRange } from '../runner/search/sweep/seed-range.ts';
 
 /** Throws a `UserError` for an unknown option, so that a typo is not silently ignored. */
 export function rejectUnknownOptions(options: object, allowedOptions: Readonly<Record<string, true>>): void {

@@ -3,13 +3,13 @@
 import { availableParallelism } from 'node:os';
 import { MAX_SEED } from '../base/lib/random.ts';
 import { badUsage } from '../base/os/user-error.ts';
-import { DEFAULT_BUDGET_MS, type RaceResult } from '../runner/race/find-races.ts';
-import { AcceptedKeys } from '../runner/race/search/accepted-keys.ts';
-import { MAX_ALIKE } from '../runner/race/search/plan.ts';
-import type { RaceDepth } from '../runner/race/strategies/strategy.ts';
+import { searchRaces } from '../runner/drive/race-search.ts';
 import { formatRaceFinding, formatRaceSummary, isFailing } from '../runner/report/race.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
-import { searchRaces } from '../runner/shell/race-search.ts';
+import { DEFAULT_BUDGET_MS, type RaceResult } from '../runner/search/race/find-races.ts';
+import { AcceptedKeys } from '../runner/search/race/search/accepted-keys.ts';
+import { MAX_ALIKE } from '../runner/search/race/search/plan.ts';
+import type { RaceDepth } from '../runner/search/race/strategies/strategy.ts';
 import { openScenario, type ScenarioSource } from './open.ts';
 import { rejectUnknownOptions, requireInteger, resolveFolder } from './options.ts';
 

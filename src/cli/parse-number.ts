@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import { MAX_SEED } from '../base/lib/random.ts';
 import { parseInteger } from '../base/os/parse-number.ts';
 import { badUsage } from '../base/os/user-error.ts';
-import { MAX_WORKERS } from '../runner/sweep/bounds.ts';
+import { MAX_WORKERS } from '../runner/search/sweep/bounds.ts';
 
 const MAX_NODE_ID = 2 ** 31 - 1;
 

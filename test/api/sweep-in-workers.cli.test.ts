@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import test from 'ava';
 import { run, sweep } from '../../src/api/index.ts';
 import { must } from '../../src/base/lib/assert.ts';
-import { shrinkInWorker } from '../../src/runner/sweep/shrink-in-worker.ts';
+import { shrinkInWorker } from '../../src/runner/search/sweep/shrink-in-worker.ts';
 import { temporaryFolder } from '../cli/application.ts';
 import { hermits } from './hermits.ts';
 import { sweepErrorOf } from './sweep-error-of.ts';

@@ -1,7 +1,7 @@
 /** The CPU time until each bug of the Raft store is found, by the plain rounds of `sweep` and by `explore`. */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { RAFT_BUGS, writeRaftScenario } from '../runner/explore/raft/raft-store.ts';
+import { RAFT_BUGS, writeRaftScenario } from '../runner/search/explore/raft/raft-store.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { timeFirstFinding } from './counted-command.ts';
 import type { Figure } from './measure.ts';

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { formatFragment } from '../../src/cli/play/link.ts';
-import { playScenario } from '../../src/runner/recording/played-run.ts';
+import { playScenario } from '../../src/runner/report/recording/played-run.ts';
 import { buildScenario } from '../../src/web/simulator/build-scenario.ts';
 import { browserPath, launch } from '../browser/chromium.ts';
 import { MILLION_EVENTS } from '../browser/million-events.ts';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { RedisServer } from '../runner/sweep/redis-server.ts';
+import { RedisServer } from '../runner/search/sweep/redis-server.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import type { Figure } from './measure.ts';
 import { paceOf } from './sweep.ts';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
-import { runAndWriteReport } from '../../src/runner/pages/write-report.ts';
-import { MARKUP } from '../runner/recording/services/example-run.ts';
+import { runAndWriteReport } from '../../src/runner/report/pages/write-report.ts';
+import { MARKUP } from '../runner/report/recording/services/example-run.ts';
 import { CLUSTER_FILES, formatCluster, loadCluster } from '../systems/services/small-cluster.ts';
 import { axe, barriers } from './barriers.ts';
 import { inBrowser, openAt } from './page.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { formatFragment } from '../../src/cli/play/link.ts';
-import { playScenario } from '../../src/runner/recording/played-run.ts';
+import { playScenario } from '../../src/runner/report/recording/played-run.ts';
 import { playSimulation } from '../../src/runner/run/simulation.ts';
 import { createRecorder } from '../../src/runner/run/trace.ts';
 import { buildScenario } from '../../src/web/simulator/build-scenario.ts';

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import type { ExecutionContext } from 'ava';
 import type { Page } from 'playwright-core';
-import { pageParts } from '../../src/runner/pages/page-parts.ts';
-import type { ServicesRun } from '../../src/runner/recording/services/services-run.ts';
 import { formatServicesPage } from '../../src/runner/report/html/services-page.ts';
+import { pageParts } from '../../src/runner/report/pages/page-parts.ts';
+import type { ServicesRun } from '../../src/runner/report/recording/services/services-run.ts';
 import { temporaryFolder } from '../cli/application.ts';
-import { createExampleRun, MARKUP } from '../runner/recording/services/example-run.ts';
+import { createExampleRun, MARKUP } from '../runner/report/recording/services/example-run.ts';
 import { axe, barriers } from './barriers.ts';
 import { inBrowser, openAt } from './page.ts';
 

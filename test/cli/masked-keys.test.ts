@@ -3,8 +3,8 @@ import test from 'ava';
 
 const MODULES = [
   'base/os/secrets',
-  'runner/race/search/accepted-keys',
-  'runner/race/search/finding-groups',
+  'runner/search/race/search/accepted-keys',
+  'runner/search/race/search/finding-groups',
   'runner/report/terminal/story',
 ];
 

@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
 import test, { type ExecutionContext } from 'ava';
-import type { ServicesRun } from '../../src/runner/recording/services/services-run.ts';
-import { listSteps } from '../../src/runner/traffic/steps.ts';
+import { listSteps } from '../../src/runner/explain/traffic/steps.ts';
+import type { ServicesRun } from '../../src/runner/report/recording/services/services-run.ts';
 import { temporaryFolder, testcases } from './application.ts';
 import { follow } from './follow.ts';
 

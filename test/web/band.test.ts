@@ -1,6 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import type { OperationBar } from '../../src/runner/recording/playback.ts';
+import type { OperationBar } from '../../src/runner/report/recording/playback.ts';
 import { placeFaultLabels } from '../../src/web/band/band-painter.ts';
 import { placeBars } from '../../src/web/band/place-bars.ts';
 import { describeChangedResults, findChangedResults } from '../../src/web/branches/changed-results.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ScenarioChange } from '../../src/runner/recording/change.ts';
-import { type PlayedRun, playScenario } from '../../src/runner/recording/played-run.ts';
+import type { ScenarioChange } from '../../src/runner/report/recording/change.ts';
+import { type PlayedRun, playScenario } from '../../src/runner/report/recording/played-run.ts';
 import { buildScenario } from '../../src/web/simulator/build-scenario.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 

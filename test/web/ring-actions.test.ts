@@ -1,5 +1,5 @@
 import test from 'ava';
-import { getKindCode } from '../../src/runner/recording/event-log.ts';
+import { getKindCode } from '../../src/runner/report/recording/event-log.ts';
 import { createBranch } from '../../src/web/branches/branch.ts';
 import { Player } from '../../src/web/player/player.ts';
 import { RecordedSource } from '../../src/web/recorded/recorded-source.ts';

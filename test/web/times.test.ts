@@ -1,6 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { getKindCode } from '../../src/runner/recording/event-log.ts';
+import { getKindCode } from '../../src/runner/report/recording/event-log.ts';
 import { EventTimes } from '../../src/web/world/event-times.ts';
 import { PacketIndex } from '../../src/web/world/packet-index.ts';
 import { playTestcase } from './play-testcase.ts';

@@ -1,6 +1,6 @@
 import { badUsage } from '../../base/os/user-error.ts';
-import { parseSeedRange } from '../../runner/sweep/bounds.ts';
-import { countSeeds } from '../../runner/sweep/seed-range.ts';
+import { parseSeedRange } from '../../runner/search/sweep/bounds.ts';
+import { countSeeds } from '../../runner/search/sweep/seed-range.ts';
 import { DEFAULT_OUT, defineCommand, switchFlag, textFlag, textFlagWithDefault } from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
 

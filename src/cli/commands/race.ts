@@ -1,6 +1,6 @@
 import { parseDuration } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import type { RaceDepth } from '../../runner/race/strategies/strategy.ts';
+import type { RaceDepth } from '../../runner/search/race/strategies/strategy.ts';
 import {
   acceptedFlag,
   DEFAULT_OUT,

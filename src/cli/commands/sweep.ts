@@ -1,6 +1,6 @@
 import { parseDuration } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { parseSeedRange } from '../../runner/sweep/bounds.ts';
+import { parseSeedRange } from '../../runner/search/sweep/bounds.ts';
 import {
   acceptedFlag,
   DEFAULT_OUT,
@@ -82,7 +82,7 @@ export const sweepWorkerCommand = defineCommand({
   command: 'sweep-worker',
   describe: false,
   run: async () => {
-    const { runSweepWorker } = await import('../../runner/shell/worker-main.ts');
+    const { runSweepWorker } = await import('../../runner/drive/worker-main.ts');
     return runSweepWorker();
   },
 });

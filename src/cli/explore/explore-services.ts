@@ -1,6 +1,6 @@
 import type { ExitStatus } from '../../base/os/exit-status.ts';
-import type { ExploreFinding } from '../../runner/explore/search.ts';
-import { isCalm } from '../../runner/explore/trial.ts';
+import { type ExploreSearch, searchFaults } from '../../runner/drive/explore-search.ts';
+import { formatJson } from '../../runner/drive/result-files.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatLabeled, listGaps } from '../../runner/report/terminal/coverage.ts';
 import {
@@ -8,8 +8,8 @@ import {
   formatFaultExploration,
 } from '../../runner/report/terminal/fault-exploration.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
-import { type ExploreSearch, searchFaults } from '../../runner/shell/explore-search.ts';
-import { formatJson } from '../../runner/shell/result-files.ts';
+import type { ExploreFinding } from '../../runner/search/explore/search.ts';
+import { isCalm } from '../../runner/search/explore/trial.ts';
 import { choosePaint } from '../paint.ts';
 import { EXIT_BY_SEARCH_VERDICT, SearchConsole, type SearchFlags } from '../search-console.ts';
 import { withQueue } from '../sweep/search-queue.ts';

@@ -10,7 +10,7 @@ import { formatRunCommand } from '../../runner/open/run-command.ts';
 import { formatExploration } from '../../runner/report/terminal/exploration.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
 import { runsServices } from '../../runner/run/scenario-kind.ts';
-import { exploreSchedules } from '../../runner/search/explore-schedules.ts';
+import { exploreSchedules } from '../../runner/search/packets/explore-schedules.ts';
 import { out, warn } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { ProgressLine } from '../progress-line.ts';

@@ -8,20 +8,24 @@ import { readTestcaseText } from '../../base/os/read-text.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput, badUsage, UserError } from '../../base/os/user-error.ts';
-import { isUrl, readDescriptionFile } from '../../runner/flow/find-description.ts';
-import { type FoundOperations, findOperations, parseFound } from '../../runner/flow/find-operations.ts';
-import { type GeneratedFlow, generateFlow } from '../../runner/flow/generate-flow.ts';
-import { CLIENT_COMMAND } from '../../runner/flow/instrument.ts';
-import { formatRoutesFile, ROUTES_FILE } from '../../runner/flow/routes.ts';
-import { formatMissed, formatScript } from '../../runner/flow/script.ts';
-import { SimulatedServer } from '../../runner/flow/simulated-server.ts';
-import { findSqliteGrant, type User } from '../../runner/flow/step.ts';
-import { isDenied } from '../../runner/flow/try-operation.ts';
 import { prepareTestcase } from '../../runner/open/load.ts';
 import { readScenarioFile } from '../../runner/open/parse/scenario-file.ts';
 import { readTestcase } from '../../runner/open/parse/testcase.ts';
-import { findServer } from '../../runner/race/play/fetch.ts';
-import { UntestableError } from '../../runner/race/play/flow.ts';
+import { isUrl, readDescriptionFile } from '../../runner/search/flow/find-description.ts';
+import {
+  type FoundOperations,
+  findOperations,
+  parseFound,
+} from '../../runner/search/flow/find-operations.ts';
+import { type GeneratedFlow, generateFlow } from '../../runner/search/flow/generate-flow.ts';
+import { CLIENT_COMMAND } from '../../runner/search/flow/instrument.ts';
+import { formatRoutesFile, ROUTES_FILE } from '../../runner/search/flow/routes.ts';
+import { formatMissed, formatScript } from '../../runner/search/flow/script.ts';
+import { SimulatedServer } from '../../runner/search/flow/simulated-server.ts';
+import { findSqliteGrant, type User } from '../../runner/search/flow/step.ts';
+import { isDenied } from '../../runner/search/flow/try-operation.ts';
+import { findServer } from '../../runner/search/race/play/fetch.ts';
+import { UntestableError } from '../../runner/search/race/play/flow.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { ProcessPlan } from '../../sim/scenario/services.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';

@@ -1,7 +1,7 @@
 /** Reads and replaces the clients in the text of a scenario. */
 
 import { type Document, isMap, isScalar, stringify, visit } from 'yaml';
-import { createsRoleTrigger } from '../../runner/flow/sqlite.ts';
+import { createsRoleTrigger } from '../../runner/search/flow/sqlite.ts';
 import { toPlainValue } from '../../sim/scenario/file/convert-yaml-tree.ts';
 import { cleanYaml, parseYaml } from '../../sim/scenario/file/parse-yaml.ts';
 import { setField } from './set-field.ts';

@@ -1,7 +1,7 @@
 import { must } from '../../base/lib/assert.ts';
 import type { Recording } from '../../runner/explain/recording.ts';
-import { describeRecording } from '../../runner/recording/describe-recording.ts';
-import type { RecordedRun } from '../../runner/recording/recorded-run.ts';
+import { describeRecording } from '../../runner/report/recording/describe-recording.ts';
+import type { RecordedRun } from '../../runner/report/recording/recorded-run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { DEFAULT_SEAT } from '../../store/node/membership/seat.ts';
 import type { NodeFault } from '../../store/server/controller/fault-log.ts';

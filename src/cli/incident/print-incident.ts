@@ -1,7 +1,7 @@
 import { joinWithAnd } from '../../base/lib/words.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { badInput } from '../../base/os/user-error.ts';
-import { formatRecordedRun } from '../../runner/recording/recorded-run.ts';
+import { formatRecordedRun } from '../../runner/report/recording/recorded-run.ts';
 import type { Incident } from '../../store/server/controller/incident.ts';
 import { withLiveBundle } from '../live/live-bundle.ts';
 import { out } from '../output.ts';

@@ -3,17 +3,17 @@
 import { stringify } from 'yaml';
 import { applicationCommand } from '../../base/os/home.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
-import { isWriting } from '../../runner/flow/description.ts';
-import { measureFlow } from '../../runner/flow/flow-coverage.ts';
 import { isUserError } from '../../runner/open/internal-error.ts';
 import { prepareTestcase } from '../../runner/open/load.ts';
+import { dropSnapshots } from '../../runner/run/snapshots.ts';
+import { isWriting } from '../../runner/search/flow/description.ts';
+import { measureFlow } from '../../runner/search/flow/flow-coverage.ts';
 import {
   type FlowRequest,
   recordFlow,
   toPlainScenario,
   UntestableError,
-} from '../../runner/race/play/flow.ts';
-import { dropSnapshots } from '../../runner/run/snapshots.ts';
+} from '../../runner/search/race/play/flow.ts';
 import type { DraftedScenario } from '../../systems/compose/entry.ts';
 import { writeFlow } from '../flow/flow.ts';
 import { out } from '../output.ts';

@@ -1,6 +1,6 @@
 import { tryParseJson } from '../../base/lib/json.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { isScenarioChange, type ScenarioChange } from '../../runner/recording/change.ts';
+import { isScenarioChange, type ScenarioChange } from '../../runner/report/recording/change.ts';
 
 /**
  * Parses the JSON of `play --change`: one entry of a scenario's `faults`, or an array of them. Each must have

@@ -7,10 +7,10 @@ import { describeSystemError, isSystemError } from '../../base/os/system-error.t
 import { badInput, badUsage, UserError } from '../../base/os/user-error.ts';
 import { type OpenedRun, openRun } from '../../runner/open/open-run.ts';
 import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
-import { describeServicesRun } from '../../runner/pages/describe-services-run.ts';
-import { toRecording } from '../../runner/race/finding-scenario.ts';
-import type { ScenarioChange } from '../../runner/recording/change.ts';
+import { describeServicesRun } from '../../runner/report/pages/describe-services-run.ts';
+import type { ScenarioChange } from '../../runner/report/recording/change.ts';
 import { PLAIN } from '../../runner/report/terminal/paint.ts';
+import { toRecording } from '../../runner/search/race/finding-scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import { serveFile } from '../../store/server/static-folder.ts';
 import { bundleProtocol, SOURCE_MAP_PREFIX } from '../../systems/protocol/load/bundle.ts';

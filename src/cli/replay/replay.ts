@@ -5,7 +5,6 @@ import { badUsage } from '../../base/os/user-error.ts';
 import { InternalError, runGuarded } from '../../runner/open/internal-error.ts';
 import { type OpenedRun, openRun, warnIfRunDiffers } from '../../runner/open/open-run.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
-import { toRecording } from '../../runner/race/finding-scenario.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatEventLine, formatNodeState } from '../../runner/report/terminal/replay.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
@@ -15,6 +14,7 @@ import { type HostState, simulateHostState } from '../../runner/run/host-state.t
 import { type EventFilter, EventSelection } from '../../runner/run/select-events.ts';
 import { simulate } from '../../runner/run/simulate.ts';
 import { describeEvent } from '../../runner/run/trace.ts';
+import { toRecording } from '../../runner/search/race/finding-scenario.ts';
 import { listHostNames } from '../../sim/scenario/host-names.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { getLastTick } from '../../sim/scenario/scenario.ts';

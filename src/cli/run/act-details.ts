@@ -1,6 +1,6 @@
+import { describeFault } from '../../runner/explain/steps/describe-fault.ts';
 import type { ActDetails } from '../../runner/report/terminal/act-formatter.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
-import { describeFault } from '../../runner/steps/describe-fault.ts';
 import { formatSelector } from '../../sim/scenario/faults/format-fault.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';

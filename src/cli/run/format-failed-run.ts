@@ -1,11 +1,11 @@
 import { chooseRowToExplain, recordRun } from '../../runner/explain/recording.ts';
 import { explainFailure } from '../../runner/explain/story.ts';
+import { isOfCluster } from '../../runner/explain/trail/tell-cluster.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatStory } from '../../runner/report/terminal/story.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
-import { isOfCluster } from '../../runner/trail/tell-cluster.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /** Formats what led to the failure of services: their requests and statements, or the trail of a value. */

@@ -4,7 +4,7 @@ import { runGuarded } from '../../runner/open/internal-error.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import { runTestcase } from '../../runner/open/run-testcase.ts';
 import { hasClassicLogs, type Testcase } from '../../runner/open/testcase.ts';
-import type { runAndWriteReport } from '../../runner/pages/write-report.ts';
+import type { runAndWriteReport } from '../../runner/report/pages/write-report.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatSummary, type RunSummary } from '../../runner/report/terminal/run.ts';
 import { runsServices } from '../../runner/run/scenario-kind.ts';

@@ -25,7 +25,7 @@ export async function run({ paths, loss, report, ...options }: RunFlags): Promis
     searches.length === 0 ? undefined : await (await import('../race/race.ts')).raceAll(searches, options);
   const statuses = [...(raced?.statuses ?? [])];
   const writeReport = report
-    ? (await import('../../runner/pages/write-report.ts')).runAndWriteReport
+    ? (await import('../../runner/report/pages/write-report.ts')).runAndWriteReport
     : undefined;
   if (raced === undefined || (runs.length > 0 && !raced.isStopped))
     statuses.push(await runTestcases(runs, { ...options, writeReport }));

@@ -3,7 +3,7 @@
 import { applicationCommand } from '../../base/os/home.ts';
 import { quote, quotePath } from '../../base/os/quote.ts';
 import { formatLossFlag } from '../../runner/open/run-command.ts';
-import type { SeedRange } from '../../runner/sweep/seed-range.ts';
+import type { SeedRange } from '../../runner/search/sweep/seed-range.ts';
 import type { SearchFlags } from '../search-console.ts';
 import { formatPasswordNote, maskPassword } from './redis.ts';
 

@@ -1,9 +1,9 @@
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { badInput } from '../../base/os/user-error.ts';
-import { createSearchServer } from '../../runner/shell/queue/serve-search.ts';
-import { identifyBuild } from '../../runner/sweep/build.ts';
-import { OtherBuildError, runQueueWorker } from '../../runner/sweep/queue/queue-worker.ts';
-import { spawnWorker } from '../../runner/sweep/spawn-worker.ts';
+import { createSearchServer } from '../../runner/drive/queue/serve-search.ts';
+import { identifyBuild } from '../../runner/search/sweep/build.ts';
+import { OtherBuildError, runQueueWorker } from '../../runner/search/sweep/queue/queue-worker.ts';
+import { spawnWorker } from '../../runner/search/sweep/spawn-worker.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
 import { err } from '../output.ts';
 import { connectToRedis } from './redis.ts';

@@ -1,7 +1,7 @@
 /** Helpers for the Redis URL given in `--queue`: validating it, masking its password, and connecting. */
 
 import { badInput, badUsage } from '../../base/os/user-error.ts';
-import { Broker, QueueError } from '../../runner/sweep/queue/broker.ts';
+import { Broker, QueueError } from '../../runner/search/sweep/queue/broker.ts';
 import { err } from '../output.ts';
 
 const ALLOWED_URLS =

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { EXIT, EXIT_BY_VERDICT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
+import { SweepReporter } from '../../runner/drive/sweep-report.ts';
 import { findTestcases } from '../../runner/open/find.ts';
 import { loadTestcase } from '../../runner/open/load.ts';
 import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
@@ -11,27 +12,26 @@ import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatSweepJson } from '../../runner/report/sweep-result.ts';
 import { listGaps, recommendFaults, recommendRounds } from '../../runner/report/terminal/coverage.ts';
 import { formatFirstFailure, formatSweep } from '../../runner/report/terminal/sweep.ts';
-import { SweepReporter } from '../../runner/shell/sweep-report.ts';
-import type { Executor } from '../../runner/sweep/backlog.ts';
-import { identifyBuild } from '../../runner/sweep/build.ts';
-import type { JournalHeader, StoredJournal } from '../../runner/sweep/journal.ts';
-import type { Broker } from '../../runner/sweep/queue/broker.ts';
+import type { Executor } from '../../runner/search/sweep/backlog.ts';
+import { identifyBuild } from '../../runner/search/sweep/build.ts';
+import type { JournalHeader, StoredJournal } from '../../runner/search/sweep/journal.ts';
+import type { Broker } from '../../runner/search/sweep/queue/broker.ts';
 import {
   createQueueExecutor,
   createQueueName,
   drainAndDeleteQueue,
   readQueueName,
-} from '../../runner/sweep/queue/executor.ts';
+} from '../../runner/search/sweep/queue/executor.ts';
 import {
   createHeader,
   openJournal,
   readJournalToResume,
   requireNoInterruptedSweep,
-} from '../../runner/sweep/resume.ts';
-import type { ShrinkPolicy } from '../../runner/sweep/shrink-failures.ts';
-import type { SweepSummary } from '../../runner/sweep/sweep.ts';
-import { type SweepOutcome, sweepAndShrink } from '../../runner/sweep/sweep-and-shrink.ts';
-import { formatSweepName } from '../../runner/sweep/sweep-name.ts';
+} from '../../runner/search/sweep/resume.ts';
+import type { ShrinkPolicy } from '../../runner/search/sweep/shrink-failures.ts';
+import type { SweepSummary } from '../../runner/search/sweep/sweep.ts';
+import { type SweepOutcome, sweepAndShrink } from '../../runner/search/sweep/sweep-and-shrink.ts';
+import { formatSweepName } from '../../runner/search/sweep/sweep-name.ts';
 import { listSettingRemarks } from '../../sim/scenario/setting-remarks.ts';
 import { err } from '../output.ts';
 import { choosePaint } from '../paint.ts';

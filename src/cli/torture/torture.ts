@@ -11,7 +11,7 @@ import { formatRunCommand } from '../../runner/open/run-command.ts';
 import { runTestcase } from '../../runner/open/run-testcase.ts';
 import { INJECTED_FAULTS_FILE } from '../../runner/open/saved-run.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
-import { writeReport } from '../../runner/pages/write-report.ts';
+import { writeReport } from '../../runner/report/pages/write-report.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatComparison } from '../../runner/report/terminal/run-comparison.ts';
 import { formatScenarioHeader, formatScenarioResult } from '../../runner/report/terminal/scenario.ts';

@@ -7,8 +7,8 @@ import { formatProgramBody, sanitize } from '../../sim/trace/format/name.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
 import { createWording } from '../run/create-wording.ts';
 import { isService } from '../run/scenario-kind.ts';
-import { draftLine, type LineDraft } from '../steps/line.ts';
 import { draftServiceReplyLines } from './format-maelstrom-services.ts';
+import { draftLine, type LineDraft } from './steps/line.ts';
 
 /** The request fields that say what a call is about. Messages that contain the same value are related. */
 const SUBJECT_FIELDS = ['message', 'element', 'key', 'msg', 'keys'];

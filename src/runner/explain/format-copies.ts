@@ -5,10 +5,10 @@ import { addToList } from '../../check/collections.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { formatDrop } from '../../sim/trace/format/event.ts';
 import { formatKey, formatValue, formatVersion, nodeName } from '../../sim/trace/format/name.ts';
-import { draftLine, type LineDraft } from '../steps/line.ts';
 import type { CausalGraph } from './causal-graph.ts';
 import type { Focus } from './focus.ts';
 import { findDelivery, type PacketFate } from './operation-trace.ts';
+import { draftLine, type LineDraft } from './steps/line.ts';
 
 /**
  * Drafts the lines of a failure explanation that follow the stored copies of the failing keys: background

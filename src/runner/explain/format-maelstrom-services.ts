@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../sim/trace/event.ts';
 import { formatProgramBody } from '../../sim/trace/format/name.ts';
 import { createWording } from '../run/create-wording.ts';
 import { isService } from '../run/scenario-kind.ts';
-import { draftLine, type LineDraft } from '../steps/line.ts';
+import { draftLine, type LineDraft } from './steps/line.ts';
 
 /** Omitted from the output, since they say nothing about the content of a message. */
 const MESSAGE_ID_FIELDS = ['msg_id', 'in_reply_to'];

@@ -5,8 +5,8 @@ import { formatDrop } from '../../sim/trace/format/event.ts';
 import { nodeName } from '../../sim/trace/format/name.ts';
 import { findNewestHeartbeat } from '../../store/format/membership-json.ts';
 import type { HeartbeatList } from '../../store/node/membership/heartbeat-list.ts';
-import { draftLine, type LineDraft } from '../steps/line.ts';
 import { isMemberNote } from './focus.ts';
+import { draftLine, type LineDraft } from './steps/line.ts';
 
 /** A node, and a member in that node's membership list. */
 export interface ObservedMember {

@@ -3,7 +3,7 @@ import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
 import type { AnyNote } from '../../sim/trace/kinds.ts';
 import { formatLogLine, isProcessNote } from '../../sim/trace/process-note.ts';
-import { draftLine, draftMergeableLine, type LineDraft } from '../steps/line.ts';
+import { draftLine, draftMergeableLine, type LineDraft } from './steps/line.ts';
 
 /**
  * Drafts the lines of a failure explanation for what custom protocol nodes report: log lines (`said`),

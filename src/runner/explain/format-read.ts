@@ -6,7 +6,6 @@ import { addToList } from '../../check/collections.ts';
 import { formatDrop } from '../../sim/trace/format/event.ts';
 import { formatValue, nodeName } from '../../sim/trace/format/name.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
-import { draftLine, draftMergeableLine, formatNodes, type LineDraft } from '../steps/line.ts';
 import {
   draftLossLine,
   draftLostReplyLines,
@@ -22,6 +21,7 @@ import {
 } from './operation-facts.ts';
 import type { Delivery, OperationTrace, ReplicaResult } from './operation-trace.ts';
 import { findReplyAfter, isStoreResult } from './replica-request.ts';
+import { draftLine, draftMergeableLine, formatNodes, type LineDraft } from './steps/line.ts';
 
 /** A replica's answer to a read that reached the coordinator in time to count. */
 interface ReplicaAnswer {

@@ -1,9 +1,9 @@
 import type { NodeId } from '../../base/model/ids.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { formatKey, nodeName } from '../../sim/trace/format/name.ts';
-import { draftLine, type LineDraft } from '../steps/line.ts';
 import { findReplicas } from './operation-facts.ts';
 import type { OperationTrace } from './operation-trace.ts';
+import { draftLine, type LineDraft } from './steps/line.ts';
 
 /**
  * Describes the membership changes that made two operations on the same key use different replicas. Only

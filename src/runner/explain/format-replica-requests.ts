@@ -1,8 +1,8 @@
 import { formatValue, formatVersion, nodeName } from '../../sim/trace/format/name.ts';
-import { draftLine, formatNodes, type LineDraft } from '../steps/line.ts';
 import { findReplicas } from './operation-facts.ts';
 import type { OperationTrace } from './operation-trace.ts';
 import { parseReplicaRequest, type ReplicaRequest } from './replica-request.ts';
+import { draftLine, formatNodes, type LineDraft } from './steps/line.ts';
 
 /**
  * Describes the first phase of a write, as a clause to append to a sentence: `; n1 sends it to the replicas

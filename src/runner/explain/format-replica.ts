@@ -1,10 +1,10 @@
 import type { Version } from '../../base/model/version.ts';
 import { formatValue, formatVersion, nodeName } from '../../sim/trace/format/name.ts';
 import type { Settings } from '../../store/node/settings.ts';
-import { draftMergeableLine, type LineDraft } from '../steps/line.ts';
 import { formatWrittenValue } from './operation-facts.ts';
 import type { OperationTrace, ReplicaResult } from './operation-trace.ts';
 import { findReplicaRequest, type ReplicaRequest } from './replica-request.ts';
+import { draftMergeableLine, type LineDraft } from './steps/line.ts';
 
 /** The setting that decides whether a replica waits for the disk before it acknowledges a write. */
 export type Durability = Pick<Settings, 'acknowledgeDurable'>;

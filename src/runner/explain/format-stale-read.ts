@@ -1,9 +1,9 @@
 import { compareVersion, type Version } from '../../base/model/version.ts';
 import { formatValue, nodeName } from '../../sim/trace/format/name.ts';
-import { draftLine, type LineDraft } from '../steps/line.ts';
 import type { CausalGraph } from './causal-graph.ts';
 import { findWrittenRecord, formatClient, formatWrittenValue } from './operation-facts.ts';
 import { collectOperations, type OperationTrace } from './operation-trace.ts';
+import { draftLine, type LineDraft } from './steps/line.ts';
 
 /** A completed operation, with the record version that it wrote or read. */
 interface CompletedOperation {

@@ -2,13 +2,13 @@ import { formatDrop } from '../../sim/trace/format/event.ts';
 import { nodeName } from '../../sim/trace/format/name.ts';
 import { formatOperation } from '../../sim/trace/format/operation.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
-import { draftLine, formatNodes, type LineDraft } from '../steps/line.ts';
 import type { Durability } from './format-replica.ts';
 import { draftRefusedBallotLines, draftReplicaLine, formatRequestName } from './format-replica.ts';
 import { draftLaterPhaseLines, formatFirstPhase } from './format-replica-requests.ts';
 import { findAcknowledgers, formatClient, formatWrittenValue } from './operation-facts.ts';
 import type { Delivery, OperationTrace } from './operation-trace.ts';
 import { isStoreResult, parseReplicaRequest } from './replica-request.ts';
+import { draftLine, formatNodes, type LineDraft } from './steps/line.ts';
 
 /** Drafts the lines that explain a client write: the request, the replicas, lost packets and the reply. */
 export function draftWriteLines(

@@ -9,10 +9,10 @@ import { runUntilFailure } from '../run/failures.ts';
 import type { JudgedRun } from '../run/judge.ts';
 import { type RunVerdicts, runAndJudge } from '../run/judge-run.ts';
 import { simulate } from '../run/simulate.ts';
-import type { ObservedRun, PlacedSocketEvent } from '../traffic/describe-traffic.ts';
-import { DiskRecorder } from '../trail/disk-recorder.ts';
-import type { PlacedDiskEvent } from '../trail/sighting.ts';
-import { isOfCluster } from '../trail/tell-cluster.ts';
+import type { ObservedRun, PlacedSocketEvent } from './traffic/describe-traffic.ts';
+import { DiskRecorder } from './trail/disk-recorder.ts';
+import type { PlacedDiskEvent } from './trail/sighting.ts';
+import { isOfCluster } from './trail/tell-cluster.ts';
 
 export interface Observation extends ObservedRun {
   readonly disks: readonly PlacedDiskEvent[];

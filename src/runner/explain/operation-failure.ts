@@ -8,7 +8,7 @@ import { formatKey } from '../../sim/trace/format/name.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import type { StoreRequest, StoreTrace } from '../../store/checks/store-trace.ts';
-import { formatNodes } from '../steps/line.ts';
+import { formatNodes } from './steps/line.ts';
 
 /** A client operation that failed or timed out, with the faults that explain it. */
 export interface OperationFailure {

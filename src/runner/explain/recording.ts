@@ -2,9 +2,9 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { JudgedRow, JudgedRun } from '../run/judge.ts';
 import type { RunVerdicts } from '../run/judge-run.ts';
-import type { PlacedSocketEvent } from '../traffic/describe-traffic.ts';
-import type { PlacedDiskEvent } from '../trail/sighting.ts';
 import { observeRun } from './observe-run.ts';
+import type { PlacedSocketEvent } from './traffic/describe-traffic.ts';
+import type { PlacedDiskEvent } from './trail/sighting.ts';
 
 /** A finished run with its full trace and its verdicts: the input for explaining a failure. */
 export interface Recording extends Omit<RunVerdicts, 'unreachedGoals'> {

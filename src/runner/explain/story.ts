@@ -10,12 +10,6 @@ import { mentionsAnyKey } from '../../store/simulated/split-message.ts';
 import { createWording } from '../run/create-wording.ts';
 import type { JudgedRow } from '../run/judge.ts';
 import { runsServices } from '../run/scenario-kind.ts';
-import { draftEarlierCrashLines, draftFaultLines, formatActiveLinkFaults } from '../steps/format-faults.ts';
-import { formatActiveHostFaults } from '../steps/host-faults.ts';
-import { composeLines, type LineDraft, type StoryLine } from '../steps/line.ts';
-import { describeTraffic } from '../traffic/describe-traffic.ts';
-import { type TrafficStory, tellTraffic, toStoryLines } from '../traffic/traffic-story.ts';
-import { isOfCluster, tellCluster } from '../trail/tell-cluster.ts';
 import { CausalGraph } from './causal-graph.ts';
 import { createFocus, type Focus } from './focus.ts';
 import { draftCallLines } from './format-calls.ts';
@@ -30,6 +24,12 @@ import { draftEarlierWriteLine, draftWriteLines } from './format-write.ts';
 import { collectOperations } from './operation-trace.ts';
 import type { Recording } from './recording.ts';
 import { findWitnessIndexes, selectRelevantEvents } from './slice.ts';
+import { draftEarlierCrashLines, draftFaultLines, formatActiveLinkFaults } from './steps/format-faults.ts';
+import { formatActiveHostFaults } from './steps/host-faults.ts';
+import { composeLines, type LineDraft, type StoryLine } from './steps/line.ts';
+import { describeTraffic } from './traffic/describe-traffic.ts';
+import { type TrafficStory, tellTraffic, toStoryLines } from './traffic/traffic-story.ts';
+import { isOfCluster, tellCluster } from './trail/tell-cluster.ts';
 import { WriterIndex } from './writer-index.ts';
 
 /** A step-by-step explanation of one failure, as shown by `explain`, the HTML report and the dashboard. */

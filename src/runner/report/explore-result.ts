@@ -1,6 +1,6 @@
 /** The result of `orrery explore` for programs. */
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { type ExploreFinding, type FaultExploration, nameFailure } from '../explore/search.ts';
+import { type ExploreFinding, type FaultExploration, nameFailure } from '../search/explore/search.ts';
 import { createFindingTest, createSearchTest, formatJUnitSuites } from './junit.ts';
 import { describeTrial } from './terminal/fault-exploration.ts';
 

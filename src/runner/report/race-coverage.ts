@@ -1,7 +1,7 @@
 /** The lines with which every search of `orrery race` says what it has covered. */
 import { formatCount, joinWithAnd } from '../../base/lib/words.ts';
-import type { RaceResult } from '../race/find-races.ts';
-import type { RaceDropReason } from '../race/strategies/strategy.ts';
+import type { RaceResult } from '../search/race/find-races.ts';
+import type { RaceDropReason } from '../search/race/strategies/strategy.ts';
 
 const MAX_NAMES = 8;
 const DROPPED: Readonly<Record<RaceDropReason, string>> = {

@@ -1,4 +1,4 @@
-import type { RaceProgress } from '../race/find-races.ts';
+import type { RaceProgress } from '../search/race/find-races.ts';
 import { formatDuration } from './terminal/sweep.ts';
 
 /** With fewer schedules, their speed says little. */

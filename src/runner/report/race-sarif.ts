@@ -1,6 +1,6 @@
 /** The findings of `orrery race` for code scanning. Source: OASIS, "Static Analysis Results Interchange Format 2.1.0". */
-import type { RaceResult } from '../race/find-races.ts';
-import type { RaceFinding } from '../race/finding.ts';
+import type { RaceResult } from '../search/race/find-races.ts';
+import type { RaceFinding } from '../search/race/finding.ts';
 import { isFailing } from './race.ts';
 
 const RULES: Readonly<Record<RaceFinding['kind'], string>> = {

@@ -3,10 +3,10 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { RaceSchedule } from '../../sim/scenario/race-schedule.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
-import type { RaceResult } from '../race/find-races.ts';
-import { MAX_RESULT_LENGTH, MAX_STATEMENT_LENGTH, type RaceFinding } from '../race/finding.ts';
-import { tabulateOutcomes, toCell } from '../race/outcome-table.ts';
-import type { RaceGroup } from '../race/search/finding-groups.ts';
+import type { RaceResult } from '../search/race/find-races.ts';
+import { MAX_RESULT_LENGTH, MAX_STATEMENT_LENGTH, type RaceFinding } from '../search/race/finding.ts';
+import { tabulateOutcomes, toCell } from '../search/race/outcome-table.ts';
+import type { RaceGroup } from '../search/race/search/finding-groups.ts';
 import { createFindingTest, createSearchTest, formatJUnitSuites } from './junit.ts';
 import { listCoverageRows } from './race-coverage.ts';
 import { type Paint, PLAIN } from './terminal/paint.ts';

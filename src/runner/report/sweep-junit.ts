@@ -1,5 +1,5 @@
 import { formatCount } from '../../base/lib/words.ts';
-import type { FailureGroup } from '../sweep/summary.ts';
+import type { FailureGroup } from '../search/sweep/summary.ts';
 import { formatJUnitSuites, type JUnitTest } from './junit.ts';
 import type { SweepReport, SweptTestcaseReport } from './sweep-result.ts';
 

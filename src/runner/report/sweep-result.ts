@@ -1,5 +1,5 @@
-import type { SeedRange } from '../sweep/seed-range.ts';
-import type { TestcaseSummary } from '../sweep/summary.ts';
+import type { SeedRange } from '../search/sweep/seed-range.ts';
+import type { TestcaseSummary } from '../search/sweep/summary.ts';
 
 /** Incremented on each incompatible change to `summary.json`. */
 const SCHEMA_VERSION = 2;

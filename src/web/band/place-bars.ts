@@ -1,4 +1,4 @@
-import type { OperationBar } from '../../runner/recording/playback.ts';
+import type { OperationBar } from '../../runner/report/recording/playback.ts';
 import type { TimeRange } from '../player/time-range.ts';
 
 /** The position of a client operation's bar on the timeline, in pixels. */

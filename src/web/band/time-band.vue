@@ -3,7 +3,7 @@
 // seek, and hover for a tooltip.
 
 import { computed, ref, watch } from 'vue';
-import type { OperationBar } from '../../runner/recording/playback.ts';
+import type { OperationBar } from '../../runner/report/recording/playback.ts';
 import type { Branch } from '../branches/branch.ts';
 import { markViolations } from '../findings/finding-events.ts';
 import { usePlayer } from '../player/player.ts';

@@ -4,7 +4,7 @@
 
 import { computed } from 'vue';
 import { formatCount } from '../../base/lib/words.ts';
-import type { OperationBar } from '../../runner/recording/playback.ts';
+import type { OperationBar } from '../../runner/report/recording/playback.ts';
 import { usePlayer } from '../player/player.ts';
 import { SPEEDS } from '../player/speeds.ts';
 import TimeBand from './time-band.vue';

@@ -1,6 +1,6 @@
-import type { ScenarioChange } from '../../runner/recording/change.ts';
-import type { EventLog } from '../../runner/recording/event-log.ts';
-import type { Playback } from '../../runner/recording/playback.ts';
+import type { ScenarioChange } from '../../runner/report/recording/change.ts';
+import type { EventLog } from '../../runner/report/recording/event-log.ts';
+import type { Playback } from '../../runner/report/recording/playback.ts';
 import type { OpenedRun } from '../simulator/simulator.ts';
 import { EventTimes } from '../world/event-times.ts';
 import { PacketIndex } from '../world/packet-index.ts';

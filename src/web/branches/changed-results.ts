@@ -1,4 +1,4 @@
-import type { OperationBar } from '../../runner/recording/playback.ts';
+import type { OperationBar } from '../../runner/report/recording/playback.ts';
 
 /** A client operation whose result differs between a run (`before`) and a rerun with changes (`after`). */
 export interface ChangedResult {

@@ -1,6 +1,6 @@
 import { formatCount } from '../../base/lib/words.ts';
-import { isRemoval, type ScenarioChange } from '../../runner/recording/change.ts';
-import type { Playback } from '../../runner/recording/playback.ts';
+import { isRemoval, type ScenarioChange } from '../../runner/report/recording/change.ts';
+import type { Playback } from '../../runner/report/recording/playback.ts';
 import { renameHosts } from '../../sim/scenario/format/rename-hosts.ts';
 import { findRemovedFaults } from '../world/fault-intervals.ts';
 import { HOST_BUTTONS } from './fault-changes.ts';

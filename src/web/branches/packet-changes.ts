@@ -1,5 +1,5 @@
-import type { ScenarioChange } from '../../runner/recording/change.ts';
-import { type EventLog, getKindCode, NO_EVENT } from '../../runner/recording/event-log.ts';
+import type { ScenarioChange } from '../../runner/report/recording/change.ts';
+import { type EventLog, getKindCode, NO_EVENT } from '../../runner/report/recording/event-log.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 
 const SENT = getKindCode('sent');

@@ -1,4 +1,4 @@
-import { type EventLog, getKindCode } from '../../runner/recording/event-log.ts';
+import { type EventLog, getKindCode } from '../../runner/report/recording/event-log.ts';
 import type { NodeRows } from '../world/node-rows.ts';
 
 const SENT = getKindCode('sent');

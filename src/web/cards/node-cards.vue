@@ -3,7 +3,7 @@
 
 import { computed } from 'vue';
 import { formatCount } from '../../base/lib/words.ts';
-import { getNodeName } from '../../runner/recording/playback.ts';
+import { getNodeName } from '../../runner/report/recording/playback.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import type { Branch } from '../branches/branch.ts';
 import { usePlayer } from '../player/player.ts';

@@ -1,6 +1,6 @@
 import { formatCount } from '../../base/lib/words.ts';
-import { getKindCode, NO_EVENT, OUTCOMES } from '../../runner/recording/event-log.ts';
-import type { RecordCounts } from '../../runner/recording/stored-records.ts';
+import { getKindCode, NO_EVENT, OUTCOMES } from '../../runner/report/recording/event-log.ts';
+import type { RecordCounts } from '../../runner/report/recording/stored-records.ts';
 import type { Branch } from '../branches/branch.ts';
 import { compareRingViews } from '../ring/views.ts';
 import { hostColorName } from '../style/palette.ts';

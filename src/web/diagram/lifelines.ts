@@ -1,4 +1,4 @@
-import type { Playback } from '../../runner/recording/playback.ts';
+import type { Playback } from '../../runner/report/recording/playback.ts';
 import { NODE_STATE_AFTER } from '../world/apply-events.ts';
 import type { NodeRows } from '../world/node-rows.ts';
 import type { NodeState } from '../world/world-state.ts';

@@ -1,6 +1,6 @@
 import { lowerBound } from '../../base/lib/lower-bound.ts';
-import { type EventLog, getKindCode, NO_EVENT } from '../../runner/recording/event-log.ts';
-import { getNodeName } from '../../runner/recording/playback.ts';
+import { type EventLog, getKindCode, NO_EVENT } from '../../runner/report/recording/event-log.ts';
+import { getNodeName } from '../../runner/report/recording/playback.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import type { Branch } from '../branches/branch.ts';
 import { listAxisTicks, type TimeRange } from '../player/time-range.ts';

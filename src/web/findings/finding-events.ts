@@ -1,5 +1,5 @@
-import type { RunFindings } from '../../runner/recording/finding.ts';
-import type { OperationBar } from '../../runner/recording/playback.ts';
+import type { RunFindings } from '../../runner/report/recording/finding.ts';
+import type { OperationBar } from '../../runner/report/recording/playback.ts';
 
 /** A failure in a run: a failed client operation, or a violation that a checker found. */
 export type ShownFinding = RunFindings['findings'][number];

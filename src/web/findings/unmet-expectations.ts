@@ -1,5 +1,5 @@
 import { isMissed } from '../../check/points-table.ts';
-import type { RunOutcome } from '../../runner/recording/playback.ts';
+import type { RunOutcome } from '../../runner/report/recording/playback.ts';
 import { formatCheckerResult } from '../../runner/report/terminal/verdicts.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { type ComputedRef, computed, type ShallowRef, shallowRef, watch } from 'vue';
 import type { Story } from '../../runner/explain/story.ts';
-import type { RunFindings } from '../../runner/recording/finding.ts';
+import type { RunFindings } from '../../runner/report/recording/finding.ts';
 import type { Player } from '../player/player.ts';
 import { listFaultIntervals } from '../world/fault-intervals.ts';
 import type { ShownFinding } from './finding-events.ts';

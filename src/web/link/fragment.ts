@@ -1,5 +1,5 @@
 import { tryParseJson } from '../../base/lib/json.ts';
-import { isScenarioChange, type ScenarioChange } from '../../runner/recording/change.ts';
+import { isScenarioChange, type ScenarioChange } from '../../runner/report/recording/change.ts';
 import { compressText, decompressText } from './compress.ts';
 
 /**

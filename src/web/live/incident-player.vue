@@ -2,7 +2,7 @@
 // Opens a past fault of the live cluster in the player. The controller reconstructs the run by replaying the
 // nodes' flight records (logs of all their inputs).
 
-import { parseRecordedRun } from '../../runner/recording/recorded-run.ts';
+import { parseRecordedRun } from '../../runner/report/recording/recorded-run.ts';
 import RecordedApp from '../recorded/recorded-app.vue';
 import { RecordedSource } from '../recorded/recorded-source.ts';
 import { type ControllerClient, describeFailure } from './controller-client.ts';

@@ -5,7 +5,7 @@
 import { useVirtualizer } from '@tanstack/vue-virtual';
 import { computed, onMounted, ref, shallowRef, watch } from 'vue';
 import { lowerBound } from '../../base/lib/lower-bound.ts';
-import { getKindCode } from '../../runner/recording/event-log.ts';
+import { getKindCode } from '../../runner/report/recording/event-log.ts';
 import ActionMenu from '../controls/action-menu.vue';
 import { filter } from '../diagram/filter.ts';
 import MessageFilter from '../diagram/message-filter.vue';

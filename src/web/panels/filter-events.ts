@@ -1,4 +1,4 @@
-import { type EventLog, getKindCode, NO_MESSAGE } from '../../runner/recording/event-log.ts';
+import { type EventLog, getKindCode, NO_MESSAGE } from '../../runner/report/recording/event-log.ts';
 import { FAMILIES, type Family, familyIndexOf } from '../world/families.ts';
 
 /** The filter of the event list. */

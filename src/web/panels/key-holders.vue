@@ -3,7 +3,7 @@
 // the playback time.
 
 import { computed } from 'vue';
-import type { Holding } from '../../runner/recording/stored-records.ts';
+import type { Holding } from '../../runner/report/recording/stored-records.ts';
 import { formatValue } from '../../sim/trace/format/name.ts';
 import { usePlayer } from '../player/player.ts';
 import { useAsync } from '../player/use-async.ts';

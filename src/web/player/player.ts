@@ -1,7 +1,7 @@
 import { computed, type InjectionKey, inject, type Ref, ref, type ShallowRef, shallowRef } from 'vue';
 import { must } from '../../base/lib/assert.ts';
-import type { ScenarioChange } from '../../runner/recording/change.ts';
-import { getNodeName } from '../../runner/recording/playback.ts';
+import type { ScenarioChange } from '../../runner/report/recording/change.ts';
+import { getNodeName } from '../../runner/report/recording/playback.ts';
 import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
 import { type Branch, createBranch } from '../branches/branch.ts';
 import { findChangedResults } from '../branches/changed-results.ts';

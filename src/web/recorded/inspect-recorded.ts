@@ -1,4 +1,4 @@
-import type { RecordedRun } from '../../runner/recording/recorded-run.ts';
+import type { RecordedRun } from '../../runner/report/recording/recorded-run.ts';
 import { getRingView } from '../ring/views.ts';
 import type { HostDetail, StoredValue } from '../simulator/simulator.ts';
 import { EventTimes } from '../world/event-times.ts';

@@ -2,7 +2,7 @@
 // data elements, and mounts the player in place of the static summary.
 
 import { createApp } from 'vue';
-import { parseRecordedRun } from '../../runner/recording/recorded-run.ts';
+import { parseRecordedRun } from '../../runner/report/recording/recorded-run.ts';
 import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
 import { decompressText } from '../link/compress.ts';
 import HistoryApp from './history-app.vue';

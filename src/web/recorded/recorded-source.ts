@@ -1,5 +1,5 @@
 import { must } from '../../base/lib/assert.ts';
-import type { RecordedRun } from '../../runner/recording/recorded-run.ts';
+import type { RecordedRun } from '../../runner/report/recording/recorded-run.ts';
 import type { ArgsOf, ForkSupport, RunMethod, RunSource } from '../simulator/run-source.ts';
 import type { OpenedRun, RunRequest, Simulator } from '../simulator/simulator.ts';
 import { inspectRecorded } from './inspect-recorded.ts';

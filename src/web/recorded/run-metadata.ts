@@ -1,4 +1,4 @@
-import type { ScenarioChange } from '../../runner/recording/change.ts';
+import type { ScenarioChange } from '../../runner/report/recording/change.ts';
 
 /** Metadata about a recorded run, embedded in a report page or served as `about.json`. */
 export interface RunMetadata {

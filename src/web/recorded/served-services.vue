@@ -3,8 +3,8 @@
 // holds the changes, so that the back button and links work.
 
 import { computed, ref, shallowRef } from 'vue';
-import type { ScenarioChange } from '../../runner/recording/change.ts';
-import type { ServicesRun } from '../../runner/recording/services/services-run.ts';
+import type { ScenarioChange } from '../../runner/report/recording/change.ts';
+import type { ServicesRun } from '../../runner/report/recording/services/services-run.ts';
 import { useWindowEvent } from '../controls/use-window-event.ts';
 import { formatFragment, parseChanges, parseFragment } from '../link/fragment.ts';
 import ServicesPage from '../services/services-page.vue';

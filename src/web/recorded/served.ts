@@ -1,7 +1,7 @@
 // Entry point of recorded.html, which `orrery play` serves for testcases that cannot run in a browser.
 
 import { createApp } from 'vue';
-import { parseRecordedRun } from '../../runner/recording/recorded-run.ts';
+import { parseRecordedRun } from '../../runner/report/recording/recorded-run.ts';
 import { fetchRun } from './fetch-run.ts';
 import RecordedApp from './recorded-app.vue';
 import { RecordedSource } from './recorded-source.ts';

@@ -1,5 +1,5 @@
-import type { ScenarioChange } from '../../runner/recording/change.ts';
-import { getNodeName } from '../../runner/recording/playback.ts';
+import type { ScenarioChange } from '../../runner/report/recording/change.ts';
+import { getNodeName } from '../../runner/report/recording/playback.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import type { Branch } from '../branches/branch.ts';
 import { cutOff, cutOneWay, HOST_BUTTONS, skewClock, slowDown } from '../branches/fault-changes.ts';

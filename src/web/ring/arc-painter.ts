@@ -1,4 +1,4 @@
-import type { RingPlan } from '../../runner/recording/playback.ts';
+import type { RingPlan } from '../../runner/report/recording/playback.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import { placeTokens } from '../../store/node/ring/tokens.ts';
 import { hostColorName, type Palette } from '../style/palette.ts';

@@ -1,4 +1,4 @@
-import { getKindCode, NO_EVENT } from '../../runner/recording/event-log.ts';
+import { getKindCode, NO_EVENT } from '../../runner/report/recording/event-log.ts';
 import type { Branch } from '../branches/branch.ts';
 import type { Palette } from '../style/palette.ts';
 import { FAMILIES, familyIndexOf, GOSSIP_INDEX } from '../world/families.ts';

@@ -1,5 +1,5 @@
 import type { Key } from '../../base/model/ids.ts';
-import type { RingPlan } from '../../runner/recording/playback.ts';
+import type { RingPlan } from '../../runner/report/recording/playback.ts';
 import { Ring } from '../../store/node/ring/ring.ts';
 import { createRingMembers, type RingView } from './views.ts';
 

@@ -1,5 +1,5 @@
 import { computed, type Ref } from 'vue';
-import { getNodeName } from '../../runner/recording/playback.ts';
+import { getNodeName } from '../../runner/report/recording/playback.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import type { Branch } from '../branches/branch.ts';
 import type { Player } from '../player/player.ts';

@@ -1,4 +1,4 @@
-import type { RingPlan } from '../../runner/recording/playback.ts';
+import type { RingPlan } from '../../runner/report/recording/playback.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import { DEFAULT_SEAT } from '../../store/node/membership/seat.ts';
 import type { RingMembers } from '../../store/node/ring/ring-members.ts';

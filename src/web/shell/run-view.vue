@@ -3,7 +3,7 @@
 // tabs, and the list of branches (the original run and its reruns with changes).
 
 import type { Component } from 'vue';
-import type { OperationBar } from '../../runner/recording/playback.ts';
+import type { OperationBar } from '../../runner/report/recording/playback.ts';
 import TimeSection from '../band/time-section.vue';
 import { isAboutOperation } from '../findings/finding-events.ts';
 import RunHeadline from '../findings/run-headline.vue';

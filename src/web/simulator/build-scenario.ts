@@ -1,6 +1,6 @@
 import { readScenarioFile } from '../../runner/open/parse/scenario-file.ts';
 import { readTestcase } from '../../runner/open/parse/testcase.ts';
-import { changeScenario } from '../../runner/recording/change-scenario.ts';
+import { changeScenario } from '../../runner/report/recording/change-scenario.ts';
 import { FAILOVER_SEED, measureFailover } from '../../runner/run/recovery/measure-failover.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { addProgram } from './fetch-protocol.ts';

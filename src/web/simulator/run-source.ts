@@ -1,4 +1,4 @@
-import type { ScenarioChange } from '../../runner/recording/change.ts';
+import type { ScenarioChange } from '../../runner/report/recording/change.ts';
 import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
 import type { OpenedRun, RunRequest, Simulator } from './simulator.ts';
 

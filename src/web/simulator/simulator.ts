@@ -1,8 +1,8 @@
 import type { Story } from '../../runner/explain/story.ts';
-import type { ScenarioChange } from '../../runner/recording/change.ts';
-import type { RunFindings } from '../../runner/recording/finding.ts';
-import type { Playback } from '../../runner/recording/playback.ts';
-import type { Holding, RecordCounts } from '../../runner/recording/stored-records.ts';
+import type { ScenarioChange } from '../../runner/report/recording/change.ts';
+import type { RunFindings } from '../../runner/report/recording/finding.ts';
+import type { Playback } from '../../runner/report/recording/playback.ts';
+import type { Holding, RecordCounts } from '../../runner/report/recording/stored-records.ts';
 import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
 import type { HostState } from '../../runner/run/host-state.ts';
 

@@ -2,7 +2,7 @@
 // The end of the "story" tab: the testcase's title and purpose, the points for each grading criterion, and
 // the verdict of each checker. `seen` says what a criterion or checker observed.
 
-import type { RunOutcome, VerdictRow } from '../../runner/recording/playback.ts';
+import type { RunOutcome, VerdictRow } from '../../runner/report/recording/playback.ts';
 import { formatCheckerResult } from '../../runner/report/terminal/verdicts.ts';
 import { withoutIdleRows } from '../../runner/run/idle-rows.ts';
 import LegibleText from '../style/legible-text.vue';

@@ -1,6 +1,6 @@
 import { must } from '../../base/lib/assert.ts';
-import { getKindCode } from '../../runner/recording/event-log.ts';
-import type { Playback } from '../../runner/recording/playback.ts';
+import { getKindCode } from '../../runner/report/recording/event-log.ts';
+import type { Playback } from '../../runner/report/recording/playback.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 // Adds the store's kinds of notes to the types of the trace.
 import type {} from '../../store/format/trace-format.ts';

@@ -1,4 +1,4 @@
-import { type EventLog, findTickStarts } from '../../runner/recording/event-log.ts';
+import { type EventLog, findTickStarts } from '../../runner/report/recording/event-log.ts';
 
 /** Compensates for rounding errors, so that `eventsAt(timeOf(n))` equals n. */
 const EPSILON = 1e-9;

@@ -1,4 +1,4 @@
-import { getKindCode, NO_MESSAGE } from '../../runner/recording/event-log.ts';
+import { getKindCode, NO_MESSAGE } from '../../runner/report/recording/event-log.ts';
 import { MESSAGE_FAMILIES } from '../../store/format/message.ts';
 
 /**

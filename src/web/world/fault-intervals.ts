@@ -1,4 +1,4 @@
-import { getNodeName, type Playback } from '../../runner/recording/playback.ts';
+import { getNodeName, type Playback } from '../../runner/report/recording/playback.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { findSignal } from '../../sim/trace/process-note.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';

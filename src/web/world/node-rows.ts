@@ -1,4 +1,4 @@
-import type { EventLog } from '../../runner/recording/event-log.ts';
+import type { EventLog } from '../../runner/report/recording/event-log.ts';
 
 /**
  * Maps the node IDs of a run to dense row numbers, 0 to `count - 1`, in ascending order of ID. Per-node

@@ -1,5 +1,5 @@
 import { lowerBound } from '../../base/lib/lower-bound.ts';
-import { type EventLog, getKindCode, NO_EVENT } from '../../runner/recording/event-log.ts';
+import { type EventLog, getKindCode, NO_EVENT } from '../../runner/report/recording/event-log.ts';
 
 const BLOCK_PACKETS = 512;
 const SENT = getKindCode('sent');

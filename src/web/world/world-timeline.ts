@@ -1,5 +1,5 @@
 import { must } from '../../base/lib/assert.ts';
-import type { Playback } from '../../runner/recording/playback.ts';
+import type { Playback } from '../../runner/report/recording/playback.ts';
 import { applyEvents, createInitialState } from './apply-events.ts';
 import { NodeRows } from './node-rows.ts';
 import type { WorldState } from './world-state.ts';

@@ -9,8 +9,8 @@ import {
   type Statement,
   toResponseTable,
 } from '../../../src/check/races/observation.ts';
-import { listQueried } from '../../../src/runner/race/profile.ts';
-import { haveOverlapped } from '../../../src/runner/race/strategies/batched-orders.ts';
+import { listQueried } from '../../../src/runner/search/race/profile.ts';
+import { haveOverlapped } from '../../../src/runner/search/race/strategies/batched-orders.ts';
 import { change, measure } from './changes.ts';
 
 type Reply = number | null | (Partial<Response> & { readonly body?: object });

@@ -2,9 +2,9 @@
 
 import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
-import { ADVICE } from '../../../src/runner/race/advice.ts';
-import { APPS } from '../../runner/race/apps.ts';
-import { searchRecording } from '../../runner/race/recordings.ts';
+import { ADVICE } from '../../../src/runner/search/race/advice.ts';
+import { APPS } from '../../runner/search/race/apps.ts';
+import { searchRecording } from '../../runner/search/race/recordings.ts';
 
 const getApp = (name: string) =>
   must(

@@ -3,8 +3,8 @@ import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
 import { getOrAdd } from '../../../src/check/collections.ts';
 import type { RuleName } from '../../../src/check/races/rules.ts';
-import { APPS, type App } from '../../runner/race/apps.ts';
-import { readRecording, remember, search, searchRecording } from '../../runner/race/recordings.ts';
+import { APPS, type App } from '../../runner/search/race/apps.ts';
+import { readRecording, remember, search, searchRecording } from '../../runner/search/race/recordings.ts';
 
 /** For each rule: an application whose fix needs it, and the key of a bug that is close to what the rule excuses. */
 const EXAMPLES: Readonly<Record<RuleName, readonly [fixed: string, key: string, buggy?: string]>> = {

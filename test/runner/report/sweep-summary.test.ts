@@ -2,8 +2,8 @@ import test from 'ava';
 import type { SweepReport } from '../../../src/runner/report/sweep-result.ts';
 import { PLAIN } from '../../../src/runner/report/terminal/paint.ts';
 import { formatSweep } from '../../../src/runner/report/terminal/sweep.ts';
-import { BatchTally, NO_DIGEST, type SeedOutcome } from '../../../src/runner/sweep/batch.ts';
-import { TestcaseTally } from '../../../src/runner/sweep/summary.ts';
+import { BatchTally, NO_DIGEST, type SeedOutcome } from '../../../src/runner/search/sweep/batch.ts';
+import { TestcaseTally } from '../../../src/runner/search/sweep/summary.ts';
 
 function createOutcome(verdict: SeedOutcome['verdict'], ...faults: readonly string[]): SeedOutcome {
   const counts = Object.fromEntries(faults.map((fault) => [fault, 2]));

@@ -2,15 +2,18 @@
 import { mkdirSync, symlinkSync } from 'node:fs';
 import test, { type ExecutionContext } from 'ava';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
+import {
+  describeTraffic,
+  type PlacedSocketEvent,
+} from '../../../src/runner/explain/traffic/describe-traffic.ts';
 import { loadTestcase } from '../../../src/runner/open/load.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
 import { dropSnapshots } from '../../../src/runner/run/snapshots.ts';
-import { describeTraffic, type PlacedSocketEvent } from '../../../src/runner/traffic/describe-traffic.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
 import type { SocketEvent } from '../../../src/sim/trace/socket-event.ts';
 import { chooseFrames } from '../../../src/systems/native/origins/choose-frames.ts';
 import { needs, TRACER } from '../../needs.ts';
-import { load, tell } from '../../runner/traffic/tell.ts';
+import { load, tell } from '../../runner/explain/traffic/tell.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { createFiles } from './files/run-command.ts';
 

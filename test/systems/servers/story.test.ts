@@ -1,7 +1,7 @@
 /** The story of one race, a lost update, on each real server and from each kind of service. */
 import { existsSync } from 'node:fs';
 import type { ExecutionContext } from 'ava';
-import { load, sendAtOnce, tell } from '../../runner/traffic/tell.ts';
+import { load, sendAtOnce, tell } from '../../runner/explain/traffic/tell.ts';
 import { testWith } from './installed.ts';
 
 interface Store {

@@ -7,7 +7,7 @@ import { loadTestcase } from '../../../src/runner/open/load.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import type { SocketEvent } from '../../../src/sim/trace/socket-event.ts';
 import type { Exchange } from '../../../src/sim/traffic/exchange.ts';
-import { load } from '../../runner/traffic/tell.ts';
+import { load } from '../../runner/explain/traffic/tell.ts';
 import {
   damage,
   decode,

@@ -1,8 +1,8 @@
 import { must } from '../../../base/lib/assert.ts';
-import { fetchInSession, formatRequest } from '../../../runner/race/play/fetch.ts';
-import { toPlainScenario } from '../../../runner/race/play/flow.ts';
-import { Session } from '../../../runner/race/play/session.ts';
 import { dropSnapshots } from '../../../runner/run/snapshots.ts';
+import { fetchInSession, formatRequest } from '../../../runner/search/race/play/fetch.ts';
+import { toPlainScenario } from '../../../runner/search/race/play/flow.ts';
+import { Session } from '../../../runner/search/race/play/session.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../../../sim/scenario/services.ts';
 import type { HttpRequest, StoreResponse } from '../../../systems/node/http/store-routes.ts';

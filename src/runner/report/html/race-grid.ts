@@ -1,5 +1,5 @@
 import { sanitize } from '../../../sim/trace/format/name.ts';
-import type { RaceCoverage } from '../../race/search/coverage.ts';
+import type { RaceCoverage } from '../../search/race/search/coverage.ts';
 import { escapeText } from './escape.ts';
 
 const MARKS = { failed: ['✗', 'bad'], mild: ['!', 'warning'], passed: ['✓', 'good'] };

@@ -1,13 +1,13 @@
 /** The page of a search for races: its verdict, a card for each cause, and what was tried. It has no script. */
 import { formatCount } from '../../../base/lib/words.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
-import type { RaceResult } from '../../race/find-races.ts';
-import type { RaceStatement } from '../../race/finding.ts';
-import { tabulateOutcomes } from '../../race/outcome-table.ts';
-import type { RaceGroup } from '../../race/search/finding-groups.ts';
-import type { SourceExcerpt } from '../../recording/services/services-run.ts';
+import type { RaceResult } from '../../search/race/find-races.ts';
+import type { RaceStatement } from '../../search/race/finding.ts';
+import { tabulateOutcomes } from '../../search/race/outcome-table.ts';
+import type { RaceGroup } from '../../search/race/search/finding-groups.ts';
 import { isFailing } from '../race.ts';
 import { listCoverageRows } from '../race-coverage.ts';
+import type { SourceExcerpt } from '../recording/services/services-run.ts';
 import { formatDocument, type PageParts } from './document.ts';
 import { escapeText } from './escape.ts';
 import { formatRaceGrid } from './race-grid.ts';

@@ -1,9 +1,9 @@
 import { formatCount } from '../../../base/lib/words.ts';
-import { formatServicesHeadline } from '../../recording/services/headline.ts';
-import { type CheckResult, type ServicesRun, VERDICT_WORDS } from '../../recording/services/services-run.ts';
-import type { RunTraffic } from '../../traffic/run-traffic.ts';
-import { foldSteps, type StepRow, selectSteps } from '../../traffic/select-steps.ts';
-import { listSteps } from '../../traffic/steps.ts';
+import type { RunTraffic } from '../../explain/traffic/run-traffic.ts';
+import { foldSteps, type StepRow, selectSteps } from '../../explain/traffic/select-steps.ts';
+import { listSteps } from '../../explain/traffic/steps.ts';
+import { formatServicesHeadline } from '../recording/services/headline.ts';
+import { type CheckResult, type ServicesRun, VERDICT_WORDS } from '../recording/services/services-run.ts';
 import { formatDocument, type PageParts } from './document.ts';
 import { escapeJson, escapeText } from './escape.ts';
 import { formatFooter, formatIdentity, formatOddsSection, type ReportFrame } from './page.ts';

@@ -1,5 +1,5 @@
 import { formatCount } from '../../../base/lib/words.ts';
-import type { Exploration } from '../../search/explore-schedules.ts';
+import type { Exploration } from '../../search/packets/explore-schedules.ts';
 import type { Paint } from './paint.ts';
 import { formatTable, INDENT_CELL } from './table.ts';
 

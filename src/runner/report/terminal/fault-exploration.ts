@@ -4,9 +4,9 @@ import { describeAimedFault } from '../../../sim/scenario/faults/aimed/describe.
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../../../sim/scenario/services.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
-import type { RoundsPlan } from '../../explore/rounds/plan.ts';
-import type { Coverage, ExploreFinding, FaultExploration } from '../../explore/search.ts';
-import type { Trial } from '../../explore/trial.ts';
+import type { RoundsPlan } from '../../search/explore/rounds/plan.ts';
+import type { Coverage, ExploreFinding, FaultExploration } from '../../search/explore/search.ts';
+import type { Trial } from '../../search/explore/trial.ts';
 import { formatCoverage } from './coverage.ts';
 import type { Paint } from './paint.ts';
 

@@ -1,6 +1,6 @@
 import { NODE_WORDING } from '../../../sim/trace/format/wording.ts';
 import type { FailureOdds, Rise } from '../../explain/futures.ts';
-import type { StoryLine } from '../../steps/line.ts';
+import type { StoryLine } from '../../explain/steps/line.ts';
 import type { Paint } from './paint.ts';
 import { wrapText } from './story.ts';
 

@@ -1,6 +1,6 @@
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import { cut } from '../../../sim/traffic/values.ts';
-import type { TrafficStory } from '../../traffic/traffic-story.ts';
+import type { TrafficStory } from '../../explain/traffic/traffic-story.ts';
 import type { Paint } from './paint.ts';
 
 /** The width that the columns share. A line has one entry, so that may reach into the next column. */

@@ -1,7 +1,7 @@
 /** Chooses the frames of a stack that say where a statement comes from, in any language. */
 import type { Origin } from '../../../sim/trace/socket-event.ts';
 
-/** Enough to get past the layers of a wrapper; see `runner/traffic/choose-sources.ts`. */
+/** Enough to get past the layers of a wrapper; see `runner/explain/traffic/choose-sources.ts`. */
 const MAX_FRAMES = 12;
 
 /** Matches up to the name of the package in which a file lies. */

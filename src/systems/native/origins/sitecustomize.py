@@ -43,7 +43,7 @@ def restore_search_path():
 
 
 if os.path.isdir("/run/orrery_flow"):
-    import orrery_flow  # See runner/flow/hook.
+    import orrery_flow  # See runner/search/flow/hook.
 restore_search_path()
 try:
     install()

@@ -1,0 +1,99 @@
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import type { Broker } from '../../search/sweep/queue/broker.ts';
+import type { Build } from '../../search/sweep/queue/sweep-registry.ts';
+import type { SearchName, TaskReply } from '../task-workers.ts';
+
+export interface QueuedSearch {
+  readonly id: string;
+  readonly search: SearchName;
+  readonly build: Build;
+  /** The scenario's path from the working directory, and the result of `hashProject`. */
+  readonly file: string;
+  readonly hash: string;
+  readonly seed: number;
+}
+
+export interface NumberedTask {
+  readonly number: number;
+  readonly task: unknown;
+}
+
+/** Any report shows that its process is alive. */
+export interface ProcessReport {
+  readonly process: string;
+  readonly leaseMs: number;
+  /** The task that it is doing, or that `reply` is for. */
+  readonly number?: number | undefined;
+  readonly reply?: TaskReply;
+  readonly refusal?: string;
+}
+
+export const BEAT_MS = 500;
+/** A search may be busy writing a page for some seconds. */
+const EXPIRY_SECONDS = 30;
+
+/** Covers the scenario and, in a Git repository, the commit and the changes to its files. A worker with older code would pass. */
+export function hashProject(file: string): string {
+  const askGit = (...words: readonly string[]): Buffer | string => {
+    const { status, stdout } = spawnSync('git', words, { maxBuffer: Infinity });
+    return status === 0 ? stdout : '';
+  };
+  return createHash('sha256')
+    .update(readFileSync(file))
+    .update(askGit('rev-parse', 'HEAD'))
+    .update(askGit('diff-index', '--patch', '--full-index', 'HEAD'))
+    .digest('hex');
+}
+
+export async function announce(broker: Broker, search: QueuedSearch): Promise<void> {
+  const all = broker.formatKey('searches');
+  await broker.redis
+    .multi()
+    .set(broker.formatKey(search.id), JSON.stringify(search), 'EX', EXPIRY_SECONDS)
+    .sadd(all, search.id)
+    .expire(all, EXPIRY_SECONDS)
+    .exec();
+}
+
+export async function withdraw(broker: Broker, id: string): Promise<void> {
+  await broker.redis.multi().del(broker.formatKey(id)).srem(broker.formatKey('searches'), id).exec();
+}
+
+export async function listSearches(broker: Broker): Promise<readonly QueuedSearch[]> {
+  const ids = await broker.redis.smembers(broker.formatKey('searches'));
+  const texts = await Promise.all(ids.sort().map((id) => broker.redis.get(broker.formatKey(id))));
+  return texts.flatMap((text) => (text === null ? [] : [JSON.parse(text)]));
+}
+
+/** A message is lost if the connection is. */
+export function post(broker: Broker, list: string, message: NumberedTask | ProcessReport): void {
+  const key = broker.formatKey(`${list}:inbox`);
+  broker.redis
+    .multi()
+    .rpush(key, JSON.stringify(message))
+    .expire(key, EXPIRY_SECONDS)
+    .exec()
+    .catch(() => {});
+}
+
+/** Handles the messages of a list, one at a time, until `stop` aborts. */
+export async function listen<Message>(
+  broker: Broker,
+  list: string,
+  stop: AbortSignal,
+  handle: (message: Message) => Promise<void> | void,
+): Promise<void> {
+  // A blocking command needs a connection of its own.
+  const redis = broker.redis.duplicate().on('error', () => {});
+  stop.addEventListener('abort', () => redis.disconnect());
+  try {
+    while (!stop.aborted) {
+      const [, text] = (await redis.blpop(broker.formatKey(`${list}:inbox`), 0)) ?? [];
+      if (text !== undefined) await handle(JSON.parse(text));
+    }
+  } catch (error) {
+    if (!stop.aborted) throw error;
+  }
+}

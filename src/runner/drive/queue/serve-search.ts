@@ -1,0 +1,93 @@
+import { setMaxListeners } from 'node:events';
+import { hostname } from 'node:os';
+import { resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { EXIT } from '../../../base/os/exit-status.ts';
+import { isSystemError } from '../../../base/os/system-error.ts';
+import { UserError } from '../../../base/os/user-error.ts';
+import { isWithin } from '../../../systems/native/project.ts';
+import type { Broker } from '../../search/sweep/queue/broker.ts';
+import type { QueueWorkerOptions } from '../../search/sweep/queue/queue-worker.ts';
+import { describeMismatch } from '../../search/sweep/queue/sweep-registry.ts';
+import { spawnExecutor, type TaskReply } from '../task-workers.ts';
+import {
+  BEAT_MS,
+  hashProject,
+  listen,
+  listSearches,
+  type NumberedTask,
+  type ProcessReport,
+  post,
+  type QueuedSearch,
+} from './channel.ts';
+
+type Options = Pick<QueueWorkerOptions, 'build' | 'processes' | 'leaseMs' | 'stop'>;
+
+/** Returns a function that serves the searches that are open, each to its end. */
+export function createSearchServer(
+  broker: Broker,
+  options: Options,
+  log: (text: string) => void,
+): () => Promise<void> {
+  const machine = `${hostname()}/${process.pid}`;
+  const refused = new Set<string>();
+  return async () => {
+    const search = (await listSearches(broker)).find(({ id }) => !refused.has(id));
+    if (search === undefined) return;
+    const refusal = describeMismatch(search.build, options.build) ?? checkScenario(search);
+    log(`${search.search} ${search.file} (${search.id})${refusal === undefined ? '' : `: ${refusal}`}`);
+    if (refusal === undefined) return serve(broker, search, machine, options);
+    refused.add(search.id);
+    post(broker, search.id, { process: machine, leaseMs: options.leaseMs, refusal });
+  };
+}
+
+function checkScenario({ file, hash }: QueuedSearch): string | undefined {
+  if (!isWithin(resolve(file), resolve())) return `${file} is outside of the worker's folder`;
+  try {
+    return hashProject(file) === hash
+      ? undefined
+      : `its ${file} is another one, or its code; check out the same commit`;
+  } catch (error) {
+    if (!isSystemError(error)) throw error;
+    return `it cannot read ${file}; start the worker in a copy of the project`;
+  }
+}
+
+async function serve(
+  broker: Broker,
+  { id, search, file, seed }: QueuedSearch,
+  machine: string,
+  options: Options,
+): Promise<void> {
+  const { processes, leaseMs, stop } = options;
+  const ending = new AbortController();
+  setMaxListeners(0, ending.signal);
+  const beats = Array.from({ length: processes }, (_, index) => {
+    const report: ProcessReport = { process: `${machine}/${index + 1}`, leaseMs };
+    const executor = spawnExecutor({ search, file, seed }, ending.signal);
+    let current: number | undefined;
+    listen<NumberedTask>(broker, `${id}:${report.process}`, ending.signal, async ({ number, task }) => {
+      current = number;
+      const reply = await executor.run(task).then((result) => ({ result }), toErrorReply);
+      if (!ending.signal.aborted) post(broker, id, { ...report, number, reply });
+      current = undefined;
+    }).catch(() => ending.abort());
+    return () => post(broker, id, { ...report, number: current });
+  });
+  while (
+    !stop.aborted &&
+    !ending.signal.aborted &&
+    (await listSearches(broker)).some((open) => open.id === id)
+  ) {
+    for (const beat of beats) beat();
+    await sleep(Math.min(BEAT_MS, leaseMs / 3));
+  }
+  ending.abort();
+}
+
+function toErrorReply(error: Error): TaskReply {
+  return {
+    error: { status: error instanceof UserError ? error.status : EXIT.undecided, message: error.message },
+  };
+}

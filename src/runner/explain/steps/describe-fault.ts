@@ -1,0 +1,102 @@
+import { addToList } from '../../../check/collections.ts';
+import type { Act } from '../../../sim/scenario/act.ts';
+import { formatSelector } from '../../../sim/scenario/faults/format-fault.ts';
+import { getHostFault } from '../../../sim/scenario/faults/host-faults.ts';
+import { getLinkFault } from '../../../sim/scenario/faults/link-faults.ts';
+import type { HostSelector } from '../../../sim/scenario/host-selector.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { TraceEvent } from '../../../sim/trace/event.ts';
+import type { Wording } from '../../../sim/trace/format/wording.ts';
+import { hostNumber } from '../../../sim/world/node-ids.ts';
+import { createWording } from '../../run/create-wording.ts';
+
+/**
+ * Describes the fault that a trace event refers to. Events carry few details, so this looks up the act (the
+ * scheduled scenario step) that injected the fault.
+ * @returns undefined if the event restores normal operation, or if no description is available
+ */
+export function describeFault(
+  event: TraceEvent,
+  scenario: Scenario,
+  wording = createWording(scenario),
+): string | undefined {
+  if (event.kind === 'fault-installed' || event.kind === 'fault-removed')
+    return describeLinkFault(event, scenario, wording);
+  return 'node' in event ? describeHostFault(event, scenario, wording) : undefined;
+}
+
+function describeHostFault(
+  event: Extract<TraceEvent, { node: unknown }>,
+  scenario: Scenario,
+  wording: Wording,
+): string | undefined {
+  const faultName = 'fault' in event ? event.fault : undefined;
+  // `sound` means that the component works normally again.
+  if (faultName === 'sound') return undefined;
+  const host = hostNumber(event.node, scenario.hosts.length);
+  // The event does not name its act, so find an act of the same tick that would record such an event.
+  for (const act of indexActs(scenario.acts).byTick.get(event.tick) ?? []) {
+    // `isolate` names hosts too, but is a link fault.
+    if (!('hosts' in act) || act.kind === 'isolate') continue;
+    const definition = getHostFault(act);
+    if (mayAffect(act.hosts, host) && hasFields(event, definition.traceEventFields?.(act)))
+      return definition.describe?.(act, wording);
+  }
+  return faultName;
+}
+
+/** Whether `event` has the same value for every property of `fields`. */
+function hasFields(event: object, fields: object | undefined): boolean {
+  const eventFields = new Map<string, unknown>(Object.entries(event));
+  return (
+    fields !== undefined && Object.entries(fields).every(([name, value]) => eventFields.get(name) === value)
+  );
+}
+
+/** Whether the selector can match the host. A selector that is resolved at run time can match any host. */
+function mayAffect(selector: HostSelector, host: number): boolean {
+  return selector.kind !== 'numbers' || selector.numbers.includes(host);
+}
+
+function describeLinkFault(
+  event: Extract<TraceEvent, { kind: 'fault-installed' | 'fault-removed' }>,
+  { acts }: Scenario,
+  wording: Wording,
+): string | undefined {
+  const act = indexActs(acts).byFaultId.get(event.fault);
+  if (act === undefined) return undefined;
+  if (act.kind === 'install-fault') return getLinkFault(act.linkFault).describe(act.linkFault, wording);
+  // The act is an `isolate`.
+  const hostText =
+    act.hosts.kind === 'numbers' ? wording.names(act.hosts.numbers) : formatSelector(act.hosts);
+  const [chosen] = act.hosts.kind === 'leader' && 'groups' in event ? (event.groups ?? []) : [];
+  const who = chosen === undefined ? hostText : wording.names(chosen);
+  const others = act.peersOnly ? 'its peers' : 'all others';
+  return act.oneWay ? `links cut one way, from ${who} to ${others}` : `${who} cut off from ${others}`;
+}
+
+type LinkAct = Extract<Act, { readonly kind: 'install-fault' | 'isolate' }>;
+
+interface ActIndex {
+  readonly byTick: ReadonlyMap<number, readonly Act[]>;
+  /** The first act with each link fault ID. */
+  readonly byFaultId: ReadonlyMap<number, LinkAct>;
+}
+
+/** Cached per list of acts, because there can be thousands of acts and every event needs a lookup. */
+const indexCache = new WeakMap<readonly Act[], ActIndex>();
+
+function indexActs(acts: readonly Act[]): ActIndex {
+  const cachedIndex = indexCache.get(acts);
+  if (cachedIndex !== undefined) return cachedIndex;
+  const byTick = new Map<number, Act[]>();
+  const byFaultId = new Map<number, LinkAct>();
+  for (const act of acts) {
+    addToList(byTick, act.at, act);
+    const isLinkAct = act.kind === 'install-fault' || act.kind === 'isolate';
+    if (isLinkAct && !byFaultId.has(act.fault)) byFaultId.set(act.fault, act);
+  }
+  const index = { byTick, byFaultId };
+  indexCache.set(acts, index);
+  return index;
+}

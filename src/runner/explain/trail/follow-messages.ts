@@ -1,0 +1,67 @@
+/** Finds the messages between hosts that hold a value. */
+import { must } from '../../../base/lib/assert.ts';
+import type { PacketMessage } from '../../../sim/kernel/kernel.ts';
+import type { Packet } from '../../../sim/kernel/segment.ts';
+import { hostNumber } from '../../../sim/world/node-ids.ts';
+import type { Sighting, WatchedRun } from './sighting.ts';
+import { PieceSearch } from './value-search.ts';
+
+type Sending = Extract<Sighting, { readonly kind: 'sent' }>;
+
+export function followMessages(run: WatchedRun, pattern: RegExp): readonly Sighting[] {
+  return [...followStreams(run, pattern), ...followDatagrams(run, pattern)].filter(
+    ({ host, to }) => host !== to,
+  );
+}
+
+/** One direction of a connection. */
+interface Stream {
+  readonly to: number;
+  readonly search: PieceSearch;
+  readCount: number;
+  /** The messages that are under way, each with the position at which its value ends. */
+  readonly unread: { readonly end: number; readonly index: number }[];
+}
+
+/** A value counts as received when the process reads it, and not when its packet arrives. */
+function followStreams({ sockets = [] }: WatchedRun, pattern: RegExp): readonly Sending[] {
+  const sendings: Sending[] = [];
+  const connections = new Map<string, Readonly<Record<'client' | 'server', Stream>>>();
+  const open = (to: number): Stream => ({ to, search: new PieceSearch(pattern), readCount: 0, unread: [] });
+  for (const event of sockets) {
+    const { tick, eventIndex, host } = event;
+    if (event.kind === 'connect')
+      connections.set(event.connection, { client: open(event.server), server: open(host) });
+    else if (event.kind === 'write') {
+      const stream = connections.get(event.connection)?.[event.side];
+      const match = stream?.search.add(event.bytes);
+      if (stream === undefined || match === undefined) continue;
+      stream.unread.push({ end: match.end, index: sendings.length });
+      sendings.push({ kind: 'sent', tick, eventIndex, host, to: stream.to });
+    } else if (event.kind === 'read') {
+      const stream = connections.get(event.connection)?.[event.side === 'client' ? 'server' : 'client'];
+      if (stream === undefined) continue;
+      stream.readCount += event.byteCount;
+      const count = stream.unread.filter(({ end }) => end <= stream.readCount).length;
+      for (const { index } of stream.unread.splice(0, count))
+        sendings[index] = { ...must(sendings[index], 'a message'), received: { tick, eventIndex } };
+    }
+  }
+  return sendings;
+}
+
+function followDatagrams({ events, scenario }: WatchedRun, pattern: RegExp): readonly Sending[] {
+  const sendings = new Map<Packet, Sending>();
+  const toHost = (node: number): number => hostNumber(node, scenario.hosts.length);
+  for (const [eventIndex, event] of events.entries()) {
+    if (event.kind !== 'sent' && event.kind !== 'received') continue;
+    const { packet } = event.message as PacketMessage;
+    if (packet.kind !== 'datagram' || (packet.data ?? '').search(pattern) < 0) continue;
+    const place = { tick: event.tick, eventIndex };
+    const sending = sendings.get(packet);
+    if (event.kind === 'sent')
+      sendings.set(packet, { kind: 'sent', ...place, host: toHost(event.node), to: toHost(event.to) });
+    else if (sending !== undefined) sendings.set(packet, { received: place, ...sending });
+  }
+  return [...sendings.values()];
+}

@@ -1,0 +1,46 @@
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { DiskEvent } from '../../../sim/trace/disk-event.ts';
+import type { TraceEvent } from '../../../sim/trace/event.ts';
+import type { SocketEvent } from '../../../sim/trace/socket-event.ts';
+
+/** A place in a run: its tick, and the last event of the trace before it. */
+export interface Place {
+  readonly tick: number;
+  readonly eventIndex: number;
+}
+
+export type PlacedDiskEvent = DiskEvent & Place;
+
+/** One thing that was seen to happen to a value. What was not seen may have happened nonetheless. */
+export type Sighting = Place & {
+  readonly host: number;
+} /** `received` is absent if the other process has never read this message. */ & (
+    | { readonly kind: 'sent'; readonly to: number; readonly received?: Place }
+    /** `copy` is the same for the sightings in one file of a host, even if the file is renamed. */
+    | { readonly kind: FileFate; readonly path: string; readonly copy: number }
+  );
+
+/** `synced`: a sync has completed. `stored`: the kernel has written it back by itself. `dropped`: in a power failure. */
+export type FileFate =
+  | 'written'
+  | 'sync-began'
+  | 'synced'
+  | 'stored'
+  | 'renamed'
+  | 'dropped'
+  | 'truncated'
+  | 'replaced'
+  | 'deleted';
+
+/** A run, with all that its services did with sockets and files. */
+export interface WatchedRun {
+  readonly scenario: Scenario;
+  readonly events: readonly TraceEvent[];
+  readonly sockets?: readonly (SocketEvent & Place)[] | undefined;
+  readonly disks?: readonly PlacedDiskEvent[] | undefined;
+}
+
+/** Whether the value is gone from a file. */
+export function isRemoval({ kind }: Sighting): boolean {
+  return kind === 'dropped' || kind === 'truncated' || kind === 'replaced' || kind === 'deleted';
+}

@@ -1,0 +1,65 @@
+/** Chooses the write that a failure is about, and follows its value. */
+import { writtenValue } from '../../../base/model/operation.ts';
+import { getReadValue } from '../../../check/trace/trace-index.ts';
+import type { TraceWitness } from '../../../check/trace/witness.ts';
+import type { RareEvent } from '../../../sim/trace/event.ts';
+import { followFiles } from './follow-files.ts';
+import { followMessages } from './follow-messages.ts';
+import type { Sighting, WatchedRun } from './sighting.ts';
+import { createPattern } from './value-search.ts';
+
+/** An operation that helps to prove a failure. */
+export interface WitnessOperation {
+  readonly call: Extract<RareEvent, { readonly kind: 'requested' }>;
+  readonly reply: Extract<RareEvent, { readonly kind: 'replied' }> | undefined;
+}
+
+export interface Trail {
+  readonly write: WitnessOperation;
+  /** Up to the end of the witness, in order. */
+  readonly sightings: readonly Sighting[];
+}
+
+/** Returns undefined if the value is too common to be told from other bytes. */
+export function followValue(run: WatchedRun, value: string): readonly Sighting[] | undefined {
+  const pattern = createPattern(value);
+  return (
+    pattern &&
+    [...followMessages(run, pattern), ...followFiles(run, pattern)].sort(
+      (a, b) => a.eventIndex - b.eventIndex,
+    )
+  );
+}
+
+/** Follows the last write of the witness that its last read has missed. */
+export function findTrail(run: WatchedRun, { events }: TraceWitness): Trail | undefined {
+  const operations = listOperations(events);
+  const found = operations.findLast(({ call }) => call.operation.kind === 'read')?.reply?.outcome;
+  const writes = operations.filter(({ call }) => writtenValue(call.operation) !== null);
+  const write =
+    writes.findLast(({ call }) => writtenValue(call.operation) !== (found && getReadValue(found))) ??
+    writes.at(-1);
+  const sightings = write && followValue(run, writtenValue(write.call.operation) ?? '');
+  if (write === undefined || sightings === undefined) return undefined;
+  const lastTick = events.at(-1)?.tick ?? 0;
+  return { write, sightings: sightings.filter(({ tick }) => tick >= write.call.tick && tick <= lastTick) };
+}
+
+export function listOperations(events: readonly RareEvent[]): readonly WitnessOperation[] {
+  const replies = events.filter((event) => event.kind === 'replied');
+  return events
+    .filter((event) => event.kind === 'requested')
+    .map((call) => ({ call, reply: replies.find(({ request }) => request === call.request) }));
+}
+
+/** Returns the hosts on which the value had been seen by that event. */
+export function listHolders({ sightings }: Trail, eventIndex: number): ReadonlySet<number> {
+  return new Set(
+    sightings.flatMap((sighting) => [
+      ...(sighting.eventIndex <= eventIndex ? [sighting.host] : []),
+      ...(sighting.kind === 'sent' && (sighting.received?.eventIndex ?? Infinity) <= eventIndex
+        ? [sighting.to]
+        : []),
+    ]),
+  );
+}

@@ -1,0 +1,168 @@
+/** Writes `report.html`: a self-contained page with a run's verdicts, its explanation, and the player. */
+
+import { join } from 'node:path';
+import { deflateRawSync } from 'node:zlib';
+import { formatCount } from '../../../base/lib/words.ts';
+import { version } from '../../../base/os/home.ts';
+import { writeFile } from '../../../base/os/make-folder.ts';
+import type { PointsRow } from '../../../check/points-table.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { type FailureOdds, findSteepestRise } from '../../explain/futures.ts';
+import { chooseRowToExplain, type Recording, recordRun } from '../../explain/recording.ts';
+import { explainFailure, type Story } from '../../explain/story.ts';
+import type { RunTraffic } from '../../explain/traffic/run-traffic.ts';
+import { formatScenario } from '../../open/parse/format-scenario.ts';
+import { formatRunCommand } from '../../open/run-command.ts';
+import { formatPathFromRun } from '../../open/saved-run.ts';
+import type { Testcase } from '../../open/testcase.ts';
+import { withoutIdleRows } from '../../run/idle-rows.ts';
+import type { JudgedRow } from '../../run/judge.ts';
+import { runsServices } from '../../run/scenario-kind.ts';
+import { getScenarioVerdict, VERDICT_NAMES } from '../../run/verdict.ts';
+import { formatPage, type ReportContent, type ReportFrame, type ReportRow } from '../html/page.ts';
+import { formatServicesPage } from '../html/services-page.ts';
+import { describeFindings, describeRecording } from '../recording/describe-recording.ts';
+import { formatRecordedRun, type RecordedRun } from '../recording/recorded-run.ts';
+import { simulateStoredRecords } from '../recording/stored-records.ts';
+import { formatTotal } from '../terminal/points.ts';
+import { describeServicesRun, recordServices } from './describe-services-run.ts';
+import { pageParts } from './page-parts.ts';
+
+export interface RunReport {
+  readonly testcase: Pick<Testcase, 'name' | 'file' | 'loss'>;
+  /** The file from which the paths in the recording's scenario count, if it is not the testcase's. */
+  readonly scenarioFile?: string;
+  /** The command that reproduces the run. */
+  readonly command: string;
+  /** The command that opens the run in the player, or '' if it cannot be simulated. */
+  readonly playCommand: string;
+  readonly recording: Recording;
+  /** True if the run used real processes, so that re-simulating it would not reproduce its state. */
+  readonly isReal?: boolean;
+  /** The events that led to the failure, if the caller has already worked them out. */
+  readonly story?: Story | undefined;
+  /** The same for services. Its `failure`, `clash` and `focus` are what the page opens at. */
+  readonly traffic?: RunTraffic | undefined;
+  readonly estimate?: OddsEstimate | undefined;
+}
+
+/** How likely a failure was from each sampled tick on, as estimated by `explain`. */
+export interface OddsEstimate {
+  readonly odds: readonly FailureOdds[];
+  readonly remark: string | undefined;
+}
+
+export const REPORT_FILE = 'report.html';
+/** Runs with more events get no player, since a browser would take seconds to open the page. */
+const MAX_EVENTS = 2_000_000;
+/** The same for the requests and statements of services. */
+const MAX_EXCHANGES = 200_000;
+/**
+ * Budget for tracking stored records, in keys × hosts × ticks; a few seconds of work. Above it, only the keys
+ * involved in failures are tracked.
+ */
+const MAX_LOOKUPS = 50_000_000;
+const MAX_FAILED_KEYS = 10;
+
+/** Writes `report.html` to `folder`, and returns its path. */
+export function writeReport(folder: string, report: RunReport): string {
+  const path = join(folder, REPORT_FILE);
+  const page = runsServices(report.recording.scenario)
+    ? formatServicesReport(report, folder)
+    : formatPage(createContent(report, folder), pageParts());
+  writeFile(path, page, 'choose another folder with --report DIR');
+  return path;
+}
+
+/** @param runJson what the page's script shows; undefined if the run is too long for that */
+function createFrame(report: RunReport, folder: string, runJson: string | undefined): ReportFrame {
+  const { testcase, command, playCommand, recording, estimate } = report;
+  return {
+    testcase: testcase.name,
+    file: formatPathFromRun(testcase.file, folder),
+    seed: recording.scenario.seed,
+    loss: testcase.loss,
+    version,
+    digest: recording.digest,
+    odds: estimate && { ...estimate, rise: findSteepestRise(estimate.odds) },
+    command,
+    playCommand,
+    encodedRun: runJson === undefined ? '' : deflateRawSync(runJson).toString('base64'),
+  };
+}
+
+function formatServicesReport(report: RunReport, folder: string): string {
+  const { recording, testcase, scenarioFile = testcase.file, story, traffic } = report;
+  const run = describeServicesRun(recording, scenarioFile, { checker: story?.checker, traffic });
+  const runJson = run.traffic.exchanges.length <= MAX_EXCHANGES ? JSON.stringify(run) : undefined;
+  return formatServicesPage(run, createFrame(report, folder, runJson), pageParts());
+}
+
+function createContent(report: RunReport, folder: string): ReportContent {
+  const { recording, isReal = false, story } = report;
+  const { scenario, events, judged, points } = recording;
+  const hasPlayer = events.length <= MAX_EVENTS;
+  const playerRun = hasPlayer ? toPlayerRun(recording, isReal) : undefined;
+  const { findings: summary, stories } = playerRun ?? describeFindings(recording);
+  const [firstFailure] = summary.findings;
+  // `survival` sums up what a run without failures has withstood.
+  const headline = firstFailure
+    ? [firstFailure.what, firstFailure.why].filter(Boolean).join(': ')
+    : summary.survival;
+  return {
+    ...createFrame(report, folder, playerRun && formatRecordedRun(playerRun)),
+    title: scenario.title,
+    purpose: scenario.why,
+    source: scenario.source,
+    verdict: getScenarioVerdict(judged, points),
+    points: points === undefined ? '' : formatTotal(points),
+    rows: [...(points?.rows ?? []).map(createPointsRow), ...withoutIdleRows(judged.rows).map(createClaimRow)],
+    remarks: scenario.remarks,
+    headline,
+    story: story ?? stories[0],
+  };
+}
+
+/**
+ * Converts a recording for the player. For the built-in store, also adds each node's records over time, which
+ * takes another simulation because events do not include them.
+ */
+function toPlayerRun(recording: Recording, isReal: boolean): RecordedRun {
+  const { scenario } = recording;
+  const scenarioText = isReal ? '' : formatScenario(scenario);
+  const run = describeRecording(recording, scenarioText);
+  if (isReal || scenario.protocol !== undefined) return run;
+  const { keys } = run.playback;
+  const isAffordable = keys.length * scenario.hosts.length * scenario.endTick <= MAX_LOOKUPS;
+  const failedKeys = run.findings.findings.flatMap(({ key }) => key ?? []).slice(0, MAX_FAILED_KEYS);
+  return { ...run, stored: simulateStoredRecords(scenario, isAffordable ? keys : [...new Set(failedKeys)]) };
+}
+
+function createPointsRow({ claim, points, earned, gradable, seen }: PointsRow): ReportRow {
+  const met = gradable && earned === points;
+  const gradedVerdict = met ? 'holds' : 'broken';
+  const verdict = gradable ? gradedVerdict : 'undecided';
+  const resultText = gradable ? formatCount(earned, 'point') : VERDICT_NAMES[verdict];
+  return { claim, wanted: formatCount(points, 'point'), found: resultText, verdict, met, seen, why: '' };
+}
+
+function createClaimRow({ checker, wanted, verdict, met, seen, witness }: JudgedRow): ReportRow {
+  const expected = wanted === 'holds' || wanted === 'broken' ? VERDICT_NAMES[wanted] : wanted;
+  const why = witness?.why ?? '';
+  return { claim: checker, wanted: expected, found: VERDICT_NAMES[verdict], verdict, met, seen, why };
+}
+
+/** Reruns a testcase, writes `report.html` to the run's output folder, and returns its path. */
+export function runAndWriteReport(
+  testcase: RunReport['testcase'],
+  scenario: Scenario,
+  folder: string,
+  command: string,
+): string {
+  const common = { testcase, command, playCommand: formatRunCommand(testcase, scenario.seed, 'play') };
+  if (runsServices(scenario)) return writeReport(folder, { ...common, ...recordServices(scenario) });
+  const recording = recordRun(scenario);
+  const row = chooseRowToExplain(recording.judged);
+  const story = row?.witness === undefined ? undefined : explainFailure(recording, row, row.witness);
+  return writeReport(folder, { ...common, recording, story });
+}

@@ -1,0 +1,195 @@
+import { compareText } from '../../../base/lib/order.ts';
+import { listHostNames } from '../../../sim/scenario/host-names.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { RareEvent, TraceEvent } from '../../../sim/trace/event.ts';
+import { findSignal } from '../../../sim/trace/process-note.ts';
+import { StoreTrace } from '../../../store/checks/store-trace.ts';
+import { RunGrader } from '../../../store/course/run-grader.ts';
+import { resolveSettings } from '../../../store/node/profiles.ts';
+import { assignSeats } from '../../../store/simulated/assign-seats.ts';
+import type { Recording } from '../../explain/recording.ts';
+import { FREQUENT_EVENTS } from '../../run/event-kinds.ts';
+import { Judge, type JudgedRun } from '../../run/judge.ts';
+import { simulate } from '../../run/simulate.ts';
+import { getPointsVerdict, getScenarioVerdict } from '../../run/verdict.ts';
+import { EventLogWriter } from './event-log-writer.ts';
+import { listOperations } from './list-operations.ts';
+import type { Playback, RingPlan, RunOutcome, WorldEvent } from './playback.ts';
+
+/** Longer runs do not keep their event objects, to save memory. Explaining their failures takes a rerun. */
+const MAX_KEPT_EVENTS = 1_500_000;
+/** Number of events between calls to `onProgress`. */
+const EVENTS_PER_PROGRESS_REPORT = 65_536;
+
+/** A finished run, with the data that the player displays and the data needed to explain its failures. */
+export interface PlayedRun {
+  readonly scenario: Scenario;
+  readonly playback: Playback;
+  readonly judged: JudgedRun;
+  /** All events; undefined if there are too many to keep. */
+  readonly events: readonly TraceEvent[] | undefined;
+  readonly trace: StoreTrace;
+  /** Returns the trace index of an event other than a packet or timer, or -1 if it is not from this run. */
+  getEventIndex(event: RareEvent): number;
+}
+
+/**
+ * Simulates and checks a scenario for the player.
+ * @param wasEdited whether the user edited the scenario, in which case it is not graded and expected
+ * violations are no longer required
+ * @param onProgress called periodically with the completed fraction, from 0 to 1
+ */
+export function playScenario(
+  scenario: Scenario,
+  wasEdited = false,
+  onProgress: (share: number) => void = () => {},
+): PlayedRun {
+  const judge = new Judge(wasEdited ? withoutExpectedViolations(scenario) : scenario);
+  const isGraded = scenario.grading !== undefined && !wasEdited;
+  const grader = isGraded ? new RunGrader(scenario.grading) : undefined;
+  const collector = new RunCollector();
+  let eventCount = 0;
+  const { digest } = simulate(scenario, {
+    onRareEvent: (event) => {
+      judge.add(event);
+      grader?.add(event);
+      collector.addRare(event);
+    },
+    onEvent: (event) => {
+      collector.add(event);
+      eventCount += 1;
+      if (eventCount % EVENTS_PER_PROGRESS_REPORT === 0)
+        onProgress(Math.min(1, event.tick / scenario.endTick));
+    },
+  });
+  return collector.finish({
+    scenario,
+    judged: judge.end(),
+    points: grader?.end(),
+    digest: `${digest}`,
+  });
+}
+
+/** Converts an existing recording of a simulated or real run for the player. */
+export function convertRecording({ events, ...result }: Recording): PlayedRun {
+  const collector = new RunCollector();
+  for (const event of events) {
+    if (isRare(event)) collector.addRare(event);
+    collector.add(event);
+  }
+  return collector.finish(result);
+}
+
+/** The inverse of `convertRecording`, given the events that the run may not have kept. */
+export function toRecording(
+  { scenario, judged, playback }: PlayedRun,
+  events: Recording['events'],
+): Recording {
+  const { points, digest } = playback.outcome;
+  return { scenario, events, judged, points, digest };
+}
+
+/** Builds a `PlayedRun` from a stream of events. */
+class RunCollector {
+  readonly #trace = new StoreTrace();
+  readonly #indexByRareEvent = new Map<RareEvent, number>();
+  readonly #log = new EventLogWriter();
+  readonly #worldEvents: WorldEvent[] = [];
+  readonly #keys = new Set<string>();
+  readonly #events: TraceEvent[] = [];
+  #messageCount = 0;
+
+  /** Must be called before `add` for each rare event: all but the high-volume ones, such as packets. */
+  addRare(event: RareEvent): void {
+    this.#trace.add(event);
+    this.#indexByRareEvent.set(event, this.#log.length);
+    if (isWorldEvent(event)) this.#worldEvents.push({ at: this.#log.length, event });
+    if (event.kind === 'requested') this.#keys.add(event.operation.key);
+  }
+
+  add(event: TraceEvent): void {
+    this.#log.add(event);
+    if (event.kind === 'sent') this.#messageCount += 1;
+    // Keep one event more than the limit, so that `finish` can tell that it was exceeded.
+    if (this.#events.length <= MAX_KEPT_EVENTS) this.#events.push(event);
+  }
+
+  finish({ scenario, judged, points, digest }: Omit<Recording, 'events'>): PlayedRun {
+    // A classic testcase is judged by its points alone, so it shows no checker rows.
+    const isClassic = points !== undefined && scenario.expectations.length === 0;
+    const { title, why, source, seed, endTick, remarks, hosts } = scenario;
+    const getEventIndex = (event: RareEvent): number => this.#indexByRareEvent.get(event) ?? -1;
+    const outcome: RunOutcome = {
+      title,
+      why,
+      source,
+      seed,
+      endTick,
+      remarks,
+      messages: this.#messageCount,
+      points,
+      verdict: isClassic ? getPointsVerdict(points) : getScenarioVerdict(judged, points),
+      digest,
+      events: this.#log.length,
+      hosts: hosts.length,
+      rows: isClassic ? [] : judged.rows.map(({ witness, ...row }) => ({ ...row, why: witness?.why ?? '' })),
+    };
+    const playback: Playback = {
+      outcome,
+      worldEvents: this.#worldEvents,
+      log: this.#log.finish(),
+      ring: createRingPlan(scenario),
+      keys: [...this.#keys].sort(compareText),
+      names: listHostNames(scenario),
+      operations: listOperations(this.#trace, getEventIndex),
+    };
+    const events = this.#events.length > MAX_KEPT_EVENTS ? undefined : this.#events;
+    return { scenario, playback, judged, events, trace: this.#trace, getEventIndex };
+  }
+}
+
+/** Whether `Recorder` would pass the event to `onRareEvent`. Suspicions are as frequent as packets. */
+function isRare(event: TraceEvent): event is RareEvent {
+  if (event.kind === 'noted')
+    return event.note.kind !== 'member-suspected' && event.note.kind !== 'member-cleared';
+  return !(FREQUENT_EVENTS as readonly string[]).includes(event.kind);
+}
+
+/** Turns every `broken` expectation into `holds`, as an edited scenario may no longer show the violation. */
+export function withoutExpectedViolations(scenario: Scenario): Scenario {
+  const expectations = scenario.expectations.map((expectation) =>
+    expectation.wanted === 'broken' ? { ...expectation, wanted: 'holds' } : expectation,
+  );
+  return { ...scenario, expectations };
+}
+
+function createRingPlan(scenario: Scenario): RingPlan {
+  const { replicas, quorum, tokensPerNode, agreedRing } = resolveSettings(scenario);
+  const seats = assignSeats(scenario.hosts);
+  return { replicas, quorum, tokensPerNode, isAgreed: agreedRing, seats };
+}
+
+/** Whether the event changes how the player draws the hosts and links: a fault, a signal or a new ring. */
+function isWorldEvent(event: RareEvent): boolean {
+  switch (event.kind) {
+    case 'host-started':
+    case 'node-copied':
+    case 'host-crashed':
+    case 'host-paused':
+    case 'host-resumed':
+    case 'host-slowed':
+    case 'clock-changed':
+    case 'disk-changed':
+    case 'disk-damaged':
+    case 'fault-installed':
+    case 'fault-removed':
+    case 'healed':
+    case 'loss-changed':
+    case 'act-skipped':
+      return true;
+    case 'noted':
+      return event.note.kind === 'epoch-adopted' || findSignal(event) !== undefined;
+    default:
+      return false;
+  }
+}

@@ -1,0 +1,88 @@
+/**
+ * Sends reads and writes to a host at its rare moments. A new leader may be wrong for one round trip, which a steady load
+ * meets only if it is so heavy that it takes most of the time of a run.
+ */
+
+import { must } from '../../../../base/lib/assert.ts';
+import type { RandomStream } from '../../../../base/lib/random.ts';
+import { Dice, openStream } from '../../../../base/lib/random.ts';
+import { type Key, key as toKey } from '../../../../base/model/ids.ts';
+import type { Operation } from '../../../../base/model/operation.ts';
+import { writtenValue } from '../../../../base/model/operation.ts';
+import { createFirstWrite, drawValue } from '../../../../sim/clients/draw-operation.ts';
+import type { Act } from '../../../../sim/scenario/act.ts';
+import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../../../sim/scenario/expand/expansion.ts';
+import { listTargetHosts, type Scenario } from '../../../../sim/scenario/scenario.ts';
+import type { WorkloadPlan } from '../../../../sim/scenario/workload.ts';
+import { FIRST_PROBE_ID, isAtomicWorkload } from '../../../../sim/scenario/workload.ts';
+import type { RareEvent } from '../../../../sim/trace/event.ts';
+import { MAX_FAULTS } from './timed-fault.ts';
+
+/** A read asks for one of so many keys that were written last. A host may lag, or may have lost old data. */
+const KEY_COUNTS = [1, 1, 3, Infinity, Infinity];
+/** For a host whose every line of output is of a new kind. */
+const MAX_PROBES = 500;
+
+/** Whether additional clients may write new keys and read at any host. */
+export function allowsProbes(plan: WorkloadPlan): boolean {
+  return !isAtomicWorkload(plan) && plan.coordinator !== 'owner' && (plan.once?.numerator ?? 0) > 0;
+}
+
+export class Prober {
+  readonly acts: Act[] = [];
+  readonly #plan: WorkloadPlan;
+  readonly #targets: readonly number[];
+  readonly #stream: RandomStream;
+  readonly #dice: Dice;
+  readonly #openWrites = new Map<number, Key>();
+  readonly #writtenKeys: Key[] = [];
+
+  constructor(scenario: Scenario) {
+    const { seed, workload } = scenario;
+    this.#plan = must(workload, 'a workload');
+    this.#targets = allowsProbes(this.#plan) ? listTargetHosts(scenario) : [];
+    this.#stream = openStream(seed, 'explore/values');
+    this.#dice = new Dice(openStream(seed, 'explore/probes'));
+  }
+
+  addEvent(event: RareEvent): void {
+    if (event.kind === 'requested' && event.operation.kind !== 'read')
+      this.#openWrites.set(event.request, event.operation.key);
+    const key =
+      event.kind === 'replied' && event.outcome.kind === 'ok' && this.#openWrites.get(event.request);
+    if (key) this.#writtenKeys.push(key);
+  }
+
+  write(at: number, host: number): void {
+    const index = this.acts.length;
+    this.#send(
+      at,
+      host,
+      createFirstWrite(this.#plan, toKey(`k${index}p`), drawValue(this.#plan, this.#stream, 0, index, 0)),
+    );
+  }
+
+  read(at: number, host: number, keyCount = this.#dice.pick(KEY_COUNTS)): void {
+    const keys = this.#writtenKeys.slice(-keyCount);
+    if (keys.length > 0) this.#send(at, host, { kind: 'read', key: this.#dice.pick(keys) });
+  }
+
+  #send(at: number, host: number, operation: Operation): void {
+    const index = this.acts.length;
+    if (index >= MAX_PROBES || this.#targets.length === 0) return;
+    // A host behind a proxy is reached through that.
+    const by = this.#targets.includes(host) ? host : this.#dice.pick(this.#targets);
+    // These numbers follow those of all faults, as the acts do within a tick.
+    const number = FIRST_SWARM_ACT_NUMBER + (MAX_FAULTS + index) * NUMBERS_PER_ENTRY;
+    this.acts.push({
+      kind: 'request',
+      at,
+      number,
+      request: FIRST_PROBE_ID + index,
+      operation,
+      expected: writtenValue(operation),
+      by,
+      viaWorkload: true,
+    });
+  }
+}

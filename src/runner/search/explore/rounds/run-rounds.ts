@@ -1,0 +1,56 @@
+/** One run of a search on a scenario with rounds. */
+
+import type { Act } from '../../../../sim/scenario/act.ts';
+import type { Scenario } from '../../../../sim/scenario/scenario.ts';
+import type { RareEvent } from '../../../../sim/trace/event.ts';
+import { CustomProtocolError } from '../../../../systems/sandbox/custom-protocol-error.ts';
+import { Judge, type JudgedRow } from '../../../run/judge.ts';
+import { simulate } from '../../../run/simulate.ts';
+import { createSurvey, describeError, summarize, type Trial, type TrialResult, withTrial } from '../trial.ts';
+import { Nemesis } from './nemesis.ts';
+
+export function runRounds(base: Scenario, trial: Trial): TrialResult {
+  const scenario = withTrial(base, trial);
+  const nemesis = trial.rounds?.kind === 'aimed' ? new Nemesis(scenario, trial.rounds.tactics) : undefined;
+  const result = runAndSummarize(scenario, trial, nemesis);
+  if (nemesis === undefined) return result;
+  const { faults, prober, moments } = nemesis;
+  const played: Trial = { ...trial, rounds: { kind: 'played', faults, probes: prober.acts } };
+  return { ...result, played, moments: [...moments.values()] };
+}
+
+function runAndSummarize(scenario: Scenario, trial: Trial, nemesis: Nemesis | undefined): TrialResult {
+  const judge = new Judge(scenario);
+  const events: RareEvent[] = [];
+  const onRareEvent = (event: RareEvent): void => {
+    events.push(event);
+    judge.add(event);
+    nemesis?.addEvent(event);
+  };
+  const summarizeRows = (rows: readonly JudgedRow[]): TrialResult => ({
+    ...summarize(scenario, trial, createSurvey(), events, rows),
+    features: [],
+    doubts: listDoubts(rows, trial),
+  });
+  try {
+    const improvise = (tick: number): readonly Act[] => nemesis?.improvise(tick) ?? [];
+    simulate(scenario, { onRareEvent, sockets: nemesis?.watch }, { omitsPacketText: true, improvise });
+  } catch (error) {
+    if (!(error instanceof CustomProtocolError)) throw error;
+    return { ...summarizeRows([]), failures: [describeError(error, scenario)] };
+  }
+  return { ...summarizeRows(judge.end().rows), tested: judge.measureCoverage() };
+}
+
+function listDoubts(rows: readonly JudgedRow[], { rounds }: Trial): readonly string[] {
+  // Dense faults may leave the load without a success. That is no doubt if the cluster serves again afterwards.
+  const excusesLoad =
+    rounds?.kind === 'aimed' &&
+    rows.some(({ checker, verdict }) => checker === 'recovery' && verdict === 'holds');
+  return rows
+    .filter(
+      ({ verdict, vacuous, checker }) =>
+        verdict === 'undecided' && !vacuous && !(excusesLoad && checker === 'workload'),
+    )
+    .map(({ checker, seen }) => `${checker}: ${seen}`);
+}

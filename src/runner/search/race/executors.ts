@@ -1,0 +1,26 @@
+/** Runs the tasks of a search in this process, which may be a worker. */
+
+import { runInMacrotask } from '../../../base/os/run-in-macrotask.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Testcase } from '../../open/testcase.ts';
+import { dropSnapshots } from '../../run/snapshots.ts';
+import { type Player, SimulatedPlayer } from './play/player.ts';
+import { type RaceTask, runTask, type TaskResult } from './tasks.ts';
+
+/** Does one task at a time. */
+export interface RaceExecutor {
+  run(task: RaceTask): Promise<TaskResult>;
+  close(): void;
+}
+
+export function createLocalExecutor(testcase: Testcase, seed: number): RaceExecutor {
+  const scenario = testcase.build(seed);
+  return createExecutor(scenario, new SimulatedPlayer(scenario));
+}
+
+export function createExecutor(scenario: Scenario, player: Player): RaceExecutor {
+  return {
+    run: (task) => runInMacrotask(() => runTask(player, task)),
+    close: () => dropSnapshots(scenario),
+  };
+}

@@ -1,0 +1,46 @@
+/** Fingerprints this build of the program, so that a sweep never mixes results from different builds. */
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { INSTALL_ROOT, version } from '../../../base/os/home.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { prepareTestcase } from '../../open/load.ts';
+import { runsCommands } from '../../run/scenario-kind.ts';
+import type { Build } from './queue/sweep-registry.ts';
+import { runSeed } from './run-seed.ts';
+
+/**
+ * A short scenario that exercises most of the simulator. Two machines may share a sweep only if they get the
+ * same digest for it.
+ */
+const PROBE_TESTCASE = `
+title: a run by which two machines know each other
+cluster: { nodes: 5, tokens: 8, consistency: linearizable }
+network: { latency: { min: 1, max: 9 }, loss: 1%, duplicate: 1% }
+workload: { kind: registers, clients: 2, keys: 3, operations: 60 }
+faults:
+  - { at: 300, crash: n2 }
+  - { at: 400, partition: [[n1], [n3, n4]], until: 500 }
+  - { at: 700, restart: n2, disk: kept }
+end: 1000
+expect: { register: linearizable }
+`;
+const PROBE_SEED = 1;
+
+/** Returns what queue workers compare before they join a sweep or a search of these scenarios. */
+export function identifyBuild(scenarios: readonly Scenario[]): Build {
+  const { digest } = runSeed(prepareTestcase({ file: 'probe.yaml', text: PROBE_TESTCASE }), PROBE_SEED);
+  const node = process.versions.node;
+  return { version, program: hashProgram(), digest, node, ...identifyProcessor(scenarios) };
+}
+
+/** A seed gives the same run on every kind of processor, unless the scenario runs real programs. */
+export function identifyProcessor(scenarios: readonly Scenario[]): { readonly processor?: string } {
+  return scenarios.some(runsCommands) ? { processor: process.arch } : {};
+}
+
+/** Returns a short SHA-256 hash of the main bundle. */
+export function hashProgram(): string {
+  const bundle = join(INSTALL_ROOT, 'dist', 'orrery.cjs');
+  return createHash('sha256').update(readFileSync(bundle)).digest('hex').slice(0, 16);
+}

@@ -1,0 +1,50 @@
+/** Runs the seeds of a sweep. Real programs may not follow the seed, so some of their runs are made twice. */
+
+import { isDeepStrictEqual } from 'node:util';
+import { must } from '../../../base/lib/assert.ts';
+import { getOrAdd } from '../../../check/collections.ts';
+import { withoutSnapshots } from '../../../systems/native/snapshot/host-snapshots.ts';
+import { runsCommands } from '../../run/scenario-kind.ts';
+import type { SeedOutcome } from './batch.ts';
+import { runSeed, type SweptTestcase } from './run-seed.ts';
+import type { RunSeed } from './worker.ts';
+
+export interface SeedRunnerOptions {
+  /** Whether the first seed is repeated from the start. A snapshot would hide a set-up that does not repeat. */
+  readonly checksSetUp?: boolean;
+  /** Called between the two runs, since each of them may take as long as the timeout allows. */
+  readonly onRepeat?: () => void;
+}
+
+/**
+ * Returns the function that runs the seeds of one process. For a testcase with commands, it repeats the first seed
+ * of the sweep, and the first with each kind of failure.
+ */
+export function createSeedRunner(
+  testcases: readonly SweptTestcase[],
+  { checksSetUp = true, onRepeat }: SeedRunnerOptions = {},
+): RunSeed {
+  const failuresByTestcase = new Map<number, Set<string>>();
+  return (index, seed) => {
+    const { kind, build } = must(testcases[index], 'testcase', index);
+    let hasCommands = false;
+    const testcase: SweptTestcase = {
+      kind,
+      build: (runSeedNumber) => {
+        const scenario = build(runSeedNumber);
+        hasCommands = runsCommands(scenario);
+        return scenario;
+      },
+    };
+    const outcome = runSeed(testcase, seed);
+    // Of several testcases, the worker that checks the set-up may never get some.
+    const isFirst = (checksSetUp || testcases.length > 1) && !failuresByTestcase.has(index);
+    const known = getOrAdd(failuresByTestcase, index, () => new Set());
+    if (!hasCommands || (!isFirst && outcome.failures.every((failure) => known.has(failure)))) return outcome;
+    for (const failure of outcome.failures) known.add(failure);
+    onRepeat?.();
+    const repeat = (): SeedOutcome => runSeed(testcase, seed);
+    const second = isFirst && checksSetUp ? withoutSnapshots(repeat) : repeat();
+    return isDeepStrictEqual(second, outcome) ? outcome : { ...outcome, isUnrepeatable: true };
+  };
+}

@@ -1,0 +1,54 @@
+/** The entry point of sweeps, for the command line and the library. */
+import type { Testcase } from '../../open/testcase.ts';
+import type { Executor } from './backlog.ts';
+import { createInProcessExecutor } from './in-process-executor.ts';
+import { createSeedRunner } from './seed-runner.ts';
+import { type ShrinkPolicy, type ShrunkFailure, shrinkFailures } from './shrink-failures.ts';
+import { createLocalExecutor, type LocalWorkerOptions } from './spawn-worker.ts';
+import { type SweepOptions, type SweepSummary, sweep } from './sweep.ts';
+
+/** Where the seeds run: in worker processes of this machine, in this thread, or on other machines. */
+export type SweepTarget =
+  | ({ readonly kind: 'workers' } & LocalWorkerOptions)
+  | { readonly kind: 'in-process' }
+  | { readonly kind: 'queue'; readonly executor: Executor };
+
+export interface SweepPlan extends Omit<SweepOptions, 'testcaseCount' | 'workerCount' | 'executor'> {
+  readonly testcases: readonly Testcase[];
+  readonly target: SweepTarget;
+  /** Called when the runs have ended, before shrinking starts. If it throws, nothing is shrunk. */
+  readonly onSwept: (summary: SweepSummary) => void | Promise<void>;
+  /** If `undefined`, nothing is shrunk. */
+  readonly shrinking: ShrinkPolicy | undefined;
+}
+
+export interface SweepOutcome {
+  readonly summary: SweepSummary;
+  readonly shrunk: readonly ShrunkFailure[];
+}
+
+/** Runs every testcase under every seed, and then shrinks the failures, unless the sweep was stopped. */
+export async function sweepAndShrink(plan: SweepPlan): Promise<SweepOutcome> {
+  const { testcases, target, onSwept, shrinking, ...options } = plan;
+  const summary = await sweep({
+    ...options,
+    testcaseCount: testcases.length,
+    // With a queue, the real count is only known once workers connect.
+    workerCount: target.kind === 'workers' ? target.workers : 1,
+    executor: createExecutor(testcases, target),
+  });
+  await onSwept(summary);
+  if (shrinking === undefined || summary.ended === 'stopped') return { summary, shrunk: [] };
+  return { summary, shrunk: await shrinkFailures(testcases, summary.testcases, shrinking) };
+}
+
+function createExecutor(testcases: readonly Testcase[], target: SweepTarget): Executor {
+  switch (target.kind) {
+    case 'workers':
+      return createLocalExecutor(testcases, target);
+    case 'in-process':
+      return createInProcessExecutor(createSeedRunner(testcases));
+    case 'queue':
+      return target.executor;
+  }
+}

@@ -1,0 +1,218 @@
+import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import test, { type ExecutionContext } from 'ava';
+import { must } from '../../../../src/base/lib/assert.ts';
+import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
+import { chooseRowToExplain, recordRun } from '../../../../src/runner/explain/recording.ts';
+import { explainFailure } from '../../../../src/runner/explain/story.ts';
+import { followValue } from '../../../../src/runner/explain/trail/trail.ts';
+import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
+import { runTestcase } from '../../../../src/runner/open/run-testcase.ts';
+import { PLAIN } from '../../../../src/runner/report/terminal/paint.ts';
+import { formatWitnesses } from '../../../../src/runner/report/terminal/verdicts.ts';
+import { createWording } from '../../../../src/runner/run/create-wording.ts';
+import { findFailures } from '../../../../src/runner/run/failures.ts';
+import { runAndJudge } from '../../../../src/runner/run/judge-run.ts';
+import { shrinkFailure } from '../../../../src/runner/search/sweep/shrink-run.ts';
+import { needs, TRACER } from '../../../needs.ts';
+import { testTraced } from '../../../systems/services/run-project.ts';
+import {
+  formatCluster,
+  loadCluster,
+  POWER_FAILURE,
+  runCluster,
+} from '../../../systems/services/small-cluster.ts';
+
+const NO_SYNC = 'NO_SYNC: db1 db2 db3';
+
+function record(t: ExecutionContext, text: string, files = {}) {
+  const scenario = loadCluster(t, text, files).build(1);
+  return runInMacrotask(() => recordRun(scenario));
+}
+
+async function tell(t: ExecutionContext, text: string, files = {}) {
+  const recording = await record(t, text, files);
+  const row = must(chooseRowToExplain(recording.judged), 'a failure');
+  return explainFailure(recording, row, must(row.witness, 'a witness'))
+    .lines.map((line) => line.text)
+    .join('\n');
+}
+
+/** Returns what the store says that it has done with the values of the load, and what their trails say. */
+async function compare(t: ExecutionContext, env: string, program?: string) {
+  const recording = await record(t, formatCluster(`NO_SYNC: db3, ${env}`, '', program));
+  t.is(recording.digest, (await runInMacrotask(() => runAndJudge(recording.scenario))).digest);
+  const said = recording.events.flatMap((event) =>
+    event.kind === 'noted' && event.note.kind === 'said' && / [a-z]{14}$/.test(event.note.text)
+      ? [`${event.node} ${event.note.text}`]
+      : [],
+  );
+  const seen = [...new Set(said.map((line) => line.slice(-14)))].flatMap((value) =>
+    must(followValue(recording, value), 'a trail').flatMap((one) => {
+      if (one.kind === 'sent') return one.received && one.to <= 3 ? [`${one.to} received ${value}`] : [];
+      return one.kind === 'sync-began' ? [] : [`${one.host} ${one.kind} ${value}`];
+    }),
+  );
+  t.true(said.length > 50);
+  return { said: [...new Set(said)].sort(), seen: [...new Set(seen)].sort() };
+}
+
+for (const encoding of ['utf8', 'base64', 'hex'])
+  test(`the trail has just what a store has received, written and synced in ${encoding}`, async (t) => {
+    const { said, seen } = await compare(t, `ENCODING: ${encoding}`);
+    t.deepEqual(seen, said);
+  });
+
+testTraced('the trail has just what a real program has received, written and synced', async (t) => {
+  const { said, seen } = await compare(t, '', 'command: node store.js');
+  t.deepEqual(seen, said);
+});
+
+test('of a store that compresses, the story says only that the value was not seen', async (t) => {
+  const env = 'COMPRESS: 1, ENCODING: base64';
+  const { said, seen } = await compare(t, env);
+  t.deepEqual(
+    seen,
+    said.filter((line) => line.startsWith('1 received')),
+  );
+  const story = await tell(t, formatCluster(`${env}, ${NO_SYNC}`));
+  t.regex(story, /it was not seen in any file, and it was not seen on db2 or db3/);
+  t.regex(story, /loses \d+ bytes of data\.log/);
+  t.notRegex(story, /not sent|never|without a sync|held it/);
+});
+
+test('the story of a missing sync names the file, and the power failure that drops it', async (t) => {
+  const story = await tell(t, formatCluster(NO_SYNC));
+  t.regex(
+    story,
+    /db1 receives it from the client\ndb1 writes it to data\.log, without a sync\ndb1 acknowledges it.*\ndb2 and db3 receive it from db1.*\n/,
+  );
+  t.regex(
+    story,
+    /power fails on db1, db2 and db3 .* \d+ bytes of data\.log, which held it.*\na read of k\d+ at db1, db2 and db3 finds no value$/,
+  );
+});
+
+needs(TRACER, 'python3').test('a value is found in a mapped file', async (t) => {
+  const store = `
+import json, mmap, os, socket
+file = os.open('pages', os.O_RDWR | os.O_CREAT); os.ftruncate(file, 65536); os.fsync(file)
+pages, values, server = mmap.mmap(file, 0), {}, socket.create_server(('', 80))
+while True:
+    client, _ = server.accept()
+    request = json.loads(client.makefile().readline())
+    if 'value' in request:
+        values[request['key']] = request['value']; pages.write(request['value'].encode())
+    client.sendall(json.dumps({'value': values.get(request['key'])}).encode()); client.close()`;
+  const text = formatCluster('', POWER_FAILURE, 'command: python3 store.py').replace('hosts: 3', 'hosts: 1');
+  t.regex(await tell(t, text, { 'store.py': store }), /db1 loses 4 kB of pages, which held it/);
+});
+
+test('a stale read shows the partition that has kept the value from its host', async (t) => {
+  const rest =
+    'faults: [{ at: 0, partition: [[db3], [db1, db2]], until: 1900 }]\nexpect: { register: linearizable }';
+  const story = await tell(
+    t,
+    formatCluster('LAG: 20', rest).replace('once: 2/3', 'once: 0, keys: 1, clients: 1'),
+  );
+  t.regex(story, /^partition: db3 cut off from db1 and db2 until/m);
+  t.regex(story, /at db3 finds no value; the written value was not seen on db3$/);
+});
+
+test('a witness names the host that has replied, and none if the traffic does not tell', async (t) => {
+  const formatWitness = async (then: string) => {
+    const client = `const ask = (message) => require('./ask.js')('db1', message).then(${then});
+      exports.read = ({ key }) => ask({ key });
+      exports.put = ({ key, value }) => ask({ key, value });`;
+    const { judged, scenario } = await runCluster(t, formatCluster(NO_SYNC), { 'client.js': client });
+    return new Set(formatWitnesses(judged.rows, PLAIN, createWording(scenario)).join().match(/db\d/g));
+  };
+  t.deepEqual(await formatWitness('({ value }) => value'), new Set(['db1']));
+  t.deepEqual(
+    await formatWitness('({ value }) => new Promise((resolve) => setTimeout(resolve, 5, value))'),
+    new Set(),
+  );
+});
+
+test('the folder of a run has the log of each host, with its times, losses and restarts', async (t) => {
+  const testcase = loadCluster(t, formatCluster(NO_SYNC));
+  const folder = join(dirname(testcase.file), 'out');
+  await runInMacrotask(() => runTestcase({ testcase, scenario: testcase.build(1), folder }));
+  t.regex(
+    readFileSync(join(folder, 'db2.log'), 'utf8'),
+    /\d+ ms \| written \w+\n +10\d\d ms \* the power failure drops \d+ bytes of data\.log\n.*\n +11\d\d ms \* starts\n/,
+  );
+});
+
+async function shrinkToTexts(t: ExecutionContext, text: string, files = {}) {
+  const testcase = loadCluster(t, text, files);
+  const scenario = testcase.build(2);
+  const texts: string[] = [];
+  const shrunk = await runInMacrotask(() => {
+    const options = { runs: 10, onText: (saved: string) => texts.push(saved) };
+    return shrinkFailure(
+      { ...testcase, scenario },
+      must(findFailures(scenario)[0], 'a failure'),
+      testcase.file,
+      options,
+    );
+  });
+  t.is(texts.at(-1), shrunk.text);
+  return { ...shrunk, texts };
+}
+
+test('shrinking leaves one round in its first step, and each saved result fails without a swarm', async (t) => {
+  const text = `services: { db: { file: store.js, hosts: 3, port: 80, env: { ${NO_SYNC} } } }\nworkload: { adapter: client.js }\nswarm: { rounds: 5, failover: 300 }\nrecovery: 6000`;
+  const { texts, before, after } = await shrinkToTexts(t, text);
+  t.true(before.faults >= 6 && after.faults <= 2);
+  t.true((texts[1]?.match(/^ {2}- \{/gm)?.length ?? 9) <= 2);
+  for (const saved of texts.slice(1)) {
+    t.notRegex(saved, /swarm/);
+    t.regex((await runCluster(t, saved, {}, 2)).unmet, /^acknowledged-writes broken/);
+  }
+});
+
+test('a run that ends with its client can be written down after its heal is removed', async (t) => {
+  const text = `services: { db: { file: store.js, port: 80 } }\nclients: { user: { file: user.js } }\ntimeFrom: ready\nheal: 3000`;
+  const { scenario } = await shrinkToTexts(t, text, { 'user.js': 'process.exit(1);' });
+  t.notRegex(formatScenario(scenario), /heal/);
+});
+
+/** Tells the failure of a store that saves all of its data for each write, and never loads it. */
+function tellRewrites(t: ExecutionContext, save: string, faults: string) {
+  const store = `const fs = require('node:fs'), data = {};
+    require('node:net').createServer((socket) => socket.on('data', (line) => {
+      const { key, value } = JSON.parse(line);
+      if (value) { data[key] = value; const text = JSON.stringify(data); ${save} }
+      socket.end(JSON.stringify({ value: data[key] }));
+    })).listen(80);`;
+  return tell(
+    t,
+    formatCluster('', `network: { reads: whole }\n${faults}`)
+      .replace('hosts: 3', 'hosts: 1')
+      .replace('once: 2/3', 'once: 1, reads: 0, clients: 1'),
+    { 'store.js': store },
+  );
+}
+
+test('a file that is written anew with the value has not lost it', async (t) => {
+  const story = await tellRewrites(t, "fs.writeFileSync('all', text, { flush: true });", POWER_FAILURE);
+  t.regex(
+    story,
+    /completes a sync of all\n.*acknowledges.*\npower fails.*no written data\ndb1 truncates all, which held it\n/,
+  );
+});
+
+test('a rename that is not synced is named as the loss', async (t) => {
+  const save = "fs.writeFileSync('next', text, { flush: true }); fs.renameSync('next', 'all');";
+  const story = await tellRewrites(t, save, 'faults: [{ at: 100, crash: all, unsynced: lost, until: 150 }]');
+  t.regex(
+    story,
+    /db1 renames that file to all\n.*\npower fails.* loses the unsynced rename to all, which held it\na read/,
+  );
+});
+
+test('a host that does not start again is quoted from its error on, although a long stack trace follows', async (t) => {
+  const story = await tell(t, formatCluster('PANICS: 1', 'faults: [{ at: 500, kill: db3, until: 600 }]'));
+  t.regex(story, /db3 prints: panic: EOF\ndb3 prints: +errors\.go:114\n/);
+});

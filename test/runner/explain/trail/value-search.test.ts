@@ -1,0 +1,27 @@
+import test from 'ava';
+import { must } from '../../../../src/base/lib/assert.ts';
+import { createPattern, PieceSearch } from '../../../../src/runner/explain/trail/value-search.ts';
+
+const VALUE = 'qzwoxnecrvtbyo';
+const search = (value: string) => new PieceSearch(must(createPattern(value), 'a pattern'));
+
+test('a value is found once in each encoding, at each alignment, wherever its bytes are split', (t) => {
+  for (const encoding of ['latin1', 'hex', 'base64', 'base64url'] as const)
+    for (const prefix of ['', 'A', 'AB']) {
+      const text = Buffer.from(`${prefix}${VALUE}!!`).toString(encoding);
+      for (let cut = 0; cut <= text.length; cut += 1) {
+        const pieces = search(VALUE);
+        t.is([text.slice(0, cut), text.slice(cut), 'more'].filter((piece) => pieces.add(piece)).length, 1);
+      }
+    }
+});
+
+test('two halves that are apart in a file are no value', (t) => {
+  const pieces = search(VALUE);
+  t.is(pieces.add(VALUE.slice(0, 7), 0) ?? pieces.add(VALUE.slice(7), 100), undefined);
+});
+
+test('a numbered value is not found in a longer one, and a common value is not followed', (t) => {
+  t.deepEqual(search('c1.5').add('c1.52 c1.5.1 c1x5 "c1.5"'), { start: 19, end: 23 });
+  t.is(createPattern('17'), undefined);
+});
