@@ -5,9 +5,9 @@ import { formatLeadUp } from '../runner/report/lead-up.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
 import { parseFingerprint } from '../runner/run/fingerprint.ts';
 import { simulate } from '../runner/run/simulate.ts';
+import { STUCK_WORKER } from '../runner/search/pool/worker-pool.ts';
 import type { ShrinkPolicy, ShrunkFailure } from '../runner/search/sweep/shrink-failures.ts';
 import type { FailureGroup, TestcaseSummary } from '../runner/search/sweep/summary.ts';
-import { STUCK_WORKER } from '../runner/search/sweep/worker-pool.ts';
 import { readYaml } from '../sim/scenario/file/yaml-text.ts';
 import { isGoal } from '../sim/scenario/goal.ts';
 import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
@@ -34,9 +34,7 @@ export function createShrinkPolicy(
     pathFor: () => join(folder, DEFAULT_FILE_NAME),
     writesFiles: false,
     timeBudgetMs: isInProcess ? IN_PROCESS_SHRINK_TIMEOUT_MS : SHRINK_TIMEOUT_MS,
-    workers: isInProcess
-      ? undefined
-      : { count: MAX_FAILURES_SHOWN, timeoutMs: 2 * SHRINK_TIMEOUT_MS, stderr: 'ignore', signal },
+    workers: isInProcess ? undefined : { size: MAX_FAILURES_SHOWN, stderr: 'ignore', signal },
   };
 }
 

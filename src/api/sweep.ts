@@ -74,7 +74,7 @@ export async function sweepScenario(source: ScenarioSource, options: SweepOption
     timeLimitMs,
     target:
       inProcessProtocol === undefined
-        ? { kind: 'workers', workers, runTimeoutMs: timeout, stderr: 'ignore' }
+        ? { kind: 'workers', size: workers, timeoutMs: timeout, stderr: 'ignore' }
         : { kind: 'in-process' },
     signal: signal ?? new AbortController().signal,
     // The library's sweeps cannot be resumed, so they keep no journal.

@@ -2,8 +2,11 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { run, sweep } from '../../src/api/index.ts';
+import { openScenario } from '../../src/api/open.ts';
+import { createShrinkPolicy } from '../../src/api/sweep-failures.ts';
 import { must } from '../../src/base/lib/assert.ts';
-import { shrinkInWorker } from '../../src/runner/search/sweep/shrink-in-worker.ts';
+import { shrinkFailures } from '../../src/runner/search/sweep/shrink-failures.ts';
+import { TestcaseTally } from '../../src/runner/search/sweep/summary.ts';
 import { temporaryFolder } from '../cli/application.ts';
 import { hermits } from './hermits.ts';
 import { sweepErrorOf } from './sweep-error-of.ts';
@@ -75,15 +78,20 @@ test('an abort signal ends a sweep, which rejects with the reason', async (t) =>
 });
 
 test('an abort signal ends shrinking', async (t) => {
-  const failing = { ...hermits, protocol: undefined, expect: { register: 'broken' } };
-  const source = { file: 'failing.json', text: JSON.stringify(failing) };
-  const plan = { seed: 1, checker: 'register', outputPath: 'min.json', maxRuns: 1_000, timeBudgetMs: 60_000 };
+  const folder = temporaryFolder(t);
+  writeFileSync(join(folder, 'broken.js'), 'export default () => { throw new Error("no"); };');
+  const opened = openScenario({ title: 'Throws', protocol: 'broken.js', end: 9 }, folder);
+  const summary = {
+    ...new TestcaseTally().summary(),
+    groups: [{ kind: 'broken', failure: 'protocol: no', count: 1, seeds: [1] } as const],
+  };
   const stopper = new AbortController();
-  const shrinking = shrinkInWorker({ ...plan, kind: 'shrink', testcase: source, name: 'failing' }, 60_000, {
-    signal: stopper.signal,
-  });
+  const [whole, stopped] = [undefined, stopper.signal].map((signal) =>
+    shrinkFailures([opened.testcase], [summary], createShrinkPolicy(opened, signal)),
+  );
   stopper.abort();
-  t.is(await shrinking, undefined);
+  t.like(await stopped, [{ text: undefined }]);
+  t.regex((await whole)?.[0]?.text ?? '', /Violation/);
 });
 
 test('a run that never ends is a failure of its seed', async (t) => {

@@ -3,7 +3,6 @@ import { badInput } from '../../base/os/user-error.ts';
 import { createSearchServer } from '../../runner/drive/queue/serve-search.ts';
 import { identifyBuild } from '../../runner/search/sweep/build.ts';
 import { OtherBuildError, runQueueWorker } from '../../runner/search/sweep/queue/queue-worker.ts';
-import { spawnWorker } from '../../runner/search/sweep/spawn-worker.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
 import { err } from '../output.ts';
 import { connectToRedis } from './redis.ts';
@@ -31,7 +30,6 @@ export async function runWorkerCommand({ queueUrl, workers, leaseMs }: WorkerFla
     const options = { build, processes: workers, leaseMs, stop: abortController.signal };
     await runQueueWorker(broker, {
       ...options,
-      spawn: () => spawnWorker(),
       onIdle: createSearchServer(broker, options, (text) => err.line(sanitize(text))),
       onSweep: ({ name, id }) => err.line(`sweep ${name} (${id})`),
     });

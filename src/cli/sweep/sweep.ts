@@ -142,7 +142,7 @@ async function runSweep(
       resumedJournal: previous,
       target:
         broker === undefined
-          ? { kind: 'workers', workers: flags.workers, runTimeoutMs: flags.runTimeoutMs }
+          ? { kind: 'workers', size: flags.workers, timeoutMs: flags.runTimeoutMs }
           : { kind: 'queue', executor: startQueueExecutor(flags, prepared, broker) },
       signal: terminal.settings.signal,
       onProgress: (state) => reporter.addProgress(state),
@@ -174,7 +174,7 @@ function createShrinkPolicy(folder: string, { workers, runTimeoutMs }: SweepFlag
       join(folder, 'shrunk', `${name.replaceAll('/', '-')}-${seed}-${checker}.yaml`),
     writesFiles: true,
     timeBudgetMs: runTimeoutMs,
-    workers: { count: workers, timeoutMs: runTimeoutMs },
+    workers: { size: workers },
   };
 }
 

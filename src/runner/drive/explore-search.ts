@@ -60,9 +60,7 @@ export async function searchFaults(
       signal,
       accepted,
       runners: workers.map(
-        ({ run }) =>
-          async (trial) =>
-            must((await run({ trial })).result, 'a result'),
+        (worker) => async (trial) => must((await worker.run({ trial })).result, 'a result'),
       ),
       isOutOfBudget: (runCount) => runCount >= search.maxRuns || budget.isSpent,
       patience: RANDOM_PATIENCE,
@@ -88,16 +86,15 @@ export async function searchFaults(
     );
     await runInOrder(shrinkable, {
       workers: workers.map(
-        ({ run }) =>
-          (finding: ExploreFinding) =>
-            run({
-              trial: finding.trial,
-              shrink: { checker: finding.checker, outputPath: getPath(finding), ...SHRINK_LIMITS },
-            }),
+        (worker) => (finding: ExploreFinding) =>
+          worker.run({
+            trial: finding.trial,
+            shrink: { checker: finding.checker, outputPath: getPath(finding), ...SHRINK_LIMITS },
+          }),
       ),
       signal,
       shouldStop: () => false,
-      onResult: (finding, { shrunk }) => shrunk && writeFile(getPath(finding), shrunk.text, OUT_ADVICE),
+      onResult: (finding, { shrunk }) => shrunk && writeFile(getPath(finding), shrunk, OUT_ADVICE),
     });
     return { exploration, report };
   } finally {

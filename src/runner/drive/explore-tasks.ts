@@ -5,19 +5,18 @@ import type { Testcase } from '../open/testcase.ts';
 import { dropSnapshots } from '../run/snapshots.ts';
 import { runRounds } from '../search/explore/rounds/run-rounds.ts';
 import { runTrial, type Trial, type TrialResult, withTrial } from '../search/explore/trial.ts';
-import { type ShrinkPlan, type ShrinkResult, shrinkSeed } from '../search/sweep/shrink-in-worker.ts';
+import type { Executor } from '../search/pool/serve-tasks.ts';
+import { type ShrinkPlan, shrinkSeed } from '../search/sweep/shrink-seed.ts';
 
 interface ExploreTask {
   readonly trial: Trial;
   readonly shrink?: Omit<ShrinkPlan, 'seed'>;
 }
 
-export interface ExploreExecutor {
-  run(
-    task: ExploreTask,
-  ): Promise<{ readonly result?: TrialResult; readonly shrunk?: ShrinkResult | undefined }>;
-  close(): void;
-}
+type ExploreExecutor = Executor<
+  ExploreTask,
+  { readonly result?: TrialResult; readonly shrunk?: string | undefined }
+>;
 
 export function createExploreExecutor(testcase: Testcase, seed: number): ExploreExecutor {
   return {

@@ -1,8 +1,4 @@
-/** Does one task at a time. Tasks and results are plain data. */
-export interface Executor {
-  run(task: unknown): Promise<unknown>;
-  close(): void;
-}
+import type { Executor } from '../search/pool/serve-tasks.ts';
 
 /** What `sweep`, `explore` and `race` are all given. */
 export interface SearchSettings {

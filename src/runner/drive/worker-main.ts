@@ -5,46 +5,40 @@ import { Worker } from 'node:worker_threads';
 import { EXIT } from '../../base/os/exit-status.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { redirectNotes, withoutSnapshots } from '../../systems/native/snapshot/host-snapshots.ts';
-import { prepareTestcase } from '../open/load.ts';
+import { withoutSnapshots } from '../../systems/native/snapshot/host-snapshots.ts';
+import { loadTestcase, prepareTestcase } from '../open/load.ts';
 import type { TestcaseText } from '../open/testcase.ts';
 import { MEASURE_VARIABLE } from '../open/with-failover.ts';
 import { FAILOVER_SEED, measureFailover } from '../run/recovery/measure-failover.ts';
+import { serveTasks, type TaskHandler } from '../search/pool/serve-tasks.ts';
+import type { SweepJob } from '../search/sweep/batch-feeder.ts';
+import { createBatchRunner } from '../search/sweep/run-batch.ts';
 import { createSeedRunner } from '../search/sweep/seed-runner.ts';
-import {
-  handleShrinkRequest,
-  type ShrinkRequest,
-  type ShrinkResult,
-} from '../search/sweep/shrink-in-worker.ts';
-import { serveRequests, type WorkerReport, type WorkerRequest } from '../search/sweep/worker.ts';
-import { handleTaskRequest, type TaskReply, type TaskRequest } from './task-workers.ts';
+import { runShrinkTask } from '../search/sweep/shrink-seed.ts';
+import { EXECUTORS, type TrialJob } from './task-workers.ts';
 
 /** Main function of a process spawned by a search or by `worker`: serves requests until its parent is gone. */
 export async function runSweepWorker(): Promise<never> {
   if (process.env[MEASURE_VARIABLE] !== undefined) return printFailover();
-  const send = process.send?.bind(process);
-  if (send === undefined) throw badUsage('sweep-worker is internal; the commands sweep and worker start it');
+  if (process.send === undefined)
+    throw badUsage('sweep-worker is internal; the commands sweep and worker start it');
   exitWithParent();
-  // Ctrl-C signals the whole process group, but the parent decides when workers stop.
-  process.on('SIGINT', () => {});
-  const channel = {
-    // `null` says that shrinking found nothing. Send errors are ignored: a dead parent causes `disconnect`.
-    send: (report: WorkerReport | ShrinkResult | TaskReply | null) =>
-      void send(report, undefined, undefined, () => {}),
-    onRequest: (handle: (request: WorkerRequest) => void) =>
-      process.on('message', (request: WorkerRequest | ShrinkRequest | TaskRequest) => {
-        if (request.kind === 'shrink') channel.send(handleShrinkRequest(request));
-        else if (request.kind === 'task') void handleTaskRequest(request).then(channel.send);
-        else handle(request);
-      }),
-  };
-  serveRequests(channel, (texts, checksSetUp) => {
-    redirectNotes((text) => channel.send({ kind: 'noted', text }));
-    const testcases = texts.map((text) => prepareTestcase(text));
-    return createSeedRunner(testcases, { checksSetUp, onRepeat: () => channel.send({ kind: 'repeating' }) });
-  });
+  // Ctrl-C and `timeout` signal the whole process group, but the parent decides when workers stop.
+  process.on('SIGINT', () => {}).on('SIGTERM', () => {});
+  serveTasks(prepareJob);
   await once(process, 'disconnect');
   process.exit(EXIT.ok);
+}
+
+function prepareJob(job: SweepJob | TrialJob | { readonly search: 'shrink' }): TaskHandler {
+  if (job.search === 'shrink') return { run: runShrinkTask };
+  if (job.search === 'sweep') {
+    const testcases = job.testcases.map((text) => prepareTestcase(text));
+    return createBatchRunner(createSeedRunner(testcases, job));
+  }
+  const testcase =
+    'file' in job ? loadTestcase(job.file) : { ...prepareTestcase(job.source), name: job.name };
+  return EXECUTORS[job.search](testcase, job.seed);
 }
 
 async function printFailover(): Promise<never> {

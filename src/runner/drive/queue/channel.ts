@@ -1,9 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import type { TaskReply } from '../../search/pool/serve-tasks.ts';
 import type { Broker } from '../../search/sweep/queue/broker.ts';
 import type { Build } from '../../search/sweep/queue/sweep-registry.ts';
-import type { SearchName, TaskReply } from '../task-workers.ts';
+import type { SearchName } from '../task-workers.ts';
 
 export interface QueuedSearch {
   readonly id: string;

@@ -2,9 +2,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Budget } from '../../../base/os/budget.ts';
 import { EXIT } from '../../../base/os/exit-status.ts';
 import { UserError } from '../../../base/os/user-error.ts';
+import type { Executor, TaskReply } from '../../search/pool/serve-tasks.ts';
 import type { Broker } from '../../search/sweep/queue/broker.ts';
-import type { Executor } from '../settings.ts';
-import type { TaskReply } from '../task-workers.ts';
 import {
   announce,
   BEAT_MS,

@@ -6,10 +6,12 @@ import { EXIT } from '../../../base/os/exit-status.ts';
 import { isSystemError } from '../../../base/os/system-error.ts';
 import { UserError } from '../../../base/os/user-error.ts';
 import { isWithin } from '../../../systems/native/project.ts';
+import type { TaskReply } from '../../search/pool/serve-tasks.ts';
+import { createPool } from '../../search/pool/worker-pool.ts';
 import type { Broker } from '../../search/sweep/queue/broker.ts';
 import type { QueueWorkerOptions } from '../../search/sweep/queue/queue-worker.ts';
 import { describeMismatch } from '../../search/sweep/queue/sweep-registry.ts';
-import { spawnExecutor, type TaskReply } from '../task-workers.ts';
+import type { TrialJob } from '../task-workers.ts';
 import {
   BEAT_MS,
   hashProject,
@@ -63,9 +65,12 @@ async function serve(
   const { processes, leaseMs, stop } = options;
   const ending = new AbortController();
   setMaxListeners(0, ending.signal);
-  const beats = Array.from({ length: processes }, (_, index) => {
+  const pool = createPool((): TrialJob => ({ search, file, seed }), {
+    size: processes,
+    signal: ending.signal,
+  });
+  const beats = pool.map((executor, index) => {
     const report: ProcessReport = { process: `${machine}/${index + 1}`, leaseMs };
-    const executor = spawnExecutor({ search, file, seed }, ending.signal);
     let current: number | undefined;
     listen<NumberedTask>(broker, `${id}:${report.process}`, ending.signal, async ({ number, task }) => {
       current = number;

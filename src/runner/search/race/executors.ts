@@ -4,14 +4,11 @@ import { runInMacrotask } from '../../../base/os/run-in-macrotask.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { Testcase } from '../../open/testcase.ts';
 import { dropSnapshots } from '../../run/snapshots.ts';
+import type { Executor } from '../pool/serve-tasks.ts';
 import { type Player, SimulatedPlayer } from './play/player.ts';
 import { type RaceTask, runTask, type TaskResult } from './tasks.ts';
 
-/** Does one task at a time. */
-export interface RaceExecutor {
-  run(task: RaceTask): Promise<TaskResult>;
-  close(): void;
-}
+export type RaceExecutor = Executor<RaceTask, TaskResult>;
 
 export function createLocalExecutor(testcase: Testcase, seed: number): RaceExecutor {
   const scenario = testcase.build(seed);

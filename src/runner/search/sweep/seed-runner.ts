@@ -6,14 +6,12 @@ import { getOrAdd } from '../../../check/collections.ts';
 import { withoutSnapshots } from '../../../systems/native/snapshot/host-snapshots.ts';
 import { runsCommands } from '../../run/scenario-kind.ts';
 import type { SeedOutcome } from './batch.ts';
+import type { RunSeed } from './run-batch.ts';
 import { runSeed, type SweptTestcase } from './run-seed.ts';
-import type { RunSeed } from './worker.ts';
 
 export interface SeedRunnerOptions {
   /** Whether the first seed is repeated from the start. A snapshot would hide a set-up that does not repeat. */
   readonly checksSetUp?: boolean;
-  /** Called between the two runs, since each of them may take as long as the timeout allows. */
-  readonly onRepeat?: () => void;
 }
 
 /**
@@ -22,10 +20,10 @@ export interface SeedRunnerOptions {
  */
 export function createSeedRunner(
   testcases: readonly SweptTestcase[],
-  { checksSetUp = true, onRepeat }: SeedRunnerOptions = {},
+  { checksSetUp = true }: SeedRunnerOptions = {},
 ): RunSeed {
   const failuresByTestcase = new Map<number, Set<string>>();
-  return (index, seed) => {
+  return (index, seed, onRepeat) => {
     const { kind, build } = must(testcases[index], 'testcase', index);
     let hasCommands = false;
     const testcase: SweptTestcase = {

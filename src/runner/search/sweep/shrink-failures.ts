@@ -1,12 +1,15 @@
 /** Shrinks the failures of a sweep: the first seed of each group of runs that failed in the same way. */
+
 import { existsSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { must } from '../../../base/lib/assert.ts';
 import { makeFolder } from '../../../base/os/make-folder.ts';
+import { UserError } from '../../../base/os/user-error.ts';
 import type { Testcase } from '../../open/testcase.ts';
 import { parseFingerprint } from '../../run/fingerprint.ts';
-import { type ShrinkResult, shrinkInWorker, shrinkSeed } from './shrink-in-worker.ts';
-import type { SpawnOptions } from './spawn-worker.ts';
+import type { Executor } from '../pool/serve-tasks.ts';
+import { createPool, LostWorkerError, type PoolOptions } from '../pool/worker-pool.ts';
+import { type ShrinkTask, shrinkSeed } from './shrink-seed.ts';
 import type { FailureGroup, TestcaseSummary } from './summary.ts';
 
 /** Limit on candidate runs while shrinking one failure. */
@@ -32,15 +35,10 @@ export interface ShrinkPolicy {
   /** After this time, the smallest scenario so far is used. */
   readonly timeBudgetMs: number;
   /** If `undefined`, failures are shrunk in this thread. */
-  readonly workers: ShrinkWorkers | undefined;
+  readonly workers: PoolOptions | undefined;
 }
 
-interface ShrinkWorkers extends SpawnOptions {
-  /** Maximum number of processes at a time. */
-  readonly count: number;
-  /** A worker stops by itself at its time budget, unless a single run hangs. After this time, it is killed. */
-  readonly timeoutMs: number;
-}
+type ShrinkWorker = Executor<ShrinkTask, string | undefined>;
 
 export interface ShrunkFailure extends ShrinkableFailure {
   readonly outputPath: string;
@@ -54,25 +52,31 @@ export async function shrinkFailures(
   summaries: readonly TestcaseSummary[],
   policy: ShrinkPolicy,
 ): Promise<readonly ShrunkFailure[]> {
-  const { select, pathFor, writesFiles, workers } = policy;
+  const { select, pathFor, writesFiles, workers, timeBudgetMs } = policy;
   const failures = testcases.flatMap((testcase, index) =>
     listShrinkable(testcase, must(summaries[index], 'summary', index)),
   );
   const jobs = select(failures).map((failure): ShrinkJob => ({ ...failure, outputPath: pathFor(failure) }));
   const pendingJobs = jobs.filter(({ outputPath }) => !(writesFiles && existsSync(outputPath)));
   const texts = new Map<ShrinkJob, string>();
-  const drainPendingJobs = async (): Promise<void> => {
+  const drainPendingJobs = async (worker?: ShrinkWorker): Promise<void> => {
     for (let job = pendingJobs.shift(); job !== undefined; job = pendingJobs.shift()) {
-      const shrunk = await runJob(job, policy);
-      if (shrunk === undefined) continue;
-      texts.set(job, shrunk.text);
+      const text = await runJob(job, policy, worker);
+      if (text === undefined) continue;
+      texts.set(job, text);
       if (!writesFiles) continue;
       makeFolder(dirname(job.outputPath));
-      writeFileSync(job.outputPath, shrunk.text);
+      writeFileSync(job.outputPath, text);
     }
   };
-  // Each of these loops runs one job at a time, and they share the list of jobs.
-  await Promise.all(Array.from({ length: workers?.count ?? 1 }, drainPendingJobs));
+  // A worker stops by itself at its time budget, unless a single run hangs.
+  const pool: readonly ShrinkWorker[] | undefined =
+    workers && createPool(() => ({ search: 'shrink' }), { ...workers, timeoutMs: 2 * timeBudgetMs });
+  try {
+    await Promise.all(pool?.map(drainPendingJobs) ?? [drainPendingJobs()]);
+  } finally {
+    for (const worker of pool ?? []) worker.close();
+  }
   return jobs.map((job) => ({ ...job, text: texts.get(job) }));
 }
 
@@ -80,12 +84,16 @@ type ShrinkJob = Omit<ShrunkFailure, 'text'>;
 
 async function runJob(
   { testcase, seed, checker, outputPath }: ShrinkJob,
-  { timeBudgetMs, workers }: ShrinkPolicy,
-): Promise<ShrinkResult | undefined> {
+  { timeBudgetMs }: ShrinkPolicy,
+  worker: ShrinkWorker | undefined,
+): Promise<string | undefined> {
   const plan = { seed, checker, outputPath, maxRuns: MAX_RUNS, timeBudgetMs };
-  if (workers === undefined) return shrinkSeed(testcase, plan);
-  const { source, name } = testcase;
-  return shrinkInWorker({ ...plan, kind: 'shrink', testcase: source, name }, workers.timeoutMs, workers);
+  if (worker === undefined) return shrinkSeed(testcase, plan);
+  return worker.run({ ...plan, source: testcase.source, name: testcase.name }).catch((error) => {
+    // The sweep has its verdict, so a failure that cannot be shrunk is reported as it is.
+    if (!(error instanceof LostWorkerError || error instanceof UserError)) throw error;
+    return undefined;
+  });
 }
 
 function listShrinkable(testcase: Testcase, { groups }: TestcaseSummary): readonly ShrinkableFailure[] {

@@ -1,15 +1,17 @@
 /** The entry point of sweeps, for the command line and the library. */
+
 import type { Testcase } from '../../open/testcase.ts';
+import type { PoolOptions } from '../pool/worker-pool.ts';
 import type { Executor } from './backlog.ts';
-import { createInProcessExecutor } from './in-process-executor.ts';
+import { BatchFeeder, createBatchWorkers } from './batch-feeder.ts';
+import { createBatchRunner } from './run-batch.ts';
 import { createSeedRunner } from './seed-runner.ts';
 import { type ShrinkPolicy, type ShrunkFailure, shrinkFailures } from './shrink-failures.ts';
-import { createLocalExecutor, type LocalWorkerOptions } from './spawn-worker.ts';
 import { type SweepOptions, type SweepSummary, sweep } from './sweep.ts';
 
 /** Where the seeds run: in worker processes of this machine, in this thread, or on other machines. */
 export type SweepTarget =
-  | ({ readonly kind: 'workers' } & LocalWorkerOptions)
+  | ({ readonly kind: 'workers' } & PoolOptions)
   | { readonly kind: 'in-process' }
   | { readonly kind: 'queue'; readonly executor: Executor };
 
@@ -34,7 +36,7 @@ export async function sweepAndShrink(plan: SweepPlan): Promise<SweepOutcome> {
     ...options,
     testcaseCount: testcases.length,
     // With a queue, the real count is only known once workers connect.
-    workerCount: target.kind === 'workers' ? target.workers : 1,
+    workerCount: target.kind === 'workers' ? target.size : 1,
     executor: createExecutor(testcases, target),
   });
   await onSwept(summary);
@@ -43,12 +45,13 @@ export async function sweepAndShrink(plan: SweepPlan): Promise<SweepOutcome> {
 }
 
 function createExecutor(testcases: readonly Testcase[], target: SweepTarget): Executor {
-  switch (target.kind) {
-    case 'workers':
-      return createLocalExecutor(testcases, target);
-    case 'in-process':
-      return createInProcessExecutor(createSeedRunner(testcases));
-    case 'queue':
-      return target.executor;
-  }
+  if (target.kind === 'queue') return target.executor;
+  const workers =
+    target.kind === 'workers'
+      ? createBatchWorkers(
+          testcases.map(({ source }) => source),
+          target,
+        )
+      : [createBatchRunner(createSeedRunner(testcases))];
+  return (backlog, onResult) => new BatchFeeder(backlog, workers, onResult);
 }

@@ -1,10 +1,10 @@
 import type { ChildProcess } from 'node:child_process';
 import type { Executor } from '../../../../src/runner/search/sweep/backlog.ts';
 import type { BatchResult } from '../../../../src/runner/search/sweep/batch.ts';
+import { BatchFeeder, createBatchWorkers } from '../../../../src/runner/search/sweep/batch-feeder.ts';
 import type { StoredJournal } from '../../../../src/runner/search/sweep/journal.ts';
 import { countSeeds } from '../../../../src/runner/search/sweep/seed-range.ts';
 import { type SweepSummary, sweep } from '../../../../src/runner/search/sweep/sweep.ts';
-import { WorkerPool } from '../../../../src/runner/search/sweep/worker-pool.ts';
 import { scriptedTestcase, spawnScriptedWorker, type WorkerScript } from './scripted-worker.ts';
 
 export interface SweepOutcome {
@@ -37,7 +37,11 @@ export async function sweepScripted(
   const seeds = { from: 1, to };
   const pool: Executor = (backlog, onResult) => {
     const { spawn = spawnScriptedWorker } = options;
-    return new WorkerPool(backlog, { size: workers, spawn, testcases, runTimeoutMs, onResult });
+    return new BatchFeeder(
+      backlog,
+      createBatchWorkers(testcases, { size: workers, spawn, timeoutMs: runTimeoutMs }),
+      onResult,
+    );
   };
   const summary = await sweep({
     testcaseCount: testcases.length,

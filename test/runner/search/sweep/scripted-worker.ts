@@ -2,9 +2,10 @@ import { fork } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TestcaseText } from '../../../../src/runner/open/testcase.ts';
+import { serveTasks } from '../../../../src/runner/search/pool/serve-tasks.ts';
 import type { SeedOutcome } from '../../../../src/runner/search/sweep/batch.ts';
-import type { WorkerReport, WorkerRequest } from '../../../../src/runner/search/sweep/worker.ts';
-import { serveRequests } from '../../../../src/runner/search/sweep/worker.ts';
+import type { SweepJob } from '../../../../src/runner/search/sweep/batch-feeder.ts';
+import { createBatchRunner } from '../../../../src/runner/search/sweep/run-batch.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 
 /** What a test worker does at which seed. The text of a scripted testcase is such a script as JSON. */
@@ -65,17 +66,11 @@ function crash(): never {
   throw new Error('outlived SIGKILL');
 }
 
-const send = process.send?.bind(process);
-if (process.argv[2] === 'scripted' && send !== undefined) {
+if (process.argv[2] === 'scripted') {
   process.once('disconnect', () => process.exit(0));
-  const channel = {
-    send: (report: WorkerReport) => void send(report, undefined, undefined, () => {}),
-    onRequest: (handle: (request: WorkerRequest) => void) =>
-      process.on('message', (request) => handle(request as WorkerRequest)),
-  };
-  serveRequests(channel, (texts) => {
-    const scripts = texts.map(({ text }) => JSON.parse(text) as WorkerScript);
+  serveTasks(({ testcases }: SweepJob) => {
+    const scripts = testcases.map(({ text }) => JSON.parse(text) as WorkerScript);
     if (scripts.some(({ exitAtStart }) => exitAtStart)) process.exit(9);
-    return (testcase, seed) => runScript(scripts[testcase] ?? {}, seed);
+    return createBatchRunner((testcase, seed) => runScript(scripts[testcase] ?? {}, seed));
   });
 }

@@ -2,9 +2,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { must } from '../../../../src/base/lib/assert.ts';
+import { createPool, LostWorkerError } from '../../../../src/runner/search/pool/worker-pool.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
 import { seedsOf, sweepScripted, upTo } from './scripted-sweep.ts';
-import { spawnScriptedWorker } from './scripted-worker.ts';
+import { scriptedTestcase, spawnScriptedWorker, type WorkerScript } from './scripted-worker.ts';
 
 const BROKEN = { failAt: [3, 8, 21, 22] };
 
@@ -81,7 +82,7 @@ test('one slow seed does not hold up the others', async (t) => {
 
 test('workers that cannot start end the sweep with an error', async (t) => {
   await t.throwsAsync(sweepScripted([{ exitAtStart: true }]), {
-    message: /workers exit before they are ready: status 9/,
+    message: /workers exit before they are ready: the worker died of status 9/,
   });
 });
 
@@ -101,4 +102,34 @@ test('a sweep that was stopped or reached its time limit can be resumed', async 
   const rest = await sweepScripted([BROKEN], { past });
   t.deepEqual(rest.summary, whole.summary);
   t.deepEqual(seedsOf([...past, ...rest.results]), upTo(40));
+});
+
+/** Runs one task in the pool as `explore` and `race` do. */
+async function runTask(script: WorkerScript, signal?: AbortSignal) {
+  let startCount = 0;
+  const spawn = () => {
+    startCount += 1;
+    return spawnScriptedWorker();
+  };
+  const [worker] = createPool(() => ({ testcases: [scriptedTestcase(script)] }), { size: 1, spawn, signal });
+  const error = await worker?.run({ testcase: 0, from: 1, to: 1 }).catch((thrown) => thrown);
+  worker?.close();
+  return { startCount, error };
+}
+
+test('the task of a killed worker is done by a new process', async (t) => {
+  const marker = join(temporaryFolder(t), 'died');
+  t.deepEqual(await runTask({ crashOnceAt: { seed: 1, marker } }), { startCount: 2, error: undefined });
+});
+
+test('a task that kills each of its processes is given up', async (t) => {
+  const { startCount, error } = await runTask({ crashAt: [1] });
+  t.is(startCount, 3);
+  t.true(error instanceof LostWorkerError);
+});
+
+test('an abort signal ends a task that hangs, and no process takes it over', async (t) => {
+  const { startCount, error } = await runTask({ hangAt: [1] }, AbortSignal.timeout(500));
+  t.is(startCount, 1);
+  t.true(error instanceof Error);
 });

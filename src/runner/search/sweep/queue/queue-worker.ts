@@ -1,9 +1,10 @@
 /** The worker side of a distributed sweep: takes batches of seeds from Redis and runs them in a local pool. */
+
 import type { ChildProcess } from 'node:child_process';
 import { hostname } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Batch } from '../batch.ts';
-import { WorkerPool } from '../worker-pool.ts';
+import { BatchFeeder, createBatchWorkers } from '../batch-feeder.ts';
 import type { Broker } from './broker.ts';
 import { QueueInbox } from './inbox.ts';
 import { formatWorkerName, type PartialResult } from './job.ts';
@@ -21,8 +22,8 @@ export interface QueueWorkerOptions {
   readonly build: Build;
   /** Number of worker processes. */
   readonly processes: number;
-  /** Starts a process that runs `serveRequests`. */
-  readonly spawn: () => ChildProcess;
+  /** Starts a process that calls `serveTasks`, in place of this program. */
+  readonly spawn?: () => ChildProcess;
   /** How long a job's lock may go unrenewed before the job is given to another machine. */
   readonly leaseMs: number;
   /** Aborting it stops the worker once its current batches are done. */
@@ -94,13 +95,14 @@ async function findSweep(
 async function workForSweep(broker: Broker, sweep: QueuedSweep, options: QueueWorkerOptions): Promise<void> {
   const { processes, spawn, leaseMs, stop } = options;
   const inbox = new QueueInbox(() => pool.assignIdleWorkers());
-  const pool = new WorkerPool(inbox, {
+  const workers = createBatchWorkers(sweep.testcases, {
     size: processes,
     spawn,
-    testcases: sweep.testcases,
-    runTimeoutMs: sweep.runTimeoutMs,
-    onResult: (result, durationMs) => inbox.recordResult(result, durationMs),
+    timeoutMs: sweep.runTimeoutMs,
   });
+  const pool = new BatchFeeder(inbox, workers, (result, durationMs) =>
+    inbox.recordResult(result, durationMs),
+  );
   const worker = broker.openWorker<Batch, readonly PartialResult[]>(
     sweep.id,
     (batch) => inbox.runBatch(batch),

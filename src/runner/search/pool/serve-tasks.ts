@@ -1,0 +1,45 @@
+/**
+ * The worker's end of the pool. The first message that a worker gets is its job, which says what to load. Each later
+ * message is a task. The worker replies to one message before it gets the next.
+ */
+
+import type { UserError } from '../../../base/os/user-error.ts';
+import { redirectNotes } from '../../../systems/native/snapshot/host-snapshots.ts';
+import { getErrorStatus, isUserError } from '../../open/internal-error.ts';
+
+/** Does one task at a time. Tasks, results and progress are plain data. */
+export interface Executor<Task = unknown, Result = unknown, Progress = never> {
+  run(task: Task, onProgress?: (progress: Progress) => void): Promise<Result>;
+  close(): void;
+}
+
+export interface TaskReply {
+  readonly result?: unknown;
+  readonly error?: Pick<UserError, 'status' | 'message'>;
+}
+
+export type WorkerMessage =
+  | ({ readonly kind: 'reply' } & TaskReply)
+  | { readonly kind: 'progress'; readonly progress: unknown }
+  /** A line for the user, such as why a program has no snapshot. */
+  | { readonly kind: 'note'; readonly text: string };
+
+export type TaskHandler = Pick<Executor<unknown, unknown, unknown>, 'run'>;
+
+/** Serves the parent process. An error that the user cannot fix is our bug, and ends this process with its stack trace. */
+export function serveTasks<Job>(prepare: (job: Job) => TaskHandler): void {
+  // A send only fails if the parent is gone, and then this process ends anyway.
+  const send = (message: WorkerMessage): void => void process.send?.(message, undefined, undefined, () => {});
+  redirectNotes((text) => send({ kind: 'note', text }));
+  let handler: TaskHandler | undefined;
+  process.on('message', async (message) => {
+    try {
+      const result = handler?.run(message, (progress) => send({ kind: 'progress', progress }));
+      handler ??= prepare(message as Job);
+      send({ kind: 'reply', result: await result });
+    } catch (error) {
+      if (!isUserError(error)) throw error;
+      send({ kind: 'reply', error: { status: getErrorStatus(error), message: error.message } });
+    }
+  });
+}

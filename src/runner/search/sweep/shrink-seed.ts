@@ -1,0 +1,47 @@
+import { runInMacrotask } from '../../../base/os/run-in-macrotask.ts';
+import { prepareTestcase } from '../../open/load.ts';
+import type { Testcase, TestcaseText } from '../../open/testcase.ts';
+import { findFailures } from '../../run/failures.ts';
+import { parseFingerprint } from '../../run/fingerprint.ts';
+import { dropSnapshots } from '../../run/snapshots.ts';
+import { shrinkFailure } from './shrink-run.ts';
+
+/** Identifies the run to shrink, and limits the effort. */
+export interface ShrinkPlan {
+  readonly seed: number;
+  /** The checker that must keep failing, or `protocol` for an error thrown by a custom protocol. */
+  readonly checker: string;
+  /** Where the caller will save the result. Paths inside the testcase are made relative to it. */
+  readonly outputPath: string;
+  readonly maxRuns: number;
+  /** After this time, the smallest scenario so far is used. */
+  readonly timeBudgetMs: number;
+}
+
+export interface ShrinkTask extends ShrinkPlan {
+  readonly source: TestcaseText;
+  /** The name of the testcase. */
+  readonly name: string;
+}
+
+export function runShrinkTask({ source, name, ...plan }: ShrinkTask): Promise<string | undefined> {
+  return runInMacrotask(() => {
+    const testcase = { ...prepareTestcase(source), name };
+    const text = shrinkSeed(testcase, plan);
+    dropSnapshots(testcase.build(plan.seed));
+    return text;
+  });
+}
+
+/** Returns the text of the shrunk testcase, or `undefined` if the run does not fail the checker. */
+export function shrinkSeed(testcase: Testcase, plan: ShrinkPlan): string | undefined {
+  const { seed, checker, outputPath, maxRuns, timeBudgetMs } = plan;
+  const scenario = testcase.build(seed);
+  const failure = findFailures(scenario).find(
+    ({ fingerprint }) => parseFingerprint(fingerprint).checker === checker,
+  );
+  if (failure === undefined) return undefined;
+  const deadline = performance.now() + timeBudgetMs;
+  const shouldStop = (): boolean => performance.now() > deadline;
+  return shrinkFailure({ ...testcase, scenario }, failure, outputPath, { runs: maxRuns, shouldStop }).text;
+}
