@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os';
 import { EXIT } from '../base/os/exit-status.ts';
 import { getOrAdd } from '../check/collections.ts';
-import { AcceptedFile, findAcceptedFile, type SearchName } from '../runner/drive/accepted.ts';
 import type { SearchSettings } from '../runner/drive/settings.ts';
+import { AcceptedFile, findAcceptedFile, type SearchName } from '../runner/search/accepted/accepted-file.ts';
 import { ERASE_LINE, err, out } from './output.ts';
 
 /** The flags that `sweep`, `explore` and `race` share. */

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import test from 'ava';
-import { AcceptedFile } from '../../src/runner/drive/accepted.ts';
+import { AcceptedFile } from '../../src/runner/search/accepted/accepted-file.ts';
 import { writeProject } from '../systems/compose/project.ts';
 
 test('a key with a # for a number does not accept its prefix', (t) => {

@@ -3,7 +3,7 @@ import test from 'ava';
 
 const MODULES = [
   'base/os/secrets',
-  'runner/search/race/search/accepted-keys',
+  'runner/search/accepted/accepted-keys',
   'runner/search/race/search/finding-groups',
   'runner/report/terminal/story',
 ];

@@ -7,7 +7,7 @@ import { repositoryRoot } from '../tidy/repository.ts';
 import { applyMutant, type Mutant } from './mutant.ts';
 
 /** The entry of the unchanged core. The script has it under the global name `sound`, for comparison. */
-const SOUND = "export { findFailures } from './src/runner/run/failures.ts';";
+const SOUND = "export { findFailures } from './src/runner/explain/identity/failures.ts';";
 /** The entry of the core with the bug, which runs the job of a worker. */
 const MUTANT = `
 import { parentPort, workerData } from 'node:worker_threads';

@@ -1,4 +1,4 @@
-import { findFailures } from '../../src/runner/run/failures.ts';
+import { findFailures } from '../../src/runner/explain/identity/failures.ts';
 import type { Hunt } from './hunts/hunt-plan.ts';
 
 /** A failure that a hunt has found: a checker's verdict or a failed assertion. */

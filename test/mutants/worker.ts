@@ -1,6 +1,6 @@
 import { must } from '../../src/base/lib/assert.ts';
+import type { Failure } from '../../src/runner/explain/identity/failures.ts';
 import { formatScenario } from '../../src/runner/open/parse/format-scenario.ts';
-import type { Failure } from '../../src/runner/run/failures.ts';
 import { shrink } from '../../src/runner/shrink/shrink.ts';
 import type { Size } from '../../src/runner/shrink/size.ts';
 import type { Scenario } from '../../src/sim/scenario/scenario.ts';

@@ -82,6 +82,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'runner/open': ['node:', 'yaml'],
   'runner/report/pages': ['node:'],
   'runner/search/flow': ['node:', 'openapi-sampler', '@apidevtools/json-schema-ref-parser'],
+  'runner/search/accepted': ['node:'],
   'runner/search/pool': ['node:'],
   'runner/search/race': ['node:'],
   'runner/drive': ['node:'],

@@ -1,7 +1,7 @@
 /** The checkers of final reads: `acknowledged-writes`, `convergence` and `recovery`. They see only what clients saw. */
 
 import { must } from '../../base/lib/assert.ts';
-import { isCauseLine } from '../../base/lib/cause-line.ts';
+import { isCauseLine } from '../../base/lib/error-cause.ts';
 import { formatCount, joinWithOr } from '../../base/lib/words.ts';
 import { findServer, type RareEvent } from '../../sim/trace/event.ts';
 import { shorten } from '../../sim/trace/format/name.ts';

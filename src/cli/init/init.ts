@@ -7,7 +7,7 @@ import { applicationCommand } from '../../base/os/home.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput, convertUserErrors } from '../../base/os/user-error.ts';
 import { runGuarded } from '../../runner/open/internal-error.ts';
-import { findLastError } from '../../runner/run/error-line.ts';
+import { findLastError } from '../../runner/run/error-source.ts';
 import type * as Compose from '../../systems/compose/entry.ts';
 import { describeUnsupportedPlatform } from '../../systems/native/platform.ts';
 import { err, out } from '../output.ts';

@@ -1,5 +1,4 @@
 import type { ExitStatus } from '../../base/os/exit-status.ts';
-import { ACCEPTED_FILE } from '../../runner/drive/accepted.ts';
 import { searchRaces } from '../../runner/drive/race-search.ts';
 import { formatJson } from '../../runner/drive/result-files.ts';
 import { locateTestcase } from '../../runner/open/examples.ts';
@@ -7,6 +6,7 @@ import { loadTestcase } from '../../runner/open/load.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatRaceFinding, formatRaceSummary } from '../../runner/report/race.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
+import { ACCEPTED_FILE } from '../../runner/search/accepted/accepted-file.ts';
 import type { RaceFinding } from '../../runner/search/race/finding.ts';
 import type { RaceDepth } from '../../runner/search/race/strategies/strategy.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';

@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ExitStatus } from '../../base/os/exit-status.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { AcceptedFile, findAcceptedFile } from '../../runner/drive/accepted.ts';
 import type { OpenedRun } from '../../runner/open/open-run.ts';
 import { formatRaceSummary } from '../../runner/report/race.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
+import { AcceptedFile, findAcceptedFile } from '../../runner/search/accepted/accepted-file.ts';
 import { type FailingRun, Reproduction } from '../../runner/search/race/reproduce.ts';
 import { out, warn } from '../output.ts';
 import { EXIT_BY_SEARCH_VERDICT } from '../search-console.ts';

@@ -5,7 +5,7 @@ import { NUMBERS_PER_ENTRY } from '../../sim/scenario/expand/expansion.ts';
 import type { PacketEffect, SinglePacket } from '../../sim/scenario/faults/links/packet.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { AnyMessage } from '../../sim/trace/kinds.ts';
-import { runUntilFailure } from '../run/failures.ts';
+import { runUntilFailure } from '../explain/identity/failures.ts';
 import { PacketTracker, type TrackedPacket } from '../run/packet-tracker.ts';
 import { simulate } from '../run/simulate.ts';
 import { sortActs } from './act-groups.ts';

@@ -2,8 +2,9 @@
  * Turns a shrunk scenario (a failing one, reduced to what the failure needs) into the text and file name of a
  * regression testcase. The caller writes the file.
  */
+
+import type { Failure } from '../explain/identity/failures.ts';
 import { formatScenario } from '../open/parse/format-scenario.ts';
-import type { Failure } from '../run/failures.ts';
 import { parseFingerprint } from '../run/fingerprint.ts';
 import type { ShrinkResult } from './shrink.ts';
 

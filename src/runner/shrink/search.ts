@@ -1,8 +1,8 @@
 import { hashText } from '../../base/lib/hash.ts';
 import { withImpliedEnd } from '../../sim/scenario/expand/schedule.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { Failure } from '../run/failures.ts';
-import { findFailures } from '../run/failures.ts';
+import type { Failure } from '../explain/identity/failures.ts';
+import { findFailures } from '../explain/identity/failures.ts';
 
 /** Which failure shrinking must preserve, and its limits. */
 export interface ShrinkSearchOptions {

@@ -9,7 +9,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { isCauseLine } from '../../base/lib/cause-line.ts';
+import { isCauseLine } from '../../base/lib/error-cause.ts';
 import type { ProgramOptions, ProgramRunner, SteppedProgram } from '../../sim/scenario/stepped-program.ts';
 import { resolveWords, splitCommand } from './command-words.ts';
 import { createEnvironment, findProgram } from './environment.ts';

@@ -1,7 +1,7 @@
 import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
+import { findFailures } from '../../../src/runner/explain/identity/failures.ts';
 import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
-import { findFailures } from '../../../src/runner/run/failures.ts';
 import { groupActs } from '../../../src/runner/shrink/act-groups.ts';
 import { formatRegression, formatRegressionName } from '../../../src/runner/shrink/regression.ts';
 import { type ShrinkResult, shrink } from '../../../src/runner/shrink/shrink.ts';

@@ -1,6 +1,6 @@
 import test from 'ava';
+import { AcceptedKeys } from '../../../src/runner/search/accepted/accepted-keys.ts';
 import { isNamed } from '../../../src/runner/search/race/operations.ts';
-import { AcceptedKeys } from '../../../src/runner/search/race/search/accepted-keys.ts';
 import { describeRequest } from '../../../src/sim/traffic/http.ts';
 
 test('the digits of an escape do not make a segment an ID', (t) =>

@@ -1,13 +1,13 @@
 /** What users print, throw and name is never taken for the simulator's own words, and never rewritten. */
 import test, { type ExecutionContext } from 'ava';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
+import { findFailures } from '../../../src/runner/explain/identity/failures.ts';
 import { recordRun } from '../../../src/runner/explain/recording.ts';
 import { formatFault } from '../../../src/runner/explain/steps/format-faults.ts';
 import { loadTestcase } from '../../../src/runner/open/load.ts';
 import { PLAIN } from '../../../src/runner/report/terminal/paint.ts';
 import { formatWitnesses } from '../../../src/runner/report/terminal/verdicts.ts';
 import { createWording } from '../../../src/runner/run/create-wording.ts';
-import { findFailures } from '../../../src/runner/run/failures.ts';
 import { describeEvent, formatTraceLine } from '../../../src/runner/run/trace.ts';
 import { createSurvey, runTrial, summarize } from '../../../src/runner/search/explore/trial.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';

@@ -1,10 +1,10 @@
 import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
+import { findFailures } from '../../../src/runner/explain/identity/failures.ts';
 import { loadTestcase } from '../../../src/runner/open/load.ts';
 import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
 import { parseScenario } from '../../../src/runner/open/parse/scenario-file.ts';
-import { findFailures } from '../../../src/runner/run/failures.ts';
 import { shrink } from '../../../src/runner/shrink/shrink.ts';
 import { buildScenario } from '../../../src/sim/scenario/build.ts';
 import { nameServiceHosts } from '../../../src/sim/scenario/services.ts';

@@ -10,7 +10,7 @@ import { explainFailure } from '../../explain/story.ts';
 import { describeTraffic } from '../../explain/traffic/describe-traffic.ts';
 import type { RunTraffic } from '../../explain/traffic/run-traffic.ts';
 import { noteLostOrigins } from '../../explain/traffic/traffic-story.ts';
-import { findErrorSource } from '../../run/error-line.ts';
+import { findErrorSource } from '../../run/error-source.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import { getScenarioVerdict } from '../../run/verdict.ts';
 import { listFaultActs } from '../recording/change-scenario.ts';

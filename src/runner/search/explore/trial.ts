@@ -14,7 +14,7 @@ import type { RareEvent } from '../../../sim/trace/event.ts';
 import type { AnyNote } from '../../../sim/trace/kinds.ts';
 import { formatLogLine } from '../../../sim/trace/process-note.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
-import { findErrorLine, toFileAndLine } from '../../run/error-line.ts';
+import { findErrorLine, toFileAndLine } from '../../run/error-source.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import { fingerprint, type JudgedRow, judge } from '../../run/judge.ts';
 import type { Coverage } from '../../run/recovery/coverage.ts';

@@ -2,7 +2,7 @@
 
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
-import { findLastError } from '../../run/error-line.ts';
+import { findLastError } from '../../run/error-source.ts';
 import { dropSnapshots } from '../../run/snapshots.ts';
 import { fetchInSession, formatRequest, type Reply } from '../race/play/fetch.ts';
 import {

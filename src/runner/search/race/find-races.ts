@@ -3,13 +3,13 @@
 import { Budget } from '../../../base/os/budget.ts';
 import type { RaceSchedule } from '../../../sim/scenario/race-schedule.ts';
 import { DEFAULT_IDLE_MS, type RacePlan, type RaceSettings } from '../../../sim/scenario/services.ts';
+import { AcceptedKeys } from '../accepted/accepted-keys.ts';
 import type { RaceExecutor } from './executors.ts';
 import { hasFairSteps, isPlannedCast } from './fair-schedule.ts';
 import type { RaceFinding, RecordedFinding, TrialRecord } from './finding.ts';
 import { withConclusion } from './finding-scenario.ts';
 import { type KnownRequest, listKnownRequests } from './operations.ts';
 import type { Survey, SurveyedRequest } from './play/survey.ts';
-import { AcceptedKeys } from './search/accepted-keys.ts';
 import { chooseRequests, listSuspects } from './search/choose-requests.ts';
 import {
   addPlanned,

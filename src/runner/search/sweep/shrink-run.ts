@@ -4,8 +4,8 @@ import { must } from '../../../base/lib/assert.ts';
 import { maskSecrets } from '../../../base/os/secrets.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { relocateScenarioPaths } from '../../../systems/protocol/load/relocate.ts';
+import type { Failure } from '../../explain/identity/failures.ts';
 import type { OpenedRun } from '../../open/open-run.ts';
-import type { Failure } from '../../run/failures.ts';
 import { formatRegression } from '../../shrink/regression.ts';
 import { type ShrinkOptions, type ShrinkResult, shrink } from '../../shrink/shrink.ts';
 

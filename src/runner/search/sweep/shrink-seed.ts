@@ -1,7 +1,7 @@
 import { runInMacrotask } from '../../../base/os/run-in-macrotask.ts';
+import { findFailures } from '../../explain/identity/failures.ts';
 import { prepareTestcase } from '../../open/load.ts';
 import type { Testcase, TestcaseText } from '../../open/testcase.ts';
-import { findFailures } from '../../run/failures.ts';
 import { parseFingerprint } from '../../run/fingerprint.ts';
 import { dropSnapshots } from '../../run/snapshots.ts';
 import { shrinkFailure } from './shrink-run.ts';

@@ -1,6 +1,6 @@
 import test from 'ava';
+import { findFailures } from '../../../../src/runner/explain/identity/failures.ts';
 import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
-import { findFailures } from '../../../../src/runner/run/failures.ts';
 import {
   type ExploreOptions,
   exploreSchedules,

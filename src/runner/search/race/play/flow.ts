@@ -4,7 +4,7 @@ import { maskText } from '../../../../base/os/secrets.ts';
 import type { Scenario } from '../../../../sim/scenario/scenario.ts';
 import { nameServiceHosts, runsApplication } from '../../../../sim/scenario/services.ts';
 import { formatLogLine } from '../../../../sim/trace/process-note.ts';
-import { findLastError } from '../../../run/error-line.ts';
+import { findLastError } from '../../../run/error-source.ts';
 import { judge } from '../../../run/judge.ts';
 import { surveyFiles } from '../files/data-files.ts';
 import { awaitLateStores, listStores, type Store } from '../stores/read-stores.ts';

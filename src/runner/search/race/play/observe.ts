@@ -7,7 +7,7 @@ import { nameServiceHosts, runsApplication } from '../../../../sim/scenario/serv
 import { isOnFile } from '../../../../sim/traffic/files.ts';
 import { cut, toLine } from '../../../../sim/traffic/values.ts';
 import { hasSucceeded, indexTransactionEnds, isAcceptedChange } from '../../../explain/traffic/effects.ts';
-import { findErrorLine } from '../../../run/error-line.ts';
+import { findErrorLine } from '../../../run/error-source.ts';
 import type { FlowRequest } from './flow.ts';
 import { type FlowRun, hasEnded } from './flow-run.ts';
 import {

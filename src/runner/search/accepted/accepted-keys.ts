@@ -1,6 +1,6 @@
-import { getKeyTag, hasKeyTag, toLegacyKey } from '../../../../base/os/secrets.ts';
-import { groupBy } from '../../../../check/collections.ts';
-import { toLegacyRoute } from '../../../../sim/traffic/http.ts';
+import { getKeyTag, hasKeyTag, toLegacyKey } from '../../../base/os/secrets.ts';
+import { groupBy } from '../../../check/collections.ts';
+import { toLegacyRoute } from '../../../sim/traffic/http.ts';
 
 /**
  * A set that remembers which of its keys were asked for. A masked key is compared by its tag, since different keys

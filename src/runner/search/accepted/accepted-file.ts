@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { readText } from '../../base/os/read-text.ts';
-import { shorten } from '../../sim/trace/format/name.ts';
-import { AcceptedKeys } from '../search/race/search/accepted-keys.ts';
+import { readText } from '../../../base/os/read-text.ts';
+import { shorten } from '../../../sim/trace/format/name.ts';
+import { AcceptedKeys } from './accepted-keys.ts';
 
 export const ACCEPTED_FILE = 'orrery-accepted.txt';
 

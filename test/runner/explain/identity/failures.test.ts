@@ -1,9 +1,9 @@
 import test from 'ava';
-import { InvariantError } from '../../../src/base/lib/assert.ts';
-import { findFailures } from '../../../src/runner/run/failures.ts';
-import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
-import { CustomProtocolError } from '../../../src/systems/sandbox/custom-protocol-error.ts';
-import { createScenario } from './drills.ts';
+import { InvariantError } from '../../../../src/base/lib/assert.ts';
+import { findFailures } from '../../../../src/runner/explain/identity/failures.ts';
+import type { Scenario } from '../../../../src/sim/scenario/scenario.ts';
+import { CustomProtocolError } from '../../../../src/systems/sandbox/custom-protocol-error.ts';
+import { createScenario } from '../../run/drills.ts';
 
 function throwing(error: Error): Scenario {
   return {

@@ -1,11 +1,11 @@
 /** Fingerprints the failures of a run, so that the shrinker can tell whether two runs fail alike. */
 
-import { InvariantError } from '../../base/lib/assert.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
-import { formatFingerprint } from './fingerprint.ts';
-import { fingerprint, type JudgedRow } from './judge.ts';
-import { judgeRun } from './judge-run.ts';
+import { InvariantError } from '../../../base/lib/assert.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
+import { formatFingerprint } from '../../run/fingerprint.ts';
+import { fingerprint, type JudgedRow } from '../../run/judge.ts';
+import { judgeRun } from '../../run/judge-run.ts';
 
 /** One way in which a run failed. */
 export interface Failure {
