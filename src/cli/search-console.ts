@@ -77,8 +77,9 @@ export class SearchConsole {
     if (!this.#isJson) out.lines(lines);
   }
 
-  warnOfUnusedKeys(search: SearchName): void {
-    for (const file of this.#acceptedFiles.values()) err.lines(file.formatUnused(search));
+  warnOfAcceptedKeys(search: SearchName): void {
+    for (const file of this.#acceptedFiles.values())
+      err.lines([...file.formatUnused(search), ...file.formatTooBroad()]);
   }
 
   printResult(lines: readonly string[], json: string): void {

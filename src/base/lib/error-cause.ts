@@ -1,9 +1,117 @@
-const CAUSE_PATTERN = /(?:error|exception)\b|\b(?:fatal|panic|panicked|emerg|assertion)\b/i;
+/**
+ * Finds out from a program's output why it has ended. Failures with equal causes count as one, and accepting one accepts
+ * all. So where the output is unclear, a cause rather has a line too many than a line too few.
+ */
+
+import { tryParseJson } from './json.ts';
+import { removeTerminalCodes } from './terminal-codes.ts';
+
+export interface OutputLine {
+  readonly text: string;
+  readonly tick: number;
+  /** Set for a line that only counts if it reports an error, since it may be any line of a log. */
+  readonly isRoutine?: boolean;
+}
+
+/** Go prints the stacks of all goroutines after its error. */
+export const SEARCHED_LINES = 2000;
+/** What a program prints within this time before its last line belongs to its end. */
+const LAST_WORDS_TICKS = 50;
+/** The last error is often only "Aborting", and the one before it a consequence. */
+const MAX_ERRORS = 3;
+const MAX_LINE_LENGTH = 4000;
+
+/** How runtimes report a crash. The first group is the error, and the rest of the match has its stack. */
+const CRASH_REPORTS: Readonly<Record<string, RegExp>> = {
+  go: /^((?:panic|fatal error): .*)(?:(?:\n.*){0,12}?\ngoroutine .*(?:\n.*\n\t.*)*)?/gm,
+  rust: /^thread '.*'(?: \(\d+\))? (panicked at (?!.*library\/core\/src\/panicking).*(?:(?<=:)\n.*)?|has overflowed its stack)/gm,
+  c: /^(.*\bAssertion (?:`.*' failed\.|failed: .*)|SUMMARY: \w+Sanitizer: .*)$/gm,
+  cpp: /^(terminate called .*(?:\n +what\(\):.*)?)/gm,
+  python: /^Traceback \(most recent call last\):(?:\n .*)*\n(.+)/gm,
+  ruby: /^(\S+:\d+:in [`'].*\([\w:]+\))$/gm,
+  php: /^(?:PHP )?((?:Fatal|Parse) error: .*)/gm,
+  javaAndNode:
+    /^(?:Exception in thread ".*?" |Caused by: |Unhandled exception\. )?([\w.$]*(?:Error|Exception)\b.*)(?:\n(?!\S*(?:Error|Exception)\b).*){0,20}?(?:\n\s+at .*)+/gm,
+};
+const FRAME = /([^\s("]+\.[a-z]+)(?::|", line )(\d+)/;
+/** These frames are the same for different bugs. */
+const RUNTIME_FRAME = /\bruntime\/|\blog\/log\.go|\/zap@|\bjava\.base\/|\/lib\/python|node_modules/;
+
+/** Digests depend on this pattern, since it chooses the lines that the error of an ended program quotes. */
+const ERROR_WORD = /(?:error|exception)\b|\b(?:fatal|panic|panicked|emerg|assertion)\b/i;
+const TROUBLE_WORD =
+  /\b(?:fail(?:ed|ure)?|cannot|can't|could not|unable|bad|corrupt\w*|unexpected|not ok)\b/i;
+/** What launchers add to any error. */
+const LAUNCHER_LINE =
+  /^(?:npm (?:error|ERR!|notice)|error Command failed|make\S*: \*\*\*|exit status \d|Node\.js v\d)/;
+
+/** The frames of a stack trace are indented, and do not count even if they have such a word in a name. */
+export function isErrorLine(line: string): boolean {
+  return /^\S/.test(line) && ERROR_WORD.test(line);
+}
 
 /**
- * Whether a line of a program's output may say why the program has ended. The frames of a stack trace are indented, and
- * do not count even if they have such a word in a name.
+ * Returns the crash report in the last words of a program, or else their errors and the last line. An earlier error
+ * only counts if the last words have none, since the program may have survived it.
  */
-export function isCauseLine(line: string): boolean {
-  return /^\S/.test(line) && CAUSE_PATTERN.test(line);
+export function findCause(output: readonly OutputLine[]): readonly string[] {
+  const lines = output.flatMap((line) => toPlainLines(line.text).map((text) => ({ ...line, text })));
+  const texts = lines.map(({ text }) => text);
+  const lastWords = texts.slice(-selectLastWords(lines).length);
+  const crash = findCrash(lastWords);
+  if (crash !== undefined) return [crash];
+  const errors = lastWords.filter((text) => isErrorLine(text) || TROUBLE_WORD.test(text)).slice(-MAX_ERRORS);
+  const lastLine = lines.findLast(({ text, isRoutine }) => !isRoutine && /^\S/.test(text) && /\w/.test(text));
+  if (errors.length === 0 && lastLine === undefined) return [];
+  const parts = [...(errors.length > 0 ? errors : [findLastError(texts)]), lastLine?.text];
+  return [...new Set(parts.flatMap((part) => part?.trim() ?? []))];
+}
+
+export function selectLastWords<Line extends { readonly tick: number }>(
+  lines: readonly Line[],
+  endTick = lines.at(-1)?.tick ?? 0,
+): readonly Line[] {
+  return lines.filter(({ tick }) => tick >= endTick - LAST_WORDS_TICKS);
+}
+
+/** Returns the last crash report of a log as one line, or else its last error. */
+export function findLastError(log: readonly string[]): string | undefined {
+  const lines = log.flatMap(toPlainLines);
+  return findCrash(lines) ?? lines.findLast(isErrorLine);
+}
+
+function findCrash(lines: readonly string[]): string | undefined {
+  const text = lines.join('\n');
+  const [last] = Object.values(CRASH_REPORTS)
+    .flatMap((pattern) => [...text.matchAll(pattern)])
+    .sort((a, b) => b.index - a.index);
+  if (last === undefined) return undefined;
+  const [report, error = ''] = last;
+  const frames = report
+    .split('\n')
+    .filter((line) => /^\s/.test(line) && FRAME.test(line) && !RUNTIME_FRAME.test(line));
+  // The frame next to the error is the innermost.
+  const [, path, line] = FRAME.exec(frames.at(report.endsWith(error) ? -1 : 0) ?? '') ?? [];
+  const place = path === undefined ? '' : ` (${path.slice(path.lastIndexOf('/') + 1)}:${line})`;
+  return `${error.replaceAll(/\s+/g, ' ').trim()}${place}`;
+}
+
+function toPlainLines(text: string): readonly string[] {
+  return removeTerminalCodes(text)
+    .split(/\r?\n/)
+    .filter((line) => line.trim() !== '' && !LAUNCHER_LINE.test(line))
+    .map((line) => readLogRecord(line).slice(0, MAX_LINE_LENGTH));
+}
+
+/** Reduces a log line in JSON to its message and its error. Its other fields, such as the time, differ from run to run. */
+export function readLogRecord(line: string): string {
+  const record = (line.startsWith('{') ? (tryParseJson(line) ?? {}) : {}) as Readonly<
+    Record<string, unknown>
+  >;
+  // MongoDB has `s` and `attr`, and pino has `err` and levels that are numbers.
+  const { s, level = s, msg, message = msg, attr, err = Object(attr).error, error = err } = record;
+  const texts = [message, Object(error).message ?? error].filter((text) => typeof text === 'string');
+  if (texts.length === 0) return line;
+  const isError = level === undefined ? Boolean(error) : /^(?:[efp]|crit|[56]0$)/i.test(String(level));
+  return [...(isError ? ['Error'] : []), ...new Set(texts)].join(': ').split('\n', 1).join('');
 }

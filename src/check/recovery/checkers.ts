@@ -1,12 +1,13 @@
 /** The checkers of final reads: `acknowledged-writes`, `convergence` and `recovery`. They see only what clients saw. */
 
 import { must } from '../../base/lib/assert.ts';
-import { isCauseLine } from '../../base/lib/error-cause.ts';
+import { isErrorLine, selectLastWords } from '../../base/lib/error-cause.ts';
 import { formatCount, joinWithOr } from '../../base/lib/words.ts';
 import { findServer, type RareEvent } from '../../sim/trace/event.ts';
 import { shorten } from '../../sim/trace/format/name.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
 import { groupBy } from '../collections.ts';
+import { findCauseInLog } from '../trace/process-failure.ts';
 import type { EventOf, IndexedEvent, TraceIndex } from '../trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../trace/witness.ts';
 import type { Undecided } from '../verdict.ts';
@@ -30,8 +31,6 @@ export interface RecoveredRun {
 
 const MAX_VALUE_LENGTH = 60;
 const QUOTED_LINES = 8;
-/** An error that is older than this is not the head of the last stack trace, and may even come from an earlier process. */
-const MAX_STACK_TRACE_TICKS = 50;
 
 /** Returns the acknowledged writes of the load whose keys were read at the end. */
 export function listWritesReadBack({ keys, began }: RecoveredRun): readonly Access[] {
@@ -134,7 +133,9 @@ export function checkRecovery({
     const events = chooseLastLines(trace.lastOutput.get(down) ?? []);
     const lines = events.length === 0 ? '' : `; the last lines of ${wording.name(down)} follow`;
     const why = `${wording.names(ended.event.down)} did not start again after the faults${lines}`;
-    return { verdict: broken({ kind: 'a host does not start again', why, events }), seen };
+    // With the cause of only the first host, accepting that would hide the failures of the others.
+    const cause = ended.event.down.flatMap((node) => findCauseInLog(trace.lastOutput.get(node) ?? []));
+    return { verdict: broken({ kind: 'a host does not start again', cause, node: down, why, events }), seen };
   }
 
   const explain = (tried: readonly Access[]): string => describeTimeouts(tried) + lastError;
@@ -171,15 +172,10 @@ export function checkRecovery({
 
 /** A stack trace often pushes the error out of the last lines, so the line that names the error is quoted before them. */
 function chooseLastLines(log: readonly RareEvent[]): readonly RareEvent[] {
-  const since = (log.at(-1)?.tick ?? 0) - MAX_STACK_TRACE_TICKS;
-  const cause = log
+  const cause = selectLastWords(log)
     .slice(0, 1 - QUOTED_LINES)
     .findLast(
-      (event) =>
-        event.tick >= since &&
-        event.kind === 'noted' &&
-        event.note.kind === 'said' &&
-        isCauseLine(event.note.text),
+      (event) => event.kind === 'noted' && event.note.kind === 'said' && isErrorLine(event.note.text),
     );
   return cause === undefined ? log.slice(-QUOTED_LINES) : [cause, ...log.slice(1 - QUOTED_LINES)];
 }

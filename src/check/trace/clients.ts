@@ -1,6 +1,7 @@
 import type { NodeId } from '../../base/lib/numbers.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import { broken, holds, undecided, vacuous } from '../verdict.ts';
+import { findCauseInLog } from './process-failure.ts';
 import type { TraceIndex } from './trace-index.ts';
 import type { Judgement } from './witness.ts';
 
@@ -23,7 +24,8 @@ export function checkClients(trace: TraceIndex, clients: readonly ClientHost[]):
       note.status === UNSETTLED_AWAIT ? ', as Node does when a top-level await never settles' : '';
     const why = `${client.name} exited with status ${note.status}${meaning}`;
     const kind = `${client.service} exited with status ${note.status}`;
-    return { verdict: broken({ kind, why, events: [...output, event] }), seen: why };
+    const cause = findCauseInLog(trace.lastOutput.get(event.node) ?? []);
+    return { verdict: broken({ kind, cause, why, events: [...output, event] }), seen: why };
   }
   const starts = trace.faultAndMemberEvents.flatMap(({ event }) =>
     event.kind === 'host-started' ? [event.node] : [],

@@ -2,6 +2,7 @@
  * The input to all checkers of simulated runs: a run's events, indexed by subject. It holds only "rare"
  * events, meaning everything except the high-volume packet, timer and disk-write events.
  */
+import { SEARCHED_LINES } from '../../base/lib/error-cause.ts';
 import type { NodeId, RequestId } from '../../base/model/ids.ts';
 import type { OperationResult } from '../../base/model/operation.ts';
 import type { Tick } from '../../base/model/time.ts';
@@ -49,8 +50,6 @@ export interface CallEvents {
 
 /** How many lines of a node's output are kept as evidence. */
 const KEPT_LINES = 40;
-/** A host's log is kept for longer than that, so that the error above a long stack trace can be found. */
-const SEARCHED_LINES = 300;
 
 /** Collects the rare events of one run through `add`. Checkers read the fields after the run. */
 export class TraceIndex {

@@ -5,6 +5,9 @@ import type { Verdict } from '../verdict.ts';
 export interface TraceWitness {
   /** A short label for the violation, without ticks, keys or nodes, so that equal failures share it. */
   readonly kind: string;
+  /** If a process has failed: the lines of its output that say why, and its node, unless `kind` names its service. */
+  readonly cause?: readonly string[];
+  readonly node?: number;
   /** A one-sentence explanation. */
   readonly why: string;
   /** A few events that prove the violation, in order. */

@@ -6,6 +6,7 @@ import { badUsage } from '../../base/os/user-error.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
 import type { FailureOdds, FuturesPlan } from '../../runner/explain/futures.ts';
 import { findOdds, findSteepestRise, MAX_SAMPLED_TICKS } from '../../runner/explain/futures.ts';
+import { identifyRow } from '../../runner/explain/identity/failures.ts';
 import { chooseRowToExplain, type Recording, recordRun } from '../../runner/explain/recording.ts';
 import { explainFailure, type Story } from '../../runner/explain/story.ts';
 import { InternalError } from '../../runner/open/internal-error.ts';
@@ -22,7 +23,7 @@ import { formatHeadline } from '../../runner/report/terminal/run.ts';
 import { formatStory } from '../../runner/report/terminal/story.ts';
 import { formatLabeledRows } from '../../runner/report/terminal/table.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
-import { fingerprint, type JudgedRow } from '../../runner/run/judge.ts';
+import type { JudgedRow } from '../../runner/run/judge.ts';
 import { runAndJudge } from '../../runner/run/judge-run.ts';
 import { runsMaelstrom, runsServices } from '../../runner/run/scenario-kind.ts';
 import { getScenarioVerdict } from '../../runner/run/verdict.ts';
@@ -168,14 +169,14 @@ function recordSmallestRun(
   const original = runAndJudge(scenario);
   const row = findCheckerResult(original, checker);
   const deadline = performance.now() + shrinkTimeMs;
+  const knownFailure = row?.witness && shrinkTimeMs > 0 ? identifyRow(scenario, row) : undefined;
   const shrunk =
-    row?.witness === undefined || shrinkTimeMs === 0
-      ? undefined
-      : shrink(scenario, fingerprint(row), {
-          knownFailure: { fingerprint: fingerprint(row), row },
-          runs: MAX_SHRINK_RUNS,
-          shouldStop: () => performance.now() > deadline,
-        });
+    knownFailure &&
+    shrink(scenario, knownFailure.fingerprint, {
+      knownFailure,
+      runs: MAX_SHRINK_RUNS,
+      shouldStop: () => performance.now() > deadline,
+    });
   if (shrunk === undefined) return { recording: recordRun(scenario), original };
   // Shrinking keeps only the expectation that fails.
   const smaller = { ...shrunk.scenario, expectations: scenario.expectations };

@@ -53,7 +53,7 @@ export async function exploreServices(
     ...(failing.length === 0 ? listGaps(scenario).flatMap((gap) => formatLabeled('note', gap)) : []),
     ...(hasFailedClient ? [`  ${STATUS_HINT}`] : []),
   ];
-  terminal.warnOfUnusedKeys('explore');
+  terminal.warnOfAcceptedKeys('explore');
   terminal.printResult(lines, formatJson(report));
   return EXIT_BY_SEARCH_VERDICT[exploration.verdict];
 }

@@ -1,13 +1,13 @@
 import { lstatSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { findLastError } from '../../base/lib/error-cause.ts';
 import { escapeDirection } from '../../base/lib/terminal-codes.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { applicationCommand } from '../../base/os/home.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput, convertUserErrors } from '../../base/os/user-error.ts';
 import { runGuarded } from '../../runner/open/internal-error.ts';
-import { findLastError } from '../../runner/run/error-source.ts';
 import type * as Compose from '../../systems/compose/entry.ts';
 import { describeUnsupportedPlatform } from '../../systems/native/platform.ts';
 import { err, out } from '../output.ts';

@@ -53,7 +53,7 @@ async function race(
     `  To accept a finding, put its key into ${ACCEPTED_FILE} beside the scenario.`,
   ];
   // The search for one finding leaves the keys of all others unused.
-  if (testcase.build(seed).race === undefined) terminal.warnOfUnusedKeys('race');
+  if (testcase.build(seed).race === undefined) terminal.warnOfAcceptedKeys('race');
   terminal.printResult(
     ['', ...formatRaceSummary(result, paint), ...(result.verdict === 'failed' ? hints : [])],
     formatJson(result),

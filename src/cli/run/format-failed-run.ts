@@ -1,3 +1,4 @@
+import { identifyRow } from '../../runner/explain/identity/failures.ts';
 import { chooseRowToExplain, recordRun } from '../../runner/explain/recording.ts';
 import { explainFailure } from '../../runner/explain/story.ts';
 import { isOfCluster } from '../../runner/explain/trail/tell-cluster.ts';
@@ -6,19 +7,26 @@ import type { Testcase } from '../../runner/open/testcase.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatStory } from '../../runner/report/terminal/story.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
+import { formatKey } from '../../runner/search/accepted/failure-key.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
-/** Formats what led to the failure of services: their requests and statements, or the trail of a value. */
+/** Formats what led to the failure of services: their requests and statements, or the trail of a value, and its keys. */
 export function formatFailedRun({ file }: Testcase, scenario: Scenario, paint: Paint): readonly string[] {
   const recording = recordRun(scenario);
   const row = chooseRowToExplain(recording.judged);
   const story = row?.witness && explainFailure(recording, row, row.witness);
-  if (!row || !story || (story.traffic === undefined && !isOfCluster(scenario, row))) return [];
+  const keys = recording.judged.rows
+    .filter(({ met, witness }) => !met && witness)
+    .map(
+      (failed) => `  ${paint.faint('key')}  ${formatKey(identifyRow(scenario, failed, recording).identity)}`,
+    );
+  if (!row || !story || (story.traffic === undefined && !isOfCluster(scenario, row))) return keys;
   const command = formatRunCommand(file, recording.scenario.seed, 'explain');
   return [
     '',
     ...formatStory(story, paint, createWording(scenario)),
     '',
+    ...keys,
     `  ${paint.faint('shrunk, and as a page')}  ${command}`,
   ];
 }

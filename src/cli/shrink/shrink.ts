@@ -20,10 +20,10 @@ import { PLAIN } from '../../runner/report/terminal/paint.ts';
 import { formatShrunk, formatSize } from '../../runner/report/terminal/shrink.ts';
 import { formatDuration } from '../../runner/report/terminal/sweep.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
-import { parseFingerprint } from '../../runner/run/fingerprint.ts';
 import { gradeRun } from '../../runner/run/judge-run.ts';
 import { runsMaelstrom, runsServices } from '../../runner/run/scenario-kind.ts';
 import { simulate } from '../../runner/run/simulate.ts';
+import { formatKey } from '../../runner/search/accepted/failure-key.ts';
 import { narrowScenario, toFileName } from '../../runner/search/race/finding-scenario.ts';
 import { shrinkSchedule } from '../../runner/search/race/shrink-schedule.ts';
 import type { ShrinkResult } from '../../runner/search/sweep/shrink-in-worker.ts';
@@ -62,8 +62,7 @@ export async function runShrinkCommand(options: ShrinkCommandOptions): Promise<E
   const failure = await runGuarded(command, () => chooseFailure(run, options.checker));
   const defaultName = formatRegressionName(failure, { testcase, seed: scenario.seed });
   const file = chooseFile(options, defaultName);
-  // A fingerprint describes a failure without its particular numbers, so that it survives shrinking.
-  out.line(`${testcase}  seed ${scenario.seed}: ${failure.fingerprint}`);
+  out.line(`${testcase}  seed ${scenario.seed}: ${formatKey(failure.identity)}`);
 
   const wording = createWording(scenario);
   const progress = new ProgressLine(options.maxRuns);
@@ -167,10 +166,8 @@ function chooseFailure(run: OpenedRun, checker: string | undefined): Failure {
   const ranToCompletion = failures.every(({ row }) => row !== undefined);
   if (run.saved !== undefined && ranToCompletion)
     warnIfRunDiffers(run, `${simulate(run.scenario).digest}`, warn);
-  const failure = failures.find(({ row, fingerprint }) =>
-    checker === undefined
-      ? row?.met === false || parseFingerprint(fingerprint).checker === 'protocol'
-      : row?.checker === checker,
+  const failure = failures.find(({ row, identity }) =>
+    checker === undefined ? row?.met === false || identity.checker === 'protocol' : row?.checker === checker,
   );
   if (failure === undefined) throw badInput(`nothing to shrink: ${explainNoFailure(run, checker)}`);
   return failure;

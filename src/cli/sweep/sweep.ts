@@ -71,7 +71,7 @@ export async function sweepTestcases(flags: SweepFlags, defaults: SweepDefaults)
     return texts.map((text) => (testcases.length === 1 ? text : `${name}: ${text}`));
   });
   const hints = { folder, notes, resumeCommand: formatResumeCommand(flags, defaults), shrunkPaths };
-  terminal.warnOfUnusedKeys('sweep');
+  terminal.warnOfAcceptedKeys('sweep');
   terminal.printResult(formatSweep(report, reporter.throughput, hints, paint), formatSweepJson(report));
   return report.verdict === 'crashed' ? EXIT.internalError : EXIT_BY_VERDICT[report.verdict];
 }

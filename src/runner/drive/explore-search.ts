@@ -10,9 +10,10 @@ import { formatMovedScenario } from '../open/moved-scenario.ts';
 import { formatRunCommand } from '../open/run-command.ts';
 import type { Testcase } from '../open/testcase.ts';
 import { createExploreReport, type ExploreReport, formatExploreJUnit } from '../report/explore-result.ts';
+import { shortenKey } from '../search/accepted/failure-key.ts';
 import { exploreFaults } from '../search/explore/explore-faults.ts';
 import { exploreRounds } from '../search/explore/rounds/explore-rounds.ts';
-import { type ExploreFinding, type FaultExploration, nameFailure } from '../search/explore/search.ts';
+import type { ExploreFinding, FaultExploration } from '../search/explore/search.ts';
 import { withTrial } from '../search/explore/trial.ts';
 import { formatJson, OUT_ADVICE, ResultFiles } from './result-files.ts';
 import type { SearchSettings } from './settings.ts';
@@ -38,7 +39,7 @@ export async function searchFaults(
   const { signal } = search;
   const accepted = search.getAccepted(testcase.file);
   const folder = join(search.outFolder, 'explore', testcase.name);
-  const getPath = (finding: ExploreFinding): string => join(folder, `${nameFailure(finding)}.yaml`);
+  const getPath = (finding: ExploreFinding): string => join(folder, `${shortenKey(finding.key)}.yaml`);
   const getCommand = (finding: ExploreFinding): string =>
     formatRunCommand(getPath(finding), finding.trial.seed, 'explain');
   const toReport = (exploration: FaultExploration): ExploreReport =>

@@ -5,6 +5,7 @@ import type { Testcase } from '../open/testcase.ts';
 import { formatJUnit } from '../report/sweep-junit.ts';
 import { formatSweepJson, type SweepReport } from '../report/sweep-result.ts';
 import { formatProgress, type SweepThroughput } from '../report/terminal/sweep.ts';
+import type { AcceptedKeys } from '../search/accepted/accepted-keys.ts';
 import { isUnlimited } from '../search/sweep/bounds.ts';
 import { summaryPath } from '../search/sweep/resume.ts';
 import { combineDigests, type TestcaseSummary } from '../search/sweep/summary.ts';
@@ -18,7 +19,7 @@ export class SweepReporter {
   workerCount: number | undefined;
   readonly #testcases: readonly Testcase[];
   readonly #settings: SearchSettings;
-  readonly #accepted: readonly ReadonlySet<string>[];
+  readonly #accepted: readonly AcceptedKeys[];
   readonly #files: ResultFiles<SweepReport>;
   readonly #startedAt = performance.now();
   #resumedCount: number | undefined;
@@ -64,7 +65,7 @@ export class SweepReporter {
 function createSweepReport(
   summary: SweepSummary,
   loadedTestcases: readonly Testcase[],
-  accepted: readonly ReadonlySet<string>[],
+  accepted: readonly AcceptedKeys[],
 ): SweepReport {
   const { seeds, ended, left: remainingRuns } = summary;
   const testcases = summary.testcases.map((counts, index) => {
@@ -73,8 +74,8 @@ function createSweepReport(
       testcase: name,
       file,
       ...counts,
-      groups: counts.groups.map((group) =>
-        group.kind === 'broken' && accepted[index]?.has(group.failure.trim())
+      groups: counts.groups.map(({ releasedKeys = [], ...group }) =>
+        group.kind === 'broken' && accepted[index]?.acceptsFailure(group.failure, [...releasedKeys])
           ? { ...group, isAccepted: true as const }
           : group,
       ),

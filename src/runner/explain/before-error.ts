@@ -1,8 +1,8 @@
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
+import { runUntilFailure } from '../run/run-until-failure.ts';
 import { simulate } from '../run/simulate.ts';
 import { CausalGraph } from './causal-graph.ts';
-import { runUntilFailure } from './identity/failures.ts';
 
 /**
  * Reruns a scenario that aborts with an error, and returns the last events that causally precede the error.

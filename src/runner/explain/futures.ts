@@ -1,7 +1,7 @@
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
-import { fingerprint, type JudgedRow } from '../run/judge.ts';
+import type { JudgedRow } from '../run/judge.ts';
 import { judgeRun } from '../run/judge-run.ts';
 
 /**
@@ -48,7 +48,6 @@ export const MAX_SAMPLED_TICKS = EVEN_SAMPLES + BISECTION_SAMPLES;
  * clients and disks are redrawn. Ticks are first sampled evenly, then by bisecting the steepest rise.
  */
 export function findOdds(scenario: Scenario, row: JudgedRow, plan: FuturesPlan): readonly FailureOdds[] {
-  const failureFingerprint = fingerprint(row);
   const singleCheckerScenario: Scenario = {
     ...scenario,
     expectations: [{ checker: row.checker, wanted: row.wanted }],
@@ -60,7 +59,7 @@ export function findOdds(scenario: Scenario, row: JudgedRow, plan: FuturesPlan):
     const failureCount =
       tick > plan.lastTick
         ? plan.futureCount
-        : countFailures(singleCheckerScenario, tick, plan.futureCount, failureFingerprint);
+        : countFailures(singleCheckerScenario, tick, plan.futureCount, row);
     odds.push({ tick, failed: failureCount, futures: plan.futureCount });
     odds.sort((a, b) => a.tick - b.tick);
     plan.onProgress?.(odds.length, MAX_SAMPLED_TICKS);
@@ -92,26 +91,23 @@ function getIncrease({ before, after }: Rise): number {
   return after.failed - before.failed;
 }
 
-function countFailures(
-  scenario: Scenario,
-  fromTick: number,
-  futureCount: number,
-  failureFingerprint: string,
-): number {
+function countFailures(scenario: Scenario, fromTick: number, futureCount: number, failed: JudgedRow): number {
   const options = { snapshotTicks: new Set([fromTick]) };
   let failureCount = 0;
   for (let futureNumber = 1; futureNumber <= futureCount; futureNumber += 1) {
     // Each future number selects different random choices from that tick on.
     const future = { from: fromTick, number: futureNumber };
-    if (failsLike({ ...scenario, future }, failureFingerprint, options)) failureCount += 1;
+    if (failsLike({ ...scenario, future }, failed, options)) failureCount += 1;
   }
   return failureCount;
 }
 
-/** Whether the scenario fails with this fingerprint. A custom protocol error is a different failure. */
-function failsLike(scenario: Scenario, failureFingerprint: string, options: SimulationOptions): boolean {
+/** Whether the scenario has the same kind of violation. A custom protocol error is a different failure. */
+function failsLike(scenario: Scenario, failed: JudgedRow, options: SimulationOptions): boolean {
   try {
-    return judgeRun(scenario, options).rows.some((row) => fingerprint(row) === failureFingerprint);
+    return judgeRun(scenario, options).rows.some(
+      ({ checker, witness }) => checker === failed.checker && witness?.kind === failed.witness?.kind,
+    );
   } catch (error) {
     if (error instanceof CustomProtocolError) return false;
     throw error;

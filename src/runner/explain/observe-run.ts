@@ -7,8 +7,8 @@ import type { SocketEvent } from '../../sim/trace/socket-event.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import type { JudgedRun } from '../run/judge.ts';
 import { type RunVerdicts, runAndJudge } from '../run/judge-run.ts';
+import { runUntilFailure } from '../run/run-until-failure.ts';
 import { simulate } from '../run/simulate.ts';
-import { runUntilFailure } from './identity/failures.ts';
 import type { ObservedRun, PlacedSocketEvent } from './traffic/describe-traffic.ts';
 import { DiskRecorder } from './trail/disk-recorder.ts';
 import type { PlacedDiskEvent } from './trail/sighting.ts';
@@ -21,6 +21,13 @@ export interface Observation extends ObservedRun {
 }
 
 export function observeRun(scenario: Scenario): Observation {
+  const run = watchRun(scenario);
+  const needsOrigins = run.outcome instanceof Error || !isClusterRun(scenario, run.outcome.judged);
+  return needsOrigins ? { ...run, sockets: addOrigins(scenario, run.sockets) } : run;
+}
+
+/** Like `observeRun`, without the origins of statements. */
+export function watchRun(scenario: Scenario): Observation {
   const events: TraceEvent[] = [];
   const sockets: PlacedSocketEvent[] = [];
   const record = (event: SocketEvent) => void sockets.push({ ...event, eventIndex: events.length - 1 });
@@ -37,14 +44,7 @@ export function observeRun(scenario: Scenario): Observation {
     if (!(error instanceof CustomProtocolError)) throw error;
     outcome = error;
   }
-  const needsOrigins = outcome instanceof Error || !isClusterRun(scenario, outcome.judged);
-  return {
-    scenario,
-    events,
-    sockets: needsOrigins ? addOrigins(scenario, sockets) : sockets,
-    disks: disks.events,
-    outcome,
-  };
+  return { scenario, events, sockets, disks: disks.events, outcome };
 }
 
 /** Whether a run is shown by its hosts and the operations of its workload, and not by requests and statements. */

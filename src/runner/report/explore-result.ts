@@ -1,12 +1,16 @@
 /** The result of `orrery explore` for programs. */
+
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { type ExploreFinding, type FaultExploration, nameFailure } from '../search/explore/search.ts';
+import { shortenKey } from '../search/accepted/failure-key.ts';
+import type { ExploreFinding, FaultExploration } from '../search/explore/search.ts';
 import { createFindingTest, createSearchTest, formatJUnitSuites } from './junit.ts';
 import { describeTrial } from './terminal/fault-exploration.ts';
 
 interface ReportedFailure extends Pick<ExploreFinding, 'checker' | 'text' | 'runCount' | 'isAccepted'> {
-  /** The line that accepts it. */
+  /** The short form of `failure`. Either line accepts it. */
   readonly key: string;
+  /** As in the summary of a sweep. */
+  readonly failure: string;
   readonly seed: number;
   readonly faults: readonly string[];
   readonly places: readonly string[];
@@ -27,7 +31,8 @@ export function createExploreReport(
   const findings = exploration.findings.map((finding): ReportedFailure => {
     const { checker, text, runCount, isAccepted, trial, places } = finding;
     return {
-      key: nameFailure(finding),
+      key: shortenKey(finding.key),
+      failure: finding.key,
       checker,
       text,
       runCount,

@@ -20,7 +20,6 @@ import type { RareEvent } from '../../sim/trace/event.ts';
 import { StoreTrace } from '../../store/checks/store-trace.ts';
 import { CHECKER_FUNCTIONS, expectedReads } from './checker-table.ts';
 import { ClientHistory, chooseHistoryModel } from './client-history.ts';
-import { formatFingerprint } from './fingerprint.ts';
 import { collectCalls } from './judge-calls.ts';
 import type { Coverage } from './recovery/coverage.ts';
 import { CoverageCounter } from './recovery/coverage-counter.ts';
@@ -143,11 +142,6 @@ export function judge(scenario: Scenario, events: Iterable<RareEvent>): JudgedRu
   const runJudge = new Judge(scenario);
   for (const event of events) runJudge.add(event);
   return runJudge.end();
-}
-
-/** Returns the fingerprint of a row: a string that is equal for runs that fail in the same way. */
-export function fingerprint({ checker, verdict, witness }: JudgedRow): string {
-  return formatFingerprint({ checker, reason: witness?.kind ?? verdict });
 }
 
 /** Returns the scenario's own expectations, followed by the required checkers that it does not name. */

@@ -4,8 +4,8 @@
  */
 
 import type { Failure } from '../explain/identity/failures.ts';
+import { formatFingerprint } from '../explain/identity/identity.ts';
 import { formatScenario } from '../open/parse/format-scenario.ts';
-import { parseFingerprint } from '../run/fingerprint.ts';
 import type { ShrinkResult } from './shrink.ts';
 
 /** The testcase and seed that a scenario was shrunk from. */
@@ -24,11 +24,11 @@ export function formatRegression(
   { scenario, failure }: Pick<ShrinkResult, 'scenario' | 'failure'>,
   { testcase, seed }: Origin,
 ): string {
-  const { row: checkerResult, fingerprint } = failure;
+  const { row: checkerResult, identity } = failure;
   // A run that an error aborted has no checker result, and only its fingerprint describes it.
   const violation =
     checkerResult?.witness === undefined
-      ? fingerprint
+      ? formatFingerprint(identity)
       : `${checkerResult.checker}, ${checkerResult.witness.why}`;
   const purpose = scenario.why === '' ? '' : `${scenario.why}. `;
   return formatScenario({
@@ -39,7 +39,7 @@ export function formatRegression(
 }
 
 /** Returns a file name made of the testcase, the seed and the checker, such as `partition-7-register`. */
-export function formatRegressionName({ fingerprint }: Failure, { testcase, seed }: Origin): string {
+export function formatRegressionName({ identity }: Failure, { testcase, seed }: Origin): string {
   const testcaseName = testcase.slice(testcase.lastIndexOf('/') + 1);
-  return `${testcaseName}-${seed}-${parseFingerprint(fingerprint).checker}`;
+  return `${testcaseName}-${seed}-${identity.checker}`;
 }

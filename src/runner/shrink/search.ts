@@ -75,7 +75,9 @@ export class ShrinkSearch {
     if (this.isOutOfBudget || this.#rejectedHashes.has(candidateHash)) return false;
     this.#runs += 1;
     const { targetFingerprint, admits, onRun } = this.#options;
-    const failure = findFailures(candidate).find(({ fingerprint }) => fingerprint === targetFingerprint);
+    const failure = findFailures(candidate, this.checker).find(
+      ({ fingerprint }) => fingerprint === targetFingerprint,
+    );
     const isAccepted = failure !== undefined && (admits?.(candidate) ?? true);
     if (isAccepted) this.keep(candidate, failure);
     else this.#rejectedHashes.add(candidateHash);

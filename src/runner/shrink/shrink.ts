@@ -3,7 +3,7 @@
 import { CHECKER_NAMES, type Expectation } from '../../sim/scenario/expectation.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Failure } from '../explain/identity/failures.ts';
-import { parseFingerprint } from '../run/fingerprint.ts';
+import { parseFingerprint } from '../explain/identity/identity.ts';
 import { removeActGroups, removeHostsFromFaults } from './act-groups.ts';
 import { removeHosts } from './fewer-hosts.ts';
 import {

@@ -7,7 +7,7 @@ import { isWorkloadHost } from '../../sim/scenario/services.ts';
 import type { WorkloadPlan } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
-import { runUntilFailure } from '../explain/identity/failures.ts';
+import { runUntilFailure } from '../run/run-until-failure.ts';
 import { simulate } from '../run/simulate.ts';
 import { sortActs } from './act-groups.ts';
 import { minimizeNumber } from './ddmin.ts';

@@ -216,7 +216,7 @@ export class CommandProcess implements RunningProgram {
     throw new ProcessEndError(
       `${end.text}${place}${advice}`,
       this.#program.lastErrorOutput(),
-      this.#log.lastOutput,
+      this.#log.describeEnd(end),
     );
   }
 

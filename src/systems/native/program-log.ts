@@ -1,8 +1,11 @@
 import { getSystemErrorName } from 'node:util';
+import { findCause, type OutputLine, SEARCHED_LINES, selectLastWords } from '../../base/lib/error-cause.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { ErrorFacts } from '../sandbox/custom-protocol-error.ts';
 import { AssertionLines } from './assertion-lines.ts';
 import { LineSplitter } from './line-splitter.ts';
 import { OriginReports } from './origins/origin-reports.ts';
+import type { ProgramEnd } from './program-end.ts';
 import type { ProgramOutput } from './server-program.ts';
 
 const KEPT_LINES = 12;
@@ -15,7 +18,7 @@ export class ProgramLog {
   /** The last line of output. */
   lastLine = '';
   /** The last lines that the program itself has printed. */
-  readonly lastOutput: string[] = [];
+  readonly #output: OutputLine[] = [];
   readonly #kernel: Kernel;
   readonly #isQuiet: boolean;
   readonly #assertionLines = new LineSplitter();
@@ -41,7 +44,7 @@ export class ProgramLog {
     const readText = (): string => Buffer.from(bytes).toString();
     switch (kind) {
       case 'output':
-        this.#printLines((number === 1 ? this.#stdout : this.#stderr).write(bytes));
+        this.#printLines(number === 1 ? this.#stdout : this.#stderr, bytes);
         return true;
       case 'assertions':
         for (const line of this.#assertionLines.write(bytes)) this.assertions.add(line);
@@ -76,17 +79,35 @@ export class ProgramLog {
 
   /** Call this when the program has ended. */
   end(): void {
-    this.#printLines([this.#stdout.end(), this.#stderr.end()]);
+    for (const stream of [this.#stdout, this.#stderr]) this.#printLines(stream);
     this.assertions.add(this.#assertionLines.end());
   }
 
-  #printLines(lines: readonly string[]): void {
-    for (const line of lines) if (line.trim() !== '') this.#addLine('said', line);
+  describeEnd({ kind, text: end }: ProgramEnd): ErrorFacts {
+    // A program that exits says why. A signal or a limit ends it after any line.
+    const lines =
+      kind === 'exit'
+        ? this.#output
+        : selectLastWords(this.#output, this.#kernel.now).map((line) => ({ ...line, isRoutine: true }));
+    return {
+      end,
+      cause: findCause(lines),
+      lastOutput: this.#output.slice(-KEPT_LINES).map(({ text }) => text),
+    };
+  }
+
+  /** @param bytes none at the end of the stream */
+  #printLines(stream: LineSplitter, bytes?: Uint8Array): void {
+    for (const text of bytes === undefined ? [stream.end()] : stream.write(bytes)) {
+      if (text.trim() === '') continue;
+      const line = { text, tick: this.#kernel.now, isRoutine: stream === this.#stdout };
+      if (this.#output.push(line) > SEARCHED_LINES) this.#output.shift();
+      this.#addLine('said', text);
+    }
   }
 
   #addLine(kind: 'said' | 'process-remark', text: string): void {
     this.lastLine = text;
-    if (kind === 'said' && this.lastOutput.push(text) > KEPT_LINES) this.lastOutput.shift();
     if (!this.#isQuiet) this.#kernel.record({ kind, text });
   }
 }

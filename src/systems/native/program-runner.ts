@@ -9,7 +9,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { isCauseLine } from '../../base/lib/error-cause.ts';
+import { isErrorLine } from '../../base/lib/error-cause.ts';
 import type { ProgramOptions, ProgramRunner, SteppedProgram } from '../../sim/scenario/stepped-program.ts';
 import { resolveWords, splitCommand } from './command-words.ts';
 import { createEnvironment, findProgram } from './environment.ts';
@@ -119,9 +119,9 @@ export function lastLines(text: string): string {
     .trimEnd()
     .split('\n');
   const head = lines.slice(0, -MAX_ERROR_LINES);
-  const causes = head.filter(isCauseLine).slice(-MAX_CAUSE_LINES);
+  const causes = head.filter(isErrorLine).slice(-MAX_CAUSE_LINES);
   // The message of the latest error goes on up to its first frame.
-  const start = head.findLastIndex(isCauseLine) + 1;
+  const start = head.findLastIndex(isErrorLine) + 1;
   const end = lines.findIndex((line, index) => index >= start && FRAME.test(line));
   const message = head.slice(start, Math.max(start, end)).slice(0, MAX_MESSAGE_LINES);
   const gap = start + message.length < head.length ? ['…'] : [];

@@ -8,6 +8,10 @@ export interface ErrorFacts {
   readonly origin?: ErrorOrigin;
   /** The position in the user's code, such as `shop.js:6:1`. */
   readonly place?: string | undefined;
+  /** What tells this error from others, if that is less than its whole message. */
+  readonly cause?: readonly string[];
+  /** If a command has ended: how, such as `exit status 1`. */
+  readonly end?: string;
   /** If a command has ended: the last lines of its standard error. */
   readonly errorOutput?: string | undefined;
   /** If a command has ended: the last lines of both its outputs. They vary between runs that fail alike, so the message omits them. */
@@ -52,10 +56,10 @@ export class ProcessEndError extends Error {
   /** Such as `exit status 1`. */
   readonly reason: string;
 
-  constructor(reason: string, errorOutput: string, lastOutput: readonly string[]) {
+  constructor(reason: string, errorOutput: string, facts: ErrorFacts) {
     const details = errorOutput === '' ? '' : `\nIt wrote last to its standard error:\n${errorOutput}`;
     super(`it ended: ${reason}${details}`);
-    this.facts = { errorOutput, lastOutput };
+    this.facts = { ...facts, errorOutput };
     this.reason = reason;
   }
 }

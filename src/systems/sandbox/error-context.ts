@@ -50,9 +50,13 @@ export function addErrorContext(
     : `it threw, or rejected a promise with, ${formatValue(error)}; an Error would name its line`;
   const problem = [`${description}${locationText}`, ...lines].join('\n  ');
   const facts = error instanceof CustomProtocolError || error instanceof ProcessEndError ? error.facts : {};
+  // Further lines of a message have values, such as a failed comparison. The location tells enough without them.
+  const cause = [
+    location === undefined ? description : `${description.trim().split('\n', 1)}${locationText}`,
+  ];
   return new CustomProtocolError(
     problem,
-    { ...facts, origin, place: location ?? facts.place },
+    { cause, ...facts, origin, place: location ?? facts.place },
     { cause: error },
   );
 }

@@ -1,4 +1,5 @@
 import { assert } from '../../base/lib/assert.ts';
+import { findCause } from '../../base/lib/error-cause.ts';
 import type { NodeId, Tick } from '../../base/lib/numbers.ts';
 import type { BatchedRequest, ClientInput } from '../../base/model/client-input.ts';
 import { UNAVAILABLE } from '../../base/model/operation.ts';
@@ -178,6 +179,11 @@ export class KernelNode implements ServingNode {
     const output = this.#lastLines.length === 0 ? ['It has printed nothing.'] : ['Its last output:'];
     const lines = this.#lastLines.map((line) => `  ${sanitizeOutput(line)}`);
     return [this.#readiness?.describeWait() ?? 'has not ended', ...output, ...lines].join('\n');
+  }
+
+  /** Returns the errors among the lines that `describeWait` quotes. */
+  findErrors(): readonly string[] {
+    return findCause(this.#lastLines.map((text) => ({ text, tick: 0, isRoutine: true })));
   }
 
   step(input: HostInput): void {

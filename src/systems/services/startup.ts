@@ -163,11 +163,16 @@ export class Startup implements HostStarter {
       const blockers = pending.startedAt === undefined ? this.#listBlockers(pending) : [];
       return blockers.length === 0 ? [] : [`${pending.plan.service} waits for ${blockers.join(' and ')}`];
     });
-    const causes = this.#pending.flatMap(({ host, startedAt }) =>
-      startedAt === undefined ? [] : [`${this.#names.getName(host.number)} ${host.node?.describeWait()}`],
+    const started = this.#pending.filter(({ startedAt }) => startedAt !== undefined);
+    const causes = started.map(
+      ({ host }) => `${this.#names.getName(host.number)} ${host.node?.describeWait()}`,
     );
     const summary = [`not ready ${when}`, ...new Set(waits)].join('; ');
-    return new CustomProtocolError([summary, ...causes].join('\n'));
+    const cause = started.flatMap(({ host, plan }) => [
+      `${plan.service} is not ready`,
+      ...(host.node?.findErrors() ?? []),
+    ]);
+    return new CustomProtocolError([summary, ...causes].join('\n'), { cause });
   }
 }
 

@@ -2,7 +2,8 @@ import test from 'ava';
 import { key as keyNamed } from '../../../src/base/model/ids.ts';
 import type { Level } from '../../../src/base/model/operation.ts';
 import { ticks } from '../../../src/base/model/time.ts';
-import { fingerprint, Judge, type JudgedRun, judge } from '../../../src/runner/run/judge.ts';
+import { identifyRow } from '../../../src/runner/explain/identity/failures.ts';
+import { Judge, type JudgedRun, judge } from '../../../src/runner/run/judge.ts';
 import type { Expectation } from '../../../src/sim/scenario/expectation.ts';
 import type { RareEvent } from '../../../src/sim/trace/event.ts';
 import { parseOperation } from '../../check/trace/trace-events.ts';
@@ -188,11 +189,14 @@ test('equal failures with other ticks, keys and nodes have the same fingerprint'
   );
   const names = [LOST_WRITE, other].map((events) => {
     const row = run(expectToHold('acknowledged-writes'), events).rows[0];
-    return row === undefined ? '' : fingerprint(row);
+    return row === undefined ? '' : identifyRow(createScenario(), row).fingerprint;
   });
   t.deepEqual(names, ['acknowledged-writes: lost', 'acknowledged-writes: lost']);
   const undecided = run(expectToHold('no-resurrection'), KEPT_WRITE).rows[0];
-  t.is(undecided === undefined ? '' : fingerprint(undecided), 'no-resurrection: undecided');
+  t.is(
+    undecided === undefined ? '' : identifyRow(createScenario(), undecided).fingerprint,
+    'no-resurrection: undecided',
+  );
 });
 
 test('the judge returns the events that clients see', (t) => {

@@ -28,10 +28,10 @@ test('a program that exits without error output is quoted from its standard outp
   t.notRegex(run(t, `${PRINT}; echo why >&2; exit 3`, ''), /cannot bind/);
 });
 
-test('the standard output does not tell failures apart', (t) => {
+test('of the standard output, only errors tell failures apart, and their secrets are masked', (t) => {
   t.regex(
     run(t, `${PRINT}; exit 3`, '', 'sweep', '--seeds', '1..3', '--no-snapshot'),
-    /exit status #?\d?; 3 seeds/,
+    /exit status 3 \(app\): cannot bind: \*\*\* \[\w{8}\]; 3 seeds/,
   );
 });
 

@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { prepareTestcase } from '../../../src/runner/open/load.ts';
-import { fingerprint } from '../../../src/runner/run/judge.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import { dropSnapshots } from '../../../src/runner/run/snapshots.ts';
 import { IS_SOAK } from '../../soak.ts';
@@ -110,7 +109,9 @@ for (const [title, { program, file: name, edits = {}, failure, soakSeeds = 5, is
     t.teardown(() => dropSnapshots(build(1)));
     for (let seed = 1; seed <= (IS_SOAK || failure ? soakSeeds : 1); seed += 1) {
       const { judged, tested } = await runInMacrotask(() => runAndJudge(build(seed)));
-      const found = judged.rows.find((row) => row.verdict === 'broken' && failure?.test(fingerprint(row)));
+      const found = judged.rows.find(
+        (row) => row.verdict === 'broken' && failure?.test(`${row.checker}: ${row.witness?.kind}`),
+      );
       if (found !== undefined) {
         t.log(`seed ${seed}: ${found.witness?.why}`);
         t.pass();

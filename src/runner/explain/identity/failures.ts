@@ -1,15 +1,21 @@
-/** Fingerprints the failures of a run, so that the shrinker can tell whether two runs fail alike. */
+/** Lists the failures of a run, each with its identity. */
 
-import { InvariantError } from '../../../base/lib/assert.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { InvariantError } from '../../../base/lib/assert.ts';
+import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
+import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
-import { formatFingerprint } from '../../run/fingerprint.ts';
-import { fingerprint, type JudgedRow } from '../../run/judge.ts';
-import { judgeRun } from '../../run/judge-run.ts';
+import type { JudgedRow } from '../../run/judge.ts';
+import { type RunVerdicts, runAndJudge } from '../../run/judge-run.ts';
+import { runUntilFailure } from '../../run/run-until-failure.ts';
+import { watchRun } from '../observe-run.ts';
+import type { WatchedRun } from '../trail/sighting.ts';
+import { type FailureIdentity, formatFingerprint } from './identity.ts';
+import { findKindOfLoss } from './kind-of-loss.ts';
 
 /** One way in which a run failed. */
 export interface Failure {
-  /** Identifies the kind of failure: runs that fail in the same way have equal fingerprints. */
+  readonly identity: FailureIdentity;
+  /** The identity as text. */
   readonly fingerprint: string;
   /** The failed checker's result. Undefined if an assertion or a custom protocol error aborted the run. */
   readonly row: JudgedRow | undefined;
@@ -20,36 +26,61 @@ export interface Failure {
 /**
  * Runs a scenario and returns all checker violations, whether or not the scenario expects them. If an error
  * aborts the run, that error is the only failure.
+ * @param checker omits the violations of other checkers
  */
-export function findFailures(scenario: Scenario): readonly Failure[] {
-  let rows: readonly JudgedRow[] = [];
-  const abortFailure = runUntilFailure(() => {
-    rows = judgeRun(scenario).rows;
+export function findFailures(scenario: Scenario, checker?: string): readonly Failure[] {
+  let failures: readonly Failure[] = [];
+  const error = runUntilFailure(() => {
+    const { judged, watched } = runToIdentify(scenario, [checker]);
+    failures = judged.rows
+      .filter((row) => row.verdict === 'broken' && row.checker === (checker ?? row.checker))
+      .map((row) => identifyRow(scenario, row, watched));
   });
-  if (abortFailure !== undefined) return [abortFailure];
-  const brokenRows = rows.filter(({ verdict }) => verdict === 'broken');
-  return brokenRows.map((row) => ({ fingerprint: fingerprint(row), row }));
+  return error === undefined ? failures : [identifyError(scenario, error)];
 }
 
-/**
- * Calls `run` once, and returns the failed assertion or custom protocol error that aborts it, if any.
- * @throws any other error
- */
-export function runUntilFailure(run: () => void): Failure | undefined {
-  try {
-    run();
-    return undefined;
-  } catch (error) {
-    const isAssertion = error instanceof InvariantError;
-    if (!isAssertion && !(error instanceof CustomProtocolError)) throw error;
-    // Strip numbers, which vary between runs that fail in the same way.
-    const reason = error.message.replaceAll(/\d+/g, '#');
-    const checker = isAssertion ? 'assertion' : 'protocol';
-    const isLiveness = error instanceof CustomProtocolError && error.facts.kind === 'liveness';
-    return {
-      fingerprint: formatFingerprint({ checker, reason }),
-      row: undefined,
-      ...(isLiveness && { isLiveness }),
-    };
-  }
+/** Runs and judges a scenario. If one of the checkers that are likely to fail needs a trail, this run already records it. */
+export function runToIdentify(
+  scenario: Scenario,
+  likelyCheckers: readonly (string | undefined)[],
+): RunVerdicts & { readonly watched?: WatchedRun } {
+  if (!likelyCheckers.some((checker) => needsTrail(scenario, checker))) return runAndJudge(scenario);
+  const watched = watchRun(scenario);
+  if (watched.outcome instanceof Error) throw watched.outcome;
+  return { ...watched.outcome, watched };
+}
+
+/** @param watched the run of the row. Without it, a lost write costs a second run, which follows its value. */
+export function identifyRow(scenario: Scenario, row: JudgedRow, watched?: WatchedRun): Failure {
+  const { checker, verdict, witness } = row;
+  const details =
+    witness && needsTrail(scenario, checker)
+      ? {
+          service: findService(scenario, listTargetHosts(scenario)[0]),
+          cause: [findKindOfLoss(watched ?? watchRun(scenario), witness)],
+        }
+      : { service: findService(scenario, witness?.node), cause: witness?.cause };
+  return createFailure({ checker, kind: witness?.kind ?? verdict, ...details }, row);
+}
+
+export function identifyError(scenario: Scenario, error: InvariantError | CustomProtocolError): Failure {
+  if (!(error instanceof CustomProtocolError))
+    return createFailure({ checker: 'assertion', cause: [error.message] });
+  const { kind, origin, end, cause = [error.problem] } = error.facts;
+  return {
+    ...createFailure({ checker: 'protocol', kind: end, service: findService(scenario, origin?.host), cause }),
+    ...(kind === 'liveness' && { isLiveness: true }),
+  };
+}
+
+function findService({ hosts }: Scenario, node: number | undefined): string | undefined {
+  return node === undefined ? undefined : hosts[hostNumber(node, hosts.length) - 1]?.process?.service;
+}
+
+function createFailure(identity: FailureIdentity, row?: JudgedRow): Failure {
+  return { identity, fingerprint: formatFingerprint(identity), row };
+}
+
+function needsTrail({ workload }: Scenario, checker: string | undefined): boolean {
+  return checker === 'acknowledged-writes' && workload?.target !== undefined;
 }

@@ -1,6 +1,6 @@
 /** Chooses the few lines of the hosts' output that may say why a value is gone. They are hints, and decide nothing. */
 
-import { tryParseJson } from '../../../base/lib/json.ts';
+import { readLogRecord } from '../../../base/lib/error-cause.ts';
 import { toPlainText } from '../../../base/lib/terminal-codes.ts';
 import { sanitize, shorten } from '../../../sim/trace/format/name.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
@@ -30,7 +30,7 @@ export function chooseOutput(
     if (event.kind !== 'noted' || event.note.kind !== 'said') continue;
     const isOfInterest = eventIndex > from.eventIndex;
     if (isOfInterest && !hosts.has(hostNumber(event.node, scenario.hosts.length))) continue;
-    const message = toPlainText(getMessage(event.note.text));
+    const message = toPlainText(readLogRecord(event.note.text));
     const shape = `${event.node} ${message.replace(/\w*\d\w*/g, '#')}`;
     const level = TELLING_WORDS.findIndex((words) => words.test(message));
     if (isOfInterest && level >= 0 && !shapes.has(shape)) {
@@ -40,12 +40,4 @@ export function chooseOutput(
     shapes.add(shape);
   }
   return candidates.sort((a, b) => a.rank - b.rank).slice(0, MAX_LINES);
-}
-
-/** A line of JSON begins with fields that would leave no room for its message. */
-function getMessage(line: string): string {
-  const { msg, message = msg } = (line.startsWith('{') ? (tryParseJson(line) ?? {}) : {}) as Readonly<
-    Record<string, unknown>
-  >;
-  return typeof message === 'string' ? message : line;
 }

@@ -40,7 +40,7 @@ function describeRoundsPlan(plan: RoundsPlan): readonly string[] {
 }
 
 export function formatExploreFinding(
-  { text, trial }: ExploreFinding,
+  { text, trial, key }: ExploreFinding,
   scenario: Scenario,
   paint: Paint,
 ): readonly string[] {
@@ -52,6 +52,7 @@ export function formatExploreFinding(
   return [
     `  ${paint.bad('FAILS')}  ${sanitize(text)}`,
     ...causes.map((cause) => `         ${sanitize(cause)}`),
+    paint.faint(`         key: ${key}`),
   ];
 }
 

@@ -6,14 +6,14 @@ import { AcceptedKeys } from './accepted-keys.ts';
 
 export const ACCEPTED_FILE = 'orrery-accepted.txt';
 
-/** The searches share the file, and each has its own form of keys. */
+/** The searches share the file, and each prints its own form of keys. */
 const KEY_FORMS = {
   race: /^(?:race|crash|retry|leak|order|ignore|skip) /,
   explore: /^[\w-]+-[\da-f]{8}(?:\s|$)/,
   sweep: /^[\w-]+: /,
 };
 export type SearchName = keyof typeof KEY_FORMS;
-const FREE_TEXT_KEY = /^(?:protocol|assertion|always|sometimes):\s/;
+const FREE_TEXT_KEY = /^(?:protocol|assertion|always|sometimes):\s|^(?:recovery|clients): [^#]*: /;
 const MAX_SHOWN_LINES = 20;
 const MAX_SHOWN_LENGTH = 120;
 /** No key is longer. */
@@ -35,6 +35,16 @@ export class AcceptedFile {
     const text = path === undefined ? '' : readText(path, 'configuration');
     this.#lines = text.split(/\r\n?|[\n\x85\u2028\u2029]/).map((line) => line.trim());
     this.keys = new AcceptedKeys(this.#lines.flatMap(listReadings));
+  }
+
+  /** After a search, names the keys that have accepted failures with different causes. */
+  formatTooBroad(): readonly string[] {
+    return [...this.keys.coveredKeys]
+      .filter(([, keys]) => keys.size > 1)
+      .flatMap(([broad, keys]) => [
+        `${this.#path}: “${shorten(broad, MAX_SHOWN_LENGTH)}” accepts ${keys.size} different failures; replace it with those that you know:`,
+        ...[...keys].slice(0, MAX_SHOWN_LINES).map((key) => `  ${key}`),
+      ]);
   }
 
   /** After a search, names the lines that it has not used, unless they belong to another search. */

@@ -1,8 +1,8 @@
 /** What the searches of `orrery explore` share: running trials, grouping their failures, and the verdict. */
 
-import { hashText } from '../../../base/lib/hash.ts';
 import { runInOrder } from '../../../base/os/run-in-order.ts';
 import type { Coverage as ClusterCoverage } from '../../run/recovery/coverage.ts';
+import type { AcceptedKeys } from '../accepted/accepted-keys.ts';
 import type { Trial, TrialFailure, TrialResult } from './trial.ts';
 import { isCalm } from './trial.ts';
 
@@ -17,8 +17,8 @@ export interface ExploreOptions {
   /** How many random runs in a row may show nothing new. */
   readonly patience: number;
   readonly ignores?: (failure: TrialFailure) => boolean;
-  /** The names of failures that do not fail the search. */
-  readonly accepted?: ReadonlySet<string>;
+  /** The keys of failures that do not fail the search. */
+  readonly accepted?: AcceptedKeys;
   readonly signal?: AbortSignal | undefined;
   /** Not called for an accepted failure. `soFar` is the result if the search were stopped now. */
   readonly onFinding?: (finding: ExploreFinding, soFar: FaultExploration) => void;
@@ -74,11 +74,6 @@ export interface DoneRun {
 
 const MAX_DOUBTS = 5;
 const NOTHING: Coverage = { done: 0, planned: 0 };
-
-/** A failure gets the same name in every search, for its file and for the line that accepts it. */
-export function nameFailure({ checker, key }: TrialFailure): string {
-  return `${checker}-${(hashText(key, 0) >>> 0).toString(16).padStart(8, '0')}`;
-}
 
 export class Search {
   readonly options: ExploreOptions;
@@ -157,13 +152,13 @@ export class Search {
     if (result.failures.length === 0 && trial.rounds?.kind !== 'calm')
       this.#unreached = (this.#unreached ?? unreached).filter((goal) => unreached.includes(goal));
     for (const failure of failures) {
-      const finding = this.findings.get(failure.key) ?? {
-        ...failure,
-        trial,
-        isAccepted: accepted?.has(nameFailure(failure)) === true,
-        runCount: 0,
-        places: new Set(),
-      };
+      const isAccepted = accepted?.acceptsFailure(failure.key, [failure.releasedKey]) === true;
+      const known = this.findings.get(failure.key);
+      // A key of 0.5.0 may accept only some runs with this failure. Then the first other run takes their place.
+      const finding: ExploreFinding =
+        known && (isAccepted || !known.isAccepted)
+          ? known
+          : { ...failure, trial, isAccepted, runCount: 0, places: new Set() };
       this.findings.set(failure.key, finding);
       finding.runCount += 1;
       if (failure.place !== undefined) finding.places.add(failure.place);

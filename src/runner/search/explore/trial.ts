@@ -14,11 +14,14 @@ import type { RareEvent } from '../../../sim/trace/event.ts';
 import type { AnyNote } from '../../../sim/trace/kinds.ts';
 import { formatLogLine } from '../../../sim/trace/process-note.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
-import { findErrorLine, toFileAndLine } from '../../run/error-source.ts';
+import { identifyError, identifyRow } from '../../explain/identity/failures.ts';
+import { toFileAndLine } from '../../run/error-source.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
-import { fingerprint, type JudgedRow, judge } from '../../run/judge.ts';
+import { type JudgedRow, judge } from '../../run/judge.ts';
 import type { Coverage } from '../../run/recovery/coverage.ts';
 import { simulate } from '../../run/simulate.ts';
+import { formatKey } from '../accepted/failure-key.ts';
+import { formatReleasedExploreKey } from '../accepted/released-keys.ts';
 import type { Terrain } from './fault-menu.ts';
 import type { Moment } from './rounds/moments.ts';
 import type { RoundsPlan } from './rounds/plan.ts';
@@ -35,6 +38,8 @@ export interface Trial {
 export interface TrialFailure {
   /** The same for failures that are alike. */
   readonly key: string;
+  /** The key that it had up to 0.5.0. */
+  readonly releasedKey: string;
   /** `protocol` for an error that has ended the run. */
   readonly checker: string;
   readonly text: string;
@@ -66,10 +71,6 @@ export interface TrialResult {
 /** How many points after a fault count as the recovery from it. */
 const RECOVERY_POINTS = 40;
 const MAX_FEATURE_LENGTH = 60;
-
-/** An uncaught error of these kinds comes up at every line that uses the network, and has one cause. */
-const CONNECTION_ERROR =
-  /\bE(?:CONNRESET|CONNREFUSED|PIPE|TIMEDOUT|NOTFOUND)\b|fetch failed|terminat(?:ed|ing)\b|socket hang up|(?:connection|socket) (?:is )?(?:closed|lost|reset|refused)/i;
 
 export function isCalm({ faults, rounds }: Trial): boolean {
   return rounds === undefined ? faults.length === 0 : rounds.kind === 'calm';
@@ -142,7 +143,7 @@ export function summarize(
   );
   const lineFeatures = [...lines].map((line) => withoutValues(line).slice(0, MAX_FEATURE_LENGTH));
   return {
-    failures: rows.flatMap((row) => describeViolation(row) ?? []),
+    failures: rows.flatMap((row) => describeViolation(row, scenario) ?? []),
     doubts: [
       ...listDoubts(trial, survey, rows, notes),
       ...(trial.faults.length === 0 ? listUnconnected(scenario, survey, events) : []),
@@ -216,27 +217,30 @@ function listUnconnected(
     );
 }
 
-function describeViolation(row: JudgedRow): TrialFailure | undefined {
+function describeViolation(row: JudgedRow, scenario: Scenario): TrialFailure | undefined {
   const { checker, witness } = row;
   if (witness === undefined) return undefined;
   const [event] = witness.events;
   const place = event?.kind === 'noted' && event.note.kind === 'claim-failed' ? event.note.place : undefined;
-  return { key: fingerprint(row), checker, text: witness.why, place: toFileAndLine(place) };
-}
-
-export function describeError({ message, facts }: CustomProtocolError, { hosts }: Scenario): TrialFailure {
-  const [firstLine = ''] = message.split('\n');
-  // The first line on a command only has its exit status.
-  const cause = findErrorLine(facts.errorOutput ?? '');
-  const text = cause === undefined ? firstLine : `${firstLine}: ${cause}`;
-  const service = hosts.find(({ number }) => number === facts.origin?.host)?.process?.service ?? '';
-  const key = CONNECTION_ERROR.test(text)
-    ? `${service} ends at a broken connection`
-    : `${service} ${withoutValues(text)}`;
+  const key = formatKey(identifyRow(scenario, row).identity);
   return {
     key,
+    releasedKey: formatReleasedExploreKey(row),
+    checker,
+    text: witness.why,
+    place: toFileAndLine(place),
+  };
+}
+
+export function describeError(error: CustomProtocolError, scenario: Scenario): TrialFailure {
+  const { message, facts } = error;
+  const { identity } = identifyError(scenario, error);
+  return {
+    key: formatKey(identity),
+    releasedKey: formatReleasedExploreKey(error, identity.service),
     checker: 'protocol',
-    text,
+    // The first line on a command only has its exit status.
+    text: [...message.split('\n', 1), ...((facts.end && facts.cause) || [])].join(': '),
     place: toFileAndLine(facts.place),
     isEndlessLoop: facts.kind === 'endless-loop',
   };

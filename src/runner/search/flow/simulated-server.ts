@@ -1,8 +1,8 @@
 /** The application in its simulation, where each request can be tried after any others. */
 
+import { findLastError } from '../../../base/lib/error-cause.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
-import { findLastError } from '../../run/error-source.ts';
 import { dropSnapshots } from '../../run/snapshots.ts';
 import { fetchInSession, formatRequest, type Reply } from '../race/play/fetch.ts';
 import {

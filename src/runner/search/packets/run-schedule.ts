@@ -1,12 +1,13 @@
 /** Runs a scenario with some packets lost or late, and collects what is needed to derive more such runs. */
+
 import type { SinglePacket } from '../../../sim/scenario/faults/links/packet.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
-import { runUntilFailure } from '../../explain/identity/failures.ts';
 import type { JudgedRun } from '../../run/judge.ts';
 import { runAndJudge } from '../../run/judge-run.ts';
 import { PacketTracker, type TrackedPacket } from '../../run/packet-tracker.ts';
+import { runUntilFailure } from '../../run/run-until-failure.ts';
 import { addPacketFaults } from '../../shrink/packets.ts';
 
 /** A packet that is lost or delayed. */

@@ -1,6 +1,6 @@
 /** Per-seed outcomes, and their aggregation per batch. A batch is a range of seeds that one worker runs. */
 
-import { formatFingerprint } from '../../run/fingerprint.ts';
+import { formatFingerprint } from '../../explain/identity/identity.ts';
 import { addCoverage, type Coverage, intersectFaults } from '../../run/recovery/coverage.ts';
 import { DigestSum } from './digest-sum.ts';
 import type { SeedRange } from './seed-range.ts';
@@ -11,6 +11,7 @@ export interface SeedOutcome {
   readonly verdict: 'passed' | FailureKind;
   /** One fingerprint per failed check. Runs that fail in the same way have equal fingerprints. */
   readonly failures: readonly string[];
+  readonly releasedKeys?: readonly KeyPair[];
   /** Checks that had nothing to judge in this run. They do not count as failures. */
   readonly vacuous: readonly string[];
   /** The digest of all events of the run, as 16 hex digits. */
@@ -19,6 +20,9 @@ export interface SeedOutcome {
   /** Set if a second run of the seed had another outcome. */
   readonly isUnrepeatable?: true;
 }
+
+/** The key of a failure, and the key that it had up to 0.5.0. */
+export type KeyPair = readonly [key: string, releasedKey: string];
 
 export type FailureKind = 'broken' | 'undecided' | 'crashed';
 
@@ -33,7 +37,7 @@ export const NO_DIGEST = '0'.repeat(16);
  * @param reason must not vary between seeds, because failures are grouped by it
  */
 export function crashedOutcome(reason: string): SeedOutcome {
-  const failures = [formatFingerprint({ checker: 'crash', reason })];
+  const failures = [formatFingerprint({ checker: 'crash', kind: reason })];
   return { verdict: 'crashed', failures, vacuous: [], digest: NO_DIGEST };
 }
 
@@ -64,6 +68,7 @@ export interface BatchResult extends Batch {
   /** The order-independent digest of all runs; see `DigestSum`. */
   readonly sum: string;
   readonly failures: readonly BatchFailure[];
+  readonly releasedKeys?: readonly KeyPair[];
   /** For each check that had nothing to judge under some seeds, the number of those seeds. */
   readonly vacuous: readonly (readonly [claim: string, seeds: number])[];
   /** The seeds that were run twice with different outcomes, if there are any. */
@@ -85,6 +90,7 @@ export class BatchTally {
     string,
     [kind: FailureKind, fingerprint: string, seeds: number[], faults?: readonly string[]]
   >();
+  readonly #releasedKeys = new Map<string, KeyPair>();
   readonly #vacuousCounts = new Map<string, number>();
   readonly #passedFaultCounts = new Map<string, number>();
   readonly #unrepeatable: number[] = [];
@@ -96,7 +102,7 @@ export class BatchTally {
   }
 
   /** Adds the outcome of the next seed. */
-  add({ verdict, failures, vacuous, digest, isUnrepeatable, tested }: SeedOutcome): void {
+  add({ verdict, failures, releasedKeys = [], vacuous, digest, isUnrepeatable, tested }: SeedOutcome): void {
     const seed = this.#nextSeed;
     this.#nextSeed += 1;
     this.#counts[verdict] += 1;
@@ -109,6 +115,7 @@ export class BatchTally {
         this.#passedFaultCounts.set(fault, (this.#passedFaultCounts.get(fault) ?? 0) + 1);
       return;
     }
+    for (const pair of releasedKeys) this.#releasedKeys.set(pair.join('\n'), pair);
     for (const fingerprint of new Set(failures)) {
       const key = `${verdict} ${fingerprint}`;
       const group = this.#failures.get(key) ?? [verdict, fingerprint, []];
@@ -131,6 +138,7 @@ export class BatchTally {
       crashed: this.#counts.crashed,
       sum: `${this.#digestSum}`,
       failures: [...this.#failures.values()],
+      ...(this.#releasedKeys.size > 0 && { releasedKeys: [...this.#releasedKeys.values()] }),
       vacuous: [...this.#vacuousCounts],
       ...(this.#tested && { tested: this.#tested, passedFaults: [...this.#passedFaultCounts] }),
       ...(this.#unrepeatable.length === 0 ? {} : { unrepeatable: [...this.#unrepeatable] }),

@@ -4,16 +4,19 @@
  */
 
 import { must } from '../../../base/lib/assert.ts';
-import { maskKey, maskStart, maskText } from '../../../base/os/secrets.ts';
 import { isMissed, type PointsRow } from '../../../check/points-table.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { TracerError } from '../../../systems/sandbox/tracer-error.ts';
-import { formatFingerprint, parseFingerprint } from '../../run/fingerprint.ts';
+import { identifyError, identifyRow, runToIdentify } from '../../explain/identity/failures.ts';
+import { formatFingerprint } from '../../explain/identity/identity.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
-import { fingerprint } from '../../run/judge.ts';
-import { gradeRun, runAndJudge } from '../../run/judge-run.ts';
-import { crashedOutcome, NO_DIGEST, type SeedOutcome } from './batch.ts';
+import type { JudgedRow } from '../../run/judge.ts';
+import { gradeRun } from '../../run/judge-run.ts';
+import { runsServices } from '../../run/scenario-kind.ts';
+import { formatKey } from '../accepted/failure-key.ts';
+import { formatReleasedSweepKey } from '../accepted/released-keys.ts';
+import { type KeyPair, NO_DIGEST, type SeedOutcome } from './batch.ts';
 
 /** A classic testcase is graded by points; a scenario is judged by its expectations. */
 export interface SweptTestcase {
@@ -21,22 +24,38 @@ export interface SweptTestcase {
   readonly build: (seed: number) => Scenario;
 }
 
+interface SeedContext {
+  /** The checkers that earlier seeds have failed. They only change the cost of the run. */
+  readonly failedCheckers?: readonly string[];
+  /** Called before a possible second run. */
+  readonly onRepeat?: (() => void) | undefined;
+}
+
 /** Runs and judges a testcase under one seed. Never throws: an error becomes that seed's failure. */
-export function runSeed({ kind, build }: SweptTestcase, seed: number): SeedOutcome {
+export function runSeed(
+  { kind, build }: SweptTestcase,
+  seed: number,
+  context: SeedContext = {},
+): SeedOutcome {
+  let scenario: Scenario | undefined;
   try {
-    const scenario = build(seed);
-    return kind === 'classic' ? runClassic(scenario) : runScenario(scenario);
+    scenario = build(seed);
+    return kind === 'classic' ? runClassic(scenario) : runScenario(scenario, context);
   } catch (error) {
     // A bug in the user's protocol is an ordinary failure, not a simulator crash.
-    if (error instanceof CustomProtocolError) {
-      const failures = [identifyError('protocol', error.message)];
-      return { verdict: 'broken', failures, vacuous: [], digest: NO_DIGEST };
+    if (error instanceof CustomProtocolError && scenario !== undefined) {
+      const key = formatKey(identifyError(scenario, error).identity);
+      const releasedKeys = [[key, formatReleasedSweepKey(error)] as const];
+      return { verdict: 'broken', failures: [key], releasedKeys, vacuous: [], digest: NO_DIGEST };
     }
-    if (error instanceof TracerError) {
-      const failures = [identifyError('tracer', error.message)];
-      return { verdict: 'undecided', failures, vacuous: [], digest: NO_DIGEST };
-    }
-    return crashedOutcome(parseFingerprint(identifyError('crash', error)).reason);
+    const isTracer = error instanceof TracerError;
+    const failures = [
+      formatKey({
+        checker: isTracer ? 'tracer' : 'crash',
+        cause: [isTracer ? error.message : String(error)],
+      }),
+    ];
+    return { verdict: isTracer ? 'undecided' : 'crashed', failures, vacuous: [], digest: NO_DIGEST };
   }
 }
 
@@ -55,12 +74,13 @@ function runClassic(scenario: Scenario): SeedOutcome {
 }
 
 function identifyPointsRow({ claim }: PointsRow): string {
-  return formatFingerprint({ checker: 'points', reason: claim });
+  return formatFingerprint({ checker: 'points', kind: claim });
 }
 
 /** Runs a scenario, and judges it by its expectations and, if it is graded, its points. */
-function runScenario(scenario: Scenario): SeedOutcome {
-  const { judged, points, digest, unreachedGoals, tested } = runAndJudge(scenario);
+function runScenario(scenario: Scenario, { failedCheckers = [], onRepeat }: SeedContext): SeedOutcome {
+  const { judged, points, digest, unreachedGoals, tested, watched } = runToIdentify(scenario, failedCheckers);
+  if (judged.met === 'no' && runsServices(scenario)) onRepeat?.();
   const checks = withoutIdleRows(judged.rows);
   const missedPoints = points?.rows.filter(isMissed) ?? [];
   const vacuous = [
@@ -68,29 +88,12 @@ function runScenario(scenario: Scenario): SeedOutcome {
     ...unreachedGoals,
   ];
   const unmetChecks = checks.filter((check) => !check.met && check.verdict !== 'undecided');
-  const failures = [
-    ...unmetChecks.map((check) => maskKey(fingerprint(check))),
-    ...missedPoints.map(identifyPointsRow),
-  ];
+  const toKey = (check: JudgedRow): string => formatKey(identifyRow(scenario, check, watched).identity);
+  const releasedKeys = unmetChecks.map((check): KeyPair => [toKey(check), formatReleasedSweepKey(check)]);
+  const failures = [...releasedKeys.map(([key]) => key), ...missedPoints.map(identifyPointsRow)];
   const outcome = { vacuous, digest, ...(tested && { tested }) };
-  if (failures.length > 0) return { verdict: 'broken', failures, ...outcome };
+  if (failures.length > 0) return { verdict: 'broken', failures, releasedKeys, ...outcome };
   // A check that could not decide counts as a milder kind of failure.
-  const undecided = checks
-    .filter((check) => check.verdict === 'undecided' && !check.vacuous)
-    .map(fingerprint);
+  const undecided = checks.filter((check) => check.verdict === 'undecided' && !check.vacuous).map(toKey);
   return { verdict: undecided.length > 0 ? 'undecided' : 'passed', failures: undecided, ...outcome };
-}
-
-/** Error messages are truncated to keep the journal small. Their beginnings are enough to tell them apart. */
-const MAX_ERROR_LENGTH = 200;
-
-/** Replaces numbers, such as ticks and node IDs, with `#`, so that similar errors fall into one group. */
-function identifyError(checker: string, error: unknown): string {
-  const text = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-  const format = (start: string): string =>
-    formatFingerprint({ checker, reason: start.replaceAll(/\d+/g, '#') });
-  return maskKey(
-    format(text.slice(0, MAX_ERROR_LENGTH)),
-    maskText(format(maskStart(text, MAX_ERROR_LENGTH))),
-  );
 }

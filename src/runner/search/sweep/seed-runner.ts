@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { must } from '../../../base/lib/assert.ts';
 import { getOrAdd } from '../../../check/collections.ts';
 import { withoutSnapshots } from '../../../systems/native/snapshot/host-snapshots.ts';
+import { parseFingerprint } from '../../explain/identity/identity.ts';
 import { runsCommands } from '../../run/scenario-kind.ts';
 import type { SeedOutcome } from './batch.ts';
 import type { RunSeed } from './run-batch.ts';
@@ -23,6 +24,7 @@ export function createSeedRunner(
   { checksSetUp = true }: SeedRunnerOptions = {},
 ): RunSeed {
   const failuresByTestcase = new Map<number, Set<string>>();
+  const failedCheckers = new Set<string>();
   return (index, seed, onRepeat) => {
     const { kind, build } = must(testcases[index], 'testcase', index);
     let hasCommands = false;
@@ -34,15 +36,17 @@ export function createSeedRunner(
         return scenario;
       },
     };
-    const outcome = runSeed(testcase, seed);
     // Of several testcases, the worker that checks the set-up may never get some.
     const isFirst = (checksSetUp || testcases.length > 1) && !failuresByTestcase.has(index);
     const known = getOrAdd(failuresByTestcase, index, () => new Set());
+    const run = (): SeedOutcome => runSeed(testcase, seed, { failedCheckers: [...failedCheckers], onRepeat });
+    const outcome = run();
+    if (outcome.verdict === 'broken')
+      for (const failure of outcome.failures) failedCheckers.add(parseFingerprint(failure).checker);
     if (!hasCommands || (!isFirst && outcome.failures.every((failure) => known.has(failure)))) return outcome;
     for (const failure of outcome.failures) known.add(failure);
     onRepeat?.();
-    const repeat = (): SeedOutcome => runSeed(testcase, seed);
-    const second = isFirst && checksSetUp ? withoutSnapshots(repeat) : repeat();
+    const second = isFirst && checksSetUp ? withoutSnapshots(run) : run();
     return isDeepStrictEqual(second, outcome) ? outcome : { ...outcome, isUnrepeatable: true };
   };
 }

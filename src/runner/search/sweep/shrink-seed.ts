@@ -2,7 +2,6 @@ import { runInMacrotask } from '../../../base/os/run-in-macrotask.ts';
 import { findFailures } from '../../explain/identity/failures.ts';
 import { prepareTestcase } from '../../open/load.ts';
 import type { Testcase, TestcaseText } from '../../open/testcase.ts';
-import { parseFingerprint } from '../../run/fingerprint.ts';
 import { dropSnapshots } from '../../run/snapshots.ts';
 import { shrinkFailure } from './shrink-run.ts';
 
@@ -37,9 +36,7 @@ export function runShrinkTask({ source, name, ...plan }: ShrinkTask): Promise<st
 export function shrinkSeed(testcase: Testcase, plan: ShrinkPlan): string | undefined {
   const { seed, checker, outputPath, maxRuns, timeBudgetMs } = plan;
   const scenario = testcase.build(seed);
-  const failure = findFailures(scenario).find(
-    ({ fingerprint }) => parseFingerprint(fingerprint).checker === checker,
-  );
+  const failure = findFailures(scenario, checker).find(({ identity }) => identity.checker === checker);
   if (failure === undefined) return undefined;
   const deadline = performance.now() + timeBudgetMs;
   const shouldStop = (): boolean => performance.now() > deadline;

@@ -17,6 +17,8 @@ export interface FailureGroup {
   readonly kind: FailureKind;
   /** The shared fingerprint, which names the checker and the kind of violation. */
   readonly failure: string;
+  /** The keys that its runs had up to 0.5.0. Reports omit them. */
+  readonly releasedKeys?: ReadonlySet<string>;
   readonly count: number;
   /** The smallest `MAX_SEEDS_PER_GROUP` failing seeds, in ascending order. */
   readonly seeds: readonly number[];
@@ -78,7 +80,11 @@ export class TestcaseTally {
       const key = `${kind} ${failure}`;
       const earlier = this.#groups.get(key) ?? { count: 0, seeds: [] };
       const firstSeeds = mergeSeeds(earlier.seeds, seeds);
+      const releasedKeys = new Set(this.#groups.get(key)?.releasedKeys);
+      for (const [own, released] of result.releasedKeys ?? [])
+        if (own === failure) releasedKeys.add(released);
       this.#groups.set(key, {
+        ...(releasedKeys.size > 0 && { releasedKeys }),
         kind,
         failure,
         count: earlier.count + seeds.length,

@@ -15,13 +15,13 @@ function throwing(error: Error): Scenario {
 }
 
 test('the fingerprint of a failed assertion has no numbers', (t) => {
-  t.deepEqual(findFailures(throwing(new InvariantError('host 7 is missing'))), [
+  t.like(findFailures(throwing(new InvariantError('host 7 is missing'))), [
     { fingerprint: 'assertion: host # is missing', row: undefined },
   ]);
 });
 
 test('the fingerprint of an error of a custom protocol has no numbers', (t) => {
-  t.deepEqual(findFailures(throwing(new CustomProtocolError('node 2, tick 31: no room'))), [
+  t.like(findFailures(throwing(new CustomProtocolError('node 2, tick 31: no room'))), [
     { fingerprint: 'protocol: node #, tick #: no room', row: undefined },
   ]);
 });

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { findLastError } from '../../../../src/runner/run/error-source.ts';
+import { findLastError } from '../../../../src/base/lib/error-cause.ts';
 import { readComplaints } from '../../../../src/runner/search/flow/complaints.ts';
 import { hasSucceeded } from '../../../../src/runner/search/flow/draft.ts';
 import {

@@ -12,14 +12,6 @@ import { Nemesis } from './nemesis.ts';
 export function runRounds(base: Scenario, trial: Trial): TrialResult {
   const scenario = withTrial(base, trial);
   const nemesis = trial.rounds?.kind === 'aimed' ? new Nemesis(scenario, trial.rounds.tactics) : undefined;
-  const result = runAndSummarize(scenario, trial, nemesis);
-  if (nemesis === undefined) return result;
-  const { faults, prober, moments } = nemesis;
-  const played: Trial = { ...trial, rounds: { kind: 'played', faults, probes: prober.acts } };
-  return { ...result, played, moments: [...moments.values()] };
-}
-
-function runAndSummarize(scenario: Scenario, trial: Trial, nemesis: Nemesis | undefined): TrialResult {
   const judge = new Judge(scenario);
   const events: RareEvent[] = [];
   const onRareEvent = (event: RareEvent): void => {
@@ -27,11 +19,19 @@ function runAndSummarize(scenario: Scenario, trial: Trial, nemesis: Nemesis | un
     judge.add(event);
     nemesis?.addEvent(event);
   };
-  const summarizeRows = (rows: readonly JudgedRow[]): TrialResult => ({
-    ...summarize(scenario, trial, createSurvey(), events, rows),
-    features: [],
-    doubts: listDoubts(rows, trial),
-  });
+  const summarizeRows = (rows: readonly JudgedRow[]): TrialResult => {
+    const played: Trial | undefined = nemesis && {
+      ...trial,
+      rounds: { kind: 'played', faults: nemesis.faults, probes: nemesis.prober.acts },
+    };
+    return {
+      // The identity of a lost write takes a second run, which needs the faults that this one has chosen.
+      ...summarize(played ? withTrial(base, played) : scenario, trial, createSurvey(), events, rows),
+      ...(nemesis && played && { played, moments: [...nemesis.moments.values()] }),
+      features: [],
+      doubts: listDoubts(rows, trial),
+    };
+  };
   try {
     const improvise = (tick: number): readonly Act[] => nemesis?.improvise(tick) ?? [];
     simulate(scenario, { onRareEvent, sockets: nemesis?.watch }, { omitsPacketText: true, improvise });

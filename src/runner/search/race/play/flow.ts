@@ -1,10 +1,10 @@
 /** Records the requests that the clients of a scenario make. */
 
+import { findLastError } from '../../../../base/lib/error-cause.ts';
 import { maskText } from '../../../../base/os/secrets.ts';
 import type { Scenario } from '../../../../sim/scenario/scenario.ts';
 import { nameServiceHosts, runsApplication } from '../../../../sim/scenario/services.ts';
 import { formatLogLine } from '../../../../sim/trace/process-note.ts';
-import { findLastError } from '../../../run/error-source.ts';
 import { judge } from '../../../run/judge.ts';
 import { surveyFiles } from '../files/data-files.ts';
 import { awaitLateStores, listStores, type Store } from '../stores/read-stores.ts';

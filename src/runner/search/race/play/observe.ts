@@ -1,5 +1,6 @@
 /** Turns a run whose steps are done into an observation. */
 
+import { findLastError } from '../../../../base/lib/error-cause.ts';
 import type { Footprint, TableChange } from '../../../../base/model/stored-data.ts';
 import { groupBy } from '../../../../check/collections.ts';
 import type { Damage, Observation, Response, Statement } from '../../../../check/races/observation.ts';
@@ -7,7 +8,6 @@ import { nameServiceHosts, runsApplication } from '../../../../sim/scenario/serv
 import { isOnFile } from '../../../../sim/traffic/files.ts';
 import { cut, toLine } from '../../../../sim/traffic/values.ts';
 import { hasSucceeded, indexTransactionEnds, isAcceptedChange } from '../../../explain/traffic/effects.ts';
-import { findErrorLine } from '../../../run/error-source.ts';
 import type { FlowRequest } from './flow.ts';
 import { type FlowRun, hasEnded } from './flow-run.ts';
 import {
@@ -153,7 +153,7 @@ function listDeaths(
           : [],
       )
       .at(-1);
-    const error = message && cut(findErrorLine(message) ?? toLine(message), MAX_ERROR_LENGTH);
+    const error = message && cut(findLastError([message]) ?? toLine(message), MAX_ERROR_LENGTH);
     return [{ kind: 'death', host: names[host - 1] ?? '', ...(error && { error }) } as const];
   });
 }

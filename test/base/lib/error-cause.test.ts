@@ -1,0 +1,52 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'ava';
+import { findCause } from '../../../src/base/lib/error-cause.ts';
+import { repositoryRoot } from '../../tidy/repository.ts';
+
+/** By the files in `crashes/`, each of which is the real output of a small program. */
+const CAUSES = {
+  c: "c: a.c:2: main: Assertion `c > 5' failed.",
+  cpp: "terminate called after throwing an instance of 'std::runtime_error' what(): manifest 7 is corrupt",
+  go: 'panic: runtime error: invalid memory address or nil pointer dereference (main.go:5)',
+  'go-fatal': 'fatal error: all goroutines are asleep - deadlock! (main.go:6)',
+  java: 'java.lang.NumberFormatException: For input string: "x"',
+  node: "TypeError: Cannot read properties of undefined (reading 'term') (db.js:1)",
+  perl: 'no term at db.pl line 1.',
+  php: 'Fatal error: Uncaught RuntimeException: no term in /app/db.php:1',
+  python: 'json.decoder.JSONDecodeError: Expecting value: line 1 column 1 (char 0) (db.py:4)',
+  redis: '[offset 0] Unexpected EOF reading RDB file',
+  ruby: "db.rb:1:in `load': undefined method `term' for nil:NilClass (NoMethodError)",
+  rust: 'panicked at a.rs:1:122: called `Option::unwrap()` on a `None` value',
+  'rust-assert': 'panicked at a.rs:1:70: assertion `left == right` failed: log is short',
+};
+
+const readSample = (name: string) =>
+  readFileSync(join(repositoryRoot, `test/base/lib/crashes/${name}.txt`), 'utf8');
+/** Each text is printed a second after the one before it. */
+const causeOf = (...texts: string[]) => findCause(texts.map((text, index) => ({ text, tick: 1000 * index })));
+
+for (const [name, cause] of Object.entries(CAUSES))
+  test(`the cause of the sample ${name} is found between a log and a launcher's complaint`, (t) => {
+    t.is(causeOf('INFO listening', `INFO leader\n${readSample(name)}npm error command failed`)[0], cause);
+  });
+
+test('an error that the program has survived does not replace its crash', (t) => {
+  t.deepEqual(causeOf(readSample('python'), `Error: no peer\n${readSample('node')}`), [CAUSES.node]);
+});
+
+test('last words without an error count, and so does the error before them', (t) => {
+  t.deepEqual(causeOf('ERROR no manifest', 'bye'), ['ERROR no manifest', 'bye']);
+});
+
+test('an error that ends every failure does not hide the one before it', (t) => {
+  t.deepEqual(causeOf('[ERROR] page 7 is torn\n[ERROR] Aborting'), [
+    '[ERROR] page 7 is torn',
+    '[ERROR] Aborting',
+  ]);
+});
+
+test('a record in JSON counts by its message and its error', (t) => {
+  const record = { level: 'fatal', ts: 17, msg: 'failed to open WAL', error: 'crc mismatch' };
+  t.deepEqual(causeOf(JSON.stringify(record)), ['Error: failed to open WAL: crc mismatch']);
+});
