@@ -2,6 +2,7 @@ import { EXIT } from '../../base/os/exit-status.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { UserError } from '../../base/os/user-error.ts';
 import { ScenarioError } from '../../sim/scenario/scenario-error.ts';
+import { toShortage } from '../../systems/native/shortage.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { TracerError } from '../../systems/sandbox/tracer-error.ts';
 
@@ -19,7 +20,8 @@ export class InternalError extends Error {
   static guard<T>(command: string, work: () => T): T {
     try {
       return work();
-    } catch (error) {
+    } catch (thrown) {
+      const error = toShortage(thrown);
       if (isUserError(error) || error instanceof InternalError) throw error;
       throw new InternalError(error, command);
     }

@@ -1,7 +1,9 @@
 /** Measures the failover time of a testcase with rounds, once, when it is first needed. */
+
 import { spawnSync } from 'node:child_process';
+import { EXIT } from '../../base/os/exit-status.ts';
 import { APPLICATION_FILE, WORKER_FLAGS } from '../../base/os/home.ts';
-import { badInput } from '../../base/os/user-error.ts';
+import { badInput, UserError } from '../../base/os/user-error.ts';
 import type { Failover } from '../../sim/scenario/rounds/failover.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { FAILOVER_SEED, measureFailover } from '../run/recovery/measure-failover.ts';
@@ -46,6 +48,7 @@ function measureInWorker(source: TestcaseText): Failover | null {
       encoding: 'utf8',
     },
   );
+  if (status === EXIT.undecided) throw new UserError(status, stderr.trim());
   if (status !== 0)
     throw badInput(
       `${source.file}: the failover time could not be measured (${stderr?.trim() || signal}); state it as failover in swarm`,

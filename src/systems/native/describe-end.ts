@@ -38,8 +38,6 @@ export function describeEnd(reply: TracerReply, { command, limits }: ProgramPlan
       return `the file of its standard error cannot be opened (error ${detail})`;
     case 'copy-failed':
       return `a file that it changes could not be copied (error ${detail}): check that it is readable, and that TMPDIR has room`;
-    case 'fork-failed':
-      return `the machine could not start another process (error ${detail}): lower --workers, or raise ulimit -u`;
     case 'start-failed':
       if (detail === ENOENT)
         return `there is no program ${command}: give its path, or a name that PATH leads to`;

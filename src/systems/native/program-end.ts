@@ -1,5 +1,7 @@
+import { getSystemErrorName } from 'node:util';
 import { describeEnd } from './describe-end.ts';
 import type { ProgramPlan } from './program-plan.ts';
+import { describeShortage } from './shortage.ts';
 import type { TracerReply } from './tracer-pipes.ts';
 
 /** How a traced program has ended. `text` says so for people, such as `exit status 1`. */
@@ -9,7 +11,7 @@ export type ProgramEnd = { readonly text: string } & (
   /** `field` is the one of a service's `limits` that raises the limit. */
   | { readonly kind: 'limit'; readonly field: 'memoryMb' | 'cpuSeconds' }
   /** The tracer or the real machine has failed, which says nothing about the program. */
-  | { readonly kind: 'tracer' }
+  | { readonly kind: 'tracer' | 'shortage' }
   | { readonly kind: 'other' }
 );
 
@@ -18,6 +20,9 @@ export const KILLED: ProgramEnd = { kind: 'other', text: 'killed' };
 
 /** Converts the tracer's final reply. */
 export function toProgramEnd(reply: TracerReply, plan: ProgramPlan): ProgramEnd {
+  const hasErrno = (reply.kind === 'shortage' || reply.kind.endsWith('-failed')) && reply.detail > 0;
+  const shortage = hasErrno ? describeShortage(getSystemErrorName(-reply.detail)) : undefined;
+  if (shortage !== undefined) return { kind: 'shortage', text: shortage };
   const text = describeEnd(reply, plan);
   switch (reply.kind) {
     case 'exit':
@@ -30,7 +35,7 @@ export function toProgramEnd(reply: TracerReply, plan: ProgramPlan): ProgramEnd 
       return { kind: 'limit', field: 'cpuSeconds', text };
     case 'tracer-failed':
     case 'tracer-crashed':
-    case 'fork-failed':
+    case 'shortage':
     case 'copy-failed':
     case 'open-failed':
     case 'memory-file-failed':

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { readlinkSync } from 'node:fs';
 import type { NetworkedPlan, ProgramPlan } from './program-plan.ts';
 import { TracerPipes } from './tracer-pipes.ts';
@@ -20,7 +20,8 @@ class TracerSpawner {
     // the process without a listener.
     child.on('error', () => undefined);
     child.unref();
-    if (child.pid === undefined) throw new Error(`${tracerPath} does not start`);
+    if (child.pid === undefined)
+      throw spawnSync(tracerPath).error ?? new Error(`${tracerPath} does not start`);
     this.#pid = child.pid;
     this.#pipes = new TracerPipes(child.pid);
   }

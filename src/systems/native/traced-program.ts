@@ -1,6 +1,8 @@
+import { ShortageError } from '../sandbox/tracer-error.ts';
 import { KILLED, type ProgramEnd, toProgramEnd } from './program-end.ts';
 import type { NetworkedPlan, ProgramPlan } from './program-plan.ts';
 import type { ProgramInput, ProgramOutput } from './server-program.ts';
+import { toShortage } from './shortage.ts';
 import { startTracer } from './start-tracer.ts';
 import { measureStep } from './step-observer.ts';
 import type { TracerPipes, TracerReply } from './tracer-pipes.ts';
@@ -20,7 +22,8 @@ const COMMAND = { save: -1, restore: -2, endRun: -3, drop: -4 } as const;
 /**
  * A program that runs in virtual time under the ptrace-based tracer in `tracer/`, and only during a step. Its
  * standard streams, and its sockets if the plan has an address, are records. It never reaches a real network.
- * Methods do not throw if it crashes or fails to start; a step reports how it ended instead.
+ * Methods do not throw if it crashes or fails to start; a step reports how it ended instead. They throw a
+ * `ShortageError` if the machine lacks something.
  */
 export class TracedProgram {
   readonly #plan: ProgramPlan;
@@ -39,6 +42,7 @@ export class TracedProgram {
     try {
       this.#tracer = startTracer(tracerPath, plan);
     } catch (error) {
+      if (toShortage(error) !== error) throw toShortage(error);
       this.#endReason = {
         kind: 'tracer',
         text: `it could not be traced: ${error instanceof Error ? error.message : error}`,
@@ -69,6 +73,12 @@ export class TracedProgram {
 
   /** The second half of `run`. */
   finishStep(): TracedStep {
+    const step = this.#readStep();
+    if (step.ended?.kind === 'shortage') throw new ShortageError(step.ended.text);
+    return step;
+  }
+
+  #readStep(): TracedStep {
     this.#isInStep = false;
     const tracer = this.#tracer;
     if (tracer === undefined || !this.#isAlive)
@@ -85,7 +95,7 @@ export class TracedProgram {
   /** Kills the program and its child processes. Idempotent. */
   kill(): void {
     // Finish the step first. Otherwise, what the program has written to its files would depend on timing.
-    if (this.#isInStep) this.finishStep();
+    if (this.#isInStep) this.#readStep();
     if (this.#isAlive && this.#snapshots.size > 0) this.#command(COMMAND.endRun, 0);
     this.#isAlive = false;
     if (this.#snapshots.size === 0) this.#close();

@@ -6,3 +6,10 @@ export class TracerError extends Error {
     super(`${hostName} could not be run, so there is no verdict: ${reason}`);
   }
 }
+
+/** The real machine lacks disk space, memory, descriptors or process IDs. Other runs would too, so a search stops. */
+export class ShortageError extends TracerError {
+  constructor(reason: string) {
+    super('the test', reason);
+  }
+}

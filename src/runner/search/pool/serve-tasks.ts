@@ -4,6 +4,7 @@
  */
 
 import type { UserError } from '../../../base/os/user-error.ts';
+import { toShortage } from '../../../systems/native/shortage.ts';
 import { redirectNotes } from '../../../systems/native/snapshot/host-snapshots.ts';
 import { getErrorStatus, isUserError } from '../../open/internal-error.ts';
 
@@ -37,7 +38,8 @@ export function serveTasks<Job>(prepare: (job: Job) => TaskHandler): void {
       const result = handler?.run(message, (progress) => send({ kind: 'progress', progress }));
       handler ??= prepare(message as Job);
       send({ kind: 'reply', result: await result });
-    } catch (error) {
+    } catch (thrown) {
+      const error = toShortage(thrown);
       if (!isUserError(error)) throw error;
       send({ kind: 'reply', error: { status: getErrorStatus(error), message: error.message } });
     }

@@ -9,6 +9,8 @@ import { on, setMaxListeners } from 'node:events';
 import { EXIT } from '../../../base/os/exit-status.ts';
 import { APPLICATION_FILE, WORKER_FLAGS } from '../../../base/os/home.ts';
 import { UserError } from '../../../base/os/user-error.ts';
+import { countOomKills, OUT_OF_MEMORY, toShortage } from '../../../systems/native/shortage.ts';
+import { ShortageError } from '../../../systems/sandbox/tracer-error.ts';
 import type { Executor, WorkerMessage } from './serve-tasks.ts';
 
 export interface PoolOptions {
@@ -59,6 +61,8 @@ class Worker<Task, Result, Progress> implements Executor<Task, Result, Progress>
   /** Undefined before the first task, and after the process was lost. */
   #child: ChildProcess | undefined;
   #isClosed = false;
+  #oomKillsAtStart = 0;
+  #oomLossCount = 0;
 
   constructor(job: object, options: PoolOptions, printedNotes: Set<string>) {
     this.#job = job;
@@ -79,7 +83,11 @@ class Worker<Task, Result, Progress> implements Executor<Task, Result, Progress>
           onProgress,
         );
       } catch (error) {
-        if (!(error instanceof LostWorkerError && error.wasKilled) || attempt >= maxAttempts) throw error;
+        if (!(error instanceof LostWorkerError && error.wasKilled)) throw toShortage(error);
+        // One kill may come from a burst of some other program. After the second, the search itself needs too much.
+        if (countOomKills() > this.#oomKillsAtStart && ++this.#oomLossCount > 1)
+          throw new ShortageError(OUT_OF_MEMORY);
+        if (attempt >= maxAttempts) throw error;
       }
     }
   }
@@ -94,6 +102,7 @@ class Worker<Task, Result, Progress> implements Executor<Task, Result, Progress>
     const { signal, stderr = 'inherit', spawn = () => spawnWorker(stderr) } = this.#options;
     for (let attempt = 1; ; attempt += 1) {
       if (this.#isClosed || signal?.aborted) throw new UserError(EXIT.undecided, 'the search was stopped');
+      this.#oomKillsAtStart = countOomKills();
       const child = spawn();
       this.#child = child.once('exit', () => {
         this.#child = undefined;
@@ -103,7 +112,10 @@ class Worker<Task, Result, Progress> implements Executor<Task, Result, Progress>
         return child;
       } catch (error) {
         if (!(error instanceof LostWorkerError)) throw error;
-        if (attempt >= MAX_ATTEMPTS) throw new Error(`workers exit before they are ready: ${error.message}`);
+        if (attempt < MAX_ATTEMPTS) continue;
+        const problem = `workers exit before they are ready: ${error.message}`;
+        // Node aborts if it cannot start its threads.
+        throw error.wasKilled ? new ShortageError(`${problem}; lower --workers`) : new Error(problem);
       }
     }
   }

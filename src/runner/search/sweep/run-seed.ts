@@ -6,8 +6,9 @@
 import { must } from '../../../base/lib/assert.ts';
 import { isMissed, type PointsRow } from '../../../check/points-table.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { toShortage } from '../../../systems/native/shortage.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
-import { TracerError } from '../../../systems/sandbox/tracer-error.ts';
+import { ShortageError, TracerError } from '../../../systems/sandbox/tracer-error.ts';
 import { identifyError, identifyRow, runToIdentify } from '../../explain/identity/failures.ts';
 import { formatFingerprint } from '../../explain/identity/identity.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
@@ -31,7 +32,7 @@ interface SeedContext {
   readonly onRepeat?: (() => void) | undefined;
 }
 
-/** Runs and judges a testcase under one seed. Never throws: an error becomes that seed's failure. */
+/** Runs and judges a testcase under one seed. Any error but a `ShortageError` becomes that seed's failure. */
 export function runSeed(
   { kind, build }: SweptTestcase,
   seed: number,
@@ -41,7 +42,9 @@ export function runSeed(
   try {
     scenario = build(seed);
     return kind === 'classic' ? runClassic(scenario) : runScenario(scenario, context);
-  } catch (error) {
+  } catch (thrown) {
+    const error = toShortage(thrown);
+    if (error instanceof ShortageError) throw error;
     // A bug in the user's protocol is an ordinary failure, not a simulator crash.
     if (error instanceof CustomProtocolError && scenario !== undefined) {
       const key = formatKey(identifyError(scenario, error).identity);

@@ -5,10 +5,12 @@
  * At the first one that no log has, the host becomes real: it is restored from the latest snapshot that the run has
  * passed, or else started anew, and is then given the requests since.
  */
+
 import type { SnapshotPoint } from '../../../sim/kernel/program.ts';
 import { describeCrash } from '../describe-end.ts';
 import { HostFolder } from '../host-folder.ts';
 import { RealHost } from '../real-host.ts';
+import { toShortage } from '../shortage.ts';
 import type { TracerReply } from '../tracer-pipes.ts';
 import { type Exchange, type HostRequest, isSameRequest, isSameResult, measureExchange } from './exchange.ts';
 import {
@@ -64,7 +66,7 @@ export class Replay {
 
   call<Result>(request: HostRequest, action: (host: RealHost) => Result): Result {
     const logged = this.#follow(request);
-    const result = logged === undefined ? action(this.getRealHost()) : (logged.result as Result);
+    const result = logged === undefined ? this.#execute(action) : (logged.result as Result);
     if (this.#snapshots === undefined) return result;
     const exchange = logged ?? { request, result, sizeBytes: measureExchange(request, result) };
     this.#log.push(exchange);
@@ -102,6 +104,15 @@ export class Replay {
     this.#candidates = [];
     this.#base = undefined;
     users.delete(this);
+  }
+
+  /** Unless it is converted here, a shortage is taken for an error of the program. */
+  #execute<Result>(action: (host: RealHost) => Result): Result {
+    try {
+      return action(this.getRealHost());
+    } catch (error) {
+      throw toShortage(error);
+    }
   }
 
   /** Returns the exchange of a snapshot that continues the log with this request. */

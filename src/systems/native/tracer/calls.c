@@ -77,10 +77,9 @@ const struct call_handlers calls[CALL_TABLE_SIZE + ABSENT_CALL_COUNT] = {
   [SYS_gettid] = { emulate_gettid },
   [SYS_getppid] = { emulate_getppid },
   [SYS_set_tid_address] = { stop_after_call, return_virtual_id },
-  // These need no `before` handler: ptrace reports a new child by itself.
-  [SYS_clone] = { .after = return_virtual_id },
-  [SYS_fork] = { .after = return_virtual_id },
-  [SYS_vfork] = { .after = return_virtual_id },
+  [SYS_clone] = { stop_after_call, return_virtual_id },
+  [SYS_fork] = { stop_after_call, return_virtual_id },
+  [SYS_vfork] = { stop_after_call, return_virtual_id },
   [SYS_wait4] = { before_wait, after_wait },
   [SYS_waitid] = { before_wait, after_wait },
   [SYS_kill] = { before_kill, after_kill },

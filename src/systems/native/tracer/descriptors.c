@@ -119,6 +119,8 @@ static int receive_descriptor(pid_t pid) {
     } control = { .fd = NO_FD };
     struct msghdr message = { .msg_control = &control, .msg_controllen = offsetof(typeof(control), fd) + sizeof(int) };
     if (recvmsg(inbox, &message, MSG_CMSG_CLOEXEC) < 0) return NO_FD;
+    // The kernel drops a descriptor for which the tracer has no room; see unix(7).
+    if (control.credentials.pid == pid && control.fd == NO_FD) end_program("shortage", EMFILE);
     if (control.credentials.pid == pid) return control.fd;
     if (control.fd != NO_FD) close(control.fd);
   }

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "runtimes.h"
+#include "shortages.h"
 
 bool has_started;
 
@@ -111,6 +112,7 @@ void end_thread(pid_t tid, int status) {
   pid_t pid = thread->pid, parent_pid = thread->parent_pid;
   if (tid == pid) end_adopted_child(thread, status);
   remove_thread(thread);
+  if (WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL && count_new_oom_kills() > 0) end_program("shortage", ENOMEM);
   recheck_parked_threads();
   const bool is_first_process = tid == pid && parent_pid == 0;
   if (is_first_process) flush_sockets();

@@ -11,6 +11,7 @@
 #include "tracer.h"
 
 #include <dirent.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
@@ -54,6 +55,7 @@ static void start_tracer(char *request, size_t size) {
     report_crashes();
     trace_program(request, size); // Never returns.
   }
+  if (child < 0) dprintf(replies[1], "shortage %d 0\n", errno);
   close(requests[0]);
   close(replies[1]);
   publish_pipes(requests[1], replies[0]);

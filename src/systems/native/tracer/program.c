@@ -98,7 +98,7 @@ static void start_program(char **command) {
   pid_t parent = getpid();
   if (pipe2(gate, O_CLOEXEC) != 0 || pipe2(exec_error_pipe, O_CLOEXEC | O_NONBLOCK) != 0) end_program("start-failed", errno);
   pid_t child = fork();
-  if (child < 0) end_program("fork-failed", errno);
+  if (child < 0) end_program("shortage", errno);
   if (child == 0) {
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     // The tracer may have died before the line above took effect.
@@ -168,6 +168,7 @@ static char **apply_start_request(char *request, size_t size) {
   set_stderr_limit();
   working_directory = fields[WORKING_DIRECTORY];
   raise_oom_score();
+  count_new_oom_kills();
   if (has_network()) forbid_writes_elsewhere();
   return command;
 }

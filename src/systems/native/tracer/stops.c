@@ -4,13 +4,16 @@
  */
 #include "tracer.h"
 
+#include <errno.h>
 #include <signal.h>
 #include <sys/ptrace.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 
 #include "crash.h"
 #include "fs/watch.h"
 #include "origins.h"
+#include "shortages.h"
 #include "signals.h"
 #include "spins.h"
 
@@ -54,10 +57,16 @@ static bool is_turn_over(const struct thread *thread) {
   return false;
 }
 
+static bool is_clone(uint64_t number) {
+  return number == SYS_clone || number == SYS_fork || number == SYS_vfork;
+}
+
 /** Charges virtual time for an intercepted system call, and runs its `before` handler from calls.c. */
 static enum action handle_call_entry(struct thread *thread) {
   read_registers(thread->tid, &thread->call);
   record_handled_call(thread->call.number);
+  // A clone only stops so that its failure is seen, and takes no virtual time.
+  if (is_clone(thread->call.number)) return STOP_AFTER_CALL;
   if (notice_flag_change(thread)) return CONTINUE;
   if (is_hook_call(thread)) return answer_hook(thread);
   if (ask_for_stack(thread)) return CONTINUE;
@@ -86,6 +95,9 @@ static enum action handle_call_return(struct thread *thread, bool was_interrupte
   int64_t result = registers.result;
   uint64_t number = thread->call.number;
   record_handled_call(number);
+  if (result == -EAGAIN && is_clone(number)) end_program("shortage", EAGAIN);
+  // Programs try how much they can map, and inotify_add_watch(2) has its own meaning for ENOSPC.
+  if (result < 0 && number != SYS_mmap && number != SYS_inotify_add_watch) check_real_error(-result);
   if (end_watched_call(thread, result)) return CONTINUE;
   after_handler *handler = number < CALL_TABLE_SIZE ? calls[number].after : NULL;
   if (!is_restart(result)) return handler != NULL ? handler(thread, result) : CONTINUE;
@@ -131,6 +143,8 @@ static enum action handle_stop(struct thread *thread, int status, int *signal) {
   // With PTRACE_O_TRACESYSGOOD, bit 0x80 marks a system call stop.
   if (WSTOPSIG(status) == (SIGTRAP | 0x80)) return handle_call_return(thread, was_interrupted);
   if (WSTOPSIG(status) == SIGSEGV && emulate_instruction(thread)) return CONTINUE;
+  // This is how a write to a mapped file fails on a full disk.
+  if (WSTOPSIG(status) == SIGBUS) check_room(0);
   // Any other signal is passed on to the program. One that it ignores leaves a retry as it is.
   if (thread->is_retry && will_handle_signal(thread, WSTOPSIG(status))) thread->is_retry = false;
   prepare_delivery(thread, WSTOPSIG(status), is_restartable);

@@ -1,6 +1,7 @@
 /** Declarations for the files of a server. README.md gives an overview. */
 #pragma once
 #include "../tracer.h"
+#include "../shortages.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -39,6 +40,7 @@ struct arguments {
 
 /** Returns the result of a call that has just set errno, as the kernel does. */
 static inline int64_t to_result(int64_t value) {
+  if (value < 0) check_real_error(errno);
   return value < 0 ? -errno : value;
 }
 

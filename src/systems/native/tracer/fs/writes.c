@@ -59,7 +59,9 @@ enum action before_file_write(struct thread *thread) {
   struct stat status;
   off_t offset, size = count_bytes(thread);
   int flags, call_flags = call->number == SYS_pwritev2 ? call->arg6 : 0;
-  if (!has_network() || size <= 0) return CONTINUE;
+  if (size <= 0) return CONTINUE;
+  check_room(size);
+  if (!has_network()) return CONTINUE;
   if (!find_disk_file(thread, call->arg1, &status)) return is_assertion_file(thread, call->arg1) ? report_assertions(thread, size) : CONTINUE;
   read_position(thread, call->arg1, &offset, &flags);
   if ((flags & O_ACCMODE) == O_RDONLY) return CONTINUE;
@@ -112,6 +114,7 @@ static enum action prepare_resize(struct thread *thread, off_t size, bool only_g
   read_position(thread, thread->call.arg1, &position, &flags);
   if ((flags & O_ACCMODE) == O_RDONLY || size == status.st_size || (only_grows && size < status.st_size)) return CONTINUE;
   if (only_grows && is_disk_full) return finish_call(thread, -ENOSPC);
+  if (only_grows) check_room(size - status.st_size);
   log_resize(&status, size);
   return CONTINUE;
 }
