@@ -27,6 +27,14 @@ test('no subfolder of a top folder imports itself by way of others', (t) => {
   t.deepEqual(circlesAmong(sourcesUnder('src'), subfolderOf), []);
 });
 
+test('no folder of a search or an explanation imports itself by way of others', (t) => {
+  const sources = [...sourcesUnder('src/runner/search'), ...sourcesUnder('src/runner/explain')];
+  t.deepEqual(
+    circlesAmong(sources, (file) => file.split('/').slice(0, 4).join('/')),
+    [],
+  );
+});
+
 test('a circle between folders is found where no file imports itself', (t) => {
   const sources = [
     parse('src/sim/trace/a.ts', "import { b } from '../world/b.ts';"),

@@ -1,6 +1,6 @@
 /** The entry point of sweeps, for the command line and the library. */
 
-import type { Testcase } from '../../open/testcase.ts';
+import type { Testcase, TestcaseText } from '../../open/testcase.ts';
 import type { PoolOptions } from '../pool/worker-pool.ts';
 import type { Executor } from './backlog.ts';
 import { BatchFeeder, createBatchWorkers } from './batch-feeder.ts';
@@ -29,29 +29,33 @@ export interface SweepOutcome {
   readonly shrunk: readonly ShrunkFailure[];
 }
 
-/** Runs every testcase under every seed, and then shrinks the failures, unless the sweep was stopped. */
+/** A whole test: measures each cluster, runs it under every seed, reports the failures, and shrinks one of each kind. */
 export async function sweepAndShrink(plan: SweepPlan): Promise<SweepOutcome> {
   const { testcases, target, onSwept, shrinking, ...options } = plan;
+  // The source includes the failover time, which one run measures for all seeds.
+  const measured = testcases.map(({ source }) => source);
+  // `runSeed` draws the faults of a seed, simulates them, judges the run, and identifies its failures.
   const summary = await sweep({
     ...options,
     testcaseCount: testcases.length,
     // With a queue, the real count is only known once workers connect.
     workerCount: target.kind === 'workers' ? target.size : 1,
-    executor: createExecutor(testcases, target),
+    executor: createExecutor(testcases, measured, target),
   });
   await onSwept(summary);
   if (shrinking === undefined || summary.ended === 'stopped') return { summary, shrunk: [] };
   return { summary, shrunk: await shrinkFailures(testcases, summary.testcases, shrinking) };
 }
 
-function createExecutor(testcases: readonly Testcase[], target: SweepTarget): Executor {
+function createExecutor(
+  testcases: readonly Testcase[],
+  measured: readonly TestcaseText[],
+  target: SweepTarget,
+): Executor {
   if (target.kind === 'queue') return target.executor;
   const workers =
     target.kind === 'workers'
-      ? createBatchWorkers(
-          testcases.map(({ source }) => source),
-          target,
-        )
+      ? createBatchWorkers(measured, target)
       : [createBatchRunner(createSeedRunner(testcases))];
   return (backlog, onResult) => new BatchFeeder(backlog, workers, onResult);
 }
