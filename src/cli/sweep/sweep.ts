@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { EXIT, EXIT_BY_VERDICT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
+import { type SweepOutcome, sweepAndShrink } from '../../runner/drive/sweep-and-shrink.ts';
 import { SweepReporter } from '../../runner/drive/sweep-report.ts';
 import { findTestcases } from '../../runner/open/find.ts';
 import { loadTestcase } from '../../runner/open/load.ts';
@@ -30,7 +31,6 @@ import {
 } from '../../runner/search/sweep/resume.ts';
 import type { ShrinkPolicy } from '../../runner/search/sweep/shrink-failures.ts';
 import type { SweepSummary } from '../../runner/search/sweep/sweep.ts';
-import { type SweepOutcome, sweepAndShrink } from '../../runner/search/sweep/sweep-and-shrink.ts';
 import { formatSweepName } from '../../runner/search/sweep/sweep-name.ts';
 import { listSettingRemarks } from '../../sim/scenario/setting-remarks.ts';
 import { err } from '../output.ts';

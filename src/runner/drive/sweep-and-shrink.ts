@@ -1,13 +1,13 @@
 /** The entry point of sweeps, for the command line and the library. */
 
-import type { Testcase, TestcaseText } from '../../open/testcase.ts';
-import type { PoolOptions } from '../pool/worker-pool.ts';
-import type { Executor } from './backlog.ts';
-import { BatchFeeder, createBatchWorkers } from './batch-feeder.ts';
-import { createBatchRunner } from './run-batch.ts';
-import { createSeedRunner } from './seed-runner.ts';
-import { type ShrinkPolicy, type ShrunkFailure, shrinkFailures } from './shrink-failures.ts';
-import { type SweepOptions, type SweepSummary, sweep } from './sweep.ts';
+import type { Testcase, TestcaseText } from '../open/testcase.ts';
+import type { PoolOptions } from '../search/pool/worker-pool.ts';
+import type { Executor } from '../search/sweep/backlog.ts';
+import { BatchFeeder, createBatchWorkers } from '../search/sweep/batch-feeder.ts';
+import { createBatchRunner } from '../search/sweep/run-batch.ts';
+import { createSeedRunner } from '../search/sweep/seed-runner.ts';
+import { type ShrinkPolicy, type ShrunkFailure, shrinkFailures } from '../search/sweep/shrink-failures.ts';
+import { type SweepOptions, type SweepSummary, sweep } from '../search/sweep/sweep.ts';
 
 /** Where the seeds run: in worker processes of this machine, in this thread, or on other machines. */
 export type SweepTarget =
