@@ -12,23 +12,13 @@ tsc = GOGC=400 $(bin)/tsc $(1) --checkers 2
 generated := src/api/scenario-fields.ts src/scenario
 src := $(shell find src -mindepth 1 $(patsubst %,-path % -prune -o,src/web $(generated)) -print)
 page := $(shell find src/web -not -name '*.md' -not -path '*/pictures*'; find testcases -name '*.conf' -o -name '*.yaml')
-tests := $(shell find test -name '*.test.ts' -not -path 'test/arm64/*')
-# Tests that start commands, clusters, servers or browsers belong to a suite: all in a folder that has a file
-# SUITE.suite, and those named *.SUITE.test.ts. The rest only compute.
-markers := $(shell find test -name '*.suite')
-suites := $(sort $(basename $(notdir $(markers))))
-tests-of = $(filter %.$(1).test.ts $(addsuffix %,$(dir $(filter %/$(1).suite,$(markers)))),$(tests))
-real := $(sort $(foreach suite,$(suites),$(call tests-of,$(suite))))
-# One test file or folder: `make test FILE=test/core/ring.test.ts`. What ava is told besides: `make test AVA=--tap`.
+suites := $(filter-out arm64,$(shell sed -n "s/.*name: '\([a-z0-9]*\)'.*/\1/p" test/suites.ts 2>/dev/null))
+# One test file or folder: `make test FILE=test/base/lib/lru.test.ts`. What ava is told besides: `make test AVA=--tap`.
 FILE ?=
 AVA ?=
-compiled = $(patsubst %.ts,dist/%.js,$(1))
-computing := $(sort $(filter-out $(real),$(tests)))
-# Test files share workers (test/batch.ts), but for those that take long. Arguments: the files; how many share one.
-long := $(call tests-of,race) $(call tests-of,package)
-run-batches = node dist/test/write-batches.js dist/batches/$@ $(2) $(sort $(1)) -- $(long) && $(bin)/ava $(AVA) dist/batches/$@/*.js
-run-files = $(bin)/ava $(AVA) $(call compiled,$(or $(shell find $(FILE) -name '*.test.ts'),$(error no test in $(FILE))))
-run-tests = $(if $(FILE),$(run-files),$(run-batches))
+export AVA
+# Takes suites of test/suites.ts.
+run-tests = sh test/run-tests.sh $@ $(or $(FILE),$(1))
 
 bundle := $(bin)/esbuild --bundle --platform=node --target=node20 --log-level=warning --outdir=dist --out-extension:.js=.cjs \
   --define:import.meta.url=bundleUrl '--banner:js=const bundleUrl = require("node:url").pathToFileURL(__filename).href;' \
@@ -40,15 +30,15 @@ bundle := $(bin)/esbuild --bundle --platform=node --target=node20 --log-level=wa
 all: Application ## build ./Application (the default); `make lint` checks the types
 
 test: $(if $(findstring browser,$(FILE)),dist/.site) Application dist/.tests ## run the tests that only compute, or some: FILE=test/store/node
-	@$(call run-tests,$(computing),100)
+	@$(call run-tests,computing)
 
 test-real: Application dist/.tests dist/.site dist/.package ## run those with real commands, clusters, Redis and Chromium
-	@$(call run-tests,$(real),8)
+	@$(call run-tests,real)
 
 test-browser test-cli test-store: dist/.site
 test-package: dist/.package
 $(suites:%=test-%): test-%: Application dist/.tests
-	@$(call run-tests,$(call tests-of,$*),8)
+	@$(call run-tests,$*)
 
 # An emulated Arm machine, whose disk is built once. test/arm64/README.md lists what this needs.
 arm-image := $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/orrery-arm64
@@ -61,7 +51,7 @@ arm-tests := test/arm64 $(patsubst %,test/systems/native/%.test.ts,files/view se
 not-on-arm := Ruby Java MariaDB MongoDB nginx haproxy
 
 test-arm64: Application dist/.tests dist/tracers/aarch64/pace $(arm-image)/root.img ## run tests of real programs on an emulated Arm machine
-	@node dist/test/write-batches.js dist/batches/$@ 100 $(sort $(shell find $(or $(FILE),$(arm-tests)) -name '*.test.ts')) --
+	@node dist/test/write-batches.js dist/batches/$@ $(or $(FILE),$(arm-tests))
 	@test/arm64/run.sh $(arm-image) "NO_SKIPS=1 $(bin)/ava --serial --timeout=60m $(not-on-arm:%=--match='!*%*') $(AVA) dist/batches/$@/*.js"
 
 # Each target soak-NAME below is one line of `make soak`, and also runs alone. So is soak-swarm/NAME for each swarm.
@@ -90,7 +80,7 @@ soak-rounds: $(soaking)
 soak-raft: $(soaking)
 	@$(call soak-tests,60m,runner/search/explore/raft/raft)
 soak-computing: $(soaking)
-	@export SOAK=1; $(call run-batches,$(computing) $(call tests-of,services) $(call tests-of,mutants),80) --timeout=20m
+	@SOAK=1 AVA="$$AVA --timeout=20m" $(call run-tests,computing services mutants)
 soak-mixed-versions: $(soaking)
 	@$(bin)/ava --timeout=10m dist/test/store/server/mixed-versions.soak.js
 soak-native: $(soaking)
@@ -130,7 +120,7 @@ clean: ## remove all that was built or logged; keeps node_modules
 
 help: ## list these targets
 	@sed -n 's/^\([a-z][a-z-]*\).*:.*## \(.*\)/make \1|\2/p' Makefile | awk -F'|' '{ printf "%-17s %s\n", $$1, $$2 }'
-	@echo 'make test-SUITE   run a part of test-real: $(suites)'
+	@echo 'make test-SUITE   run one suite: $(suites)'
 
 # The lock file has no addresses, so npm would first fetch the list of all versions of each package. It prefers a
 # shrinkwrap file, which has them for the time of the installation. A registry with other addresses takes the slow way.

@@ -3,6 +3,7 @@
  * takes longer than most tests do. `write-batches.ts` writes the files that call `declareBatch`.
  */
 
+import { appendFileSync } from 'node:fs';
 import { createRequire, Module } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -18,19 +19,37 @@ setFlagsFromString(LESS_INLINING);
 
 const require = createRequire(import.meta.url);
 
+/** For a file that has its worker to itself. */
+export function timeFile(file: string, timesFile: string): void {
+  const test: TestFn = require('ava');
+  test.after.always('its time is recorded', startTimer(file, timesFile));
+}
+
+function startTimer(file: string, timesFile: string): () => void {
+  const start = performance.now();
+  return () => appendFileSync(timesFile, `${file} ${Math.round(performance.now() - start)}\n`);
+}
+
 /**
  * Declares the tests of all files, to run one after another. Their hooks run after the whole batch.
  * @param files paths of the sources, such as `test/base/lib/lru.test.ts`
+ * @param timesFile gets a line for each test, with its file and its milliseconds
  */
-export async function declareBatch(files: readonly string[]): Promise<void> {
+export async function declareBatch(files: readonly string[], timesFile: string): Promise<void> {
   const test: TestFn = require('ava');
   const { serial, skip } = test;
   const tests: (() => void)[] = [];
   const hooks: (() => void)[] = [];
-  let prefix = '';
+  let [currentFile, prefix] = ['', ''];
   const collect = (declare: (title: string, body: Body) => void) => (title: string, body: Body) => {
     const fullTitle = `${prefix} › ${title}`;
-    tests.push(() => declare(fullTitle, body));
+    const file = currentFile;
+    tests.push(() =>
+      declare(fullTitle, (t) => {
+        t.teardown(startTimer(file, timesFile));
+        return body(t);
+      }),
+    );
   };
   const collectHook =
     (declare: (body: Body) => void) =>
@@ -50,6 +69,7 @@ export async function declareBatch(files: readonly string[]): Promise<void> {
   for (const file of files) {
     const path = must(/^test\/(.+)\.test\.ts$/.exec(file) ?? undefined, 'a test file', file);
     const countBefore = tests.length;
+    currentFile = file;
     prefix = must(path[1], 'a name').replaceAll('/', ' › ');
     await import(pathToFileURL(join(repositoryRoot, 'dist', file.replace(/\.ts$/, '.js'))).href);
     assert(tests.length > countBefore, `${file} declares a test`);

@@ -1,42 +1,69 @@
 /**
- * Usage: write-batches.js FOLDER SIZE FILES -- LONG_FILES. Writes the files that ava runs for a target of make: one for
- * each long test file, and one for each batch of about SIZE others. ava starts them in the order of their names.
+ * Usage: write-batches.js FOLDER CHOICE…, where a choice is a suite, `real` or a path. Writes the files that ava runs
+ * for a target of make, one for each worker. ava starts them in the order of their names.
  */
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
+import { assert } from '../src/base/lib/assert.ts';
+import { REAL_SUITES, SUITES, type Suite } from './suites.ts';
 
-const [folder = '', size, ...args] = process.argv.slice(2);
-const files = args.slice(0, args.indexOf('--'));
-const longFiles = args.slice(files.length + 1);
-/** What a hook sets up, usually a cluster, would stay up for the whole batch. The launcher would show others' programs. */
-const needsOwnWorker = (file: string): boolean =>
-  /test\.before\(|getLauncher\(/.test(readFileSync(file, 'utf8'));
-const alone = files.filter((file) => longFiles.includes(file) || needsOwnWorker(file));
-const shared = files.filter((file) => !alone.includes(file)).sort((a, b) => rank(a) - rank(b));
-const count = Math.ceil(shared.length / Number(size));
-const batches = Array.from({ length: count }, (_, index) =>
-  shared.filter((_, position) => Math.floor((position * count) / shared.length) === index),
-);
+const [folder = '', ...words] = process.argv.slice(2);
+const choices = words.flatMap((word) => (word === 'real' ? REAL_SUITES : word));
+const allFiles = readdirSync('test', { recursive: true, encoding: 'utf8' })
+  .filter((name) => name.endsWith('.test.ts'))
+  .map((name) => `test/${name}`)
+  .sort();
+
+for (const path of SUITES.flatMap(({ folders }) => folders))
+  assert(existsSync(join('test', path)), `test/${path} of test/suites.ts exists`);
+for (const choice of choices.filter((one) => !allFiles.some((file) => isChosen(file, one)))) {
+  console.error(`no test in ${choice}; the suites are ${SUITES.map(({ name }) => name).join(', ')}`);
+  process.exit(1);
+}
 
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
-for (const file of alone) {
-  const name = file.replace(/^test|\.test\.ts$/g, '').replaceAll('/', '-');
-  writeFileSync(join(folder, `${rank(file)}${name}.js`), `import '${locate(file)}';\n`);
-}
-for (const [index, batch] of batches.entries())
+const timesFile = JSON.stringify(resolve(folder, 'times'));
+for (const [index, files] of SUITES.flatMap(listBatches).entries()) {
+  const [first = ''] = files;
+  const [name, code] =
+    files.length > 1
+      ? ['', `await batch.declareBatch(${JSON.stringify(files)}, ${timesFile});`]
+      : [
+          first.replace(/^test|\.test\.ts$/g, '').replaceAll('/', '-'),
+          `import '${locate(first)}';\nbatch.timeFile('${first}', ${timesFile});`,
+        ];
   writeFileSync(
-    join(folder, `${rank(batch[0] ?? '')}${String(index + 1).padStart(2, '0')}.js`),
-    `import { declareBatch } from '${locate('test/batch.ts')}';\nawait declareBatch(${JSON.stringify(batch)});\n`,
+    join(folder, `${String(index).padStart(3, '0')}${name}.js`),
+    `import * as batch from '${locate('test/batch.ts')}';\n${code}\n`,
   );
+}
 
-/** Tests with a lower rank start earlier. The slow ones must not be left to one core at the end. */
-function rank(file: string): number {
-  // Tests of real clusters mostly wait, so they run next to the longest test, which keeps a core busy.
-  if (file === 'test/runner/search/race/apps.test.ts') return 0;
-  if (/^test\/store\/(client|server|torture)\//.test(file)) return 1;
-  if (alone.includes(file)) return 2;
-  return file.startsWith('test/systems/') ? 3 : 4;
+function findSuite(file: string): Suite | undefined {
+  return (
+    SUITES.find(({ name }) => file.endsWith(`.${name}.test.ts`)) ??
+    SUITES.find(({ folders }) => folders.some((path) => file.startsWith(join('test', path, '/'))))
+  );
+}
+
+function isChosen(file: string, choice: string): boolean {
+  return findSuite(file)?.name === choice || `${file}/`.startsWith(join(relative('.', choice), '/'));
+}
+
+function listBatches(suite: Suite): readonly (readonly string[])[] {
+  const files = allFiles.filter(
+    (file) => findSuite(file) === suite && choices.some((choice) => isChosen(file, choice)),
+  );
+  // What a hook sets up, usually a cluster, would stay up for the whole batch. The launcher would show others' programs.
+  const alone = files.filter((file) => /test\.before\(|getLauncher\(/.test(readFileSync(file, 'utf8')));
+  const shared = files.filter((file) => !alone.includes(file));
+  const count = Math.ceil(shared.length / suite.batchSize);
+  return [
+    ...alone.map((file) => [file]),
+    ...Array.from({ length: count }, (_, index) =>
+      shared.filter((_, position) => Math.floor((position * count) / shared.length) === index),
+    ),
+  ];
 }
 
 function locate(file: string): string {

@@ -15,6 +15,7 @@ import type { PlacedDiskEvent } from './trail/sighting.ts';
 import { isOfCluster } from './trail/tell-cluster.ts';
 
 export interface Observation extends ObservedRun {
+  readonly sockets: readonly PlacedSocketEvent[];
   readonly disks: readonly PlacedDiskEvent[];
   /** An error of the user's code ends a run without verdicts. */
   readonly outcome: RunVerdicts | CustomProtocolError;
