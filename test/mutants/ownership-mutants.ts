@@ -77,7 +77,7 @@ const DECIDING: readonly Mutant[] = [
   {
     name: 'ring-not-told',
     file: `${OWNERSHIP}/ownership.ts`,
-    find: 'this.#gossip(now, effects);',
+    find: 'this.#gossip.send(epoch, now, effects);',
     replace: '',
     breaks: 'a node that missed an epoch learns of it only when it sends a request',
   },

@@ -1,4 +1,4 @@
-title: Two of three owners abstain after disk damage; once both are given up, the ring changes again
+title: Two of three owners abstain after simultaneous disk damage; once both are given up, the ring changes again
 why: >-
   An owner that may have lost its vote abstains from the next two votes. While a majority abstains, no vote ends, not even one that would
   replace a single such owner. After an operator has declared all of them lost, the remaining owner decides alone, and their hosts join again
@@ -8,8 +8,8 @@ cluster: { nodes: 3 }
 network: { latency: { min: 1, max: 8 } }
 workload: { kind: registers, level: linearizable, clients: 3, keys: 8, operations: 100, reads: 1/2, think: 5 }
 faults:
-  - { at: 900, disk: { host: n2, rot: 1/2 } }
-  - { at: 910, crash: n2, until: 920 }
+  - { at: 1900, disk: { host: n2, rot: 1/2 } }
+  - { at: 1910, crash: n2, until: 1920 }
   - { at: 1900, disk: { host: n3, rot: 1/2 } }
   - { at: 1910, crash: n3, until: 1920 }
   - { at: 3000, crash: [n2, n3] }

@@ -1,7 +1,7 @@
-title: After a go-on for the newest ring, a change ends, whichever nodes got the halts and go-ons before it
+title: After an accepted go-on, a change ends, whichever nodes got the halts and go-ons before it
 why: >-
   The heal sends a last go-on to a random node, which may be outside the ring, while halts may still be undecided. The go-on must prevail
-  over all of them. It names the newest ring of any node, so this swarm does not cover a real node that has missed the latest decisions
+  over all of them. A node that has missed the latest decisions must catch up or report an error
 source: the failure of swarm/leases under seed 63454
 swarm:
   nodes: { min: 5, max: 6 }

@@ -16,7 +16,8 @@ type AdoptedEpoch = IndexedNote<'epoch-adopted'>;
  * - An epoch number means the same configuration on every node.
  * - Each node's epoch only increases, unless its disk was corrupted.
  * - An epoch's owners are the owners or the target of the previous epoch.
- * - Epochs that change neither the owners nor the target occur only if an operator halts a change.
+ * - Epochs that change neither the owners nor the target occur only if an operator halts a change, or if a node
+ *   has recovered from a damaged disk.
  * - At the end of the run, all live owners are in the same epoch and no change is pending.
  *
  * Source: Lamport, Malkhi, Zhou, Reconfiguring a state machine, SIGACT News 2010.
@@ -38,7 +39,10 @@ export function checkAgreedRing(
       findConflict(adoptions, firstAdoptions) ??
       findRegression(adoptions, trace) ??
       findUnannouncedOwners(firstAdoptions) ??
-      findIdleEpoch(firstAdoptions, haltCount) ??
+      findIdleEpoch(
+        firstAdoptions,
+        EPOCHS_PER_HALT * haltCount + EPOCHS_PER_RECOVERY * trace.relearnedCount,
+      ) ??
       findUnsettledEnd(adoptions, trace);
     if (witness !== undefined) verdict = broken(witness);
   }
@@ -98,20 +102,22 @@ function findUnannouncedOwners(firstAdoptions: ReadonlyMap<number, AdoptedEpoch>
   return undefined;
 }
 
-/** A halt may take three epochs: one that closes an earlier `go-on`, one that pauses, and one that resumes. */
+/** A halt may take three epochs: one that closes an earlier `go-on` of version 0.5.0, one that pauses, and one that resumes. */
 const EPOCHS_PER_HALT = 3;
+/** A node that may have lost its votes abstains from this many epochs. */
+const EPOCHS_PER_RECOVERY = 2;
 
-/** Returns a witness if more epochs repeat the one before them than the operator's halts explain. */
+/** Returns a witness if more than `maxCount` epochs repeat the one before them. */
 function findIdleEpoch(
   firstAdoptions: ReadonlyMap<number, AdoptedEpoch>,
-  haltCount: number,
+  maxCount: number,
 ): TraceWitness | undefined {
   let idleCount = 0;
   for (const [epochNumber, adoption] of firstAdoptions) {
     const previousAdoption = firstAdoptions.get(epochNumber - 1);
     if (previousAdoption === undefined || formatRing(previousAdoption) !== formatRing(adoption)) continue;
     idleCount += 1;
-    if (idleCount > EPOCHS_PER_HALT * haltCount)
+    if (idleCount > maxCount)
       return createWitness('an epoch that changes nothing', previousAdoption, adoption);
   }
   return undefined;

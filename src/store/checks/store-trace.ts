@@ -35,6 +35,8 @@ export class StoreTrace extends TraceIndex {
   readonly purgedTombstones: IndexedNote<'tombstone-purged'>[] = [];
   /** Each node's adoption of each epoch, a numbered configuration of the ring. */
   readonly adoptedEpochs: IndexedNote<'epoch-adopted'>[] = [];
+  /** How often a node has recovered from a damaged or outdated disk. */
+  relearnedCount = 0;
   /** Key listing requests and their replies. */
   readonly listings: IndexedEvent<EventOf<'keys-requested' | 'keys-replied'>>[] = [];
   /** Watches being opened and closed, and the changes they delivered. */
@@ -82,6 +84,9 @@ export class StoreTrace extends TraceIndex {
       case 'epoch-adopted':
         this.adoptedEpochs.push({ position, event, note });
         return;
+      case 'losses-relearned':
+        this.relearnedCount += 1;
+        return super.addNote(position, event);
       case 'records-sent':
         this.transfers.push({ position, event, note });
         return;

@@ -2,6 +2,7 @@ import type { ClientInput } from '../../base/model/client-input.ts';
 import type { NodeId } from '../../base/model/ids.ts';
 import type { Tick } from '../../base/model/time.ts';
 import type { Message } from './message.ts';
+import type { RingAction } from './ownership/ring-action.ts';
 import type { RingChangeRequest } from './ownership/ring-change-request.ts';
 import type { Timer } from './timer.ts';
 
@@ -19,6 +20,10 @@ export type Input =
   | (ClientInput & { readonly now: Tick })
   /** An operator requests a change of the ring. */
   | { readonly kind: 'ring-change-requested'; readonly now: Tick; readonly change: RingChangeRequest }
+  /** An operator cancels, halts or resumes the pending change. `Node.ringActionOutcome` shows the result. */
+  | { readonly kind: 'ring-action-requested'; readonly now: Tick; readonly action: RingAction }
+  /** The driver has learned a new value of `NodeOptions.replaces`. */
+  | { readonly kind: 'predecessors-found'; readonly now: Tick; readonly nodes: readonly NodeId[] }
   /** All log entries up to and including `index` are durable. */
   | { readonly kind: 'appended'; readonly now: Tick; readonly index: number }
   /** The snapshot that replaces all entries before index `upTo` is durable. */

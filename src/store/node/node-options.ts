@@ -23,7 +23,7 @@ export interface NodeOptions {
   readonly introducers: readonly NodeId[];
   /** The initial ring owners, used with `agreedRing`. Must be the same on all nodes of a cluster. */
   readonly founders?: readonly Pick<Owner, 'id' | 'seat'>[];
-  /** Permanently lost nodes that this node replaces in the ring. */
+  /** The nodes that were last known at this node's address. When it joins, it replaces those that are down. */
   readonly replaces?: readonly NodeId[];
   readonly settings: Settings;
   /** A ring cache to share among nodes in one process with the same settings. Defaults to a private cache. */

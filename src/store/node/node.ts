@@ -92,6 +92,15 @@ export class Node {
     return this.#parts.ownership?.leaderStatus();
   }
 
+  get ringActionOutcome(): Ownership['actionOutcome'] {
+    const { ownership } = this.#parts;
+    return ownership === undefined ? 'nothing-pending' : ownership.actionOutcome;
+  }
+
+  get isAbstaining(): boolean {
+    return this.#parts.ownership?.isAbstaining === true;
+  }
+
   /** Whether the node owns a part of the ring. */
   get isOwner(): boolean {
     if (this.#parts.ownership === undefined) return this.#parts.view.isMember(this.id);
@@ -211,6 +220,10 @@ export class Node {
         return parts.watches.handle(input, effects);
       case 'ring-change-requested':
         return parts.ownership?.requestChange(input.change, input.now, effects);
+      case 'ring-action-requested':
+        return parts.ownership?.startAction(input.action, input.now, effects);
+      case 'predecessors-found':
+        return parts.ownership?.setPredecessors(input.nodes);
       case 'appended':
         parts.log.markDurable(input.index, effects);
         parts.capacity?.evict(effects);

@@ -14,8 +14,8 @@ import { GatedNode } from '../node/identity/gated-node.ts';
 import { type LogEntry, lostEntry, type RecoveredLog } from '../node/log-entry.ts';
 import type { Seat } from '../node/membership/seat.ts';
 import type { NodeOptions } from '../node/node-options.ts';
-import type { Epoch, Owner } from '../node/ownership/epoch.ts';
-import type { RingChangeRequest } from '../node/ownership/ring-change-request.ts';
+import type { Owner } from '../node/ownership/epoch.ts';
+import type { RingAction } from '../node/ownership/ring-action.ts';
 import { resolveSettings } from '../node/profiles.ts';
 import { RingCache } from '../node/ring/ring-cache.ts';
 import type { Settings } from '../node/settings.ts';
@@ -23,14 +23,15 @@ import { assignSeats } from './assign-seats.ts';
 import { AtomicRequests } from './atomic-requests.ts';
 import { DuplicateArbiter, type StoreProcess } from './duplicate-arbiter.ts';
 import { DuplicateAwareEffects, DuplicateAwareNode } from './duplicate-aware-node.ts';
+import { RingOperator } from './ring-operator.ts';
 import { type NotedEpochs, StoreEffects } from './store-effects.ts';
 import { StoreNode } from './store-node.ts';
 
 type StoreHost = Host<StoreNode>;
 
 /**
- * Runs the built-in store on simulated hosts. It boots the nodes, and plays the operator who requests changes
- * to the ring. A host has a fixed `number`, and a `nodeId` that starts equal to it and changes with a lost
+ * Runs the built-in store on simulated hosts. It boots the nodes, and passes changes of the ring to the
+ * operator. A host has a fixed `number`, and a `nodeId` that starts equal to it and changes with a lost
  * disk.
  */
 export class StoreHosting implements Hosting<StoreNode> {
@@ -47,10 +48,12 @@ export class StoreHosting implements Hosting<StoreNode> {
   /** Only set if the scenario copies a disk, so that two processes can claim the same node ID. */
   readonly #arbiter: DuplicateArbiter | undefined;
   readonly #notedEpochs: NotedEpochs = new Map();
+  readonly #operator: RingOperator;
 
   constructor(scenario: Scenario, world: World<StoreNode>, requests: RequestQueue) {
     this.#world = world;
     this.requests = requests;
+    this.#operator = new RingOperator(world);
     // In a workload of transactions or locks, every key is a cell.
     this.#settings = {
       ...resolveSettings(scenario),
@@ -88,12 +91,15 @@ export class StoreHosting implements Hosting<StoreNode> {
     };
     // The gate keeps the node from serving until its peers have confirmed its identity.
     const gatedNode = new GatedNode(options, now);
-    if (this.#arbiter !== undefined)
-      return this.#createDuplicateAwareNode(host, gatedNode, options, this.#arbiter);
-    return new StoreNode(
-      gatedNode,
-      new StoreEffects(host, this.#world.effects, this.requests, this.#notedEpochs),
-    );
+    const node =
+      this.#arbiter === undefined
+        ? new StoreNode(
+            gatedNode,
+            new StoreEffects(host, this.#world.effects, this.requests, this.#notedEpochs),
+          )
+        : this.#createDuplicateAwareNode(host, gatedNode, options, this.#arbiter);
+    node.onRingTimer = (tick) => this.#operator.visit(host, node, tick);
+    return node;
   }
 
   /** Returns the owners of a cluster's initial ring: all of its hosts except those that join later. */
@@ -158,48 +164,12 @@ export class StoreHosting implements Hosting<StoreNode> {
     return store?.getReplicas(key) ?? [];
   }
 
-  /** Cancels, pauses (`halt`) or resumes (`go-on`) the ring change. Returns false if none is pending. */
-  controlRingChange(host: StoreHost, action: 'cancel' | 'halt' | 'go-on'): boolean {
-    const epoch = this.#findNewestEpoch();
-    // An epoch has a target ring only while a change is pending.
-    if (epoch?.target === undefined) return false;
-    const change = { epoch: epoch.number };
-    this.#requestRingChange(
-      action === 'go-on' ? this.#findHostThatSeesLeader(host) : host,
-      action === 'cancel'
-        ? { kind: action, ...change }
-        : { kind: 'halt', ...change, halt: action === 'halt' },
-    );
-    return true;
+  controlRingChange(host: StoreHost, action: RingAction): boolean {
+    return this.#operator.addAction(host, action);
   }
 
-  /**
-   * Asks `host` to remove a node from the ring.
-   * @param isLost whether the node is gone for good, and so cannot hand over its records
-   */
   removeNode(node: NodeId, host: StoreHost, isLost: boolean): void {
-    const leave = { kind: 'leave', node, epoch: this.#findNewestEpoch()?.number ?? 0 } as const;
-    this.#requestRingChange(host, isLost ? { ...leave, lost: true } : leave);
-  }
-
-  #requestRingChange(host: StoreHost, ringChangeRequest: RingChangeRequest): void {
-    this.#world.callNode(host, (node, now) => node.requestRingChange(ringChangeRequest, now));
-  }
-
-  /** A real node refuses a go-on while it sees no ring leader, and the operator then tries another node. */
-  #findHostThatSeesLeader(first: StoreHost): StoreHost {
-    return (
-      [first, ...this.#world.liveHosts()].find(({ node }) => node?.store?.ringLeader !== undefined) ?? first
-    );
-  }
-
-  /** Returns the newest ring version on any live node. The node that gets a request may be behind it. */
-  #findNewestEpoch(): Epoch | undefined {
-    const epochs = this.#world.liveHosts().flatMap(({ node }) => node?.epoch ?? []);
-    return epochs.reduce<Epoch | undefined>(
-      (newest, epoch) => (epoch.number > (newest?.number ?? 0) ? epoch : newest),
-      undefined,
-    );
+    this.#operator.removeNode(node, host, isLost);
   }
 }
 

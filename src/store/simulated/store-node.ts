@@ -6,7 +6,9 @@ import type { GatedNode } from '../node/identity/gated-node.ts';
 import type { Message } from '../node/message.ts';
 import type { Node } from '../node/node.ts';
 import type { Epoch } from '../node/ownership/epoch.ts';
+import type { RingAction } from '../node/ownership/ring-action.ts';
 import type { RingChangeRequest } from '../node/ownership/ring-change-request.ts';
+import { TIMERS } from '../node/timer.ts';
 import type { StoreEffects } from './store-effects.ts';
 
 /** Adapts a node of the built-in store (`store/node`) to the simulator, passing it each input and the effects. */
@@ -14,6 +16,8 @@ export class StoreNode implements ServingNode {
   /** The store node behind a gate, which opens once the peers have confirmed the process's identity. */
   readonly #gatedNode: GatedNode;
   readonly #effects: StoreEffects;
+  /** Hook of `RingOperator`, which has no clock of its own. */
+  onRingTimer: (now: Tick) => void = () => {};
 
   constructor(gatedNode: GatedNode, effects: StoreEffects) {
     this.#gatedNode = gatedNode;
@@ -33,6 +37,7 @@ export class StoreNode implements ServingNode {
   step(input: HostInput): void {
     if (input.kind === 'started' && this.epoch !== undefined) this.#effects.noteRecoveredEpoch(this.epoch);
     this.#gatedNode.step(input, this.#effects);
+    if (input.kind === 'elapsed' && input.timer === TIMERS.ring) this.onRingTimer(input.now);
   }
 
   receive(from: NodeId, message: Message, now: Tick): void {
@@ -49,6 +54,10 @@ export class StoreNode implements ServingNode {
   /** Handles an operator's request to change the ring. */
   requestRingChange(ringChangeRequest: RingChangeRequest, now: Tick): void {
     this.#gatedNode.step({ kind: 'ring-change-requested', now, change: ringChangeRequest }, this.#effects);
+  }
+
+  requestRingAction(action: RingAction, now: Tick): void {
+    this.#gatedNode.step({ kind: 'ring-action-requested', now, action }, this.#effects);
   }
 
   view(): NodeView {

@@ -26,7 +26,7 @@ const CLAIM_RETRY_TIMER = createTimerId('ring');
  * If `NodeOptions.nonce` is absent, the node starts immediately.
  */
 export class GatedNode {
-  readonly #options: NodeOptions;
+  #options: NodeOptions;
   readonly #identity: Identity | undefined;
   #node: Node | undefined;
 
@@ -98,6 +98,9 @@ export class GatedNode {
         return;
       case 'requested-keys':
         return effects.replyKeys(input.request, UNAVAILABLE);
+      case 'predecessors-found':
+        this.#options = { ...this.#options, replaces: input.nodes };
+        return;
       default:
       // Watches and ring changes are ignored until the claim is granted.
     }

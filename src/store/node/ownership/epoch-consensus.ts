@@ -4,8 +4,9 @@ import { addTicks, type Tick, type Ticks } from '../../../base/model/time.ts';
 import { compareVersion, type Version } from '../../../base/model/version.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
-import type { Epoch } from './epoch.ts';
+import { type Epoch, listVoters } from './epoch.ts';
 import { acceptEpoch, EpochProposal, type EpochVote, promiseBallot } from './epoch-proposal.ts';
+import { renewEpoch } from './next-epoch.ts';
 import type { OwnershipMessage } from './ownership-message.ts';
 
 export type EpochConsensusMessage = Extract<
@@ -34,7 +35,7 @@ interface EpochConsensusOptions {
 
 /**
  * Single-decree Paxos on the next epoch (numbered set of ring owners). Every current owner is a voter, and
- * the ring leader is also the proposer. The "slot" is the number of the epoch being decided.
+ * any node may propose. The "slot" is the number of the epoch being decided.
  *
  * 1. `prepare-epoch`: voters promise to reject lower ballots, and report any epoch that they have accepted.
  * 2. `accept-epoch`: after a majority has promised, the proposer sends the reported epoch with the highest
@@ -54,6 +55,9 @@ export class EpochConsensus {
   #proposal: EpochProposal | undefined;
   /** The tick at which the open proposal is abandoned. */
   #proposalDeadline = 0;
+  /** Whether the open proposal comes from `confirm`. */
+  #isConfirming = false;
+  #confirmedNumber: number | undefined;
 
   constructor(options: EpochConsensusOptions) {
     this.#options = options;
@@ -70,6 +74,26 @@ export class EpochConsensus {
     this.#proposal = undefined;
   }
 
+  /** The epoch that a ballot of this node has last decided, or found to be the newest. */
+  get confirmedNumber(): number | undefined {
+    return this.#confirmedNumber;
+  }
+
+  /** Makes sure that `confirmedNumber` comes from a ballot that begins after this call. */
+  forgetBallots(): void {
+    this.abandonProposal();
+    this.#confirmedNumber = undefined;
+  }
+
+  /**
+   * Finds out whether `epoch` is the newest, by phase 1 alone: if a majority has accepted no successor, none is
+   * decided. A successor that a voter does report goes through phase 2.
+   */
+  confirm(epoch: Epoch, lostVoters: readonly NodeId[], now: Tick, effects: Effects): void {
+    this.propose(renewEpoch(epoch), listVoters(epoch), lostVoters, now, effects);
+    this.#isConfirming = true;
+  }
+
   /** Starts a new ballot for `proposedEpoch`. The `lostVoters` are permanently gone and are not asked. */
   propose(
     proposedEpoch: Epoch,
@@ -80,6 +104,7 @@ export class EpochConsensus {
   ): void {
     const { id, incarnation, intervalTicks, random } = this.#options;
     this.#attemptCount += 1;
+    this.#isConfirming = false;
     const intervals =
       MIN_TIMEOUT_INTERVALS + drawBelow(JITTER_INTERVALS, random, { round: this.#attemptCount });
     this.#proposalDeadline = addTicks(now, (intervals * intervalTicks) as Ticks);
@@ -133,8 +158,17 @@ export class EpochConsensus {
     const isOwnProposal = proposal?.slot === slot && compareVersion(proposal.ballot, ballot) === 0;
     // A refusal needs no action: the proposal times out, and the next one starts above `higher`.
     if (!isOwnProposal || higher !== undefined) return undefined;
-    if (message.kind === 'epoch-accepted') return proposal.addAcceptance(from) ? proposal.epoch : undefined;
+    if (message.kind === 'epoch-accepted') {
+      if (!proposal.addAcceptance(from)) return undefined;
+      this.#confirmedNumber = slot;
+      return proposal.epoch;
+    }
     if (!proposal.addPromise(from, message.accepted)) return undefined;
+    if (this.#isConfirming && !proposal.hasFoundAccepted) {
+      this.#confirmedNumber = slot - 1;
+      this.abandonProposal();
+      return undefined;
+    }
     const { voters, epoch } = proposal;
     for (const voter of voters) effects.send(voter, { kind: 'accept-epoch', ballot, epoch });
     return undefined;

@@ -72,6 +72,11 @@ export class EpochProposal {
     return this.#highestAccepted?.epoch ?? this.#proposedEpoch;
   }
 
+  /** Whether a voter has reported an epoch that it had accepted before. */
+  get hasFoundAccepted(): boolean {
+    return this.#highestAccepted !== undefined;
+  }
+
   /** Counts a promise. Returns true if it completes the majority, so that phase 2 can start. */
   addPromise(from: NodeId, accepted: EpochVote['accepted']): boolean {
     if (this.#stage !== 'preparing' || !this.voters.includes(from)) return false;

@@ -83,6 +83,11 @@ export function presentAndFutureOwners(epoch: Epoch): readonly Owner[] {
 /** Memoizes `presentAndFutureOwners`, which every node calls in every round. Epochs are immutable. */
 const ownersByEpoch = new WeakMap<Epoch, readonly Owner[]>();
 
+/** Returns the nodes that vote on the epoch after this one. */
+export function listVoters({ owners }: Epoch): readonly NodeId[] {
+  return owners.map(({ id }) => id);
+}
+
 /** Finds a node among the current and target owners. */
 export function findOwner(epoch: Epoch | undefined, id: NodeId): Owner | undefined {
   return epoch === undefined ? undefined : presentAndFutureOwners(epoch).find((owner) => owner.id === id);

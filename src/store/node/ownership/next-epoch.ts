@@ -1,5 +1,5 @@
 /**
- * The transitions between epochs (numbered ring configurations) that `RingLeader` can propose. Each function
+ * The transitions between epochs (numbered ring configurations) that a node can propose. Each function
  * returns the next epoch, or undefined if the transition does not apply. `Owner` explains `since` and `stays`.
  */
 import type { NodeId } from '../../../base/model/ids.ts';
@@ -26,6 +26,11 @@ export function beginChange(
     ...joining.map(({ id, seat }) => ({ id, seat, since: nextNumber })),
   ]);
   return { cluster, number: nextNumber, owners, target };
+}
+
+/** Changes nothing but the number. */
+export function renewEpoch(epoch: Epoch): Epoch {
+  return { ...epoch, number: epoch.number + 1 };
 }
 
 /** Completes the pending change: the target owners become the owners. */

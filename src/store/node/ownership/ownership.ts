@@ -1,5 +1,4 @@
-import { draw, type RandomStream, scale } from '../../../base/lib/random.ts';
-import { type NodeId, nodeId } from '../../../base/model/ids.ts';
+import type { NodeId } from '../../../base/model/ids.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
@@ -8,44 +7,34 @@ import type { Seat } from '../membership/seat.ts';
 import type { Message } from '../message.ts';
 import { createAdoptionNote } from '../note.ts';
 import type { Ring } from '../ring/ring.ts';
-import type { Settings } from '../settings.ts';
 import { TIMERS } from '../timer.ts';
 import type { Epoch, Owner } from './epoch.ts';
-import { createFirstEpoch, findOwner, isSameCluster, presentAndFutureOwners } from './epoch.ts';
+import { createFirstEpoch, findOwner, isSameCluster, listVoters, presentAndFutureOwners } from './epoch.ts';
 import { EpochConsensus, type EpochConsensusMessage } from './epoch-consensus.ts';
 import { EarlyMessages, handleEpochGossip } from './epoch-fence.ts';
+import { EpochGossip, type EpochGossipOptions } from './epoch-gossip.ts';
+import { JoinRequest, type JoinRequestOptions } from './join-request.ts';
+import { renewEpoch } from './next-epoch.ts';
 import { OperatorRequests } from './operator-requests.ts';
 import { hasTooFewOwnersForQuorum, lacksExpectedOwners } from './owner-count.ts';
 import type { OwnershipMessage } from './ownership-message.ts';
+import {
+  ACTION_TIMEOUT_INTERVALS,
+  type RingAction,
+  RingActionAttempt,
+  type RingActionOutcome,
+} from './ring-action.ts';
 import { isInPendingChange, type RingChangeRequest } from './ring-change-request.ts';
 import { RingLeader } from './ring-leader.ts';
 
-/** Keeps the choice of a gossip peer independent of the random timeouts of `EpochConsensus`. */
-const GOSSIP_PEER_DRAW = 1;
-
 /** The configuration of `Ownership`, and its callbacks into other components of the node. */
-interface OwnershipOptions {
-  readonly id: NodeId;
+interface OwnershipOptions extends EpochGossipOptions, JoinRequestOptions {
   readonly incarnation: number;
-  /** This node's zone and weight. */
-  readonly seat: Seat;
-  readonly settings: Settings;
   /** Undefined if processes do not have to claim their node ID. */
   readonly identity: Identity | undefined;
   /** The owners in the first epoch. */
   readonly founders: readonly Pick<Owner, 'id' | 'seat'>[];
-  /** Permanently lost nodes that this node replaces, in ascending order. */
-  readonly replaces: readonly NodeId[];
-  /** The seed nodes to ask for the ring while this node knows no others. */
-  readonly introducers: readonly NodeId[];
   readonly log: WriteAheadLog;
-  readonly random: RandomStream;
-  /** Returns whether the local failure detector considers a node to be up. */
-  readonly isUp: (node: NodeId) => boolean;
-  /** Returns the other nodes that the failure detector knows, sorted: the same array until they change. */
-  readonly knownNodes: () => Int32Array;
-  /** Asks a node for its member list. */
-  readonly requestMembers: (node: NodeId, now: Tick, effects: Effects) => void;
   /** Returns the ring of the current owners, ignoring any pending change. */
   readonly getCurrentRing: () => Ring;
   /** Returns whether all records that this node had when the epoch began have reached their new replicas. */
@@ -73,21 +62,15 @@ export class Ownership {
   readonly #options: OwnershipOptions;
   readonly #consensus: EpochConsensus;
   readonly #leader: RingLeader;
+  readonly #gossip: EpochGossip;
+  readonly #joinRequest: JoinRequest;
   readonly #earlyMessages = new EarlyMessages();
   readonly #operatorRequests: OperatorRequests;
   /** An epoch that has been appended to the log but is not durable yet. */
   #epochBeingAdopted: Epoch | undefined;
   #wasAskedToLeave = false;
-  /** After its join was rolled back, this node does not ask to join again before this tick. */
-  #joinNotBefore = 0;
-  /** The cached result of `#findPeers`, with the inputs that it was computed from. */
-  #peerCache: {
-    readonly epoch: Epoch | undefined;
-    readonly detectedNodes: Int32Array | undefined;
-    readonly peers: readonly NodeId[];
-  } = { epoch: undefined, detectedNodes: undefined, peers: [] };
-  /** The number of gossip rounds so far. Indexes the random stream that picks a peer. */
-  #gossipRoundCount = 0;
+  /** The operator's latest action at this node. */
+  #action: RingActionAttempt | undefined;
 
   constructor(options: OwnershipOptions) {
     const { id, incarnation, settings, log, random, isUp } = options;
@@ -100,7 +83,9 @@ export class Ownership {
       random,
       intervalTicks: settings.ringIntervalTicks,
     });
-    this.#operatorRequests = new OperatorRequests(log, settings.ringIntervalTicks);
+    this.#operatorRequests = new OperatorRequests(log);
+    this.#gossip = new EpochGossip(options);
+    this.#joinRequest = new JoinRequest(options);
     this.#updateWasAskedToLeave();
   }
 
@@ -117,6 +102,18 @@ export class Ownership {
   /** Whether an operator has asked this node to leave the ring. It then does not rejoin until it restarts. */
   get wasAskedToLeave(): boolean {
     return this.#wasAskedToLeave;
+  }
+
+  /** Whether this owner has recovered from a damaged disk, and may not vote on the next epoch yet. */
+  get isAbstaining(): boolean {
+    const { id, log } = this.#options;
+    const isOwner = this.epoch?.owners.some((owner) => owner.id === id) === true;
+    return isOwner && !log.state.hasUnidentifiedLoss && !this.#consensus.mayVote(this.epochNumber + 1);
+  }
+
+  /** The outcome of the latest `startAction`; undefined while it is open. */
+  get actionOutcome(): RingActionOutcome | undefined {
+    return this.#action?.outcome;
   }
 
   /**
@@ -170,25 +167,37 @@ export class Ownership {
   /** Accepts a ring change request from an operator. */
   requestChange(request: RingChangeRequest, now: Tick, effects: Effects): void {
     if (request.kind === 'leave' && request.node === this.#options.id) this.#wasAskedToLeave = true;
-    const earlier = this.epoch === undefined ? [] : this.#leader.listHaltRequests(this.epoch);
-    this.#operatorRequests.add(request, earlier, now, effects);
+    this.#operatorRequests.add(request, effects);
     this.#sendChangeRequests(now, effects);
+  }
+
+  /** Cancels, halts or resumes the pending change. An earlier action that is still open is abandoned. */
+  startAction(action: RingAction, now: Tick, effects: Effects): void {
+    const deadline = now + ACTION_TIMEOUT_INTERVALS * this.#options.settings.ringIntervalTicks;
+    this.#action = new RingActionAttempt(action, this.epoch, deadline);
+    if (this.#action.outcome === undefined) this.#consensus.forgetBallots();
+    this.#advanceAction(now, effects);
+  }
+
+  setPredecessors(nodes: readonly NodeId[]): void {
+    this.#joinRequest.predecessors = nodes;
   }
 
   /** Runs the periodic work, once per `ringIntervalTicks`. */
   onTimer(now: Tick, effects: Effects): void {
     const { settings, identity } = this.#options;
-    this.#gossipRoundCount += 1;
     const { epoch } = this;
     if (epoch !== undefined) {
       this.#leader.updateAbsences(epoch, now);
       this.#leader.pruneRequests(epoch, now);
     }
     identity?.onTimer(epoch, effects);
-    this.#gossip(now, effects);
+    this.#gossip.send(epoch, now, effects);
     this.#sendChangeRequests(now, effects);
+    this.#advanceAction(now, effects);
     if (epoch !== undefined && this.#leader.findLeader(epoch) === this.#options.id)
       this.#advanceChange(epoch, now, effects);
+    if (epoch !== undefined && this.isAbstaining) this.#proposeRenewal(epoch, now, effects);
     effects.setTimer(TIMERS.ring, settings.ringIntervalTicks);
   }
 
@@ -227,8 +236,6 @@ export class Ownership {
       case 'ring': // A whole epoch.
         return this.#adopt(message.epoch, now, effects);
       case 'wish': // A ring change request.
-        this.#operatorRequests.onPeerRequest(message.wish, now, effects);
-        this.#reportLaterPauses(from, message.wish, effects);
         return this.#leader.addRequest(message.wish, now);
       case 'report': {
         // The leader asks whether this node has handed over its records. `reported` says yes.
@@ -248,18 +255,6 @@ export class Ownership {
     }
   }
 
-  /**
-   * Requests to pause go only to the owners. So if another node asks to resume, it is told of the pauses that would
-   * prevail over its request, and can then repeat the request for their epoch.
-   */
-  #reportLaterPauses(from: NodeId, request: RingChangeRequest, effects: Effects): void {
-    const { epoch } = this;
-    if (request.kind !== 'halt' || request.halt || epoch === undefined) return;
-    if (findOwner(epoch, from) !== undefined) return;
-    for (const open of this.#leader.listHaltRequests(epoch))
-      if (open.halt && open.epoch > request.epoch) effects.send(from, { kind: 'wish', wish: open });
-  }
-
   #receiveConsensus(from: NodeId, message: EpochConsensusMessage, now: Tick, effects: Effects): void {
     const { epoch, epochNumber } = this;
     const votedNumber = message.kind === 'accept-epoch' ? message.epoch.number : message.slot;
@@ -268,6 +263,7 @@ export class Ownership {
     // A node may vote only on the epoch that directly follows its own.
     if (votedNumber > epochNumber + 1) return effects.send(from, { kind: 'ring-wanted' });
     const decidedEpoch = this.#consensus.receive(from, message, effects);
+    if (epoch !== undefined) this.#action?.update(epoch, this.#consensus.confirmedNumber, now);
     if (decidedEpoch === undefined || epoch === undefined) return;
     const recipients = new Set(
       [...presentAndFutureOwners(epoch), ...presentAndFutureOwners(decidedEpoch)].map(({ id }) => id),
@@ -287,61 +283,28 @@ export class Ownership {
     this.#epochBeingAdopted = epoch;
     log.append({ kind: 'epoch', epoch, anew: mustDiscardData }, effects, () => {
       this.#consensus.abandonProposal();
-      const wasInTarget = previousEpoch?.target?.some((owner) => owner.id === id) === true;
-      const wasJoinRolledBack = wasInTarget && findOwner(epoch, id) === undefined;
-      if (wasJoinRolledBack) this.#joinNotBefore = now + settings.joinPatienceTicks;
+      this.#joinRequest.onEpochAdopted(previousEpoch, epoch, now);
       // An even newer epoch may have been appended in the meantime.
       if (this.#epochBeingAdopted === epoch) this.#epochBeingAdopted = undefined;
       effects.note(createAdoptionNote(epoch));
       onEpochAdopted(mustDiscardData);
+      this.#action?.update(epoch, this.#consensus.confirmedNumber, now);
     });
-  }
-
-  /**
-   * Sends this node's epoch number to a random peer, so that whichever is behind catches up. If the peer is
-   * an owner unknown to the failure detector, also asks for its member list. Otherwise two late nodes that
-   * joined through each other might never learn of the rest.
-   */
-  #gossip(now: Tick, effects: Effects): void {
-    const { random, knownNodes, requestMembers } = this.#options;
-    const { epoch } = this;
-    const detectedNodes = knownNodes();
-    const peers = this.#findPeers(epoch, detectedNodes);
-    // The arguments of `draw` only select a number from the stream. The zeros are unused coordinates.
-    const randomValue = draw(random, 0, this.#gossipRoundCount, GOSSIP_PEER_DRAW, 0);
-    const peer = peers[scale(randomValue, peers.length)];
-    if (peer === undefined) return;
-    effects.send(peer, { kind: 'epoch', number: this.epochNumber });
-    if (!detectedNodes.includes(peer) && findOwner(epoch, peer) !== undefined)
-      requestMembers(peer, now, effects);
-  }
-
-  /** Returns the other nodes known from the epoch, the failure detector or the configuration, sorted. */
-  #findPeers(epoch: Epoch | undefined, detectedNodes: Int32Array): readonly NodeId[] {
-    const cache = this.#peerCache;
-    if (cache.epoch === epoch && cache.detectedNodes === detectedNodes) return cache.peers;
-    const { id, introducers } = this.#options;
-    const owners = epoch === undefined ? [] : presentAndFutureOwners(epoch).map((owner) => owner.id);
-    const peerIds = new Set<number>([...owners, ...detectedNodes, ...introducers]);
-    peerIds.delete(id);
-    const peers = Array.from(peerIds, nodeId).sort((a, b) => a - b);
-    this.#peerCache = { epoch, detectedNodes, peers };
-    return peers;
   }
 
   /** Sends the open ring change requests to the leader, except those that the pending change covers. */
   #sendChangeRequests(now: Tick, effects: Effects): void {
     const { epoch } = this;
     if (epoch === undefined) return;
-    const { id, seat, replaces } = this.#options;
+    const { id } = this.#options;
     const requests = [...this.#operatorRequests.removeFulfilled(epoch, effects)];
     this.#updateWasAskedToLeave();
-    if (this.#wantsToJoin(epoch, now))
-      requests.push({ kind: 'join', node: id, seat, ...(replaces.length === 0 ? {} : { replaces }) });
+    const join = this.#wantsToJoin(epoch, now) ? this.#joinRequest.create(epoch, now) : undefined;
+    if (join !== undefined) requests.push(join);
     const leader = this.#leader.findLeader(epoch);
     for (const request of requests) {
       if (isInPendingChange(request, epoch) || leader === undefined) continue;
-      // All owners learn of requests to pause or resume, so that they can order later ones after them.
+      // Only versions up to 0.5.0 stored requests to pause or resume, which they expect at all owners.
       const owners = request.kind === 'halt' ? presentAndFutureOwners(epoch) : [{ id: leader }];
       for (const { id: to } of owners)
         if (to === id) this.#leader.addRequest(request, now);
@@ -360,13 +323,40 @@ export class Ownership {
   }
 
   #wantsToJoin(epoch: Epoch, now: Tick): boolean {
-    const isOwnerOrJoining = findOwner(epoch, this.#options.id) !== undefined;
-    return !isOwnerOrJoining && !this.#wasAskedToLeave && now >= this.#joinNotBefore;
+    return !this.#wasAskedToLeave && this.#joinRequest.isDue(epoch, now);
+  }
+
+  #canPropose(now: Tick): boolean {
+    return this.#epochBeingAdopted === undefined && !this.#consensus.isProposing(now);
+  }
+
+  #advanceAction(now: Tick, effects: Effects): void {
+    const { epoch } = this;
+    const action = this.#action;
+    if (epoch === undefined || action === undefined) return;
+    action.update(epoch, this.#consensus.confirmedNumber, now);
+    if (action.outcome !== undefined || !this.#canPropose(now)) return;
+    const nextEpoch = action.planNextEpoch(epoch);
+    const lostOwners = this.#leader.lostOwners(epoch);
+    if (nextEpoch === undefined) this.#consensus.confirm(epoch, lostOwners, now, effects);
+    else this.#consensus.propose(nextEpoch, listVoters(epoch), lostOwners, now, effects);
+  }
+
+  /**
+   * Has the other owners decide an epoch on which this node may have lost its vote. They must be a majority of all
+   * owners without it. Proposing is safe, since the ballot names this node's new incarnation.
+   */
+  #proposeRenewal(epoch: Epoch, now: Tick, effects: Effects): void {
+    const { id, isUp } = this.#options;
+    const voters = listVoters(epoch);
+    const liveCount = voters.filter((voter) => voter !== id && isUp(voter)).length;
+    if (2 * liveCount > voters.length && this.#canPropose(now))
+      this.#consensus.propose(renewEpoch(epoch), voters, [], now, effects);
   }
 
   /** Runs on the leader: proposes the next epoch if one is due, or else polls the owners' handovers. */
   #advanceChange(epoch: Epoch, now: Tick, effects: Effects): void {
-    if (this.#epochBeingAdopted !== undefined || this.#consensus.isProposing(now)) return;
+    if (!this.#canPropose(now)) return;
     const ring = this.#options.getCurrentRing();
     const nextEpoch = this.#leader.planNextEpoch(epoch, ring, now);
     if (nextEpoch !== undefined) {
@@ -379,8 +369,7 @@ export class Ownership {
           arcs: endangeredArcCount,
           of: ring.arcCount,
         });
-      const voters = epoch.owners.map((owner) => owner.id);
-      return this.#consensus.propose(nextEpoch, voters, lostOwners, now, effects);
+      return this.#consensus.propose(nextEpoch, listVoters(epoch), lostOwners, now, effects);
     }
     if (epoch.target === undefined || epoch.paused === true) return;
     for (const node of this.#leader.ownersHandingOver(epoch))

@@ -7,6 +7,8 @@ import type { RingChange } from './next-epoch.ts';
  * A request to change the owners of the ring. The sender keeps resending it to the ring leader until it is
  * resolved. `epoch` is the number of the `Epoch` (agreed set of owners) in which the request was made.
  * Requests are stored and logged as JSON, so their field names are part of released formats.
+ *
+ * `cancel` and `halt` come only from nodes and logs of versions up to 0.5.0. Later ones use `RingActionAttempt`.
  */
 export type RingChangeRequest =
   /** Adds a node with its zone and weight (`seat`). `replaces` lists lost nodes to remove along with it. */
@@ -73,17 +75,6 @@ export function isInPendingChange(request: RingChangeRequest, { target }: Epoch)
     return false;
   const isInTarget = target.some(({ id }) => id === request.node);
   return request.kind === 'join' ? isInTarget : !isInTarget;
-}
-
-/**
- * Gives an operator's request to pause or resume the epoch in which it prevails over the open requests of the
- * opposite kind, which were made earlier. Within one epoch, resuming prevails.
- */
-export function orderAfter(openRequests: readonly HaltRequest[], request: HaltRequest): HaltRequest {
-  const epochs = openRequests
-    .filter(({ halt }) => halt !== request.halt)
-    .map(({ epoch }) => Math.max(epoch, request.epoch) + (request.halt ? 1 : 0));
-  return { ...request, epoch: Math.max(request.epoch, ...epochs) };
 }
 
 /** Combines all open requests into one change. */

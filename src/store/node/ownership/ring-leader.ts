@@ -67,7 +67,7 @@ export class RingLeader {
   }
 
   /** Returns the open requests to pause or resume the pending change. */
-  listHaltRequests(epoch: Epoch): readonly HaltRequest[] {
+  #listHaltRequests(epoch: Epoch): readonly HaltRequest[] {
     return this.#openRequests.filter(
       (request): request is HaltRequest => request.kind === 'halt' && !isResolved(request, epoch),
     );
@@ -162,7 +162,7 @@ export class RingLeader {
     // A change is pending. In order of precedence: cancel it, roll it back, pause or resume it, complete it.
     if (requests.some(({ kind }) => kind === 'cancel')) return cancelChange(epoch);
     if (this.#hasJoinFailed(epoch, leave, now) || this.#needsLostOwners(epoch)) return rollBackChange(epoch);
-    const haltRequests = this.listHaltRequests(epoch);
+    const haltRequests = this.#listHaltRequests(epoch);
     const shouldResume = haltRequests.some(({ halt }) => !halt);
     if (epoch.paused === true) return shouldResume ? pauseOrResumeChange(epoch, false) : undefined;
     // A request to resume needs an epoch only to void a pause, or to make way for one that names a later epoch.
@@ -175,11 +175,18 @@ export class RingLeader {
     return this.#isHandoverComplete(epoch, ring) ? completeChange(epoch) : undefined;
   }
 
-  /** Returns the owners that have been down for `evictAfterTicks`, or none if that setting is 0. */
-  #ownersToRemove({ owners }: Epoch, now: Tick): readonly NodeId[] {
-    const { evictAfterTicks } = this.#settings;
+  /**
+   * Returns the owners that have been down for `evictAfterTicks`, or none if that setting is 0. At least `replicas`
+   * owners remain: in a smaller ring no key would gain a copy, and the absent node could not help when it returns.
+   */
+  #ownersToRemove(epoch: Epoch, now: Tick): readonly NodeId[] {
+    const { evictAfterTicks, replicas } = this.#settings;
     if (evictAfterTicks === 0) return [];
-    return owners.map(({ id }) => id).filter((id) => this.#absentTicks(id, now) >= evictAfterTicks);
+    const nextOwners = beginChange(epoch, combineRequests(this.#openRequests))?.target ?? epoch.owners;
+    return nextOwners
+      .map(({ id }) => id)
+      .filter((id) => this.#absentTicks(id, now) >= evictAfterTicks)
+      .slice(0, Math.max(0, nextOwners.length - replicas));
   }
 
   /** Returns whether a joining node has been asked to leave or has been down for too long. */

@@ -20,3 +20,11 @@ test('giving up a single owner changes the ring only if no disk was damaged', (t
   t.deepEqual(listAdoptedEpochs(onlyOne), ['1,2,3']);
   t.true(listAdoptedEpochs(onlyOne.replace(/^.*rot: .*\n/gm, '')).includes('1,2'));
 });
+
+test('the other owners end an abstention with two epochs, but only if they are a majority', (t) => {
+  const faults = '[{ at: 500, disk: { host: n2, rot: 100% } }, { at: 510, restart: n2 }]';
+  const listEpochs = (nodes: number) =>
+    listAdoptedEpochs(`{ title: t, cluster: { nodes: ${nodes} }, faults: ${faults}, end: 3000 }`);
+  t.deepEqual(listEpochs(3), ['1,2,3', '1,2,3', '1,2,3']);
+  t.deepEqual(listEpochs(2), ['1,2']);
+});

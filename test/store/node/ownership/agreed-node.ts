@@ -7,6 +7,7 @@ import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
 import type { Message } from '../../../../src/store/node/message.ts';
 import { Node } from '../../../../src/store/node/node.ts';
 import type { Epoch } from '../../../../src/store/node/ownership/epoch.ts';
+import type { RingAction } from '../../../../src/store/node/ownership/ring-action.ts';
 import type { RingChangeRequest } from '../../../../src/store/node/ownership/ring-change-request.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';
 import type { Settings } from '../../../../src/store/node/settings.ts';
@@ -64,6 +65,14 @@ export class AgreedNode {
 
   requestChange(change: RingChangeRequest): readonly Effect[] {
     return this.#step({ kind: 'ring-change-requested', now: tick(this.now), change });
+  }
+
+  requestAction(action: RingAction): readonly Effect[] {
+    return this.#step({ kind: 'ring-action-requested', now: tick(this.now), action });
+  }
+
+  setPredecessors(...nodes: readonly number[]): void {
+    this.#step({ kind: 'predecessors-found', now: tick(this.now), nodes: nodes.map(nodeId) });
   }
 
   request(operation: Operation): readonly Effect[] {

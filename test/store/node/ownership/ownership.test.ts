@@ -277,15 +277,3 @@ test('if too many early messages wait, the latest are kept', (t) => {
   );
   t.deepEqual([answered[0], answered.length, answered.at(-1)], [76, 1024, 1099]);
 });
-
-test('an owner tells a node outside the ring of an undecided halt that would prevail over its go-on', (t) => {
-  const one = new AgreedNode(logOf(epochOf(3, [1, 2, 3], [1, 2])));
-  const wish = (epoch: number, halt: boolean): Message => ({
-    kind: 'wish',
-    wish: { kind: 'halt', epoch, halt },
-  });
-  one.receive(2, wish(4, true));
-  t.deepEqual(messagesTo(5, one.receive(5, wish(3, false))), [wish(4, true)]);
-  t.deepEqual(messagesTo(3, one.receive(3, wish(3, false))), [], 'an owner has heard of the halt already');
-  t.deepEqual(messagesTo(5, one.receive(5, wish(4, false))), [], 'this go-on prevails');
-});

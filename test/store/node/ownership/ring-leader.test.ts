@@ -78,6 +78,21 @@ const PLANS: Readonly<Record<string, readonly [Epoch, Observations, readonly num
   ],
   'an owner that is absent for a short time stays': [UNCHANGING, { absent: [3], until: 99 }, undefined],
   'an owner that is absent for too long is removed': [UNCHANGING, { absent: [3], until: 100 }, [1, 2, 4]],
+  'absence does not shrink the ring below the replication factor': [
+    epochOf(1, [1, 2, 3]),
+    { absent: [3], until: 500 },
+    undefined,
+  ],
+  'a requested removal counts toward that limit': [
+    UNCHANGING,
+    { absent: [3], until: 500, requests: [leave(4)] },
+    [1, 2, 3],
+  ],
+  'an absent owner is removed once another node joins': [
+    epochOf(1, [1, 2, 3]),
+    { absent: [3], until: 500, requests: [join(4)] },
+    [1, 2, 4],
+  ],
   'the last owners are never removed': [epochOf(1, [3]), { absent: [3], until: 500 }, undefined],
   'no change is planned while another one is pending': [PENDING, { requests: [join(6)] }, undefined],
 };
