@@ -31,6 +31,11 @@ export const removeNodeCommand = defineCommand({
         demandOption: true,
         describe: 'number of the node, as ring shows it',
       })
+      .option('permanent', {
+        type: 'boolean',
+        conflicts: 'dead',
+        describe: 'keep the node out of the ring after restarts; it runs until you stop it',
+      })
       .option('dead', {
         type: 'boolean',
         describe: 'remove a node that is gone for good, without a handover',
@@ -40,9 +45,9 @@ export const removeNodeCommand = defineCommand({
         implies: 'dead',
         describe: 'drop the vote of a lost node, and data held only by lost nodes; repeat for each lost node',
       }),
-  run: async ({ node, dead = false, force = false, ...flags }) => {
+  run: async ({ node, dead = false, force = false, permanent = false, ...flags }) => {
     const { removeNode } = await import('../client/membership.ts');
-    const query = formatRemovalQuery({ dead, force });
+    const query = permanent ? '?permanent=true' : formatRemovalQuery({ dead, force });
     return removeNode(flags, parseNodeId(node, 'the node'), query);
   },
 });

@@ -9,7 +9,7 @@ import type { Tokens } from './tokens.ts';
 export const HTTP_TIMEOUT_MS = 2_000;
 
 export interface HttpClientOptions {
-  readonly tokens: Tokens;
+  readonly tokens: Pick<Tokens, 'own'>;
   readonly tls: TlsFiles | undefined;
 }
 

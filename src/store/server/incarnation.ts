@@ -65,7 +65,11 @@ export class Incarnation {
       if (note.kind === 'epoch-adopted') setImmediate(() => void this.#finishIfLeft());
       environment.note(note);
     };
-    this.#onLeft = onLeft;
+    this.#onLeft = () => {
+      if (options.folder.removalMarker.epoch === undefined) return onLeft();
+      // If it exited, a supervisor would restart it, and without a data folder it would join as a new node.
+      log.info({}, 'the node has left the ring permanently, and can be stopped');
+    };
     this.#flightRecorder = startFlightRecorder(configuration, header, recovered.entries, log, getTimeMicros);
     this.runtime = new Runtime(
       { ...createNodeOptions(header, recovered), replayed: boot.replayed },

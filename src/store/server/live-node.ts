@@ -20,10 +20,12 @@ import { handleClaimNote, logNote } from './notes.ts';
 import { getRingIdentity } from './other-cluster.ts';
 import { findUnreadyReason } from './readiness.ts';
 import { Problem } from './rest/problem.ts';
+import { RingMembership } from './ring-membership.ts';
 import { type Clock, createClock } from './runtime/clock.ts';
 import { RequestQueue } from './runtime/request-queue.ts';
 import type { Runtime } from './runtime/runtime.ts';
 import { WatchRegistry } from './runtime/watchers.ts';
+import { StallDetector } from './stall-detector.ts';
 import type { Recovery } from './storage/engine.ts';
 import type { DataFolder } from './storage/folder.ts';
 import { GroupCommit } from './storage/group-commit.ts';
@@ -64,6 +66,8 @@ export class LiveNode {
   readonly memberHealth: MemberHealth;
   readonly addressBook: AddressBook;
   readonly mesh: Mesh;
+  readonly ringMembership: RingMembership;
+  readonly diskStall: StallDetector;
   /** The advertised `host:port` for peers and clients. */
   readonly address: string;
   /** How many notes (diagnostic events) of each kind the core has emitted. Exported as metrics. */
@@ -92,6 +96,7 @@ export class LiveNode {
   /** Set while disk writes are stalled, for example because the disk is full or too many files are open. */
   #writeDelayReason: string | undefined;
   #stopOwnerChecks: () => void = () => {};
+  #checkTimer: NodeJS.Timeout | undefined;
 
   constructor(options: LiveNodeOptions) {
     const { configuration, folder, recovery, address, tracing, faultInjection } = options;
@@ -110,6 +115,8 @@ export class LiveNode {
     this.memberHealth = new MemberHealth(folder.nodeId);
     this.addressBook = new AddressBook(folder.peers.filter((peer) => peer.node !== folder.nodeId));
     this.mesh = this.#createMesh();
+    this.ringMembership = new RingMembership(this, folder.removalMarker, options.log);
+    this.diskStall = new StallDetector(options.log);
     this.#groupCommit = this.#createGroupCommit();
   }
 
@@ -122,6 +129,10 @@ export class LiveNode {
       log.warn({ torn: tornCount, corrupt: corruptCount }, 'part of the log is unreadable');
     this.mesh.start();
     this.#stopOwnerChecks = warnOfAbsentOwners(this, log);
+    this.#checkTimer = setInterval(() => {
+      this.diskStall.check(this.#groupCommit.writeInFlight);
+      this.ringMembership.check();
+    }, 1_000);
     const remembersMembers = this.#recoveredLog.entries.some(({ kind }) => kind === 'member');
     this.#joiner.start(remembersMembers);
   }
@@ -163,7 +174,9 @@ export class LiveNode {
     if (this.isClosing) return 'it is being stopped';
     return (
       this.#writeDelayReason ??
+      this.diskStall.unreadyReason ??
       this.#joiner.conflict ??
+      this.ringMembership.unreadyReason ??
       findUnreadyReason({
         node: this.id,
         runtime: this.runtime,
@@ -243,6 +256,7 @@ export class LiveNode {
     this.#replayed = undefined;
     this.#servingRuntime = this.#incarnation.runtime;
     this.#servingRuntime.start();
+    this.ringMembership.onBoot(introducers);
   }
 
   /** Refuses clients and joining nodes from now on: after a failure, or a conflict with another cluster. */
@@ -272,6 +286,7 @@ export class LiveNode {
     this.isClosing = true;
     this.#joiner.stop();
     this.#stopOwnerChecks();
+    clearInterval(this.#checkTimer);
     this.watchers.close();
     // Pending requests still need the core, its peers and the log, so those stop afterward.
     await this.requestQueue.close(DRAIN_TIMEOUT_MS);
@@ -311,7 +326,10 @@ export class LiveNode {
       receive: (from, message) => this.runtime?.receive(from, message),
       onHello: (hello) => this.#joiner.handleHello(hello),
       onRefused: (peerAddress, reason) => this.#joiner.recordFailure(peerAddress, reason),
-      onAddressesChanged: () => this.#saveAddresses(),
+      onAddressesChanged: () => {
+        this.#saveAddresses();
+        this.ringMembership.reportPredecessors();
+      },
       log,
       tracing,
     });
@@ -356,6 +374,7 @@ export class LiveNode {
     handleClaimNote(note, this, this.#options.folder.incarnation);
     this.noteCounts[note.kind] = (this.noteCounts[note.kind] ?? 0) + 1;
     this.memberHealth.apply(note);
+    this.ringMembership.onNote(note);
     logNote(note, this.#options.log, this.id, this.mesh.duplicateAddress);
   }
 }

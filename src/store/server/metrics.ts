@@ -69,6 +69,11 @@ export class Metrics {
   #addLoadGauges(node: LiveNode, memory: Pick<MemoryLimit, 'limitBytes'>): void {
     const getSize = () => node.core?.storageSize;
     this.#addGauge('orrery_open_requests', 'Pending requests.', () => node.runtime?.openRequestCount ?? 0);
+    this.#addGauge(
+      'orrery_disk_stall_seconds',
+      'Time for which the current write has waited for the disk.',
+      () => node.diskStall.seconds,
+    );
     this.#addGauge('orrery_watches', 'Clients that watch keys.', () => node.watchers.count);
     this.#addGauge(
       'orrery_keys',

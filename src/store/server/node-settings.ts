@@ -100,6 +100,12 @@ export const NODE_SETTINGS = {
     defaultValue: 1_000,
     help: 'time to wait for replicas to reply',
   },
+  /** The value of the ring leader counts, so all nodes should have the same. */
+  evictAfterMs: {
+    type: integerType(0, 0x7fff_ffff),
+    defaultValue: 300_000,
+    help: 'time after which a node that is down is removed from the ring; 0: never',
+  },
   /** `docs/store/caches.md` explains these modes and the prefetch strategies. */
   cache: {
     type: enumType(['off', 'ttl', 'validate', 'invalidate', 'update', 'lease']),

@@ -4,6 +4,7 @@ import { networkInterfaces } from 'node:os';
 import { Server as GrpcServer, ServerCredentials, type ServerDuplexStream } from '@grpc/grpc-js';
 import type { NodeId } from '../../base/model/ids.ts';
 import { getAdvertisedAddress, isLoopback, splitAddress } from './address.ts';
+import { AdvertisedAddressCheck } from './advertised-address.ts';
 import { AtomicService } from './atomic/atomic-service.ts';
 import { createAtomicHandlers } from './atomic/grpc.ts';
 import { handleLegacyNodeRoute } from './compat/legacy-node-routes.ts';
@@ -211,6 +212,12 @@ function createNodeContext(node: LiveNode, memoryLimit: MemoryLimit, services: S
   const { configuration, tls, httpClient } = services;
   const { requestQueue, watchers } = node;
   const atomics = new AtomicService(node, configuration, services.log);
+  const addressCheck = new AdvertisedAddressCheck(
+    node,
+    new HttpClient({ tokens: { own: undefined }, tls }),
+    services.log,
+  );
+  if (configuration.advertise !== undefined) addressCheck.start();
   return {
     node,
     configuration,
@@ -220,8 +227,14 @@ function createNodeContext(node: LiveNode, memoryLimit: MemoryLimit, services: S
     kv: new KvRoutes({ requestQueue, getNodeId: () => node.id, maxValueBytes: configuration.maxValueBytes }),
     atomics,
     metrics: new Metrics(node, memoryLimit, atomics, tls),
-    ringChanges: new RingChanges(node, httpClient),
-    warningSources: tls === undefined ? [node, memoryLimit] : [node, memoryLimit, tls],
+    ringChanges: new RingChanges(node, httpClient, services.log),
+    warningSources: [
+      node,
+      node.ringMembership,
+      addressCheck,
+      memoryLimit,
+      ...(tls === undefined ? [] : [tls]),
+    ],
   };
 }
 

@@ -38,6 +38,7 @@ export function createCoreSettings(replicas: number, configuration: Configuratio
       snapshotAfterEntries: SNAPSHOT_AFTER_ENTRIES,
       nextReplicaTicks,
       expectedOwners: expectNodes,
+      evictAfterTicks: ticks(configuration.evictAfterMs),
       cacheCoherence: cache,
       cellPrefix: RESERVED_PREFIX,
       cachePrefetch: prefetch,

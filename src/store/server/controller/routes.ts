@@ -198,7 +198,9 @@ export function createControllerHandler(
 }
 
 function removeNode(pool: WorkerPool, nodeId: number, query: string): Promise<HttpReply> | HttpReply {
-  if (parseRemovalMode(query) !== 'graceful') return pool.removeDead(nodeId, query);
+  const mode = parseRemovalMode(query);
+  if (mode === 'dead' || mode === 'forced') return pool.removeDead(nodeId, query);
+  // The controller never restarts a node that has left, so each removal is permanent.
   pool.remove(nodeId);
   return jsonReply({ status: 'leaving', node_id: nodeId }, 202);
 }

@@ -11,21 +11,36 @@ export interface Address {
 /**
  * Maps node IDs to network addresses. The mesh fills it from what peers announce. The address of the highest
  * incarnation wins, so announcements can arrive in any order.
+ *
+ * A node is displaced once another one has been met at its address. It then has no address, but its entry is kept
+ * while it owns a part of the ring, so that the other node can replace it.
  */
 export class AddressBook {
   readonly #addresses = new Map<NodeId, Address>();
+  /** The node that this process has last met at each address. */
+  readonly #occupants = new Map<string, NodeId>();
 
   constructor(addresses: Iterable<Address>) {
     for (const address of addresses) this.#addresses.set(address.node, address);
   }
 
-  /** Returns all addresses, sorted by node ID. */
+  /** Returns all entries, including those of displaced nodes, sorted by node ID. */
   all(): readonly Address[] {
     return [...this.#addresses.values()].sort((a, b) => a.node - b.node);
   }
 
   get(node: NodeId): Address | undefined {
-    return this.#addresses.get(node);
+    const entry = this.#addresses.get(node);
+    return entry === undefined || this.#isDisplaced(entry) ? undefined : entry;
+  }
+
+  /** Returns the entries to announce to the peer at `address`. Only that peer hears whom it has displaced. */
+  listFor(address: string): readonly Address[] {
+    return this.all().filter((entry) => entry.address === address || !this.#isDisplaced(entry));
+  }
+
+  listDisplaced(address: string): readonly Address[] {
+    return this.all().filter((entry) => entry.address === address && this.#isDisplaced(entry));
   }
 
   /** Stores the address and returns true, unless one of the same or a later incarnation is known. */
@@ -36,8 +51,19 @@ export class AddressBook {
     return true;
   }
 
-  /** Removes a node's address. Called when a different node turns out to be listening there. */
-  forget(node: NodeId): void {
-    this.#addresses.delete(node);
+  /** Records that a node is at this address now, which displaces any other node that is listed there. */
+  setOccupant({ node, address }: Pick<Address, 'node' | 'address'>): void {
+    // A displaced node is back. Without a disk its incarnation starts again, so the old entry must not prevail.
+    if (this.get(node) === undefined) this.#addresses.delete(node);
+    this.#occupants.set(address, node);
+  }
+
+  forgetDisplaced(isObsolete: (node: NodeId) => boolean): void {
+    for (const entry of this.all())
+      if (this.#isDisplaced(entry) && isObsolete(entry.node)) this.#addresses.delete(entry.node);
+  }
+
+  #isDisplaced({ node, address }: Address): boolean {
+    return (this.#occupants.get(address) ?? node) !== node;
   }
 }

@@ -99,6 +99,7 @@ export class Mesh {
     this.#options = options;
     this.#duplicates = new DuplicateNodes(options.isKnownProcess);
     this.#ownAddresses.add(options.self.address);
+    options.addressBook.setOccupant(options.self);
   }
 
   /** Dials all known addresses. */
@@ -277,7 +278,7 @@ export class Mesh {
     const currentStream = this.#streams.get(peerId);
     if (currentStream !== undefined) this.#duplicates.arbitrate(stream, hello, currentStream);
     // The addresses tell a duplicate where the other process with its node ID is running.
-    if (this.#duplicates.has(stream)) stream.sendAddresses(addressBook.all());
+    if (this.#duplicates.has(stream)) stream.sendAddresses(addressBook.listFor(hello.self.address));
     else this.#addPeer(stream, hello);
     return undefined;
   }
@@ -288,11 +289,9 @@ export class Mesh {
     const sender = hello.self;
     this.#chooseStream(stream, hello);
     this.#latestHellos.set(sender.node, hello);
-    // The peer has taken over its address from any other node that is listed there.
-    for (const { node, address } of addressBook.all())
-      if (address === sender.address && node !== sender.node) addressBook.forget(node);
+    addressBook.setOccupant(sender);
     this.#learnAddresses([sender]);
-    stream.sendAddresses(addressBook.all());
+    stream.sendAddresses(addressBook.listFor(sender.address));
     if (this.#isOutOfMemory) stream.sendMemoryState(true);
     // If the peer waits to join, and this node has entered a cluster since it sent its own Hello, reconnect:
     // only a new Hello can tell the peer that it may join.
@@ -355,7 +354,8 @@ export class Mesh {
     }
     if (newAddresses.length === 0) return;
     for (const { address } of newAddresses) this.dial(address);
-    for (const stream of this.#streams.values()) stream.sendAddresses(newAddresses);
+    const current = newAddresses.filter(({ node }) => addressBook.get(node) !== undefined);
+    if (current.length > 0) for (const stream of this.#streams.values()) stream.sendAddresses(current);
     onAddressesChanged();
   }
 

@@ -121,7 +121,7 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
   },
   'POST /cluster/leave': {
     summary: 'Make this node hand over its keys, leave the ring and exit',
-    responses: CHANGE_RESPONSES,
+    responses: { ...CHANGE_RESPONSES, 503: problemResponse('The node is not ready') },
     handle: ({ ringChanges }) => ringChanges.leave(),
   },
   'DELETE /cluster/nodes/{id}': {
@@ -130,6 +130,11 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
     parameters: [
       queryParameter('dead', { const: true }, 'the node is permanently lost, so skip its handover'),
       queryParameter('force', { const: true }, 'with `dead`: accept losing records that only lost nodes had'),
+      queryParameter(
+        'permanent',
+        { const: true },
+        'the node keeps running outside the ring, and stays out after a restart',
+      ),
     ],
     responses: {
       ...CHANGE_RESPONSES,
@@ -145,8 +150,9 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
     requestBody: jsonBody({ action: { enum: ['cancel', 'halt', 'go-on'] } }),
     responses: {
       ...CHANGE_RESPONSES,
+      202: jsonResponse('The action has taken effect'),
       400: problemResponse('Bad request'),
-      503: problemResponse('The node is not ready; use another node'),
+      503: problemResponse('The action may or may not take effect; repeat it, or use another node'),
     },
     handle: ({ ringChanges }, { request }) => ringChanges.controlPendingChange(request),
   },

@@ -1,42 +1,55 @@
 import type { IncomingMessage } from 'node:http';
-import { tryParseJson } from '../../../base/lib/json.ts';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../../../base/model/ids.ts';
 import type { Epoch } from '../../node/ownership/epoch.ts';
-import type { RingChangeRequest } from '../../node/ownership/ring-change-request.ts';
+import { RING_ACTIONS, type RingAction } from '../../node/ownership/ring-action.ts';
+import { isNodeAt } from '../advertised-address.ts';
 import type { HttpClient } from '../http-client.ts';
 import type { LiveNode } from '../live-node.ts';
+import type { Log } from '../log.ts';
+import { StorageError } from '../storage/storage-error.ts';
 import { readBodyField } from './body.ts';
 import { badRequest, Problem } from './problem.ts';
 import { type HttpReply, jsonReply } from './reply.ts';
 
-/** `go-on` resumes a halted change. */
-const ACTIONS = ['cancel', 'halt', 'go-on'] as const;
+const OUTCOME_POLL_MS = 10;
 
 /**
  * How a node is removed from the ring:
  * - `graceful`: the node is up and hands over its keys.
+ * - `permanent`: the same, but the node keeps running outside the ring, and does not join again after a restart.
  * - `dead`: the node is gone. It is removed once the other owners have all its records.
  * - `forced`: the node is gone. It is removed right away, and records that only it had are lost.
  */
-type RemovalMode = 'graceful' | 'dead' | 'forced';
+type RemovalMode = 'graceful' | 'permanent' | 'dead' | 'forced';
 
 /**
- * Handles the admin routes that change the ring's owners: leave, remove, cancel, halt and resume. Changes run
- * in the background, so each route responds with 202 right away, and `GET /ring` shows the progress.
+ * Handles the admin routes that change the ring's owners: leave, remove, cancel, halt and resume. A removal runs
+ * in the background, and `GET /ring` shows its progress. The other actions get 202 only once they have taken effect.
  */
 export class RingChanges {
   readonly #node: LiveNode;
   readonly #httpClient: HttpClient;
+  readonly #log: Log;
+  /** The core takes one action at a time, so each waits for the one before it. */
+  #lastAction: Promise<unknown> = Promise.resolve();
 
-  constructor(node: LiveNode, httpClient: HttpClient) {
+  constructor(node: LiveNode, httpClient: HttpClient, log: Log) {
+    this.#log = log;
     this.#node = node;
     this.#httpClient = httpClient;
   }
 
   /** `POST /cluster/leave`: this node hands over its keys and exits. Throws if it is the only owner. */
-  leave(): HttpReply {
+  leave(mode: 'graceful' | 'permanent' = 'graceful'): HttpReply {
     const { epoch, id } = this.#node;
     checkNotLastOwner(epoch, id);
+    this.#checkCoreRuns();
+    try {
+      if (mode === 'permanent') this.#node.ringMembership.markRemovalPermanent(epoch.number);
+    } catch (error) {
+      throw error instanceof StorageError ? new Problem(503, 'Not ready', error.message) : error;
+    }
     this.#node.requestRingChange({ kind: 'leave', node: id, epoch: epoch.number });
     return jsonReply({ status: 'leaving', node_id: id }, 202);
   }
@@ -53,14 +66,12 @@ export class RingChanges {
       const detail = `node ${requestedId} owns no part of the ring; GET /ring lists the owners`;
       throw new Problem(404, 'No such node', detail);
     }
-    if (mode === 'graceful' && id === this.#node.id) return this.leave();
+    const handsOver = mode === 'graceful' || mode === 'permanent';
+    if (handsOver && id === this.#node.id) return this.leave(mode);
     checkNotLastOwner(epoch, id);
     const nodeAddress = this.#node.addressOf(id);
-    if (mode !== 'graceful') return this.#removeDead(id, nodeAddress, mode);
-    const reply =
-      nodeAddress === null
-        ? undefined
-        : await this.#httpClient.request('POST', nodeAddress, '/cluster/leave');
+    if (!handsOver) return this.#removeDead(id, nodeAddress, mode);
+    const reply = nodeAddress === null ? undefined : await this.#forwardRemoval(id, nodeAddress, mode);
     if (reply !== undefined) return reply;
     throw new Problem(
       503,
@@ -69,9 +80,27 @@ export class RingChanges {
     );
   }
 
+  async #forwardRemoval(id: NodeId, address: string, mode: RemovalMode): Promise<HttpReply | undefined> {
+    if (!(await isNodeAt(this.#httpClient, id, address))) return undefined;
+    // A version that cannot leave permanently refuses the parameter on this route, and would ignore it on the other.
+    return mode === 'permanent'
+      ? this.#httpClient.request('DELETE', address, `/cluster/nodes/${id}?permanent=true`)
+      : this.#httpClient.request('POST', address, '/cluster/leave');
+  }
+
+  /** A process ignores requests until it has been granted its node ID, and once it stops. */
+  #checkCoreRuns(): void {
+    const { core, isClosing, failure } = this.#node;
+    if (core === undefined || isClosing || failure !== undefined)
+      throw new Problem(
+        503,
+        'Not ready',
+        `send the request to another node, or later: ${this.#node.unreadyReason}`,
+      );
+  }
+
   async #removeDead(id: NodeId, nodeAddress: string | null, mode: RemovalMode): Promise<HttpReply> {
-    const healthBody = nodeAddress === null ? undefined : await this.#httpClient.get(nodeAddress, '/health');
-    const isAlive = healthBody !== undefined && isResponseFrom(healthBody, id);
+    const isAlive = nodeAddress !== null && (await isNodeAt(this.#httpClient, id, nodeAddress));
     // This node is evidently alive, even if it cannot reach its own address.
     if (id === this.#node.id || isAlive)
       throw new Problem(
@@ -79,6 +108,7 @@ export class RingChanges {
         'Node is alive',
         `node ${id} replies at ${nodeAddress}: leave out --dead (in HTTP, dead=true), so that it hands over its keys`,
       );
+    this.#checkCoreRuns();
     // With `lost`, the change waits neither for the node's vote nor for its records.
     const lost = mode === 'forced' ? ({ lost: true } as const) : {};
     this.#node.requestRingChange({ kind: 'leave', node: id, epoch: this.#node.epoch.number, ...lost });
@@ -88,30 +118,43 @@ export class RingChanges {
   /** `POST /cluster/change`: cancels, halts or resumes the pending change. Throws if there is none. */
   async controlPendingChange(request: IncomingMessage): Promise<HttpReply> {
     const requested = await readBodyField(request, 'action');
-    const action = ACTIONS.find((candidate) => candidate === requested);
+    const action = RING_ACTIONS.find((candidate) => candidate === requested);
     if (action === undefined)
-      throw badRequest(`the body must be {"action": …}; allowed: ${ACTIONS.join(', ')}`);
-    const { number: epochNumber, target } = this.#node.epoch;
-    if (target === undefined)
-      throw new Problem(
-        409,
-        'Nothing is pending',
-        'the ring is not changing now; GET /ring shows pending changes',
-      );
-    // By the time that this node could pass the request on, a halt may have made it look outdated.
-    if (action === 'go-on' && this.#node.core?.ringLeader === undefined)
-      throw new Problem(
-        503,
-        'Not ready',
-        'this node reaches no owner of the ring; send go-on to another node',
-      );
-    this.#node.requestRingChange(createRingChange(action, epochNumber));
-    return jsonReply({ status: action, epoch: epochNumber }, 202);
+      throw badRequest(`the body must be {"action": …}; allowed: ${RING_ACTIONS.join(', ')}`);
+    const reply = this.#lastAction.then(() => this.#runAction(action));
+    this.#lastAction = reply.catch(() => {});
+    return reply;
   }
-}
 
-function createRingChange(action: (typeof ACTIONS)[number], epoch: number): RingChangeRequest {
-  return action === 'cancel' ? { kind: 'cancel', epoch } : { kind: 'halt', epoch, halt: action === 'halt' };
+  async #runAction(action: RingAction): Promise<HttpReply> {
+    const node = this.#node;
+    const { number: epoch } = node.epoch;
+    this.#checkCoreRuns();
+    this.#log.info({ action, epoch }, 'an operator requests a change of the ring');
+    node.runtime?.requestRingAction(action);
+    while (node.core?.ringActionOutcome === undefined) {
+      await sleep(OUTCOME_POLL_MS);
+      this.#checkCoreRuns();
+    }
+    switch (node.core.ringActionOutcome) {
+      case 'done':
+        return jsonReply({ status: action, epoch }, 202);
+      case 'nothing-pending':
+        throw new Problem(
+          409,
+          'Nothing is pending',
+          node.epoch.target === undefined
+            ? 'the ring is not changing now; GET /ring shows pending changes'
+            : 'that change has ended, and another has begun; GET /ring shows it',
+        );
+      case 'unknown':
+        throw new Problem(
+          503,
+          'Not ready',
+          `no majority of the owners has voted in time, and ${action} may still take effect; send it again, or to another node`,
+        );
+    }
+  }
 }
 
 /** Throws a 409 `Problem` if no other node would own the ring once any pending change is done. */
@@ -129,13 +172,8 @@ export function parseRemovalMode(query: string): RemovalMode {
   // Sorted, so that their order in the URL does not matter.
   const parameters = [...new URLSearchParams(query)].map((pair) => pair.join('=')).sort();
   if (parameters.length === 0) return 'graceful';
+  if (parameters.join('&') === 'permanent=true') return 'permanent';
   if (parameters.join('&') === 'dead=true') return 'dead';
   if (parameters.join('&') === 'dead=true&force=true') return 'forced';
-  throw badRequest(`unknown parameters ?${query}; allowed: dead=true, dead=true&force=true`);
-}
-
-/** Whether a `/health` response came from node `id`. A different server may have taken over its address. */
-function isResponseFrom(healthBody: string, id: NodeId): boolean {
-  const parsed = tryParseJson(healthBody);
-  return typeof parsed === 'object' && parsed !== null && 'node_id' in parsed && parsed.node_id === id;
+  throw badRequest(`unknown parameters ?${query}; allowed: dead=true, dead=true&force=true, permanent=true`);
 }

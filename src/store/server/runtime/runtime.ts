@@ -18,6 +18,7 @@ import type { Node } from '../../node/node.ts';
 import type { NodeOptions } from '../../node/node-options.ts';
 import type { Note } from '../../node/note.ts';
 import type { Epoch } from '../../node/ownership/epoch.ts';
+import type { RingAction } from '../../node/ownership/ring-action.ts';
 import type { RingChangeRequest } from '../../node/ownership/ring-change-request.ts';
 import type { Timer } from '../../node/timer.ts';
 import type { FlightRecorder } from '../flight/flight-recorder.ts';
@@ -185,6 +186,14 @@ export class Runtime implements Effects {
   /** Proposes a change of the ring to the other owners. */
   requestRingChange(change: RingChangeRequest): void {
     this.#step({ kind: 'ring-change-requested', now: this.#now, change });
+  }
+
+  requestRingAction(action: RingAction): void {
+    this.#step({ kind: 'ring-action-requested', now: this.#now, action });
+  }
+
+  setPredecessors(nodes: readonly NodeId[]): void {
+    this.#step({ kind: 'predecessors-found', now: this.#now, nodes });
   }
 
   // The `Effects` interface, which the core calls during a step.

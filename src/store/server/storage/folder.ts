@@ -8,6 +8,7 @@ import { DEFAULT_STORAGE, type Engine, type StorageName } from './engine.ts';
 import { MemoryEngine, openEngine } from './engines.ts';
 import { type Identity, readIdentity, writeIdentity } from './identity.ts';
 import { type FolderLock, LockedEngine, lockFolder } from './lock.ts';
+import { RemovalMarker } from './removal-marker.ts';
 import { checkRestoreComplete } from './restore-marker.ts';
 import { StorageError, toStorageError } from './storage-error.ts';
 
@@ -35,6 +36,7 @@ export interface FolderOptions {
  */
 export class DataFolder {
   readonly engine: Engine;
+  readonly removalMarker: RemovalMarker;
   readonly #path: string | undefined;
   readonly #lock: FolderLock | undefined;
   #identity: Identity;
@@ -49,6 +51,7 @@ export class DataFolder {
     this.#path = path;
     this.#identity = identity;
     this.engine = engine;
+    this.removalMarker = new RemovalMarker(path);
     this.#lock = lock;
   }
 

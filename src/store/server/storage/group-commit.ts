@@ -81,6 +81,11 @@ export class GroupCommit {
     return this.#firstPendingIndex + this.#pendingEntries.length;
   }
 
+  /** Identifies the write that the engine has not completed yet; undefined if there is none. */
+  get writeInFlight(): number | undefined {
+    return this.#isWriting ? this.#firstPendingIndex : undefined;
+  }
+
   append(index: number, entry: LogEntry): void {
     assert(index === this.nextIndex, `entry ${index} out of order`);
     this.#pendingEntries.push(entry);
