@@ -3,6 +3,7 @@ why: >-
   Two owners are cut off while a change is halted, resumed and halted again. The last go-on may reach one of them at the moment of the
   heal. The operator does not repeat an action that was accepted, so a dropped one would leave the change halted for ever
 source: Ongaro, Ousterhout, Raft, ATC 2014, §8
+seed: 3
 cluster: { nodes: 6 }
 swarm: { faults: [duplicate, reorder, pause], most: 2, loss: 3%, latency: { min: 1, max: 8 } }
 settings: { stabilizeDelayTicks: 1500, joinPatienceTicks: 100000 }

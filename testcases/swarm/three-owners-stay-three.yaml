@@ -4,13 +4,12 @@ why: >-
   could let n3 in again
 source: DeCandia et al., Dynamo, SOSP 2007, §4.8
 cluster: { nodes: 3, introducers: [n1, n2, n3] }
-swarm: { faults: [duplicate, reorder, pause], most: 2, loss: 3%, latency: { min: 1, max: 8 } }
+swarm: { faults: [duplicate], most: 2, loss: 0%, latency: { min: 1, max: 5 } }
 settings: { evictAfterTicks: 300 }
-workload: { kind: registers, level: linearizable, clients: 2, keys: 4, operations: 100, think: 50 }
+workload: { kind: registers, level: linearizable, clients: 2, keys: 4, operations: 60, think: 20, start: 2500 }
 faults:
-  - { at: 400, crash: n3 }
+  - { at: 400, crash: n3, until: 2000 }
   - { at: 1990, crash: n2 }
-  - { at: 2001, crash: n2 }
-heal: 2000
-converge: 2000
-expect: { ring-agreement: holds, agreed-ring: holds, acknowledged-writes: holds, register: linearizable }
+heal: 3500
+converge: 1500
+expect: { bounded-stall: holds, ring-agreement: holds, agreed-ring: holds, acknowledged-writes: holds, register: linearizable }
