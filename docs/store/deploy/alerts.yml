@@ -8,7 +8,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} does not answer"
-          description: After five minutes the other nodes remove it from the ring and copy its keys. Restart or replace it.
+          description: After five minutes the other nodes remove it from the ring and copy its keys, if enough nodes remain. Restart or replace it.
       - alert: OrreryNodeNotReady
         expr: orrery_ready == 0
         for: 5m
