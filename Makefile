@@ -198,7 +198,7 @@ dist/.bundles: $(sources) package.json
 # V8's code caches are written by a run, and anew with each bundle. With the word `run` it takes the main bundle.
 # The tracer comes first: it needs no packages, and is compiled while they are installed.
 Application: $(own-tracer) dist/report.js dist/.bundles | $(old-paths)
-	@chmod +x dist/application.cjs && rm -f $@ && install src/cli/launcher.sh $@
+	@chmod +x dist/application.cjs && install src/cli/launcher.sh dist/launcher.cjs && ln -sf dist/launcher.cjs $@
 	@rm -rf dist/*.cache && mkdir -p dist/warm-up
 	@cd dist/warm-up && ORRERY_WRITE_CODE_CACHE=live ../../$@ run ../../testcases/read.conf >read.log && \
 	  ORRERY_WRITE_CODE_CACHE=1 ../../$@ ../../testcases/read.conf >read.log

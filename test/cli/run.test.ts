@@ -127,6 +127,10 @@ test('an argument after -- is a testcase, even if it looks like a flag', async (
   t.is((await follow(['verify', '--', '-odd/x.conf'], folder)).status, 0);
 });
 
+test('Node runs the Application too', (t) => {
+  t.regex(runShell(`node ${application} ${join(testcases, 'read.conf')}`, temporaryFolder(t)), /40\/40/);
+});
+
 test('the Application is found through a link and from any folder', (t) => {
   const folder = temporaryFolder(t);
   const output = runShell(
