@@ -14,7 +14,7 @@ import { UnansweredError, UnreachableError } from '../../store/client/errors.ts'
 import { err, out } from '../output.ts';
 import { findProblemMessage, formatResponse, withRequestErrors } from './request.ts';
 
-const VERBS = ['read', 'write', 'cas', 'txn'] as const;
+const VERBS = ['read', 'write', 'delete', 'cas', 'txn'] as const;
 type Verb = (typeof VERBS)[number];
 
 export interface BenchPlan {
@@ -139,7 +139,7 @@ class Bench {
     // Nothing is written yet if the cluster cannot be reached.
     check(await this.#client.ask('GET', '/ring'));
     if (mix.has('txn')) check(await this.#send('txn'));
-    const plainVerbs = [...mix.keys()].filter((verb) => verb !== 'txn');
+    const plainVerbs = [...mix.keys()].filter((verb) => verb !== 'txn' && verb !== 'delete');
     const keys = [...new Set(plainVerbs.map((verb) => this.#getPrefix(verb)))].flatMap((prefix) =>
       Array.from({ length: keyCount }, (_, index) => prefix + index),
     );
@@ -160,11 +160,14 @@ class Bench {
       failed: 0,
     }));
     const startedAt = performance.now();
-    const runClient = async () => {
+    const runClient = async (_: unknown, client: number) => {
+      const ownKey = `${this.prefix}delete-${client}`;
       while (!this.#isStopped && performance.now() < startedAt + durationMs) {
         const tally = drawByWeight(tallies);
+        // Each deletion gets a value to delete, whose write is not timed.
+        const refusal = tally.verb === 'delete' ? await this.#writeForDeletion(ownKey) : undefined;
         const sentAt = performance.now();
-        const { status, body } = await this.#send(tally.verb).catch(toFailure);
+        const { status, body } = refusal ?? (await (tally.verb === 'delete' ? this.#client.delete(ownKey, { level }) : this.#send(tally.verb)).catch(toFailure));
         const isConflict = status === 412;
         if (isConflict) tally.conflicts += 1;
         // A read at level one may come before its key.
@@ -213,7 +216,14 @@ class Bench {
     return isComplete;
   }
 
-  async #send(verb: Verb): Promise<Answer> {
+  /** Returns the response if the write has failed. */
+  async #writeForDeletion(key: string): Promise<Pick<Answer, 'status' | 'body'> | undefined> {
+    this.#keys.add(key);
+    const response = await this.#client.put(key, this.#createValue(), { level: this.#plan.level }).catch(toFailure);
+    return response.status === 200 ? undefined : response;
+  }
+
+  async #send(verb: Exclude<Verb, 'delete'>): Promise<Answer> {
     const { level, keyCount, keysPerTransaction } = this.#plan;
     const drawKey = () => this.#getPrefix(verb) + randomInt(keyCount);
     const key = drawKey();

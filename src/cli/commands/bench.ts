@@ -9,12 +9,12 @@ export const benchCommand = defineCommand({
     declareNodeAddressFlags(parser)
       .option('clients', textFlagWithDefault('concurrent clients', '16'))
       .option('time', textFlagWithDefault('duration, such as 30s or 5m', '10s'))
-      .option('mix', textFlagWithDefault('weights of read, write, cas and txn', 'read=1,write=1'))
+      .option('mix', textFlagWithDefault('weights of read, write, delete, cas and txn', 'read=1,write=1'))
       .option('level', {
         choices: ['one', 'quorum', 'linearizable', 'cas'] as const,
         requiresArg: true,
         default: 'quorum' as const,
-        describe: 'consistency level of read and write',
+        describe: 'consistency level of read, write and delete',
       })
       .option('keys', textFlagWithDefault('number of keys, which are removed afterward', '1000'))
       .option('value-bytes', textFlagWithDefault('size of each value', '100'))

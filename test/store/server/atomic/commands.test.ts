@@ -123,14 +123,14 @@ test.serial('store bench measures each kind of request, and removes its keys', a
   const { store } = openShell(t);
   const { address } = await openLoneServer(t);
   const flags = ['--at', address, '--time', '500ms', '--keys', '20', '--clients', '4'];
-  const { status, stdout, stderr } = await store('bench', ...flags, '--mix', 'read,write,cas,txn', '--json');
+  const { status, stdout, stderr } = await store('bench', ...flags, '--mix', 'read,write,delete,cas,txn', '--json');
   t.is(status, 0, stderr);
   const { results } = JSON.parse(stdout) as {
     results: { verb: string; requests: number; latency_ms: { p50: number } }[];
   };
   t.deepEqual(
     results.map(({ verb }) => verb),
-    ['read', 'write', 'cas', 'txn'],
+    ['read', 'write', 'delete', 'cas', 'txn'],
   );
   t.true(results.some(({ requests, latency_ms }) => requests > 0 && latency_ms.p50 > 0));
   t.deepEqual([await get(address, '/kv'), await get(address, '/txn/kv')], [{ keys: [] }, { entries: [] }]);
