@@ -27,6 +27,16 @@ inBrowser('the controller serves a page that shows all nodes as up', async (t) =
   await page.close();
 });
 
+inBrowser('the cards of the nodes are visible on a small laptop', async (t) => {
+  t.timeout(PATIENCE.timeout);
+  const { page } = await openAt(`${cluster.controller}/`);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await green(page, SIZE);
+  const box = await cards(page).last().boundingBox();
+  t.true(box !== null && box.y + box.height <= 768);
+  await page.close();
+});
+
 inBrowser('the page shows who holds a lock, as text, until it is released', async (t) => {
   t.timeout(PATIENCE.timeout);
   const { page, complaints } = await openAt(`${cluster.controller}/`);

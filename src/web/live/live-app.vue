@@ -177,6 +177,19 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
         </div>
         <HourBand :faults="faults" :now="nowMs / 1_000" />
       </template>
+      <section class="nodes" aria-labelledby="nodes">
+        <div class="head">
+          <h2 id="nodes">Nodes</h2>
+          <p class="small" role="status">{{ operationStatus }}</p>
+          <button type="button" data-add @click="addNode">Add a node</button>
+        </div>
+        <LostNodes :lost="lostOwners" @remove="confirmRemoveLost" />
+        <LiveCards
+          :cards="cards" :rates="loadSampler.ratesByAddress.value" :replicas="replicas"
+          :records="records" :selected-node="selectedNode"
+          @select="details.toggleNode($event)" @remove="confirmRemove" @signal="handleSignal"
+        />
+      </section>
       <div class="columns">
         <section class="panel ring-panel" aria-label="Ring">
           <LiveRing
@@ -201,19 +214,6 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
         </section>
       </div>
       <LockList v-if="connectionProblem === undefined && latestReport !== undefined" :controller="controller" />
-      <section class="nodes" aria-labelledby="nodes">
-        <div class="head">
-          <h2 id="nodes">Nodes</h2>
-          <p class="small" role="status">{{ operationStatus }}</p>
-          <button type="button" data-add @click="addNode">Add a node</button>
-        </div>
-        <LostNodes :lost="lostOwners" @remove="confirmRemoveLost" />
-        <LiveCards
-          :cards="cards" :rates="loadSampler.ratesByAddress.value" :replicas="replicas"
-          :records="records" :selected-node="selectedNode"
-          @select="details.toggleNode($event)" @remove="confirmRemove" @signal="handleSignal"
-        />
-      </section>
       <section class="panel charts" aria-label="Charts">
         <LiveCharts
           :samples="loadSampler.clusterHistory.value" :faults="faults"

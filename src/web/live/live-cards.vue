@@ -52,6 +52,7 @@ const displayedCards = computed(() =>
         [formatCount(reportedStatus?.hints), reportedStatus?.hints === 1 ? 'hint' : 'hints'],
         [formatRate(rates?.reads), 'reads/s'],
         [formatRate(rates?.writes), 'writes/s'],
+        ...Object.entries(reportedStatus?.cache ?? {}).map(([label, count]) => [formatCount(count), label]),
       ],
       problems: describeProblems(card),
     };
@@ -136,7 +137,7 @@ function describeProblems({ ringRole, suspectedBy, isBehind, nodeState, startCou
   margin: 0;
   padding: 0;
   display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(210px, 1fr));
+  grid-template-columns: repeat(auto-fit, minmax(200px, 1fr));
   gap: 0.6rem;
 }
 li {

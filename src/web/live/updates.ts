@@ -60,6 +60,8 @@ export interface NodeStatus {
   readonly keys: number;
   /** The number of cached records. */
   readonly copies: number;
+  /** Totals since the node started. Absent if it has no cache. */
+  readonly cache?: { readonly hits: number; readonly misses: number; readonly prefetches: number };
   /** The number of records held for handoff to unresponsive replicas. */
   readonly hints: number;
   readonly epoch: { readonly number: number; readonly pending: boolean } | null;
