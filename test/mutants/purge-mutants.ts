@@ -1,5 +1,34 @@
 import type { Mutant } from './mutant.ts';
 
+/** Bugs in dropping the promises of keys without a record. */
+export const RETIREMENT_MUTANTS: readonly Mutant[] = [
+  {
+    name: 'promise-dropped-without-floor',
+    file: 'src/store/node/repair/promise-retirement.ts',
+    find: 'store.raiseBallotFloor(floor, effects);',
+    replace: '',
+    breaks: 'a promise is dropped although no floor refuses the ballots below it',
+  },
+];
+
+/** Bugs in the comparison of clocks. */
+export const CLOCK_MUTANTS: readonly Mutant[] = [
+  {
+    name: 'own-clock-suffices',
+    file: 'src/store/node/clock/clock-comparison.ts',
+    find: 'majorityOf(owners.length)',
+    replace: 'majorityOf(1)',
+    breaks: 'a node trusts its clock whatever the others say',
+  },
+  {
+    name: 'leap-unnoticed',
+    file: 'src/store/node/clock/clock-comparison.ts',
+    find: 'this.#samples.clear();',
+    replace: '',
+    breaks: 'a clock that has leaped counts as confirmed until the next replies arrive',
+  },
+];
+
 /** Bugs in purging tombstones and in the expiry of values. */
 export const PURGE_MUTANTS: readonly Mutant[] = [
   {

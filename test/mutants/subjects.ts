@@ -26,7 +26,7 @@ import { readHunt, readSwarmHunt } from './hunts/scenario-hunt.ts';
 import { MEMBERSHIP_MUTANTS } from './membership-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { OWNERSHIP_MUTANTS } from './ownership-mutants.ts';
-import { PURGE_MUTANTS } from './purge-mutants.ts';
+import { CLOCK_MUTANTS, PURGE_MUTANTS, RETIREMENT_MUTANTS } from './purge-mutants.ts';
 import { REPAIR_MUTANTS } from './repair-mutants.ts';
 import { REPLICATION_MUTANTS } from './replication-mutants.ts';
 import { SWIM_MUTANTS } from './swim-mutants.ts';
@@ -106,6 +106,8 @@ export const SUBJECTS: readonly Subject[] = [
       EXPIRY_WITH_SKEW,
     ],
   },
+  { mutants: RETIREMENT_MUTANTS, hunts: [readSwarmHunt('retired-promises')] },
+  { mutants: CLOCK_MUTANTS, hunts: [readSwarmHunt('one-wrong-clock')] },
   { mutants: HINT_MUTANTS, hunts: [HINTS_ONLY] },
   {
     mutants: MEMBERSHIP_MUTANTS,

@@ -167,7 +167,12 @@ class Bench {
         // Each deletion gets a value to delete, whose write is not timed.
         const refusal = tally.verb === 'delete' ? await this.#writeForDeletion(ownKey) : undefined;
         const sentAt = performance.now();
-        const { status, body } = refusal ?? (await (tally.verb === 'delete' ? this.#client.delete(ownKey, { level }) : this.#send(tally.verb)).catch(toFailure));
+        const { status, body } =
+          refusal ??
+          (await (tally.verb === 'delete'
+            ? this.#client.delete(ownKey, { level })
+            : this.#send(tally.verb)
+          ).catch(toFailure));
         const isConflict = status === 412;
         if (isConflict) tally.conflicts += 1;
         // A read at level one may come before its key.
@@ -219,7 +224,9 @@ class Bench {
   /** Returns the response if the write has failed. */
   async #writeForDeletion(key: string): Promise<Pick<Answer, 'status' | 'body'> | undefined> {
     this.#keys.add(key);
-    const response = await this.#client.put(key, this.#createValue(), { level: this.#plan.level }).catch(toFailure);
+    const response = await this.#client
+      .put(key, this.#createValue(), { level: this.#plan.level })
+      .catch(toFailure);
     return response.status === 200 ? undefined : response;
   }
 

@@ -134,9 +134,12 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
     return checkWatches(trace, { tombstoneTicks: settings.hintLifeTicks, keepsValues });
   },
   expiry: ({ trace, scenario }) => {
-    const { expiryIntervalTicks, operationTimeoutTicks } = resolveSettings(scenario);
+    const { expiryIntervalTicks, operationTimeoutTicks, maxClockSkewTicks } = resolveSettings(scenario);
     // A replica waits one interval for the primary, and may then need a round of consensus.
-    return checkExpiry(trace, { graceTicks: 3 * expiryIntervalTicks + 2 * operationTimeoutTicks });
+    return checkExpiry(trace, {
+      graceTicks: 3 * expiryIntervalTicks + 2 * operationTimeoutTicks,
+      maxClockSkewTicks,
+    });
   },
   idempotency: ({ trace, scenario }) =>
     // With 0, tombstones are never purged.

@@ -6,6 +6,7 @@ import type { Epoch } from './ownership/epoch.ts';
 import type { EpochVote } from './ownership/epoch-proposal.ts';
 import type { RingChangeRequest } from './ownership/ring-change-request.ts';
 import type { Hint } from './repair/hint-store.ts';
+import { FLOOR_KEY } from './replication/ballot-floor.ts';
 import type { NodeIncarnation } from './replication/target-incarnations.ts';
 
 /**
@@ -16,7 +17,7 @@ export type LogEntry =
   | { readonly kind: 'put'; readonly record: StoredRecord }
   /** Removes a record from this replica without leaving a tombstone. */
   | { readonly kind: 'drop'; readonly key: Key }
-  /** A consensus promise: this node will not store a version below `ballot` for this key. */
+  /** A consensus promise: this node will not store a version below `ballot` for this key. See also `ballot-floor.ts`. */
   | { readonly kind: 'promise'; readonly key: Key; readonly ballot: Version }
   /** A member joined or left this node's view. A restarted node starts from the members in its log. */
   | { readonly kind: 'member'; readonly member: NodeId; readonly present: boolean; readonly seat: Seat }
@@ -71,5 +72,6 @@ export interface RecoveredLog {
 /** Returns the `lost` placeholder for an unreadable snapshot entry, preserving its key if it has one. */
 export function lostEntry(entry: LogEntry): LogEntry {
   if ('record' in entry) return { kind: 'lost', key: entry.record.key };
+  if (entry.kind === 'promise' && entry.key === FLOOR_KEY) return { kind: 'lost', key: undefined };
   return { kind: 'lost', key: 'key' in entry ? entry.key : undefined };
 }

@@ -112,6 +112,20 @@ export class MessageRouter {
         return parts.antiEntropy?.onCompare(from, message, now, effects);
       case 'compared':
         return parts.antiEntropy?.onCompared(from, message, now, effects);
+      case 'retire':
+        parts.clock.observe(message.floor);
+        return parts.retirement?.onRetire(from, message, effects);
+      case 'retired':
+        return parts.retirement?.onRetired(from, message, effects);
+      // The comparison of clocks.
+      case 'date-wanted':
+        return effects.send(from, {
+          kind: 'date',
+          askedAt: message.askedAt,
+          date: parts.clock.wall.readUnconfirmed(now),
+        });
+      case 'date':
+        return parts.clockComparison?.onDate(from, message, now);
       default:
         return this.#handleCacheMessage(from, message, now, effects);
     }
@@ -123,11 +137,15 @@ export class MessageRouter {
     now: Tick,
     effects: Effects,
   ): void {
-    const { relearning, store } = this.#parts;
+    const { relearning, store, clock } = this.#parts;
     // A listing covers all keys, so a replica that may have lost any of them must stay silent.
     if (!relearning.canAnswerForAll) return;
     const listing = message.kind === 'scan' ? message.listing : { ...message.listing, range: message.range };
-    effects.send(from, { kind: 'scanned', request: message.request, ...scanKeys(store, listing, now) });
+    effects.send(from, {
+      kind: 'scanned',
+      request: message.request,
+      ...scanKeys(store, listing, clock.wall.read(now)),
+    });
   }
 
   #handleCacheMessage(from: NodeId, message: CacheMessage, now: Tick, effects: Effects): void {

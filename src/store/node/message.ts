@@ -4,6 +4,7 @@ import type { OperationKind } from '../../base/model/operation.ts';
 import type { StoredRecord } from '../../base/model/record.ts';
 import type { KeyVersion, Version } from '../../base/model/version.ts';
 import type { Selection } from '../../base/model/watch-event.ts';
+import type { ClockMessage } from './clock/clock-message.ts';
 import type { MembershipMessage } from './membership/membership-message.ts';
 import type { OwnershipMessage } from './ownership/ownership-message.ts';
 import type { TargetIncarnations } from './replication/target-incarnations.ts';
@@ -46,6 +47,7 @@ export type SingleMessage =
   | RequestMessage
   | WatchMessage
   | CacheMessage
+  | ClockMessage
   | RepairMessage;
 
 /**
@@ -264,6 +266,21 @@ export type CacheMessage =
  * from a damaged disk) and anti-entropy.
  */
 type RepairMessage =
+  /** Asks an owner to raise its ballot floor, and which of `keys` it has. `incarnation` is the sender's. */
+  | {
+      readonly kind: 'retire';
+      readonly incarnation: number;
+      readonly round: number;
+      readonly floor: Version;
+      readonly keys: readonly Key[];
+    }
+  /** The reply, once the floor is durable. It echoes `incarnation` and `round`. */
+  | {
+      readonly kind: 'retired';
+      readonly incarnation: number;
+      readonly round: number;
+      readonly held: readonly Key[];
+    }
   /** Lists keys and versions that the receiver should have. The reply `offered` requests the missing ones. */
   | {
       readonly kind: 'offer';
@@ -346,6 +363,8 @@ export const KINDS_WITH_EPOCH: ReadonlySet<Message['kind']> = new Set<Message['k
   'recalled',
   'compare',
   'compared',
+  'retire',
+  'retired',
   'peek',
   'peeked',
   'borrow',

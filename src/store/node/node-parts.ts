@@ -3,6 +3,7 @@ import { CacheRouter } from './cache/cache-router.ts';
 import { hasCapacity } from './cache/cache-settings.ts';
 import { CapacityLimit } from './cache/capacity-limit.ts';
 import { TombstoneLimit } from './cache/tombstone-limit.ts';
+import { ClockComparison } from './clock/clock-comparison.ts';
 import { Relearning } from './durability/relearning.ts';
 import { RelearningSource } from './durability/relearning-source.ts';
 import { WriteAheadLog } from './durability/write-ahead-log.ts';
@@ -17,6 +18,7 @@ import { Ownership } from './ownership/ownership.ts';
 import { AntiEntropy } from './repair/anti-entropy.ts';
 import { Expiry } from './repair/expiry.ts';
 import { HintedHandoff } from './repair/hinted-handoff.ts';
+import { PromiseRetirement } from './repair/promise-retirement.ts';
 import { Stabilizer } from './repair/stabilizer.ts';
 import { Acceptor } from './replication/acceptor.ts';
 import type { Repropose } from './replication/consensus-register.ts';
@@ -53,6 +55,8 @@ interface ClusterParts {
 /** The coordinator role: handles client requests. */
 interface CoordinatorParts {
   readonly clock: VersionClock;
+  /** Undefined if the node trusts its own clock. */
+  readonly clockComparison: ClockComparison | undefined;
   readonly dispatcher: RequestDispatcher;
   /** Undefined if each request is sent once. */
   readonly resender: Resender | undefined;
@@ -77,6 +81,8 @@ interface ReplicaParts {
   /** Undefined if anti-entropy is off. */
   readonly antiEntropy: AntiEntropy | undefined;
   readonly expiry: Expiry;
+  /** Undefined if promises are kept forever. */
+  readonly retirement: PromiseRetirement | undefined;
   /** Undefined if replicas have no size limit. */
   readonly tombstoneLimit: TombstoneLimit | undefined;
 }
@@ -172,20 +178,34 @@ function createCoordinatorParts(
   const observesVersions = !settings.versionsByClock;
   const clock = new VersionClock(id, writerIncarnation, observesVersions);
   clock.observeCounter(log.state.maxVersionCounter);
+  const wallClock = clock.wall;
+  const clockComparison =
+    settings.maxClockSkewTicks > 0 ? new ClockComparison(settings, view, wallClock) : undefined;
   const openRandom = () => openStream('register');
   const dispatcher = new RequestDispatcher({ id, incarnation, settings, view, clock, openRandom }, store);
   const readUncached = dispatcher.start.bind(dispatcher);
   const caching =
     settings.cacheCoherence === 'off'
       ? undefined
-      : new CacheRouter({ id, incarnation, settings, view, store, log, effects, now, readUncached });
+      : new CacheRouter({
+          id,
+          incarnation,
+          settings,
+          view,
+          store,
+          log,
+          effects,
+          now,
+          wallClock,
+          readUncached,
+        });
   const lister = new KeyLister(settings, view);
-  const watches = new Watches({ incarnation, settings, view, store });
+  const watches = new Watches({ incarnation, settings, view, store, wallClock });
   const resender =
     settings.resendIntervalTicks > 0
       ? new Resender(settings, (request) => dispatcher.isHandling(request) || lister.isHandling(request))
       : undefined;
-  return { clock, dispatcher, resender, lister, watches, caching };
+  return { clock, clockComparison, dispatcher, resender, lister, watches, caching };
 }
 
 function createReplicaParts(
@@ -202,7 +222,7 @@ function createReplicaParts(
     settings.antiEntropyIntervalTicks > 0
       ? new AntiEntropy(id, settings, { view, log, store, clock, stabilizer, takeUnrequested })
       : undefined;
-  const expiry = new Expiry(id, settings, view, store, stabilizer, repropose);
+  const expiry = new Expiry(id, settings, view, store, stabilizer, repropose, clock.wall);
   const tombstoneLimit = hasCapacity(settings) ? new TombstoneLimit(settings, view, store) : undefined;
   const purgeGuard = tombstoneLimit ?? antiEntropy?.purgeGuard ?? NO_PURGE_GUARD;
   const acceptor = new Acceptor(store, purgeGuard, settings.keepPromises);
@@ -229,6 +249,10 @@ function createReplicaParts(
     relearningSource,
     antiEntropy,
     expiry,
+    retirement:
+      settings.retireIntervalTicks > 0
+        ? new PromiseRetirement(incarnation, settings, view, store)
+        : undefined,
     tombstoneLimit,
   };
 }

@@ -4,6 +4,9 @@ import type { Key, NodeId } from '../../base/model/ids.ts';
 import { type Operation, UNAVAILABLE } from '../../base/model/operation.ts';
 import type { StoredRecord } from '../../base/model/record.ts';
 import type { Tick, Ticks } from '../../base/model/time.ts';
+import type { Cache } from './cache/cache.ts';
+import type { ClockComparison } from './clock/clock-comparison.ts';
+import type { WallClock } from './clock/wall-clock.ts';
 import type { Effects } from './effect.ts';
 import type { Identity } from './identity/identity.ts';
 import type { Input } from './input.ts';
@@ -68,6 +71,7 @@ export class Node {
     if (input.kind === 'received') return this.receive(input.from, input.message, input.now, driverEffects);
     this.#now = input.now;
     this.#effects.driverEffects = driverEffects;
+    this.#parts.clockComparison?.beforeInput(input.now, this.#effects);
     this.#apply(input);
     this.#finishStep();
   }
@@ -76,6 +80,7 @@ export class Node {
   receive(from: NodeId, message: Message, now: Tick, driverEffects: Effects): void {
     this.#now = now;
     this.#effects.driverEffects = driverEffects;
+    this.#parts.clockComparison?.beforeInput(now, this.#effects);
     this.#dispatch(from, message, now);
     this.#finishStep();
   }
@@ -150,6 +155,8 @@ export class Node {
    */
   guessValue(key: Key): string | null | undefined {
     const { view, store } = this.#parts;
+    // Without a guess, a transaction starts with a read, and so computes no date before the clock is confirmed.
+    if (this.wallClock.status !== 'confirmed') return undefined;
     const replicas = view.getReplicas(key);
     if (!replicas.includes(view.self) || !replicas.every((node) => view.isUp(node))) return undefined;
     return store.getDurable(key)?.value ?? null;
@@ -175,6 +182,19 @@ export class Node {
     return this.#parts.caching?.cache.size ?? 0;
   }
 
+  /** Undefined if caches are off. */
+  get cacheCounts(): Readonly<Cache['counts']> | undefined {
+    return this.#parts.caching?.cache.counts;
+  }
+
+  get wallClock(): Readonly<WallClock> {
+    return this.#parts.clock.wall;
+  }
+
+  get clockSkews(): ReturnType<ClockComparison['listSkews']> {
+    return this.#parts.clockComparison?.listSkews() ?? [];
+  }
+
   get storageSize(): StorageSize {
     return this.#parts.store;
   }
@@ -198,6 +218,7 @@ export class Node {
         parts.relearning.start(effects);
         parts.hintedHandoff.start(effects);
         parts.antiEntropy?.start(effects);
+        parts.retirement?.start(effects);
         parts.expiry.schedule(effects);
         parts.tombstoneLimit?.schedule(effects);
         parts.ownership?.start(input.now, effects);
@@ -224,6 +245,8 @@ export class Node {
         return parts.ownership?.startAction(input.action, input.now, effects);
       case 'predecessors-found':
         return parts.ownership?.setPredecessors(input.nodes);
+      case 'clock-set':
+        return parts.clockComparison?.setOffset(input.offset, input.now, effects);
       case 'appended':
         parts.log.markDurable(input.index, effects);
         parts.capacity?.evict(effects);
@@ -242,6 +265,7 @@ export class Node {
     const effects = this.#effects;
     if (!relearning.knowsRing || this.#lacksOwners(operation, now))
       return effects.reply(request, UNAVAILABLE);
+    if (!dispatcher.isAllowedByClock(operation)) return effects.reply(request, UNAVAILABLE);
     if (operation.kind !== 'read') caching?.cache.onWriteStarted(operation.key);
     else if (caching?.cache.read(request, operation, now, effects) === true) return;
     dispatcher.start(request, operation, now, effects, timeouts);
@@ -326,6 +350,8 @@ export class Node {
     parts.stabilizer.onRingChanged(effects);
     parts.antiEntropy?.onEpochChanged();
     parts.tombstoneLimit?.onEpochChanged();
+    parts.retirement?.start(effects);
+    parts.clockComparison?.compare(now, effects);
     parts.resender?.onEpochChanged();
     parts.replies.onEpochChanged();
     parts.caching?.cache.onRingChanged(now, effects);
@@ -338,7 +364,8 @@ export class Node {
 
   /** Whether this node has sent its records to their new replicas, and all cache leases have ended. */
   #hasHandedOver(): boolean {
-    const { stabilizer, caching } = this.#parts;
+    const { stabilizer, caching, retirement } = this.#parts;
+    if (retirement?.hasHandedOver === false) return false;
     return stabilizer.hasHandedOver && caching?.directory.mayHaveLeases(this.#now) !== true;
   }
 }

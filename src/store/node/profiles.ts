@@ -59,6 +59,8 @@ export const CLASSIC: Settings = {
   watchIntervalTicks: ticks(10),
   watchMemoryKeys: 1_024,
   hintLifeTicks: ticks(0),
+  retireIntervalTicks: ticks(0),
+  maxClockSkewTicks: ticks(0),
   readCountsAnswers: false,
   judgeByQuorum: false,
   level: 'quorum',
@@ -161,6 +163,9 @@ export const LAN: Settings = {
   forgetAfterTicks: ticks(86_400_000),
   // 3 h: a tombstone outlives every hint.
   hintLifeTicks: ticks(10_800_000),
+  // Real nodes turn both on. Here their messages would change the runs of existing scenarios and flight records.
+  retireIntervalTicks: ticks(0),
+  maxClockSkewTicks: ticks(0),
   // A watch reports the end of a value within a second, or two if its primary is down.
   expiryIntervalTicks: ticks(1_000),
   // At least ten rounds of gossip.

@@ -175,6 +175,10 @@ export interface Settings extends CacheSettings, Protections {
    * purging of tombstones.
    */
   readonly hintLifeTicks: Ticks;
+  /** The interval at which a node frees the consensus promises of keys without a record. 0 keeps them forever. */
+  readonly retireIntervalTicks: Ticks;
+  /** By how much the dates of two nodes may differ and still agree. With 0, each node trusts its own clock. */
+  readonly maxClockSkewTicks: Ticks;
   /** How the keys of transactions and locks start, if there are any. Set by the driver, never by a scenario. */
   readonly cellPrefix?: string;
   /** The maximum total size of the keys and values in a node's hints, in bytes. */

@@ -42,6 +42,8 @@ export const TIMERS = {
   expiry: createTimerId('anti-entropy', 1),
   tombstones: createTimerId('anti-entropy', 2),
   buildTrees: createTimerId('anti-entropy', 3),
+  retire: createTimerId('anti-entropy', 4),
+  clocks: createTimerId('anti-entropy', 5),
   leases: createTimerId('operation', -1),
   resend: createTimerId('register', -1),
   forgetReplies: createTimerId('register', -2),

@@ -28,6 +28,7 @@ export class Metrics {
       Object.entries(node.noteCounts).map(([kind, count]) => [{ kind }, count]),
     );
     this.#addAtomicMetrics(atomics);
+    this.#addCacheCounters(node);
     collectDefaultMetrics({ register: this.#registry });
   }
 
@@ -92,6 +93,14 @@ export class Metrics {
       'Hints: records kept for unresponsive replicas.',
       () => getSize()?.hintCount ?? 0,
     );
+  }
+
+  #addCacheCounters(node: LiveNode): void {
+    const add = (name: string, help: string, field: 'hits' | 'misses' | 'prefetches'): void =>
+      this.#addCounter(name, help, [], () => [[{}, node.core?.cacheCounts?.[field] ?? 0]]);
+    add('orrery_cache_hits_total', 'Reads that the cache has answered.', 'hits');
+    add('orrery_cache_misses_total', 'Reads for which the cache had to ask replicas.', 'misses');
+    add('orrery_cache_prefetches_total', 'Keys that the cache has fetched in advance.', 'prefetches');
   }
 
   #addAtomicMetrics(atomics: AtomicService): void {

@@ -106,6 +106,12 @@ export const NODE_SETTINGS = {
     defaultValue: 300_000,
     help: 'time after which a node that is down is removed from the ring; 0: never',
   },
+  /** Far more than synchronized clocks differ, and far less than the ten minutes for which a transaction is remembered. */
+  maxClockSkewSeconds: {
+    type: integerType(0, 600),
+    defaultValue: 10,
+    help: 'tolerated difference of clocks; 0: no limit',
+  },
   /** `docs/store/caches.md` explains these modes and the prefetch strategies. */
   cache: {
     type: enumType(['off', 'ttl', 'validate', 'invalidate', 'update', 'lease']),

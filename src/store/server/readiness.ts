@@ -1,5 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import type { NodeId } from '../../base/model/ids.ts';
+import type { Node } from '../node/node.ts';
 import { lacksExpectedOwners } from '../node/ownership/owner-count.ts';
 import type { Runtime } from './runtime/runtime.ts';
 
@@ -44,9 +45,26 @@ export function findUnreadyReason(state: ReadinessState): string | undefined {
     return `it accepts no writes before the cluster has ${expectedNodes} nodes: start the others with --join`;
   const reachableCount = ownerCount - unreachableOwners.length;
   const hasMajority = reachableCount > ownerCount / 2;
-  if (hasMajority || performance.now() - lastDisconnectAt < RECONNECT_GRACE_MS) return undefined;
+  if (hasMajority || performance.now() - lastDisconnectAt < RECONNECT_GRACE_MS)
+    return findClockProblem(runtime.core);
   // The message counts only the other owners, so subtract this node.
   return `it can reach only ${reachableCount - 1} of the ${ownerCount - 1} other owners of the ring${failureSuffix}`;
+}
+
+/** Returns why the node's clock keeps it from serving, if it does. */
+export function findClockProblem(core: Node): string | undefined {
+  const { status } = core.wallClock;
+  if (status === 'comparing') return 'it is comparing its clock with those of the other nodes';
+  if (status !== 'wrong') return undefined;
+  return `${formatSkews(core)}: set the system clock of this machine, and the node serves again by itself`;
+}
+
+export function formatSkews(core: Node): string {
+  const skews = core.clockSkews.map(
+    ({ node, skew }) =>
+      `${Math.round(Math.abs(skew) / 1_000)} s ${skew > 0 ? 'ahead of' : 'behind'} node ${node}`,
+  );
+  return `its clock is ${skews.join(' and ')}`;
 }
 
 /** The message for a node whose disk is older than its peers expect, as after restoring an old copy. */

@@ -7,11 +7,13 @@ import { getAdvertisedAddress, isLoopback, splitAddress } from './address.ts';
 import { AdvertisedAddressCheck } from './advertised-address.ts';
 import { AtomicService } from './atomic/atomic-service.ts';
 import { createAtomicHandlers } from './atomic/grpc.ts';
+import { ClockMonitor } from './clock-monitor.ts';
 import { handleLegacyNodeRoute } from './compat/legacy-node-routes.ts';
 import { type Configuration, checkAccessSettings } from './configuration.ts';
 import { FaultInjection } from './fault-injection/fault-injection.ts';
 import { CHANNEL_OPTIONS } from './grpc/dialer.ts';
 import { type Frame, loadTalkMethod } from './grpc/frame.ts';
+import { createHealthHandlers, loadHealthService } from './grpc/health.ts';
 import { createStoreHandlers, loadStoreService } from './grpc/store.ts';
 import { HttpClient } from './http-client.ts';
 import { LIMITS } from './limits.ts';
@@ -113,6 +115,7 @@ export async function openServer(configuration: Configuration, log: Log): Promis
       port.close();
       servers.httpServer.close();
       memoryLimit.close();
+      context.clockMonitor.close();
       tokens.close();
       // The node drains its requests first, while the connections that carry the replies are still open.
       await node.close();
@@ -184,6 +187,7 @@ function routeClients(
   const accessControl = new AccessControl(tokens);
   const reportError = (error: unknown) =>
     log.error({ err: error }, 'internal error while handling a request');
+  const recordRequest = metrics.recordRequest.bind(metrics);
   const storeHandlers = createStoreHandlers({
     kv,
     requestQueue,
@@ -191,15 +195,25 @@ function routeClients(
     accessControl,
     tracing,
     reportError,
+    recordRequest,
   });
   // Both serve the client API, because without a CA, `Port` hands clients to `peerServer` too.
   for (const server of [peerServer, clientServer]) server.addService(loadStoreService(), storeHandlers);
 
-  const atomicHandlers = createAtomicHandlers({ ...context, accessControl, tracing, reportError });
+  const atomicHandlers = createAtomicHandlers({
+    ...context,
+    accessControl,
+    tracing,
+    reportError,
+    recordRequest,
+  });
   const atomicService = loadStoreService('Atomic');
   for (const server of [peerServer, clientServer]) server.addService(atomicService, atomicHandlers);
+  const healthService = loadHealthService();
+  for (const server of [peerServer, clientServer])
+    server.addService(healthService, createHealthHandlers(context.node));
 
-  const httpOptions = { accessControl, reportError, recordRequest: metrics.recordRequest.bind(metrics) };
+  const httpOptions = { accessControl, reportError, recordRequest };
   const handleLegacy = configuration.compat ? handleLegacyNodeRoute.bind(undefined, context) : undefined;
   const routes = new RouteTable(NODE_ROUTES);
   httpServer.on('request', createRouter({ ...httpOptions, routes, context, handleLegacy, tracing }));
@@ -208,10 +222,15 @@ function routeClients(
     handlers.http = createFastPath({ ...httpOptions, kv, idleMs: IDLE_TIMEOUT_MS, handOff: handlers.http });
 }
 
-function createNodeContext(node: LiveNode, memoryLimit: MemoryLimit, services: Services): NodeContext {
+function createNodeContext(
+  node: LiveNode,
+  memoryLimit: MemoryLimit,
+  services: Services,
+): NodeContext & { readonly clockMonitor: ClockMonitor } {
   const { configuration, tls, httpClient } = services;
   const { requestQueue, watchers } = node;
   const atomics = new AtomicService(node, configuration, services.log);
+  const clockMonitor = new ClockMonitor(node, atomics, services.log);
   const addressCheck = new AdvertisedAddressCheck(
     node,
     new HttpClient({ tokens: { own: undefined }, tls }),
@@ -226,9 +245,11 @@ function createNodeContext(node: LiveNode, memoryLimit: MemoryLimit, services: S
     watchers,
     kv: new KvRoutes({ requestQueue, getNodeId: () => node.id, maxValueBytes: configuration.maxValueBytes }),
     atomics,
+    clockMonitor,
     metrics: new Metrics(node, memoryLimit, atomics, tls),
     ringChanges: new RingChanges(node, httpClient, services.log),
     warningSources: [
+      clockMonitor,
       node,
       node.ringMembership,
       addressCheck,

@@ -15,6 +15,8 @@ const MAX_HEDGE_DELAY_MS = 50;
 const MAX_LEASE_PERCENT_OF_TIMEOUT = 40;
 /** A transaction appends 15 entries, and each snapshot starts a log file. This many replay in a fraction of a second. */
 const SNAPSHOT_AFTER_ENTRIES = 50_000;
+/** In operation timeouts. A request that takes longer may meet the ballot floor, and need another round trip. */
+const RETIRE_INTERVAL_TIMEOUTS = 5;
 
 /**
  * Translates a node's configuration into settings for the core state machine. They are based on the `lan`
@@ -37,6 +39,8 @@ export function createCoreSettings(replicas: number, configuration: Configuratio
       queryAsksAll: false,
       snapshotAfterEntries: SNAPSHOT_AFTER_ENTRIES,
       nextReplicaTicks,
+      retireIntervalTicks: ticks(RETIRE_INTERVAL_TIMEOUTS * operationTimeoutMs),
+      maxClockSkewTicks: ticks(1_000 * configuration.maxClockSkewSeconds),
       expectedOwners: expectNodes,
       evictAfterTicks: ticks(configuration.evictAfterMs),
       cacheCoherence: cache,

@@ -115,6 +115,14 @@ const FIELDS = {
     0,
     'how long hints are kept at most, and tombstones at least; 0: no hints, no purging',
   ),
+  retireIntervalTicks: ticks(
+    0,
+    'interval at which a node frees the promises of keys without a record; 0: never',
+  ),
+  maxClockSkewTicks: ticks(
+    0,
+    'a node whose clock is further from the majority does not serve; 0: clocks are not compared',
+  ),
   purgeCompares: onOff('purge a tombstone when all owners have it, instead of by age'),
   purgeFloor: onOff('reject old records whose tombstones were already purged'),
 

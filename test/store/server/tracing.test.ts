@@ -65,6 +65,18 @@ async function openCollector(t: ExecutionContext) {
   return { otlpEndpoint: `http://${address}`, exported, requests, waitForSpan };
 }
 
+test.serial('probes make no traces', async (t) => {
+  const { otlpEndpoint, exported } = await openCollector(t);
+  const { address, close } = await openLoneServer(t, { otlpEndpoint });
+  for (const path of ['/health', '/ready', '/metrics', '/status', '/nodes'])
+    await send('GET', `http://${address}${path}`);
+  await close();
+  t.deepEqual(
+    exported.map(({ name }) => name),
+    ['GET /nodes'],
+  );
+});
+
 test.serial('a trace covers the client, the coordinator and every replica', async (t) => {
   const { otlpEndpoint, exported } = await openCollector(t);
   const first = await openLoneServer(t, { replicas: 3, otlpEndpoint });

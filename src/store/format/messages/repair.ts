@@ -3,9 +3,9 @@ import { list, maybe, optional } from '../../../base/codec/compound.ts';
 import { object } from '../../../base/codec/object.ts';
 import type { VariantTable } from '../../../base/codec/table.ts';
 import { hashText } from '../../../base/lib/hash.ts';
-import { keyByCharacters, maybeRequest, node, request } from '../../../sim/trace/fields/ids.ts';
+import { keyByCharacters, maybeRequest, node, request, tick } from '../../../sim/trace/fields/ids.ts';
 import { keyVersion, storedRecord, version } from '../../../sim/trace/fields/record.ts';
-import { formatKey, nodeName } from '../../../sim/trace/format/name.ts';
+import { formatKey, formatVersion, nodeName } from '../../../sim/trace/format/name.ts';
 import { formatKeyVersions, formatRecord } from '../../../sim/trace/format/record.ts';
 import type { SingleMessage, SliceList, TreeHash } from '../../node/message.ts';
 
@@ -95,5 +95,26 @@ export const REPAIR_MESSAGES = {
         ? `compared: ${nodes.length} hashes below what differs (round ${round})`
         : `compared: ${slices.length} slices differ, holds ${entriesText} (round ${round})`;
     },
+  },
+  retire: {
+    code: 60,
+    fields: { incarnation: uint, round: uint, floor: version, keys: list(keyByCharacters) },
+    format: ({ round, floor, keys }) =>
+      `retire the promises of ${keys.length} keys below ${formatVersion(floor)} (round ${round})`,
+  },
+  retired: {
+    code: 61,
+    fields: { incarnation: uint, round: uint, held: list(keyByCharacters) },
+    format: ({ round, held }) => `retired: holds ${held.length} of the keys (round ${round})`,
+  },
+  'date-wanted': {
+    code: 62,
+    fields: { askedAt: tick },
+    format: ({ askedAt }) => `date wanted at ${askedAt}`,
+  },
+  date: {
+    code: 63,
+    fields: { askedAt: tick, date: tick },
+    format: ({ askedAt, date }) => `date ${date}, wanted at ${askedAt}`,
   },
 } satisfies Partial<VariantTable<SingleMessage>>;

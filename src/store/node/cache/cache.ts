@@ -4,6 +4,7 @@ import type { Operation } from '../../../base/model/operation.ts';
 import { isExpired, type StoredRecord } from '../../../base/model/record.ts';
 import { addTicks, type Tick, type Ticks } from '../../../base/model/time.ts';
 import { compareVersion } from '../../../base/model/version.ts';
+import type { WallClock } from '../clock/wall-clock.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
 import { replyToClient, toReadResult } from '../replication/client-reply.ts';
@@ -31,6 +32,7 @@ export interface CacheParts {
   readonly incarnation: number;
   readonly settings: Settings;
   readonly view: RingView;
+  readonly wallClock: WallClock;
   /** Starts a normal read that bypasses the cache. */
   readonly readUncached: (request: RequestId, operation: Operation, now: Tick, effects: Effects) => void;
 }
@@ -47,6 +49,8 @@ export interface CacheParts {
  * Invariant: every copy fetched this way is a version that a majority stored.
  */
 export class Cache {
+  /** Since startup. Reads at a level that bypasses the cache are neither hits nor misses. */
+  readonly counts = { hits: 0, misses: 0, prefetches: 0 };
   readonly #parts: CacheParts;
   readonly #copies: Lru<Key, CachedCopy>;
   readonly #queries = new Map<RequestId, CacheQuery>();
@@ -83,7 +87,9 @@ export class Cache {
     const { key } = operation;
     if (!canServe(settings.cacheCoherence, operation.level ?? settings.level)) return false;
     const copy = this.#copies.use(key);
-    const isHit = copy !== undefined && now < copy.expiresAt && !isExpired(copy.record, now);
+    const date = this.#parts.wallClock.readUnconfirmed(now);
+    const isHit = copy !== undefined && now < copy.expiresAt && !isExpired(copy.record, date);
+    this.counts[isHit ? 'hits' : 'misses'] += 1;
     const keysToPrefetch = this.#prefetcher.keysToFetch(key, isHit ? copy : undefined, now);
     if (isHit) this.#replyFromCopy(request, operation, copy, effects);
     else if (!this.#queryReplicas(request, key, operation, now, effects)) return false;
@@ -106,7 +112,7 @@ export class Cache {
     if (query === undefined || message.incarnation !== this.#parts.incarnation) return;
     const result = query.addReply(from, message);
     // An expired value needs a normal read, which writes its tombstone to the replicas.
-    const hasExpired = isExpired(result?.record, now);
+    const hasExpired = isExpired(result?.record, this.#parts.wallClock.readUnconfirmed(now));
     if (result !== undefined && !hasExpired) this.#finishQuery(query, result, effects);
     else if (hasExpired || query.hasAllReplies((replica) => this.#parts.view.isSuspected(replica)))
       this.#fallBackToNormalRead(query, now, effects);
@@ -210,6 +216,7 @@ export class Cache {
     const openPrefetches = [...this.#queries.values()].filter((query) => query.isPrefetch);
     if (openPrefetches.length >= MAX_PREFETCHES || openPrefetches.some((query) => query.key === key)) return;
     this.#lastPrefetchId -= 1;
+    this.counts.prefetches += 1;
     this.#queryReplicas(this.#lastPrefetchId as RequestId, key, /* operation */ undefined, now, effects);
   }
 

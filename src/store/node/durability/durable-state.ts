@@ -3,7 +3,7 @@ import { ShardedMap } from '../../../base/lib/sharded-map.ts';
 import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import { RESERVED_PREFIX } from '../../../base/model/reserved-keys.ts';
-import { compareVersion, type Version } from '../../../base/model/version.ts';
+import type { Version } from '../../../base/model/version.ts';
 import { ProcessTable } from '../identity/process-table.ts';
 import type { LogEntry } from '../log-entry.ts';
 import type { Seat } from '../membership/seat.ts';
@@ -11,8 +11,9 @@ import type { Epoch } from '../ownership/epoch.ts';
 import type { EpochVote } from '../ownership/epoch-proposal.ts';
 import { type RingChangeRequest, requestKey } from '../ownership/ring-change-request.ts';
 import { HintStore } from '../repair/hint-store.ts';
+import { FLOOR_KEY, RETIRED_COUNTER } from '../replication/ballot-floor.ts';
 import { isLockCell } from '../replication/cell-records.ts';
-import { ENTRY_OVERHEAD_BYTES, sizeOfEntry, sizeOfRecord } from './entry-size.ts';
+import { ENTRY_OVERHEAD_BYTES, sizeOfEntry, sizeOfRecord, textBytes } from './entry-size.ts';
 
 /** Called after a durable record was added, replaced or removed. */
 export type RecordListener = (
@@ -30,8 +31,12 @@ export type RecordListener = (
  */
 export class DurableState {
   readonly records = new ShardedMap<Key, StoredRecord>();
-  /** The highest consensus ballot promised for each key. Promises outlive the key's record, except for locks. */
+  /** The highest consensus ballot promised for each key. It stays until `PromiseRetirement` drops it. */
   readonly promises = new Map<Key, Version>();
+  /** The memory that the keys of `promises` take. */
+  promisedKeyBytes = 0;
+  /** Unlike the purge floors, it outlasts every epoch. See `ballot-floor.ts`. */
+  ballotFloor: Version | undefined;
   /** The other members of the ring, with their zones and weights. */
   readonly members = new Map<NodeId, Seat>();
   hints = new HintStore();
@@ -75,11 +80,6 @@ export class DurableState {
     return isLockCell(key, this.#cellPrefix);
   }
 
-  /** Whether the record stands for a promise, which then need not be kept. So a purged lock leaves nothing. */
-  replacesPromise(record: StoredRecord, ballot: Version): boolean {
-    return record.value === null && this.isLock(record.key) && compareVersion(ballot, record.version) <= 0;
-  }
-
   /**
    * @param onChanged called after each change of a record
    * @param onCleared called when all records are discarded, since `onChanged` for each would block the node
@@ -109,6 +109,7 @@ export class DurableState {
     count += this.changeRequests.size + this.lostEntryCount;
     // These take one entry each, if they are set.
     count += Number(this.epoch !== undefined) + Number(this.epochVote !== undefined);
+    count += Number(this.ballotFloor !== undefined);
     return count + Number(this.abstainUpTo > 0) + Number(this.maxVersionCounter > 0);
   }
 
@@ -125,15 +126,12 @@ export class DurableState {
       case 'put':
         this.#contentBytes += entryBytes;
         this.#observeCounter(entry.record.version.counter);
-        if (entry.record.value === null) this.#dropReplacedPromise(entry.record);
         return this.#setRecord(entry.record.key, entry.record);
       case 'drop':
         return this.#setRecord(entry.key, undefined);
       case 'promise':
         this.#observeCounter(entry.ballot.counter);
-        if (!this.promises.has(entry.key)) this.#contentBytes += entryBytes;
-        this.promises.set(entry.key, entry.ballot);
-        return;
+        return this.#setPromise(entry, entryBytes);
       case 'member':
         if (entry.present) this.members.set(entry.member, entry.seat);
         else this.members.delete(entry.member);
@@ -193,6 +191,7 @@ export class DurableState {
     if (!mustDiscardData) return;
     this.#finishRecovery();
     this.promises.clear();
+    this.promisedKeyBytes = 0;
     this.hints = new HintStore();
     this.#contentBytes = 0;
     this.records.clear();
@@ -223,12 +222,15 @@ export class DurableState {
     return this.#purgeFloors.size > 0;
   }
 
-  #dropReplacedPromise(tombstone: StoredRecord): void {
-    const { key } = tombstone;
-    const ballot = this.promises.get(key);
-    if (ballot === undefined || !this.replacesPromise(tombstone, ballot)) return;
-    this.promises.delete(key);
-    this.#contentBytes -= sizeOfEntry({ kind: 'promise', key, ballot });
+  #setPromise({ key, ballot }: Extract<LogEntry, { kind: 'promise' }>, entryBytes: number): void {
+    const countBefore = this.promises.size;
+    if (key === FLOOR_KEY) this.ballotFloor = ballot;
+    else if (ballot.counter === RETIRED_COUNTER) this.promises.delete(key);
+    else this.promises.set(key, ballot);
+    const addedCount = this.promises.size - countBefore;
+    if (addedCount === 0) return;
+    this.#contentBytes += addedCount * entryBytes;
+    this.promisedKeyBytes += addedCount * textBytes(key);
   }
 
   #observeCounter(counter: number): void {
@@ -289,6 +291,8 @@ export class DurableState {
         ({ owner, record, until }): LogEntry => ({ kind: 'hint', owner, record, until }),
       ),
     ];
+    if (this.ballotFloor !== undefined)
+      entries.push({ kind: 'promise', key: FLOOR_KEY, ballot: this.ballotFloor });
     const [promisedKeys, ballots] = [[...this.promises.keys()], [...this.promises.values()]];
     const { records } = this;
     const keys = records.keys();

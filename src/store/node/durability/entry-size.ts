@@ -25,6 +25,11 @@ function sizeOfText(text: string): number {
     : utf8Length(text);
 }
 
+/** In memory, V8 uses one byte per character for Latin-1 strings, and two for all others. */
+export function textBytes(text: string): number {
+  return BEYOND_LATIN_1.test(text) ? 2 * text.length : text.length;
+}
+
 /** Returns the bytes of an entry without `ENTRY_OVERHEAD_BYTES`. */
 export function sizeOfEntry(entry: LogEntry): number {
   if (entry.kind === 'put' || entry.kind === 'hint') return sizeOfRecord(entry.record);

@@ -3,6 +3,7 @@ import type { Key, NodeId } from '../../../base/model/ids.ts';
 import { listVersions } from '../../../base/model/version.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
+import { FLOOR_KEY } from '../replication/ballot-floor.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { TargetIncarnations } from '../replication/target-incarnations.ts';
 import type { RingView } from '../ring/ring-view.ts';
@@ -86,7 +87,10 @@ export class RelearningSource {
       after,
       // Includes records that are not durable yet: they were accepted before the rejections began.
       entries: listVersions(page, (key) => this.#store.getNewest(key)?.version),
-      promises: listVersions(page, (key) => this.#store.getPromise(key)),
+      promises: [
+        ...listVersions([FLOOR_KEY], () => this.#store.ballotFloor),
+        ...listVersions(page, (key) => this.#store.getPromise(key)),
+      ],
       upTo,
       // The replica may have lost its own list of members, and must ask all of them.
       members: [this.#self, ...this.#view.others],

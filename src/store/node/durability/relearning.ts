@@ -3,6 +3,7 @@ import type { Tick } from '../../../base/model/time.ts';
 import { compareVersion, type Version } from '../../../base/model/version.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
+import { FLOOR_KEY } from '../replication/ballot-floor.ts';
 import type { Repropose } from '../replication/consensus-register.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
@@ -140,6 +141,7 @@ export class Relearning {
 
   /** Any ballot that took effect was promised by a majority, so at least one finished peer has listed it. */
   #adoptPromise(key: Key, ballot: Version, effects: Effects): void {
+    if (key === FLOOR_KEY) return this.#store.raiseBallotFloor(ballot, effects);
     const promised = this.#store.getPromise(key);
     if (!this.#mayHaveLost(key) || (promised !== undefined && compareVersion(promised, ballot) >= 0)) return;
     this.#store.promise(key, ballot, effects);

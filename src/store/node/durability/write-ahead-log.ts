@@ -188,11 +188,18 @@ export class WriteAheadLog {
     const { entryCount, bytes, appliedBytes } = this.state;
     const hasManyEntries = this.#entryCount > Math.max(snapshotAfterEntries, snapshotGrowth * entryCount);
     const hasManyBytes = appliedBytes - this.#freedBytes > BYTES_GROWTH * bytes + snapshotAfterBytes;
-    if (!hasManyEntries && !hasManyBytes) return;
+    if (hasManyEntries || hasManyBytes) this.startSnapshot(effects);
+  }
+
+  /** Returns false if snapshots are off, or if one is being written. */
+  startSnapshot(effects: Effects): boolean {
+    if (this.#settings.snapshotAfterEntries === 0 || this.#snapshotInProgress !== undefined) return false;
+    const { entryCount, bytes, appliedBytes } = this.state;
     this.#freedBytes = appliedBytes - bytes;
     const upTo = this.durableLength;
     this.#snapshotInProgress = { upTo, entryCount, replacedCount: this.#entryCount };
     effects.snapshot(upTo, this.state.toSnapshot());
+    return true;
   }
 }
 

@@ -139,7 +139,7 @@ export class AntiEntropy {
     this.#retryComparisons(now, effects);
     this.#fullMembership.rememberRingIfComplete();
     const getResults = () => (this.#isSettled ? this.#resultsOfAllMembers() : undefined);
-    this.#tombstonePurge.onTimer(getResults, now, effects);
+    if (!this.#clock.wall.isSuspect) this.#tombstonePurge.onTimer(getResults, now, effects);
     this.#compareWithNextPeer(now, effects);
     this.#scheduleTimer(effects);
   }

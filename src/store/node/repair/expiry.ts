@@ -2,6 +2,7 @@ import type { Key, NodeId } from '../../../base/model/ids.ts';
 import { recordAt, type StoredRecord } from '../../../base/model/record.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import { compareVersion } from '../../../base/model/version.ts';
+import type { WallClock } from '../clock/wall-clock.ts';
 import type { Effects } from '../effect.ts';
 import type { Repropose } from '../replication/consensus-register.ts';
 import type { RecordStore } from '../replication/record-store.ts';
@@ -25,6 +26,7 @@ export class Expiry {
   readonly #stabilizer: Stabilizer;
   readonly #repropose: Repropose;
   readonly #settings: Settings;
+  readonly #clock: WallClock;
   /** The keys of durable values with a time to live, by the start of the interval in which they expire. */
   readonly #keysByInterval = new Map<number, Set<Key>>();
   /** Keys that may have expired, and are waiting to be processed. */
@@ -38,8 +40,10 @@ export class Expiry {
     store: RecordStore,
     stabilizer: Stabilizer,
     repropose: Repropose,
+    clock: WallClock,
   ) {
     this.#self = self;
+    this.#clock = clock;
     this.#settings = settings;
     this.#view = view;
     this.#store = store;
@@ -67,9 +71,11 @@ export class Expiry {
   /** Processes one batch of keys. Batching keeps a mass expiry from blocking client requests. */
   onTimer(now: Tick, effects: Effects): void {
     this.#isScheduled = false;
-    if (this.#dueKeys.length === 0)
+    // A node that is cut off would not notice that its clock runs fast.
+    const isClockChecked = this.#clock.status === 'confirmed' && now <= this.#clock.freshUntil;
+    if (this.#dueKeys.length === 0 && isClockChecked)
       for (const [start, keys] of this.#keysByInterval)
-        if (start <= now) for (const key of keys) this.#dueKeys.push(key);
+        if (start <= this.#clock.read(now)) for (const key of keys) this.#dueKeys.push(key);
     for (const key of this.#dueKeys.splice(-this.#settings.offersAtOnce)) this.#expire(key, now, effects);
     this.schedule(effects);
   }
@@ -94,11 +100,12 @@ export class Expiry {
 
   #expire(key: Key, now: Tick, effects: Effects): void {
     const record = this.#store.getNewest(key);
-    if (record?.expires === undefined || record.expires > now) return;
+    const date = this.#clock.read(now);
+    if (record?.expires === undefined || record.expires > date) return;
     const replicas = this.#view.getReplicas(key);
-    const isOverdue = record.expires + this.#settings.expiryIntervalTicks <= now;
+    const isOverdue = record.expires + this.#settings.expiryIntervalTicks <= date;
     if (isOverdue ? !replicas.includes(this.#self) : replicas[0] !== this.#self) return;
-    const tombstone = recordAt(record, now);
+    const tombstone = recordAt(record, date);
     const promised = this.#store.getPromise(key);
     // A higher ballot has been promised, so a consensus write may be about to replace the value. Supersede
     // that ballot by reproposing the current value, then try again.

@@ -89,7 +89,8 @@ export class TombstonePurge {
       // Skip the key if a newer record is waiting to become durable, because purging would lose that write.
       if (record === undefined || this.#store.getNewest(key) !== record) continue;
       if (purgeCompares && differsOnAnyMember(slice, results)) continue;
-      tombstonesBySlice.set(slice, [...(tombstonesBySlice.get(slice) ?? []), record]);
+      if (!tombstonesBySlice.has(slice)) tombstonesBySlice.set(slice, []);
+      tombstonesBySlice.get(slice)?.push(record);
     }
     for (const [slice, records] of tombstonesBySlice) this.#purgeSlice(slice, records, effects);
   }

@@ -75,9 +75,8 @@ export class Acceptor {
   /** Returns the highest promised, stored or purged version of the key if it is above `ballot`. */
   #findHigherBallot(key: Key, ballot: Version): Version | undefined {
     const entry = { key, version: ballot };
-    const highest = highestKnownVersion(
-      findKnownVersions(entry, this.#store, this.#purgeGuard, this.getPromisedBallot(key)),
-    );
+    const promised = this.#store.applyBallotFloor(ballot, this.getPromisedBallot(key));
+    const highest = highestKnownVersion(findKnownVersions(entry, this.#store, this.#purgeGuard, promised));
     return highest !== undefined && compareVersion(highest, ballot) > 0 ? highest : undefined;
   }
 }

@@ -220,7 +220,7 @@ export class AtomicRegister {
   }
 
   #startPut(pending: PendingRequest, now: Tick, effects: Effects): void {
-    const record = createRecord(pending.operation, this.#clock.next(now), now);
+    const record = createRecord(pending.operation, this.#clock.next(now), this.#clock.wall.read(now));
     pending.stage = 'storing';
     pending.record = record;
     this.#sendWrite(pending, record, effects);
@@ -239,7 +239,10 @@ export class AtomicRegister {
 
   /** Called when a read has replies from a majority. Replies to the client, or starts the write-back. */
   #finishReadQuery(pending: PendingRequest, effects: Effects): void {
-    const { newest, isUnanimous } = findNewestRecord(pending.replies, pending.receivedAt);
+    const { newest, isUnanimous } = findNewestRecord(
+      pending.replies,
+      this.#clock.wall.read(pending.receivedAt),
+    );
     pending.stage = 'storing';
     pending.record = newest;
     // The write-back is needless if a majority agrees. `readWriteBack` is off only to reproduce a bug.

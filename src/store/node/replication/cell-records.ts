@@ -17,7 +17,7 @@ export function expectsNextWrite({ key, value }: StoredRecord, cellPrefix: strin
   return value !== null && isTransient(value) && isCell(key, cellPrefix);
 }
 
-/** The tombstone of a lock stands for the promise of its own ballot, and is purged early. */
+/** The tombstone of a lock is purged early. */
 export function isLockCell(key: string, cellPrefix: string): boolean {
   return key.startsWith(LOCK_CELLS, cellPrefix.length) && isCell(key, cellPrefix);
 }

@@ -12,7 +12,7 @@ import { compareVersion, type Version } from '../../../base/model/version.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
 import type { Settings } from '../settings.ts';
-import { isCell, isLockCell } from './cell-records.ts';
+import { isCell } from './cell-records.ts';
 import { toReadResult } from './client-reply.ts';
 import { KeyQuorum } from './key-quorum.ts';
 import {
@@ -185,11 +185,7 @@ export function planProposal(
 ): ProposalPlan {
   const { operation, writeId, replies, firstSentBallot } = proposal;
   const { newest, isUnanimous } = findNewestRecord(replies, now);
-  // A promise above the tombstone of a lock would outlive its purge.
-  const isDeletedLock =
-    newest?.value === null && cellPrefix !== undefined && isLockCell(newest.key, cellPrefix);
-  const mustRewrite = proposal.isRepair || (isDeletedLock && proposal.stage === 'preparing');
-  const isDecided = isUnanimous && firstSentBallot === undefined && !mustRewrite;
+  const isDecided = isUnanimous && firstSentBallot === undefined && !proposal.isRepair;
   const rewrittenRecord = newest === undefined || isDecided ? undefined : { ...newest, version: ballot };
   if (operation.kind === 'read')
     return planWithoutWrite(rewrittenRecord, toReadResult(newest), (rewrittenRecord ?? newest)?.version);

@@ -133,9 +133,10 @@ export class ConsensusRegister {
     if (proposal?.stage !== 'querying' || !this.#isExpectedReply(proposal, from)) return;
     proposal.replies.push({ from, record: message.record });
     if (!proposal.hasMajority) return;
-    if (!findNewestRecord(proposal.replies, now).isUnanimous)
+    const date = this.#options.clock.wall.read(now);
+    if (!findNewestRecord(proposal.replies, date).isUnanimous)
       return this.#onRepliesDiffer(proposal, now, effects);
-    proposal.plan = planProposal(proposal, must(proposal.ballot, 'ballot'), NO_LINEAGE, now);
+    proposal.plan = planProposal(proposal, must(proposal.ballot, 'ballot'), NO_LINEAGE, date);
     this.#finishDecided(proposal, now, effects);
   }
 
@@ -242,7 +243,8 @@ export class ConsensusRegister {
     if (prepared === undefined || operation.kind !== 'cas' || operation.token !== undefined) return false;
     const { ballot, record, promisedBy, keyQuorum, targets } = prepared;
     // The record may be outdated, which only phase 2 would show. So it must not be the reason for a mismatch.
-    if (record.value !== operation.expected || isExpired(record, now)) return false;
+    if (record.value !== operation.expected || isExpired(record, this.#options.clock.wall.read(now)))
+      return false;
     proposal.begin('preparing', ballot, keyQuorum, targets);
     for (const from of promisedBy) proposal.replies.push({ from, record });
     this.#setBallotTimer(proposal, now, effects);
@@ -286,7 +288,7 @@ export class ConsensusRegister {
   #propose(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
     const ballot = must(proposal.ballot, 'ballot');
     const { settings, clock } = this.#options;
-    const plan = planProposal(proposal, ballot, settings, now);
+    const plan = planProposal(proposal, ballot, settings, clock.wall.read(now));
     proposal.plan = plan;
     const { record, isClientChange } = plan;
     if (record === undefined) return this.#finishDecided(proposal, now, effects);

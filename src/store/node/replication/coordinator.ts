@@ -218,7 +218,9 @@ export class Coordinator {
   ): PendingOperation {
     const { operation } = clientRequest;
     const record =
-      operation.kind === 'read' ? undefined : createRecord(operation, this.#clock.next(now), now);
+      operation.kind === 'read'
+        ? undefined
+        : createRecord(operation, this.#clock.next(now), this.#clock.wall.read(now));
     return this.#createPending(clientRequest, keyQuorum, record, isRetry);
   }
 
@@ -278,7 +280,11 @@ export class Coordinator {
   /** Called when the read phase of a conditional write has a quorum. Sends the write, or fails it. */
   #decideWrite(read: PendingOperation, now: Tick, effects: Effects): void {
     const { request, operation, keyQuorum } = read;
-    const { newest, staleReplicas } = planReadRepair(read.replies, countEveryReply, read.receivedAt);
+    const { newest, staleReplicas } = planReadRepair(
+      read.replies,
+      countEveryReply,
+      this.#clock.wall.read(read.receivedAt),
+    );
     const exists = hasValue(newest);
     const isPreconditionMet = operation.kind === 'create' ? !exists : exists;
     if (isPreconditionMet)
@@ -327,7 +333,11 @@ export class Coordinator {
       return;
     }
     const isCounted = this.#settings.readCountsAnswers ? countEveryReply : hasValue;
-    const { newest, staleReplicas } = planReadRepair(pending.replies, isCounted, pending.receivedAt);
+    const { newest, staleReplicas } = planReadRepair(
+      pending.replies,
+      isCounted,
+      this.#clock.wall.read(pending.receivedAt),
+    );
     if (newest !== undefined && this.#settings.readWriteBack)
       return beginReadRepair(pending, newest, staleReplicas, effects);
     pending.foundRecord = newest;

@@ -1,5 +1,6 @@
 import type { StoredRecord } from '../../../base/model/record.ts';
 import type { DurableState } from '../durability/durable-state.ts';
+import { textBytes } from '../durability/entry-size.ts';
 
 /**
  * The memory overhead of a record, excluding the characters of its key and value: two objects, two string
@@ -8,8 +9,8 @@ import type { DurableState } from '../durability/durable-state.ts';
 export const RECORD_BYTES = 220;
 /** Memory for one write in a record's lineage, in bytes. */
 const LINEAGE_ENTRY_BYTES = 180;
-/** Memory for a promise with its key, in bytes. */
-const PROMISE_BYTES = 220;
+/** Memory for a promise, excluding the characters of its key. */
+const PROMISE_BYTES = 280;
 
 /** A running estimate of the heap used by a node's records, promises and hints. Backs `RecordStore.bytes`. */
 export class MemoryEstimate {
@@ -31,8 +32,10 @@ export class MemoryEstimate {
 
   /** The estimate in bytes. */
   get total(): number {
-    const { hints, promises } = this.#state;
-    return this.#recordBytes + hints.size * RECORD_BYTES + hints.bytes + promises.size * PROMISE_BYTES;
+    const { hints, promises, promisedKeyBytes } = this.#state;
+    // A promise has its own copy of the key, at least after a restart.
+    const promiseBytes = promises.size * PROMISE_BYTES + promisedKeyBytes;
+    return this.#recordBytes + hints.size * RECORD_BYTES + hints.bytes + promiseBytes;
   }
 }
 
@@ -41,9 +44,4 @@ function estimateBytes(record: StoredRecord | undefined): number {
   const { key, value, lineage } = record;
   const lineageBytes = (lineage?.recent.length ?? 0) * LINEAGE_ENTRY_BYTES;
   return RECORD_BYTES + textBytes(key) + textBytes(value ?? '') + lineageBytes;
-}
-
-/** V8 uses one byte per character for Latin-1 strings, and two for all others. */
-function textBytes(text: string): number {
-  return /[^\0-\xff]/.test(text) ? 2 * text.length : text.length;
 }

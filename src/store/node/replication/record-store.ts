@@ -3,11 +3,12 @@ import { compareText } from '../../../base/lib/order.ts';
 import { mergeSorted, SortedTexts } from '../../../base/lib/sorted-texts.ts';
 import type { Key } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
-import type { Version } from '../../../base/model/version.ts';
+import { compareVersion, type KeyVersion, type Version } from '../../../base/model/version.ts';
 import type { RecordListener } from '../durability/durable-state.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import type { LogEntry } from '../log-entry.ts';
+import { FLOOR_KEY, RETIRED_COUNTER } from './ballot-floor.ts';
 
 /** Storage statistics of a node. */
 export interface StorageSize {
@@ -15,6 +16,8 @@ export interface StorageSize {
   readonly keyCount: number;
   /** The number of hints kept for unreachable replicas. */
   readonly hintCount: number;
+  /** The number of promises whose keys have no record. */
+  readonly unusedPromiseCount: number;
   /** The estimated memory used by records, promises and hints. */
   readonly bytes: number;
   /** The estimated additional memory used by log entries that are not durable yet. */
@@ -41,9 +44,11 @@ export class RecordStore implements StorageSize {
   /** The highest promised consensus ballot of each key, including promises that are not durable yet. */
   readonly #promises: Map<Key, Version>;
   readonly #sortedPromiseKeys: SortedTexts<Key>;
+  readonly #promisedKeysWithoutRecord = new Set<Key>();
+  #ballotFloor: Version | undefined;
   /** Keys whose removal is not durable yet. */
   readonly #droppingKeys = new Set<Key>();
-  /** The number of records removed by `drop` and `purge`. Tells `Stabilizer` when to prune its offers. */
+  /** The number of records and promises that were removed. Tells `Stabilizer` when to prune its offers. */
   removedCount = 0;
   /** Called when a record is appended, before it is durable. */
   onAppended: ((record: StoredRecord) => void) | undefined;
@@ -52,8 +57,13 @@ export class RecordStore implements StorageSize {
     this.log = log;
     this.#promises = new Map(log.state.promises);
     this.#sortedPromiseKeys = new SortedTexts(this.#promises.keys());
+    this.#ballotFloor = log.state.ballotFloor;
+    for (const key of this.#promises.keys())
+      if (!log.state.records.has(key)) this.#promisedKeysWithoutRecord.add(key);
     this.addListener(
-      (key, _, durableRecord) => {
+      (key, previousRecord, durableRecord) => {
+        if (durableRecord === undefined && this.#promises.has(key)) this.#promisedKeysWithoutRecord.add(key);
+        else if (previousRecord === undefined) this.#promisedKeysWithoutRecord.delete(key);
         // Compare by identity: if a newer record of the key is still unsynced, it must stay in the map.
         if (durableRecord !== undefined && this.#unsyncedRecords.get(key) === durableRecord)
           this.#unsyncedRecords.delete(key);
@@ -82,9 +92,23 @@ export class RecordStore implements StorageSize {
 
   /** Returns the highest ballot promised for a key, even if the promise is not durable yet. */
   getPromise(key: Key): Version | undefined {
-    const promised = this.#promises.get(key);
-    if (promised !== undefined || !this.log.state.isLock(key)) return promised;
-    return this.getNewest(key)?.version;
+    return this.#promises.get(key);
+  }
+
+  /** The promise for all keys, even if it is not durable yet. See `ballot-floor.ts`. */
+  get ballotFloor(): Version | undefined {
+    return this.#ballotFloor;
+  }
+
+  /** Returns the promise that a new ballot or client write must respect: the key's own, or the floor if that refuses it. */
+  applyBallotFloor(version: Version, promised: Version | undefined): Version | undefined {
+    const floor = this.#ballotFloor;
+    if (floor === undefined || compareVersion(version, floor) >= 0) return promised;
+    return promised !== undefined && compareVersion(promised, floor) > 0 ? promised : floor;
+  }
+
+  listPromisedKeysWithoutRecord(): readonly Key[] {
+    return [...this.#promisedKeysWithoutRecord];
   }
 
   get keyCount(): number {
@@ -95,6 +119,10 @@ export class RecordStore implements StorageSize {
       if (records.has(key) && this.#unsyncedRecords.get(key) === undefined) count -= 1;
     for (const key of this.#unsyncedRecords.keys()) if (!records.has(key)) count += 1;
     return count;
+  }
+
+  get unusedPromiseCount(): number {
+    return this.#promisedKeysWithoutRecord.size;
   }
 
   get hintCount(): number {
@@ -190,18 +218,32 @@ export class RecordStore implements StorageSize {
   put(record: StoredRecord, effects: Effects): void {
     this.#unsyncedRecords.set(record.key, record);
     this.log.append({ kind: 'put', record }, effects);
-    const promised = record.value === null ? this.#promises.get(record.key) : undefined;
-    if (promised !== undefined && this.log.state.replacesPromise(record, promised)) {
-      this.#promises.delete(record.key);
-      this.#sortedPromiseKeys.delete(record.key);
-    }
     this.onAppended?.(record);
   }
 
   promise(key: Key, ballot: Version, effects: Effects): void {
-    if (!this.#promises.has(key)) this.#sortedPromiseKeys.add(key);
+    if (key === FLOOR_KEY) return this.raiseBallotFloor(ballot, effects);
+    if (!this.#promises.has(key)) {
+      this.#sortedPromiseKeys.add(key);
+      if (!this.log.state.records.has(key)) this.#promisedKeysWithoutRecord.add(key);
+    }
     this.#promises.set(key, ballot);
     this.log.append({ kind: 'promise', key, ballot }, effects);
+  }
+
+  raiseBallotFloor(floor: Version, effects: Effects): void {
+    if (this.#ballotFloor !== undefined && compareVersion(floor, this.#ballotFloor) <= 0) return;
+    this.#ballotFloor = floor;
+    this.log.append({ kind: 'promise', key: FLOOR_KEY, ballot: floor }, effects);
+  }
+
+  /** Only for `PromiseRetirement`, which knows when that is safe. */
+  retirePromise({ key, version }: KeyVersion, effects: Effects): void {
+    this.#promises.delete(key);
+    this.#sortedPromiseKeys.delete(key);
+    this.#promisedKeysWithoutRecord.delete(key);
+    this.removedCount += 1;
+    this.log.append({ kind: 'promise', key, ballot: { ...version, counter: RETIRED_COUNTER } }, effects);
   }
 
   /**
@@ -231,6 +273,7 @@ export class RecordStore implements StorageSize {
     this.#unsyncedRecords.clear();
     this.#promises.clear();
     this.#sortedPromiseKeys.clear();
+    this.#promisedKeysWithoutRecord.clear();
     this.#droppingKeys.clear();
   }
 }

@@ -52,7 +52,8 @@ export class Replica {
   onReplicate(from: NodeId, message: Replicate, effects: Effects): Message {
     const { request, record, verb } = message;
     const { key, value, version } = record;
-    const knownVersions = this.#findKnownVersions(record);
+    const promised = this.#store.applyBallotFloor(version, this.#getPromisedBallot(key));
+    const knownVersions = findKnownVersions(record, this.#store, this.#purgeGuard, promised);
     const judgement = this.#refusals.find(record) ?? judgeWithPromises(message, knownVersions);
     const success = judgement === 'applied';
     if (!success) this.#refusals.add(record, judgement);
@@ -132,7 +133,7 @@ export class Replica {
     return promised === undefined ? { kind: 'stored', request } : { kind: 'stored', request, promised };
   }
 
-  #findKnownVersions(entry: KeyVersion, purgeGuard = this.#purgeGuard): KnownVersions {
+  #findKnownVersions(entry: KeyVersion, purgeGuard: PurgeGuard): KnownVersions {
     return findKnownVersions(entry, this.#store, purgeGuard, this.#getPromisedBallot(entry.key));
   }
 

@@ -2,10 +2,12 @@ import { unreachable } from '../../../base/lib/assert.ts';
 import type { ClientTimeouts } from '../../../base/model/client-input.ts';
 import type { NodeId, RequestId } from '../../../base/model/ids.ts';
 import { type Operation, writtenValue } from '../../../base/model/operation.ts';
+import { isExpired } from '../../../base/model/record.ts';
 import type { Tick, Ticks } from '../../../base/model/time.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
 import { AtomicRegister } from './atomic-register.ts';
+import { isCell } from './cell-records.ts';
 import { type ClientRequest, getTransferTicks } from './client-request.ts';
 import { ConsensusRegister, type RegisterOptions } from './consensus-register.ts';
 import { Coordinator } from './coordinator.ts';
@@ -63,6 +65,14 @@ export class RequestDispatcher {
     return protocols.some((protocol) => protocol.isHandling(request));
   }
 
+  /** A suspect clock allows no operation. An unconfirmed one allows those that write no date. */
+  isAllowedByClock(operation: Operation): boolean {
+    const { wall } = this.#options.clock;
+    if (wall.status === 'confirmed') return true;
+    const hasTtl = 'ttl' in operation && operation.ttl !== undefined;
+    return !wall.isSuspect && !hasTtl && !isCell(operation.key, this.#options.settings.cellPrefix);
+  }
+
   start(
     request: RequestId,
     operation: Operation,
@@ -94,6 +104,10 @@ export class RequestDispatcher {
   /** Advances the version clock past the versions in a replica's reply, and passes the reply to its protocol. */
   receiveReply(from: NodeId, message: ReplicaReplyMessage, now: Tick, effects: Effects): void {
     this.#observeVersions(message);
+    const { wall } = this.#options.clock;
+    // Without a confirmed clock, this node may neither end an expired value nor return it. Only repairs go on.
+    const isInDoubt = wall.status !== 'confirmed' && message.request !== undefined && 'record' in message;
+    if (isInDoubt && isExpired(message.record, wall.readUnconfirmed(now))) return;
     // Consensus replies are matched by ballot, since a proposal may have no client request.
     if (message.kind === 'promised') return this.consensus.onPromised(from, message, now, effects);
     if (message.kind === 'accepted') return this.consensus.onAccepted(from, message, now, effects);
@@ -103,7 +117,7 @@ export class RequestDispatcher {
       return this.#passToAtomicRegister(from, message, now, effects);
     // The remaining protocols only fetch. The consensus register ignores replies to requests that have ended.
     if (message.kind !== 'fetched') return;
-    if (this.#singleReads.isHandling(request)) this.#singleReads.onFetched(message, now, effects);
+    if (this.#singleReads.isHandling(request)) this.#singleReads.onFetched(message, wall.read(now), effects);
     else this.consensus.onFetched(from, message, now, effects);
   }
 

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../../base/model/ids.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import type { Version } from '../../../base/model/version.ts';
+import { WallClock } from '../clock/wall-clock.ts';
 
 /**
  * A hybrid logical clock that issues the versions of a node's writes. Each counter is above every counter
@@ -9,6 +10,7 @@ import type { Version } from '../../../base/model/version.ts';
  * Source: Kulkarni et al., "Logical physical clocks", OPODIS 2014.
  */
 export class VersionClock {
+  readonly wall = new WallClock();
   readonly #writer: NodeId;
   readonly #incarnation: number;
   readonly #observesVersions: boolean;
@@ -37,7 +39,8 @@ export class VersionClock {
 
   /** Issues a new version. */
   next(now: Tick): Version {
-    this.#counter = Math.max(this.#counter + 1, now);
+    const date = this.wall.isSuspect ? 0 : this.wall.readUnconfirmed(now);
+    this.#counter = Math.max(this.#counter + 1, date);
     return { counter: this.#counter, writer: this.#writer, incarnation: this.#incarnation };
   }
 }

@@ -6,7 +6,7 @@ import { sleep, type Task, type TaskContext } from './task.ts';
 /** When to look at a cell again. `reason` names the state that needs it. */
 interface Visit {
   readonly reason: string;
-  readonly dueAt: number;
+  dueAt: number;
   /** Of the lease that it is to end. */
   readonly token?: number;
 }
@@ -36,6 +36,11 @@ export class Caretaker {
     if (visit === undefined || this.#visits.get(seen.name)?.reason === visit.reason) return;
     this.#visits.set(seen.name, visit);
     this.#spawn((context) => this.#visit(context, seen.name, visit));
+  }
+
+  /** A correction of the node's date must neither shorten nor lengthen a lease. */
+  onClockSet(stepTicks: number): void {
+    for (const visit of this.#visits.values()) if (visit.token !== undefined) visit.dueAt += stepTicks;
   }
 
   *#visit(context: TaskContext, name: string, visit: Visit): Task<void> {

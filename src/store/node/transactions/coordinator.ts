@@ -25,7 +25,7 @@ import { transact } from './transact.ts';
  * never from inside the method that got it.
  */
 export interface AtomicDriver {
-  /** The node's clock, which never runs backward. */
+  /** The node's date. It runs backward only by a step that `onClockSet` is told of. */
   now(): number;
   /** Submits an operation to the node. A reply is of no use after `timeoutTicks`, which may be infinite. */
   operate(operation: Operation, timeoutTicks: number, onResult: (result: OperationResult) => void): void;
@@ -131,6 +131,10 @@ export class AtomicCoordinator {
   /** Tells the coordinator what its node stores for a lock, decided or not, so that waiters need not poll. */
   hint(name: string, text: string | null): void {
     this.#queues.waitQueues.find(name)?.observe(parseCell(name, text));
+  }
+
+  onClockSet(stepTicks: number): void {
+    this.#caretaker.onClockSet(stepTicks);
   }
 
   #spawn(start: (context: TaskContext) => Task<unknown>, timeoutTicks: number): void {

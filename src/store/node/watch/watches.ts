@@ -1,6 +1,7 @@
 import type { Key, NodeId, RequestId } from '../../../base/model/ids.ts';
 import { recordAt, type StoredRecord } from '../../../base/model/record.ts';
 import type { Tick } from '../../../base/model/time.ts';
+import type { WallClock } from '../clock/wall-clock.ts';
 import type { Effects } from '../effect.ts';
 import type { Input } from '../input.ts';
 import type { Message, WatchMessage } from '../message.ts';
@@ -18,6 +19,7 @@ interface WatchesParts {
   readonly settings: Settings;
   readonly view: RingView;
   readonly store: RecordStore;
+  readonly wallClock: WallClock;
 }
 
 /**
@@ -99,7 +101,7 @@ export class Watches {
     const records: StoredRecord[] = [];
     const absentKeys: Key[] = [];
     for (const key of keys.filter(canAnswerFor)) {
-      const record = recordAt(this.#parts.store.getDurable(key), now);
+      const record = recordAt(this.#parts.store.getDurable(key), this.#parts.wallClock.read(now));
       if (record === undefined) absentKeys.push(key);
       else records.push(record);
     }

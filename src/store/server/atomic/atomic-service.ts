@@ -70,7 +70,16 @@ export class AtomicService {
   }
 
   get now(): number {
-    return this.#node.now;
+    return this.#node.now + (this.#node.core?.wallClock.offset ?? 0);
+  }
+
+  /** Whether a time to live has ended, by a clock that the other nodes have confirmed. */
+  hasPassed(date: number): boolean {
+    return this.#node.core?.wallClock.status === 'confirmed' && date <= this.now;
+  }
+
+  onClockSet(stepMs: number): void {
+    this.#coordinator.onClockSet(stepMs);
   }
 
   /** Throws `Problem` if this cluster cannot keep the promises of transactions and locks. */

@@ -98,7 +98,7 @@ function createTranslator(
     const { content, lease, intent } = seen.cell;
     // Another change follows in both cases, if need be because this node has noticed the cell.
     if (intent !== undefined && content === undefined && lease === undefined) return [];
-    if (content?.expires !== undefined && content.expires <= atomics.now) return [];
+    if (content?.expires !== undefined && atomics.hasPassed(content.expires)) return [];
     const key = seen.name.slice(space.length);
     if (seen.cell.reservation !== undefined && lease === undefined && !reported.has(key)) return [];
     const state = lease === undefined ? (content?.rev ?? '') : `${lease.token} ${lease.value}`;

@@ -13,7 +13,9 @@ import {
   describeSpanResult,
   errorFromThrown,
   getHeader,
+  getHttpStatus,
   type StoreOptions,
+  startTiming,
 } from '../grpc/store.ts';
 import { parseJson } from '../rest/body.ts';
 import { exceedsBytes, parseKey } from '../rest/parameters.ts';
@@ -25,7 +27,8 @@ import { handleAcquire, handleInspect, handleRelease, handleRenew } from './lock
 import { type AtomicContext, BODY_LIMIT } from './routes.ts';
 import { handleList, handleTransaction } from './transaction-handlers.ts';
 
-type Options = AtomicContext & Pick<StoreOptions, 'accessControl' | 'tracing' | 'reportError'>;
+type Options = AtomicContext &
+  Pick<StoreOptions, 'accessControl' | 'tracing' | 'reportError' | 'recordRequest'>;
 type Fields = Readonly<Record<string, unknown>>;
 
 /** The fields of all requests in `store.proto`. Unset ones hold their proto3 defaults. */
@@ -120,10 +123,19 @@ export function createAtomicHandlers(options: Options): UntypedServiceImplementa
         endSpan?.(describeSpanResult(error?.code ?? grpcStatus.OK));
         callback(error, reply);
       };
+      // As over HTTP, requests for locks have only metrics of their own, since they may wait for long.
+      const record =
+        call.request.name === undefined ? startTiming(options, method.isRead ? 'GET' : 'POST') : undefined;
       const start = () =>
         void serve(options, method, call).then(
-          (reply) => finish(null, reply),
-          (error) => finish(toGrpcError(error, options)),
+          ({ reply, httpStatus }) => {
+            record?.(httpStatus);
+            finish(null, reply);
+          },
+          (error) => {
+            record?.(getHttpStatus(error));
+            finish(toGrpcError(error, options));
+          },
         );
       const endSpan = options.tracing?.runInServerSpan(describeSpan(call), start);
       if (options.tracing === undefined) start();
@@ -136,7 +148,7 @@ async function serve(
   { atomics, accessControl }: Options,
   method: Method,
   call: ServerUnaryCall<Request, object>,
-): Promise<object> {
+): Promise<{ readonly reply: object; readonly httpStatus: number }> {
   accessControl.check(method.isRead ? 'GET' : 'POST', getHeader(call, 'authorization'));
   atomics.checkSupport();
   const { request } = call;
@@ -157,10 +169,11 @@ async function serve(
         },
       },
     });
-    return method.toReply(JSON.parse(reply.body) as Fields);
+    return { reply: method.toReply(JSON.parse(reply.body) as Fields), httpStatus: 200 };
   } catch (error) {
     // A failed check and a lock that is held are replies.
-    if (error instanceof DetailedProblem && error.status === 409) return method.toReply(error.fields);
+    if (error instanceof DetailedProblem && error.status === 409)
+      return { reply: method.toReply(error.fields), httpStatus: 409 };
     throw error;
   }
 }

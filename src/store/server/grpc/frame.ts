@@ -42,6 +42,8 @@ export interface Hello extends RingIdentity {
   readonly transactions?: boolean;
   /** The sender's `CELL_FORMAT`. Older versions do not send it. */
   readonly cellFormat?: number;
+  /** Whether the sender understands `date-wanted` and `retire`. Versions up to 0.5.0 would close the stream. */
+  readonly datesAndFloors?: boolean;
 }
 
 /** The value of `Hello.replicas` while the sender is in no cluster yet, and so cannot admit other nodes. */

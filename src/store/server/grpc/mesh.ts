@@ -23,6 +23,7 @@ import {
   NOT_ADMITTING,
   type RingIdentity,
 } from './frame.ts';
+import { createReplyOnBehalf, isUnderstood } from './older-peers.ts';
 import { Pipe, SECRET_BYTES } from './pipe.ts';
 import { PeerStream, type StreamListener } from './stream.ts';
 
@@ -115,12 +116,10 @@ export class Mesh {
   send(to: NodeId, message: Message): void {
     const stream = this.#streams.get(to);
     if (stream === undefined) return;
-    if (message.kind === 'scan-range' && stream.receivedHello?.scansRanges !== true) return;
+    if (!isUnderstood(message, stream.receivedHello)) return this.#replyOnBehalf(to, message);
     const { tracing } = this.#options;
     if (tracing !== undefined)
       for (const context of tracing.onSend(to, message)) stream.sendTraceContext(context);
-    if (message.kind === 'claim' && stream.receivedHello?.nonce === undefined)
-      return this.#grantClaimForOldVersion(to, message);
     if (!knowsCellFormat(stream.receivedHello)) {
       const { nextBallot: _, ...oldMessage } = message;
       messageField.write(this.#writerForOldVersions, oldMessage);
@@ -213,15 +212,10 @@ export class Mesh {
     for (const stream of this.#streams.values()) stream.end();
   }
 
-  /**
-   * Answers a claim (a starting process's request to run under its node ID) on behalf of a peer whose version
-   * sends no nonce. It would not understand the claim, so its accepted connection counts as a grant.
-   */
-  #grantClaimForOldVersion(peerId: NodeId, { claimant }: Extract<Message, { kind: 'claim' }>): void {
-    const newestIncarnation = claimant.incarnation;
-    const grant: Message = { kind: 'claimed', claimant, verdict: 'granted', newestIncarnation };
+  #replyOnBehalf(peerId: NodeId, message: Message): void {
+    const reply = createReplyOnBehalf(message);
     // Deferred: `send` runs inside a step of the node, which is not reentrant.
-    setImmediate(() => this.#options.receive(peerId, grant));
+    if (reply !== undefined) setImmediate(() => this.#options.receive(peerId, reply));
   }
 
   #createHello(): Hello {
@@ -236,6 +230,7 @@ export class Mesh {
       scansRanges: true,
       transactions: true,
       cellFormat: CELL_FORMAT,
+      datesAndFloors: true,
     };
   }
 

@@ -37,6 +37,8 @@ export interface StoreOptions {
   /** Undefined if tracing is off. */
   readonly tracing: Tracing | undefined;
   readonly reportError: (error: unknown) => void;
+  /** Counts a call in the metrics, as the HTTP request into which it is translated. */
+  readonly recordRequest: (method: string, status: number, seconds: number) => void;
 }
 
 /** The fields of all unary requests in `store.proto`. Unset fields hold their proto3 defaults. */
@@ -112,15 +114,20 @@ function createUnaryHandler(
 ) {
   const { tracing, reportError } = options;
   return (call: UnaryCall, callback: sendUnaryData<object>): void => {
+    const record = startTiming(options, method);
     const finish: sendUnaryData<object> = (error, message) => {
       endSpan?.(describeSpanResult(call.cancelled ? grpcStatus.CANCELLED : (error?.code ?? grpcStatus.OK)));
       callback(error, message);
     };
     const response = new ResponseCollector(call, (result) => {
+      record(result.httpStatus);
       const message = toMessage(result, call.request);
       finish(message === undefined ? errorFromHttpResult(result) : null, message);
     });
-    const onError = (error: unknown): void => finish(errorFromThrown(error, reportError));
+    const onError = (error: unknown): void => {
+      record(getHttpStatus(error));
+      finish(errorFromThrown(error, reportError));
+    };
     const run = (): void => {
       try {
         const pending = forwardToRest(options, method, call, response);
@@ -133,6 +140,19 @@ function createUnaryHandler(
     const endSpan = tracing?.runInServerSpan(describeSpan(call), () => queueMicrotask(run));
     if (tracing === undefined) run();
   };
+}
+
+/** Returns the function that records the end of a call. */
+export function startTiming(
+  { recordRequest }: Pick<StoreOptions, 'recordRequest'>,
+  method: string,
+): (httpStatus: number) => void {
+  const startedAt = performance.now();
+  return (httpStatus) => recordRequest(method, httpStatus, (performance.now() - startedAt) / 1_000);
+}
+
+export function getHttpStatus(error: unknown): number {
+  return error instanceof Problem ? error.status : 500;
 }
 
 /** Passes a call to the REST handler, which replies to `response`. Throws or rejects on a refusal. */

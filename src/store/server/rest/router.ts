@@ -25,8 +25,11 @@ export interface RouterOptions<Context> extends Routing<Context> {
   readonly reportError: (error: unknown) => void;
 }
 
-/** Marks requests from monitoring tools, such as the dashboard. They are left out of the request metrics. */
+/** Marks requests from monitoring tools, such as the dashboard. They are left out of request metrics and traces. */
 export const OBSERVER_HEADER = 'orrery-observer';
+
+/** Supervisors and Prometheus poll these, which would crowd out the traces of clients. */
+const PROBE_PATHS: ReadonlySet<string> = new Set(['/health', '/ready', '/metrics', '/status']);
 
 /** Checks the request's token and runs its route. Rejects with `Problem` if the request fails. */
 export async function routeRequest<Context>(routing: Routing<Context>, exchange: Exchange): Promise<void> {
@@ -57,7 +60,8 @@ export function createRouter<Context>(options: RouterOptions<Context>): RequestL
       );
     const handleRequest = (): void =>
       void routeRequest(options, exchange).catch((error) => sendError(response, error, reportError));
-    if (tracing === undefined) return handleRequest();
+    if (tracing === undefined || PROBE_PATHS.has(path) || request.headers[OBSERVER_HEADER] !== undefined)
+      return handleRequest();
     const { traceparent } = request.headers;
     const template = routes.find(method, path)?.template;
     // Source: OpenTelemetry semantic conventions for HTTP spans.

@@ -53,6 +53,7 @@ export function describeStatus(node: LiveNode, { cluster }: Configuration): obje
     keys: node.core?.storageSize.keyCount ?? 0,
     // Cached records of keys that other nodes store.
     copies: node.core?.cachedRecordCount ?? 0,
+    cache: node.core?.cacheCounts,
     hints: node.core?.storageSize.hintCount ?? 0,
     storage: node.storage,
     epoch,

@@ -8,10 +8,7 @@ export interface Clock {
 
 /**
  * Creates a monotonic clock in Unix milliseconds. It reads the system time once at process start and adds the
- * elapsed time, so changing the system clock has no effect until the node restarts.
- *
- * Node clocks need not be synchronized. As long as they roughly agree, values expire on time and a restarted
- * node writes higher versions than before.
+ * elapsed time, so changing the system clock has no effect on it. `ClockMonitor` corrects the node's date.
  */
 export function createClock(): Clock {
   const { timeOrigin } = performance;

@@ -196,6 +196,11 @@ export class Runtime implements Effects {
     this.#step({ kind: 'predecessors-found', now: this.#now, nodes });
   }
 
+  /** Sets the node's date to its monotonic clock plus `offset`. */
+  setClockOffset(offset: number): void {
+    this.#step({ kind: 'clock-set', now: this.#now, offset });
+  }
+
   // The `Effects` interface, which the core calls during a step.
 
   send(to: NodeId, message: Message): void {

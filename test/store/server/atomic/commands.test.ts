@@ -123,7 +123,13 @@ test.serial('store bench measures each kind of request, and removes its keys', a
   const { store } = openShell(t);
   const { address } = await openLoneServer(t);
   const flags = ['--at', address, '--time', '500ms', '--keys', '20', '--clients', '4'];
-  const { status, stdout, stderr } = await store('bench', ...flags, '--mix', 'read,write,delete,cas,txn', '--json');
+  const { status, stdout, stderr } = await store(
+    'bench',
+    ...flags,
+    '--mix',
+    'read,write,delete,cas,txn',
+    '--json',
+  );
   t.is(status, 0, stderr);
   const { results } = JSON.parse(stdout) as {
     results: { verb: string; requests: number; latency_ms: { p50: number } }[];

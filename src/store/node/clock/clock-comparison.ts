@@ -1,0 +1,109 @@
+import { majorityOf } from '../../../base/lib/numbers.ts';
+import type { NodeId } from '../../../base/model/ids.ts';
+import { type Tick, ticks } from '../../../base/model/time.ts';
+import type { Effects } from '../effect.ts';
+import type { Message } from '../message.ts';
+import type { RingView } from '../ring/ring-view.ts';
+import type { Settings } from '../settings.ts';
+import { TIMERS } from '../timer.ts';
+import type { ClockStatus, WallClock } from './wall-clock.ts';
+
+/** How often clocks are compared in `maxClockSkewTicks`. So that long without any input is a leap or a pause. */
+const COMPARISONS_PER_SKEW = 10;
+
+interface Sample {
+  /** By how much this node's date is at least ahead of the peer's, or behind if negative; 0 if the two agree. */
+  readonly skew: number;
+  readonly takenAt: Tick;
+}
+
+/**
+ * Compares this node's date with those of the ring's owners, and sets the status of its `WallClock`.
+ *
+ * A peer reads its clock between the request and the reply, which bounds the difference from both sides. A reply
+ * that is too slow to decide is ignored, so a delay never makes a clock look right or wrong. The sample of a silent
+ * peer stays valid until this node's own clock leaps.
+ */
+export class ClockComparison {
+  readonly #settings: Settings;
+  readonly #view: RingView;
+  readonly #clock: WallClock;
+  readonly #samples = new Map<NodeId, Sample>();
+  #lastInputAt = Number.NEGATIVE_INFINITY;
+  #comparingUntil = 0;
+
+  constructor(settings: Settings, view: RingView, clock: WallClock) {
+    this.#settings = settings;
+    this.#view = view;
+    this.#clock = clock;
+    clock.status = 'comparing';
+  }
+
+  /** Returns the members whose dates are far from this node's. */
+  listSkews(): readonly { readonly node: NodeId; readonly skew: number }[] {
+    return this.#view.others
+      .map((node) => ({ node, skew: this.#samples.get(node)?.skew ?? 0 }))
+      .filter(({ skew }) => skew !== 0);
+  }
+
+  /** Must be called before each input, so that no part of the node acts on a date that has leaped. */
+  beforeInput(now: Tick, effects: Effects): void {
+    if (now - this.#lastInputAt > this.#settings.maxClockSkewTicks) this.#startOver(now, effects);
+    this.#lastInputAt = now;
+    if (this.#clock.status === 'confirmed') this.#clock.lastConfirmedDate = this.#clock.read(now);
+  }
+
+  setOffset(offset: number, now: Tick, effects: Effects): void {
+    this.#clock.offset = offset;
+    this.#startOver(now, effects);
+  }
+
+  /** Asks all members for their dates. Called by the timer, and when the owners have changed. */
+  compare(now: Tick, effects: Effects): void {
+    const { maxClockSkewTicks, offerRetryTicks, operationTimeoutTicks } = this.#settings;
+    const { others, members } = this.#view;
+    // A node that does not know the ring has nobody to ask yet.
+    if (members.length === 0) this.#comparingUntil = now + operationTimeoutTicks;
+    this.#updateStatus(now);
+    const request: Message = { kind: 'date-wanted', askedAt: this.#clock.readUnconfirmed(now) };
+    for (const member of others) effects.send(member, request);
+    const interval = Math.ceil(maxClockSkewTicks / COMPARISONS_PER_SKEW);
+    const isUrgent = this.#clock.status === 'comparing';
+    effects.setTimer(TIMERS.clocks, ticks(isUrgent ? Math.min(interval, offerRetryTicks) : interval));
+  }
+
+  onDate(from: NodeId, { askedAt, date }: Extract<Message, { kind: 'date' }>, now: Tick): void {
+    const limit = this.#settings.maxClockSkewTicks;
+    const [leastSkew, mostSkew] = [askedAt - date, this.#clock.readUnconfirmed(now) - date];
+    // The date has been set back since the request.
+    if (leastSkew > mostSkew) return;
+    if (leastSkew > limit) this.#samples.set(from, { skew: leastSkew, takenAt: now });
+    else if (mostSkew < -limit) this.#samples.set(from, { skew: mostSkew, takenAt: now });
+    else if (leastSkew >= -limit && mostSkew <= limit) this.#samples.set(from, { skew: 0, takenAt: now });
+    this.#updateStatus(now);
+  }
+
+  #startOver(now: Tick, effects: Effects): void {
+    this.#samples.clear();
+    this.#comparingUntil = now + this.#settings.operationTimeoutTicks;
+    this.compare(now, effects);
+  }
+
+  #updateStatus(now: Tick): void {
+    const { self, epoch, members } = this.#view;
+    const owners = epoch?.owners.map(({ id }) => id) ?? Array.from(members, (id) => id as NodeId);
+    this.#samples.set(self, { skew: 0, takenAt: now });
+    const samples = owners.flatMap((owner) => this.#samples.get(owner) ?? []);
+    const majority = majorityOf(owners.length);
+    const agreedAt = samples.filter(({ skew }) => skew === 0).map(({ takenAt }) => takenAt);
+    const confirmedAt = agreedAt.sort((a, b) => b - a)[majority - 1];
+    if (confirmedAt !== undefined) this.#clock.freshUntil = confirmedAt + this.#settings.maxClockSkewTicks;
+    this.#clock.status = confirmedAt === undefined ? this.#judgeDoubt(samples, majority, now) : 'confirmed';
+  }
+
+  #judgeDoubt(samples: readonly Sample[], majority: number, now: Tick): ClockStatus {
+    const countOnSide = (sign: number): number => samples.filter(({ skew }) => skew * sign > 0).length;
+    if (countOnSide(1) >= majority || countOnSide(-1) >= majority) return 'wrong';
+    return now < this.#comparingUntil ? 'comparing' : 'unconfirmed';
+  }
+}

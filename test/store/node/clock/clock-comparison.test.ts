@@ -1,0 +1,96 @@
+import test from 'ava';
+import { type Operation, UNAVAILABLE } from '../../../../src/base/model/operation.ts';
+import { tick, ticks } from '../../../../src/base/model/time.ts';
+import type { ClockStatus } from '../../../../src/store/node/clock/wall-clock.ts';
+import { TIMERS } from '../../../../src/store/node/timer.ts';
+import { AgreedNode } from '../ownership/agreed-node.ts';
+import { kinds, replies } from '../recorded-effects.ts';
+import { recordAt, SOME_KEY } from '../replication/records.ts';
+
+const PUT = { kind: 'put', key: SOME_KEY, value: 'a' } as const satisfies Operation;
+
+/** Starts node 1 at tick 10 000, with one value that expires. */
+function startNode(ownerCount: number, expires = 5_000): AgreedNode {
+  const owners = Array.from({ length: ownerCount }, (_, index) => index + 1);
+  const record = { ...recordAt(1), expires: tick(expires) };
+  const node = new AgreedNode([{ kind: 'put', record }], owners, {
+    maxClockSkewTicks: ticks(500),
+    replicas: 5,
+  });
+  node.now = 10_000;
+  node.start();
+  node.syncDisk();
+  return node;
+}
+
+/** Lets the nodes from 2 on report dates that differ by `offsets`. */
+function compare(node: AgreedNode, offsets: readonly number[], roundTripTicks = 0): void {
+  node.now += 300;
+  node.elapse(TIMERS.clocks);
+  for (const [index, offset] of offsets.entries())
+    node.receive(index + 2, {
+      kind: 'date',
+      askedAt: tick(node.now - roundTripTicks),
+      date: tick(node.now + offset),
+    });
+}
+
+const expires = (node: AgreedNode): boolean => kinds(node.elapse(TIMERS.expiry)).includes('append');
+const refuses = (node: AgreedNode, operation: Operation): boolean =>
+  replies(node.request(operation)).includes(UNAVAILABLE);
+
+const CASES: readonly (readonly [owners: number, offsets: readonly number[], status: ClockStatus])[] = [
+  [1, [], 'confirmed'],
+  [2, [500], 'confirmed'],
+  [2, [501], 'unconfirmed'],
+  [3, [], 'unconfirmed'],
+  [3, [0, 900], 'confirmed'],
+  [3, [900, 900], 'wrong'],
+  [3, [-900, -900], 'wrong'],
+  [3, [-900, 900], 'unconfirmed'],
+  [4, [0, 900, 900], 'unconfirmed'],
+];
+
+for (const [ownerCount, offsets, status] of CASES)
+  test(`one clock of ${ownerCount} is ${status} if others differ by [${offsets}]`, (t) => {
+    const node = startNode(ownerCount);
+    compare(node, offsets);
+    t.is(node.node.wallClock.status, status);
+    t.is(expires(node), status === 'confirmed');
+    t.is(refuses(node, { ...PUT, ttl: ticks(9) }), status !== 'confirmed');
+    t.is(refuses(node, PUT), status === 'wrong');
+  });
+
+test('a node expires and stamps nothing before its first comparison', (t) => {
+  const node = startNode(3);
+  t.deepEqual([expires(node), refuses(node, PUT)], [false, true]);
+});
+
+test('a slow reply neither confirms a clock nor refutes it', (t) => {
+  const node = startNode(3);
+  compare(node, [-900, -900], 1_000);
+  t.is(node.node.wallClock.status, 'unconfirmed');
+});
+
+test('an unconfirmed node neither returns a value that seems expired nor reports it as gone', (t) => {
+  const node = startNode(3);
+  compare(node, []);
+  t.deepEqual(replies(node.request({ kind: 'read', key: SOME_KEY, level: 'one' })), []);
+});
+
+test('a clock that leaps expires nothing until the others have leaped too', (t) => {
+  const node = startNode(3, 20_000);
+  compare(node, [0, 0]);
+  node.now += 50_000;
+  t.false(expires(node));
+  compare(node, [-50_000, -50_000]);
+  t.false(expires(node));
+  compare(node, [0]);
+  t.true(expires(node));
+});
+
+test('a node that is cut off stops expiring values in the background', (t) => {
+  const node = startNode(3);
+  for (const offsets of [[0, 0], [], []]) compare(node, offsets);
+  t.deepEqual([node.node.wallClock.status, expires(node)], ['confirmed', false]);
+});
