@@ -54,8 +54,8 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
   {
     name: 'copy-outlives-its-lease',
     file: 'src/store/node/cache/cache.ts',
-    find: 'now < copy.expiresAt && !isExpired(copy.record, now)',
-    replace: '!isExpired(copy.record, now)',
+    find: 'now < copy.expiresAt && !isExpired(copy.record, date)',
+    replace: '!isExpired(copy.record, date)',
     breaks: 'an expired copy still answers reads',
   },
   {

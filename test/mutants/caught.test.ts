@@ -9,6 +9,7 @@ const bundler = new CoreBundler();
 const quick: readonly (readonly [mutant: string, report: RegExp, hunt?: string])[] = [
   ['quorum-of-one', /^quorum-arithmetic: a write without a quorum$/, 'crud under loss'],
   ['answer-counted-twice', /^quorum-arithmetic: a write without a quorum$/, 'repeated requests'],
+  ['own-clock-suffices', /^expiry: a value that expired early$/],
   ['surplus-kept', /^exact-replicas: a surplus copy$/],
   ['partial-write-failed', /^one-outcome: answered as failed/],
   ['acknowledged-before-durable', /^acknowledged-writes: lost$|^register: not linearizable/],

@@ -75,8 +75,8 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
   {
     name: 'sent-change-not-buried',
     file: 'src/store/node/replication/consensus-proposal.ts',
-    find: 'isUnanimous && firstSentBallot === undefined && !mustRewrite',
-    replace: 'isUnanimous && !mustRewrite',
+    find: 'isUnanimous && firstSentBallot === undefined && !proposal.isRepair',
+    replace: 'isUnanimous && !proposal.isRepair',
     breaks:
       'a condition is reported as failed while an earlier ballot of the same request may still be chosen',
   },

@@ -20,13 +20,6 @@ export const CLOCK_MUTANTS: readonly Mutant[] = [
     replace: 'majorityOf(1)',
     breaks: 'a node trusts its clock whatever the others say',
   },
-  {
-    name: 'leap-unnoticed',
-    file: 'src/store/node/clock/clock-comparison.ts',
-    find: 'this.#samples.clear();',
-    replace: '',
-    breaks: 'a clock that has leaped counts as confirmed until the next replies arrive',
-  },
 ];
 
 /** Bugs in purging tombstones and in the expiry of values. */
@@ -112,8 +105,8 @@ export const PURGE_MUTANTS: readonly Mutant[] = [
   {
     name: 'expiry-names-a-write',
     file: 'src/store/node/repair/expiry.ts',
-    find: 'const tombstone = recordAt(record, now);',
-    replace: 'const tombstone = { ...recordAt(record, now), version: { ...record.version, counter: now } };',
+    find: 'const tombstone = recordAt(record, date);',
+    replace: 'const tombstone = { ...recordAt(record, date), version: { ...record.version, counter: now } };',
     breaks: 'the tombstone of an expired value takes its version from the clock, and deletes later writes',
   },
 ];

@@ -15,7 +15,8 @@ swarm:
   faults: [crash, pause, slow, partition, isolate, oneWay, clog, loss, duplicate, reorder, latency, clock, disk, swizzle, flapping, primary,
     join, leave, dismiss, change]
 settings: { suspectAfterTicks: 125, removeAfterTicks: 375, evictAfterTicks: 400, joinPatienceTicks: 300, queryAsksAll: false,
-  antiEntropyIntervalTicks: 20 }
+  antiEntropyIntervalTicks: 20,
+  retireIntervalTicks: 50, maxClockSkewTicks: 500 }
 workload: { kind: locks, clients: 6, keys: 10, ttl: 60, think: 10, operations: 500, timeout: 400, retries: 1 }
 heal: 1500
 converge: 3600

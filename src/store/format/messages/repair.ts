@@ -97,23 +97,23 @@ export const REPAIR_MESSAGES = {
     },
   },
   retire: {
-    code: 60,
+    code: 56,
     fields: { incarnation: uint, round: uint, floor: version, keys: list(keyByCharacters) },
     format: ({ round, floor, keys }) =>
       `retire the promises of ${keys.length} keys below ${formatVersion(floor)} (round ${round})`,
   },
   retired: {
-    code: 61,
+    code: 57,
     fields: { incarnation: uint, round: uint, held: list(keyByCharacters) },
     format: ({ round, held }) => `retired: holds ${held.length} of the keys (round ${round})`,
   },
   'date-wanted': {
-    code: 62,
+    code: 58,
     fields: { askedAt: tick },
     format: ({ askedAt }) => `date wanted at ${askedAt}`,
   },
   date: {
-    code: 63,
+    code: 59,
     fields: { askedAt: tick, date: tick },
     format: ({ askedAt, date }) => `date ${date}, wanted at ${askedAt}`,
   },

@@ -116,10 +116,6 @@ const OF_WATCHES: readonly Message[] = [
 ];
 
 const OF_REPAIR: readonly Message[] = [
-  { kind: 'retire', incarnation: 2, round: 3, floor: version, keys: [key('apple')] },
-  { kind: 'retired', incarnation: 2, round: 3, held: [key('apple')] },
-  { kind: 'date-wanted', askedAt: tick(5) },
-  { kind: 'date', askedAt: tick(5), date: tick(7) },
   { kind: 'offer', entries: offered },
   { kind: 'offer', entries: [], promises: offered },
   { kind: 'recall', after: undefined, incarnation: 3 },

@@ -82,7 +82,7 @@ test('a clock that leaps expires nothing until the others have leaped too', (t) 
   const node = startNode(3, 20_000);
   compare(node, [0, 0]);
   node.now += 50_000;
-  t.false(expires(node));
+  t.deepEqual([refuses(node, PUT), expires(node)], [true, false]);
   compare(node, [-50_000, -50_000]);
   t.false(expires(node));
   compare(node, [0]);
