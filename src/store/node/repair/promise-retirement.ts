@@ -33,9 +33,7 @@ export class PromiseRetirement {
   readonly #view: RingView;
   readonly #store: RecordStore;
   readonly #incarnation: number;
-  /** The promises without a record that the latest pass has found. The next pass retires those that are unchanged. */
-  #noticed: KeyVersion[] = [];
-  /** What is left of the current pass. */
+  /** The promises that had no record at the end of the last pass. The next pass retires those that are unchanged. */
   #due: KeyVersion[] = [];
   #round: Round | undefined;
   #roundCount = 0;
@@ -62,8 +60,9 @@ export class PromiseRetirement {
   }
 
   onTimer(effects: Effects): void {
+    if (this.#store.unusedPromiseCount === 0) this.#compactIfShrunk(effects);
     if (this.#round !== undefined) this.#sendRequest(this.#round, effects);
-    else if (this.#view.isStableAndAllUp) this.#startPass(effects);
+    else this.#continuePass(effects);
     this.#setTimer(effects);
   }
 
@@ -92,23 +91,19 @@ export class PromiseRetirement {
     this.#continuePass(effects);
   }
 
-  #startPass(effects: Effects): void {
-    const store = this.#store;
-    this.#due = this.#noticed;
-    this.#noticed = [...listVersions(store.listPromisedKeysWithoutRecord(), (key) => store.getPromise(key))];
-    if (this.#noticed.length === 0) this.#compactIfShrunk(effects);
-    this.#continuePass(effects);
-  }
-
   #continuePass(effects: Effects): void {
-    while (this.#round === undefined && this.#due.length > 0 && this.#view.isStableAndAllUp) {
+    if (!this.#view.isStableAndAllUp) return;
+    while (this.#due.length > 0) {
       const promises = this.#due.splice(-this.#settings.offersAtOnce).filter((one) => this.#isUnchanged(one));
       if (promises.length === 0) continue;
       const highest = promises
         .map(({ version }) => version)
         .reduce((a, b) => (a.counter < b.counter ? b : a));
-      this.#startRound({ ...highest, counter: highest.counter + 1 }, promises, effects);
+      return this.#startRound({ ...highest, counter: highest.counter + 1 }, promises, effects);
     }
+    const store = this.#store;
+    this.#due = [...listVersions(store.listPromisedKeysWithoutRecord(), (key) => store.getPromise(key))];
+    this.#setTimer(effects);
   }
 
   #startRound(floor: Version, promises: readonly KeyVersion[], effects: Effects): void {

@@ -13,7 +13,13 @@ import { Node } from '../../../../src/store/node/node.ts';
 import { LAN } from '../../../../src/store/node/profiles.ts';
 import { AtomicCoordinator } from '../../../../src/store/node/transactions/coordinator.ts';
 
-const SETTINGS = { ...LAN, operationTimeoutTicks: toTicks(1_000), cellPrefix: '', queryAsksAll: false };
+const SETTINGS = {
+  ...LAN,
+  operationTimeoutTicks: toTicks(1_000),
+  retireIntervalTicks: toTicks(5_000),
+  cellPrefix: '',
+  queryAsksAll: false,
+};
 /** Timers are rounded up to this many ticks. */
 const STEP = 50;
 
