@@ -128,8 +128,8 @@ test.serial(
     });
     t.teardown(() => node.stop('SIGKILL'));
     await node.says('listening');
-    await send('GET', `http://${address}/status`);
-    t.like(await waitForSpan('GET /status'), {
+    await send('GET', `http://${address}/nodes`);
+    t.like(await waitForSpan('GET /nodes'), {
       attributes: { 'service.name': 'sessions', 'deployment.environment': 'test' },
     });
     t.deepEqual([...requests], ['/otlp/v1/traces secret']);
