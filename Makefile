@@ -93,6 +93,8 @@ soak-computing: $(soaking)
 	@export SOAK=1; $(call run-batches,$(computing) $(call tests-of,services) $(call tests-of,mutants),80) --timeout=20m
 soak-mixed-versions: $(soaking)
 	@$(bin)/ava --timeout=10m dist/test/store/server/mixed-versions.soak.js
+soak-deleted-keys: $(soaking)
+	@$(call soak-tests,60m,store/server/deleted-keys)
 soak-native: $(soaking)
 	@$(call soak-tests,60m,$(addprefix systems/native/,files/power-failure servers/servers tracer/kill))
 soak-snapshots: $(soaking)
