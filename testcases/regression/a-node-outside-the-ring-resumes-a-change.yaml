@@ -1,7 +1,7 @@
 title: A go-on that is sent to a node outside the ring prevails over an earlier halt that is not decided yet
 why: >-
-  The halt follows a go-on, so it names the next epoch, and it waits while no majority can vote. Only owners hear of it. Node 5 waits to
-  join and is no owner, so its go-on named the current epoch and was overtaken by the halt. The change then stayed paused for ever
+  The halt waits while no majority can vote. Node 5 waits to join, and has not heard of the halt. If the halt overtook the go-on, the change
+  would stay paused for ever
 source: written after the failure of swarm/leases under seed 63454
 seed: 26
 cluster: { nodes: 5 }

@@ -1,7 +1,7 @@
 title: An operator whose go-on is refused by a node that has just started sends it to another node
 why: >-
-  Node 3 knows no owner yet, so it cannot pass the go-on to any. If it took the request anyway, it would later drop the request as outdated,
-  and the earlier halt would pause the change for ever
+  Node 3 knows no ring yet, so it cannot have the go-on decided. If it accepted the request anyway, the earlier halt would pause the change
+  for ever
 source: shrunk from swarm/the-last-go-on-prevails, seed 63913
 seed: 63913
 profile: drill

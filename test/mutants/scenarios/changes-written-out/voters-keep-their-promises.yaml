@@ -8,7 +8,7 @@ settings:
   joinPatienceTicks: 150
   stabilizeDelayTicks: 60
   tokensPerNode: 8
-cluster: { nodes: 3 }
+cluster: { nodes: 3, replicas: 1 }
 network: { latency: 1 }
 faults:
   - { at: 100, disk: { host: n1, slow: 24 } }
