@@ -82,7 +82,7 @@ export const NODE_SETTINGS = {
   },
   tlsKey: {
     type: FILE_TYPE,
-    help: 'PEM file with the key of the certificate',
+    help: "PEM file with the certificate's key",
   },
   /** If set, peers must present a certificate signed by this CA. */
   tlsCa: {
