@@ -1,5 +1,27 @@
 import type { Mutant } from './mutant.ts';
 
+/** Bugs in dropping the promises of keys without a record. */
+export const RETIREMENT_MUTANTS: readonly Mutant[] = [
+  {
+    name: 'promise-dropped-without-floor',
+    file: 'src/store/node/repair/promise-retirement.ts',
+    find: 'store.raiseBallotFloor(floor, effects);',
+    replace: '',
+    breaks: 'a promise is dropped although no floor refuses the ballots below it',
+  },
+];
+
+/** Bugs in the comparison of clocks. */
+export const CLOCK_MUTANTS: readonly Mutant[] = [
+  {
+    name: 'own-clock-suffices',
+    file: 'src/store/node/clock/clock-comparison.ts',
+    find: 'majorityOf(owners.length)',
+    replace: 'majorityOf(1)',
+    breaks: 'a node trusts its clock whatever the others say',
+  },
+];
+
 /** Bugs in purging tombstones and in the expiry of values. */
 export const PURGE_MUTANTS: readonly Mutant[] = [
   {
@@ -83,8 +105,8 @@ export const PURGE_MUTANTS: readonly Mutant[] = [
   {
     name: 'expiry-names-a-write',
     file: 'src/store/node/repair/expiry.ts',
-    find: 'const tombstone = recordAt(record, now);',
-    replace: 'const tombstone = { ...recordAt(record, now), version: { ...record.version, counter: now } };',
+    find: 'const tombstone = recordAt(record, date);',
+    replace: 'const tombstone = { ...recordAt(record, date), version: { ...record.version, counter: now } };',
     breaks: 'the tombstone of an expired value takes its version from the clock, and deletes later writes',
   },
 ];

@@ -28,6 +28,7 @@ export class Metrics {
       Object.entries(node.noteCounts).map(([kind, count]) => [{ kind }, count]),
     );
     this.#addAtomicMetrics(atomics);
+    this.#addCacheCounters(node);
     collectDefaultMetrics({ register: this.#registry });
   }
 
@@ -69,6 +70,11 @@ export class Metrics {
   #addLoadGauges(node: LiveNode, memory: Pick<MemoryLimit, 'limitBytes'>): void {
     const getSize = () => node.core?.storageSize;
     this.#addGauge('orrery_open_requests', 'Pending requests.', () => node.runtime?.openRequestCount ?? 0);
+    this.#addGauge(
+      'orrery_disk_stall_seconds',
+      'Time for which the current write has waited for the disk.',
+      () => node.diskStall.seconds,
+    );
     this.#addGauge('orrery_watches', 'Clients that watch keys.', () => node.watchers.count);
     this.#addGauge(
       'orrery_keys',
@@ -87,6 +93,14 @@ export class Metrics {
       'Hints: records kept for unresponsive replicas.',
       () => getSize()?.hintCount ?? 0,
     );
+  }
+
+  #addCacheCounters(node: LiveNode): void {
+    const add = (name: string, help: string, field: 'hits' | 'misses' | 'prefetches'): void =>
+      this.#addCounter(name, help, [], () => [[{}, node.core?.cacheCounts?.[field] ?? 0]]);
+    add('orrery_cache_hits_total', 'Reads that the cache has answered.', 'hits');
+    add('orrery_cache_misses_total', 'Reads for which the cache had to ask replicas.', 'misses');
+    add('orrery_cache_prefetches_total', 'Keys that the cache has fetched in advance.', 'prefetches');
   }
 
   #addAtomicMetrics(atomics: AtomicService): void {

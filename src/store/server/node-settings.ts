@@ -82,7 +82,7 @@ export const NODE_SETTINGS = {
   },
   tlsKey: {
     type: FILE_TYPE,
-    help: 'PEM file with the key of the certificate',
+    help: "PEM file with the certificate's key",
   },
   /** If set, peers must present a certificate signed by this CA. */
   tlsCa: {
@@ -99,6 +99,18 @@ export const NODE_SETTINGS = {
     type: integerType(50, 10_000),
     defaultValue: 1_000,
     help: 'time to wait for replicas to reply',
+  },
+  /** The value of the ring leader counts, so all nodes should have the same. */
+  evictAfterMs: {
+    type: integerType(0, 0x7fff_ffff),
+    defaultValue: 300_000,
+    help: 'time after which a node that is down is removed from the ring; 0: never',
+  },
+  /** Far more than synchronized clocks differ, and far less than the ten minutes for which a transaction is remembered. */
+  maxClockSkewSeconds: {
+    type: integerType(0, 600),
+    defaultValue: 10,
+    help: 'tolerated difference of clocks; 0: no limit',
   },
   /** `docs/store/caches.md` explains these modes and the prefetch strategies. */
   cache: {

@@ -65,6 +65,18 @@ async function openCollector(t: ExecutionContext) {
   return { otlpEndpoint: `http://${address}`, exported, requests, waitForSpan };
 }
 
+test.serial('probes make no traces', async (t) => {
+  const { otlpEndpoint, exported } = await openCollector(t);
+  const { address, close } = await openLoneServer(t, { otlpEndpoint });
+  for (const path of ['/health', '/ready', '/metrics', '/status', '/nodes'])
+    await send('GET', `http://${address}${path}`);
+  await close();
+  t.deepEqual(
+    exported.map(({ name }) => name),
+    ['GET /nodes'],
+  );
+});
+
 test.serial('a trace covers the client, the coordinator and every replica', async (t) => {
   const { otlpEndpoint, exported } = await openCollector(t);
   const first = await openLoneServer(t, { replicas: 3, otlpEndpoint });
@@ -116,8 +128,8 @@ test.serial(
     });
     t.teardown(() => node.stop('SIGKILL'));
     await node.says('listening');
-    await send('GET', `http://${address}/status`);
-    t.like(await waitForSpan('GET /status'), {
+    await send('GET', `http://${address}/nodes`);
+    t.like(await waitForSpan('GET /nodes'), {
       attributes: { 'service.name': 'sessions', 'deployment.environment': 'test' },
     });
     t.deepEqual([...requests], ['/otlp/v1/traces secret']);

@@ -23,6 +23,7 @@ import {
   NOT_ADMITTING,
   type RingIdentity,
 } from './frame.ts';
+import { createReplyOnBehalf, isUnderstood } from './older-peers.ts';
 import { Pipe, SECRET_BYTES } from './pipe.ts';
 import { PeerStream, type StreamListener } from './stream.ts';
 
@@ -99,6 +100,7 @@ export class Mesh {
     this.#options = options;
     this.#duplicates = new DuplicateNodes(options.isKnownProcess);
     this.#ownAddresses.add(options.self.address);
+    options.addressBook.setOccupant(options.self);
   }
 
   /** Dials all known addresses. */
@@ -114,12 +116,10 @@ export class Mesh {
   send(to: NodeId, message: Message): void {
     const stream = this.#streams.get(to);
     if (stream === undefined) return;
-    if (message.kind === 'scan-range' && stream.receivedHello?.scansRanges !== true) return;
+    if (!isUnderstood(message, stream.receivedHello)) return this.#replyOnBehalf(to, message);
     const { tracing } = this.#options;
     if (tracing !== undefined)
       for (const context of tracing.onSend(to, message)) stream.sendTraceContext(context);
-    if (message.kind === 'claim' && stream.receivedHello?.nonce === undefined)
-      return this.#grantClaimForOldVersion(to, message);
     if (!knowsCellFormat(stream.receivedHello)) {
       const { nextBallot: _, ...oldMessage } = message;
       messageField.write(this.#writerForOldVersions, oldMessage);
@@ -212,15 +212,10 @@ export class Mesh {
     for (const stream of this.#streams.values()) stream.end();
   }
 
-  /**
-   * Answers a claim (a starting process's request to run under its node ID) on behalf of a peer whose version
-   * sends no nonce. It would not understand the claim, so its accepted connection counts as a grant.
-   */
-  #grantClaimForOldVersion(peerId: NodeId, { claimant }: Extract<Message, { kind: 'claim' }>): void {
-    const newestIncarnation = claimant.incarnation;
-    const grant: Message = { kind: 'claimed', claimant, verdict: 'granted', newestIncarnation };
+  #replyOnBehalf(peerId: NodeId, message: Message): void {
+    const reply = createReplyOnBehalf(message);
     // Deferred: `send` runs inside a step of the node, which is not reentrant.
-    setImmediate(() => this.#options.receive(peerId, grant));
+    if (reply !== undefined) setImmediate(() => this.#options.receive(peerId, reply));
   }
 
   #createHello(): Hello {
@@ -235,6 +230,7 @@ export class Mesh {
       scansRanges: true,
       transactions: true,
       cellFormat: CELL_FORMAT,
+      datesAndFloors: true,
     };
   }
 
@@ -277,7 +273,7 @@ export class Mesh {
     const currentStream = this.#streams.get(peerId);
     if (currentStream !== undefined) this.#duplicates.arbitrate(stream, hello, currentStream);
     // The addresses tell a duplicate where the other process with its node ID is running.
-    if (this.#duplicates.has(stream)) stream.sendAddresses(addressBook.all());
+    if (this.#duplicates.has(stream)) stream.sendAddresses(addressBook.listFor(hello.self.address));
     else this.#addPeer(stream, hello);
     return undefined;
   }
@@ -288,11 +284,9 @@ export class Mesh {
     const sender = hello.self;
     this.#chooseStream(stream, hello);
     this.#latestHellos.set(sender.node, hello);
-    // The peer has taken over its address from any other node that is listed there.
-    for (const { node, address } of addressBook.all())
-      if (address === sender.address && node !== sender.node) addressBook.forget(node);
+    addressBook.setOccupant(sender);
     this.#learnAddresses([sender]);
-    stream.sendAddresses(addressBook.all());
+    stream.sendAddresses(addressBook.listFor(sender.address));
     if (this.#isOutOfMemory) stream.sendMemoryState(true);
     // If the peer waits to join, and this node has entered a cluster since it sent its own Hello, reconnect:
     // only a new Hello can tell the peer that it may join.
@@ -355,7 +349,8 @@ export class Mesh {
     }
     if (newAddresses.length === 0) return;
     for (const { address } of newAddresses) this.dial(address);
-    for (const stream of this.#streams.values()) stream.sendAddresses(newAddresses);
+    const current = newAddresses.filter(({ node }) => addressBook.get(node) !== undefined);
+    if (current.length > 0) for (const stream of this.#streams.values()) stream.sendAddresses(current);
     onAddressesChanged();
   }
 
