@@ -26,12 +26,12 @@ import { mergeVerdicts, undecided, vacuous } from '../../check/verdict.ts';
 import type { CheckerName } from '../../sim/scenario/expectation.ts';
 import { parseShare } from '../../sim/scenario/file/exact-ratio.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { INITIAL_BALANCE } from '../../sim/scenario/workload.ts';
+import { INITIAL_BALANCE } from '../../sim/scenario/workloads/bank.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import { checkAcknowledgedWrites } from '../../store/checks/acknowledged-writes.ts';
 import { checkAgreedRing } from '../../store/checks/agreed-ring.ts';
 import { checkAllAnswered } from '../../store/checks/all-answered.ts';
-import { checkBankTotal } from '../../store/checks/bank-total.ts';
+import { checkBankTotal, checkFinalBalances } from '../../store/checks/bank-total.ts';
 import { checkBoundedStall } from '../../store/checks/bounded-stall.ts';
 import { checkCompleteListings } from '../../store/checks/complete-listings.ts';
 import { checkConvergence } from '../../store/checks/convergence.ts';
@@ -69,7 +69,7 @@ import { createWording } from './create-wording.ts';
 import { checkSuccessfulCalls, collectCalls, createWorkloadCheckers } from './judge-calls.ts';
 import { listClientHosts } from './judge-clients.ts';
 import { checkRegister, toTraceVerdict } from './judge-register.ts';
-import { byFinalReads, checkFinalBalances, checkQueue, listAccesses } from './recovery/judge-recovery.ts';
+import { byFinalReads, checkQueue, listAccesses } from './recovery/judge-recovery.ts';
 import { runsMaelstrom } from './scenario-kind.ts';
 
 /** The longest that an operation may take: the 200 ms timeout of `lan` and `drill`, plus round trips. */
@@ -150,7 +150,8 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
   queue: byFinalReads(checkQueue),
   bank: ({ trace, scenario }) => {
     const calls = collectCalls(trace, scenario);
-    return checkFinalBalances(checkBankTotal(calls, INITIAL_BALANCE * (scenario.workload?.keys ?? 0)), calls);
+    const total = INITIAL_BALANCE * (scenario.workload?.keys ?? 0);
+    return checkFinalBalances(checkBankTotal(calls, total), calls, INITIAL_BALANCE);
   },
   'fenced-lock': ({ trace, scenario }) => checkFencedLock(trace, collectCalls(trace, scenario)),
   register: checkRegister,

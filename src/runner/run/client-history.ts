@@ -8,6 +8,7 @@ import { HistoryBuilder } from '../../check/history/history-builder.ts';
 import type { Verb } from '../../check/history/verb.ts';
 import { getReadValue } from '../../check/trace/trace-index.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { listWrites } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 
 /**
@@ -26,25 +27,7 @@ export function chooseHistoryModel({ workload, acts }: Scenario): HistoryModel {
   const hasRequests = acts.some(({ kind }) => kind === 'request');
   // A scenario without any store operation has an empty history, for which the model does not matter.
   if (!usesRegisterVerbs || (workload === undefined && !hasRequests)) return 'kv';
-  switch (workload?.kind) {
-    case undefined:
-    case 'registers':
-    case 'hot-key':
-    case 'zipf':
-    case 'sequential':
-    case 'mixed':
-    case 'cas':
-    case 'counters':
-    case 'list-append':
-    case 'bank':
-    case 'locks':
-    case 'set':
-    case 'queue':
-      return 'register';
-    case 'crud':
-    case 'churn':
-      return 'kv';
-  }
+  return listWrites(workload?.kind).every((kind) => REGISTER_VERBS.includes(kind)) ? 'register' : 'kv';
 }
 
 /** A request that is still waiting for its reply. */

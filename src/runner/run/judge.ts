@@ -15,7 +15,7 @@ import {
 } from '../../sim/scenario/expectation.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
-import { ATOMIC_CHECKERS, isAtomicWorkload } from '../../sim/scenario/workload.ts';
+import { findAtomicWorkload } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { StoreTrace } from '../../store/checks/store-trace.ts';
 import { CHECKER_FUNCTIONS, expectedReads } from './checker-table.ts';
@@ -187,15 +187,16 @@ function listRequiredCheckers(scenario: Scenario, trace: StoreTrace): readonly C
   // Check the assertions of services if they have any, or if nothing else would judge the run.
   const hasAssertions =
     protocol?.program?.hasAlways === true || trace.passedAssertions.size + trace.failedAssertions.length > 0;
+  const ownChecker = findAtomicWorkload(scenario.workload?.kind)?.checker;
   const hasOtherJudge =
     expectations.some(({ wanted }) => wanted !== UNCHECKED) ||
     RECOVERY_CHECKERS.some((checker) => isChecked(scenario, checker)) ||
-    isAtomicWorkload(scenario.workload) ||
+    ownChecker !== undefined ||
     hosts.some(({ process }) => process?.role === 'client');
   if (protocol?.file === SERVICES_PLACEHOLDER && (hasAssertions || !hasOtherJudge))
     checkers.push(...REQUIRED_SERVICE_CHECKERS);
   if (expectedReads(scenario).size > 0) checkers.push('expected-reads');
-  if (isAtomicWorkload(scenario.workload)) checkers.push(ATOMIC_CHECKERS[scenario.workload.kind]);
+  if (ownChecker !== undefined) checkers.push(ownChecker);
   // Some of the store's checkers do not apply to a custom protocol.
   return [
     ...checkers,

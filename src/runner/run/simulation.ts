@@ -1,12 +1,11 @@
 import { startAtomicClients } from '../../sim/clients/atomic-clients.ts';
-import { ATOMIC_WORKLOADS } from '../../sim/clients/atomic-workloads.ts';
 import { Clients, getLastOperationTick } from '../../sim/clients/clients.ts';
 import { aimsAtLeader, LeaderWatch } from '../../sim/clients/leader-watch.ts';
 import { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { FIRST_PROBE_ID, isAtomicWorkload } from '../../sim/scenario/workload.ts';
+import { FIRST_PROBE_ID, isAtomicKind } from '../../sim/scenario/workload.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Hosting } from '../../sim/world/hosting.ts';
 import { Simulation } from '../../sim/world/simulation.ts';
@@ -146,7 +145,7 @@ function createQueue(scenario: Scenario, world: World<ServingNode>, recorder: Re
   const { workload } = scenario;
   if (workload?.target !== undefined)
     return new WorkloadRequests(scenario, world as World<KernelNode>, recorder);
-  return isAtomicWorkload(workload)
+  return workload && isAtomicKind(workload.kind)
     ? new AtomicRequests(scenario, workload, world, recorder)
     : new RequestQueue(world, recorder);
 }
@@ -155,15 +154,9 @@ function createQueue(scenario: Scenario, world: World<ServingNode>, recorder: Re
 function startClients(scenario: Scenario, world: World<ServingNode>, queue: RequestQueue): void {
   const { workload, acts, hosts, recoveryTicks } = scenario;
   if (workload === undefined) return;
-  const lastTick = world.now + getLastOperationTick(scenario);
-  if (isAtomicWorkload(workload)) {
-    if (!(queue instanceof WorkloadRequests)) return;
-    const stream = world.random.openStream('clients');
-    queue.clusterClient = startAtomicClients(workload, queue, {
-      stream,
-      lastTick,
-      workload: ATOMIC_WORKLOADS[workload.kind],
-    });
+  if (isAtomicKind(workload.kind)) {
+    if (queue instanceof WorkloadRequests)
+      queue.clusterClient = startAtomicClients(scenario, queue, world.random, world.now);
     return;
   }
   const clients = new Clients(workload, queue, {
@@ -174,7 +167,7 @@ function startClients(scenario: Scenario, world: World<ServingNode>, queue: Requ
       : { hosts: hosts.map(({ number }) => number) }),
     // The scenario's scripted requests take the first IDs, except those that a search adds while the run goes on.
     firstRequestId: acts.filter((act) => act.kind === 'request' && act.request < FIRST_PROBE_ID).length,
-    lastTick,
+    lastTick: world.now + getLastOperationTick(scenario),
   });
   queue.setClients(clients);
   clients.start(workload.startTick);

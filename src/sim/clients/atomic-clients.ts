@@ -1,11 +1,15 @@
 import { must } from '../../base/lib/assert.ts';
-import type { Json } from '../../base/lib/json.ts';
-import { Dice, type RandomStream } from '../../base/lib/random.ts';
+import { Dice } from '../../base/lib/random.ts';
+import { runScript, type Script, sleep } from '../../base/lib/script.ts';
 import type { AtomicKind, AtomicRequest, AtomicResult } from '../../base/model/transaction.ts';
-import type { CallBody } from '../scenario/maelstrom/call-workload.ts';
-import type { WorkloadPlan } from '../scenario/workload.ts';
+import { listTargetHosts, type Scenario } from '../scenario/scenario.ts';
+import { findAtomicWorkload } from '../scenario/workload.ts';
+import type { AdapterFunction } from '../scenario/workloads/adapter-function.ts';
+import type { CallOutcome, Turn } from '../scenario/workloads/workload.ts';
+import type { RandomStreams } from '../world/random-streams.ts';
+import { getLastOperationTick } from './clients.ts';
 import { type ClusterClient, numberSession, type Route } from './cluster-client.ts';
-import { runScript, type Script, sleep } from './script.ts';
+import { findFixedHost } from './fixed-host.ts';
 
 /** What `AtomicClients` need from the simulator, or from a real cluster. */
 export interface AtomicClientsWorld {
@@ -19,7 +23,11 @@ export interface AtomicClientsWorld {
     onResult: (result: AtomicResult<Kind>) => void,
   ): void;
   /** Set in place of `sendAtomic` if an adapter does whole calls. A call that times out is `unknown`. */
-  sendCall?(route: Route, body: CallBody, onOutcome: (outcome: CallOutcome) => void): void;
+  sendCall?(
+    route: Route,
+    call: AdapterFunction<CallOutcome>,
+    onOutcome: (outcome: CallOutcome) => void,
+  ): void;
   schedule(delayTicks: number, callback: () => void): void;
   recordCall(event: CallEvent, host: number): void;
 }
@@ -29,130 +37,103 @@ export type CallEvent =
   | { readonly kind: 'called'; readonly client: number; readonly call: number; readonly text: string }
   | { readonly kind: 'returned'; readonly client: number; readonly call: number; readonly text?: string };
 
-/** The end of a call: the fields of its reply, or that it did not happen, or that nobody knows. */
-export type CallOutcome = { readonly [name: string]: Json } | 'failed' | 'unknown';
-
 /** Maelstrom's error `abort`, which says that a request had no effect. */
 const ABORT_CODE = 14;
 
-/** One turn of one client. Calls are recorded as Maelstrom's clients do, so the same checkers read them. */
-export class Turn {
-  readonly plan: WorkloadPlan;
-  readonly dice: Dice;
-  /** Counts the turns of all clients, from 1. */
-  readonly number: number;
-  readonly #client: number;
-  readonly #world: AtomicClientsWorld;
-  readonly #nextCall: () => number;
-  readonly #fixedHost: number | undefined;
-  #host = 1;
-
-  constructor(
-    { plan, world, nextCall }: { plan: WorkloadPlan; world: AtomicClientsWorld; nextCall: () => number },
-    { client, number, dice, host }: { client: number; number: number; dice: Dice; host?: number },
-  ) {
-    this.plan = plan;
-    this.dice = dice;
-    this.number = number;
-    this.#client = client;
-    this.#world = world;
-    this.#nextCall = nextCall;
-    this.#fixedHost = host;
-  }
-
-  get hasAdapter(): boolean {
-    return this.#world.sendCall !== undefined;
-  }
-
-  /**
-   * Makes a call, and records it in the trace.
-   * @param script the requests by which the built-in store does it. An adapter gets `body` instead.
-   */
-  *call(body: CallBody, script?: Script<CallOutcome>): Script<CallOutcome> {
-    const ids = { client: this.#client, call: this.#nextCall() };
-    this.#chooseHost();
-    this.#world.recordCall({ kind: 'called', ...ids, text: JSON.stringify(body) }, this.#host);
-    const route = { client: this.#client, host: this.#host };
-    const outcome = this.hasAdapter
-      ? ((yield (resume) => this.#world.sendCall?.(route, body, resume)) as CallOutcome)
-      : yield* must(script, 'the requests of', body.type);
-    const reply =
-      typeof outcome === 'object'
-        ? { type: `${body.type}_ok`, ...outcome }
-        : { type: 'error', code: ABORT_CODE };
-    const text = outcome === 'unknown' ? {} : { text: JSON.stringify(reply) };
-    this.#world.recordCall({ kind: 'returned', ...ids, ...text }, this.#host);
-    return outcome;
-  }
-
-  /**
-   * Sends a request, and repeats it at other nodes while it has no definite result. `failed` becomes `unknown`
-   * if an earlier attempt may have happened.
-   * @param retries must be 0 unless the request is harmless to repeat
-   */
-  *send<Kind extends AtomicKind>(
-    kind: Kind,
-    createRequest: (attempt: 'first' | 'repeated') => AtomicRequest<Kind>,
-    retries = this.plan.retries,
-  ): Script<AtomicResult<Kind>> {
-    let isInDoubt = false;
-    for (let attempt = 0; attempt <= retries; attempt += 1) {
-      if (attempt > 0) this.#chooseHost();
-      const request = createRequest(attempt === 0 ? 'first' : 'repeated');
-      const result = (yield (resume) => {
-        this.#world.schedule(this.plan.timeoutTicks, () => resume({ kind: 'unknown' }));
-        this.#world.sendAtomic?.(this.#host, kind, request, resume);
-      }) as AtomicResult<Kind>;
-      if (result.kind === 'unknown') isInDoubt = true;
-      else if (result.kind !== 'failed') return result;
-    }
-    return { kind: isInDoubt ? 'unknown' : 'failed' };
-  }
-
-  pause(ticks: number): Script<void> {
-    return sleep(this.#world, ticks);
-  }
-
-  #chooseHost(): void {
-    const hosts = this.#world.listRunningHosts();
-    const ownHost = this.plan.coordinator === 'one' ? hosts[(this.#client - 1) % hosts.length] : undefined;
-    this.#host = this.#fixedHost ?? ownHost ?? (hosts.length > 0 ? this.dice.pick(hosts) : this.#host);
-  }
-}
-
-/** A kind of workload that makes calls. */
-export interface AtomicWorkload {
-  /** Plays one turn of the load. */
-  readonly play: (turn: Turn) => Script<unknown>;
-  /** These two implement `ClusterClient`. */
-  readonly read: (turn: Turn, key: string) => Script<CallOutcome>;
-  readonly write: (turn: Turn) => Script<CallOutcome>;
+/**
+ * Calls are recorded as Maelstrom's clients do, so the same checkers read them.
+ * @param nextHost is asked before each call and each retry
+ */
+function createTurn(
+  world: AtomicClientsWorld,
+  { plan, dice, number, client }: Pick<Turn, 'plan' | 'dice' | 'number'> & { readonly client: number },
+  nextCall: () => number,
+  nextHost: () => number | undefined,
+): Turn {
+  const hasAdapter = world.sendCall !== undefined;
+  let host = 1;
+  return {
+    plan,
+    dice,
+    number,
+    hasAdapter,
+    pause: (ticks) => sleep(world, ticks),
+    *call(body, byAdapter, byStore) {
+      const ids = { client, call: nextCall() };
+      host = nextHost() ?? host;
+      world.recordCall({ kind: 'called', ...ids, text: JSON.stringify(body) }, host);
+      const route = { client, host };
+      const outcome = hasAdapter
+        ? ((yield (resume) => world.sendCall?.(route, must(byAdapter, 'a function'), resume)) as CallOutcome)
+        : yield* must(byStore, 'the requests of', body.type);
+      const reply =
+        typeof outcome === 'object'
+          ? { type: `${body.type}_ok`, ...outcome }
+          : { type: 'error', code: ABORT_CODE };
+      const text = outcome === 'unknown' ? {} : { text: JSON.stringify(reply) };
+      world.recordCall({ kind: 'returned', ...ids, ...text }, host);
+      return outcome;
+    },
+    *send<Kind extends AtomicKind>(
+      kind: Kind,
+      createRequest: (attempt: 'first' | 'repeated') => AtomicRequest<Kind>,
+      retries = plan.retries,
+    ): Script<AtomicResult<Kind>> {
+      let isInDoubt = false;
+      for (let attempt = 0; attempt <= retries; attempt += 1) {
+        if (attempt > 0) host = nextHost() ?? host;
+        const request = createRequest(attempt === 0 ? 'first' : 'repeated');
+        const result = (yield (resume) => {
+          world.schedule(plan.timeoutTicks, () => resume({ kind: 'unknown' }));
+          world.sendAtomic?.(host, kind, request, resume);
+        }) as AtomicResult<Kind>;
+        if (result.kind === 'unknown') isInDoubt = true;
+        else if (result.kind !== 'failed') return result;
+      }
+      return { kind: isInDoubt ? 'unknown' : 'failed' };
+    },
+  };
 }
 
 /**
  * Starts the clients of a workload that makes calls. Each plays one turn after the other, until the workload's
- * operations are used up or `lastTick` has passed.
+ * operations or its time are used up.
+ * @param origin the tick from which the scenario counts
  */
 export function startAtomicClients(
-  plan: WorkloadPlan,
+  scenario: Scenario,
   world: AtomicClientsWorld,
-  options: { readonly stream: RandomStream; readonly lastTick: number; readonly workload: AtomicWorkload },
+  random: RandomStreams,
+  origin = 0,
 ): ClusterClient {
+  const plan = must(scenario.workload, 'a workload');
+  const workload = must(findAtomicWorkload(plan.kind), 'the calls of the workload', plan.kind);
   const { loop } = plan;
-  const { stream, workload } = options;
+  const hosts = listTargetHosts(scenario);
+  const stream = random.openStream('clients');
+  const lastTick = origin + getLastOperationTick(scenario);
   let turnCount = 0;
   let callCount = 0;
   let busyCount = 0;
-  const shared = { plan, world, nextCall: () => ++callCount };
+  const beginTurn = (client: number, dice: Dice, nextHost: () => number | undefined): Turn =>
+    createTurn(world, { plan, dice, number: ++turnCount, client }, () => ++callCount, nextHost);
+  function* playTurn(client: number, dice: Dice): Script<void> {
+    const running = world.listRunningHosts();
+    const ownHost = findFixedHost(plan, hosts, client);
+    // All clients share the operations, so one whose host is down leaves them to those that can go on.
+    if (ownHost !== undefined && running.length > 0 && !running.includes(ownHost)) return;
+    const turn = beginTurn(client, dice, () => ownHost ?? drawHost(world.listRunningHosts(), dice));
+    // A call to nobody would be of unknown fate, and so could excuse a loss.
+    if (!turn.hasAdapter || running.length > 0) yield* workload.play(turn);
+  }
   function* play(client: number): Script<void> {
-    for (let ownTurn = 1; turnCount < plan.operations && world.now <= options.lastTick; ownTurn += 1) {
-      const turn = new Turn(shared, { client, number: ++turnCount, dice: new Dice(stream, client, ownTurn) });
+    for (let ownTurn = 1; turnCount < plan.operations && world.now <= lastTick; ownTurn += 1) {
       const startTick = world.now;
       busyCount += 1;
-      // A call to nobody would be of unknown fate, and so could excuse a loss.
-      if (!turn.hasAdapter || world.listRunningHosts().length > 0) yield* workload.play(turn);
+      yield* playTurn(client, new Dice(stream, client, ownTurn));
       busyCount -= 1;
-      yield* turn.pause(
+      yield* sleep(
+        world,
         loop.kind === 'closed'
           ? loop.thinkTicks
           : loop.everyTicks - ((world.now - startTick) % loop.everyTicks),
@@ -161,13 +142,7 @@ export function startAtomicClients(
   }
   function* playAt(route: Route, script: (turn: Turn) => Script<CallOutcome>): Script<boolean> {
     const client = numberSession(plan, route);
-    const number = ++turnCount;
-    const turn = new Turn(shared, {
-      client,
-      number,
-      dice: new Dice(stream, client, number),
-      host: route.host,
-    });
+    const turn = beginTurn(client, new Dice(stream, client, turnCount + 1), () => route.host);
     return typeof (yield* script(turn)) === 'object';
   }
   for (let client = 1; client <= plan.clients; client += 1)
@@ -177,4 +152,8 @@ export function startAtomicClients(
     read: (route, key) => playAt(route, (turn) => workload.read(turn, key)),
     write: (route) => playAt(route, workload.write),
   };
+}
+
+function drawHost(hosts: readonly number[], dice: Dice): number | undefined {
+  return hosts.length > 0 ? dice.pick(hosts) : undefined;
 }

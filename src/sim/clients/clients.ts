@@ -1,7 +1,7 @@
 import { must } from '../../base/lib/assert.ts';
-import { hashText } from '../../base/lib/hash.ts';
 import { draw, type RandomStream, scale } from '../../base/lib/random.ts';
 import { threshold } from '../../base/lib/ratio.ts';
+import type { Script } from '../../base/lib/script.ts';
 import type { Key } from '../../base/model/ids.ts';
 import { key as toKey } from '../../base/model/ids.ts';
 import type { KeyPage, Listing } from '../../base/model/listing.ts';
@@ -11,8 +11,8 @@ import type { WatchPlan, WorkloadPlan } from '../scenario/workload.ts';
 import type { RandomStreams } from '../world/random-streams.ts';
 import { type ClusterClient, numberSession, type Route } from './cluster-client.ts';
 import { createFirstWrite, drawOperations, withLevel } from './draw-operation.ts';
+import { findFixedHost } from './fixed-host.ts';
 import { KnownValues } from './known-values.ts';
-import type { Script } from './script.ts';
 import { Watchers, type WatchersWorld } from './watchers.ts';
 
 /** What `Clients` needs from its environment. The simulator's implementation is `RequestQueue`. */
@@ -331,35 +331,17 @@ export class Clients implements ClusterClient {
     return hosts[scale(draw(this.#stream, id, turn, COORDINATOR_DRAW, attemptCount), hosts.length)];
   }
 
-  #chooseCoordinator(client: Client, operation: Operation): number | undefined {
-    const runningHosts = this.#world.listRunningHosts();
-    if (runningHosts.length === 0) return undefined;
-    switch (this.#plan.coordinator) {
-      case 'any':
-        return this.#chooseRandomHost(client);
-      case 'one':
-        // Each client always uses the same host.
-        return chooseFixedHost(client.id - 1, this.#hosts, runningHosts);
-      case 'owner':
-        // Each key always goes to the same host. `>>> 0` makes the hash unsigned.
-        return chooseFixedHost(hashText(operation.key, 0) >>> 0, this.#hosts, runningHosts);
-    }
+  /** Returns undefined while the client's host is not running. */
+  #chooseCoordinator(client: Client, { key }: Operation): number | undefined {
+    const host = findFixedHost(this.#plan, this.#hosts, client.id, key);
+    if (host === undefined) return this.#chooseRandomHost(client);
+    return this.#world.listRunningHosts().includes(host) ? host : undefined;
   }
 
   /** Also accepts the extra client numbers of a batch. */
   #getClient(clientNumber: number): Client {
     return must(this.#clients[(clientNumber - 1) % this.#clients.length], 'client', clientNumber);
   }
-}
-
-/** Maps `index` to a host. Returns undefined while that host is not running. */
-function chooseFixedHost(
-  index: number,
-  hosts: readonly number[],
-  running: readonly number[],
-): number | undefined {
-  const host = hosts[index % hosts.length];
-  return host !== undefined && running.includes(host) ? host : undefined;
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Single reads and writes of a workload's own kind, for the code that examines a cluster apart from the load. */
 
+import type { Script } from '../../base/lib/script.ts';
 import type { WorkloadPlan } from '../scenario/workload.ts';
-import type { Script } from './script.ts';
 
 /** Which of the workload's clients sends a request, from 1, and to which host. */
 export interface Route {

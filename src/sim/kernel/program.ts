@@ -1,27 +1,23 @@
 import type { Route } from '../clients/cluster-client.ts';
 import type { SignalName } from '../scenario/faults/hosts/host-controls.ts';
 import type { Answer, ClientRequest } from '../scenario/protocol.ts';
+import type { AdapterFunction } from '../scenario/workloads/adapter-function.ts';
 
 /** A call of one function of an adapter. */
-export interface AdapterCall<Outcome> {
-  readonly name: string;
-  readonly fields: Readonly<Record<string, unknown>>;
-  /** Converts what the function has returned. `reject` ends the run, and says what is allowed. */
-  readonly toOutcome: (result: unknown, reject: (allowed: string) => never) => Outcome;
+export interface AdapterCall<Outcome> extends AdapterFunction<Outcome> {
   readonly ifThrown: Outcome;
   /** Set if an adapter may lack the function. */
   readonly ifMissing?: Outcome;
 }
 
-/** The process of a workload's host. Call it in a task of that process. Each method returns what aborts its work. */
-export interface WorkloadProgram {
-  /** `reply` may be called more than once. */
-  sendHttp(operation: ClientRequest, route: Route, reply: (answer: Answer) => void): () => void;
-  callAdapter<Outcome>(
-    call: AdapterCall<Outcome>,
-    route: Route,
-    reply: (outcome: Outcome) => void,
-  ): () => void;
+/**
+ * How operations travel from a workload's host to a service. It knows no kind of workload. Call it in a task of that
+ * host's process. Each method returns what aborts its work, and only its first `reply` counts.
+ */
+export interface Transport {
+  send(operation: ClientRequest, route: Route, reply: (answer: Answer) => void): () => void;
+  /** Only an adapter has functions other than the operations on keys. */
+  call?<Outcome>(call: AdapterCall<Outcome>, route: Route, reply: (outcome: Outcome) => void): () => void;
 }
 
 /** Where in a run a snapshot is taken: at the end of the set-up, or at a point that a search has chosen. */
@@ -42,7 +38,7 @@ export interface RunningProgram {
   /** For a while, work that it hands to other threads or processes takes time. */
   slowHandOffs?(): void;
   /** Only on a workload's host. */
-  readonly workload?: WorkloadProgram;
+  readonly transport?: Transport;
   /** Releases what it holds outside of the simulation. It may be called more than once. */
   discard(options: { readonly isRunOver: boolean }): void;
 }

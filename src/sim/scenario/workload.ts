@@ -1,51 +1,43 @@
 import type { Ratio } from '../../base/lib/ratio.ts';
 import type { Level } from '../../base/model/operation.ts';
 import type { Selection } from '../../base/model/watch-event.ts';
+import { bank } from './workloads/bank.ts';
+import { listAppend } from './workloads/list-append.ts';
+import { locks } from './workloads/locks.ts';
+import { queue } from './workloads/queue.ts';
+import { set } from './workloads/set.ts';
+import { KEY_WORKLOADS } from './workloads/single-keys.ts';
+import type { AtomicWorkload, Workload, WorkloadSettings, WriteKind } from './workloads/workload.ts';
 
-/** How simulated clients choose keys and operations. */
-type WorkloadKind =
-  /** Reads and writes of unique values, which are the easiest to check for linearizability. */
-  | 'registers'
-  /** Create, read, update and delete. */
-  | 'crud'
-  /** Like `registers`, with nearly all operations on one key. */
-  | 'hot-key'
-  /** Like `registers`, with Zipf-distributed keys. */
-  | 'zipf'
-  /** Like `registers`, with each client scanning the keys in order from its own starting point. */
-  | 'sequential'
-  /** Like `registers`, alternating between eight Zipf-distributed keys and eight sequential ones. */
-  | 'mixed'
-  /** Keys are repeatedly created and deleted. */
-  | 'churn'
-  /** Like `registers`, with compare-and-set against the value that the client last saw. */
-  | 'cas'
-  /** A client reads a number and increments it with compare-and-set. */
-  | 'counters'
-  | AtomicWorkloadKind;
+/** All kinds of workload, by their names in scenario files. */
+export const WORKLOADS = {
+  ...KEY_WORKLOADS,
+  'list-append': listAppend,
+  bank,
+  locks,
+  set,
+  queue,
+} satisfies Record<string, Workload>;
 
-/** The workloads that make calls, such as transactions, and not operations on keys, each with the checker that reads its calls. */
-export const ATOMIC_CHECKERS = {
-  'list-append': 'txn-list-append',
-  bank: 'bank',
-  locks: 'fenced-lock',
-  set: 'set',
-  queue: 'queue',
-} as const;
+export type WorkloadKind = keyof typeof WORKLOADS;
+export const WORKLOAD_KINDS = Object.keys(WORKLOADS) as readonly WorkloadKind[];
 
-export type AtomicWorkloadKind = keyof typeof ATOMIC_CHECKERS;
-export type AtomicWorkloadPlan = WorkloadPlan & { readonly kind: AtomicWorkloadKind };
-
-export function isAtomicKind(kind: string | undefined): kind is AtomicWorkloadKind {
-  return kind !== undefined && Object.hasOwn(ATOMIC_CHECKERS, kind);
+/** Returns undefined unless the kind makes calls. */
+export function findAtomicWorkload(kind: WorkloadKind | undefined): AtomicWorkload | undefined {
+  const workload = kind && WORKLOADS[kind];
+  return workload && 'play' in workload ? workload : undefined;
 }
 
-export function isAtomicWorkload(plan: WorkloadPlan | undefined): plan is AtomicWorkloadPlan {
-  return isAtomicKind(plan?.kind);
+export function isAtomicKind(kind: WorkloadKind | undefined): boolean {
+  return findAtomicWorkload(kind) !== undefined;
 }
 
-/** What each account of the workload `bank` holds at the start. */
-export const INITIAL_BALANCE = 10;
+/** Returns the operations by which the kind writes keys. The built-in store does calls by compare-and-set. */
+export function listWrites(kind: WorkloadKind | undefined): readonly WriteKind[] {
+  if (kind === undefined) return [];
+  const workload = WORKLOADS[kind];
+  return 'writes' in workload ? workload.writes : ['cas'];
+}
 
 /** Clients that subscribe to changes and send no other requests. */
 export interface WatchPlan {
@@ -65,18 +57,10 @@ export interface WatchPlan {
  * Describes the simulated clients of a scenario: how many there are, what they request, and how fast. Most
  * names are those of the file's `workload` section.
  */
-export interface WorkloadPlan {
+export interface WorkloadPlan extends WorkloadSettings {
   readonly kind: WorkloadKind;
-  /** The number of clients. */
-  readonly clients: number;
-  /** The number of keys, which are named k0, k1, … */
-  readonly keys: number;
   /** The total number of operations across all clients. */
   readonly operations: number;
-  /** The fraction of reads, for the kinds `registers`, `hot-key`, `zipf`, `sequential` and `mixed`. */
-  readonly reads: Ratio;
-  /** The fraction of writes that go to a new key, so that no later write hides their loss. Defaults to none. */
-  readonly once?: Ratio;
   /** Whether every key is read at every host after the planned end, provided that the faults have ended. */
   readonly finalReads?: boolean;
   /** Keys per request, each counted as one operation. Defaults to 1. */
@@ -93,10 +77,6 @@ export interface WorkloadPlan {
   readonly loop:
     | { readonly kind: 'closed'; readonly thinkTicks: number }
     | { readonly kind: 'open'; readonly everyTicks: number };
-  /** How long a client waits for a reply. A write that times out has an unknown outcome. */
-  readonly timeoutTicks: number;
-  /** How many times a client retries after a definite failure. Writes with an unknown outcome are never retried. */
-  readonly retries: number;
   /**
    * Which node a client contacts. `any`: a random live node each time. `one`: client i always uses host i mod
    * N. `owner`: all operations on a key go through the same host.
@@ -109,20 +89,8 @@ export interface WorkloadPlan {
   /** The consistency level of conditional writes. Defaults to `level`. */
   readonly conditions?: Level;
   readonly watch?: WatchPlan;
-  /** If set, half of all writes carry this time to live, in ticks. */
-  readonly ttl?: number;
   /** The services that it goes to. Set if, and only if, the scenario has services. */
   readonly target?: readonly string[];
-}
-
-/** Returns the keys that all clients use throughout the run. */
-export function listSharedKeys({ keys }: WorkloadPlan): readonly string[] {
-  return Array.from({ length: keys }, (_, index) => `k${index}`);
-}
-
-/** A lease lasts half of the clients' timeout, unless the workload has a `ttl`. */
-export function getLeaseTicks({ ttl, timeoutTicks }: WorkloadPlan): number {
-  return ttl ?? Math.ceil(timeoutTicks / 2);
 }
 
 export const MAX_OPERATIONS = 10_000_000;

@@ -5,12 +5,10 @@ import { type OperationResult, writtenValue } from '../../base/model/operation.t
 import { ticks as toTicks } from '../../base/model/time.ts';
 import type { AtomicKind, AtomicRequest, AtomicResult } from '../../base/model/transaction.ts';
 import { type AtomicClientsWorld, startAtomicClients } from '../../sim/clients/atomic-clients.ts';
-import { ATOMIC_WORKLOADS } from '../../sim/clients/atomic-workloads.ts';
-import { getLastOperationTick } from '../../sim/clients/clients.ts';
 import { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { AtomicWorkloadPlan } from '../../sim/scenario/workload.ts';
+import type { WorkloadPlan } from '../../sim/scenario/workload.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { World } from '../../sim/world/world.ts';
@@ -37,12 +35,7 @@ export class AtomicRequests extends RequestQueue implements AtomicClientsWorld {
   readonly #callbacks = new Map<number, (outcome: never) => void>();
   #lastId: number;
 
-  constructor(
-    scenario: Scenario,
-    workload: AtomicWorkloadPlan,
-    world: World<ServingNode>,
-    recorder: Recorder,
-  ) {
+  constructor(scenario: Scenario, workload: WorkloadPlan, world: World<ServingNode>, recorder: Recorder) {
     super(world, recorder);
     this.#world = world;
     this.#recorder = recorder;
@@ -50,11 +43,7 @@ export class AtomicRequests extends RequestQueue implements AtomicClientsWorld {
     this.#timeoutTicks = workload.timeoutTicks;
     // The scenario's scripted requests take the first IDs.
     this.#lastId = scenario.acts.filter((act) => act.kind === 'request').length;
-    this.clusterClient = startAtomicClients(workload, this, {
-      stream: world.random.openStream('clients'),
-      lastTick: getLastOperationTick(scenario),
-      workload: ATOMIC_WORKLOADS[workload.kind],
-    });
+    this.clusterClient = startAtomicClients(scenario, this, world.random);
   }
 
   sendAtomic<Kind extends AtomicKind>(

@@ -2,10 +2,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { nodeId } from '../../base/model/ids.ts';
 import { tick } from '../../base/model/time.ts';
 import { startAtomicClients } from '../../sim/clients/atomic-clients.ts';
-import { ATOMIC_WORKLOADS } from '../../sim/clients/atomic-workloads.ts';
 import { Clients, getLastOperationTick } from '../../sim/clients/clients.ts';
 import type { Act } from '../../sim/scenario/act.ts';
-import { isAtomicWorkload } from '../../sim/scenario/workload.ts';
+import { isAtomicKind } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { RandomStreams } from '../../sim/world/random-streams.ts';
 import { LiveClientsWorld } from './clients-world.ts';
@@ -127,12 +126,7 @@ async function playScenario(
     const host = cluster.host(namedHost ?? reachable[request % Math.max(1, reachable.length)] ?? 1);
     world.sendScriptedRequest(host, request, operation);
   });
-  if (isAtomicWorkload(workload))
-    startAtomicClients(workload, world, {
-      stream: new RandomStreams(seed).openStream('clients'),
-      lastTick: getLastOperationTick(scenario),
-      workload: ATOMIC_WORKLOADS[workload.kind],
-    });
+  if (isAtomicKind(workload?.kind)) startAtomicClients(scenario, world, new RandomStreams(seed));
   else if (workload !== undefined) {
     const clients = new Clients(workload, world, {
       random: new RandomStreams(seed),

@@ -6,7 +6,7 @@ import type { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { Kernel, PacketMessage, PendingTimer } from '../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../sim/kernel/process.ts';
-import type { RunningProgram, SnapshotPoint, WorkloadProgram } from '../../sim/kernel/program.ts';
+import type { RunningProgram, SnapshotPoint, Transport } from '../../sim/kernel/program.ts';
 import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
 import type { CustomProtocol } from '../../sim/scenario/protocol-program.ts';
 import { sanitizeOutput } from '../../sim/trace/format/name.ts';
@@ -118,9 +118,9 @@ export class KernelNode implements ServingNode {
   }
 
   /** On a workload's host: runs a task in its process. */
-  useWorkload(now: Tick, task: (program: WorkloadProgram) => void): void {
+  useWorkload(now: Tick, task: (transport: Transport) => void): void {
     this.#beginStep(now);
-    this.#process?.post(() => this.#program?.workload && task(this.#program.workload));
+    this.#process?.post(() => this.#program?.transport && task(this.#program.transport));
     this.#endStep();
   }
 

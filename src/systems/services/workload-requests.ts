@@ -1,35 +1,40 @@
 import { must } from '../../base/lib/assert.ts';
 import { requestId } from '../../base/model/ids.ts';
 import type { Operation } from '../../base/model/operation.ts';
-import type { AtomicClientsWorld, CallEvent, CallOutcome } from '../../sim/clients/atomic-clients.ts';
+import type { AtomicClientsWorld, CallEvent } from '../../sim/clients/atomic-clients.ts';
 import type { ClientOperation } from '../../sim/clients/clients.ts';
 import type { Route } from '../../sim/clients/cluster-client.ts';
 import { numberSession } from '../../sim/clients/cluster-client.ts';
 import type { LeaderWorld } from '../../sim/clients/leader-watch.ts';
 import { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
-import type { AdapterCall, WorkloadProgram } from '../../sim/kernel/program.ts';
+import type { AdapterCall, Transport } from '../../sim/kernel/program.ts';
 import type { Act } from '../../sim/scenario/act.ts';
-import type { CallBody } from '../../sim/scenario/maelstrom/call-workload.ts';
 import type { Answer } from '../../sim/scenario/protocol.ts';
 import { hasAdapter, listTargetHosts, type Scenario } from '../../sim/scenario/scenario.ts';
 import { isWorkloadHost } from '../../sim/scenario/services.ts';
 import type { WorkloadPlan } from '../../sim/scenario/workload.ts';
+import type { AdapterFunction } from '../../sim/scenario/workloads/adapter-function.ts';
+import type { CallOutcome } from '../../sim/scenario/workloads/workload.ts';
 import type { Served } from '../../sim/trace/event.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { World } from '../../sim/world/world.ts';
-import { fromCall, fromOperation, LEADS_CALL } from './adapter-functions.ts';
 import { type KernelNode, replyOnce } from './kernel-node.ts';
 
-/** Begins work in the workload's program, and returns what aborts it. */
-type Start<Outcome> = (
-  program: WorkloadProgram,
-  route: Route,
-  reply: (outcome: Outcome) => void,
-) => () => void;
+/** Begins work on a transport, and returns what aborts it. */
+type Start<Outcome> = (transport: Transport, route: Route, reply: (outcome: Outcome) => void) => () => void;
 
 const TIMED_OUT: Answer = { kind: 'unknown', reason: 'timeout' };
+
+const LEADS_CALL: AdapterCall<boolean> = {
+  name: 'leads',
+  fields: {},
+  toOutcome: (result, reject) =>
+    typeof result === 'boolean' ? result : reject('true if the host leads, and false if not'),
+  ifThrown: false,
+  ifMissing: false,
+};
 
 /**
  * Sends the operations of a workload on services. They leave from the workload's own hosts, and so cross the
@@ -109,10 +114,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   }
 
   #toStart(operation: Operation): Start<Answer> {
-    return (program, route, reply) =>
-      this.#hasAdapter
-        ? program.callAdapter(fromOperation(operation), route, reply)
-        : program.sendHttp(operation, route, reply);
+    return (transport, route, reply) => transport.send(operation, route, reply);
   }
 
   /** The operations of a batch, and final reads, have client numbers of their own. */
@@ -126,9 +128,15 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     this.#aborts.delete(request);
   }
 
-  sendCall(route: Route, body: CallBody, onOutcome: (outcome: CallOutcome) => void): void {
+  sendCall(
+    route: Route,
+    call: AdapterFunction<CallOutcome>,
+    onOutcome: (outcome: CallOutcome) => void,
+  ): void {
     const sentAt = this.now;
-    this.#callAdapter(route, fromCall(body, this.#plan), (outcome) => {
+    const toOutcome: typeof call.toOutcome = (result, reject) =>
+      result === false ? 'failed' : call.toOutcome(result, reject);
+    this.#callAdapter(route, { ...call, toOutcome, ifThrown: 'unknown' }, (outcome) => {
       if (typeof outcome === 'object') this.#lastSuccessTick = Math.max(this.#lastSuccessTick, sentAt);
       onOutcome(outcome);
     });
@@ -156,7 +164,8 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     call: AdapterCall<Outcome>,
     onOutcome: (outcome: Outcome) => void,
   ): void {
-    const start: Start<Outcome> = (program, ownRoute, reply) => program.callAdapter(call, ownRoute, reply);
+    const start: Start<Outcome> = (transport, ownRoute, reply) =>
+      must(transport.call?.(call, ownRoute, reply), 'an adapter');
     this.#startWithTimeout(this.#toOwnRoute(route), start, call.ifThrown, onOutcome);
   }
 
@@ -185,14 +194,14 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     const host = this.#world.host(
       must(this.#ownHosts[(client - 1) % this.#ownHosts.length], 'host of', client),
     );
-    const post = (task: (program: WorkloadProgram) => void): void =>
+    const post = (task: (transport: Transport) => void): void =>
       this.#world.queueRequest(host, (node, now) => node.useWorkload(now, task));
-    let started: { readonly program: WorkloadProgram; readonly abort: () => void } | undefined;
-    post((program) => {
-      started = { program, abort: start(program, route, replyOnce(reply)) };
+    let started: { readonly transport: Transport; readonly abort: () => void } | undefined;
+    post((transport) => {
+      started = { transport, abort: start(transport, route, replyOnce(reply)) };
     });
     // After a restart of the host there is nothing left to abort.
-    return () => post((program) => program === started?.program && started.abort());
+    return () => post((transport) => transport === started?.transport && started.abort());
   }
 
   /**

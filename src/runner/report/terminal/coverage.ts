@@ -2,7 +2,7 @@
 import { formatCount } from '../../../base/lib/words.ts';
 import { FIRST_SWARM_ACT_NUMBER } from '../../../sim/scenario/expand/expansion.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { isAtomicWorkload } from '../../../sim/scenario/workload.ts';
+import { isAtomicKind } from '../../../sim/scenario/workload.ts';
 import type { Coverage } from '../../run/recovery/coverage.ts';
 import { wrapText } from './story.ts';
 
@@ -35,7 +35,7 @@ export function formatLabeled(label: string, text: string): readonly string[] {
 /** Returns what a pass of the scenario leaves open, each with the way to test it. */
 export function listGaps({ recoveryTicks, workload, expectations }: Scenario): readonly string[] {
   const checksReads =
-    isAtomicWorkload(workload) || expectations.some(({ checker }) => checker === 'register');
+    isAtomicKind(workload?.kind) || expectations.some(({ checker }) => checker === 'register');
   return recoveryTicks === undefined || checksReads
     ? []
     : [

@@ -6,18 +6,18 @@
  * and a write of which all hosts agree that it is gone. While nothing changes, a pass reads only a few such keys.
  */
 import { must } from '../../../base/lib/assert.ts';
+import { runScript, runTogether, type Script, sleep } from '../../../base/lib/script.ts';
 import type { NodeId } from '../../../base/model/ids.ts';
 import { addToList } from '../../../check/collections.ts';
 import { disagree, type KeyReadBack, readBack } from '../../../check/recovery/read-back.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { ClusterClient } from '../../../sim/clients/cluster-client.ts';
 import type { RequestQueue } from '../../../sim/clients/request-queue.ts';
-import { runScript, runTogether, type Script, sleep } from '../../../sim/clients/script.ts';
 import type { ServingNode } from '../../../sim/clients/serving-node.ts';
 import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts';
 import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
 import { runsApplication } from '../../../sim/scenario/services.ts';
-import type { WorkloadPlan } from '../../../sim/scenario/workload.ts';
+import { findAtomicWorkload, type WorkloadPlan } from '../../../sim/scenario/workload.ts';
 import type { Recorder } from '../../../sim/trace/recorder.ts';
 import type { Host } from '../../../sim/world/host.ts';
 import { hasLastingFault } from '../../../sim/world/host-controls.ts';
@@ -189,11 +189,10 @@ export class FinalReads {
     const isPartial = latestReads.length < this.#targets.length;
     const checksAgreement = isChecked(this.#scenario, 'convergence');
     if (reads.length === 0) return 'unserved';
-    // The own checkers of these look for lost elements, so they too must wait for a replica that lags.
-    const hasElements = this.#plan.kind === 'set' || this.#plan.kind === 'queue';
-    if ((checksAgreement || hasElements) && disagree(latestReads)) return 'diverged';
+    const findsLosses = findAtomicWorkload(this.#plan.kind)?.findsLosses;
+    if ((checksAgreement || findsLosses) && disagree(latestReads)) return 'diverged';
     // The write may yet turn up at a host that has not served the key.
-    if (lost.length > 0 && (hasElements || isChecked(this.#scenario, 'acknowledged-writes')))
+    if (lost.length > 0 && (findsLosses || isChecked(this.#scenario, 'acknowledged-writes')))
       return reads.length < this.#targets.length ? 'unserved' : 'lost';
     return checksAgreement && isPartial ? 'partial' : undefined;
   }

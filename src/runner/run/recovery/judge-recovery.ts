@@ -1,8 +1,6 @@
 /** Connects the checkers of final reads to a scenario. */
 
-import { type CallRecord, createCallWitness, toOperations } from '../../../check/calls/call-history.ts';
 import { judgeWorkload } from '../../../check/calls/judge-workload.ts';
-import { judgeModel } from '../../../check/judge-model.ts';
 import { type Access, listCallAccesses, listOperationAccesses } from '../../../check/recovery/accesses.ts';
 import type { RecoveredRun } from '../../../check/recovery/checkers.ts';
 import { findDoubtfulQueue } from '../../../check/recovery/checkers.ts';
@@ -10,19 +8,20 @@ import { readBack } from '../../../check/recovery/read-back.ts';
 import { quoteLastError } from '../../../check/recovery/workload.ts';
 import type { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Judgement } from '../../../check/trace/witness.ts';
-import { broken, holds, mergeVerdicts, undecided } from '../../../check/verdict.ts';
+import { holds, mergeVerdicts, undecided } from '../../../check/verdict.ts';
 import { type CheckerName, UNCHECKED } from '../../../sim/scenario/expectation.ts';
 import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
-import { INITIAL_BALANCE, isAtomicWorkload, listSharedKeys } from '../../../sim/scenario/workload.ts';
+import { findAtomicWorkload } from '../../../sim/scenario/workload.ts';
 import type { CheckerInput } from '../checker-input.ts';
 import { createWording } from '../create-wording.ts';
 import { collectCalls } from '../judge-calls.ts';
 
 export function listAccesses(trace: TraceIndex, scenario: Scenario): readonly Access[] {
-  const { workload } = scenario;
-  if (!isAtomicWorkload(workload)) return listOperationAccesses(trace);
-  const bank = { accounts: listSharedKeys(workload), initial: INITIAL_BALANCE };
-  return listCallAccesses(collectCalls(trace, scenario), workload.kind === 'bank' ? bank : undefined);
+  const plan = scenario.workload;
+  const workload = findAtomicWorkload(plan?.kind);
+  if (plan === undefined || workload === undefined) return listOperationAccesses(trace);
+  const calls = collectCalls(trace, scenario);
+  return listCallAccesses(calls, ({ request, reply }) => workload.listEffects(request, reply, plan));
 }
 
 /** Returns undefined if the run had no final reads, or has ended during them. */
@@ -81,16 +80,4 @@ export function checkQueue({ keys }: RecoveredRun, { trace, scenario }: CheckerI
     ? undecided(`the queue ${undrained.key} could not be emptied`)
     : findDoubtfulQueue(keys);
   return { ...judgement, verdict: mergeVerdicts([judgement.verdict, doubt ?? holds]) };
-}
-
-/** Adds the final reads to the verdict on a bank. Each of them has all accounts among which some money moves. */
-export function checkFinalBalances(judgement: Judgement, calls: readonly CallRecord[]): Judgement {
-  const verdicts = calls.flatMap((call) => {
-    const balances = call.reply?.['balances'];
-    if (!Array.isArray(balances)) return [];
-    const operations = toOperations([call], () => ({ f: 'read', output: balances }));
-    const verdict = judgeModel('bank', operations, { initial: INITIAL_BALANCE * balances.length });
-    return verdict.kind === 'broken' ? [broken(createCallWitness(verdict.anomaly, verdict.why, [call]))] : [];
-  });
-  return { ...judgement, verdict: mergeVerdicts([judgement.verdict, ...verdicts]) };
 }

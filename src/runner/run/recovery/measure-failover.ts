@@ -3,9 +3,9 @@
  * The clients are cut off from that host too, since an adapter may send a write to the old leader by itself.
  */
 import { assert, must } from '../../../base/lib/assert.ts';
+import { runScript, type Script } from '../../../base/lib/script.ts';
 import type { ClusterClient } from '../../../sim/clients/cluster-client.ts';
 import { RequestQueue } from '../../../sim/clients/request-queue.ts';
-import { runScript, type Script } from '../../../sim/clients/script.ts';
 import { NETWORK_FAULTS } from '../../../sim/scenario/expand/acts.ts';
 import {
   type Failover,

@@ -2,7 +2,7 @@ import { joinWithOr } from '../../../base/lib/words.ts';
 import { type CheckerName, PROTOCOL_CHECKERS, RECOVERY_CHECKERS } from '../expectation.ts';
 import { SERVICES_PLACEHOLDER } from '../services.ts';
 import { SERVICE_KINDS } from '../swarm/service-faults.ts';
-import { ATOMIC_CHECKERS, isAtomicKind } from '../workload.ts';
+import { findAtomicWorkload } from '../workload.ts';
 import { hasFinalReads } from './check-recovery.ts';
 import { checkServiceNames, checkWorkloadTarget } from './check-services.ts';
 import { findRefusal } from './fault-refusals.ts';
@@ -80,14 +80,15 @@ function rejectStoreFields(file: ScenarioFile, reportError: ReportError): void {
     if (cluster[field] !== undefined) reject(['cluster', field]);
   for (const field of ['lists', 'watch'] as const)
     if (workload?.[field] !== undefined) reject(['workload', field]);
-  if (isAtomicKind(workload?.kind) && file.services === undefined)
+  const atomic = findAtomicWorkload(workload?.kind);
+  if (workload && atomic && file.services === undefined)
     reject(['workload', 'kind'], 'a workload without transactions and locks');
   // For Maelstrom programs, `availability` is the share of their calls that succeed.
   const applicableCheckers: readonly CheckerName[] = [
     ...PROTOCOL_CHECKERS,
     ...(isMaelstromProgram(protocol) ? ['availability' as const] : []),
     ...(file.services !== undefined || hasFinalReads(file) ? RECOVERY_CHECKERS : []),
-    ...(isAtomicKind(workload?.kind) ? [ATOMIC_CHECKERS[workload.kind]] : []),
+    ...(atomic ? [atomic.checker] : []),
   ];
   for (const { checker } of expect)
     if (!applicableCheckers.includes(checker)) reject(['expect', checker], joinWithOr(applicableCheckers));

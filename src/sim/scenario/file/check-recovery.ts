@@ -4,7 +4,7 @@ import { planWorkload } from '../expand/workload.ts';
 import { RECOVERY_CHECKERS } from '../expectation.ts';
 import { describeCluster } from '../rounds/cluster.ts';
 import { listRoundKinds } from '../rounds/faults.ts';
-import { isAtomicKind } from '../workload.ts';
+import { findAtomicWorkload } from '../workload.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
 import type { SwarmRanges } from './swarm-fields.ts';
 import type { ReportError } from './with-check.ts';
@@ -31,7 +31,8 @@ export function checkRecovery(file: ScenarioFile, reportError: ReportError): voi
   }
 
   const kind = workload?.kind;
-  const needsAdapter = services === undefined ? kind === 'set' || kind === 'queue' : isAtomicKind(kind);
+  const atomic = findAtomicWorkload(kind);
+  const needsAdapter = atomic && (services !== undefined || !atomic.runsOnStore);
   if (needsAdapter && workload?.adapter === undefined)
     reportError(['workload', 'kind'], `the workload ${kind} needs an adapter`, 'services, and adapter: FILE');
 }

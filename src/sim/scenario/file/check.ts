@@ -11,7 +11,7 @@ import { planSchedule, type Schedule } from '../expand/schedule.ts';
 import { planWorkload } from '../expand/workload.ts';
 import { isFaultEnding } from '../faults/end-acts.ts';
 import { ENTRY_TYPES } from '../faults/entry-types.ts';
-import { isAtomicKind } from '../workload.ts';
+import { listWrites } from '../workload.ts';
 import { checkProtocol } from './check-protocol.ts';
 import { checkRecovery } from './check-recovery.ts';
 import { DEFAULT_QUORUM, DEFAULT_REPLICAS } from './cluster-fields.ts';
@@ -117,14 +117,14 @@ function checkOperationMix(file: ScenarioFile, reportError: ReportError): void {
     const verb = (['cas', 'create', 'update', 'delete'] as const).find((name) => name in entry.operation);
     return verb === undefined ? [] : [{ index, verb }];
   });
-  const kind = file.workload?.kind;
+  const workloadWrites = listWrites(file.workload?.kind);
   // A random workload may be of either kind that creates and deletes keys.
   const workloadUsesCrud =
-    kind === 'crud' || kind === 'churn' || getRandomRanges(file, 'workload') !== undefined;
+    workloadWrites.some((verb) => verb !== 'put' && verb !== 'cas') ||
+    getRandomRanges(file, 'workload') !== undefined;
   const usesCrud = workloadUsesCrud || writes.some(({ verb }) => verb !== 'cas');
-  const workloadUsesCas = kind === 'cas' || kind === 'counters' || isAtomicKind(kind);
   for (const { index, verb } of writes) {
-    const isMixed = verb === 'cas' ? usesCrud : workloadUsesCas;
+    const isMixed = verb === 'cas' ? usesCrud : workloadWrites.includes('cas');
     if (isMixed)
       reportError(
         ['faults', index, 'operation', verb],

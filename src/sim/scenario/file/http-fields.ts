@@ -1,8 +1,10 @@
 /** The schema of `workload.http`. Its output is valid input, so that a scenario can be written back. */
+
 import * as v from 'valibot';
 import type { Json } from '../../../base/lib/json.ts';
 import { joinWithOr } from '../../../base/lib/words.ts';
 import type { HttpApi, HttpRoute } from '../http-api.ts';
+import { listWrites, WORKLOAD_KINDS, type WorkloadKind } from '../workload.ts';
 import { integer, matching, oneOf, text } from './scalars.ts';
 import {
   choice,
@@ -19,16 +21,8 @@ import { type ReportError, withCheck } from './with-check.ts';
 
 const METHODS = ['GET', 'PUT', 'POST', 'PATCH', 'DELETE'] as const;
 
-/** The kinds of workload that HTTP can carry, each with the routes that it needs besides `read` and `put`. */
-const ROUTES_BY_KIND: Readonly<Record<string, readonly (keyof HttpApi)[]>> = {
-  registers: [],
-  'hot-key': [],
-  zipf: [],
-  sequential: [],
-  mixed: [],
-  churn: ['create', 'delete'],
-  crud: ['create', 'update', 'delete'],
-};
+/** No route describes a compare-and-set. */
+const HTTP_KINDS = WORKLOAD_KINDS.filter((kind) => !listWrites(kind).includes('cas'));
 
 /** One item, or a list of at least one. The result is a list. */
 function alternatives<const Item extends Schema>(item: Item, allowed: string) {
@@ -139,18 +133,18 @@ export const httpField = objectOf({
 
 /** Checks that `http` describes every operation of the workload. */
 export function checkHttpWorkload(
-  { kind, http, adapter }: { readonly kind: string; readonly http?: HttpApi; readonly adapter?: string },
+  { kind, http, adapter }: Readonly<{ kind: WorkloadKind; http?: HttpApi; adapter?: string }>,
   reportError: ReportError,
 ): void {
   if (http === undefined) return;
   const path = ['workload', 'http'];
-  const absent = ROUTES_BY_KIND[kind]?.filter((name) => http[name] === undefined);
+  const absent = listWrites(kind).filter((name) => name === 'cas' || http[name] === undefined);
   if (adapter !== undefined) reportError(path, 'http and adapter exclude each other', 'one of them');
-  else if (absent === undefined)
+  else if (!HTTP_KINDS.includes(kind))
     reportError(
       path,
       `http cannot describe the workload ${kind}`,
-      `an adapter, or the kind ${joinWithOr(Object.keys(ROUTES_BY_KIND))}`,
+      `an adapter, or the kind ${joinWithOr(HTTP_KINDS)}`,
     );
   else if (absent.length > 0)
     reportError(

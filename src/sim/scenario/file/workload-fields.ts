@@ -1,5 +1,5 @@
 import type * as v from 'valibot';
-import { isAtomicKind, MAX_OPERATIONS } from '../workload.ts';
+import { findAtomicWorkload, MAX_OPERATIONS, WORKLOAD_KINDS, WORKLOADS } from '../workload.ts';
 import {
   boolean,
   consistencyLevel,
@@ -33,23 +33,8 @@ const watchField = withCheck(
 
 const uncheckedWorkload = objectOf({
   kind: optional(
-    oneOf([
-      'registers',
-      'crud',
-      'hot-key',
-      'zipf',
-      'sequential',
-      'mixed',
-      'churn',
-      'cas',
-      'counters',
-      'list-append',
-      'bank',
-      'locks',
-      'set',
-      'queue',
-    ]),
-    'registers: reads and writes; crud: create, read, update, delete; hot-key: nearly all on one key; zipf: keys by Zipf’s law; sequential: one key after the other; mixed: alternates between zipf and sequential; churn: keys that are created and deleted; cas: compare-and-set; counters: increments by compare-and-set; list-append: transactions on lists; bank: transfers, reads of all accounts and backups; locks: locks that are renewed and fence writes; set: elements are added and listed; queue: elements are enqueued and dequeued',
+    oneOf(WORKLOAD_KINDS),
+    WORKLOAD_KINDS.map((kind) => `${kind}: ${WORKLOADS[kind].summary}`).join('; '),
     'registers',
   ),
   clients: optional(integer(1, 1000), 'number of clients', 3),
@@ -100,11 +85,11 @@ export const workloadField = withCheck(uncheckedWorkload, checkWorkload);
 /** Rejects combinations of fields that the clients cannot carry out. Errors end with what is allowed instead. */
 function checkWorkload(workload: v.InferOutput<typeof uncheckedWorkload>, reportError: ReportError): void {
   const { kind, keys: keyCount, batch: batchSize = 1, coordinator, think, every } = workload;
-  if (isAtomicKind(kind)) checkAtomicWorkload(workload, reportError);
+  checkAtomicWorkload(workload, reportError);
   const rejectBatch = (problem: string, allowed: string) => reportError(['batch'], problem, allowed);
   if (batchSize > keyCount)
     rejectBatch(`a batch of ${batchSize} keys, but there are only ${keyCount}`, `at most ${keyCount}`);
-  if (batchSize > 1 && kind === 'counters')
+  if (batchSize > 1 && 'increments' in WORKLOADS[kind])
     rejectBatch('counters cannot be batched', 'a batch of 1, since each increment depends on the last read');
   if (batchSize > 1 && coordinator === 'owner')
     rejectBatch('a batch may span the keys of several owners', 'a batch with coordinator any or one');
@@ -118,21 +103,21 @@ function checkWorkload(workload: v.InferOutput<typeof uncheckedWorkload>, report
     );
 }
 
-/** The most keys of one transaction, and so the most accounts that can be read at once. */
-const MAX_ACCOUNTS = 64;
-
 function checkAtomicWorkload(
   workload: v.InferOutput<typeof uncheckedWorkload>,
   reportError: ReportError,
 ): void {
   const { kind, keys, coordinator, singleWriter } = workload;
+  const atomic = findAtomicWorkload(kind);
+  if (atomic === undefined) return;
+  const { usesTtl, maxKeys = Infinity } = atomic;
   const reject = (field: string) =>
     reportError([field], `${field} does not apply to the workload ${kind}`, `a workload without ${field}`);
   for (const field of ['batch', 'lists', 'watch', 'level', 'conditions', 'repeats'] as const)
     if (workload[field] !== undefined) reject(field);
   if (coordinator === 'owner') reject('coordinator');
   if (singleWriter) reject('singleWriter');
-  if (kind !== 'bank' && kind !== 'locks' && workload.ttl !== undefined) reject('ttl');
-  if (kind === 'bank' && keys > MAX_ACCOUNTS)
-    reportError(['keys'], `a transaction cannot read ${keys} accounts`, `at most ${MAX_ACCOUNTS}`);
+  if (!usesTtl && workload.ttl !== undefined) reject('ttl');
+  if (keys > maxKeys)
+    reportError(['keys'], `the workload ${kind} cannot use ${keys} keys`, `at most ${maxKeys}`);
 }

@@ -1,6 +1,10 @@
 /** Has a workload's operations done by the user's adapter, and turns what it returns or throws into their results. */
+
 import { inspect } from 'node:util';
+import { UNAVAILABLE } from '../../../base/model/operation.ts';
 import type { AdapterCall } from '../../../sim/kernel/program.ts';
+import type { Answer, ClientRequest } from '../../../sim/scenario/protocol.ts';
+import { type Reject, toText } from '../../../sim/scenario/workloads/adapter-function.ts';
 import { getMessage } from '../../sandbox/error-context.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 import type { AdapterContext } from './adapter.ts';
@@ -61,4 +65,27 @@ export class AdapterCalls {
       },
     );
   }
+}
+
+/** Why each conditional write has no effect. */
+const REFUSALS = { cas: 'mismatch', create: 'exists', update: 'not-found', delete: 'not-found' } as const;
+
+export function fromOperation(operation: ClientRequest): AdapterCall<Answer> {
+  const { kind, ...fields } = operation;
+  const toOutcome = (result: unknown, reject: Reject): Answer => {
+    if (kind === 'read') {
+      const value = toText(result, reject);
+      return value === null ? { kind: 'failed', reason: 'not-found' } : { kind: 'ok', value };
+    }
+    if (kind !== 'put' && typeof result !== 'boolean')
+      reject('true if it has changed the key, and false if not');
+    if (result === false) return kind === 'put' ? UNAVAILABLE : { kind: 'failed', reason: REFUSALS[kind] };
+    return { kind: 'ok', value: 'value' in operation ? operation.value : null };
+  };
+  return {
+    name: kind,
+    fields,
+    toOutcome,
+    ifThrown: kind === 'read' ? UNAVAILABLE : { kind: 'unknown', reason: 'timeout' },
+  };
 }

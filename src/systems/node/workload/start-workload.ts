@@ -2,13 +2,13 @@ import type Http from 'node:http';
 import { must } from '../../../base/lib/assert.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../../sim/kernel/process.ts';
-import type { RunningProgram } from '../../../sim/kernel/program.ts';
+import type { RunningProgram, Transport } from '../../../sim/kernel/program.ts';
 import { Handle } from '../../sandbox/globals/timers.ts';
 import { ExternalRequests } from '../http/external-request.ts';
 import { createModules } from '../modules/create-modules.ts';
 import { ServiceProcess } from '../process/service-process.ts';
 import type { ServiceBundle } from '../start-process.ts';
-import { ADAPTER_HOOK, AdapterCalls } from './adapter-calls.ts';
+import { ADAPTER_HOOK, AdapterCalls, fromOperation } from './adapter-calls.ts';
 
 /** Starts the process of a workload's host. It sends operations through the adapter or, without one, over HTTP. */
 export function startWorkloadProcess(
@@ -23,34 +23,40 @@ export function startWorkloadProcess(
   });
   // It must not exit between two operations.
   process.handles.add(new Handle());
-  const { globals, requireBuiltin } = createModules(process);
-  const requests = new ExternalRequests(process, () => (requireBuiltin('http') as typeof Http).request);
-  let calls: AdapterCalls | undefined;
-  /** The adapter is evaluated at the first operation, when the servers that it connects to are up. */
-  const getCalls = ({ evaluate }: ServiceBundle): AdapterCalls => {
-    if (calls !== undefined) return calls;
-    const newCalls = new AdapterCalls(process);
-    calls = newCalls;
-    evaluate(globals, (name) =>
-      name === ADAPTER_HOOK ? newCalls.setExports.bind(newCalls) : requireBuiltin(name),
-    );
-    return newCalls;
-  };
   return {
-    workload: {
-      sendHttp: (operation, { host }, reply) =>
-        startAbortable((signal) => requests.send(operation, reply, host, signal)),
-      callAdapter: (call, { host, client }, reply) =>
-        startAbortable((signal) => {
-          const { service, port } = must(kernel.names.plans[host - 1]?.process, 'process of host', host);
-          const context = { host: kernel.names.getName(host), client, service, port, signal };
-          getCalls(must(adapter, 'an adapter')).call(call, context, reply);
-        }),
-    },
+    transport: adapter ? createAdapterTransport(process, kernel, adapter) : createHttpTransport(process),
     signal: (name) => process.signal(name),
     pollEventually: () => process.assertions.pollEventually(),
     discard: () => process.onDiscard(),
   };
+}
+
+function createHttpTransport(process: ServiceProcess): Transport {
+  const { requireBuiltin } = createModules(process);
+  const requests = new ExternalRequests(process, () => (requireBuiltin('http') as typeof Http).request);
+  return {
+    send: (operation, { host }, reply) =>
+      startAbortable((signal) => requests.send(operation, reply, host, signal)),
+  };
+}
+
+function createAdapterTransport(process: ServiceProcess, kernel: Kernel, adapter: ServiceBundle): Transport {
+  const { globals, requireBuiltin } = createModules(process);
+  const calls = new AdapterCalls(process);
+  let isEvaluated = false;
+  const call: Transport['call'] = (adapterCall, { host, client }, reply) =>
+    startAbortable((signal) => {
+      // The adapter is evaluated at the first operation, when the servers that it connects to are up.
+      if (!isEvaluated) {
+        isEvaluated = true;
+        adapter.evaluate(globals, (name) =>
+          name === ADAPTER_HOOK ? calls.setExports.bind(calls) : requireBuiltin(name),
+        );
+      }
+      const { service, port } = must(kernel.names.plans[host - 1]?.process, 'process of host', host);
+      calls.call(adapterCall, { host: kernel.names.getName(host), client, service, port, signal }, reply);
+    });
+  return { call, send: (operation, route, reply) => call(fromOperation(operation), route, reply) };
 }
 
 function startAbortable(start: (signal: AbortSignal) => void): () => void {

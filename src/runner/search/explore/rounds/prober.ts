@@ -14,7 +14,7 @@ import type { Act } from '../../../../sim/scenario/act.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../../../sim/scenario/expand/expansion.ts';
 import { listTargetHosts, type Scenario } from '../../../../sim/scenario/scenario.ts';
 import type { WorkloadPlan } from '../../../../sim/scenario/workload.ts';
-import { FIRST_PROBE_ID, isAtomicWorkload } from '../../../../sim/scenario/workload.ts';
+import { FIRST_PROBE_ID, isAtomicKind } from '../../../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../../../sim/trace/event.ts';
 import { MAX_FAULTS } from './timed-fault.ts';
 
@@ -25,7 +25,7 @@ const MAX_PROBES = 500;
 
 /** Whether additional clients may write new keys and read at any host. */
 export function allowsProbes(plan: WorkloadPlan): boolean {
-  return !isAtomicWorkload(plan) && plan.coordinator !== 'owner' && (plan.once?.numerator ?? 0) > 0;
+  return !isAtomicKind(plan.kind) && plan.coordinator !== 'owner' && (plan.once?.numerator ?? 0) > 0;
 }
 
 export class Prober {
