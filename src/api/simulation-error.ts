@@ -11,6 +11,8 @@ import { runsServices } from '../runner/run/scenario-kind.ts';
 import { simulate } from '../runner/run/simulate.ts';
 import type { Scenario as InternalScenario } from '../sim/scenario/scenario.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
+import { listFaultPeriods } from '../sim/trace/fault-periods.ts';
+import { hostNumber } from '../sim/world/node-ids.ts';
 import { relocateScenarioPaths } from '../systems/protocol/load/relocate.ts';
 import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
 import type { Scenario } from './scenario.ts';
@@ -112,33 +114,21 @@ function formatLastEvents(internalScenario: InternalScenario): readonly string[]
   const events: RareEvent[] = [];
   runUntilFailure(() => simulate(internalScenario, { onRareEvent: (event) => void events.push(event) }));
   const notableEvents = events.filter(({ kind }) => !ROUTINE_EVENTS.includes(kind));
-  return formatEvents(selectRecentEvents(notableEvents), internalScenario, PLAIN);
+  return formatEvents(
+    selectRecentEvents(notableEvents, internalScenario.hosts.length),
+    internalScenario,
+    PLAIN,
+  );
 }
 
 /** Selects the most recent activity of clients and nodes, plus the faults that were active during it. */
-function selectRecentEvents(events: readonly RareEvent[]): readonly RareEvent[] {
+function selectRecentEvents(events: readonly RareEvent[], hostCount: number): readonly RareEvent[] {
   const activity = events.filter(({ kind }) => !FAULT_EVENTS.includes(kind)).slice(-MAX_EVENTS);
   const firstIndex = activity[0] === undefined ? 0 : events.indexOf(activity[0]);
-  const activeFaults = findActiveFaults(events.slice(0, firstIndex));
+  const activeFaults = listFaultPeriods(events.slice(0, firstIndex), (node) => hostNumber(node, hostCount))
+    .filter(({ to }) => to === undefined)
+    .map(({ cause }) => cause);
   const laterFaults = events.slice(firstIndex).filter(({ kind }) => FAULT_EVENTS.includes(kind));
   const selectedEvents = new Set([...activity, ...[...activeFaults, ...laterFaults].slice(-MAX_EVENTS)]);
   return events.filter((event) => selectedEvents.has(event));
-}
-
-/** Returns the events that started a fault, crash or pause which still lasts after the last of `events`. */
-function findActiveFaults(events: readonly RareEvent[]): readonly RareEvent[] {
-  // Keyed by what is affected (a link, process, clock or disk), so a later event replaces an earlier one.
-  const activeFaults = new Map<string, RareEvent>();
-  for (const event of events) {
-    if (event.kind === 'healed') activeFaults.clear();
-    else if (event.kind === 'fault-removed') activeFaults.delete(`${event.fault}`);
-    else if (event.kind === 'fault-installed') activeFaults.set(`${event.fault}`, event);
-    else if (event.kind === 'host-started' || event.kind === 'host-resumed')
-      activeFaults.delete(`process ${event.node}`);
-    else if (event.kind === 'host-crashed' || event.kind === 'host-paused')
-      activeFaults.set(`process ${event.node}`, event);
-    else if (FAULT_EVENTS.includes(event.kind))
-      activeFaults.set(`${event.kind} ${'node' in event ? event.node : ''}`, event);
-  }
-  return [...activeFaults.values()];
 }

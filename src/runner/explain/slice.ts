@@ -1,19 +1,7 @@
 import type { RareEvent, TraceEvent } from '../../sim/trace/event.ts';
+import { readFaultChange } from '../../sim/trace/fault-periods.ts';
 import type { CausalGraph } from './causal-graph.ts';
 import { type Focus, isRelevant } from './focus.ts';
-
-/** The events that begin or end a fault of a host or link. */
-const FAULT_KINDS = new Set<TraceEvent['kind']>([
-  'fault-installed',
-  'fault-removed',
-  'healed',
-  'loss-changed',
-  'host-started',
-  'host-crashed',
-  'host-paused',
-  'host-resumed',
-  'host-slowed',
-]);
 
 /**
  * Selects the events that are relevant to explaining a failure: those that causally precede a target, and
@@ -31,7 +19,8 @@ export function selectRelevantEvents(
   const selectedIndexes = new Set<number>();
   for (const [eventIndex, event] of graph.events.entries()) {
     // Faults are selected by time, since link faults and crashes without a restart have no causal successor.
-    const isEarlierFault = FAULT_KINDS.has(event.kind) && targets.some((target) => eventIndex < target);
+    const isFault = event.kind !== 'noted' && readFaultChange(event) !== undefined;
+    const isEarlierFault = isFault && targets.some((target) => eventIndex < target);
     const mayBeCause = causalPastMask[eventIndex] === 1 || isEarlierFault;
     if (!mayBeCause || !isRelevant(event, focus)) continue;
     selectedIndexes.add(eventIndex);

@@ -24,8 +24,7 @@ import { draftEarlierWriteLine, draftWriteLines } from './format-write.ts';
 import { collectOperations } from './operation-trace.ts';
 import type { Recording } from './recording.ts';
 import { findWitnessIndexes, selectRelevantEvents } from './slice.ts';
-import { draftEarlierCrashLines, draftFaultLines, formatActiveLinkFaults } from './steps/format-faults.ts';
-import { formatActiveHostFaults } from './steps/host-faults.ts';
+import { draftEarlierCrashLines, draftFaultLines, formatActiveFaults } from './steps/format-faults.ts';
 import { composeLines, type LineDraft, type StoryLine } from './steps/line.ts';
 import { describeTraffic } from './traffic/describe-traffic.ts';
 import { type TrafficStory, tellTraffic, toStoryLines } from './traffic/traffic-story.ts';
@@ -123,8 +122,7 @@ function tellByEvents(recording: Recording, witness: TraceWitness): Steps {
   return {
     conditions: [
       ...formatSettings(scenario, storyPart.levels),
-      ...formatActiveLinkFaults(events, faultTicks.from, scenario),
-      ...formatActiveHostFaults(events, faultTicks.from, scenario, storyPart.nodes),
+      ...formatActiveFaults(events, faultTicks.from, scenario, storyPart.nodes),
     ],
     lines: composeLines([...drafts, ...draftStaleReadLine(graph, storyPart.relevantIndexes)], wording),
     from: fromTick,

@@ -81,7 +81,7 @@ type HostEvent =
   | { readonly kind: 'noted'; readonly note: AnyNote };
 
 /** The traffic between a client and a node. */
-type ClientEvent =
+export type ClientEvent =
   | {
       readonly kind: 'requested';
       readonly request: RequestId;

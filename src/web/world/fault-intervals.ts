@@ -1,6 +1,7 @@
+import { must } from '../../base/lib/assert.ts';
 import { getNodeName, type Playback } from '../../runner/report/recording/playback.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
-import { findSignal } from '../../sim/trace/process-note.ts';
+import { type Fault, listFaultPeriods } from '../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 
 /**
@@ -17,17 +18,9 @@ export interface FaultInterval {
   readonly text: string;
 }
 
-/** A fault on one host or on the network that has started but not yet ended. */
-interface OpenFault {
-  readonly startEvent: number;
-  readonly from: number;
-  /** The affected host, or undefined for a network fault. */
+/** A fault of one host, or of the network if `host` is undefined. Its text does not name the host. */
+interface SingleFault extends FaultInterval {
   readonly host: number | undefined;
-  readonly label: string;
-}
-
-interface EndedFault extends OpenFault {
-  readonly to: number;
 }
 
 /** If a fault affects more hosts than this, they are counted instead of named. */
@@ -45,8 +38,8 @@ export function listFaultIntervals(playback: Playback): readonly FaultInterval[]
 export function findRemovedFaults(origin: Playback, fork: Playback): readonly FaultInterval[] {
   const [before, after] = [listFaults(origin), listFaults(fork)];
   // A fault was removed if fewer hosts have it in the fork, and its own host is not one of them.
-  const removed = before.filter(({ from, host, label }) => {
-    const isSimilar = (other: OpenFault): boolean => other.from === from && other.label === label;
+  const removed = before.filter(({ from, host, text }) => {
+    const isSimilar = (other: SingleFault): boolean => other.from === from && other.text === text;
     const remaining = after.filter(isSimilar);
     return (
       remaining.length < before.filter(isSimilar).length && remaining.every((other) => other.host !== host)
@@ -55,82 +48,33 @@ export function findRemovedFaults(origin: Playback, fork: Playback): readonly Fa
   return mergeAcrossHosts(removed, origin);
 }
 
-/** Pairs the events that start and end faults. A signal sent to a process becomes a fault of zero length. */
-function listFaults(playback: Playback): readonly EndedFault[] {
+function listFaults(playback: Playback): readonly SingleFault[] {
   const { worldEvents, outcome } = playback;
-  const openFaults = new Map<string, OpenFault>();
-  const endedFaults: EndedFault[] = [];
-  const endFault = (id: string, to: number): void => {
-    const fault = openFaults.get(id);
-    if (fault !== undefined) endedFaults.push({ ...fault, to });
-    openFaults.delete(id);
-  };
-  for (const { at: eventIndex, event } of worldEvents) {
-    if (event.kind === 'healed') for (const id of [...openFaults.keys()]) endFault(id, event.tick);
-    const signal = findSignal(event);
-    if (signal !== undefined && 'node' in event) {
-      const host = hostNumber(event.node, outcome.hosts);
-      endedFaults.push({ startEvent: eventIndex, from: event.tick, to: event.tick, host, label: signal });
-    }
-    const change = toFaultChange(event, playback);
-    if (change === undefined) continue;
-    for (const id of change.ends) endFault(id, event.tick);
-    if (change.begins === undefined) continue;
-    const { id, host, label } = change.begins;
-    openFaults.set(id, { startEvent: eventIndex, from: event.tick, host, label });
-  }
-  for (const id of [...openFaults.keys()]) endFault(id, outcome.endTick);
-  return endedFaults;
+  const events = worldEvents.map(({ event }) => event);
+  return listFaultPeriods(events, (node) => hostNumber(node, outcome.hosts)).map((period) => ({
+    startEvent: must(worldEvents[period.from.eventIndex], 'the start of a fault').at,
+    from: period.from.tick,
+    to: period.to?.tick ?? outcome.endTick,
+    host: period.host,
+    text: labelFault(period, playback),
+  }));
 }
 
-/**
- * The effect of one event: the IDs of the faults that it ends, and the fault that it starts. An ID such as
- * `crash 2` links the two events of a fault.
- */
-interface FaultChange {
-  readonly ends: readonly string[];
-  readonly begins?: { readonly id: string; readonly host: number | undefined; readonly label: string };
-}
-
-function toFaultChange(event: RareEvent, playback: Playback): FaultChange | undefined {
-  if (event.kind === 'fault-installed')
-    return {
-      ends: [],
-      begins: { id: `fault ${event.fault}`, host: undefined, label: describeLinkFault(event, playback) },
-    };
-  if (event.kind === 'fault-removed') return { ends: [`fault ${event.fault}`] };
-  if (event.kind === 'loss-changed') {
-    const begins = { id: 'loss', host: undefined, label: 'packets lost' };
-    return { ends: ['loss'], ...(event.loss.numerator === 0 ? {} : { begins }) };
-  }
-  if (!('node' in event)) return undefined;
-  const host = hostNumber(event.node, playback.outcome.hosts);
-  const idOf = (faultKind: string) => `${faultKind} ${host}`;
-  switch (event.kind) {
-    case 'host-crashed':
-      // A crash also ends a pause.
-      return { ends: [idOf('pause')], begins: { id: idOf('crash'), host, label: 'down' } };
-    case 'host-started':
-      return { ends: [idOf('crash')] };
-    case 'host-paused':
-      return { ends: [], begins: { id: idOf('pause'), host, label: 'paused' } };
-    case 'host-resumed':
-      return { ends: [idOf('pause')] };
-    case 'host-slowed':
-      return replaceFault(idOf('slow'), host, event.byTicks > 0 ? 'slow' : '');
-    case 'clock-changed':
-      // `sound` means that the clock or disk works normally again.
-      return replaceFault(idOf('clock'), host, event.fault === 'sound' ? '' : 'clock wrong');
-    case 'disk-changed':
-      return replaceFault(idOf('disk'), host, event.fault === 'sound' ? '' : `disk: ${event.fault}`);
+function labelFault(fault: Fault, playback: Playback): string {
+  switch (fault.kind) {
+    case 'link':
+      return describeLinkFault(fault.cause, playback);
+    case 'loss':
+      return 'packets lost';
+    case 'clock':
+      return 'clock wrong';
+    case 'disk':
+      return `disk: ${fault.cause.fault}`;
+    case 'signal':
+      return fault.signal;
     default:
-      return undefined;
+      return fault.kind satisfies 'down' | 'paused' | 'slow' | 'stopped' | 'aimed';
   }
-}
-
-/** Ends the fault `id` and starts a new one in its place, unless `label` is empty because the host has recovered. */
-function replaceFault(id: string, host: number, label: string): FaultChange {
-  return label === '' ? { ends: [id] } : { ends: [id], begins: { id, host, label } };
 }
 
 /** Labels a partition by its smallest side, and any other network fault by its name. */
@@ -149,17 +93,17 @@ function formatHosts(hosts: readonly number[], playback: Playback): string {
 }
 
 /** Merges faults of the same kind that began and ended in the same ticks on several hosts. */
-function mergeAcrossHosts(faults: readonly EndedFault[], playback: Playback): readonly FaultInterval[] {
-  const groups = new Map<string, { readonly first: EndedFault; readonly hosts: number[] }>();
+function mergeAcrossHosts(faults: readonly SingleFault[], playback: Playback): readonly FaultInterval[] {
+  const groups = new Map<string, { readonly first: SingleFault; readonly hosts: number[] }>();
   for (const fault of faults) {
     // Network faults are never merged, so each gets a key of its own.
     const groupKey =
-      fault.host === undefined ? `${fault.startEvent}` : `${fault.from} ${fault.to} ${fault.label}`;
+      fault.host === undefined ? `${fault.startEvent}` : `${fault.from} ${fault.to} ${fault.text}`;
     const group = groups.get(groupKey) ?? { first: fault, hosts: [] };
     groups.set(groupKey, group);
     if (fault.host !== undefined) group.hosts.push(fault.host);
   }
-  const intervals = [...groups.values()].map(({ first: { startEvent, from, to, label }, hosts }) => {
+  const intervals = [...groups.values()].map(({ first: { startEvent, from, to, text: label }, hosts }) => {
     hosts.sort((a, b) => a - b);
     const text = hosts.length === 0 ? label : `${formatHosts(hosts, playback)} ${label}`;
     return { startEvent, from, to, text };

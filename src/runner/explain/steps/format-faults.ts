@@ -1,12 +1,14 @@
+import { must } from '../../../base/lib/assert.ts';
+import { groupBy } from '../../../check/collections.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../../sim/scenario/services.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
+import { type Fault, listFaultPeriods, readFaultChange } from '../../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../../run/create-wording.ts';
 import { runsMaelstrom } from '../../run/scenario-kind.ts';
 import { describeEvent } from '../../run/trace.ts';
 import { describeFault } from './describe-fault.ts';
-import { findHostFault, formatHostFault } from './host-faults.ts';
 import { draftLine, draftMergeableLine, type LineDraft, type NodePosition } from './line.ts';
 
 /** Drafts a line of a failure explanation for each relevant host or link fault within a tick range. */
@@ -71,25 +73,47 @@ export function draftEarlierCrashLines(
   });
 }
 
-/** Describes the link faults that began before `startTick` and were still active then. */
-export function formatActiveLinkFaults(
+/**
+ * Describes the faults of the network and of `nodes` that began before `startTick` and were still active then. A
+ * failure explanation lists these up front. Identical faults of several nodes share a line.
+ */
+export function formatActiveFaults(
   events: readonly TraceEvent[],
   startTick: number,
   scenario: Scenario,
+  nodes: ReadonlySet<number>,
 ): readonly string[] {
   const wording = createWording(scenario);
-  const activeFaults = new Map<number, string>();
-  for (const event of events) {
-    if (event.tick >= startTick) break;
-    if (event.kind === 'fault-installed')
-      activeFaults.set(
-        event.fault,
-        `since ${wording.time(event.tick)}: ${describeLinkFault(event, scenario)}`,
-      );
-    if (event.kind === 'fault-removed') activeFaults.delete(event.fault);
-    if (event.kind === 'healed') activeFaults.clear();
+  const active = listFaultPeriods(events, (node) => hostNumber(node, scenario.hosts.length)).filter(
+    ({ from, to }) => from.tick < startTick && (to?.tick ?? Infinity) >= startTick,
+  );
+  const listNodes = ({ cause }: Fault): readonly number[] => ('node' in cause ? [cause.node] : []);
+  const format = (fault: Fault, names: string): string =>
+    `since ${wording.time(fault.cause.tick)}: ${describeState(fault, names, scenario)}`;
+  const ofNodes = active.filter((fault) => listNodes(fault).some((node) => nodes.has(node)));
+  return [
+    ...active.filter(({ host }) => host === undefined).map((fault) => format(fault, '')),
+    ...[...groupBy(ofNodes, (fault) => format(fault, '')).values()].map((alike) =>
+      format(must(alike[0], 'a fault'), wording.names(alike.flatMap(listNodes))),
+    ),
+  ];
+}
+
+/** A fault of hosts gets a phrase without a verb, which fits one name or several. */
+function describeState({ kind, cause }: Fault, names: string, scenario: Scenario): string {
+  switch (kind) {
+    case 'link':
+      return describeLinkFault(cause, scenario);
+    case 'loss':
+      return 'packets are lost on all links';
+    case 'clock':
+    case 'disk':
+      return `${kind} of ${names} ${describeFault(cause, scenario) ?? cause.fault}`;
+    case 'slow':
+      return [`${names} slow`, describeFault(cause, scenario) ?? []].flat().join(': ');
+    default:
+      return `${names} ${kind satisfies 'down' | 'paused' | 'stopped' | 'signal' | 'aimed'}`;
   }
-  return [...activeFaults.values()];
 }
 
 /** Describes the fault that an event starts or ends. Returns undefined for other events. */
@@ -104,23 +128,15 @@ export function formatFault(event: TraceEvent, scenario: Scenario): string | und
     case 'clock-changed':
     case 'disk-changed': {
       // Skip resets: a heal resets every clock and disk, including those that had no fault.
-      const fault = findHostFault(event, scenario);
-      return fault?.description === undefined
-        ? undefined
-        : `from now on: ${formatHostFault(fault, [event.node], createWording(scenario))}`;
+      const fault = readFaultChange(event)?.begins;
+      const name = createWording(scenario).names([event.node]);
+      return fault && `from now on: ${describeState(fault, name, scenario)}`;
     }
-    case 'host-crashed':
-    case 'host-started':
     case 'node-copied':
-    case 'host-paused':
-    case 'host-resumed':
-    case 'host-slowed':
     case 'disk-damaged':
-    case 'healed':
-    case 'loss-changed':
       return describeEvent(event, createWording(scenario));
     default:
-      return undefined;
+      return readFaultChange(event) && describeEvent(event, createWording(scenario));
   }
 }
 

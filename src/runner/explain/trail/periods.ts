@@ -1,8 +1,10 @@
 /** The stretches of a run in which a host was down, paused, stalled, cut off or leading. */
+
 import { must } from '../../../base/lib/assert.ts';
 import { groupBy } from '../../../check/collections.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { type Fault, listFaultPeriods } from '../../../sim/trace/fault-periods.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
-import type { AnyNote } from '../../../sim/trace/kinds.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../../run/create-wording.ts';
 import { describeFault } from '../steps/describe-fault.ts';
@@ -18,99 +20,75 @@ export interface Period {
   readonly text?: string;
   readonly from: Place;
   /** Undefined if it lasts to the end. */
-  to?: Place;
+  readonly to?: Place | undefined;
 }
 
 export function listPeriods({ events, scenario }: WatchedRun): readonly Period[] {
   const wording = createWording(scenario);
-  const periods: Period[] = [];
+  const hostOf = (node: number): number => hostNumber(node, scenario.hosts.length);
+  const faults = listFaultPeriods(events, hostOf);
+  const periods = faults.flatMap((fault): readonly Period[] => {
+    const { host, from, to } = fault;
+    const fields = describeCondition(fault, scenario, wording);
+    return fields ? [{ hosts: host === undefined ? [] : [host], from, to, ...fields }] : [];
+  });
   /** A host that has lost its disk gets a new node ID. */
   const nodeIds = new Map<number, number>();
-  const open = new Map<string, Period>();
+  const elections: { readonly host: number; readonly from: Place }[] = [];
   for (const [eventIndex, event] of events.entries()) {
-    const place = { tick: event.tick, eventIndex };
-    const host = 'node' in event ? hostNumber(event.node, scenario.hosts.length) : 0;
-    const end = (...ids: readonly string[]): void => {
-      for (const id of ids) {
-        const period = open.get(id);
-        if (period !== undefined && open.delete(id)) period.to = place;
-      }
-    };
-    const begin = (id: string, condition: HostCondition, fields: Partial<Period> = {}): void => {
-      end(id);
-      const period = { condition, hosts: [host], from: place, ...fields };
-      periods.push(period);
-      open.set(id, period);
-    };
-    const stop = (condition: HostCondition): void => {
-      if (open.get('leader')?.hosts.includes(host)) end('leader');
-      end(`pause ${host}`);
-      begin(`process ${host}`, condition);
-    };
-    switch (event.kind) {
-      case 'host-crashed':
-        stop('crashed');
-        break;
-      case 'noted':
-        if (endsProcess(event.note)) stop('stopped');
-        else if (event.note.kind === 'said' || event.note.kind === 'process-restarted')
-          end(`process ${host}`);
-        break;
-      case 'host-started':
-        end(`process ${host}`);
-        if (event.node !== (nodeIds.get(host) ?? host))
-          periods.push({
-            condition: 'impaired',
-            hosts: [host],
-            text: `${wording.name(host)} starts with an empty disk, or that of another host`,
-            from: place,
-            to: place,
-          });
-        nodeIds.set(host, event.node);
-        break;
-      case 'host-paused':
-        begin(`pause ${host}`, 'paused');
-        break;
-      case 'host-resumed':
-        end(`pause ${host}`);
-        break;
-      case 'leader-changed':
-        begin('leader', 'leading');
-        break;
-      case 'disk-changed':
-      case 'clock-changed': {
-        const id = `${event.kind} ${host}`;
-        const text = `the ${event.kind === 'disk-changed' ? 'disk' : 'clock'} of ${wording.name(host)} has the fault ${event.fault}`;
-        if (event.fault === 'sound') end(id);
-        else if (event.fault === 'stall') begin(id, 'stalled');
-        else begin(id, 'impaired', { text });
-        break;
-      }
-      case 'host-slowed':
-        if (event.byTicks === 0) end(`slow ${host}`);
-        else begin(`slow ${host}`, 'impaired', { text: `${wording.name(host)} is slow` });
-        break;
-      case 'fault-installed':
-        begin(`link ${event.fault}`, event.groups ? 'cut-off' : 'impaired', {
-          hosts: listCutHosts(event.groups ?? []),
-          text: describeFault(event, scenario, wording) ?? event.name,
-        });
-        break;
-      case 'fault-removed':
-        end(`link ${event.fault}`);
-        break;
-      case 'healed':
-        end(...[...open.keys()].filter((id) => id !== 'leader'));
-        break;
-      default:
-        break;
+    if (event.kind !== 'leader-changed' && event.kind !== 'host-started') continue;
+    const [host, from] = [hostOf(event.node), { tick: event.tick, eventIndex }];
+    if (event.kind === 'leader-changed') elections.push({ host, from });
+    else if (event.node !== (nodeIds.get(host) ?? host)) {
+      const text = `${wording.name(host)} starts with an empty disk, or that of another host`;
+      periods.push({ condition: 'impaired', hosts: [host], text, from, to: from });
+      nodeIds.set(host, event.node);
     }
   }
-  return periods;
+  // A host leads until the next one does, or until its process ends.
+  for (const { host, from } of elections) {
+    const stops = faults.filter((fault) => fault.host === host && ['down', 'stopped'].includes(fault.kind));
+    const end = [...elections, ...stops]
+      .sort(byStart)
+      .find((other) => other.from.eventIndex > from.eventIndex);
+    periods.push({ condition: 'leading', hosts: [host], from, to: end?.from });
+  }
+  return periods.sort(byStart);
 }
 
-function endsProcess({ kind }: AnyNote): boolean {
-  return kind === 'process-killed' || kind === 'process-exited' || kind === 'process-threw';
+const byStart = (a: { from: Place }, b: { from: Place }): number => a.from.eventIndex - b.from.eventIndex;
+
+function describeCondition(
+  { kind, cause }: Fault,
+  scenario: Scenario,
+  wording: Wording,
+): (Pick<Period, 'condition'> & Partial<Period>) | undefined {
+  const name = 'node' in cause ? wording.name(hostNumber(cause.node, scenario.hosts.length)) : '';
+  switch (kind) {
+    case 'down':
+      return { condition: 'crashed' };
+    case 'stopped':
+    case 'paused':
+      return { condition: kind };
+    case 'slow':
+      return { condition: 'impaired', text: `${name} is slow` };
+    case 'clock':
+    case 'disk':
+      if (cause.fault === 'stall') return { condition: 'stalled' };
+      return { condition: 'impaired', text: `the ${kind} of ${name} has the fault ${cause.fault}` };
+    case 'link':
+      return {
+        condition: cause.groups ? 'cut-off' : 'impaired',
+        hosts: listCutHosts(cause.groups ?? []),
+        text: describeFault(cause, scenario, wording) ?? cause.name,
+      };
+    case 'loss':
+      return { condition: 'impaired', text: 'packets are lost on all links' };
+    // What these bring about is a fault of its own.
+    case 'signal':
+    case 'aimed':
+      return undefined;
+  }
 }
 
 /** Of a partition, a side that is larger than all others does not count as cut off. */

@@ -2,6 +2,7 @@ import { compareText } from '../../../base/lib/order.ts';
 import { listHostNames } from '../../../sim/scenario/host-names.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { RareEvent, TraceEvent } from '../../../sim/trace/event.ts';
+import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
 import { findSignal } from '../../../sim/trace/process-note.ts';
 import { StoreTrace } from '../../../store/checks/store-trace.ts';
 import { RunGrader } from '../../../store/course/run-grader.ts';
@@ -171,25 +172,8 @@ function createRingPlan(scenario: Scenario): RingPlan {
 
 /** Whether the event changes how the player draws the hosts and links: a fault, a signal or a new ring. */
 function isWorldEvent(event: RareEvent): boolean {
-  switch (event.kind) {
-    case 'host-started':
-    case 'node-copied':
-    case 'host-crashed':
-    case 'host-paused':
-    case 'host-resumed':
-    case 'host-slowed':
-    case 'clock-changed':
-    case 'disk-changed':
-    case 'disk-damaged':
-    case 'fault-installed':
-    case 'fault-removed':
-    case 'healed':
-    case 'loss-changed':
-    case 'act-skipped':
-      return true;
-    case 'noted':
-      return event.note.kind === 'epoch-adopted' || findSignal(event) !== undefined;
-    default:
-      return false;
-  }
+  if (event.kind === 'noted') return event.note.kind === 'epoch-adopted' || findSignal(event) !== undefined;
+  if (event.kind === 'node-copied' || event.kind === 'disk-damaged' || event.kind === 'act-skipped')
+    return true;
+  return readFaultChange(event) !== undefined;
 }

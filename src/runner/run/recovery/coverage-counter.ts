@@ -4,6 +4,7 @@ import { listWritesReadBack } from '../../../check/recovery/checkers.ts';
 import type { TraceIndex } from '../../../check/trace/trace-index.ts';
 import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
+import { type Fault, readFaultChange } from '../../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import type { Coverage } from './coverage.ts';
 import { readRecovery } from './judge-recovery.ts';
@@ -24,7 +25,8 @@ export class CoverageCounter {
     if (event.kind === 'leader-changed') this.#leaderCount += 1;
     if (event.kind === 'noted' && event.note.kind === 'warned' && event.note.cause === 'restart')
       this.#restartCount += 1;
-    const kind = nameFault(event);
+    const fault = readFaultChange(event)?.begins;
+    const kind = fault && nameFault(fault);
     if (kind === undefined) return;
     const { hosts } = getOrAdd(this.#faults, `${kind} ${event.tick}`, () => ({ kind, hosts: [] }));
     if ('node' in event) hosts.push(hostNumber(event.node, this.#scenario.hosts.length));
@@ -56,26 +58,27 @@ export class CoverageCounter {
   }
 }
 
-function nameFault(event: RareEvent): string | undefined {
-  switch (event.kind) {
-    case 'host-crashed':
+function nameFault(fault: Fault): string | undefined {
+  switch (fault.kind) {
+    case 'down':
       return 'power failure';
-    case 'host-paused':
+    case 'paused':
       return 'pause';
-    case 'host-slowed':
-      return event.byTicks === 0 ? undefined : 'slowdown';
-    case 'disk-changed':
-      if (event.fault === 'sound') return undefined;
-      return event.fault === 'stall' ? 'disk stall' : 'disk fault';
-    case 'clock-changed':
-      return event.fault === 'sound' ? undefined : 'clock fault';
-    case 'fault-installed':
-      return event.name;
-    case 'noted':
-      if (event.note.kind === 'fault-hit') return 'aimed fault';
-      if (event.note.kind !== 'signal-received') return undefined;
-      return event.note.signal === 'SIGKILL' ? 'kill' : event.note.signal;
-    default:
+    case 'slow':
+      return 'slowdown';
+    case 'disk':
+      return fault.cause.fault === 'stall' ? 'disk stall' : 'disk fault';
+    case 'clock':
+    case 'aimed':
+      return `${fault.kind} fault`;
+    case 'link':
+      return fault.cause.name;
+    case 'loss':
+      return 'loss';
+    case 'signal':
+      return fault.signal === 'SIGKILL' ? 'kill' : fault.signal;
+    // The process has ended by itself, or by a signal that is counted.
+    case 'stopped':
       return undefined;
   }
 }
