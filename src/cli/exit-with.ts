@@ -1,6 +1,7 @@
 import { EXIT, type ExitStatus } from '../base/os/exit-status.ts';
 import { applicationCommand } from '../base/os/home.ts';
 import { quote } from '../base/os/quote.ts';
+import { maskText } from '../base/os/secrets.ts';
 import { isSystemError } from '../base/os/system-error.ts';
 import { getErrorStatus, InternalError, isUserError } from '../runner/open/internal-error.ts';
 import { sanitizeOutput } from '../sim/trace/format/name.ts';
@@ -25,7 +26,9 @@ export function exitWith(command: Promise<ExitStatus>, args: readonly string[]):
 /** Prints an error to stderr, and returns the matching exit status. */
 function printError(error: unknown, args: readonly string[]): ExitStatus {
   if (isUserError(error)) {
-    err.line(error.message);
+    // What a program has thrown is quoted with its line breaks, and indented so that no line passes for ours.
+    const isThrown = error instanceof CustomProtocolError && error.cause !== undefined;
+    err.line(isThrown ? maskText(error.message).replace(/\n(?=\S)/g, '\n  ') : error.message);
     if (error instanceof CustomProtocolError) err.lines(quoteStandardOutput(error.facts));
     return getErrorStatus(error);
   }

@@ -1,6 +1,6 @@
 import { fstatSync, statSync, writeSync } from 'node:fs';
 import { escapeDirection } from '../base/lib/terminal-codes.ts';
-import { maskOutput } from '../base/os/secrets.ts';
+import { maskOutput, toOneLine } from '../base/os/secrets.ts';
 import { describeSystemError, isSystemError } from '../base/os/system-error.ts';
 import { badInput } from '../base/os/user-error.ts';
 import { waitForPipe } from '../base/os/wait-for-pipe.ts';
@@ -28,8 +28,9 @@ class Output {
     this.write(`${text}\n`);
   }
 
+  /** Each entry is one line, whatever the values in it contain. */
   lines(lines: Iterable<string>): void {
-    for (const line of lines) this.line(line);
+    for (const line of lines) this.line(toOneLine(line));
   }
 
   json(value: unknown): void {

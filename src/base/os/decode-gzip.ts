@@ -1,19 +1,20 @@
-import { gunzipSync } from 'node:zlib';
+import { Inflate } from 'pako';
 import { isGzip } from '../lib/detect-encoding.ts';
 import { type FileDecoder, NotTextError, TextFileDecoder } from './decode-text.ts';
 
-/** Node unpacks synchronously only as a whole, so the size is limited. */
+/** A small file must not unpack to more events than fit into memory. */
 const MAX_UNPACKED_BYTES = 2 ** 30;
-const CHUNK_BYTES = 1 << 16;
+const DAMAGED = 'a gzip file that is damaged or cut off; unpack what is left of it with zcat';
 
-/** A `TextFileDecoder` that first unpacks the file if it is compressed with gzip. */
+/** A `TextFileDecoder` that also unpacks gzip, chunk by chunk. Node's zlib streams only asynchronously. */
 export class GzipTextDecoder implements FileDecoder {
   readonly #decoder = new TextFileDecoder();
   readonly #onUnpacked: (text: string) => void;
-  readonly #packed: Buffer[] = [];
+  #inflater: Inflate | undefined;
+  #unpackedBytes = 0;
   #isPacked: boolean | undefined;
 
-  /** @param onUnpacked gets the text of a compressed file during `end`; `write` returns none of it */
+  /** @param onUnpacked gets the text of a compressed file; `write` returns none of it */
   constructor(onUnpacked: (text: string) => void) {
     this.#onUnpacked = onUnpacked;
   }
@@ -21,28 +22,25 @@ export class GzipTextDecoder implements FileDecoder {
   write(chunk: Buffer): string {
     this.#isPacked ??= isGzip(chunk);
     if (!this.#isPacked) return this.#decoder.write(chunk);
-    // Copied, since the caller may reuse the buffer.
-    this.#packed.push(Buffer.from(chunk));
+    // A file may consist of several gzip members, and end with zeros. If a member ends with a chunk, pako stops there.
+    if (this.#inflater === undefined || (this.#inflater.ended && (chunk[0] ?? 0) !== 0)) {
+      this.#inflater = new Inflate();
+      this.#inflater.onData = (bytes) => this.#decode(Buffer.from(bytes));
+    }
+    if (!this.#inflater.push(chunk)) throw new NotTextError(1, 1, DAMAGED);
     return '';
   }
 
   /** @throws NotTextError */
   end(): void {
-    const bytes = this.#isPacked ? unpack(Buffer.concat(this.#packed)) : Buffer.alloc(0);
-    for (let start = 0; start < bytes.length; start += CHUNK_BYTES)
-      this.#onUnpacked(this.#decoder.write(bytes.subarray(start, start + CHUNK_BYTES)));
+    if (this.#inflater?.ended === false) throw new NotTextError(1, 1, DAMAGED);
     this.#decoder.end();
   }
-}
 
-function unpack(bytes: Buffer): Buffer {
-  try {
-    return gunzipSync(bytes, { maxOutputLength: MAX_UNPACKED_BYTES });
-  } catch (error) {
-    const problem =
-      error instanceof RangeError
-        ? 'more than 1 GiB when unpacked; unpack it first, or pipe it in with zcat'
-        : 'a gzip file that is damaged or cut off; unpack what is left of it with zcat';
-    throw new NotTextError(1, 1, problem);
+  #decode(bytes: Buffer): void {
+    this.#unpackedBytes += bytes.length;
+    if (this.#unpackedBytes > MAX_UNPACKED_BYTES)
+      throw new NotTextError(1, 1, 'more than 1 GiB when unpacked; unpack it first, or pipe it in with zcat');
+    this.#onUnpacked(this.#decoder.write(bytes));
   }
 }

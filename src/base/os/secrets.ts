@@ -26,6 +26,12 @@ export function maskText(text: string): string {
   return masker?.mask(text) ?? text;
 }
 
+/** Writes line breaks as JSON does, so that a value cannot forge a line. A secret that has any is masked first. */
+export function toOneLine(text: string): string {
+  if (!/[\n\r]/.test(text)) return text;
+  return maskText(text).replaceAll('\n', '\\n').replaceAll('\r', '\\r');
+}
+
 export function hasCredential(text: string): boolean {
   return credentials.some((credential) => text.includes(credential));
 }

@@ -1,4 +1,5 @@
 /** The output of the commands that print what clients have stored: keys, values, and the holders of locks. */
+import { toOneLine } from '../../base/os/secrets.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
 import { err as plainErr, out as plainOut } from '../output.ts';
 
@@ -32,8 +33,10 @@ class EscapedOutput {
     this.write(`${text}\n`);
   }
 
+  /** On a terminal, each entry is one line. */
   lines(lines: Iterable<string>): void {
-    for (const line of lines) this.line(line);
+    this.#isTerminal ??= this.#output.isTerminal;
+    for (const line of lines) this.line(this.#isTerminal ? toOneLine(line) : line);
   }
 }
 

@@ -79,7 +79,7 @@ export async function list(
   try {
     await withRequestErrors(async () => {
       for await (const entry of createClient(flags).list(options)) {
-        out.line(flags.json === true ? JSON.stringify(entry) : formatEntry(entry));
+        out.lines([flags.json === true ? JSON.stringify(entry) : formatEntry(entry)]);
         if (!out.isOpen) break;
       }
     });

@@ -20,7 +20,7 @@ export async function watch(
   try {
     await withRequestErrors(async () => {
       for await (const change of client.watch(target, { after })) {
-        out.line(json ? JSON.stringify(change) : formatChange(change));
+        out.lines([json ? JSON.stringify(change) : formatChange(change)]);
         if (!out.isOpen) break;
       }
     });

@@ -1,16 +1,25 @@
 import { chooseRowToExplain, recordRun } from '../../runner/explain/recording.ts';
 import { explainFailure } from '../../runner/explain/story.ts';
+import { createOutputFilter } from '../../runner/explain/trail/choose-output.ts';
 import { isOfCluster } from '../../runner/explain/trail/tell-cluster.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatStory } from '../../runner/report/terminal/story.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
+import type { JudgedRun } from '../../runner/run/judge.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /** Formats what led to the failure of services: their requests and statements, or the trail of a value. */
-export function formatFailedRun({ file }: Testcase, scenario: Scenario, paint: Paint): readonly string[] {
-  const recording = recordRun(scenario);
+export function formatFailedRun(
+  { file }: Testcase,
+  scenario: Scenario,
+  judged: JudgedRun | undefined,
+  paint: Paint,
+): readonly string[] {
+  const failed = judged && chooseRowToExplain(judged);
+  const ofCluster = failed && isOfCluster(scenario, failed) ? failed.witness : undefined;
+  const recording = recordRun(scenario, ofCluster && createOutputFilter(ofCluster));
   const row = chooseRowToExplain(recording.judged);
   const story = row?.witness && explainFailure(recording, row, row.witness);
   if (!row || !story || (story.traffic === undefined && !isOfCluster(scenario, row))) return [];

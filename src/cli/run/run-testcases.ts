@@ -96,6 +96,7 @@ function runAndPrint(testcase: Testcase, context: RunContext): RunSummary {
   const copiedLogs = hasClassicLogs(testcase) ? copyLogs(folder) : [];
   const summary = printer.printResult({ result, folder, copiedLogs, command });
   const hasFailed = result.rows.some(({ met, witness }) => !met && witness !== undefined);
-  if (hasFailed && runsServices(scenario)) print(context.explain?.(testcase, scenario, paint) ?? []);
+  if (hasFailed && runsServices(scenario))
+    print(context.explain?.(testcase, scenario, result.judged, paint) ?? []);
   return summary;
 }

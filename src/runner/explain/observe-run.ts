@@ -20,14 +20,15 @@ export interface Observation extends ObservedRun {
   readonly outcome: RunVerdicts | CustomProtocolError;
 }
 
-export function observeRun(scenario: Scenario): Observation {
+/** @param keeps chooses the events to keep; by default, all */
+export function observeRun(scenario: Scenario, keeps?: (event: TraceEvent) => boolean): Observation {
   const events: TraceEvent[] = [];
   const sockets: PlacedSocketEvent[] = [];
   const record = (event: SocketEvent) => void sockets.push({ ...event, eventIndex: events.length - 1 });
   const disks = new DiskRecorder(events);
   const observer = { record, findsOrigins: false, disks: scenario.workload && disks };
   const onEvent = (event: TraceEvent): void => {
-    events.push(event);
+    if (keeps?.(event) ?? true) events.push(event);
     disks.followsChanges ||= event.kind === 'requested';
   };
   let outcome: Observation['outcome'];

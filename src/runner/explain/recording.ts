@@ -16,9 +16,9 @@ export interface Recording extends Omit<RunVerdicts, 'unreachedGoals'> {
   readonly disks?: readonly PlacedDiskEvent[] | undefined;
 }
 
-/** Simulates and checks a scenario, keeping all events. The verdicts refer to the same event objects. */
-export function recordRun(scenario: Scenario): Recording {
-  const { events, sockets, disks, outcome } = observeRun(scenario);
+/** Simulates and checks a scenario, by default keeping all events. The verdicts refer to the same event objects. */
+export function recordRun(scenario: Scenario, keeps?: (event: TraceEvent) => boolean): Recording {
+  const { events, sockets, disks, outcome } = observeRun(scenario, keeps);
   if (outcome instanceof Error) throw outcome;
   return { events, sockets, disks, ...outcome };
 }

@@ -1,4 +1,4 @@
-import { closeSync, openSync, unlinkSync, writeFileSync } from 'node:fs';
+import { closeSync, openSync, readSync, unlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeFolder } from '../../base/os/make-folder.ts';
 import { createHistoryMask, maskOutput, maskText } from '../../base/os/secrets.ts';
@@ -9,6 +9,7 @@ const RESULT_FILE = 'result.json';
 const HISTORY_FILE = 'history.ndjson';
 /** The only file whose secrets are not masked. */
 const RAW_FILE = 'trace.ndjson';
+const COPY_BYTES = 1 << 16;
 const WRITE_ERROR_ADVICE = 'choose another folder with --out DIR';
 
 /**
@@ -18,8 +19,10 @@ const WRITE_ERROR_ADVICE = 'choose another folder with --out DIR';
 export class RunFolder {
   readonly path: string;
   readonly #fds: number[] = [];
-  /** The chunks of each file, if they are held back until `finish`. */
-  readonly #deferredFiles: Map<string, string[]> | undefined;
+  /** The temporary file for each file, if they are held back until `finish`. */
+  readonly #deferredFiles: Map<string, number> | undefined;
+  /** A write can fail within a service's `console.log`, where the service would get the error. So `finish` throws it. */
+  #writeError: unknown;
 
   /** @param isDeferred whether to change no file until `finish`, so that a run that throws replaces nothing */
   constructor(path: string, { isDeferred }: { readonly isDeferred: boolean }) {
@@ -31,33 +34,45 @@ export class RunFolder {
 
   /** Creates or truncates a file in the folder, and returns a function that appends to it. */
   open(name: string): WriteChunk {
-    if (this.#deferredFiles === undefined) return this.#openFile(name);
-    const chunks: string[] = [];
-    this.#deferredFiles.set(name, chunks);
-    return (chunk) => chunks.push(chunk);
+    const path = join(this.path, name);
+    const fd = this.#deferredFiles ? this.#createTemporary(path) : this.#create(path, 'w');
+    this.#deferredFiles?.set(path, fd);
+    const mask = chooseMask(name);
+    return (chunk) => {
+      try {
+        append(path, fd, mask(chunk));
+      } catch (error) {
+        this.#writeError ??= error;
+      }
+    };
   }
 
+  /** Call it last, however the run has ended. */
   close(): void {
     for (const fd of this.#fds.splice(0)) closeSync(fd);
   }
 
   /** Writes `result.json`. Call it after all other files are written. */
   finish(result: string): void {
-    try {
-      if (this.#deferredFiles !== undefined) this.#removeEarlierRun();
-      for (const [name, chunks] of this.#deferredFiles ?? []) chunks.forEach(this.#openFile(name));
-      this.#openFile(RESULT_FILE)(result);
-    } finally {
-      this.close();
-    }
+    if (this.#writeError !== undefined) throw this.#writeError;
+    if (this.#deferredFiles !== undefined) this.#removeEarlierRun();
+    for (const [path, fd] of this.#deferredFiles ?? []) copy(fd, path, this.#create(path, 'w'));
+    const path = join(this.path, RESULT_FILE);
+    append(path, this.#create(path, 'w'), maskOutput(result));
   }
 
-  #openFile(name: string): WriteChunk {
-    const path = join(this.path, name);
-    const fd = explainFailedWrite(path, WRITE_ERROR_ADVICE, () => openSync(path, 'w'));
+  #create(path: string, flags: 'w' | 'w+'): number {
+    const fd = explainFailedWrite(path, WRITE_ERROR_ADVICE, () => openSync(path, flags));
     this.#fds.push(fd);
-    const mask = chooseMask(name);
-    return (chunk) => explainFailedWrite(path, WRITE_ERROR_ADVICE, () => writeFileSync(fd, mask(chunk)));
+    return fd;
+  }
+
+  /** The file loses its name at once, so that a run that is killed leaves nothing behind. */
+  #createTemporary(beside: string): number {
+    const path = `${beside}.${process.pid}.tmp`;
+    const fd = this.#create(path, 'w+');
+    removeIfExists(path);
+    return fd;
   }
 
   #removeEarlierRun(): void {
@@ -65,6 +80,18 @@ export class RunFolder {
       for (const name of [RESULT_FILE, HISTORY_FILE, RAW_FILE, 'report.html'])
         removeIfExists(join(this.path, name));
     });
+  }
+}
+
+function append(path: string, fd: number, data: string | Buffer): void {
+  explainFailedWrite(path, WRITE_ERROR_ADVICE, () => writeFileSync(fd, data));
+}
+
+function copy(sourceFd: number, path: string, fd: number): void {
+  const buffer = Buffer.allocUnsafe(COPY_BYTES);
+  for (let position = 0, length = -1; length !== 0; position += length) {
+    length = readSync(sourceFd, buffer, { position });
+    append(path, fd, buffer.subarray(0, length));
   }
 }
 

@@ -44,10 +44,18 @@ export type PlanResult = ScenarioResult & { readonly judged: JudgedRun | undefin
  * @param judge none for a classic testcase. The caller makes it, so that their bundle holds no checkers.
  */
 export function runPlan(plan: RunPlan, judge?: Judge): PlanResult {
-  const { testcase, scenario } = plan;
   // The user's code may throw, which must not cost them an earlier result, unless they asked for the trace.
-  const isDeferred = scenario.protocol !== undefined && !plan.isTraced;
+  const isDeferred = plan.scenario.protocol !== undefined && !plan.isTraced;
   const folder = plan.folder === undefined ? undefined : new RunFolder(plan.folder, { isDeferred });
+  try {
+    return runInFolder(plan, folder, judge);
+  } finally {
+    folder?.close();
+  }
+}
+
+function runInFolder(plan: RunPlan, folder: RunFolder | undefined, judge: Judge | undefined): PlanResult {
+  const { testcase, scenario } = plan;
   const grader = scenario.grading === undefined ? undefined : new LogGrader(scenario.grading);
   const { simulatedRun, requestCounts, skippedActs, warnings } = executeAndRecord(
     plan,
@@ -150,7 +158,6 @@ function executeAndRecord(
     files?.history?.flush();
     files?.trace?.flush();
     hostLogs?.flush();
-    folder?.close();
   }
 }
 

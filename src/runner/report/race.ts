@@ -96,13 +96,12 @@ export function formatRaceSummary(result: RaceResult, paint: Paint): readonly st
   const { knownWriterCount = 0, lacking = [] } = result.coverage ?? {};
   const share = `; the flow reaches ${knownWriterCount - lacking.length} of ${formatCount(knownWriterCount, 'writing operation')}`;
   const work = `${formatCount(requestCount, 'request')}, ${formatCount(triedCount, 'trial')} in ${formatCount(runCount, 'run')}${knownWriterCount > 0 ? share : ''}`;
+  const paragraphs = rows.map(
+    ([label = '', text = '']) =>
+      `  ${paint.faint(label.padEnd(10))}  ${text.split('\n').map(sanitize).join('\n    ')}`,
+  );
   return [
-    ...new Set(
-      rows.map(
-        ([label = '', text = '']) =>
-          `  ${paint.faint(label.padEnd(10))}  ${text.split('\n').map(sanitize).join('\n    ')}`,
-      ),
-    ),
+    ...[...new Set(paragraphs)].flatMap((paragraph) => paragraph.split('\n')),
     `  ${paintVerdict(verdict)}: ${triedCount === 0 ? 'nothing could be tried' : `${formatCount(failing.length, 'finding')} from ${work}`}`,
   ];
 }

@@ -202,3 +202,18 @@ workload: { operations: 60, hosts: 2 }\nfaults: [{ at: 100, restart: store1 }]\n
   t.true(shrunk.hosts.length < scenario.hosts.length);
   t.is((await runProject(t, formatScenario(shrunk), FILES)).met, 'no');
 });
+
+for (const kind of ['registers', 'list-append', 'bank', 'locks', 'set', 'queue'])
+  test(`with coordinator: one, the clients of ${kind} keep their hosts while one is down`, async (t) => {
+    const scenario = `services: { db: { file: store.js, port: 80, hosts: 3 } }\ntimeFrom: ready\nend: 1500
+workload: { adapter: routes.js, kind: ${kind}, coordinator: one, operations: 30, every: 100, finalReads: false }
+faults: [{ at: 250, crash: db1, until: 650 }]`;
+    const adapter = `for (const name of 'read put txn transfer balances acquire add members enqueue dequeue'.split(' '))
+      exports[name] = ({ client, host }) => { console.log('route', client, host); throw new Error('busy'); };`;
+    const { log } = await runProject(t, scenario, { ...FILES, 'routes.js': adapter });
+    const listRoutes = (lines: readonly string[]) =>
+      [...new Set(lines.join().match(/(?<=route )\d db\d/g))].sort();
+    const outage = log.slice(log.indexOf('db1 host-crashed'), log.lastIndexOf('db1 host-started'));
+    t.deepEqual(listRoutes(outage), ['2 db2', '3 db3']);
+    t.deepEqual(listRoutes(log), ['1 db1', '2 db2', '3 db3']);
+  });

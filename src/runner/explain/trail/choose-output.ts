@@ -2,7 +2,11 @@
 
 import { tryParseJson } from '../../../base/lib/json.ts';
 import { toPlainText } from '../../../base/lib/terminal-codes.ts';
-import { sanitize, shorten } from '../../../sim/trace/format/name.ts';
+import type { TraceWitness } from '../../../check/trace/witness.ts';
+import type { TraceEvent } from '../../../sim/trace/event.ts';
+import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
+import { shorten } from '../../../sim/trace/format/name.ts';
+import { formatLogLine } from '../../../sim/trace/process-note.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../../run/create-wording.ts';
 import type { Place, WatchedRun } from './sighting.ts';
@@ -16,7 +20,9 @@ const TELLING_WORDS = [
   /\b(?:fatal|panic|error|err|warn|warning|wrn)\b/i,
 ];
 
-/** Returns lines that these hosts print within the span, and that are unlike all that their host has printed before. */
+type Hint = Readonly<{ node: number; message: string; level: number }>;
+
+/** Returns the best hints that these hosts print within the span. */
 export function chooseOutput(
   { events, scenario }: WatchedRun,
   hosts: ReadonlySet<number>,
@@ -24,22 +30,45 @@ export function chooseOutput(
   to: Place,
 ): readonly RankedStep[] {
   const { name } = createWording(scenario);
-  const shapes = new Set<string>();
+  const findHint = createHintFinder();
   const candidates: RankedStep[] = [];
   for (const [eventIndex, event] of events.slice(0, to.eventIndex).entries()) {
-    if (event.kind !== 'noted' || event.note.kind !== 'said') continue;
-    const isOfInterest = eventIndex > from.eventIndex;
-    if (isOfInterest && !hosts.has(hostNumber(event.node, scenario.hosts.length))) continue;
-    const message = toPlainText(getMessage(event.note.text));
-    const shape = `${event.node} ${message.replace(/\w*\d\w*/g, '#')}`;
-    const level = TELLING_WORDS.findIndex((words) => words.test(message));
-    if (isOfInterest && level >= 0 && !shapes.has(shape)) {
-      const text = `${name(event.node)} prints: ${sanitize(shorten(message, MAX_LINE_LENGTH))}`;
-      candidates.push({ tick: event.tick, eventIndex, text, rank: 3 + level });
-    }
-    shapes.add(shape);
+    const hint = findHint(event);
+    if (hint === undefined || eventIndex <= from.eventIndex) continue;
+    if (!hosts.has(hostNumber(hint.node, scenario.hosts.length))) continue;
+    const text = `${name(hint.node)} prints: ${shorten(hint.message, MAX_LINE_LENGTH)}`;
+    candidates.push({ tick: event.tick, eventIndex, text, rank: 3 + hint.level });
   }
   return candidates.sort((a, b) => a.rank - b.rank).slice(0, MAX_LINES);
+}
+
+/** Returns a filter that drops the output which the story of this witness cannot use, since a log may exceed memory. */
+export function createOutputFilter({ events }: TraceWitness): (event: TraceEvent) => boolean {
+  const quoted = new Set(events.map((event) => event.kind === 'noted' && formatLogLine(event.note)));
+  const findHint = createHintFinder();
+  const stoppedNodes = new Set<number>();
+  return (event) => {
+    if (event.kind !== 'noted') return true;
+    if (readFaultChange(event)?.begins?.kind === 'stopped') stoppedNodes.add(event.node);
+    if (event.note.kind !== 'said') return true;
+    // The first line after a stop shows that the process runs again.
+    return stoppedNodes.delete(event.node) || findHint(event) !== undefined || quoted.has(event.note.text);
+  };
+}
+
+/** A hint is a line with telling words that differs in more than numbers from the earlier lines of its node. */
+function createHintFinder(): (event: TraceEvent) => Hint | undefined {
+  const shapes = new Set<string>();
+  return (event) => {
+    if (event.kind !== 'noted' || event.note.kind !== 'said') return undefined;
+    const message = toPlainText(getMessage(event.note.text));
+    const level = TELLING_WORDS.findIndex((words) => words.test(message));
+    if (level < 0) return undefined;
+    const shape = `${event.node} ${message.replace(/\w*\d\w*/g, '#')}`;
+    if (shapes.has(shape)) return undefined;
+    shapes.add(shape);
+    return { node: event.node, message, level };
+  };
 }
 
 /** A line of JSON begins with fields that would leave no room for its message. */

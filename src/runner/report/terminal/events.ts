@@ -1,4 +1,5 @@
 import { formatRanges, joinWithAnd } from '../../../base/lib/words.ts';
+import { maskText, toOneLine } from '../../../base/os/secrets.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { formatListing, formatSelection } from '../../../sim/trace/format/listing.ts';
 import { formatVersion, sanitizeOutput } from '../../../sim/trace/format/name.ts';
@@ -14,13 +15,20 @@ type Outcome = Extract<RareEvent, { kind: 'replied' }>['outcome'];
 type Note = Extract<RareEvent, { kind: 'noted' }>['note'];
 
 /**
- * Formats an event of a witness (the evidence for a failed check) as one line of terminal output. Witnesses
+ * Formats an event of a witness (the evidence for a failed check) as terminal output. Witnesses
  * hold only rare events: faults, requests, replies and notes. Events about clients and hosts are spelled
  * out here; the others read as in a trace.
  */
-export function formatEvent(event: RareEvent, paint: Paint, wording: Wording): string {
+export function formatEvent(event: RareEvent, paint: Paint, wording: Wording): readonly string[] {
   const tick = paint.faint(formatTimeColumn(event.tick, wording));
-  return `${tick} ${sanitizeOutput(formatEventText(event, wording))}`;
+  // Each line that a program has printed gets its own time and host. Any other event is one line.
+  const texts =
+    event.kind === 'noted' && event.note.kind === 'said'
+      ? maskText(event.note.text)
+          .split('\n')
+          .map((line) => `${wording.label(event.node)}: ${line}`)
+      : [toOneLine(formatEventText(event, wording))];
+  return texts.map((text) => `${tick} ${sanitizeOutput(text)}`);
 }
 
 function formatEventText(event: RareEvent, wording: Wording): string {

@@ -1,3 +1,4 @@
+import { toOneLine } from '../../../base/os/secrets.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import { formatKey, formatValue, formatVersion } from '../../../sim/trace/format/name.ts';
 import { NODE_WORDING } from '../../../sim/trace/format/wording.ts';
@@ -15,7 +16,7 @@ const LABEL_WIDTH = 7;
 export function formatEventLine(event: TraceEvent, paint: Paint, text: string): string {
   const tick = paint.faint(`${event.tick}`.padStart(TICK_WIDTH));
   const isFault = event.kind === 'dropped' || event.kind === 'host-crashed';
-  return `${tick}  ${isFault ? paint.bad(text) : text}`;
+  return toOneLine(`${tick}  ${isFault ? paint.bad(text) : text}`);
 }
 
 /** Formats a node's state at the end of a tick: its members, records, timers and custom protocol state. */

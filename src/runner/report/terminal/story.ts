@@ -1,4 +1,4 @@
-import { maskText } from '../../../base/os/secrets.ts';
+import { maskText, toOneLine } from '../../../base/os/secrets.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
 import type { Story } from '../../explain/story.ts';
@@ -59,7 +59,7 @@ export function wrapText(text: string, firstIndent: string, nextIndent: string):
   let line = firstIndent;
   let isLineEmpty = true;
   // A secret that is spread over two lines would not be recognized later.
-  for (const word of maskText(text).split(' ')) {
+  for (const word of maskText(toOneLine(text)).split(' ')) {
     if (!isLineEmpty && [...line].length + 1 + [...word].length > MAX_LINE_LENGTH) {
       lines.push(line);
       line = nextIndent;

@@ -51,12 +51,11 @@ function formatUnmetExpectation(row: JudgedRow, paint: Paint, wording: Wording):
   }
   const events = witness.events
     // The events of a failed client are its output, whose end matters most.
-    .slice(0, checker === 'clients' ? undefined : MAX_EVENTS)
-    .map((event) => `    ${formatEvent(event, paint, wording)}`);
+    .slice(0, checker === 'clients' ? undefined : MAX_EVENTS);
   const omittedCount = witness.events.length - events.length;
   return [
     `  ${paint.bad(checker)}: ${witness.why}`,
-    ...events,
+    ...events.flatMap((event) => formatEvent(event, paint, wording)).map((line) => `    ${line}`),
     ...(omittedCount > 0 ? [`    … and ${omittedCount} more, in result.json`] : []),
   ];
 }

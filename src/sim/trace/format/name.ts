@@ -40,28 +40,15 @@ export function formatVersion({ counter, writer, incarnation, expired }: Version
   return `${counter}@${nodeName(writer)}.${incarnation}${expired === true ? '+' : ''}`;
 }
 
+/** C0 and C1 controls, DEL, the separators of lines and paragraphs, and bidirectional marks, overrides and isolates. */
+const CONTROLS = /[\p{Cc}\u200e\u200f\u2028-\u202e\u2066-\u2069]/gu;
+
 /** Replaces characters that could manipulate a terminal, such as escape codes and bidi overrides, with U+FFFD. */
 export function sanitize(text: string): string {
-  let result = '';
-  for (const char of text) {
-    const code = char.codePointAt(0) ?? 0;
-    // C0 controls, DEL and C1 controls, and characters that change the layout.
-    const isControl = code < 0x20 || (code >= 0x7f && code < 0xa0) || isLayoutControl(code);
-    result += isControl ? '�' : char;
-  }
-  return result;
+  return text.replace(CONTROLS, '�');
 }
 
 /** Like `sanitize`, for what a program has printed: colors are removed, and line breaks are kept. */
 export function sanitizeOutput(printed: string): string {
   return toPlainText(printed).split('\n').map(sanitize).join('\n');
-}
-
-/** Matches Unicode's bidirectional marks, overrides and isolates, and its line and paragraph separators. */
-function isLayoutControl(code: number): boolean {
-  return (
-    (code >= 0x200e && code <= 0x200f) ||
-    (code >= 0x2028 && code <= 0x202e) ||
-    (code >= 0x2066 && code <= 0x2069)
-  );
 }
