@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { hashText } from '../base/lib/hash.ts';
+import { toOneLine } from '../base/os/secrets.ts';
 import { isSystemError } from '../base/os/system-error.ts';
 import { formatScenario } from '../runner/open/parse/format-scenario.ts';
 import { formatRunCommand } from '../runner/open/run-command.ts';
@@ -79,7 +80,7 @@ function saveRun(scenario: InternalScenario, folder: string): readonly string[] 
 /** Formats a failed check with its shrunk scenario, and any other error with the events that preceded it. */
 function formatCause(internalScenario: InternalScenario, cause: unknown): readonly string[] {
   if (cause instanceof SweepError)
-    return cause.failures.flatMap((failure) => [failure.why, ...formatCounterexample(failure)]);
+    return cause.failures.flatMap((failure) => [toOneLine(failure.why), ...formatCounterexample(failure)]);
   if (cause instanceof CustomProtocolError)
     return [cause.message, ...withHeading(formatLeadUp(internalScenario, MAX_EVENTS, PLAIN))];
   const { message = String(cause) } = (cause ?? {}) as Partial<Error>;

@@ -1,36 +1,38 @@
 import { formatCount, joinWithAnd } from '../../base/lib/words.ts';
-import { FaultTimeline } from '../../check/trace/fault-timeline.ts';
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
-import { findSignal } from '../../sim/trace/process-note.ts';
+import { type Fault, readFaultChange } from '../../sim/trace/fault-periods.ts';
+
+/** The singular of each kind of fault, and an irregular plural, in the order of the sentence. */
+const NOUNS: Readonly<Record<Exclude<Fault['kind'], 'loss'> | 'partition', readonly [string, string?]>> = {
+  down: ['crash', 'crashes'],
+  signal: ['signal'],
+  stopped: ['exit'],
+  aimed: ['aimed fault'],
+  paused: ['pause'],
+  slow: ['slow node'],
+  clock: ['wrong clock'],
+  disk: ['disk fault'],
+  partition: ['partition'],
+  link: ['network fault'],
+};
 
 /**
  * Summarizes a run without failures in one sentence: how many operations were answered, and which faults it
  * survived.
- * @param hostEvents used to count signals, which `trace` does not index
  */
 export function describeSurvival(
   trace: TraceIndex,
   hostEvents: readonly { readonly event: RareEvent }[],
 ): string {
-  const timeline = new FaultTimeline(trace);
-  // A fault without a cause is only the downtime before a node's first start.
-  const nodeFaults = timeline.nodes.flatMap((node) =>
-    timeline.faultsOf(node).filter(({ cause }) => cause !== undefined),
+  const kinds = hostEvents.map(({ event }) => {
+    const fault = readFaultChange(event)?.begins;
+    if (fault?.kind === 'link' && fault.cause.groups) return 'partition';
+    return fault?.kind === 'loss' ? 'link' : fault?.kind;
+  });
+  const faults = Object.entries(NOUNS).flatMap(([kind, nouns]) =>
+    formatNonzeroCount(kinds.filter((other) => other === kind).length, ...nouns),
   );
-  const countFaults = (kind: (typeof nodeFaults)[number]['kind']) =>
-    nodeFaults.filter((fault) => fault.kind === kind).length;
-  const signalCount = hostEvents.filter(({ event }) => findSignal(event) !== undefined).length;
-  const partitionCount = timeline.linkFaults.filter(({ groups }) => groups !== undefined).length;
-  const faults = [
-    ...formatNonzeroCount(countFaults('down'), 'crash', 'crashes'),
-    ...formatNonzeroCount(signalCount, 'signal'),
-    ...formatNonzeroCount(countFaults('paused'), 'pause'),
-    ...formatNonzeroCount(countFaults('slow'), 'slow node'),
-    ...formatNonzeroCount(countFaults('clock'), 'wrong clock'),
-    ...formatNonzeroCount(partitionCount, 'partition'),
-    ...formatNonzeroCount(timeline.linkFaults.length - partitionCount, 'network fault'),
-  ];
   // Store operations, plus calls to Maelstrom programs.
   const answeredCount =
     [...trace.requests.values()].filter(({ replied }) => replied.length > 0).length +

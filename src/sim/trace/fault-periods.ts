@@ -8,7 +8,8 @@ type EventOf<Kind> = Extract<RareEvent, { readonly kind: Kind }>;
 
 /** A fault, with the event that begins it. */
 export type Fault =
-  | { readonly kind: 'down' | 'paused' | 'slow'; readonly cause: EventOf<`host-${string}`> }
+  | { readonly kind: 'down' | 'paused'; readonly cause: EventOf<'host-crashed' | 'host-paused'> }
+  | { readonly kind: 'slow'; readonly cause: EventOf<'host-slowed'> }
   | { readonly kind: 'clock' | 'disk'; readonly cause: EventOf<'clock-changed' | 'disk-changed'> }
   /** `stopped`: the process has ended on a host that runs. `aimed`: an aimed fault has met its message. */
   | { readonly kind: 'stopped' | 'aimed'; readonly cause: EventOf<'noted'> }

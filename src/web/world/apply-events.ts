@@ -2,6 +2,7 @@ import { must } from '../../base/lib/assert.ts';
 import { getKindCode } from '../../runner/report/recording/event-log.ts';
 import type { Playback } from '../../runner/report/recording/playback.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import { listFaultPeriods } from '../../sim/trace/fault-periods.ts';
 // Adds the store's kinds of notes to the types of the trace.
 import type {} from '../../store/format/trace-format.ts';
 import type { NodeRows } from './node-rows.ts';
@@ -30,12 +31,8 @@ export function createInitialState(nodeCount: number): WorldState {
     eventCount: 0,
     worldEventCount: 0,
     nodeStates: fill<NodeState>('waiting'),
-    clockFaults: fill(''),
-    diskFaults: fill(''),
-    inputDelayTicks: fill(0),
     epochs: fill(undefined),
-    linkFaults: [],
-    lossRate: '',
+    ...createNoFaults(nodeCount),
     opinions: new Uint8Array(nodeCount * nodeCount),
   };
 }
@@ -63,11 +60,11 @@ export function applyEvents(
     while (worldEvents[state.worldEventCount]?.at === eventIndex) {
       const { event } = must(worldEvents[state.worldEventCount], 'a world event');
       state.worldEventCount += 1;
-      applyLinkEvent(state, event);
       if ('node' in event) applyHostEvent(state, event, rows.rowOf(event.node));
       if (event.kind === 'host-started') resetNode(state, event.node, rows, outcome.hosts);
     }
   }
+  if (state.worldEventCount > snapshot.worldEventCount) setFaults(state, worldEvents, rows);
   state.eventCount = eventCount;
   return state;
 }
@@ -76,9 +73,6 @@ function copyState(state: WorldState) {
   return {
     ...state,
     nodeStates: [...state.nodeStates],
-    clockFaults: [...state.clockFaults],
-    diskFaults: [...state.diskFaults],
-    inputDelayTicks: [...state.inputDelayTicks],
     epochs: [...state.epochs],
     opinions: state.opinions.slice(),
   };
@@ -86,23 +80,29 @@ function copyState(state: WorldState) {
 
 type MutableState = ReturnType<typeof copyState>;
 
-function applyLinkEvent(state: MutableState, event: RareEvent): void {
-  if (event.kind === 'fault-installed')
-    state.linkFaults = [...state.linkFaults, { id: event.fault, groups: event.groups ?? [] }];
-  if (event.kind === 'fault-removed')
-    state.linkFaults = state.linkFaults.filter(({ id }) => id !== event.fault);
-  if (event.kind === 'healed') state.linkFaults = [];
-  if (event.kind === 'loss-changed')
-    state.lossRate = event.loss.numerator === 0 ? '' : `${event.loss.numerator}/${event.loss.denominator}`;
+/** Sets the faults that last after the events which the state has seen. */
+function setFaults(state: MutableState, worldEvents: Playback['worldEvents'], rows: NodeRows): void {
+  const events = worldEvents.slice(0, state.worldEventCount).map(({ event }) => event);
+  const faults = createNoFaults(rows.count);
+  for (const { kind, cause, to } of listFaultPeriods(events, (node) => node)) {
+    if (to !== undefined) continue;
+    if (kind === 'link') faults.linkFaults.push({ id: cause.fault, groups: cause.groups ?? [] });
+    if (kind === 'loss') faults.lossRate = `${cause.loss.numerator}/${cause.loss.denominator}`;
+    if (kind === 'slow') faults.inputDelayTicks[rows.rowOf(cause.node)] = cause.byTicks;
+    if (kind === 'clock' || kind === 'disk') faults[`${kind}Faults`][rows.rowOf(cause.node)] = cause.fault;
+  }
+  Object.assign(state, faults);
+}
+
+function createNoFaults(nodeCount: number) {
+  const fill = <T>(value: T): T[] => new Array<T>(nodeCount).fill(value);
+  const linkFaults: WorldState['linkFaults'][number][] = [];
+  return { clockFaults: fill(''), diskFaults: fill(''), inputDelayTicks: fill(0), linkFaults, lossRate: '' };
 }
 
 function applyHostEvent(state: MutableState, event: RareEvent, row: number): void {
   const nodeState = NODE_STATE_AFTER[event.kind];
   if (nodeState !== undefined) state.nodeStates[row] = nodeState;
-  if (event.kind === 'host-slowed') state.inputDelayTicks[row] = event.byTicks;
-  // `sound` means that the clock or disk works normally again.
-  if (event.kind === 'clock-changed') state.clockFaults[row] = event.fault === 'sound' ? '' : event.fault;
-  if (event.kind === 'disk-changed') state.diskFaults[row] = event.fault === 'sound' ? '' : event.fault;
   if (event.kind === 'noted' && event.note.kind === 'epoch-adopted')
     state.epochs[row] = { number: event.note.epoch, owners: event.note.owners, target: event.note.target };
 }
