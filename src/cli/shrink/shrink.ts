@@ -26,8 +26,7 @@ import { simulate } from '../../runner/run/simulate.ts';
 import { formatKey } from '../../runner/search/accepted/failure-key.ts';
 import { narrowScenario, toFileName } from '../../runner/search/race/finding-scenario.ts';
 import { shrinkSchedule } from '../../runner/search/race/shrink-schedule.ts';
-import type { ShrinkResult } from '../../runner/search/sweep/shrink-in-worker.ts';
-import { shrinkFailure } from '../../runner/search/sweep/shrink-run.ts';
+import { type ShrunkTestcase, shrinkFailure } from '../../runner/search/sweep/shrink-run.ts';
 import { formatRegressionName } from '../../runner/shrink/regression.ts';
 import type { ShrinkOptions } from '../../runner/shrink/shrink.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
@@ -116,7 +115,11 @@ function replaceFile(file: string, text: string): void {
   renameSync(draft, file);
 }
 
-function saveShrunk(shrunk: ShrinkResult, file: string, options: ShrinkCommandOptions): ExitStatus {
+function saveShrunk(
+  shrunk: Pick<ShrunkTestcase, 'text' | 'runs' | 'isMinimal'>,
+  file: string,
+  options: ShrinkCommandOptions,
+): ExitStatus {
   out.write(shrunk.text);
   replaceFile(file, shrunk.text);
   out.lines(['', `  file       ${file}`, `  reproduce  ${applicationCommand()} ${quotePath(file)}`]);

@@ -2,6 +2,7 @@
 
 import type { InvariantError } from '../../../base/lib/assert.ts';
 import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
+import type { TraceEvent } from '../../../sim/trace/event.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import type { JudgedRow } from '../../run/judge.ts';
@@ -45,7 +46,7 @@ export function runToIdentify(
   likelyCheckers: readonly (string | undefined)[],
 ): RunVerdicts & { readonly watched?: WatchedRun } {
   if (!likelyCheckers.some((checker) => needsTrail(scenario, checker))) return runAndJudge(scenario);
-  const watched = watchRun(scenario);
+  const watched = watchRun(scenario, isOfTrail);
   if (watched.outcome instanceof Error) throw watched.outcome;
   return { ...watched.outcome, watched };
 }
@@ -57,7 +58,7 @@ export function identifyRow(scenario: Scenario, row: JudgedRow, watched?: Watche
     witness && needsTrail(scenario, checker)
       ? {
           service: findService(scenario, listTargetHosts(scenario)[0]),
-          cause: [findKindOfLoss(watched ?? watchRun(scenario), witness)],
+          cause: [findKindOfLoss(watched ?? watchRun(scenario, isOfTrail), witness)],
         }
       : { service: findService(scenario, witness?.node), cause: witness?.cause };
   return createFailure({ checker, kind: witness?.kind ?? verdict, ...details }, row);
@@ -83,4 +84,9 @@ function createFailure(identity: FailureIdentity, row?: JudgedRow): Failure {
 
 function needsTrail({ workload }: Scenario, checker: string | undefined): boolean {
   return checker === 'acknowledged-writes' && workload?.target !== undefined;
+}
+
+/** A log may exceed memory, and a trail does not need it. */
+function isOfTrail({ kind }: TraceEvent): boolean {
+  return kind !== 'noted';
 }
