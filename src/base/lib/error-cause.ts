@@ -25,6 +25,7 @@ const MAX_LINE_LENGTH = 4000;
 const CRASH_REPORTS: Readonly<Record<string, RegExp>> = {
   go: /^((?:panic|fatal error): .*)(?:(?:\n.*){0,12}?\ngoroutine .*(?:\n.*\n\t.*)*)?/gm,
   rust: /^thread '.*'(?: \(\d+\))? (panicked at (?!.*library\/core\/src\/panicking).*(?:(?<=:)\n.*)?|has overflowed its stack)/gm,
+  anyhow: /^(Error: .*\nCaused by:(?:\n .*)+)/gm,
   c: /^(.*\bAssertion (?:`.*' failed\.|failed: .*)|SUMMARY: \w+Sanitizer: .*)$/gm,
   cpp: /^(terminate called .*(?:\n +what\(\):.*)?)/gm,
   python: /^Traceback \(most recent call last\):(?:\n .*)*\n(.+)/gm,
@@ -51,15 +52,15 @@ export function isErrorLine(line: string): boolean {
 }
 
 /**
- * Returns the crash report in the last words of a program, or else their errors and the last line. An earlier error
+ * Returns the crash reports in the last words of a program, or else their errors and the last line. An earlier error
  * only counts if the last words have none, since the program may have survived it.
  */
 export function findCause(output: readonly OutputLine[]): readonly string[] {
   const lines = output.flatMap((line) => toPlainLines(line.text).map((text) => ({ ...line, text })));
   const texts = lines.map(({ text }) => text);
   const lastWords = texts.slice(-selectLastWords(lines).length);
-  const crash = findCrash(lastWords);
-  if (crash !== undefined) return [crash];
+  const crashes = listCrashes(lastWords);
+  if (crashes.length > 0) return [...new Set(crashes)].slice(-MAX_ERRORS);
   const errors = lastWords.filter((text) => isErrorLine(text) || TROUBLE_WORD.test(text)).slice(-MAX_ERRORS);
   const lastLine = lines.findLast(({ text, isRoutine }) => !isRoutine && /^\S/.test(text) && /\w/.test(text));
   if (errors.length === 0 && lastLine === undefined) return [];
@@ -77,16 +78,21 @@ export function selectLastWords<Line extends { readonly tick: number }>(
 /** Returns the last crash report of a log as one line, or else its last error. */
 export function findLastError(log: readonly string[]): string | undefined {
   const lines = log.flatMap(toPlainLines);
-  return findCrash(lines) ?? lines.findLast(isErrorLine);
+  return listCrashes(lines).at(-1) ?? lines.findLast(isErrorLine);
 }
 
-function findCrash(lines: readonly string[]): string | undefined {
+/** One panic often causes another, and a program may survive an exception and then log a fatal error. So all count. */
+function listCrashes(lines: readonly string[]): readonly string[] {
   const text = lines.join('\n');
-  const [last] = Object.values(CRASH_REPORTS)
+  const reports = Object.values(CRASH_REPORTS)
     .flatMap((pattern) => [...text.matchAll(pattern)])
-    .sort((a, b) => b.index - a.index);
-  if (last === undefined) return undefined;
-  const [report, error = ''] = last;
+    .sort((a, b) => a.index - b.index);
+  const last = reports.at(-1);
+  const rest = last === undefined ? '' : text.slice(last.index + last[0].length);
+  return [...reports.map(formatCrash), ...(rest.match(/^.*\bFATAL\b.*|^Error: .*/gm) ?? [])];
+}
+
+function formatCrash([report, error = '']: RegExpMatchArray): string {
   const frames = report
     .split('\n')
     .filter((line) => /^\s/.test(line) && FRAME.test(line) && !RUNTIME_FRAME.test(line));

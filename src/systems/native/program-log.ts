@@ -89,9 +89,11 @@ export class ProgramLog {
       kind === 'exit'
         ? this.#output
         : selectLastWords(this.#output, this.#kernel.now).map((line) => ({ ...line, isRoutine: true }));
+    const cause = findCause(lines);
+    const lastLine = kind === 'exit' ? selectLastWords(this.#output, this.#kernel.now).slice(-1) : [];
     return {
       end,
-      cause: findCause(lines),
+      cause: cause.length > 0 ? cause : findCause(lastLine.map((line) => ({ ...line, isRoutine: false }))),
       lastOutput: this.#output.slice(-KEPT_LINES).map(({ text }) => text),
     };
   }

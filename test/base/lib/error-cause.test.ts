@@ -28,7 +28,9 @@ const causeOf = (...texts: string[]) => findCause(texts.map((text, index) => ({ 
 
 for (const [name, cause] of Object.entries(CAUSES))
   test(`the cause of the sample ${name} is found between a log and a launcher's complaint`, (t) => {
-    t.is(causeOf('INFO listening', `INFO leader\n${readSample(name)}npm error command failed`)[0], cause);
+    t.true(
+      causeOf('INFO listening', `INFO leader\n${readSample(name)}npm error command failed`).includes(cause),
+    );
   });
 
 test('an error that the program has survived does not replace its crash', (t) => {
@@ -49,4 +51,15 @@ test('an error that ends every failure does not hide the one before it', (t) => 
 test('a record in JSON counts by its message and its error', (t) => {
   const record = { level: 'fatal', ts: 17, msg: 'failed to open WAL', error: 'crc mismatch' };
   t.deepEqual(causeOf(JSON.stringify(record)), ['Error: failed to open WAL: crc mismatch']);
+});
+
+test('a panic is not hidden by the panic that it causes, nor a fatal error by an exception before it', (t) => {
+  t.deepEqual(causeOf(readSample('rust-assert') + readSample('rust')), [CAUSES['rust-assert'], CAUSES.rust]);
+  t.deepEqual(causeOf(`${readSample('node')}FATAL: no log`), [CAUSES.node, 'FATAL: no log']);
+});
+
+test('the indented causes of an error of Rust belong to it', (t) => {
+  t.deepEqual(causeOf('Error: no store\n\nCaused by:\n    torn page'), [
+    'Error: no store Caused by: torn page',
+  ]);
 });

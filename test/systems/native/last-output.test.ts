@@ -28,7 +28,7 @@ test('a program that exits without error output is quoted from its standard outp
   t.notRegex(run(t, `${PRINT}; echo why >&2; exit 3`, ''), /cannot bind/);
 });
 
-test('of the standard output, only errors tell failures apart, and their secrets are masked', (t) => {
+test('an error on standard output is the cause, without its secret and without other lines', (t) => {
   t.regex(
     run(t, `${PRINT}; exit 3`, '', 'sweep', '--seeds', '1..3', '--no-snapshot'),
     /exit status 3 \(app\): cannot bind: \*\*\* \[\w{8}\]; 3 seeds/,
@@ -54,4 +54,11 @@ test('the output of a failed client keeps its line breaks, but no escape sequenc
     timeout: 60_000,
   });
   t.regex(stdout, /user1: a\nb\n/);
+});
+
+test('without any error, the line that a program prints as it exits is the cause', (t) => {
+  t.regex(
+    run(t, 'echo lock file exists; exit 3', '', 'sweep', '--seeds', '1'),
+    /\(app\): lock file exists; 1 seed/,
+  );
 });

@@ -2,6 +2,7 @@
  * Signals between the threads of the program. The kernel delivers them, but a receiver that is parked
  * (stopped by the tracer in a system call) notices them only if the tracer wakes it.
  */
+#include "shortages.h"
 #include "signals.h"
 
 #include <errno.h>
@@ -57,6 +58,8 @@ enum action before_kill(struct thread *thread) {
   const int target = (int)thread->call.arg1, signal = signal_of(&thread->call);
   struct thread *found = targets_group(thread) ? find_group_member(thread) : find_thread(to_real_id(target));
   if (found == NULL) return finish_call(thread, probes_real_process(thread) ? 0 : -ESRCH);
+  // An earlier kill elsewhere on the machine must not make this one look like a lack of memory.
+  if (signal == SIGKILL) count_new_oom_kills();
   if (signal == SIGSTOP) return after_kill(thread, 0);
   const bool is_for_one_process = thread->call.number == SYS_kill && target > 0;
   if (!is_for_one_process || !queue_to_signalfd(found->pid, signal, to_virtual_id(thread->pid))) return translate_ids(thread);
