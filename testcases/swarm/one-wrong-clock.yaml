@@ -1,5 +1,6 @@
 title: A node whose clock leaps far ahead ends no value early, whatever else happens to it
 why: A node expires values only by a date that a majority has confirmed, also after a restart and while it is cut off
+source: Corbett et al., Spanner, OSDI 2012, §3
 seed: 1
 swarm:
   nodes: { min: 3, max: 5 }
