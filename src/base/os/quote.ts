@@ -8,5 +8,8 @@ export function quote(argument: string): string {
 
 /** Quotes a path, and prepends `./` if it could be mistaken for a flag. */
 export function quotePath(path: string): string {
-  return quote(path.startsWith('-') ? `./${path}` : path);
+  const safe = path.startsWith('-') ? `./${path}` : path;
+  if (!safe.includes('\n')) return quote(safe);
+  // A printed command is one line, and not every shell has $'…'.
+  return `"$(printf %b ${quote(safe.replaceAll('\\', '\\\\').replaceAll('\n', '\\n'))})"`;
 }

@@ -62,10 +62,10 @@ export function formatResumeCommand(flags: SweepFlags, defaults: SweepDefaults):
     ...(queueUrl === undefined ? ['--workers', `${workers}`] : ['--queue', quote(maskPassword(queueUrl))]),
     ...(hasDefaultTimeout ? [] : ['--patience', formatExactDuration(runTimeoutMs)]),
     ...(shrink === shrinksByDefault ? [] : [shrink ? '--shrink' : '--no-shrink']),
-    ...(outFolder === defaults.outFolder ? [] : ['--out', quote(outFolder)]),
-    ...(flags.accepted === undefined ? [] : ['--accepted', quote(flags.accepted)]),
+    ...(outFolder === defaults.outFolder ? [] : ['--out', quotePath(outFolder)]),
+    ...(flags.accepted === undefined ? [] : ['--accepted', quotePath(flags.accepted)]),
     ...(json ? ['--json'] : []),
-    ...(junit === undefined ? [] : ['--junit', quote(junit)]),
+    ...(junit === undefined ? [] : ['--junit', quotePath(junit)]),
     ...(color === undefined ? [] : [color ? '--color' : '--no-color']),
     '--resume',
   ].join(' ');

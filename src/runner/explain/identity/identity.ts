@@ -17,7 +17,7 @@ const MAX_CAUSE_LENGTH = 300;
 const CONNECTION_ERROR =
   /\bE(?:CONNRESET|CONNREFUSED|PIPE|TIMEDOUT|NOTFOUND)\b|fetch failed|(?:^|TypeError: )terminated\b|terminating connection|socket hang up|(?:connection|socket) (?:is )?(?:closed|lost|reset|refused|terminated)/i;
 /** A word or several that punctuation joins, such as a number, time, address, ID or source position. */
-const TOKEN = /\w+(?:[-.:µ]\w+)*/g;
+const TOKEN = /\w+(?:[-.:\u00b5]\w+)*/g;
 /** Two panics with the same message are told apart by their lines. */
 const SOURCE_LINE = /^.+\.(?:[cm]?[jt]sx?|go|rs|py|rb|php|java|kt|scala|cs|c|cc|cpp|h|erl|exs?|zig):\d+/;
 
@@ -52,7 +52,7 @@ function maskValues(line: string): string {
     .replaceAll(
       TOKEN,
       (token) =>
-        SOURCE_LINE.exec(token)?.[0] ?? token.replaceAll(/[\wµ]+/g, (word) => (/\d/.test(word) ? '#' : word)),
+        SOURCE_LINE.exec(token)?.[0] ?? token.replaceAll(/[\w\u00b5]+/g, (word) => (/\d/.test(word) ? '#' : word)),
     )
     .replaceAll(/(?:(?<!\w)-)?#(?:[-.:,/ ]+#)*/g, '#');
 }
