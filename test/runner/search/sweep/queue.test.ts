@@ -185,7 +185,7 @@ withRedis('a queue worker whose processes cannot start fails, and the sweep wait
     stop: stopper.signal,
   });
   const { ended } = startQueueWorker(t, await connect(t, redis.url));
-  await t.throwsAsync(ended, { message: /workers exit before they are ready: status 9/ });
+  await t.throwsAsync(ended, { message: /workers exit before they are ready: the worker died of status 9/ });
   stopper.abort();
   t.is((await swept).summary.left, 5);
 });
