@@ -40,6 +40,9 @@ const RUNTIME_FRAME = /\bruntime\/|\blog\/log\.go|\/zap@|\bjava\.base\/|\/lib\/p
 
 /** Digests depend on this pattern, since it chooses the lines that the error of an ended program quotes. */
 const ERROR_WORD = /(?:error|exception)\b|\b(?:fatal|panic|panicked|emerg|assertion)\b/i;
+/** Such as `TypeError: no name`. */
+const NAMED_ERROR = /^[\w.$]*(?:Error|Exception)\b[^:]*: /;
+const LOUD_ERROR = /^(?!\s+at ).*(?:Error|Exception|panic|FATAL)\b/;
 const TROUBLE_WORD =
   /\b(?:fail(?:ed|ure)?|cannot|can't|could not|unable|bad|corrupt\w*|unexpected|not ok)\b/i;
 /** What launchers add to any error. */
@@ -64,7 +67,10 @@ export function findCause(output: readonly OutputLine[]): readonly string[] {
   const errors = lastWords.filter((text) => isErrorLine(text) || TROUBLE_WORD.test(text)).slice(-MAX_ERRORS);
   const lastLine = lines.findLast(({ text, isRoutine }) => !isRoutine && /^\S/.test(text) && /\w/.test(text));
   if (errors.length === 0 && lastLine === undefined) return [];
-  const parts = [...(errors.length > 0 ? errors : [findLastError(texts)]), lastLine?.text];
+  const parts = [
+    ...(errors.length > 0 ? errors : [listCrashes(texts).at(-1) ?? texts.findLast(isErrorLine)]),
+    lastLine?.text,
+  ];
   return [...new Set(parts.flatMap((part) => part?.trim() ?? []))];
 }
 
@@ -75,10 +81,11 @@ export function selectLastWords<Line extends { readonly tick: number }>(
   return lines.filter(({ tick }) => tick >= endTick - LAST_WORDS_TICKS);
 }
 
-/** Returns the last crash report of a log as one line, or else its last error. */
+/** Returns the one line of a log that a message should quote as its error. */
 export function findLastError(log: readonly string[]): string | undefined {
   const lines = log.flatMap(toPlainLines);
-  return listCrashes(lines).at(-1) ?? lines.findLast(isErrorLine);
+  const named = lines.findLast((line) => NAMED_ERROR.test(line));
+  return (named ?? listCrashes(lines).at(-1) ?? lines.findLast((line) => LOUD_ERROR.test(line)))?.trim();
 }
 
 /** One panic often causes another, and a program may survive an exception and then log a fatal error. So all count. */
@@ -116,7 +123,10 @@ export function readLogRecord(line: string): string {
   >;
   // MongoDB has `s` and `attr`, and pino has `err` and levels that are numbers.
   const { s, level = s, msg, message = msg, attr, err = Object(attr).error, error = err } = record;
-  const texts = [message, Object(error).message ?? error].filter((text) => typeof text === 'string');
+  // An error that is an object has a whole message. As a text, it is often only a code.
+  const texts = (Object(error).message ? [Object(error).message] : [message, error]).filter(
+    (text) => typeof text === 'string',
+  );
   if (texts.length === 0) return line;
   const isError = level === undefined ? Boolean(error) : /^(?:[efp]|crit|[56]0$)/i.test(String(level));
   return [...(isError ? ['Error'] : []), ...new Set(texts)].join(': ').split('\n', 1).join('');

@@ -53,7 +53,7 @@ test('the output of a failed client keeps its line breaks, but no escape sequenc
     encoding: 'utf8',
     timeout: 60_000,
   });
-  t.regex(stdout, /user1: a\nb\n/);
+  t.regex(stdout, /user1: a\n +1000 ms {2}user1: b\n/);
 });
 
 test('without any error, the line that a program prints as it exits is the cause', (t) => {

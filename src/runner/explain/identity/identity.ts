@@ -52,7 +52,8 @@ function maskValues(line: string): string {
     .replaceAll(
       TOKEN,
       (token) =>
-        SOURCE_LINE.exec(token)?.[0] ?? token.replaceAll(/[\w\u00b5]+/g, (word) => (/\d/.test(word) ? '#' : word)),
+        SOURCE_LINE.exec(token)?.[0] ??
+        token.replaceAll(/[\w\u00b5]+/g, (word) => (/\d/.test(word) ? '#' : word)),
     )
     .replaceAll(/(?:(?<!\w)-)?#(?:[-.:,/ ]+#)*/g, '#');
 }

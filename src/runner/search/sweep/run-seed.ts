@@ -51,14 +51,12 @@ export function runSeed(
       const releasedKeys = [[key, formatReleasedSweepKey(error)] as const];
       return { verdict: 'broken', failures: [key], releasedKeys, vacuous: [], digest: NO_DIGEST };
     }
-    const isTracer = error instanceof TracerError;
-    const failures = [
-      formatKey({
-        checker: isTracer ? 'tracer' : 'crash',
-        cause: [isTracer ? error.message : String(error)],
-      }),
-    ];
-    return { verdict: isTracer ? 'undecided' : 'crashed', failures, vacuous: [], digest: NO_DIGEST };
+    if (error instanceof TracerError) {
+      const failures = [formatKey({ checker: 'tracer', kind: error.message.replaceAll(/\d+/g, '#') })];
+      return { verdict: 'undecided', failures, vacuous: [], digest: NO_DIGEST };
+    }
+    const failures = [formatKey({ checker: 'crash', cause: [String(error)] })];
+    return { verdict: 'crashed', failures, vacuous: [], digest: NO_DIGEST };
   }
 }
 
