@@ -9,7 +9,11 @@ const DOWN = 'recovery: a host does not start again (db)';
 
 for (const [env, faults, key] of [
   ['NO_SYNC: db1 db2 db3', POWER_FAILURE, `${LOST}: never synced`],
-  ['LAG: 1500', 'faults: [{ at: 1000, crash: db1 }, { at: 1100, restart: db1, disk: lost }]', `${LOST}: never replicated`],
+  [
+    'LAG: 1500',
+    'faults: [{ at: 1000, crash: db1 }, { at: 1100, restart: db1, disk: lost }]',
+    `${LOST}: never replicated`,
+  ],
   ['CANNOT_START: 1', KILL, `${DOWN}: the manifest is corrupt`],
   ['PANICS: 1', KILL, `${DOWN}: panic: EOF`],
 ] as const)
