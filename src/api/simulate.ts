@@ -21,7 +21,7 @@ import { sweepScenario } from './sweep.ts';
 export interface SimulateOptions
   extends Omit<
     Partial<Scenario>,
-    'workload' | 'swarm' | 'seed' | 'faults' | 'grading' | 'maelstrom' | 'race' | 'recovery'
+    'workload' | 'swarm' | 'seed' | 'faults' | 'grading' | 'maelstrom' | 'race' | 'recovery' | 'baseline'
   > {
   /** Number of nodes. Default: 3. */
   readonly nodes?: number | undefined;

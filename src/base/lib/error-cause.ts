@@ -34,6 +34,8 @@ const CRASH_REPORTS: Readonly<Record<string, RegExp>> = {
   javaAndNode:
     /^(?:Exception in thread ".*?" |Caused by: |Unhandled exception\. )?([\w.$]*(?:Error|Exception)\b.*)(?:\n(?!\S*(?:Error|Exception)\b).*){0,20}?(?:\n\s+at .*)+/gm,
 };
+const PANIC =
+  /^(?:panic: |fatal error: |thread '.*(?:panicked at|overflowed its stack)|terminate called |Exception in thread "|Unhandled exception\. |Node\.js v\d|(?:PHP )?Fatal error: |SUMMARY: \w+Sanitizer|\S+:\d+:in [`'].*\([\w:]+\)$|Traceback \(most recent call last\):(?:\n .*)+\n.+$(?!\n))|\bassertion\b.*\bfailed\b|\bAssertion(?:Error|\b.*\bfailed)/m;
 const FRAME = /([^\s("]+\.[a-z]+)(?::|", line )(\d+)/;
 /** These frames are the same for different bugs. */
 const RUNTIME_FRAME = /\bruntime\/|\blog\/log\.go|\/zap@|\bjava\.base\/|\/lib\/python|node_modules/;
@@ -64,7 +66,7 @@ export function findCause(output: readonly OutputLine[]): readonly string[] {
   const lastWords = texts.slice(-selectLastWords(lines).length);
   const crashes = listCrashes(lastWords);
   if (crashes.length > 0) return [...new Set(crashes)].slice(-MAX_ERRORS);
-  const errors = lastWords.filter((text) => isErrorLine(text) || TROUBLE_WORD.test(text)).slice(-MAX_ERRORS);
+  const errors = lastWords.filter(reportsTrouble).slice(-MAX_ERRORS);
   const lastLine = lines.findLast(({ text, isRoutine }) => !isRoutine && /^\S/.test(text) && /\w/.test(text));
   if (errors.length === 0 && lastLine === undefined) return [];
   const parts = [
@@ -72,6 +74,15 @@ export function findCause(output: readonly OutputLine[]): readonly string[] {
     lastLine?.text,
   ];
   return [...new Set(parts.flatMap((part) => part?.trim() ?? []))];
+}
+
+export function reportsTrouble(line: string): boolean {
+  return isErrorLine(line) || TROUBLE_WORD.test(line);
+}
+
+/** Whether the runtime itself reports a bug. A program that catches an error may print its stack too, and then exit. */
+export function endsInPanic(lastWords: readonly string[]): boolean {
+  return PANIC.test(lastWords.map(removeTerminalCodes).join('\n'));
 }
 
 export function selectLastWords<Line extends { readonly tick: number }>(

@@ -33,3 +33,17 @@ export function* sleep(
 ): Script<void> {
   yield (resume) => clock.schedule(Math.max(1, ticks), resume);
 }
+
+/** Shares the items among workers, which are numbered from 1 and take one item at a time. */
+export function* mapTogether<Item, Result>(
+  items: readonly Item[],
+  workerCount: number,
+  work: (item: Item, worker: number, index: number) => Script<Result>,
+): Script<readonly Result[]> {
+  const [entries, results] = [items.entries(), [] as Result[]];
+  function* run(worker: number): Script<void> {
+    for (const [index, item] of entries) results[index] = yield* work(item, worker, index);
+  }
+  yield* runTogether(Array.from({ length: workerCount }, (_, index) => run(index + 1)));
+  return results;
+}

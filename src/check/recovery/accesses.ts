@@ -2,11 +2,19 @@
 import type { KeyEffect } from '../../base/model/key-effect.ts';
 import { writtenValue } from '../../base/model/operation.ts';
 import type { CallRecord } from '../calls/call-history.ts';
-import { type EventOf, getReadValue, type IndexedEvent, type TraceIndex } from '../trace/trace-index.ts';
+import {
+  type EventOf,
+  getReadValue,
+  type IndexedEvent,
+  isDefiniteAnswer,
+  type TraceIndex,
+} from '../trace/trace-index.ts';
 
 /** When and where a client has used a key. */
 interface Span {
   readonly outcome: 'ok' | 'failed' | 'unknown';
+  /** Set for a write whose condition did not hold. */
+  readonly isDeclined?: boolean;
   readonly call: IndexedEvent<EventOf<'requested' | 'called'>>;
   /** Undefined if the client still waits. */
   readonly end: IndexedEvent | undefined;
@@ -36,7 +44,17 @@ export function listOperationAccesses({ requests }: TraceIndex): readonly Access
       ];
     }
     const outcome = operation.sloppy ? 'unknown' : (result?.kind ?? 'unknown');
-    return [{ ...span, kind: 'put', outcome, value: writtenValue(operation), mayExpire: 'ttl' in operation }];
+    const isDeclined = result?.kind === 'failed' && operation.kind !== 'put' && isDefiniteAnswer(result);
+    return [
+      {
+        ...span,
+        kind: 'put',
+        outcome,
+        isDeclined,
+        value: writtenValue(operation),
+        mayExpire: 'ttl' in operation,
+      },
+    ];
   });
 }
 

@@ -3,6 +3,7 @@
  * again, and the checkers ask it once more at the end.
  */
 import { lowerBound } from '../../base/lib/lower-bound.ts';
+import type { Norm } from '../../sim/scenario/baseline.ts';
 import { groupBy } from '../collections.ts';
 import type { TraceIndex } from '../trace/trace-index.ts';
 import { type Access, isWrite } from './accesses.ts';
@@ -12,6 +13,8 @@ export interface KeyReadBack {
   readonly key: string;
   /** The writes of the key that were acknowledged, and whose loss can be told. */
   readonly acknowledged: readonly Access[];
+  /** Whether the key certainly should have a value in the end. */
+  readonly isStored: boolean;
   /** The successful reads of the last pass that had any, one for each host. A refusal is no value. */
   readonly reads: readonly Access[];
   /** The last successful final read of each host, in whichever pass. */
@@ -37,7 +40,11 @@ export function readBack(accesses: readonly Access[], { readPasses }: TraceIndex
     const acknowledged = all.filter(
       ({ kind, outcome }) => (kind === 'put' || kind === 'add') && outcome === 'ok',
     );
-    const result = { key, acknowledged, reads, latestReads, lost: [], isInDoubt: false };
+    const hasValue = ({ outcome, value }: Access): boolean => outcome === 'ok' && value !== null;
+    const isStored =
+      latestReads.some(hasValue) ||
+      (all.some(hasValue) && !listAllowedValues(all, acknowledged.at(-1)).has(null));
+    const result = { key, isStored, acknowledged, reads, latestReads, lost: [], isInDoubt: false };
     const [firstRead] = served;
     if (firstRead === undefined) return result;
     if (acknowledged[0]?.kind !== 'add') return { ...result, lost: findLostValue(all, acknowledged, reads) };
@@ -62,22 +69,30 @@ export function disagree(reads: readonly Access[]): boolean {
   return reads.some(({ value }) => value !== reads[0]?.value);
 }
 
-/** The last acknowledged write may have been replaced by any write that had not certainly ended before it began. */
+/** Some stores answer with an error for a key without a value. */
+export function isDemanded({ isStored }: KeyReadBack, norm: Norm | undefined): boolean {
+  return isStored || norm === undefined;
+}
+
 function findLostValue(
   all: readonly Access[],
   acknowledged: readonly Access[],
   reads: readonly Access[],
 ): readonly Access[] {
-  const last = acknowledged.at(-1);
-  if (last === undefined) return [];
+  const allowed = listAllowedValues(all, acknowledged.at(-1));
+  return reads.some(({ value }) => allowed.has(value)) ? [] : acknowledged.slice(-1);
+}
+
+/** The last acknowledged write may have been replaced by any write that had not certainly ended before it began. */
+function listAllowedValues(all: readonly Access[], last: Access | undefined): ReadonlySet<Access['value']> {
   const allowed = new Set<Access['value']>();
   for (const write of all) {
     if (write.kind !== 'put') continue;
-    if (write.outcome === 'ok' && (write.end?.position ?? Infinity) < last.call.position) continue;
+    if (write.outcome === 'ok' && (write.end?.position ?? Infinity) < (last?.call.position ?? 0)) continue;
     allowed.add(write.value);
     if (write.mayExpire) allowed.add(null);
   }
-  return reads.some(({ value }) => allowed.has(value)) ? [] : [last];
+  return allowed;
 }
 
 function findMissingElements(

@@ -9,6 +9,7 @@ import type { Tick } from '../../base/model/time.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { AnyNote } from '../../sim/trace/kinds.ts';
 import { isProcessNote } from '../../sim/trace/process-note.ts';
+import { chooseLastLines } from './process-failure.ts';
 
 export type EventOf<Kind extends RareEvent['kind']> = Extract<RareEvent, { readonly kind: Kind }>;
 
@@ -48,6 +49,14 @@ export interface CallEvents {
   returned: IndexedEvent<EventOf<'returned'>> | undefined;
 }
 
+/** The end of a process by a bug, with its last lines. */
+export interface Panic {
+  readonly node: NodeId;
+  readonly tick: number;
+  readonly cause: readonly string[];
+  readonly output: readonly RareEvent[];
+}
+
 /** How many lines of a node's output are kept as evidence. */
 const KEPT_LINES = 40;
 
@@ -71,6 +80,13 @@ export class TraceIndex {
   readonly exits: (IndexedNote<'exited'> & { readonly output: readonly RareEvent[] })[] = [];
   /** The last lines that each node has printed. */
   readonly lastOutput = new Map<NodeId, RareEvent[]>();
+  readonly panics: Panic[] = [];
+  /** When a process of each node has last ended. */
+  readonly lastEnds = new Map<NodeId, number>();
+  /** The errors of a workload on services: the last of each function, and all by their positions. */
+  readonly lastErrors = new Map<string, string>();
+  readonly errorsByPosition = new Map<number, string>();
+  readonly diskFaults: IndexedEvent[] = [];
   /** Restarts that found corrupt entries on disk. */
   readonly corruptDisks: IndexedEvent<EventOf<'disk-damaged'>>[] = [];
   /** Calls to external programs by call number, in order. */
@@ -136,8 +152,10 @@ export class TraceIndex {
       case 'recovery-ended':
         this.recoveryEnded = { position, event };
         return;
-      case 'leader-changed':
       case 'disk-changed':
+        this.diskFaults.push({ position, event });
+        return;
+      case 'leader-changed':
       case 'act-skipped':
         return;
       default:
@@ -164,6 +182,25 @@ export class TraceIndex {
       this.lastOutput.set(event.node, lines);
     }
     switch (note.kind) {
+      case 'process-remark':
+        if (note.failed === undefined) return;
+        this.lastErrors.set(note.failed, note.text);
+        this.errorsByPosition.set(position, note.text);
+        return;
+      case 'process-exited':
+      case 'process-killed':
+      case 'process-threw': {
+        const { node, tick } = event;
+        this.lastEnds.set(node, tick);
+        if ('panic' in note)
+          this.panics.push({
+            node,
+            tick,
+            cause: note.panic,
+            output: chooseLastLines(this.lastOutput.get(node) ?? []),
+          });
+        return;
+      }
       case 'decided':
         this.protocolDecisions.push({ position, event, note });
         return;

@@ -2,6 +2,7 @@ import type { ExitStatus } from '../../base/os/exit-status.ts';
 import { type ExploreSearch, searchFaults } from '../../runner/drive/explore-search.ts';
 import { formatJson } from '../../runner/drive/result-files.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
+import { adviseOnMemory, formatBaseline } from '../../runner/report/terminal/baseline.ts';
 import { formatLabeled, listGaps } from '../../runner/report/terminal/coverage.ts';
 import {
   formatExploreFinding,
@@ -39,18 +40,27 @@ export async function exploreServices(
       `         ${paint.faint(command)}`,
     ]);
   const { exploration, report } = await terminal.attend(() => {
-    terminal.print([formatHeadline(testcase.name, scenario.title, seed, paint)]);
+    terminal.print([formatHeadline(testcase.name, scenario.title, seed, paint), ...formatBaseline(scenario)]);
     return withQueue(options, { search: 'explore', testcase, seed }, terminal.settings, (settings) =>
       searchFaults(testcase, seed, { ...settings, maxRuns, ignoresStatus, outFolder, onFinding }),
     );
   }, scenario.roundLimits && LOG_INTERVAL_MS);
   const failing = exploration.findings.filter(({ isAccepted }) => !isAccepted);
   const hasFailedClient = failing.some(({ checker, trial }) => checker === 'clients' && !isCalm(trial));
+  const tested = exploration.rounds?.tested;
+  const notes =
+    failing.length === 0
+      ? listGaps(scenario, tested)
+      : adviseOnMemory(
+          scenario,
+          failing.map(({ checker }) => checker),
+          tested,
+        );
   const lines = [
     '',
     ...formatFaultExploration(exploration, paint),
     ...(failing.length > 0 && !terminal.settings.signal.aborted ? [paint.faint(`  ${SHRUNK_HINT}`)] : []),
-    ...(failing.length === 0 ? listGaps(scenario).flatMap((gap) => formatLabeled('note', gap)) : []),
+    ...notes.flatMap((note) => formatLabeled('note', note)),
     ...(hasFailedClient ? [`  ${STATUS_HINT}`] : []),
   ];
   terminal.warnOfAcceptedKeys('explore');

@@ -5,6 +5,7 @@
 
 import { must } from '../../base/lib/assert.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
+import { adviseOnMemory, formatBaseline } from '../../runner/report/terminal/baseline.ts';
 import { listGaps, recommendFaults } from '../../runner/report/terminal/coverage.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatPointsScore } from '../../runner/report/terminal/points.ts';
@@ -52,8 +53,8 @@ const classicFormatter: RunFormatter = {
 };
 
 const scenarioFormatter: RunFormatter = {
-  formatHead: (testcase, { title, why, source, seed, remarks }, paint) =>
-    formatScenarioHeader({ testcase, title, why, source, seed, remarks }, paint),
+  formatHead: (testcase, scenario, paint) =>
+    formatScenarioHeader({ ...scenario, testcase }, paint, formatBaseline(scenario)),
 
   formatResult({ scenario, result, folder, copiedLogs, command }, paint) {
     const { workload } = scenario;
@@ -65,13 +66,17 @@ const scenarioFormatter: RunFormatter = {
       clientCount: workload?.clients ?? 0,
       planned: scenario.recoveryTicks === undefined ? plannedRequests : undefined,
     };
+    const failed = result.rows.flatMap(({ checker, met, witness }) => (witness && !met ? [checker] : []));
     return formatScenarioResult(
       result,
       clientLoad,
       {
         files: formatFiles(folder, copiedLogs),
         command,
-        notes: result.verdict === 'holds' ? [...recommendFaults(scenario), ...listGaps(scenario)] : [],
+        notes:
+          result.verdict === 'holds'
+            ? [...recommendFaults(scenario), ...listGaps(scenario, result.tested)]
+            : adviseOnMemory(scenario, failed, result.tested),
       },
       paint,
       createWording(scenario),

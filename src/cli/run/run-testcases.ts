@@ -88,6 +88,7 @@ interface RunContext {
 /** Runs one testcase, printing its acts (faults and requests) as they happen, and then its result. */
 function runAndPrint(testcase: Testcase, context: RunContext): RunSummary {
   const { seed, command, folder, isTraced, print, paint } = context;
+  testcase.measureHere?.();
   const scenario = testcase.build(seed);
   const printer = new RunPrinter(testcase, scenario, print, paint);
   const result = printer.printDuring((onRareEvent) =>

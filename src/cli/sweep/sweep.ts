@@ -5,12 +5,14 @@ import { describeSystemError, isSystemError } from '../../base/os/system-error.t
 import { badInput, badUsage } from '../../base/os/user-error.ts';
 import { type SweepOutcome, sweepAndShrink } from '../../runner/drive/sweep-and-shrink.ts';
 import { SweepReporter } from '../../runner/drive/sweep-report.ts';
+import { parseFingerprint } from '../../runner/explain/identity/identity.ts';
 import { findTestcases } from '../../runner/open/find.ts';
 import { loadTestcase } from '../../runner/open/load.ts';
 import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
 import { formatExplainHint } from '../../runner/open/run-command.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatSweepJson } from '../../runner/report/sweep-result.ts';
+import { adviseOnFaults } from '../../runner/report/terminal/baseline.ts';
 import { listGaps, recommendFaults, recommendRounds } from '../../runner/report/terminal/coverage.ts';
 import { formatFirstFailure, formatSweep } from '../../runner/report/terminal/sweep.ts';
 import type { Executor } from '../../runner/search/sweep/backlog.ts';
@@ -32,7 +34,9 @@ import {
 import type { ShrinkPolicy } from '../../runner/search/sweep/shrink-failures.ts';
 import type { SweepSummary } from '../../runner/search/sweep/sweep.ts';
 import { formatSweepName } from '../../runner/search/sweep/sweep-name.ts';
+import { listBaselineRemarks } from '../../sim/scenario/scenario.ts';
 import { listSettingRemarks } from '../../sim/scenario/setting-remarks.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
 import { err } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { SearchConsole } from '../search-console.ts';
@@ -55,7 +59,8 @@ export async function sweepTestcases(flags: SweepFlags, defaults: SweepDefaults)
   for (const { name, seed, build } of testcases) {
     const scenario = build(seed);
     const remarks = scenario.recoveryTicks === undefined ? listSettingRemarks(scenario) : scenario.remarks;
-    for (const remark of remarks) err.line(`${name}: ${remark}`);
+    for (const remark of [...listBaselineRemarks(scenario), ...remarks])
+      err.line(`${name}: ${sanitize(remark)}`);
   }
   const { summary, shrunk } = await withIoErrorMessage(folder, () =>
     terminal.attend(() => runSweep(flags, prepared, terminal), LOG_INTERVAL_MS),
@@ -64,9 +69,16 @@ export async function sweepTestcases(flags: SweepFlags, defaults: SweepDefaults)
   const report = reporter.createReport(summary);
   // These include the files left by an earlier sweep.
   const shrunkPaths = shrunk.map(({ outputPath }) => outputPath).filter((path) => existsSync(path));
-  const notes = testcases.flatMap(({ name, seed, build }) => {
+  const notes = testcases.flatMap(({ name, seed, build }, index) => {
+    const { tested, groups = [] } = report.testcases[index] ?? {};
+    const failed = groups.flatMap(({ kind, isAccepted, failure }) =>
+      kind === 'broken' && !isAccepted ? [parseFingerprint(failure).checker] : [],
+    );
     const scenario = build(seed);
-    const gaps = report.verdict === 'holds' ? [...recommendFaults(scenario), ...listGaps(scenario)] : [];
+    const gaps =
+      report.verdict === 'holds'
+        ? [...recommendFaults(scenario), ...listGaps(scenario, tested)]
+        : adviseOnFaults(scenario, failed, tested);
     const texts = [...gaps, ...recommendRounds(scenario)];
     return texts.map((text) => (testcases.length === 1 ? text : `${name}: ${text}`));
   });

@@ -32,11 +32,14 @@ export interface SweepOutcome {
 /** A whole test: measures each cluster, runs it under every seed, reports the failures, and shrinks one of each kind. */
 export async function sweepAndShrink(plan: SweepPlan): Promise<SweepOutcome> {
   const { testcases, target, onSwept, shrinking, ...options } = plan;
-  // The source includes the failover time, which one run measures for all seeds.
+  // The source includes the baseline, which one run measures for all seeds.
   const measured = testcases.map(({ source }) => source);
+  const isBlocked =
+    options.resumedJournal === undefined && measured.every(({ baseline }) => baseline?.obstacle);
   // `runSeed` draws the faults of a seed, simulates them, judges the run, and identifies its failures.
   const summary = await sweep({
     ...options,
+    ...(isBlocked && { seeds: { ...options.seeds, to: options.seeds.from } }),
     testcaseCount: testcases.length,
     // With a queue, the real count is only known once workers connect.
     workerCount: target.kind === 'workers' ? target.size : 1,

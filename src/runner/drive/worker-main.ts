@@ -1,15 +1,14 @@
 import { once } from 'node:events';
-import { writeSync } from 'node:fs';
 import { json } from 'node:stream/consumers';
 import { Worker } from 'node:worker_threads';
+import { must } from '../../base/lib/assert.ts';
 import { EXIT } from '../../base/os/exit-status.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import { withoutSnapshots } from '../../systems/native/snapshot/host-snapshots.ts';
 import { loadTestcase, prepareTestcase } from '../open/load.ts';
+import { MEASURE_VARIABLE } from '../open/measured-testcase.ts';
 import type { TestcaseText } from '../open/testcase.ts';
-import { MEASURE_VARIABLE } from '../open/with-failover.ts';
-import { FAILOVER_SEED, measureFailover } from '../run/recovery/measure-failover.ts';
 import { serveTasks, type TaskHandler } from '../search/pool/serve-tasks.ts';
 import type { SweepJob } from '../search/sweep/batch-feeder.ts';
 import { createBatchRunner } from '../search/sweep/run-batch.ts';
@@ -19,7 +18,7 @@ import { EXECUTORS, type TrialJob } from './task-workers.ts';
 
 /** Main function of a process spawned by a search or by `worker`: serves requests until its parent is gone. */
 export async function runSweepWorker(): Promise<never> {
-  if (process.env[MEASURE_VARIABLE] !== undefined) return printFailover();
+  if (process.env[MEASURE_VARIABLE] !== undefined) return printBaseline();
   if (process.send === undefined)
     throw badUsage('sweep-worker is internal; the commands sweep and worker start it');
   exitWithParent();
@@ -41,10 +40,10 @@ function prepareJob(job: SweepJob | TrialJob | { readonly search: 'shrink' }): T
   return EXECUTORS[job.search](testcase, job.seed);
 }
 
-async function printFailover(): Promise<never> {
-  const scenario = prepareTestcase((await json(process.stdin)) as TestcaseText).build(FAILOVER_SEED);
-  const failover = await runInMacrotask(() => withoutSnapshots(() => measureFailover(scenario)));
-  writeSync(process.stdout.fd, JSON.stringify(failover ?? null));
+async function printBaseline(): Promise<never> {
+  const { measureHere } = prepareTestcase((await json(process.stdin)) as TestcaseText);
+  const baseline = await runInMacrotask(() => withoutSnapshots(must(measureHere, 'a cluster')));
+  await new Promise((resolve) => process.stdout.write(JSON.stringify(baseline), resolve));
   process.exit(EXIT.ok);
 }
 

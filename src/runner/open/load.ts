@@ -7,8 +7,8 @@ import { applicationCommand } from '../../base/os/home.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput } from '../../base/os/user-error.ts';
+import type { Baseline } from '../../sim/scenario/baseline.ts';
 import type { LoadedCode, ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
-import type { Failover } from '../../sim/scenario/rounds/failover.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import { ProgramError } from '../../systems/native/program-error.ts';
@@ -19,11 +19,11 @@ import { bundleServices, loadServices } from '../../systems/services/load/load.t
 import { findTestcases } from './find.ts';
 import { isUserError } from './internal-error.ts';
 import { prepareLossyTestcase } from './lossy-testcase.ts';
+import { withMeasurement } from './measured-testcase.ts';
 import { readScenarioFile } from './parse/scenario-file.ts';
 import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS, isScenarioFile, readTestcase } from './parse/testcase.ts';
 import { loadAll, type Testcase, type TestcaseText } from './testcase.ts';
 import { testcaseName } from './testcase-name.ts';
-import { withFailover } from './with-failover.ts';
 
 /** Loads all testcases in `paths`, or throws a `UserError` that lists the first error of each invalid file. */
 export function loadTestcases(
@@ -78,13 +78,13 @@ export function prepareTestcase(source: TestcaseText, inProcessProtocol?: Protoc
     const hosted = {
       ...testcase,
       source: bundle === undefined ? source : { ...source, program: bundle },
-      build: (runSeed: number, failover?: Failover): Scenario => {
-        const scenario = build(runSeed, failover);
+      build: (runSeed: number, baseline?: Baseline): Scenario => {
+        const scenario = build(runSeed, baseline);
         return { ...scenario, protocol: { file: name, ...scenario.protocol, program } };
       },
     };
-    return code.needsFailover
-      ? withFailover(hosted)
+    return code.baselineNeeds
+      ? withMeasurement(hosted, code.baselineNeeds)
       : { ...hosted, build: (runSeed) => hosted.build(runSeed) };
   };
   if (command !== undefined) return { ...testcase, build: addProgramRunner(build, command, file) };

@@ -3,6 +3,7 @@ import { must } from '../../base/lib/assert.ts';
 import { version } from '../../base/os/home.ts';
 import { formatHistoryEvent, type HistoryEvent } from '../../check/history/event.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { listBaselineRemarks } from '../../sim/scenario/scenario.ts';
 import type { RareEvent, TraceEvent } from '../../sim/trace/event.ts';
 import { LineBuffer } from '../../sim/trace/line-buffer.ts';
 import { LogGrader } from '../../store/course/run-grader.ts';
@@ -76,7 +77,7 @@ function runInFolder(plan: RunPlan, folder: RunFolder | undefined, judge: Judge 
     source,
     seed,
     version,
-    remarks: [...remarks, ...warnings],
+    remarks: [...listBaselineRemarks(scenario), ...remarks, ...warnings],
     skipped: skippedActs,
     verdict:
       judgement === undefined

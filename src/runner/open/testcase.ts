@@ -1,6 +1,6 @@
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
-import type { Failover } from '../../sim/scenario/rounds/failover.ts';
+import type { Baseline } from '../../sim/scenario/baseline.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { isUserError } from './internal-error.ts';
 import { DEFAULT_SEED, readClassic } from './parse/testcase.ts';
@@ -14,8 +14,8 @@ export interface TestcaseText {
   readonly loss?: string | undefined;
   /** The bundled code of its custom protocol or services, if any. */
   readonly program?: string;
-  /** The failover time, once a measurement was made; null if that had no result. */
-  readonly failover?: Failover | null;
+  /** Set once it has been measured. */
+  readonly baseline?: Baseline;
 }
 
 /** A loaded and validated testcase. */
@@ -32,6 +32,8 @@ export interface Testcase {
   readonly seed: number;
   /** Builds the scenario for one seed. */
   readonly build: (seed: number) => Scenario;
+  /** Saves `build` the process in which it would measure the baseline. It cannot be called in a promise callback. */
+  readonly measureHere?: () => Baseline;
   /** What a worker process needs to load it: the file's text, and any bundled code (as `program`). */
   readonly source: TestcaseText;
 }

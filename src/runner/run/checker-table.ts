@@ -11,8 +11,8 @@ import { judgeWorkload } from '../../check/calls/judge-workload.ts';
 import { checkNoFabricatedValue } from '../../check/consistency/no-fabricated-value.ts';
 import { outcomeCode } from '../../check/history/history.ts';
 import { isReadOnly, verbCode } from '../../check/history/verb.ts';
-import { checkFinalAgreement, checkNoLostWrite, checkRecovery } from '../../check/recovery/checkers.ts';
-import { checkWorkload } from '../../check/recovery/workload.ts';
+import { checkFinalAgreement, checkNoLostWrite } from '../../check/recovery/checkers.ts';
+import { checkRecovery } from '../../check/recovery/recovery.ts';
 import { checkAgreement } from '../../check/trace/agreement.ts';
 import { checkAlways } from '../../check/trace/always.ts';
 import { checkAvailability } from '../../check/trace/availability.ts';
@@ -69,7 +69,9 @@ import { createWording } from './create-wording.ts';
 import { checkSuccessfulCalls, collectCalls, createWorkloadCheckers } from './judge-calls.ts';
 import { listClientHosts } from './judge-clients.ts';
 import { checkRegister, toTraceVerdict } from './judge-register.ts';
-import { byFinalReads, checkQueue, listAccesses } from './recovery/judge-recovery.ts';
+import { judgePanics } from './recovery/judge-panics.ts';
+import { byFinalReads, checkQueue } from './recovery/judge-recovery.ts';
+import { judgeLoad } from './recovery/judge-workload.ts';
 import { runsMaelstrom } from './scenario-kind.ts';
 
 /** The longest that an operation may take: the 200 ms timeout of `lan` and `drill`, plus round trips. */
@@ -95,7 +97,8 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
   'no-hang': ({ trace }) => checkNoHang(trace),
   exercised: ({ trace }) => checkExercised(trace),
   'fully-simulated': ({ trace }) => checkFullySimulated(trace),
-  workload: ({ trace, scenario }) => checkWorkload(trace, listAccesses(trace, scenario), scenario.hosts),
+  workload: ({ trace, scenario }) => judgeLoad(trace, scenario),
+  'no-panic': ({ trace, scenario }) => judgePanics(trace, scenario),
   'unique-versions': ({ trace }) => checkUniqueVersions(trace),
   'one-outcome': ({ trace }) => checkOneOutcome(trace),
   'quorum-arithmetic': checkQuorums,

@@ -51,6 +51,8 @@ const CHAR_CODE_A = 'a'.charCodeAt(0);
  * guarantees nothing, so it is recorded with an unknown result and flagged as `sloppy`.
  */
 export class ClientHistory {
+  /** False for a store whose followers refuse a read by calling its key missing. Such a read then tells nothing. */
+  trustsMissing = true;
   readonly #model: HistoryModel;
   readonly #builder = new HistoryBuilder();
   readonly #pendingCalls = new Map<number, PendingCall>();
@@ -85,6 +87,7 @@ export class ClientHistory {
   /** Returns a copy that contains only the operations matching `predicate`. */
   filter(predicate: (operation: Operation) => boolean): ClientHistory {
     const filtered = new ClientHistory(this.#model);
+    filtered.trustsMissing = this.trustsMissing;
     for (const event of this.#traceEvents)
       if (event.kind !== 'requested' || predicate(event.operation)) filtered.add(event);
     return filtered;
@@ -151,7 +154,10 @@ export class ClientHistory {
     if (call === undefined) return undefined;
     this.#pendingCalls.delete(request);
     const { process, operation, client } = call;
-    const readValue = operation.kind === 'read' ? getReadValue(outcome) : undefined;
+    const readValue =
+      operation.kind === 'read' && (this.trustsMissing || outcome.kind === 'ok')
+        ? getReadValue(outcome)
+        : undefined;
     const isSloppy = outcome.kind === 'ok' && operation.kind !== 'read' && operation.sloppy === true;
     // In Jepsen, `info` means that the operation may still take effect, so its process can start no other.
     if (outcome.kind === 'unknown' || isSloppy) {

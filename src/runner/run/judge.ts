@@ -3,7 +3,6 @@
 import { type CallMeasures, measureCalls } from '../../check/calls/measure-calls.ts';
 import type { HistoryEvent } from '../../check/history/event.ts';
 import type { History } from '../../check/history/history.ts';
-import { checkWorkload } from '../../check/recovery/workload.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
 import type { CheckerName, Expectation } from '../../sim/scenario/expectation.ts';
 import {
@@ -23,7 +22,9 @@ import { ClientHistory, chooseHistoryModel } from './client-history.ts';
 import { collectCalls } from './judge-calls.ts';
 import type { Coverage } from './recovery/coverage.ts';
 import { CoverageCounter } from './recovery/coverage-counter.ts';
-import { isChecked, listAccesses } from './recovery/judge-recovery.ts';
+import { judgePanics } from './recovery/judge-panics.ts';
+import { findNorm, isChecked } from './recovery/judge-recovery.ts';
+import { judgeLoad } from './recovery/judge-workload.ts';
 import { runsMaelstrom } from './scenario-kind.ts';
 
 /** One row of the verdict table: a checker's result, and whether the scenario expected it. */
@@ -65,6 +66,7 @@ export class Judge {
     this.#scenario = scenario;
     this.#coverage = scenario.recoveryTicks === undefined ? undefined : new CoverageCounter(scenario);
     this.#clients = new ClientHistory(chooseHistoryModel(scenario));
+    this.#clients.trustsMissing = !findNorm(scenario)?.denying;
   }
 
   /** Records an event. Returns the resulting history event, or undefined if clients do not see it. */
@@ -94,9 +96,25 @@ export class Judge {
   /** Runs the checkers: first those that the scenario names, in order, and then the required ones. */
   end(): JudgedRun {
     const rows = listExpectations(this.#scenario, this.#trace).map((expectation) =>
-      this.#doubtIfUnsimulated(this.#runChecker(expectation)),
+      this.#doubtIfUnsimulated(this.#addBaselineFailure(this.#runChecker(expectation))),
     );
     return { rows, met: combineMet(rows) };
+  }
+
+  /** A store that has failed without any fault does not pass just because this seed has missed the failure. */
+  #addBaselineFailure(row: JudgedRow): JudgedRow {
+    const failure = this.#scenario.baseline?.failures?.find(({ checker }) => checker === row.checker);
+    if (failure === undefined || row.verdict === 'broken') return row;
+    const { checker, why, ...identity } = failure;
+    const witness = { ...identity, why: `in the baseline, without any fault, ${why}`, events: [] };
+    return {
+      checker,
+      wanted: row.wanted,
+      verdict: 'broken',
+      met: false,
+      seen: 'failed in the baseline, but not in this run',
+      witness,
+    };
   }
 
   /** A violation that follows a call that is not simulated may be caused by it, and then is no failure. */
@@ -144,6 +162,9 @@ export function judge(scenario: Scenario, events: Iterable<RareEvent>): JudgedRu
   return runJudge.end();
 }
 
+/** These mean something even if the workload cannot read what it writes. */
+const CHECKERS_WITHOUT_VALUES: readonly CheckerName[] = ['workload', 'no-panic', 'fully-simulated', 'always'];
+
 /** Returns the scenario's own expectations, followed by the required checkers that it does not name. */
 function listExpectations(scenario: Scenario, trace: StoreTrace): readonly Expectation[] {
   // These come first, and so are explained first: a lost write is the cause of the stale reads that follow it.
@@ -156,11 +177,16 @@ function listExpectations(scenario: Scenario, trace: StoreTrace): readonly Expec
     ...scenario.expectations.filter(({ checker }) => !leading.includes(checker)),
   ];
   const hasIdleWorkload =
-    scenario.workload?.target !== undefined &&
-    checkWorkload(trace, listAccesses(trace, scenario), scenario.hosts).verdict.kind !== 'holds';
+    scenario.workload?.target !== undefined && judgeLoad(trace, scenario).verdict.kind !== 'holds';
+  const { norm, obstacle, failures = [] } = scenario.baseline ?? {};
+  const hasPanic =
+    norm !== undefined &&
+    scenario.protocol?.onError === undefined &&
+    judgePanics(trace, scenario).verdict.kind === 'broken';
   const unnamedCheckers = [
     ...listRequiredCheckers(scenario, trace),
     ...(trace.unsimulatedCalls.length > 0 ? ['fully-simulated' as const] : []),
+    ...(hasPanic || failures.some(({ checker }) => checker === 'no-panic') ? ['no-panic' as const] : []),
     ...(trace.hangs.length > 0 ? ['no-hang' as const] : []),
     ...(trace.untested.length > 0 ? ['exercised' as const] : []),
     ...(hasIdleWorkload ? ['workload' as const] : []),
@@ -168,7 +194,7 @@ function listExpectations(scenario: Scenario, trace: StoreTrace): readonly Expec
   return [
     ...expectations.filter(({ wanted }) => wanted !== UNCHECKED),
     ...unnamedCheckers.map((checker) => ({ checker, wanted: 'holds' })),
-  ];
+  ].filter(({ checker }) => obstacle === undefined || CHECKERS_WITHOUT_VALUES.includes(checker));
 }
 
 /** Returns the checkers that must hold whether or not the scenario names them. */

@@ -14,6 +14,8 @@ import { findFixedHost } from './fixed-host.ts';
 /** What `AtomicClients` need from the simulator, or from a real cluster. */
 export interface AtomicClientsWorld {
   readonly now: number;
+  /** While this is set, the clients begin no turn. */
+  readonly holdsLoad?: boolean;
   listRunningHosts(): readonly number[];
   /** Sends a request of transactions or locks to the store. `onResult` is called at most once. */
   sendAtomic?<Kind extends AtomicKind>(
@@ -130,7 +132,7 @@ export function startAtomicClients(
     for (let ownTurn = 1; turnCount < plan.operations && world.now <= lastTick; ownTurn += 1) {
       const startTick = world.now;
       busyCount += 1;
-      yield* playTurn(client, new Dice(stream, client, ownTurn));
+      if (!world.holdsLoad) yield* playTurn(client, new Dice(stream, client, ownTurn));
       busyCount -= 1;
       yield* sleep(
         world,
@@ -151,6 +153,7 @@ export function startAtomicClients(
     isIdle: () => busyCount === 0,
     read: (route, key) => playAt(route, (turn) => workload.read(turn, key)),
     write: (route) => playAt(route, workload.write),
+    nameNewKeys: () => [undefined],
   };
 }
 

@@ -8,15 +8,18 @@ import type { KeyPage, Listing } from '../../base/model/listing.ts';
 import type { Operation, OperationResult } from '../../base/model/operation.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { WatchPlan, WorkloadPlan } from '../scenario/workload.ts';
+import { MAX_OPERATIONS } from '../scenario/workload.ts';
 import type { RandomStreams } from '../world/random-streams.ts';
 import { type ClusterClient, numberSession, type Route } from './cluster-client.ts';
-import { createFirstWrite, drawOperations, withLevel } from './draw-operation.ts';
+import { createFirstWrite, drawOperations, drawRandomValue, withLevel } from './draw-operation.ts';
 import { findFixedHost } from './fixed-host.ts';
 import { KnownValues } from './known-values.ts';
 import { Watchers, type WatchersWorld } from './watchers.ts';
 
 /** What `Clients` needs from its environment. The simulator's implementation is `RequestQueue`. */
 export interface ClientsWorld extends WatchersWorld {
+  /** While this is set, the clients begin no turn. */
+  readonly holdsLoad?: boolean;
   /** Sends a batch of operations to a host. Each operation gets its own reply. */
   send(host: number, operations: readonly ClientOperation[]): void;
   sendListing(host: number, client: number, requestId: number, listing: Listing): void;
@@ -29,6 +32,10 @@ export interface ClientsWorld extends WatchersWorld {
 
 /** Keys per page when a client lists keys. */
 const KEYS_PER_PAGE = 8;
+
+/** Above the keys of any load. */
+const FIRST_EXTRA_KEY = 2 * MAX_OPERATIONS;
+const DECLINES: readonly string[] = ['exists', 'mismatch'];
 
 /** How often a client that waits for a host looks again. */
 const HOST_POLL_TICKS = 10;
@@ -155,7 +162,7 @@ export class Clients implements ClusterClient {
     const { loop } = this.#plan;
     // In an open loop, a client that is still busy skips the turn, which then does not count.
     const isBusy = client.pendingOperations.length > 0 || client.pendingListingId !== undefined;
-    if (this.#waitsForHost && !isBusy && this.#lacksHost(client))
+    if (this.#world.holdsLoad || (this.#waitsForHost && !isBusy && this.#lacksHost(client)))
       return this.#world.scheduleWake(clientNumber, HOST_POLL_TICKS);
     const remainingAfterTurn = client.plannedCount - client.startedCount - (isBusy ? 0 : this.#batchSize);
     if (loop.kind === 'open' && remainingAfterTurn > 0)
@@ -185,13 +192,23 @@ export class Clients implements ClusterClient {
     return result?.kind === 'ok' || result?.reason === 'not-found';
   }
 
-  *write(route: Route): Script<boolean> {
+  *write(route: Route, key?: string): Script<boolean> {
     const id = this.#nextRequestId;
+    // A value like those of the load can be followed, and so has a trail if it is lost.
+    const value = key === undefined ? `recovered.${id}` : drawRandomValue(this.#stream, 0, id, 1);
     const result = yield* this.#sendSingle(
       route,
-      createFirstWrite(this.#plan, toKey(`k${id}r`), `recovered.${id}`),
+      createFirstWrite(this.#plan, toKey(key ?? `k${id}r`), value),
     );
-    return result?.kind === 'ok';
+    // An earlier attempt of unknown fate may have created the key.
+    return (
+      result?.kind === 'ok' || (key !== undefined && result !== undefined && DECLINES.includes(result.reason))
+    );
+  }
+
+  /** They have the form of the load's keys, and differ from run to run, so that a sweep covers small shards too. */
+  nameNewKeys(count: number): readonly string[] {
+    return Array.from({ length: count }, () => `k${FIRST_EXTRA_KEY + this.#allocateRequestId()}`);
   }
 
   /** Returns undefined after a timeout. */

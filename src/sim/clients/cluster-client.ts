@@ -15,7 +15,9 @@ export interface ClusterClient {
   /** Returns whether the host has served the key, with a value or without one. */
   read(route: Route, key: string): Script<boolean>;
   /** Writes something new, and returns whether that was acknowledged. */
-  write(route: Route): Script<boolean>;
+  write(route: Route, key?: string): Script<boolean>;
+  /** Returns keys for `write` that nothing has used. They are undefined if this kind of workload names its own. */
+  nameNewKeys(count: number): readonly (string | undefined)[];
 }
 
 /**

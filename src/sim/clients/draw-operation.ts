@@ -77,6 +77,15 @@ export function drawValue(
 ): string {
   if (plan.once === undefined)
     return batchIndex === 0 ? `c${client}.${turn}` : `c${client}.${turn}.${batchIndex}`;
+  return drawRandomValue(stream, client, turn, batchIndex);
+}
+
+export function drawRandomValue(
+  stream: RandomStream,
+  client: number,
+  turn: number,
+  batchIndex: number,
+): string {
   // No two values may share a part, since a log may leave out what an update has in common with the old value.
   const drawLetter = (_: unknown, index: number): string =>
     LETTERS.charAt(scale(draw(stream, client, turn, VALUE_DRAW + index, batchIndex), LETTERS.length));

@@ -31,6 +31,7 @@ const NO_REQUEST = 0;
 export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode> {
   /** Set once the workload has started. */
   clusterClient: ClusterClient | undefined;
+  holdsLoad = false;
   leaderWatch: ExternalRequests<ServingNode>['leaderWatch'];
   finalReads: ExternalRequests<ServingNode>['finalReads'];
   readonly #world: World<ServingNode>;

@@ -1,4 +1,6 @@
 import type { Route } from '../clients/cluster-client.ts';
+import type { StoreExchange } from '../clients/responses/response-kind.ts';
+import type { LearnedResponses } from '../scenario/baseline.ts';
 import type { SignalName } from '../scenario/faults/hosts/host-controls.ts';
 import type { Answer, ClientRequest } from '../scenario/protocol.ts';
 import type { AdapterFunction } from '../scenario/workloads/adapter-function.ts';
@@ -15,7 +17,13 @@ export interface AdapterCall<Outcome> extends AdapterFunction<Outcome> {
  * host's process. Each method returns what aborts its work, and only its first `reply` counts.
  */
 export interface Transport {
-  send(operation: ClientRequest, route: Route, reply: (answer: Answer) => void): () => void;
+  /** An adapter interprets responses itself, so it has no `exchange` and no use for `learned`. */
+  send(
+    operation: ClientRequest,
+    route: Route,
+    reply: (answer: Answer, exchange?: StoreExchange) => void,
+    learned?: LearnedResponses,
+  ): () => void;
   /** Only an adapter has functions other than the operations on keys. */
   call?<Outcome>(call: AdapterCall<Outcome>, route: Route, reply: (outcome: Outcome) => void): () => void;
 }
@@ -42,3 +50,15 @@ export interface RunningProgram {
   /** Releases what it holds outside of the simulation. It may be called more than once. */
   discard(options: { readonly isRunOver: boolean }): void;
 }
+
+/** A program that ends by one of these has a bug. It may send itself the others in order to stop. */
+export const FATAL_SIGNALS = [
+  'SIGSEGV',
+  'SIGBUS',
+  'SIGABRT',
+  'SIGILL',
+  'SIGFPE',
+  'SIGTRAP',
+  'SIGSYS',
+  'SIGPIPE',
+] as const;

@@ -1,5 +1,8 @@
 import { majorityOf } from '../../base/lib/numbers.ts';
+import type { Baseline } from './baseline.ts';
+import { withBaseline } from './baseline.ts';
 import { expandActs } from './expand/acts.ts';
+import { lengthenTimeout } from './expand/baseline.ts';
 import type { ExpansionContext } from './expand/expansion.ts';
 import { planSchedule } from './expand/schedule.ts';
 import { planServices, planStartup } from './expand/services.ts';
@@ -7,7 +10,6 @@ import { planWorkload } from './expand/workload.ts';
 import { countWorkloadHosts } from './expand/workload-hosts.ts';
 import type { ScenarioFile } from './file/scenario-fields.ts';
 import { MAELSTROM_SERVICES } from './maelstrom/services.ts';
-import type { Failover } from './rounds/failover.ts';
 import type { HostPlan, Scenario, SettingsOverrides } from './scenario.ts';
 import { SERVICES_PLACEHOLDER, splitRaceField } from './services.ts';
 import { listSettingRemarks } from './setting-remarks.ts';
@@ -20,10 +22,10 @@ const NO_ZONE = 'none';
 /**
  * Builds a runnable scenario from a parsed file and a seed: generates the random parts of a `swarm` file,
  * fills in defaults, and expands the file's faults into acts (single scheduled steps).
- * @param failover the measured failover time, for a file with rounds that does not state one
+ * @param measured for a file that `findBaselineNeeds` names
  */
-export function buildScenario(parsedFile: ScenarioFile, seed: number, failover?: Failover): Scenario {
-  const file = randomizeSwarm(parsedFile, seed, failover);
+export function buildScenario(parsedFile: ScenarioFile, seed: number, measured?: Baseline): Scenario {
+  const file = randomizeSwarm(parsedFile, seed, measured);
   const context: ExpansionContext = {
     seed,
     hostCount: file.cluster.nodes,
@@ -33,7 +35,11 @@ export function buildScenario(parsedFile: ScenarioFile, seed: number, failover?:
   const { latency, addresses, reads } = file.network;
   const startup = planStartup(file);
   const stalls = file.network.stalls ?? getDefaultStalls(file, startup, seed);
-  const workload = planWorkload(file);
+  const planned = planWorkload(file);
+  const workload =
+    planned && parsedFile.workload?.timeout === undefined
+      ? { ...planned, timeoutTicks: lengthenTimeout(planned.timeoutTicks, measured) }
+      : planned;
   const isEndless =
     file.swarm?.rounds !== undefined ||
     (file.recovery !== undefined && !file.fieldsInFile.includes('workload.operations'));
@@ -66,7 +72,9 @@ export function buildScenario(parsedFile: ScenarioFile, seed: number, failover?:
     expectations: file.expect,
     remarks: file.remarks,
   };
-  return { ...scenario, remarks: [...file.remarks, ...listSettingRemarks(scenario)] };
+  const remarked = { ...scenario, remarks: [...file.remarks, ...listSettingRemarks(scenario)] };
+  const baseline = typeof file.baseline === 'object' ? { ...measured, norm: file.baseline } : measured;
+  return baseline === undefined ? remarked : withBaseline(remarked, baseline);
 }
 
 /** The first seed shows an application at its best. */

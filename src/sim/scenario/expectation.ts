@@ -44,6 +44,8 @@ export const CHECKER_MEANINGS = {
   convergence: 'after all faults have ended, all replicas of a key have the same version',
   recovery:
     'after all faults have ended, every process runs, and the cluster serves reads and writes again in time',
+  'no-panic':
+    'no server dies of a panic, a failed assertion, an uncaught exception or a fatal signal; applies to every test with a baseline',
   counters: 'each acknowledged increment counts exactly once, and no failed one counts',
   availability: 'while every key has a majority of replicas without faults, enough operations complete',
   agreement: 'nodes that decide the same question, such as the leader of a term, decide it the same way',
@@ -57,7 +59,7 @@ export const CHECKER_MEANINGS = {
   exercised: 'every aimed fault happens; if one does not, the run is undecided',
   'fully-simulated': 'no service makes a call that is not simulated; if one does, the run is undecided',
   workload:
-    'a workload on services has an operation and, if it writes, a write that succeeded; if not, the run is undecided',
+    'each kind of operation that a workload on services needs has succeeded; if not, the run is undecided',
   register:
     'each operation takes effect at one moment between its request and its reply, so no read returns an older value after another read, or a completed write, has shown a newer one',
   bank: 'every read of all accounts, and every backup, has the same total',
@@ -83,7 +85,7 @@ export const CHECKER_NAMES = Object.keys(CHECKER_MEANINGS) as readonly CheckerNa
 /** The checkers that judge the final reads. They run in every scenario that has a time for recovery. */
 export const RECOVERY_CHECKERS: readonly CheckerName[] = ['acknowledged-writes', 'convergence', 'recovery'];
 
-/** As the expectation of one of the `RECOVERY_CHECKERS`: the system does not promise this. */
+/** As the expectation of `no-panic` or one of the `RECOVERY_CHECKERS`: the system does not promise this. */
 export const UNCHECKED = 'unchecked';
 
 /** Checkers that also work for custom protocols. They need only client histories and the events that nodes report. */
@@ -97,6 +99,7 @@ export const PROTOCOL_CHECKERS: readonly CheckerName[] = [
   'clients',
   'races',
   'no-hang',
+  'no-panic',
   'exercised',
   'fully-simulated',
   'workload',

@@ -1,5 +1,7 @@
 /** The HTTP interface of a key-value store, as `workload.http` describes it. Texts may hold `{key}` and `{value}`. */
 import type { Json } from '../../base/lib/json.ts';
+import type { LearnedResponses } from './baseline.ts';
+import type { ClientRequest } from './protocol.ts';
 
 /** A response matches if it meets all the conditions. A path into JSON has dots between its names. */
 export interface ResponsePattern {
@@ -34,4 +36,32 @@ export interface HttpApi {
   readonly create?: HttpRoute;
   readonly update?: HttpRoute;
   readonly delete?: HttpRoute;
+}
+
+const PLAIN_WRITE: HttpRoute = { method: 'PUT', path: '/{key}', body: '{value}' };
+/** The interface of a store whose scenario describes none. */
+const PLAIN_API: HttpApi = {
+  read: { method: 'GET', path: '/{key}' },
+  put: PLAIN_WRITE,
+  create: PLAIN_WRITE,
+  update: PLAIN_WRITE,
+  delete: { method: 'DELETE', path: '/{key}' },
+};
+/** Only a baseline can tell whether a store has another success than 202. */
+const ANY_SUCCESS: readonly ResponsePattern[] = [{}, { status: [202] }];
+
+export function findRoute(
+  { kind }: ClientRequest,
+  api: HttpApi = PLAIN_API,
+  learned?: LearnedResponses,
+): HttpRoute | undefined {
+  const route = kind === 'cas' ? undefined : api[kind];
+  const accepts202 = api === PLAIN_API && kind !== 'read' && learned === undefined;
+  return (
+    route && {
+      ...route,
+      ...(accepts202 && { ok: ANY_SUCCESS }),
+      headers: { ...api.headers, ...route.headers },
+    }
+  );
 }

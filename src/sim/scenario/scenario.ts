@@ -2,12 +2,14 @@ import type { Level } from '../../base/model/operation.ts';
 import type { Profile } from '../../base/model/profile.ts';
 import type { Ticks } from '../../base/model/time.ts';
 import type { Act } from './act.ts';
+import type { Baseline } from './baseline.ts';
 import type { Expectation } from './expectation.ts';
 import type { LatencyShape } from './faults/links/latency-shape.ts';
 import type { ServiceName } from './maelstrom/services.ts';
 import type { CustomProtocol } from './protocol-program.ts';
 import type { RoundLimits } from './rounds/limits.ts';
-import type { ProcessPlan, RacePlan, RaceSettings, StartupPlan } from './services.ts';
+import type { ProcessPlan, RacePlan, RaceSettings, StartupPlan, WorkloadHostPlan } from './services.ts';
+import { isWorkloadHost, runsApplication } from './services.ts';
 import type { WorkloadPlan } from './workload.ts';
 
 /** The complete plan of one simulated run, built from a testcase and a seed. It is all that the simulator needs. */
@@ -53,6 +55,8 @@ export interface Scenario {
    * restarted, and the `RECOVERY_CHECKERS` judge the final reads.
    */
   readonly recoveryTicks?: number;
+  /** What the cluster does without faults. Only its `norm` is part of a scenario file. */
+  readonly baseline?: Baseline;
   readonly expectations: readonly Expectation[];
   /** Notes for the user, such as settings of a classic testcase that were ignored. */
   readonly remarks: readonly string[];
@@ -143,6 +147,25 @@ export function listTargetHosts({ hosts, workload }: Scenario): readonly number[
   return hosts.filter(isTarget).map(({ number }) => number);
 }
 
-export function hasAdapter({ hosts }: Scenario): boolean {
-  return hosts.some(({ process }) => process?.use === 'workload' && process.adapter !== undefined);
+/** Returns the hosts of all services, without clients and the workload. */
+export function listServerHosts({ hosts }: Scenario): readonly number[] {
+  return hosts.filter((host) => runsApplication(host) && !isWorkloadHost(host)).map(({ number }) => number);
+}
+
+export function findWorkloadPlan({ hosts }: Scenario): WorkloadHostPlan | undefined {
+  return hosts.flatMap(({ process }) => (process?.use === 'workload' ? [process] : []))[0];
+}
+
+export function hasAdapter(scenario: Scenario): boolean {
+  return findWorkloadPlan(scenario)?.adapter !== undefined;
+}
+
+/** The default routes have no conditional write, so the history must not claim one. */
+export function isSentAsPut(scenario: Scenario, kind: string): boolean {
+  const plan = (kind === 'create' || kind === 'update') && findWorkloadPlan(scenario);
+  return typeof plan === 'object' && (plan.adapter ?? plan.http) === undefined;
+}
+
+export function listBaselineRemarks({ baseline }: Scenario): readonly string[] {
+  return (baseline?.lines ?? []).map((line) => `baseline: ${line}`);
 }

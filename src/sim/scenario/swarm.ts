@@ -1,5 +1,6 @@
 import { majorityOf } from '../../base/lib/numbers.ts';
 import type { Ratio } from '../../base/lib/ratio.ts';
+import type { Baseline } from './baseline.ts';
 import { listHosts } from './expand/choose-hosts.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from './expand/expansion.ts';
 import { getSwarmHealTick } from './expand/schedule.ts';
@@ -11,7 +12,6 @@ import { findRefusal } from './file/fault-refusals.ts';
 import type { ScenarioFile } from './file/scenario-fields.ts';
 import type { SwarmRanges } from './file/swarm-fields.ts';
 import { expandRounds } from './rounds/expand.ts';
-import type { Failover } from './rounds/failover.ts';
 import type { SwarmTargets } from './swarm/fault-generator.ts';
 import { FAULT_GENERATORS, SWARM_KINDS, type SwarmKind } from './swarm/kinds.ts';
 import { type PlannedFault, planServiceFaults, SPARES_CLIENTS } from './swarm/service-faults.ts';
@@ -44,7 +44,7 @@ const DEFAULT_EXPECTATIONS: ScenarioFile['expect'] = [
  * Swarm testing (Groce et al., ISSTA 2012) enables only a random subset of fault kinds in each run, which
  * finds more bugs than always enabling all of them.
  */
-export function randomizeSwarm(file: ScenarioFile, seed: number, failover?: Failover): ScenarioFile {
+export function randomizeSwarm(file: ScenarioFile, seed: number, baseline: Baseline = {}): ScenarioFile {
   const { swarm, fieldsInFile } = file;
   if (swarm === undefined) return file;
   // Scenarios with services only get a random network and faults. The other sections configure the store.
@@ -59,7 +59,7 @@ export function randomizeSwarm(file: ScenarioFile, seed: number, failover?: Fail
     ...(isRandom('workload') && { workload: drawWorkload(file, swarm, random) }),
     ...(isRandom('expect') && { expect: DEFAULT_EXPECTATIONS }),
   };
-  if (swarm.rounds !== undefined) return expandRounds(completeFile, swarm, { seed, failover });
+  if (swarm.rounds !== undefined) return expandRounds(completeFile, swarm, { seed, baseline });
   return { ...completeFile, faults: [...completeFile.faults, ...drawFaults(completeFile, swarm, random)] };
 }
 

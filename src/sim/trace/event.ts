@@ -44,7 +44,12 @@ type RunEvent =
   /** A pass of final reads begins. They count from 1. */
   | { readonly kind: 'read-pass-began'; readonly pass: number }
   /** The final reads are over. `down` has the nodes whose process does not stay up. */
-  | { readonly kind: 'recovery-ended'; readonly down: readonly NodeId[] }
+  | {
+      readonly kind: 'recovery-ended';
+      readonly down: readonly NodeId[];
+      /** The new keys that no host has accepted. */
+      readonly refusedKeys?: readonly string[];
+    }
   /** Each packet is lost with this probability from now on. */
   | { readonly kind: 'loss-changed'; readonly loss: Ratio }
   /** A client has timed out, so the outcome of its request is unknown. */
@@ -134,6 +139,8 @@ export type ClientEvent =
 export interface Served {
   /** The host whose message has completed the operation; 0 if the traffic does not tell. Absent if it is `node`. */
   readonly servedBy?: number;
+  /** In a test with a baseline: the operation has ended without a response. */
+  readonly isSilent?: true;
 }
 
 /** Returns the node that has replied, if that is known. */

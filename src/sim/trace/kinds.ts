@@ -21,15 +21,15 @@ export type ProcessNote =
   | { readonly kind: 'signal-received'; readonly signal: string }
   /** A service has exited by itself. For a client, see `exited`. */
   | { readonly kind: 'process-exited'; readonly status: number }
-  | { readonly kind: 'process-killed'; readonly signal: string }
-  /** An error has ended the process, and the scenario allows for that. */
-  | { readonly kind: 'process-threw'; readonly message: string }
+  | { readonly kind: 'process-killed'; readonly signal: string; readonly panic?: readonly string[] }
+  /** An error has ended the process, and the scenario allows for that. `panic` has the cause, if that is a bug. */
+  | { readonly kind: 'process-threw'; readonly message: string; readonly panic?: readonly string[] }
   /** The process had ended by itself, and the run starts it again as a supervisor would. */
   | { readonly kind: 'process-restarted' }
   /** The user's code starts to wait at this source position. */
   | { readonly kind: 'process-waits'; readonly place: string }
-  /** Anything else that is only there to be read, such as a refused system call. */
-  | { readonly kind: 'process-remark'; readonly text: string }
+  /** Anything else that is only there to be read, such as a refused system call. `failed` names a function of a workload. */
+  | { readonly kind: 'process-remark'; readonly text: string; readonly failed?: string }
   /** The process has reached a `sometimes` assertion. */
   | { readonly kind: 'goal-reached'; readonly goal: string };
 

@@ -2,10 +2,14 @@
  * What the simulator records about a user's process. What the process itself prints is a `said` note, and is never
  * taken for one of these.
  */
+
 import { text, uint } from '../../base/codec/basic.ts';
+import { list, optional } from '../../base/codec/compound.ts';
 import { formatByTable, type VariantTable } from '../../base/codec/table.ts';
 import type { TraceEvent } from './event.ts';
 import type { AnyNote, ProcessNote } from './kinds.ts';
+
+const panic = optional(list(text));
 
 /** Digests depend on these texts: see `toSaidNote`. */
 export const PROCESS_NOTES: VariantTable<ProcessNote> = {
@@ -15,11 +19,19 @@ export const PROCESS_NOTES: VariantTable<ProcessNote> = {
     fields: { status: uint },
     format: ({ status }) => `exits with code ${status}`,
   },
-  'process-killed': { code: 0x7b, fields: { signal: text }, format: ({ signal }) => `is ended by ${signal}` },
-  'process-threw': { code: 0x7c, fields: { message: text }, format: ({ message }) => `throws ${message}` },
+  'process-killed': {
+    code: 0x7b,
+    fields: { signal: text, panic },
+    format: ({ signal }) => `is ended by ${signal}`,
+  },
+  'process-threw': {
+    code: 0x7c,
+    fields: { message: text, panic },
+    format: ({ message }) => `throws ${message}`,
+  },
   'process-restarted': { code: 0x6f, fields: {}, format: () => 'is started again' },
   'process-waits': { code: 0x7d, fields: { place: text }, format: ({ place }) => `waits (${place})` },
-  'process-remark': { code: 0x7e, fields: { text }, format: (note) => note.text },
+  'process-remark': { code: 0x7e, fields: { text, failed: optional(text) }, format: (note) => note.text },
   'goal-reached': { code: 0x7f, fields: { goal: text }, format: ({ goal }) => goal },
 };
 

@@ -91,7 +91,7 @@ export const RARE_EVENTS: VariantTable<SimulatorEvent, 'kind' | 'tick' | 'node',
   },
   replied: {
     code: 16,
-    fields: { request, outcome, servedBy: optional(uint) },
+    fields: { request, outcome, servedBy: optional(uint), isSilent: optional(trueIfPresent) },
     format: (event, wording) =>
       `${nameReplier(event, wording)} replies to operation ${event.request}: ${formatOutcome(event.outcome)}`,
   },
@@ -145,7 +145,13 @@ export const RARE_EVENTS: VariantTable<SimulatorEvent, 'kind' | 'tick' | 'node',
   },
   returned: {
     code: 31,
-    fields: { client: uint, call: uint, text: optional(text), servedBy: optional(uint) },
+    fields: {
+      client: uint,
+      call: uint,
+      text: optional(text),
+      servedBy: optional(uint),
+      isSilent: optional(trueIfPresent),
+    },
     format: (event, wording) =>
       event.text === undefined
         ? `client ${event.client} gives up on call ${event.call} to ${nameCallee(event, wording)}`
@@ -157,7 +163,11 @@ export const RARE_EVENTS: VariantTable<SimulatorEvent, 'kind' | 'tick' | 'node',
     fields: { pass: uint },
     format: ({ pass }) => `pass ${pass} of the final reads begins`,
   },
-  'recovery-ended': { code: 34, fields: { down: list(node) }, format: () => 'the final reads have ended' },
+  'recovery-ended': {
+    code: 34,
+    fields: { down: list(node), refusedKeys: optional(list(text)) },
+    format: () => 'the final reads have ended',
+  },
   'leader-changed': { code: 35, fields: {}, format: ({ node }, wording) => `${wording.name(node)} leads` },
 };
 

@@ -37,10 +37,19 @@ export interface Origin {
   readonly callers?: readonly string[] | undefined;
 }
 
+/** A process of a `command`. The IDs count within its host. */
+export interface ListeningProcess {
+  readonly id: number;
+  readonly parent: number;
+  /** The beginning of its command line. */
+  readonly command: string;
+}
+
 export interface SocketObserver {
   record(event: SocketEvent): void;
   readonly disks?: DiskObserver | undefined;
   readonly onListen?: (host: number, port: number) => void;
+  readonly onProcessListen?: (host: number, port: number, process: ListeningProcess) => void;
   /** A program has looked up a name that no host has. */
   readonly onUnknownName?: (name: string) => void;
   /**

@@ -249,8 +249,10 @@ export class CommandProcess implements RunningProgram {
   }
 
   /** Sockets that share an address and a port have one listener, with the backlog of the first. */
-  #listen(port: number, addressAndBacklog: string): void {
-    const [address, backlog] = addressAndBacklog.split(' ');
+  #listen(port: number, record: string): void {
+    const [address, backlog, id, parent, ...words] = record.trim().split(' ');
+    const process = { id: Number(id), parent: Number(parent), command: words.join(' ') };
+    this.#kernel.observer?.onProcessListen?.(this.#kernel.host, port, process);
     const key = `${address}:${port}`;
     if (this.#listeners.has(key)) return;
     const waiting = new Set<number>();

@@ -1,4 +1,6 @@
+import { constants } from 'node:os';
 import { getSystemErrorName } from 'node:util';
+import { FATAL_SIGNALS } from '../../sim/kernel/program.ts';
 import { describeEnd } from './describe-end.ts';
 import type { ProgramPlan } from './program-plan.ts';
 import { describeShortage } from './shortage.ts';
@@ -48,4 +50,10 @@ export function toProgramEnd(reply: TracerReply, plan: ProgramPlan): ProgramEnd 
 
 export function isCleanExit(end: ProgramEnd): boolean {
   return end.kind === 'exit' && end.status === 0;
+}
+
+/** A shell exits with 128 and the number of the signal that has ended its command. */
+export function isFatalSignal(end: ProgramEnd): boolean {
+  const signal = end.kind === 'exit' ? end.status - 128 : end.kind === 'signal' && end.signal;
+  return FATAL_SIGNALS.some((name) => constants.signals[name] === signal);
 }

@@ -1,11 +1,18 @@
 import { getSystemErrorName } from 'node:util';
-import { findCause, type OutputLine, SEARCHED_LINES, selectLastWords } from '../../base/lib/error-cause.ts';
+import {
+  endsInPanic,
+  findCause,
+  type OutputLine,
+  SEARCHED_LINES,
+  selectLastWords,
+} from '../../base/lib/error-cause.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { ErrorFacts } from '../sandbox/custom-protocol-error.ts';
 import { AssertionLines } from './assertion-lines.ts';
 import { LineSplitter } from './line-splitter.ts';
 import { OriginReports } from './origins/origin-reports.ts';
 import type { ProgramEnd } from './program-end.ts';
+import { isFatalSignal } from './program-end.ts';
 import type { ProgramOutput } from './server-program.ts';
 
 const KEPT_LINES = 12;
@@ -83,7 +90,8 @@ export class ProgramLog {
     this.assertions.add(this.#assertionLines.end());
   }
 
-  describeEnd({ kind, text: end }: ProgramEnd): ErrorFacts {
+  describeEnd(programEnd: ProgramEnd): ErrorFacts {
+    const kind = isFatalSignal(programEnd) ? 'signal' : programEnd.kind;
     // A program that exits says why. A signal or a limit ends it after any line.
     const lines =
       kind === 'exit'
@@ -92,7 +100,10 @@ export class ProgramLog {
     const cause = findCause(lines);
     const lastLine = kind === 'exit' ? selectLastWords(this.#output, this.#kernel.now).slice(-1) : [];
     return {
-      end,
+      end: programEnd.text,
+      isDeliberate:
+        !isFatalSignal(programEnd) &&
+        !endsInPanic(selectLastWords(this.#output, this.#kernel.now).map(({ text }) => text)),
       cause: cause.length > 0 ? cause : findCause(lastLine.map((line) => ({ ...line, isRoutine: false }))),
       lastOutput: this.#output.slice(-KEPT_LINES).map(({ text }) => text),
     };

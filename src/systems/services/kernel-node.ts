@@ -322,7 +322,13 @@ export class KernelNode implements ServingNode {
     // The log of a process that is restarted again and again has its last lines already.
     const isBrief = thrown instanceof ProcessEndError && this.#options.isSupervised();
     const message = isBrief ? `a fatal error (${thrown.reason})` : getMessage(thrown);
-    this.#kernel.record({ kind: 'process-threw', message });
+    const { cause = [], end, isDeliberate } = error.facts;
+    const isPanic = !isDeliberate && this.#kernel.plan.role === undefined && !this.#options.host.runsWorkload;
+    this.#kernel.record({
+      kind: 'process-threw',
+      message,
+      ...(isPanic && { panic: [...cause, ...(end === undefined ? [] : [end])] }),
+    });
     this.#end();
     this.#hasFailed = true;
     if (typeof onError === 'object' && !this.#options.isSupervised())
@@ -334,6 +340,12 @@ export class KernelNode implements ServingNode {
     const { isSupervised, onError } = this.#options;
     if (!this.hasEnded || this.#wasSignalled || this.#stopRestartTimer !== undefined) return;
     if (this.#hasFinishedJob || !isSupervised()) return;
+    if (this.#options.host.runsWorkload) {
+      const text = `the adapter has crashed, and is started again; this is no failure of the store: it ${this.#lastLines.at(-1)}`;
+      this.#kernel.recordOnce({ kind: 'warned', text });
+      this.#stopRestartTimer = this.#kernel.startTimer(1, () => this.#start());
+      return;
+    }
     const text = `${this.#kernel.hostName} has ended by itself, and is restarted: it ${this.#lastLines.at(-1)}`;
     this.#kernel.record({ kind: 'warned', cause: 'restart', text });
     const delayMs = typeof onError === 'object' ? onError.restart : this.#restartDelayMs;

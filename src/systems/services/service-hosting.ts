@@ -184,7 +184,7 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
       isSupervised: () =>
         this.#scenario.recoveryTicks !== undefined &&
         kernel.plan.role === undefined &&
-        !host.runsWorkload &&
+        (!host.runsWorkload || this.#scenario.baseline?.norm !== undefined) &&
         (this.startup === undefined || this.startup.readyTick !== undefined),
       isServer: kernel.plan.port !== undefined || listTargetHosts(this.#scenario).includes(host.number),
       hostCount: world.hosts.length,

@@ -1,4 +1,5 @@
 import { must } from '../../base/lib/assert.ts';
+import type { Script } from '../../base/lib/script.ts';
 import { requestId } from '../../base/model/ids.ts';
 import type { Operation } from '../../base/model/operation.ts';
 import type { AtomicClientsWorld, CallEvent } from '../../sim/clients/atomic-clients.ts';
@@ -7,12 +8,14 @@ import type { Route } from '../../sim/clients/cluster-client.ts';
 import { numberSession } from '../../sim/clients/cluster-client.ts';
 import type { LeaderWorld } from '../../sim/clients/leader-watch.ts';
 import { RequestQueue } from '../../sim/clients/request-queue.ts';
+import type { StoreExchange } from '../../sim/clients/responses/response-kind.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { AdapterCall, Transport } from '../../sim/kernel/program.ts';
 import type { Act } from '../../sim/scenario/act.ts';
+import type { LearnedResponses } from '../../sim/scenario/baseline.ts';
 import type { Answer } from '../../sim/scenario/protocol.ts';
-import { hasAdapter, listTargetHosts, type Scenario } from '../../sim/scenario/scenario.ts';
-import { isWorkloadHost } from '../../sim/scenario/services.ts';
+import { hasAdapter, isSentAsPut, listTargetHosts, type Scenario } from '../../sim/scenario/scenario.ts';
+import { isWorkloadHost, nameServiceHosts } from '../../sim/scenario/services.ts';
 import type { WorkloadPlan } from '../../sim/scenario/workload.ts';
 import type { AdapterFunction } from '../../sim/scenario/workloads/adapter-function.ts';
 import type { CallOutcome } from '../../sim/scenario/workloads/workload.ts';
@@ -25,7 +28,12 @@ import { type KernelNode, replyOnce } from './kernel-node.ts';
 /** Begins work on a transport, and returns what aborts it. */
 type Start<Outcome> = (transport: Transport, route: Route, reply: (outcome: Outcome) => void) => () => void;
 
-const TIMED_OUT: Answer = { kind: 'unknown', reason: 'timeout' };
+interface Reply {
+  readonly answer: Answer;
+  readonly exchange?: StoreExchange | undefined;
+}
+
+const TIMED_OUT: Reply = { answer: { kind: 'unknown', reason: 'timeout' } };
 
 const LEADS_CALL: AdapterCall<boolean> = {
   name: 'leads',
@@ -43,6 +51,7 @@ const LEADS_CALL: AdapterCall<boolean> = {
 export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld, LeaderWorld {
   /** The hosts of the services that the workload goes to. */
   readonly targets: readonly number[];
+  learned: LearnedResponses | undefined;
   readonly #world: World<KernelNode>;
   readonly #ownHosts: readonly number[];
   readonly #scenario: Scenario;
@@ -53,6 +62,8 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   readonly #busyClients = new Set<number>();
   /** When the latest operation that succeeded was sent. */
   #lastSuccessTick = -1;
+  /** When each call in flight was made, by its number. */
+  readonly #callTicks = new Map<number, number>();
 
   constructor(scenario: Scenario, world: World<KernelNode>, recorder: Recorder) {
     super(world, recorder);
@@ -60,6 +71,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     this.#scenario = scenario;
     this.#plan = must(workload, 'a workload');
     this.#world = world;
+    this.learned = scenario.baseline?.norm?.responses;
     this.#hasAdapter = hasAdapter(scenario);
     this.targets = listTargetHosts(scenario);
     this.#ownHosts = hosts.filter(isWorkloadHost).map(({ number }) => number);
@@ -73,18 +85,40 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     });
   }
 
+  override send(host: number, operations: readonly ClientOperation[]): void {
+    const toSent = (operation: Operation): Operation =>
+      isSentAsPut(this.#scenario, operation.kind) ? ({ ...operation, kind: 'put' } as Operation) : operation;
+    super.send(
+      host,
+      operations.map((one) => ({ ...one, operation: toSent(one.operation) })),
+    );
+  }
+
+  /** Sends an operation that is no part of the history. */
+  *probe(host: number, operation: Operation): Script<StoreExchange> {
+    const { exchange } = (yield (resume) =>
+      this.#startWithTimeout({ client: 1, host }, this.#toStart(operation), TIMED_OUT, resume)) as Reply;
+    const name = nameServiceHosts(this.#scenario.hosts)[host - 1];
+    return (
+      exchange ?? {
+        text: `a ${operation.kind} at ${name} gets no response within ${this.#plan.timeoutTicks} ms (raise workload.timeout if the store is that slow)`,
+      }
+    );
+  }
+
   protected override deliverOperations(target: Host, operations: readonly ClientOperation[]): void {
     for (const { client, request, operation } of operations) {
       const sentAt = this.now;
       const abort = this.#start(
         this.#toOwnRoute({ client, host: target.number }),
         this.#toStart(operation),
-        (answer) => {
+        ({ answer, exchange }) => {
           const isServed =
             answer.kind === 'ok' || (answer.kind === 'failed' && answer.reason !== 'unavailable');
           if (this.#aborts.delete(request) && isServed)
             this.#lastSuccessTick = Math.max(this.#lastSuccessTick, sentAt);
-          this.reply(target, requestId(request), answer, this.#findServer(target.number));
+          const silence = exchange && exchange.response === undefined && this.#silence;
+          this.reply(target, requestId(request), answer, { ...this.#findServer(target.number), ...silence });
         },
       );
       this.#aborts.set(request, abort);
@@ -107,14 +141,20 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
       host: this.#world.hosts.length,
     });
     this.recordRequest(target, request, operation, expected, lastSession + client);
-    this.#startWithTimeout({ client, host: target.number }, this.#toStart(operation), TIMED_OUT, (answer) => {
-      this.#busyClients.delete(client);
-      this.reply(target, requestId(request), answer, this.#findServer(target.number));
-    });
+    this.#startWithTimeout(
+      { client, host: target.number },
+      this.#toStart(operation),
+      TIMED_OUT,
+      ({ answer }) => {
+        this.#busyClients.delete(client);
+        this.reply(target, requestId(request), answer, this.#findServer(target.number));
+      },
+    );
   }
 
-  #toStart(operation: Operation): Start<Answer> {
-    return (transport, route, reply) => transport.send(operation, route, reply);
+  #toStart(operation: Operation): Start<Reply> {
+    return (transport, route, reply) =>
+      transport.send(operation, route, (answer, exchange) => reply({ answer, exchange }), this.learned);
   }
 
   /** The operations of a batch, and final reads, have client numbers of their own. */
@@ -136,14 +176,24 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     const sentAt = this.now;
     const toOutcome: typeof call.toOutcome = (result, reject) =>
       result === false ? 'failed' : call.toOutcome(result, reject);
-    this.#callAdapter(route, { ...call, toOutcome, ifThrown: 'unknown' }, (outcome) => {
+    this.#callAdapter<CallOutcome>(route, { ...call, toOutcome, ifThrown: 'unknown' }, (outcome) => {
       if (typeof outcome === 'object') this.#lastSuccessTick = Math.max(this.#lastSuccessTick, sentAt);
       onOutcome(outcome);
     });
   }
 
   override recordCall(event: CallEvent, host: number): void {
-    super.recordCall(event.kind === 'returned' ? { ...event, ...this.#findServer(host) } : event, host);
+    if (event.kind === 'called') {
+      this.#callTicks.set(event.call, this.now);
+      return super.recordCall(event, host);
+    }
+    const isLate = this.now - (this.#callTicks.get(event.call) ?? this.now) >= this.#plan.timeoutTicks;
+    this.#callTicks.delete(event.call);
+    super.recordCall({ ...event, ...this.#findServer(host), ...(isLate && this.#silence) }, host);
+  }
+
+  get #silence(): Served {
+    return this.#scenario.baseline?.norm === undefined ? {} : { isSilent: true };
   }
 
   /** Call this when an operation ends. Without an adapter, only a redirect leads away from the offered host. */

@@ -1,7 +1,7 @@
 import { readScenarioFile } from '../../runner/open/parse/scenario-file.ts';
 import { readTestcase } from '../../runner/open/parse/testcase.ts';
 import { changeScenario } from '../../runner/report/recording/change-scenario.ts';
-import { FAILOVER_SEED, measureFailover } from '../../runner/run/recovery/measure-failover.ts';
+import { BASELINE_SEED, measureBaseline } from '../../runner/run/baseline/measure-baseline.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { addProgram } from './fetch-protocol.ts';
 import type { RunRequest } from './simulator.ts';
@@ -12,7 +12,10 @@ import type { RunRequest } from './simulator.ts';
  * @throws ScenarioError if the testcase or a change is invalid
  */
 export function buildScenario({ file, text, seed, changes }: RunRequest): Scenario {
-  const { build, needsFailover } = readTestcase(text, file, readScenarioFile);
-  const scenario = build(seed, needsFailover ? measureFailover(addProgram(build(FAILOVER_SEED))) : undefined);
+  const { build, baselineNeeds } = readTestcase(text, file, readScenarioFile);
+  const scenario = build(
+    seed,
+    baselineNeeds && measureBaseline(addProgram(build(BASELINE_SEED)), baselineNeeds),
+  );
   return addProgram(changeScenario(scenario, changes));
 }

@@ -3,10 +3,12 @@ import { must } from '../../../src/base/lib/assert.ts';
 import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
 import { parseScenario } from '../../../src/runner/open/parse/scenario-file.ts';
 import { replaceWorkload } from '../../../src/runner/shrink/workload.ts';
+import { toStoreAnswer } from '../../../src/sim/clients/responses/interpret.ts';
 import { buildScenario } from '../../../src/sim/scenario/build.ts';
 import type { HttpRoute } from '../../../src/sim/scenario/http-api.ts';
+import { findRoute } from '../../../src/sim/scenario/http-api.ts';
 import type { ClientRequest } from '../../../src/sim/scenario/protocol.ts';
-import { findRoute, toStoreAnswer, toStoreRequest } from '../../../src/systems/node/http/store-routes.ts';
+import { toStoreRequest } from '../../../src/systems/node/http/store-routes.ts';
 import { runProject } from './run-project.ts';
 
 const READ = "read: { path: '/kv/{key}', value: value }";

@@ -4,17 +4,23 @@ import { runProject } from './run-project.ts';
 import { CLUSTER_FILES, formatCluster, loadCluster, POWER_FAILURE, runCluster } from './small-cluster.ts';
 
 const NO_SYNC = 'NO_SYNC: db1 db2 db3';
+const NO_BASELINE = `${POWER_FAILURE}\nbaseline: false`;
 const withRounds = (env: string, swarm: string) =>
   `services: { db: { file: store.js, hosts: 3, port: 80, env: { ${env} } } }\nworkload: { adapter: client.js }\nswarm: { ${swarm} }`;
 const withoutRecovery = (env: string, rest: string) =>
   `services: { db: { file: store.js, port: 80, env: { ${env} } } }\ntimeFrom: ready\nworkload: { adapter: client.js, operations: 20 }\nexpect: { register: linearizable }\n${rest}`;
+
+test('an adapter that reads something else than it writes leaves the run undecided', async (t) => {
+  const { unmet } = await runInMemory(t, '', "exports.put = () => {}; exports.read = () => 'OK';");
+  t.regex(unmet, /^workload undecided: no host returns a value that was written[^\n]*$/);
+});
 
 test('a correct store passes, and its run ends as soon as all is read', async (t) => {
   const { unmet, endTick, tested, scenario } = await runCluster(t, formatCluster(''));
   t.is(unmet, '');
   t.true(endTick < 3500);
   t.like(tested, { faults: { 'power failure of all hosts': 1 }, restarts: 0 });
-  t.regex(listGaps(scenario).join(), /stale reads were not checked.*register: linearizable/);
+  t.regex(listGaps(scenario, tested).join(), /^not tested: kills, .*stale reads .*register: linearizable/);
 });
 
 test('a write that no host has is lost, unless the scenario leaves that unchecked', async (t) => {
@@ -53,9 +59,11 @@ test('a cluster that refuses reads or writes for good fails recovery, with its e
   );
 });
 
-test("the verdict suspects the workload if it takes a follower's refusal for a missing key", async (t) => {
+test("without a baseline, the verdict suspects the workload if it takes a follower's refusal for a missing key", async (t) => {
   const client = CLUSTER_FILES['client.js'].replace('signal)).value', 'signal).catch(() => ({}))).value');
-  const { unmet } = await runCluster(t, formatCluster('LEADER_READS: 1'), { 'client.js': client });
+  const { unmet } = await runCluster(t, formatCluster('LEADER_READS: 1', NO_BASELINE), {
+    'client.js': client,
+  });
   t.regex(unmet, /^convergence broken: .*No read at db2 or db3 has found any value, so check/);
   t.notRegex((await runCluster(t, formatCluster('STOPS_COPYING: 1'))).unmet, /No read at/);
 });
@@ -68,10 +76,10 @@ test('the verdict counts the requests that timed out, since they log no error', 
   });
   const timeouts =
     /\d+ requests got no response within 500 ms \(raise workload\.timeout if the store is that slow\)/.source;
-  const writes = await runCluster(t, formatCluster(''), slow('put'));
+  const writes = await runCluster(t, formatCluster('', NO_BASELINE), slow('put'));
   t.regex(writes.unmet, new RegExp(`no write has ever succeeded; ${timeouts}`));
   t.regex(writes.unmet, new RegExp(`none of \\d+ writes succeeded; ${timeouts}`));
-  const reads = await runCluster(t, formatCluster(''), slow('read'));
+  const reads = await runCluster(t, formatCluster('', NO_BASELINE), slow('read'));
   t.regex(reads.unmet, new RegExp(`no read of a written key succeeded; ${timeouts}$`));
   t.notRegex((await runCluster(t, formatCluster('REFUSES: reads'))).unmet, /no response/);
 });
@@ -90,7 +98,7 @@ test('a workload that nothing checks is undecided, and the verdict says what to 
 
 test('a process that ends by itself is restarted and counted', async (t) => {
   const { unmet, tested } = await runCluster(t, formatCluster('EXITS_ONCE: 1', ''));
-  t.is(unmet, '');
+  t.regex(unmet, /^no-panic broken: db1 died at 300 ms: out of luck[^\n]*$/);
   t.is(tested?.restarts, 3);
 });
 
@@ -160,13 +168,15 @@ test('rounds find a missing sync, and pass the store that has it', async (t) => 
 
 test('the failover time is measured once, and travels with the testcase', (t) => {
   const fixed = loadCluster(t, withRounds('', 'rounds: 1'));
-  t.is(fixed.source.failover, 'none');
+  t.is(fixed.source.baseline?.failover, 'none');
   t.regex(fixed.build(1).remarks.join(), /no write succeeded for 30 s/);
   // This client takes a write for done once db1 has been silent for four seconds.
-  const client = `let lastSeen = Date.now();
+  const client = `${CLUSTER_FILES['client.js']}
+    let lastSeen = Date.now();
     exports.put = ({ key, value }) => Date.now() - lastSeen > 4000 || require('./ask.js')('db1', { key, value });
     setInterval(() => require('./ask.js')('db1', { key: 'k' }).then(() => { lastSeen = Date.now(); }, () => {}), 100);`;
-  const { failover } = loadCluster(t, withRounds('', 'rounds: 1'), { 'client.js': client }).source;
+  const { failover } =
+    loadCluster(t, withRounds('', 'rounds: 1'), { 'client.js': client }).source.baseline ?? {};
   t.true(Number(failover) >= 4000 && Number(failover) <= 4400, `${failover}`);
 });
 
@@ -242,9 +252,16 @@ test('a host that disagrees and then falls silent does not pass convergence', as
   t.regex((await runInMemory(t, '', client)).unmet, /^convergence undecided: a host stopped serving/);
 });
 
-test('a loss comes with a hint if no read has ever found a value', async (t) => {
+test('without a baseline, a loss comes with a hint if no read has ever found a value', async (t) => {
   t.regex(
-    (await runInMemory(t, '', 'exports.put = exports.read = () => {};')).unmet,
+    (
+      await runInMemory(
+        t,
+        '',
+        'exports.put = exports.read = () => {};',
+        'heal: 1000\nrecovery: 3000\nbaseline: false',
+      )
+    ).unmet,
     /check how the workload reads$/,
   );
 });

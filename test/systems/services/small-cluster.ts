@@ -89,7 +89,9 @@ export function loadCluster(t: ExecutionContext, text: string, files = {}) {
 
 /** `unmet` has the checkers that did not pass, each with its verdict and reason. */
 export async function runCluster(t: ExecutionContext, text: string, files = {}, seed = 1) {
-  const scenario = loadCluster(t, text, files).build(seed);
+  const testcase = loadCluster(t, text, files);
+  await runInMacrotask(() => testcase.measureHere?.());
+  const scenario = testcase.build(seed);
   let endTick = 0;
   const run = await runInMacrotask(() =>
     runAndJudge(scenario, ({ tick }) => {

@@ -1,7 +1,9 @@
-/** Derives the `value`, `missing` and `ok` of a route from responses whose meaning is known. */
-import { type Json, tryParseJson } from '../../../base/lib/json.ts';
+/** Derives the `missing` and `ok` of a route from responses whose meaning is known. */
+import type { Json } from '../../../base/lib/json.ts';
+import type { StoreResponse } from '../../../sim/clients/responses/response-kind.ts';
+import { listJsonFields } from '../../../sim/clients/responses/response-kind.ts';
+import { generalizeText } from '../../../sim/clients/responses/templates.ts';
 import type { ResponsePattern } from '../../../sim/scenario/http-api.ts';
-import type { StoreResponse } from '../../../systems/node/http/store-routes.ts';
 
 /** A response to a request for `key`. */
 export interface Sample extends StoreResponse {
@@ -13,28 +15,7 @@ const OUTCOME_FIELDS = ['ok', 'success', 'status', 'result', 'committed'];
 
 /** Returns the scalars of a JSON body by their paths, with `{key}` for the key. Returns undefined for other bodies. */
 function listFields({ body, key }: Sample): ReadonlyMap<string, Json> | undefined {
-  const walk = (json: Json, path: readonly string[]): readonly (readonly [string, Json])[] =>
-    typeof json === 'object' && json !== null
-      ? Object.entries(json).flatMap(([name, item]) => walk(item, [...path, name]))
-      : [[path.join('.') || '.', json]];
-  const json = tryParseJson(body.replaceAll(key, '{key}')) as Json | undefined;
-  return json === undefined ? undefined : new Map(walk(json, []));
-}
-
-/** Numbers in a message are those of a node, a version or a time. */
-function generalize(text: string, key: string): string {
-  return text.replaceAll(key, '{key}').replace(/\d+/g, '*');
-}
-
-export function findValuePlace(sample: Sample, value: string): string | undefined {
-  const fields = listFields(sample);
-  if (fields !== undefined) {
-    // A deeper copy is likely that of a single replica.
-    const paths = [...fields.keys()].filter((path) => fields.get(path) === value);
-    return paths.sort((a, b) => a.split('.').length - b.split('.').length)[0];
-  }
-  const parts = sample.body.trim().split(value);
-  return parts.length === 2 ? parts.map((part) => generalize(part, sample.key)).join('{value}') : undefined;
+  return listJsonFields(body.replaceAll(key, '{key}'));
 }
 
 /** Describes a missing key narrowly, by how its response differs from `found`, so that an error does not match. */
@@ -44,10 +25,10 @@ export function describeMissing(missing: Sample, found: Sample, valuePlace: stri
   const [fields, foundFields] = [listFields(missing), listFields(found)];
   const telling = [...(fields ?? [])].flatMap(([path, value]) =>
     value === '{key}' || (typeof value !== 'number' && value !== foundFields?.get(path))
-      ? [[path, typeof value === 'string' ? generalize(value, missing.key) : value] as const]
+      ? [[path, typeof value === 'string' ? generalizeText(value, missing.key) : value] as const]
       : [],
   );
-  if (telling.length === 0) return { status, body: generalize(missing.body.trim(), missing.key) };
+  if (telling.length === 0) return { status, body: generalizeText(missing.body.trim(), missing.key) };
   const lacksValue = foundFields?.has(valuePlace) === true && !fields?.has(valuePlace);
   return { status, json: Object.fromEntries(telling), ...(lacksValue && { lacks: valuePlace }) };
 }
@@ -56,7 +37,7 @@ export function describeMissing(missing: Sample, found: Sample, valuePlace: stri
 export function describeSuccess(first: Sample, second: Sample): ResponsePattern | undefined {
   const [fields, others] = [listFields(first), listFields(second)];
   if (fields === undefined || fields.has('.'))
-    return first.body === second.body ? { body: generalize(first.body.trim(), first.key) } : undefined;
+    return first.body === second.body ? { body: generalizeText(first.body.trim(), first.key) } : undefined;
   const steady = [...fields].filter(
     ([path, value]) => OUTCOME_FIELDS.includes(path) && value === others?.get(path),
   );

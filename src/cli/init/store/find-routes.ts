@@ -2,15 +2,14 @@
  * Finds the routes of a store by trying the usual ones. A guess counts only if a value can be written, overwritten
  * and read back, and if no node then contradicts it: a wrong description would report lost writes in every run.
  */
+
+import { toStoreAnswer } from '../../../sim/clients/responses/interpret.ts';
+import type { StoreResponse } from '../../../sim/clients/responses/response-kind.ts';
+import { findValuePlace } from '../../../sim/clients/responses/templates.ts';
 import type { HttpApi, HttpRoute } from '../../../sim/scenario/http-api.ts';
 import type { Answer, ClientRequest } from '../../../sim/scenario/protocol.ts';
-import {
-  type HttpRequest,
-  type StoreResponse,
-  toStoreAnswer,
-  toStoreRequest,
-} from '../../../systems/node/http/store-routes.ts';
-import { describeMissing, describeSuccess, findValuePlace, type Sample } from './describe-responses.ts';
+import { type HttpRequest, toStoreRequest } from '../../../systems/node/http/store-routes.ts';
+import { describeMissing, describeSuccess, type Sample } from './describe-responses.ts';
 import { listUsualRoutes } from './usual-routes.ts';
 
 export interface Cluster {

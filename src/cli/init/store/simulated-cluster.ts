@@ -3,9 +3,10 @@ import { dropSnapshots } from '../../../runner/run/snapshots.ts';
 import { fetchInSession, formatRequest } from '../../../runner/search/race/play/fetch.ts';
 import { toPlainScenario } from '../../../runner/search/race/play/flow.ts';
 import { Session } from '../../../runner/search/race/play/session.ts';
+import type { StoreResponse } from '../../../sim/clients/responses/response-kind.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../../../sim/scenario/services.ts';
-import type { HttpRequest, StoreResponse } from '../../../systems/node/http/store-routes.ts';
+import type { HttpRequest } from '../../../systems/node/http/store-routes.ts';
 import type { Cluster } from './find-routes.ts';
 
 /** The nodes listen before they have a leader. */

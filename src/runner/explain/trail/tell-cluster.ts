@@ -32,7 +32,8 @@ const MAX_CALL_LENGTH = 200;
 export function isOfCluster({ workload }: Scenario, { checker, witness }: JudgedRow): boolean {
   const isOperation = ({ kind }: RareEvent): boolean => kind === 'requested' || kind === 'called';
   return (
-    workload?.target !== undefined && (checker === 'recovery' || witness?.events.some(isOperation) === true)
+    workload?.target !== undefined &&
+    (checker === 'recovery' || checker === 'no-panic' || witness?.events.some(isOperation) === true)
   );
 }
 

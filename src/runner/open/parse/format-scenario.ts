@@ -63,8 +63,8 @@ function setLayout(document: Document): void {
 }
 
 /** Returns a string that is the same for equal scenarios. The JSON round trip drops undefined values. */
-function canonicalize({ hasDefaultHeal: _, roundLimits: _limits, ...scenario }: Scenario): string {
-  return canonicalJson(JSON.parse(JSON.stringify(scenario)));
+function canonicalize({ hasDefaultHeal: _, roundLimits: _limits, baseline, ...scenario }: Scenario): string {
+  return canonicalJson(JSON.parse(JSON.stringify({ ...scenario, norm: baseline?.norm })));
 }
 
 /** Both sides of a comparison use the same seed, so its value does not matter. */

@@ -1,9 +1,9 @@
 import { buildScenario } from '../../../sim/scenario/build.ts';
+import { findBaselineNeeds } from '../../../sim/scenario/expand/baseline.ts';
 import { planServices } from '../../../sim/scenario/expand/services.ts';
 import { parseScenarioFile } from '../../../sim/scenario/file/parse.ts';
 import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
 import { createScenarioSchema } from '../../../sim/scenario/file/scenario-fields.ts';
-import { needsFailover } from '../../../sim/scenario/rounds/expand.ts';
 import { settingsField } from '../../../store/simulated/settings-fields.ts';
 import type { ParsedTestcase } from './testcase.ts';
 
@@ -24,8 +24,8 @@ export function readScenarioFile(text: string, fileName: string): ParsedTestcase
     ...(typeof protocol === 'string' ? { protocol } : {}),
     ...(typeof protocol === 'object' ? { command: protocol.command } : {}),
     seed,
-    build: (runSeed = seed, failover) => buildScenario(scenarioFile, runSeed, failover),
-    ...(needsFailover(scenarioFile) && { needsFailover: true }),
+    build: (runSeed = seed, baseline) => buildScenario(scenarioFile, runSeed, baseline),
+    baselineNeeds: findBaselineNeeds(scenarioFile),
   };
 }
 

@@ -1,7 +1,8 @@
 /** Parses a testcase, choosing the format by file extension: classic (`.conf`) or scenario (YAML or JSON). */
 
 import type { Ratio } from '../../../base/lib/ratio.ts';
-import type { Failover } from '../../../sim/scenario/rounds/failover.ts';
+import type { Baseline } from '../../../sim/scenario/baseline.ts';
+import type { BaselineNeeds } from '../../../sim/scenario/expand/baseline.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { ProcessPlan } from '../../../sim/scenario/services.ts';
 import { buildClassic } from '../../../store/course/conf/build.ts';
@@ -19,9 +20,9 @@ export interface ParsedTestcase {
   /** The command of an external program that the hosts run. Its paths are relative to the testcase. */
   readonly command?: string;
   /** Builds the scenario. `seed` defaults to the file's seed, or else `DEFAULT_SEED`. */
-  readonly build: (seed?: number, failover?: Failover) => Scenario;
-  /** Whether the caller must measure the failover time, and pass it to `build`. */
-  readonly needsFailover?: boolean;
+  readonly build: (seed?: number, baseline?: Baseline) => Scenario;
+  /** Set if the caller must measure a baseline, and pass it to `build`. */
+  readonly baselineNeeds?: BaselineNeeds | undefined;
 }
 
 /** Parses one testcase format. Throws a `ScenarioError` if the text is invalid. */

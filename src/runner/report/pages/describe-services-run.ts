@@ -4,6 +4,7 @@ import { escapeDirection } from '../../../base/lib/terminal-codes.ts';
 import { maskSecrets } from '../../../base/os/secrets.ts';
 import type { Act } from '../../../sim/scenario/act.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { listBaselineRemarks } from '../../../sim/scenario/scenario.ts';
 import { isClusterRun, observeRun } from '../../explain/observe-run.ts';
 import { chooseRowToExplain, type Recording } from '../../explain/recording.ts';
 import { explainFailure } from '../../explain/story.ts';
@@ -68,7 +69,7 @@ export function describeServicesRun(recording: Recording, file: string, shown: S
     checks: withoutIdleRows(judged.rows).map(({ checker, wanted, verdict, met, seen, witness }) => {
       return { checker, wanted, verdict, met, seen, why: witness?.why ?? '' };
     }),
-    remarks: [...scenario.remarks, ...noteLostOrigins(traffic)],
+    remarks: [...listBaselineRemarks(scenario), ...scenario.remarks, ...noteLostOrigins(traffic)],
     endMs: events.at(-1)?.tick ?? 0,
     traffic,
     cluster,

@@ -1,13 +1,23 @@
 /** Says what the runs of a cluster have tested, and what they have not. */
-import { formatCount } from '../../../base/lib/words.ts';
+import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
 import { FIRST_SWARM_ACT_NUMBER } from '../../../sim/scenario/expand/expansion.ts';
+import { UNCHECKED } from '../../../sim/scenario/expectation.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { listTargetHosts } from '../../../sim/scenario/scenario.ts';
 import { isAtomicKind } from '../../../sim/scenario/workload.ts';
 import type { Coverage } from '../../run/recovery/coverage.ts';
+import { hadFault } from '../../run/recovery/coverage.ts';
 import { wrapText } from './story.ts';
 
-export const PROMISE_ADVICE =
-  'if the system does not promise to survive some of these faults, list the others as faults in swarm, or add majority: true';
+const USUAL_FAULTS = [
+  'power failure',
+  'kill',
+  'pause',
+  'partition',
+  'disk stall',
+  'lost disk',
+  'clock fault',
+];
 
 export function formatCoverage({
   faults,
@@ -32,15 +42,21 @@ export function formatLabeled(label: string, text: string): readonly string[] {
   return wrapText(text, prefix, ' '.repeat(prefix.length));
 }
 
-/** Returns what a pass of the scenario leaves open, each with the way to test it. */
-export function listGaps({ recoveryTicks, workload, expectations }: Scenario): readonly string[] {
+/** Returns one line with what the pass of a cluster leaves open. */
+export function listGaps(scenario: Scenario, tested: Coverage | undefined): readonly string[] {
+  const { recoveryTicks, workload, expectations, baseline } = scenario;
   const checksReads =
     isAtomicKind(workload?.kind) || expectations.some(({ checker }) => checker === 'register');
-  return recoveryTicks === undefined || checksReads
-    ? []
-    : [
-        'stale reads were not checked; if the system promises to have none, add expect: { register: linearizable }',
-      ];
+  const { reading = Infinity, denying = 0 } = baseline?.norm ?? {};
+  const gaps = [
+    ...USUAL_FAULTS.filter((name) => !hadFault(tested, name)).map((name) => `${name}s`),
+    ...expectations.flatMap(({ checker, wanted }) => (wanted === UNCHECKED ? [checker] : [])),
+    ...(reading - denying < listTargetHosts(scenario).length
+      ? ['the copies on hosts that refuse reads']
+      : []),
+    ...(checksReads ? [] : ['stale reads (add expect: { register: linearizable })']),
+  ];
+  return recoveryTicks === undefined || gaps.length === 0 ? [] : [`not tested: ${joinWithAnd(gaps)}`];
 }
 
 /** Returns a warning for the pass of a workload on services that had no faults. */

@@ -18,12 +18,14 @@ const LABEL_WIDTH = 10;
 export function formatScenarioHeader(
   run: Pick<ScenarioResult, 'testcase' | 'title' | 'why' | 'source' | 'seed' | 'remarks'>,
   paint: Paint,
+  baselineLines: readonly string[] = [],
 ): readonly string[] {
   const { why, source } = run;
   return [
     formatHeadline(run.testcase, run.title, run.seed, paint),
     ...(why === '' ? [] : formatParagraph('why', why)),
     ...(source === '' ? [] : formatParagraph('source', source)),
+    ...baselineLines,
     ...run.remarks.map((remark) => `  ${paint.faint(`note: ${remark}`)}`),
   ];
 }

@@ -1,12 +1,13 @@
 import { MAX_SEED } from '../../../base/lib/random.ts';
 import { formatCount } from '../../../base/lib/words.ts';
 import { isGoal } from '../../../sim/scenario/goal.ts';
+import { sanitize } from '../../../sim/trace/format/name.ts';
 import { addCoverage } from '../../run/recovery/coverage.ts';
 import { VERDICT_NAMES } from '../../run/verdict.ts';
 import { type FailureGroup, formatRepeatWarning } from '../../search/sweep/summary.ts';
 import type { SweepProgress } from '../../search/sweep/sweep.ts';
 import type { SweepReport, SweptTestcaseReport } from '../sweep-result.ts';
-import { formatCoverage, formatLabeled, PROMISE_ADVICE } from './coverage.ts';
+import { formatCoverage, formatLabeled } from './coverage.ts';
 import type { Paint } from './paint.ts';
 import type { Cell, LabeledRow } from './table.ts';
 import { createStatusCell, formatLabeledRows, formatTable, INDENT_CELL } from './table.ts';
@@ -80,7 +81,7 @@ export function formatSweep(
     ...formatUnrepeatable(testcase),
   ]);
   const tested = sweep.testcases.map((testcase) => testcase.tested).reduce(addCoverage, undefined);
-  const notes = [...(tested && sweep.verdict === 'broken' ? [PROMISE_ADVICE] : []), ...(files.notes ?? [])];
+  const notes = files.notes ?? [];
   const coverageLines = [
     ...(tested ? formatCoverage(tested) : []),
     ...notes.flatMap((note) => formatLabeled('note', note)),
@@ -137,7 +138,7 @@ function createMark(verdict: FailureGroup['kind'] | 'held', paint: Paint): Cell 
 
 /** Formats the seeds that failed in the same way, with commands that reproduce the first few. */
 function formatGroup(
-  { kind, failure, count: seedCount, seeds, isAccepted, suspects = [] }: FailureGroup,
+  { kind, failure, count: seedCount, seeds, isAccepted, reason, suspects = [] }: FailureGroup,
   { testcase, held: passedCount, commandFor }: SweptTestcaseReport,
   paint: Paint,
 ): readonly string[] {
@@ -150,6 +151,7 @@ function formatGroup(
   const mark = createMark(kind, paint);
   return [
     `  ${mark.paint?.(mark.text)}  ${testcase}: ${failure}; ${formatCount(seedCount, 'seed')}: ${seedList}`,
+    ...(reason === undefined ? [] : [`       reason     ${sanitize(reason)}`]),
     ...suspects.map(
       ({ fault, passed }) =>
         `       ${seedCount === 1 ? 'it had  ' : 'each had'}   ${fault}, which ${passed} of ${formatCount(passedCount, 'passing run')} had`,

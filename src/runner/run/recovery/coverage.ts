@@ -23,6 +23,11 @@ export function addCoverage(sum: Coverage | undefined, next: Coverage | undefine
   };
 }
 
+/** @param name without the hosts, such as `power failure` */
+export function hadFault(tested: Coverage | undefined, name: string): boolean {
+  return Object.keys(tested?.faults ?? {}).some((fault) => fault.startsWith(name));
+}
+
 /** Returns the faults that two sets of failing runs share. */
 export function intersectFaults(
   some: readonly string[] | undefined,

@@ -1,19 +1,22 @@
 /**
- * The last phase of a run: waits until the cluster accepts a write, and reads every key at every host.
+ * The last phase of a run: waits until the cluster accepts writes, and reads every key at every host.
  *
  * A replica may lag, so a key in doubt is read again until the time for recovery is over. Two doubts get only a part
- * of that time, since they are often final: a host that refuses to read, as the followers of many systems always do,
- * and a write of which all hosts agree that it is gone. While nothing changes, a pass reads only a few such keys.
+ * of that time, since they are often final: a write of which all hosts agree that it is gone, and a host that refuses
+ * to read where no baseline says how many should. While nothing changes, a pass reads only a few such keys.
  */
 import { must } from '../../../base/lib/assert.ts';
+import { rotate } from '../../../base/lib/order.ts';
 import { runScript, runTogether, type Script, sleep } from '../../../base/lib/script.ts';
 import type { NodeId } from '../../../base/model/ids.ts';
 import { addToList } from '../../../check/collections.ts';
-import { disagree, type KeyReadBack, readBack } from '../../../check/recovery/read-back.ts';
+import { listAnsweringHosts, listDenyingHosts } from '../../../check/recovery/hosts.ts';
+import { disagree, isDemanded, type KeyReadBack, readBack } from '../../../check/recovery/read-back.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { ClusterClient } from '../../../sim/clients/cluster-client.ts';
 import type { RequestQueue } from '../../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../../sim/clients/serving-node.ts';
+import type { Norm } from '../../../sim/scenario/baseline.ts';
 import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts';
 import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
 import { runsApplication } from '../../../sim/scenario/services.ts';
@@ -23,7 +26,8 @@ import type { Host } from '../../../sim/world/host.ts';
 import { hasLastingFault } from '../../../sim/world/host-controls.ts';
 import type { World } from '../../../sim/world/world.ts';
 import { KernelNode, STEADY_MS } from '../../../systems/services/kernel-node.ts';
-import { isChecked, listAccesses } from './judge-recovery.ts';
+import { CoveringWrites } from './covering-writes.ts';
+import { findNorm, isChecked, listAccesses } from './judge-recovery.ts';
 
 /** `partial`: some host has not served the key. */
 type Doubt = 'unserved' | 'diverged' | 'lost' | 'partial';
@@ -47,12 +51,14 @@ export class FinalReads {
   readonly #queue: RequestQueue;
   readonly #recorder: Recorder;
   readonly #targets: readonly number[];
+  readonly #norm: Norm | undefined;
   readonly #trace = new TraceIndex();
   #state: 'waiting' | 'running' | 'over' = 'waiting';
 
   constructor(scenario: Scenario, world: World<ServingNode>, queue: RequestQueue, recorder: Recorder) {
     this.#scenario = scenario;
     this.#plan = must(scenario.workload, 'a workload');
+    this.#norm = findNorm(scenario);
     this.#world = world;
     this.#queue = queue;
     this.#recorder = recorder;
@@ -67,7 +73,7 @@ export class FinalReads {
   needsOvertime(): boolean {
     if (this.#state === 'waiting') {
       this.#state = this.#haveFaultsEnded() ? 'running' : 'over';
-      if (this.#state === 'running') runScript(this.#run());
+      if (this.#state === 'running') runScript(this.run());
     }
     return this.#state === 'running';
   }
@@ -90,26 +96,34 @@ export class FinalReads {
     return isChecked(this.#scenario, 'recovery') && this.#listDownNodes().length > 0;
   }
 
-  *#run(): Script<void> {
+  *run(): Script<void> {
     const world = this.#world;
     const { recoveryTicks = DEFAULT_RECOVERY_TICKS } = this.#scenario;
     do yield* sleep(this.#queue, IDLE_POLL_TICKS);
     while (!this.#queue.isIdle());
     const deadline = world.now + recoveryTicks;
     this.#recorder.recordRare({ kind: 'recovery-began', tick: world.now });
-    if (isChecked(this.#scenario, 'recovery'))
-      while (!(yield* this.#tryWrite()) && world.now < deadline) yield* sleep(this.#queue, WRITE_RETRY_TICKS);
-    yield* this.#readUntilSettled(deadline, Math.ceil(recoveryTicks / GRACE_DIVISOR));
+    const writes = isChecked(this.#scenario, 'recovery')
+      ? new CoveringWrites(this.#scenario, this.#client)
+      : undefined;
+    while (writes && !(yield* writes.attempt(this.#listRunningTargets())) && world.now < deadline)
+      yield* sleep(this.#queue, WRITE_RETRY_TICKS);
+    const graceTicks = Math.ceil(recoveryTicks / GRACE_DIVISOR);
+    // A write that was accepted at the last moment needs time to spread too.
+    yield* this.#readUntilSettled(
+      this.#norm ? Math.max(deadline, world.now + graceTicks) : deadline,
+      graceTicks,
+    );
     // A process that has been restarted just now may yet stay up.
     if (this.#awaitsHost) yield* sleep(this.#queue, STEADY_MS);
-    this.#recorder.recordRare({ kind: 'recovery-ended', tick: world.now, down: this.#listDownNodes() });
+    const { refusedKeys = [] } = writes ?? {};
+    this.#recorder.recordRare({
+      kind: 'recovery-ended',
+      tick: world.now,
+      down: this.#listDownNodes(),
+      ...(refusedKeys.length > 0 && { refusedKeys }),
+    });
     this.#state = 'over';
-  }
-
-  *#tryWrite(): Script<boolean> {
-    for (const host of this.#listRunningTargets())
-      if (yield* this.#client.write({ client: 1, host })) return true;
-    return false;
   }
 
   *#readUntilSettled(deadline: number, graceTicks: number): Script<void> {
@@ -139,8 +153,7 @@ export class FinalReads {
 
   /** Returns other keys for each pass. */
   #sample(keys: readonly string[]): readonly string[] {
-    const start = (this.#trace.readPasses.length * SAMPLED_KEYS) % keys.length;
-    return [...keys.slice(start), ...keys.slice(0, start)].slice(0, SAMPLED_KEYS);
+    return rotate(keys, this.#trace.readPasses.length * SAMPLED_KEYS).slice(0, SAMPLED_KEYS);
   }
 
   /** The workload's clients share the keys. Each has one read in flight, as during the load. */
@@ -178,19 +191,33 @@ export class FinalReads {
 
   #findDoubts(): Doubts {
     const doubts = new Map<Doubt, string[]>();
-    for (const key of readBack(listAccesses(this.#trace, this.#scenario), this.#trace)) {
-      const doubt = this.#findDoubt(key);
+    const accesses = listAccesses(this.#trace, this.#scenario);
+    const attempts = accesses.filter(
+      ({ call }) => call.position > (this.#trace.recoveryBegan?.position ?? 0),
+    );
+    const keys = readBack(accesses, this.#trace);
+    const denying = this.#norm?.denying ? listDenyingHosts(keys, attempts) : [];
+    for (const key of keys) {
+      const doubt = this.#findDoubt(key, denying);
       if (doubt !== undefined) addToList(doubts, doubt, key.key);
     }
+    const lacksHost =
+      isChecked(this.#scenario, 'recovery') &&
+      listAnsweringHosts(attempts).length < (this.#norm?.answering ?? 0);
+    if (lacksHost && keys[0] !== undefined && !doubts.has('unserved')) doubts.set('unserved', [keys[0].key]);
     return doubts;
   }
 
-  #findDoubt({ reads, latestReads, lost }: KeyReadBack): Doubt | undefined {
-    const isPartial = latestReads.length < this.#targets.length;
+  #findDoubt(key: KeyReadBack, denying: readonly number[]): Doubt | undefined {
+    const { reads, latestReads, lost } = key;
+    const isWanted = isDemanded(key, this.#norm);
+    const isPartial = isWanted && latestReads.length < (this.#norm?.reading || this.#targets.length);
     const checksAgreement = isChecked(this.#scenario, 'convergence');
-    if (reads.length === 0) return 'unserved';
+    if (reads.length === 0) return isWanted || this.#trace.readPasses.length === 0 ? 'unserved' : undefined;
+    if (isPartial && this.#norm?.reading && isChecked(this.#scenario, 'recovery')) return 'unserved';
+    const opinions = latestReads.filter(({ call }) => !denying.includes(call.event.node));
     const findsLosses = findAtomicWorkload(this.#plan.kind)?.findsLosses;
-    if ((checksAgreement || findsLosses) && disagree(latestReads)) return 'diverged';
+    if ((checksAgreement || findsLosses) && disagree(opinions)) return 'diverged';
     // The write may yet turn up at a host that has not served the key.
     if (lost.length > 0 && (findsLosses || isChecked(this.#scenario, 'acknowledged-writes')))
       return reads.length < this.#targets.length ? 'unserved' : 'lost';

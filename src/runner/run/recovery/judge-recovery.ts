@@ -9,6 +9,7 @@ import { quoteLastError } from '../../../check/recovery/workload.ts';
 import type { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Judgement } from '../../../check/trace/witness.ts';
 import { holds, mergeVerdicts, undecided } from '../../../check/verdict.ts';
+import type { Norm } from '../../../sim/scenario/baseline.ts';
 import { type CheckerName, UNCHECKED } from '../../../sim/scenario/expectation.ts';
 import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
 import { findAtomicWorkload } from '../../../sim/scenario/workload.ts';
@@ -35,10 +36,19 @@ export function readRecovery(trace: TraceIndex, scenario: Scenario): RecoveredRu
     ended,
     accesses,
     keys: readBack(accesses, trace),
-    targetCount: listTargetHosts(scenario).length,
+    targets: listTargetHosts(scenario),
+    norm: findNorm(scenario),
     lastError: quoteLastError(trace, scenario.hosts),
     wording: createWording(scenario),
   };
+}
+
+/** A scenario that names `convergence` says that a host which calls a key missing lacks it. */
+export function findNorm({ baseline, expectations }: Scenario): Norm | undefined {
+  const isStated = expectations.some(
+    ({ checker, wanted }) => checker === 'convergence' && wanted !== UNCHECKED,
+  );
+  return baseline?.norm && isStated ? { ...baseline.norm, denying: 0 } : baseline?.norm;
 }
 
 /** Whether this one of the `RECOVERY_CHECKERS` judges the run. */

@@ -1,5 +1,6 @@
 /** Per-seed outcomes, and their aggregation per batch. A batch is a range of seeds that one worker runs. */
 
+import { getOrAdd } from '../../../check/collections.ts';
 import { formatFingerprint } from '../../explain/identity/identity.ts';
 import { addCoverage, type Coverage, intersectFaults } from '../../run/recovery/coverage.ts';
 import { DigestSum } from './digest-sum.ts';
@@ -12,6 +13,7 @@ export interface SeedOutcome {
   /** One fingerprint per failed check. Runs that fail in the same way have equal fingerprints. */
   readonly failures: readonly string[];
   readonly releasedKeys?: readonly KeyPair[];
+  readonly reasons?: readonly KeyReason[];
   /** Checks that had nothing to judge in this run. They do not count as failures. */
   readonly vacuous: readonly string[];
   /** The digest of all events of the run, as 16 hex digits. */
@@ -23,6 +25,9 @@ export interface SeedOutcome {
 
 /** The key of a failure, and the key that it had up to 0.5.0. */
 export type KeyPair = readonly [key: string, releasedKey: string];
+
+/** Why a checker is undecided, under the first seed that has this key. */
+type KeyReason = readonly [key: string, reason: string];
 
 export type FailureKind = 'broken' | 'undecided' | 'crashed';
 
@@ -69,6 +74,7 @@ export interface BatchResult extends Batch {
   readonly sum: string;
   readonly failures: readonly BatchFailure[];
   readonly releasedKeys?: readonly KeyPair[];
+  readonly reasons?: readonly KeyReason[];
   /** For each check that had nothing to judge under some seeds, the number of those seeds. */
   readonly vacuous: readonly (readonly [claim: string, seeds: number])[];
   /** The seeds that were run twice with different outcomes, if there are any. */
@@ -91,6 +97,7 @@ export class BatchTally {
     [kind: FailureKind, fingerprint: string, seeds: number[], faults?: readonly string[]]
   >();
   readonly #releasedKeys = new Map<string, KeyPair>();
+  readonly #reasons = new Map<string, string>();
   readonly #vacuousCounts = new Map<string, number>();
   readonly #passedFaultCounts = new Map<string, number>();
   readonly #unrepeatable: number[] = [];
@@ -102,7 +109,16 @@ export class BatchTally {
   }
 
   /** Adds the outcome of the next seed. */
-  add({ verdict, failures, releasedKeys = [], vacuous, digest, isUnrepeatable, tested }: SeedOutcome): void {
+  add({
+    verdict,
+    failures,
+    releasedKeys = [],
+    reasons = [],
+    vacuous,
+    digest,
+    isUnrepeatable,
+    tested,
+  }: SeedOutcome): void {
     const seed = this.#nextSeed;
     this.#nextSeed += 1;
     this.#counts[verdict] += 1;
@@ -115,6 +131,7 @@ export class BatchTally {
         this.#passedFaultCounts.set(fault, (this.#passedFaultCounts.get(fault) ?? 0) + 1);
       return;
     }
+    for (const [key, reason] of reasons) getOrAdd(this.#reasons, key, () => reason);
     for (const pair of releasedKeys) this.#releasedKeys.set(pair.join('\n'), pair);
     for (const fingerprint of new Set(failures)) {
       const key = `${verdict} ${fingerprint}`;
@@ -139,6 +156,7 @@ export class BatchTally {
       sum: `${this.#digestSum}`,
       failures: [...this.#failures.values()],
       ...(this.#releasedKeys.size > 0 && { releasedKeys: [...this.#releasedKeys.values()] }),
+      ...(this.#reasons.size > 0 && { reasons: [...this.#reasons] }),
       vacuous: [...this.#vacuousCounts],
       ...(this.#tested && { tested: this.#tested, passedFaults: [...this.#passedFaultCounts] }),
       ...(this.#unrepeatable.length === 0 ? {} : { unrepeatable: [...this.#unrepeatable] }),

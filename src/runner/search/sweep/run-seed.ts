@@ -4,6 +4,7 @@
  */
 
 import { must } from '../../../base/lib/assert.ts';
+import { maskSecrets } from '../../../base/os/secrets.ts';
 import { isMissed, type PointsRow } from '../../../check/points-table.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { toShortage } from '../../../systems/native/shortage.ts';
@@ -95,6 +96,8 @@ function runScenario(scenario: Scenario, { failedCheckers = [], onRepeat }: Seed
   const outcome = { vacuous, digest, ...(tested && { tested }) };
   if (failures.length > 0) return { verdict: 'broken', failures, releasedKeys, ...outcome };
   // A check that could not decide counts as a milder kind of failure.
-  const undecided = checks.filter((check) => check.verdict === 'undecided' && !check.vacuous).map(toKey);
-  return { verdict: undecided.length > 0 ? 'undecided' : 'passed', failures: undecided, ...outcome };
+  const undecided = checks.filter((check) => check.verdict === 'undecided' && !check.vacuous);
+  const reasons = undecided.map((check) => [toKey(check), maskSecrets(check.seen)] as const);
+  if (reasons.length === 0) return { verdict: 'passed', failures: [], ...outcome };
+  return { verdict: 'undecided', failures: reasons.map(([key]) => key), reasons, ...outcome };
 }

@@ -19,6 +19,8 @@ export interface FailureGroup {
   readonly failure: string;
   /** The keys that its runs had up to 0.5.0. Reports omit them. */
   readonly releasedKeys?: ReadonlySet<string>;
+  /** Why the first of these seeds is undecided. */
+  readonly reason?: string;
   readonly count: number;
   /** The smallest `MAX_SEEDS_PER_GROUP` failing seeds, in ascending order. */
   readonly seeds: readonly number[];
@@ -83,10 +85,13 @@ export class TestcaseTally {
       const releasedKeys = new Set(this.#groups.get(key)?.releasedKeys);
       for (const [own, released] of result.releasedKeys ?? [])
         if (own === failure) releasedKeys.add(released);
+      const reason =
+        firstSeeds[0] === seeds[0] ? new Map(result.reasons).get(failure) : this.#groups.get(key)?.reason;
       this.#groups.set(key, {
         ...(releasedKeys.size > 0 && { releasedKeys }),
         kind,
         failure,
+        ...(reason !== undefined && { reason }),
         count: earlier.count + seeds.length,
         seeds: firstSeeds,
         ...(faults && { faults: intersectFaults(this.#groups.get(key)?.faults, faults) }),

@@ -1,5 +1,6 @@
 /** Checks across the fields that concern rounds, final reads and the workloads of adapters. */
 import { joinWithAnd } from '../../../base/lib/words.ts';
+import { testsCluster } from '../expand/baseline.ts';
 import { planWorkload } from '../expand/workload.ts';
 import { RECOVERY_CHECKERS } from '../expectation.ts';
 import { describeCluster } from '../rounds/cluster.ts';
@@ -29,6 +30,20 @@ export function checkRecovery(file: ScenarioFile, reportError: ReportError): voi
     if (needsReads && !hasFinalReads(file))
       reportError(['expect', checker], `${checker} needs final reads`, 'a workload with finalReads: true');
   }
+
+  if (file.baseline && !testsCluster(file))
+    reportError(
+      ['baseline'],
+      'only the test of a cluster has a baseline',
+      'services, with rounds or recovery',
+    );
+  const isLearned = testsCluster(file) && file.baseline !== false;
+  if (workload?.http !== undefined && workload.http.read.value === undefined && !isLearned)
+    reportError(
+      ['workload', 'http', 'read'],
+      'without a baseline, the place of the value is not learned',
+      "value: a path into the JSON body, such as data.value, or '{value}' for the whole body",
+    );
 
   const kind = workload?.kind;
   const atomic = findAtomicWorkload(kind);

@@ -107,7 +107,8 @@ function createIssuePath(key: string, value: unknown, origin: 'key' | 'value'): 
 export function listAllowedValues(checker: string): readonly string[] {
   if (checker === 'availability') return [...VERDICTS, ...AVAILABILITY_SHARES];
   if (checker === 'staleness') return [...VERDICTS, 'at most 100 ticks'];
-  if (RECOVERY_CHECKERS.some((name) => name === checker)) return [...VERDICTS, UNCHECKED];
+  if (checker === 'no-panic' || RECOVERY_CHECKERS.some((name) => name === checker))
+    return [...VERDICTS, UNCHECKED];
   if (checker.startsWith('txn-')) return [...VERDICTS, ...ISOLATION_LEVELS];
   return checker === 'register' ? [...VERDICTS, ...REGISTER_EXPECTATIONS] : VERDICTS;
 }

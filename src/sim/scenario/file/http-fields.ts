@@ -12,6 +12,7 @@ import {
   listOf,
   objectOf,
   optional,
+  optionalWithUsualDefault,
   recordOf,
   required,
   type Schema,
@@ -109,11 +110,11 @@ function checkPlaceholders(
 
 const hasKey = checkPlaceholders('{key}');
 const hasKeyAndValue = checkPlaceholders('{key}', '{value}');
-const missing = optional(responses, 'response for a key without a value', { status: 404 });
+const missing = optionalWithUsualDefault(responses, 'response for a key without a value', { status: 404 });
 const exists = optional(responses, 'response for a key that has a value', { status: 409 });
-const value = required(
+const value = optional(
   matching(/^[^$][\s\S]*$/, "a path into the JSON body, such as data.value, or '{value}' for the whole body"),
-  'place of the value in the response',
+  'place of the value in the response; a baseline learns it',
 );
 
 export const httpField = objectOf({

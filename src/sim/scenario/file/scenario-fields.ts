@@ -3,6 +3,7 @@ import { MAX_SEED } from '../../../base/lib/random.ts';
 import type { RoundLimits } from '../rounds/limits.ts';
 import type { SettingsOverrides } from '../scenario.ts';
 import { CLASSIC_GRADINGS } from '../scenario.ts';
+import { baselineField } from './baseline-fields.ts';
 import { createClusterField } from './cluster-fields.ts';
 import { expectField } from './expectation-fields.ts';
 import { createEntryField } from './fault-field.ts';
@@ -104,6 +105,10 @@ export function createScenarioSchema(
     recovery: optional(
       duration,
       'time in which the cluster must serve again after the faults; adds final reads, their checkers and restarts. With rounds, 60000 or 20 failover times, whichever is longer',
+    ),
+    baseline: optional(
+      baselineField,
+      'whether a test of services with rounds or recovery first learns the cluster without faults; it does by default',
     ),
     swarm: optional(swarmField, 'randomize omitted fields from the seed, and add random faults', false),
     expect: optional(expectField, 'checkers, and the verdict that each must reach', {}),

@@ -66,6 +66,8 @@ export function toFileFields(scenario: Scenario, style: FileStyle): Fields {
     ...toHealFields(scenario, healAct),
     end: scenario.startup?.endsWithClients === true ? undefined : scenario.endTick,
     recovery: scenario.recoveryTicks,
+    baseline:
+      hasServices && scenario.recoveryTicks !== undefined ? (scenario.baseline?.norm ?? false) : undefined,
     expect: expectations.length === 0 ? undefined : wantedByChecker,
     remarks: remarks.length === 0 ? undefined : remarks,
   });

@@ -6,6 +6,7 @@
 import * as v from 'valibot';
 import { must } from '../../../base/lib/assert.ts';
 import type { Ratio } from '../../../base/lib/ratio.ts';
+import type { Baseline } from '../baseline.ts';
 import { expandEntries } from '../expand/acts.ts';
 import { CONVERGE_TICKS } from '../expand/schedule.ts';
 import { planWorkload } from '../expand/workload.ts';
@@ -17,7 +18,6 @@ import { describeCluster } from './cluster.ts';
 import {
   DEFAULT_RECOVERY_TICKS,
   describeFailover,
-  type Failover,
   MAX_FAILOVER_TICKS,
   MIN_FAILOVER_TICKS,
 } from './failover.ts';
@@ -28,6 +28,7 @@ import { drawRounds } from './schedule.ts';
 type WorkloadSection = NonNullable<ScenarioFile['workload']>;
 
 const REQUESTS_PER_FAILOVER = 3;
+const MAX_SPEED_UP = 4;
 const FAILOVERS_PER_RECOVERY = 20;
 const CLIENTS_PER_HOST = 2;
 const MIN_CLIENTS = 4;
@@ -47,13 +48,24 @@ export function needsFailover(file: ScenarioFile): boolean {
 export function expandRounds(
   file: ScenarioFile,
   swarm: SwarmRanges,
-  options: { readonly seed: number; readonly failover: Failover | undefined },
+  { seed, baseline }: { readonly seed: number; readonly baseline: Baseline },
 ): ScenarioFile {
   const isStated = (field: string): boolean => file.fieldsInFile.includes(field);
-  const failover = swarm.failover ?? options.failover ?? CONVERGE_TICKS[file.profile];
-  const failoverTicks = failover === 'none' ? MIN_FAILOVER_TICKS : failover;
+  const { operationTicks = 0, startTicks = 0, ownerCount = 1 } = baseline;
+  const failover =
+    swarm.failover ?? baseline.failover ?? Math.max(CONVERGE_TICKS[file.profile], operationTicks);
+  const failoverTicks = failover === 'none' ? Math.max(MIN_FAILOVER_TICKS, operationTicks) : failover;
   const cluster = describeCluster(file, swarm);
-  const load = planLoad(file, cluster, failoverTicks);
+  // Faults before the first election would meet no data.
+  const load = {
+    ...(startTicks > failoverTicks / 2 && { start: startTicks }),
+    // A host that refuses most keys needs more requests, to accept as many writes during a fault.
+    ...planLoad(
+      file,
+      cluster,
+      Math.ceil(failoverTicks / (REQUESTS_PER_FAILOVER * Math.min(ownerCount, MAX_SPEED_UP))),
+    ),
+  };
   const timing = {
     startTick: must(planWorkload({ ...file, workload: load }), 'a workload').startTick,
     failoverTicks,
@@ -61,13 +73,13 @@ export function expandRounds(
     intervalTicks: Math.max(1, load.every ?? load.think ?? 0),
   };
   const kinds = listRoundKinds(file, swarm, cluster);
-  const { entries, lastTick } = drawRounds({ ...options, count: must(swarm.rounds, 'rounds') }, timing, {
+  const { entries, lastTick } = drawRounds({ seed, count: must(swarm.rounds, 'rounds') }, timing, {
     file,
     cluster,
     kinds,
-    random: new SwarmRandom(options.seed),
+    random: new SwarmRandom(seed),
   });
-  const ownEntries = expandEntries(file, { seed: options.seed, hostCount: file.cluster.nodes });
+  const ownEntries = expandEntries(file, { seed, hostCount: file.cluster.nodes });
   const healTick =
     ownEntries.reduce((tick, entry) => Math.max(tick, entry.lastTick), lastTick) + failoverTicks;
   const { loss, duplicate, ...network } = file.network;
@@ -91,7 +103,7 @@ export function expandRounds(
     recovery: file.recovery ?? Math.max(DEFAULT_RECOVERY_TICKS, FAILOVERS_PER_RECOVERY * failoverTicks),
     remarks: [
       ...file.remarks,
-      ...(options.failover === undefined ? [] : [describeFailover(options.failover)]),
+      ...(baseline.failover === undefined ? [] : [describeFailover(baseline.failover)]),
       ...(isStated('workload.operations')
         ? [
             'operations has no effect, because the load lasts as long as the rounds; every or think sets its pace',
@@ -105,7 +117,7 @@ export function expandRounds(
  * Fills in what the file leaves open. Each host has clients of its own, so that a silent host does not hold up the
  * load on the others. All clients send at the same moments, so that even a light load has concurrent operations.
  */
-function planLoad(file: ScenarioFile, { targets }: RoundCluster, failoverTicks: number): WorkloadSection {
+function planLoad(file: ScenarioFile, { targets }: RoundCluster, every: number): WorkloadSection {
   const isStated = (field: string): boolean => file.fieldsInFile.includes(field);
   const stated = isStated('workload') ? must(file.workload, 'a workload') : v.parse(workloadField, {});
   const clients = isStated('workload.clients')
@@ -113,7 +125,7 @@ function planLoad(file: ScenarioFile, { targets }: RoundCluster, failoverTicks: 
     : Math.max(MIN_CLIENTS, CLIENTS_PER_HOST * targets.length);
   return {
     once: ONCE_SHARE,
-    ...(stated.think === undefined && { every: Math.ceil(failoverTicks / REQUESTS_PER_FAILOVER) }),
+    ...(stated.think === undefined && { every }),
     ...(file.services && { timeout: SERVICE_TIMEOUT_MS }),
     ...stated,
     clients,

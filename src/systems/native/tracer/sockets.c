@@ -4,6 +4,7 @@
  * packet can leave the machine. connections.c moves the data.
  */
 #include "sockets.h"
+#include "fs/fs.h"
 
 #include <arpa/inet.h>
 #include <errno.h>
@@ -144,7 +145,13 @@ enum action before_listen(struct thread *thread) {
   socket->stage = LISTENING;
   announce_pending_connections(socket);
   const unsigned backlog = thread->call.arg2;
-  add_text_record("listen", socket->id, ntohs(socket->local.sin_port), "%s %u", inet_ntoa(socket->local.sin_addr), backlog);
+  // The simulator tells several servers on one host by their processes and command lines.
+  char command[200] = "";
+  read_proc_file(thread, "cmdline", command, sizeof command);
+  for (size_t i = 0; i + 1 < sizeof command; i++)
+    if (command[i] == 0 && command[i + 1] != 0) command[i] = ' ';
+  add_text_record("listen", socket->id, ntohs(socket->local.sin_port), "%s %u %d %d %s", inet_ntoa(socket->local.sin_addr), backlog,
+                  to_virtual_id(thread->pid), thread->parent_pid == 0 ? INIT_ID : to_virtual_id(thread->parent_pid), command);
   return finish_call(thread, 0);
 }
 

@@ -5,12 +5,16 @@
  */
 import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage, request as requestOverHttp } from 'node:http';
+import { toStoreAnswer } from '../../../sim/clients/responses/interpret.ts';
+import type { StoreExchange, StoreResponse } from '../../../sim/clients/responses/response-kind.ts';
 import { getAddress } from '../../../sim/kernel/addresses.ts';
+import type { LearnedResponses } from '../../../sim/scenario/baseline.ts';
+import { findRoute } from '../../../sim/scenario/http-api.ts';
 import type { Answer, ClientRequest } from '../../../sim/scenario/protocol.ts';
 import { shorten } from '../../../sim/trace/format/name.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 import { FORM_BOUNDARY } from './fetch.ts';
-import { findRoute, type HttpRequest, toStoreAnswer, toStoreRequest } from './store-routes.ts';
+import { decodeBody, type HttpRequest, toStoreRequest } from './store-routes.ts';
 
 /** The port of a service that does not configure one. */
 export const DEFAULT_PORT = 80;
@@ -96,12 +100,13 @@ export class ExternalRequests {
    */
   send(
     operation: ClientRequest,
-    reply: (answer: Answer) => void,
+    reply: (answer: Answer, exchange?: StoreExchange) => void,
     host = this.#process.kernel.host,
     signal?: AbortSignal,
+    learned?: LearnedResponses,
   ): void {
     const decoded = decodeHttpRequest(operation);
-    if (decoded === undefined) return this.#sendByRoute(operation, reply, host, signal);
+    if (decoded === undefined) return this.#sendByRoute(operation, reply, host, signal, learned);
     const request = this.#address(decoded, host);
     // Only whole HTTP requests wait for the server. Workload clients have their own timeouts and retries.
     this.#waitForServer(request.port, () =>
@@ -120,26 +125,44 @@ export class ExternalRequests {
 
   #sendByRoute(
     operation: ClientRequest,
-    reply: (answer: Answer) => void,
+    reply: (answer: Answer, exchange?: StoreExchange) => void,
     host: number,
     signal: AbortSignal | undefined,
+    learned: LearnedResponses | undefined,
   ): void {
     const { plan } = this.#process;
-    const route = findRoute(operation, plan.use === 'workload' ? plan.http : undefined);
-    if (route === undefined) return reply(UNAVAILABLE);
+    const recordFailure = (text: string): void => {
+      if (plan.use === 'workload')
+        this.#process.record({ kind: 'process-remark', text, failed: operation.kind });
+    };
+    const route = findRoute(operation, plan.use === 'workload' ? plan.http : undefined, learned);
+    if (route === undefined) {
+      const text = `no HTTP route describes ${operation.kind}; write an adapter, or choose another workload.kind`;
+      recordFailure(text);
+      return reply(UNAVAILABLE, { text });
+    }
     const send = (request: AddressedRequest, redirectCount: number): void =>
       this.#exchange(request, signal, (exchange) => {
+        const response = decodeResponse(exchange);
         const answer =
           exchange.kind === 'error'
             ? toErrorAnswer(exchange.code)
-            : toStoreAnswer(route, operation, { status: exchange.status, body: exchange.body.toString() });
+            : response && toStoreAnswer(route, operation, response, learned);
         const next = answer === undefined ? followRedirect(request, exchange, operation) : undefined;
         if (next !== undefined && redirectCount < MAX_REDIRECTS) return send(next, redirectCount + 1);
-        if (plan.use === 'workload' && !isServed(operation, answer))
-          this.#recordFailure(request, exchange, answer);
+        const [sent, received] = [this.#formatRequest(request), formatExchange(exchange, response)];
+        const looksSuccessful = answer === undefined && response !== undefined && response.status < 300;
+        const hint =
+          looksSuccessful && learned === undefined ? ' (workload.http does not describe this response)' : '';
+        if (!isServed(operation, answer)) recordFailure(`${sent} gets ${received}${hint}`);
         // A leader that steps down may redirect a write that it has already passed on to others.
         const isDoubtful = redirectCount > 0 && operation.kind !== 'read' && !isServed(operation, answer);
-        reply(answer === undefined || isDoubtful ? OUTCOME_UNKNOWN : answer);
+        const body =
+          request.body.length === 0 ? '' : ` with ${shorten(request.body.toString(), MAX_BODY_LENGTH)}`;
+        reply(answer === undefined || isDoubtful ? OUTCOME_UNKNOWN : answer, {
+          text: `${sent}${body} gets ${received}`,
+          response,
+        });
       });
     send(this.#address(toStoreRequest(route, operation), host), 0);
   }
@@ -184,18 +207,11 @@ export class ExternalRequests {
     outgoing.end(body);
   }
 
-  #recordFailure(
-    { method, path, hostname, port }: AddressedRequest,
-    exchange: Exchange,
-    answer: Answer | undefined,
-  ): void {
+  #formatRequest({ method, path, hostname, port }: AddressedRequest): string {
     const { names } = this.#process.kernel;
     const [host] = names.findHosts(hostname);
     const target = `${host === undefined ? hostname : names.getName(host)}:${port}`;
-    const looksSuccessful = answer === undefined && exchange.kind === 'response' && exchange.status < 300;
-    const hint = looksSuccessful ? ' (workload.http does not describe this response)' : '';
-    const text = `${method} ${shorten(path, MAX_PATH_LENGTH)} to ${target} gets ${formatExchange(exchange)}${hint}`;
-    this.#process.record({ kind: 'process-remark', text });
+    return `${method} ${shorten(path, MAX_PATH_LENGTH)} to ${target}`;
   }
 
   /** Calls `callback` once the service's process has listened on `port`, even if it has since closed, or on timeout. */
@@ -226,10 +242,17 @@ function isServed({ kind }: ClientRequest, answer: Answer | undefined): boolean 
   return kind !== 'put' && answer.reason === (kind === 'create' ? 'exists' : 'not-found');
 }
 
-function formatExchange(exchange: Exchange): string {
+function decodeResponse(exchange: Exchange): StoreResponse | undefined {
+  if (exchange.kind === 'error') return undefined;
+  const body = decodeBody(exchange.body, exchange.head.headers['content-encoding']);
+  return body === undefined ? undefined : { status: exchange.status, body };
+}
+
+function formatExchange(exchange: Exchange, response: StoreResponse | undefined): string {
   if (exchange.kind === 'error') return `${exchange.code}`;
-  const { location } = exchange.head.headers;
-  const body = shorten(exchange.body.toString().replace(/\s+/g, ' ').trim(), MAX_BODY_LENGTH);
+  const { location, 'content-encoding': coding } = exchange.head.headers;
+  if (response === undefined) return `${exchange.status} with a body that cannot be decoded as ${coding}`;
+  const body = shorten(response.body.replace(/\s+/g, ' ').trim(), MAX_BODY_LENGTH);
   return `${exchange.status}${location === undefined ? '' : ` to ${shorten(location, MAX_PATH_LENGTH)}`}${body && `: ${body}`}`;
 }
 

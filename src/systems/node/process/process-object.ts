@@ -55,7 +55,7 @@ export function createProcessObject(process: ServiceProcess): object {
     versions: realProcess.versions,
     stdout: createOutput(process, 1),
     stderr: createOutput(process, 2),
-    abort: () => process.signal('SIGKILL'),
+    abort: () => process.signal('SIGABRT'),
     chdir: (path: unknown) => changeDirectory(process, parsePath(path)),
     cpuUsage: () => ({ user: 0, system: 0 }),
     cwd: () => process.workingDirectory,

@@ -4,6 +4,7 @@ import { constants } from 'node:os';
 import { missing, must } from '../../../base/lib/assert.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../../sim/kernel/process.ts';
+import { FATAL_SIGNALS } from '../../../sim/kernel/program.ts';
 import type { ProcessPlan } from '../../../sim/scenario/services.ts';
 import type { CommonNote } from '../../../sim/trace/kinds.ts';
 import { AssertionLog } from '../../sandbox/assertion-log.ts';
@@ -271,9 +272,17 @@ export class ServiceProcess {
   /** Delivers a signal. Without a listener, a fatal one ends the process like `exit`, but emits no event. */
   signal(name: NodeJS.Signals): void {
     const signalNumber = constants.signals[name];
-    if (name !== 'SIGKILL' && this.emitter.emit(name, name, signalNumber)) return;
+    if (name !== 'SIGKILL' && name !== 'SIGABRT' && this.emitter.emit(name, name, signalNumber)) return;
     if (HARMLESS_SIGNALS.includes(name)) return;
-    this.record({ kind: 'process-killed', signal: name });
+    const isFatal =
+      FATAL_SIGNALS.some((fatal) => fatal === name) &&
+      this.plan.role === undefined &&
+      this.plan.use !== 'workload';
+    this.record({
+      kind: 'process-killed',
+      signal: name,
+      ...(isFatal && { panic: [`${name} (${this.findUserLine()})`] }),
+    });
     if (!this.#isOutsideStep) this.kernelProcess.end();
     throw EXIT_SENTINEL;
   }

@@ -1,10 +1,11 @@
 /** Has a workload's operations done by the user's adapter, and turns what it returns or throws into their results. */
 
-import { inspect } from 'node:util';
+import { inspect, types } from 'node:util';
 import { UNAVAILABLE } from '../../../base/model/operation.ts';
 import type { AdapterCall } from '../../../sim/kernel/program.ts';
 import type { Answer, ClientRequest } from '../../../sim/scenario/protocol.ts';
 import { type Reject, toText } from '../../../sim/scenario/workloads/adapter-function.ts';
+import { CustomProtocolError } from '../../sandbox/custom-protocol-error.ts';
 import { getMessage } from '../../sandbox/error-context.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 import type { AdapterContext } from './adapter.ts';
@@ -42,29 +43,42 @@ export class AdapterCalls {
     const run = functions[name];
     if (typeof run !== 'function') {
       if (ifMissing !== undefined) return reply(ifMissing);
-      throw new Error(
+      throw new CustomProtocolError(
         `the adapter has no function ${name}; export one, or choose a workload kind without it`,
       );
     }
+    const fail = (problem: string): void => {
+      const text = `${name} ${fields['key'] ?? `at ${context.host}`} ${problem}`;
+      this.#process.record({ kind: 'process-remark', text, failed: name });
+      reply(call.ifThrown);
+    };
     void new Promise((resolve) => resolve(run.call(functions, { ...fields, ...context }))).then(
-      (result) =>
+      (result) => {
+        const error = findReturnedError(result);
+        if (error !== undefined) return fail(`returns ${error}`);
         reply(
           call.toOutcome(
             result instanceof Uint8Array ? Buffer.from(result).toString() : result,
             (allowed) => {
-              throw new Error(
+              throw new CustomProtocolError(
                 `the adapter's ${name} returned ${inspect(result, { depth: Array.isArray(result) ? 2 : 0 })}; return ${allowed}`,
               );
             },
           ),
-        ),
-      (error: unknown) => {
-        const text = `${name} ${fields['key'] ?? `at ${context.host}`} throws ${getMessage(error)}`;
-        this.#process.record({ kind: 'process-remark', text });
-        reply(call.ifThrown);
+        );
       },
+      (error: unknown) => fail(`throws ${getMessage(error)}`),
     );
   }
+}
+
+/** `fetch` and other HTTP clients return a refusal instead of throwing it. */
+function findReturnedError(result: unknown): string | undefined {
+  if (types.isNativeError(result)) return `the error ${result.message}`;
+  const { statusCode, status = statusCode, headers } = Object(result) as Readonly<Record<string, unknown>>;
+  return typeof status === 'number' && headers !== undefined && status >= 300
+    ? `a response with the status ${status}`
+    : undefined;
 }
 
 /** Why each conditional write has no effect. */

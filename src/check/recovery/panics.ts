@@ -1,0 +1,62 @@
+/** The checker `no-panic`. A server may stop over an error or damage that a fault has caused, if it says so. */
+
+import { compareText } from '../../base/lib/order.ts';
+import type { Wording } from '../../sim/trace/format/wording.ts';
+import { groupBy } from '../collections.ts';
+import type { Panic, TraceIndex } from '../trace/trace-index.ts';
+import type { Judgement } from '../trace/witness.ts';
+import { broken, holds } from '../verdict.ts';
+
+/** What a fault can do to a host that a server need not survive. */
+export type Harm = 'disk-error' | 'damaged-data' | 'torn-write' | 'wrong-clock';
+
+const REPORTS: Readonly<Record<Harm, RegExp>> = {
+  'disk-error':
+    /\bE(?:IO|NOSPC)\b|no space left|disk (?:is )?full|input\/output error|\bI\/O error|\b(?:disk|f?sync)\b.*\b(?:stall|timed out|too long)/i,
+  'damaged-data':
+    /corrupt|checksum|\bcrc|damaged|truncated|\btorn\b|data loss|already been bootstrapped|bad magic/i,
+  'torn-write': /checksum|\bcrc|\btorn\b/i,
+  'wrong-clock': /\bclock\b|time (?:went|moved|has gone) back/i,
+};
+/** No fault excuses these. */
+const PROGRAMMING_ERROR =
+  /runtime error:|\bnil pointer|NullPointer|NoneType|NilClass|`None` value|\b(?:Type|Reference|Index)Error\b|Cannot read propert|out ?of ?bounds|SIGSEGV|exit status 139/i;
+
+export interface PanicContext {
+  /** Returns what faults have done to the node's host up to this tick. */
+  readonly listHarms: (node: number, tick: number) => readonly Harm[];
+  /** Whether `recovery` reports a host that does not start again. */
+  readonly checksRecovery: boolean;
+  readonly wording: Wording;
+}
+
+export function checkNoPanic(
+  trace: TraceIndex,
+  { listHarms, checksRecovery, wording }: PanicContext,
+): Judgement {
+  const format = ({ cause }: Panic): string => cause.join('; ');
+  const mask = (panic: Panic): string => format(panic).replace(/\w*\d\w*/g, '#');
+  const down = checksRecovery ? (trace.recoveryEnded?.event.down ?? []) : [];
+  const reported = new Set(
+    down.flatMap((node) =>
+      trace.panics
+        .filter((panic) => panic.node === node && trace.lastEnds.get(node) === panic.tick)
+        .map(mask),
+    ),
+  );
+  const isExcused = (panic: Panic): boolean =>
+    !PROGRAMMING_ERROR.test(format(panic)) &&
+    listHarms(panic.node, panic.tick).some((harm) => REPORTS[harm].test(format(panic)));
+  const panics = trace.panics.filter((panic) => !isExcused(panic) && !reported.has(mask(panic)));
+  const [first] = panics;
+  if (first === undefined) return { verdict: holds, seen: 'no server has died of a bug' };
+  // With only the first cause, accepting that would hide the others.
+  const cause = [...groupBy(panics, mask)]
+    .sort(([a], [b]) => compareText(a, b))
+    .flatMap(([, [panic]]) => panic?.cause ?? []);
+  const why = `${wording.name(first.node)} died at ${wording.time(first.tick)}: ${format(first)}`;
+  return {
+    verdict: broken({ kind: 'a server dies', cause, node: first.node, why, events: first.output }),
+    seen: `a server died ${panics.length === 1 ? 'once' : `${panics.length} times`}`,
+  };
+}

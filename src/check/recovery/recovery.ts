@@ -1,0 +1,148 @@
+/** The checker `recovery`: after the faults, every process runs, and the cluster serves as it did in its baseline. */
+
+import { must } from '../../base/lib/assert.ts';
+import { formatCount } from '../../base/lib/words.ts';
+import { chooseLastLines, findCauseInLog } from '../trace/process-failure.ts';
+import type { IndexedEvent } from '../trace/trace-index.ts';
+import type { Judgement, TraceWitness } from '../trace/witness.ts';
+import type { Verdict } from '../verdict.ts';
+import { broken, holds, undecided } from '../verdict.ts';
+import type { Access } from './accesses.ts';
+import { isRead, isWrite } from './accesses.ts';
+import type { RecoveredRun } from './checkers.ts';
+import { failWith, listAttempts } from './checkers.ts';
+import { isAccepted, listAnsweringHosts, listOfferedHosts } from './hosts.ts';
+import { isDemanded } from './read-back.ts';
+import { describeTimeouts } from './workload.ts';
+
+export function checkRecovery(run: RecoveredRun): Judgement {
+  const { began, ended, wording } = run;
+  const attempts = listAttempts(run);
+  const verdict =
+    findDownHost(run) ??
+    findIdleWorkload(run) ??
+    findUnservedKey(run, attempts) ??
+    findRefusedWrite(run, attempts) ??
+    compareHosts(run, attempts);
+  const since = ({ event }: IndexedEvent): string => wording.duration(event.tick - began.event.tick);
+  if (verdict !== undefined) return { verdict, seen: `waited ${since(ended)} after the faults` };
+  return {
+    verdict: holds,
+    seen: `all keys served, and a write accepted after ${since(must(attempts.find(isAccepted)?.end, 'a write'))}`,
+  };
+}
+
+type Finding = Verdict<TraceWitness> | undefined;
+
+function findDownHost(run: RecoveredRun): Finding {
+  const { trace, ended, wording } = run;
+  const [down] = ended.event.down;
+  if (down === undefined) return undefined;
+  const events = chooseLastLines(trace.lastOutput.get(down) ?? []);
+  const lines = events.length === 0 ? '' : `; the last lines of ${wording.name(down)} follow`;
+  const why = `${wording.names(ended.event.down)} did not start again ${nameTime(run)}${lines}`;
+  // With the cause of only the first host, accepting that would hide the failures of the others.
+  const cause = ended.event.down.flatMap((node) => findCauseInLog(trace.lastOutput.get(node) ?? []));
+  return broken({ kind: 'a host does not start again', cause, node: down, why, events });
+}
+
+/** Without a baseline, what has never worked is more likely a mistake in the scenario. */
+function findIdleWorkload(run: RecoveredRun): Finding {
+  if (run.norm !== undefined) return undefined;
+  const successes = run.accesses.filter(({ outcome }) => outcome === 'ok');
+  if (!successes.some(isWrite))
+    return undecided(`no write has ever succeeded${explain(run, run.accesses.filter(isWrite))}`);
+  return successes.every(isWrite)
+    ? undecided(`no read has ever succeeded${explain(run, run.accesses.filter(isRead))}`)
+    : undefined;
+}
+
+function findUnservedKey(run: RecoveredRun, attempts: readonly Access[]): Finding {
+  const keys = run.keys.filter((key) => isDemanded(key, run.norm));
+  const unserved = keys.filter(({ reads }) => reads.length === 0);
+  if (unserved.length === 0) return undefined;
+  const reads = attempts.filter(isRead);
+  const why = `${nameTime(run)}, no host serves ${unserved.length} of ${formatCount(keys.length, 'key')}${explain(run, reads)}`;
+  const asked = new Set(reads.map(({ key }) => key));
+  const example =
+    unserved.find(({ key, acknowledged }) => asked.has(key) && acknowledged.length > 0) ?? unserved[0];
+  const proof = [
+    ...(example?.acknowledged.slice(-1) ?? []),
+    ...reads.filter(({ key }) => key === example?.key).slice(-2),
+  ];
+  return failWith('reads are not served again', why, proof);
+}
+
+function findRefusedWrite(run: RecoveredRun, attempts: readonly Access[]): Finding {
+  const writes = attempts.filter(isWrite);
+  if (!writes.some(isAccepted))
+    return failWith(
+      'writes are not accepted again',
+      `${nameTime(run)}, no host accepts a write${explain(run, writes)}`,
+      writes.slice(-2),
+    );
+  const { refusedKeys = [] } = run.ended.event;
+  const refused = writes.filter(({ key }) => refusedKeys.includes(key));
+  if (refused.length === 0) return undefined;
+  const why = `${nameTime(run)}, no host accepts a write of ${refused.at(-1)?.key}, although other new keys can be written${explain(run, refused)}`;
+  return failWith('some keys cannot be written', why, refused.slice(-2));
+}
+
+function compareHosts(run: RecoveredRun, attempts: readonly Access[]): Finding {
+  const { norm, targets, keys, wording } = run;
+  if (norm === undefined) return undefined;
+  const compare = (
+    kind: string,
+    deed: string,
+    hosts: readonly number[],
+    count: number,
+    tried: readonly Access[],
+  ): Finding => {
+    if (hosts.length >= Math.min(count, targets.length)) return undefined;
+    const others = targets.filter((host) => !hosts.includes(host));
+    const failed = tried.filter(({ call }) => others.includes(call.event.node));
+    const why = `${nameTime(run)}, ${wording.names(others)} ${others.length === 1 ? 'does' : 'do'} not ${deed}, but ${count} of ${targets.length} hosts did in the baseline${explain(run, failed)}`;
+    return failWith(kind, why, failed.slice(-2));
+  };
+  const answering = listAnsweringHosts(attempts);
+  const silent = targets.filter((host) => !answering.includes(host));
+  const rare = keys.find(({ isStored, latestReads }) => isStored && latestReads.length < norm.reading);
+  return (
+    compare('a host does not respond again', 'respond', answering, norm.answering, attempts) ??
+    (rare &&
+      compare(
+        'a host does not serve reads again',
+        `serve ${rare.key}`,
+        listOfferedHosts(rare.latestReads),
+        norm.reading,
+        attempts.filter((read) => isRead(read) && read.key === rare.key),
+      )) ??
+    compare(
+      'a host does not accept writes again',
+      'accept writes',
+      listOfferedHosts(attempts.filter(isAccepted)),
+      norm.writing,
+      attempts.filter(isWrite),
+    ) ??
+    (silent.length === 0
+      ? undefined
+      : undecided(
+          `${wording.names(silent)} did not respond, and the baseline lacked a host too; if a service is not meant for clients, name the others in workload.target`,
+        ))
+  );
+}
+
+function explain({ trace, lastError, norm }: RecoveredRun, tried: readonly Access[]): string {
+  const { call, end } = tried.at(-1) ?? {};
+  if (norm === undefined || call === undefined) return describeTimeouts(tried) + lastError;
+  // The baseline has shown that the store is not merely slow.
+  if (end?.event.kind === 'gave-up')
+    return `; the last request got no response within ${end.event.tick - call.event.tick} ms`;
+  const error = trace.errorsByPosition.get((end?.position ?? 0) - 1);
+  return error === undefined ? lastError : `; last: ${error}`;
+}
+
+/** The baseline itself is judged too, and has no faults to heal. */
+function nameTime({ norm, trace }: RecoveredRun): string {
+  return norm !== undefined && trace.healed === undefined ? 'in the end' : 'after the faults';
+}

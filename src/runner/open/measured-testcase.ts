@@ -1,0 +1,72 @@
+/** Measures the baseline of a cluster's testcase, once, when it is first needed. */
+
+import { spawnSync } from 'node:child_process';
+import { isMap, isScalar, parseDocument } from 'yaml';
+import { EXIT } from '../../base/os/exit-status.ts';
+import { APPLICATION_FILE, WORKER_FLAGS } from '../../base/os/home.ts';
+import { badInput, UserError } from '../../base/os/user-error.ts';
+import type { Baseline } from '../../sim/scenario/baseline.ts';
+import type { BaselineNeeds } from '../../sim/scenario/expand/baseline.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { BASELINE_SEED, measureBaseline } from '../run/baseline/measure-baseline.ts';
+import { runsServices } from '../run/scenario-kind.ts';
+import type { Testcase, TestcaseText } from './testcase.ts';
+
+/** Tells a worker process to read a testcase from its standard input, and to print its baseline. */
+export const MEASURE_VARIABLE = 'ORRERY_MEASURE_BASELINE';
+
+type UnmeasuredTestcase = Omit<Testcase, 'build'> & {
+  readonly build: (seed: number, baseline?: Baseline) => Scenario;
+};
+
+export function withMeasurement(testcase: UnmeasuredTestcase, needs: BaselineNeeds): Testcase {
+  const { source } = testcase;
+  let { baseline } = source;
+  const measureHere = (): Baseline => {
+    baseline ??= describeObstacle(measureBaseline(testcase.build(BASELINE_SEED), needs), source);
+    return baseline;
+  };
+  const getBaseline = (): Baseline => {
+    baseline ??= runsServices(testcase.build(BASELINE_SEED)) ? measureInWorker(source) : measureHere();
+    return baseline;
+  };
+  return {
+    ...testcase,
+    measureHere,
+    build: (seed) => testcase.build(seed, getBaseline()),
+    // Workers get the result with the text, and do not measure again.
+    get source() {
+      return { ...source, baseline: getBaseline() };
+    },
+  };
+}
+
+/** Services cannot run inside a promise callback, but a scenario may be built there. */
+function measureInWorker(source: TestcaseText): Baseline {
+  const { status, signal, stdout, stderr } = spawnSync(
+    process.execPath,
+    [...WORKER_FLAGS, APPLICATION_FILE, 'sweep-worker'],
+    { input: JSON.stringify(source), env: { ...process.env, [MEASURE_VARIABLE]: '1' }, encoding: 'utf8' },
+  );
+  if (status === EXIT.undecided || status === EXIT.badInput) throw new UserError(status, stderr.trim());
+  if (status !== 0)
+    throw badInput(
+      `${source.file}: the baseline could not be measured (${stderr?.trim() || signal}); to test without one, add baseline: false, and state failover in swarm`,
+    );
+  return JSON.parse(stdout) as Baseline;
+}
+
+/** Adds the lines for an obstacle, which end with the nearest field that the file has. */
+function describeObstacle(baseline: Baseline, { file, text }: TestcaseText): Baseline {
+  if (baseline.obstacle === undefined) return baseline;
+  const { problem, evidence, field, advice } = baseline.obstacle;
+  let node: unknown = parseDocument(text).contents;
+  let offset = 0;
+  for (const name of field) {
+    const pair = isMap(node) ? node.items.find(({ key }) => isScalar(key) && key.value === name) : undefined;
+    offset = (isScalar(pair?.key) ? pair.key.range?.[0] : undefined) ?? offset;
+    node = pair?.value;
+  }
+  const line = text.slice(0, offset).split('\n').length;
+  return { ...baseline, lines: [problem, ...evidence, `${file}:${line}: ${field.join('.')}: ${advice}`] };
+}

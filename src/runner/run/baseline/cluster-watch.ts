@@ -1,0 +1,162 @@
+/** Watches what the hosts of a baseline do among themselves, which their clients cannot see. */
+
+import { reportsTrouble } from '../../../base/lib/error-cause.ts';
+import type { NodeId } from '../../../base/lib/numbers.ts';
+import type { Access } from '../../../check/recovery/accesses.ts';
+import type { TraceIndex } from '../../../check/trace/trace-index.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { listServerHosts } from '../../../sim/scenario/scenario.ts';
+import { shorten } from '../../../sim/trace/format/name.ts';
+import type { Wording } from '../../../sim/trace/format/wording.ts';
+import type { ListeningProcess, SocketEvent, SocketObserver } from '../../../sim/trace/socket-event.ts';
+import { DiskRecorder } from '../../explain/trail/disk-recorder.ts';
+import type { Place, Sighting } from '../../explain/trail/sighting.ts';
+import { followValue } from '../../explain/trail/trail.ts';
+import { createPattern } from '../../explain/trail/value-search.ts';
+
+const FOLLOWED_VALUES = 3;
+const MAX_QUOTES = 3;
+const MAX_QUOTE_LENGTH = 160;
+
+/** On how many hosts a value was seen, at most. Compressed or encrypted bytes hide it. */
+export interface Spread {
+  readonly hosts: number;
+  readonly files: number;
+  readonly syncs: number;
+}
+
+export class ClusterWatch implements SocketObserver {
+  readonly findsOrigins = false;
+  readonly disks = new DiskRecorder([]);
+  readonly #scenario: Scenario;
+  readonly #servers: readonly number[];
+  readonly #sockets: (SocketEvent & Place)[] = [];
+  readonly #unknownNames = new Set<string>();
+  readonly #listeners: (ListeningProcess & { readonly host: number; readonly port: number })[] = [];
+  #isStopped = false;
+
+  constructor(scenario: Scenario) {
+    this.#scenario = scenario;
+    this.#servers = listServerHosts(scenario);
+  }
+
+  readonly record = (event: SocketEvent): void => {
+    if (!this.#isStopped) this.#sockets.push({ ...event, eventIndex: 0 });
+  };
+
+  readonly onUnknownName = (name: string): void => void this.#unknownNames.add(name);
+
+  readonly onProcessListen = (host: number, port: number, process: ListeningProcess): void =>
+    void this.#listeners.push({ ...process, host, port });
+
+  stop(): void {
+    this.#isStopped = true;
+    this.disks.followsChanges = false;
+  }
+
+  get writesFiles(): boolean {
+    return this.disks.events.some(
+      ({ kind, host }) => (kind === 'write' || kind === 'sync') && this.#servers.includes(host),
+    );
+  }
+
+  /** Returns undefined if the values are too common to be followed. */
+  measureSpread(accesses: readonly Access[]): Spread | undefined {
+    const run = { scenario: this.#scenario, events: [], sockets: this.#sockets, disks: this.disks.events };
+    const trails = accesses
+      .flatMap(({ kind, outcome, value }) =>
+        kind === 'put' && outcome === 'ok' && value && createPattern(value) ? [value] : [],
+      )
+      .slice(0, FOLLOWED_VALUES)
+      .map((value) => followValue(run, value) ?? []);
+    const count = (isWanted: (sighting: Sighting) => boolean): number =>
+      Math.max(
+        ...trails.map(
+          (trail) =>
+            this.#servers.filter((host) =>
+              trail.some(
+                (one) => isWanted(one) && (one.host === host || (one.kind === 'sent' && one.to === host)),
+              ),
+            ).length,
+        ),
+      );
+    if (trails.length === 0) return undefined;
+    return {
+      hosts: count(() => true),
+      files: count(({ kind }) => kind === 'written'),
+      syncs: count(({ kind }) => kind === 'synced'),
+    };
+  }
+
+  /** Returns the last errors on connections between servers, and in their logs. */
+  quotePeerErrors({ lastOutput }: TraceIndex, { name }: Wording): readonly string[] {
+    const connections = new Map<string, { readonly text: string; request?: string }>();
+    const errors = this.#sockets.flatMap((event) => {
+      if (event.kind === 'exit') return [];
+      if (event.kind === 'connect' && this.#servers.includes(event.host))
+        connections.set(event.connection, {
+          text: `from ${name(event.host)} to ${name(event.server)}:${event.port}`,
+        });
+      const connection = connections.get(event.connection);
+      if (connection === undefined) return [];
+      if (event.kind === 'error' && event.side === 'client')
+        return [`a connection ${connection.text} gets ${event.code}`];
+      if (event.kind !== 'write') return [];
+      const [request] = /^[A-Z]+ \S+(?= HTTP\/)/.exec(event.bytes) ?? [];
+      if (request !== undefined) connection.request = request;
+      const [, status, body = ''] =
+        /^HTTP\/1\.[01] ([45]\d\d)(?:.*?\r\n\r\n(?:[\da-f]+\r\n)?([^\r]*))?/s.exec(event.bytes) ?? [];
+      return status === undefined ? [] : [`${connection.request} ${connection.text} gets ${status} ${body}`];
+    });
+    const lines = this.#servers.flatMap((host) =>
+      (lastOutput.get(host as NodeId) ?? []).flatMap((event) =>
+        event.kind === 'noted' && event.note.kind === 'said' && reportsTrouble(event.note.text)
+          ? [`${name(host)} prints: ${event.note.text}`]
+          : [],
+      ),
+    );
+    const names = [...this.#unknownNames].map(
+      (unknown) => `a program looks up ${unknown}, but no host has that name`,
+    );
+    return [names, errors, lines].flatMap((texts) =>
+      [...new Map(texts.toReversed().map((text) => [text.replace(/\d+|\b[a-z]{14}\b/g, ''), text])).values()]
+        .slice(0, MAX_QUOTES)
+        .map((text) => shorten(text.replace(/\s+/g, ' ').trim(), MAX_QUOTE_LENGTH)),
+    );
+  }
+
+  /**
+   * Returns the ports of equal servers on the only host. Workers share the port of their server, or are its children,
+   * whose command lines differ from the server's in no way or in more than numbers.
+   */
+  listPortsOfEqualServers(): readonly number[] {
+    const [host, other] = this.#servers;
+    const listeners = this.#listeners.filter((listener) => listener.host === host && other === undefined);
+    const main = listeners.findLast(
+      ({ port }) => port === this.#scenario.hosts[(host ?? 0) - 1]?.process?.port,
+    );
+    if (main === undefined) return [];
+    const sharers = listeners.filter(({ port }) => port === main.port).map(({ id }) => id);
+    const withoutNumbers = (command: string): string => command.replace(/\d+/g, '');
+    const equals = listeners.filter(({ id, parent, command }) => {
+      if (sharers.includes(id) || nameProgram(command) !== nameProgram(main.command)) return false;
+      const isRelated = sharers.includes(parent) || main.parent === id;
+      return (
+        !isRelated || (command !== main.command && withoutNumbers(command) === withoutNumbers(main.command))
+      );
+    });
+    return equals.length === 0
+      ? []
+      : [...new Set([main, ...equals].map(({ port }) => port))].sort((a, b) => a - b);
+  }
+}
+
+/** The name of an interpreter includes its script. */
+function nameProgram(command: string): string {
+  const [program = '', script] = command
+    .split(' ')
+    .flatMap((word) => (word.startsWith('-') ? [] : word.split('/').slice(-1)));
+  return /^(?:node|python|ruby|java|php|perl|bun|deno|dotnet)[\d.]*$/.test(program)
+    ? `${program} ${script}`
+    : program;
+}

@@ -1,0 +1,64 @@
+/** Puts what a baseline has learned into a few lines. */
+
+import { formatCount, joinWithAnd, joinWithOr } from '../../../base/lib/words.ts';
+import type { Baseline, LearnedResponses, Norm } from '../../../sim/scenario/baseline.ts';
+import type { HttpApi } from '../../../sim/scenario/http-api.ts';
+import { MIN_FAILOVER_TICKS } from '../../../sim/scenario/rounds/failover.ts';
+import { shorten } from '../../../sim/trace/format/name.ts';
+import type { Spread } from './cluster-watch.ts';
+
+const MAX_KINDS = 2;
+const MAX_KIND_LENGTH = 60;
+
+export function describeHosts(
+  { answering, reading, writing, denying }: Norm,
+  targetCount: number,
+  ownerCount: number,
+): string {
+  if (targetCount === 1) return 'the host serves reads and writes';
+  const facts = [
+    `${answering} of ${targetCount} hosts ${answering === 1 ? 'responds' : 'respond'}`,
+    `each key can be read at ${Math.max(1, reading - denying)} and written at ${writing}`,
+    ...(ownerCount === 1 ? [] : [`the keys are divided among ${ownerCount}`]),
+    ...(denying === 0 ? [] : [`every stored key is missing at ${denying}`]),
+  ];
+  return facts.join('; ');
+}
+
+/** Leaves out what the scenario states. */
+export function describeResponses(learned: LearnedResponses, api: HttpApi | undefined): readonly string[] {
+  const list = (label: string, kinds: readonly string[], stated?: unknown): readonly string[] =>
+    kinds.length === 0 || stated !== undefined
+      ? []
+      : [
+          `${label} ${joinWithOr([...new Set(kinds)].slice(0, MAX_KINDS).map((kind) => `\`${shorten(kind, MAX_KIND_LENGTH)}\``))}`,
+        ];
+  const { acknowledgements, values, missing, readErrors, writeErrors } = learned;
+  const facts = [
+    ...list('an acknowledgement is', acknowledgements, api?.put.ok),
+    ...list('the value is at', values),
+    ...list('a missing key is', missing, api?.read.missing),
+    ...(missing.length === 0 && api?.read.missing === undefined ? ['a missing key looks like an error'] : []),
+    ...list('a refusal is', [...writeErrors, ...readErrors], api?.put.ok),
+  ];
+  return facts.length === 0 ? [] : [facts.join('; ')];
+}
+
+export function describeStorage(spread: Spread | undefined, writesFiles: boolean): string {
+  const hosts = spread?.hosts ? `a value was seen on ${formatCount(spread.hosts, 'host')}` : undefined;
+  if (spread?.files)
+    return `${hosts}, in the files of ${spread.files}, and synced on ${spread.syncs || 'none'}`;
+  const files = writesFiles
+    ? `the store writes files${hosts ? ', but the value was not seen in them' : ''}`
+    : 'the store writes no file';
+  return hosts === undefined ? files : `${hosts}; ${files}`;
+}
+
+export function describeTimes({ operationTicks, startTicks = 0 }: Baseline, timeoutTicks: number): string {
+  const start = startTicks > MIN_FAILOVER_TICKS ? `; the first write succeeds after ${startTicks} ms` : '';
+  return `a slow operation takes ${operationTicks} ms, and the timeout is ${timeoutTicks} ms${start}`;
+}
+
+export function describeSharedHost(ports: readonly number[]): string {
+  return `equal servers share the only host, on the ports ${joinWithAnd(ports.map(String))}, so no fault can come between them; give each its own service, or use hosts and \${index}`;
+}

@@ -1,0 +1,158 @@
+/** The run without faults with which the test of a cluster begins. */
+
+import { must } from '../../../base/lib/assert.ts';
+import type { Script } from '../../../base/lib/script.ts';
+import { listAttempts } from '../../../check/recovery/checkers.ts';
+import { isAccepted, listOfferedHosts } from '../../../check/recovery/hosts.ts';
+import { TraceIndex } from '../../../check/trace/trace-index.ts';
+import type { Baseline, BaselineFailure, Norm, Obstacle } from '../../../sim/scenario/baseline.ts';
+import type { BaselineNeeds } from '../../../sim/scenario/expand/baseline.ts';
+import { lengthenTimeout } from '../../../sim/scenario/expand/baseline.ts';
+import type { CheckerName } from '../../../sim/scenario/expectation.ts';
+import { RECOVERY_CHECKERS } from '../../../sim/scenario/expectation.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { findWorkloadPlan, hasAdapter } from '../../../sim/scenario/scenario.ts';
+import { findAtomicWorkload } from '../../../sim/scenario/workload.ts';
+import type { RareEvent } from '../../../sim/trace/event.ts';
+import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
+import { WorkloadRequests } from '../../../systems/services/workload-requests.ts';
+import { createWording } from '../create-wording.ts';
+import { judge } from '../judge.ts';
+import { listAccesses, readRecovery } from '../recovery/judge-recovery.ts';
+import { listIdleFunctions } from '../recovery/judge-workload.ts';
+import { closeSimulation } from '../simulation.ts';
+import { ClusterWatch } from './cluster-watch.ts';
+import {
+  describeHosts,
+  describeResponses,
+  describeSharedHost,
+  describeStorage,
+  describeTimes,
+} from './describe-baseline.ts';
+import { DrivenCluster } from './driven-cluster.ts';
+import { measureFailover } from './measure-failover.ts';
+import { explainAccesses } from './obstacles.ts';
+import { ResponseProbe } from './probe-responses.ts';
+import {
+  countHosts,
+  countWritingHosts,
+  createCensusReads,
+  measureOperations,
+  OPEN_NORM,
+  runLoad,
+} from './take-census.ts';
+
+/** Whatever the seed of a run, its baseline has this one. */
+export const BASELINE_SEED = 1;
+/** The timeout until it is known how long operations take. */
+const FIRST_TIMEOUT_TICKS = 15_000;
+/** Other checkers need the scenario's own requests, faults or end. */
+const CHECKERS: readonly CheckerName[] = [
+  ...RECOVERY_CHECKERS,
+  'no-panic',
+  'register',
+  'no-fabricated-value',
+];
+
+export function measureBaseline(scenario: Scenario, needs: BaselineNeeds): Baseline {
+  const watch = needs.norm ? new ClusterWatch(scenario) : undefined;
+  const cluster = new DrivenCluster(
+    needs.norm ? { ...scenario, baseline: { norm: OPEN_NORM } } : scenario,
+    watch,
+  );
+  let baseline: Baseline = {};
+  try {
+    if (watch !== undefined) baseline = cluster.play(learnCluster(cluster, watch, needs));
+    else {
+      cluster.play(cluster.start());
+      if (cluster.play(cluster.awaitWrite()) === undefined) return {};
+    }
+    return needs.failover && !baseline.obstacle
+      ? { ...baseline, failover: cluster.play(measureFailover(cluster)) }
+      : baseline;
+  } catch (error) {
+    if (!(error instanceof CustomProtocolError)) throw error;
+    // A normal run will probably end in the same way, and show more.
+    const reasons = [
+      ...(baseline.reasons ?? []),
+      `an error has ended the baseline: ${error.message.split('\n', 1)}`,
+    ];
+    return needs.norm ? { ...baseline, reasons } : {};
+  } finally {
+    closeSimulation(cluster.simulation);
+  }
+}
+
+function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: BaselineNeeds): Script<Baseline> {
+  const { scenario, plan, queue, targets } = cluster;
+  const [trace, events] = [new TraceIndex(), [] as RareEvent[]];
+  cluster.recorder.listen((event) => {
+    trace.add(event);
+    if (event.kind !== 'noted' || event.note.kind !== 'said') events.push(event);
+  });
+  const finalReads = createCensusReads(cluster);
+  const quotePeers = (): readonly string[] => watch.quotePeerErrors(trace, createWording(scenario));
+  const stop = (obstacle: Obstacle): Baseline => ({
+    norm: OPEN_NORM,
+    obstacle: { ...obstacle, evidence: [...obstacle.evidence, ...quotePeers()] },
+    failures: findFailures(scenario, events, OPEN_NORM).filter(({ checker }) => checker === 'no-panic'),
+  });
+  const { timeoutTicks } = plan;
+  if (needs.timeout) plan.timeoutTicks = FIRST_TIMEOUT_TICKS;
+  yield* cluster.start();
+  const startTick = cluster.now;
+  watch.disks.followsChanges = true;
+
+  const probed = hasAdapter(scenario) ? undefined : yield* new ResponseProbe(cluster).run();
+  if (probed && 'obstacle' in probed) return stop(probed.obstacle);
+  const responses = probed?.responses;
+  if (queue instanceof WorkloadRequests) queue.learned = responses;
+  const readyTick = probed?.readyTick ?? (yield* cluster.awaitWrite());
+  if (readyTick !== undefined) yield* runLoad(cluster, trace);
+  const times = {
+    startTicks: (readyTick ?? startTick) - startTick,
+    operationTicks: measureOperations(listAccesses(trace, scenario)),
+  };
+  if (needs.timeout) plan.timeoutTicks = lengthenTimeout(timeoutTicks, times);
+  if (readyTick !== undefined) yield* finalReads.run();
+  watch.stop();
+  const obstacle = explainAccesses(listAccesses(trace, scenario), trace, scenario);
+  if (obstacle !== undefined) return stop(obstacle);
+
+  const run = must(readRecovery(trace, scenario), 'final reads');
+  const counts = countHosts(run);
+  const failures = findFailures(scenario, events, counts);
+  const norm = { ...counts, writing: yield* countWritingHosts(cluster), ...(responses && { responses }) };
+  const ownerCount =
+    norm.writing > 1 ? 1 : Math.max(1, listOfferedHosts(listAttempts(run).filter(isAccepted)).length);
+  const ports = scenario.roundLimits === undefined ? [] : watch.listPortsOfEqualServers();
+  const leadsError = cluster.leader === undefined ? trace.lastErrors.get('leads') : undefined;
+  const { writesFiles } = watch;
+  const lines = [
+    ...failures.map(({ checker, why }) => `${checker} fails without any fault: ${why}`),
+    ...(failures.length > 0 || norm.denying > 0 || norm.answering < targets.length ? quotePeers() : []),
+    describeHosts(norm, targets.length, ownerCount),
+    ...(responses ? describeResponses(responses, findWorkloadPlan(scenario)?.http) : []),
+    describeStorage(watch.measureSpread(run.accesses), writesFiles),
+    describeTimes(times, plan.timeoutTicks),
+    ...(leadsError === undefined ? [] : [`the leader must be guessed, since ${leadsError}`]),
+  ];
+  const reasons = [
+    ...listIdleFunctions(trace, scenario).map(({ reason }) => `in the baseline, ${reason}`),
+    ...(ports.length === 0 ? [] : [describeSharedHost(ports)]),
+  ];
+  return { norm, ...times, ownerCount, writesFiles, lines, failures, reasons };
+}
+
+function findFailures(
+  scenario: Scenario,
+  events: readonly RareEvent[],
+  norm: Norm,
+): readonly BaselineFailure[] {
+  const ownChecker = findAtomicWorkload(scenario.workload?.kind)?.checker;
+  return judge({ ...scenario, baseline: { norm } }, events).rows.flatMap(({ checker, met, witness }) => {
+    if (met || witness === undefined || !(checker === ownChecker || CHECKERS.includes(checker))) return [];
+    const { events: _, ...failure } = witness;
+    return [{ checker, ...failure }];
+  });
+}

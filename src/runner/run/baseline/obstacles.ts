@@ -1,0 +1,122 @@
+/** Says why a workload cannot test its store, and which field of the scenario to change. */
+
+import { must } from '../../../base/lib/assert.ts';
+import { groupBy } from '../../../check/collections.ts';
+import type { Access } from '../../../check/recovery/accesses.ts';
+import { isRead, isWrite } from '../../../check/recovery/accesses.ts';
+import { formatAccessValue } from '../../../check/recovery/checkers.ts';
+import { describeTimeouts, quoteLastError } from '../../../check/recovery/workload.ts';
+import type { TraceIndex } from '../../../check/trace/trace-index.ts';
+import { toStoreAnswer } from '../../../sim/clients/responses/interpret.ts';
+import type { ProbedKey } from '../../../sim/clients/responses/learn.ts';
+import { isReadBack, learnPlaces, showsValue } from '../../../sim/clients/responses/learn.ts';
+import type { StoreExchange } from '../../../sim/clients/responses/response-kind.ts';
+import { getTone } from '../../../sim/clients/responses/response-kind.ts';
+import type { LearnedResponses, Obstacle } from '../../../sim/scenario/baseline.ts';
+import type { HttpApi } from '../../../sim/scenario/http-api.ts';
+import { findRoute } from '../../../sim/scenario/http-api.ts';
+import type { ClientRequest } from '../../../sim/scenario/protocol.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { hasAdapter } from '../../../sim/scenario/scenario.ts';
+
+const NO_WRITE = 'no host accepts a write, even without faults';
+const NO_VALUE = 'no host returns a value that was written, even without faults';
+const CHECK_CLUSTER = "check in the hosts' logs that the cluster forms";
+const DESCRIBE_ROUTES = "describe the store's requests in workload.http";
+
+/** For a key whose value was in no response. */
+export function explainNoValue({ writes, after }: ProbedKey, api: HttpApi | undefined): Obstacle {
+  const accepted = writes.findLast(({ response }) => response !== undefined && getTone(response) !== 'error');
+  const field = (route: string): readonly string[] =>
+    api === undefined ? ['workload'] : ['workload', 'http', route];
+  if (accepted === undefined) {
+    const advice = `${api === undefined ? DESCRIBE_ROUTES : 'correct this request'}, or ${CHECK_CLUSTER}`;
+    return { problem: NO_WRITE, evidence: quote(writes.slice(-after.length)), field: field('put'), advice };
+  }
+  const advice = `${api === undefined ? DESCRIBE_ROUTES : 'correct this request, or that of put'}; a store that encodes its values needs an adapter`;
+  return { problem: NO_VALUE, evidence: [accepted.text, ...quote(after)], field: field('read'), advice };
+}
+
+/** Returns undefined if the routes, with what was learned, recognize both an acknowledgement and a value. */
+export function explainMisreading(
+  keys: readonly ProbedKey[],
+  api: HttpApi | undefined,
+  learned: LearnedResponses,
+): Obstacle | undefined {
+  const stored = keys.flatMap((probed) =>
+    probed.writes.flatMap((write) => (isReadBack(probed, write) ? [{ ...probed, write }] : [])),
+  );
+  const [example] = stored;
+  if (example === undefined) return explainNoValue(must(keys[0], 'a key'), api);
+  const yields = (operation: ClientRequest, { response }: StoreExchange, value: string): boolean => {
+    const route = findRoute(operation, api, learned);
+    const answer = route && response && toStoreAnswer(route, operation, response, learned);
+    return answer?.kind === 'ok' && answer.value === value;
+  };
+  const evidence = [
+    example.write.text,
+    ...quote(example.after.filter((read) => showsValue(read, example.write.value))),
+  ];
+  if (
+    !stored.some(({ key, after, write }) =>
+      after.some((read) => yields({ kind: 'read', key }, read, write.value)),
+    )
+  ) {
+    const [place = '{value}'] = learnPlaces(keys);
+    const advice =
+      api?.read.value === undefined || api.read.value === place
+        ? 'let value, ok, missing and refused describe this response'
+        : `write value: ${JSON.stringify(place)}, or leave value out`;
+    const problem = 'a response has the value that was written, but the scenario does not find it there';
+    return { problem, evidence, field: ['workload', 'http', 'read', 'value'], advice };
+  }
+  if (stored.some(({ write }) => yields(write.operation, write, write.value))) return undefined;
+  return {
+    problem: 'the store keeps writes, but none of its responses counts as an acknowledgement',
+    evidence,
+    field: ['workload', 'http', example.write.operation.kind, 'ok'],
+    advice: `if this response promises that the write is stored, write ok: { status: ${example.write.response?.status} }`,
+  };
+}
+
+/** Returns undefined if some read has returned what was written. */
+export function explainAccesses(
+  accesses: readonly Access[],
+  trace: TraceIndex,
+  scenario: Scenario,
+): Obstacle | undefined {
+  const field = ['workload', hasAdapter(scenario) ? 'adapter' : 'http'];
+  const explain = (tried: readonly Access[]): string =>
+    describeTimeouts(tried) + quoteLastError(trace, scenario.hosts);
+  const [writes, reads] = [accesses.filter(isWrite), accesses.filter(isRead)];
+  const write = writes.findLast(({ outcome }) => outcome === 'ok');
+  if (write === undefined)
+    return {
+      problem: NO_WRITE + explain(writes),
+      evidence: [],
+      field,
+      advice: `correct how it writes, or ${CHECK_CLUSTER}`,
+    };
+  const written = new Set(writes.flatMap(({ value }) => value ?? []));
+  const served = reads.filter(({ outcome }) => outcome === 'ok');
+  const values = served.flatMap((read) => (read.kind === 'read' && read.elements) || (read.value ?? []));
+  if (values.some((value) => written.has(value))) return undefined;
+  const read = served.findLast(({ key }) => key === write.key);
+  const evidence = [
+    `the write of ${formatAccessValue(write)} to ${write.key} was acknowledged`,
+    ...(read === undefined ? [] : [`a read of ${read.key} then returned ${formatAccessValue(read)}`]),
+  ];
+  return {
+    problem: NO_VALUE + (read ? '' : explain(reads)),
+    evidence,
+    field,
+    advice: 'let it read exactly what it writes',
+  };
+}
+
+/** Quotes one exchange for each status. */
+function quote(exchanges: readonly StoreExchange[]): readonly string[] {
+  return [...groupBy(exchanges, ({ response }) => response?.status).values()].flatMap(
+    ([first]) => first?.text ?? [],
+  );
+}

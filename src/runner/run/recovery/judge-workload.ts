@@ -1,0 +1,69 @@
+/** The checker `workload`: whether the operations of a run were such that its other verdicts mean something. */
+
+import { must } from '../../../base/lib/assert.ts';
+import { formatCount } from '../../../base/lib/words.ts';
+import { listOperationAccesses } from '../../../check/recovery/accesses.ts';
+import { checkWorkload } from '../../../check/recovery/workload.ts';
+import type { TraceIndex } from '../../../check/trace/trace-index.ts';
+import type { Judgement } from '../../../check/trace/witness.ts';
+import { undecided, vacuous } from '../../../check/verdict.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { isSentAsPut } from '../../../sim/scenario/scenario.ts';
+import { isAtomicKind, listWrites } from '../../../sim/scenario/workload.ts';
+import { collectCalls } from '../judge-calls.ts';
+import { listAccesses } from './judge-recovery.ts';
+
+/** So many attempts without a success are not chance. */
+const MANY_ATTEMPTS = 16;
+
+export function judgeLoad(trace: TraceIndex, scenario: Scenario): Judgement {
+  const { obstacle, reasons = [], lines } = scenario.baseline ?? {};
+  const fail = (reason: string): Judgement => ({ verdict: undecided(reason), seen: reason });
+  if (obstacle !== undefined) return fail(obstacle.problem);
+  if (reasons.length > 0) return fail(reasons.join('; '));
+  const judgement = checkWorkload(trace, listAccesses(trace, scenario), scenario.hosts);
+  if (judgement.verdict.kind !== 'holds') return judgement;
+  const idle = listIdleFunctions(trace, scenario);
+  // What has worked in the baseline can only have been kept out by this seed's faults, and another seed can make up for it.
+  if (lines !== undefined && idle[0] !== undefined)
+    return { verdict: vacuous(idle[0].reason), seen: idle[0].reason };
+  const hopeless = idle.find(({ attempts }) => attempts >= MANY_ATTEMPTS);
+  return hopeless === undefined ? judgement : fail(hopeless.reason);
+}
+
+/** Returns the functions of the workload, such as `cas`, that it needs and that have never succeeded. */
+export function listIdleFunctions(
+  trace: TraceIndex,
+  scenario: Scenario,
+): readonly { readonly attempts: number; readonly reason: string }[] {
+  const plan = must(scenario.workload, 'a workload');
+  const uses = isAtomicKind(plan.kind)
+    ? collectCalls(trace, scenario).map(({ request, outcome }) => ({
+        name: `${request['type']}`,
+        outcome,
+        isDeclined: outcome === 'failed',
+      }))
+    : listOperationAccesses(trace).map(({ call: { event }, outcome, isDeclined }) => ({
+        name: event.kind === 'requested' ? event.operation.kind : '',
+        outcome,
+        isDeclined,
+      }));
+  const hasWrites = !isAtomicKind(plan.kind) && plan.reads.numerator < plan.reads.denominator;
+  const needed = hasWrites
+    ? listWrites(plan.kind).map((kind) => (isSentAsPut(scenario, kind) ? 'put' : kind))
+    : [];
+  return [...new Set([...needed, ...uses.map(({ name }) => name)])].flatMap((name) => {
+    const own = uses.filter((use) => use.name === name);
+    // A few writes may all meet a condition that does not hold.
+    const declinedCount = own.filter(({ isDeclined }) => isDeclined).length;
+    const isChance =
+      scenario.baseline?.lines !== undefined && declinedCount > 0 && declinedCount < MANY_ATTEMPTS;
+    if (isChance || own.some(({ outcome }) => outcome === 'ok')) return [];
+    const error = trace.lastErrors.get(name);
+    const reason =
+      own.length === 0
+        ? `the workload sent no ${name}`
+        : `no ${name} succeeded in ${formatCount(own.length, 'attempt')}`;
+    return [{ attempts: own.length, reason: error === undefined ? reason : `${reason}; last: ${error}` }];
+  });
+}

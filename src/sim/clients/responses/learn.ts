@@ -1,0 +1,152 @@
+/** Derives the meaning of a store's responses from keys whose whole story is known. Nothing is learned as a certain failure. */
+
+import type { LearnedResponses } from '../../scenario/baseline.ts';
+import type { HttpApi } from '../../scenario/http-api.ts';
+import type { ClientRequest } from '../../scenario/protocol.ts';
+import { isSuccessStatus } from './interpret.ts';
+import type { StoreExchange, StoreResponse } from './response-kind.ts';
+import { ACCEPTED, getKind, getTone, NOT_FOUND, saysMissing, saysRefusal } from './response-kind.ts';
+import { findValuePlace } from './templates.ts';
+
+export interface ProbedWrite extends StoreExchange {
+  readonly operation: ClientRequest;
+  readonly value: string;
+}
+
+/** A new key that was read at every host, then written, and then read at every host again. */
+export interface ProbedKey {
+  readonly key: string;
+  readonly before: readonly StoreExchange[];
+  readonly writes: readonly ProbedWrite[];
+  readonly after: readonly StoreExchange[];
+}
+
+const GONE = 410;
+/** With more forms of text around the value, that text has a part that changes with each response. */
+const MAX_TEXT_PLACES = 3;
+
+export function showsValue({ response }: StoreExchange, value: string): boolean {
+  return response !== undefined && response.status < 300 && response.body.includes(value);
+}
+
+export function isReadBack({ after }: ProbedKey, { value }: ProbedWrite): boolean {
+  return after.some((read) => showsValue(read, value));
+}
+
+/** @param api undefined for the default routes */
+export function learnResponses(keys: readonly ProbedKey[], api: HttpApi | undefined): LearnedResponses {
+  const stated = api?.read.value;
+  const values = stated === undefined ? learnPlaces(keys) : [];
+  return {
+    values,
+    ...learnReads(keys, stated === undefined ? values : [stated]),
+    ...learnWrites(keys, api === undefined),
+  };
+}
+
+export function learnPlaces(keys: readonly ProbedKey[]): readonly string[] {
+  const found = keys.flatMap(({ key, writes, after }) =>
+    writes.flatMap(({ value }) =>
+      after.flatMap((read) =>
+        showsValue(read, value) ? [{ key, value, body: read.response?.body ?? '' }] : [],
+      ),
+    ),
+  );
+  if (found.every(({ body, value }) => body === value)) return [];
+  const places = [...new Set(found.flatMap((read) => findValuePlace(read, read.value) ?? []))];
+  const texts = places.filter((place) => place.includes('{value}')).sort((a, b) => b.length - a.length);
+  return [
+    ...places.filter((place) => !texts.includes(place)),
+    ...(texts.length > MAX_TEXT_PLACES ? [mergeTexts(texts)] : texts),
+  ];
+}
+
+/** Keeps what all texts have next to the value. */
+function mergeTexts(texts: readonly string[]): string {
+  const keepCommon = (lists: readonly (readonly string[])[]): readonly string[] => {
+    const [longest = []] = lists.toSorted((a, b) => b.length - a.length);
+    const end = longest.findIndex((part, index) => lists.some((list) => list[index] !== part));
+    return end === -1 ? longest : [...longest.slice(0, end), '*'];
+  };
+  const split = (side: number): readonly (readonly string[])[] =>
+    texts.map((text) => text.split('{value}')[side]?.match(/\{key\}|\w+|\W/g) ?? []);
+  return [
+    ...keepCommon(split(0).map((parts) => parts.toReversed())).toReversed(),
+    '{value}',
+    ...keepCommon(split(1)),
+  ].join('');
+}
+
+/** A host that later returns the value has served the key before too, so its first response meant that it was missing. */
+function learnReads(
+  keys: readonly ProbedKey[],
+  places: readonly string[],
+): Pick<LearnedResponses, 'missing' | 'readErrors'> {
+  const kindsByHost: string[][] = [];
+  const withoutValue = new Map<string, StoreResponse>();
+  for (const probed of keys) {
+    const { key, before, writes, after } = probed;
+    const toKind = (response: StoreResponse): string => getKind(response, { kind: 'read', key }, places);
+    if (!writes.some((write) => isReadBack(probed, write))) continue;
+    for (const [host, read] of after.entries()) {
+      const first = before[host]?.response;
+      if (!writes.some(({ value }) => showsValue(read, value))) {
+        if (read.response) withoutValue.set(toKind(read.response), read.response);
+      } else if (first && mayMeanMissing(first))
+        kindsByHost[host] = [...(kindsByHost[host] ?? []), toKind(first)];
+    }
+  }
+  // A rare response is rather a passing error.
+  const missing = new Set(
+    kindsByHost.flatMap((kinds) =>
+      kinds.filter((kind) => 3 * kinds.filter((other) => other === kind).length > kinds.length),
+    ),
+  );
+  const readErrors: string[] = [];
+  for (const [kind, response] of withoutValue) {
+    if (missing.has(kind)) continue;
+    // A replica that lags must not be taken for one that refuses, and a wrong value must stay a value.
+    if (mayMeanMissing(response) && saysMissing(response)) missing.add(kind);
+    else if (saysRefusal(response) || (response.status !== NOT_FOUND && !/^2\d\d(?: [a-z#]*)?$/.test(kind)))
+      readErrors.push(kind);
+  }
+  return { missing: [...missing], readErrors };
+}
+
+function mayMeanMissing(response: StoreResponse): boolean {
+  const { status } = response;
+  if (saysRefusal(response)) return false;
+  return (
+    status === NOT_FOUND ||
+    status === GONE ||
+    saysMissing(response) ||
+    (isSuccessStatus(status) && getTone(response) !== 'error')
+  );
+}
+
+/** A response that claims success stays an acknowledgement even if its writes are gone, since that is the store's bug. */
+function learnWrites(
+  keys: readonly ProbedKey[],
+  hasDefaultRoutes: boolean,
+): Pick<LearnedResponses, 'acknowledgements' | 'writeErrors'> {
+  const writes = keys.flatMap((probed) =>
+    probed.writes.flatMap((write) => {
+      const { response, operation } = write;
+      if (response === undefined) return [];
+      const kind = getKind(response, operation);
+      return [
+        { kind, status: response.status, tone: getTone(response), isStored: isReadBack(probed, write) },
+      ];
+    }),
+  );
+  const stored = writes.filter(
+    ({ isStored, tone, status }) => isStored && tone !== 'error' && (status !== ACCEPTED || hasDefaultRoutes),
+  );
+  const plain = stored.filter(({ tone }) => tone === 'success' || tone === 'neutral');
+  const acknowledgements = new Set((plain.length > 0 ? plain : stored).map(({ kind }) => kind));
+  const errors = writes.filter(({ kind, tone }) => tone !== 'success' && !acknowledgements.has(kind));
+  return {
+    acknowledgements: [...acknowledgements],
+    writeErrors: [...new Set(errors.map(({ kind }) => kind))],
+  };
+}

@@ -1,0 +1,65 @@
+/** Texts with `{key}` and `{value}`, in requests and in the patterns of responses. */
+
+import type { Json } from '../../../base/lib/json.ts';
+import { isList, tryParseJson } from '../../../base/lib/json.ts';
+import type { ClientRequest } from '../../scenario/protocol.ts';
+import { getWrittenValue, listJsonFields } from './response-kind.ts';
+
+export type Encode = (text: string) => string;
+
+const escapeRegExp: Encode = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+
+export function fillTemplate(template: string, operation: ClientRequest, encode: Encode = String): string {
+  return template.replace(/\{key\}|\{value\}/g, (name) =>
+    encode(name === '{key}' ? operation.key : (getWrittenValue(operation) ?? '')),
+  );
+}
+
+/** `*` matches any text. In the response to a read, `{value}` captures any text. */
+export function compileTemplate(template: string, operation: ClientRequest): RegExp {
+  const parts = template.split(/(\*|\{value\})/).map((part) => {
+    if (part === '*') return '.*?';
+    return part === '{value}' && operation.kind === 'read'
+      ? '(.*?)'
+      : escapeRegExp(fillTemplate(part, operation));
+  });
+  return new RegExp(`^${parts.join('')}$`, 's');
+}
+
+/** Follows a path such as `items.0.value` or `items[0].value`. The path `.` leads to the whole body. */
+export function findJsonField(body: string, path: string, operation: ClientRequest): Json | undefined {
+  let found = tryParseJson(body) as Json | undefined;
+  for (const part of path.match(/[^.[\]]+/g) ?? []) {
+    const name = fillTemplate(part, operation);
+    if (typeof found !== 'object' || found === null || !Object.hasOwn(found, name)) return undefined;
+    found = isList(found) ? found[Number(name)] : found[name];
+  }
+  return found;
+}
+
+/** @param place a path into JSON, or a text with `{value}` */
+export function readValueAt(body: string, place: string, operation: ClientRequest): string | undefined {
+  const value = place.includes('{value}')
+    ? compileTemplate(place.trim(), operation).exec(body.trim())?.[1]
+    : findJsonField(body, place, operation);
+  return typeof value === 'string' || typeof value === 'number' ? `${value}` : undefined;
+}
+
+/** Words with digits are those of a node, a version or a time. */
+export function generalizeText(text: string, key: string): string {
+  return text.replaceAll(key, '{key}').replace(/\w+/g, (word) => (/\d/.test(word) ? '*' : word));
+}
+
+/** The inverse of `readValueAt`. */
+export function findValuePlace(
+  { body, key }: { readonly body: string; readonly key: string },
+  value: string,
+): string | undefined {
+  const paths = [...(listJsonFields(body.replaceAll(key, '{key}')) ?? [])].flatMap(([path, found]) =>
+    found === value ? [path] : [],
+  );
+  // A deeper copy is likely that of a single replica.
+  if (paths.length > 0) return paths.sort((a, b) => a.split('.').length - b.split('.').length)[0];
+  const parts = body.trim().split(value);
+  return parts.length === 2 ? parts.map((part) => generalizeText(part, key)).join('{value}') : undefined;
+}

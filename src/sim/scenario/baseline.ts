@@ -1,0 +1,77 @@
+/** What a run without faults has shown of a cluster. All seeds share it, and `runner/run/baseline` measures it. */
+
+import { HEAL_ACT_NUMBER } from './expand/acts.ts';
+import type { CheckerName } from './expectation.ts';
+import type { Failover } from './rounds/failover.ts';
+import type { Scenario } from './scenario.ts';
+
+export interface Baseline {
+  /** Absent for a custom protocol, and if an error has ended the run. A saved finding has nothing else. */
+  readonly norm?: Norm;
+  readonly failover?: Failover | undefined;
+  /** How long after the planned start of the load the cluster began to accept writes. */
+  readonly startTicks?: number;
+  /** How long a slow operation takes. */
+  readonly operationTicks?: number;
+  /** Among how many hosts the keys are divided, if each refuses the others' keys. */
+  readonly ownerCount?: number;
+  readonly writesFiles?: boolean;
+  /** What was learned, for people. */
+  readonly lines?: readonly string[];
+  readonly failures?: readonly BaselineFailure[];
+  /** Why no run can pass, although one can fail. */
+  readonly reasons?: readonly string[];
+  /** Set if no written value came back, so that faults would test nothing. */
+  readonly obstacle?: Obstacle;
+}
+
+/** What the cluster must do again after the faults. Roles may move, so it counts hosts and does not name them. */
+export interface Norm {
+  /** The hosts that respond, if only with a refusal. */
+  readonly answering: number;
+  /** So many hosts serve each key. 0 while that is not known. */
+  readonly reading: number;
+  /** The hosts that accept a write of any key, or 1 if each has keys of its own. */
+  readonly writing: number;
+  /** The hosts that refuse all writes, and call every stored key missing. */
+  readonly denying: number;
+  readonly responses?: LearnedResponses;
+}
+
+/** All lists but `values` hold kinds of responses, as `getKind` formats them. */
+export interface LearnedResponses {
+  /** The places of the value in the response to a read, as in a route. Without any, it is the exact body. */
+  readonly values: readonly string[];
+  readonly missing: readonly string[];
+  readonly readErrors: readonly string[];
+  readonly acknowledgements: readonly string[];
+  readonly writeErrors: readonly string[];
+}
+
+/** A checker that has failed without any fault, with its witness but for the events. */
+export interface BaselineFailure {
+  readonly checker: CheckerName;
+  readonly kind: string;
+  readonly why: string;
+  readonly cause?: readonly string[];
+  readonly node?: number;
+}
+
+export interface Obstacle {
+  readonly problem: string;
+  /** Requests with their responses. */
+  readonly evidence: readonly string[];
+  /** The path of the field to change in the scenario, and how. */
+  readonly field: readonly string[];
+  readonly advice: string;
+}
+
+/** The load of a run that only shows an obstacle in its logs. */
+const BLOCKED_LOAD_TICKS = 1000;
+
+export function withBaseline(scenario: Scenario, baseline: Baseline): Scenario {
+  if (baseline.obstacle === undefined) return { ...scenario, baseline };
+  const at = (scenario.workload?.startTick ?? 0) + BLOCKED_LOAD_TICKS;
+  const acts = [{ kind: 'heal', at, number: HEAL_ACT_NUMBER } as const];
+  return { ...scenario, baseline, acts, heal: { at, convergeTicks: 1 }, endTick: at + 1, recoveryTicks: 1 };
+}

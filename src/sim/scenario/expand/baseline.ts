@@ -1,0 +1,40 @@
+import type { Baseline } from '../baseline.ts';
+import type { ScenarioFile } from '../file/scenario-fields.ts';
+import { needsFailover } from '../rounds/expand.ts';
+
+/** Up to 0.5.0, a saved finding stated all of these, which nobody does by hand. It keeps its verdict. */
+const FIELDS_OF_FINDING = [
+  'profile',
+  'converge',
+  'workload.retries',
+  'workload.singleWriter',
+  'workload.target',
+];
+/** An operation may take so many times as long as in the baseline. */
+const TIMEOUT_FACTOR = 3;
+
+/** What a run without faults must find out before a scenario can be built. */
+export interface BaselineNeeds {
+  readonly norm: boolean;
+  readonly failover: boolean;
+  readonly timeout: boolean;
+}
+
+export function testsCluster({ services, recovery, swarm }: ScenarioFile): boolean {
+  return services !== undefined && (recovery ?? swarm?.rounds) !== undefined;
+}
+
+export function findBaselineNeeds(file: ScenarioFile): BaselineNeeds | undefined {
+  const {
+    baseline = file.swarm !== undefined ||
+      !FIELDS_OF_FINDING.every((field) => file.fieldsInFile.includes(field)),
+  } = file;
+  const [norm, failover] = [baseline === true && testsCluster(file), needsFailover(file)];
+  return norm || failover
+    ? { norm, failover, timeout: norm && file.workload?.timeout === undefined }
+    : undefined;
+}
+
+export function lengthenTimeout(defaultTicks: number, { operationTicks = 0 }: Baseline = {}): number {
+  return Math.max(defaultTicks, TIMEOUT_FACTOR * operationTicks);
+}

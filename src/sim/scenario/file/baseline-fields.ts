@@ -1,0 +1,28 @@
+/** The schema of `baseline`, and which scenarios have one. */
+
+import { boolean, integer, text } from './scalars.ts';
+import { listOf, objectOf, optional, required, valueOrObject } from './schema-builders.ts';
+
+const hostCount = integer(0, 100_000);
+const kinds = listOf(text(0, 10_000), 'a list of texts');
+
+export const baselineField = valueOrObject(
+  'true, false, or what a saved finding has there',
+  boolean,
+  objectOf({
+    answering: required(hostCount, 'hosts that respond'),
+    reading: required(hostCount, 'hosts that serve each key'),
+    writing: required(hostCount, 'hosts that accept writes'),
+    denying: optional(hostCount, 'hosts that call every stored key missing', 0),
+    responses: optional(
+      objectOf({
+        values: optional(kinds, 'places of the value', []),
+        missing: optional(kinds, 'responses for a missing key', []),
+        readErrors: optional(kinds, 'errors of reads', []),
+        acknowledgements: optional(kinds, 'acknowledgements', []),
+        writeErrors: optional(kinds, 'errors of writes', []),
+      }),
+      'learned responses',
+    ),
+  }),
+);

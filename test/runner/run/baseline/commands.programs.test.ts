@@ -1,0 +1,46 @@
+import { testWith } from '../../../systems/servers/installed.ts';
+import { measureHooked, runHooked } from './hooked-store.ts';
+
+/** With a second argument, it forks a worker that listens on a port of its own. */
+const SERVER = `import os, socket, sys
+port = int(sys.argv[1]) + (len(sys.argv) > 2 and os.fork() == 0)
+server = socket.create_server(('', port))
+while True:
+    with server.accept()[0] as client:
+        _, verb, key, *value = client.makefile().readline().split()[1].split('/')
+        if 'CRASH' in os.environ and not os.path.exists('done'):
+            open('done', 'w')
+            print('serving', key, flush=True)
+            os.kill(os.getpid(), 11)
+        if value: open(key, 'w').write(value[0])
+        client.sendall(b'HTTP/1.0 200 OK\\r\\n\\r\\n' + (open(key, 'rb').read() if os.path.exists(key) else b''))`;
+const OPTIONS = {
+  hosts: 1,
+  program: 'command: sh start.sh',
+  workload: "once: 1, http: { put: { path: '/put/{key}/{value}' }, read: { path: '/get/{key}' } }",
+  rest: 'network: { reads: whole }\nswarm: { rounds: 1, failover: 200, faults: [pause] }',
+};
+const startWith = (script: string) => ({
+  'server.py': SERVER,
+  'start.sh': script.replaceAll('serve', 'python3 -S server.py'),
+});
+
+testWith(['python3'], 'equal servers on the only host prevent a pass, and workers do not', async (t) => {
+  const listReasons = async (script: string) =>
+    (await measureHooked(t, OPTIONS, startWith(script))).reasons.join();
+  t.regex(
+    await listReasons('serve 80 & serve 81 & wait'),
+    /equal servers share the only host, on the ports 80 and 81/,
+  );
+  t.regex(await listReasons('serve 81 & exec serve 80'), /equal servers/);
+  t.is(await listReasons('serve 80 fork'), '');
+});
+
+testWith(
+  ['python3'],
+  'a fatal signal fails, also behind a shell, and a routine line is no part of its cause',
+  async (t) => {
+    const { unmet } = await runHooked(t, '', OPTIONS, startWith('CRASH=1 serve 80; exit $?'));
+    t.regex(unmet, /^no-panic broken: db1 died at \d+ ms: exit status 139$/);
+  },
+);
