@@ -5,7 +5,11 @@ import { tmpdir } from 'node:os';
 import { isSystemError } from '../../base/os/system-error.ts';
 import { ShortageError } from '../sandbox/tracer-error.ts';
 
-export const OUT_OF_MEMORY = 'this machine has run out of memory; lower --workers';
+export const OUT_OF_MEMORY = 'this machine has run out of memory; lower --workers, or raise ulimit -d and -v';
+
+/** How runtimes report that an allocation was refused. */
+const REFUSED_ALLOCATION =
+  /out ?of ?memory|(?:cannot|failed to) (?:allocate|reserve)|allocation (?:of \d+ bytes )?failed|memory exhausted|MemoryError|bad_alloc/i;
 
 /** @param code such as `ENOSPC`. `EAGAIN` must come from the start of a process. */
 export function describeShortage(code: string): string | undefined {
@@ -27,6 +31,19 @@ export function toShortage(error: unknown): unknown {
 
 /** Returns how many processes Linux has killed for lack of memory. Such a kill looks like any other SIGKILL. */
 export function countOomKills(): number {
-  const path = '/proc/vmstat';
-  return existsSync(path) ? Number(/^oom_kill (\d+)/m.exec(readFileSync(path, 'latin1'))?.[1] ?? 0) : 0;
+  return Number(/^oom_kill (\d+)/m.exec(readProcFile('/proc/vmstat'))?.[1] ?? 0);
+}
+
+/** Whether `ulimit -d` or `ulimit -v` binds this process, and so all that it starts. */
+export function hasMemoryLimit(): boolean {
+  return /^Max (?:data size|address space) +\d/m.test(readProcFile('/proc/self/limits'));
+}
+
+/** A refused system call proves no shortage, since programs try how much they can map. Only a program's end does. */
+export function checkCrashForShortage(cause: readonly string[]): void {
+  if (REFUSED_ALLOCATION.test(cause.join('\n')) && hasMemoryLimit()) throw new ShortageError(OUT_OF_MEMORY);
+}
+
+function readProcFile(path: string): string {
+  return existsSync(path) ? readFileSync(path, 'latin1') : '';
 }

@@ -310,11 +310,12 @@ export class KernelNode implements ServingNode {
 
   /** Ends the process if the scenario allows for errors, and otherwise the run. */
   #handleError(thrown: unknown): void {
-    const { onError } = this.#options;
+    const { code, onError } = this.#options;
     const error = this.#addContext(
       thrown,
       thrown instanceof CustomProtocolError ? [] : listErrorDetails(thrown),
     );
+    if (isProgramError(error)) code.checkCrashForShortage(error.facts.cause ?? []);
     // After a call that is not simulated the run is undecided anyway, and the error may come from that call.
     const mayFail = onError !== undefined || this.#kernel.hasRefusedCall || this.#options.isSupervised();
     if (!isProgramError(error) || !mayFail) throw error;

@@ -20,6 +20,8 @@ export interface Probe {
 export interface ServicesCode extends LoadedCode {
   /** Returns what a host really runs: a database as a command, and the variables of `envFile` in `env`. */
   resolvePlan(plan: ProcessPlan): ProcessPlan;
+  /** Throws a `ShortageError` if the real machine is to blame for a crash with this cause. */
+  checkCrashForShortage(cause: readonly string[]): void;
   /** Returns what gives TLS to a connection from the kernel's host, if it goes to a database. */
   readonly createFilter: (kernel: Kernel, to: number, port: number) => StreamFilter | undefined;
   /**

@@ -53,3 +53,7 @@ needs(TRACER).test('a sweep stops without a verdict when the machine allows too 
     /run out of file descriptors/,
   );
 });
+
+needs(TRACER).test('a sweep stops without a verdict when a program dies of a limit on memory', (t) => {
+  checkSweepStops(t, 'ulimit -d 800000;', "perl -e '$size = 9e8; $all = q(x) x $size'", /run out of memory/);
+});

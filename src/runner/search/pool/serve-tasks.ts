@@ -32,6 +32,8 @@ export function serveTasks<Job>(prepare: (job: Job) => TaskHandler): void {
   // A send only fails if the parent is gone, and then this process ends anyway.
   const send = (message: WorkerMessage): void => void process.send?.(message, undefined, undefined, () => {});
   redirectNotes((text) => send({ kind: 'note', text }));
+  // This first reply comes unasked, and shows that Node has started.
+  send({ kind: 'reply', result: true });
   let handler: TaskHandler | undefined;
   process.on('message', async (message) => {
     try {

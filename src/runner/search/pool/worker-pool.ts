@@ -9,7 +9,12 @@ import { on, setMaxListeners } from 'node:events';
 import { EXIT } from '../../../base/os/exit-status.ts';
 import { APPLICATION_FILE, WORKER_FLAGS } from '../../../base/os/home.ts';
 import { UserError } from '../../../base/os/user-error.ts';
-import { countOomKills, OUT_OF_MEMORY, toShortage } from '../../../systems/native/shortage.ts';
+import {
+  countOomKills,
+  hasMemoryLimit,
+  OUT_OF_MEMORY,
+  toShortage,
+} from '../../../systems/native/shortage.ts';
 import { ShortageError } from '../../../systems/sandbox/tracer-error.ts';
 import type { Executor, WorkerMessage } from './serve-tasks.ts';
 
@@ -85,7 +90,7 @@ class Worker<Task, Result, Progress> implements Executor<Task, Result, Progress>
       } catch (error) {
         if (!(error instanceof LostWorkerError && error.wasKilled)) throw toShortage(error);
         // One kill may come from a burst of some other program. After the second, the search itself needs too much.
-        if (countOomKills() > this.#oomKillsAtStart && ++this.#oomLossCount > 1)
+        if ((hasMemoryLimit() || countOomKills() > this.#oomKillsAtStart) && ++this.#oomLossCount > 1)
           throw new ShortageError(OUT_OF_MEMORY);
         if (attempt >= maxAttempts) throw error;
       }
@@ -107,20 +112,24 @@ class Worker<Task, Result, Progress> implements Executor<Task, Result, Progress>
       this.#child = child.once('exit', () => {
         this.#child = undefined;
       });
+      let hasStarted = false;
       try {
+        hasStarted = (await this.#request(child, undefined, START_TIMEOUT_MS)) === true;
         await this.#request(child, this.#job, Math.max(timeoutMs, START_TIMEOUT_MS));
         return child;
       } catch (error) {
         if (!(error instanceof LostWorkerError)) throw error;
-        if (attempt < MAX_ATTEMPTS) continue;
+        // Node aborts or hangs if it cannot start its threads.
+        const hasHung = !hasStarted && child.killed && !this.#isClosed;
+        if (attempt < MAX_ATTEMPTS && !hasHung) continue;
         const problem = `workers exit before they are ready: ${error.message}`;
-        // Node aborts if it cannot start its threads.
-        throw error.wasKilled ? new ShortageError(`${problem}; lower --workers`) : new Error(problem);
+        if (!error.wasKilled && !hasHung) throw new Error(problem);
+        throw new ShortageError(`${problem}; lower --workers, or raise the limits of ulimit`);
       }
     }
   }
 
-  /** Sends a job or a task, and waits for the reply. */
+  /** Sends a job or a task, if there is one, and waits for the reply. */
   async #request(
     child: ChildProcess,
     request: unknown,
@@ -130,7 +139,7 @@ class Worker<Task, Result, Progress> implements Executor<Task, Result, Progress>
     const timer = setTimeout(() => child.kill('SIGKILL'), Math.min(timeoutMs, MAX_DELAY_MS));
     try {
       // If the process is gone or could not be spawned, the loop ends or throws.
-      if (child.connected) child.send(request as object, () => {});
+      if (child.connected && request !== undefined) child.send(request as object, () => {});
       for await (const [message] of on(child, 'message', { close: ['exit'] }) as AsyncIterable<
         [WorkerMessage]
       >) {

@@ -12,6 +12,7 @@ import type { LoadedCode } from '../../../sim/scenario/protocol-program.ts';
 import { isStandIn, isTraced, type ProcessPlan } from '../../../sim/scenario/services.ts';
 import { CommandProcess } from '../../native/command-process.ts';
 import type { StartServer } from '../../native/server-program.ts';
+import { checkCrashForShortage } from '../../native/shortage.ts';
 import { type BundledService, bundleService } from '../../node/load/bundle.ts';
 import { loadBundle } from '../../node/load/compile.ts';
 import { SourceLocator } from '../../node/load/source-locator.ts';
@@ -98,6 +99,7 @@ export function loadServices(bundleJson: string): ServicesCode {
   };
   return {
     resolvePlan: getPlan,
+    checkCrashForShortage,
     createFilter: offerTls(declaredPlans),
     startProgram: (kernel, process, hostKey) => {
       const { plan } = kernel;
