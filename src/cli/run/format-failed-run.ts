@@ -1,4 +1,4 @@
-import { identifyRow } from '../../runner/explain/identity/failures.ts';
+import { type Failure, identifyRow } from '../../runner/explain/identity/failures.ts';
 import { chooseRowToExplain, recordRun } from '../../runner/explain/recording.ts';
 import { explainFailure } from '../../runner/explain/story.ts';
 import { createOutputFilter } from '../../runner/explain/trail/choose-output.ts';
@@ -26,9 +26,7 @@ export function formatFailedRun(
   const story = row?.witness && explainFailure(recording, row, row.witness);
   const keys = recording.judged.rows
     .filter(({ met, witness }) => !met && witness)
-    .map(
-      (unmet) => `  ${paint.faint('key')}  ${formatKey(identifyRow(scenario, unmet, recording).identity)}`,
-    );
+    .map((unmet) => formatKeyLine(identifyRow(scenario, unmet, recording), paint));
   if (!row || !story || (story.traffic === undefined && !isOfCluster(scenario, row))) return keys;
   const command = formatRunCommand(file, recording.scenario.seed, 'explain');
   return [
@@ -38,4 +36,8 @@ export function formatFailedRun(
     ...keys,
     `  ${paint.faint('shrunk, and as a page')}  ${command}`,
   ];
+}
+
+export function formatKeyLine({ identity }: Failure, paint: Paint): string {
+  return `  ${paint.faint('key')}  ${formatKey(identity)}`;
 }

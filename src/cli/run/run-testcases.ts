@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { type ExitStatus, getWorstStatus } from '../../base/os/exit-status.ts';
+import { identifyError } from '../../runner/explain/identity/failures.ts';
 import { runGuarded } from '../../runner/open/internal-error.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import { runTestcase } from '../../runner/open/run-testcase.ts';
@@ -14,7 +15,7 @@ import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error
 import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { copyLogs } from './copy-logs.ts';
-import { formatFailedRun } from './format-failed-run.ts';
+import { formatFailedRun, formatKeyLine } from './format-failed-run.ts';
 import { RunPrinter } from './run-printer.ts';
 
 export interface RunOptions {
@@ -41,16 +42,7 @@ export async function runTestcases(testcases: readonly Testcase[], options: RunO
     const { seed = testcase.seed } = options;
     const command = formatRunCommand(testcase, seed);
     const folder = join(options.outFolder, testcase.name, `${seed}`);
-    const explain = options.quiet ? undefined : formatFailedRun;
-    const context = {
-      explain,
-      seed,
-      command,
-      folder,
-      isTraced: options.trace,
-      print,
-      paint,
-    };
+    const context = { ...options, seed, command, folder, print, paint };
     const report = async (): Promise<void> => {
       const { writeReport } = options;
       if (writeReport === undefined) return;
@@ -61,8 +53,11 @@ export async function runTestcases(testcases: readonly Testcase[], options: RunO
       print([`  report  ${path}`]);
     };
     const result = await runGuarded(command, () => runAndPrint(testcase, context)).catch(async (error) => {
+      if (!(error instanceof CustomProtocolError)) throw error;
+      const scenario = testcase.build(seed);
+      print([formatKeyLine(identifyError(scenario, error), paint)]);
       // The page of services also shows a run that an error has ended.
-      if (error instanceof CustomProtocolError && runsServices(testcase.build(seed))) await report();
+      if (runsServices(scenario)) await report();
       throw error;
     });
     if (options.quiet && result.verdict !== 'holds') err.line(`${VERDICT_NAMES[result.verdict]}: ${command}`);
@@ -75,19 +70,17 @@ export async function runTestcases(testcases: readonly Testcase[], options: RunO
   return getWorstStatus(results.map(({ verdict }) => verdict));
 }
 
-interface RunContext {
+interface RunContext extends RunOptions {
   readonly seed: number;
   readonly command: string;
   readonly folder: string;
-  readonly isTraced: boolean | undefined;
-  readonly explain: typeof formatFailedRun | undefined;
   readonly print: (lines: readonly string[]) => void;
   readonly paint: Paint;
 }
 
 /** Runs one testcase, printing its acts (faults and requests) as they happen, and then its result. */
 function runAndPrint(testcase: Testcase, context: RunContext): RunSummary {
-  const { seed, command, folder, isTraced, print, paint } = context;
+  const { seed, command, folder, trace: isTraced, quiet, print, paint } = context;
   const scenario = testcase.build(seed);
   const printer = new RunPrinter(testcase, scenario, print, paint);
   const result = printer.printDuring((onRareEvent) =>
@@ -96,7 +89,7 @@ function runAndPrint(testcase: Testcase, context: RunContext): RunSummary {
   const copiedLogs = hasClassicLogs(testcase) ? copyLogs(folder) : [];
   const summary = printer.printResult({ result, folder, copiedLogs, command });
   const hasFailed = result.rows.some(({ met, witness }) => !met && witness !== undefined);
-  if (hasFailed && runsServices(scenario))
-    print(context.explain?.(testcase, scenario, result.judged, paint) ?? []);
+  if (hasFailed && !quiet && runsServices(scenario))
+    print(formatFailedRun(testcase, scenario, result.judged, paint));
   return summary;
 }
