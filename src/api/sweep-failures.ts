@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { catchError } from '../base/lib/attempt.ts';
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { parseFingerprint } from '../runner/explain/identity/identity.ts';
 import { recordRun } from '../runner/explain/recording.ts';
@@ -102,13 +103,8 @@ function describeReason({ testcase }: OpenedScenario, seed: number, fingerprint:
   const { checker, reason } = parseFingerprint(fingerprint);
   if (checker === 'crash' && reason === STUCK_WORKER) return 'a run did not end within the timeout';
   if (checker !== 'protocol') return fingerprint;
-  try {
-    simulate(testcase.build(seed));
-    return fingerprint;
-  } catch (error) {
-    if (!(error instanceof CustomProtocolError)) throw error;
-    return `protocol: ${error.message}`;
-  }
+  const outcome = catchError(CustomProtocolError, () => simulate(testcase.build(seed)));
+  return outcome instanceof CustomProtocolError ? `protocol: ${outcome.message}` : fingerprint;
 }
 
 /** Converts the text of a scenario file to an object for `run`. */

@@ -3,6 +3,8 @@
  * and transactions on them. All keys are assumed to start empty, or all with the same common default, such as
  * 0. Any other value is only a guess: it never makes a history pass, unless the user asks for that.
  */
+
+import { catchError } from '../base/lib/attempt.ts';
 import { canonicalJson, type Json } from '../base/lib/json.ts';
 import { getOrAdd } from './collections.ts';
 import { findCasPair } from './history/field-values.ts';
@@ -101,12 +103,8 @@ function hasSameEvidence(first: Violation, second: Violation): boolean {
 
 /** Returns undefined if the model rejects these initial values, as `rw-register` does if one is also written. */
 function tryJudge(history: RegisterHistory, getInitial: ModelOptions['getInitial']): Finding | undefined {
-  try {
-    return history.judge(getInitial);
-  } catch (error) {
-    if (error instanceof HistoryError) return undefined;
-    throw error;
-  }
+  const result = catchError(HistoryError, () => history.judge(getInitial));
+  return result instanceof HistoryError ? undefined : result;
 }
 
 function addNote(finding: Finding, note: string): Finding {

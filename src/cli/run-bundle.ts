@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
 import { Script } from 'node:vm';
+import { attempt } from '../base/lib/attempt.ts';
 
 /**
  * Runs one of this program's CommonJS bundles with the V8 code cache made at build time, which halves startup
@@ -19,19 +20,11 @@ export function runBundle(path: string): unknown {
   // V8 parses one-byte strings twice as fast. This is safe because only comments in a bundle are non-ASCII.
   const text = readFileSync(path, 'latin1');
   const source = `(function (exports, require, module, __filename, __dirname) {${text}\n})`;
-  const cachedData = readIfExists(cachePath);
+  const cachedData = attempt(() => readFileSync(cachePath));
   const script = new Script(source, { filename: path, ...(cachedData === undefined ? {} : { cachedData }) });
   if (process.env['ORRERY_WRITE_CODE_CACHE'])
     process.once('exit', () => writeFileSync(cachePath, script.createCachedData()));
   const module = { exports: {} };
   script.runInThisContext()(module.exports, createRequire(path), module, path, dirname(path));
   return module.exports;
-}
-
-function readIfExists(path: string): Buffer | undefined {
-  try {
-    return readFileSync(path);
-  } catch {
-    return undefined;
-  }
 }

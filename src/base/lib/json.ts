@@ -1,3 +1,4 @@
+import { attempt } from './attempt.ts';
 import { compareText } from './order.ts';
 
 /** Any JSON value. */
@@ -13,11 +14,7 @@ export function canonicalJson(value: Json): string {
 
 /** Like `JSON.parse`, but returns undefined instead of throwing on invalid input. */
 export function tryParseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
+  return attempt(() => JSON.parse(text));
 }
 
 /** A type guard for JSON arrays. `Array.isArray` does not narrow a union that contains a readonly array. */

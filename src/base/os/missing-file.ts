@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { compareText } from '../lib/order.ts';
 import { findSimilarName } from '../lib/similar-name.ts';
-import { isSystemError } from './system-error.ts';
+import { unlessSystemError } from './system-error.ts';
 import { badInput, type UserError } from './user-error.ts';
 
 /** @param allowed describes the expected file */
@@ -20,10 +20,5 @@ export function suggestFile(path: string): string {
 }
 
 function listNames(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder).sort(compareText);
-  } catch (error) {
-    if (!isSystemError(error)) throw error;
-    return [];
-  }
+  return unlessSystemError(() => readdirSync(folder).sort(compareText)) ?? [];
 }

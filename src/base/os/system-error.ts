@@ -58,3 +58,13 @@ export function explainFileError<T>(path: string, work: () => T): T {
 export function explainFailedWrite<T>(path: string, advice: string, write: () => T): T {
   return explainSystemError(write, (reason) => `${path}: cannot be written, ${reason}; ${advice}`);
 }
+
+/** Returns undefined if a system call of `work` fails. */
+export function unlessSystemError<T>(work: () => T): T | undefined {
+  try {
+    return work();
+  } catch (error) {
+    if (isSystemError(error)) return undefined;
+    throw error;
+  }
+}

@@ -1,5 +1,6 @@
 import { type Dirent, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { attempt } from '../../base/lib/attempt.ts';
 import { compareText } from '../../base/lib/order.ts';
 import { explainSystemError } from '../../base/os/system-error.ts';
 import { badInput } from '../../base/os/user-error.ts';
@@ -29,12 +30,8 @@ export function findInputs(paths: readonly string[]): readonly InputFile[] {
 
 function isFolder(path: string): boolean {
   if (path === '-') return false;
-  try {
-    return statSync(path).isDirectory();
-  } catch {
-    // Treat it as a file. Reading it will report the error.
-    return false;
-  }
+  // If this fails, the path counts as a file. Reading it will report the error.
+  return attempt(() => statSync(path).isDirectory()) ?? false;
 }
 
 function listFilesBelow(folder: string): readonly string[] {

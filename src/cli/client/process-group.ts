@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isSystemError } from '../../base/os/system-error.ts';
+import { isSystemError, unlessSystemError } from '../../base/os/system-error.ts';
 
 const POLL_MS = 100;
 const POLLS_BEFORE_NOTICE = 10;
@@ -39,11 +39,6 @@ function hasOnlyZombies(group: number | undefined): boolean {
 
 /** Returns the fields after the command's name, see proc(5); none if the process is gone. */
 function readStatFields(pid: string): readonly string[] {
-  try {
-    const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-    return stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  } catch (error) {
-    if (isSystemError(error)) return [];
-    throw error;
-  }
+  const stat = unlessSystemError(() => readFileSync(`/proc/${pid}/stat`, 'utf8'));
+  return stat?.slice(stat.lastIndexOf(')') + 2).split(' ') ?? [];
 }

@@ -1,6 +1,7 @@
 /** Shared by the client commands (`get`, `put`, …): creates the client, and prints its responses. */
 
 import { readFileSync } from 'node:fs';
+import { tryParseJson } from '../../base/lib/json.ts';
 import { requireShallow } from '../../base/lib/limits.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { explainFileError } from '../../base/os/system-error.ts';
@@ -106,12 +107,8 @@ export function exitStatusFor(status: number): ExitStatus {
  * @throws UserError if an object or array contains a number that would lose precision
  */
 export function parseValueArgument(text: string): unknown {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    return text;
-  }
+  const value = tryParseJson(text);
+  if (value === undefined) return text;
   withinLimits('the value', () => requireShallow(value));
   // The line break that `echo` adds does not count.
   if (typeof value === 'number') return JSON.stringify(value) === text.replace(/\r?\n$/, '') ? value : text;

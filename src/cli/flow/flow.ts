@@ -6,7 +6,7 @@ import { applicationCommand } from '../../base/os/home.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
-import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
+import { explainSystemError } from '../../base/os/system-error.ts';
 import { badInput, badUsage, UserError } from '../../base/os/user-error.ts';
 import { prepareTestcase } from '../../runner/open/load.ts';
 import { readScenarioFile } from '../../runner/open/parse/scenario-file.ts';
@@ -226,10 +226,8 @@ function save(
 }
 
 function write(path: string, text: string, flag: 'w' | 'wx'): void {
-  try {
-    writeFileSync(path, text, { flag });
-  } catch (error) {
-    if (!isSystemError(error)) throw error;
-    throw badInput(`cannot write ${path}: ${describeSystemError(error)}; run this where you may write`);
-  }
+  explainSystemError(
+    () => writeFileSync(path, text, { flag }),
+    (reason) => `cannot write ${path}: ${reason}; run this where you may write`,
+  );
 }

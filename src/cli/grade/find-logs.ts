@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { compareText } from '../../base/lib/order.ts';
-import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
+import { describeSystemError, isSystemError, unlessSystemError } from '../../base/os/system-error.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import { parseDownloadedName } from './log-path.ts';
 
@@ -52,12 +52,7 @@ function listLogsBelow(folder: string): readonly string[] {
     const originalName = parseDownloadedName(entry.name)?.file ?? entry.name;
     if (!entry.isDirectory())
       return LOG_NAME.test(originalName) && !OTHER_LOG_NAME.test(originalName) ? [path] : [];
-    try {
-      return listLogsBelow(path);
-    } catch (error) {
-      if (!isSystemError(error)) throw error;
-      // List an unreadable folder as a log, so that the error shows up in that student's row.
-      return [path];
-    }
+    // List an unreadable folder as a log, so that the error shows up in that student's row.
+    return unlessSystemError(() => listLogsBelow(path)) ?? [path];
   });
 }

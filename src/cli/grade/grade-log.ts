@@ -4,6 +4,7 @@
  */
 
 import { must } from '../../base/lib/assert.ts';
+import { catchError } from '../../base/lib/attempt.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import { UserError } from '../../base/os/user-error.ts';
 import { isMissed, type PointsTable } from '../../check/points-table.ts';
@@ -58,12 +59,9 @@ const ALL_LINES: RunLines = { firstLine: 1, endLine: Number.POSITIVE_INFINITY };
  * @returns `undefined` for a `.txt` file that is not a log
  */
 export function tryGradeLog(log: SubmittedLog, rules: GradingRules, lines?: RunLines): LogResult | undefined {
-  try {
-    return gradeLog(log, rules, lines);
-  } catch (error) {
-    if (!(error instanceof UserError)) throw error;
-    return mayBeOtherText(log.path) ? undefined : toUnreadableLog(log, error);
-  }
+  const result = catchError(UserError, () => gradeLog(log, rules, lines));
+  if (!(result instanceof UserError)) return result;
+  return mayBeOtherText(log.path) ? undefined : toUnreadableLog(log, result);
 }
 
 /** @throws UserError if the file cannot be read or has no records */

@@ -5,7 +5,7 @@ import { findLastError } from '../../base/lib/error-cause.ts';
 import { escapeDirection } from '../../base/lib/terminal-codes.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { applicationCommand } from '../../base/os/home.ts';
-import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
+import { explainSystemError } from '../../base/os/system-error.ts';
 import { badInput, convertUserErrors } from '../../base/os/user-error.ts';
 import { runGuarded } from '../../runner/open/internal-error.ts';
 import type * as Compose from '../../systems/compose/entry.ts';
@@ -129,12 +129,10 @@ function printScenario(text: string): void {
 }
 
 function writeFile(file: string, text: string, flag: 'w' | 'wx'): void {
-  try {
-    writeFileSync(file, text, { flag });
-  } catch (error) {
-    if (!isSystemError(error)) throw error;
-    throw badInput(`cannot write ${file}: ${describeSystemError(error)}; run init where you may write`);
-  }
+  explainSystemError(
+    () => writeFileSync(file, text, { flag }),
+    (reason) => `cannot write ${file}: ${reason}; run init where you may write`,
+  );
 }
 
 function formatNextSteps(

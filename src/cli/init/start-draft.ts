@@ -1,3 +1,4 @@
+import { catchError } from '../../base/lib/attempt.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { isUserError } from '../../runner/open/internal-error.ts';
 import { prepareTestcase } from '../../runner/open/load.ts';
@@ -49,13 +50,11 @@ function startText(file: string, text: string, client: DraftedScenario['client']
 function play(scenario: Scenario, client: DraftedScenario['client']): Start {
   const watch = new StartWatch(scenario);
   const events: RareEvent[] = [];
-  let error: CustomProtocolError | undefined;
-  try {
-    simulate(scenario, { sockets: watch, onRareEvent: (event) => void events.push(event) });
-  } catch (thrown) {
-    if (!(thrown instanceof CustomProtocolError)) throw thrown;
-    error = thrown;
-  }
+  const onRareEvent = (event: RareEvent): void => void events.push(event);
+  const error = catchError(
+    CustomProtocolError,
+    () => void simulate(scenario, { sockets: watch, onRareEvent }),
+  );
   const notes = events.flatMap((event) =>
     event.kind === 'noted' && event.node !== undefined
       ? [

@@ -1,5 +1,6 @@
 /** Runs a scenario so that it can be explained: with all events and, for services, their use of sockets. */
 
+import { catchError } from '../../base/lib/attempt.ts';
 import { groupBy } from '../../check/collections.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
@@ -39,13 +40,7 @@ export function watchRun(scenario: Scenario, keeps?: (event: TraceEvent) => bool
     if (keeps?.(event) ?? true) events.push(event);
     disks.followsChanges ||= event.kind === 'requested';
   };
-  let outcome: Observation['outcome'];
-  try {
-    outcome = runAndJudge(scenario, onEvent, observer);
-  } catch (error) {
-    if (!(error instanceof CustomProtocolError)) throw error;
-    outcome = error;
-  }
+  const outcome = catchError(CustomProtocolError, () => runAndJudge(scenario, onEvent, observer));
   return { scenario, events, sockets, disks: disks.events, outcome };
 }
 

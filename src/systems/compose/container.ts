@@ -2,6 +2,7 @@
 import { posix } from 'node:path';
 import { DockerfileParser, Env, From, type Instruction } from 'dockerfile-ast';
 import { interpolate, type LookUp } from '../../base/lib/interpolate.ts';
+import { tryParseJson } from '../../base/lib/json.ts';
 import type { Folder } from './folder.ts';
 import { joinWords } from './shell-line.ts';
 
@@ -157,13 +158,9 @@ function listCopied(mounts: readonly Mount[], path: string): readonly Mount[] {
 
 /** Returns the arguments of an instruction in the exec form, `["a", "b"]`. */
 function readList(instruction: Instruction): readonly string[] | undefined {
-  try {
-    const list: unknown = JSON.parse(instruction.getArgumentsContent() ?? '');
-    return Array.isArray(list) ? list.map(String) : undefined;
-  } catch {
-    // As for Docker, whatever is not JSON is in the shell form.
-    return undefined;
-  }
+  // As for Docker, whatever is not JSON is in the shell form.
+  const list = tryParseJson(instruction.getArgumentsContent() ?? '');
+  return Array.isArray(list) ? list.map(String) : undefined;
 }
 
 /** Returns what the project has at a path of the container. Later mounts hide earlier ones. */

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, type Stats, statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
+import { attempt } from '../../base/lib/attempt.ts';
 import { compareText } from '../../base/lib/order.ts';
 import { MAX_CHARACTERS, readText } from '../../base/os/read-text.ts';
 
@@ -85,15 +86,7 @@ export class Folder {
   }
 
   #stat(name: string): Stats | undefined {
+    // Any word of a command may be tried as a path, and a database's volume often belongs to another user.
     return attempt(() => statSync(this.locate(name)));
-  }
-}
-
-/** Any word of a command may be tried as a path, and a database's volume often belongs to another user. */
-function attempt<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch {
-    return undefined;
   }
 }

@@ -1,4 +1,6 @@
 /** Projects give their commands as lines for a shell. A scenario's `command` is a list of words. */
+
+import { catchError } from '../../base/lib/attempt.ts';
 import { quoteWord, splitCommand } from '../native/command-words.ts';
 import { findProgram } from '../native/environment.ts';
 import { ProgramError } from '../native/program-error.ts';
@@ -35,11 +37,5 @@ export function preferPrograms(line: string, folder: string, isThere: (program: 
 }
 
 export function isInstalled(program: string): boolean {
-  try {
-    findProgram(program, program);
-    return true;
-  } catch (error) {
-    if (error instanceof ProgramError) return false;
-    throw error;
-  }
+  return !(catchError(ProgramError, () => findProgram(program, program)) instanceof ProgramError);
 }

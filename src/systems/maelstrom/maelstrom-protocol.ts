@@ -1,4 +1,5 @@
 import type { Json } from '../../base/lib/json.ts';
+import { tryParseJson } from '../../base/lib/json.ts';
 import { hasLongNumber, quoteLongNumbers } from '../../base/lib/long-numbers.ts';
 import type { Tick } from '../../base/lib/numbers.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
@@ -23,10 +24,8 @@ const MAX_SHOWN_LENGTH = 300;
  */
 export function parseMessage(line: string): ProgramMessage | { readonly problem: string } {
   const formatLine = () => `${shorten(line, MAX_SHOWN_LENGTH)}; ${EXPECTED_FORM}`;
-  let value: unknown;
-  try {
-    value = JSON.parse(hasLongNumber(line) ? quoteLongNumbers(line) : line);
-  } catch {
+  const value = tryParseJson(hasLongNumber(line) ? quoteLongNumbers(line) : line);
+  if (value === undefined) {
     return {
       problem: `it wrote a line that is no JSON to its standard output: ${formatLine()}, and notes for people go to standard error`,
     };

@@ -1,6 +1,6 @@
 /** Shows the names and bytes of a command's files to the observer of a run. */
 import { lstatSync, readdirSync } from 'node:fs';
-import { isSystemError } from '../../base/os/system-error.ts';
+import { unlessSystemError } from '../../base/os/system-error.ts';
 import type { Write } from '../../sim/kernel/disk/change.ts';
 import type { FileInspector } from '../../sim/kernel/disk/disk-reporter.ts';
 import type { RealHost } from './real-host.ts';
@@ -36,28 +36,19 @@ export class RealFileInspector implements FileInspector<FileChange> {
 
   readBytes({ inode, offset, length }: Write): string {
     return (
-      unlessDenied(() =>
+      // A program may take away the rights to its files. What they hold is then not seen.
+      unlessSystemError(() =>
         this.#getHost().readFile(Number(inode), offset, Math.min(length, MAX_READ_BYTES)).toString('latin1'),
       ) ?? ''
     );
   }
 
   #scan(root: string, folder: string): void {
-    for (const name of unlessDenied(() => readdirSync(root + folder).sort()) ?? []) {
+    for (const name of unlessSystemError(() => readdirSync(root + folder).sort()) ?? []) {
       const path = `${folder}/${name}`;
-      const status = unlessDenied(() => lstatSync(root + path));
+      const status = unlessSystemError(() => lstatSync(root + path));
       if (status?.isFile()) this.#paths.set(status.ino, path);
       else if (status?.isDirectory() && path !== '/inodes') this.#scan(root, path);
     }
-  }
-}
-
-/** A program may take away the rights to its files. What they hold is then not seen. */
-function unlessDenied<Result>(read: () => Result): Result | undefined {
-  try {
-    return read();
-  } catch (error) {
-    if (isSystemError(error)) return undefined;
-    throw error;
   }
 }

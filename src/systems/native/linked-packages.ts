@@ -1,5 +1,6 @@
 import { readdirSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { attempt } from '../../base/lib/attempt.ts';
 import type { Project } from './project.ts';
 
 /**
@@ -14,18 +15,10 @@ export function listLinkedPackages({ root, workingFolder }: Project): readonly s
 
 /** Returns where a folder of packages and the links in it lead. What is missing or unreadable is left out. */
 function listRealPaths(folder: string): readonly string[] {
-  const inner = orEmpty(() => readdirSync(folder, { withFileTypes: true })).flatMap((entry) => {
+  const inner = (attempt(() => readdirSync(folder, { withFileTypes: true })) ?? []).flatMap((entry) => {
     const path = join(folder, entry.name);
-    if (entry.isSymbolicLink()) return orEmpty(() => [realpathSync(path)]);
+    if (entry.isSymbolicLink()) return attempt(() => [realpathSync(path)]) ?? [];
     return entry.name.startsWith('@') ? listRealPaths(path) : [];
   });
-  return [...orEmpty(() => [realpathSync(folder)]), ...inner];
-}
-
-function orEmpty<Item>(list: () => readonly Item[]): readonly Item[] {
-  try {
-    return list();
-  } catch {
-    return [];
-  }
+  return [...(attempt(() => [realpathSync(folder)]) ?? []), ...inner];
 }

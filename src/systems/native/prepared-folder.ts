@@ -1,6 +1,7 @@
 /** The `prepare` field of a service: a command such as `initdb` changes the files that each host starts with. */
-import { lstatSync, readFileSync, type Stats, statSync } from 'node:fs';
+import { lstatSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { attempt } from '../../base/lib/attempt.ts';
 import { HostFolder } from './host-folder.ts';
 import { LoneNetwork } from './lone-network.ts';
 import { isCleanExit } from './program-end.ts';
@@ -43,23 +44,15 @@ export function getPreparedFolder(
   const { words, project } = command;
   const findPaths = (line: readonly string[]): readonly string[] =>
     listPossiblePaths(line).map((word) => resolve(project.workingFolder, word));
-  const modificationTimes = findPaths(words).map((path) => tryStat(statSync, path)?.mtimeMs);
+  // An argument may be anything, such as too long for a path.
+  const modificationTimes = findPaths(words).map((path) => attempt(() => statSync(path))?.mtimeMs);
   const dataFolders = findPaths(serverWords.slice(1)).filter(
-    (path) => path.startsWith(`${project.workingFolder}/`) && tryStat(lstatSync, path)?.isDirectory(),
+    (path) => path.startsWith(`${project.workingFolder}/`) && attempt(() => lstatSync(path))?.isDirectory(),
   );
   const key = JSON.stringify([words, project, modificationTimes, dataFolders, inputs]);
   const folder = preparedFolders.get(key) ?? new PreparedFolder(command, dataFolders, inputs);
   preparedFolders.set(key, folder);
   return folder;
-}
-
-/** An argument may be anything, such as too long for a path. */
-function tryStat(stat: (path: string) => Stats, path: string): Stats | undefined {
-  try {
-    return stat(path);
-  } catch {
-    return undefined;
-  }
 }
 
 /** A host's folder in which a command has run, once and in virtual time. Each host starts with a copy. */

@@ -1,4 +1,5 @@
 import { closeSync, fstatSync, openSync, readdirSync, readFileSync } from 'node:fs';
+import { attempt } from '../../base/lib/attempt.ts';
 import { ThreadWatch } from './thread-watch.ts';
 
 /** A process and its threads. */
@@ -85,13 +86,9 @@ export class ProcessWatch {
 
   #add(pid: number): void {
     if (this.#processes.has(pid)) return;
-    let taskFolderFd: number;
-    try {
-      taskFolderFd = openSync(`/proc/${pid}/task`, 'r');
-    } catch {
-      // The process has ended.
-      return;
-    }
+    const taskFolderFd = attempt(() => openSync(`/proc/${pid}/task`, 'r'));
+    // The process has ended.
+    if (taskFolderFd === undefined) return;
     const watched: WatchedProcess = {
       pid,
       taskFolderFd,
@@ -112,12 +109,8 @@ export class ProcessWatch {
 
   /** Updates the threads of a process from `/proc`. Returns false if the process is gone. */
   #readThreads({ pid, threads }: WatchedProcess): boolean {
-    let liveThreadIds: ReadonlySet<number>;
-    try {
-      liveThreadIds = new Set(readdirSync(`/proc/${pid}/task`).map(Number));
-    } catch {
-      return false;
-    }
+    const liveThreadIds = attempt(() => new Set(readdirSync(`/proc/${pid}/task`).map(Number)));
+    if (liveThreadIds === undefined) return false;
     for (const [threadId, watch] of threads)
       if (!liveThreadIds.has(threadId)) {
         watch.close();
@@ -125,11 +118,8 @@ export class ProcessWatch {
       }
     for (const threadId of liveThreadIds) {
       if (threads.has(threadId)) continue;
-      try {
-        threads.set(threadId, new ThreadWatch(pid, threadId));
-      } catch {
-        // The thread has just exited. The next `isWaiting` call will notice.
-      }
+      // If the thread has just exited, the next `isWaiting` call will notice.
+      attempt(() => threads.set(threadId, new ThreadWatch(pid, threadId)));
     }
     return true;
   }
@@ -137,11 +127,7 @@ export class ProcessWatch {
 
 /** Returns the link count of a `/proc` directory, or -1 if its process is gone. */
 function countLinks(fd: number): number {
-  try {
-    return fstatSync(fd).nlink;
-  } catch {
-    return -1;
-  }
+  return attempt(() => fstatSync(fd).nlink) ?? -1;
 }
 
 type TimeoutArgument = readonly [index: number, type: 'milliseconds' | 'pointer'];
@@ -179,12 +165,8 @@ const TIMEOUT_ARGUMENTS: Partial<Record<NodeJS.Architecture, Readonly<Record<num
  * threads are ignored, since language runtimes run their own timers there. False if `/proc` does not tell.
  */
 export function waitsForTime(pid: number): boolean {
-  let call: string;
-  try {
-    call = readFileSync(`/proc/${pid}/syscall`, 'latin1');
-  } catch {
-    return false;
-  }
+  const call = attempt(() => readFileSync(`/proc/${pid}/syscall`, 'latin1'));
+  if (call === undefined) return false;
   // The line holds the number of the call in decimal, and then its arguments in hexadecimal.
   const [callNumber, ...args] = call.split(' ');
   const timeoutArgument = TIMEOUT_ARGUMENTS[process.arch]?.[Number(callNumber)];

@@ -15,6 +15,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
+import { attempt } from '../../base/lib/attempt.ts';
 import { quoteWord } from './command-words.ts';
 import { getLauncher } from './launcher.ts';
 import { listPossiblePaths, type Project, toViewPath } from './project.ts';
@@ -84,11 +85,8 @@ function listSystemFolders(): readonly string[] {
 /** Resolves links, and drops folders that are missing or repeated. A relative one stays as it is. */
 function normalize(folders: readonly string[]): readonly string[] {
   const resolve = (folder: string): readonly string[] => {
-    try {
-      return folder === '' ? [] : [isAbsolute(folder) ? realpathSync.native(folder) : folder];
-    } catch {
-      return [];
-    }
+    if (folder === '') return [];
+    return isAbsolute(folder) ? (attempt(() => [realpathSync.native(folder)]) ?? []) : [folder];
   };
   return [...new Set(folders.flatMap(resolve))];
 }
@@ -106,9 +104,5 @@ function mapNames(folders: readonly string[]): ReadonlyMap<string, string> {
 }
 
 function listNames(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder);
-  } catch {
-    return [];
-  }
+  return attempt(() => readdirSync(folder)) ?? [];
 }

@@ -1,4 +1,5 @@
 import { closeSync, openSync, readSync } from 'node:fs';
+import { attempt } from '../../base/lib/attempt.ts';
 
 /** All reads are synchronous, so they can share a buffer. Each file is smaller than a page. */
 const buffer = Buffer.alloc(4096);
@@ -8,11 +9,7 @@ const buffer = Buffer.alloc(4096);
  * @returns '' if the thread has exited
  */
 function readProcFile(fd: number): string {
-  try {
-    return buffer.toString('latin1', 0, readSync(fd, buffer, 0, buffer.length, 0));
-  } catch {
-    return '';
-  }
+  return attempt(() => buffer.toString('latin1', 0, readSync(fd, buffer, 0, buffer.length, 0))) ?? '';
 }
 
 /**

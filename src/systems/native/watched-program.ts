@@ -12,6 +12,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
+import { attempt } from '../../base/lib/attempt.ts';
 import type { ProgramStep, SteppedProgram } from '../../sim/scenario/stepped-program.ts';
 import { quoteWord } from './command-words.ts';
 import { getLauncher, type Launcher } from './launcher.ts';
@@ -250,21 +251,14 @@ export class WatchedProgram implements SteppedProgram {
 }
 
 function killProcessGroup(pid: number): void {
-  try {
-    process.kill(-pid, 'SIGKILL');
-  } catch {
-    // All of its processes have ended.
-  }
+  // All of its processes may have ended.
+  attempt(() => process.kill(-pid, 'SIGKILL'));
 }
 
 /** Source: the second field of proc_pid_statm(5), which counts pages. Returns 0 if the process is gone. */
 function readResidentBytes(pid: number): number {
   const PAGE_BYTES = 4096;
-  try {
-    return PAGE_BYTES * Number(readFileSync(`/proc/${pid}/statm`, 'latin1').split(' ')[1]);
-  } catch {
-    return 0;
-  }
+  return PAGE_BYTES * Number(attempt(() => readFileSync(`/proc/${pid}/statm`, 'latin1').split(' ')[1]) ?? 0);
 }
 
 function formatMebibytes(bytes: number): string {
@@ -273,12 +267,8 @@ function formatMebibytes(bytes: number): string {
 
 /** Reads the exit status of a zombie process. Source: field 52 of proc_pid_stat(5), in the format of wait(2). */
 function describeExit(pid: number): string {
-  let fields: readonly string[];
-  try {
-    fields = readFileSync(`/proc/${pid}/stat`, 'latin1').trim().split(' ');
-  } catch {
-    return 'it is gone';
-  }
+  const fields = attempt(() => readFileSync(`/proc/${pid}/stat`, 'latin1').trim().split(' '));
+  if (fields === undefined) return 'it is gone';
   const status = Number(fields.at(-1));
   const signal = status & 0x7f;
   return signal === 0 ? `exit status ${status >> 8}` : `signal ${signal}`;

@@ -9,6 +9,7 @@ import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readdirSync, renameSync, rmSync, statSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
+import { attempt } from '../../base/lib/attempt.ts';
 import { findCacheFolder } from '../../base/os/cache-folder.ts';
 import { removeTree } from '../native/host-folder.ts';
 
@@ -39,21 +40,21 @@ export class FolderCache {
       removeTree(target);
       return false;
     }
-    ignoreFailure(() => utimesSync(archive, new Date(), new Date()));
+    attempt(() => utimesSync(archive, new Date(), new Date()));
     return true;
   }
 
   store(key: string, source: string): void {
     const archive = join(this.#folder, `${key}.tgz`);
     const unfinished = `${archive}.${randomUUID()}`;
-    ignoreFailure(() => {
+    attempt(() => {
       // The archives hold the user's data.
       mkdirSync(this.#folder, { recursive: true, mode: 0o700 });
       runTar(['-czf', unfinished, '-C', source, '.']);
       renameSync(unfinished, archive);
     });
-    ignoreFailure(() => rmSync(unfinished, { force: true }));
-    ignoreFailure(() => this.#trim());
+    attempt(() => rmSync(unfinished, { force: true }));
+    attempt(() => this.#trim());
   }
 
   /** Deletes the archives that were used longest ago, until the rest fit. */
@@ -76,12 +77,4 @@ export class FolderCache {
 function runTar(args: readonly string[]): void {
   // Variables such as TAR_OPTIONS would change what it does.
   execFileSync('tar', args, { stdio: 'ignore', env: { PATH: '/usr/bin:/bin' } });
-}
-
-function ignoreFailure(action: () => void): void {
-  try {
-    action();
-  } catch {
-    // See the top of this file.
-  }
 }

@@ -1,3 +1,5 @@
+import { tryParseJson } from '../../base/lib/json.ts';
+
 /** An HTTP response from the controller. Status 0 means that the request failed without a response. */
 export interface ControllerResponse {
   readonly status: number;
@@ -58,12 +60,7 @@ export function encodeKey(key: string): string {
  * passed through verbatim, since a round trip could change its numbers.
  */
 export function formatValueBody(input: string): string {
-  try {
-    JSON.parse(input);
-    return `{"value":${input}}`;
-  } catch {
-    return JSON.stringify({ value: input });
-  }
+  return tryParseJson(input) === undefined ? JSON.stringify({ value: input }) : `{"value":${input}}`;
 }
 
 /** Whether a key can be used in a URL. Browsers resolve `.` and `..` as path segments, even if encoded. */
@@ -74,10 +71,6 @@ export function isAddressable(key: string): boolean {
 /** Returns the error message for a failed request: the response's `detail` field, or else its status. */
 export function describeFailure({ status, text }: ControllerResponse): string {
   if (status === 0) return 'the controller does not answer; what was asked may have happened';
-  try {
-    const { detail } = JSON.parse(text) as { readonly detail?: unknown };
-    return typeof detail === 'string' ? detail : `status ${status}`;
-  } catch {
-    return `status ${status}`;
-  }
+  const { detail } = (tryParseJson(text) ?? {}) as { readonly detail?: unknown };
+  return typeof detail === 'string' ? detail : `status ${status}`;
 }

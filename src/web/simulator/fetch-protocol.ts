@@ -1,3 +1,4 @@
+import { attempt } from '../../base/lib/attempt.ts';
 import { readScenarioFile } from '../../runner/open/parse/scenario-file.ts';
 import { readTestcase } from '../../runner/open/parse/testcase.ts';
 import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
@@ -44,10 +45,6 @@ export function addProgram(scenario: Scenario): Scenario {
 }
 
 function readProtocolName(text: string, file: string): string | undefined {
-  try {
-    return readTestcase(text, file, readScenarioFile).protocol;
-  } catch {
-    // The syntax error is reported later, when the run starts.
-    return undefined;
-  }
+  // A syntax error is reported later, when the run starts.
+  return attempt(() => readTestcase(text, file, readScenarioFile).protocol);
 }

@@ -1,4 +1,5 @@
 import { type Ref, ref, watchEffect } from 'vue';
+import { attempt } from '../../base/lib/attempt.ts';
 
 const STORAGE_KEY = 'orrery-theme';
 
@@ -21,18 +22,11 @@ export function useTheme(): Ref<Theme> {
 
 /** Returns the saved theme, or undefined if there is none or the browser blocks storage. */
 function readTheme(): Theme | undefined {
-  try {
-    const storedTheme = localStorage.getItem(STORAGE_KEY);
-    return storedTheme === 'dark' || storedTheme === 'light' ? storedTheme : undefined;
-  } catch {
-    return undefined;
-  }
+  const storedTheme = attempt(() => localStorage.getItem(STORAGE_KEY));
+  return storedTheme === 'dark' || storedTheme === 'light' ? storedTheme : undefined;
 }
 
 function storeTheme(theme: Theme): void {
-  try {
-    localStorage.setItem(STORAGE_KEY, theme);
-  } catch {
-    // Storage is blocked, so the choice lasts only for this visit.
-  }
+  // If storage is blocked, the choice lasts only for this visit.
+  attempt(() => localStorage.setItem(STORAGE_KEY, theme));
 }

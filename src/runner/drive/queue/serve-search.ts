@@ -3,7 +3,7 @@ import { hostname } from 'node:os';
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EXIT } from '../../../base/os/exit-status.ts';
-import { isSystemError } from '../../../base/os/system-error.ts';
+import { unlessSystemError } from '../../../base/os/system-error.ts';
 import { UserError } from '../../../base/os/user-error.ts';
 import { isWithin } from '../../../systems/native/project.ts';
 import type { TaskReply } from '../../search/pool/serve-tasks.ts';
@@ -46,14 +46,9 @@ export function createSearchServer(
 
 function checkScenario({ file, hash }: QueuedSearch): string | undefined {
   if (!isWithin(resolve(file), resolve())) return `${file} is outside of the worker's folder`;
-  try {
-    return hashProject(file) === hash
-      ? undefined
-      : `its ${file} is another one, or its code; check out the same commit`;
-  } catch (error) {
-    if (!isSystemError(error)) throw error;
-    return `it cannot read ${file}; start the worker in a copy of the project`;
-  }
+  const ownHash = unlessSystemError(() => hashProject(file));
+  if (ownHash === undefined) return `it cannot read ${file}; start the worker in a copy of the project`;
+  return ownHash === hash ? undefined : `its ${file} is another one, or its code; check out the same commit`;
 }
 
 async function serve(

@@ -1,5 +1,7 @@
 /** Reads where a statement comes from in the comment that sqlcommenter appends: pairs like `route='%2Fcart'`, with commas between. */
 
+import { attempt } from '../../../base/lib/attempt.ts';
+
 const PAIR = /(?:^|,)\s*(\w+)='((?:\\.|[^'\\])*)'/g;
 const MAX_LENGTH = 120;
 
@@ -14,9 +16,5 @@ export function readSqlComment(statement: string): string | undefined {
 
 function decode(value: string): string {
   const text = value.replaceAll("\\'", "'");
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
+  return attempt(() => decodeURIComponent(text)) ?? text;
 }

@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { must } from '../../../base/lib/assert.ts';
+import { tryParseJson } from '../../../base/lib/json.ts';
 import { INSTALL_ROOT } from '../../../base/os/home.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { ProcessPlan } from '../../../sim/scenario/services.ts';
@@ -72,11 +73,7 @@ export function readReports(lines: readonly string[]): readonly Report<Schema>[]
 }
 
 function parseReport(encoded: string): Report | undefined {
-  try {
-    const report: unknown = JSON.parse(`${Buffer.from(encoded, 'base64')}`);
-    return isObject(report) ? (report as Report) : undefined;
-  } catch {
-    // The process has died in the middle of the line.
-    return undefined;
-  }
+  // The process may have died in the middle of the line.
+  const report = tryParseJson(`${Buffer.from(encoded, 'base64')}`);
+  return isObject(report) ? (report as Report) : undefined;
 }

@@ -4,6 +4,7 @@
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { catchError } from '../../../base/lib/attempt.ts';
 import { makeFolder } from '../../../base/os/make-folder.ts';
 import { describeSystemError, isSystemError } from '../../../base/os/system-error.ts';
 import { badInput, badUsage } from '../../../base/os/user-error.ts';
@@ -66,12 +67,8 @@ export function openJournal(
 
 /** Reads the folder's journal. Returns `undefined` if it is missing or invalid. */
 export function readJournalIfValid(folder: string): StoredJournal | undefined {
-  try {
-    return readJournal(folder);
-  } catch (error) {
-    if (error instanceof JournalError) return undefined;
-    throw error;
-  }
+  const journal = catchError(JournalError, () => readJournal(folder));
+  return journal instanceof JournalError ? undefined : journal;
 }
 
 /** Throws a `UserError` if the folder holds an interrupted sweep, which could still be resumed. */

@@ -1,4 +1,5 @@
 import { InvariantError } from '../../../base/lib/assert.ts';
+import { attempt } from '../../../base/lib/attempt.ts';
 import { listFrames } from '../origins/origin-tracker.ts';
 
 /** The file name suffix that identifies a service's bundle in stack traces. */
@@ -102,9 +103,5 @@ function translateFrame(frame: Frame, translator: StackTranslator): Frame {
 
 /** Returns the first line of a stack trace. A custom `toString` may throw. */
 function formatHeadline(error: unknown): string {
-  try {
-    return String(error);
-  } catch {
-    return 'Error';
-  }
+  return attempt(() => String(error)) ?? 'Error';
 }

@@ -1,5 +1,6 @@
 /** The ways in which the hook reaches into the libraries of an application. */
 import Module from 'node:module';
+import { attempt } from '../../../../base/lib/attempt.ts';
 
 type Method = (this: unknown, ...args: unknown[]) => unknown;
 
@@ -12,7 +13,8 @@ export function beforeCall<Self, Args extends unknown[]>(
   const original: Method | undefined = Reflect.get(owner, name);
   if (original === undefined) return;
   Reflect.set(owner, name, function (this: Self, ...args: Args): unknown {
-    ignoreErrors(() => listen(this, ...args));
+    // Another version of the library may be built differently. The application must work all the same.
+    attempt(() => listen(this, ...args));
     return original.apply(this, args);
   });
 }
@@ -22,16 +24,8 @@ export function afterLoad<Exports>(file: RegExp, patch: (module: { exports: Expo
   const load: Method = Reflect.get(Module.prototype, 'load');
   Reflect.set(Module.prototype, 'load', function (this: Module, path: string, ...rest: unknown[]): void {
     load.call(this, path, ...rest);
-    if (file.test(path)) ignoreErrors(() => patch(this));
+    if (file.test(path)) attempt(() => patch(this));
   });
-}
-
-function ignoreErrors(inspect: () => void): void {
-  try {
-    inspect();
-  } catch {
-    // This version of the library is built differently. The application must work all the same.
-  }
 }
 
 let heap: Promise<readonly object[]> | undefined;

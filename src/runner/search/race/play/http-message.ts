@@ -2,6 +2,7 @@
 
 import { isUtf8 } from 'node:buffer';
 import { brotliDecompressSync, unzipSync } from 'node:zlib';
+import { attempt } from '../../../../base/lib/attempt.ts';
 import { type Row, toRow } from '../../../../base/model/stored-data.ts';
 import type { Exchange, Header } from '../../../../sim/traffic/exchange.ts';
 import { decodePercents } from '../../../../sim/traffic/http.ts';
@@ -64,13 +65,8 @@ function joinChunks(bytes: string): string {
 
 function unpack(bytes: Buffer, encoding: string | undefined): Buffer {
   if (encoding === undefined) return bytes;
-  try {
-    return (encoding === 'br' ? brotliDecompressSync : unzipSync)(bytes, {
-      maxOutputLength: MAX_UNPACKED_BYTES,
-    });
-  } catch {
-    return bytes;
-  }
+  const decompress = encoding === 'br' ? brotliDecompressSync : unzipSync;
+  return attempt(() => decompress(bytes, { maxOutputLength: MAX_UNPACKED_BYTES })) ?? bytes;
 }
 
 /** Returns the fields of a request's query and body. */
