@@ -1,5 +1,6 @@
 /** What the real machine may lack. The tracer's checks are in `tracer/shortages.c`. */
 
+import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { isSystemError } from '../../base/os/system-error.ts';
@@ -7,6 +8,10 @@ import { ShortageError } from '../sandbox/tracer-error.ts';
 
 export const OUT_OF_MEMORY = 'this machine has run out of memory; lower --workers, or raise ulimit -d and -v';
 
+const OUT_OF_PROCESS_IDS =
+  'this machine cannot start another process or thread; lower --workers, or raise ulimit -u';
+/** More than the threads of a worker, which has just given them back. */
+const SPARE_PROCESS_IDS = 32;
 /** How runtimes report that an allocation was refused. */
 const REFUSED_ALLOCATION =
   /out ?of ?memory|(?:cannot|failed to) (?:allocate|reserve)|allocation (?:of \d+ bytes )?failed|memory exhausted|MemoryError|bad_alloc/i;
@@ -17,8 +22,7 @@ export function describeShortage(code: string): string | undefined {
     return `this machine has no space left in ${tmpdir()}; free some, or set TMPDIR to a larger folder`;
   if (code === 'EMFILE' || code === 'ENFILE')
     return 'this machine has run out of file descriptors; raise ulimit -n';
-  if (code === 'EAGAIN')
-    return 'this machine cannot start another process or thread; lower --workers, or raise ulimit -u';
+  if (code === 'EAGAIN') return OUT_OF_PROCESS_IDS;
   return code === 'ENOMEM' ? OUT_OF_MEMORY : undefined;
 }
 
@@ -42,6 +46,13 @@ export function hasMemoryLimit(): boolean {
 /** A refused system call proves no shortage, since programs try how much they can map. Only a program's end does. */
 export function checkCrashForShortage(cause: readonly string[]): void {
   if (REFUSED_ALLOCATION.test(cause.join('\n')) && hasMemoryLimit()) throw new ShortageError(OUT_OF_MEMORY);
+}
+
+/** Node aborts or hangs if it cannot start a thread, and does not say why. Many limits apply, so this tries it out. */
+export function checkSpareProcessIds(): void {
+  const { status, error } = spawnSync('/bin/sh', ['-c', `${'sleep 0.1 & '.repeat(SPARE_PROCESS_IDS)}wait`]);
+  if (toShortage(error) !== error) throw toShortage(error);
+  if (status !== null && status !== 0) throw new ShortageError(OUT_OF_PROCESS_IDS);
 }
 
 function readProcFile(path: string): string {

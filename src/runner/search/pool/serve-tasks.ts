@@ -33,7 +33,7 @@ export function serveTasks<Job>(prepare: (job: Job) => TaskHandler): void {
   const send = (message: WorkerMessage): void => void process.send?.(message, undefined, undefined, () => {});
   redirectNotes((text) => send({ kind: 'note', text }));
   // This first reply comes unasked, and shows that Node has started.
-  send({ kind: 'reply', result: true });
+  send({ kind: 'reply' });
   let handler: TaskHandler | undefined;
   process.on('message', async (message) => {
     try {

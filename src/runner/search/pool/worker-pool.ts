@@ -10,6 +10,7 @@ import { EXIT } from '../../../base/os/exit-status.ts';
 import { APPLICATION_FILE, WORKER_FLAGS } from '../../../base/os/home.ts';
 import { UserError } from '../../../base/os/user-error.ts';
 import {
+  checkSpareProcessIds,
   countOomKills,
   hasMemoryLimit,
   OUT_OF_MEMORY,
@@ -112,19 +113,16 @@ class Worker<Task, Result, Progress> implements Executor<Task, Result, Progress>
       this.#child = child.once('exit', () => {
         this.#child = undefined;
       });
-      let hasStarted = false;
       try {
-        hasStarted = (await this.#request(child, undefined, START_TIMEOUT_MS)) === true;
+        await this.#request(child, undefined, START_TIMEOUT_MS);
         await this.#request(child, this.#job, Math.max(timeoutMs, START_TIMEOUT_MS));
         return child;
       } catch (error) {
         if (!(error instanceof LostWorkerError)) throw error;
-        // Node aborts or hangs if it cannot start its threads.
-        const hasHung = !hasStarted && child.killed && !this.#isClosed;
-        if (attempt < MAX_ATTEMPTS && !hasHung) continue;
+        if (attempt < MAX_ATTEMPTS) continue;
         const problem = `workers exit before they are ready: ${error.message}`;
-        if (!error.wasKilled && !hasHung) throw new Error(problem);
-        throw new ShortageError(`${problem}; lower --workers, or raise the limits of ulimit`);
+        // Node aborts if it cannot reserve its memory.
+        throw error.wasKilled ? new ShortageError(`${problem}; lower --workers`) : new Error(problem);
       }
     }
   }
@@ -152,6 +150,7 @@ class Worker<Task, Result, Progress> implements Executor<Task, Result, Progress>
     } finally {
       clearTimeout(timer);
     }
+    if (!this.#isClosed) checkSpareProcessIds();
     const { killed: wasStuck, signalCode, exitCode } = child;
     const reason = wasStuck ? STUCK_WORKER : `the worker died of ${signalCode ?? `status ${exitCode}`}`;
     throw new LostWorkerError(reason, !wasStuck && signalCode !== null);
