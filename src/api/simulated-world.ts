@@ -6,6 +6,7 @@
 import { type Operation, type OperationResult, writtenValue } from '../base/model/operation.ts';
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { badUsage } from '../base/os/user-error.ts';
+import { runsServices } from '../runner/run/scenario-kind.ts';
 import { SIGNAL_NAMES } from '../sim/scenario/faults/hosts/host-controls.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../sim/scenario/services.ts';
@@ -103,7 +104,7 @@ export interface TestRun {
 
 /** Services are always judged, since their clients and assertions can fail. */
 export function isJudged(scenario: Scenario): boolean {
-  return scenario.expectations.length > 0 || hasServices(scenario);
+  return scenario.expectations.length > 0 || runsServices(scenario);
 }
 
 /**
@@ -192,10 +193,6 @@ function createWorld(
   };
 }
 
-function hasServices({ hosts }: Scenario): boolean {
-  return hosts[0]?.process !== undefined;
-}
-
 /** Returns a function that converts a `NodeName` to its number, and rejects an unknown one. */
 function createNodeResolver(scenario: Scenario): (node: NodeName) => number {
   const names = nameServiceHosts(scenario.hosts);
@@ -204,7 +201,7 @@ function createNodeResolver(scenario: Scenario): (node: NodeName) => number {
     // Hosts are numbered from 1. Anything that is neither a name nor a number fails the check below.
     const number = typeof node === 'string' ? names.indexOf(node) + 1 : node;
     if (numbers.includes(number)) return number;
-    const allowed = (hasServices(scenario) ? names : numbers).join(', ');
+    const allowed = (runsServices(scenario) ? names : numbers).join(', ');
     const hint = Array.isArray(node) ? ', as separate arguments instead of an array' : '';
     throw badUsage(`there is no node ${JSON.stringify(node)}; allowed: ${allowed}${hint}`);
   };
@@ -229,12 +226,12 @@ function createFaultControls(run: InteractiveRun, scenario: Scenario): FaultCont
     restart: (...nodes) =>
       run.addAct(() => ({ kind: 'restart', hosts: select(nodes), disk: { kind: 'kept' } })),
     kill: (...nodes) => {
-      if (!hasServices(scenario))
+      if (!runsServices(scenario))
         throw badUsage('only services have a process apart from their host; use crash');
       run.addAct(() => ({ kind: 'kill', hosts: select(nodes) }));
     },
     signal: (name, ...nodes) => {
-      if (!hasServices(scenario) || !SIGNAL_NAMES.includes(name))
+      if (!runsServices(scenario) || !SIGNAL_NAMES.includes(name))
         throw badUsage(
           `the signal is ${JSON.stringify(name)}; allowed, for services only: ${SIGNAL_NAMES.join(', ')}`,
         );

@@ -1,26 +1,11 @@
 /** Helpers for the growable typed arrays, maps and lists that the checkers use. */
 
 /** Returns a longer, zero-padded copy of `array`. By default the length doubles. */
-export function growInts(array: Int32Array<ArrayBuffer>, length = array.length * 2): Int32Array<ArrayBuffer> {
-  const grown = new Int32Array(length);
-  grown.set(array);
-  return grown;
-}
-
-export function growBytes(
-  array: Uint8Array<ArrayBuffer>,
+export function growArray<T extends Int32Array | Uint8Array | Float64Array>(
+  array: T,
   length = array.length * 2,
-): Uint8Array<ArrayBuffer> {
-  const grown = new Uint8Array(length);
-  grown.set(array);
-  return grown;
-}
-
-export function growFloats(
-  array: Float64Array<ArrayBuffer>,
-  length = array.length * 2,
-): Float64Array<ArrayBuffer> {
-  const grown = new Float64Array(length);
+): T {
+  const grown = new (array.constructor as new (length: number) => T)(length);
   grown.set(array);
   return grown;
 }

@@ -9,7 +9,7 @@ const STDOUT_FD = 1;
 const STDERR_FD = 2;
 
 /** Moves the terminal cursor to the start of the line, and erases the line. */
-export const ERASE_LINE = '\r\u001b[K';
+const ERASE_LINE = '\r\u001b[K';
 
 /**
  * A synchronous writer for stdout or stderr. Once the reader closes the stream, as `| head` does, further
@@ -19,6 +19,7 @@ export const ERASE_LINE = '\r\u001b[K';
 class Output {
   readonly #fd: number;
   #isOpen = true;
+  #hasProgress = false;
 
   constructor(fd: number) {
     this.#fd = fd;
@@ -31,6 +32,18 @@ class Output {
   /** Each entry is one line, whatever the values in it contain. */
   lines(lines: Iterable<string>): void {
     for (const line of lines) this.line(toOneLine(line));
+  }
+
+  /** Replaces the line of progress. Does nothing unless the stream is a terminal. */
+  showProgress(text: string): void {
+    this.#hasProgress ||= this.isTerminal;
+    if (this.#hasProgress) this.write(`${ERASE_LINE}${text}`);
+  }
+
+  /** Call this before anything else is printed. */
+  clearProgress(): void {
+    if (this.#hasProgress) this.write(ERASE_LINE);
+    this.#hasProgress = false;
   }
 
   json(value: unknown): void {

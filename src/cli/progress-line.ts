@@ -1,11 +1,10 @@
-import { ERASE_LINE, err } from './output.ts';
+import { err } from './output.ts';
 
 const UPDATE_INTERVAL_MS = 100;
 
 /** A single, self-overwriting progress line on stderr. Prints nothing if stderr is not a terminal. */
 export class ProgressLine {
   readonly #total: number;
-  readonly #isTerminal = err.isTerminal;
   #doneCount = 0;
   #lastPrintedAt = 0;
 
@@ -20,15 +19,10 @@ export class ProgressLine {
    */
   step(label: string, total = this.#total): void {
     this.#doneCount += 1;
-    if (!this.#isTerminal) return;
     const now = performance.now();
     if (now - this.#lastPrintedAt < UPDATE_INTERVAL_MS) return;
     this.#lastPrintedAt = now;
 
-    err.write(`${ERASE_LINE}${this.#doneCount} of ${total}  ${label}`);
-  }
-
-  clear(): void {
-    if (this.#isTerminal && this.#lastPrintedAt > 0) err.write(ERASE_LINE);
+    err.showProgress(`${this.#doneCount} of ${total}  ${label}`);
   }
 }

@@ -3,7 +3,7 @@ import { EXIT } from '../base/os/exit-status.ts';
 import { getOrAdd } from '../check/collections.ts';
 import type { SearchSettings } from '../runner/drive/settings.ts';
 import { AcceptedFile, findAcceptedFile, type SearchName } from '../runner/search/accepted/accepted-file.ts';
-import { ERASE_LINE, err, out } from './output.ts';
+import { err, out } from './output.ts';
 
 /** The flags that `sweep`, `explore` and `race` share. */
 export interface SearchFlags {
@@ -68,12 +68,12 @@ export class SearchConsole {
     clearInterval(this.#timer);
     process.off('SIGINT', this.#stop);
     if (!this.#controller.signal.aborted) process.off('SIGTERM', this.#stop);
-    this.print([]);
+    err.clearProgress();
     this.#formatProgress = undefined;
   }
 
   print(lines: readonly string[]): void {
-    if (this.#isTerminal && this.#formatProgress) err.write(ERASE_LINE);
+    err.clearProgress();
     if (!this.#isJson) out.lines(lines);
   }
 
@@ -89,6 +89,8 @@ export class SearchConsole {
 
   #printProgress(): void {
     const text = this.#formatProgress?.();
-    if (text !== undefined) err.write(this.#isTerminal ? `${ERASE_LINE}${text}` : `${text}\n`);
+    if (text === undefined) return;
+    if (this.#isTerminal) err.showProgress(text);
+    else err.line(text);
   }
 }

@@ -1,7 +1,7 @@
 import { EXIT, type ExitStatus } from '../../src/base/os/exit-status.ts';
 import { badUsage } from '../../src/base/os/user-error.ts';
 import type { MutantsFlags } from '../../src/cli/mutants.ts';
-import { out } from '../../src/cli/output.ts';
+import { err, out } from '../../src/cli/output.ts';
 import { choosePaint } from '../../src/cli/paint.ts';
 import { ProgressLine } from '../../src/cli/progress-line.ts';
 import { CoreBundler } from './core-bundler.ts';
@@ -37,7 +37,7 @@ export async function testMutants(request: MutantsFlags): Promise<ExitStatus> {
   const hunts = HUNTS.map(({ name }) => name);
   const baseline = await runInWorker(script, { kind: 'hunt', hunts, seeds }, () => false);
   const report: MutantsReport = { fates, sound: { seeds, catches: listCatches(baseline) } };
-  progress.clear();
+  err.clearProgress();
   if (request.json) out.line(JSON.stringify(report, undefined, 2));
   else
     for (const line of request.markdown ? formatMutantsPage(report) : formatMutants(report, paint))

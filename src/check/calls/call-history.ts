@@ -4,6 +4,7 @@
  */
 
 import type { Json } from '../../base/lib/json.ts';
+import { DEFINITE_ERRORS } from '../../base/model/maelstrom-errors.ts';
 import { findServer } from '../../sim/trace/event.ts';
 import type { ClientOperation } from '../operation.ts';
 import type { CallEvents, IndexedEvent, TraceIndex } from '../trace/trace-index.ts';
@@ -11,19 +12,6 @@ import type { TraceWitness } from '../trace/witness.ts';
 
 /** The body of a Maelstrom message, such as `{ type: 'read', key: 1 }`. */
 export type MessageBody = { readonly [name: string]: Json };
-
-/** Error codes that mean the request definitely had no effect. Source: Maelstrom's resources/errors.edn. */
-const DEFINITE_ERRORS = new Set<Json | undefined>([
-  1, // node-not-found
-  10, // not-supported
-  11, // temporarily-unavailable
-  12, // malformed-request
-  14, // abort
-  20, // key-does-not-exist
-  21, // key-already-exists
-  22, // precondition-failed
-  30, // txn-conflict
-]);
 
 /** One call, with its request and reply parsed. */
 export interface CallRecord {

@@ -17,7 +17,7 @@ import { checkRegular } from './regular.ts';
 import { checkSession } from './session.ts';
 
 /** Search time grows steeply with k. */
-const DEFAULT_MAX_K = 3;
+const MAX_K = 3;
 
 export interface KeyConsistency {
   /** All models that hold, strongest first. */
@@ -29,8 +29,6 @@ export interface KeyConsistency {
 export interface ConsistencyOptions {
   /** The value of a key before its first write. Defaults to `null`. */
   readonly initial?: Json;
-  /** The largest k to try. A key is k-atomic if every read returns one of its k latest values. */
-  readonly maxK?: number;
   readonly budget?: Budget;
 }
 
@@ -58,7 +56,7 @@ function findKeyConsistency(
   // Linearizable means 1-atomic, so the search for other keys starts at k = 2.
   const atomicity: Atomicity = isLinearizable
     ? { kind: 'atomic', k: 1 }
-    : findSmallestK(history, 2, options.maxK ?? DEFAULT_MAX_K, options.budget ?? defaultBudget);
+    : findSmallestK(history, 2, MAX_K, options.budget ?? defaultBudget);
   const satisfied = CONSISTENCY_MODELS.filter((model) => {
     if (model === 'linearizable') return isLinearizable;
     return model === 'k-atomic' ? atomicity.kind === 'atomic' : isSatisfied(history, model);

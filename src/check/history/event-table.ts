@@ -1,5 +1,5 @@
 import type { Json } from '../../base/lib/json.ts';
-import { growBytes, growFloats, growInts } from '../collections.ts';
+import { growArray } from '../collections.ts';
 import { isPair } from '../json-shapes.ts';
 import type { EventType, ProcessName } from './event.ts';
 import type { Outcome } from './history.ts';
@@ -101,7 +101,7 @@ export class EventTable {
 
   #setTimeRemainder(row: number, remainder: number): void {
     if (row >= this.timeRemainder.length)
-      this.timeRemainder = growFloats(this.timeRemainder, this.type.length);
+      this.timeRemainder = growArray(this.timeRemainder, this.type.length);
     this.timeRemainder[row] = remainder;
   }
 
@@ -220,14 +220,14 @@ export class EventTable {
   /** Grows the columns to hold at least `rowCount` events. */
   reserve(rowCount: number): void {
     if (rowCount <= this.type.length) return;
-    this.type = growBytes(this.type, rowCount);
-    this.process = growInts(this.process, rowCount);
-    this.verb = growInts(this.verb, rowCount);
-    this.key = growInts(this.key, rowCount);
-    this.value = growInts(this.value, rowCount);
-    this.pairFirst = growInts(this.pairFirst, rowCount);
-    this.time = growFloats(this.time, rowCount);
-    this.line = growInts(this.line, rowCount);
+    this.type = growArray(this.type, rowCount);
+    this.process = growArray(this.process, rowCount);
+    this.verb = growArray(this.verb, rowCount);
+    this.key = growArray(this.key, rowCount);
+    this.value = growArray(this.value, rowCount);
+    this.pairFirst = growArray(this.pairFirst, rowCount);
+    this.time = growArray(this.time, rowCount);
+    this.line = growArray(this.line, rowCount);
   }
 }
 

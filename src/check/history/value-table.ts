@@ -1,5 +1,5 @@
 import { canonicalJson, type Json } from '../../base/lib/json.ts';
-import { growInts } from '../collections.ts';
+import { growArray } from '../collections.ts';
 
 /** The number that means "no value", such as the result of a `get` of a missing key. */
 export const ABSENT = 0;
@@ -26,7 +26,7 @@ export class ValueTable {
     if (knownNumber !== ABSENT) return knownNumber;
     const valueNumber = this.#values.push(value) - 1;
     if (isSmallInteger(value)) {
-      while (value >= this.#integers.length) this.#integers = growInts(this.#integers);
+      while (value >= this.#integers.length) this.#integers = growArray(this.#integers);
       this.#integers[value] = valueNumber;
     } else if (isScalar(value)) {
       this.#scalars.set(value, valueNumber);

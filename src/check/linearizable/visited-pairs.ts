@@ -1,4 +1,4 @@
-import { growInts } from '../collections.ts';
+import { growArray } from '../collections.ts';
 import type { LinearizedSet } from './linearized-set.ts';
 
 /**
@@ -56,7 +56,7 @@ export class VisitedPairs {
   #append(linearized: LinearizedSet, state: number, hash: number): number {
     const offset = this.#arenaEnd;
     // The 4 header words are the hash, the state, and the set's two bounds.
-    while (offset + 4 + linearized.maxWords > this.#arena.length) this.#arena = growInts(this.#arena);
+    while (offset + 4 + linearized.maxWords > this.#arena.length) this.#arena = growArray(this.#arena);
     this.#arena[offset] = hash;
     this.#arena[offset + 1] = state;
     this.#arenaEnd = linearized.write(this.#arena, offset + 2);

@@ -1,4 +1,4 @@
-import { growInts } from '../collections.ts';
+import { growArray } from '../collections.ts';
 
 const NO_EDGE = -1;
 /** Shifting this many nodes costs about as much as following one edge. */
@@ -62,9 +62,9 @@ export class IncrementalOrder {
       if (path !== undefined) return path;
     }
     if (edge === this.#sources.length) {
-      this.#sources = growInts(this.#sources);
-      this.#targets = growInts(this.#targets);
-      this.#previousEdges = growInts(this.#previousEdges);
+      this.#sources = growArray(this.#sources);
+      this.#targets = growArray(this.#targets);
+      this.#previousEdges = growArray(this.#previousEdges);
     }
     this.#isFree[edge] = length === 0;
     this.#sources[edge] = from;

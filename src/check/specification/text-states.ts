@@ -1,4 +1,6 @@
+import { findPartitionPoint } from '../../base/lib/lower-bound.ts';
 import { compareText } from '../../base/lib/order.ts';
+import { getOrAdd } from '../collections.ts';
 import type { History } from '../history/history.ts';
 import { ABSENT } from '../history/value-table.ts';
 import { comparesValue } from '../history/verb.ts';
@@ -33,11 +35,7 @@ export class TextStates {
   /** Returns the state after appending a value, or `IMPOSSIBLE` unless both stand for strings. */
   append(keyIndex: number, state: number, suffixNumber: number): number {
     if (state === this.unreadableState) return state;
-    let transitions = this.#transitions.get(keyIndex);
-    if (transitions === undefined) {
-      transitions = new Map();
-      this.#transitions.set(keyIndex, transitions);
-    }
+    const transitions = getOrAdd(this.#transitions, keyIndex, () => new Map());
     const cacheKey = state * this.#valueCount + suffixNumber;
     const cachedState = transitions.get(cacheKey);
     if (cachedState !== undefined) return cachedState;
@@ -65,12 +63,7 @@ export class TextStates {
     // Reuse the value's own number if the history has it, so that a read can compare it with the state.
     const historyValue = this.#history.values.find(text);
     if (historyValue !== ABSENT) return historyValue;
-    const knownState = this.#stateByText.get(text);
-    if (knownState !== undefined) return knownState;
-    const state = this.#valueCount + this.#texts.length;
-    this.#texts.push(text);
-    this.#stateByText.set(text, state);
-    return state;
+    return getOrAdd(this.#stateByText, text, () => this.#valueCount + this.#texts.push(text) - 1);
   }
 
   /**
@@ -79,14 +72,8 @@ export class TextStates {
    */
   #isObservedPrefix(keyIndex: number, text: string): boolean {
     const observed = this.#listObservedTexts(keyIndex);
-    let low = 0;
-    let high = observed.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (compareText(observed[middle] ?? '', text) < 0) low = middle + 1;
-      else high = middle;
-    }
-    return observed[low]?.startsWith(text) ?? false;
+    const index = findPartitionPoint(observed.length, (at) => compareText(observed[at] ?? '', text) < 0);
+    return observed[index]?.startsWith(text) ?? false;
   }
 
   #listObservedTexts(keyIndex: number): readonly string[] {

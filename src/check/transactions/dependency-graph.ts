@@ -1,4 +1,4 @@
-import { growInts } from '../collections.ts';
+import { growArray } from '../collections.ts';
 
 /**
  * The kinds of edge from a first transaction to a second, as bits so that they can be masked. The first three
@@ -61,10 +61,10 @@ export class DependencyGraph {
     if (from === to) return;
     const edge = this.#edgeCount++;
     if (edge === this.#from.length) {
-      this.#from = growInts(this.#from);
-      this.#to = growInts(this.#to);
-      this.#kind = growInts(this.#kind);
-      this.#writeIndex = growInts(this.#writeIndex);
+      this.#from = growArray(this.#from);
+      this.#to = growArray(this.#to);
+      this.#kind = growArray(this.#kind);
+      this.#writeIndex = growArray(this.#writeIndex);
     }
     this.#from[edge] = from;
     this.#to[edge] = to;

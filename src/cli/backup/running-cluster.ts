@@ -15,7 +15,7 @@ import {
   hasUnknownOutcome,
   withRequestErrors,
 } from '../client/request.ts';
-import { ERASE_LINE, err, out } from '../output.ts';
+import { err, out } from '../output.ts';
 import { readSnapshot, type SavedKey, verifySnapshot, writeSnapshot } from './snapshot-file.ts';
 import { openSnapshotSource, printSnapshotLine } from './snapshot-streams.ts';
 import { hasTransactionKeys, readTransactionPages, restoreTransactionKey } from './transaction-keys.ts';
@@ -41,9 +41,6 @@ const MIXED_TRANSACTIONS =
  * @throws UserError
  */
 export async function snapshotCluster(client: Client, file: string): Promise<ExitStatus> {
-  const showProgress = (text: string): void => {
-    if (err.isTerminal) err.write(`${ERASE_LINE}${text}`);
-  };
   const hasTransactions = await hasTransactionKeys(client, sendWithRetries);
   async function* readAllPages(): AsyncGenerator<readonly SavedKey[]> {
     yield* readPages(client);
@@ -52,9 +49,9 @@ export async function snapshotCluster(client: Client, file: string): Promise<Exi
   const keyCount = await writeSnapshot(
     file,
     readAllPages(),
-    (keysSoFar) => showProgress(`  ${formatCount(keysSoFar, 'key')}`),
+    (keysSoFar) => err.showProgress(`  ${formatCount(keysSoFar, 'key')}`),
     hasTransactions ? 2 : 1,
-  ).finally(() => showProgress(''));
+  ).finally(() => err.clearProgress());
   printSnapshotLine(file, `${file}: ${formatCount(keyCount, 'key')}`);
   return EXIT.ok;
 }

@@ -1,6 +1,7 @@
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { readLines } from '../../base/os/read-stream.ts';
 import { UserError } from '../../base/os/user-error.ts';
+import { addToList } from '../../check/collections.ts';
 import type { Answer } from '../../store/client/answer.ts';
 import type { Client } from '../../store/client/client.ts';
 import { out } from './escaped-output.ts';
@@ -106,9 +107,7 @@ class RequestLatencies {
   readonly #durations = new Map<string, number[]>();
 
   add(kind: string, durationMs: number): void {
-    const durations = this.#durations.get(kind);
-    if (durations === undefined) this.#durations.set(kind, [durationMs]);
-    else durations.push(durationMs);
+    addToList(this.#durations, kind, durationMs);
   }
 
   /** Formats a table with one row per kind of request. Empty if there were no requests. */

@@ -41,35 +41,16 @@ export const raceCommand = defineCommand({
           ['race --quick --junit race.xml', 'a shorter search, for CI'],
         ),
       ),
-  run: async ({
-    testcase,
-    quick,
-    thorough,
-    time,
-    workers,
-    queue,
-    accepted,
-    seed,
-    out,
-    json,
-    junit,
-    sarif,
-    color,
-  }) => {
+  run: async ({ testcase, quick, thorough, time, workers, seed, out, ...flags }) => {
     if (quick && thorough) throw badUsage('give either --quick or --thorough');
     const depth: RaceDepth = thorough ? 'thorough' : 'default';
     const options = {
+      ...flags,
       depth: quick ? ('quick' as const) : depth,
       timeLimitMs: parseDuration(time, '--time'),
-      workers: parseWorkerCount(workers, queue),
-      queue,
+      workers: parseWorkerCount(workers, flags.queue),
       seed: seed === undefined ? undefined : parseSeed(seed),
-      accepted,
       outFolder: out,
-      json,
-      junit,
-      sarif,
-      color,
     };
     const { raceFile } = await import('../race/race.ts');
     return raceFile(testcase, options);

@@ -1,17 +1,17 @@
 import { join } from 'node:path';
+import { Budget } from '../../base/os/budget.ts';
 import { EXIT_BY_VERDICT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
-import type { FailureOdds, FuturesPlan } from '../../runner/explain/futures.ts';
 import { findOdds, findSteepestRise, MAX_SAMPLED_TICKS } from '../../runner/explain/futures.ts';
 import { identifyRow } from '../../runner/explain/identity/failures.ts';
 import { chooseRowToExplain, type Recording, recordRun } from '../../runner/explain/recording.ts';
 import { explainFailure, type Story } from '../../runner/explain/story.ts';
 import { InternalError } from '../../runner/open/internal-error.ts';
 import { formatMovedScenario } from '../../runner/open/moved-scenario.ts';
-import { type OpenedRun, openRun, warnIfRunDiffers } from '../../runner/open/open-run.ts';
+import { type OpenedRun, openRun, type RunTarget, warnIfRunDiffers } from '../../runner/open/open-run.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import { formatLeadUp } from '../../runner/report/lead-up.ts';
 import { type OddsEstimate, runAndWriteReport, writeReport } from '../../runner/report/pages/write-report.ts';
@@ -29,11 +29,10 @@ import { runsMaelstrom, runsServices } from '../../runner/run/scenario-kind.ts';
 import { getScenarioVerdict } from '../../runner/run/verdict.ts';
 import { toRecording } from '../../runner/search/race/finding-scenario.ts';
 import { shrink } from '../../runner/shrink/shrink.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { DEFAULT_OUT } from '../flags.ts';
-import { ERASE_LINE, err, out, warn } from '../output.ts';
+import { err, out, warn } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { withFinding } from '../race/with-finding.ts';
 
@@ -41,12 +40,7 @@ import { withFinding } from '../race/with-finding.ts';
 const MAX_EVENTS_BEFORE_ERROR = 20;
 const MAX_SHRINK_RUNS = 2000;
 
-export interface ExplainOptions {
-  /** A run's output folder, or a testcase file. */
-  readonly target: string;
-  readonly seed: number | undefined;
-  /** The value of `--loss`. */
-  readonly loss?: string | undefined;
+export interface ExplainOptions extends RunTarget {
   readonly checker: string | undefined;
   /** Number of futures to simulate from each sampled tick. If `undefined`, `planFutures` chooses. */
   readonly futureCount: number | undefined;
@@ -168,14 +162,14 @@ function recordSmallestRun(
   }
   const original = runAndJudge(scenario);
   const row = findCheckerResult(original, checker);
-  const deadline = performance.now() + shrinkTimeMs;
+  const budget = new Budget(shrinkTimeMs);
   const knownFailure = row?.witness && shrinkTimeMs > 0 ? identifyRow(scenario, row) : undefined;
   const shrunk =
     knownFailure &&
     shrink(scenario, knownFailure.fingerprint, {
       knownFailure,
       runs: MAX_SHRINK_RUNS,
-      shouldStop: () => performance.now() > deadline,
+      shouldStop: () => budget.isSpent,
     });
   if (shrunk === undefined) return { recording: recordRun(scenario), original };
   // Shrinking keeps only the expectation that fails.
@@ -230,26 +224,17 @@ function printExplanation(
   let estimate: OddsEstimate | undefined;
   if (futureCount > 0) {
     out.line();
-    const odds = simulateFutures(recording.scenario, checkerResult, { futureCount, lastTick: story.to });
+    const odds = findOdds(recording.scenario, checkerResult, {
+      futureCount,
+      lastTick: story.to,
+      onProgress: (done, total) => err.showProgress(`  trying futures, ${done} of ${total} moments`),
+    });
+    err.clearProgress();
     out.lines(formatOdds(odds, findSteepestRise(odds), story.lines, paint, wording));
     estimate = { odds, remark };
   }
   if (remark !== undefined) out.line(paint.faint(`  ${remark}`));
   return { story, estimate };
-}
-
-/** Estimates the failure probability from each sampled tick, showing progress on a terminal. */
-function simulateFutures(
-  scenario: Scenario,
-  checkerResult: JudgedRow,
-  plan: FuturesPlan,
-): readonly FailureOdds[] {
-  if (!err.isTerminal) return findOdds(scenario, checkerResult, plan);
-  const onProgress = (done: number, total: number): void =>
-    err.write(done === total ? ERASE_LINE : `\r  trying futures, ${done} of ${total} moments`);
-  const odds = findOdds(scenario, checkerResult, { ...plan, onProgress });
-  err.write(ERASE_LINE);
-  return odds;
 }
 
 /** Returns the result of the named checker or, by default, the one most worth explaining. */

@@ -11,7 +11,7 @@ import { formatExploration } from '../../runner/report/terminal/exploration.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
 import { runsServices } from '../../runner/run/scenario-kind.ts';
 import { exploreSchedules } from '../../runner/search/packets/explore-schedules.ts';
-import { out, warn } from '../output.ts';
+import { err, out, warn } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { ProgressLine } from '../progress-line.ts';
 import { run } from '../run/run.ts';
@@ -61,7 +61,7 @@ export async function explore(options: ExploreOptions): Promise<ExitStatus> {
       onRun: (estimatedRuns) => progress.step('schedules', estimatedRuns),
     }),
   );
-  progress.clear();
+  err.clearProgress();
   if (result.kind === 'too-many') throw badInput(explainTooManyRuns(result.about, options));
   out.lines(formatExploration(result, paint));
   // No run has failed. `met` says whether the runs had enough evidence to meet the expectations.

@@ -18,7 +18,7 @@ import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatGrades, type Grade } from '../../runner/report/terminal/grade.ts';
 import { gradeRun } from '../../runner/run/judge-run.ts';
 import { getPointsVerdict } from '../../runner/run/verdict.ts';
-import { out } from '../output.ts';
+import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { ProgressLine } from '../progress-line.ts';
 
@@ -45,7 +45,7 @@ export async function grade(options: GradeOptions): Promise<ExitStatus> {
   const { firstSeed, seedCount } = options;
   const progress = new ProgressLine(testcases.length * seedCount);
   const grades = testcases.map((testcase) => gradeTestcase(testcase, options, progress));
-  progress.clear();
+  err.clearProgress();
   if (options.json) out.json({ from: firstSeed, seeds: seedCount, grades });
   else {
     out.line(`seeds ${firstSeed} to ${firstSeed + seedCount - 1}, lowest score of each testcase`);

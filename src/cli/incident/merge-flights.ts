@@ -1,6 +1,7 @@
 import { must } from '../../base/lib/assert.ts';
 import { type RequestId, requestId } from '../../base/model/ids.ts';
 import { tick } from '../../base/model/time.ts';
+import { addToList } from '../../check/collections.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { hashMessage } from '../../store/format/message.ts';
 import type { NodeFault } from '../../store/server/controller/fault-log.ts';
@@ -160,9 +161,7 @@ function findSendOfEachReceive(events: readonly FlightEvent[]): ReadonlyMap<Trac
     if (flightEvent.event.kind !== 'sent') continue;
     const { node, to, message } = flightEvent.event;
     const messageKey = `${node} ${to} ${hashMessage(message)}`;
-    const sends = sendsByMessage.get(messageKey);
-    if (sends === undefined) sendsByMessage.set(messageKey, [flightEvent]);
-    else sends.push(flightEvent);
+    addToList(sendsByMessage, messageKey, flightEvent);
   }
   const sendByReceive = new Map<TraceEvent, TraceEvent>();
   for (const { at, event } of events) {

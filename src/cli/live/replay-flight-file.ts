@@ -50,20 +50,14 @@ export function replayFlightFile(
         ? {}
         : { onEvent: (event) => onEvent({ ...event, tick: tick(event.tick - firstTick) }) }),
     });
-    const { header, node } = replayed;
+    const { header, node, ...totals } = replayed;
     return {
+      ...totals,
       node: header.id,
       incarnation: header.incarnation,
       startedAt: header.bootTick,
-      endedAt: replayed.endedAt,
       notes,
       requests,
-      sentCount: replayed.sentCount,
-      receivedCount: replayed.receivedCount,
-      inputCount: replayed.inputCount,
-      digest: replayed.digest,
-      checkedDigestCount: replayed.checkedDigestCount,
-      inputCountAtMismatch: replayed.inputCountAtMismatch,
       finalState: surveyNode(node),
     };
   } catch (error) {

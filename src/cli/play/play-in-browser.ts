@@ -5,7 +5,7 @@ import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput, badUsage, UserError } from '../../base/os/user-error.ts';
-import { type OpenedRun, openRun } from '../../runner/open/open-run.ts';
+import { type OpenedRun, openRun, type RunTarget } from '../../runner/open/open-run.ts';
 import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
 import { describeServicesRun } from '../../runner/report/pages/describe-services-run.ts';
 import type { ScenarioChange } from '../../runner/report/recording/change.ts';
@@ -20,12 +20,9 @@ import { formatFragment } from './link.ts';
 import { NO_CHANGES, RunRoutes } from './run-routes.ts';
 import { findOrBuildSite } from './site.ts';
 
-export interface PlayOptions {
+export interface PlayOptions extends Omit<RunTarget, 'target'> {
   /** A run's output folder, or a testcase file. If `undefined`, the player opens an example. */
   readonly target: string | undefined;
-  readonly seed: number | undefined;
-  /** The value of `--loss`. */
-  readonly loss?: string | undefined;
   /** Faults to add to the run, as entries of the scenario's `faults`. */
   readonly changes: readonly ScenarioChange[];
   /** 0 picks any free port. */

@@ -3,7 +3,7 @@ import { tick as tickOf } from '../../base/model/time.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import { InternalError, runGuarded } from '../../runner/open/internal-error.ts';
-import { type OpenedRun, openRun, warnIfRunDiffers } from '../../runner/open/open-run.ts';
+import { type OpenedRun, openRun, type RunTarget, warnIfRunDiffers } from '../../runner/open/open-run.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatEventLine, formatNodeState } from '../../runner/report/terminal/replay.ts';
@@ -29,12 +29,8 @@ import { withFinding } from '../race/with-finding.ts';
 import { printAll, stepThrough } from './print-events.ts';
 import { replayFlight } from './replay-flight.ts';
 
-export interface ReplayOptions {
-  /** A run's output folder, a testcase file, or a flight record. */
-  readonly target: string;
-  readonly seed: number | undefined;
-  /** The value of `--loss`. */
-  readonly loss?: string | undefined;
+/** The target may also be a flight record. */
+export interface ReplayOptions extends RunTarget {
   readonly from: number;
   readonly until: number | undefined;
   /** Name or number of a node. Only its events are printed, followed by its state. */

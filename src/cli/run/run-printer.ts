@@ -6,6 +6,7 @@ import { createWording } from '../../runner/run/create-wording.ts';
 import { isService } from '../../runner/run/scenario-kind.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import { err } from '../output.ts';
 import { createActDetails } from './act-details.ts';
 import { type FinishedRun, RUN_FORMATTERS } from './run-formatter.ts';
 import { RunProgress } from './run-progress.ts';
@@ -39,7 +40,7 @@ export class RunPrinter {
     const onRareEvent = (event: RareEvent): void => {
       // Maelstrom's built-in services run from the first tick to the last, so there is nothing to tell.
       const lines = 'node' in event && isService(event.node, scenario) ? [] : actFormatter.add(event);
-      if (lines.length > 0) progress.clear();
+      if (lines.length > 0) err.clearProgress();
       this.#print(lines);
     };
 

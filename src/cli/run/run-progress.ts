@@ -1,5 +1,5 @@
 import { type ObservedStep, observeSteps } from '../../systems/native/step-observer.ts';
-import { ERASE_LINE, err } from '../output.ts';
+import { err } from '../output.ts';
 
 const UPDATE_INTERVAL_MS = 1000;
 
@@ -9,7 +9,6 @@ export class RunProgress {
   /** The real time of each host since the last update. */
   readonly #waitedMs = new Map<string, number>();
   #updatedAt = performance.now();
-  #isShown = false;
 
   constructor(endTick: number) {
     this.#endTick = endTick;
@@ -20,14 +19,8 @@ export class RunProgress {
     try {
       return observeSteps((step) => this.#add(step), run);
     } finally {
-      this.clear();
+      err.clearProgress();
     }
-  }
-
-  /** Call this before anything else is printed. */
-  clear(): void {
-    if (this.#isShown) err.write(ERASE_LINE);
-    this.#isShown = false;
   }
 
   #add({ hostName, nowNs, waitedMs }: ObservedStep): void {
@@ -36,10 +29,7 @@ export class RunProgress {
     if (elapsedMs < UPDATE_INTERVAL_MS) return;
     const [busiest, busyMs] = [...this.#waitedMs].reduce((most, host) => (host[1] > most[1] ? host : most));
     const time = `${(nowNs / 1e9).toFixed(1)} of ${(this.#endTick / 1000).toFixed(1)} s simulated`;
-    err.write(
-      `${ERASE_LINE}${time}; ${busiest} takes ${Math.round((100 * busyMs) / elapsedMs)}% of the real time`,
-    );
-    this.#isShown = true;
+    err.showProgress(`${time}; ${busiest} takes ${Math.round((100 * busyMs) / elapsedMs)}% of the real time`);
     this.#waitedMs.clear();
     this.#updatedAt = performance.now();
   }

@@ -13,7 +13,7 @@ import { type Failure, findFailures } from '../../runner/explain/identity/failur
 import { runGuarded } from '../../runner/open/internal-error.ts';
 import { formatMovedScenario } from '../../runner/open/moved-scenario.ts';
 import type { OpenedRun } from '../../runner/open/open-run.ts';
-import { openRun, warnIfRunDiffers } from '../../runner/open/open-run.ts';
+import { openRun, type RunTarget, warnIfRunDiffers } from '../../runner/open/open-run.ts';
 import { formatExplainHint, formatRunCommand } from '../../runner/open/run-command.ts';
 import { formatScheduleSize } from '../../runner/report/race.ts';
 import { PLAIN } from '../../runner/report/terminal/paint.ts';
@@ -37,12 +37,7 @@ import { withFinding } from '../race/with-finding.ts';
 
 const FILE_ADVICE = 'choose another file with --out FILE';
 
-export interface ShrinkCommandOptions {
-  /** A run's output folder, or a testcase file. */
-  readonly target: string;
-  readonly seed: number | undefined;
-  /** The value of `--loss`. */
-  readonly loss?: string | undefined;
+export interface ShrinkCommandOptions extends RunTarget {
   /** The file to write. Default: a generated name in testcases/regression/. */
   readonly outFile: string | undefined;
   /** The checker that must keep failing. Default: the first one that fails unexpectedly. */
@@ -72,7 +67,7 @@ export async function runShrinkCommand(options: ShrinkCommandOptions): Promise<E
   const shrunk = await runGuarded(command, () =>
     shrinkFailure(run, failure, file, { ...createLimits(options, progress, wording), onText }),
   );
-  progress.clear();
+  err.clearProgress();
 
   out.lines([...formatShrunk(shrunk, wording), '']);
   return saveShrunk(shrunk, file, options);
@@ -90,7 +85,7 @@ function shrinkFinding(run: OpenedRun, options: ShrinkCommandOptions): Promise<E
       (schedule) => reproduction.judge(schedule).finally(() => progress.step('schedules')),
       (runs) => runs >= maxRuns || budget.isSpent,
     );
-    progress.clear();
+    err.clearProgress();
     out.lines([
       `  from  ${formatScheduleSize(found.schedule)}`,
       `  to    ${formatScheduleSize(shrunk.schedule)}`,
@@ -137,14 +132,13 @@ function createLimits(
   progress: ProgressLine,
   wording: Wording,
 ): ShrinkOptions {
-  const deadline = performance.now() + timeLimitMs;
+  const budget = new Budget(timeLimitMs);
   return {
     runs: maxRuns,
-    shouldStop: () => performance.now() > deadline,
+    shouldStop: () => budget.isSpent,
     onProgress: (_, size) => {
-      const remainingMs = Math.max(0, deadline - performance.now());
       progress.step(
-        `runs, up to ${formatDuration(remainingMs)} left; smallest so far: ${formatSize(size, wording)}`,
+        `runs, up to ${formatDuration(budget.leftMs)} left; smallest so far: ${formatSize(size, wording)}`,
       );
     },
   };

@@ -151,7 +151,7 @@ async function runSweep(
         if (hasAnnounced || soFar.left === 0) return;
         const lines = formatFirstFailure(reporter.createReport(soFar));
         hasAnnounced = lines.length > 0;
-        terminal.print([]);
+        err.clearProgress();
         err.lines(lines);
       },
       onSwept: (summary) => {

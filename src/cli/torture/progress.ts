@@ -3,7 +3,7 @@ import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { ClientHistory, chooseHistoryModel } from '../../runner/run/client-history.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
-import { ERASE_LINE, err, out } from '../output.ts';
+import { err, out } from '../output.ts';
 import { createActDetails } from '../run/act-details.ts';
 
 const TERMINAL_INTERVAL_MS = 200;
@@ -46,7 +46,7 @@ export class TortureProgress {
 
   end(): void {
     clearInterval(this.#timer);
-    if (this.#isTerminal) err.write(ERASE_LINE);
+    err.clearProgress();
     this.#printLines(this.#actFormatter.end());
   }
 
@@ -56,7 +56,7 @@ export class TortureProgress {
   }
 
   #printLines(lines: readonly string[]): void {
-    if (lines.length > 0 && this.#isTerminal) err.write(ERASE_LINE);
+    if (lines.length > 0) err.clearProgress();
     out.lines(lines);
   }
 
@@ -67,7 +67,7 @@ export class TortureProgress {
         ? `starting, ${formatSeconds(performance.now() - this.#startedAt)}`
         : `${formatSeconds(this.#currentTick)} of ${formatSeconds(this.#endTick)}`;
     const text = `  ${timeText}: ${this.formatCounts()}`;
-    if (this.#isTerminal) err.write(`${ERASE_LINE}${text}`);
+    if (this.#isTerminal) err.showProgress(text);
     else err.line(text);
   }
 }

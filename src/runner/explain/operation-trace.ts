@@ -1,5 +1,6 @@
 import type { NodeId, RequestId } from '../../base/model/ids.ts';
 import type { Operation } from '../../base/model/operation.ts';
+import { getOrAdd } from '../../check/collections.ts';
 import type { DropReason, TraceEvent } from '../../sim/trace/event.ts';
 import type { SingleMessage } from '../../store/node/message.ts';
 import type { Note } from '../../store/node/note.ts';
@@ -154,13 +155,11 @@ const ROLE_BY_MESSAGE_KIND: Readonly<Partial<Record<SingleMessage['kind'], Packe
 };
 
 function findOrAddDraft(drafts: Map<RequestId, OperationDraft>, id: RequestId): OperationDraft {
-  const draft = drafts.get(id) ?? {
+  return getOrAdd(drafts, id, () => ({
     id,
     replicaRequests: [],
     replicaReplies: [],
     repairs: [],
     replicaResults: [],
-  };
-  drafts.set(id, draft);
-  return draft;
+  }));
 }

@@ -23,6 +23,15 @@ export interface OpenedRun {
   readonly folder?: string;
 }
 
+/** How a command names a run. */
+export interface RunTarget {
+  /** A run's output folder, or a testcase file. */
+  readonly target: string;
+  readonly seed: number | undefined;
+  /** The value of `--loss`. */
+  readonly loss?: string | undefined;
+}
+
 /** Prints one line of a warning. */
 type Warn = (line: string) => void;
 

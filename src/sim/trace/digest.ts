@@ -118,6 +118,6 @@ export class Digest {
   }
 }
 
-function toHex(word: number): string {
+export function toHex(word: number): string {
   return (word >>> 0).toString(16).padStart(8, '0');
 }

@@ -1,5 +1,6 @@
 /** Translates the operations of Orrery's own workloads to Maelstrom's `lin-kv` messages, and replies back. */
 import type { RequestId } from '../../base/model/ids.ts';
+import { DEFINITE_ERRORS } from '../../base/model/maelstrom-errors.ts';
 import {
   type Operation,
   type OperationResult,
@@ -8,19 +9,6 @@ import {
 } from '../../base/model/operation.ts';
 import type { MessageBody } from './maelstrom-protocol.ts';
 import { ERROR_CODE } from './services/service.ts';
-
-/** Codes that guarantee that an operation did not and will not take effect. See Maelstrom's errors.edn. */
-const DEFINITE_ERRORS: ReadonlySet<unknown> = new Set([
-  1, // node-not-found
-  10, // not-supported
-  11, // temporarily-unavailable
-  12, // malformed-request
-  14, // abort
-  20, // key-does-not-exist
-  21, // key-already-exists
-  22, // precondition-failed
-  30, // txn-conflict
-]);
 
 /** The client name that Orrery's own workloads use in Maelstrom messages. */
 export const STORE_CLIENT = 'c0';

@@ -1,4 +1,5 @@
 import { closeSync, openSync, readSync, writeSync } from 'node:fs';
+import { sleepSync } from '../../base/os/wait-for-pipe.ts';
 
 /** The tracer publishes the pipes under these file descriptors; see `tracer/protocol.c`. */
 const REQUESTS_FD = 100;
@@ -9,8 +10,6 @@ const RETRY_PAUSE_MS = 0.1;
 const LINE_FEED = 10;
 const EMPTY = Buffer.alloc(0);
 
-/** Never notified, so `Atomics.wait` on it is a synchronous sleep. */
-const sleepCell = new Int32Array(new SharedArrayBuffer(4));
 const readBuffer = Buffer.alloc(65536);
 
 /** A reply from the tracer, which says why a step of the program ended. */
@@ -98,6 +97,6 @@ function openWhenReady(path: string, flags: string): number {
     } catch (error) {
       if (Date.now() > deadline) throw error;
     }
-    Atomics.wait(sleepCell, 0, 0, RETRY_PAUSE_MS);
+    sleepSync(RETRY_PAUSE_MS);
   }
 }

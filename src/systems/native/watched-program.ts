@@ -13,6 +13,7 @@ import {
 import { join } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
 import { attempt } from '../../base/lib/attempt.ts';
+import { sleepSync } from '../../base/os/wait-for-pipe.ts';
 import type { ProgramStep, SteppedProgram } from '../../sim/scenario/stepped-program.ts';
 import { quoteWord } from './command-words.ts';
 import { getLauncher, type Launcher } from './launcher.ts';
@@ -272,11 +273,4 @@ function describeExit(pid: number): string {
   const status = Number(fields.at(-1));
   const signal = status & 0x7f;
   return signal === 0 ? `exit status ${status >> 8}` : `signal ${signal}`;
-}
-
-/** Never notified, so `Atomics.wait` on it is a synchronous sleep. */
-const sleepCell = new Int32Array(new SharedArrayBuffer(4));
-
-function sleepSync(ms: number): void {
-  Atomics.wait(sleepCell, 0, 0, ms);
 }

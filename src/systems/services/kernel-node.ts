@@ -120,9 +120,9 @@ export class KernelNode implements ServingNode {
 
   /** On a workload's host: runs a task in its process. */
   useWorkload(now: Tick, task: (transport: Transport) => void): void {
-    this.#beginStep(now);
-    this.#process?.post(() => this.#program?.transport && task(this.#program.transport));
-    this.#endStep();
+    this.useKernel(now, () =>
+      this.#process?.post(() => this.#program?.transport && task(this.#program.transport)),
+    );
   }
 
   /** On a workload's host: the host whose bytes have caused what happens now, unless there are none or several. */
@@ -146,9 +146,7 @@ export class KernelNode implements ServingNode {
   runCommand(now: Tick, command: string, onEnd: (failure: string | undefined) => void): void {
     const { code, host } = this.#options;
     this.useKernel(now, (kernel) => {
-      const probe = kernel.spawn((error) => {
-        throw this.#addContext(error);
-      });
+      const probe = kernel.spawn(this.#endRun);
       const end = (failure: string | undefined): void => {
         probe.end();
         onEnd(failure);
@@ -174,16 +172,13 @@ export class KernelNode implements ServingNode {
     this.#program?.reseed?.();
   }
 
-  /** Says why the host is not ready, and what it has printed last. */
-  describeWait(): string {
+  /** Says why the host is not ready, what it has printed last, and which of those lines are errors. */
+  describeWait(): { readonly text: string; readonly errors: readonly string[] } {
     const output = this.#lastLines.length === 0 ? ['It has printed nothing.'] : ['Its last output:'];
     const lines = this.#lastLines.map((line) => `  ${sanitizeOutput(line)}`);
-    return [this.#readiness?.describeWait() ?? 'has not ended', ...output, ...lines].join('\n');
-  }
-
-  /** Returns the errors among the lines that `describeWait` quotes. */
-  findErrors(): readonly string[] {
-    return findCause(this.#lastLines.map((text) => ({ text, tick: 0, isRoutine: true })));
+    const errors = findCause(this.#lastLines.map((text) => ({ text, tick: 0, isRoutine: true })));
+    const reason = this.#readiness?.describeWait() ?? 'has not ended';
+    return { text: [reason, ...output, ...lines].join('\n'), errors };
   }
 
   step(input: HostInput): void {
@@ -294,9 +289,7 @@ export class KernelNode implements ServingNode {
         this.#kernel,
         spawned,
         (command, process, onEnd) => code.startProbe(this.#kernel, process, host, { command, onEnd }),
-        (error) => {
-          throw this.#addContext(error);
-        },
+        this.#endRun,
       );
     spawned.post(() => {
       this.#program = code.startProgram(this.#kernel, spawned, host);
@@ -349,12 +342,7 @@ export class KernelNode implements ServingNode {
   #sendOperation({ request, operation }: BatchedRequest): void {
     const { code, requests, host } = this.#options;
     if (this.#process?.hasEnded !== false) return requests.reply(host, request, UNAVAILABLE);
-    this.#gateway ??= code.startGateway(
-      this.#kernel,
-      this.#kernel.spawn((error) => {
-        throw this.#addContext(error);
-      }),
-    );
+    this.#gateway ??= code.startGateway(this.#kernel, this.#kernel.spawn(this.#endRun));
     this.#gateway.send(
       operation,
       replyOnce((answer) => requests.reply(host, request, answer)),
@@ -386,6 +374,11 @@ export class KernelNode implements ServingNode {
       throw this.#addContext(error);
     }
   }
+
+  /** Handles an error of one of the simulator's own processes, which no scenario allows for. */
+  readonly #endRun = (error: unknown): never => {
+    throw this.#addContext(error);
+  };
 
   #addContext(error: unknown, lines?: readonly string[]): Error {
     return addErrorContext(

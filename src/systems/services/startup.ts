@@ -165,12 +165,12 @@ export class Startup implements HostStarter {
     });
     const started = this.#pending.filter(({ startedAt }) => startedAt !== undefined);
     const causes = started.map(
-      ({ host }) => `${this.#names.getName(host.number)} ${host.node?.describeWait()}`,
+      ({ host }) => `${this.#names.getName(host.number)} ${host.node?.describeWait().text}`,
     );
     const summary = [`not ready ${when}`, ...new Set(waits)].join('; ');
     const cause = started.flatMap(({ host, plan }) => [
       `${plan.service} is not ready`,
-      ...(host.node?.findErrors() ?? []),
+      ...(host.node?.describeWait().errors ?? []),
     ]);
     return new CustomProtocolError([summary, ...causes].join('\n'), { cause });
   }

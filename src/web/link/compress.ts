@@ -28,8 +28,8 @@ export async function decompressText(compressed: string, maxBytes = MAX_BYTES): 
   return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
 }
 
-/** Reads a stream to its end. Cancels it and throws once it exceeds `maxBytes`. */
-async function readBytes(
+/** Reads a stream to its end. Cancels it and throws a `RangeError` once it exceeds `maxBytes`. */
+export async function readBytes(
   stream: ReadableStream<Uint8Array<ArrayBuffer>>,
   maxBytes: number,
 ): Promise<Uint8Array> {
@@ -41,7 +41,7 @@ async function readBytes(
     length += chunk.value.length;
     if (length <= maxBytes) continue;
     await reader.cancel();
-    throw new Error(`decompresses to more than ${maxBytes} bytes`);
+    throw new RangeError(`decompresses to more than ${maxBytes} bytes`);
   }
   return new Uint8Array(await new Blob(chunks).arrayBuffer());
 }

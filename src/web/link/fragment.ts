@@ -1,17 +1,13 @@
 import { tryParseJson } from '../../base/lib/json.ts';
 import { isScenarioChange, type ScenarioChange } from '../../runner/report/recording/change.ts';
+import type { RunRequest } from '../simulator/simulator.ts';
 import { compressText, decompressText } from './compress.ts';
 
 /**
  * A run encoded in a shareable link. Runs are deterministic, so the URL fragment only needs to carry the
  * inputs: `#v=1&file=…&seed=…&text=…&changes=…&digest=…`, where `text` and `changes` are compressed.
  */
-export interface LinkedRun {
-  /** The name of the testcase file. Its extension determines how the text is parsed. */
-  readonly file: string;
-  readonly text: string;
-  /** Overrides the testcase's seed, if set. */
-  readonly seed: number | undefined;
+export interface LinkedRun extends Omit<RunRequest, 'changes'> {
   /** The faults added or removed by a fork, as JSON; '' for the original run. */
   readonly changes: string;
   /** The hash of the run's events when the link was created, to verify that the link reproduces the run. */

@@ -1,4 +1,5 @@
 import { detectEncoding, isGzip, NOT_TEXT } from '../../base/lib/detect-encoding.ts';
+import { readBytes } from '../link/compress.ts';
 
 /** Size limit of the text. Reading a larger one would freeze the page for too long. */
 const MAX_BYTES = 64_000_000;
@@ -12,23 +13,11 @@ export async function readDroppedFile(
   if (file.size > MAX_BYTES) return { problem: TOO_LARGE };
   try {
     const stored = new Uint8Array(await file.arrayBuffer());
-    const bytes = isGzip(stored) ? await unpack(file) : stored;
-    if (bytes === undefined) return { problem: TOO_LARGE };
+    const bytes = isGzip(stored)
+      ? await readBytes(file.stream().pipeThrough(new DecompressionStream('gzip')), MAX_BYTES)
+      : stored;
     return { text: new TextDecoder(DECODER_LABELS[detectEncoding(bytes)], { fatal: true }).decode(bytes) };
-  } catch {
-    return { problem: NOT_TEXT };
+  } catch (error) {
+    return { problem: error instanceof RangeError ? TOO_LARGE : NOT_TEXT };
   }
-}
-
-/** Returns undefined as soon as the result exceeds the limit. */
-async function unpack(file: Blob): Promise<Uint8Array | undefined> {
-  const reader = file.stream().pipeThrough(new DecompressionStream('gzip')).getReader();
-  const chunks: BlobPart[] = [];
-  let size = 0;
-  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
-    size += chunk.value.length;
-    if (size > MAX_BYTES) return undefined;
-    chunks.push(chunk.value);
-  }
-  return new Uint8Array(await new Blob(chunks).arrayBuffer());
 }

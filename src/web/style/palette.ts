@@ -1,3 +1,5 @@
+import { getOrAdd } from '../../check/collections.ts';
+
 /** The style sheet defines `--node-0` … `--node-7`. */
 const NODE_COLOR_COUNT = 8;
 
@@ -16,11 +18,9 @@ export class Palette {
       this.#cache.clear();
       this.#theme = theme;
     }
-    const cached = this.#cache.get(name);
-    if (cached !== undefined) return cached;
-    const color = getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim();
-    this.#cache.set(name, color);
-    return color;
+    return getOrAdd(this.#cache, name, () =>
+      getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim(),
+    );
   }
 }
 

@@ -1,5 +1,6 @@
 import type { FailureOdds, Rise } from '../../explain/futures.ts';
 import type { Story } from '../../explain/story.ts';
+import type { SavedRun } from '../../open/saved-run.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import { formatRise } from '../terminal/odds.ts';
 import { labelVerdict } from '../terminal/verdict-label.ts';
@@ -8,15 +9,7 @@ import { escapeJson, escapeText } from './escape.ts';
 import { drawOddsChart } from './odds-chart.ts';
 
 /** What the report of every kind of run has. */
-export interface ReportFrame {
-  readonly testcase: string;
-  /** The testcase's path relative to the report's folder; undefined for a bundled testcase. */
-  readonly file: string | undefined;
-  /** The value of `--loss`. */
-  readonly loss?: string | undefined;
-  readonly seed: number;
-  readonly version: string;
-  readonly digest: string;
+export interface ReportFrame extends SavedRun {
   /** How likely the failure was at each tick, if that was measured. */
   readonly odds: OddsMeasurement | undefined;
   /** The command that reproduces the run. */

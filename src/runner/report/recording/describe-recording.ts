@@ -3,6 +3,7 @@
  * it), by way of a `PlayedRun` (the data that the player animates).
  */
 
+import { getOrAdd } from '../../../check/collections.ts';
 import type { Recording } from '../../explain/recording.ts';
 import { describeSurvival } from '../../explain/survival.ts';
 import { createWording } from '../../run/create-wording.ts';
@@ -58,9 +59,7 @@ function internEventTexts({ events, scenario }: Recording): Pick<RecordedRun, 't
   const indexByText = new Map<string, number>();
   const textIndexByEvent = Int32Array.from(events, (event) => {
     const text = describeEvent(event, wording);
-    const textIndex = indexByText.get(text) ?? indexByText.size;
-    indexByText.set(text, textIndex);
-    return textIndex;
+    return getOrAdd(indexByText, text, () => indexByText.size);
   });
   return { texts: [...indexByText.keys()], textOf: textIndexByEvent };
 }

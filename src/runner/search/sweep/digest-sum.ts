@@ -1,4 +1,5 @@
 import { finishHash, mixHash } from '../../../base/lib/hash.ts';
+import { toHex } from '../../../sim/trace/digest.ts';
 
 const TWO_TO_THE_32 = 2 ** 32;
 
@@ -28,7 +29,7 @@ export class DigestSum {
   }
 
   toString(): string {
-    return formatWord(this.#high) + formatWord(this.#low);
+    return toHex(this.#high) + toHex(this.#low);
   }
 
   #add(high: number, low: number): void {
@@ -40,8 +41,4 @@ export class DigestSum {
 /** Splits 16 hex digits into two signed 32-bit words. */
 function parseWords(text: string): [high: number, low: number] {
   return [Number.parseInt(text.slice(0, 8), 16) | 0, Number.parseInt(text.slice(8, 16), 16) | 0];
-}
-
-function formatWord(word: number): string {
-  return (word >>> 0).toString(16).padStart(8, '0');
 }

@@ -1,6 +1,7 @@
 import { closeSync, fsyncSync, openSync, readFileSync, renameSync, truncateSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { maskSecrets } from '../../../base/os/secrets.ts';
+import type { TestcaseText } from '../../open/testcase.ts';
 import type { BatchResult } from './batch.ts';
 import type { SeedRange } from './seed-range.ts';
 
@@ -10,11 +11,7 @@ export interface JournalHeader {
   readonly journal: 1;
   /** A hash of the program's bundle. */
   readonly program: string;
-  readonly testcases: readonly {
-    readonly file: string;
-    readonly text: string;
-    readonly loss?: string | undefined;
-  }[];
+  readonly testcases: readonly Pick<TestcaseText, 'file' | 'text' | 'loss'>[];
   /** As in `process.arch`. It is set only if the sweep runs real programs, whose runs depend on it. */
   readonly processor?: string;
   readonly seeds: SeedRange;

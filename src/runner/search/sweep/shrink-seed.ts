@@ -1,3 +1,4 @@
+import { Budget } from '../../../base/os/budget.ts';
 import { runInMacrotask } from '../../../base/os/run-in-macrotask.ts';
 import { findFailures } from '../../explain/identity/failures.ts';
 import { prepareTestcase } from '../../open/load.ts';
@@ -38,7 +39,7 @@ export function shrinkSeed(testcase: Testcase, plan: ShrinkPlan): string | undef
   const scenario = testcase.build(seed);
   const failure = findFailures(scenario, checker).find(({ identity }) => identity.checker === checker);
   if (failure === undefined) return undefined;
-  const deadline = performance.now() + timeBudgetMs;
-  const shouldStop = (): boolean => performance.now() > deadline;
+  const budget = new Budget(timeBudgetMs);
+  const shouldStop = (): boolean => budget.isSpent;
   return shrinkFailure({ ...testcase, scenario }, failure, outputPath, { runs: maxRuns, shouldStop }).text;
 }
