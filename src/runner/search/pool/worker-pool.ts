@@ -9,7 +9,13 @@ import { on, setMaxListeners } from 'node:events';
 import { EXIT } from '../../../base/os/exit-status.ts';
 import { APPLICATION_FILE, WORKER_FLAGS } from '../../../base/os/home.ts';
 import { UserError } from '../../../base/os/user-error.ts';
-import { countOomKills, OUT_OF_MEMORY, toShortage } from '../../../systems/native/shortage.ts';
+import {
+  checkSpareProcessIds,
+  countOomKills,
+  hasMemoryLimit,
+  OUT_OF_MEMORY,
+  toShortage,
+} from '../../../systems/native/shortage.ts';
 import { ShortageError } from '../../../systems/sandbox/tracer-error.ts';
 import type { Executor, WorkerMessage } from './serve-tasks.ts';
 
@@ -85,7 +91,7 @@ class Worker<Task, Result, Progress> implements Executor<Task, Result, Progress>
       } catch (error) {
         if (!(error instanceof LostWorkerError && error.wasKilled)) throw toShortage(error);
         // One kill may come from a burst of some other program. After the second, the search itself needs too much.
-        if (countOomKills() > this.#oomKillsAtStart && ++this.#oomLossCount > 1)
+        if ((hasMemoryLimit() || countOomKills() > this.#oomKillsAtStart) && ++this.#oomLossCount > 1)
           throw new ShortageError(OUT_OF_MEMORY);
         if (attempt >= maxAttempts) throw error;
       }
@@ -108,19 +114,20 @@ class Worker<Task, Result, Progress> implements Executor<Task, Result, Progress>
         this.#child = undefined;
       });
       try {
+        await this.#request(child, undefined, START_TIMEOUT_MS);
         await this.#request(child, this.#job, Math.max(timeoutMs, START_TIMEOUT_MS));
         return child;
       } catch (error) {
         if (!(error instanceof LostWorkerError)) throw error;
         if (attempt < MAX_ATTEMPTS) continue;
         const problem = `workers exit before they are ready: ${error.message}`;
-        // Node aborts if it cannot start its threads.
+        // Node aborts if it cannot reserve its memory.
         throw error.wasKilled ? new ShortageError(`${problem}; lower --workers`) : new Error(problem);
       }
     }
   }
 
-  /** Sends a job or a task, and waits for the reply. */
+  /** Sends a job or a task, if there is one, and waits for the reply. */
   async #request(
     child: ChildProcess,
     request: unknown,
@@ -130,7 +137,7 @@ class Worker<Task, Result, Progress> implements Executor<Task, Result, Progress>
     const timer = setTimeout(() => child.kill('SIGKILL'), Math.min(timeoutMs, MAX_DELAY_MS));
     try {
       // If the process is gone or could not be spawned, the loop ends or throws.
-      if (child.connected) child.send(request as object, () => {});
+      if (child.connected && request !== undefined) child.send(request as object, () => {});
       for await (const [message] of on(child, 'message', { close: ['exit'] }) as AsyncIterable<
         [WorkerMessage]
       >) {
@@ -143,6 +150,7 @@ class Worker<Task, Result, Progress> implements Executor<Task, Result, Progress>
     } finally {
       clearTimeout(timer);
     }
+    if (!this.#isClosed) checkSpareProcessIds();
     const { killed: wasStuck, signalCode, exitCode } = child;
     const reason = wasStuck ? STUCK_WORKER : `the worker died of ${signalCode ?? `status ${exitCode}`}`;
     throw new LostWorkerError(reason, !wasStuck && signalCode !== null);
