@@ -121,10 +121,10 @@ export function startAtomicClients(
     createTurn(world, { plan, dice, number: ++turnCount, client }, () => ++callCount, nextHost);
   function* playTurn(client: number, dice: Dice): Script<void> {
     const running = world.listRunningHosts();
-    const ownHost = findFixedHost(plan, hosts, client);
+    const ownHost = findFixedHost(plan, hosts, world, client);
     // All clients share the operations, so one whose host is down leaves them to those that can go on.
     if (ownHost !== undefined && running.length > 0 && !running.includes(ownHost)) return;
-    const turn = beginTurn(client, dice, () => ownHost ?? drawHost(world.listRunningHosts(), dice));
+    const turn = beginTurn(client, dice, () => findFixedHost(plan, hosts, world, client) ?? drawHost(world.listRunningHosts(), dice));
     // A call to nobody would be of unknown fate, and so could excuse a loss.
     if (!turn.hasAdapter || running.length > 0) yield* workload.play(turn);
   }

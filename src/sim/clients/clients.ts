@@ -350,7 +350,7 @@ export class Clients implements ClusterClient {
 
   /** Returns undefined while the client's host is not running. */
   #chooseCoordinator(client: Client, { key }: Operation): number | undefined {
-    const host = findFixedHost(this.#plan, this.#hosts, client.id, key);
+    const host = findFixedHost(this.#plan, this.#hosts, this.#world, client.id, key);
     if (host === undefined) return this.#chooseRandomHost(client);
     return this.#world.listRunningHosts().includes(host) ? host : undefined;
   }

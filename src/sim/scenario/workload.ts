@@ -81,7 +81,7 @@ export interface WorkloadPlan extends WorkloadSettings {
    * Which node a client contacts. `any`: a random live node each time. `one`: client i always uses host i mod
    * N. `owner`: all operations on a key go through the same host.
    */
-  readonly coordinator: 'any' | 'one' | 'owner';
+  readonly coordinator: 'any' | 'one' | 'owner' | 'running';
   /** Each key is written by one client only; the others only read it. */
   readonly singleWriter: boolean;
   /** The clients' consistency level. Defaults to the one in the nodes' settings. */

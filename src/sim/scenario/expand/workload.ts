@@ -39,9 +39,12 @@ export function planWorkload(file: ScenarioFile): WorkloadPlan | undefined {
   const hasFinalReads =
     file.recovery !== undefined ||
     (file.services !== undefined && ((file.end === undefined && canRead) || isAtomicKind(fields.kind)));
+  // Only findings up to 0.5.0 state `singleWriter` for a workload of calls. There, `one` had this meaning.
+  const isOldFinding = isAtomicKind(fields.kind) && file.fieldsInFile.includes('workload.singleWriter');
   return {
     ...(hasFinalReads && { finalReads: true }),
     ...passthroughFields,
+    ...(isOldFinding && fields.coordinator === 'one' && { coordinator: 'running' }),
     ...(watch === undefined ? {} : { watch: planWatch(watch) }),
     ...(file.services && { target: listTargets(file, file.workload) }),
     startTick: start ?? (planStartup(file)?.timeFrom === 'ready' ? 0 : startTick),

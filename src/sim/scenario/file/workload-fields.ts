@@ -61,8 +61,8 @@ const uncheckedWorkload = objectOf({
   timeout: optional(duration, 'timeout of a request; 300 by default, 40 in profile classic'),
   retries: optional(integer(0, 1000), 'retries after a definite failure', 0),
   coordinator: optional(
-    oneOf(['any', 'one', 'owner']),
-    'node that a client contacts; any: a random live one; one: always the same; owner: a fixed one per key',
+    oneOf(['any', 'one', 'owner', 'running']),
+    'node that a client contacts; any: a random live one; one: always the same; owner: a fixed one per key; running: the same until a node stops or starts',
     'any',
   ),
   watch: optional(watchField, 'clients that watch changes'),

@@ -2,6 +2,7 @@
  * Converts a scenario back to the plain values of a scenario file, which `runner/open/parse/format-scenario.ts` writes as YAML. The keys
  * here are the file's field names; `file/*-fields.ts` describes each.
  */
+import { isAtomicKind } from '../workload.ts';
 import type { Act } from '../act.ts';
 import { HEAL_ACT_NUMBER, NETWORK_FAULTS } from '../expand/acts.ts';
 import { NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
@@ -184,7 +185,7 @@ function toWorkloadSection(plan: WorkloadPlan): Fields {
     timeout: plan.timeoutTicks,
     retries,
     coordinator,
-    singleWriter: plan.singleWriter,
+    singleWriter: isAtomicKind(kind) ? undefined : plan.singleWriter,
     level: plan.level,
     conditions: plan.conditions,
     ttl: plan.ttl,
