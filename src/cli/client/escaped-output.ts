@@ -11,7 +11,7 @@ export function escapeControls(text: string): string {
   );
 }
 
-/** Escapes only on a terminal, since a script needs keys as they are. */
+/** Escapes control characters only on a terminal, since a script needs keys as they are. */
 class EscapedOutput {
   readonly #output: typeof plainOut;
   #isTerminal: boolean | undefined;
@@ -33,10 +33,9 @@ class EscapedOutput {
     this.write(`${text}\n`);
   }
 
-  /** On a terminal, each entry is one line. */
+  /** Each entry is one line, also in a pipe: a script would take the rest of a key for another key. */
   lines(lines: Iterable<string>): void {
-    this.#isTerminal ??= this.#output.isTerminal;
-    for (const line of lines) this.line(this.#isTerminal ? toOneLine(line) : line);
+    for (const line of lines) this.line(toOneLine(line));
   }
 }
 
