@@ -2,7 +2,7 @@ import { must, unreachable } from '../../../base/lib/assert.ts';
 import { ShardedMap } from '../../../base/lib/sharded-map.ts';
 import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
-import { RESERVED_PREFIX } from '../../../base/model/reserved-keys.ts';
+import { isReserved, RESERVED_PREFIX } from '../../../base/model/reserved-keys.ts';
 import type { Version } from '../../../base/model/version.ts';
 import { ProcessTable } from '../identity/process-table.ts';
 import type { LogEntry } from '../log-entry.ts';
@@ -33,7 +33,7 @@ export class DurableState {
   readonly records = new ShardedMap<Key, StoredRecord>();
   /** The highest consensus ballot promised for each key. It stays until `PromiseRetirement` drops it. */
   readonly promises = new Map<Key, Version>();
-  /** The memory that the keys of `promises` take. */
+  /** The memory that the keys of `promises` take. A cell's promise shares the key of its record, if it has one. */
   promisedKeyBytes = 0;
   /** Unlike the purge floors, it outlasts every epoch. See `ballot-floor.ts`. */
   ballotFloor: Version | undefined;
@@ -230,7 +230,7 @@ export class DurableState {
     const addedCount = this.promises.size - countBefore;
     if (addedCount === 0) return;
     this.#contentBytes += addedCount * entryBytes;
-    this.promisedKeyBytes += addedCount * textBytes(key);
+    if (!isReserved(key) || !this.records.has(key)) this.promisedKeyBytes += addedCount * textBytes(key);
   }
 
   #observeCounter(counter: number): void {
@@ -242,6 +242,9 @@ export class DurableState {
     if (previousRecord !== undefined) this.#contentBytes -= sizeOfRecord(previousRecord);
     if (newRecord === undefined) this.records.delete(key);
     else this.records.set(key, newRecord);
+    const addedCount = Number(newRecord !== undefined) - Number(previousRecord !== undefined);
+    if (addedCount !== 0 && isReserved(key) && this.promises.has(key))
+      this.promisedKeyBytes -= addedCount * textBytes(key);
     for (const { onChanged } of this.#listeners) onChanged(key, previousRecord, newRecord);
   }
 

@@ -33,7 +33,6 @@ export class MemoryEstimate {
   /** The estimate in bytes. */
   get total(): number {
     const { hints, promises, promisedKeyBytes } = this.#state;
-    // A promise has its own copy of the key, at least after a restart.
     const promiseBytes = promises.size * PROMISE_BYTES + promisedKeyBytes;
     return this.#recordBytes + hints.size * RECORD_BYTES + hints.bytes + promiseBytes;
   }

@@ -1,5 +1,5 @@
 import type { ByteReader } from '../../../base/codec/field.ts';
-import { toReservedKey } from './reserved-key.ts';
+import { shareIfReserved, toReservedKey } from './reserved-key.ts';
 
 /** Never occurs in UTF-8. A text of only this byte stands for `RESERVED_PREFIX`, and the rest follows as a text. */
 export const RESERVED_PREFIX_BYTE = 0xff;
@@ -62,7 +62,8 @@ export class Reader implements ByteReader {
   /** Reads a length-prefixed UTF-8 string. */
   text(): string {
     const length = this.uint();
-    if (length !== 1 || this.#bytes[this.#position] !== RESERVED_PREFIX_BYTE) return this.#readUtf8(length);
+    if (length !== 1 || this.#bytes[this.#position] !== RESERVED_PREFIX_BYTE)
+      return shareIfReserved(this.#readUtf8(length));
     this.#position += 1;
     return toReservedKey(this.#readUtf8(this.uint()));
   }

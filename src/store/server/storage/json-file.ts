@@ -6,6 +6,7 @@ import { DurableState } from '../../node/durability/durable-state.ts';
 import type { LogEntry } from '../../node/log-entry.ts';
 import type { RingChangeRequest } from '../../node/ownership/ring-change-request.ts';
 import type { NodeIncarnation } from '../../node/replication/target-incarnations.ts';
+import { shareIfReserved } from '../codec/reserved-key.ts';
 import { getErrorMessage } from '../error-details.ts';
 import type { Engine, Recovery } from './engine.ts';
 import { replaceFile } from './replace-file.ts';
@@ -107,7 +108,9 @@ export class JsonFileEngine implements Engine {
     const puts = Object.entries(file.keys).map(
       ([keyText, jsonRecord]): LogEntry => ({ kind: 'put', record: fromJsonRecord(keyText, jsonRecord) }),
     );
-    const rest = file.rest.map(fromJsonEntry);
+    const rest = file.rest
+      .map(fromJsonEntry)
+      .map((entry) => (entry.kind === 'promise' ? { ...entry, key: shareIfReserved(entry.key) } : entry));
     // As in a snapshot, the records come before the counter. What follows that must stay at the end.
     const counterIndex = rest.findIndex(({ kind }) => kind === 'counter');
     const tail = counterIndex === -1 ? [] : rest.splice(counterIndex);
