@@ -9,6 +9,7 @@ import type { Note } from '../node/note.ts';
 import type { Epoch } from '../node/ownership/epoch.ts';
 import type { RingChangeRequest } from '../node/ownership/ring-change-request.ts';
 import { warnOfAbsentOwners } from './absent-owners.ts';
+import { ClaimBackoff } from './claim-backoff.ts';
 import { ClusterJoiner, type ClusterJoinerOptions } from './cluster-joiner.ts';
 import type { FaultInjection } from './fault-injection/fault-injection.ts';
 import { AddressBook } from './grpc/address-book.ts';
@@ -82,6 +83,7 @@ export class LiveNode {
   #usesShortKeys = false;
   readonly #options: LiveNodeOptions;
   readonly #joiner: ClusterJoiner;
+  readonly #claimBackoff = new ClaimBackoff((owner) => this.mesh.disconnect(owner));
   readonly #groupCommit: GroupCommit;
   readonly #clock: Clock;
   /** Lets peers tell this process from another one that uses the same node ID. */
@@ -132,6 +134,7 @@ export class LiveNode {
     this.#checkTimer = setInterval(() => {
       this.diskStall.check(this.#groupCommit.writeInFlight);
       this.ringMembership.check();
+      this.#claimBackoff.check(this.runtime?.gatedNode.listSplitGrants(this.#clock.now()) ?? []);
     }, 1_000);
     const remembersMembers = this.#recoveredLog.entries.some(({ kind }) => kind === 'member');
     this.#joiner.start(remembersMembers);
@@ -324,7 +327,7 @@ export class LiveNode {
       replicasIfAdmitting: () => (this.#servingRuntime === undefined ? undefined : folder.replicationFactor),
       ringIdentity: () => getRingIdentity(this.runtime?.epoch),
       receive: (from, message) => this.runtime?.receive(from, message),
-      onHello: (hello) => this.#joiner.handleHello(hello),
+      onHello: (hello) => this.#claimBackoff.findRefusal(hello.self.node) ?? this.#joiner.handleHello(hello),
       onRefused: (peerAddress, reason) => this.#joiner.recordFailure(peerAddress, reason),
       onAddressesChanged: () => {
         this.#saveAddresses();

@@ -6,15 +6,10 @@ import type { Log } from './log.ts';
 import { formatDuplicateNode, formatOutdatedDisk } from './readiness.ts';
 import { ServeError } from './serve-error.ts';
 
-/** Processes that compete for a node ID reconnect after a random delay up to this, so that one goes first. */
-const MAX_RECONNECT_DELAY_MS = 3_000;
-
 /** The part of `LiveNode` that `handleClaimNote` needs. */
 interface ClaimingNode {
   readonly id: NodeId;
   readonly mesh: Pick<Mesh, 'reconnect' | 'duplicateAddress'>;
-  /** Undefined before the node has joined a ring. */
-  readonly runtime: { readonly isIdTaken: boolean } | undefined;
   fail(error: Error): void;
 }
 
@@ -29,12 +24,6 @@ export function handleClaimNote(note: Note, node: ClaimingNode, announcedIncarna
     setImmediate(() => mesh.reconnect());
   // A majority has accepted a later process as this node.
   if (note.kind === 'superseded') node.fail(new ServeError(formatDuplicateNode(id, mesh.duplicateAddress)));
-  if (note.kind !== 'claim-refused' || note.because !== 'taken') return;
-  // Another process has the ID. Two that start together may each win some of the grants. Reconnecting
-  // releases this one's grants, so that the other can collect them all.
-  setTimeout(() => {
-    if (node.runtime?.isIdTaken === true) mesh.reconnect();
-  }, Math.random() * MAX_RECONNECT_DELAY_MS).unref();
 }
 
 /** Logs a note. Those about the node's claim and the ring get a sentence; others are logged by kind. */

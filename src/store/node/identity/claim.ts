@@ -75,6 +75,11 @@ export class Claim {
     return this.#registrars.some((id) => this.#isRefusedBy(id, now));
   }
 
+  /** Returns the owners that have granted the claim. */
+  listGrantors(): readonly NodeId[] {
+    return this.#registrars.filter((id) => this.#verdicts.get(id)?.verdict === 'granted');
+  }
+
   /** Logs this process's identity, so that the next one on this disk can prove to be its successor. */
   logIdentity(effects: Effects): void {
     this.#log.append(toProcessEntry(this.#options.id, this.#process), effects);

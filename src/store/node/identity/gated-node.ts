@@ -71,6 +71,11 @@ export class GatedNode {
     return this.#node === undefined && this.#identity?.claim.isTaken(now) === true;
   }
 
+  /** Returns the owners that have granted the claim, if another owner blocks it. */
+  listSplitGrants(now: Tick): readonly NodeId[] {
+    return this.isIdTaken(now) ? (this.#identity?.claim.listGrantors() ?? []) : [];
+  }
+
   step(input: Input, effects: Effects): void {
     if (this.#node !== undefined) this.#node.step(input, effects);
     else if (this.#identity !== undefined) this.#stepBeforeGrant(this.#identity, input, effects);

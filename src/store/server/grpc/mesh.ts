@@ -206,6 +206,10 @@ export class Mesh {
     for (const stream of [...this.#streams.values()]) stream.end();
   }
 
+  disconnect(peerId: NodeId): void {
+    this.#streams.get(peerId)?.end();
+  }
+
   stop(): void {
     this.#isStopped = true;
     for (const dialer of this.#dialers.values()) dialer.stop();
