@@ -53,8 +53,8 @@ export const LOCK_MUTANTS: readonly Mutant[] = [
   {
     name: 'token-reused',
     file: 'src/store/node/locks/acquire.ts',
-    find: 'Math.max(lastToken + 1, context.now())',
-    replace: 'Math.max(lastToken, context.now())',
+    find: 'Math.max(lastToken + 1, context.date())',
+    replace: 'Math.max(lastToken, context.date())',
     breaks: 'a node with a slow clock grants the last token again',
   },
   {

@@ -1,5 +1,4 @@
 import type { Node } from '../node/node.ts';
-import type { AtomicService } from './atomic/atomic-service.ts';
 import type { LiveNode } from './live-node.ts';
 import type { Log } from './log.ts';
 import { findClockProblem, formatSkews } from './readiness.ts';
@@ -17,15 +16,13 @@ const MIN_STEP_MS = 500;
  */
 export class ClockMonitor {
   readonly #node: LiveNode;
-  readonly #atomics: AtomicService;
   readonly #log: Log;
   readonly #monotonicClock = createClock();
   readonly #timer = setInterval(() => this.#check(), CHECK_INTERVAL_MS).unref();
   #hadProblem = false;
 
-  constructor(node: LiveNode, atomics: AtomicService, log: Log) {
+  constructor(node: LiveNode, log: Log) {
     this.#node = node;
-    this.#atomics = atomics;
     this.#log = log;
     const { checkOperation } = node.requestQueue;
     node.requestQueue.checkOperation = (operation) => {
@@ -67,6 +64,5 @@ export class ClockMonitor {
     if (Math.abs(stepMs) < MIN_STEP_MS) return;
     this.#log.info({ stepMs }, 'the node takes its date from the system clock again');
     this.#node.runtime?.setClockOffset(offset);
-    this.#atomics.onClockSet(stepMs);
   }
 }

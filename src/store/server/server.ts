@@ -230,7 +230,7 @@ function createNodeContext(
   const { configuration, tls, httpClient } = services;
   const { requestQueue, watchers } = node;
   const atomics = new AtomicService(node, configuration, services.log);
-  const clockMonitor = new ClockMonitor(node, atomics, services.log);
+  const clockMonitor = new ClockMonitor(node, services.log);
   const addressCheck = new AdvertisedAddressCheck(
     node,
     new HttpClient({ tokens: { own: undefined }, tls }),

@@ -119,7 +119,7 @@ export function* grant(
   const { id, holder, value, ttl } = waiter.request;
   const { lease: current, lastToken = 0 } = seen.cell;
   // With the clock, tokens also rise when a cluster is restored without its locks.
-  const token = Math.max(lastToken + 1, context.now());
+  const token = Math.max(lastToken + 1, context.date());
   const lease = current?.id === id ? extend(current) : { id, holder, value, ttl, token, renewals: 0 };
   const waiting = queue.announce(seen.cell, waiter);
   // Before the swap, since the waiter can run out of time during a hand-over.

@@ -21,7 +21,7 @@ export function* readTokenFloor(context: TaskContext): Task<number> {
 
 /** Returns the reserved cell as if the floor were its last token, or undefined if it is not certainly reserved. */
 export function* reserveLock(context: TaskContext, seen: SeenCell): Task<SeenCell | undefined> {
-  const until = context.now() + RESERVATION_TIMEOUTS * context.settings.operationTimeoutTicks;
+  const until = context.date() + RESERVATION_TIMEOUTS * context.settings.operationTimeoutTicks;
   const reserved = yield* swapCell(context, seen, { reservation: { id: context.createId(), until } });
   if (typeof reserved !== 'object' || reserved.text === null) return undefined;
   return { ...reserved, cell: { lastToken: yield* readTokenFloor(context) } };

@@ -135,7 +135,7 @@ export class WaitQueues {
   ): Task<Result> {
     const queue = this.#queues.get(name) ?? new WaitQueue(this.#processId);
     const { waiters } = queue;
-    const waiter = new Waiter(context, request, this.#sinceById.get(request.id) ?? context.now());
+    const waiter = new Waiter(context, request, this.#sinceById.get(request.id) ?? context.date());
     this.#queues.set(name, queue);
     this.#sinceById.delete(request.id);
     waiters.splice(waiters.findLastIndex(({ since }) => since <= waiter.since) + 1, 0, waiter);

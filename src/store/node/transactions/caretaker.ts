@@ -6,7 +6,9 @@ import { sleep, type Task, type TaskContext } from './task.ts';
 /** When to look at a cell again. `reason` names the state that needs it. */
 interface Visit {
   readonly reason: string;
-  dueAt: number;
+  readonly dueAt: number;
+  /** Set if `dueAt` is a date, and not the end of a duration. */
+  readonly isDate?: true;
   /** Of the lease that it is to end. */
   readonly token?: number;
 }
@@ -38,16 +40,12 @@ export class Caretaker {
     this.#spawn((context) => this.#visit(context, seen.name, visit));
   }
 
-  /** A correction of the node's date must neither shorten nor lengthen a lease. */
-  onClockSet(stepTicks: number): void {
-    for (const visit of this.#visits.values()) if (visit.token !== undefined) visit.dueAt += stepTicks;
-  }
-
   *#visit(context: TaskContext, name: string, visit: Visit): Task<void> {
     const { operationTimeoutTicks } = context.settings;
+    const readClock = visit.isDate === true ? context.date : context.now;
     // In slices, so that the tasks of replaced visits do not pile up.
-    while (this.#visits.get(name) === visit && context.now() < visit.dueAt)
-      yield* sleep(Math.min(visit.dueAt - context.now(), operationTimeoutTicks));
+    while (this.#visits.get(name) === visit && readClock() < visit.dueAt)
+      yield* sleep(Math.min(visit.dueAt - readClock(), operationTimeoutTicks));
     while (this.#visits.get(name) === visit) {
       const seen = yield* readSettled(context, name);
       const hasRunOut =
@@ -72,5 +70,5 @@ function planVisit({ cell }: SeenCell, now: number, operationTimeoutTicks: numbe
   if (intent !== undefined) return { reason: `intent ${intent.id}`, dueAt: now + operationTimeoutTicks };
   // Otherwise the store ends the whole cell at that time.
   if (content?.expires === undefined || content.expires >= getLifeEnd(cell)) return undefined;
-  return { reason: `content ${content.rev}`, dueAt: content.expires };
+  return { reason: `content ${content.rev}`, dueAt: content.expires, isDate: true };
 }

@@ -79,8 +79,8 @@ export function* swapCells(
   changes: readonly (readonly [seen: SeenCell, next: Cell])[],
 ): Task<readonly SwapResult[]> {
   checkTime(context);
-  const now = context.now();
-  const results = yield* operate(changes.map(([seen, next]) => createSwap(seen, next, now)));
+  const date = context.date();
+  const results = yield* operate(changes.map(([seen, next]) => createSwap(seen, next, date)));
   const swaps = changes.map(([{ name }, next], index) =>
     toSwapResult(name, next, must(results[index], 'result of a swap')),
   );
@@ -94,8 +94,8 @@ export function* swapCell(context: TaskContext, seen: SeenCell, next: Cell): Tas
   return must((yield* swapCells(context, [[seen, next]]))[0], 'result of a swap');
 }
 
-function createSwap({ name, text: expected }: SeenCell, next: Cell, now: number): Operation {
-  const ttl = getLifeEnd(next) - now;
+function createSwap({ name, text: expected }: SeenCell, next: Cell, date: number): Operation {
+  const ttl = getLifeEnd(next) - date;
   const value = ttl <= 0 ? null : formatCell(next);
   const swap = { kind: 'cas', key: toKey(name), expected, value, level: 'cas' } as const;
   return value !== null && Number.isFinite(ttl) ? { ttl: ticks(ttl), ...swap } : swap;

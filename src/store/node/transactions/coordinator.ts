@@ -25,8 +25,10 @@ import { transact } from './transact.ts';
  * never from inside the method that got it.
  */
 export interface AtomicDriver {
-  /** The node's date. It runs backward only by a step that `onClockSet` is told of. */
+  /** Measures durations, and never runs backward. */
   now(): number;
+  /** The node's date, if a correction of the clock can make it differ from `now`. */
+  date?(): number;
   /** Submits an operation to the node. A reply is of no use after `timeoutTicks`, which may be infinite. */
   operate(operation: Operation, timeoutTicks: number, onResult: (result: OperationResult) => void): void;
   list(listing: RangeListing, timeoutTicks: number, onPage: (page: KeyPage) => void): void;
@@ -133,10 +135,6 @@ export class AtomicCoordinator {
     this.#queues.waitQueues.find(name)?.observe(parseCell(name, text));
   }
 
-  onClockSet(stepTicks: number): void {
-    this.#caretaker.onClockSet(stepTicks);
-  }
-
   #spawn(start: (context: TaskContext) => Task<unknown>, timeoutTicks: number): void {
     const context = this.#createContext({ timeoutTicks });
     this.#resume(context, start(context), undefined, () => {});
@@ -149,6 +147,7 @@ export class AtomicCoordinator {
       settings,
       deadline,
       now: () => this.#driver.now(),
+      date: () => this.#driver.date?.() ?? this.#driver.now(),
       guess: (name) => this.#driver.guess(name),
       isOver: () => this.#driver.now() >= deadline || isAbandoned?.() === true,
       createId: () => `${processId}-${(++this.#idCount).toString(36)}`,

@@ -38,7 +38,7 @@ export function* settle(
 }
 
 function hasExpired(context: TaskContext, { cell: { content } }: SeenCell): boolean {
-  return content?.expires !== undefined && content.expires <= context.now();
+  return content?.expires !== undefined && content.expires <= context.date();
 }
 
 /** Whether `settle` would return this state at once. */
@@ -63,6 +63,10 @@ function seemsUnchanged(context: TaskContext, { name, text }: SeenCell, waitingS
   return context.now() - waitingSince < ticks / GUESS_DIVISOR && context.guess(name) === text;
 }
 
+function getAge(context: TaskContext, date: number | undefined): number {
+  return date === undefined ? 0 : context.date() - date;
+}
+
 /** Takes one step toward the end of an intent. Returns the state to go on with, unless the cell must be read. */
 function* resolveIntent(
   context: TaskContext,
@@ -72,7 +76,7 @@ function* resolveIntent(
 ): Task<SeenCell | string | undefined> {
   const { operationTimeoutTicks } = context.settings;
   // A time far in the future comes from a wrong clock, and must not make a reader wait at each cell anew.
-  const age = Math.max(context.now() - waitingSince, Math.abs(context.now() - (at ?? waitingSince)));
+  const age = Math.max(context.now() - waitingSince, Math.abs(getAge(context, at)));
   if (age < operationTimeoutTicks / GRACE_DIVISOR) {
     yield* backOffSince(context, waitingSince);
     return seemsUnchanged(context, seen, waitingSince) ? seen : undefined;
@@ -89,7 +93,7 @@ function* resolveIntent(
   }
   // Clocks only choose the moment of an abort. Abort and commit replace the same state, so only one happens.
   const timeout = operationTimeoutTicks * (1 + (decider.others?.length ?? 0) / CELLS_PER_TIMEOUT);
-  const isOverdue = context.now() - Math.min(waitingSince, decider.at ?? waitingSince) > timeout;
+  const isOverdue = Math.max(context.now() - waitingSince, getAge(context, decider.at)) > timeout;
   if (!isOverdue) yield* backOffSince(context, waitingSince);
   else yield* swapCell(context, primary, applyDecision(primary.cell, 'abort'));
   return undefined;

@@ -25,8 +25,10 @@ export interface AtomicSettings extends Pick<Protections, 'intentsOnReads' | 'fi
 /** What a running task knows of its coordinator. */
 export interface TaskContext {
   readonly settings: AtomicSettings;
-  /** The node's clock. */
+  /** For durations and deadlines. Setting the clock does not affect it. */
   readonly now: () => number;
+  /** For the times in cells, which other nodes read. */
+  readonly date: () => number;
   readonly deadline: number;
   /** Whether the deadline has passed, or the client has gone. */
   readonly isOver: () => boolean;

@@ -250,19 +250,19 @@ class Attempt {
 
   #createIntent(name: string): Intent {
     const [primary = name, ...others] = this.#names;
-    const now = this.#context.now();
-    const intent = { id: this.#id, primary, at: now, ...(name === primary && { others }) };
+    const date = this.#context.date();
+    const intent = { id: this.#id, primary, at: date, ...(name === primary && { others }) };
     const write = this.#transaction.writes.find(({ key }) => KEY_CELLS + key === name);
     if (write === undefined) return intent;
     const { value, ttl } = write;
-    const expires = ttl === undefined ? undefined : now + ttl;
+    const expires = ttl === undefined ? undefined : date + ttl;
     return { ...intent, write: value === null ? null : { value, rev: this.#id, expires } };
   }
 
   *#refuse(check: number): Task<Result | 'again'> {
     if (this.#token === undefined || !this.#mustRecordConflict) return { kind: 'conflict', check };
     const primary = must(this.#held[0], 'cell of the receipt');
-    const next = addReceipt(applyDecision(primary.cell, 'abort'), this.#token, check, this.#context.now());
+    const next = addReceipt(applyDecision(primary.cell, 'abort'), this.#token, check, this.#context.date());
     if (typeof (yield* swapCell(this.#context, primary, next)) !== 'object') return 'again';
     this.#held.shift();
     return { kind: 'conflict', check };
@@ -274,7 +274,7 @@ class Attempt {
     const [first, ...others] = this.#held;
     const pending = must(first, 'primary');
     let next: Cell = { ...pending.cell, intent: { ...must(pending.cell.intent, 'intent'), committed: true } };
-    if (this.#token !== undefined) next = addReceipt(next, this.#token, this.#id, context.now());
+    if (this.#token !== undefined) next = addReceipt(next, this.#token, this.#id, context.date());
     // No other cell needs to look up the decision.
     if (others.length === 0 || writes.length === 0) next = applyDecision(next, 'commit');
 

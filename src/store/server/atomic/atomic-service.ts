@@ -69,17 +69,13 @@ export class AtomicService {
     return this.#coordinator.lockCounts;
   }
 
-  get now(): number {
+  get #date(): number {
     return this.#node.now + (this.#node.core?.wallClock.offset ?? 0);
   }
 
   /** Whether a time to live has ended, by a clock that the other nodes have confirmed. */
   hasPassed(date: number): boolean {
-    return this.#node.core?.wallClock.status === 'confirmed' && date <= this.now;
-  }
-
-  onClockSet(stepMs: number): void {
-    this.#coordinator.onClockSet(stepMs);
+    return this.#node.core?.wallClock.status === 'confirmed' && date <= this.#date;
   }
 
   /** Throws `Problem` if this cluster cannot keep the promises of transactions and locks. */
@@ -133,16 +129,17 @@ export class AtomicService {
   /** One node does it: that with the lowest ID of those that are up. */
   async #sweepLocksIfDue(): Promise<void> {
     const node = this.#node;
-    if (this.now < this.#nextSweepAt || this.#hasCapacity || node.unreadyReason !== undefined) return;
+    if (node.now < this.#nextSweepAt || this.#hasCapacity || node.unreadyReason !== undefined) return;
     if (!node.isClusterUpgraded || node.mesh.connected().some((id) => id < node.id)) return;
-    this.#nextSweepAt = this.now + SWEEP_INTERVAL_MS;
+    this.#nextSweepAt = node.now + SWEEP_INTERVAL_MS;
     await visitCells(this, LOCK_CELLS, '', /* isSingle */ false, this.#lifetime);
   }
 
   #createDriver(): AtomicDriver {
     const { requestQueue } = this.#node;
     return {
-      now: () => this.now,
+      now: () => this.#node.now,
+      date: () => this.#date,
       guess: (name) => this.#node.core?.guessValue(toReservedKey(name)),
       operate: (operation, timeoutMs, onResult) => {
         const reply = this.#defer(onResult);

@@ -141,7 +141,8 @@ export class InstantCluster {
     this.#coordinators.push(
       new AtomicCoordinator(options, {
         guess: (name) => node.guessValue(key(name)),
-        now: () => this.#now + (this.clockOffsets[id - 1] ?? 0),
+        now: () => this.#now,
+        date: () => this.#now + (this.clockOffsets[id - 1] ?? 0),
         list: () => {},
         operate: (operation, _, onResult) => this.intercept(operation, submit(operation), onResult),
         sleep: (ticks, run) =>
