@@ -96,6 +96,7 @@ interface NodeCallbacks {
   readonly onEpochAdopted: (mustDiscardData: boolean) => void;
   /** Whether this node has handed over its records for the pending ring change. */
   readonly hasHandedOver: () => boolean;
+  readonly clockAllowsJoin: () => boolean;
 }
 
 /**
@@ -160,6 +161,7 @@ function createClusterParts(
     knownNodes: () => membership.view.others(),
     requestMembers: (...args) => membership.requestMembers(...args),
     getCurrentRing: () => view.currentRing,
+    clockAllowsJoin: callbacks.clockAllowsJoin,
     hasHandedOver: callbacks.hasHandedOver,
     onEpochAdopted: callbacks.onEpochAdopted,
   });

@@ -58,6 +58,7 @@ export class Node {
       now: () => this.#now,
       onMemberChanged: (change, member) => this.#onMemberChanged(change, member),
       onEpochAdopted: (mustDiscardData) => this.#onEpochAdopted(mustDiscardData),
+      clockAllowsJoin: () => this.#parts.clockComparison?.allowsJoin ?? true,
       hasHandedOver: () => this.#hasHandedOver(),
     });
     this.#router = new MessageRouter(id, incarnation, this.#parts);
@@ -100,6 +101,11 @@ export class Node {
   get ringActionOutcome(): Ownership['actionOutcome'] {
     const { ownership } = this.#parts;
     return ownership === undefined ? 'nothing-pending' : ownership.actionOutcome;
+  }
+
+  /** Whether a crash would lose a removal that an operator has requested at this node. */
+  get hasUnsyncedRingRequest(): boolean {
+    return this.#parts.ownership?.hasUnsyncedRequest === true;
   }
 
   get isAbstaining(): boolean {
@@ -312,12 +318,16 @@ export class Node {
     const effects = this.#effects;
     effects.note({ kind: MEMBER_NOTE_KINDS[change], member });
     if (change !== 'joined' && change !== 'removed') return;
-    const { membership, log, ownership, dispatcher, lister } = this.#parts;
+    const { membership, log, ownership, dispatcher, lister, clockComparison } = this.#parts;
     const present = change === 'joined';
     const seat = membership.view.getSeat(member);
     if (this.#settings.rememberMembers) log.append({ kind: 'member', member, present, seat }, effects);
     if (ownership === undefined) this.#rebuildRingFromMembers(change, member);
-    else if (present) ownership.onMemberJoined(member, seat, this.#now);
+    else if (present && ownership.admitsUnasked(member)) {
+      const admit = (now: Tick): void => ownership.onMemberJoined(member, seat, now);
+      if (clockComparison === undefined) admit(this.#now);
+      else clockComparison.checkNewcomer(member, this.#now, effects, admit);
+    }
     if (present) return;
     dispatcher.coordinator.onMemberRemoved(member, effects);
     lister.onMemberRemoved(member, effects);

@@ -38,7 +38,10 @@ export function findUnreadyReason(state: ReadinessState): string | undefined {
     return `it is waiting for replies of most other owners of the ring${failureSuffix}`;
   if (runtime.gatedNode.isRecoveringOutdatedDisk) return formatOutdatedDisk(node);
   if (runtime.gatedNode.hasLostEntries) return formatDataLoss(runtime.core.epoch?.owners.length === 1);
-  if (!runtime.core.isOwner) return 'it is waiting for a part of the ring, on which the owners must agree';
+  if (!runtime.core.isOwner)
+    return (
+      findWrongClock(runtime.core) ?? 'it is waiting for a part of the ring, on which the owners must agree'
+    );
   const { epoch } = runtime.core;
   const ownerCount = epoch?.owners.length ?? 0;
   if (epoch !== undefined && lacksExpectedOwners(epoch, expectedNodes))
@@ -53,9 +56,12 @@ export function findUnreadyReason(state: ReadinessState): string | undefined {
 
 /** Returns why the node's clock keeps it from serving, if it does. */
 export function findClockProblem(core: Node): string | undefined {
-  const { status } = core.wallClock;
-  if (status === 'comparing') return 'it is comparing its clock with those of the other nodes';
-  if (status !== 'wrong') return undefined;
+  if (core.wallClock.status === 'comparing') return 'it is comparing its clock with those of the other nodes';
+  return findWrongClock(core);
+}
+
+function findWrongClock(core: Node): string | undefined {
+  if (core.wallClock.status !== 'wrong') return undefined;
   return `${formatSkews(core)}: set the system clock of this machine, and the node serves again by itself`;
 }
 

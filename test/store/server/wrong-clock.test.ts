@@ -5,11 +5,10 @@ import { Running, until } from './running.ts';
 
 const HOUR_MS = 3_600_000;
 
-test('a node with a wrong date harms nothing, says why, and serves once its system clock is set', async (t) => {
+test('a node with a wrong date harms nothing, says why, and joins once its system clock is set', async (t) => {
   const { address, data, serve, get, put, waitForOwners } = await openManualCluster(t);
   await serve(0);
-  await serve(1, '--join', address(0));
-  await waitForOwners(0, 2);
+  await waitForOwners(0, 1);
   const putForAnHour = (index: number, key: string) =>
     send('PUT', `http://${address(index)}/kv/${key}?ttl_ms=${HOUR_MS}`, '{"value":1}');
   t.like(await putForAnHour(0, 'before'), { status: 200 });
@@ -19,11 +18,13 @@ test('a node with a wrong date harms nothing, says why, and serves once its syst
   });
   t.teardown(() => wrong.stop('SIGKILL'));
   await wrong.says('the clocks of the nodes differ');
-  await waitForOwners(2, 3);
   for (const { status, body } of [await get(2, '/ready'), await get(2, '/kv/before'), await put(2, 'k')]) {
     t.is(status, 503);
     t.regex(body, /its clock is 7\d{3} s ahead of node/);
   }
+
+  t.like(await putForAnHour(0, 'meanwhile'), { status: 200 });
+  await waitForOwners(0, 1);
 
   wrong.process.kill('SIGUSR2');
   await until('readiness', async () => (await get(2, '/ready')).status === 200 || undefined);

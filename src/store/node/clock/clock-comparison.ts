@@ -29,6 +29,7 @@ export class ClockComparison {
   readonly #view: RingView;
   readonly #clock: WallClock;
   readonly #samples = new Map<NodeId, Sample>();
+  readonly #onAgreed = new Map<NodeId, (now: Tick) => void>();
   #lastInputAt = Number.NEGATIVE_INFINITY;
   #comparingUntil = 0;
 
@@ -44,6 +45,19 @@ export class ClockComparison {
     return this.#view.others
       .map((node) => ({ node, skew: this.#samples.get(node)?.skew ?? 0 }))
       .filter(({ skew }) => skew !== 0);
+  }
+
+  /** Whether this node may join. One agreeing owner is enough, so that a newcomer can break a tie between two. */
+  get allowsJoin(): boolean {
+    const owners = this.#view.epoch?.owners ?? [];
+    return !this.#clock.isSuspect && owners.some(({ id }) => this.#samples.get(id)?.skew === 0);
+  }
+
+  /** Asks a node outside the ring for its date, once, and calls `onAgreed` if the two clocks agree. */
+  checkNewcomer(node: NodeId, now: Tick, effects: Effects, onAgreed: (now: Tick) => void): void {
+    this.#samples.delete(node);
+    this.#onAgreed.set(node, onAgreed);
+    effects.send(node, { kind: 'date-wanted', askedAt: this.#clock.readUnconfirmed(now) });
   }
 
   /** Must be called before each input, so that no part of the node acts on a date that has leaped. */
@@ -81,6 +95,8 @@ export class ClockComparison {
     else if (mostSkew < -limit) this.#samples.set(from, { skew: mostSkew, takenAt: now });
     else if (leastSkew >= -limit && mostSkew <= limit) this.#samples.set(from, { skew: 0, takenAt: now });
     this.#updateStatus(now);
+    if (this.#samples.get(from)?.skew === 0) this.#onAgreed.get(from)?.(now);
+    this.#onAgreed.delete(from);
   }
 
   #startOver(now: Tick, effects: Effects): void {

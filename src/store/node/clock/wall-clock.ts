@@ -26,7 +26,7 @@ export class WallClock {
     return this.status === 'wrong' || this.status === 'comparing';
   }
 
-  /** Returns the date by which values expire. It stands still while the clock is not confirmed. */
+  /** Returns the date by which values expire and versions are stamped. It stands still while the clock is not confirmed. */
   read(now: Tick): Tick {
     const date = this.readUnconfirmed(now);
     return this.status === 'confirmed' ? date : (Math.min(date, this.lastConfirmedDate) as Tick);

@@ -14,6 +14,8 @@ export interface JoinRequestOptions {
   readonly replaces: readonly NodeId[];
   /** Returns whether the local failure detector considers a node to be up. */
   readonly isUp: (node: NodeId) => boolean;
+  /** An owner with a wrong clock could leave the others without a majority that confirms theirs. */
+  readonly clockAllowsJoin: () => boolean;
 }
 
 /**
@@ -44,12 +46,13 @@ export class JoinRequest {
   }
 
   /**
-   * Returns undefined while a predecessor still seems up, as it does after a quick restart. One that stays up
-   * merely advertises the same address, and is not replaced.
+   * Returns undefined while the clock is in doubt, or a predecessor still seems up, as it does after a quick restart.
+   * One that stays up merely advertises the same address, and is not replaced.
    */
   create(epoch: Epoch, now: Tick): RingChangeRequest | undefined {
-    const { id, seat, settings, isUp } = this.#options;
+    const { id, seat, settings, isUp, clockAllowsJoin } = this.#options;
     this.#firstWantedAt ??= now;
+    if (!clockAllowsJoin()) return undefined;
     const owners = this.predecessors.filter((node) => findOwner(epoch, node) !== undefined);
     if (owners.some(isUp) && now - this.#firstWantedAt < settings.removeAfterTicks) return undefined;
     const replaces = owners.filter((node) => !isUp(node));

@@ -11,17 +11,25 @@ import { isResolved, type RingChangeRequest, requestKey } from './ring-change-re
 export class OperatorRequests {
   readonly #log: WriteAheadLog;
   readonly #openRequests: Map<string, RingChangeRequest>;
+  #unsyncedCount = 0;
 
   constructor(log: WriteAheadLog) {
     this.#log = log;
     this.#openRequests = new Map(log.state.changeRequests);
   }
 
+  get hasUnsynced(): boolean {
+    return this.#unsyncedCount > 0;
+  }
+
   add(request: RingChangeRequest, effects: Effects): void {
     // A repeated request is in the log already.
     if (JSON.stringify(this.#openRequests.get(requestKey(request))) === JSON.stringify(request)) return;
     this.#openRequests.set(requestKey(request), request);
-    this.#log.append({ kind: 'ring-change-request', request, isOver: false }, effects);
+    this.#unsyncedCount += 1;
+    this.#log.append({ kind: 'ring-change-request', request, isOver: false }, effects, () => {
+      this.#unsyncedCount -= 1;
+    });
   }
 
   hasLeaveRequest(node: NodeId): boolean {

@@ -111,6 +111,10 @@ export class Ownership {
     return isOwner && !log.state.hasUnidentifiedLoss && !this.#consensus.mayVote(this.epochNumber + 1);
   }
 
+  get hasUnsyncedRequest(): boolean {
+    return this.#operatorRequests.hasUnsynced;
+  }
+
   /** The outcome of the latest `startAction`; undefined while it is open. */
   get actionOutcome(): RingActionOutcome | undefined {
     return this.#action?.outcome;
@@ -155,13 +159,17 @@ export class Ownership {
   }
 
   /**
-   * Called when the failure detector sees a new member. While the first epoch is too small for a quorum, this
-   * counts as a join request. That is safe because no node can have been removed from the ring yet.
+   * Returns whether a new member counts as a join request, as it does while the first epoch is too small for a
+   * quorum. That is safe because no node can have been removed from the ring yet.
    */
-  onMemberJoined(node: NodeId, seat: Seat, now: Tick): void {
+  admitsUnasked(node: NodeId): boolean {
     const { epoch } = this;
-    if (epoch?.number !== 1 || !hasTooFewOwnersForQuorum(epoch, this.#options.settings.replicas)) return;
-    if (findOwner(epoch, node) === undefined) this.#leader.addRequest({ kind: 'join', node, seat }, now);
+    if (epoch?.number !== 1 || findOwner(epoch, node) !== undefined) return false;
+    return hasTooFewOwnersForQuorum(epoch, this.#options.settings.replicas);
+  }
+
+  onMemberJoined(node: NodeId, seat: Seat, now: Tick): void {
+    if (this.admitsUnasked(node)) this.#leader.addRequest({ kind: 'join', node, seat }, now);
   }
 
   /** Accepts a ring change request from an operator. */
@@ -171,7 +179,7 @@ export class Ownership {
     this.#sendChangeRequests(now, effects);
   }
 
-  /** Cancels, halts or resumes the pending change. An earlier action that is still open is abandoned. */
+  /** Starts an operator's action. An earlier action that is still open is abandoned. */
   startAction(action: RingAction, now: Tick, effects: Effects): void {
     const deadline = now + ACTION_TIMEOUT_INTERVALS * this.#options.settings.ringIntervalTicks;
     this.#action = new RingActionAttempt(action, this.epoch, deadline);

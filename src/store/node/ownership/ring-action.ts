@@ -4,7 +4,8 @@ import { cancelChange, pauseOrResumeChange } from './next-epoch.ts';
 
 /** What an operator can do to a pending change of the ring. `go-on` resumes a halted change. */
 export const RING_ACTIONS = ['cancel', 'halt', 'go-on'] as const;
-export type RingAction = (typeof RING_ACTIONS)[number];
+/** `confirm` precedes a removal. It changes nothing, and is done once the node has the newest epoch. */
+export type RingAction = (typeof RING_ACTIONS)[number] | 'confirm';
 
 /**
  * - `done`: a decided epoch shows the effect.
@@ -33,7 +34,8 @@ export class RingActionAttempt {
     this.#action = action;
     this.#startEpoch = epoch;
     this.#deadline = deadline;
-    if (epoch?.target === undefined) this.#outcome = 'nothing-pending';
+    if (epoch === undefined || (epoch.target === undefined && action !== 'confirm'))
+      this.#outcome = 'nothing-pending';
   }
 
   /** Undefined while the action is open. */
@@ -43,6 +45,7 @@ export class RingActionAttempt {
 
   /** Returns the epoch that carries the action out, or undefined if `epoch` only needs to be confirmed. */
   planNextEpoch(epoch: Epoch): Epoch | undefined {
+    if (this.#action === 'confirm') return undefined;
     if (this.#action === 'cancel') return cancelChange(epoch);
     const shouldPause = this.#action === 'halt';
     return (epoch.paused === true) === shouldPause ? undefined : pauseOrResumeChange(epoch, shouldPause);
@@ -53,7 +56,8 @@ export class RingActionAttempt {
     const start = this.#startEpoch;
     if (this.#outcome !== undefined || start === undefined) return;
     const isConfirmed = confirmedNumber !== undefined && epoch.number >= confirmedNumber;
-    if (!areSameOwners(start.owners, epoch.owners) || !areSameOwners(start.target, epoch.target))
+    const hasEnded = !areSameOwners(start.owners, epoch.owners) || !areSameOwners(start.target, epoch.target);
+    if (hasEnded && this.#action !== 'confirm')
       this.#outcome = this.#hasEndedAsWanted(start, epoch) ? 'done' : 'nothing-pending';
     else if (isConfirmed && this.planNextEpoch(epoch) === undefined) this.#outcome = 'done';
     else if (now >= this.#deadline) this.#outcome = 'unknown';

@@ -5,7 +5,7 @@ import { WallClock } from '../clock/wall-clock.ts';
 
 /**
  * A hybrid logical clock that issues the versions of a node's writes. Each counter is above every counter
- * seen so far and at least the local time, so a coordinator normally writes above old versions that it has
+ * seen so far and at least the last confirmed date, so a coordinator normally writes above old versions that it has
  * never seen. Correctness does not depend on the local time being accurate.
  * Source: Kulkarni et al., "Logical physical clocks", OPODIS 2014.
  */
@@ -39,7 +39,7 @@ export class VersionClock {
 
   /** Issues a new version. */
   next(now: Tick): Version {
-    const date = this.wall.isSuspect ? 0 : this.wall.readUnconfirmed(now);
+    const date = this.wall.read(now);
     this.#counter = Math.max(this.#counter + 1, date);
     return { counter: this.#counter, writer: this.#writer, incarnation: this.#incarnation };
   }

@@ -3,9 +3,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { majorityOf } from '../../../base/lib/numbers.ts';
-import { HTTP_TIMEOUT_MS, HttpClient, type HttpResponse } from '../http-client.ts';
+import { HttpClient, type HttpResponse } from '../http-client.ts';
 import { Problem } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';
+import { REMOVAL_TIMEOUT_MS } from '../rest/ring-changes.ts';
 import { ServeError } from '../serve-error.ts';
 import type { TlsFiles } from '../tls.ts';
 import type { Tokens } from '../tokens.ts';
@@ -48,8 +49,8 @@ export interface ControllerOptions {
 const START_POLL_MS = 50;
 /** How often a leaving node is told again to leave. */
 const LEAVE_REQUEST_INTERVAL_MS = 500;
-/** Removing a dead node takes longer, because the node that is asked first probes the dead one. */
-const REMOVE_TIMEOUT_MS = 2 * HTTP_TIMEOUT_MS;
+/** An accepted request is repeated seldom, since its ballot can interrupt that of the ring leader. */
+const ACCEPTED_LEAVE_INTERVAL_MS = 10_000;
 const MAX_PORT = 65_535;
 
 export const createNoNodeProblem = (): Problem =>
@@ -153,7 +154,7 @@ export class WorkerPool {
       throw new Problem(409, 'Node is alive', detail);
     }
     const path = `/cluster/nodes/${nodeId}?${query}`;
-    const response = await this.requestFromAny(path, 'DELETE', REMOVE_TIMEOUT_MS);
+    const response = await this.requestFromAny(path, 'DELETE', REMOVAL_TIMEOUT_MS);
     if (response === undefined) throw createNoNodeProblem();
     // The others have accepted the removal. The node has no worker if that lost its data and got a new ID.
     if (response.status === 202 && worker !== undefined) {
@@ -231,8 +232,13 @@ export class WorkerPool {
       hasLeft = true;
       this.#removeWorker(worker);
     });
+    let nextRequestAt = 0;
     while (!hasLeft && !this.#isStopped) {
-      if (worker.state === 'up') await this.httpClient.request('POST', worker.address, '/cluster/leave');
+      if (worker.state === 'up' && performance.now() >= nextRequestAt) {
+        const extras = { timeoutMs: REMOVAL_TIMEOUT_MS };
+        const response = await this.httpClient.request('POST', worker.address, '/cluster/leave', extras);
+        if (response?.status === 202) nextRequestAt = performance.now() + ACCEPTED_LEAVE_INTERVAL_MS;
+      }
       await sleep(LEAVE_REQUEST_INTERVAL_MS);
     }
   }

@@ -1,10 +1,10 @@
 import type { IncomingMessage } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../../../base/model/ids.ts';
-import type { Epoch } from '../../node/ownership/epoch.ts';
-import { RING_ACTIONS, type RingAction } from '../../node/ownership/ring-action.ts';
+import { type Epoch, findOwner } from '../../node/ownership/epoch.ts';
+import { RING_ACTIONS, type RingAction, type RingActionOutcome } from '../../node/ownership/ring-action.ts';
 import { isNodeAt } from '../advertised-address.ts';
-import type { HttpClient } from '../http-client.ts';
+import { HTTP_TIMEOUT_MS, type HttpClient } from '../http-client.ts';
 import type { LiveNode } from '../live-node.ts';
 import type { Log } from '../log.ts';
 import { StorageError } from '../storage/storage-error.ts';
@@ -13,6 +13,13 @@ import { badRequest, Problem } from './problem.ts';
 import { type HttpReply, jsonReply } from './reply.ts';
 
 const OUTCOME_POLL_MS = 10;
+/** How long a removal waits for a majority, which is enough for a second ballot. */
+const CONFIRM_TIMEOUT_MS = 4_000;
+/** A forced removal may find no majority. In this time, any reachable owner with a later epoch has sent it. */
+const FORCED_CONFIRM_TIMEOUT_MS = 1_000;
+const SYNC_TIMEOUT_MS = 2_000;
+/** How long to wait for a node's response to a removal, which may begin with a request to the removed node. */
+export const REMOVAL_TIMEOUT_MS = HTTP_TIMEOUT_MS + CONFIRM_TIMEOUT_MS + SYNC_TIMEOUT_MS;
 
 /**
  * How a node is removed from the ring:
@@ -24,8 +31,9 @@ const OUTCOME_POLL_MS = 10;
 type RemovalMode = 'graceful' | 'permanent' | 'dead' | 'forced';
 
 /**
- * Handles the admin routes that change the ring's owners: leave, remove, cancel, halt and resume. A removal runs
- * in the background, and `GET /ring` shows its progress. The other actions get 202 only once they have taken effect.
+ * Handles the admin routes that change the ring's owners: leave, remove, cancel, halt and resume. A removal gets
+ * 202 once it is durable and names the newest epoch, and then runs in the background. The other actions get 202 only
+ * once they have taken effect.
  */
 export class RingChanges {
   readonly #node: LiveNode;
@@ -41,17 +49,8 @@ export class RingChanges {
   }
 
   /** `POST /cluster/leave`: this node hands over its keys and exits. Throws if it is the only owner. */
-  leave(mode: 'graceful' | 'permanent' = 'graceful'): HttpReply {
-    const { epoch, id } = this.#node;
-    checkNotLastOwner(epoch, id);
-    this.#checkCoreRuns();
-    try {
-      if (mode === 'permanent') this.#node.ringMembership.markRemovalPermanent(epoch.number);
-    } catch (error) {
-      throw error instanceof StorageError ? new Problem(503, 'Not ready', error.message) : error;
-    }
-    this.#node.requestRingChange({ kind: 'leave', node: id, epoch: epoch.number });
-    return jsonReply({ status: 'leaving', node_id: id }, 202);
+  leave(): Promise<HttpReply> {
+    return this.#requestRemoval(this.#node.id, 'graceful');
   }
 
   /**
@@ -67,7 +66,7 @@ export class RingChanges {
       throw new Problem(404, 'No such node', detail);
     }
     const handsOver = mode === 'graceful' || mode === 'permanent';
-    if (handsOver && id === this.#node.id) return this.leave(mode);
+    if (handsOver && id === this.#node.id) return this.#requestRemoval(id, mode);
     checkNotLastOwner(epoch, id);
     const nodeAddress = this.#node.addressOf(id);
     if (!handsOver) return this.#removeDead(id, nodeAddress, mode);
@@ -82,10 +81,11 @@ export class RingChanges {
 
   async #forwardRemoval(id: NodeId, address: string, mode: RemovalMode): Promise<HttpReply | undefined> {
     if (!(await isNodeAt(this.#httpClient, id, address))) return undefined;
+    const extras = { timeoutMs: REMOVAL_TIMEOUT_MS };
     // A version that cannot leave permanently refuses the parameter on this route, and would ignore it on the other.
     return mode === 'permanent'
-      ? this.#httpClient.request('DELETE', address, `/cluster/nodes/${id}?permanent=true`)
-      : this.#httpClient.request('POST', address, '/cluster/leave');
+      ? this.#httpClient.request('DELETE', address, `/cluster/nodes/${id}?permanent=true`, extras)
+      : this.#httpClient.request('POST', address, '/cluster/leave', extras);
   }
 
   /** A process ignores requests until it has been granted its node ID, and once it stops. */
@@ -108,11 +108,75 @@ export class RingChanges {
         'Node is alive',
         `node ${id} replies at ${nodeAddress}: leave out --dead (in HTTP, dead=true), so that it hands over its keys`,
       );
-    this.#checkCoreRuns();
+    return this.#requestRemoval(id, mode);
+  }
+
+  async #requestRemoval(id: NodeId, mode: RemovalMode): Promise<HttpReply> {
+    const node = this.#node;
+    const accepted = jsonReply({ status: 'leaving', node_id: id }, 202);
+    if (id === node.id && node.core?.hasLeft === true) return accepted;
+    const epoch = await this.#confirmEpoch(mode);
+    checkNotLastOwner(epoch, id);
+    // Its request to join may be under way, and would outlast this one.
+    if (id === node.id && findOwner(epoch, id) === undefined)
+      throw new Problem(
+        503,
+        'Not ready',
+        `node ${id} owns no part of the ring now: stop it, or retry once it has joined`,
+      );
+    try {
+      if (mode === 'permanent') node.ringMembership.markRemovalPermanent(epoch.number);
+    } catch (error) {
+      throw error instanceof StorageError ? new Problem(503, 'Not ready', error.message) : error;
+    }
     // With `lost`, the change waits neither for the node's vote nor for its records.
     const lost = mode === 'forced' ? ({ lost: true } as const) : {};
-    this.#node.requestRingChange({ kind: 'leave', node: id, epoch: this.#node.epoch.number, ...lost });
-    return jsonReply({ status: 'leaving', node_id: id }, 202);
+    node.requestRingChange({ kind: 'leave', node: id, epoch: epoch.number, ...lost });
+    if (await this.#waitUntil(() => node.core?.hasUnsyncedRingRequest === false, SYNC_TIMEOUT_MS))
+      return accepted;
+    throw new Problem(
+      503,
+      'Not ready',
+      `node ${node.id} has not stored the removal in time, and it may still take effect: check that disk, and send it again`,
+    );
+  }
+
+  /** Returns the newest epoch. A removal that names an older one is void if the node has since rejoined, or been kept by `cancel`. */
+  async #confirmEpoch(mode: RemovalMode): Promise<Epoch> {
+    const isForced = mode === 'forced';
+    const outcome = await this.#runAction(
+      'confirm',
+      isForced ? FORCED_CONFIRM_TIMEOUT_MS : CONFIRM_TIMEOUT_MS,
+    );
+    const { epoch } = this.#node;
+    if (outcome === 'done' || isForced) return epoch;
+    throw new Problem(
+      503,
+      'Not ready',
+      'no majority of the owners has replied in time; nothing was changed: retry, or, if they are lost for good, remove them with --dead --force',
+    );
+  }
+
+  #runAction(action: RingAction, timeoutMs = Number.POSITIVE_INFINITY): Promise<RingActionOutcome> {
+    const node = this.#node;
+    const outcome = this.#lastAction.then(async () => {
+      this.#checkCoreRuns();
+      node.runtime?.requestRingAction(action);
+      await this.#waitUntil(() => node.core?.ringActionOutcome !== undefined, timeoutMs);
+      return node.core?.ringActionOutcome ?? 'unknown';
+    });
+    this.#lastAction = outcome.catch(() => {});
+    return outcome;
+  }
+
+  /** Returns false after the timeout. Throws `Problem` if the core stops. */
+  async #waitUntil(isDone: () => boolean, timeoutMs: number): Promise<boolean> {
+    const deadline = performance.now() + timeoutMs;
+    while (!isDone() && performance.now() < deadline) {
+      await sleep(OUTCOME_POLL_MS);
+      this.#checkCoreRuns();
+    }
+    return isDone();
   }
 
   /** `POST /cluster/change`: cancels, halts or resumes the pending change. Throws if there is none. */
@@ -121,22 +185,10 @@ export class RingChanges {
     const action = RING_ACTIONS.find((candidate) => candidate === requested);
     if (action === undefined)
       throw badRequest(`the body must be {"action": …}; allowed: ${RING_ACTIONS.join(', ')}`);
-    const reply = this.#lastAction.then(() => this.#runAction(action));
-    this.#lastAction = reply.catch(() => {});
-    return reply;
-  }
-
-  async #runAction(action: RingAction): Promise<HttpReply> {
     const node = this.#node;
     const { number: epoch } = node.epoch;
-    this.#checkCoreRuns();
     this.#log.info({ action, epoch }, 'an operator requests a change of the ring');
-    node.runtime?.requestRingAction(action);
-    while (node.core?.ringActionOutcome === undefined) {
-      await sleep(OUTCOME_POLL_MS);
-      this.#checkCoreRuns();
-    }
-    switch (node.core.ringActionOutcome) {
+    switch (await this.#runAction(action)) {
       case 'done':
         return jsonReply({ status: action, epoch }, 202);
       case 'nothing-pending':

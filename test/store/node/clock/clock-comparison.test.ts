@@ -4,7 +4,8 @@ import { tick, ticks } from '../../../../src/base/model/time.ts';
 import type { ClockStatus } from '../../../../src/store/node/clock/wall-clock.ts';
 import { TIMERS } from '../../../../src/store/node/timer.ts';
 import { AgreedNode } from '../ownership/agreed-node.ts';
-import { kinds, replies } from '../recorded-effects.ts';
+import { epochOf } from '../ownership/epochs.ts';
+import { kinds, replies, sends } from '../recorded-effects.ts';
 import { recordAt, SOME_KEY } from '../replication/records.ts';
 
 const PUT = { kind: 'put', key: SOME_KEY, value: 'a' } as const satisfies Operation;
@@ -93,4 +94,43 @@ test('a node that is cut off stops expiring values in the background', (t) => {
   const node = startNode(3);
   for (const offsets of [[0, 0], [], []]) compare(node, offsets);
   t.deepEqual([node.node.wallClock.status, expires(node)], ['confirmed', false]);
+});
+
+test('an unconfirmed node keeps its date out of versions', (t) => {
+  const node = startNode(2);
+  compare(node, [-9_000]);
+  const counters = sends(node.request(PUT)).flatMap(({ message }) =>
+    message.kind === 'replicate' ? [message.record.version.counter] : [],
+  );
+  t.deepEqual(counters, [2]);
+});
+
+for (const [owners, offsets, joins] of [
+  [[2], [], false],
+  [[2], [900], false],
+  [[2], [0], true],
+  [[2, 3], [0, 900], true],
+  [[2, 3, 4], [0, 900, 900], false],
+] as const)
+  test(`a newcomer ${joins ? 'asks' : 'does not ask'} to join owners whose clocks differ by [${offsets}]`, (t) => {
+    const log = [{ kind: 'epoch', epoch: epochOf(3, owners), anew: false }] as const;
+    const node = new AgreedNode(log, owners, { maxClockSkewTicks: ticks(500) });
+    node.admit(...owners);
+    compare(node, offsets);
+    t.is(
+      sends(node.elapse(TIMERS.ring)).some(({ message }) => message.kind === 'wish'),
+      joins,
+    );
+  });
+
+test('a single node takes a new member in unasked only if their clocks agree', (t) => {
+  for (const offset of [0, 900]) {
+    const node = startNode(1);
+    node.admit(2);
+    node.receive(2, { kind: 'date', askedAt: tick(node.now), date: tick(node.now + offset) });
+    t.is(refuses(node, PUT), offset === 0, 'writes wait for a node that is about to join');
+    node.elapse(TIMERS.ring);
+    for (let phase = 0; phase < 3; phase += 1) node.syncDisk();
+    t.is(node.node.epoch?.target?.length, offset === 0 ? 2 : undefined);
+  }
 });

@@ -1,4 +1,5 @@
 import test from 'ava';
+import { nodeId } from '../../../../src/base/model/ids.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';
 import { TIMERS } from '../../../../src/store/node/timer.ts';
 import { sends } from '../recorded-effects.ts';
@@ -39,4 +40,12 @@ test('two nodes that lose their disks at once inherit neither votes nor records'
   t.deepEqual(listEpochs('{ nodes: 3 }'), ['1,2,3']);
   t.regex(listEpochs('{ nodes: 5 }').at(-1) ?? '', /^1,2,3,4,5 to /, 'some keys have lost two replicas');
   t.is(listEpochs('{ nodes: 5, replicas: 5 }').at(-1), '1,4,5,7,8');
+});
+
+test('a restarted node whose permanent removal is repeated stays out in later epochs', (t) => {
+  const one = startNode([2, 3, 4], [2, 3]);
+  one.requestChange({ kind: 'leave', node: nodeId(1), epoch: 1 });
+  t.deepEqual(listReplaced(one), []);
+  one.adopt(epochOf(5, [2, 3]));
+  t.deepEqual(listReplaced(one), []);
 });

@@ -1,5 +1,6 @@
 import test from 'ava';
 import { must } from '../../../../src/base/lib/assert.ts';
+import { nodeId } from '../../../../src/base/model/ids.ts';
 import type { Epoch } from '../../../../src/store/node/ownership/epoch.ts';
 import { cancelChange } from '../../../../src/store/node/ownership/next-epoch.ts';
 import { TIMERS } from '../../../../src/store/node/timer.ts';
@@ -67,4 +68,17 @@ test('a cancel fails if the change was completed, merely rolled back, or followe
     one.adopt(epoch);
     t.is(one.node.ringActionOutcome, 'nothing-pending');
   }
+});
+
+test('a confirmation finds a cancellation that would void a removal', (t) => {
+  const one = startIn(PENDING);
+  const cancelled = cancelChange(PENDING);
+  vote(one, one.requestAction('confirm'), cancelled);
+  t.deepEqual([one.node.ringActionOutcome, one.node.epoch], ['done', cancelled]);
+  one.requestChange({ kind: 'leave', node: nodeId(3), epoch: 3 });
+  t.true(one.node.hasUnsyncedRingRequest);
+  one.syncDisk();
+  t.false(one.node.hasUnsyncedRingRequest);
+  vote(one, one.requestAction('confirm'));
+  t.deepEqual([one.node.ringActionOutcome, one.node.epoch], ['done', cancelled]);
 });
