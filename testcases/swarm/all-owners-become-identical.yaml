@@ -3,7 +3,8 @@ why: Members are fixed; what one lacks comes to light in the next cycle of compa
 source: DeCandia et al., Dynamo, SOSP 2007, §4.7; Groce et al., Swarm testing, ISSTA 2012
 seed: 47
 swarm: { nodes: { min: 3, max: 6 }, majority: true }
-settings: { removeAfterTicks: 1000000, suspectAfterTicks: 1000000, hintLifeTicks: 500 }
+settings: { removeAfterTicks: 1000000, suspectAfterTicks: 1000000, hintLifeTicks: 500,
+  bootLikeServer: on, retireIntervalTicks: 250, maxClockSkewTicks: 500 }
 workload: { kind: crud, clients: 4, keys: 12, operations: 400, ttl: 250 }
 faults:
   - { at: 2600, operation: { put: kept, value: for good } }

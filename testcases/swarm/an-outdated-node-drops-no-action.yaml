@@ -6,7 +6,8 @@ source: Ongaro, Ousterhout, Raft, ATC 2014, §8
 seed: 3
 cluster: { nodes: 6 }
 swarm: { faults: [duplicate, reorder, pause], most: 2, loss: 3%, latency: { min: 1, max: 8 } }
-settings: { stabilizeDelayTicks: 1500, joinPatienceTicks: 100000 }
+settings: { stabilizeDelayTicks: 1500, joinPatienceTicks: 100000,
+  bootLikeServer: on, retireIntervalTicks: 250, maxClockSkewTicks: 500 }
 workload: { kind: registers, level: linearizable, clients: 1, keys: 3, operations: 10 }
 faults:
   - { at: 500, join: n6 }

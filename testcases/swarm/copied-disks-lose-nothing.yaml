@@ -6,7 +6,8 @@ source: Michael et al., Recovering shared objects without stable storage, DISC 2
 seed: 25
 cluster: { nodes: 4, replicas: 3, introducers: [n1, n2, n3, n4] }
 swarm: { faults: [copied, latency, clock], most: 6, majority: false }
-settings: { suspectAfterTicks: 75, removeAfterTicks: 375, antiEntropyIntervalTicks: 3000 }
+settings: { suspectAfterTicks: 75, removeAfterTicks: 375, antiEntropyIntervalTicks: 3000,
+  bootLikeServer: on, retireIntervalTicks: 250, maxClockSkewTicks: 500 }
 network: { latency: { min: 1, max: 5 }, loss: 20% }
 workload: { kind: registers, level: linearizable, clients: 4, keys: 3, operations: 300, reads: 1/3, think: 10 }
 heal: 2500

@@ -5,7 +5,7 @@ why: >-
 source: Michael et al., Recovering shared objects without stable storage, DISC 2017
 cluster: { nodes: 3, introducers: [n1, n2, n3] }
 swarm: { faults: [duplicate, reorder, pause], most: 2, loss: 3%, latency: { min: 1, max: 8 } }
-settings: { evictAfterTicks: 0 }
+settings: { evictAfterTicks: 0, bootLikeServer: on, retireIntervalTicks: 250, maxClockSkewTicks: 500 }
 workload: { kind: registers, level: linearizable, clients: 2, keys: 20, operations: 150, think: 70 }
 faults:
   - { at: 500, restart: n2, disk: lost }

@@ -11,6 +11,9 @@ swarm:
   loss: 10%
   faults: [crash, pause, slow, partition, isolate, oneWay, loss, duplicate, reorder, disk, join, leave, dismiss, change]
 settings:
+  bootLikeServer: on
+  retireIntervalTicks: 250
+  maxClockSkewTicks: 500
   cacheCoherence: lease
   suspectAfterTicks: 125
   removeAfterTicks: 375

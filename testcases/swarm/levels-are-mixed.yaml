@@ -6,7 +6,7 @@ source: Rystsov, CASPaxos, Replicated State Machines without logs, 2018; Attiya,
 seed: 7
 swarm: { nodes: { min: 3, max: 6 }, majority: true }
 settings: { suspectAfterTicks: 400, removeAfterTicks: 100000,
-  retireIntervalTicks: 50, maxClockSkewTicks: 500 }
+  retireIntervalTicks: 50, maxClockSkewTicks: 500, bootLikeServer: on }
 workload: { kind: crud, conditions: cas, clients: 5, keys: 4, operations: 300, think: 10 }
 heal: 2500
 converge: 1500

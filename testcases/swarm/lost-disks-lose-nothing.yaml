@@ -7,7 +7,8 @@ seed: 59
 cluster: { nodes: 6, replicas: 5, introducers: [n1, n2, n3] }
 swarm:
   faults: [lost, swapped, rot, crash, pause, loss, duplicate, reorder, latency, clock, disk]
-settings: { suspectAfterTicks: 75, removeAfterTicks: 375, evictAfterTicks: 500, joinPatienceTicks: 300 }
+settings: { suspectAfterTicks: 75, removeAfterTicks: 375, evictAfterTicks: 500, joinPatienceTicks: 300,
+  bootLikeServer: on, retireIntervalTicks: 250, maxClockSkewTicks: 500 }
 workload: { kind: registers, clients: 4, keys: 8, operations: 300, think: 15 }
 heal: 2500
 converge: 4000

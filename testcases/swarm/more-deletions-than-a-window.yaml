@@ -6,7 +6,8 @@ swarm:
   nodes: { min: 4, max: 7 }
   majority: false
   faults: [crash, pause, slow, partition, isolate, oneWay, loss, duplicate, reorder, disk, join, leave, dismiss, change]
-settings: { offersAtOnce: 2, offerRetryTicks: 20, hintLifeTicks: 500, evictAfterTicks: 400, joinPatienceTicks: 300 }
+settings: { offersAtOnce: 2, offerRetryTicks: 20, hintLifeTicks: 500, evictAfterTicks: 400, joinPatienceTicks: 300,
+  bootLikeServer: on, retireIntervalTicks: 250, maxClockSkewTicks: 500 }
 workload: { kind: crud, clients: 4, keys: 60, operations: 400, think: 12 }
 heal: 3000
 converge: 6000

@@ -9,7 +9,8 @@ swarm:
   majority: false
   faults: [crash, pause, slow, partition, isolate, oneWay, loss, duplicate, reorder, disk, join, leave, dismiss, change]
 settings:
-  { offersAtOnce: 2, offerRetryTicks: 20, snapshotAfterEntries: 1000000, snapshotAfterBytes: 200, evictAfterTicks: 400, joinPatienceTicks: 300 }
+  { offersAtOnce: 2, offerRetryTicks: 20, snapshotAfterEntries: 1000000, snapshotAfterBytes: 200, evictAfterTicks: 400, joinPatienceTicks: 300,
+  bootLikeServer: on, retireIntervalTicks: 250, maxClockSkewTicks: 500 }
 workload: { kind: cas, level: cas, clients: 4, keys: 60, operations: 400, reads: 1/3, think: 12 }
 heal: 3000
 converge: 6000

@@ -11,6 +11,8 @@ swarm:
   loss: 0%
   faults: [join, duplicate]
   most: 2
+# A restarted node refuses requests while it claims its ID and compares clocks, which bounded-stall would count as a stall.
+settings: { retireIntervalTicks: 250 }
 workload: { kind: crud, clients: 4, keys: 12, operations: 300, think: 15 }
 faults:
   - { at: 700, crash: random, until: 1700 }

@@ -6,6 +6,7 @@ swarm:
   nodes: { min: 1, max: 2 }
   majority: false
   faults: [crash, pause, slow, partition, loss, duplicate, reorder, latency, disk]
+settings: { bootLikeServer: on, retireIntervalTicks: 250, maxClockSkewTicks: 500 }
 workload:
   {
     kind: churn, level: cas, clients: 3, keys: 24, operations: 180, reads: 1/5, repeats: 1/3, think: 30, ttl: 400,

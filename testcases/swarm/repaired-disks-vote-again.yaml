@@ -5,7 +5,7 @@ why: >-
 source: Lamport, Paxos made simple, 2001
 cluster: { nodes: 4 }
 swarm: { faults: [duplicate, reorder, pause], most: 2, loss: 3%, latency: { min: 1, max: 8 } }
-settings: { evictAfterTicks: 0 }
+settings: { evictAfterTicks: 0, bootLikeServer: on, retireIntervalTicks: 250, maxClockSkewTicks: 500 }
 workload: { kind: registers, level: linearizable, clients: 2, keys: 8, operations: 150, think: 40 }
 faults:
   - { at: 500, disk: { host: n2, rot: 1/2 } }

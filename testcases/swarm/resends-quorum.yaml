@@ -5,7 +5,7 @@ seed: 1
 swarm:
   nodes: { min: 3, max: 6 }
   faults: [crash, pause, slow, partition, isolate, oneWay, loss, duplicate, reorder, latency, disk, join, leave]
-settings: { resendIntervalTicks: 15 }
+settings: { resendIntervalTicks: 15, bootLikeServer: on, retireIntervalTicks: 250, maxClockSkewTicks: 500 }
 workload: { kind: churn, clients: 4, keys: 6, operations: 300, reads: 1/4, think: 10 }
 heal: 2500
 converge: 3000

@@ -8,7 +8,8 @@ swarm:
   nodes: { min: 4, max: 7 }
   majority: false
   faults: [crash, pause, slow, partition, isolate, oneWay, loss, duplicate, reorder, disk, join, leave, dismiss, change]
-settings: { suspectAfterTicks: 125, removeAfterTicks: 375, evictAfterTicks: 400, joinPatienceTicks: 300 }
+settings: { suspectAfterTicks: 125, removeAfterTicks: 375, evictAfterTicks: 400, joinPatienceTicks: 300,
+  bootLikeServer: on, retireIntervalTicks: 250, maxClockSkewTicks: 500 }
 workload: { kind: cas, level: cas, clients: 4, keys: 4, operations: 250, reads: 1/2, think: 20 }
 heal: 3000
 converge: 3500

@@ -5,7 +5,8 @@ seed: 57
 swarm:
   nodes: { min: 3, max: 6 }
   faults: [rot, crash, pause, partition, flapping, isolate, oneWay, loss, duplicate, reorder, clock, disk]
-settings: { removeAfterTicks: 1000000, suspectAfterTicks: 1000000, hintLifeTicks: 500 }
+settings: { removeAfterTicks: 1000000, suspectAfterTicks: 1000000, hintLifeTicks: 500,
+  bootLikeServer: on, retireIntervalTicks: 250, maxClockSkewTicks: 500 }
 workload: { kind: crud, clients: 4, keys: 12, operations: 400, ttl: 250 }
 faults:
   - { at: 2600, operation: { put: kept, value: for good } }

@@ -8,7 +8,8 @@ swarm:
   majority: false
   loss: 10%
   faults: [crash, pause, slow, partition, isolate, oneWay, loss, reorder, disk, join, change]
-settings: { stabilizeDelayTicks: 500, joinPatienceTicks: 300, evictAfterTicks: 400, suspectAfterTicks: 125, removeAfterTicks: 375 }
+settings: { stabilizeDelayTicks: 500, joinPatienceTicks: 300, evictAfterTicks: 400, suspectAfterTicks: 125, removeAfterTicks: 375,
+  bootLikeServer: on, retireIntervalTicks: 250, maxClockSkewTicks: 500 }
 workload: { kind: registers, level: linearizable, clients: 1, keys: 3, operations: 10 }
 faults:
   - { at: 900, leave: n2 }

@@ -5,7 +5,7 @@ why: >-
 source: DeCandia et al., Dynamo, SOSP 2007, §4.8
 cluster: { nodes: 3, introducers: [n1, n2, n3] }
 swarm: { faults: [duplicate], most: 2, loss: 0%, latency: { min: 1, max: 5 } }
-settings: { evictAfterTicks: 300 }
+settings: { evictAfterTicks: 300, bootLikeServer: on, retireIntervalTicks: 250, maxClockSkewTicks: 500 }
 workload: { kind: registers, level: linearizable, clients: 2, keys: 4, operations: 60, think: 20, start: 2500 }
 faults:
   - { at: 400, crash: n3, until: 2000 }

@@ -5,6 +5,7 @@ seed: 1
 swarm:
   nodes: { min: 3, max: 5 }
   faults: [crash, pause, slow, partition, isolate, oneWay, loss, duplicate, reorder, latency, disk, join]
+settings: { bootLikeServer: on, retireIntervalTicks: 250, maxClockSkewTicks: 500 }
 workload:
   {
     kind: crud, level: cas, clients: 3, keys: 16, operations: 210, reads: 1/5, repeats: 1/4, think: 20, ttl: 400,

@@ -7,7 +7,9 @@ import type { SettingsOverrides } from '../../sim/scenario/scenario.ts';
 import type { Settings } from '../node/settings.ts';
 
 declare module '../../sim/scenario/scenario.ts' {
-  interface SettingsOverrides extends Partial<Omit<Settings, 'cellPrefix'>> {}
+  interface SettingsOverrides extends Partial<Omit<Settings, 'cellPrefix'>> {
+    readonly bootLikeServer?: boolean;
+  }
 }
 
 const TEBIBYTE = 1_099_511_627_776;
@@ -133,6 +135,7 @@ const FIELDS = {
 
   // The agreed ring, whose owners change by consensus.
   agreedRing: onOff('agree on the owners of the ring by consensus, epoch by epoch'),
+  bootLikeServer: onOff('each process claims its node ID, and a damaged entry never names its key'),
   ringIntervalTicks: ticks(1, 'interval at which a node announces its epoch of the ring'),
   evictAfterTicks: ticks(
     0,
@@ -230,7 +233,7 @@ const FIELDS = {
   // Transactions.
   intentsOnReads: onOff('a transaction also holds the keys that it only reads or checks'),
   finishPrimaryLast: onOff('the decision of a transaction is kept until all its keys have their values'),
-} satisfies Readonly<Record<Exclude<keyof Settings, 'cellPrefix'>, unknown>>;
+} satisfies Readonly<Record<Exclude<keyof Settings, 'cellPrefix'> | 'bootLikeServer', unknown>>;
 
 /** Overrides for individual settings of the scenario's profile. See `Settings` for details on each. */
 export const settingsField = v.pipe(

@@ -48,11 +48,13 @@ export class StoreHosting implements Hosting<StoreNode> {
   /** Only set if the scenario copies a disk, so that two processes can claim the same node ID. */
   readonly #arbiter: DuplicateArbiter | undefined;
   readonly #notedEpochs: NotedEpochs = new Map();
+  readonly #bootsLikeServer: boolean;
   readonly #operator: RingOperator;
 
   constructor(scenario: Scenario, world: World<StoreNode>, requests: RequestQueue) {
     this.#world = world;
     this.requests = requests;
+    this.#bootsLikeServer = scenario.settings.bootLikeServer === true;
     this.#operator = new RingOperator(world);
     // In a workload of transactions or locks, every key is a cell.
     this.#settings = {
@@ -145,20 +147,20 @@ export class StoreHosting implements Hosting<StoreNode> {
 
   /**
    * Normally the host counts a node's incarnations (`bootCount`). If the scenario can restore old copies of the
-   * disk, the process instead works as on a real machine: it gets a random nonce, and takes its
+   * disk, or sets `bootLikeServer`, the process instead works as on a real machine: it gets a random nonce, and takes its
    * incarnation from the disk.
    */
   #getProcessIdentity(host: StoreHost): Pick<NodeOptions, 'incarnation' | 'nonce'> {
-    if (!host.disk.keepsBackups || !this.#settings.agreedRing) return { incarnation: host.incarnation };
+    const claimsId = this.#bootsLikeServer || host.disk.keepsBackups;
+    if (!claimsId || !this.#settings.agreedRing) return { incarnation: host.incarnation };
     const random = this.#world.random.openStream(`process/n${host.number}`);
     // One draw per boot; the other coordinates are unused. Adding 1 avoids 0, which stands for no nonce.
     return { incarnation: 1, nonce: 1 + draw(random, host.bootCount, 0, 0, 0) };
   }
 
-  /** Returns what is left of a damaged entry: a placeholder that names its key, if it had one. */
-  salvageEntry(entry: AnyLogEntry): AnyLogEntry {
-    return lostEntry(entry as LogEntry);
-  }
+  /** Returns what is left of a damaged entry: a placeholder, which on a real disk never names its key. */
+  readonly salvageEntry = (entry: AnyLogEntry): AnyLogEntry =>
+    this.#bootsLikeServer ? { kind: 'lost', key: undefined } : lostEntry(entry as LogEntry);
 
   getReplicas(key: Key, { store }: StoreNode): readonly NodeId[] {
     return store?.getReplicas(key) ?? [];
