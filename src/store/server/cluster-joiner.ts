@@ -16,6 +16,8 @@ const FOUNDING_RETRY_MS = 1_000;
 export const DEFAULT_REPLICAS = 3;
 /** A node that is first in its own `--join` waits this long for other seeds before it founds the cluster. */
 const FIRST_SEED_WAIT_MS = 1_500;
+/** It waits up to this many times as long while a seed has neither answered nor failed, and so may be a busy owner. */
+const MAX_SEED_WAITS = 8;
 /** A node that scans must find itself the founder twice, this far apart. That is longer than a round of the scan. */
 const ELECTION_INTERVAL_MS = 4_000;
 const EPOCH_POLL_MS = 20;
@@ -55,6 +57,7 @@ export class ClusterJoiner {
   readonly #options: ClusterJoinerOptions;
   readonly #node: JoiningNode;
   #foundingTimer: NodeJS.Timeout | undefined;
+  readonly #failedAddresses = new Set<string>();
   #stopScan: () => void = () => {};
   /** Why the latest connection to each peer address failed. */
   readonly lastFailureByAddress = new Map<string, string>();
@@ -87,8 +90,7 @@ export class ClusterJoiner {
     const [firstSeed] = this.#seeds;
     if (firstSeed === undefined) return this.#foundCluster();
     log.info({ join, scan: scan.length }, 'waiting to join a cluster');
-    if (firstSeed === address)
-      this.#foundingTimer = setTimeout(() => this.#foundCluster(), FIRST_SEED_WAIT_MS);
+    if (firstSeed === address) this.#foundAfterSeeds(1);
     else if (join.length === 0 && configuration.expectNodes > 1) this.#foundIfElected(0);
   }
 
@@ -98,6 +100,17 @@ export class ClusterJoiner {
     return expectNodes > 1
       ? `a new cluster is founded once ${expectNodes} nodes have found each other`
       : `to found a new cluster, start a node at ${first}, or give all nodes their number with --expect-nodes`;
+  }
+
+  #foundAfterSeeds(waitCount: number): void {
+    const { configuration, address } = this.#options;
+    this.#foundingTimer = setTimeout(() => {
+      const seeds = configuration.join.filter((seed) => seed !== address && !this.#failedAddresses.has(seed));
+      // Peers are only counted, since one may advertise another address than the one that was dialed.
+      const isAnySilent = seeds.length > this.#node.mesh.connected().length;
+      if (isAnySilent && waitCount < MAX_SEED_WAITS) this.#foundAfterSeeds(waitCount + 1);
+      else this.#foundCluster();
+    }, FIRST_SEED_WAIT_MS);
   }
 
   /** @param winCount how many checks in a row have found this node to be the founder */
@@ -168,6 +181,7 @@ export class ClusterJoiner {
 
   /** Records a failed connection to a peer, and logs it unless the reason is the same as last time. */
   recordFailure(address: string, reason: string): void {
+    this.#failedAddresses.add(address);
     if (this.lastFailureByAddress.get(address) === reason) return;
     this.lastFailureByAddress.set(address, reason);
     const problem =

@@ -1,3 +1,4 @@
+import { mock } from 'node:test';
 import test from 'ava';
 import { type NodeId, nodeId } from '../../../src/base/model/ids.ts';
 import { DEFAULT_SEAT } from '../../../src/store/node/membership/seat.ts';
@@ -21,7 +22,7 @@ const PEER = {
 type FounderRuntime = { epoch: Epoch | undefined; readonly core: undefined };
 
 /** A node in no cluster, or its founder, whose folder cannot be written at first, since too many files are open. */
-function openJoiner(founderRuntime?: FounderRuntime) {
+function openJoiner(founderRuntime?: FounderRuntime, join: string[] = []) {
   const calls: string[] = [];
   const saved: object[] = [];
   const booted: (readonly NodeId[])[] = [];
@@ -32,7 +33,7 @@ function openJoiner(founderRuntime?: FounderRuntime) {
   };
   const joiner = new ClusterJoiner(
     {
-      configuration: readConfiguration([]),
+      configuration: { ...readConfiguration([]), join },
       folder: {
         isFounder: founderRuntime !== undefined,
         nodeId: nodeId(1),
@@ -86,4 +87,22 @@ test('a founder notices another cluster whose node has connected before the firs
   runtime.epoch = createFirstEpoch([{ id: nodeId(1), seat: DEFAULT_SEAT }], 'ours');
   t.is(await until('a new handshake', async () => calls[0]), 'reconnect');
   t.regex(joiner.handleHello(hello) ?? '', /founded separately/);
+});
+
+test.serial('the first seed waits longer for a silent seed than for one that is down', (t) => {
+  mock.timers.enable({ apis: ['setTimeout'] });
+  try {
+    const foundedAfterMs = [true, false].map((isDown) => {
+      const { joiner, saved } = openJoiner(undefined, ['127.0.0.1:1', PEER.self.address]);
+      joiner.start(false);
+      if (isDown) joiner.recordFailure(PEER.self.address, 'refused');
+      let elapsedMs = 0;
+      for (; saved.length === 0 && elapsedMs < 60_000; elapsedMs += 500) mock.timers.tick(500);
+      joiner.stop();
+      return elapsedMs;
+    });
+    t.deepEqual(foundedAfterMs, [1_500, 12_000]);
+  } finally {
+    mock.timers.reset();
+  }
 });
