@@ -1,4 +1,5 @@
 /** `main.js [name …]`: the benchmarks of these names, or all; a table with what earlier runs measured, and JSON. */
+
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { repositoryRoot } from '../tidy/repository.ts';
@@ -10,6 +11,7 @@ import { benchClusterCost } from './cluster-cost.ts';
 import { benchClusters } from './clusters.ts';
 import { benchColdStart } from './cold-start.ts';
 import { benchDecoding } from './decoding.ts';
+import { benchEtcdCost } from './etcd-cost.ts';
 import { benchFirstFinding } from './first-finding.ts';
 import { BenchHistory } from './history.ts';
 import { benchInputs } from './inputs.ts';
@@ -65,6 +67,7 @@ const BENCHMARKS: Readonly<
   clusters: benchClusters,
   'first-finding': benchFirstFinding,
   'cluster-cost': benchClusterCost,
+  'etcd-cost': benchEtcdCost,
   workloads: benchWorkloads,
 };
 

@@ -26,7 +26,7 @@ interface Entry {
 
 export type ContentChange = Extract<Change, { kind: 'write' | 'resize' }> & {
   readonly oldSize: number;
-  /** The bytes that were overwritten or cut off. */
+  /** The bytes that were overwritten or cut off. Zeros at the end of those that were cut off may be left out. */
   readonly oldBytes: Buffer;
 };
 

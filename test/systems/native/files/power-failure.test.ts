@@ -59,6 +59,13 @@ const CASES = [
     16,
     ['[ABC]', '[ABd]'],
   ],
+  [
+    'a lost truncation brings back reserved space, and the data between its holes',
+    'fallocate -l 900000 old; printf er | dd of=old bs=1 seek=500000 conv=notrunc,fsync status=none; truncate -s 1 old',
+    'tr -d "\\0" <old; wc -c <old',
+    6,
+    ['[o1]', '[older900000]'],
+  ],
   ['/run is in memory', 'printf new >/run/file; sync', 'cat /run/file', 1, ['[]']],
 ] as const;
 

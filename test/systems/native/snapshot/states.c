@@ -277,6 +277,18 @@ static void interruptions(void) {
   puts("");
 }
 
+/** Fills a hole of a file, and makes a hole of its data. */
+static void holes(void) {
+  enum { HOLE = 200000, DATA = 500000, SIZE = 900000 };
+  const int file = open("sparse", O_RDWR | O_CREAT, 0644);
+  char bytes[2];
+  posix_fallocate(file, 0, SIZE), pwrite(file, "\7", 1, DATA);
+  await_snapshot();
+  pread(file, bytes, 1, HOLE), pread(file, bytes + 1, 1, DATA);
+  printf("holes: %d %d\n", bytes[0], bytes[1]);
+  ftruncate(file, 0), pwrite(file, "\1", 1, HOLE), ftruncate(file, SIZE);
+}
+
 static void randomness(void) {
   unsigned before, after;
   getrandom(&before, sizeof before, 0);
@@ -286,7 +298,7 @@ static void randomness(void) {
 }
 
 int main(int argc, char **argv) {
-  void (*const cases[])(void) = { pipes, sockets, epolls, memory, files, locks, signals, threads, children, watches, interruptions, randomness };
+  void (*const cases[])(void) = { pipes, sockets, epolls, memory, files, locks, signals, threads, children, watches, interruptions, randomness, holes };
   const char *obstacle = argc > 1 ? argv[1] : "";
   setvbuf(stdout, NULL, _IOLBF, 0);
   if (strcmp(obstacle, "fifo") == 0) mkfifo("/tmp/fifo", 0600), open("/tmp/fifo", O_RDWR);

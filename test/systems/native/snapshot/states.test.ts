@@ -16,6 +16,7 @@ const EXPECTED = [
   'threads: woken 7 worker 1 joined, rounds up',
   'watches: nothing 2 new 3 5',
   'interruptions: Interrupted system call Success',
+  'holes: 0 7',
   'children: 3 0 1 15 4 none',
 ];
 

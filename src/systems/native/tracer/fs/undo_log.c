@@ -111,7 +111,19 @@ void log_write(const struct stat *status, off_t offset, off_t length) {
   log_contents("write", status, offset, offset + length, length);
 }
 
-/** Before the size of a kept file is set. */
+/** Returns where the hole at the end of a kept file begins, but at least `start`. */
+static off_t find_end_of_data(const struct stat *status, off_t start) {
+  char path[PATH_MAX];
+  format_kept_path(status, path);
+  const int fd = open(path, O_RDONLY | O_CLOEXEC);
+  off_t end = start;
+  for (off_t data; end >= 0 && (data = lseek(fd, end, SEEK_DATA)) >= 0;) end = lseek(fd, data, SEEK_HOLE);
+  if (end < 0 || errno != ENXIO) end = status->st_size;
+  close(fd);
+  return end;
+}
+
+/** Before the size of a kept file is set. The old size brings back a hole at the end, such as reserved space. */
 void log_resize(const struct stat *status, off_t size) {
-  log_contents("resize", status, size, status->st_size, 0);
+  log_contents("resize", status, size, size < status->st_size ? find_end_of_data(status, size) : size, 0);
 }

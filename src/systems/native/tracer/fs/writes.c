@@ -116,7 +116,11 @@ static enum action prepare_resize(struct thread *thread, off_t size, bool only_g
   if (only_grows && is_disk_full) return finish_call(thread, -ENOSPC);
   if (only_grows) check_room(size - status.st_size);
   log_resize(&status, size);
-  return CONTINUE;
+  if (!only_grows) return CONTINUE;
+  // Reserved space becomes a hole, which the undo log and snapshots can skip.
+  char kept[PATH_MAX];
+  format_kept_path(&status, kept);
+  return truncate(kept, size) == 0 ? finish_call(thread, 0) : CONTINUE;
 }
 
 /** truncate(path, size) and ftruncate */
@@ -136,6 +140,7 @@ enum action emulate_truncate(struct thread *thread) {
 /** fallocate(file, mode, offset, size): it only reserves space, as on file systems that cannot punch holes. */
 enum action before_fallocate(struct thread *thread) {
   const int mode = thread->call.arg2;
+  if ((off_t)thread->call.arg3 < 0 || (off_t)thread->call.arg4 <= 0) return CONTINUE;
   if (mode == FALLOC_FL_KEEP_SIZE) return finish_call(thread, is_disk_full ? -ENOSPC : 0);
   return mode != 0 ? finish_call(thread, -EOPNOTSUPP) : prepare_resize(thread, thread->call.arg3 + thread->call.arg4, true);
 }

@@ -118,11 +118,25 @@ static size_t read_block(int fd, char *block, size_t offset, size_t size) {
   return length;
 }
 
+/** Returns the first block from `offset` on that is not wholly in a hole, or `size`. */
+static size_t skip_holes(int fd, size_t offset, size_t size) {
+  const off_t data = lseek(fd, offset, SEEK_DATA);
+  if (data < 0) return errno == ENXIO ? size : offset;
+  return data - data % BLOCK_BYTES;
+}
+
+/** Returns the first block from `offset` on in which the file or the saved contents have data. */
+static size_t skip_shared_holes(int fd, size_t offset, struct contents contents) {
+  const size_t end = skip_holes(fd, offset, contents.size);
+  while (offset < end && contents.pages[offset / PAGE_BYTES] == NULL) offset += PAGE_BYTES;
+  return offset < end ? offset - offset % BLOCK_BYTES : end;
+}
+
 struct contents save_contents(int fd) {
   _Alignas(ALIGNMENT) char block[BLOCK_BYTES];
   const size_t size = lseek(fd, 0, SEEK_END);
   const struct contents contents = { size, keep((size / PAGE_BYTES + 1) * sizeof(char *)) };
-  for (size_t offset = 0; offset < size; offset += BLOCK_BYTES)
+  for (size_t offset = 0; (offset = skip_holes(fd, offset, size)) < size; offset += BLOCK_BYTES)
     for (size_t at = 0, length = read_block(fd, block, offset, size); at < length; at += PAGE_BYTES)
       if (!are_pages_equal(block + at, zeros)) contents.pages[(offset + at) / PAGE_BYTES] = keep_copy(block + at, PAGE_BYTES);
   return contents;
@@ -133,7 +147,7 @@ bool restore_contents(int fd, struct contents contents) {
   _Alignas(ALIGNMENT) char block[BLOCK_BYTES];
   bool has_differed = (size_t)lseek(fd, 0, SEEK_END) != contents.size;
   if (has_differed) require(ftruncate(fd, contents.size) == 0, "restore the size of a file");
-  for (size_t offset = 0; offset < contents.size; offset += BLOCK_BYTES)
+  for (size_t offset = 0; (offset = skip_shared_holes(fd, offset, contents)) < contents.size; offset += BLOCK_BYTES)
     for (size_t at = 0, length = read_block(fd, block, offset, contents.size); at < length; at += PAGE_BYTES) {
       const char *page = contents.pages[(offset + at) / PAGE_BYTES] ?: zeros;
       if (are_pages_equal(block + at, page)) continue;
