@@ -15,8 +15,8 @@ const EXPECTED = [
   'signals: 14 10 from itself 7 8 12',
   'threads: woken 7 worker 1 joined, rounds up',
   'watches: nothing 2 new 3 5',
-  'interruptions: Interrupted system call Success',
   'holes: 0 7',
+  'interruptions: Interrupted system call Success',
   'children: 3 0 1 15 4 none',
 ];
 
