@@ -35,7 +35,7 @@ const CRASH_REPORTS: Readonly<Record<string, RegExp>> = {
     /^(?:Exception in thread ".*?" |Caused by: |Unhandled exception\. )?([\w.$]*(?:Error|Exception)\b.*)(?:\n(?!\S*(?:Error|Exception)\b).*){0,20}?(?:\n\s+at .*)+/gm,
 };
 const PANIC =
-  /^(?:panic: |fatal error: |thread '.*(?:panicked at|overflowed its stack)|terminate called |Exception in thread "|Unhandled exception\. |Node\.js v\d|(?:PHP )?Fatal error: |SUMMARY: \w+Sanitizer|\S+:\d+:in [`'].*\([\w:]+\)$|Traceback \(most recent call last\):(?:\n .*)+\n.+$(?!\n))|\bassertion\b.*\bfailed\b|\bAssertion(?:Error|\b.*\bfailed)/m;
+  /^(?:panic: |fatal error: |thread '.*(?:panicked at|overflowed its stack)|terminate called |Exception in thread "|Unhandled exception\. |Node\.js v\d|(?:PHP )?Fatal error: |SUMMARY: \w+Sanitizer|\S+:\d+:in [`'].*\([\w:]+\)$|Traceback \(most recent call last\):\n.*, in (?:<module>|_run_module_as_main)$)|\bassertion\b.*\bfailed\b|\bAssertion(?:Error|\b.*\bfailed)/m;
 const FRAME = /([^\s("]+\.[a-z]+)(?::|", line )(\d+)/;
 /** These frames are the same for different bugs. */
 const RUNTIME_FRAME = /\bruntime\/|\blog\/log\.go|\/zap@|\bjava\.base\/|\/lib\/python|node_modules/;

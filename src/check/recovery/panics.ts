@@ -1,6 +1,6 @@
 /** The checker `no-panic`. A server may stop over an error or damage that a fault has caused, if it says so. */
 
-import { compareText } from '../../base/lib/order.ts';
+import { must } from '../../base/lib/assert.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
 import { groupBy } from '../collections.ts';
 import type { Panic, TraceIndex } from '../trace/trace-index.ts';
@@ -20,7 +20,7 @@ const REPORTS: Readonly<Record<Harm, RegExp>> = {
 };
 /** No fault excuses these. */
 const PROGRAMMING_ERROR =
-  /runtime error:|\bnil pointer|NullPointer|NoneType|NilClass|`None` value|\b(?:Type|Reference|Index)Error\b|Cannot read propert|out ?of ?bounds|SIGSEGV|exit status 139/i;
+  /runtime error:|\bnil pointer|NullPointer|NoneType|NilClass|`None` value|\b(?:Type|Reference|Index)Error\b|Cannot read propert|out ?of ?bounds|SIGSEGV|signal 11|exit status 139/i;
 
 export interface PanicContext {
   /** Returns what faults have done to the node's host up to this tick. */
@@ -48,15 +48,14 @@ export function checkNoPanic(
     !PROGRAMMING_ERROR.test(format(panic)) &&
     listHarms(panic.node, panic.tick).some((harm) => REPORTS[harm].test(format(panic)));
   const panics = trace.panics.filter((panic) => !isExcused(panic) && !reported.has(mask(panic)));
-  const [first] = panics;
-  if (first === undefined) return { verdict: holds, seen: 'no server has died of a bug' };
-  // With only the first cause, accepting that would hide the others.
-  const cause = [...groupBy(panics, mask)]
-    .sort(([a], [b]) => compareText(a, b))
-    .flatMap(([, [panic]]) => panic?.cause ?? []);
-  const why = `${wording.name(first.node)} died at ${wording.time(first.tick)}: ${format(first)}`;
-  return {
-    verdict: broken({ kind: 'a server dies', cause, node: first.node, why, events: first.output }),
-    seen: `a server died ${panics.length === 1 ? 'once' : `${panics.length} times`}`,
-  };
+  const [first, ...others] = [...groupBy(panics, mask).values()].map((alike): Judgement => {
+    const panic = must(alike[0], 'a panic');
+    const { cause, node, tick, output: events } = panic;
+    const why = `${wording.name(node)} died at ${wording.time(tick)}: ${format(panic)}`;
+    return {
+      verdict: broken({ kind: 'a server dies', cause, node, why, events }),
+      seen: `a server died ${alike.length === 1 ? 'once' : `${alike.length} times`}`,
+    };
+  });
+  return first === undefined ? { verdict: holds, seen: 'no server has died of a bug' } : { ...first, others };
 }

@@ -25,11 +25,13 @@ export interface KeyReadBack {
   readonly isInDoubt: boolean;
 }
 
-/** Returns the keys in the order of their first use. A key whose only uses are failed writes is left out. */
+/** Returns the keys in the order of their first use. Failed writes, and those after the final reads, are left out. */
 export function readBack(accesses: readonly Access[], { readPasses }: TraceIndex): readonly KeyReadBack[] {
   const passStarts = readPasses.map(({ position }) => position);
   const getPass = ({ call }: Access): number => lowerBound(passStarts, call.position);
-  const relevant = accesses.filter((access) => !isWrite(access) || access.outcome !== 'failed');
+  const relevant = accesses.filter(
+    (access) => !isWrite(access) || (access.outcome !== 'failed' && getPass(access) === 0),
+  );
   return [...groupBy(relevant, ({ key }) => key)].map(([key, all]) => {
     const served = all.filter(
       (access) => access.kind === 'read' && access.outcome === 'ok' && getPass(access) > 0,

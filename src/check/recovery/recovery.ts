@@ -84,7 +84,7 @@ function findRefusedWrite(run: RecoveredRun, attempts: readonly Access[]): Findi
   const { refusedKeys = [] } = run.ended.event;
   const refused = writes.filter(({ key }) => refusedKeys.includes(key));
   if (refused.length === 0) return undefined;
-  const why = `${nameTime(run)}, no host accepts a write of ${refused.at(-1)?.key}, although other new keys can be written${explain(run, refused)}`;
+  const why = `${nameTime(run)}, no host accepts a write of ${refused.at(-1)?.key}, although other keys can be written${explain(run, refused)}`;
   return failWith('some keys cannot be written', why, refused.slice(-2));
 }
 

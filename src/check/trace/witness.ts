@@ -8,6 +8,8 @@ export interface TraceWitness {
   /** If a process has failed: the lines of its output that say why, and its node, unless `kind` names its service. */
   readonly cause?: readonly string[];
   readonly node?: number;
+  /** Set if only the baseline has shown the violation, and this run has not. */
+  readonly isOfBaseline?: true;
   /** A one-sentence explanation. */
   readonly why: string;
   /** A few events that prove the violation, in order. */
@@ -19,4 +21,6 @@ export interface Judgement {
   readonly verdict: Verdict<TraceWitness>;
   /** A summary of what was checked, such as `3 acknowledged writes`. */
   readonly seen: string;
+  /** Violations with other causes. Each is reported, and can be accepted, by itself. */
+  readonly others?: readonly Judgement[];
 }

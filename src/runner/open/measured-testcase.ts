@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { isMap, isScalar, parseDocument } from 'yaml';
 import { EXIT } from '../../base/os/exit-status.ts';
 import { APPLICATION_FILE, WORKER_FLAGS } from '../../base/os/home.ts';
+import { maskSecrets } from '../../base/os/secrets.ts';
 import { badInput, UserError } from '../../base/os/user-error.ts';
 import type { Baseline } from '../../sim/scenario/baseline.ts';
 import type { BaselineNeeds } from '../../sim/scenario/expand/baseline.ts';
@@ -23,7 +24,10 @@ export function withMeasurement(testcase: UnmeasuredTestcase, needs: BaselineNee
   const { source } = testcase;
   let { baseline } = source;
   const measureHere = (): Baseline => {
-    baseline ??= describeObstacle(measureBaseline(testcase.build(BASELINE_SEED), needs), source);
+    baseline ??= describeObstacle(
+      maskBaseline(measureBaseline(testcase.build(BASELINE_SEED), needs)),
+      source,
+    );
     return baseline;
   };
   const getBaseline = (): Baseline => {
@@ -69,4 +73,13 @@ function describeObstacle(baseline: Baseline, { file, text }: TestcaseText): Bas
   }
   const line = text.slice(0, offset).split('\n').length;
   return { ...baseline, lines: [problem, ...evidence, `${file}:${line}: ${field.join('.')}: ${advice}`] };
+}
+
+/** A baseline quotes responses, and is saved in findings and journals. */
+function maskBaseline(baseline: Baseline): Baseline {
+  const { failures = [] } = baseline;
+  return {
+    ...maskSecrets(baseline),
+    failures: failures.map(({ checker, ...texts }) => ({ checker, ...maskSecrets(texts) })),
+  };
 }

@@ -3,7 +3,7 @@
 import { type CallMeasures, measureCalls } from '../../check/calls/measure-calls.ts';
 import type { HistoryEvent } from '../../check/history/event.ts';
 import type { History } from '../../check/history/history.ts';
-import type { TraceWitness } from '../../check/trace/witness.ts';
+import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import type { CheckerName, Expectation } from '../../sim/scenario/expectation.ts';
 import {
   PROTOCOL_CHECKERS,
@@ -95,9 +95,9 @@ export class Judge {
 
   /** Runs the checkers: first those that the scenario names, in order, and then the required ones. */
   end(): JudgedRun {
-    const rows = listExpectations(this.#scenario, this.#trace).map((expectation) =>
-      this.#doubtIfUnsimulated(this.#addBaselineFailure(this.#runChecker(expectation))),
-    );
+    const rows = listExpectations(this.#scenario, this.#trace)
+      .flatMap((expectation) => this.#runChecker(expectation))
+      .map((row) => this.#doubtIfUnsimulated(this.#addBaselineFailure(row)));
     return { rows, met: combineMet(rows) };
   }
 
@@ -106,7 +106,12 @@ export class Judge {
     const failure = this.#scenario.baseline?.failures?.find(({ checker }) => checker === row.checker);
     if (failure === undefined || row.verdict === 'broken') return row;
     const { checker, why, ...identity } = failure;
-    const witness = { ...identity, why: `in the baseline, without any fault, ${why}`, events: [] };
+    const witness = {
+      ...identity,
+      why: `in the baseline, without any fault, ${why}`,
+      events: [],
+      isOfBaseline: true as const,
+    };
     return {
       checker,
       wanted: row.wanted,
@@ -135,9 +140,13 @@ export class Judge {
     };
   }
 
-  #runChecker({ checker, wanted }: Expectation): JudgedRow {
+  #runChecker({ checker, wanted }: Expectation): readonly JudgedRow[] {
     const run = { trace: this.#trace, clients: this.#clients, scenario: this.#scenario, wanted };
-    const { verdict, seen } = CHECKER_FUNCTIONS[checker](run);
+    const first = CHECKER_FUNCTIONS[checker](run);
+    return [first, ...(first.others ?? [])].map((judgement) => this.#toRow({ checker, wanted }, judgement));
+  }
+
+  #toRow({ checker, wanted }: Expectation, { verdict, seen }: Judgement): JudgedRow {
     const isAskedFor = this.#scenario.expectations.some((named) => named.checker === checker);
     if (
       verdict.kind === 'undecided' &&

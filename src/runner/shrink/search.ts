@@ -76,7 +76,7 @@ export class ShrinkSearch {
     this.#runs += 1;
     const { targetFingerprint, admits, onRun } = this.#options;
     const failure = findFailures(candidate, this.checker).find(
-      ({ fingerprint }) => fingerprint === targetFingerprint,
+      ({ fingerprint, row }) => fingerprint === targetFingerprint && !row?.witness?.isOfBaseline,
     );
     const isAccepted = failure !== undefined && (admits?.(candidate) ?? true);
     if (isAccepted) this.keep(candidate, failure);

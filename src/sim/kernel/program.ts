@@ -17,7 +17,7 @@ export interface AdapterCall<Outcome> extends AdapterFunction<Outcome> {
  * host's process. Each method returns what aborts its work, and only its first `reply` counts.
  */
 export interface Transport {
-  /** An adapter interprets responses itself, so it has no `exchange` and no use for `learned`. */
+  /** An adapter interprets responses itself, so it gives an `exchange` only if no response came. */
   send(
     operation: ClientRequest,
     route: Route,
@@ -25,7 +25,11 @@ export interface Transport {
     learned?: LearnedResponses,
   ): () => void;
   /** Only an adapter has functions other than the operations on keys. */
-  call?<Outcome>(call: AdapterCall<Outcome>, route: Route, reply: (outcome: Outcome) => void): () => void;
+  call?<Outcome>(
+    call: AdapterCall<Outcome>,
+    route: Route,
+    reply: (outcome: Outcome, exchange?: StoreExchange) => void,
+  ): () => void;
 }
 
 /** Where in a run a snapshot is taken: at the end of the set-up, or at a point that a search has chosen. */

@@ -35,6 +35,8 @@ export interface Norm {
   readonly writing: number;
   /** The hosts that refuse all writes, and call every stored key missing. */
   readonly denying: number;
+  /** Whether a key that has a value accepts another. */
+  readonly overwrites: boolean;
   readonly responses?: LearnedResponses;
 }
 
@@ -74,4 +76,14 @@ export function withBaseline(scenario: Scenario, baseline: Baseline): Scenario {
   const at = (scenario.workload?.startTick ?? 0) + BLOCKED_LOAD_TICKS;
   const acts = [{ kind: 'heal', at, number: HEAL_ACT_NUMBER } as const];
   return { ...scenario, baseline, acts, heal: { at, convergeTicks: 1 }, endTick: at + 1, recoveryTicks: 1 };
+}
+
+/** Returns what a saved finding states. A sick baseline is no norm, so such a finding measures its own. */
+export function toBaselineField({
+  norm,
+  failures = [],
+  reasons = [],
+  obstacle,
+}: Baseline = {}): Norm | boolean {
+  return failures.length + reasons.length > 0 || obstacle !== undefined || (norm ?? false);
 }

@@ -47,7 +47,7 @@ type RunEvent =
   | {
       readonly kind: 'recovery-ended';
       readonly down: readonly NodeId[];
-      /** The new keys that no host has accepted. */
+      /** The keys that no host has accepted. */
       readonly refusedKeys?: readonly string[];
     }
   /** Each packet is lost with this probability from now on. */

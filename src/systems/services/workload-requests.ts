@@ -62,8 +62,8 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   readonly #busyClients = new Set<number>();
   /** When the latest operation that succeeded was sent. */
   #lastSuccessTick = -1;
-  /** When each call in flight was made, by its number. */
-  readonly #callTicks = new Map<number, number>();
+  /** Whether the call that is ending has had no response. */
+  #isCallSilent = false;
 
   constructor(scenario: Scenario, world: World<KernelNode>, recorder: Recorder) {
     super(world, recorder);
@@ -183,13 +183,11 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   }
 
   override recordCall(event: CallEvent, host: number): void {
-    if (event.kind === 'called') {
-      this.#callTicks.set(event.call, this.now);
-      return super.recordCall(event, host);
-    }
-    const isLate = this.now - (this.#callTicks.get(event.call) ?? this.now) >= this.#plan.timeoutTicks;
-    this.#callTicks.delete(event.call);
-    super.recordCall({ ...event, ...this.#findServer(host), ...(isLate && this.#silence) }, host);
+    const silence = this.#isCallSilent && this.#silence;
+    super.recordCall(
+      event.kind === 'returned' ? { ...event, ...this.#findServer(host), ...silence } : event,
+      host,
+    );
   }
 
   get #silence(): Served {
@@ -214,9 +212,15 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     call: AdapterCall<Outcome>,
     onOutcome: (outcome: Outcome) => void,
   ): void {
-    const start: Start<Outcome> = (transport, ownRoute, reply) =>
-      must(transport.call?.(call, ownRoute, reply), 'an adapter');
-    this.#startWithTimeout(this.#toOwnRoute(route), start, call.ifThrown, onOutcome);
+    const start: Start<readonly [Outcome, isSilent: boolean]> = (transport, ownRoute, reply) =>
+      must(
+        transport.call?.(call, ownRoute, (outcome, exchange) => reply([outcome, exchange !== undefined])),
+        'an adapter',
+      );
+    this.#startWithTimeout(this.#toOwnRoute(route), start, [call.ifThrown, true], ([outcome, isSilent]) => {
+      this.#isCallSilent = isSilent;
+      onOutcome(outcome);
+    });
   }
 
   #startWithTimeout<Outcome>(

@@ -138,3 +138,25 @@ test('what a route states wins over what was learned', (t) => {
   const { read, put } = learn({ missing: '410', api });
   t.deepEqual([read('410'), put('200'), put('201 failed')], ['unknown', 'unknown', 'ok']);
 });
+
+test('a replica without data lacks the key, whatever else it says of itself', (t) => {
+  for (const unread of [
+    '404 {"error":"not found","readonly":true}',
+    '200 {"value":null,"source":"replica"}',
+    '200 {"found":false}',
+  ])
+    t.is(learn({ found: '200 {"value":"VALUE"}', unread }).read(unread), 'not-found', unread);
+});
+
+test('a value is not taken for a missing key behind brackets, or at the end of a wide response', (t) => {
+  const api = { ...ROUTES, read: { ...ROUTES.read, value: 'items[0].value' } };
+  const format = (value: string) => `200 {"${'a'.repeat(300)}":1,"items":[{"value":${value}}]}`;
+  const { read } = learn({ found: format('"VALUE"'), missing: format('null'), api });
+  t.deepEqual([read(format('"x"')), read(format('null'))], ['x', 'not-found']);
+});
+
+test('a nested flag tells a refusal from an acknowledgement', (t) => {
+  t.is(learn({ ok: ['200 {"result":{"ok":true}}'] }).put('200 {"result":{"ok":false}}'), 'unknown');
+  const refused = '200 {"data":{"set":{"ok":false}}}';
+  t.is(learn({ ok: [refused.replace('false', 'true')], refused }).put(refused), 'unknown');
+});

@@ -3,6 +3,7 @@ import type { Document, YAMLMap } from 'yaml';
 import { isCollection, isMap, isScalar, isSeq, parseDocument, Document as YamlDocument } from 'yaml';
 import { assert } from '../../../base/lib/assert.ts';
 import { canonicalJson } from '../../../base/lib/json.ts';
+import { toBaselineField } from '../../../sim/scenario/baseline.ts';
 import { buildScenario } from '../../../sim/scenario/build.ts';
 import { type FileStyle, toFileFields } from '../../../sim/scenario/format/scenario.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
@@ -64,7 +65,8 @@ function setLayout(document: Document): void {
 
 /** Returns a string that is the same for equal scenarios. The JSON round trip drops undefined values. */
 function canonicalize({ hasDefaultHeal: _, roundLimits: _limits, baseline, ...scenario }: Scenario): string {
-  return canonicalJson(JSON.parse(JSON.stringify({ ...scenario, norm: baseline?.norm })));
+  const norm = toBaselineField(baseline);
+  return canonicalJson(JSON.parse(JSON.stringify({ ...scenario, norm: typeof norm === 'object' && norm })));
 }
 
 /** Both sides of a comparison use the same seed, so its value does not matter. */

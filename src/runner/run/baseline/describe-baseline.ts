@@ -19,7 +19,7 @@ export function describeHosts(
   const facts = [
     `${answering} of ${targetCount} hosts ${answering === 1 ? 'responds' : 'respond'}`,
     `each key can be read at ${Math.max(1, reading - denying)} and written at ${writing}`,
-    ...(ownerCount === 1 ? [] : [`the keys are divided among ${ownerCount}`]),
+    ...(ownerCount === 1 ? [] : [`${ownerCount} hosts each accept only some of the writes`]),
     ...(denying === 0 ? [] : [`every stored key is missing at ${denying}`]),
   ];
   return facts.join('; ');
@@ -31,7 +31,7 @@ export function describeResponses(learned: LearnedResponses, api: HttpApi | unde
     kinds.length === 0 || stated !== undefined
       ? []
       : [
-          `${label} ${joinWithOr([...new Set(kinds)].slice(0, MAX_KINDS).map((kind) => `\`${shorten(kind, MAX_KIND_LENGTH)}\``))}`,
+          `${label} ${joinWithOr([...new Set(kinds)].slice(0, MAX_KINDS).map((kind) => `\`${shorten(kind.replace(/\s+/g, ' '), MAX_KIND_LENGTH)}\``))}`,
         ];
   const { acknowledgements, values, missing, readErrors, writeErrors } = learned;
   const facts = [

@@ -34,6 +34,7 @@ import { measureFailover } from './measure-failover.ts';
 import { explainAccesses } from './obstacles.ts';
 import { ResponseProbe } from './probe-responses.ts';
 import {
+  canOverwrite,
   countHosts,
   countWritingHosts,
   createCensusReads,
@@ -122,7 +123,12 @@ function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: Basel
   const run = must(readRecovery(trace, scenario), 'final reads');
   const counts = countHosts(run);
   const failures = findFailures(scenario, events, counts);
-  const norm = { ...counts, writing: yield* countWritingHosts(cluster), ...(responses && { responses }) };
+  const norm = {
+    ...counts,
+    writing: yield* countWritingHosts(cluster),
+    overwrites: yield* canOverwrite(cluster, run),
+    ...(responses && { responses }),
+  };
   const ownerCount =
     norm.writing > 1 ? 1 : Math.max(1, listOfferedHosts(listAttempts(run).filter(isAccepted)).length);
   const ports = scenario.roundLimits === undefined ? [] : watch.listPortsOfEqualServers();

@@ -46,7 +46,10 @@ export function explainMisreading(
   const stored = keys.flatMap((probed) =>
     probed.writes.flatMap((write) => (isReadBack(probed, write) ? [{ ...probed, write }] : [])),
   );
-  const [example] = stored;
+  // Only a key that was overwritten shows that its newest value is found.
+  const overwritten = stored.filter(({ before }) => before.length === 0);
+  const telling = overwritten.length > 0 ? overwritten : stored;
+  const [example] = telling;
   if (example === undefined) return explainNoValue(must(keys[0], 'a key'), api);
   const yields = (operation: ClientRequest, { response }: StoreExchange, value: string): boolean => {
     const route = findRoute(operation, api, learned);
@@ -58,14 +61,14 @@ export function explainMisreading(
     ...quote(example.after.filter((read) => showsValue(read, example.write.value))),
   ];
   if (
-    !stored.some(({ key, after, write }) =>
+    !telling.some(({ key, after, write }) =>
       after.some((read) => yields({ kind: 'read', key }, read, write.value)),
     )
   ) {
     const [place = '{value}'] = learnPlaces(keys);
     const advice =
       api?.read.value === undefined || api.read.value === place
-        ? 'let value, ok, missing and refused describe this response'
+        ? 'let value, ok, missing and refused describe this response, or write an adapter'
         : `write value: ${JSON.stringify(place)}, or leave value out`;
     const problem = 'a response has the value that was written, but the scenario does not find it there';
     return { problem, evidence, field: ['workload', 'http', 'read', 'value'], advice };
@@ -110,7 +113,8 @@ export function explainAccesses(
     problem: NO_VALUE + (read ? '' : explain(reads)),
     evidence,
     field,
-    advice: 'let it read exactly what it writes',
+    advice:
+      'let it read exactly what it writes; if a write takes more than a sixth of the recovery time to show, raise recovery',
   };
 }
 

@@ -14,11 +14,13 @@ import { getTone } from '../../../sim/clients/responses/response-kind.ts';
 import type { LearnedResponses, Obstacle } from '../../../sim/scenario/baseline.ts';
 import type { HttpApi } from '../../../sim/scenario/http-api.ts';
 import { findWorkloadPlan } from '../../../sim/scenario/scenario.ts';
+import { listWrites } from '../../../sim/scenario/workload.ts';
 import { WorkloadRequests } from '../../../systems/services/workload-requests.ts';
 import type { DrivenCluster } from './driven-cluster.ts';
 import { explainMisreading, explainNoValue } from './obstacles.ts';
 
 const MIN_KEYS = 8;
+const OVERWRITTEN_KEYS = 4;
 /** How long the other hosts get to show the first value, and how long some host gets to show each further one. */
 const SPREAD_TICKS = 2000;
 const LAG_TICKS = 10_000;
@@ -51,9 +53,13 @@ export class ResponseProbe {
     if (readyTick === undefined) return { obstacle: explainNoValue(first, this.#api) };
     yield* cluster.retry(() => this.#isEverywhere(first), SPREAD_TICKS);
 
-    const probed = yield* mapTogether(keys, cluster.plan.clients, (key, _, index) =>
-      this.#probeKey(key, index),
+    const { clients, kind } = cluster.plan;
+    const created = yield* mapTogether(keys, clients, (key, _, index) => this.#probeKey(key, index, true));
+    const oldKeys = listWrites(kind).includes('put') ? keys.slice(0, OVERWRITTEN_KEYS) : [];
+    const overwritten = yield* mapTogether(oldKeys, clients, (key, _, index) =>
+      this.#probeKey(key, index, false),
     );
+    const probed = [...created, ...overwritten];
     const responses = learnResponses(probed, this.#api);
     const obstacle = explainMisreading(probed, this.#api, responses);
     return obstacle === undefined ? { responses, readyTick } : { obstacle };
@@ -77,19 +83,22 @@ export class ResponseProbe {
     return (yield* this.#readAll(key)).every((read) => writes.some(({ value }) => showsValue(read, value)));
   }
 
-  *#probeKey(key: string, firstHost: number): Script<ProbedKey> {
-    const story: Story = { key, before: yield* this.#readAll(key), writes: [], after: [] };
+  *#probeKey(key: string, firstHost: number, isNew: boolean): Script<ProbedKey> {
+    const story: Story = { key, before: isNew ? yield* this.#readAll(key) : [], writes: [], after: [] };
     const cluster = this.#cluster;
     const write = (host: number): Script<ProbedWrite> => this.#write(host, key);
     // A second write would hide whether the first was stored, so only an error is followed by one.
-    yield* cluster.retry(function* () {
-      for (const host of rotate(cluster.targets, firstHost)) {
-        const written = yield* write(host);
-        story.writes.push(written);
-        if (written.response !== undefined && getTone(written.response) !== 'error') return true;
-      }
-      return false;
-    }, LAG_TICKS);
+    yield* cluster.retry(
+      function* () {
+        for (const host of rotate(cluster.targets, firstHost)) {
+          const written = yield* write(host);
+          story.writes.push(written);
+          if (written.response !== undefined && getTone(written.response) !== 'error') return true;
+        }
+        return false;
+      },
+      isNew ? LAG_TICKS : 0,
+    );
     yield* cluster.retry(() => this.#isAnywhere(story), LAG_TICKS);
     return story;
   }

@@ -8,7 +8,8 @@ import type { RecoveredRun } from '../../../check/recovery/checkers.ts';
 import { listAnsweringHosts, listDenyingHosts } from '../../../check/recovery/hosts.ts';
 import type { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Norm } from '../../../sim/scenario/baseline.ts';
-import { KEYS_PER_HOST } from '../recovery/covering-writes.ts';
+import { listWrites } from '../../../sim/scenario/workload.ts';
+import { CoveringWrites, chooseOldKeys, KEYS_PER_HOST } from '../recovery/covering-writes.ts';
 import { FinalReads } from '../recovery/final-reads.ts';
 import { listIdleFunctions } from '../recovery/judge-workload.ts';
 import type { DrivenCluster } from './driven-cluster.ts';
@@ -21,7 +22,7 @@ const MAX_OPERATIONS = 400;
 const SLOW_QUANTILE = 0.9;
 
 /** Demands nothing but a write to each shard, and so gives each host some time to serve. */
-export const OPEN_NORM: Norm = { answering: 0, reading: 0, writing: 1, denying: 0 };
+export const OPEN_NORM: Norm = { answering: 0, reading: 0, writing: 1, denying: 0, overwrites: false };
 
 export function* runLoad(cluster: DrivenCluster, trace: TraceIndex): Script<void> {
   const { queue, scenario, plan } = cluster;
@@ -62,6 +63,7 @@ export function countHosts(run: RecoveredRun): Norm {
     answering: listAnsweringHosts(run.accesses).length,
     reading: Math.min(run.targets.length, ...counts),
     writing: 1,
+    overwrites: false,
     denying: listDenyingHosts(run.keys, run.accesses).length,
   };
 }
@@ -75,4 +77,14 @@ export function* countWritingHosts({ client, targets, plan }: DrivenCluster): Sc
     return true;
   });
   return Math.max(1, results.filter(Boolean).length);
+}
+
+export function* canOverwrite(
+  { scenario, client, plan, targets }: DrivenCluster,
+  { keys }: RecoveredRun,
+): Script<boolean> {
+  return (
+    listWrites(plan.kind).includes('put') &&
+    (yield* new CoveringWrites(scenario, client, chooseOldKeys(keys)).attempt(targets))
+  );
 }

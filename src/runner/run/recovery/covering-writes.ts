@@ -4,6 +4,7 @@ import { must } from '../../../base/lib/assert.ts';
 import { rotate } from '../../../base/lib/order.ts';
 import type { Script } from '../../../base/lib/script.ts';
 import { mapTogether } from '../../../base/lib/script.ts';
+import type { KeyReadBack } from '../../../check/recovery/read-back.ts';
 import type { ClusterClient } from '../../../sim/clients/cluster-client.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { listServerHosts } from '../../../sim/scenario/scenario.ts';
@@ -16,6 +17,11 @@ export function countCoveringKeys(scenario: Scenario): number {
   return runsServices(scenario) ? KEYS_PER_HOST * listServerHosts(scenario).length : 1;
 }
 
+/** The oldest keys have been through the most faults. */
+export function chooseOldKeys(keys: readonly KeyReadBack[]): readonly string[] {
+  return keys.flatMap(({ key, isStored }) => (isStored ? [key] : [])).slice(0, KEYS_PER_HOST);
+}
+
 export class CoveringWrites {
   readonly #client: ClusterClient;
   readonly #clientCount: number;
@@ -23,12 +29,14 @@ export class CoveringWrites {
   readonly #acceptingHosts = new Set<number>();
   #pendingKeys: readonly (string | undefined)[];
 
-  constructor(scenario: Scenario, client: ClusterClient) {
+  /** @param oldKeys are written in place of new ones, at whichever hosts accept them */
+  constructor(scenario: Scenario, client: ClusterClient, oldKeys?: readonly string[]) {
     const norm = scenario.baseline?.norm;
     this.#client = client;
     this.#clientCount = must(scenario.workload, 'a workload').clients;
-    this.#minHosts = norm?.writing ?? 1;
-    this.#pendingKeys = norm === undefined ? [undefined] : client.nameNewKeys(countCoveringKeys(scenario));
+    this.#minHosts = oldKeys === undefined ? (norm?.writing ?? 1) : 0;
+    this.#pendingKeys =
+      oldKeys ?? (norm === undefined ? [undefined] : client.nameNewKeys(countCoveringKeys(scenario)));
   }
 
   /** The keys that no host has accepted yet. */

@@ -26,7 +26,7 @@ import type { Host } from '../../../sim/world/host.ts';
 import { hasLastingFault } from '../../../sim/world/host-controls.ts';
 import type { World } from '../../../sim/world/world.ts';
 import { KernelNode, STEADY_MS } from '../../../systems/services/kernel-node.ts';
-import { CoveringWrites } from './covering-writes.ts';
+import { CoveringWrites, chooseOldKeys } from './covering-writes.ts';
 import { findNorm, isChecked, listAccesses } from './judge-recovery.ts';
 
 /** `partial`: some host has not served the key. */
@@ -103,20 +103,18 @@ export class FinalReads {
     while (!this.#queue.isIdle());
     const deadline = world.now + recoveryTicks;
     this.#recorder.recordRare({ kind: 'recovery-began', tick: world.now });
-    const writes = isChecked(this.#scenario, 'recovery')
-      ? new CoveringWrites(this.#scenario, this.#client)
-      : undefined;
-    while (writes && !(yield* writes.attempt(this.#listRunningTargets())) && world.now < deadline)
-      yield* sleep(this.#queue, WRITE_RETRY_TICKS);
+    let refusedKeys = yield* this.#writeUntil(deadline);
     const graceTicks = Math.ceil(recoveryTicks / GRACE_DIVISOR);
-    // A write that was accepted at the last moment needs time to spread too.
-    yield* this.#readUntilSettled(
-      this.#norm ? Math.max(deadline, world.now + graceTicks) : deadline,
-      graceTicks,
-    );
+    // One step may have used up all the time, and the next needs some too.
+    const extendDeadline = (): number => (this.#norm ? Math.max(deadline, world.now + graceTicks) : deadline);
+    yield* this.#readUntilSettled(extendDeadline(), graceTicks);
+    // This comes after the reads, since it would hide a loss.
+    if (this.#norm?.overwrites && refusedKeys.length === 0) {
+      const keys = readBack(listAccesses(this.#trace, this.#scenario), this.#trace);
+      refusedKeys = yield* this.#writeUntil(extendDeadline(), chooseOldKeys(keys));
+    }
     // A process that has been restarted just now may yet stay up.
     if (this.#awaitsHost) yield* sleep(this.#queue, STEADY_MS);
-    const { refusedKeys = [] } = writes ?? {};
     this.#recorder.recordRare({
       kind: 'recovery-ended',
       tick: world.now,
@@ -124,6 +122,15 @@ export class FinalReads {
       ...(refusedKeys.length > 0 && { refusedKeys }),
     });
     this.#state = 'over';
+  }
+
+  /** Returns the keys that no host has accepted. */
+  *#writeUntil(deadline: number, oldKeys?: readonly string[]): Script<readonly string[]> {
+    if (!isChecked(this.#scenario, 'recovery')) return [];
+    const writes = new CoveringWrites(this.#scenario, this.#client, oldKeys);
+    while (!(yield* writes.attempt(this.#listRunningTargets())) && this.#world.now < deadline)
+      yield* sleep(this.#queue, WRITE_RETRY_TICKS);
+    return writes.refusedKeys;
   }
 
   *#readUntilSettled(deadline: number, graceTicks: number): Script<void> {

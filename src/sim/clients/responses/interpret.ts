@@ -6,7 +6,15 @@ import type { LearnedResponses } from '../../scenario/baseline.ts';
 import type { HttpRoute, ResponsePattern } from '../../scenario/http-api.ts';
 import type { Answer, ClientRequest } from '../../scenario/protocol.ts';
 import type { StoreResponse } from './response-kind.ts';
-import { ACCEPTED, getKind, getTone, getWrittenValue, NOT_FOUND, saysRefusal } from './response-kind.ts';
+import {
+  ACCEPTED,
+  getKind,
+  getTone,
+  getWrittenValue,
+  hasKind,
+  NOT_FOUND,
+  saysRefusal,
+} from './response-kind.ts';
 import { compileTemplate, findJsonField, readValueAt } from './templates.ts';
 
 const CONFLICT = 409;
@@ -61,8 +69,8 @@ function guessRead(
   const { status, body } = response;
   if (learned !== undefined) {
     const kind = getKind(response, operation, places);
-    if (learned.missing.includes(kind)) return 'missing';
-    if (learned.readErrors.includes(kind)) return 'error';
+    if (hasKind(learned.missing, kind)) return 'missing';
+    if (hasKind(learned.readErrors, kind)) return 'error';
     // A value in a field of its own counts, even if it comes with a warning.
     const hasValue = places.some(
       (place) =>
@@ -84,9 +92,9 @@ function guessWrite(
     return 'missing';
   if (learned === undefined) return isSuccessStatus(response.status) ? 'ok' : 'error';
   const kind = getKind(response, operation);
-  if (learned.acknowledgements.includes(kind)) return 'ok';
+  if (hasKind(learned.acknowledgements, kind)) return 'ok';
   const tone = getTone(response);
-  return tone === 'success' || (tone === 'neutral' && !learned.writeErrors.includes(kind)) ? 'ok' : 'error';
+  return tone === 'success' || (tone === 'neutral' && !hasKind(learned.writeErrors, kind)) ? 'ok' : 'error';
 }
 
 function matchesBody(

@@ -6,16 +6,17 @@ import type { ClientRequest } from '../../scenario/protocol.ts';
 import { isSuccessStatus } from './interpret.ts';
 import type { StoreExchange, StoreResponse } from './response-kind.ts';
 import { ACCEPTED, getKind, getTone, NOT_FOUND, saysMissing, saysRefusal } from './response-kind.ts';
-import { findValuePlace } from './templates.ts';
+import { findJsonField, listValuePlaces } from './templates.ts';
 
 export interface ProbedWrite extends StoreExchange {
   readonly operation: ClientRequest;
   readonly value: string;
 }
 
-/** A new key that was read at every host, then written, and then read at every host again. */
+/** A key that was read at every host, then written, and then read at every host again. */
 export interface ProbedKey {
   readonly key: string;
+  /** Empty if the key had a value before these writes. */
   readonly before: readonly StoreExchange[];
   readonly writes: readonly ProbedWrite[];
   readonly after: readonly StoreExchange[];
@@ -53,7 +54,12 @@ export function learnPlaces(keys: readonly ProbedKey[]): readonly string[] {
     ),
   );
   if (found.every(({ body, value }) => body === value)) return [];
-  const places = [...new Set(found.flatMap((read) => findValuePlace(read, read.value) ?? []))];
+  const candidates = found.map((read) => listValuePlaces(read, read.value));
+  // The first of a key's revisions has the value too, until the key is overwritten.
+  const counts = new Map<string, number>();
+  for (const place of candidates.flat()) counts.set(place, (counts.get(place) ?? 0) + 1);
+  const byCount = (a: string, b: string): number => (counts.get(b) ?? 0) - (counts.get(a) ?? 0);
+  const places = [...new Set(candidates.flatMap((some) => some.toSorted(byCount).slice(0, 1)))];
   const texts = places.filter((place) => place.includes('{value}')).sort((a, b) => b.length - a.length);
   return [
     ...places.filter((place) => !texts.includes(place)),
@@ -83,17 +89,22 @@ function learnReads(
   places: readonly string[],
 ): Pick<LearnedResponses, 'missing' | 'readErrors'> {
   const kindsByHost: string[][] = [];
-  const withoutValue = new Map<string, StoreResponse>();
+  const withoutValue = new Map<string, { readonly response: StoreResponse; readonly key: string }>();
+  const withValue = new Set<string>();
   for (const probed of keys) {
     const { key, before, writes, after } = probed;
     const toKind = (response: StoreResponse): string => getKind(response, { kind: 'read', key }, places);
-    if (!writes.some((write) => isReadBack(probed, write))) continue;
+    if (before.length === 0 || !writes.some((write) => isReadBack(probed, write))) continue;
     for (const [host, read] of after.entries()) {
       const first = before[host]?.response;
-      if (!writes.some(({ value }) => showsValue(read, value))) {
-        if (read.response) withoutValue.set(toKind(read.response), read.response);
-      } else if (first && mayMeanMissing(first))
-        kindsByHost[host] = [...(kindsByHost[host] ?? []), toKind(first)];
+      const { response } = read;
+      if (response === undefined) continue;
+      if (!writes.some(({ value }) => showsValue(read, value)))
+        withoutValue.set(toKind(response), { response, key });
+      else {
+        withValue.add(toKind(response));
+        if (first && mayMeanMissing(first)) kindsByHost[host] = [...(kindsByHost[host] ?? []), toKind(first)];
+      }
     }
   }
   // A rare response is rather a passing error.
@@ -103,14 +114,17 @@ function learnReads(
     ),
   );
   const readErrors: string[] = [];
-  for (const [kind, response] of withoutValue) {
+  for (const [kind, { response, key }] of withoutValue) {
     if (missing.has(kind)) continue;
     // A replica that lags must not be taken for one that refuses, and a wrong value must stay a value.
-    if (mayMeanMissing(response) && saysMissing(response)) missing.add(kind);
-    else if (saysRefusal(response) || (response.status !== NOT_FOUND && !/^2\d\d(?: [a-z#]*)?$/.test(kind)))
-      readErrors.push(kind);
+    const fields = places.map((place) => findJsonField(response.body, place, { kind: 'read', key }));
+    const mayBeValue = fields.some(Boolean) || /^2\d\d(?: [a-z#]*)?$/.test(kind);
+    if (mayMeanMissing(response) && (saysMissing(response) || fields.includes(null) || fields.includes('')))
+      missing.add(kind);
+    else if (saysRefusal(response) || (response.status !== NOT_FOUND && !mayBeValue)) readErrors.push(kind);
   }
-  return { missing: [...missing], readErrors };
+  const isTelling = (kind: string): boolean => !withValue.has(kind);
+  return { missing: [...missing].filter(isTelling), readErrors: readErrors.filter(isTelling) };
 }
 
 function mayMeanMissing(response: StoreResponse): boolean {

@@ -3,6 +3,7 @@
  * the words that stores commonly use decide on a kind of response that it has not seen.
  */
 
+import { hashText } from '../../../base/lib/hash.ts';
 import type { Json } from '../../../base/lib/json.ts';
 import { tryParseJson } from '../../../base/lib/json.ts';
 import type { ClientRequest } from '../../scenario/protocol.ts';
@@ -27,6 +28,8 @@ export const NOT_FOUND = 404;
 const MAX_KIND_LENGTH = 200;
 const MAX_DEPTH = 8;
 
+/** The fields of the outcome may be wrapped in one of these. */
+const ENVELOPE = /^(?:result|data|response|body|meta)\./i;
 const FLAG_FIELD = /^(?:ok|success(?:ful)?|succeeded|committed|acknowledged|ack|stored|applied)$/i;
 const ERROR_FIELD = /^(?:err|errors?|errmsg|err(?:or)?_?(?:code|message)|errno|exception)(?:\.|$)/i;
 const CODE_FIELD = /^(?:code|status(?:_?code)?|rc|ret)$/i;
@@ -37,9 +40,9 @@ const SUCCESS_WORDS =
   /^\W*(?:ok|success\w*|stored|done|true|created|updated|saved|written|committed|no error|none)\b/i;
 const PENDING_WORDS = /\b(?:pending|(?:en)?queued)\b/i;
 const REFUSAL_WORDS =
-  /\b(?:time[d ]*out|unavailable|busy|retry|try again|redirect\w*|moved|read ?only|nack|(?:not?|wrong) (?:the |a |my )?(?:leader|primary|master|owner|shard|quorum|majority|ready|stored|committed|ok))\b/i;
+  /\b(?:time[d ]*out|unavailable|busy|retry|try again|redirect\w*|moved|nack|(?:not?|wrong) (?:the |a |my )?(?:leader|primary|master|owner|shard|quorum|majority|ready|stored|committed|ok))\b/i;
 const ERROR_WORDS =
-  /\b(?:err(?:or)?|fail(?:ed|ure)?|rejected|refused|denied|aborted|cannot|could not|unable)\b|^false$/i;
+  /\b(?:err(?:or)?|fail(?:ed|ure)?|rejected|refused|denied|aborted|cannot|could not|unable|read ?only)\b|^false$/i;
 const MISSING_WORDS =
   /\b(?:not found|no (?:such )?(?:key|value|entry)|missing|absent|not exist|unknown key|key error|nil)\b/i;
 
@@ -72,11 +75,13 @@ export function getKind(
     text.replace(/[\w.-]+/g, (word) =>
       word === getWrittenValue(operation) ? '{value}' : word.replace(/^.*\d.*/, '#'),
     );
+  const paths = places.map((place) => place.match(/[^.[\]]+/g)?.join('.'));
   const format = ([path, value]: readonly [string, Json]): string => {
-    if (places.includes(path.replaceAll(operation.key, '{key}')))
+    if (paths.includes(path.replaceAll(operation.key, '{key}')))
       return `${mask(path)}: ${mask(JSON.stringify(value))}`;
-    if (![FLAG_FIELD, ERROR_FIELD, CODE_FIELD, MESSAGE_FIELD, FOUND_FIELD].some((name) => name.test(path)))
-      return mask(path);
+    const isFlag = typeof value === 'boolean' && FLAG_FIELD.test(path.replace(/^\D*\./, ''));
+    const names = [FLAG_FIELD, ERROR_FIELD, CODE_FIELD, MESSAGE_FIELD, FOUND_FIELD];
+    if (!isFlag && !names.some((name) => name.test(path.replace(ENVELOPE, '')))) return mask(path);
     return `${mask(path)}: ${typeof value === 'string' ? mask(JSON.stringify(value)) : value}`;
   };
   const fields = listJsonFields(body);
@@ -87,14 +92,23 @@ export function getKind(
     fields === undefined || fields.has('.')
       ? plain
       : `{${[...new Set([...fields].map(format))].sort().join(', ')}}`;
-  return `${status} ${outline}`.slice(0, MAX_KIND_LENGTH).trim();
+  const kind = `${status} ${outline}`.trim();
+  return kind.length > MAX_KIND_LENGTH ? `${status} long ${hashText(kind, 0) >>> 0}` : kind;
+}
+
+/** A learned kind has `***` in place of a secret. */
+export function hasKind(kinds: readonly string[], kind: string): boolean {
+  return kinds.some((known) => {
+    const [start = '', ...rest] = known.split('***');
+    return rest.length === 0 ? known === kind : kind.startsWith(start) && kind.endsWith(rest.at(-1) ?? '');
+  });
 }
 
 export function getTone({ status, body }: StoreResponse): Tone {
   if (status >= 300) return 'error';
   const fields = listJsonFields(body) ?? new Map([['.', body]]);
   const list = (name: RegExp): readonly Json[] =>
-    [...fields].flatMap(([path, value]) => (name.test(path) ? [value] : []));
+    [...fields].flatMap(([path, value]) => (name.test(path.replace(ENVELOPE, '')) ? [value] : []));
   const says = (words: RegExp): boolean =>
     list(MESSAGE_FIELD).some((value) => words.test(splitWords(`${value}`)));
   const flags = list(FLAG_FIELD);
@@ -117,7 +131,10 @@ export function saysRefusal({ body }: StoreResponse): boolean {
 }
 
 export function saysMissing({ body }: StoreResponse): boolean {
-  return MISSING_WORDS.test(splitWords(body));
+  const isNotFound = [...(listJsonFields(body) ?? [])].some(
+    ([path, value]) => FOUND_FIELD.test(path) && value === false,
+  );
+  return isNotFound || MISSING_WORDS.test(splitWords(body));
 }
 
 /** Turns `ErrWrongLeader` and `NOT_FOUND` into words. */

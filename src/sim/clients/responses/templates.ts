@@ -7,6 +7,8 @@ import { getWrittenValue, listJsonFields } from './response-kind.ts';
 
 export type Encode = (text: string) => string;
 
+const KEPT_PARTS = 3;
+
 const escapeRegExp: Encode = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
 export function fillTemplate(template: string, operation: ClientRequest, encode: Encode = String): string {
@@ -50,16 +52,23 @@ export function generalizeText(text: string, key: string): string {
   return text.replaceAll(key, '{key}').replace(/\w+/g, (word) => (/\d/.test(word) ? '*' : word));
 }
 
-/** The inverse of `readValueAt`. */
-export function findValuePlace(
+/** The inverse of `readValueAt`. The likeliest place comes first. */
+export function listValuePlaces(
   { body, key }: { readonly body: string; readonly key: string },
   value: string,
-): string | undefined {
+): readonly string[] {
   const paths = [...(listJsonFields(body.replaceAll(key, '{key}')) ?? [])].flatMap(([path, found]) =>
     found === value ? [path] : [],
   );
   // A deeper copy is likely that of a single replica.
-  if (paths.length > 0) return paths.sort((a, b) => a.split('.').length - b.split('.').length)[0];
+  if (paths.length > 0) return paths.sort((a, b) => a.split('.').length - b.split('.').length);
   const parts = body.trim().split(value);
-  return parts.length === 2 ? parts.map((part) => generalizeText(part, key)).join('{value}') : undefined;
+  const [before, after] = parts.map((part) => generalizeText(part, key).split('*'));
+  if (parts.length !== 2 || before === undefined || after === undefined) return [];
+  // The time to match grows steeply with the number of stars, so only the text next to the value is kept.
+  const start = before.length > KEPT_PARTS ? ['', ...before.slice(-KEPT_PARTS)] : before;
+  const end = after.length > KEPT_PARTS ? [...after.slice(0, KEPT_PARTS), ''] : after;
+  const short = `${start.join('*')}{value}${end.join('*')}`;
+  const isEnough = readValueAt(body, short, { kind: 'read', key }) === value;
+  return [isEnough ? short : `${before.join('*')}{value}${end.join('*')}`];
 }

@@ -14,6 +14,7 @@ export const baselineField = valueOrObject(
     reading: required(hostCount, 'hosts that serve each key'),
     writing: required(hostCount, 'hosts that accept writes'),
     denying: optional(hostCount, 'hosts that call every stored key missing', 0),
+    overwrites: optional(boolean, 'whether keys can be overwritten', false),
     responses: optional(
       objectOf({
         values: optional(kinds, 'places of the value', []),

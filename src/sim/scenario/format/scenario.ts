@@ -2,8 +2,9 @@
  * Converts a scenario back to the plain values of a scenario file, which `runner/open/parse/format-scenario.ts` writes as YAML. The keys
  * here are the file's field names; `file/*-fields.ts` describes each.
  */
-import { isAtomicKind } from '../workload.ts';
+
 import type { Act } from '../act.ts';
+import { toBaselineField } from '../baseline.ts';
 import { HEAL_ACT_NUMBER, NETWORK_FAULTS } from '../expand/acts.ts';
 import { NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
 import { toLatencyField } from '../faults/links/latency.ts';
@@ -14,6 +15,7 @@ import type { Scenario } from '../scenario.ts';
 import { isWorkloadHost, SERVICES_PLACEHOLDER } from '../services.ts';
 import { listSettingRemarks } from '../setting-remarks.ts';
 import type { WatchPlan, WorkloadPlan } from '../workload.ts';
+import { isAtomicKind } from '../workload.ts';
 import { type Fields, toEntries, toEntry } from './acts.ts';
 import { renameHosts } from './rename-hosts.ts';
 
@@ -68,7 +70,7 @@ export function toFileFields(scenario: Scenario, style: FileStyle): Fields {
     end: scenario.startup?.endsWithClients === true ? undefined : scenario.endTick,
     recovery: scenario.recoveryTicks,
     baseline:
-      hasServices && scenario.recoveryTicks !== undefined ? (scenario.baseline?.norm ?? false) : undefined,
+      hasServices && scenario.recoveryTicks !== undefined ? toBaselineField(scenario.baseline) : undefined,
     expect: expectations.length === 0 ? undefined : wantedByChecker,
     remarks: remarks.length === 0 ? undefined : remarks,
   });

@@ -2,6 +2,7 @@
 
 import { inspect, types } from 'node:util';
 import { UNAVAILABLE } from '../../../base/model/operation.ts';
+import type { StoreExchange } from '../../../sim/clients/responses/response-kind.ts';
 import type { AdapterCall } from '../../../sim/kernel/program.ts';
 import type { Answer, ClientRequest } from '../../../sim/scenario/protocol.ts';
 import { type Reject, toText } from '../../../sim/scenario/workloads/adapter-function.ts';
@@ -35,7 +36,7 @@ export class AdapterCalls {
   call<Outcome>(
     call: AdapterCall<Outcome>,
     context: AdapterContext,
-    reply: (outcome: Outcome) => void,
+    reply: (outcome: Outcome, exchange?: StoreExchange) => void,
   ): void {
     const functions = this.#functions;
     if (functions === undefined) return void this.#waiting.push(() => this.call(call, context, reply));
@@ -47,10 +48,10 @@ export class AdapterCalls {
         `the adapter has no function ${name}; export one, or choose a workload kind without it`,
       );
     }
-    const fail = (problem: string): void => {
+    const fail = (problem: string, isSilent = false): void => {
       const text = `${name} ${fields['key'] ?? `at ${context.host}`} ${problem}`;
       this.#process.record({ kind: 'process-remark', text, failed: name });
-      reply(call.ifThrown);
+      reply(call.ifThrown, isSilent ? { text } : undefined);
     };
     void new Promise((resolve) => resolve(run.call(functions, { ...fields, ...context }))).then(
       (result) => {
@@ -67,9 +68,16 @@ export class AdapterCalls {
           ),
         );
       },
-      (error: unknown) => fail(`throws ${getMessage(error)}`),
+      (error: unknown) => fail(`throws ${getMessage(error)}`, isConnectionError(error)),
     );
   }
+}
+
+const CONNECTION_CODE = /^(?:ECONN\w+|EPIPE|ETIMEDOUT|UND_ERR_(?:SOCKET|\w+_TIMEOUT))$/;
+
+function isConnectionError(error: unknown): boolean {
+  const { name, code, cause } = Object(error) as Readonly<Record<string, unknown>>;
+  return name === 'TimeoutError' || CONNECTION_CODE.test(String(code ?? Object(cause).code));
 }
 
 /** `fetch` and other HTTP clients return a refusal instead of throwing it. */

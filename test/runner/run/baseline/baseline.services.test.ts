@@ -41,8 +41,26 @@ test('a shard that stays read-only fails recovery', async (t) => {
   const hook = "if (isWrite && shard === 0 && (me === 'db1' || isRestarted)) return send(503, 'read-only')";
   t.regex(
     (await runHooked(t, hook, { rest: RESTART })).unmet,
-    /^recovery broken: .*although other new keys can be written.*read-only$/,
+    /^recovery broken: .*although other keys can be written.*read-only$/,
   );
+});
+
+test('old keys must accept writes again, unless they never did', async (t) => {
+  const judge = async (when: string) =>
+    (await runHooked(t, `if (isWrite && values.has(key) && (${when})) return send(409)`, { rest: RESTART }))
+      .unmet;
+  t.regex(await judge("me === 'db1' || isRestarted"), /^recovery broken: .*although other keys.*409$/);
+  t.is(await judge('true'), '');
+});
+
+test('the newest value is found beside older revisions, or else the test stops', async (t) => {
+  const judge = async (fields: string) => {
+    const hook = `const all = (values[key] ??= []); if (isWrite) all.push(body);
+      if (!isWrite && all.length > 0) return send(200, JSON.stringify({ all, ${fields} }))`;
+    return (await runHooked(t, hook, ALONE)).unmet;
+  };
+  t.is(await judge('current: { text: all.at(-1) }'), '');
+  t.regex(await judge(''), /^workload undecided: a response has the value/);
 });
 
 test('nothing is demanded for a key that was never stored', async (t) => {
@@ -102,12 +120,13 @@ test('a failure without faults comes first, with the errors between the hosts, a
 });
 
 test('a seed that misses a failure of the baseline does not pass', async (t) => {
-  const { unmet } = await runHooked(
+  const { unmet, scenario } = await runHooked(
     t,
     "if (key === '/k20000001' && !isRestarted) throw new Error('rare')",
     ALONE,
   );
   t.regex(unmet, /^no-panic broken: in the baseline, without any fault, db1 died .* rare/);
+  t.regex(formatScenario(scenario), /^baseline: true$/m, 'a saved finding measures it again');
 });
 
 test('a store that evicts is told how to test a cache, and one without files which faults suit it', async (t) => {
@@ -189,4 +208,21 @@ test('a saved finding carries its norm, and one of 0.5.0 keeps its verdict', asy
     'store.js': formatStore(hook),
   });
   t.deepEqual([old.unmet, old.scenario.baseline], ['', undefined]);
+});
+
+test("an adapter's broken connection is no response", async (t) => {
+  const options = { workload: 'adapter: client.js, once: 1' };
+  const { unmet } = await runHooked(t, "if (me === 'db2') return request.socket.destroy()", options, {
+    'client.js': ADAPTER,
+  });
+  t.regex(unmet, /^recovery undecided: db2 did not respond.*$/);
+});
+
+test('a secret in a learned response is not saved, and the response is still recognized', async (t) => {
+  const hook = "if (!isWrite && !values.has(key)) return send(200, 'ask with ' + process.env.API_TOKEN)";
+  const options = { ...ALONE, program: 'file: store.js, envFile: .env' };
+  const { unmet, scenario } = await runHooked(t, hook, options, { '.env': 'API_TOKEN=verysecretletters' });
+  t.is(unmet, '');
+  t.regex(formatScenario(scenario), /200 ask with \*\*\*/);
+  t.notRegex(formatScenario(scenario), /verysecret/);
 });

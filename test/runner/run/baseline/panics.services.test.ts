@@ -19,6 +19,12 @@ test('an uncaught exception or an abort fails, and a deliberate exit does not', 
   t.is(await judge(t, 'process.exit(3)'), '');
 });
 
+test('each cause of a run is a failure of its own', async (t) => {
+  const hook = `if (me === 'db1' && !isRestarted) ${THROWS}; if (isRestarted && !fs.existsSync('done')) { fs.writeFileSync('done', ''); process.abort(); }`;
+  const { unmet } = await runHooked(t, hook, { rest: RESTART });
+  t.regex(unmet, /^no-panic broken: db1 .*term went back.*\nno-panic broken: db2 .*SIGABRT.*$/m);
+});
+
 test('onError and unchecked each allow a panic', async (t) => {
   t.is(await judge(t, THROWS, 'onError: { restart: 10 }'), '');
   t.is(await judge(t, THROWS, 'expect: { no-panic: unchecked }'), '');
@@ -43,13 +49,13 @@ test("a runtime's report of a bug is told from a program's own last words", (t) 
     'Exception in thread "main" java.lang.IllegalStateException\n\tat A.main(A.java:3)',
     'Error: no log\n    at f (a.js:1:1)\nNode.js v20.19.0',
     "a: a.c:3: main: Assertion `n > 0' failed.",
-    traceback,
+    `${traceback}\nclosing the log`,
   ])
     t.true(endsInPanic(text.split('\n')), text);
   for (const text of [
     'FATAL: lost the lease',
     'Error: removed\n    at f (a.js:1:1)',
-    `${traceback}\nshutting down`,
+    traceback.replace('<module>', 'handle'),
   ])
     t.false(endsInPanic(text.split('\n')), text);
 });
