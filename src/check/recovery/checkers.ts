@@ -2,7 +2,7 @@
 
 import { must } from '../../base/lib/assert.ts';
 import { formatCount, joinWithOr } from '../../base/lib/words.ts';
-import type { Norm } from '../../sim/scenario/baseline.ts';
+import type { HostCounts } from '../../base/model/host-counts.ts';
 import { findServer } from '../../sim/trace/event.ts';
 import { shorten } from '../../sim/trace/format/name.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
@@ -23,7 +23,7 @@ export interface RecoveredRun {
   readonly accesses: readonly Access[];
   readonly keys: readonly KeyReadBack[];
   readonly targets: readonly number[];
-  readonly norm: Norm | undefined;
+  readonly norm: HostCounts | undefined;
   /** Quotes the workload's last error, to follow a sentence. Empty if there was none. */
   readonly lastError: string;
   readonly wording: Wording;

@@ -3,7 +3,7 @@
  * again, and the checkers ask it once more at the end.
  */
 import { lowerBound } from '../../base/lib/lower-bound.ts';
-import type { Norm } from '../../sim/scenario/baseline.ts';
+import type { HostCounts } from '../../base/model/host-counts.ts';
 import { groupBy } from '../collections.ts';
 import type { TraceIndex } from '../trace/trace-index.ts';
 import { type Access, isWrite } from './accesses.ts';
@@ -72,7 +72,7 @@ export function disagree(reads: readonly Access[]): boolean {
 }
 
 /** Some stores answer with an error for a key without a value. */
-export function isDemanded({ isStored }: KeyReadBack, norm: Norm | undefined): boolean {
+export function isDemanded({ isStored }: KeyReadBack, norm: HostCounts | undefined): boolean {
   return isStored || norm === undefined;
 }
 

@@ -9,7 +9,7 @@ import { badInput, UserError } from '../../base/os/user-error.ts';
 import type { Baseline } from '../../sim/scenario/baseline.ts';
 import type { BaselineNeeds } from '../../sim/scenario/expand/baseline.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { BASELINE_SEED, measureBaseline } from '../run/baseline/measure-baseline.ts';
+import { BASELINE_SEED, measureBaseline } from '../baseline/measure-baseline.ts';
 import { runsServices } from '../run/scenario-kind.ts';
 import type { Testcase, TestcaseText } from './testcase.ts';
 

@@ -1,9 +1,8 @@
-/** What a run without faults has shown of a cluster. All seeds share it, and `runner/run/baseline` measures it. */
+/** What a run without faults has shown of a cluster. All seeds share it, and `runner/baseline` measures it. */
 
-import { HEAL_ACT_NUMBER } from './expand/acts.ts';
+import type { HostCounts } from '../../base/model/host-counts.ts';
 import type { CheckerName } from './expectation.ts';
 import type { Failover } from './rounds/failover.ts';
-import type { Scenario } from './scenario.ts';
 
 export interface Baseline {
   /** Absent for a custom protocol, and if an error has ended the run. A saved finding has nothing else. */
@@ -25,16 +24,8 @@ export interface Baseline {
   readonly obstacle?: Obstacle;
 }
 
-/** What the cluster must do again after the faults. Roles may move, so it counts hosts and does not name them. */
-export interface Norm {
-  /** The hosts that respond, if only with a refusal. */
-  readonly answering: number;
-  /** So many hosts serve each key. 0 while that is not known. */
-  readonly reading: number;
-  /** The hosts that accept a write of any key, or 1 if each has keys of its own. */
-  readonly writing: number;
-  /** The hosts that refuse all writes, and call every stored key missing. */
-  readonly denying: number;
+/** What the cluster must do again after the faults, and how its responses are read. */
+export interface Norm extends HostCounts {
   /** Whether a key that has a value accepts another. */
   readonly overwrites: boolean;
   readonly responses?: LearnedResponses;
@@ -66,16 +57,6 @@ export interface Obstacle {
   /** The path of the field to change in the scenario, and how. */
   readonly field: readonly string[];
   readonly advice: string;
-}
-
-/** The load of a run that only shows an obstacle in its logs. */
-const BLOCKED_LOAD_TICKS = 1000;
-
-export function withBaseline(scenario: Scenario, baseline: Baseline): Scenario {
-  if (baseline.obstacle === undefined) return { ...scenario, baseline };
-  const at = (scenario.workload?.startTick ?? 0) + BLOCKED_LOAD_TICKS;
-  const acts = [{ kind: 'heal', at, number: HEAL_ACT_NUMBER } as const];
-  return { ...scenario, baseline, acts, heal: { at, convergeTicks: 1 }, endTick: at + 1, recoveryTicks: 1 };
 }
 
 /** Returns what a saved finding states. A sick baseline is no norm, so such a finding measures its own. */

@@ -1,8 +1,7 @@
 import { majorityOf } from '../../base/lib/numbers.ts';
 import type { Baseline } from './baseline.ts';
-import { withBaseline } from './baseline.ts';
 import { expandActs } from './expand/acts.ts';
-import { lengthenTimeout } from './expand/baseline.ts';
+import { lengthenTimeout, withBaseline } from './expand/baseline.ts';
 import type { ExpansionContext } from './expand/expansion.ts';
 import { planSchedule } from './expand/schedule.ts';
 import { planServices, planStartup } from './expand/services.ts';

@@ -1,7 +1,7 @@
+import { BASELINE_SEED, measureBaseline } from '../../runner/baseline/measure-baseline.ts';
 import { readScenarioFile } from '../../runner/open/parse/scenario-file.ts';
 import { readTestcase } from '../../runner/open/parse/testcase.ts';
 import { changeScenario } from '../../runner/report/recording/change-scenario.ts';
-import { BASELINE_SEED, measureBaseline } from '../../runner/run/baseline/measure-baseline.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { addProgram } from './fetch-protocol.ts';
 import type { RunRequest } from './simulator.ts';

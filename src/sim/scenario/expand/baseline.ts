@@ -1,6 +1,8 @@
 import type { Baseline } from '../baseline.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import { needsFailover } from '../rounds/expand.ts';
+import type { Scenario } from '../scenario.ts';
+import { HEAL_ACT_NUMBER } from './acts.ts';
 
 /** Up to 0.5.0, a saved finding stated all of these, which nobody does by hand. It keeps its verdict. */
 const FIELDS_OF_FINDING = [
@@ -37,4 +39,14 @@ export function findBaselineNeeds(file: ScenarioFile): BaselineNeeds | undefined
 
 export function lengthenTimeout(defaultTicks: number, { operationTicks = 0 }: Baseline = {}): number {
   return Math.max(defaultTicks, TIMEOUT_FACTOR * operationTicks);
+}
+
+/** The load of a run that only shows an obstacle in its logs. */
+const BLOCKED_LOAD_TICKS = 1000;
+
+export function withBaseline(scenario: Scenario, baseline: Baseline): Scenario {
+  if (baseline.obstacle === undefined) return { ...scenario, baseline };
+  const at = (scenario.workload?.startTick ?? 0) + BLOCKED_LOAD_TICKS;
+  const acts = [{ kind: 'heal', at, number: HEAL_ACT_NUMBER } as const];
+  return { ...scenario, baseline, acts, heal: { at, convergeTicks: 1 }, endTick: at + 1, recoveryTicks: 1 };
 }

@@ -1,10 +1,10 @@
 /** Puts what a baseline has learned into a few lines. */
 
-import { formatCount, joinWithAnd, joinWithOr } from '../../../base/lib/words.ts';
-import type { Baseline, LearnedResponses, Norm } from '../../../sim/scenario/baseline.ts';
-import type { HttpApi } from '../../../sim/scenario/http-api.ts';
-import { MIN_FAILOVER_TICKS } from '../../../sim/scenario/rounds/failover.ts';
-import { shorten } from '../../../sim/trace/format/name.ts';
+import { formatCount, joinWithAnd, joinWithOr } from '../../base/lib/words.ts';
+import type { Baseline, LearnedResponses, Norm } from '../../sim/scenario/baseline.ts';
+import type { HttpApi } from '../../sim/scenario/http-api.ts';
+import { MIN_FAILOVER_TICKS } from '../../sim/scenario/rounds/failover.ts';
+import { shorten } from '../../sim/trace/format/name.ts';
 import type { Spread } from './cluster-watch.ts';
 
 const MAX_KINDS = 2;

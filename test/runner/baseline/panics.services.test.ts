@@ -1,5 +1,5 @@
 import test from 'ava';
-import { endsInPanic } from '../../../../src/base/lib/error-cause.ts';
+import { endsInPanic } from '../../../src/base/lib/error-cause.ts';
 import { RESTART, runHooked } from './hooked-store.ts';
 
 /** Runs this code once, after the restart of db2. */

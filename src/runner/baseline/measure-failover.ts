@@ -3,16 +3,16 @@
  * each is accepted. The clients are cut off from that host too, since an adapter may send a write there by itself.
  */
 
-import { rotate } from '../../../base/lib/order.ts';
-import type { Script } from '../../../base/lib/script.ts';
-import { runScript, sleep } from '../../../base/lib/script.ts';
-import { NETWORK_FAULTS } from '../../../sim/scenario/expand/acts.ts';
-import type { Failover } from '../../../sim/scenario/rounds/failover.ts';
-import { MAX_FAILOVER_TICKS, MIN_FAILOVER_TICKS } from '../../../sim/scenario/rounds/failover.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { listServerHosts, listTargetHosts } from '../../../sim/scenario/scenario.ts';
-import { SimulatedHostControls } from '../../../sim/world/host-controls.ts';
-import { countCoveringKeys } from '../recovery/covering-writes.ts';
+import { rotate } from '../../base/lib/order.ts';
+import type { Script } from '../../base/lib/script.ts';
+import { runScript, sleep } from '../../base/lib/script.ts';
+import { NETWORK_FAULTS } from '../../sim/scenario/expand/acts.ts';
+import type { Failover } from '../../sim/scenario/rounds/failover.ts';
+import { MAX_FAILOVER_TICKS, MIN_FAILOVER_TICKS } from '../../sim/scenario/rounds/failover.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { listServerHosts, listTargetHosts } from '../../sim/scenario/scenario.ts';
+import { SimulatedHostControls } from '../../sim/world/host-controls.ts';
+import { countCoveringKeys } from '../run/recovery/covering-writes.ts';
 import type { DrivenCluster } from './driven-cluster.ts';
 
 const WRITE_INTERVAL_TICKS = 200;

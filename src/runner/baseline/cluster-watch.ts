@@ -1,18 +1,18 @@
 /** Watches what the hosts of a baseline do among themselves, which their clients cannot see. */
 
-import { reportsTrouble } from '../../../base/lib/error-cause.ts';
-import type { NodeId } from '../../../base/lib/numbers.ts';
-import type { Access } from '../../../check/recovery/accesses.ts';
-import type { TraceIndex } from '../../../check/trace/trace-index.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { listServerHosts } from '../../../sim/scenario/scenario.ts';
-import { shorten } from '../../../sim/trace/format/name.ts';
-import type { Wording } from '../../../sim/trace/format/wording.ts';
-import type { ListeningProcess, SocketEvent, SocketObserver } from '../../../sim/trace/socket-event.ts';
-import { DiskRecorder } from '../../explain/trail/disk-recorder.ts';
-import type { Place, Sighting } from '../../explain/trail/sighting.ts';
-import { followValue } from '../../explain/trail/trail.ts';
-import { createPattern } from '../../explain/trail/value-search.ts';
+import { reportsTrouble } from '../../base/lib/error-cause.ts';
+import type { NodeId } from '../../base/lib/numbers.ts';
+import type { Access } from '../../check/recovery/accesses.ts';
+import type { TraceIndex } from '../../check/trace/trace-index.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { listServerHosts } from '../../sim/scenario/scenario.ts';
+import { shorten } from '../../sim/trace/format/name.ts';
+import type { Wording } from '../../sim/trace/format/wording.ts';
+import type { ListeningProcess, SocketEvent, SocketObserver } from '../../sim/trace/socket-event.ts';
+import { DiskRecorder } from '../explain/trail/disk-recorder.ts';
+import type { Place, Sighting } from '../explain/trail/sighting.ts';
+import { followValue } from '../explain/trail/trail.ts';
+import { createPattern } from '../explain/trail/value-search.ts';
 
 const FOLLOWED_VALUES = 3;
 const MAX_QUOTES = 3;

@@ -1,6 +1,6 @@
 import type { ExecutionContext } from 'ava';
-import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
-import { loadCluster, runCluster } from '../../../systems/services/small-cluster.ts';
+import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
+import { loadCluster, runCluster } from '../../systems/services/small-cluster.ts';
 
 /** Each host sends its writes to the others. `hook` runs first for each request, and may respond instead. */
 export const formatStore = (hook: string) => `

@@ -1,26 +1,26 @@
 /** The run without faults with which the test of a cluster begins. */
 
-import { must } from '../../../base/lib/assert.ts';
-import type { Script } from '../../../base/lib/script.ts';
-import { listAttempts } from '../../../check/recovery/checkers.ts';
-import { isAccepted, listOfferedHosts } from '../../../check/recovery/hosts.ts';
-import { TraceIndex } from '../../../check/trace/trace-index.ts';
-import type { Baseline, BaselineFailure, Norm, Obstacle } from '../../../sim/scenario/baseline.ts';
-import type { BaselineNeeds } from '../../../sim/scenario/expand/baseline.ts';
-import { lengthenTimeout } from '../../../sim/scenario/expand/baseline.ts';
-import type { CheckerName } from '../../../sim/scenario/expectation.ts';
-import { RECOVERY_CHECKERS } from '../../../sim/scenario/expectation.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { findWorkloadPlan, hasAdapter } from '../../../sim/scenario/scenario.ts';
-import { findAtomicWorkload } from '../../../sim/scenario/workload.ts';
-import type { RareEvent } from '../../../sim/trace/event.ts';
-import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
-import { WorkloadRequests } from '../../../systems/services/workload-requests.ts';
-import { createWording } from '../create-wording.ts';
-import { judge } from '../judge.ts';
-import { listAccesses, readRecovery } from '../recovery/judge-recovery.ts';
-import { listIdleFunctions } from '../recovery/judge-workload.ts';
-import { closeSimulation } from '../simulation.ts';
+import { must } from '../../base/lib/assert.ts';
+import type { Script } from '../../base/lib/script.ts';
+import { listAttempts } from '../../check/recovery/checkers.ts';
+import { isAccepted, listOfferedHosts } from '../../check/recovery/hosts.ts';
+import { TraceIndex } from '../../check/trace/trace-index.ts';
+import type { Baseline, BaselineFailure, Norm, Obstacle } from '../../sim/scenario/baseline.ts';
+import type { BaselineNeeds } from '../../sim/scenario/expand/baseline.ts';
+import { lengthenTimeout } from '../../sim/scenario/expand/baseline.ts';
+import type { CheckerName } from '../../sim/scenario/expectation.ts';
+import { RECOVERY_CHECKERS } from '../../sim/scenario/expectation.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { findWorkloadPlan, hasAdapter } from '../../sim/scenario/scenario.ts';
+import { findAtomicWorkload } from '../../sim/scenario/workload.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
+import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
+import { WorkloadRequests } from '../../systems/services/workload-requests.ts';
+import { createWording } from '../run/create-wording.ts';
+import { judge } from '../run/judge.ts';
+import { listAccesses, readRecovery } from '../run/recovery/judge-recovery.ts';
+import { listIdleFunctions } from '../run/recovery/judge-workload.ts';
+import { closeSimulation } from '../run/simulation.ts';
 import { ClusterWatch } from './cluster-watch.ts';
 import {
   describeHosts,

@@ -1,21 +1,21 @@
 /** Sends the requests from which the meaning of responses is learned. They are in no history, and have keys of their own. */
 
-import { assert } from '../../../base/lib/assert.ts';
-import { rotate } from '../../../base/lib/order.ts';
-import { openStream } from '../../../base/lib/random.ts';
-import type { Script } from '../../../base/lib/script.ts';
-import { mapTogether } from '../../../base/lib/script.ts';
-import { key as toKey } from '../../../base/model/ids.ts';
-import { createFirstWrite, drawRandomValue } from '../../../sim/clients/draw-operation.ts';
-import type { ProbedKey, ProbedWrite } from '../../../sim/clients/responses/learn.ts';
-import { isReadBack, learnResponses, showsValue } from '../../../sim/clients/responses/learn.ts';
-import type { StoreExchange } from '../../../sim/clients/responses/response-kind.ts';
-import { getTone } from '../../../sim/clients/responses/response-kind.ts';
-import type { LearnedResponses, Obstacle } from '../../../sim/scenario/baseline.ts';
-import type { HttpApi } from '../../../sim/scenario/http-api.ts';
-import { findWorkloadPlan } from '../../../sim/scenario/scenario.ts';
-import { listWrites } from '../../../sim/scenario/workload.ts';
-import { WorkloadRequests } from '../../../systems/services/workload-requests.ts';
+import { assert } from '../../base/lib/assert.ts';
+import { rotate } from '../../base/lib/order.ts';
+import { openStream } from '../../base/lib/random.ts';
+import type { Script } from '../../base/lib/script.ts';
+import { mapTogether } from '../../base/lib/script.ts';
+import { key as toKey } from '../../base/model/ids.ts';
+import { createFirstWrite, drawRandomValue } from '../../sim/clients/draw-operation.ts';
+import type { ProbedKey, ProbedWrite } from '../../sim/clients/responses/learn.ts';
+import { isReadBack, learnResponses, showsValue } from '../../sim/clients/responses/learn.ts';
+import type { StoreExchange } from '../../sim/clients/responses/response-kind.ts';
+import { getTone } from '../../sim/clients/responses/response-kind.ts';
+import type { LearnedResponses, Obstacle } from '../../sim/scenario/baseline.ts';
+import type { HttpApi } from '../../sim/scenario/http-api.ts';
+import { findWorkloadPlan } from '../../sim/scenario/scenario.ts';
+import { listWrites } from '../../sim/scenario/workload.ts';
+import { WorkloadRequests } from '../../systems/services/workload-requests.ts';
 import type { DrivenCluster } from './driven-cluster.ts';
 import { explainMisreading, explainNoValue } from './obstacles.ts';
 

@@ -1,5 +1,5 @@
-import { testWith } from '../../../systems/servers/installed.ts';
-import { runProject } from '../../../systems/services/run-project.ts';
+import { testWith } from '../../systems/servers/installed.ts';
+import { runProject } from '../../systems/services/run-project.ts';
 import { measureHooked, runHooked } from './hooked-store.ts';
 
 /** With a second argument, it forks a worker that listens on a port of its own. */

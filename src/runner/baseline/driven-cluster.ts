@@ -1,24 +1,24 @@
 /** A run of a cluster that scripts drive. Its load waits until one lets it begin. */
 
-import { assert, must } from '../../../base/lib/assert.ts';
-import type { Script } from '../../../base/lib/script.ts';
-import { runScript, sleep } from '../../../base/lib/script.ts';
-import type { ClusterClient } from '../../../sim/clients/cluster-client.ts';
-import { RequestQueue } from '../../../sim/clients/request-queue.ts';
-import type { ServingNode } from '../../../sim/clients/serving-node.ts';
-import { MAX_FAILOVER_TICKS } from '../../../sim/scenario/rounds/failover.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { listTargetHosts } from '../../../sim/scenario/scenario.ts';
-import { runsApplication } from '../../../sim/scenario/services.ts';
-import type { WorkloadPlan } from '../../../sim/scenario/workload.ts';
-import { getRequestInterval, MAX_OPERATIONS } from '../../../sim/scenario/workload.ts';
-import type { Recorder } from '../../../sim/trace/recorder.ts';
-import type { SocketObserver } from '../../../sim/trace/socket-event.ts';
-import type { Simulation } from '../../../sim/world/simulation.ts';
-import { playUntilOverOrHung } from '../../../systems/protocol/time-limit.ts';
-import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
-import { openSimulation } from '../simulation.ts';
-import { createRecorder } from '../trace.ts';
+import { assert, must } from '../../base/lib/assert.ts';
+import type { Script } from '../../base/lib/script.ts';
+import { runScript, sleep } from '../../base/lib/script.ts';
+import type { ClusterClient } from '../../sim/clients/cluster-client.ts';
+import { RequestQueue } from '../../sim/clients/request-queue.ts';
+import type { ServingNode } from '../../sim/clients/serving-node.ts';
+import { MAX_FAILOVER_TICKS } from '../../sim/scenario/rounds/failover.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { listTargetHosts } from '../../sim/scenario/scenario.ts';
+import { runsApplication } from '../../sim/scenario/services.ts';
+import type { WorkloadPlan } from '../../sim/scenario/workload.ts';
+import { getRequestInterval, MAX_OPERATIONS } from '../../sim/scenario/workload.ts';
+import type { Recorder } from '../../sim/trace/recorder.ts';
+import type { SocketObserver } from '../../sim/trace/socket-event.ts';
+import type { Simulation } from '../../sim/world/simulation.ts';
+import { playUntilOverOrHung } from '../../systems/protocol/time-limit.ts';
+import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
+import { openSimulation } from '../run/simulation.ts';
+import { createRecorder } from '../run/trace.ts';
 
 const MAX_RUN_TICKS = 1_800_000;
 /** The load is short, so it is at least this dense. */

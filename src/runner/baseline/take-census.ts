@@ -1,17 +1,17 @@
 /** Runs a short load and the final reads on a healthy cluster, and counts what its hosts do. */
 
-import type { Script } from '../../../base/lib/script.ts';
-import { mapTogether, sleep } from '../../../base/lib/script.ts';
-import type { Access } from '../../../check/recovery/accesses.ts';
-import { isRead, isWrite } from '../../../check/recovery/accesses.ts';
-import type { RecoveredRun } from '../../../check/recovery/checkers.ts';
-import { listAnsweringHosts, listDenyingHosts } from '../../../check/recovery/hosts.ts';
-import type { TraceIndex } from '../../../check/trace/trace-index.ts';
-import type { Norm } from '../../../sim/scenario/baseline.ts';
-import { listWrites } from '../../../sim/scenario/workload.ts';
-import { CoveringWrites, chooseOldKeys, KEYS_PER_HOST } from '../recovery/covering-writes.ts';
-import { FinalReads } from '../recovery/final-reads.ts';
-import { listIdleFunctions } from '../recovery/judge-workload.ts';
+import type { Script } from '../../base/lib/script.ts';
+import { mapTogether, sleep } from '../../base/lib/script.ts';
+import type { Access } from '../../check/recovery/accesses.ts';
+import { isRead, isWrite } from '../../check/recovery/accesses.ts';
+import type { RecoveredRun } from '../../check/recovery/checkers.ts';
+import { listAnsweringHosts, listDenyingHosts } from '../../check/recovery/hosts.ts';
+import type { TraceIndex } from '../../check/trace/trace-index.ts';
+import type { Norm } from '../../sim/scenario/baseline.ts';
+import { listWrites } from '../../sim/scenario/workload.ts';
+import { CoveringWrites, chooseOldKeys, KEYS_PER_HOST } from '../run/recovery/covering-writes.ts';
+import { FinalReads } from '../run/recovery/final-reads.ts';
+import { listIdleFunctions } from '../run/recovery/judge-workload.ts';
 import type { DrivenCluster } from './driven-cluster.ts';
 
 const POLL_TICKS = 100;

@@ -1,7 +1,7 @@
 import test from 'ava';
-import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
-import { adviseOnFaults } from '../../../../src/runner/report/terminal/baseline.ts';
-import { runCluster } from '../../../systems/services/small-cluster.ts';
+import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
+import { adviseOnFaults } from '../../../src/runner/report/terminal/baseline.ts';
+import { runCluster } from '../../systems/services/small-cluster.ts';
 import { formatStore, measureHooked, RESTART, runHooked } from './hooked-store.ts';
 
 const ALONE = { hosts: 1, workload: 'once: 1/2', rest: 'expect: { register: linearizable }' };

@@ -1,23 +1,23 @@
 /** Says why a workload cannot test its store, and which field of the scenario to change. */
 
-import { must } from '../../../base/lib/assert.ts';
-import { groupBy } from '../../../check/collections.ts';
-import type { Access } from '../../../check/recovery/accesses.ts';
-import { isRead, isWrite } from '../../../check/recovery/accesses.ts';
-import { formatAccessValue } from '../../../check/recovery/checkers.ts';
-import { describeTimeouts, quoteLastError } from '../../../check/recovery/workload.ts';
-import type { TraceIndex } from '../../../check/trace/trace-index.ts';
-import { toStoreAnswer } from '../../../sim/clients/responses/interpret.ts';
-import type { ProbedKey } from '../../../sim/clients/responses/learn.ts';
-import { isReadBack, learnPlaces, showsValue } from '../../../sim/clients/responses/learn.ts';
-import type { StoreExchange } from '../../../sim/clients/responses/response-kind.ts';
-import { getTone } from '../../../sim/clients/responses/response-kind.ts';
-import type { LearnedResponses, Obstacle } from '../../../sim/scenario/baseline.ts';
-import type { HttpApi } from '../../../sim/scenario/http-api.ts';
-import { findRoute } from '../../../sim/scenario/http-api.ts';
-import type { ClientRequest } from '../../../sim/scenario/protocol.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { hasAdapter } from '../../../sim/scenario/scenario.ts';
+import { must } from '../../base/lib/assert.ts';
+import { groupBy } from '../../check/collections.ts';
+import type { Access } from '../../check/recovery/accesses.ts';
+import { isRead, isWrite } from '../../check/recovery/accesses.ts';
+import { formatAccessValue } from '../../check/recovery/checkers.ts';
+import { describeTimeouts, quoteLastError } from '../../check/recovery/workload.ts';
+import type { TraceIndex } from '../../check/trace/trace-index.ts';
+import { toStoreAnswer } from '../../sim/clients/responses/interpret.ts';
+import type { ProbedKey } from '../../sim/clients/responses/learn.ts';
+import { isReadBack, learnPlaces, showsValue } from '../../sim/clients/responses/learn.ts';
+import type { StoreExchange } from '../../sim/clients/responses/response-kind.ts';
+import { getTone } from '../../sim/clients/responses/response-kind.ts';
+import type { LearnedResponses, Obstacle } from '../../sim/scenario/baseline.ts';
+import type { HttpApi } from '../../sim/scenario/http-api.ts';
+import { findRoute } from '../../sim/scenario/http-api.ts';
+import type { ClientRequest } from '../../sim/scenario/protocol.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { hasAdapter } from '../../sim/scenario/scenario.ts';
 
 const NO_WRITE = 'no host accepts a write, even without faults';
 const NO_VALUE = 'no host returns a value that was written, even without faults';
