@@ -1,6 +1,6 @@
 title: Watchers learn that a value has expired in replicas with a capacity
 why: Such replicas run no anti-entropy, and expiry has a timer of its own
-source: docs/reference/store.md, on --capacity
+source: docs/store/settings.md, on --capacity
 seed: 1
 cluster: { nodes: 3 }
 settings: { capacityEntries: 100 }

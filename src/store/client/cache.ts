@@ -6,7 +6,7 @@ import type { Change } from './events.ts';
 
 export interface CacheOptions {
   /**
-   * How cached values are kept up to date. See `docs/store/client-cache.md` for what each mode guarantees.
+   * How cached values are kept up to date. See `docs/store/client.md#cache` for what each mode guarantees.
    * - `ttl`: an entry is served until it is `ttlMs` old.
    * - `validate`: a node confirms the entry on every read.
    * - `invalidate`, `update`: a watch evicts or replaces an entry when its key changes.

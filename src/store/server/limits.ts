@@ -1,4 +1,4 @@
-/** Fixed upper limits on client requests. They are documented in `docs/reference/store.md#limits`. */
+/** Fixed upper limits on client requests. They are documented in `docs/store/settings.md#limits`. */
 export const LIMITS = {
   /** Key length, in UTF-8 bytes. */
   keyBytes: 1_024,

@@ -112,7 +112,7 @@ export const NODE_SETTINGS = {
     defaultValue: 10,
     help: 'tolerated difference of clocks; 0: no limit',
   },
-  /** `docs/store/caches.md` explains these modes and the prefetch strategies. */
+  /** `docs/store/consistency.md#caches` explains these modes and the prefetch strategies. */
   cache: {
     type: enumType(['off', 'ttl', 'validate', 'invalidate', 'update', 'lease']),
     defaultValue: 'off',

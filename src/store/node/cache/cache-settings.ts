@@ -63,7 +63,7 @@ export const LAN_CACHE: CacheSettings = {
 };
 
 /**
- * How caches follow changes to the records. See docs/store/caches.md for the guarantees.
+ * How caches follow changes to the records. See docs/store/consistency.md#caches for the guarantees.
  *
  * - `ttl`: copies just expire.
  * - `validate`: every read checks the version with the replicas.
