@@ -1,4 +1,4 @@
-import { checkerTable, levelTable, partitionTable, profileTable } from './tables/checkers.ts';
+import { checkerTable, partitionTable, profileTable } from './tables/checkers.ts';
 import { commandTable, flagTables } from './tables/commands.ts';
 import { simulatorLimits, storeLimits } from './tables/limits.ts';
 import { memberTable } from './tables/members.ts';
@@ -19,7 +19,6 @@ const TABLES: Readonly<Record<string, () => string>> = {
   'fault-fields': faultTable,
   'partition-shapes': partitionTable,
   profiles: profileTable,
-  levels: levelTable,
   checkers: checkerTable,
   'race-rules': raceRuleTable,
   'store-limits': storeLimits,
@@ -39,7 +38,7 @@ const TABLES: Readonly<Record<string, () => string>> = {
   'sweep-failure': () => memberTable('src/api/sweep-error.ts', 'SweepFailure'),
 };
 
-const REGION = /(<!-- ([a-z-]+):begin -->\n).*?(<!-- \2:end -->)/gs;
+export const REGION = /(<!-- ([a-z-]+):begin -->\n).*?(<!-- \2:end -->)/gs;
 
 /** The page with each marked region as the code has it now. @throws where a region names no table */
 export function withTables(page: string): string {

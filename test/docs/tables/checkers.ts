@@ -6,19 +6,19 @@ import {
 } from '../../../src/sim/scenario/expectation.ts';
 import { PARTITION_SHAPES } from '../../../src/sim/scenario/faults/compound/partition-shapes.ts';
 import { listAllowedValues } from '../../../src/sim/scenario/file/expectation-fields.ts';
-import { LEVEL_MEANINGS, PROFILES } from '../../../src/sim/scenario/file/guide.ts';
+import { PROFILES } from '../../../src/sim/scenario/file/guide.ts';
 import { code, plain, table } from './table.ts';
 
 /** What each checker demands, and what a scenario may claim of it. */
 export function checkerTable(): string {
   return table(
-    ['checker', 'what it checks', 'values in `expect`', 'runs'],
+    ['checker', 'what it checks', 'other values in `expect`', 'notes'],
     CHECKER_NAMES.map((checker) => [
       code(checker),
       plain(CHECKER_MEANINGS[checker]),
-      listAllowedValues(checker).map(code).join(', '),
+      listAllowedValues(checker).filter((value) => value !== 'holds' && value !== 'broken').map(code).join(', '),
       [
-        REQUIRED_STORE_CHECKERS.includes(checker) ? 'always' : 'if `expect` names it',
+        REQUIRED_STORE_CHECKERS.includes(checker) ? 'on by default' : '',
         PROTOCOL_CHECKERS.includes(checker) ? 'also for custom protocols' : '',
       ]
         .filter((when) => when !== '')
@@ -29,10 +29,6 @@ export function checkerTable(): string {
 
 export function profileTable(): string {
   return meanings('profile', PROFILES);
-}
-
-export function levelTable(): string {
-  return meanings('level', LEVEL_MEANINGS);
 }
 
 export function partitionTable(): string {

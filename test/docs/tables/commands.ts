@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Argv, Options } from 'yargs';
 import { ALL_GROUPS } from '../../../src/cli/commands/all-commands.ts';
 import { type Command as Declaration, type GlobalFlags, getCommandName } from '../../../src/cli/flags.ts';
@@ -28,25 +29,45 @@ const GROUPS = ALL_GROUPS.map(({ title, parent, commands }) => ({
   commands: commands.map((command) => read(command, parent)),
 }));
 
+const COMMANDS = GROUPS.flatMap(({ commands }) => commands);
+
 /** Each command with what it is for, in the groups of `help --all`. */
 export function commandTable(): string {
   return GROUPS.map(({ title, commands }) =>
     table(
       [title, 'what it does'],
-      commands.map(({ name, usage, about }) => [`[\`${usage}\`](#${name.replace(' ', '-')})`, plain(about)]),
+      commands.map(({ name, usage, about }) => [`[\`${usage}\`](${anchorOf(name)})`, plain(about)]),
     ),
   ).join('\n');
 }
 
 /** A section for each command: operands and flags, and how it is called. */
 export function flagTables(): string {
-  return GROUPS.flatMap(({ commands }) => commands)
-    .map(sectionOf)
-    .join('\n');
+  return COMMANDS.map(sectionOf).join('\n');
+}
+
+function rowOf({ name, options }: Flag): readonly string[] {
+  return [code(name), meaningOf(options), fallbackOf(options)];
+}
+
+function anchorOf(name: string): string {
+  return `#${name.replace(' ', '-')}`;
+}
+
+/** The first command that has this flag with the same meaning and default. Only its section describes the flag. */
+function findHome(flag: Flag): string | undefined {
+  if (!flag.name.startsWith('--')) return undefined;
+  return COMMANDS.find(({ flags }) => flags.some((other) => isDeepStrictEqual(rowOf(other), rowOf(flag))))?.name;
 }
 
 function sectionOf({ name, usage, about, flags, examples, epilogue }: Command): string {
-  const rows = flags.map(({ name: flag, options }) => [code(flag), meaningOf(options), fallbackOf(options)]);
+  const homes = flags.map((flag) => findHome(flag) ?? name);
+  const listFlagsAt = (home: string) => flags.filter((_, index) => homes[index] === home);
+  const sharedRows = COMMANDS.flatMap(({ name: home }) => {
+    const names = home === name ? [] : listFlagsAt(home).map((flag) => code(flag.name));
+    return names.length === 0 ? [] : [[names.join(', '), `see [${home}](${anchorOf(home)})`, '']];
+  });
+  const rows = [...listFlagsAt(name).map(rowOf), ...sharedRows];
   const shown = examples.map(([line, says]) => [code(line), plain(says)]);
   return [
     `### ${name}\n\n${code(`${PROGRAM} ${usage}`)}: ${plain(about)}.\n`,

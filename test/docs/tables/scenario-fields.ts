@@ -78,7 +78,15 @@ function allowedIn({ helpText, value }: OutlineField): string {
   const allowed =
     value.kind === 'scalar' ? value.description.allowed : value.kind === 'union' ? value.allowed : '';
   if (allowed.startsWith(HOST)) return allowed === HOST ? '[a host](#hosts)' : '[hosts](#hosts)';
-  return allowed === helpText ? '' : plain(allowed);
+  return allowed === helpText ? '' : plain(shorten(allowed));
+}
+
+/** The schema's phrases are written for error messages, and would repeat in most rows of a table. */
+function shorten(allowed: string): string {
+  return allowed
+    .replace(/^a whole number of ticks from (-?\d+ to \d+)/, '$1 ticks')
+    .replace(/^a (?:whole number from|text of) /, '')
+    .replace(/^a share from 0 to 1, exact: .*/, 'a share');
 }
 
 function show(defaultValue: unknown): string {

@@ -50,7 +50,7 @@ export const PROFILES = {
 };
 
 /** A one-line description of each consistency level and its guarantees. */
-export const LEVEL_MEANINGS: Readonly<Record<(typeof LEVELS)[number], string>> = {
+const LEVEL_MEANINGS: Readonly<Record<(typeof LEVELS)[number], string>> = {
   one: 'a write waits for one durable copy, and a read asks one replica; replicas are eventually consistent',
   quorum:
     'a write waits for a quorum of durable copies, and a read does read repair before it replies; read your writes and monotonic reads',
