@@ -81,7 +81,6 @@ interface RunContext extends RunOptions {
 /** Runs one testcase, printing its acts (faults and requests) as they happen, and then its result. */
 function runAndPrint(testcase: Testcase, context: RunContext): RunSummary {
   const { seed, command, folder, trace: isTraced, quiet, print, paint } = context;
-  testcase.measureHere?.();
   const scenario = testcase.build(seed);
   const printer = new RunPrinter(testcase, scenario, print, paint);
   const result = printer.printDuring((onRareEvent) =>

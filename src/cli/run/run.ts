@@ -1,5 +1,6 @@
 import { extname } from 'node:path';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { findTestcases } from '../../runner/open/find.ts';
 import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
 import { loadAll, loadClassicTestcase, type Testcase } from '../../runner/open/testcase.ts';
@@ -17,6 +18,7 @@ export interface RunFlags extends Omit<RunOptions, 'writeReport'> {
 /** Implements the default command. */
 export async function run({ paths, loss, report, ...options }: RunFlags): Promise<ExitStatus> {
   const testcases = await loadOnlyWhatIsNeeded(paths, loss);
+  for (const { measureHere } of testcases) if (measureHere) await runInMacrotask(measureHere);
   const searches = testcases.filter(
     ({ kind, build, seed }) => kind === 'scenario' && build(seed).race !== undefined,
   );

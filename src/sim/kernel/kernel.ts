@@ -48,6 +48,8 @@ export interface KernelOptions {
   readonly shared: SharedState;
   /** Whether the run has a set-up that is the same under every seed. */
   readonly hasSharedSetUp?: boolean;
+  /** How far into its first millisecond a command starts. */
+  readonly startOffsetNs?: number;
   readonly createFilter?: (kernel: Kernel, to: number, port: number) => StreamFilter | undefined;
   /** Whether a simulated Node process exits when it has nothing left to do. */
   readonly exitsWhenIdle?: boolean;
@@ -142,6 +144,10 @@ export class Kernel implements Machine {
 
   get exitsWhenIdle(): boolean {
     return this.#options.exitsWhenIdle === true;
+  }
+
+  get startOffsetNs(): number {
+    return this.#options.startOffsetNs ?? 0;
   }
 
   get hasSharedSetUp(): boolean {

@@ -67,7 +67,7 @@ export class CommandProcess implements RunningProgram {
   #isScheduled = false;
   #stopWakeTimer: (() => void) | undefined;
   /** The virtual time of the program's latest step. */
-  #programTimeNs = 0;
+  #programTimeNs: number;
   readonly #log: ProgramLog;
   readonly #onProbeEnd: ((failure: string | undefined) => void) | undefined;
 
@@ -85,6 +85,7 @@ export class CommandProcess implements RunningProgram {
     this.#onProbeEnd = onProbeEnd;
     this.#kernel = kernel;
     this.#process = process;
+    this.#programTimeNs = kernel.now * NANOSECONDS_PER_TICK + kernel.startOffsetNs;
     this.#log = new ProgramLog(kernel, { isQuiet: onProbeEnd !== undefined });
     this.#udpPorts = new ProgramUdpPorts(kernel, process, ({ kind, connection, number, bytes }) =>
       this.#sendInput(kind, connection, number, bytes),

@@ -25,6 +25,12 @@ import { RunMonitor } from './monitor/run-monitor.ts';
 import type { ServicesCode } from './services-code.ts';
 import { Startup } from './startup.ts';
 
+/**
+ * Many programs seed their random numbers from the clock. Peers that start in the same nanosecond would then draw equal
+ * election timeouts, and split their votes for ever. Scenarios without a baseline keep the runs that were saved of them.
+ */
+const START_SPACING_NS = 1009;
+
 /** Runs services on simulated hosts. Each boot of a host gets a kernel, which runs the service's process. */
 export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
   readonly requests: RequestQueue;
@@ -166,6 +172,7 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
       getNodeId: (otherHost) => world.host(otherHost).nodeId,
       shared: this.#shared,
       hasSharedSetUp: hasSharedSetUp(this.#scenario),
+      startOffsetNs: this.#scenario.baseline?.norm === undefined ? 0 : (host.number % 256) * START_SPACING_NS,
       createFilter: this.#code.createFilter,
       exitsWhenIdle: this.startup !== undefined,
     });

@@ -54,8 +54,9 @@ export function measureOperations(accesses: readonly Access[]): number {
 }
 
 export function countHosts(run: RecoveredRun): Norm {
-  const counts = run.keys.flatMap(({ isStored, latestReads }) =>
-    isStored && latestReads.length > 0 ? [latestReads.length] : [],
+  // Only one pass counts, since a leader that has moved would count twice.
+  const counts = run.keys.flatMap(({ isStored, reads }) =>
+    isStored && reads.length > 0 ? [reads.length] : [],
   );
   return {
     answering: listAnsweringHosts(run.accesses).length,

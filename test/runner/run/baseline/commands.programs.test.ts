@@ -1,4 +1,5 @@
 import { testWith } from '../../../systems/servers/installed.ts';
+import { runProject } from '../../../systems/services/run-project.ts';
 import { measureHooked, runHooked } from './hooked-store.ts';
 
 /** With a second argument, it forks a worker that listens on a port of its own. */
@@ -42,5 +43,19 @@ testWith(
   async (t) => {
     const { unmet } = await runHooked(t, '', OPTIONS, startWith('CRASH=1 serve 80; exit $?'));
     t.regex(unmet, /^no-panic broken: db1 died at \d+ ms: exit status 139$/);
+  },
+);
+
+testWith(
+  ['date'],
+  'peers that start together read different clocks, so that their random seeds differ',
+  async (t) => {
+    const text = `services: { db: { command: "sh -c 'date +%s%N; sleep 9'", hosts: 2 } }
+workload: { operations: 1, start: 0 }
+heal: 10
+recovery: 1
+baseline: { answering: 2, reading: 2, writing: 2 }`;
+    const { log } = await runProject(t, text, {});
+    t.is(new Set(log.flatMap((line) => /prints (\d+)$/.exec(line)?.[1] ?? [])).size, 2);
   },
 );
