@@ -16,7 +16,10 @@ export function checkerTable(): string {
     CHECKER_NAMES.map((checker) => [
       code(checker),
       plain(CHECKER_MEANINGS[checker]),
-      listAllowedValues(checker).filter((value) => value !== 'holds' && value !== 'broken').map(code).join(', '),
+      listAllowedValues(checker)
+        .filter((value) => value !== 'holds' && value !== 'broken')
+        .map(code)
+        .join(', '),
       [
         REQUIRED_STORE_CHECKERS.includes(checker) ? 'on by default' : '',
         PROTOCOL_CHECKERS.includes(checker) ? 'also for custom protocols' : '',

@@ -57,7 +57,8 @@ function anchorOf(name: string): string {
 /** The first command that has this flag with the same meaning and default. Only its section describes the flag. */
 function findHome(flag: Flag): string | undefined {
   if (!flag.name.startsWith('--')) return undefined;
-  return COMMANDS.find(({ flags }) => flags.some((other) => isDeepStrictEqual(rowOf(other), rowOf(flag))))?.name;
+  return COMMANDS.find(({ flags }) => flags.some((other) => isDeepStrictEqual(rowOf(other), rowOf(flag))))
+    ?.name;
 }
 
 function sectionOf({ name, usage, about, flags, examples, epilogue }: Command): string {
