@@ -16,5 +16,6 @@ faults:
   - { at: 1600, change: go-on }
   - { at: 2200, change: halt }
 heal: 3000
-converge: 4000
+# Offers are staggered, so the handover and the dropping of surplus copies can each take two steps of stabilizeDelayTicks.
+converge: 6500
 expect: { ring-agreement: holds, agreed-ring: holds, convergence: holds }
