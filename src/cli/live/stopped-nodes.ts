@@ -11,7 +11,7 @@ import { ServeError } from '../../store/server/serve-error.ts';
 import { type InitialValue, readStoppedNodes, restoreFolder } from '../../store/server/storage/offline.ts';
 import { readSnapshot, type SavedKey, verifySnapshot, writeSnapshot } from '../backup/snapshot-file.ts';
 import { openSnapshotSource, printSnapshotLine, type SnapshotSource } from '../backup/snapshot-streams.ts';
-import { findTransactionKeys, toStoredCell } from '../backup/transaction-keys.ts';
+import { findTransactionKeys, toStoredCell } from '../backup/stored-transaction-keys.ts';
 import { err, out } from '../output.ts';
 
 /** Implements `snapshot --data`: writes a snapshot from the data folders of stopped nodes. */
