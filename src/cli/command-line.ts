@@ -47,6 +47,10 @@ const PARSER_CONFIGURATION = {
   'parse-positional-numbers': false,
 };
 
+interface YargsInternals {
+  getInternalMethods(): { getUsageInstance(): { cacheHelpMessage(): void } };
+}
+
 /** What yargs has found out so far about one command line. */
 interface Invocation {
   /** The words that name the selected command, such as `store put`. Empty for the default command. */
@@ -98,6 +102,8 @@ function createParser(args: readonly string[], invocation: Readonly<Invocation>)
     .epilogue(EXIT_STATUS_HELP)
     .wrap(HELP_COLUMNS)
     .exitProcess(false);
+  // yargs would lay out the help of each command that it runs, for a later `showHelp`, which is never called here.
+  (parser as object as YargsInternals).getInternalMethods().getUsageInstance().cacheHelpMessage = () => {};
   return parser.fail((message: string | null, error: Error | undefined) => {
     // yargs also calls this for errors thrown by commands. Its own usage errors are named YError.
     if (error !== undefined && error.name !== 'YError') throw error;

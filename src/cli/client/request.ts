@@ -1,6 +1,7 @@
 /** Shared by the client commands (`get`, `put`, …): creates the client, and prints its responses. */
 
 import { readFileSync } from 'node:fs';
+import { setFlagsFromString } from 'node:v8';
 import { tryParseJson } from '../../base/lib/json.ts';
 import { requireShallow } from '../../base/lib/limits.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
@@ -46,6 +47,8 @@ export function createClient(
       tlsCa === undefined
         ? undefined
         : explainFileError(`--tls-ca ${tlsCa}`, () => readFileSync(tlsCa, 'utf8'));
+    // V8 would optimize undici's parser at the first response, which takes as long as the rest of the command.
+    setFlagsFromString('--wasm-tiering-budget=1000000000');
     return new Client({ nodes, token, ca, ...options });
   } catch (error) {
     throw error instanceof OptionsError ? badUsage(`--at: ${error.message}`) : error;
