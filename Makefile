@@ -29,14 +29,14 @@ bundle := $(bin)/esbuild --bundle --platform=node --target=node20 --log-level=wa
 
 all: Application ## build ./Application (the default); `make lint` checks the types
 
-test: $(if $(findstring browser,$(FILE)),dist/.site) Application dist/.tests ## run the tests that only compute, or some: FILE=test/store/node
+test: $(if $(findstring browser,$(FILE)),dist/.site) $(if $(findstring package,$(FILE)),dist/.packed) Application dist/.tests ## run the tests that only compute, or some: FILE=test/store/node
 	@$(call run-tests,computing)
 
-test-real: Application dist/.tests dist/.site dist/.package ## run those with real commands, clusters, Redis and Chromium
+test-real: Application dist/.tests dist/.site dist/.packed ## run those with real commands, clusters, Redis and Chromium
 	@$(call run-tests,real)
 
 test-browser test-cli test-store: dist/.site
-test-package: dist/.package
+test-package: dist/.packed
 $(suites:%=test-%): test-%: Application dist/.tests
 	@$(call run-tests,$*)
 
@@ -81,16 +81,20 @@ soak-raft: $(soaking)
 	@$(call soak-tests,60m,runner/search/explore/raft/raft)
 soak-computing: $(soaking)
 	@SOAK=1 AVA="$$AVA --timeout=20m" $(call run-tests,computing services mutants)
+soak-commands: $(soaking)
+	@$(call soak-tests,30m,cli/init-store cli/repeat runner/search/flow/routes systems/compose/model.cli)
+soak-clusters: $(soaking)
+	@$(call soak-tests,30m,store/server/cluster store/server/replacement)
 soak-mixed-versions: $(soaking)
 	@$(bin)/ava --timeout=10m dist/test/store/server/mixed-versions.soak.js
 soak-deleted-keys: $(soaking)
 	@$(call soak-tests,60m,store/server/deleted-keys)
 soak-native: $(soaking)
-	@$(call soak-tests,60m,$(addprefix systems/native/,files/power-failure servers/servers tracer/kill))
+	@$(call soak-tests,60m,$(addprefix systems/native/,files/power-failure launcher servers/servers tracer/kill tracer/repeat))
 soak-snapshots: $(soaking)
 	@$(call soak-tests,60m,systems/native/snapshot/servers systems/native/snapshot/leaks)
 soak-race: $(soaking)
-	@$(call soak-tests,30m,runner/search/race/apps runner/search/race/spellings/spellings)
+	@$(call soak-tests,30m,runner/search/race/apps runner/search/race/spellings/spellings runner/search/race/stores/postgres)
 soak-explore: $(soaking)
 	@$(call soak-tests,30m,runner/search/explore/explore)
 soak-traffic: $(soaking)
@@ -210,6 +214,10 @@ dist/.package: Application dist/.site $(cross-tracers)
 	@$(bin)/dts-bundle-generator --silent --no-check --config src/api/pack/types.json
 	@node dist/src/api/pack/notices.js dist/bundles.json dist/third-party.txt
 	@touch $@
+
+# The name of a packed file in dist, which all tests of the package install.
+dist/.packed: dist/.package
+	@sh src/api/pack/pack.sh dist >$@
 
 dist/.lint: .biome.json dist/.sources $(page) $(shell find test testcases -mindepth 1)
 	@$(bin)/biome check --error-on-warnings

@@ -2,6 +2,9 @@
 # Usage: run-tests.sh NAME CHOICE…. Runs suites or paths (see write-batches.ts) with the flags in $AVA, and prints the slowest files.
 folder=dist/batches/$1
 shift
+# Each start of Node would read these certificates, which takes three times as long as the rest. Only npm needs them.
+export REGISTRY_CA_CERTS="$NODE_EXTRA_CA_CERTS"
+unset NODE_EXTRA_CA_CERTS
 node dist/test/write-batches.js "$folder" "$@" || exit
 eval "node_modules/.bin/ava $AVA $folder/*.js"
 status=$?

@@ -1,9 +1,12 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { CommandResult } from '../cli/application.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
+
+/** The user's settings of npm, with the certificates that `run-tests.sh` has put aside. */
+export const NPM_ENVIRONMENT = { NODE_EXTRA_CA_CERTS: process.env['REGISTRY_CA_CERTS'], ...process.env };
 
 /** Somebody's own project, with the package installed from the file that `make pack` leaves. */
 export class InstalledPackage {
@@ -11,14 +14,16 @@ export class InstalledPackage {
   readonly command = join(this.folder, 'node_modules/.bin/orrery');
 
   constructor(dependencies: Readonly<Record<string, string>> = {}) {
-    const packed = execFileSync('sh', ['src/api/pack/pack.sh', this.folder], {
-      cwd: repositoryRoot,
-      encoding: 'utf8',
-    });
+    const packed = readFileSync(join(repositoryRoot, 'dist/.packed'), 'utf8').trim();
     this.write('package.json', JSON.stringify({ private: true, type: 'module', dependencies }));
-    execFileSync('npm', ['install', '--no-audit', '--no-fund', '--silent', `./${packed.trim()}`], {
-      cwd: this.folder,
-    });
+    execFileSync(
+      'npm',
+      ['install', '--no-audit', '--no-fund', '--silent', join(repositoryRoot, 'dist', packed)],
+      {
+        cwd: this.folder,
+        env: NPM_ENVIRONMENT,
+      },
+    );
   }
 
   write(name: string, text: string): void {

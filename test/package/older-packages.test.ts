@@ -2,7 +2,7 @@ import { execSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { InstalledPackage } from './installed.ts';
+import { InstalledPackage, NPM_ENVIRONMENT } from './installed.ts';
 
 test('the package installs beside ioredis 5, and --queue gets its own version by the command that it prints', (t) => {
   const installed = new InstalledPackage({ ioredis: '^5' });
@@ -11,8 +11,7 @@ test('the package installs beside ioredis 5, and --queue gets its own version by
   const message = startWorker();
   t.regex(message, /--queue needs ioredis \^6\S+ \(found 5\./);
   const [command] = /npm install .*/.exec(message) ?? [];
-  // Unlike `installed.run`, this keeps the user's settings of npm.
-  execSync(`${command} --no-audit --no-fund --silent`, { cwd: installed.folder });
+  execSync(`${command} --no-audit --no-fund --silent`, { cwd: installed.folder, env: NPM_ENVIRONMENT });
   t.regex(startWorker(), /cannot connect to Redis/);
   t.regex(
     readFileSync(join(installed.folder, 'node_modules/ioredis/package.json'), 'utf8'),
