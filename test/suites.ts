@@ -8,25 +8,32 @@ export interface Suite {
   readonly folders: readonly string[];
   /** About this many files share a worker. */
   readonly batchSize: number;
+  /** Its batches are spread among those of the other suites, which use the cores meanwhile. */
+  readonly mostlyWaits?: true;
 }
 
 export const SUITES: readonly Suite[] = [
   {
     name: 'race',
     folders: ['runner/search/race', 'runner/search/explore', 'runner/search/flow'],
-    batchSize: 1,
+    batchSize: 4,
   },
-  { name: 'store', folders: ['store/client', 'store/server', 'store/torture'], batchSize: 8 },
-  { name: 'package', folders: ['package'], batchSize: 1 },
-  { name: 'programs', folders: ['systems/native', 'systems/servers'], batchSize: 8 },
-  { name: 'services', folders: ['systems/node', 'systems/services'], batchSize: 16 },
-  { name: 'browser', folders: ['browser'], batchSize: 8 },
-  { name: 'mutants', folders: ['mutants'], batchSize: 8 },
   {
     name: 'cli',
     folders: ['cli', 'runner/open', 'runner/search/sweep', 'systems/protocol/load', 'systems/sandbox/load'],
     batchSize: 8,
   },
+  {
+    name: 'store',
+    folders: ['store/client', 'store/server', 'store/torture'],
+    batchSize: 8,
+    mostlyWaits: true,
+  },
+  { name: 'package', folders: ['package'], batchSize: 8 },
+  { name: 'programs', folders: ['systems/native', 'systems/servers'], batchSize: 8 },
+  { name: 'services', folders: ['systems/node', 'systems/services'], batchSize: 16 },
+  { name: 'browser', folders: ['browser'], batchSize: 8 },
+  { name: 'mutants', folders: ['mutants'], batchSize: 8 },
   { name: 'arm64', folders: ['arm64'], batchSize: 100 },
   { name: 'computing', folders: ['.'], batchSize: 100 },
 ];

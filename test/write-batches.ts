@@ -24,7 +24,7 @@ for (const choice of choices.filter((one) => !allFiles.some((file) => isChosen(f
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
 const timesFile = JSON.stringify(resolve(folder, 'times'));
-for (const [index, files] of SUITES.flatMap(listBatches).entries()) {
+for (const [index, files] of orderBatches().entries()) {
   const [first = ''] = files;
   const [name, code] =
     files.length > 1
@@ -48,6 +48,14 @@ function findSuite(file: string): Suite | undefined {
 
 function isChosen(file: string, choice: string): boolean {
   return findSuite(file)?.name === choice || `${file}/`.startsWith(join(relative('.', choice), '/'));
+}
+
+function orderBatches(): readonly (readonly string[])[] {
+  return [false, true]
+    .map((waits) => SUITES.filter(({ mostlyWaits = false }) => mostlyWaits === waits).flatMap(listBatches))
+    .flatMap((batches) => batches.map((files, index) => ({ files, place: index / batches.length })))
+    .sort((a, b) => a.place - b.place)
+    .map(({ files }) => files);
 }
 
 function listBatches(suite: Suite): readonly (readonly string[])[] {

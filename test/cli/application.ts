@@ -8,6 +8,8 @@ import { repositoryRoot } from '../tidy/repository.ts';
 
 export const application = join(repositoryRoot, 'Application');
 export const testcases = join(repositoryRoot, 'testcases');
+/** All tests share their prepared databases, and leave the user's own cache alone. */
+export const ORRERY_CACHE = join(repositoryRoot, 'dist/test-cache');
 
 export interface CommandResult {
   readonly status: number | null;
@@ -26,7 +28,7 @@ export function runApplication(
   const { status, stdout, stderr } = spawnSync(application, args, {
     cwd,
     encoding: 'utf8',
-    env: { PATH, ...environment },
+    env: { PATH, ORRERY_CACHE, ...environment },
     timeout,
   });
   return { status, stdout, stderr };

@@ -2,6 +2,7 @@ import type { ExecutionContext } from 'ava';
 import { needs, TRACER } from '../../needs.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { runPrograms } from '../node/run-programs.ts';
+import { SERVER_FILES } from './servers/servers.ts';
 
 const withPostgresql = needs(TRACER, 'initdb').test;
 
@@ -16,7 +17,8 @@ async function runClient(t: ExecutionContext, client: string, fields: object = {
     t,
     { client: `${PG}${client}` },
     {
-      services: { db: { prepare, command: 'postgres -D pgdata' } },
+      // With one project for all runs, `prepare` runs only once.
+      services: { db: { prepare, command: 'postgres -D pgdata', cwd: SERVER_FILES } },
       clients: { client: { file: 'client.mjs', start: 500 } },
       network: { latency: { min: 1, max: 5 } },
       end: 8000,

@@ -1,10 +1,8 @@
-import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
+import { ORRERY_CACHE } from '../../cli/application.ts';
 import { anyProgram, needs, TRACER } from '../../needs.ts';
-import { repositoryRoot } from '../../tidy/repository.ts';
 
-// Tests leave the user's own cache alone.
-process.env['ORRERY_CACHE'] = join(repositoryRoot, 'dist/test-cache');
+process.env['ORRERY_CACHE'] = ORRERY_CACHE;
 
 /** A test that needs the tracer, and one of these programs. */
 export function testWith(

@@ -21,10 +21,10 @@ const TESTS = [
 needs(TRACER, 'cc').test('the tracer passes its differential tests under UBSan', (t) => {
   const tracer = join(repositoryRoot, 'dist/pace-ubsan');
   execFileSync(join(repositoryRoot, 'src/systems/native/build.sh'), [tracer, ...FLAGS]);
-  const files = TESTS.map((name) => `dist/test/systems/native/${name}.test.js`);
-  const { status, stdout, stderr } = spawnSync('node_modules/.bin/ava', ['--concurrency=1', ...files], {
+  const files = TESTS.map((name) => `test/systems/native/${name}.test.ts`);
+  const { status, stdout, stderr } = spawnSync('sh', ['test/run-tests.sh', 'sanitized', ...files], {
     cwd: repositoryRoot,
-    env: { ...process.env, ORRERY_TRACER: tracer },
+    env: { ...process.env, AVA: '--concurrency=1', ORRERY_TRACER: tracer },
     encoding: 'utf8',
   });
   t.is(status, 0, stdout + stderr);
