@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
 import type { ExecutionContext } from 'ava';
@@ -30,6 +30,7 @@ const ENV = Object.entries({
 })
   .map(([name, value]) => `${name}='${value}'\n`)
   .join('');
+const PIECE_LENGTH = 12;
 const PIECES = [...Object.values(SECRETS), IN_URL]
   .flatMap((secret) => [
     secret,
@@ -39,18 +40,39 @@ const PIECES = [...Object.values(SECRETS), IN_URL]
     escapeText(secret),
   ])
   .flatMap((form) =>
-    Array.from({ length: Math.max(1, form.length - 11) }, (_, at) => form.slice(at, at + 12)),
+    Array.from({ length: Math.max(1, form.length - PIECE_LENGTH + 1) }, (_, at) =>
+      form.slice(at, at + PIECE_LENGTH),
+    ),
   );
+
+const LONG_PIECES = new Set(PIECES.filter(({ length }) => length === PIECE_LENGTH));
+const SHORT_PIECES = PIECES.filter((piece) => !LONG_PIECES.has(piece));
+
+/** One pass over a page takes far less time than a search for each of the thousands of pieces. */
+function findPiece(text: string): string | undefined {
+  for (let at = 0; at < text.length; at += 1)
+    if (LONG_PIECES.has(text.slice(at, at + PIECE_LENGTH))) return text.slice(at, at + PIECE_LENGTH);
+  return SHORT_PIECES.find((piece) => text.includes(piece));
+}
 
 const TELL = `const values = ${JSON.stringify([...Object.keys(SECRETS), 'HOOK'])}.map((name) => process.env[name]);
 const all = [...values, JSON.stringify(values), ...values.map(encodeURIComponent), ...values.map(btoa)].join(' ');
 console.log(all);
 `;
+/** It has a client of its own, since each of the many commands would bundle and load a package anew. */
 const serve = (count: string): string => `${TELL}
-const redis = new (require('ioredis'))('redis://cache');
+const waiting = [];
+let replies = '';
+const socket = require('net').connect(6379, 'cache').on('error', () => {}).on('data', (data) => {
+  replies = (replies + data).replace(/(?:\\$\\d+\\r\\n(.*)|\\$-1|[+:].*)\\r\\n/gy, (_, value) => waiting.shift()(value) ?? '');
+});
+const call = (...words) => new Promise((resolve) => {
+  waiting.push(resolve);
+  socket.write(['*' + words.length, ...words.flatMap((word) => ['$' + word.length, word]), ''].join('\\r\\n'));
+});
 require('http').createServer(async (request, response) => {
   console.error(all);
-  await redis.set('note', process.env.PII + all);
+  await call('SET', 'note', process.env.PII + all);
   ${count};
   response.end(all);
 }).listen(3000);`;
@@ -58,7 +80,7 @@ require('http').createServer(async (request, response) => {
 /** Runs commands in a project, and fails if they print or write a secret. Returns what they have printed. */
 function runAll(t: ExecutionContext, folder: string, commands: Readonly<Record<string, number>>): string {
   const assertClean = (place: string, text: string): void => {
-    const piece = PIECES.find((one) => text.includes(one));
+    const piece = findPiece(text);
     t.is(piece && text.slice(Math.max(0, text.indexOf(piece) - 100)).slice(0, 200), undefined, place);
   };
   const outputs = Object.entries(commands).map(([command, expected]) => {
@@ -81,13 +103,13 @@ function runAll(t: ExecutionContext, folder: string, commands: Readonly<Record<s
 
 function listFiles(folder: string): readonly string[] {
   return readdirSync(folder)
-    .filter((name) => !['.env', 'node_modules', 'trace.ndjson'].includes(name))
+    .filter((name) => !['.env', 'trace.ndjson'].includes(name))
     .map((name) => join(folder, name))
     .flatMap((path) => (statSync(path).isDirectory() ? listFiles(path) : path));
 }
 
 function writeShop(t: ExecutionContext, count: string, check = ''): string {
-  const folder = writeProject(t, {
+  return writeProject(t, {
     '.env': ENV,
     'server.js': serve(count),
     'user.js': `${TELL} fetch('http://app:3000/members?k=' + process.env.PII, { method: 'POST', body: all }).then((response) => response.text()).then((text) => { ${check} });`,
@@ -97,14 +119,19 @@ function writeShop(t: ExecutionContext, count: string, check = ''): string {
 clients:
   user: { file: user.js, after: app, envFile: .env }`,
   });
-  symlinkSync(join(repositoryRoot, 'node_modules'), join(folder, 'node_modules'));
-  return folder;
 }
 
-const ATOMIC = "await redis.incr('count')";
+const ATOMIC = "await call('INCR', 'count')";
 const RACE = 'race --quick --workers 1 --junit race.xml --sarif race.sarif';
 const SWEEP = 'sweep orrery.yaml --seeds 1..2 --workers 1 --junit sweep.xml';
 const EXPLORE = 'explore orrery.yaml --workers 1 --runs 12 --junit explore.xml';
+
+test('a planted piece of a secret is found', (t) => {
+  t.deepEqual(
+    PIECES.filter((piece) => findPiece(`a ${piece}`) === undefined),
+    [],
+  );
+});
 
 test('an application that does not start gives no secret away', (t) => {
   const folder = writeProject(t, {
@@ -163,7 +190,7 @@ for (const [failure, check, status] of [
   });
 
 test('a race gives no secret away, and keeps its key', (t) => {
-  const folder = writeShop(t, "await redis.set('count', all + (await redis.get('count')))");
+  const folder = writeShop(t, "await call('SET', 'count', all + (await call('GET', 'count')))");
   const saved = 'out/race/race-post-members-count.yaml';
   runAll(t, folder, {
     [RACE]: 1,
@@ -190,9 +217,5 @@ run('orrery.yaml').catch(console.log).then(() => sweep('orrery.yaml', { seeds: 1
     encoding: 'utf8',
   });
   t.regex(output, /ProtocolError.*SweepError/s);
-  t.is(
-    PIECES.find((piece) => output.includes(piece)),
-    undefined,
-    output,
-  );
+  t.is(findPiece(output), undefined, output);
 });
