@@ -1,7 +1,6 @@
 /** The rules of the judge, on recorded observations. No process is started. */
 import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
-import { getOrAdd } from '../../../src/check/collections.ts';
 import type { RuleName } from '../../../src/check/races/rules.ts';
 import { APPS, type App } from '../../runner/search/race/apps.ts';
 import { readRecording, remember, search, searchRecording } from '../../runner/search/race/recordings.ts';
@@ -32,16 +31,13 @@ const EXAMPLES: Readonly<Record<RuleName, readonly [fixed: string, key: string, 
   'other-response': ['rules-responses.cjs', 'race POST /number counters'],
 };
 
-const results = new Map<string, ReturnType<typeof search>>();
 const searchOnce = (name: string, isFixed: boolean) =>
-  getOrAdd(results, `${name} ${isFixed}`, () =>
-    searchRecording(
-      must(
-        APPS.find(({ file }) => file === name),
-        name,
-      ),
-      isFixed,
+  searchRecording(
+    must(
+      APPS.find(({ file }) => file === name),
+      name,
     ),
+    isFixed,
   );
 
 for (const [rule, [fixed, key, buggy = fixed]] of Object.entries(EXAMPLES))

@@ -1,22 +1,32 @@
 import { needs, succeeds, TRACER } from '../../../needs.ts';
 import '../../../systems/servers/installed.ts';
+import { IS_SOAK } from '../../../soak.ts';
 import { APPS } from './apps.ts';
 import { searchForReal } from './recordings.ts';
 import { SERVERS } from './servers.ts';
 
-/** One for each language and store. `make soak` runs all, and `test/check/races` judges the recordings of all. */
-const QUICK = [
-  'prices.cjs',
-  'likes.cjs',
-  'profile.cjs',
-  'members.py',
-  'locks.py',
-  'files.cjs',
-  'promises.cjs',
-  'hand-offs.cjs',
-  'visits.rb',
-  'outcomes.cjs',
-];
+interface Sample {
+  readonly depth?: 'quick';
+  /** The requests and keys to leave out, since the player treats them like those of another sample. */
+  readonly without?: RegExp;
+}
+
+/**
+ * One for each language, each store and each ability of the player. `make soak` searches all applications in full,
+ * and `test/check/races` judges the recordings of those searches.
+ */
+const SAMPLES: Readonly<Record<string, Sample>> = {
+  'prices.cjs': { depth: 'quick' },
+  'likes.cjs': {},
+  'profile.cjs': { depth: 'quick' },
+  'members.py': { depth: 'quick' },
+  'locks.py': { depth: 'quick' },
+  'files.cjs': { depth: 'quick' },
+  'promises.cjs': { without: /token|page|imports|sites|avatar/ },
+  'hand-offs.cjs': { depth: 'quick' },
+  'visits.rb': {},
+  'outcomes.cjs': { depth: 'quick', without: /login/ },
+};
 const LIBRARY_CHECKS: Record<string, string> = {
   'members.py': '/usr/bin/python3 -c "import psycopg2"',
   'coupons.py': '/usr/bin/python3 -c "import pymysql"',
@@ -25,16 +35,20 @@ const LIBRARY_CHECKS: Record<string, string> = {
   'visits.rb': 'ruby -rredis -rwebrick -e ""',
 };
 
-for (const app of APPS.filter(
-  ({ file }) => process.env['SOAK'] || process.env['RECORD'] || QUICK.includes(file),
-))
+for (const whole of APPS) {
+  const sample: Sample | undefined = IS_SOAK || process.env['RECORD'] ? {} : SAMPLES[whole.file];
+  if (sample === undefined) continue;
+  const { depth, without } = sample;
+  const isKept = (text: string): boolean => !without?.test(text);
+  const app = { ...whole, flow: whole.flow.filter(isKept), keys: whole.keys.filter(isKept) };
   needs(
     TRACER,
     'curl',
     succeeds(LIBRARY_CHECKS[app.file] ?? 'true'),
     ...app.stores.map((store) => SERVERS[store]),
   ).serial(`the bugs of ${app.file} are found, and its fix passes`, async (t) => {
-    const [buggy, fixed] = [await searchForReal(app, false), await searchForReal(app, true)];
+    const [buggy, fixed] = [await searchForReal(app, false, depth), await searchForReal(app, true, depth)];
     t.deepEqual(buggy.keys, app.keys.toSorted(), buggy.text);
     t.is(fixed.verdict, 'passed', fixed.text);
   });
+}

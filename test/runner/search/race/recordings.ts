@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 import { openScenario, type ScenarioSource } from '../../../../src/api/open.ts';
 import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
+import { getOrAdd } from '../../../../src/check/collections.ts';
 import { formatRaceFinding, formatRaceSummary, isFailing } from '../../../../src/runner/report/race.ts';
 import { PLAIN } from '../../../../src/runner/report/terminal/paint.ts';
 import { dropSnapshots } from '../../../../src/runner/run/snapshots.ts';
@@ -72,12 +73,13 @@ export async function withPlayer<Result>(source: object, use: (player: Player) =
   }
 }
 
-export async function searchForReal(app: App, isFixed: boolean) {
+export async function searchForReal(app: App, isFixed: boolean, depth?: Options['depth']) {
   const calls = new Map<string, unknown>();
   const result = await withPlayer(createScenario(app, isFixed), async (real) => {
     const player = remember(calls, real);
     const { settings } = app;
-    const whole = await search(player, { settings });
+    const whole = await search(player, { settings, depth });
+    if (!process.env['RECORD']) return whole;
     await search(player, { settings, depth: 'quick' });
     for (const { schedule, isMild } of app.recordsSchedules ? whole.findings : [])
       if (schedule && !isMild) await search(player, { settings, only: { schedule } });
@@ -97,6 +99,11 @@ export function readRecording(app: App, isFixed: boolean): readonly [call: strin
   return JSON.parse(`${brotliDecompressSync(readFileSync(getPath(app, isFixed)))}`);
 }
 
+const plainSearches = new Map<string, ReturnType<typeof search>>();
+
+/** Tests share the search that has no options. */
 export function searchRecording(app: App, isFixed: boolean, options?: Options) {
-  return search(remember(new Map(readRecording(app, isFixed))), { settings: app.settings, ...options });
+  const start = () =>
+    search(remember(new Map(readRecording(app, isFixed))), { settings: app.settings, ...options });
+  return options === undefined ? getOrAdd(plainSearches, getPath(app, isFixed), start) : start();
 }

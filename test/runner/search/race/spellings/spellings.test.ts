@@ -5,6 +5,7 @@ import seedrandom from 'seedrandom';
 import { quoteWord } from '../../../../../src/systems/native/command-words.ts';
 import { needs, TRACER } from '../../../../needs.ts';
 import '../../../../systems/servers/installed.ts';
+import { IS_SOAK } from '../../../../soak.ts';
 import { APPS_FOLDER } from '../apps.ts';
 import { remember, search, withPlayer } from '../recordings.ts';
 import { SERVERS } from '../servers.ts';
@@ -28,9 +29,12 @@ const table = (['postgres', 'mysql', 'mongodb', 'redis'] as const).flatMap((serv
 const random = seedrandom('spellings');
 const shuffled = table.map((row) => ({ row, rank: random() })).sort((a, b) => a.rank - b.rank);
 
-for (const { server, spelling, bugs } of process.env['SOAK']
-  ? table
-  : shuffled.slice(0, SAMPLE_SIZE).map(({ row }) => row))
+/** Each bug is tried in one of these spellings. */
+const sample = shuffled
+  .slice(0, SAMPLE_SIZE)
+  .map(({ row }, index) => ({ ...row, bugs: row.bugs.filter((_, nth) => nth % SAMPLE_SIZE === index) }));
+
+for (const { server, spelling, bugs } of IS_SOAK ? table : sample)
   needs(TRACER, 'curl', SERVERS[server]).serial(
     `on ${server}, spelling "${spelling}" hides no bug and invents none`,
     async (t) => {
