@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
+import { getOrAdd } from '../../src/check/collections.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { filesIn, temporaryFolder, testcases } from './application.ts';
 import { follow } from './follow.ts';
@@ -23,7 +24,13 @@ const STORE_COMMANDS =
 /** Those that work only after the word `store`. */
 const NESTED_COMMANDS = ['txn', 'lock', 'locks', 'bench'];
 
-async function readHelp(...words: string[]): Promise<string> {
+const pages = new Map<string, Promise<string>>();
+
+function readHelp(...words: string[]): Promise<string> {
+  return getOrAdd(pages, words.join(' '), () => requestHelp(words));
+}
+
+async function requestHelp(words: readonly string[]): Promise<string> {
   const { status, stdout, stderr } = await follow(
     [...(NESTED_COMMANDS.includes(words[0] ?? '') ? ['store'] : []), ...words, '--help'],
     repositoryRoot,

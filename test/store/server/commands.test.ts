@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import test from 'ava';
 import { parseValueArgument } from '../../../src/cli/client/request.ts';
@@ -147,7 +148,11 @@ test.serial('a flag that a node would refuse is a usage error that names the fla
 });
 
 test.serial('a paused owner is listed as down by each command that lists nodes', async (t) => {
-  const isDown = async (): Promise<boolean> => (await run(cluster.node(1), 'nodes'))[1].includes(' down ');
+  const isDown = async (): Promise<boolean> => {
+    // One command after another would keep a core busy.
+    await sleep(1_000);
+    return (await run(cluster.node(1), 'nodes'))[1].includes(' down ');
+  };
   await send('POST', `${cluster.controller}/cluster/nodes/3/pause`);
   await until('its neighbours to give it up', async () => (await isDown()) || undefined);
   t.regex((await run(cluster.node(1), 'status'))[1], /\n {2}3 +\S+ +down +yes\n/);

@@ -22,7 +22,7 @@ async function listOutcomes(t: ExecutionContext, change: string, show: string, s
 }
 
 /** Starts a program that has the file `old` open as `f`, and mapped as `m`. */
-const MAP = `python3 -Sc 'import mmap, os; f = os.open("old", os.O_RDWR); m = mmap.mmap(f, 0); `;
+const MAP = `/usr/bin/python3 -Sc 'import mmap, os; f = os.open("old", os.O_RDWR); m = mmap.mmap(f, 0); `;
 
 const CASES = [
   ['an overwrite may be lost', 'printf new 1<>old', 'cat old', 16, ['[new]', '[old]']],
@@ -72,7 +72,7 @@ const CASES = [
 for (const [title, change, show, seeds, outcomes] of CASES)
   traced(
     `power failure: ${title}`,
-    change.startsWith(MAP) ? 'python3 --version' : 'sh -c true',
+    change.startsWith(MAP) ? '/usr/bin/python3 --version' : 'sh -c true',
     async (t) => {
       t.deepEqual(await listOutcomes(t, change, show, seeds), [...outcomes]);
     },
