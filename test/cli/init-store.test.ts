@@ -1,9 +1,10 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { parse } from 'yaml';
 import { type FoundRoutes, findRoutes } from '../../src/cli/init/store/find-routes.ts';
 import { needs, TRACER } from '../needs.ts';
+import { IS_SOAK } from '../soak.ts';
 import { draft, type Files, writeProject } from '../systems/compose/project.ts';
 import { runApplication } from './application.ts';
 
@@ -140,6 +141,13 @@ test('equal services are those with one program and no database', (t) => {
 
 const { test: testTraced } = needs(TRACER, 'curl');
 
+/** Runs what init has written. Outside the soak, two of its rounds are enough. */
+function runDraft(folder: string) {
+  const file = join(folder, 'orrery.yaml');
+  if (!IS_SOAK) writeFileSync(file, readFileSync(file, 'utf8').replace('rounds: 6', 'rounds: 2'));
+  return runApplication(['orrery.yaml'], folder);
+}
+
 testTraced('init writes a scenario that finds the lost writes of a store without a disk', (t) => {
   // It dies of the first request that init tries.
   const code = `const values = {};
@@ -162,7 +170,7 @@ testTraced('init writes a scenario that finds the lost writes of a store without
     workload: { target: NODES, http: { read: { path: '/keys/{key}' } } },
     swarm: { rounds: 6 },
   });
-  const run = runApplication(['orrery.yaml'], folder);
+  const run = runDraft(folder);
   t.is(run.status, 1, run.stdout + run.stderr);
   t.regex(run.stdout, /acknowledged-writes/);
 });
@@ -174,14 +182,16 @@ testTraced(
     const folder = writeProject(t, project(NODES, code, PEERS));
     const { status, stdout, stderr } = runApplication(['init'], folder);
     t.is(status, 2, stdout + stderr);
-    const run = runApplication(['orrery.yaml'], folder);
+    const run = runDraft(folder);
     t.not(run.status, 0);
     t.regex(run.stdout + run.stderr, /fill in \w+ in orrery-adapter.mjs/);
   },
 );
 
 testTraced('init treats copies of a backend that do not talk to each other as a backend', (t) => {
-  const code = "require('http').createServer((_, response) => response.end('hello')).listen(8000)";
+  // A server that accepts every path gets thousands of requests.
+  const code = `require('http').createServer(({ url }, response) =>
+    response.writeHead(${IS_SOAK} || url === '/' ? 200 : 404).end('hello')).listen(8000)`;
   const folder = writeProject(t, project(['web1', 'web2'], code));
   const { status, stdout } = runApplication(['init'], folder);
   t.is(status, 0);

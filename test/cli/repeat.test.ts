@@ -3,6 +3,7 @@ import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { formatFirstRequests } from '../../src/cli/live/first-requests.ts';
+import { IS_SOAK } from '../soak.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { runShell, temporaryFolder } from './application.ts';
 
@@ -15,7 +16,9 @@ end: 200
 expect: { one-outcome: holds, register: broken }
 `;
 
-for (const name of ['a=b', "it's $HOME", 'x `y`', 'two\nlines', '~', '#1 & "2"']) {
+const NAMES = ['a=b', "it's $HOME", 'x `y`', 'two\nlines', '~', '#1 & "2"'];
+
+for (const [index, name] of NAMES.entries()) {
   test(`printed commands can be pasted into a shell, even in a folder called ${JSON.stringify(name)}`, (t) => {
     const folder = temporaryFolder(t);
     mkdirSync(join(folder, name));
@@ -28,11 +31,13 @@ for (const name of ['a=b', "it's $HOME", 'x `y`', 'two\nlines', '~', '#1 & "2"']
       return stdout + stderr;
     };
     const testcase = `./${name}/planted.yaml`;
-    for (const args of [
+    const commands = [
       [testcase],
       ['explain', testcase, '--futures', '0'],
       ['sweep', testcase, '--seeds', '1', '--workers', '1'],
-    ]) {
+    ];
+    // All commands quote in the same way, so only the soak tries each with each name.
+    for (const args of commands.filter((_, nth) => IS_SOAK || nth === index % commands.length)) {
       const output = run(...args);
       const [, command = ''] = /\n +reproduce +(\S.*?--seed \d+)\n/s.exec(output) ?? [];
       t.regex(runShell(`${command} 2>&1`, folder), /^\S+ {2}a register is linearizable/, output);

@@ -1,6 +1,7 @@
 import test from 'ava';
 import { Client } from '../../../src/store/client/client.ts';
 import type { Change } from '../../../src/store/client/events.ts';
+import { IS_SOAK } from '../../soak.ts';
 import { Load, send } from './clients.ts';
 import { sendInvalidFrames } from './invalid-peer.ts';
 import { Running, TestCluster, until } from './running.ts';
@@ -283,7 +284,8 @@ test.serial(
     const client = new Client({ nodes: cluster.nodes, timeoutMs: 60_000 });
     const watching = watchInto(watched, client.watch({ prefix: 'load-' }));
     await requests(load, 100);
-    for (const [index, node] of cluster.nodes.entries()) {
+    // Two nodes are enough for both signals.
+    for (const [index, node] of cluster.nodes.slice(0, IS_SOAK ? undefined : 2).entries()) {
       const starts = (await cluster.report()).map(({ starts: so }, other) => (other === index ? so + 1 : so));
       load.excuse(node);
       await cluster.kill([index + 1], index % 2 === 0 ? 'SIGKILL' : 'SIGTERM');

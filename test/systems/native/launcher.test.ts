@@ -5,8 +5,9 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import test from 'ava';
 import { application, temporaryFolder, testcases } from '../../cli/application.ts';
+import { IS_SOAK } from '../../soak.ts';
 
-const KILLS = 25;
+const KILLS = IS_SOAK ? 25 : 10;
 
 /** Processes that have this text in their environment, which they inherit. */
 function processesWith(mark: string): readonly string[] {
@@ -30,7 +31,7 @@ test('no program and no file of it outlives a simulator that is killed, at whate
       env: { PATH: process.env['PATH'], TMPDIR: folder, ORRERY_KILLED: folder },
     });
     // Half of them somewhere in the start of the run, the others once a program is there.
-    if (nth % 2 === 0) await wait(20 * nth);
+    if (nth % 2 === 0) await wait((500 * nth) / KILLS);
     else while (processesWith(mark).length < 3 && run.exitCode === null) await wait(5);
     if (processesWith(mark).length > 2) withPrograms += 1;
     run.kill('SIGKILL');

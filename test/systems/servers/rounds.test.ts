@@ -59,7 +59,12 @@ const VARIANTS: Readonly<Record<string, Variant>> = {
     edits: { registers: 'locks', ...NO_SYNC },
     failure: /^fenced-lock/,
   },
-  'Sentinel loses writes': { program: 'redis-server', file: 'sentinel-loses-writes', failure: LOST },
+  'Sentinel loses writes': {
+    program: 'redis-server',
+    file: 'sentinel-loses-writes',
+    failure: LOST,
+    isSoakOnly: true,
+  },
   'PostgreSQL at SERIALIZABLE passes': POSTGRES,
   'PostgreSQL at REPEATABLE READ shows write skew': {
     ...POSTGRES,
@@ -105,6 +110,7 @@ for (const [title, { program, file: name, edits = {}, failure, soakSeeds = 5, is
       t.true(text.includes(from), from);
       text = text.replace(from, to);
     }
+    if (!IS_SOAK) text = text.replace('rounds: 6', 'rounds: 2');
     const { build } = prepareTestcase({ file, text });
     t.teardown(() => dropSnapshots(build(1)));
     for (let seed = 1; seed <= (IS_SOAK || failure ? soakSeeds : 1); seed += 1) {

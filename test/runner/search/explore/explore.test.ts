@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
 import { eventually, SimulationError, simulate } from '../../../../src/api/index.ts';
 import { runApplication, temporaryFolder, testcases } from '../../../cli/application.ts';
+import { IS_SOAK } from '../../../soak.ts';
 import { writeProject } from '../../../systems/services/run-project.ts';
 
 const SERVER = `import net from 'node:net';
@@ -29,13 +30,16 @@ function explore(t: ExecutionContext, client: string, ...flags: string[]) {
   return { folder, ...runApplication(['explore', 'orrery.yaml', '--workers', '1', ...flags], folder) };
 }
 
+/** Without a limit, a search ends only after a hundred random runs without news. */
+const limitRuns = (count: number): string[] => (IS_SOAK ? [] : ['--runs', `${count}`]);
+
 function findSaved(folder: string): string {
   const [name = ''] = readdirSync(join(folder, 'out/explore/orrery'));
   return join(folder, 'out/explore/orrery', name);
 }
 
 test('a correct client passes, and the search says what it covered', (t) => {
-  const { status, stdout } = explore(t, createClient('send();'));
+  const { status, stdout } = explore(t, createClient('send();'), ...limitRuns(100));
   t.is(status, 0, stdout);
   t.regex(
     stdout,
@@ -44,7 +48,8 @@ test('a correct client passes, and the search says what it covered', (t) => {
 });
 
 test('a forgotten call is one failure, shrunk to a scenario that shows it, with any number of workers', (t) => {
-  const { status, stdout, folder } = explore(t, createClient(''), '--runs', '60');
+  const runs = IS_SOAK ? '60' : '30';
+  const { status, stdout, folder } = explore(t, createClient(''), '--runs', runs);
   t.is(status, 1);
   t.regex(
     stdout,
@@ -57,15 +62,16 @@ test('a forgotten call is one failure, shrunk to a scenario that shows it, with 
     /faults:\n {2}- \{ aim: \{ reply: any, client: client1, server: server1 \}, do: reset \}\nexpect/,
   );
   t.is(runApplication([saved], folder).status, 1);
-  const inWorkers = runApplication(['explore', 'orrery.yaml', '--workers', '2', '--runs', '60'], folder);
+  const inWorkers = runApplication(['explore', 'orrery.yaml', '--workers', '2', '--runs', runs], folder);
   t.is(inWorkers.stdout, stdout);
   runApplication(['explore', 'orrery.yaml', '--workers', '1', '--runs', '1'], folder);
   t.is(findSaved(folder), saved, 'a search without the failure keeps its file');
 });
 
 test('explore and sweep report a failure as JSON and JUnit, and accept it by its key', (t) => {
+  const runs = IS_SOAK ? '20' : '6';
   const flags = ['--json', '--junit', 'result.xml'];
-  const { stdout, folder } = explore(t, createClient(''), '--runs', '20', ...flags);
+  const { stdout, folder } = explore(t, createClient(''), '--runs', runs, ...flags);
   const read = (name: string) => readFileSync(join(folder, name), 'utf8');
   const [{ key }] = JSON.parse(stdout).findings;
   t.is(read('out/explore/orrery.json'), stdout);
@@ -75,7 +81,7 @@ test('explore and sweep report a failure as JSON and JUnit, and accept it by its
       runApplication([...words, '--workers', '1', '--accepted', 'known.txt', ...flags], folder).stdout,
     );
   writeFileSync(join(folder, 'known.txt'), key);
-  t.like(rerun('explore', 'orrery.yaml', '--runs', '20'), {
+  t.like(rerun('explore', 'orrery.yaml', '--runs', runs), {
     verdict: 'undecided',
     findings: [{ key, isAccepted: true }],
   });
@@ -112,7 +118,7 @@ test('a bug that needs a second fault during the recovery is found', (t) => {
   const client = createClient(
     "if (failures === 1 || socket.bytesRead === 0 && !globalThis.wasOpen) send(); globalThis.wasOpen = false; socket.on('connect', () => (globalThis.wasOpen = true));",
   );
-  t.regex(explore(t, client).stdout, /never settles.*\n +when .*\n +and /);
+  t.regex(explore(t, client, ...limitRuns(60)).stdout, /never settles.*\n +when .*\n +and /);
 });
 
 test('a search that is cut short, or has nothing to aim at, does not pass', (t) => {
@@ -163,7 +169,6 @@ http.createServer(async (_, response) => {
   t.true((await runTest({ KEY: 'yes' })).runs > 20);
 });
 
-const IS_SOAK = process.env['SOAK'] !== undefined;
 const NEEDS_SERVER = /use: postgres|command:/;
 
 for (const name of readdirSync(join(testcases, 'services')).filter((file) => file.endsWith('.yaml'))) {

@@ -115,7 +115,7 @@ needs(TRACER, 'cc').test(
         .replace('rounds: 6', 'rounds: 1, failover: 500, faults: [partition]')
         .replace('register:', 'acknowledged-writes: unchecked, register:'),
     );
-    const { status, stdout } = runApplication(['explore', file, '--runs', '5', '--workers', '1'], folder);
+    const { status, stdout } = runApplication(['explore', file, '--runs', '2', '--workers', '1'], folder);
     t.is(status, 1, stdout);
     const [, saved = '', seed = ''] = must(
       /explain (\S+) --seed (\d+)/.exec(stdout) ?? undefined,

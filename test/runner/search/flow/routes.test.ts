@@ -4,6 +4,7 @@ import type { ExecutionContext } from 'ava';
 import { stringify } from 'yaml';
 import { runApplication } from '../../../cli/application.ts';
 import { anyProgram, needs, succeeds, TRACER } from '../../../needs.ts';
+import { IS_SOAK } from '../../../soak.ts';
 import { type Files, writeProject } from '../../../systems/compose/project.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 
@@ -99,6 +100,8 @@ for (const mode of ['delete', 'wal'])
     t.regex(output, /reaches 3 of 4.*set-up .*ADMIN/s);
     t.regex(output, /removal: 200 but its writes change nothing/);
     t.regex(run('race', '--quick', '--workers', '1'), / passed: .*reaches 3 of 4/m);
+    // Writing the files again does not depend on the mode.
+    if (mode === 'wal' && !IS_SOAK) return;
     const files = ['orrery.yaml', 'flow.mjs'];
     const texts = files.map(read);
     rmSync(join(folder, 'flow.mjs'));

@@ -1,5 +1,6 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import { IS_SOAK } from '../../../soak.ts';
 import { recordProgram } from './record-program.ts';
 import { RUNTIMES } from './runtimes.ts';
 import { traced } from './traced.ts';
@@ -19,7 +20,10 @@ for (const { name, needs, prepare } of RUNTIMES)
     }
     t.is(new Set(records.map(String)).size, SEEDS.length);
 
-    const busy = [1, 2].map(() => spawn(process.execPath, ['-e', 'for (;;);'], { stdio: 'ignore' }));
+    // Outside the soak, the other tests are the load.
+    const busy = (IS_SOAK ? [1, 2] : []).map(() =>
+      spawn(process.execPath, ['-e', 'for (;;);'], { stdio: 'ignore' }),
+    );
     t.teardown(() => {
       for (const one of busy) one.kill('SIGKILL');
     });
