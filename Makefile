@@ -84,7 +84,7 @@ soak-computing: $(soaking)
 soak-commands: $(soaking)
 	@$(call soak-tests,30m,cli/init-store cli/repeat runner/search/flow/routes systems/compose/model.cli)
 soak-clusters: $(soaking)
-	@$(call soak-tests,30m,store/server/cluster store/server/replacement)
+	@$(call soak-tests,30m --serial,store/server/cluster store/server/replacement)
 soak-mixed-versions: $(soaking)
 	@$(bin)/ava --timeout=10m dist/test/store/server/mixed-versions.soak.js
 soak-deleted-keys: $(soaking)
