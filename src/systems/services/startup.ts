@@ -86,6 +86,7 @@ export class Startup implements HostStarter {
   }
 
   startHosts(): void {
+    if (this.#pending.length === 0 && this.readyTick !== undefined) return;
     const { now } = this.#world;
     const finished = this.#pending.filter((pending) => this.#isFinished(pending));
     if (finished.length > 0) {

@@ -65,6 +65,13 @@ const VARIANTS: Readonly<Record<string, Variant>> = {
     failure: LOST,
     isSoakOnly: true,
   },
+  'Redis Cluster loses writes': {
+    program: 'redis-server',
+    file: 'redis-cluster-loses-writes',
+    failure: LOST,
+    soakSeeds: 3,
+    isSoakOnly: true,
+  },
   'PostgreSQL at SERIALIZABLE passes': POSTGRES,
   'PostgreSQL at REPEATABLE READ shows write skew': {
     ...POSTGRES,
@@ -111,7 +118,8 @@ for (const [title, { program, file: name, edits = {}, failure, soakSeeds = 5, is
       text = text.replace(from, to);
     }
     if (!IS_SOAK) text = text.replace('rounds: 6', 'rounds: 2');
-    const { build } = prepareTestcase({ file, text });
+    const { build, measureHere } = prepareTestcase({ file, text });
+    await runInMacrotask(() => measureHere?.());
     t.teardown(() => dropSnapshots(build(1)));
     for (let seed = 1; seed <= (IS_SOAK || failure ? soakSeeds : 1); seed += 1) {
       const { judged, tested } = await runInMacrotask(() => runAndJudge(build(seed)));

@@ -1,8 +1,8 @@
-/** Derives the `missing` and `ok` of a route from responses whose meaning is known. */
+/** Derives the `value`, `missing` and `ok` of a route from responses whose meaning is known. */
 import type { Json } from '../../../base/lib/json.ts';
 import type { StoreResponse } from '../../../sim/clients/responses/response-kind.ts';
 import { listJsonFields } from '../../../sim/clients/responses/response-kind.ts';
-import { generalizeText } from '../../../sim/clients/responses/templates.ts';
+import { generalizeText, listValuePlaces } from '../../../sim/clients/responses/templates.ts';
 import type { ResponsePattern } from '../../../sim/scenario/http-api.ts';
 
 /** A response to a request for `key`. */
@@ -16,6 +16,12 @@ const OUTCOME_FIELDS = ['ok', 'success', 'status', 'result', 'committed'];
 /** Returns the scalars of a JSON body by their paths, with `{key}` for the key. Returns undefined for other bodies. */
 function listFields({ body, key }: Sample): ReadonlyMap<string, Json> | undefined {
   return listJsonFields(body.replaceAll(key, '{key}'));
+}
+
+/** A value within a longer text of JSON shows that the store has kept a whole body that was guessed wrongly. */
+export function findValuePlace(sample: Sample, value: string): string | undefined {
+  const isJson = listFields(sample) !== undefined;
+  return listValuePlaces(sample, value).find((place) => !isJson || !place.includes('{value}'));
 }
 
 /** Describes a missing key narrowly, by how its response differs from `found`, so that an error does not match. */

@@ -5,11 +5,10 @@
 
 import { toStoreAnswer } from '../../../sim/clients/responses/interpret.ts';
 import type { StoreResponse } from '../../../sim/clients/responses/response-kind.ts';
-import { listValuePlaces } from '../../../sim/clients/responses/templates.ts';
 import type { HttpApi, HttpRoute } from '../../../sim/scenario/http-api.ts';
 import type { Answer, ClientRequest } from '../../../sim/scenario/protocol.ts';
 import { type HttpRequest, toStoreRequest } from '../../../systems/node/http/store-routes.ts';
-import { describeMissing, describeSuccess, type Sample } from './describe-responses.ts';
+import { describeMissing, describeSuccess, findValuePlace, type Sample } from './describe-responses.ts';
 import { listUsualRoutes } from './usual-routes.ts';
 
 export interface Cluster {
@@ -82,13 +81,13 @@ function findRead(cluster: Cluster, reads: readonly HttpRoute[], key: string): H
   for (const read of reads)
     for (const host of cluster.hosts) {
       const found = send(cluster, host, read, { kind: 'read', key });
-      const value = isSuccess(found) ? listValuePlaces(found, FIRST_VALUE)[0] : undefined;
+      const value = isSuccess(found) ? findValuePlace(found, FIRST_VALUE) : undefined;
       if (value === undefined) continue;
       const missing = [host, ...cluster.hosts]
         .map((other) => send(cluster, other, read, { kind: 'read', key: 'orreryunwritten' }))
         .find((response) => isSuccess(response) || response.status >= 400);
       // If every key has the value, the store has taken another part of the path for the key.
-      if (missing !== undefined && listValuePlaces(missing, FIRST_VALUE)[0] !== value)
+      if (missing !== undefined && findValuePlace(missing, FIRST_VALUE) !== value)
         return { ...read, value, missing: [describeMissing(missing, found, value)] };
     }
   return undefined;
