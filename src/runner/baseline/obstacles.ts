@@ -113,8 +113,7 @@ export function explainAccesses(
     problem: NO_VALUE + (read ? '' : explain(reads)),
     evidence,
     field,
-    advice:
-      'let it read exactly what it writes; if a write takes more than a sixth of the recovery time to show, raise recovery',
+    advice: 'let it read exactly what it writes',
   };
 }
 

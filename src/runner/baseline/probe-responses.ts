@@ -99,7 +99,8 @@ export class ResponseProbe {
       },
       isNew ? LAG_TICKS : 0,
     );
-    yield* cluster.retry(() => this.#isAnywhere(story), LAG_TICKS);
+    const isPromised = story.writes.some(({ response }) => response && getTone(response) === 'success');
+    yield* cluster.retry(() => this.#isAnywhere(story), isPromised ? cluster.maxWaitTicks : LAG_TICKS);
     return story;
   }
 

@@ -6,6 +6,7 @@ import type { Access } from '../../check/recovery/accesses.ts';
 import { isRead, isWrite } from '../../check/recovery/accesses.ts';
 import type { RecoveredRun } from '../../check/recovery/checkers.ts';
 import { listAnsweringHosts, listDenyingHosts } from '../../check/recovery/hosts.ts';
+import { type KeyReadBack, readBack } from '../../check/recovery/read-back.ts';
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import type { Norm } from '../../sim/scenario/baseline.ts';
 import { listWrites } from '../../sim/scenario/workload.ts';
@@ -22,7 +23,14 @@ const MAX_OPERATIONS = 400;
 const SLOW_QUANTILE = 0.9;
 
 /** Demands nothing but a write to each shard, and so gives each host some time to serve. */
-export const OPEN_NORM: Norm = { answering: 0, reading: 0, writing: 1, denying: 0, overwrites: false };
+export const OPEN_NORM: Norm = {
+  answering: 0,
+  reading: 0,
+  writing: 1,
+  denying: 0,
+  overwrites: false,
+  lags: true,
+};
 
 export function* runLoad(cluster: DrivenCluster, trace: TraceIndex): Script<void> {
   const { queue, scenario, plan } = cluster;
@@ -64,8 +72,22 @@ export function countHosts(run: RecoveredRun): Norm {
     reading: Math.min(run.targets.length, ...counts),
     writing: 1,
     overwrites: false,
+    lags: hasLateWrites(run),
     denying: listDenyingHosts(run.keys, run.accesses).length,
   };
+}
+
+function hasLateWrites({ trace, accesses, keys }: RecoveredRun): boolean {
+  const firstPassEnd = trace.readPasses[1]?.position ?? Infinity;
+  const countLost = (some: readonly KeyReadBack[]): number => some.flatMap(({ lost }) => lost).length;
+  return (
+    countLost(
+      readBack(
+        accesses.filter(({ call }) => call.position < firstPassEnd),
+        trace,
+      ),
+    ) > countLost(keys)
+  );
 }
 
 /** Counts the hosts that accept whichever key they get. */

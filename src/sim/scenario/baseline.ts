@@ -28,6 +28,8 @@ export interface Baseline {
 export interface Norm extends HostCounts {
   /** Whether a key that has a value accepts another. */
   readonly overwrites: boolean;
+  /** Whether an acknowledged write can for a while be read at no host. */
+  readonly lags: boolean;
   readonly responses?: LearnedResponses;
 }
 

@@ -226,3 +226,8 @@ test('a secret in a learned response is not saved, and the response is still rec
   t.regex(formatScenario(scenario), /200 ask with \*\*\*/);
   t.notRegex(formatScenario(scenario), /verysecret/);
 });
+
+test('a store whose writes show late at all hosts gets the whole time for recovery', async (t) => {
+  const hook = 'if (isWrite) return setTimeout(() => values.set(key, body), 1200), send(200)';
+  t.is((await runHooked(t, hook, { hosts: 1 })).unmet, '');
+});

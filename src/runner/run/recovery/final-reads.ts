@@ -227,7 +227,7 @@ export class FinalReads {
     if ((checksAgreement || findsLosses) && disagree(opinions)) return 'diverged';
     // The write may yet turn up at a host that has not served the key.
     if (lost.length > 0 && (findsLosses || isChecked(this.#scenario, 'acknowledged-writes')))
-      return reads.length < this.#targets.length ? 'unserved' : 'lost';
+      return reads.length < this.#targets.length || this.#norm?.lags ? 'unserved' : 'lost';
     return checksAgreement && isPartial ? 'partial' : undefined;
   }
 

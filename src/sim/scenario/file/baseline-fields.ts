@@ -15,6 +15,7 @@ export const baselineField = valueOrObject(
     writing: required(hostCount, 'hosts that accept writes'),
     denying: optional(hostCount, 'hosts that call every stored key missing', 0),
     overwrites: optional(boolean, 'whether keys can be overwritten', false),
+    lags: optional(boolean, 'whether writes show late at all hosts', false),
     responses: optional(
       objectOf({
         values: optional(kinds, 'places of the value', []),
