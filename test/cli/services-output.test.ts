@@ -4,12 +4,16 @@ import test, { type ExecutionContext } from 'ava';
 import { writeProject } from '../systems/services/run-project.ts';
 import { runApplication } from './application.ts';
 
-/** Writes a store that runs `code` for each request, and whose reads return a value that nobody wrote. */
+/** Writes a store that runs `code` for each request of the load, and answers its reads with a value that nobody wrote. */
 function writeStore(t: ExecutionContext, code: string): string {
   const scenario = `services: { db: { file: db.js, port: 80 } }
 workload: { operations: 20 }\nrecovery: 1000\nexpect: { register: linearizable }`;
-  const store = `const value = 'x\\nFORGED';
-    require('node:http').createServer((_, response) => { ${code}; response.end(value); }).listen(80);`;
+  const store = `const value = 'x\\nFORGED', values = {};
+    require('node:http').createServer(async (request, response) => {
+      if (request.url.length === 3) { ${code}; return response.end(value); }
+      if (request.method === 'PUT') values[request.url] = await require('node:stream/consumers').text(request);
+      response.end(values[request.url]);
+    }).listen(80);`;
   return dirname(writeProject(t, scenario, { 'db.js': store }));
 }
 

@@ -124,7 +124,11 @@ export function startAtomicClients(
     const ownHost = findFixedHost(plan, hosts, world, client);
     // All clients share the operations, so one whose host is down leaves them to those that can go on.
     if (ownHost !== undefined && running.length > 0 && !running.includes(ownHost)) return;
-    const turn = beginTurn(client, dice, () => findFixedHost(plan, hosts, world, client) ?? drawHost(world.listRunningHosts(), dice));
+    const turn = beginTurn(
+      client,
+      dice,
+      () => findFixedHost(plan, hosts, world, client) ?? drawHost(world.listRunningHosts(), dice),
+    );
     // A call to nobody would be of unknown fate, and so could excuse a loss.
     if (!turn.hasAdapter || running.length > 0) yield* workload.play(turn);
   }

@@ -1,5 +1,5 @@
-import { rotate } from '../../base/lib/order.ts';
 import { hashText } from '../../base/lib/hash.ts';
+import { rotate } from '../../base/lib/order.ts';
 import type { WorkloadPlan } from '../scenario/workload.ts';
 
 /**

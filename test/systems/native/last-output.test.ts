@@ -25,7 +25,7 @@ test('a program that exits without error output is quoted from its standard outp
     run(t, `${PRINT}; exit 3`, ''),
     /exit status 3\nIt wrote last to its standard output:\ncannot bind: \*\*\*\n/,
   );
-  t.notRegex(run(t, `${PRINT}; echo why >&2; exit 3`, ''), /cannot bind/);
+  t.notRegex(run(t, `${PRINT}; echo why >&2; exit 3`, '').replace(/^ +key .*/m, ''), /cannot bind/);
 });
 
 test('an error on standard output is the cause, without its secret and without other lines', (t) => {

@@ -1,5 +1,5 @@
-import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
 import test, { type ExecutionContext } from 'ava';
+import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
 import { listGaps, recommendFaults, recommendRounds } from '../../../src/runner/report/terminal/coverage.ts';
 import { runProject } from './run-project.ts';
 import { CLUSTER_FILES, formatCluster, loadCluster, POWER_FAILURE, runCluster } from './small-cluster.ts';
@@ -298,7 +298,8 @@ test('a finding of 0.5.0 keeps the rule by which its client moves to a running h
   const client = `exports.add = ({ host, value }) => host !== 'db1' || (data[value] = true);
     exports.members = () => Object.keys(data);`;
   const rest = 'faults: [{ at: 450, crash: db1, until: 1500 }]\nend: 2000';
-  const run = (fields: string) => runInMemory(t, `kind: set, clients: 1, operations: 12, coordinator: one, ${fields}`, client, rest);
+  const run = (fields: string) =>
+    runInMemory(t, `kind: set, clients: 1, operations: 12, coordinator: one, ${fields}`, client, rest);
   const [old, current] = [await run('singleWriter: false'), await run('')];
   t.regex(old.unmet, /^set broken/);
   t.is(current.unmet, '');
