@@ -20,6 +20,7 @@ import type { Progress } from '../protocol/time-limit.ts';
 import { CustomProtocolError, ProcessEndError } from '../sandbox/custom-protocol-error.ts';
 import { addErrorContext, getMessage, isProgramError, listErrorDetails } from '../sandbox/error-context.ts';
 import { Readiness } from './readiness.ts';
+import { RestartTimer } from './restart-timer.ts';
 import type { ServicesCode } from './services-code.ts';
 
 export interface KernelNodeOptions {
@@ -40,11 +41,6 @@ export interface KernelNodeOptions {
 
 /** How many lines of a service's output are quoted if it does not become ready. */
 const QUOTED_LINES = 12;
-/** A supervised process is restarted after this delay, which doubles each time up to the maximum. */
-const FIRST_RESTART_MS = 250;
-const MAX_RESTART_MS = 8000;
-/** A process that had to be restarted counts as up once it has run for this long. */
-export const STEADY_MS = 5000;
 
 /**
  * One boot of a host that runs a service. It passes the world's events to the kernel, and does the job of a
@@ -58,9 +54,7 @@ export class KernelNode implements ServingNode {
   /** Whether `kill` or an error has ended the process, rather than the process itself or a signal. */
   #hasFailed = false;
   #wasSignalled = false;
-  #stopRestartTimer: (() => void) | undefined;
-  #restartDelayMs = FIRST_RESTART_MS;
-  #restartedAt = -Infinity;
+  readonly #restartTimer: RestartTimer;
   #readiness: Readiness | undefined;
   /** On a workload's host: the hosts from which it has read in this step. */
   readonly #senders = new Set<number>();
@@ -70,6 +64,7 @@ export class KernelNode implements ServingNode {
   constructor(kernel: Kernel, options: KernelNodeOptions) {
     this.#kernel = kernel;
     this.#options = options;
+    this.#restartTimer = new RestartTimer(kernel, () => this.#start());
     if (options.host.runsWorkload) kernel.onRead = (from) => this.#senders.add(from);
     kernel.onNote.add((note) => {
       const line = formatLogLine(note);
@@ -94,7 +89,7 @@ export class KernelNode implements ServingNode {
   /** Whether the process stays up and listens on its port, or is a job that has finished. */
   isSteady(now: Tick): boolean {
     if (this.hasEnded) return this.#hasFinishedJob;
-    return now - this.#restartedAt >= STEADY_MS && (this.isListening || this.#kernel.plan.port === undefined);
+    return this.#restartTimer.isSteady(now) && (this.isListening || this.#kernel.plan.port === undefined);
   }
 
   get #hasFinishedJob(): boolean {
@@ -272,8 +267,7 @@ export class KernelNode implements ServingNode {
 
   #start(): void {
     const { code, host } = this.#options;
-    this.#stopRestartTimer?.();
-    this.#stopRestartTimer = undefined;
+    this.#restartTimer.clear();
     this.#hasFailed = false;
     this.#wasSignalled = false;
     this.#kernel.tcp.listenedPorts.clear();
@@ -325,30 +319,17 @@ export class KernelNode implements ServingNode {
     });
     this.#end();
     this.#hasFailed = true;
-    if (typeof onError === 'object' && !this.#options.isSupervised())
-      this.#stopRestartTimer = this.#kernel.startTimer(onError.restart, () => this.#start());
+    if (typeof onError === 'object' && !this.#options.isSupervised()) this.#restartTimer.set(onError.restart);
   }
 
-  /** Restarts a process that has ended by itself, as systemd or Kubernetes would, and reports that. */
+  /** Restarts a process that has ended by itself. */
   #supervise(): void {
     const { isSupervised, onError } = this.#options;
-    if (!this.hasEnded || this.#wasSignalled || this.#stopRestartTimer !== undefined) return;
+    if (!this.hasEnded || this.#wasSignalled || this.#restartTimer.isSet) return;
     if (this.#hasFinishedJob || !isSupervised()) return;
-    if (this.#options.host.runsWorkload) {
-      const text = `the adapter has crashed, and is started again; this is no failure of the store: it ${this.#lastLines.at(-1)}`;
-      this.#kernel.recordOnce({ kind: 'warned', text });
-      this.#stopRestartTimer = this.#kernel.startTimer(1, () => this.#start());
-      return;
-    }
-    const text = `${this.#kernel.hostName} has ended by itself, and is restarted: it ${this.#lastLines.at(-1)}`;
-    this.#kernel.record({ kind: 'warned', cause: 'restart', text });
-    const delayMs = typeof onError === 'object' ? onError.restart : this.#restartDelayMs;
-    this.#restartDelayMs = Math.min(MAX_RESTART_MS, 2 * this.#restartDelayMs);
-    this.#restartedAt = this.#kernel.now + delayMs;
-    this.#stopRestartTimer = this.#kernel.startTimer(delayMs, () => {
-      this.#kernel.record({ kind: 'process-restarted' });
-      this.#start();
-    });
+    const lastLine = this.#lastLines.at(-1);
+    if (this.#options.host.runsWorkload) this.#restartTimer.setForAdapter(lastLine);
+    else this.#restartTimer.setForServer(lastLine, typeof onError === 'object' ? onError.restart : undefined);
   }
 
   #sendOperation({ request, operation }: BatchedRequest): void {

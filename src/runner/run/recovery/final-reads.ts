@@ -5,6 +5,7 @@
  * of that time, since they are often final: a write of which all hosts agree that it is gone, and a host that refuses
  * to read where no baseline says how many should. While nothing changes, a pass reads only a few such keys.
  */
+
 import { must } from '../../../base/lib/assert.ts';
 import { rotate } from '../../../base/lib/order.ts';
 import { runScript, runTogether, type Script, sleep } from '../../../base/lib/script.ts';
@@ -25,7 +26,8 @@ import type { Recorder } from '../../../sim/trace/recorder.ts';
 import type { Host } from '../../../sim/world/host.ts';
 import { hasLastingFault } from '../../../sim/world/host-controls.ts';
 import type { World } from '../../../sim/world/world.ts';
-import { KernelNode, STEADY_MS } from '../../../systems/services/kernel-node.ts';
+import { KernelNode } from '../../../systems/services/kernel-node.ts';
+import { STEADY_MS } from '../../../systems/services/restart-timer.ts';
 import { CoveringWrites, chooseOldKeys } from './covering-writes.ts';
 import { findNorm, isChecked, listAccesses } from './judge-recovery.ts';
 
