@@ -54,8 +54,11 @@ type OperationVariant =
 export type OperationKind = Operation['kind'];
 
 /** Returns the value that an operation writes, or null for deletes and reads. */
-export function writtenValue(operation: Operation): string | null {
-  return operation.kind === 'read' || operation.kind === 'delete' ? null : operation.value;
+export function writtenValue(operation: {
+  readonly kind: Operation['kind'];
+  readonly value?: string | null;
+}): string | null {
+  return operation.kind === 'read' || operation.kind === 'delete' ? null : (operation.value ?? null);
 }
 
 /**

@@ -46,7 +46,7 @@ export function* runLoad(cluster: DrivenCluster, trace: TraceIndex): Script<void
   while (!queue.isIdle()) yield* sleep(queue, POLL_TICKS);
 }
 
-/** Create it before the first operation. A cluster that is let off a checker has a norm nonetheless. */
+/** Create it before the first operation. It ignores `expect`, since the norm is needed even if a checker is turned off. */
 export function createCensusReads({ scenario, simulation, queue, recorder }: DrivenCluster): FinalReads {
   return new FinalReads({ ...scenario, expectations: [] }, simulation.world, queue, recorder);
 }

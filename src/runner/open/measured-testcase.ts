@@ -1,13 +1,14 @@
 /** Measures the baseline of a cluster's testcase, once, when it is first needed. */
 
 import { spawnSync } from 'node:child_process';
-import { isMap, isScalar, parseDocument } from 'yaml';
 import { EXIT } from '../../base/os/exit-status.ts';
 import { APPLICATION_FILE, WORKER_FLAGS } from '../../base/os/home.ts';
 import { maskSecrets } from '../../base/os/secrets.ts';
 import { badInput, UserError } from '../../base/os/user-error.ts';
 import type { Baseline } from '../../sim/scenario/baseline.ts';
 import type { BaselineNeeds } from '../../sim/scenario/expand/baseline.ts';
+import { findPlace } from '../../sim/scenario/file/positions.ts';
+import { readYaml } from '../../sim/scenario/file/yaml-text.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { BASELINE_SEED, measureBaseline } from '../baseline/measure-baseline.ts';
 import { runsServices } from '../run/scenario-kind.ts';
@@ -64,14 +65,7 @@ function measureInWorker(source: TestcaseText): Baseline {
 function describeObstacle(baseline: Baseline, { file, text }: TestcaseText): Baseline {
   if (baseline.obstacle === undefined) return baseline;
   const { problem, evidence, field, advice } = baseline.obstacle;
-  let node: unknown = parseDocument(text).contents;
-  let offset = 0;
-  for (const name of field) {
-    const pair = isMap(node) ? node.items.find(({ key }) => isScalar(key) && key.value === name) : undefined;
-    offset = (isScalar(pair?.key) ? pair.key.range?.[0] : undefined) ?? offset;
-    node = pair?.value;
-  }
-  const line = text.slice(0, offset).split('\n').length;
+  const { line } = findPlace(readYaml(text, file).positions, field, 'key');
   return { ...baseline, lines: [problem, ...evidence, `${file}:${line}: ${field.join('.')}: ${advice}`] };
 }
 

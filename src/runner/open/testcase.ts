@@ -32,7 +32,7 @@ export interface Testcase {
   readonly seed: number;
   /** Builds the scenario for one seed. */
   readonly build: (seed: number) => Scenario;
-  /** Saves `build` the process in which it would measure the baseline. It cannot be called in a promise callback. */
+  /** Measures the baseline in this process, so that `build` need not start another. Not for promise callbacks. */
   readonly measureHere?: () => Baseline;
   /** What a worker process needs to load it: the file's text, and any bundled code (as `program`). */
   readonly source: TestcaseText;

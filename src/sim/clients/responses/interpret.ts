@@ -2,19 +2,12 @@
 
 import type { Json } from '../../../base/lib/json.ts';
 import { tryParseJson } from '../../../base/lib/json.ts';
+import { writtenValue } from '../../../base/model/operation.ts';
 import type { LearnedResponses } from '../../scenario/baseline.ts';
 import type { HttpRoute, ResponsePattern } from '../../scenario/http-api.ts';
 import type { Answer, ClientRequest } from '../../scenario/protocol.ts';
 import type { StoreResponse } from './response-kind.ts';
-import {
-  ACCEPTED,
-  getKind,
-  getTone,
-  getWrittenValue,
-  hasKind,
-  NOT_FOUND,
-  saysRefusal,
-} from './response-kind.ts';
+import { ACCEPTED, getKind, getTone, hasKind, NOT_FOUND, saysRefusal } from './response-kind.ts';
 import { compileTemplate, findJsonField, readValueAt } from './templates.ts';
 
 const CONFLICT = 409;
@@ -52,7 +45,7 @@ export function toStoreAnswer(
     return { kind: 'failed', reason: 'not-found' };
   if (matches(route.exists, isSuccess || status === CONFLICT)) return { kind: 'failed', reason: 'exists' };
   if (!(matches(route.ok, isSuccess) ?? meaning === 'ok')) return undefined;
-  if (operation.kind !== 'read') return { kind: 'ok', value: getWrittenValue(operation) };
+  if (operation.kind !== 'read') return { kind: 'ok', value: writtenValue(operation) };
   const [value] =
     places.length === 0 ? [body] : places.flatMap((place) => readValueAt(body, place, operation) ?? []);
   return value === undefined ? undefined : { kind: 'ok', value };

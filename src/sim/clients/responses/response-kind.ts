@@ -6,6 +6,7 @@
 import { hashText } from '../../../base/lib/hash.ts';
 import type { Json } from '../../../base/lib/json.ts';
 import { tryParseJson } from '../../../base/lib/json.ts';
+import { writtenValue } from '../../../base/model/operation.ts';
 import type { ClientRequest } from '../../scenario/protocol.ts';
 
 export interface StoreResponse {
@@ -73,7 +74,7 @@ export function getKind(
 ): string {
   const mask = (text: string): string =>
     text.replace(/[\w.-]+/g, (word) =>
-      word === getWrittenValue(operation) ? '{value}' : word.replace(/^.*\d.*/, '#'),
+      word === writtenValue(operation) ? '{value}' : word.replace(/^.*\d.*/, '#'),
     );
   const paths = places.map((place) => place.match(/[^.[\]]+/g)?.join('.'));
   const format = ([path, value]: readonly [string, Json]): string => {
@@ -140,8 +141,4 @@ export function saysMissing({ body }: StoreResponse): boolean {
 /** Turns `ErrWrongLeader` and `NOT_FOUND` into words. */
 function splitWords(text: string): string {
   return text.replace(/(?<=[a-z])(?=[A-Z])|[_-]/g, ' ').trim();
-}
-
-export function getWrittenValue(operation: ClientRequest): string | null {
-  return 'value' in operation ? operation.value : null;
 }

@@ -2,8 +2,9 @@
 
 import type { Json } from '../../../base/lib/json.ts';
 import { isList, tryParseJson } from '../../../base/lib/json.ts';
+import { writtenValue } from '../../../base/model/operation.ts';
 import type { ClientRequest } from '../../scenario/protocol.ts';
-import { getWrittenValue, listJsonFields } from './response-kind.ts';
+import { listJsonFields } from './response-kind.ts';
 
 export type Encode = (text: string) => string;
 
@@ -13,7 +14,7 @@ const escapeRegExp: Encode = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&
 
 export function fillTemplate(template: string, operation: ClientRequest, encode: Encode = String): string {
   return template.replace(/\{key\}|\{value\}/g, (name) =>
-    encode(name === '{key}' ? operation.key : (getWrittenValue(operation) ?? '')),
+    encode(name === '{key}' ? operation.key : (writtenValue(operation) ?? '')),
   );
 }
 
