@@ -9,12 +9,12 @@ import { must } from '../../base/lib/assert.ts';
 import type { NodeId, Ticks, Timer } from '../../base/lib/numbers.ts';
 import { Queue } from '../../base/lib/queue.ts';
 import type { Dice } from '../../base/lib/random.ts';
+import { type HostNames, isLoopback, isWildcard } from '../scenario/addresses.ts';
 import type { NetworkOptions } from '../scenario/scenario.ts';
 import type { ProcessPlan } from '../scenario/services.ts';
 import type { CommonNote, CustomMessage } from '../trace/kinds.ts';
 import type { SocketObserver } from '../trace/socket-event.ts';
 import type { HostEffects } from '../world/hosted-node.ts';
-import { getAddress, type HostNames, isLoopback, isWildcard } from './addresses.ts';
 import type { DiskLog } from './disk/disk-log.ts';
 import { EPHEMERAL_PORT_COUNT, EphemeralPorts, type Machine } from './machine.ts';
 import type { Monitor } from './monitor.ts';
@@ -59,6 +59,8 @@ export interface KernelOptions {
 export interface SharedState {
   /** The hosts that are meant to listen on each port, or have done so in this run. */
   readonly hostsByPort: Map<number, Set<number>>;
+  /** The hosts that have bound each UDP port in this run. */
+  readonly hostsByUdpPort: Map<number, Set<number>>;
   /** Whether a program has made a call that is not simulated. */
   hasRefusedCall: boolean;
   readonly gates: ReadGates;
@@ -76,6 +78,8 @@ export interface PendingTimer {
 
 /** After this many packets over loopback in one step, the rest wait 1 ms, so that time goes on. */
 const MAX_LOOPBACK_PACKETS = 10_000;
+/** Until then, a port of `localhost` on which nobody listens may be that of a peer that is still starting. */
+const PEER_START_MS = 5000;
 
 export class Kernel implements Machine {
   readonly host: number;
@@ -112,7 +116,9 @@ export class Kernel implements Machine {
     this.disk = options.disk;
     const ports = new EphemeralPorts(dice.below(EPHEMERAL_PORT_COUNT));
     this.tcp = new TcpStack(this, ports);
-    this.udp = new UdpStack(this, ports, (query) => answerQuery(query, (name) => this.lookUp(name)));
+    this.udp = new UdpStack(this, ports, options.shared.hostsByUdpPort, (query) =>
+      answerQuery(query, (name) => this.lookUp(name)),
+    );
     this.tcp.onListen.add((port) => options.shared.observer?.onListen?.(host, port));
     this.tcp.onListen.add((port) => hostsByPort.set(port, (hostsByPort.get(port) ?? new Set()).add(host)));
   }
@@ -213,6 +219,7 @@ export class Kernel implements Machine {
     if (hosts.includes(this.host)) return route;
     const [onlyHost] = hosts;
     if (onlyHost !== undefined && hosts.length === 1) return { host: onlyHost };
+    if (hosts.length === 0 && this.now < PEER_START_MS && this.#hasPeerOnOtherPort()) return route;
     const names = hosts.map((host) => this.names.getName(host)).join(', ');
     const advice =
       hosts.length === 0
@@ -224,6 +231,21 @@ export class Kernel implements Machine {
       text: `${this.hostName} connects to ${address}:${port}, where nobody listens; ${advice}`,
     });
     return route;
+  }
+
+  /** Whether another host runs the same program on another port, as in a cluster that is meant for one machine. */
+  #hasPeerOnOtherPort(): boolean {
+    const getProgram = ({ file, command }: ProcessPlan): string | undefined => file ?? command?.split(' ')[0];
+    const { plan } = this;
+    return (
+      plan.port !== undefined &&
+      this.names.plans.some(
+        ({ process }) =>
+          process?.port !== undefined &&
+          process.port !== plan.port &&
+          getProgram(process) === getProgram(plan),
+      )
+    );
   }
 
   record(note: CommonNote): void {
@@ -257,7 +279,9 @@ export class Kernel implements Machine {
         text: `${this.plan.service} looks up ${name}, which no service has; to stand in for it, give a service aliases: [${name}]`,
       });
     const isOther = hosts.some((host) => host !== this.host);
-    return isOther && this.monitor?.allowLookUp(this.host, name) === false ? [] : hosts.map(getAddress);
+    return isOther && this.monitor?.allowLookUp(this.host, name) === false
+      ? []
+      : hosts.map((host) => this.names.getAddress(host));
   }
 
   /** Records a note unless this kernel has already done so. */

@@ -1,7 +1,7 @@
 import { must } from '../../base/lib/assert.ts';
 import { Queue } from '../../base/lib/queue.ts';
+import { LOOPBACK_ADDRESS } from '../scenario/addresses.ts';
 import type { ConnectionEvent } from '../trace/socket-event.ts';
-import { getAddress, LOOPBACK_ADDRESS } from './addresses.ts';
 import type { Connection, ConnectionError, KeepAlive } from './connection.ts';
 import type { Machine } from './machine.ts';
 import type { SocketWatcher } from './monitor.ts';
@@ -112,11 +112,15 @@ export class TcpSocket {
   }
 
   get remoteAddress(): string {
-    return this.connection.identity.loopback ? LOOPBACK_ADDRESS : getAddress(this.remoteHost);
+    return this.connection.identity.loopback
+      ? LOOPBACK_ADDRESS
+      : this.#machine.names.getAddress(this.remoteHost);
   }
 
   get localAddress(): string {
-    return this.connection.identity.loopback ? LOOPBACK_ADDRESS : getAddress(this.#machine.host);
+    return this.connection.identity.loopback
+      ? LOOPBACK_ADDRESS
+      : this.#machine.names.getAddress(this.#machine.host);
   }
 
   /** How much of the oldest unfinished write is still waiting for room in the send buffer. */

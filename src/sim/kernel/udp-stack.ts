@@ -1,4 +1,4 @@
-import { getAddress, LOOPBACK_ADDRESS } from './addresses.ts';
+import { LOOPBACK_ADDRESS } from '../scenario/addresses.ts';
 import type { EphemeralPorts, Machine } from './machine.ts';
 import type { KernelProcess } from './process.ts';
 import type { Datagram } from './segment.ts';
@@ -34,6 +34,8 @@ interface Binding {
   readonly process: KernelProcess;
   readonly address: string;
   readonly handler: UdpHandler;
+  /** The hosts from which datagrams have come over loopback, by their ports. Replies go back there. */
+  readonly senders: Map<number, number>;
   queuedBytes: number;
 }
 
@@ -42,29 +44,47 @@ export class UdpStack {
   readonly #machine: Machine;
   readonly #ports: EphemeralPorts;
   readonly #bindings = new Map<number, Binding>();
+  readonly #hostsByPort: Map<number, Set<number>>;
   readonly #answerQuery: (query: string) => string | undefined;
 
   /** @param answerQuery the name server on loopback, unless a program has taken its port */
-  constructor(machine: Machine, ports: EphemeralPorts, answerQuery: (query: string) => string | undefined) {
+  constructor(
+    machine: Machine,
+    ports: EphemeralPorts,
+    hostsByPort: Map<number, Set<number>>,
+    answerQuery: (query: string) => string | undefined,
+  ) {
     this.#answerQuery = answerQuery;
     this.#machine = machine;
     this.#ports = ports;
+    this.#hostsByPort = hostsByPort;
   }
 
   /** Binds a socket, to an ephemeral port for 0. Returns undefined if the port is in use. */
   bind(process: KernelProcess, local: UdpPeer, handler: UdpHandler): UdpSocket | undefined {
     const fromPort = local.port === 0 ? this.#ports.take((port) => this.#bindings.has(port)) : local.port;
     if (fromPort === undefined || this.#bindings.has(fromPort)) return undefined;
-    const binding = { process, address: local.address, handler, queuedBytes: 0 };
+    const binding: Binding = { process, address: local.address, handler, senders: new Map(), queuedBytes: 0 };
     this.#bindings.set(fromPort, binding);
+    this.#hostsByPort.set(fromPort, (this.#hostsByPort.get(fromPort) ?? new Set()).add(this.#machine.host));
     const close = (): void => {
       forget();
       if (this.#bindings.get(fromPort) === binding) this.#bindings.delete(fromPort);
     };
     const forget = process.hold(close);
-    const send = (data: string, { host, loopback }: Route, port: number): void =>
-      process.inTurn(() => this.#machine.send(host, { kind: 'datagram', fromPort, port, data, loopback }));
+    const send = (data: string, { host, loopback }: Route, port: number): void => {
+      const to = loopback ? (binding.senders.get(port) ?? this.#findOnlyHost(port) ?? host) : host;
+      process.inTurn(() => this.#machine.send(to, { kind: 'datagram', fromPort, port, data, loopback }));
+    };
     return { port: fromPort, send, close };
+  }
+
+  /** As for TCP, loopback leads to the only host with the port, unless addresses are real. */
+  #findOnlyHost(port: number): number | undefined {
+    const [host, another] = this.#hostsByPort.get(port) ?? [];
+    return another !== undefined || port === DNS_PORT || this.#machine.network.addresses === 'real'
+      ? undefined
+      : host;
   }
 
   receive(from: number, { kind, fromPort, port, data = '', loopback }: Datagram): void {
@@ -82,7 +102,11 @@ export class UdpStack {
     // A process that does not read loses what does not fit.
     if (binding.queuedBytes >= RECEIVE_BUFFER_BYTES) return;
     const size = data.length + DATAGRAM_OVERHEAD_BYTES;
-    const peer = { address: loopback ? LOOPBACK_ADDRESS : getAddress(from), port: fromPort };
+    const peer = {
+      address: loopback ? LOOPBACK_ADDRESS : this.#machine.names.getAddress(from),
+      port: fromPort,
+    };
+    if (loopback && kind === 'datagram') binding.senders.set(fromPort, from);
     binding.queuedBytes += size;
     binding.process.post(() => {
       binding.queuedBytes -= size;

@@ -114,6 +114,12 @@ interface ProcessFields {
   readonly ready?: ReadyCheck;
   /** More names under which the other hosts find this service. */
   readonly aliases?: readonly string[];
+  /** The name that the program sees as its host's. Faults and reports keep the usual one. */
+  readonly hostname?: string;
+  /** A fixed IPv4 address. */
+  readonly address?: string;
+  /** Those of `port`, `aliases`, `hostname` and `address` that differ between the hosts, as the file has them. */
+  readonly templates?: Readonly<Record<string, unknown>>;
   /** Whether generated faults leave its process alive. */
   readonly spared?: boolean;
 }
@@ -169,6 +175,16 @@ export function splitRaceField(field: RacePlan & RaceSettings): {
   };
   if (Object.keys(raceSettings).length === 0) return { race };
   return { raceSettings, ...(Object.keys(race).length > 0 && { race }) };
+}
+
+/** Returns the fields by which other hosts find a host. Unlike the rest of a plan, they differ within a service. */
+export function getEndpoint({ port, aliases, hostname, address }: ProcessPlan): Partial<ProcessFields> {
+  return {
+    ...(port && { port }),
+    ...(aliases && { aliases }),
+    ...(hostname && { hostname }),
+    ...(address && { address }),
+  };
 }
 
 export function isDatabase(plan: ProcessPlan): plan is DatabasePlan {

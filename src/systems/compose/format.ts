@@ -1,7 +1,7 @@
 /** Writes a draft as a scenario for people to read and edit. */
 
 import { Document, isCollection, isScalar, isSeq, visit } from 'yaml';
-import { escapePlaceholders } from '../../sim/kernel/placeholders.ts';
+import { escapePlaceholders } from '../../sim/scenario/placeholders.ts';
 import { SERVER_PORTS } from '../../sim/scenario/services.ts';
 import { quoteWord } from '../native/command-words.ts';
 import { type Application, chooseFreeName, type Draft, type Server } from './draft.ts';

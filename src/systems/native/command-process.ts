@@ -1,11 +1,11 @@
 import { constants } from 'node:os';
-import { LOOPBACK_ADDRESS } from '../../sim/kernel/addresses.ts';
 import { CONNECT_TIMEOUT_MS } from '../../sim/kernel/connection.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../sim/kernel/process.ts';
 import type { RunningProgram, SnapshotPoint } from '../../sim/kernel/program.ts';
 import type { TcpSocket } from '../../sim/kernel/tcp-socket.ts';
 import type { Listener } from '../../sim/kernel/tcp-stack.ts';
+import { LOOPBACK_ADDRESS } from '../../sim/scenario/addresses.ts';
 import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
 import { ProcessEndError } from '../sandbox/custom-protocol-error.ts';
 import { TracerError } from '../sandbox/tracer-error.ts';

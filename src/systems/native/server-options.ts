@@ -1,4 +1,3 @@
-import { getAddress } from '../../sim/kernel/addresses.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { ServerOptions } from './server-program.ts';
 
@@ -8,17 +7,17 @@ import type { ServerOptions } from './server-program.ts';
  */
 export function prepareServer(kernel: Kernel, hostKey: object): ServerOptions {
   const { disk, plan } = kernel;
-  const { env, port } = plan;
+  const { env, port, hostname = kernel.hostName } = plan;
   const keepsFiles = !disk.isBlank;
   if (!keepsFiles) disk.save('has files');
   return {
     hostKey,
     keepsFiles,
-    address: getAddress(kernel.host),
-    hostName: kernel.hostName,
+    address: kernel.names.getAddress(kernel.host),
+    hostName: hostname,
     hostsFile: kernel.names.formatHostsFile(kernel.host),
     runFiles: 'runFiles' in plan ? plan.runFiles : undefined,
-    environment: { HOSTNAME: kernel.hostName, ...env, ...(port === undefined ? {} : { PORT: `${port}` }) },
+    environment: { HOSTNAME: hostname, ...env, ...(port === undefined ? {} : { PORT: `${port}` }) },
     seed: drawSeed(kernel),
     hasSharedSetUp: kernel.hasSharedSetUp,
     onDivergence: (reason) => kernel.refuseCall(reason),

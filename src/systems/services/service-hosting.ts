@@ -1,14 +1,14 @@
 import type { Tick } from '../../base/lib/numbers.ts';
 import { Dice } from '../../base/lib/random.ts';
 import type { RequestQueue } from '../../sim/clients/request-queue.ts';
-import { HostNames } from '../../sim/kernel/addresses.ts';
 import { DiskLog } from '../../sim/kernel/disk/disk-log.ts';
 import { Kernel, type SharedState } from '../../sim/kernel/kernel.ts';
-import { fillPlaceholders } from '../../sim/kernel/placeholders.ts';
 import type { SnapshotPoint } from '../../sim/kernel/program.ts';
 import { ReadGates } from '../../sim/kernel/read-gates.ts';
 import { Stalls } from '../../sim/kernel/stalls.ts';
 import { WallClock } from '../../sim/kernel/wall-clock.ts';
+import { HostNames } from '../../sim/scenario/addresses.ts';
+import { fillPlaceholders } from '../../sim/scenario/placeholders.ts';
 import { hasSharedSetUp, listTargetHosts, type Scenario } from '../../sim/scenario/scenario.ts';
 import { runsApplication } from '../../sim/scenario/services.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
@@ -89,6 +89,7 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
     this.supervisor = monitor;
     this.#shared = {
       hostsByPort: new Map(),
+      hostsByUdpPort: new Map(),
       hasRefusedCall: false,
       gates,
       observer: recorder.sockets && this.#withStartupTraffic(recorder.sockets),

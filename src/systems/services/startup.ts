@@ -6,7 +6,7 @@
  */
 
 import { must } from '../../base/lib/assert.ts';
-import type { HostNames } from '../../sim/kernel/addresses.ts';
+import type { HostNames } from '../../sim/scenario/addresses.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { isDatabase, listAwaited, type ProcessPlan } from '../../sim/scenario/services.ts';
 import type { Host } from '../../sim/world/host.ts';

@@ -1,11 +1,11 @@
 import type { NodeId, Tick, Timer } from '../../../src/base/lib/numbers.ts';
 import { Dice, openStream } from '../../../src/base/lib/random.ts';
-import { HostNames } from '../../../src/sim/kernel/addresses.ts';
 import { Kernel, type KernelOptions, type PacketMessage } from '../../../src/sim/kernel/kernel.ts';
 import { ReadGates } from '../../../src/sim/kernel/read-gates.ts';
 import type { Packet } from '../../../src/sim/kernel/segment.ts';
 import { IGNORE_EVENTS, type TcpSocket } from '../../../src/sim/kernel/tcp-socket.ts';
 import { WallClock } from '../../../src/sim/kernel/wall-clock.ts';
+import { HostNames } from '../../../src/sim/scenario/addresses.ts';
 import type { NetworkOptions } from '../../../src/sim/scenario/scenario.ts';
 import type { AnyNote } from '../../../src/sim/trace/kinds.ts';
 
@@ -25,7 +25,12 @@ export class Hosts {
       number: index + 1,
       process: { service, file: '' },
     }));
-    const shared = { hostsByPort: new Map(), hasRefusedCall: false, gates: new ReadGates() };
+    const shared = {
+      hostsByPort: new Map(),
+      hostsByUdpPort: new Map(),
+      hasRefusedCall: false,
+      gates: new ReadGates(),
+    };
     this.kernels = plans.map(({ number: host }) => {
       const timers = new Map<Timer, object>();
       const effects = {

@@ -1,6 +1,8 @@
 /** Expands a scenario file's `services` and `clients` into hosts. */
+import { mapTexts } from '../../../base/lib/json.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import { CLIENT_START_TICK, type ServicesFile } from '../file/service-fields.ts';
+import { fillIndex } from '../placeholder-syntax.ts';
 import type { HostPlan } from '../scenario.ts';
 import { isDatabase, isStandIn, type ProcessPlan, SERVER_PORTS, type StartupPlan } from '../services.ts';
 import { countWorkloadHosts, planWorkloadHost } from './workload-hosts.ts';
@@ -16,7 +18,8 @@ export function hasStartup({
     timeFrom !== undefined ||
     (swarm?.rounds !== undefined && Object.keys(services).length > 0) ||
     Object.values(services).some(
-      (fields) => 'after' in fields || 'ready' in fields || isDatabase({ service: '', ...fields }),
+      (fields) =>
+        'after' in fields || 'ready' in fields || ('use' in fields && isDatabase({ service: '', ...fields })),
     ) ||
     Object.values(clients).some((fields) => 'after' in fields || 'setup' in fields || 'command' in fields)
   );
@@ -35,27 +38,57 @@ export function planStartup(file: ScenarioFile): StartupPlan | undefined {
 export function planServices(file: ServicesFile): readonly HostPlan[] {
   const waits = hasStartup(file);
   const services = Object.entries(file.services ?? {}).map(([service, { hosts, start, ...fields }]) => {
-    const process: ProcessPlan = { service, ...fields };
-    const port = isDatabase(process) && { port: process.port ?? SERVER_PORTS[process.use] };
-    return {
-      hosts,
-      startTick: start,
-      process: { ...(isStandIn(process) && { spared: true }), ...process, ...port },
-    };
+    const plans = planProcesses(service, fields, hosts).map((process) => {
+      const port = isDatabase(process) && { port: process.port ?? SERVER_PORTS[process.use] };
+      return {
+        startTick: start,
+        process: { ...(isStandIn(process) && { spared: true }), ...process, ...port },
+      };
+    });
+    return [service, plans] as const;
   });
   const clients = Object.entries(file.clients ?? {}).map(([service, { hosts, start, setup, ...fields }]) => {
     const role = waits && ({ role: setup === true ? 'setup' : 'client' } as const);
-    const process: ProcessPlan = { service, ...fields, ...role };
-    return { hosts, startTick: start ?? (waits ? 0 : CLIENT_START_TICK), process };
+    const startTick = start ?? (waits ? 0 : CLIENT_START_TICK);
+    const plans = planProcesses(service, fields, hosts).map((process) => ({
+      startTick,
+      process: { ...process, ...role },
+    }));
+    return [service, plans] as const;
   });
-  const workload = {
-    hosts: countWorkloadHosts(file),
+  const workload = Array.from({ length: countWorkloadHosts(file) }, () => ({
     startTick: 0,
     process: planWorkloadHost(file, file.workload ?? {}),
-  };
+  }));
   // A client replaces a service of its name, in that place.
-  const byName = new Map([...services, ...clients].map((plan) => [plan.process.service, plan]));
+  const byName = new Map<string, readonly Pick<HostPlan, 'startTick' | 'process'>[]>([
+    ...services,
+    ...clients,
+  ]);
   return [...byName.values(), workload]
-    .flatMap(({ hosts: length, ...plan }) => Array.from({ length }, () => plan))
+    .flat()
     .map((plan, index) => ({ number: index + 1, introducer: index === 0, ...plan }));
+}
+
+/** A plan as a file has it. */
+type Written<Plan> = Plan extends unknown
+  ? Omit<Plan, 'service' | 'port'> & { readonly port?: number | string }
+  : never;
+
+/** Returns the plan of each host of a service, with its own port, names and address. */
+function planProcesses(
+  service: string,
+  fields: Written<ProcessPlan>,
+  length: number,
+): readonly ProcessPlan[] {
+  const { port, aliases, hostname, address } = fields;
+  const varying = Object.entries({ port, aliases, hostname, address }).filter(([, value]) =>
+    `${value}`.includes('${'),
+  );
+  const templates = Object.fromEntries(varying);
+  return Array.from({ length }, (_, index) => {
+    const own = mapTexts(templates, (text) => fillIndex(text, index + 1));
+    const plan = { service, ...fields, ...own, ...(varying.length > 0 && { templates }) };
+    return { ...plan, ...(port !== undefined && { port: Number(plan.port) }) } as ProcessPlan;
+  });
 }

@@ -26,8 +26,29 @@ export function checkServiceNames(file: ScenarioFile, reportError: ReportError):
     takenNames.add(name);
   };
   for (const name of plans.keys()) take(name, pathOf(name));
+  const hostNames = nameServiceHosts(hosts);
   for (const [name, plan] of plans) {
-    for (const alias of plan.aliases ?? []) take(alias.toLowerCase(), [...pathOf(name), 'aliases']);
+    const ownHosts = hosts.filter(({ process }) => process?.service === name);
+    const aliases = new Set(ownHosts.flatMap(({ process }) => process?.aliases ?? []));
+    for (const alias of aliases) take(alias.toLowerCase(), [...pathOf(name), 'aliases']);
+    for (const { number, process: { port = 1, hostname, address } = {} } of ownHosts) {
+      const host = hostNames[number - 1];
+      if (!(port >= 1 && port <= 65_535))
+        reportError([...pathOf(name), 'port'], `${host} would get the port ${port}`, 'ports from 1 to 65535');
+      if (
+        hostname !== undefined &&
+        ![host, ...(ownHosts.length === 1 ? [name, ...aliases] : [])].includes(hostname.toLowerCase())
+      )
+        take(hostname.toLowerCase(), [...pathOf(name), 'hostname']);
+      if (address === undefined) continue;
+      if (!isHostAddress(address) || takenNames.has(address))
+        reportError(
+          [...pathOf(name), 'address'],
+          `${host} cannot have the address ${address}`,
+          `an IPv4 address for each host, such as 172.20.0.\${index+1}`,
+        );
+      takenNames.add(address);
+    }
     checkAfter(plan, plans, (_, problem, allowed) =>
       reportError([...pathOf(name), 'after'], problem, allowed),
     );
@@ -47,6 +68,14 @@ export function checkServiceNames(file: ScenarioFile, reportError: ReportError):
         'args: [--replSet, NAME] for several hosts, with a setup client that initiates the set',
       );
   }
+}
+
+/** Loopback and multicast addresses belong to no single host. */
+function isHostAddress(address: string): boolean {
+  const bytes = address.split('.').map(Number);
+  const [first = 0] = bytes;
+  const isAddress = bytes.length === 4 && bytes.map((byte) => byte & 0xff).join('.') === address;
+  return isAddress && first > 0 && first !== 127 && first < 224;
 }
 
 export function checkWorkloadTarget(file: ScenarioFile, reportError: ReportError): void {

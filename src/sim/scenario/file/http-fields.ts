@@ -1,9 +1,10 @@
 /** The schema of `workload.http`. Its output is valid input, so that a scenario can be written back. */
 
 import * as v from 'valibot';
-import type { Json } from '../../../base/lib/json.ts';
+import { type Json, mapTexts } from '../../../base/lib/json.ts';
 import { joinWithOr } from '../../../base/lib/words.ts';
 import type { HttpApi, HttpRoute } from '../http-api.ts';
+import { removePlaceholders } from '../placeholders.ts';
 import { listWrites, WORKLOAD_KINDS, type WorkloadKind } from '../workload.ts';
 import { integer, matching, oneOf, text } from './scalars.ts';
 import {
@@ -98,7 +99,8 @@ function checkPlaceholders(
   ...needed: readonly string[]
 ): (route: HttpRoute, reportError: ReportError) => void {
   return ({ path, headers, body, value }, reportError) => {
-    const found: readonly string[] = JSON.stringify([path, headers, body]).match(/\$?\{\w+\}/g) ?? [];
+    const ownHeaders = mapTexts(headers, removePlaceholders);
+    const found: readonly string[] = JSON.stringify([path, ownHeaders, body]).match(/\$?\{\w+\}/g) ?? [];
     const stray = found.find((name) => !needed.includes(name));
     // A read may fetch all keys, and pick its own from the response.
     const absent = needed.find((name) => !found.includes(name) && !value?.includes(name));

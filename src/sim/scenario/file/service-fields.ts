@@ -57,7 +57,24 @@ const serviceName = matching(
   /^[a-z][a-z0-9_-]*$/,
   'a name of lowercase letters, digits, hyphens and underscores that starts with a letter',
 );
-const domainName = matching(/^[A-Za-z][A-Za-z0-9._-]*$/, 'a host name, such as api.example.com');
+const INDEX = /\$\{index(?: ?[+-] ?\d{1,9})?\}/.source;
+const domainName = matching(
+  new RegExp(`^[A-Za-z](?:[A-Za-z0-9._-]|${INDEX})*$`),
+  'a host name, such as api.example.com',
+);
+const ALLOWED_PORT = `a whole number from 1 to 65535, or one for each host, such as 900\${index} or \${index+8079}`;
+const fixedPort = integer(1, 65_535);
+const portTemplate = matching(new RegExp(`^\\d*(?:${INDEX}\\d*)+$`), ALLOWED_PORT);
+const ownPort = choice(ALLOWED_PORT, [fixedPort, portTemplate], (input) =>
+  typeof input === 'string' ? portTemplate : fixedPort,
+);
+const identityFields = {
+  hostname: optional(domainName, 'name that the program sees as that of its host'),
+  address: optional(
+    matching(new RegExp(`^(?:[\\d.]|${INDEX})+$`), 'an IPv4 address, such as 172.20.0.2'),
+    'fixed IP address of the host',
+  ),
+};
 
 const readyChecks = {
   path: objectOf({
@@ -96,7 +113,7 @@ const clientFields = {
 };
 const programFields = {
   ...hostFields,
-  port: optional(integer(1, 65_535), 'port to listen on, passed as the environment variable PORT'),
+  port: optional(ownPort, 'port to listen on, passed as the environment variable PORT'),
   env: envField,
   envFile: optional(oneOrMore(pathOrCommand, 'file'), 'files with more variables, such as .env'),
 };
@@ -141,8 +158,8 @@ const commandFields = {
   limits: optional(limitsSchema, 'limits beyond which the program is stopped'),
 };
 
-const fileService = objectOf({ ...fileFields, ready: readyField, ...serviceFields });
-const commandService = objectOf({ ...commandFields, ready: readyField, ...serviceFields });
+const fileService = objectOf({ ...fileFields, ready: readyField, ...identityFields, ...serviceFields });
+const commandService = objectOf({ ...commandFields, ready: readyField, ...identityFields, ...serviceFields });
 const redisService = objectOf({
   use: required(serverName(['redis']), 'built-in simulated server'),
   ...hostFields,

@@ -5,6 +5,7 @@ import { type ParsedYaml, parseYaml } from './parse-yaml.ts';
 import type { LocatedContent } from './positions.ts';
 
 const ALLOWED_FORM = 'one YAML 1.2 or JSON document';
+const ALLOWED_PLACEHOLDER = `quotes around a text with a placeholder, as in '/{key}' or '\${peers}'`;
 
 /** The "allowed" hint for specific error codes of the `yaml` package. */
 const ALLOWED_BY_CODE: Readonly<Record<string, string>> = {
@@ -44,12 +45,19 @@ export function readYaml(text: string, file: string): YamlFile {
     .map(({ code, message, pos }) => ({
       place: getPlace(pos[0]),
       problem: message.split('\n')[0] ?? code,
-      allowed: ALLOWED_BY_CODE[code] ?? ALLOWED_FORM,
+      allowed: ALLOWED_BY_CODE[code] ?? (isAtPlaceholder(text, pos[0]) ? ALLOWED_PLACEHOLDER : ALLOWED_FORM),
     }));
   if (fatalIndex !== -1) throwIfErrors(diagnostics);
   const { contents } = document;
   if (contents === null) throw new ScenarioError(fileStart, 'the file is empty', ALLOWED_FORM);
   return { ...convertYamlTree(targets, contents, getPlace), diagnostics };
+}
+
+/** YAML takes the brace of an unquoted placeholder for the start of a map. */
+function isAtPlaceholder(text: string, offset: number): boolean {
+  const lineStart = text.lastIndexOf('\n', offset) + 1;
+  const [line = ''] = text.slice(lineStart).split('\n', 1);
+  return /\$\{\w|\{\w+\}/.test(line.replace(/'[^']*'|"[^"]*"/g, ''));
 }
 
 function parseDocument(text: string, file: string): ParsedYaml {

@@ -143,10 +143,11 @@ function toServicesSections({ hosts }: Scenario): Fields {
   const clients: Record<string, Fields> = {};
   for (const { process, startTick: start } of hosts) {
     if (process === undefined || process.use === 'workload') continue;
-    const { service, role, ...fields } = process;
+    const { service, role, templates, ...fields } = process;
     const count = hosts.filter((host) => host.process?.service === service).length;
     (role === undefined ? services : clients)[service] = {
       ...fields,
+      ...templates,
       ...(role === 'setup' && { setup: true }),
       ...(count > 1 && { hosts: count }),
       ...(start > 0 && { start }),

@@ -5,11 +5,12 @@
  */
 import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage, request as requestOverHttp } from 'node:http';
+import { mapTexts } from '../../../base/lib/json.ts';
 import { toStoreAnswer } from '../../../sim/clients/responses/interpret.ts';
 import type { StoreExchange, StoreResponse } from '../../../sim/clients/responses/response-kind.ts';
-import { getAddress } from '../../../sim/kernel/addresses.ts';
 import type { LearnedResponses } from '../../../sim/scenario/baseline.ts';
 import { findRoute } from '../../../sim/scenario/http-api.ts';
+import { fillText } from '../../../sim/scenario/placeholders.ts';
 import type { Answer, ClientRequest } from '../../../sim/scenario/protocol.ts';
 import { shorten } from '../../../sim/trace/format/name.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
@@ -164,7 +165,8 @@ export class ExternalRequests {
           response,
         });
       });
-    send(this.#address(toStoreRequest(route, operation), host), 0);
+    const headers = mapTexts(route.headers ?? {}, (text) => fillText(text, this.#process.kernel.names, host));
+    send(this.#address(toStoreRequest({ ...route, headers }, operation), host), 0);
   }
 
   #address(request: HttpRequest, host: number): AddressedRequest {
@@ -174,7 +176,7 @@ export class ExternalRequests {
     const lengthHeader = request.body.length > 0 && { 'content-length': `${request.body.length}` };
     const headers = { host: `${service}:${servicePort}`, ...lengthHeader, ...request.headers };
     const port = Number(URL.parse(`http://${headers.host}`)?.port || servicePort);
-    return { ...request, headers, hostname: getAddress(host), port };
+    return { ...request, headers, hostname: kernel.names.getAddress(host), port };
   }
 
   /** Sends one request. It calls `callback` once, or never if `signal` aborts first. */

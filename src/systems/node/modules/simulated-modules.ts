@@ -1,5 +1,4 @@
 import os from 'node:os';
-import { getAddress } from '../../../sim/kernel/addresses.ts';
 import {
   defineAssertions,
   evaluateAlways,
@@ -84,7 +83,11 @@ function createAssertionsModule({ process }: ModuleContext): object {
 
 /** Creates an `os` module that describes the same small Linux machine everywhere. */
 function createOs({ process }: ModuleContext): object {
-  const address = { address: getAddress(process.kernel.host), family: 'IPv4', internal: false };
+  const address = {
+    address: process.kernel.names.getAddress(process.kernel.host),
+    family: 'IPv4',
+    internal: false,
+  };
   return {
     EOL: '\n',
     constants: os.constants,
@@ -95,7 +98,7 @@ function createOs({ process }: ModuleContext): object {
     endianness: () => 'LE',
     freemem: () => 1e9,
     homedir: () => '/srv',
-    hostname: () => process.name,
+    hostname: () => process.plan.hostname ?? process.name,
     loadavg: () => [0, 0, 0],
     machine: () => 'x86_64',
     networkInterfaces: () => ({ eth0: [address] }),

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { isIP } from 'node:net';
-import { LOOPBACK_ADDRESS } from '../../../sim/kernel/addresses.ts';
 import { MAX_DATAGRAM_BYTES, type UdpPeer, type UdpSocket } from '../../../sim/kernel/udp-stack.ts';
+import { LOOPBACK_ADDRESS } from '../../../sim/scenario/addresses.ts';
 import { Handle } from '../../sandbox/globals/timers.ts';
 import { ProcessClass } from '../modules/process-class.ts';
 import { defineLazily } from '../process/define-lazily.ts';

@@ -38,7 +38,7 @@ export function createProcessObject(process: ServiceProcess): object {
     config: realProcess.config,
     env: {
       NODE_ENV: 'test',
-      HOSTNAME: name,
+      HOSTNAME: plan.hostname ?? name,
       ...(plan.port === undefined ? {} : { PORT: `${plan.port}` }),
       ...plan.env,
     } as Record<string, string>,

@@ -1,8 +1,8 @@
 /** Offers TLS for the databases and stand-ins of a scenario: to each connection that goes to one, and as trust to each command. */
 
-import { getAddress, LOOPBACK_ADDRESS } from '../../../sim/kernel/addresses.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import type { StreamFilter } from '../../../sim/kernel/stream-filter.ts';
+import { LOOPBACK_ADDRESS } from '../../../sim/scenario/addresses.ts';
 import {
   type DatabaseName,
   isDatabase,
@@ -51,7 +51,14 @@ function createFilter(kernel: Kernel, host: number, use?: DatabaseName): StreamF
   const hostName = kernel.names.getName(host);
   const getCertificate = (): Buffer => {
     const { service = '', aliases = [] } = kernel.names.plans[host - 1]?.process ?? {};
-    const names = [service, hostName, ...aliases, 'localhost', getAddress(host), LOOPBACK_ADDRESS];
+    const names = [
+      service,
+      hostName,
+      ...aliases,
+      'localhost',
+      kernel.names.getAddress(host),
+      LOOPBACK_ADDRESS,
+    ];
     const certificate = certificates.get(names.join()) ?? issueServerCertificate(names);
     certificates.set(names.join(), certificate);
     return certificate;

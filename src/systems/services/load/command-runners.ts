@@ -23,8 +23,9 @@ export class CommandRunners {
     const defaultMs = COMMAND_STEP_COUNT * getDefaultLimits().stepMs;
     this.extraTimeMs = commands.length === 0 ? 0 : ownTimeouts.reduce((a, b) => a + b, defaultMs);
     try {
-      // A program whose name has a placeholder is only known for a host.
-      for (const plan of commands) if (!/^\S*\$\{/.test(plan.command)) this.get(plan);
+      // A program whose name or folders have a placeholder is only known for a host.
+      for (const plan of commands)
+        if (!/^\S*\$\{/.test(plan.command) && !`${plan.cwd} ${plan.volumes}`.includes('${')) this.get(plan);
     } catch (error) {
       throw error instanceof ProgramError ? badInput(error.message) : error;
     }

@@ -9,7 +9,7 @@ import { must } from '../../../base/lib/assert.ts';
 import { INSTALL_ROOT } from '../../../base/os/home.ts';
 import { addSecrets } from '../../../base/os/secrets.ts';
 import type { LoadedCode } from '../../../sim/scenario/protocol-program.ts';
-import { isStandIn, isTraced, type ProcessPlan } from '../../../sim/scenario/services.ts';
+import { getEndpoint, isStandIn, isTraced, type ProcessPlan } from '../../../sim/scenario/services.ts';
 import { CommandProcess } from '../../native/command-process.ts';
 import type { StartServer } from '../../native/server-program.ts';
 import { checkCrashForShortage } from '../../native/shortage.ts';
@@ -93,8 +93,10 @@ export function loadServices(bundleJson: string): ServicesCode {
   const commands = new CommandRunners(folder ?? '', Object.values(plans));
   const locator = new SourceLocator(bundles);
   const assertions = [...bundles.values()].map(({ script }) => findAssertions(script));
-  const getPlan = ({ service, hostsApplication }: ProcessPlan): ProcessPlan => {
-    const plan = must(plans[service], 'code of', service);
+  const getPlan = (written: ProcessPlan): ProcessPlan => {
+    const { service, hostsApplication, templates } = written;
+    const shared = must(plans[service], 'code of', service);
+    const plan = templates ? { ...shared, ...getEndpoint(written) } : shared;
     return hostsApplication && plan.command !== undefined ? toTestRunnerPlan(plan, folder ?? '') : plan;
   };
   return {

@@ -1,10 +1,10 @@
 /** IP addresses and names on the simulated network. Hosts are identified by numbers from 1. */
-import { nameServiceHosts, type ServiceHost } from '../scenario/services.ts';
+import { nameServiceHosts, type ServiceHost } from './services.ts';
 
 export const LOOPBACK_ADDRESS = '127.0.0.1';
 
-/** Returns a host's IP address: 10.0.0.1 for host 1. */
-export function getAddress(host: number): string {
+/** Returns the IP address of a host without a fixed one: 10.0.0.1 for host 1. */
+function getDefaultAddress(host: number): string {
   return `10.${(host >> 16) & 0xff}.${(host >> 8) & 0xff}.${host & 0xff}`;
 }
 
@@ -21,6 +21,7 @@ export function isWildcard(address: string): boolean {
 export class HostNames {
   readonly plans: readonly ServiceHost[];
   readonly #names: readonly string[];
+  readonly #addresses: readonly string[];
   readonly #hostsByName = new Map<string, number[]>();
   readonly #askedNames: readonly string[];
 
@@ -29,13 +30,23 @@ export class HostNames {
     this.#askedNames = askedNames;
     this.plans = plans;
     this.#names = nameServiceHosts(plans);
+    const fixed = new Set(plans.map(({ process }) => process?.address));
+    this.#addresses = plans.map(({ number, process }) => {
+      let free = number;
+      while (fixed.has(getDefaultAddress(free))) free += 0x1_0000;
+      return process?.address ?? getDefaultAddress(free);
+    });
     for (const plan of plans)
-      for (const name of new Set([...this.#listNames(plan), getAddress(plan.number)]))
+      for (const name of new Set([...this.#listNames(plan), this.getAddress(plan.number)]))
         this.#hostsByName.set(name, [...this.findHosts(name), plan.number]);
   }
 
   getName(host: number): string {
     return this.#names[host - 1] ?? '';
+  }
+
+  getAddress(host: number): string {
+    return this.#addresses[host - 1] ?? getDefaultAddress(host);
   }
 
   /** Returns the hosts that match a host name (`shop2`), a service name (`shop`), an alias or an IP address. */
@@ -45,7 +56,8 @@ export class HostNames {
 
   #listNames({ number, process }: ServiceHost): readonly string[] {
     const aliases = process?.aliases?.map((alias) => alias.toLowerCase()) ?? [];
-    return [this.getName(number), process?.service ?? '', ...aliases];
+    const own = process?.hostname === undefined ? [] : [process.hostname.toLowerCase()];
+    return [...own, this.getName(number), process?.service ?? '', ...aliases];
   }
 
   /** Formats the `/etc/hosts` of a host. It lists all hosts and services but those that faults wait for. */
@@ -53,7 +65,7 @@ export class HostNames {
     const isListed = (name: string): boolean => !this.#askedNames.some((start) => name.startsWith(start));
     const lines = this.plans.map((plan) =>
       [
-        getAddress(plan.number),
+        this.getAddress(plan.number),
         ...this.#listNames(plan).filter((name) => plan.number === host || isListed(name)),
       ].join(' '),
     );
