@@ -172,7 +172,9 @@ export class MessageRouter {
     // A replica that has promised a Paxos ballot refuses older records, so only a consensus round can repair
     // it. After a read repair, the coordinator of the read runs that round itself.
     if (message.request === undefined)
-      for (const key of blockedKeys) dispatcher.consensus.repropose(key, now, effects);
+      for (const record of message.records)
+        if (blockedKeys.includes(record.key))
+          dispatcher.consensus.repropose(record.key, now, effects, undefined, record);
     for (const { key } of message.records)
       stabilizer.onRecordArrived(key, view.getReplicas(key), now, effects);
   }

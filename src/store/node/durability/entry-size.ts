@@ -1,9 +1,9 @@
 /** Estimates of the space that log entries take on disk, which decide when the log is compacted. */
 
+import { utf8Length } from '../../../base/lib/utf8-length.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import { isReserved, RESERVED_PREFIX } from '../../../base/model/reserved-keys.ts';
 import type { LogEntry } from '../log-entry.ts';
-import { utf8Length } from '../repair/hint-store.ts';
 
 /** The bytes of an entry besides its keys and value: its kind, a version and lengths. */
 export const ENTRY_OVERHEAD_BYTES = 24;

@@ -1,3 +1,4 @@
+import { utf8Length } from '../../../base/lib/utf8-length.ts';
 import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import type { Tick } from '../../../base/model/time.ts';
@@ -73,20 +74,4 @@ export class HintStore {
 /** Returns the UTF-8 size of a record's key and value. */
 export function sizeOfHint({ key, value }: StoredRecord): number {
   return utf8Length(key) + utf8Length(value ?? '');
-}
-
-const NOT_ASCII = /[^\0-\x7f]/;
-
-export function utf8Length(text: string): number {
-  // Several times faster than the loop.
-  if (!NOT_ASCII.test(text)) return text.length;
-  // Start with one byte per code unit. Those from U+0080 take a second.
-  let bytes = text.length;
-  for (let index = 0; index < text.length; index += 1) {
-    const codeUnit = text.charCodeAt(index);
-    if (codeUnit >= 0x80) bytes += 1;
-    // Code units from U+0800 take three bytes, except surrogates: a pair takes four, so two each.
-    if (codeUnit >= 0x800 && (codeUnit < 0xd800 || codeUnit > 0xdfff)) bytes += 1;
-  }
-  return bytes;
 }

@@ -74,6 +74,11 @@ export class ConsensusProposal {
   /** The first ballot in which the client's write was sent. From then on, the write may have been applied. */
   firstSentBallot: Version | undefined;
   plan: ProposalPlan | undefined;
+  /**
+   * For a repair: the record that a promise has kept out. If a majority has none, nothing is decided, and this one is
+   * proposed. Its sender may no longer be a replica, so that no ballot would find it there.
+   */
+  offered: StoredRecord | undefined;
   /** The records returned by the query or by phase 1. */
   readonly replies: ReadReply[] = [];
   readonly acceptedBy: NodeId[] = [];
@@ -184,7 +189,7 @@ export function planProposal(
   now: Tick,
 ): ProposalPlan {
   const { operation, writeId, replies, firstSentBallot } = proposal;
-  const { newest, isUnanimous } = findNewestRecord(replies, now);
+  const { newest = recordAt(proposal.offered, now), isUnanimous } = findNewestRecord(replies, now);
   const isDecided = isUnanimous && firstSentBallot === undefined && !proposal.isRepair;
   const rewrittenRecord = newest === undefined || isDecided ? undefined : { ...newest, version: ballot };
   if (operation.kind === 'read')

@@ -2,6 +2,7 @@ import { must } from '../../../base/lib/assert.ts';
 import { draw, type RandomStream, scale } from '../../../base/lib/random.ts';
 import type { Key, NodeId, RequestId } from '../../../base/model/ids.ts';
 import { type Operation, writtenValue } from '../../../base/model/operation.ts';
+import type { StoredRecord } from '../../../base/model/record.ts';
 import { isExpired } from '../../../base/model/record.ts';
 import { type Tick, type Ticks, ticks } from '../../../base/model/time.ts';
 import { compareVersion, type Version } from '../../../base/model/version.ts';
@@ -114,7 +115,13 @@ export class ConsensusRegister {
   }
 
   /** See `Repropose`. Used when a promise blocks a replica's repair. A no-op if one is under way. */
-  repropose(key: Key, now: Tick, effects: Effects, onDecided: () => void = () => {}): void {
+  repropose(
+    key: Key,
+    now: Tick,
+    effects: Effects,
+    onDecided: () => void = () => {},
+    offered?: StoredRecord,
+  ): void {
     if (this.#reproposeCallbacks.has(key)) return;
     this.#reproposeCallbacks.set(key, onDecided);
     const deadline = (now + this.#options.settings.operationTimeoutTicks) as Tick;
@@ -124,6 +131,7 @@ export class ConsensusRegister {
       NO_WRITE_ID,
       deadline,
     );
+    repair.offered = offered;
     this.#prepare(repair, now, effects);
   }
 

@@ -104,7 +104,7 @@ export class Replica {
       // For a read repair, the acknowledgement confirms this version, so promises always apply. A
       // background repair only needs to check them if it would replace an older record.
       const { storedRecord, floor } = knownVersions;
-      const mustHonorPromise = isReadRepair || isNewer(record, storedRecord);
+      const mustHonorPromise = isReadRepair || (floor === undefined && isNewer(record, storedRecord));
       if (mustHonorPromise && checkVersion(version, knownVersions) === 'blocked-by-promise') {
         blockedKeys.push(key);
         continue;
