@@ -182,7 +182,7 @@ dist/report.js: $(sources) $(filter-out testcases/%,$(page))
 
 dist/.bundles: $(sources) package.json
 	@$(bundle) --metafile=dist/bundles.json orrery=src/cli/main.ts classic=src/cli/classic.ts live=src/cli/live/entry.ts \
-	  compose=src/systems/compose/entry.ts openapi=src/runner/search/flow/openapi/entry.ts \
+	  compose=src/systems/compose/entry.ts openapi=src/runner/search/flow/openapi/entry.ts codecs=src/systems/node/codecs/entry.ts \
 	  application=src/cli/start.ts index=src/api/entry.ts library=src/api/index.ts \
 	  $(foreach entry,check client,$(entry)=src/api/$(entry).ts) protocol=src/sim/scenario/protocol.ts redis=src/systems/redis/main.ts \
 	  $(foreach entry,http smtp,$(entry)=src/systems/stand-ins/$(entry).ts) origins=src/systems/node/origins/preload.ts \

@@ -31,7 +31,7 @@ export const SUITES: readonly Suite[] = [
   },
   { name: 'package', folders: ['package'], batchSize: 8 },
   { name: 'programs', folders: ['systems/native', 'systems/servers'], batchSize: 8 },
-  { name: 'services', folders: ['systems/node', 'systems/services'], batchSize: 16 },
+  { name: 'services', folders: ['systems/node', 'systems/services', 'systems/transports'], batchSize: 16 },
   { name: 'browser', folders: ['browser'], batchSize: 8 },
   { name: 'mutants', folders: ['mutants'], batchSize: 8 },
   { name: 'arm64', folders: ['arm64'], batchSize: 100 },

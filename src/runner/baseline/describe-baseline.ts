@@ -1,9 +1,10 @@
 /** Puts what a baseline has learned into a few lines. */
 
 import { formatCount, joinWithAnd, joinWithOr } from '../../base/lib/words.ts';
+import { listLines } from '../../sim/clients/responses/response-kind.ts';
 import type { Baseline, LearnedResponses, Norm } from '../../sim/scenario/baseline.ts';
-import type { HttpApi } from '../../sim/scenario/http-api.ts';
 import { MIN_FAILOVER_TICKS } from '../../sim/scenario/rounds/failover.ts';
+import type { StoreApi } from '../../sim/scenario/store-api.ts';
 import { shorten } from '../../sim/trace/format/name.ts';
 import type { Spread } from './cluster-watch.ts';
 
@@ -26,13 +27,11 @@ export function describeHosts(
 }
 
 /** Leaves out what the scenario states. */
-export function describeResponses(learned: LearnedResponses, api: HttpApi | undefined): readonly string[] {
+export function describeResponses(learned: LearnedResponses, api: StoreApi | undefined): readonly string[] {
   const list = (label: string, kinds: readonly string[], stated?: unknown): readonly string[] =>
     kinds.length === 0 || stated !== undefined
       ? []
-      : [
-          `${label} ${joinWithOr([...new Set(kinds)].slice(0, MAX_KINDS).map((kind) => `\`${shorten(kind.replace(/\s+/g, ' '), MAX_KIND_LENGTH)}\``))}`,
-        ];
+      : [`${label} ${joinWithOr([...new Set(kinds)].slice(0, MAX_KINDS).map((kind) => formatKind(kind)))}`];
   const { acknowledgements, values, missing, readErrors, writeErrors } = learned;
   const facts = [
     ...list('an acknowledgement is', acknowledgements, api?.put.ok),
@@ -42,6 +41,11 @@ export function describeResponses(learned: LearnedResponses, api: HttpApi | unde
     ...list('a refusal is', [...writeErrors, ...readErrors], api?.put.ok),
   ];
   return facts.length === 0 ? [] : [facts.join('; ')];
+}
+
+function formatKind(kind: string): string {
+  const text = listLines(kind).slice(-2).join(' | ').replace(/\s+/g, ' ');
+  return text === '' ? 'empty' : `\`${shorten(text, MAX_KIND_LENGTH)}\``;
 }
 
 export function describeStorage(spread: Spread | undefined, writesFiles: boolean): string {

@@ -11,7 +11,7 @@ import { lengthenTimeout } from '../../sim/scenario/expand/baseline.ts';
 import type { CheckerName } from '../../sim/scenario/expectation.ts';
 import { RECOVERY_CHECKERS } from '../../sim/scenario/expectation.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { findWorkloadPlan, hasAdapter } from '../../sim/scenario/scenario.ts';
+import { findStoreApi, hasAdapter } from '../../sim/scenario/scenario.ts';
 import { findAtomicWorkload } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
@@ -138,7 +138,7 @@ function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: Basel
     ...failures.map(({ checker, why }) => `${checker} fails without any fault: ${why}`),
     ...(failures.length > 0 || norm.denying > 0 || norm.answering < targets.length ? quotePeers() : []),
     describeHosts(norm, targets.length, ownerCount),
-    ...(responses ? describeResponses(responses, findWorkloadPlan(scenario)?.http) : []),
+    ...(responses ? describeResponses(responses, findStoreApi(scenario)) : []),
     describeStorage(watch.measureSpread(run.accesses), writesFiles),
     describeTimes(times, plan.timeoutTicks),
     ...(leadsError === undefined ? [] : [`the leader must be guessed, since ${leadsError}`]),

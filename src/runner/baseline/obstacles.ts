@@ -8,29 +8,31 @@ import { formatAccessValue } from '../../check/recovery/checkers.ts';
 import { describeTimeouts, quoteLastError } from '../../check/recovery/workload.ts';
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import { toStoreAnswer } from '../../sim/clients/responses/interpret.ts';
-import type { ProbedKey } from '../../sim/clients/responses/learn.ts';
+import type { ProbedKey, ProbedWrite } from '../../sim/clients/responses/learn.ts';
 import { isReadBack, learnPlaces, showsValue } from '../../sim/clients/responses/learn.ts';
 import type { StoreExchange } from '../../sim/clients/responses/response-kind.ts';
-import { getTone } from '../../sim/clients/responses/response-kind.ts';
+import { getTone, isFreeText } from '../../sim/clients/responses/response-kind.ts';
+import { generalizeText } from '../../sim/clients/responses/templates.ts';
 import type { LearnedResponses, Obstacle } from '../../sim/scenario/baseline.ts';
-import type { HttpApi } from '../../sim/scenario/http-api.ts';
 import { findRoute } from '../../sim/scenario/http-api.ts';
 import type { ClientRequest } from '../../sim/scenario/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { hasAdapter } from '../../sim/scenario/scenario.ts';
+import { findStoreApi, hasAdapter } from '../../sim/scenario/scenario.ts';
+import type { StoreApi } from '../../sim/scenario/store-api.ts';
+import { nameRoute } from '../../sim/scenario/store-api.ts';
 
 const NO_WRITE = 'no host accepts a write, even without faults';
 const NO_VALUE = 'no host returns a value that was written, even without faults';
 const CHECK_CLUSTER = "check in the hosts' logs that the cluster forms";
-const DESCRIBE_ROUTES = "describe the store's requests in workload.http";
+const DESCRIBE_ROUTES = "describe the store's requests in workload.http, tcp, command or grpc";
 
 /** For a key whose value was in no response. */
-export function explainNoValue({ writes, after }: ProbedKey, api: HttpApi | undefined): Obstacle {
+export function explainNoValue({ writes, after }: ProbedKey, api: StoreApi | undefined): Obstacle {
   const accepted = writes.findLast(({ response }) => response !== undefined && getTone(response) !== 'error');
   const field = (route: string): readonly string[] =>
-    api === undefined ? ['workload'] : ['workload', 'http', route];
+    api === undefined ? ['workload'] : ['workload', api.field, route];
   if (accepted === undefined) {
-    const advice = `${api === undefined ? DESCRIBE_ROUTES : 'correct this request'}, or ${CHECK_CLUSTER}`;
+    const advice = `${api === undefined ? DESCRIBE_ROUTES : 'correct this request'}${api?.field === 'tcp' && !writes.some(({ response }) => response) ? ', state newline or resp' : ''}, or ${CHECK_CLUSTER}`;
     return { problem: NO_WRITE, evidence: quote(writes.slice(-after.length)), field: field('put'), advice };
   }
   const advice = `${api === undefined ? DESCRIBE_ROUTES : 'correct this request, or that of put'}; a store that encodes its values needs an adapter`;
@@ -40,7 +42,7 @@ export function explainNoValue({ writes, after }: ProbedKey, api: HttpApi | unde
 /** Returns undefined if the routes, with what was learned, recognize both an acknowledgement and a value. */
 export function explainMisreading(
   keys: readonly ProbedKey[],
-  api: HttpApi | undefined,
+  api: StoreApi | undefined,
   learned: LearnedResponses,
 ): Obstacle | undefined {
   const stored = keys.flatMap((probed) =>
@@ -52,7 +54,7 @@ export function explainMisreading(
   const [example] = telling;
   if (example === undefined) return explainNoValue(must(keys[0], 'a key'), api);
   const yields = (operation: ClientRequest, { response }: StoreExchange, value: string): boolean => {
-    const route = findRoute(operation, api, learned);
+    const route = api === undefined ? findRoute(operation, api, learned) : api[nameRoute(operation)];
     const answer = route && response && toStoreAnswer(route, operation, response, learned);
     return answer?.kind === 'ok' && answer.value === value;
   };
@@ -71,14 +73,14 @@ export function explainMisreading(
         ? 'let value, ok, missing and refused describe this response, or write an adapter'
         : `write value: ${JSON.stringify(place)}, or leave value out`;
     const problem = 'a response has the value that was written, but the scenario does not find it there';
-    return { problem, evidence, field: ['workload', 'http', 'read', 'value'], advice };
+    return { problem, evidence, field: ['workload', api?.field ?? 'http', 'read', 'value'], advice };
   }
   if (stored.some(({ write }) => yields(write.operation, write, write.value))) return undefined;
   return {
     problem: 'the store keeps writes, but none of its responses counts as an acknowledgement',
     evidence,
-    field: ['workload', 'http', example.write.operation.kind, 'ok'],
-    advice: `if this response promises that the write is stored, write ok: { status: ${example.write.response?.status} }`,
+    field: ['workload', api?.field ?? 'http', example.write.operation.kind, 'ok'],
+    advice: `if this response promises that the write is stored, write ok: { ${formatPattern(example.write)} }`,
   };
 }
 
@@ -88,7 +90,7 @@ export function explainAccesses(
   trace: TraceIndex,
   scenario: Scenario,
 ): Obstacle | undefined {
-  const field = ['workload', hasAdapter(scenario) ? 'adapter' : 'http'];
+  const field = ['workload', hasAdapter(scenario) ? 'adapter' : (findStoreApi(scenario)?.field ?? 'http')];
   const explain = (tried: readonly Access[]): string =>
     describeTimeouts(tried) + quoteLastError(trace, scenario.hosts);
   const [writes, reads] = [accesses.filter(isWrite), accesses.filter(isRead)];
@@ -122,4 +124,20 @@ function quote(exchanges: readonly StoreExchange[]): readonly string[] {
   return [...groupBy(exchanges, ({ response }) => response?.status).values()].flatMap(
     ([first]) => first?.text ?? [],
   );
+}
+
+function formatPattern({ response, operation, value }: ProbedWrite): string {
+  if (response === undefined || !(isFreeText(response) || response.code === ''))
+    return `status: ${response?.code ?? response?.status}`;
+  return `body: ${JSON.stringify(generalizeText(response.body.replaceAll(value, '{value}'), operation.key))}`;
+}
+
+/** For a compare-and-set whose response is the same whether it has written or not. */
+export function explainAmbiguousSwap(exchanges: readonly StoreExchange[], api: StoreApi): Obstacle {
+  return {
+    problem: 'the response to a compare-and-set does not show whether it has written',
+    evidence: exchanges.map(({ text }) => text),
+    field: ['workload', api.field, 'cas'],
+    advice: 'state what tells them apart in ok and mismatch',
+  };
 }

@@ -1,23 +1,26 @@
 /** Sends the requests from which the meaning of responses is learned. They are in no history, and have keys of their own. */
 
-import { assert } from '../../base/lib/assert.ts';
+import { assert, must } from '../../base/lib/assert.ts';
 import { rotate } from '../../base/lib/order.ts';
 import { openStream } from '../../base/lib/random.ts';
 import type { Script } from '../../base/lib/script.ts';
 import { mapTogether } from '../../base/lib/script.ts';
 import { key as toKey } from '../../base/model/ids.ts';
+import type { Operation } from '../../base/model/operation.ts';
 import { createFirstWrite, drawRandomValue } from '../../sim/clients/draw-operation.ts';
 import type { ProbedKey, ProbedWrite } from '../../sim/clients/responses/learn.ts';
 import { isReadBack, learnResponses, showsValue } from '../../sim/clients/responses/learn.ts';
 import type { StoreExchange } from '../../sim/clients/responses/response-kind.ts';
-import { getTone } from '../../sim/clients/responses/response-kind.ts';
+import { getKind, getTone } from '../../sim/clients/responses/response-kind.ts';
 import type { LearnedResponses, Obstacle } from '../../sim/scenario/baseline.ts';
-import type { HttpApi } from '../../sim/scenario/http-api.ts';
-import { findWorkloadPlan } from '../../sim/scenario/scenario.ts';
+import { NOTHING_LEARNED } from '../../sim/scenario/baseline.ts';
+import { findStoreApi, findWorkloadPlan } from '../../sim/scenario/scenario.ts';
+import type { Framing, StoreApi } from '../../sim/scenario/store-api.ts';
 import { listWrites } from '../../sim/scenario/workload.ts';
 import { WorkloadRequests } from '../../systems/services/workload-requests.ts';
 import type { DrivenCluster } from './driven-cluster.ts';
-import { explainMisreading, explainNoValue } from './obstacles.ts';
+import { explainAmbiguousSwap, explainMisreading, explainNoValue } from './obstacles.ts';
+import { learnFraming, probeRequests } from './probe-framing.ts';
 
 const MIN_KEYS = 8;
 const OVERWRITTEN_KEYS = 4;
@@ -32,15 +35,16 @@ export type ProbeResult =
 export class ResponseProbe {
   readonly #cluster: DrivenCluster;
   readonly #requests: WorkloadRequests;
-  readonly #api: HttpApi | undefined;
+  readonly #api: StoreApi | undefined;
   readonly #stream = openStream(0, 'baseline');
+  readonly #exchanges: StoreExchange[] = [];
   #valueCount = 0;
 
   constructor(cluster: DrivenCluster) {
     assert(cluster.queue instanceof WorkloadRequests, 'only services have responses');
     this.#cluster = cluster;
     this.#requests = cluster.queue;
-    this.#api = findWorkloadPlan(cluster.scenario)?.http;
+    this.#api = findStoreApi(cluster.scenario);
   }
 
   *run(): Script<ProbeResult> {
@@ -49,10 +53,13 @@ export class ResponseProbe {
       .nameNewKeys(1 + Math.max(MIN_KEYS, cluster.targets.length))
       .map(String);
     const first: Story = { key: firstKey, before: [], writes: [], after: [] };
+    const { framing, wastedTicks = 0 } = yield* this.#probeFraming(firstKey);
     const readyTick = yield* cluster.retry(() => this.#writeEverywhere(first));
     if (readyTick === undefined) return { obstacle: explainNoValue(first, this.#api) };
     yield* cluster.retry(() => this.#isEverywhere(first), SPREAD_TICKS);
 
+    // A host that is still starting may greet late.
+    this.#exchanges.length = 0;
     const { clients, kind } = cluster.plan;
     const created = yield* mapTogether(keys, clients, (key, _, index) => this.#probeKey(key, index, true));
     const oldKeys = listWrites(kind).includes('put') ? keys.slice(0, OVERWRITTEN_KEYS) : [];
@@ -62,7 +69,87 @@ export class ResponseProbe {
     const probed = [...created, ...overwritten];
     const responses = learnResponses(probed, this.#api);
     const obstacle = explainMisreading(probed, this.#api, responses);
-    return obstacle === undefined ? { responses, readyTick } : { obstacle };
+    if (obstacle !== undefined) return { obstacle };
+    const changes = yield* this.#probeChanges(created.slice(oldKeys.length));
+    if ('problem' in changes) return { obstacle: changes };
+    return {
+      responses: {
+        ...responses,
+        ...changes,
+        ...(framing && { framing: learnFraming(framing, this.#exchanges) }),
+      },
+      readyTick: readyTick - wastedTicks,
+    };
+  }
+
+  /** `wastedTicks` have passed although the hosts responded. */
+  *#probeFraming(key: string): Script<{ readonly framing?: Framing; readonly wastedTicks?: number }> {
+    const cluster = this.#cluster;
+    const { tcp, cli } = findWorkloadPlan(cluster.scenario) ?? {};
+    const use = (framing: Framing): Framing => {
+      this.#requests.learned = { ...NOTHING_LEARNED, framing };
+      return framing;
+    };
+    if (tcp === undefined) return cli?.shell === undefined ? {} : { framing: use({ end: 'unknown' }) };
+    const readAll = (framing: Framing): Script<readonly StoreExchange[]> =>
+      use(framing) && this.#readAll(key);
+    let first: readonly StoreExchange[] = [];
+    yield* cluster.retry(function* () {
+      first = yield* readAll({ newline: 'crlf', end: 'unknown' });
+      return first.some(({ response }) => response);
+    });
+    const startTick = cluster.now;
+    return { framing: use(yield* probeRequests(readAll, first)), wastedTicks: cluster.now - startTick };
+  }
+
+  /** Learns the acknowledgements of the operations that change a stored key under a condition, or delete it. */
+  *#probeChanges(keys: readonly ProbedKey[]): Script<Pick<LearnedResponses, 'cas' | 'delete'> | Obstacle> {
+    const writes = listWrites(this.#cluster.plan.kind);
+    const api = this.#api;
+    const learned: { cas?: readonly string[]; delete?: readonly string[] } = {};
+    const toKind = ({ response, operation }: Change): string =>
+      getKind(must(response, 'a response'), operation);
+    for (const [index, probed] of keys.entries()) {
+      const key = toKey(probed.key);
+      let value = probed.writes.findLast((write) => isReadBack(probed, write))?.value;
+      if (value === undefined || api === undefined) continue;
+      if (writes.includes('cas')) {
+        const next = this.#drawValue();
+        const swap = yield* this.#change({ kind: 'cas', key, expected: value, value: next }, index, next);
+        if (swap === undefined) continue;
+        const wrong = { kind: 'cas', key, expected: value, value: this.#drawValue() } as const;
+        const refusal = { ...(yield* this.#probe(swap.host, wrong)), operation: wrong, host: swap.host };
+        const isAlike =
+          refusal.response !== undefined && toKind(refusal) === toKind(swap) && api.cas?.ok === undefined;
+        // A store that writes in spite of the condition has a bug, which the checkers will show.
+        if (isAlike && !(yield* this.#shows(key, wrong.value)))
+          return explainAmbiguousSwap([swap, refusal], api);
+        learned.cas = [...new Set([...(learned.cas ?? []), toKind(swap)])];
+        value = next;
+      }
+      const deletion =
+        writes.includes('delete') && (yield* this.#change({ kind: 'delete', key }, index, value));
+      if (deletion) learned.delete = [...new Set([...(learned.delete ?? []), toKind(deletion)])];
+    }
+    return learned;
+  }
+
+  /** Sends an operation to one host after the other, until it has stored `value`, or has deleted it. */
+  *#change(operation: Operation, firstHost: number, value: string): Script<Change | undefined> {
+    const shows = (): Script<boolean> => this.#shows(operation.key, value);
+    for (const host of rotate(this.#cluster.targets, firstHost)) {
+      const exchange = yield* this.#probe(host, operation);
+      if (exchange.response === undefined || getTone(exchange.response) === 'error') continue;
+      const doneTick = yield* this.#cluster.retry(function* () {
+        return (yield* shows()) !== (operation.kind === 'delete');
+      }, SPREAD_TICKS);
+      if (doneTick !== undefined) return { ...exchange, operation, host };
+    }
+    return undefined;
+  }
+
+  *#shows(key: string, value: string): Script<boolean> {
+    return (yield* this.#readAll(key)).some((read) => showsValue(read, value));
   }
 
   /** Returns whether some host has a value of the key. */
@@ -106,15 +193,25 @@ export class ResponseProbe {
 
   *#write(host: number, key: string): Script<ProbedWrite> {
     const { plan } = this.#cluster;
-    const value = drawRandomValue(this.#stream, 0, ++this.#valueCount, 0);
-    const operation = createFirstWrite(plan, toKey(key), value);
-    return { operation, value, ...(yield* this.#requests.probe(host, operation)) };
+    const value = this.#drawValue();
+    const operation = { ...createFirstWrite(plan, toKey(key), value), value };
+    return { operation, value, ...(yield* this.#probe(host, operation)) };
+  }
+
+  #drawValue(): string {
+    return drawRandomValue(this.#stream, 0, ++this.#valueCount, 0);
+  }
+
+  *#probe(host: number, operation: Operation): Script<StoreExchange> {
+    const exchange = yield* this.#requests.probe(host, operation);
+    this.#exchanges.push(exchange);
+    return exchange;
   }
 
   #readAll(key: string): Script<readonly StoreExchange[]> {
     const { targets } = this.#cluster;
     return mapTogether(targets, targets.length, (host) =>
-      this.#requests.probe(host, { kind: 'read', key: toKey(key) }),
+      this.#probe(host, { kind: 'read', key: toKey(key) }),
     );
   }
 }
@@ -122,4 +219,9 @@ export class ResponseProbe {
 interface Story extends ProbedKey {
   readonly writes: ProbedWrite[];
   after: readonly StoreExchange[];
+}
+
+interface Change extends StoreExchange {
+  readonly operation: Operation;
+  readonly host: number;
 }

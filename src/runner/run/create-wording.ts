@@ -1,7 +1,7 @@
 import { joinWithAnd } from '../../base/lib/words.ts';
 import { listHostNames } from '../../sim/scenario/host-names.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { hasAdapter } from '../../sim/scenario/scenario.ts';
+import { hasAdapter, hasOwnClient } from '../../sim/scenario/scenario.ts';
 import { NODE_WORDING, type Wording } from '../../sim/trace/format/wording.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import { runsMaelstrom, runsServices } from './scenario-kind.ts';
@@ -17,7 +17,7 @@ export function createWording(scenario: Scenario): Wording {
   const name = (node: number): string => hostNames[hostNumber(node, hostNames.length) - 1] ?? '';
   return {
     isOfServices,
-    hasAdapter: hasAdapter(scenario),
+    ...(hasOwnClient(scenario) && { ownClient: hasAdapter(scenario) ? 'the adapter' : 'the command' }),
     name,
     names: (nodes) => joinWithAnd(nodes.map(name)),
     label: name,

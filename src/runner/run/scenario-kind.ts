@@ -1,4 +1,5 @@
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { findWorkloadPlan } from '../../sim/scenario/scenario.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 
 /** Whether the hosts run external programs that speak Maelstrom's protocol. */
@@ -13,7 +14,11 @@ export function runsServices({ hosts }: Scenario): boolean {
 
 /** Whether any host runs a real program, as a Maelstrom node or as a service. */
 export function runsCommands(scenario: Scenario): boolean {
-  return runsMaelstrom(scenario) || scenario.hosts.some(({ process }) => process?.command !== undefined);
+  return (
+    runsMaelstrom(scenario) ||
+    scenario.hosts.some(({ process }) => process?.command !== undefined) ||
+    findWorkloadPlan(scenario)?.cli !== undefined
+  );
 }
 
 /** Whether a node is one of Maelstrom's built-in services, such as `seq-kv`. */

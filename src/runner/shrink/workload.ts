@@ -3,6 +3,7 @@
 import type { Act } from '../../sim/scenario/act.ts';
 import { NUMBERS_PER_ENTRY } from '../../sim/scenario/expand/expansion.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { hasOwnRequests } from '../../sim/scenario/scenario.ts';
 import { isWorkloadHost } from '../../sim/scenario/services.ts';
 import type { WorkloadPlan } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
@@ -58,10 +59,7 @@ const MAX_REQUESTS = 600;
  */
 export function replaceWorkload(scenario: Scenario): Scenario | undefined {
   // A scripted request is always plain HTTP, and its tick would count from the wrong moment.
-  const hasOwnRequests = scenario.hosts.some(
-    ({ process }) => process?.use === 'workload' && (process.adapter ?? process.http) !== undefined,
-  );
-  if (scenario.workload === undefined || hasOwnRequests || scenario.startup?.timeFrom === 'ready')
+  if (scenario.workload === undefined || hasOwnRequests(scenario) || scenario.startup?.timeFrom === 'ready')
     return undefined;
   const requests: Extract<RareEvent, { kind: 'requested' }>[] = [];
   runUntilFailure(() =>

@@ -139,12 +139,12 @@ export class Clients implements ClusterClient {
     return new Watchers(plan, this.#world, {
       stream: random.openStream('watchers'),
       firstClientNumber: this.#plan.clients * this.#batchSize + 1,
-      allocateWatchId: () => this.#allocateRequestId(),
+      allocateWatchId: () => this.allocateRequestId(),
       lastTick: this.#lastTick,
     });
   }
 
-  #allocateRequestId(): number {
+  allocateRequestId(): number {
     this.#nextRequestId += 1;
     return this.#nextRequestId - 1;
   }
@@ -208,13 +208,13 @@ export class Clients implements ClusterClient {
 
   /** They have the form of the load's keys, and differ from run to run, so that a sweep covers small shards too. */
   nameNewKeys(count: number): readonly string[] {
-    return Array.from({ length: count }, () => `k${FIRST_EXTRA_KEY + this.#allocateRequestId()}`);
+    return Array.from({ length: count }, () => `k${FIRST_EXTRA_KEY + this.allocateRequestId()}`);
   }
 
   /** Returns undefined after a timeout. */
   *#sendSingle(route: Route, operation: Operation): Script<OperationResult | undefined> {
     const client = numberSession(this.#plan, route);
-    const request = this.#allocateRequestId();
+    const request = this.allocateRequestId();
     const result = (yield (resume) => {
       this.#waiting.set(request, resume);
       this.#world.scheduleTimeout(client, request, this.#plan.timeoutTicks);
@@ -310,7 +310,7 @@ export class Clients implements ClusterClient {
   #sendListing(client: Client): void {
     const host = this.#chooseRandomHost(client);
     if (host === undefined) return this.#scheduleNextTurn(client);
-    client.pendingListingId = this.#allocateRequestId();
+    client.pendingListingId = this.allocateRequestId();
     this.#world.scheduleTimeout(client.id, client.pendingListingId, this.#plan.timeoutTicks);
     // All keys of a workload begin with k.
     const listing = { prefix: 'k', after: client.cursor, limit: KEYS_PER_PAGE };
@@ -322,7 +322,7 @@ export class Clients implements ClusterClient {
     const host = first === undefined ? undefined : this.#chooseCoordinator(client, first.operation);
     const operations = drawnOperations.map(({ client: clientNumber, operation }) => ({
       client: clientNumber,
-      request: this.#allocateRequestId(),
+      request: this.allocateRequestId(),
       operation,
     }));
     client.attemptCount += 1;

@@ -23,6 +23,8 @@ export interface Transport {
     route: Route,
     reply: (answer: Answer, exchange?: StoreExchange) => void,
     learned?: LearnedResponses,
+    /** Called each time that the store's own client sends a write again. */
+    onResend?: () => void,
   ): () => void;
   /** Only an adapter has functions other than the operations on keys. */
   call?<Outcome>(

@@ -3,6 +3,7 @@
 import type { HostCounts } from '../../base/model/host-counts.ts';
 import type { CheckerName } from './expectation.ts';
 import type { Failover } from './rounds/failover.ts';
+import type { Framing } from './store-api.ts';
 
 export interface Baseline {
   /** Absent for a custom protocol, and if an error has ended the run. A saved finding has nothing else. */
@@ -41,7 +42,19 @@ export interface LearnedResponses {
   readonly readErrors: readonly string[];
   readonly acknowledgements: readonly string[];
   readonly writeErrors: readonly string[];
+  /** The acknowledgements of these operations, if the workload has them. */
+  readonly cas?: readonly string[];
+  readonly delete?: readonly string[];
+  readonly framing?: Framing;
 }
+
+export const NOTHING_LEARNED: LearnedResponses = {
+  values: [],
+  missing: [],
+  readErrors: [],
+  acknowledgements: [],
+  writeErrors: [],
+};
 
 /** A checker that has failed without any fault, with its witness but for the events. */
 export interface BaselineFailure {

@@ -2,40 +2,19 @@
 import type { Json } from '../../base/lib/json.ts';
 import type { LearnedResponses } from './baseline.ts';
 import type { ClientRequest } from './protocol.ts';
+import type { ResponsePattern, ResponseRules, Routes } from './store-api.ts';
+import { nameRoute } from './store-api.ts';
 
-/** A response matches if it meets all the conditions. A path into JSON has dots between its names. */
-export interface ResponsePattern {
-  readonly status?: readonly number[];
-  /** The whole body, without surrounding white space. `*` stands for any text. */
-  readonly body?: string;
-  /** Values by their paths. */
-  readonly json?: Readonly<Record<string, Json>>;
-  /** A path at which the JSON body has nothing. */
-  readonly lacks?: string;
-}
-
-/** The request for one kind of operation, and what its responses mean. */
-export interface HttpRoute {
+export interface HttpRoute extends ResponseRules {
   readonly method: string;
   readonly path: string;
   readonly headers?: Readonly<Record<string, string>>;
   /** A text, or data to send as JSON. */
   readonly body?: Json;
-  /** Where a read finds the value: a path into JSON, or a text with `{value}`. Without it, the value is the exact body. */
-  readonly value?: string;
-  readonly ok?: readonly ResponsePattern[];
-  readonly missing?: readonly ResponsePattern[];
-  readonly exists?: readonly ResponsePattern[];
-  readonly refused?: readonly ResponsePattern[];
 }
 
-export interface HttpApi {
+export interface HttpApi extends Routes<HttpRoute> {
   readonly headers?: Readonly<Record<string, string>>;
-  readonly read: HttpRoute;
-  readonly put: HttpRoute;
-  readonly create?: HttpRoute;
-  readonly update?: HttpRoute;
-  readonly delete?: HttpRoute;
 }
 
 const PLAIN_WRITE: HttpRoute = { method: 'PUT', path: '/{key}', body: '{value}' };
@@ -51,12 +30,12 @@ const PLAIN_API: HttpApi = {
 const ANY_SUCCESS: readonly ResponsePattern[] = [{}, { status: [202] }];
 
 export function findRoute(
-  { kind }: ClientRequest,
+  operation: ClientRequest,
   api: HttpApi = PLAIN_API,
   learned?: LearnedResponses,
 ): HttpRoute | undefined {
-  const route = kind === 'cas' ? undefined : api[kind];
-  const accepts202 = api === PLAIN_API && kind !== 'read' && learned === undefined;
+  const route = api[nameRoute(operation)];
+  const accepts202 = api === PLAIN_API && operation.kind !== 'read' && learned === undefined;
   return (
     route && {
       ...route,

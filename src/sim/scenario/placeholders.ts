@@ -117,6 +117,15 @@ export function fillText(
   });
 }
 
+/** Fills in a request for the host that gets it. There `{host}` needs no dollar sign, as in the template of a list. */
+export function fillForTarget(text: string, names: HostNames, host: number, port: number): string {
+  return fillText(text, names, host).replace(TEMPLATE_FIELD, (field, dollar, name, sign, digits) => {
+    const offset = digits && Number(`${sign}${digits}`);
+    const value = name === 'port' ? `${port + (offset ?? 0)}` : getValue(names, host, name, offset);
+    return dollar ? field : (value ?? field);
+  });
+}
+
 function getValue(names: HostNames, host: number, name: string, offset?: number): string | undefined {
   const { service = '', port, hostname } = names.plans[host - 1]?.process ?? {};
   if (name === 'index') return `${names.findHosts(service).indexOf(host) + 1 + (offset ?? 0)}`;

@@ -10,6 +10,8 @@ import type { CustomProtocol } from './protocol-program.ts';
 import type { RoundLimits } from './rounds/limits.ts';
 import type { ProcessPlan, RacePlan, RaceSettings, StartupPlan, WorkloadHostPlan } from './services.ts';
 import { isWorkloadHost, runsApplication } from './services.ts';
+import type { StoreApi } from './store-api.ts';
+import { listApis } from './store-api.ts';
 import type { WorkloadPlan } from './workload.ts';
 
 /** The complete plan of one simulated run, built from a testcase and a seed. It is all that the simulator needs. */
@@ -160,10 +162,28 @@ export function hasAdapter(scenario: Scenario): boolean {
   return findWorkloadPlan(scenario)?.adapter !== undefined;
 }
 
+/** Whether the store's own client sends the requests, and so may go to another host than the one that it is offered. */
+export function hasOwnClient(scenario: Scenario): boolean {
+  return hasAdapter(scenario) || findWorkloadPlan(scenario)?.cli !== undefined;
+}
+
+export function findStoreApi(scenario: Scenario): StoreApi | undefined {
+  const plan = findWorkloadPlan(scenario);
+  return listApis({ ...plan, command: plan?.cli })[0];
+}
+
+/** Whether the scenario says how operations are sent, and does not rely on the default routes. */
+export function hasOwnRequests(scenario: Scenario): boolean {
+  return hasAdapter(scenario) || findStoreApi(scenario) !== undefined;
+}
+
 /** The default routes have no conditional write, so the history must not claim one. */
 export function isSentAsPut(scenario: Scenario, kind: string): boolean {
-  const plan = (kind === 'create' || kind === 'update') && findWorkloadPlan(scenario);
-  return typeof plan === 'object' && (plan.adapter ?? plan.http) === undefined;
+  return (
+    (kind === 'create' || kind === 'update') &&
+    findWorkloadPlan(scenario) !== undefined &&
+    !hasOwnRequests(scenario)
+  );
 }
 
 export function listBaselineRemarks({ baseline }: Scenario): readonly string[] {

@@ -1,6 +1,7 @@
 /** Stands in for `protocol.file` if hosts run services (ordinary servers), which each name their program. */
 import type { HttpApi } from './http-api.ts';
 import type { RaceSchedule } from './race-schedule.ts';
+import type { CommandApi, GrpcApi, TcpApi } from './store-api.ts';
 export const SERVICES_PLACEHOLDER = 'services';
 
 /** The servers of `use`, with their default ports. `redis` is simulated; the others are the installed ones. */
@@ -65,9 +66,13 @@ export interface DatabasePlan extends ProcessFields {
 /** The process from which the clients of a workload send their operations. A scenario file does not list it. */
 export interface WorkloadHostPlan extends ProcessFields {
   readonly use: 'workload';
-  /** The module that does each operation, relative to the scenario's folder. Without one, they are HTTP requests. */
+  /** The module that does each operation, relative to the scenario's folder. */
   readonly adapter?: string;
   readonly http?: HttpApi;
+  readonly tcp?: TcpApi;
+  /** `workload.command` */
+  readonly cli?: CommandApi;
+  readonly grpc?: GrpcApi;
   readonly file?: never;
   readonly command?: never;
 }

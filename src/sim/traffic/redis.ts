@@ -7,9 +7,9 @@ import { describeRedisCommand } from './redis-commands.ts';
 import { createErrorResult, cut, formatBytes, MAX_ROWS, MAX_VALUE_LENGTH, toLine } from './values.ts';
 
 /** `type` is the first byte. A map has its keys and values in turn. */
-type Value = { readonly type: string } & (
+export type RespValue = { readonly type: string } & (
   | { readonly text: ValueText; readonly items?: never }
-  | { readonly items: readonly Value[]; readonly text?: never }
+  | { readonly items: readonly RespValue[]; readonly text?: never }
 );
 
 interface Pending {
@@ -38,29 +38,33 @@ export const REDIS: ProtocolParser = {
   },
 };
 
-function* readValue(stream: ByteStream, depth = 0): Parsing<Value> {
+export function* readRespValue(
+  stream: ByteStream,
+  toText: (bytes: string) => string = formatBytes,
+  depth = 0,
+): Parsing<RespValue> {
   const line = yield* stream.takeLine();
   const [type, rest] = [line.charAt(0), line.slice(1)];
   expectThat(type !== '' && depth < MAX_DEPTH);
-  if ('+-:,(#'.includes(type)) return { type, text: formatBytes(rest) };
+  if ('+-:,(#'.includes(type)) return { type, text: toText(rest) };
   if (type === '_' || rest === '-1') return { type, text: null };
   expectThat('$!=*~>%|'.includes(type) && /^\d+$/.test(rest));
   if ('$!='.includes(type)) {
     const bytes = yield* stream.take(Number(rest));
     expectThat((yield* stream.takeLine()) === '');
     // A verbatim string begins with its format, as in `txt:`.
-    return { type, text: formatBytes(type === '=' ? bytes.slice(4) : bytes) };
+    return { type, text: toText(type === '=' ? bytes.slice(4) : bytes) };
   }
-  const items: Value[] = [];
+  const items: RespValue[] = [];
   while (items.length < Number(rest) * ('%|'.includes(type) ? 2 : 1))
-    items.push(yield* readValue(stream, depth + 1));
+    items.push(yield* readRespValue(stream, toText, depth + 1));
   // Attributes precede the value that they are about.
-  return type === '|' ? yield* readValue(stream, depth + 1) : { type, items };
+  return type === '|' ? yield* readRespValue(stream, toText, depth + 1) : { type, items };
 }
 
 function* readCommands(conversation: Conversation, pending: Queue<Pending>): Parsing {
   for (;;) {
-    const { items = [] } = yield* readValue(conversation.client);
+    const { items = [] } = yield* readRespValue(conversation.client);
     const words = items.map(({ text }) => text ?? '');
     const name = words[0]?.toUpperCase();
     expectThat(name !== undefined);
@@ -77,7 +81,7 @@ function* readReplies(conversation: Conversation, pending: Queue<Pending>): Pars
   /** The commands since MULTI, whose results come with that of EXEC. */
   let queued: Pending[] = [];
   for (;;) {
-    const value = yield* readValue(conversation.server);
+    const value = yield* readRespValue(conversation.server);
     const next = pending.first;
     const kind = value.items?.[0]?.text ?? '';
     const isConfirmation: boolean =
@@ -105,7 +109,7 @@ function* readReplies(conversation: Conversation, pending: Queue<Pending>): Pars
   }
 }
 
-function toResult(value: Value, name: string): ExchangeResult {
+function toResult(value: RespValue, name: string): ExchangeResult {
   const { type, text, items } = value;
   if (type === '-' || type === '!') {
     const [code = '', ...message] = (text ?? '').split(' ');
@@ -122,7 +126,7 @@ function toResult(value: Value, name: string): ExchangeResult {
   };
 }
 
-function formatValue({ text, items }: Value): string {
+function formatValue({ text, items }: RespValue): string {
   if (items === undefined) return text ?? 'nil';
   const shown = items.slice(0, MAX_ROWS).map(formatValue);
   return cut(`[${shown.join(', ')}${items.length > MAX_ROWS ? ', …' : ''}]`, MAX_VALUE_LENGTH);

@@ -10,9 +10,11 @@ import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.t
 import { ProcessEndError } from '../sandbox/custom-protocol-error.ts';
 import { TracerError } from '../sandbox/tracer-error.ts';
 import { type CommandDisk, getCommandDisk } from './command-disk.ts';
+import type { CommandListener } from './command-listener.ts';
+import { reportDatagram, reportOutput } from './command-listener.ts';
 import { FileCalls } from './file-calls.ts';
 import { parseStack } from './origins/origin-reports.ts';
-import { isCleanExit, type ProgramEnd } from './program-end.ts';
+import type { ProgramEnd } from './program-end.ts';
 import { ProgramLog } from './program-log.ts';
 import { ProgramUdpPorts } from './program-udp-ports.ts';
 import { readOriginHooks } from './runtime-hooks.ts';
@@ -69,27 +71,26 @@ export class CommandProcess implements RunningProgram {
   /** The virtual time of the program's latest step. */
   #programTimeNs: number;
   readonly #log: ProgramLog;
-  readonly #onProbeEnd: ((failure: string | undefined) => void) | undefined;
+  readonly #listener: CommandListener | undefined;
 
-  /**
-   * @param hostKey identifies the host across its boots
-   * @param onProbeEnd given for a command that checks the service. It may fail, and its output is not traced.
-   */
+  /** @param hostKey identifies the host across its boots */
   constructor(
     kernel: Kernel,
     process: KernelProcess,
     startServer: StartServer,
     hostKey: object,
-    onProbeEnd?: (failure: string | undefined) => void,
+    listener?: CommandListener,
   ) {
-    this.#onProbeEnd = onProbeEnd;
+    this.#listener = listener;
     this.#kernel = kernel;
     this.#process = process;
-    this.#programTimeNs = kernel.now * NANOSECONDS_PER_TICK + kernel.startOffsetNs;
-    this.#log = new ProgramLog(kernel, { isQuiet: onProbeEnd !== undefined });
-    this.#udpPorts = new ProgramUdpPorts(kernel, process, ({ kind, connection, number, bytes }) =>
-      this.#sendInput(kind, connection, number, bytes),
-    );
+    this.#programTimeNs =
+      kernel.now * NANOSECONDS_PER_TICK + kernel.startOffsetNs + (listener?.startOffsetNs ?? 0);
+    this.#log = new ProgramLog(kernel, { isQuiet: listener !== undefined });
+    this.#udpPorts = new ProgramUdpPorts(kernel, process, ({ kind, connection, number, bytes }) => {
+      if (kind === 'datagram') reportDatagram(listener, kernel, bytes);
+      this.#sendInput(kind, connection, number, bytes);
+    });
     const options = prepareServer(kernel, hostKey);
     const hooks = this.#log.origins && readOriginHooks();
     this.#program = startServer({ ...options, runFiles: { ...options.runFiles, ...hooks } });
@@ -111,6 +112,11 @@ export class CommandProcess implements RunningProgram {
   signal(name: SignalName): void {
     this.#lastSignal = name;
     this.#sendInput('signal', 0, constants.signals[name]);
+  }
+
+  /** Writes to its standard input. */
+  type(text: string): void {
+    this.#sendInput('input', 0, 0, Buffer.from(text));
   }
 
   pollEventually(): Error | undefined {
@@ -183,6 +189,8 @@ export class CommandProcess implements RunningProgram {
       const inputs = this.#pendingInputs;
       this.#pendingInputs = [];
       const { records, wakeAt, ended } = this.#program.run(this.#programTimeNs, inputs);
+      if (this.#listener !== undefined)
+        for (const record of records) reportOutput(this.#listener, this.#kernel, record);
       for (const record of records)
         if (!this.#log.take(record) && !this.#fileCalls.take(record)) this.#handleOutput(record);
       if (ended !== undefined) return this.#handleEnd(ended);
@@ -200,8 +208,7 @@ export class CommandProcess implements RunningProgram {
   #handleEnd(end: ProgramEnd): void {
     this.#log.end();
     if (end.kind === 'tracer') throw new TracerError(this.#kernel.hostName, end.text);
-    if (this.#onProbeEnd !== undefined)
-      return this.#onProbeEnd(isCleanExit(end) ? undefined : `${end.text} ${this.#log.lastLine}`.trim());
+    if (this.#listener !== undefined) return this.#listener.onEnd(end, this.#log.lastLine);
     const signal = this.#lastSignal;
     if (signal !== undefined && end.kind === 'signal' && end.signal === constants.signals[signal]) {
       this.#kernel.record({ kind: 'process-killed', signal });
@@ -360,6 +367,7 @@ export class CommandProcess implements RunningProgram {
     connection.handler = {
       onOpen: () => this.#sendInput('open', id, connection.localPort),
       onData: (text) => {
+        if (connection.remoteHost !== this.#kernel.host) this.#listener?.onRead?.(connection.remoteHost);
         this.#sendInput('data', id, 0, Buffer.from(text, 'latin1'));
         return !socket.isPaused;
       },

@@ -16,6 +16,8 @@ export interface ProgramPlan {
   /** The 32-bit random seed. Only a program that runs under the tracer takes its random bytes from it. */
   readonly seed: number;
   readonly limits: ProgramLimits;
+  /** Whether its standard streams look like a terminal. */
+  readonly hasTerminal?: boolean | undefined;
 }
 
 /** The plan of a program that is attached to the simulated network. */

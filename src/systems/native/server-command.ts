@@ -28,8 +28,8 @@ export class ServerCommand {
   readonly #tracerPath: string;
   /** The real path of the program. */
   readonly #program: string;
-  #searchPath: SearchPath | undefined;
-  #linkedPackages: readonly string[] | undefined;
+  /** Found at the first start, for all commands of a host. */
+  readonly #shared: { searchPath?: SearchPath; linkedPackages?: readonly string[] };
 
   /**
    * @throws ProgramError if there is no such program
@@ -48,7 +48,7 @@ export class ServerCommand {
       ...(limits?.memoryMb && { memoryBytes: limits.memoryMb * 1024 * 1024 }),
       ...(limits?.cpuSeconds && { stepMs: limits.cpuSeconds * 1000 }),
     };
-    if (beside !== undefined) this.#searchPath = beside.#searchPath;
+    this.#shared = beside === undefined ? {} : beside.#shared;
     this.words = words;
     this.project = project;
     this.#tracerPath = tracerPath;
@@ -61,13 +61,14 @@ export class ServerCommand {
   start(folder: HostFolder, options: CommandOptions): TracedProgram {
     const { project } = this;
     const args = this.words.slice(1);
-    this.#searchPath ??= createSearchPath(this.words, project);
-    const { text, scriptsFolder, usedFolders } = this.#searchPath;
+    const shared = this.#shared;
+    shared.searchPath ??= createSearchPath(this.words, project);
+    const { text, scriptsFolder, usedFolders } = shared.searchPath;
     const environment = serverEnvironment(options.seed, options.environment, text);
     const target = existsSync(this.#program) ? realpathSync(this.#program) : '';
-    this.#linkedPackages ??= listLinkedPackages(project);
+    shared.linkedPackages ??= listLinkedPackages(project);
     folder.complete({ ...options, runFiles: { ...NODE_HOOK, ...options.runFiles } }, project, [
-      ...this.#linkedPackages,
+      ...shared.linkedPackages,
       ...usedFolders,
       ...listPossiblePaths([this.#program, target, ...args, ...Object.values(options.environment)]),
     ]);
@@ -81,6 +82,7 @@ export class ServerCommand {
       errorFile: options.errorFile ?? folder.errorFile,
       seed: options.seed,
       limits: this.#limits,
+      hasTerminal: options.hasTerminal,
       address: options.address,
       hostFolder: folder.path,
       projectFolder: project.root,

@@ -172,6 +172,7 @@ export interface CommandOptions extends HostIdentity {
   readonly seed: number;
   /** Where standard error goes, if not to the file of the host. */
   readonly errorFile?: string;
+  readonly hasTerminal?: boolean;
 }
 
 export interface ServerOptions extends CommandOptions {

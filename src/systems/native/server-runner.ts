@@ -56,10 +56,28 @@ export class ServerRunner {
 
   /** Starts the server in its host's folder, which is reset first unless the host keeps its files. */
   start(options: ServerOptions): ServerProgram {
+    return this.#openHost(options).start(this.#command, getCommandOptions(options));
+  }
+
+  /** Starts one of the many short commands of a workload's host, which has no server and no snapshots. */
+  startClient(words: readonly string[], options: ServerOptions): ServerProgram {
+    const host = this.#openHost({ ...options, hasSharedSetUp: false });
+    return host.start(this.#createCommand(words, this.#command), {
+      ...getCommandOptions(options),
+      errorFile: devNull,
+    });
+  }
+
+  /** @throws ProgramError if there is no such program */
+  checkCommand(command: string): void {
+    this.#createCommand(splitCommand(command));
+  }
+
+  #openHost(options: ServerOptions): ServerHost {
     const host = this.#hosts.get(options.hostKey) ?? this.#createHost(options);
     this.#hosts.set(options.hostKey, host);
     if (!options.keepsFiles) host.resetFiles((folder) => this.#fill(folder));
-    return host.start(this.#command, getCommandOptions(options));
+    return host;
   }
 
   /** Starts another command in the folder of a host whose server runs. Its standard error is not kept. */

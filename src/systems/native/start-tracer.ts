@@ -41,6 +41,7 @@ class TracerSpawner {
       limits.outputBytes,
       limits.stepMs * 1e6, // in nanoseconds
       ...host,
+      plan.hasTerminal ? 1 : '',
       variables.length,
       ...variables,
       command,

@@ -104,7 +104,8 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
         onReady();
       });
     for (const { number, process } of hosts)
-      world.host(number).disk.holdsFiles = process?.command === undefined;
+      world.host(number).disk.holdsFiles =
+        (process?.use === 'workload' ? process.cli : process?.command) === undefined;
     const { hostsByPort } = this.#shared;
     for (const { number, process: { port } = {} } of hosts)
       if (port !== undefined) hostsByPort.set(port, (hostsByPort.get(port) ?? new Set()).add(number));

@@ -2,6 +2,7 @@ import { must } from '../../base/lib/assert.ts';
 import type { Script } from '../../base/lib/script.ts';
 import { requestId } from '../../base/model/ids.ts';
 import type { Operation } from '../../base/model/operation.ts';
+import { writtenValue } from '../../base/model/operation.ts';
 import type { AtomicClientsWorld, CallEvent } from '../../sim/clients/atomic-clients.ts';
 import type { ClientOperation } from '../../sim/clients/clients.ts';
 import type { Route } from '../../sim/clients/cluster-client.ts';
@@ -14,7 +15,13 @@ import type { AdapterCall, Transport } from '../../sim/kernel/program.ts';
 import type { Act } from '../../sim/scenario/act.ts';
 import type { LearnedResponses } from '../../sim/scenario/baseline.ts';
 import type { Answer } from '../../sim/scenario/protocol.ts';
-import { hasAdapter, isSentAsPut, listTargetHosts, type Scenario } from '../../sim/scenario/scenario.ts';
+import {
+  hasAdapter,
+  hasOwnClient,
+  isSentAsPut,
+  listTargetHosts,
+  type Scenario,
+} from '../../sim/scenario/scenario.ts';
 import { isWorkloadHost, nameServiceHosts } from '../../sim/scenario/services.ts';
 import type { WorkloadPlan } from '../../sim/scenario/workload.ts';
 import type { AdapterFunction } from '../../sim/scenario/workloads/adapter-function.ts';
@@ -34,6 +41,14 @@ interface Reply {
 }
 
 const TIMED_OUT: Reply = { answer: { kind: 'unknown', reason: 'timeout' } };
+
+/** Each recorded repetition slows the checkers, and more than these would have to take effect between other writes. */
+const MAX_RESENDS = 3;
+/** A client has one request at a time, so its repetitions get a number above those of all sessions. */
+const RESENDING_CLIENTS = 10_000;
+
+/** The pauses by which a baseline finds the ends of a greeting and a response do not count as the store's time. */
+const FRAMING_PAUSE_TICKS = 5000;
 
 const LEADS_CALL: AdapterCall<boolean> = {
   name: 'leads',
@@ -111,14 +126,17 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
       const sentAt = this.now;
       const abort = this.#start(
         this.#toOwnRoute({ client, host: target.number }),
-        this.#toStart(operation),
+        this.#toStart(operation, this.#trackResends(target, operation, client)),
         ({ answer, exchange }) => {
           const isServed =
             answer.kind === 'ok' || (answer.kind === 'failed' && answer.reason !== 'unavailable');
           if (this.#aborts.delete(request) && isServed)
             this.#lastSuccessTick = Math.max(this.#lastSuccessTick, sentAt);
           const silence = exchange && exchange.response === undefined && this.#silence;
-          this.reply(target, requestId(request), answer, { ...this.#findServer(target.number), ...silence });
+          this.reply(target, requestId(request), answer, {
+            ...this.#findServer(target.number, exchange),
+            ...silence,
+          });
         },
       );
       this.#aborts.set(request, abort);
@@ -143,18 +161,41 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     this.recordRequest(target, request, operation, expected, lastSession + client);
     this.#startWithTimeout(
       { client, host: target.number },
-      this.#toStart(operation),
+      this.#toStart(operation, this.#trackResends(target, operation, lastSession + client)),
       TIMED_OUT,
-      ({ answer }) => {
+      ({ answer, exchange }) => {
         this.#busyClients.delete(client);
-        this.reply(target, requestId(request), answer, this.#findServer(target.number));
+        this.reply(target, requestId(request), answer, this.#findServer(target.number, exchange));
       },
     );
   }
 
-  #toStart(operation: Operation): Start<Reply> {
+  /** A write that a store's client repeats may take effect again, so the history gets it again, with an unknown fate. */
+  #trackResends(target: Host, operation: Operation, client: number): () => void {
+    let count = 0;
+    return () => {
+      if (++count > MAX_RESENDS) return;
+      const request = must(this.clients, 'the clients').allocateRequestId();
+      this.recordRequest(
+        target,
+        request,
+        operation,
+        writtenValue(operation),
+        client + RESENDING_CLIENTS * this.#plan.clients,
+      );
+      this.reply(target, requestId(request), TIMED_OUT.answer, { servedBy: 0, isSilent: true });
+    };
+  }
+
+  #toStart(operation: Operation, onResend?: () => void): Start<Reply> {
     return (transport, route, reply) =>
-      transport.send(operation, route, (answer, exchange) => reply({ answer, exchange }), this.learned);
+      transport.send(
+        operation,
+        route,
+        (answer, exchange) => reply({ answer, exchange }),
+        this.learned,
+        onResend,
+      );
   }
 
   /** The operations of a batch, and final reads, have client numbers of their own. */
@@ -194,11 +235,11 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     return this.#scenario.baseline?.norm === undefined ? {} : { isSilent: true };
   }
 
-  /** Call this when an operation ends. Without an adapter, only a redirect leads away from the offered host. */
-  #findServer(offered: number): Served {
+  /** Call this when an operation ends. Without the store's own client, only a redirect leads away from the offered host. */
+  #findServer(offered: number, exchange?: StoreExchange): Served {
     const stepping = this.#world.effects.steppingHost;
     const sender = stepping && this.#world.host(stepping.number).node?.sender;
-    const servedBy = sender ?? (this.#hasAdapter ? 0 : offered);
+    const servedBy = exchange?.servedBy ?? sender ?? (hasOwnClient(this.#scenario) ? 0 : offered);
     return servedBy === offered ? {} : { servedBy };
   }
 
@@ -236,7 +277,8 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
       onOutcome(outcome);
     };
     const abort = this.#start(route, start, finish);
-    this.schedule(this.#plan.timeoutTicks, () => {
+    const pauseTicks = this.learned?.framing?.end === 'unknown' ? FRAMING_PAUSE_TICKS : 0;
+    this.schedule(this.#plan.timeoutTicks + pauseTicks, () => {
       if (!isOver) abort();
       finish(ifLate);
     });

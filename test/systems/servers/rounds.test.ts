@@ -23,6 +23,16 @@ interface Variant {
 const LOST = /^acknowledged-writes/;
 const REDIS = { program: 'redis-server', file: 'redis-keeps-writes' };
 const NO_SYNC = { 'appendfsync always': 'appendfsync no' };
+const REDIS_REQUESTS = {
+  tcp: "tcp: { put: 'SET {key} {value}', read: 'GET {key}' }",
+  'redis-cli':
+    "command: { put: 'redis-cli -h {host} SET {key} {value}', read: 'redis-cli -h {host} GET {key}' }",
+  'the REPL of redis-cli':
+    "command: { shell: 'redis-cli -h {host}', put: 'SET {key} {value}', read: 'GET {key}' }",
+};
+const ETCD = { program: 'etcd', file: 'etcd-keeps-writes', isSoakOnly: true } as const;
+const ETCD_CALLS = `grpc: { proto: etcd.proto,
+  put: { method: Put, body: { key: '{key}', value: '{value}' } }, read: { method: Range, body: { key: '{key}' } } }`;
 const POSTGRES = { program: 'postgres', file: 'postgres-is-serializable' };
 const BANK = { 'kind: list-append': 'kind: bank', 'txn-list-append: serializable': 'bank: holds' };
 const MONGODB = { program: 'mongod', file: 'mongodb-keeps-writes', isSoakOnly: true } as const;
@@ -41,6 +51,21 @@ const NO_SYNC_SCRIPT = `files:
 
 const VARIANTS: Readonly<Record<string, Variant>> = {
   'Redis that always syncs passes': { ...REDIS, soakSeeds: 20 },
+  ...Object.fromEntries(
+    Object.entries(REDIS_REQUESTS).flatMap(([name, requests]) => {
+      const variant = {
+        ...REDIS,
+        edits: { 'adapter: redis.js': requests },
+        soakSeeds: 3,
+        isSoakOnly: name !== 'tcp',
+      };
+      const edits = { ...variant.edits, 'appendfsync always': 'appendfsync everysec' };
+      return [
+        [`Redis passes through ${name}`, variant],
+        [`Redis that syncs each second fails through ${name}`, { ...variant, edits, failure: LOST }],
+      ];
+    }),
+  ),
   'a set in Redis that always syncs passes': { ...REDIS, edits: { registers: 'set' } },
   'a set in Redis that never syncs fails': {
     ...REDIS,
@@ -84,7 +109,9 @@ const VARIANTS: Readonly<Record<string, Variant>> = {
     edits: { ...BANK, 'ISOLATION: SERIALIZABLE': 'ISOLATION: READ COMMITTED' },
     failure: /^bank: wrong total/,
   },
-  'etcd passes': { program: 'etcd', file: 'etcd-keeps-writes', soakSeeds: 20, isSoakOnly: true },
+  'etcd passes': { ...ETCD, soakSeeds: 20 },
+  'etcd passes through grpc': { ...ETCD, edits: { 'adapter: etcd.js': ETCD_CALLS }, soakSeeds: 3 },
+  'etcd passes through grpc-js': { ...ETCD, edits: { 'etcd.js': 'etcd-grpc.js' }, soakSeeds: 3 },
   'MongoDB with majorities passes': { ...MONGODB, soakSeeds: 20 },
   'MongoDB with w: 1 loses writes': { ...MONGODB, edits: { 'w=majority': 'w=1' }, failure: LOST },
   'our server passes with the storage log': OWN,

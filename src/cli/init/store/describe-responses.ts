@@ -3,7 +3,7 @@ import type { Json } from '../../../base/lib/json.ts';
 import type { StoreResponse } from '../../../sim/clients/responses/response-kind.ts';
 import { listJsonFields } from '../../../sim/clients/responses/response-kind.ts';
 import { generalizeText, listValuePlaces } from '../../../sim/clients/responses/templates.ts';
-import type { ResponsePattern } from '../../../sim/scenario/http-api.ts';
+import type { ResponsePattern } from '../../../sim/scenario/store-api.ts';
 
 /** A response to a request for `key`. */
 export interface Sample extends StoreResponse {

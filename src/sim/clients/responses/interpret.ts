@@ -4,13 +4,28 @@ import type { Json } from '../../../base/lib/json.ts';
 import { tryParseJson } from '../../../base/lib/json.ts';
 import { writtenValue } from '../../../base/model/operation.ts';
 import type { LearnedResponses } from '../../scenario/baseline.ts';
-import type { HttpRoute, ResponsePattern } from '../../scenario/http-api.ts';
+import { NOTHING_LEARNED } from '../../scenario/baseline.ts';
 import type { Answer, ClientRequest } from '../../scenario/protocol.ts';
+import type { ResponsePattern, ResponseRules } from '../../scenario/store-api.ts';
+import { nameRoute } from '../../scenario/store-api.ts';
 import type { StoreResponse } from './response-kind.ts';
-import { ACCEPTED, getKind, getTone, hasKind, NOT_FOUND, saysRefusal } from './response-kind.ts';
+import {
+  ACCEPTED,
+  getKind,
+  getTone,
+  hasKind,
+  isFreeText,
+  listLines,
+  NOT_FOUND,
+  SUCCESS,
+  saysMissing,
+  saysRefusal,
+} from './response-kind.ts';
 import { compileTemplate, findJsonField, readValueAt } from './templates.ts';
+import { extendsKind, findTextValue } from './text-response.ts';
 
 const CONFLICT = 409;
+const PRECONDITION_FAILED = 412;
 
 export function isSuccessStatus(status: number): boolean {
   return status >= 200 && status < 300 && status !== ACCEPTED;
@@ -18,12 +33,12 @@ export function isSuccessStatus(status: number): boolean {
 
 /** Returns undefined for an error, which leaves the outcome of a write unknown. */
 export function toStoreAnswer(
-  route: HttpRoute,
+  route: ResponseRules,
   operation: ClientRequest,
   response: StoreResponse,
   learned?: LearnedResponses,
 ): Answer | undefined {
-  const { status, body } = response;
+  const { status, body, code } = response;
   const isSuccess = isSuccessStatus(status);
   const matches = (
     patterns: readonly ResponsePattern[] | undefined,
@@ -31,24 +46,55 @@ export function toStoreAnswer(
   ): boolean | undefined =>
     patterns?.some(
       (pattern) =>
-        (pattern.status?.includes(status) ?? hasUsualStatus) && matchesBody(pattern, body, operation),
+        (pattern.status?.includes(code ?? status) ?? hasUsualStatus) && matchesBody(pattern, body, operation),
     );
   const places = route.value === undefined ? (learned?.values ?? []) : [route.value];
+  const value = operation.kind === 'read' ? findValue(route, operation, response, learned) : undefined;
   const meaning =
-    operation.kind === 'read'
-      ? guessRead(operation, response, places, learned)
-      : guessWrite(operation, response, learned);
+    operation.kind !== 'read'
+      ? guessWrite(operation, response, learned)
+      : isFreeText(response)
+        ? guessTextRead(operation, response, value, learned)
+        : guessRead(operation, response, places, learned);
+  // Only HTTP has statuses of its own for the conditions of a key.
+  const isUsual = (own: number): boolean => isSuccess || status === own || code !== undefined;
 
   if (matches(route.refused, true)) return { kind: 'failed', reason: 'unavailable' };
   // A server error may say `found: false` too, and proves nothing about the key.
-  if (matches(route.missing, isSuccess || status === NOT_FOUND) ?? meaning === 'missing')
+  if (matches(route.missing, isUsual(NOT_FOUND)) ?? meaning === 'missing')
     return { kind: 'failed', reason: 'not-found' };
-  if (matches(route.exists, isSuccess || status === CONFLICT)) return { kind: 'failed', reason: 'exists' };
+  if (
+    matches(
+      route.exists ?? route.mismatch,
+      isUsual(CONFLICT) || (operation.kind === 'cas' && status === PRECONDITION_FAILED),
+    )
+  )
+    return { kind: 'failed', reason: operation.kind === 'cas' ? 'mismatch' : 'exists' };
   if (!(matches(route.ok, isSuccess) ?? meaning === 'ok')) return undefined;
   if (operation.kind !== 'read') return { kind: 'ok', value: writtenValue(operation) };
-  const [value] =
-    places.length === 0 ? [body] : places.flatMap((place) => readValueAt(body, place, operation) ?? []);
   return value === undefined ? undefined : { kind: 'ok', value };
+}
+
+/** Whether the store has carried out the operation, or has found that its condition does not hold. */
+export function isServed({ kind }: ClientRequest, answer: Answer | undefined): boolean {
+  return answer?.kind === 'failed'
+    ? kind !== 'put' && answer.reason !== 'unavailable'
+    : answer?.kind === 'ok';
+}
+
+function findValue(
+  { value: stated }: ResponseRules,
+  operation: ClientRequest,
+  response: StoreResponse,
+  learned = NOTHING_LEARNED,
+): string | undefined {
+  const { body } = response;
+  const values = stated === undefined ? learned.values : [stated];
+  if (isFreeText(response) && !stated?.includes('\n'))
+    return findTextValue(response, operation, { ...learned, values });
+  // JSON is no value if the store's values come as plain lines.
+  if (values.length === 0) return response.code === undefined || response.isValue ? body : undefined;
+  return values.flatMap((place) => readValueAt(body, place, operation) ?? [])[0];
 }
 
 type Meaning = 'ok' | 'missing' | 'error';
@@ -76,18 +122,58 @@ function guessRead(
   return isSuccessStatus(status) ? 'ok' : 'error';
 }
 
+function guessTextRead(
+  operation: ClientRequest,
+  response: StoreResponse,
+  value: string | undefined,
+  learned: LearnedResponses | undefined,
+): Meaning {
+  if (hasKind(learned?.missing ?? [], getKind(response, operation))) return 'missing';
+  if (value !== undefined && response.status === SUCCESS) return 'ok';
+  const isMissing = learned
+    ? extendsKind(response, learned.missing, learned.acknowledgements)
+    : saysMissing(response);
+  return (isMissing || response.status === NOT_FOUND) && !saysRefusal(response) ? 'missing' : 'error';
+}
+
 function guessWrite(
   operation: ClientRequest,
   response: StoreResponse,
   learned: LearnedResponses | undefined,
 ): Meaning {
-  if (response.status === NOT_FOUND && (operation.kind === 'update' || operation.kind === 'delete'))
-    return 'missing';
-  if (learned === undefined) return isSuccessStatus(response.status) ? 'ok' : 'error';
-  const kind = getKind(response, operation);
-  if (hasKind(learned.acknowledgements, kind)) return 'ok';
+  const { status, code, body } = response;
+  const name = nameRoute(operation);
+  const isHttp = code === undefined;
+  if (name === 'update' || name === 'delete') {
+    if (status === NOT_FOUND) return 'missing';
+    if (
+      !isHttp &&
+      /\bkey\b|^\W*(?:not.found|nil)\W*$/i.test(body) &&
+      saysMissing(response) &&
+      !saysRefusal(response)
+    )
+      return 'missing';
+  }
   const tone = getTone(response);
-  return tone === 'success' || (tone === 'neutral' && !hasKind(learned.writeErrors, kind)) ? 'ok' : 'error';
+  if (learned === undefined) {
+    const isAcknowledged = isHttp
+      ? isSuccessStatus(status)
+      : tone === 'success' || (tone === 'neutral' && code === 'OK');
+    return isAcknowledged ? 'ok' : 'error';
+  }
+  const kind = getKind(response, operation);
+  const known = ((name === 'cas' || name === 'delete') && learned[name]) || learned.acknowledgements;
+  if (hasKind(known, kind) || (isFreeText(response) && extendsKind(response, known, learned.missing)))
+    return 'ok';
+  // "OK" may only say that the comparison was made.
+  if (name === 'cas') return 'error';
+  if (isFreeText(response))
+    return tone === 'success' && [body, ...known].every((text) => listLines(text).length === 1)
+      ? 'ok'
+      : 'error';
+  return tone === 'success' || (isHttp && tone === 'neutral' && !hasKind(learned.writeErrors, kind))
+    ? 'ok'
+    : 'error';
 }
 
 function matchesBody(

@@ -1,11 +1,21 @@
 /** Derives the meaning of a store's responses from keys whose whole story is known. Nothing is learned as a certain failure. */
 
+import { must } from '../../../base/lib/assert.ts';
 import type { LearnedResponses } from '../../scenario/baseline.ts';
-import type { HttpApi } from '../../scenario/http-api.ts';
 import type { ClientRequest } from '../../scenario/protocol.ts';
+import type { Routes } from '../../scenario/store-api.ts';
 import { isSuccessStatus } from './interpret.ts';
 import type { StoreExchange, StoreResponse } from './response-kind.ts';
-import { ACCEPTED, getKind, getTone, NOT_FOUND, saysMissing, saysRefusal } from './response-kind.ts';
+import {
+  ACCEPTED,
+  getKind,
+  getTone,
+  isFreeText,
+  listLines,
+  NOT_FOUND,
+  saysMissing,
+  saysRefusal,
+} from './response-kind.ts';
 import { findJsonField, listValuePlaces } from './templates.ts';
 
 export interface ProbedWrite extends StoreExchange {
@@ -35,7 +45,7 @@ export function isReadBack({ after }: ProbedKey, { value }: ProbedWrite): boolea
 }
 
 /** @param api undefined for the default routes */
-export function learnResponses(keys: readonly ProbedKey[], api: HttpApi | undefined): LearnedResponses {
+export function learnResponses(keys: readonly ProbedKey[], api: Routes | undefined): LearnedResponses {
   const stated = api?.read.value;
   const values = stated === undefined ? learnPlaces(keys) : [];
   return {
@@ -49,7 +59,9 @@ export function learnPlaces(keys: readonly ProbedKey[]): readonly string[] {
   const found = keys.flatMap(({ key, writes, after }) =>
     writes.flatMap(({ value }) =>
       after.flatMap((read) =>
-        showsValue(read, value) ? [{ key, value, body: read.response?.body ?? '' }] : [],
+        showsValue(read, value)
+          ? [{ key, value, body: findValueText(must(read.response, 'a response'), value) }]
+          : [],
       ),
     ),
   );
@@ -65,6 +77,11 @@ export function learnPlaces(keys: readonly ProbedKey[]): readonly string[] {
     ...places.filter((place) => !texts.includes(place)),
     ...(texts.length > MAX_TEXT_PLACES ? [mergeTexts(texts)] : texts),
   ];
+}
+
+function findValueText(response: StoreResponse, value: string): string {
+  const lines = isFreeText(response) ? listLines(response.body) : [];
+  return lines.findLast((line) => line.includes(value)) ?? response.body;
 }
 
 /** Keeps what all texts have next to the value. */
@@ -118,7 +135,7 @@ function learnReads(
     if (missing.has(kind)) continue;
     // A replica that lags must not be taken for one that refuses, and a wrong value must stay a value.
     const fields = places.map((place) => findJsonField(response.body, place, { kind: 'read', key }));
-    const mayBeValue = fields.some(Boolean) || /^2\d\d(?: [a-z#]*)?$/.test(kind);
+    const mayBeValue = fields.some(Boolean) || response.isValue || /^2\d\d(?: [a-z#]*)?$/.test(kind);
     if (mayMeanMissing(response) && (saysMissing(response) || fields.includes(null) || fields.includes('')))
       missing.add(kind);
     else if (saysRefusal(response) || (response.status !== NOT_FOUND && !mayBeValue)) readErrors.push(kind);

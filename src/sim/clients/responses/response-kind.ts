@@ -8,16 +8,26 @@ import type { Json } from '../../../base/lib/json.ts';
 import { tryParseJson } from '../../../base/lib/json.ts';
 import { writtenValue } from '../../../base/model/operation.ts';
 import type { ClientRequest } from '../../scenario/protocol.ts';
+import type { Framing } from '../../scenario/store-api.ts';
+import { RANDOM_VALUE_LENGTH } from '../draw-operation.ts';
 
 export interface StoreResponse {
+  /** That of HTTP. Other transports give `SUCCESS`, `NOT_FOUND` or `SERVER_ERROR`. */
   readonly status: number;
   readonly body: string;
+  /** The status in the terms of a transport other than HTTP: an exit status, a name of gRPC, or '' for lines. */
+  readonly code?: number | string;
+  /** Whether its protocol marks the body as a value. */
+  readonly isValue?: boolean;
 }
 
 /** A request with what came back, for people, and the response if there was one. */
 export interface StoreExchange {
   readonly text: string;
   readonly response?: StoreResponse | undefined;
+  readonly framing?: Framing;
+  /** The host that has responded, if the store's own client has chosen it. */
+  readonly servedBy?: number;
 }
 
 /** `pending`: the store has only queued the request. `coded`: it has a code that most stores use for an error. */
@@ -25,7 +35,10 @@ export type Tone = 'success' | 'error' | 'pending' | 'coded' | 'neutral';
 
 /** RFC 9110, section 15.3.3. */
 export const ACCEPTED = 202;
+export const SUCCESS = 200;
 export const NOT_FOUND = 404;
+export const SERVER_ERROR = 500;
+const MAX_KIND_LINES = 8;
 const MAX_KIND_LENGTH = 200;
 const MAX_DEPTH = 8;
 
@@ -46,6 +59,56 @@ const ERROR_WORDS =
   /\b(?:err(?:or)?|fail(?:ed|ure)?|rejected|refused|denied|aborted|cannot|could not|unable|read ?only)\b|^false$/i;
 const MISSING_WORDS =
   /\b(?:not found|no (?:such )?(?:key|value|entry)|missing|absent|not exist|unknown key|key error|nil)\b/i;
+
+/** A field that says that there is no error, and one that denies a success, in any notation. */
+const NO_ERROR =
+  /\b(?:no errors?|0 (?:errors|failed)|err(?:ors?)?\W+(?:null|none|nil|false|ok|0)\b|err(?:or)?['"]?: ?(?:""|''))/gi;
+const NO_SUCCESS = /\b(?:ok|success)\W+(?:false|0)\b|\b(?:not |un)success|\bleader is\b|^[45]\d\d\b|^-1$/i;
+/** A number that stands for an outcome, unlike that of a node, a version or a time. */
+const OUTCOME_NUMBER =
+  /(^(?:[2-5]\d\d(?= [a-z])|0$|-1$)|\b(?:status|code|rc|success|result|returned|response|reply)\W{1,4}(?:[01]|[2-5]\d\d)\b(?![.:]\d)|\(integer\) 0$)/i;
+
+export function isJsonDocument(body: string): boolean {
+  return /^\s*[[{]/.test(body) && tryParseJson(body) !== undefined;
+}
+
+export function isFreeText({ code, isValue, body }: StoreResponse): boolean {
+  return code !== undefined && !isValue && !isJsonDocument(body);
+}
+
+export function listLines(text: string): readonly string[] {
+  return text.split('\n').flatMap((line) => line.trim() || []);
+}
+
+/** Replaces keys, values and other words that vary by `#`. */
+export function maskLine(line: string): string {
+  const mask = (word: string): string =>
+    /\d/.test(word) || (word.length >= RANDOM_VALUE_LENGTH && /^[a-z]+$/.test(word)) ? '#' : word;
+  const parts = line.replace(/\s+/g, ' ').split(OUTCOME_NUMBER);
+  const masked = parts
+    .map((part, index) => (index % 2 === 0 ? part.replace(/[\w\xb5]+(?:[.-][\w\xb5]+)*/g, mask) : part))
+    .join('');
+  return masked.length > MAX_KIND_LENGTH ? `long ${hashText(masked, 0) >>> 0}` : masked;
+}
+
+/** The status comes last, like the end of a command. */
+export function listKindLines({ body, code }: StoreResponse): readonly string[] {
+  return [...listLines(body).map(maskLine), ...(code ? [formatCode(code)] : [])];
+}
+
+function formatCode(code: number | string): string {
+  return typeof code === 'number' ? `exit ${code}` : code;
+}
+
+export function getLineTone(line: string): Tone {
+  if (isJsonDocument(line)) return getTone({ status: SUCCESS, code: '', body: line });
+  const words = splitWords(line.replace(NO_ERROR, ''));
+  const isDenied = NO_SUCCESS.test(line.replace(/^\W*ok\b(?!\W+false).*/i, ''));
+  if (!isDenied && SUCCESS_WORDS.test(words)) return 'success';
+  if (isDenied || REFUSAL_WORDS.test(words) || ERROR_WORDS.test(words)) return 'error';
+  if (PENDING_WORDS.test(words)) return 'pending';
+  return /\b(?:ok|succe(?:ss|ed)\w*|stored|committed)\b/i.test(words) ? 'success' : 'neutral';
+}
 
 /** Returns the scalars of a JSON body by their paths, or undefined for another body. */
 export function listJsonFields(body: string): ReadonlyMap<string, Json> | undefined {
@@ -68,10 +131,13 @@ export function listJsonFields(body: string): ReadonlyMap<string, Json> | undefi
  * @param places the fields that may hold a value
  */
 export function getKind(
-  { status, body }: StoreResponse,
+  response: StoreResponse,
   operation: ClientRequest,
   places: readonly string[] = [],
 ): string {
+  if (isFreeText(response)) return listKindLines(response).slice(-MAX_KIND_LINES).join('\n');
+  const { body, code } = response;
+  const status = code === undefined ? response.status : formatCode(code || '');
   const mask = (text: string): string =>
     text.replace(/[\w.-]+/g, (word) =>
       word === writtenValue(operation) ? '{value}' : word.replace(/^.*\d.*/, '#'),
@@ -80,7 +146,8 @@ export function getKind(
   const format = ([path, value]: readonly [string, Json]): string => {
     if (paths.includes(path.replaceAll(operation.key, '{key}')))
       return `${mask(path)}: ${mask(JSON.stringify(value))}`;
-    const isFlag = typeof value === 'boolean' && FLAG_FIELD.test(path.replace(/^\D*\./, ''));
+    const isFlag =
+      typeof value === 'boolean' && (FLAG_FIELD.test(path.replace(/^\D*\./, '')) || isRefusalField(path));
     const names = [FLAG_FIELD, ERROR_FIELD, CODE_FIELD, MESSAGE_FIELD, FOUND_FIELD];
     if (!isFlag && !names.some((name) => name.test(path.replace(ENVELOPE, '')))) return mask(path);
     return `${mask(path)}: ${typeof value === 'string' ? mask(JSON.stringify(value)) : value}`;
@@ -105,8 +172,15 @@ export function hasKind(kinds: readonly string[], kind: string): boolean {
   });
 }
 
-export function getTone({ status, body }: StoreResponse): Tone {
+export function getTone(response: StoreResponse): Tone {
+  const { status, body } = response;
   if (status >= 300) return 'error';
+  if (isFreeText(response) && body !== '')
+    return (
+      listLines(body)
+        .map(getLineTone)
+        .findLast((tone) => tone !== 'neutral') ?? 'neutral'
+    );
   const fields = listJsonFields(body) ?? new Map([['.', body]]);
   const list = (name: RegExp): readonly Json[] =>
     [...fields].flatMap(([path, value]) => (name.test(path.replace(ENVELOPE, '')) ? [value] : []));
@@ -115,6 +189,8 @@ export function getTone({ status, body }: StoreResponse): Tone {
   const flags = list(FLAG_FIELD);
   if (flags.some((flag) => flag === false || flag === 0)) return 'error';
   if (status === ACCEPTED) return 'pending';
+  if (flags.length === 0 && [...fields].some(([path, value]) => value === true && isRefusalField(path)))
+    return 'error';
   // A store that claims success has acknowledged the write, whatever it adds about its replicas.
   if (body.trim() === '' || flags.some(Boolean) || says(SUCCESS_WORDS)) return 'success';
   const hasError = list(ERROR_FIELD).some((error) => error && !SUCCESS_WORDS.test(`${error}`));
@@ -126,12 +202,19 @@ export function getTone({ status, body }: StoreResponse): Tone {
 }
 
 /** Whether the body says that the host will not serve the request, such as "not the leader". */
-export function saysRefusal({ body }: StoreResponse): boolean {
+export function saysRefusal(response: StoreResponse): boolean {
+  // A client may report the refusals that it has overcome.
+  const last = isFreeText(response) ? listLines(response.body).at(-1) : undefined;
+  const body = last !== undefined && saysMissing({ body: last }) ? last : response.body;
   const fields = [...(listJsonFields(body) ?? [['.', body] as const])];
   return fields.some(([path, value]) => REFUSAL_WORDS.test(splitWords(value === true ? path : `${value}`)));
 }
 
-export function saysMissing({ body }: StoreResponse): boolean {
+function isRefusalField(path: string): boolean {
+  return /(?:not|wrong)_?leader$/i.test(path);
+}
+
+export function saysMissing({ body }: Pick<StoreResponse, 'body'>): boolean {
   const isNotFound = [...(listJsonFields(body) ?? [])].some(
     ([path, value]) => FOUND_FIELD.test(path) && value === false,
   );

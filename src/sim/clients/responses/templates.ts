@@ -2,6 +2,7 @@
 
 import type { Json } from '../../../base/lib/json.ts';
 import { isList, tryParseJson } from '../../../base/lib/json.ts';
+import { utf8Length } from '../../../base/lib/utf8-length.ts';
 import { writtenValue } from '../../../base/model/operation.ts';
 import type { ClientRequest } from '../../scenario/protocol.ts';
 import { listJsonFields } from './response-kind.ts';
@@ -10,12 +11,16 @@ export type Encode = (text: string) => string;
 
 const KEPT_PARTS = 3;
 
-const escapeRegExp: Encode = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+export const escapeJson: Encode = (text) => JSON.stringify(text).slice(1, -1);
+export const escapeRegExp: Encode = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
 export function fillTemplate(template: string, operation: ClientRequest, encode: Encode = String): string {
-  return template.replace(/\{key\}|\{value\}/g, (name) =>
-    encode(name === '{key}' ? operation.key : (writtenValue(operation) ?? '')),
-  );
+  return template.replace(/\{(key|value|length|expected)\}/g, (_, name) => {
+    const value = writtenValue(operation) ?? '';
+    if (name === 'length') return `${utf8Length(value)}`;
+    if (name === 'expected') return encode(('expected' in operation && operation.expected) || '');
+    return encode(name === 'key' ? operation.key : value);
+  });
 }
 
 /** `*` matches any text. In the response to a read, `{value}` captures any text. */
@@ -49,7 +54,7 @@ export function readValueAt(body: string, place: string, operation: ClientReques
 }
 
 /** Words with digits are those of a node, a version or a time. */
-export function generalizeText(text: string, key: string): string {
+export function generalizeText(text: string, key = '{key}'): string {
   return text.replaceAll(key, '{key}').replace(/\w+/g, (word) => (/\d/.test(word) ? '*' : word));
 }
 

@@ -8,7 +8,7 @@ export function countWorkloadHosts({ services, workload }: ServicesFile): number
 
 export function planWorkloadHost(
   { services, clients }: ServicesFile,
-  { adapter, http, env }: WorkloadFields,
+  { adapter, http, tcp, command, grpc, env }: WorkloadFields,
 ): WorkloadHostPlan {
   const service = nameWorkload(Object.keys({ ...services, ...clients }));
   return {
@@ -16,19 +16,23 @@ export function planWorkloadHost(
     use: 'workload',
     ...(adapter !== undefined && { adapter }),
     ...(http && { http }),
+    ...(tcp && { tcp }),
+    ...(command && { cli: command }),
+    ...(grpc && { grpc }),
     ...(env && { env }),
   };
 }
 
-/** By default the services with a port, or all if none has one. Only an adapter can talk to a server of `use`. */
-export function listTargets(
-  { services = {} }: ServicesFile,
-  { target, adapter }: WorkloadFields,
-): readonly string[] {
-  if (target !== undefined) return target;
+/** By default the services with a port, or all if none has one. No server of `use` speaks HTTP. */
+export function listTargets({ services = {} }: ServicesFile, workload: WorkloadFields): readonly string[] {
+  if (workload.target !== undefined) return workload.target;
   const candidates = Object.entries(services).filter(
-    ([, fields]) => adapter !== undefined || !('use' in fields),
+    ([, fields]) => !speaksHttp(workload) || !('use' in fields),
   );
   const withPort = candidates.filter(([, fields]) => 'port' in fields || 'use' in fields);
   return (withPort.length > 0 ? withPort : candidates).map(([name]) => name);
+}
+
+export function speaksHttp({ adapter, tcp, command, grpc }: WorkloadFields): boolean {
+  return (adapter ?? tcp ?? command ?? grpc) === undefined;
 }

@@ -2,6 +2,7 @@
 
 import { boolean, integer, text } from './scalars.ts';
 import { listOf, objectOf, optional, required, valueOrObject } from './schema-builders.ts';
+import { framingFields, lineFields } from './transport-fields.ts';
 
 const hostCount = integer(0, 100_000);
 const kinds = listOf(text(0, 10_000), 'a list of texts');
@@ -23,6 +24,9 @@ export const baselineField = valueOrObject(
         readErrors: optional(kinds, 'errors of reads', []),
         acknowledgements: optional(kinds, 'acknowledgements', []),
         writeErrors: optional(kinds, 'errors of writes', []),
+        cas: optional(kinds, 'acknowledgements of a compare-and-set'),
+        delete: optional(kinds, 'acknowledgements of a deletion'),
+        framing: optional(objectOf({ ...lineFields, ...framingFields }), 'ends of requests and responses'),
       }),
       'learned responses',
     ),

@@ -5,6 +5,7 @@ import { planWorkload } from '../expand/workload.ts';
 import { RECOVERY_CHECKERS } from '../expectation.ts';
 import { describeCluster } from '../rounds/cluster.ts';
 import { listRoundKinds } from '../rounds/faults.ts';
+import { listApis } from '../store-api.ts';
 import { findAtomicWorkload } from '../workload.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
 import type { SwarmRanges } from './swarm-fields.ts';
@@ -38,11 +39,19 @@ export function checkRecovery(file: ScenarioFile, reportError: ReportError): voi
       'services, with rounds or recovery',
     );
   const isLearned = testsCluster(file) && file.baseline !== false;
-  if (workload?.http !== undefined && workload.http.read.value === undefined && !isLearned)
+  const [api] = listApis(workload ?? {});
+  if (api !== undefined && api.read.value === undefined && !isLearned)
     reportError(
-      ['workload', 'http', 'read'],
+      ['workload', api.field, 'read'],
       'without a baseline, the place of the value is not learned',
       "value: a path into the JSON body, such as data.value, or '{value}' for the whole body",
+    );
+
+  if (api?.cas !== undefined && api.cas.ok === undefined && !isLearned)
+    reportError(
+      ['workload', api.field, 'cas'],
+      'without a baseline, its success is not learned',
+      'ok: { body: … }',
     );
 
   const kind = workload?.kind;

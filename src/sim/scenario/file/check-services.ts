@@ -2,10 +2,10 @@
 import { findSimilarName } from '../../../base/lib/similar-name.ts';
 import { joinWithOr } from '../../../base/lib/words.ts';
 import { hasStartup, planServices } from '../expand/services.ts';
-import { listTargets } from '../expand/workload-hosts.ts';
+import { listTargets, speaksHttp } from '../expand/workload-hosts.ts';
 import { listAwaited, nameServiceHosts, type ProcessPlan } from '../services.ts';
-import { checkHttpWorkload } from './http-fields.ts';
 import type { Path } from './positions.ts';
+import { checkRoutes } from './route-fields.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
 import type { ReportError } from './with-check.ts';
 
@@ -81,7 +81,7 @@ function isHostAddress(address: string): boolean {
 export function checkWorkloadTarget(file: ScenarioFile, reportError: ReportError): void {
   const { services = {}, workload } = file;
   if (workload === undefined) return;
-  checkHttpWorkload(workload, reportError);
+  checkRoutes(workload, reportError);
   const targets = listTargets(file, workload);
   const needsAdapter = 'an adapter, or a target that speaks HTTP';
   if (targets.length === 0) reportError(['workload'], 'no service can get the operations', needsAdapter);
@@ -89,11 +89,15 @@ export function checkWorkloadTarget(file: ScenarioFile, reportError: ReportError
     const fields = Object.hasOwn(services, name) ? services[name] : undefined;
     if (fields === undefined)
       reportError(['workload', 'target'], `there is no service ${name}`, joinWithOr(Object.keys(services)));
-    else if ('use' in fields && workload.adapter === undefined)
+    else if ('use' in fields && speaksHttp(workload))
       reportError(['workload', 'target'], `${name} does not speak HTTP`, needsAdapter);
   }
-  if (workload.env !== undefined && workload.adapter === undefined)
-    reportError(['workload', 'env'], 'only an adapter has variables', 'env together with adapter');
+  if (workload.env !== undefined && (workload.adapter ?? workload.command) === undefined)
+    reportError(
+      ['workload', 'env'],
+      'only an adapter or a command has variables',
+      'env together with one of them',
+    );
   if ((workload.hosts ?? 1) > workload.clients)
     reportError(['workload', 'hosts'], 'a host would have no client', `at most ${workload.clients}`);
 }

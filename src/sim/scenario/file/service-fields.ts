@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import type { HttpApi } from '../http-api.ts';
 import { type DatabaseName, nameServiceHosts, type ProcessPlan, SERVER_PORTS } from '../services.ts';
+import type { CommandApi, GrpcApi, TcpApi } from '../store-api.ts';
 import { httpField } from './http-fields.ts';
 import { boolean, integer, matching, oneOf, text, tick } from './scalars.ts';
 import {
@@ -15,6 +16,7 @@ import {
   required,
   scalar,
 } from './schema-builders.ts';
+import { commandField, grpcField, tcpField } from './transport-fields.ts';
 
 /** The name of the client when `clients` is just a file. */
 export const DEFAULT_CLIENT_NAME = 'client';
@@ -248,6 +250,9 @@ export const serviceWorkloadFields = {
     'services that get the operations; by default those with a port',
   ),
   http: optional(httpField, 'requests and responses of an HTTP store; by default GET and PUT of /{key}'),
+  tcp: optional(tcpField, 'requests of a store that speaks lines, RESP or the text of memcached'),
+  command: optional(commandField, "requests through a store's own command-line client"),
+  grpc: optional(grpcField, 'requests of a gRPC store'),
   adapter: optional(
     pathOrCommand,
     "module that does each operation with a system's own client, in place of HTTP",
@@ -258,7 +263,7 @@ export const serviceWorkloadFields = {
   ),
   env: optional(
     recordOf(variableValue, 'variables and their values'),
-    'environment variables of the adapter',
+    'environment variables of the adapter or the command',
   ),
 };
 
@@ -295,6 +300,9 @@ export function findHostNames(value: unknown): readonly string[] | undefined {
 export interface WorkloadFields {
   readonly target?: readonly string[];
   readonly http?: HttpApi;
+  readonly tcp?: TcpApi;
+  readonly command?: CommandApi;
+  readonly grpc?: GrpcApi;
   readonly adapter?: string;
   readonly hosts?: number;
   readonly env?: Readonly<Record<string, string>>;

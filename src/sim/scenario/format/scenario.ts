@@ -165,6 +165,9 @@ function toWorkloadHostFields({ hosts, workload }: Scenario): Fields {
     target: workload?.target,
     adapter: plan.adapter,
     http: plan.http,
+    tcp: plan.tcp,
+    command: plan.cli,
+    grpc: plan.grpc,
     hosts: count,
     env: plan.env,
   });

@@ -7,10 +7,10 @@ export function nameCallee(
   wording: Wording,
   style: 'name' | 'label' = 'name',
 ): string {
-  return wording.hasAdapter && event.client !== undefined ? 'the adapter' : wording[style](event.node);
+  return wording.ownClient && event.client !== undefined ? wording.ownClient : wording[style](event.node);
 }
 
 export function nameReplier(event: RareEvent, wording: Wording, style: 'name' | 'label' = 'name'): string {
   const server = findServer(event);
-  return server === undefined ? 'the adapter' : wording[style](server);
+  return server === undefined ? (wording.ownClient ?? 'the adapter') : wording[style](server);
 }

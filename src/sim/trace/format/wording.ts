@@ -6,7 +6,7 @@ export interface Wording {
   /** Whether the hosts run the user's services. */
   readonly isOfServices: boolean;
   /** Whether the workload has an adapter, which need not call the host that it is offered. */
-  readonly hasAdapter?: boolean;
+  readonly ownClient?: 'the adapter' | 'the command';
   /** `n3`, or `shop1`. */
   readonly name: (node: number) => string;
   /** `n1, n2 and n3`, or `shop1 and db1`. */

@@ -285,7 +285,7 @@ static void add_socket_rule(void) {
  * stops at locks, and at the two calls that can change O_NONBLOCK.
  */
 static void add_command_rules(void) {
-  const uint8_t fcntl_instructions = 16, ioctl_instructions = 14;
+  const uint8_t fcntl_instructions = 16, ioctl_instructions = 16;
   const uint32_t for_servers = has_network() ? SECCOMP_RET_TRACE : SECCOMP_RET_ALLOW;
   emit(BPF_JMP | BPF_JEQ | BPF_K, SYS_fcntl, 0, fcntl_instructions);
   emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[1]), 0, 0);
@@ -305,6 +305,7 @@ static void add_command_rules(void) {
   // The commands of file systems (flags, extended flags, clones) would change files past the view and its undo log.
   emit(BPF_ALU | BPF_AND | BPF_K, 0xff, 0, 0);
   for (const char *type = "fX\x94"; *type != 0; type++) return_if_equal((uint8_t)*type, SECCOMP_RET_ERRNO | ENOTTY);
+  return_if_equal('T', has_terminal ? SECCOMP_RET_TRACE : SECCOMP_RET_ALLOW);
   emit(BPF_RET | BPF_K, SECCOMP_RET_ALLOW, 0, 0);
 }
 

@@ -57,6 +57,7 @@ enum action before_socket_ioctl(struct thread *thread) {
   const uint64_t argument = thread->call.arg3;
   struct f_owner_ex owner;
   int id;
+  if ((uint8_t)(command >> 8) == 'T') return before_terminal_ioctl(thread);
   if (command >> 8 != FIOSETOWN >> 8 || command == SIOCATMARK) return CONTINUE;
   if (command == FIOSETOWN || command == SIOCSPGRP)
     return finish_call(thread, read_memory(thread->tid, argument, &id, sizeof id) ? set_owner(thread, from_number(id)) : -EFAULT);

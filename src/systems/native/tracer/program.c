@@ -136,6 +136,8 @@ enum field {
   /** The real folders of the host and of the project, if it has a network. The working directory is in their view. */
   HOST_FOLDER,
   PROJECT_FOLDER,
+  /** Empty unless the standard streams are to look like a terminal. */
+  TERMINAL,
   VARIABLE_COUNT,
   /** The environment variables are followed by the command and its arguments. */
   FIRST_VARIABLE,
@@ -153,6 +155,7 @@ static char **apply_start_request(char *request, size_t size) {
   for (size_t i = 0; i < field_count; i++, request += strlen(request) + 1) fields[i] = request;
   own_address = *fields[IP_ADDRESS] == 0 ? 0 : inet_addr(fields[IP_ADDRESS]);
   if (has_network()) mount_view(fields[HOST_FOLDER], fields[PROJECT_FOLDER]);
+  has_terminal = *fields[TERMINAL] != 0;
   size_t variable_count = strtoull(fields[VARIABLE_COUNT], NULL, 10);
   environ = calloc(variable_count + 1, sizeof *environ);
   memcpy(environ, fields + FIRST_VARIABLE, variable_count * sizeof *environ);

@@ -6,12 +6,13 @@
 import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage, request as requestOverHttp } from 'node:http';
 import { mapTexts } from '../../../base/lib/json.ts';
-import { toStoreAnswer } from '../../../sim/clients/responses/interpret.ts';
+import { isServed, toStoreAnswer } from '../../../sim/clients/responses/interpret.ts';
 import type { StoreExchange, StoreResponse } from '../../../sim/clients/responses/response-kind.ts';
 import type { LearnedResponses } from '../../../sim/scenario/baseline.ts';
 import { findRoute } from '../../../sim/scenario/http-api.ts';
-import { fillText } from '../../../sim/scenario/placeholders.ts';
+import { fillForTarget } from '../../../sim/scenario/placeholders.ts';
 import type { Answer, ClientRequest } from '../../../sim/scenario/protocol.ts';
+import { nameRoute } from '../../../sim/scenario/store-api.ts';
 import { shorten } from '../../../sim/trace/format/name.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 import { FORM_BOUNDARY } from './fetch.ts';
@@ -138,7 +139,7 @@ export class ExternalRequests {
     };
     const route = findRoute(operation, plan.use === 'workload' ? plan.http : undefined, learned);
     if (route === undefined) {
-      const text = `no HTTP route describes ${operation.kind}; write an adapter, or choose another workload.kind`;
+      const text = `no HTTP route describes ${nameRoute(operation)}; state it in workload.http, or choose another workload.kind`;
       recordFailure(text);
       return reply(UNAVAILABLE, { text });
     }
@@ -165,8 +166,10 @@ export class ExternalRequests {
           response,
         });
       });
-    const headers = mapTexts(route.headers ?? {}, (text) => fillText(text, this.#process.kernel.names, host));
-    send(this.#address(toStoreRequest({ ...route, headers }, operation), host), 0);
+    const { names } = this.#process.kernel;
+    const port = names.plans[host - 1]?.process?.port ?? DEFAULT_PORT;
+    const filled = mapTexts(route, (text) => fillForTarget(text, names, host, port));
+    send(this.#address(toStoreRequest(filled, operation), host), 0);
   }
 
   #address(request: HttpRequest, host: number): AddressedRequest {
@@ -236,12 +239,6 @@ export class ExternalRequests {
 /** A refused connection means that the request had no effect. After other errors, that is unknown. */
 function toErrorAnswer(code: string | undefined): Answer {
   return code === 'ECONNREFUSED' ? UNAVAILABLE : OUTCOME_UNKNOWN;
-}
-
-/** Whether the store has carried out the operation, or has found that its condition does not hold. */
-function isServed({ kind }: ClientRequest, answer: Answer | undefined): boolean {
-  if (answer?.kind !== 'failed') return answer?.kind === 'ok';
-  return kind !== 'put' && answer.reason === (kind === 'create' ? 'exists' : 'not-found');
 }
 
 function decodeResponse(exchange: Exchange): StoreResponse | undefined {

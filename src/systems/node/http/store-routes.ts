@@ -1,7 +1,7 @@
 /** Turns a key-value operation into an HTTP request by its route, and decodes the body of the response. */
 import { brotliDecompressSync, gunzipSync, inflateRawSync, inflateSync } from 'node:zlib';
 import type { Encode } from '../../../sim/clients/responses/templates.ts';
-import { fillTemplate } from '../../../sim/clients/responses/templates.ts';
+import { escapeJson, fillTemplate } from '../../../sim/clients/responses/templates.ts';
 import type { HttpRoute } from '../../../sim/scenario/http-api.ts';
 import type { ClientRequest } from '../../../sim/scenario/protocol.ts';
 
@@ -30,8 +30,6 @@ export function toStoreRequest(route: HttpRoute, operation: ClientRequest): Http
     body: Buffer.from(text),
   };
 }
-
-const escapeJson: Encode = (text) => JSON.stringify(text).slice(1, -1);
 
 function chooseEncoding(contentType: string): Encode {
   if (/[/+]json\b/i.test(contentType)) return escapeJson;

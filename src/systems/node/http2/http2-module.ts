@@ -28,7 +28,7 @@ export function createHttp2({ process }: ModuleContext): object {
     const port = url.port === '' ? defaultPort : Number(url.port);
     const socket =
       options?.createConnection?.(url, options) ?? connectSocket({ ...options, host: url.hostname, port });
-    const session = new Session(process, socket, 'client');
+    const session = new Session(process, socket, url);
     if (callback !== undefined) session.once('connect', callback);
     return session;
   };
@@ -69,7 +69,7 @@ class Http2Server extends SimulatedServer {
     super({ ...options, allowHalfOpen: true });
     this.on('newListener', (event) => event === 'request' && refuseRequests());
     this.on('connection', (socket: SimulatedSocket) => {
-      const session = new Session(currentNetwork().process, socket, 'server');
+      const session = new Session(currentNetwork().process, socket);
       session.on('stream', (...args: unknown[]) => this.emit('stream', ...args));
       session.on('error', (error: Error) => this.emit('sessionError', error, session));
       if (this.timeout > 0)

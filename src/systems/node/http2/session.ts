@@ -1,17 +1,18 @@
 import { EventEmitter } from 'node:events';
-import { constants, getDefaultSettings } from 'node:http2';
+import { constants, getDefaultSettings, getPackedSettings, getUnpackedSettings } from 'node:http2';
 import { addAbortSignal } from 'node:stream';
 import { refuseCall } from '../net/options.ts';
 import type { SimulatedSocket } from '../net/socket.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
-import { encodeFrame, type Frame, FrameReader, type Headers, normalizeHeaders } from './frame.ts';
+import { CLIENT_PREFACE, encodeFrame, type Frame, FrameReader, NO_BYTES, type StreamFrame } from './frame.ts';
+import type { Headers } from './headers.ts';
+import { DEFAULT_WINDOW_BYTES, SendQueue } from './send-queue.ts';
 import { SessionStream } from './stream.ts';
 
 type OnPing = (error: Error | null, duration: number, payload: Buffer) => void;
 
-const DEFAULT_WINDOW_BYTES = 65_535;
-/** The stream id of frames that concern the whole session. */
-const SESSION_STREAM_ID = 0;
+/** Data is accepted as fast as it comes, so the peer gets a window that it never fills. */
+const RECEIVE_WINDOW_BYTES = 1 << 30;
 /** The size of the payload of a ping. Source: RFC 9113, 6.7. */
 const PING_BYTES = 8;
 
@@ -24,7 +25,7 @@ interface RequestOptions {
   readonly signal?: AbortSignal;
 }
 
-/** Refuses a limit on streams. The other settings tune flow control and the encoding, which are not simulated. */
+/** Refuses a limit on streams. The other settings tune flow control and the encoding, and are not passed on. */
 export function checkSettings({
   maxConcurrentStreams,
 }: {
@@ -34,7 +35,7 @@ export function checkSettings({
     refuseCall('the setting maxConcurrentStreams of http2');
 }
 
-/** The simulated `Http2Session`: multiplexes streams over one socket. There is no HTTP/2 flow control. */
+/** The simulated `Http2Session`: multiplexes streams over one socket. */
 export class Session extends EventEmitter {
   // The public fields are Node's API.
   readonly socket: SimulatedSocket;
@@ -51,35 +52,53 @@ export class Session extends EventEmitter {
   closed = false;
   destroyed = false;
   readonly #process: ServiceProcess;
-  readonly #reader = new FrameReader();
+  readonly #reader: FrameReader;
+  readonly #queue = new SendQueue(this.remoteSettings, (frame, done) => this.#write(frame, done));
+  readonly #origin: URL | undefined;
+  /** By stream, with 0 for the connection: the received bytes that have not been returned to the peer's window. */
+  readonly #usedWindows = new Map<number, number>();
+  #lastPeerStreamId = 0;
   readonly #streams = new Map<number, SessionStream>();
   readonly #pendingPings: { readonly sentAt: number; readonly payload: Buffer; readonly callback: OnPing }[] =
     [];
   /** Client streams have odd ids. */
   #nextStreamId = 1;
 
-  constructor(process: ServiceProcess, socket: SimulatedSocket, role: 'client' | 'server') {
+  /** @param origin the server, if this is the session of a client */
+  constructor(process: ServiceProcess, socket: SimulatedSocket, origin?: URL) {
     super();
+    const role = origin === undefined ? 'server' : 'client';
+    this.#origin = origin;
+    this.#reader = new FrameReader(role);
     this.#process = process;
     this.socket = socket;
     this.type = role === 'server' ? constants.NGHTTP2_SESSION_SERVER : constants.NGHTTP2_SESSION_CLIENT;
     socket.on('data', (bytes: Buffer) => {
-      for (const frame of this.#reader.read(bytes)) this.#receive(frame);
+      for (const frame of this.#read(bytes)) if (!this.destroyed) this.#receive(frame);
     });
+    socket.on('end', () => this.destroy());
     socket.on('error', (error: Error) => this.destroy(error));
     socket.on('close', () => this.destroy());
     socket.on('timeout', () => this.emit('timeout'));
     if (socket.connecting) socket.once('connect', () => this.emit('connect', this, socket));
     else process.addImmediate(() => this.emit('connect', this, socket));
-    this.send({ kind: 'settings', stream: SESSION_STREAM_ID });
+    if (role === 'client') socket.write(CLIENT_PREFACE);
+    const data = getPackedSettings({ enablePush: false, initialWindowSize: RECEIVE_WINDOW_BYTES });
+    this.#write({ kind: 'settings', data, isAck: false });
+    this.#write({ kind: 'window', stream: 0, increment: RECEIVE_WINDOW_BYTES });
   }
 
   get connecting(): boolean {
     return this.socket.connecting;
   }
 
-  /** Not Node's API: writes a frame, or drops it if the socket is closed. */
-  send(frame: Frame, done?: () => void): void {
+  /** Not Node's API. */
+  send(frame: StreamFrame, done?: () => void): void {
+    this.#queue.send(frame, done);
+  }
+
+  /** Drops the frame if the socket is closed. */
+  #write(frame: Frame, done?: () => void): void {
     if (!this.socket.writable) done?.();
     else this.socket.write(encodeFrame(frame), done);
   }
@@ -92,32 +111,42 @@ export class Session extends EventEmitter {
       });
     const stream = this.#open(this.#nextStreamId);
     this.#nextStreamId += 2;
-    const defaults = { ':method': 'GET', ':path': '/', ':scheme': 'http' };
-    this.send({ kind: 'headers', stream: stream.id, headers: { ...defaults, ...headers } });
-    stream.waitsForTrailers = options.waitForTrailers === true;
-    if (endStream) stream.end();
+    const { protocol = '', host = '' } = this.#origin ?? {};
+    const target = headers[':method'] !== 'CONNECT' && { ':path': '/', ':scheme': protocol.slice(0, -1) };
+    stream.sendHeaders(
+      { ':method': 'GET', ':authority': host, ...target, ...headers },
+      { ...options, endStream },
+    );
     return signal === undefined ? stream : addAbortSignal(signal, stream);
   }
 
   /** Not Node's API: called by a stream that has closed. */
   removeStream(streamId: number): void {
     this.#streams.delete(streamId);
+    this.#usedWindows.delete(streamId);
+    this.#queue.removeStream(streamId);
     if (this.closed && this.#streams.size === 0) this.destroy();
   }
 
   ping(payload: Buffer | OnPing, callback?: OnPing): boolean {
     if (this.destroyed) return false;
+    const data = typeof payload === 'function' ? Buffer.alloc(PING_BYTES) : payload;
     this.#pendingPings.push({
       sentAt: this.#process.now,
-      payload: typeof payload === 'function' ? Buffer.alloc(PING_BYTES) : payload,
+      payload: data,
       callback: callback ?? (payload as OnPing),
     });
-    this.send({ kind: 'ping', stream: SESSION_STREAM_ID });
+    this.#write({ kind: 'ping', data, isAck: false });
     return true;
   }
 
-  goaway(code: number = constants.NGHTTP2_NO_ERROR): void {
-    this.send({ kind: 'goaway', stream: SESSION_STREAM_ID, code });
+  goaway(code: number = constants.NGHTTP2_NO_ERROR, lastStream = 0, data = NO_BYTES): void {
+    this.#write({
+      kind: 'goaway',
+      code,
+      lastStream: lastStream > 0 ? lastStream : this.#lastPeerStreamId,
+      data,
+    });
   }
 
   /** Accepts no new streams, and closes the connection when the existing ones have ended. */
@@ -156,7 +185,7 @@ export class Session extends EventEmitter {
     });
   }
 
-  /** Without effect: flow control is not simulated. */
+  /** Without effect: the window is never full. */
   setLocalWindowSize(): void {}
 
   ref(): void {
@@ -170,21 +199,67 @@ export class Session extends EventEmitter {
   #open(id: number): SessionStream {
     const stream = new SessionStream(this, id);
     this.#streams.set(id, stream);
+    this.#queue.addStream(id, this.#origin === undefined);
     return stream;
   }
 
+  #read(bytes: Buffer): readonly Frame[] {
+    try {
+      return this.#reader.read(bytes);
+    } catch (cause) {
+      this.goaway(constants.NGHTTP2_PROTOCOL_ERROR);
+      this.destroy(Object.assign(new Error('Protocol error', { cause }), { code: 'ERR_HTTP2_ERROR' }));
+      return [];
+    }
+  }
+
   #receive(frame: Frame): void {
-    const { kind, stream: id, headers = {}, code } = frame;
-    if (kind === 'settings') this.emit('remoteSettings', this.remoteSettings);
-    else if (kind === 'ping') this.send({ kind: 'pong', stream: SESSION_STREAM_ID });
-    else if (kind === 'pong') {
-      const ping = this.#pendingPings.shift();
-      ping?.callback(null, this.#process.now - ping.sentAt, ping.payload);
-    } else if (kind === 'goaway') {
-      this.emit('goaway', code, /* lastStreamID */ 0, /* opaqueData */ Buffer.alloc(0));
-      this.close();
-    } else if (this.type === constants.NGHTTP2_SESSION_SERVER && kind === 'headers')
-      this.emit('stream', this.#open(id), normalizeHeaders(headers), /* flags */ 0);
-    else this.#streams.get(id)?.receive(frame);
+    switch (frame.kind) {
+      case 'settings':
+        return frame.isAck ? undefined : this.#applySettings(frame.data);
+      case 'ping': {
+        if (!frame.isAck) return this.#write({ ...frame, isAck: true });
+        const ping = this.#pendingPings.shift();
+        return ping?.callback(null, this.#process.now - ping.sentAt, ping.payload);
+      }
+      case 'goaway':
+        this.emit('goaway', frame.code, frame.lastStream, frame.data);
+        for (const [id, stream] of [...this.#streams])
+          if (this.#origin !== undefined && id > frame.lastStream)
+            stream.abort(constants.NGHTTP2_REFUSED_STREAM);
+        return this.close();
+      case 'window':
+        return this.#queue.widen(frame.stream, frame.increment);
+      default:
+        return this.#passToStream(frame);
+    }
+  }
+
+  #applySettings(data: Buffer): void {
+    Object.assign(this.remoteSettings, getUnpackedSettings(data));
+    this.#write({ kind: 'settings', data: NO_BYTES, isAck: true });
+    this.#queue.flush();
+    this.emit('remoteSettings', this.remoteSettings);
+  }
+
+  #passToStream(frame: StreamFrame): void {
+    const id = frame.stream;
+    if (frame.kind === 'data')
+      for (const stream of this.#streams.has(id) ? [0, id] : [0])
+        this.#useWindow(stream, frame.data.length + (frame.paddingBytes ?? 0));
+    if (frame.kind !== 'headers' || this.#origin !== undefined || id <= this.#lastPeerStreamId)
+      return this.#streams.get(id)?.receive(frame);
+    // The peer has been told that no further stream is processed, and may send this request elsewhere.
+    if (this.closed) return;
+    this.#lastPeerStreamId = id;
+    const stream = this.#open(id);
+    stream.receive(frame, (headers, flags) => this.emit('stream', stream, headers, flags));
+  }
+
+  #useWindow(stream: number, bytes: number): void {
+    const increment = (this.#usedWindows.get(stream) ?? 0) + bytes;
+    const isDue = increment > RECEIVE_WINDOW_BYTES / 2;
+    if (isDue) this.#write({ kind: 'window', stream, increment });
+    this.#usedWindows.set(stream, isDue ? 0 : increment);
   }
 }

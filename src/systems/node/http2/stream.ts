@@ -3,7 +3,8 @@ import { Duplex } from 'node:stream';
 import { Handle } from '../../sandbox/globals/timers.ts';
 import { refuseCall } from '../net/options.ts';
 import { ServiceProcess } from '../process/service-process.ts';
-import { type Frame, type Headers, normalizeHeaders } from './frame.ts';
+import { NO_BYTES, type StreamFrame } from './frame.ts';
+import type { Headers } from './headers.ts';
 
 const { NGHTTP2_CANCEL, NGHTTP2_FLAG_END_STREAM, NGHTTP2_NO_ERROR } = constants;
 
@@ -15,14 +16,14 @@ interface RespondOptions {
 /** The part of `Session` that its streams use. */
 interface StreamSession {
   readonly connecting: boolean;
-  send(frame: Frame, done?: () => void): void;
+  send(frame: StreamFrame, done?: () => void): void;
   /** Called when the stream is closed. */
   removeStream(streamId: number): void;
 }
 
 /**
  * The simulated `Http2Stream`: one request and its response, on either the client or the server. All public
- * members are Node's API, except `receive`, `abort` and `waitsForTrailers`, which are for the session.
+ * members are Node's API, except `receive`, `abort` and `sendHeaders`, which are for the session.
  */
 export class SessionStream extends Duplex {
   readonly id: number;
@@ -32,10 +33,13 @@ export class SessionStream extends Duplex {
   aborted = false;
   headersSent = false;
   readonly pushAllowed = false;
-  waitsForTrailers = false;
+  #waitsForTrailers = false;
+  #hasHeaders = false;
+  #hasPeerEnded = false;
+  #isReset = false;
   #idleMs = 0;
   #stopIdleTimer: (() => void) | undefined;
-  /** Whether the peer needs no `end` frame, because another frame has already ended the stream. */
+  /** Whether a frame has already ended this side of the stream. */
   #isEndSignaled = false;
 
   constructor(session: StreamSession, id: number) {
@@ -48,11 +52,14 @@ export class SessionStream extends Duplex {
     return this.session.connecting;
   }
 
-  respond(headers: Headers = {}, { endStream = false, waitForTrailers = false }: RespondOptions = {}): void {
+  respond(headers: Headers = {}, options: RespondOptions = {}): void {
+    this.sendHeaders({ ':status': 200, ...headers }, options);
+  }
+
+  sendHeaders(headers: Headers, { endStream = false, waitForTrailers = false }: RespondOptions): void {
     this.headersSent = true;
-    this.waitsForTrailers = waitForTrailers;
-    const allHeaders = { ':status': 200, ...headers };
-    this.session.send({ kind: 'headers', stream: this.id, headers: allHeaders, isLast: endStream });
+    this.#waitsForTrailers = waitForTrailers;
+    this.session.send({ kind: 'headers', stream: this.id, headers, isLast: endStream });
     if (!endStream) return;
     this.#isEndSignaled = true;
     this.end();
@@ -60,7 +67,7 @@ export class SessionStream extends Duplex {
 
   sendTrailers(headers: Headers): void {
     this.#isEndSignaled = true;
-    this.session.send({ kind: 'trailers', stream: this.id, headers });
+    this.session.send({ kind: 'headers', stream: this.id, headers, isLast: true });
   }
 
   additionalHeaders(): void {
@@ -104,59 +111,76 @@ export class SessionStream extends Duplex {
     if (this.destroyed) return;
     this.rstCode = code;
     this.session.send({ kind: 'reset', stream: this.id, code });
-    this.#isEndSignaled = true;
+    this.#isReset = true;
     this.push(null);
     this.end();
     this.destroy();
   }
 
-  /** Handles a frame from the peer. Request headers never get here: they make the session open a stream. */
-  receive({ kind, headers = {}, data = '', code = NGHTTP2_CANCEL, isLast }: Frame): void {
+  /** Handles a frame from the peer. `onHeaders` gets the headers of the request or the response. */
+  receive(
+    frame: StreamFrame,
+    onHeaders = (headers: Headers, flags: number): unknown => this.emit('response', headers, flags),
+  ): void {
     this.#restartIdleTimer();
-    const receivedHeaders = normalizeHeaders(headers);
-    if (kind === 'headers') this.emit('response', receivedHeaders, isLast ? NGHTTP2_FLAG_END_STREAM : 0);
-    else if (kind === 'data') this.push(Buffer.from(data, 'latin1'));
-    else if (kind === 'trailers') this.emit('trailers', receivedHeaders, NGHTTP2_FLAG_END_STREAM);
-    if (kind === 'end' || kind === 'trailers' || isLast) {
-      this.push(null);
-      // As in Node, trigger `end` even if the stream is paused.
-      this.read(0);
+    if (frame.kind === 'reset') return this.abort(frame.code);
+    const flags = frame.isLast ? NGHTTP2_FLAG_END_STREAM : 0;
+    this.#hasPeerEnded = frame.isLast;
+    if (frame.kind === 'data') this.push(frame.data);
+    else if (this.#hasHeaders) this.emit('trailers', frame.headers, flags);
+    else if (Number(frame.headers[':status']) < 200) this.emit('headers', frame.headers, flags);
+    else {
+      this.#hasHeaders = true;
+      onHeaders(frame.headers, flags);
     }
-    if (kind === 'reset') this.abort(code);
+    if (!frame.isLast) return;
+    this.push(null);
+    // As in Node, trigger `end` even if the stream is paused.
+    this.read(0);
   }
 
   /** Called when the peer resets the stream or the session is destroyed. */
   abort(code: number): void {
     if (this.destroyed) return;
+    this.#isReset = true;
+    // A whole response can still be read, though its sender has lost interest in the request (RFC 9113, section 8.1).
+    const isWhole = this.#hasPeerEnded && (code === NGHTTP2_NO_ERROR || this.#isEndSignaled);
+    if (isWhole && this.readableFlowing !== null)
+      return void (this.readableEnded ? this.destroy() : this.once('end', () => this.destroy()));
     this.rstCode = code;
     this.aborted = true;
-    this.#isEndSignaled = true;
     this.emit('aborted');
     const isError = code !== NGHTTP2_NO_ERROR && code !== NGHTTP2_CANCEL;
     const error = new Error(`Stream closed with error code ${code}`);
     this.destroy(isError ? Object.assign(error, { code: 'ERR_HTTP2_STREAM_ERROR' }) : undefined);
   }
 
-  /** There is no flow control: `receive` pushes data as it arrives. */
+  /** `receive` pushes data as it arrives. */
   override _read(): void {}
 
   override _write(chunk: Buffer | string, encoding: BufferEncoding, done: () => void): void {
     this.#restartIdleTimer();
-    const data = Buffer.from(chunk as string, encoding).toString('latin1');
-    this.session.send({ kind: 'data', stream: this.id, data }, done);
+    if (this.#isReset) return done();
+    if (!this.headersSent) this.respond();
+    const data = Buffer.from(chunk as string, encoding);
+    this.session.send({ kind: 'data', stream: this.id, data, isLast: false }, done);
   }
 
   override _final(done: () => void): void {
+    if (this.#isReset) return done();
+    if (!this.headersSent) this.respond();
     // A listener may call `sendTrailers`, which ends the stream, so the flag is checked again afterward.
-    if (this.waitsForTrailers && !this.#isEndSignaled) this.emit('wantTrailers');
-    if (!this.#isEndSignaled) this.session.send({ kind: 'end', stream: this.id });
+    if (this.#waitsForTrailers && !this.#isEndSignaled) this.emit('wantTrailers');
+    if (!this.#isEndSignaled)
+      this.session.send({ kind: 'data', stream: this.id, data: NO_BYTES, isLast: true });
+    this.#isEndSignaled = true;
     done();
   }
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
     this.#stopIdleTimer?.();
     // The peer must learn of a stream that is destroyed halfway, for example by an abort signal.
-    if (!this.#isEndSignaled && !(this.readableEnded && this.writableFinished)) {
+    if (!this.#isReset && !(this.#hasPeerEnded && this.#isEndSignaled)) {
       const isFailure = error !== null && error.name !== 'AbortError';
       const code = isFailure ? constants.NGHTTP2_INTERNAL_ERROR : NGHTTP2_CANCEL;
       this.session.send({ kind: 'reset', stream: this.id, code });

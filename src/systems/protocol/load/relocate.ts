@@ -1,5 +1,6 @@
 import { dirname, relative, resolve, sep } from 'node:path';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { WorkloadHostPlan } from '../../../sim/scenario/services.ts';
 import { type ProcessPlan, SERVICES_PLACEHOLDER } from '../../../sim/scenario/services.ts';
 import { moveCommand } from '../../native/command-words.ts';
 
@@ -28,8 +29,8 @@ function moveProcess(original: ProcessPlan, fromFolder: string, toFolder: string
   const moveAll = (paths: readonly string[]) => paths.map((path) => movePath(path, fromFolder, toFolder));
   const plan = { ...original, ...(original.envFile && { envFile: moveAll(original.envFile) }) };
   if (plan.file !== undefined) return { ...plan, file: movePath(plan.file, fromFolder, toFolder) };
-  if (plan.use === 'workload' && plan.adapter !== undefined)
-    return { ...plan, adapter: movePath(plan.adapter, fromFolder, toFolder) };
+  if (plan.use === 'workload')
+    return moveWorkload(plan, (path) => movePath(path, fromFolder, toFolder) || '.');
   if (plan.use !== undefined) return 'init' in plan ? { ...plan, init: moveAll(plan.init) } : plan;
   const mounts = Object.entries(plan.mounts ?? {}).map(
     ([path, file]) => [path, movePath(file, fromFolder, toFolder)] as const,
@@ -37,6 +38,18 @@ function moveProcess(original: ProcessPlan, fromFolder: string, toFolder: string
   const { cwd = '.', ...rest } = { ...plan, ...(plan.mounts && { mounts: Object.fromEntries(mounts) }) };
   const movedCwd = movePath(cwd, fromFolder, toFolder);
   return movedCwd === '' ? rest : { ...rest, cwd: movedCwd };
+}
+
+function moveWorkload(plan: WorkloadHostPlan, move: (path: string) => string): WorkloadHostPlan {
+  const { adapter, cli, grpc } = plan;
+  return {
+    ...plan,
+    ...(adapter !== undefined && { adapter: move(adapter) }),
+    ...(cli && { cli: { ...cli, cwd: move(cli.cwd ?? '.') } }),
+    ...(grpc && {
+      grpc: { ...grpc, proto: move(grpc.proto), ...(grpc.include && { include: grpc.include.map(move) }) },
+    }),
+  };
 }
 
 function movePath(path: string, fromFolder: string, toFolder: string): string {

@@ -11,8 +11,10 @@ import { addSecrets } from '../../../base/os/secrets.ts';
 import type { LoadedCode } from '../../../sim/scenario/protocol-program.ts';
 import { getEndpoint, isStandIn, isTraced, type ProcessPlan } from '../../../sim/scenario/services.ts';
 import { CommandProcess } from '../../native/command-process.ts';
+import { isCleanExit } from '../../native/program-end.ts';
 import type { StartServer } from '../../native/server-program.ts';
 import { checkCrashForShortage } from '../../native/shortage.ts';
+import type { ProtoDefinitions } from '../../node/codecs/read-proto.ts';
 import { type BundledService, bundleService } from '../../node/load/bundle.ts';
 import { loadBundle } from '../../node/load/compile.ts';
 import { SourceLocator } from '../../node/load/source-locator.ts';
@@ -31,6 +33,7 @@ import { listFileVariables, withEnvFiles } from './env-files.ts';
 import { listCredentials, listSecrets } from './list-secrets.ts';
 import { withMounts } from './mounts.ts';
 import { toTestRunnerPlan } from './test-runner.ts';
+import { loadWorkloadProgram, readWorkloadProto, toClientPlan } from './workload-program.ts';
 
 /** What `bundleServices` hands to `loadServices`. */
 interface ServicesBundle {
@@ -41,6 +44,7 @@ interface ServicesBundle {
   /** By `getScriptKey`, so that services with the same file share one. */
   readonly scripts: Readonly<Record<string, BundledService>>;
   readonly initFiles: InitFiles;
+  readonly proto: ProtoDefinitions | undefined;
   readonly secrets: readonly string[];
 }
 
@@ -54,11 +58,13 @@ export function bundleServices(scenarioFile: string, declaredPlans: readonly Pro
     const script = scripts[key] ?? bundleScript(scenarioFile, plan);
     if (script !== undefined) scripts[key] = script;
   }
+  const workload = plans.find((plan) => plan.use === 'workload');
   const bundle: ServicesBundle = {
-    folder: plans.some(isTraced) ? folder : undefined,
+    folder: plans.some(isTraced) || workload?.cli ? folder : undefined,
     plans: Object.fromEntries(plans.map((plan) => [plan.service, plan])),
     scripts,
     initFiles: readAllInitFiles(plans, folder),
+    proto: workload && readWorkloadProto(workload, folder),
     secrets: plans.flatMap((plan) => listSecrets(plan, listFileVariables(plan, folder))),
   };
   return JSON.stringify(bundle);
@@ -84,13 +90,17 @@ export function loadServices(bundleJson: string): ServicesCode {
     plans: declaredPlans,
     scripts,
     initFiles,
+    proto,
     secrets,
   } = JSON.parse(bundleJson) as ServicesBundle;
   addSecrets(secrets, Object.values(declaredPlans).flatMap(listCredentials));
   const plans = resolveDatabases(declaredPlans, initFiles);
   const bundles = new Map(Object.entries(scripts));
   const programs = new Map([...bundles].map(([key, script]) => [key, loadBundle(key, script)]));
-  const commands = new CommandRunners(folder ?? '', Object.values(plans));
+  const workload = Object.values(plans).find((plan) => plan.use === 'workload');
+  const clientPlans = workload?.cli ? [toClientPlan(workload, workload.cli)] : [];
+  const commands = new CommandRunners(folder ?? '', [...Object.values(plans), ...clientPlans]);
+  const startWorkload = workload && loadWorkloadProgram(workload, commands, proto);
   const locator = new SourceLocator(bundles);
   const assertions = [...bundles.values()].map(({ script }) => findAssertions(script));
   const getPlan = (written: ProcessPlan): ProcessPlan => {
@@ -109,12 +119,18 @@ export function loadServices(bundleJson: string): ServicesCode {
         return new CommandProcess(kernel, process, (options) => commands.get(plan).start(options), hostKey);
       const program = programs.get(getScriptKey(plan));
       const locate = (error: Error): string => locator.locateCaller(error);
-      if (plan.use === 'workload') return startWorkloadProcess(kernel, process, program, locate);
+      if (plan.use === 'workload')
+        return (
+          startWorkload?.(kernel, process, hostKey) ?? startWorkloadProcess(kernel, process, program, locate)
+        );
       return startNodeProcess(kernel, process, must(program, 'code of', kernel.hostName), locator);
     },
     startProbe: (kernel, process, hostKey, probe) => {
       const start: StartServer = (options) => commands.get(kernel.plan).startBeside(probe.command, options);
-      const program = new CommandProcess(kernel, process, start, hostKey, probe.onEnd);
+      const program = new CommandProcess(kernel, process, start, hostKey, {
+        onEnd: (end, lastLine) =>
+          probe.onEnd(isCleanExit(end) ? undefined : `${end.text} ${lastLine}`.trim()),
+      });
       process.hold(() => program.discard({ isRunOver: false }));
     },
     startGateway,

@@ -87,6 +87,7 @@ static int get_status(struct thread *thread, int folder, uint64_t address, int f
   status->st_atim = status->st_ctim = status->st_mtim;
   if (S_ISDIR(status->st_mode)) status->st_size = BLOCK_BYTES, status->st_nlink = 1;
   else if (status->st_nlink > 0 && skip_folder(place.path, host_folder) != NULL && is_kept(status)) status->st_nlink -= 1;
+  show_as_terminal(status);
   status->st_ino = get_inode_number(status);
   status->st_blksize = BLOCK_BYTES;
   status->st_blocks = (status->st_size + BLOCK_BYTES - 1) / BLOCK_BYTES * (BLOCK_BYTES / 512);

@@ -1,0 +1,72 @@
+import { isJsonDocument, SERVER_ERROR, SUCCESS } from '../../sim/clients/responses/response-kind.ts';
+import { fillTemplate } from '../../sim/clients/responses/templates.ts';
+import type { ClientRequest } from '../../sim/scenario/protocol.ts';
+import type { TextRoute } from '../../sim/scenario/store-api.ts';
+import type { CommandListener } from '../native/command-listener.ts';
+import { quoteWord, splitCommand } from '../native/command-words.ts';
+import { ClientTraffic } from './client-traffic.ts';
+import { decodeOutput } from './dialogue.ts';
+import type { Deliver, TemplateRequest } from './template-transport.ts';
+
+/** A store's own client, as a process on the workload's host. */
+export interface ClientProcess {
+  type(text: string): void;
+  kill(): void;
+}
+
+export type StartClient = (
+  words: readonly string[],
+  listener: CommandListener,
+  hasTerminal?: boolean,
+) => ClientProcess;
+
+/** Only the end of a long output is read. */
+const MAX_OUTPUT_BYTES = 4 << 20;
+/** A shell reports a program that a signal has ended by this status and above. */
+const KILLED_STATUS = 128;
+
+/** Runs a command for each request. */
+export function deliverByCommand(start: StartClient): Deliver<TextRoute> {
+  return (request, onEnd) => {
+    const words = fillCommandWords(request.route.send, request);
+    const traffic = new ClientTraffic(request);
+    let [output, stdout] = ['', ''];
+    return start(words, {
+      onOutput: (bytes, isError) => {
+        output = (output + bytes).slice(-MAX_OUTPUT_BYTES);
+        if (!isError) stdout = (stdout + bytes).slice(-MAX_OUTPUT_BYTES);
+      },
+      onRead: (host) => traffic.addRead(host),
+      onWrite: (connection, bytes) => traffic.addWrite(connection, bytes),
+      onEnd: (end) => {
+        const code = end.kind === 'exit' ? end.status : KILLED_STATUS;
+        // Many clients print their result through a logger, and so to standard error.
+        const printed = decodeOutput(code === 0 && isJsonDocument(stdout) ? stdout : output);
+        const body = `${printed}\n${end.kind === 'exit' ? '' : end.text}`.trim();
+        const status = code === 0 ? SUCCESS : SERVER_ERROR;
+        onEnd(traffic.toDelivery(words.map(quoteWord).join(' '), { status, code, body }));
+      },
+    }).kill;
+  };
+}
+
+/** A key or value stays one word, also in the script of `sh -c`. */
+export function fillCommandWords(
+  template: string,
+  { fillTarget, operation }: TemplateRequest<unknown>,
+): readonly string[] {
+  return splitCommand(fillTarget(template)).map((word, index, words) => {
+    const isScript = /^-\w*c$/.test(words[index - 1] ?? '') && /\b(?:ba|da|z)?sh$/.test(words[0] ?? '');
+    return isScript ? fillScript(word, operation) : fillTemplate(word, operation);
+  });
+}
+
+/** Leaves the quotes around a placeholder for the time of its text. */
+function fillScript(script: string, operation: ClientRequest): string {
+  return script.replace(/'[^']*'|"(?:[^"\\]|\\.)*"|(?:[^'"\\]|\\.)+/gs, (part) => {
+    const quote = /^['"]/.test(part) ? part.charAt(0) : '';
+    return fillTemplate(part, operation, (text) =>
+      quoteWord(text) === text ? text : quote + quoteWord(text) + quote,
+    );
+  });
+}

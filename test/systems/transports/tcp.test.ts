@@ -1,0 +1,101 @@
+import test from 'ava';
+import { loadCluster, runCluster } from '../services/small-cluster.ts';
+import { checkBothVerdicts, formatScenario, formatServer, PLAIN, REQUESTS } from './line-store.ts';
+
+const RESULT = `(isFollower ? 'ask db1' : verb === 'SET' ? set(key, value) ?? 'OK' : values.has(key) ? 'value: ' + values.get(key) : 'no such key')`;
+const DIALECTS = {
+  'plain lines': [PLAIN, { newline: 'lf', greeting: 0, end: 'line' }],
+  'a greeting that says OK, and CRLF alone': [
+    `say('OK ready\\r\\nversion 2\\r\\n'); onLine((verb, key, value) => say(${RESULT} + '\\r\\n'), '\\r\\n')`,
+    { newline: 'crlf', greeting: 2, end: 'line' },
+  ],
+  'a prompt that names the role': [
+    `const prompt = isFollower ? 'follower> ' : 'leader> '; say('hello\\n' + prompt);
+    onLine((verb, key, value) => (say('working\\n'), setTimeout(() => say(${RESULT} + '\\n' + prompt), 30)))`,
+    { prompt: '*>', end: 'prompt' },
+  ],
+  'several lines without a prompt': [
+    `onLine((verb, key, value) => (say('working\\n'), setTimeout(() => say(${RESULT} + '\\n'), 30)))`,
+    { end: 'pause' },
+  ],
+  'no line ends at all': [
+    `socket.on('data', (bytes) => { const [verb, key, value] = String(bytes).split(' '); say(${RESULT}); })`,
+    { newline: 'none', end: 'pause' },
+    'network: { reads: whole }',
+  ],
+  'a response that the connection ends': [
+    `onLine((verb, key, value) => socket.end(${RESULT}))`,
+    { newline: 'lf' },
+  ],
+  'numbers as results': [
+    `onLine((verb, key, value) => say('status ' + (isFollower ? 1 : verb === 'SET' ? set(key, value) ?? 0 : values.has(key) ? '0 ' + values.get(key) : 404) + '\\n'))`,
+    { end: 'line' },
+  ],
+  'arrays of RESP alone': [
+    `const words = []; onLine((word) => {
+      if (words.push(word) === 1 && word[0] !== '*') return say('-ERR protocol\\r\\n');
+      if (words.length <= 2 * words[0][1]) return;
+      const value = values.get(words[4]);
+      say((isFollower ? '-READONLY replica' : words[6] ? set(words[4], words[6]) ?? '+OK' : value ? '$' + value.length + '\\r\\n' + value : '$-1') + '\\r\\n');
+    }, '\\r\\n')`,
+    { resp: true },
+  ],
+};
+
+for (const [name, [serve, framing, rest = '']] of Object.entries(DIALECTS))
+  test(`two requests suffice for a store with ${name}`, async (t) => {
+    const learned = await checkBothVerdicts(
+      t,
+      `tcp: { ${REQUESTS} }`,
+      { 'store.js': formatServer(serve) },
+      { rest },
+    );
+    t.like(learned.framing, framing);
+  });
+
+test('the text of memcached has lengths', async (t) => {
+  const serve = `let head; onLine((verb, key, ...numbers) => {
+    if (head) return say(verb.length === Number(head[3]) ? set(head[0], verb) ?? 'STORED\\r\\n' : 'CLIENT_ERROR\\r\\n');
+    if (verb === 'set') return head = [key, ...numbers];
+    const value = values.get(key);
+    say((value ? ['VALUE ' + key + ' 0 ' + value.length, value, ''].join('\\r\\n') : '') + 'END\\r\\n');
+  }, '\\r\\n')`;
+  const workload = String.raw`tcp: { put: "set {key} 0 0 {length}\n{value}", read: 'get {key}' }`;
+  await checkBothVerdicts(t, workload, { 'store.js': formatServer(serve) }, { hosts: 1 });
+});
+
+const run = (t, workload: string, serve: string) =>
+  runCluster(t, formatScenario(workload, { hosts: 1 }), { 'store.js': formatServer(serve) });
+
+test('a response that the baseline has not seen is neither an acknowledgement nor a value', async (t) => {
+  const serve = `if (isRestarted && process.uptime() < 0.3) return onLine(() => say('Warming up\\n')); ${PLAIN}`;
+  t.is((await run(t, `tcp: { ${REQUESTS} }`, serve)).unmet, '');
+});
+
+test('the success of a compare-and-set is learned', async (t) => {
+  const workload = `kind: cas, keys: 1, clients: 10, tcp: { ${REQUESTS}, cas: 'CAS {key} {value} {expected}' }`;
+  const serve = (holds: string, refusal: string) => `onLine((verb, key, value, expected) => say((
+    verb === 'GET' ? values.get(key) ?? 'NONE' : verb === 'SET' || ${holds} ? set(key, value) ?? 'OK' : '${refusal}') + '\\n'))`;
+  t.is((await run(t, workload, serve('values.get(key) === expected', 'OK, but unchanged'))).unmet, '');
+  t.regex((await run(t, workload, serve('true', ''))).unmet, /register broken/);
+  t.regex(
+    (await run(t, workload, serve('values.get(key) === expected', 'OK'))).unmet,
+    /does not show whether it has written/,
+  );
+});
+
+test('a wrong request is quoted with its response and its field', async (t) => {
+  const { scenario } = await run(t, `tcp: { ${REQUESTS} }`, `onLine(() => say('ERROR unknown verb\\n'))`);
+  t.deepEqual(scenario.baseline.obstacle.field, ['workload', 'tcp', 'put']);
+  t.regex(scenario.baseline.obstacle.evidence[0], /^SET k\d+ \w+ to db1:80 gets ERROR unknown verb$/);
+});
+
+test('templates are checked before any run', (t) => {
+  const load = (workload: string) => () => loadCluster(t, formatScenario(workload), { 'store.js': '' });
+  t.throws(load("tcp: { put: 'SET {key}', read: 'GET {key}' }"), { message: /has no \{value\}/ });
+  t.throws(load("tcp: { put: 'SET {key} {val}', read: 'GET {key}' }"), { message: /cannot have \{val\}/ });
+  t.throws(load(`tcp: { ${REQUESTS} }, command: { ${REQUESTS} }`), {
+    message: /tcp and command exclude each other/,
+  });
+  t.throws(load(`kind: cas, tcp: { ${REQUESTS} }`), { message: /tcp with cas/ });
+});
