@@ -118,7 +118,11 @@ function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: Basel
   if (readyTick !== undefined) yield* finalReads.run();
   watch.stop();
   const obstacle = explainAccesses(listAccesses(trace, scenario), trace, scenario);
-  if (obstacle !== undefined) return stop(obstacle);
+  // The probes have shown that the requests are right, so a store that has since stopped serving is to blame itself.
+  const hasBrokenDown = (): boolean =>
+    probed !== undefined &&
+    findFailures(scenario, events, OPEN_NORM).some(({ checker }) => checker === 'recovery');
+  if (obstacle !== undefined && !hasBrokenDown()) return stop(obstacle);
 
   const run = must(readRecovery(trace, scenario), 'final reads');
   const counts = countHosts(run);

@@ -70,7 +70,7 @@ export function explainMisreading(
     const [place = '{value}'] = learnPlaces(keys);
     const advice =
       api?.read.value === undefined || api.read.value === place
-        ? 'let value, ok, missing and refused describe this response, or write an adapter'
+        ? 'let value, ok, missing and refused describe this response, or write an adapter; if a second write only adds a value, set once: 1 in workload'
         : `write value: ${JSON.stringify(place)}, or leave value out`;
     const problem = 'a response has the value that was written, but the scenario does not find it there';
     return { problem, evidence, field: ['workload', api?.field ?? 'http', 'read', 'value'], advice };

@@ -4,7 +4,7 @@ import { assert, must } from '../../base/lib/assert.ts';
 import { rotate } from '../../base/lib/order.ts';
 import { openStream } from '../../base/lib/random.ts';
 import type { Script } from '../../base/lib/script.ts';
-import { mapTogether } from '../../base/lib/script.ts';
+import { mapTogether, sleep } from '../../base/lib/script.ts';
 import { key as toKey } from '../../base/model/ids.ts';
 import type { Operation } from '../../base/model/operation.ts';
 import { createFirstWrite, drawRandomValue } from '../../sim/clients/draw-operation.ts';
@@ -27,6 +27,9 @@ const OVERWRITTEN_KEYS = 4;
 /** How long the other hosts get to show the first value, and how long some host gets to show each further one. */
 const SPREAD_TICKS = 2000;
 const LAG_TICKS = 10_000;
+/** How long one of the first writes waits for the one before it. */
+const TURN_TICKS = 500;
+const TURN_POLL_TICKS = 5;
 
 export type ProbeResult =
   | { readonly obstacle: Obstacle }
@@ -60,9 +63,15 @@ export class ResponseProbe {
 
     // A host that is still starting may greet late.
     this.#exchanges.length = 0;
-    const { clients, kind } = cluster.plan;
-    const created = yield* mapTogether(keys, clients, (key, _, index) => this.#probeKey(key, index, true));
-    const oldKeys = listWrites(kind).includes('put') ? keys.slice(0, OVERWRITTEN_KEYS) : [];
+    const { clients, kind, once } = cluster.plan;
+    const [loneKey = '', ...otherKeys] = keys;
+    const created = [
+      yield* this.#probeKey(loneKey, 0, true),
+      ...(yield* mapTogether(otherKeys, clients, (key, _, index) => this.#probeKey(key, index + 1, true))),
+    ];
+    const overwrites =
+      listWrites(kind).includes('put') && (once === undefined || once.numerator < once.denominator);
+    const oldKeys = overwrites ? keys.slice(0, OVERWRITTEN_KEYS) : [];
     const overwritten = yield* mapTogether(oldKeys, clients, (key, _, index) =>
       this.#probeKey(key, index, false),
     );
@@ -152,12 +161,16 @@ export class ResponseProbe {
     return (yield* this.#readAll(key)).some((read) => showsValue(read, value));
   }
 
-  /** Returns whether some host has a value of the key. */
+  /** Returns whether some host has a value of the key. The writes take turns, since some stores deadlock on concurrent ones. */
   *#writeEverywhere(story: Story): Script<boolean> {
-    const { targets } = this.#cluster;
-    story.writes.push(
-      ...(yield* mapTogether(targets, targets.length, (host) => this.#write(host, story.key))),
-    );
+    const { targets, queue, now: startTick } = this.#cluster;
+    const write = (host: number): Script<ProbedWrite> => this.#write(host, story.key);
+    const earlierCount = story.writes.length;
+    yield* mapTogether(targets, targets.length, function* (host, _, index) {
+      while (story.writes.length < earlierCount + index && queue.now < startTick + index * TURN_TICKS)
+        yield* sleep(queue, TURN_POLL_TICKS);
+      story.writes.push(yield* write(host));
+    });
     return yield* this.#isAnywhere(story);
   }
 

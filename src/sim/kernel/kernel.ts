@@ -136,6 +136,15 @@ export class Kernel implements Machine {
     return must(this.names.plans[this.host - 1]?.process, 'process of host', this.host);
   }
 
+  /** The ports on which the service has listened. Only a store's own client can reach one of UDP. */
+  get servedPorts(): ReadonlySet<number> {
+    const { process: last } = this.names.plans.at(-1) ?? {};
+    const { listenedPorts } = this.tcp;
+    return last?.use === 'workload' && last.cli
+      ? new Set([...listenedPorts, ...this.udp.serverPorts])
+      : listenedPorts;
+  }
+
   get gates(): ReadGates {
     return this.#options.shared.gates;
   }

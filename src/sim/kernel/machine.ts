@@ -35,7 +35,7 @@ export interface Machine {
 }
 
 /** The range of ephemeral ports. Source: Linux, ip_local_port_range. */
-const FIRST_EPHEMERAL_PORT = 32_768;
+export const FIRST_EPHEMERAL_PORT = 32_768;
 export const EPHEMERAL_PORT_COUNT = 28_232;
 
 /** Hands out ephemeral ports in turn. */

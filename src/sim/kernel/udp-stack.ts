@@ -1,5 +1,6 @@
 import { LOOPBACK_ADDRESS } from '../scenario/addresses.ts';
 import type { EphemeralPorts, Machine } from './machine.ts';
+import { FIRST_EPHEMERAL_PORT } from './machine.ts';
 import type { KernelProcess } from './process.ts';
 import type { Datagram } from './segment.ts';
 import { isReachable, type Route } from './tcp-stack.ts';
@@ -18,7 +19,7 @@ export interface UdpPeer {
 
 /** Receives the events of a UDP socket, each in a task of its process. */
 export interface UdpHandler {
-  onMessage(bytes: string, from: UdpPeer): void;
+  onMessage(bytes: string, from: UdpPeer, host: number): void;
   /** Nobody listens where a datagram went. Linux tells only a socket that is connected to that peer. */
   onUnreachable(peer: UdpPeer): void;
 }
@@ -58,6 +59,15 @@ export class UdpStack {
     this.#machine = machine;
     this.#ports = ports;
     this.#hostsByPort = hostsByPort;
+  }
+
+  /** The bound ports that are not ephemeral. */
+  get serverPorts(): readonly number[] {
+    return [...this.#bindings.keys()].filter(
+      (port) =>
+        port < FIRST_EPHEMERAL_PORT ||
+        port === this.#machine.names.plans[this.#machine.host - 1]?.process?.port,
+    );
   }
 
   /** Binds a socket, to an ephemeral port for 0. Returns undefined if the port is in use. */
@@ -111,7 +121,7 @@ export class UdpStack {
     binding.process.post(() => {
       binding.queuedBytes -= size;
       if (this.#bindings.get(port) !== binding) return;
-      if (kind === 'datagram') binding.handler.onMessage(data, peer);
+      if (kind === 'datagram') binding.handler.onMessage(data, peer, from);
       else binding.handler.onUnreachable(peer);
     });
   }

@@ -11,7 +11,7 @@ import { ProcessEndError } from '../sandbox/custom-protocol-error.ts';
 import { TracerError } from '../sandbox/tracer-error.ts';
 import { type CommandDisk, getCommandDisk } from './command-disk.ts';
 import type { CommandListener } from './command-listener.ts';
-import { reportDatagram, reportOutput } from './command-listener.ts';
+import { reportOutput } from './command-listener.ts';
 import { FileCalls } from './file-calls.ts';
 import { parseStack } from './origins/origin-reports.ts';
 import type { ProgramEnd } from './program-end.ts';
@@ -87,10 +87,12 @@ export class CommandProcess implements RunningProgram {
     this.#programTimeNs =
       kernel.now * NANOSECONDS_PER_TICK + kernel.startOffsetNs + (listener?.startOffsetNs ?? 0);
     this.#log = new ProgramLog(kernel, { isQuiet: listener !== undefined });
-    this.#udpPorts = new ProgramUdpPorts(kernel, process, ({ kind, connection, number, bytes }) => {
-      if (kind === 'datagram') reportDatagram(listener, kernel, bytes);
-      this.#sendInput(kind, connection, number, bytes);
-    });
+    this.#udpPorts = new ProgramUdpPorts(
+      kernel,
+      process,
+      ({ kind, connection, number, bytes }) => this.#sendInput(kind, connection, number, bytes),
+      listener,
+    );
     const options = prepareServer(kernel, hostKey);
     const hooks = this.#log.origins && readOriginHooks();
     this.#program = startServer({ ...options, runFiles: { ...options.runFiles, ...hooks } });
@@ -189,8 +191,7 @@ export class CommandProcess implements RunningProgram {
       const inputs = this.#pendingInputs;
       this.#pendingInputs = [];
       const { records, wakeAt, ended } = this.#program.run(this.#programTimeNs, inputs);
-      if (this.#listener !== undefined)
-        for (const record of records) reportOutput(this.#listener, this.#kernel, record);
+      if (this.#listener !== undefined) for (const record of records) reportOutput(this.#listener, record);
       for (const record of records)
         if (!this.#log.take(record) && !this.#fileCalls.take(record)) this.#handleOutput(record);
       if (ended !== undefined) return this.#handleEnd(ended);

@@ -1,6 +1,8 @@
 import type { Kernel } from '../../sim/kernel/kernel.ts';
+import { FIRST_EPHEMERAL_PORT } from '../../sim/kernel/machine.ts';
 import type { KernelProcess } from '../../sim/kernel/process.ts';
 import type { UdpPeer, UdpSocket } from '../../sim/kernel/udp-stack.ts';
+import type { CommandListener } from './command-listener.ts';
 import type { ProgramInput } from './server-program.ts';
 
 const DNS_PORT = 53;
@@ -10,9 +12,16 @@ export class ProgramUdpPorts {
   readonly #kernel: Kernel;
   readonly #process: KernelProcess;
   readonly #deliver: (input: ProgramInput) => void;
+  readonly #listener: CommandListener | undefined;
   readonly #sockets = new Map<number, { readonly socket: UdpSocket | undefined; readonly address: string }>();
 
-  constructor(kernel: Kernel, process: KernelProcess, deliver: (input: ProgramInput) => void) {
+  constructor(
+    kernel: Kernel,
+    process: KernelProcess,
+    deliver: (input: ProgramInput) => void,
+    listener?: CommandListener,
+  ) {
+    this.#listener = listener;
     this.#kernel = kernel;
     this.#process = process;
     this.#deliver = deliver;
@@ -28,9 +37,13 @@ export class ProgramUdpPorts {
     };
     const socket = this.#kernel.udp.bind(
       this.#process,
-      { address, port },
+      // Each tracer counts its ephemeral ports from the first, so the clients of a host would get each other's datagrams.
+      { address, port: this.#listener?.onRead && port >= FIRST_EPHEMERAL_PORT ? 0 : port },
       {
-        onMessage: (data, sender) => deliver('datagram', sender, data),
+        onMessage: (data, sender, host) => {
+          if (host !== this.#kernel.host) this.#listener?.onRead?.(host);
+          deliver('datagram', sender, data);
+        },
         onUnreachable: (peer) => deliver('unreachable', peer, ''),
       },
     );
@@ -44,6 +57,7 @@ export class ProgramUdpPorts {
 
   /** @param record a line with the receiver's address, followed by the data */
   send(fromPort: number, toPort: number, record: string): void {
+    if (toPort !== DNS_PORT) this.#listener?.onWrite?.(`udp ${fromPort}`, record);
     const lineEnd = record.indexOf('\n');
     const route = this.#kernel.findRoute(record.slice(0, lineEnd));
     if (route !== undefined)

@@ -110,7 +110,7 @@ export class KernelNode implements ServingNode {
 
   /** Whether the service's process runs, and has listened on some port. */
   get isListening(): boolean {
-    return !this.hasEnded && this.#kernel.tcp.listenedPorts.size > 0;
+    return !this.hasEnded && this.#kernel.servedPorts.size > 0;
   }
 
   /** On a workload's host: runs a task in its process. */

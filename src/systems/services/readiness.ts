@@ -51,22 +51,22 @@ export class Readiness {
 
   /** The port of the service, once it listens there. */
   get #port(): number | undefined {
-    const { plan, tcp } = this.#kernel;
-    const [firstPort] = tcp.listenedPorts;
+    const { plan, servedPorts } = this.#kernel;
+    const [firstPort] = servedPorts;
     const port = plan.port ?? firstPort;
-    return port !== undefined && tcp.listenedPorts.has(port) ? port : undefined;
+    return port !== undefined && servedPorts.has(port) ? port : undefined;
   }
 
   /** Says what is missing, to follow the host's name. */
   describeWait(): string {
-    const { plan, tcp } = this.#kernel;
+    const { plan, servedPorts } = this.#kernel;
     const { ready, port } = plan;
     if (ready !== undefined && 'output' in ready) return `has not printed ${JSON.stringify(ready.output)}`;
     if (this.#lastFailure !== undefined) return `fails its ready check: ${this.#lastFailure}`;
     if (this.#service.hasEnded) return 'has ended';
     if (port === undefined)
       return 'has neither listened nor ended; if it does neither, give it ready: { output: TEXT }';
-    const others = [...tcp.listenedPorts].join(', ');
+    const others = [...servedPorts].join(', ');
     return `does not listen on its port ${port}${others === '' ? '' : `, but on ${others}`}`;
   }
 

@@ -31,7 +31,8 @@ export function deliverByCommand(start: StartClient): Deliver<TextRoute> {
     const words = fillCommandWords(request.route.send, request);
     const traffic = new ClientTraffic(request);
     let [output, stdout] = ['', ''];
-    return start(words, {
+    const sent = words.map(quoteWord).join(' ');
+    const client = start(words, {
       onOutput: (bytes, isError) => {
         output = (output + bytes).slice(-MAX_OUTPUT_BYTES);
         if (!isError) stdout = (stdout + bytes).slice(-MAX_OUTPUT_BYTES);
@@ -44,9 +45,13 @@ export function deliverByCommand(start: StartClient): Deliver<TextRoute> {
         const printed = decodeOutput(code === 0 && isJsonDocument(stdout) ? stdout : output);
         const body = `${printed}\n${end.kind === 'exit' ? '' : end.text}`.trim();
         const status = code === 0 ? SUCCESS : SERVER_ERROR;
-        onEnd(traffic.toDelivery(words.map(quoteWord).join(' '), { status, code, body }));
+        onEnd(traffic.toDelivery(sent, { status, code, body }));
       },
-    }).kill;
+    });
+    return () => {
+      request.recordUnfinished(sent, decodeOutput(output));
+      client.kill();
+    };
   };
 }
 

@@ -93,6 +93,9 @@ export function deliverByShell(
         onEnd('response' in delivery ? { ...delivery, framing } : delivery);
       },
     });
-    return () => release(!dialogue.hasGreeted && kernel.now - shell.startTick < MAX_START_MS);
+    return () => {
+      request.recordUnfinished(sent, dialogue.text);
+      release(!dialogue.hasGreeted && kernel.now - shell.startTick < MAX_START_MS);
+    };
   };
 }

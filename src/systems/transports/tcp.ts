@@ -52,7 +52,10 @@ export function deliverOverTcp(kernel: Kernel, process: KernelProcess, api: TcpA
       onEnd: () => fail('a closed connection'),
       onError: fail,
     };
-    return close;
+    return () => {
+      request.recordUnfinished(sent, dialogue.text);
+      close();
+    };
   };
 }
 

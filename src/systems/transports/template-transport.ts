@@ -26,6 +26,8 @@ export interface TemplateRequest<Route> {
   isFamiliar(response: StoreResponse): boolean;
   /** Call this each time that a write is sent again. */
   onResend(): void;
+  /** Logs what has come instead of a whole response, when the request is aborted. */
+  recordUnfinished(sent: string, received: string): void;
 }
 
 /** `sent` and `error` are for people. With `isUnsent`, no byte of the request has left the host. */
@@ -85,6 +87,14 @@ export function createTemplateTransport<Route extends ResponseRules>(
       fill: (template, encode) => fillTemplate(request.fillTarget(template), operation, encode),
       isFamiliar: (response) =>
         interpret(response) !== undefined || hasKind(errorKinds, getKind(response, operation)),
+      recordUnfinished: (sent, received) => {
+        if (received.trim() !== '')
+          kernel.record({
+            kind: 'process-remark',
+            text: `${quoteText(sent)} times out after: ${quoteText(received)}`,
+            failed: operation.kind,
+          });
+      },
       onResend: () => {
         wasResent = true;
         onResend?.();

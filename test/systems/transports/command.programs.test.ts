@@ -92,3 +92,25 @@ test('a value stays text in the words of a command, and in the script of a shell
   t.is(print(`sh -c 'printf %s {value} "{value}"'`), value + value);
   t.is(print(`sh -c "printf %s '{value}'"`), value);
 });
+
+testWith(
+  ['bash'],
+  'clients that run at the same time reach a server of UDP from ports of their own',
+  async (t) => {
+    const store = `const values = new Map(), socket = require('node:dgram').createSocket('udp4').on('message', (text, { port, address }) => {
+    const [verb, key, value] = String(text).trim().split(' ');
+    socket.send((verb === 'SET' ? values.set(key, value) && 'OK' : values.get(key) ?? 'NONE') + '\\n', port, address);
+  }).bind(80);`;
+    const files = {
+      'store.js': store,
+      'cli.sh': 'exec 3<>/dev/udp/$1/80; shift; echo "$*" >&3; exec head -n 1 <&3',
+    };
+    const { unmet, tested } = await runCluster(
+      t,
+      formatScenario(COMMANDS, { hosts: 1 }).replace('kill', 'pause'),
+      files,
+    );
+    t.is(unmet, '');
+    t.true(tested.writesReadBack > 10);
+  },
+);

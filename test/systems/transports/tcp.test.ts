@@ -99,3 +99,16 @@ test('templates are checked before any run', (t) => {
   });
   t.throws(load(`kind: cas, tcp: { ${REQUESTS} }`), { message: /tcp with cas/ });
 });
+
+test('a store that deadlocks on concurrent writes fails, and its requests are not blamed', async (t) => {
+  const serve = `onLine((verb, key, value) => {
+    if (verb === 'GET') return say((values.get(key) ?? 'NONE') + '\\n');
+    globalThis.writers = (globalThis.writers ?? 0) + 1;
+    setTimeout(() => writers === 1 && (writers--, set(key, value), say('OK\\n')), 30);
+  })`;
+  const { scenario } = await run(t, `timeout: 200, tcp: { ${REQUESTS} }`, serve);
+  t.regex(
+    scenario.baseline.lines.join(),
+    /recovery fails without any fault: in the end, no host accepts a write/,
+  );
+});

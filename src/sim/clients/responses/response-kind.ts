@@ -58,7 +58,7 @@ const REFUSAL_WORDS =
 const ERROR_WORDS =
   /\b(?:err(?:or)?|fail(?:ed|ure)?|rejected|refused|denied|aborted|cannot|could not|unable|read ?only)\b|^false$/i;
 const MISSING_WORDS =
-  /\b(?:not found|no (?:such )?(?:key|value|entry)|missing|absent|not exist|unknown key|key error|nil)\b/i;
+  /\b(?:not found|no (?:such )?(?:key|value|entry)|missing|absent|(?:not|doesn'?t) exist|unknown key|key error|nil)\b/i;
 
 /** A field that says that there is no error, and one that denies a success, in any notation. */
 const NO_ERROR =

@@ -29,7 +29,16 @@ export function planWorkload(file: ScenarioFile): WorkloadPlan | undefined {
   if (file.workload === undefined) return undefined;
   const { start, timeout, think, every, watch, ...fields } = file.workload;
   // These are in the plans of the workload's hosts.
-  const { adapter: _adapter, http: _http, hosts: _hosts, env: _env, ...passthroughFields } = fields;
+  const {
+    adapter: _adapter,
+    http: _http,
+    tcp: _tcp,
+    command: _command,
+    grpc: _grpc,
+    hosts: _hosts,
+    env: _env,
+    ...passthroughFields
+  } = fields;
   const { startTick, timeoutTicks } = DEFAULT_TIMES[file.profile];
   // The adapter of a load that only writes need not be able to read, unless a checker wants that.
   const needsReads = file.expect.some(

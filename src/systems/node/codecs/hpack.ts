@@ -15,7 +15,7 @@ const NO_TABLE = Buffer.from([0x20]);
 /** Values stay readable, so that a trail can follow them through the packets. */
 export function encodeHeaderBlock(fields: readonly HeaderField[]): Buffer {
   const literals = fields.map((field) => ({ ...field, neverIndex: true, huffman: false }));
-  const chunks = convert<Buffer>(compressor.create(OPTIONS), literals);
+  const chunks = withoutWarning(() => convert<Buffer>(compressor.create(OPTIONS), literals));
   return Buffer.concat([NO_TABLE, ...chunks]);
 }
 
@@ -24,7 +24,7 @@ export function createHeaderDecoder(): (block: Buffer) => readonly HeaderField[]
   const stream = decompressor.create(OPTIONS);
   return (block) => {
     const fields = convert<HeaderField>(stream, block);
-    stream.execute();
+    withoutWarning(() => stream.execute());
     return fields;
   };
 }
@@ -35,4 +35,15 @@ function convert<Output>(stream: Duplex, input: unknown): readonly Output[] {
   stream.push = (output: Output) => outputs.push(output) > 0;
   stream._write(input, 'binary', () => {});
   return outputs;
+}
+
+/** The library calls `new Buffer`, of which Node warns once it is bundled, and so is outside of node_modules. */
+function withoutWarning<Result>(work: () => Result): Result {
+  if (process.noDeprecation) return work();
+  process.noDeprecation = true;
+  try {
+    return work();
+  } finally {
+    process.noDeprecation = false;
+  }
 }

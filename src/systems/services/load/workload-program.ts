@@ -34,6 +34,8 @@ type StartProgram = ServicesCode['startProgram'];
 /** Many clients take their ID from the clock, and a store would drop the writes of a second client with the same ID. */
 const START_SPACING_NS = 1009;
 const START_OFFSETS = 500;
+/** Line editors then draw no colours and hints. The leak check of AddressSanitizer never ends under a tracer. */
+const CLIENT_ENVIRONMENT = { TERM: 'dumb', ASAN_OPTIONS: 'detect_leaks=0' };
 
 /** @throws UserError if the file cannot be read, or the requests do not fit it */
 export function readWorkloadProto({ grpc }: WorkloadHostPlan, folder: string): ProtoDefinitions | undefined {
@@ -115,8 +117,7 @@ function loadClient(plan: WorkloadHostPlan, api: CommandApi, commands: CommandRu
       const process = kernel.spawn(parent.onError);
       process.hold(parent.hold(() => process.end()));
       const startServer: StartServer = (options) => {
-        // Line editors then draw no colours and hints.
-        const environment = { ...(hasTerminal && { TERM: 'dumb' }), ...options.environment };
+        const environment = { ...CLIENT_ENVIRONMENT, ...options.environment };
         return runner.startClient(words, { ...options, environment, hasTerminal });
       };
       startCount += 1;
