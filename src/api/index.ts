@@ -48,6 +48,7 @@ export type { Check, RunEvent, RunResult, Verdict } from './result.ts';
 export type { RunOptions } from './run.ts';
 export type { ProtocolClass, ProtocolFunction, Scenario } from './scenario.ts';
 export type {
+  ActionFault,
   AimFault,
   BandwidthFault,
   CallFault,

@@ -101,7 +101,7 @@ export class FaultTimeline {
       }
       default:
         // These excuse nothing.
-        kind satisfies 'disk' | 'stopped' | 'signal' | 'aimed';
+        kind satisfies 'disk' | 'stopped' | 'signal' | 'aimed' | 'action';
     }
   }
 }

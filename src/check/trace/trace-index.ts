@@ -74,6 +74,7 @@ export class TraceIndex {
   readonly failedAssertions: IndexedNote<'claim-failed'>[] = [];
   /** The calls of services that are not simulated. */
   readonly unsimulatedCalls: IndexedNote<'not-simulated'>[] = [];
+  readonly actions: IndexedNote<'action'>[] = [];
   readonly hangs: IndexedNote<'hung'>[] = [];
   readonly untested: IndexedNote<'untested'>[] = [];
   /** The clients that have exited, each with its last lines of output. */
@@ -206,6 +207,9 @@ export class TraceIndex {
         return;
       case 'not-simulated':
         this.unsimulatedCalls.push({ position, event, note });
+        return;
+      case 'action':
+        this.actions.push({ position, event, note });
         return;
       case 'hung':
         this.hangs.push({ position, event, note });

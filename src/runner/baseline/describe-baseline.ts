@@ -1,7 +1,7 @@
 /** Puts what a baseline has learned into a few lines. */
 
 import { formatCount, joinWithAnd, joinWithOr } from '../../base/lib/words.ts';
-import { listLines } from '../../sim/clients/responses/response-kind.ts';
+import { getLineTone, listLines, saysMissing } from '../../sim/clients/responses/response-kind.ts';
 import type { Baseline, LearnedResponses, Norm } from '../../sim/scenario/baseline.ts';
 import { MIN_FAILOVER_TICKS } from '../../sim/scenario/rounds/failover.ts';
 import type { StoreApi } from '../../sim/scenario/store-api.ts';
@@ -44,7 +44,10 @@ export function describeResponses(learned: LearnedResponses, api: StoreApi | und
 }
 
 function formatKind(kind: string): string {
-  const text = listLines(kind).slice(-2).join(' | ').replace(/\s+/g, ' ');
+  const lines = listLines(kind);
+  const telling =
+    lines.length > 2 ? lines.filter((body) => getLineTone(body) !== 'neutral' || saysMissing({ body })) : [];
+  const text = (telling.length > 0 ? telling : lines).slice(-2).join(' | ').replace(/\s+/g, ' ');
   return text === '' ? 'empty' : `\`${shorten(text, MAX_KIND_LENGTH)}\``;
 }
 

@@ -106,6 +106,8 @@ function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: Basel
 
   const probed = hasAdapter(scenario) ? undefined : yield* new ResponseProbe(cluster).run();
   if (probed && 'obstacle' in probed) return stop(probed.obstacle);
+  // Before anything was learned, even a success looked like an error.
+  trace.lastErrors.clear();
   const responses = probed?.responses;
   if (queue instanceof WorkloadRequests) queue.learned = responses;
   const readyTick = probed?.readyTick ?? (yield* cluster.awaitWrite());

@@ -9,6 +9,7 @@ const NOUNS: Readonly<Record<Exclude<Fault['kind'], 'loss'> | 'partition', reado
   signal: ['signal'],
   stopped: ['exit'],
   aimed: ['aimed fault'],
+  action: ['action'],
   paused: ['pause'],
   slow: ['slow node'],
   clock: ['wrong clock'],

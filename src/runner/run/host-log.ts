@@ -2,6 +2,7 @@
 import { toPlainText } from '../../base/lib/terminal-codes.ts';
 import { type DiskEvent, formatDroppedFile } from '../../sim/trace/disk-event.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
+import { formatAction } from '../../sim/trace/format/action.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
 import { formatLogLine } from '../../sim/trace/process-note.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
@@ -53,6 +54,7 @@ export function formatHostLogLine({ tick, text, isOwn }: LogLine): string {
 function describe(event: TraceEvent): string | undefined {
   switch (event.kind) {
     case 'noted':
+      if (event.note.kind === 'action') return formatAction(event.note);
       return event.note.kind === 'process-waits' ? undefined : formatLogLine(event.note);
     case 'disk-changed':
       return event.fault === 'sound' ? undefined : `its disk has the fault ${event.fault}`;

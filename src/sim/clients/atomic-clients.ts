@@ -2,7 +2,7 @@ import { must } from '../../base/lib/assert.ts';
 import { Dice } from '../../base/lib/random.ts';
 import { runScript, type Script, sleep } from '../../base/lib/script.ts';
 import type { AtomicKind, AtomicRequest, AtomicResult } from '../../base/model/transaction.ts';
-import { listTargetHosts, type Scenario } from '../scenario/scenario.ts';
+import { listPossibleTargets, type Scenario } from '../scenario/scenario.ts';
 import { findAtomicWorkload } from '../scenario/workload.ts';
 import type { AdapterFunction } from '../scenario/workloads/adapter-function.ts';
 import type { CallOutcome, Turn } from '../scenario/workloads/workload.ts';
@@ -111,7 +111,7 @@ export function startAtomicClients(
   const plan = must(scenario.workload, 'a workload');
   const workload = must(findAtomicWorkload(plan.kind), 'the calls of the workload', plan.kind);
   const { loop } = plan;
-  const hosts = listTargetHosts(scenario);
+  const hosts = listPossibleTargets(scenario);
   const stream = random.openStream('clients');
   const lastTick = origin + getLastOperationTick(scenario);
   let turnCount = 0;

@@ -8,6 +8,8 @@ import type { AdapterFunction } from '../scenario/workloads/adapter-function.ts'
 /** A call of one function of an adapter. */
 export interface AdapterCall<Outcome> extends AdapterFunction<Outcome> {
   readonly ifThrown: Outcome;
+  /** Takes the place of `ifThrown` if the error is no failure of the workload. */
+  readonly fromError?: (text: string) => Outcome;
   /** Set if an adapter may lack the function. */
   readonly ifMissing?: Outcome;
 }
@@ -41,6 +43,8 @@ export type SnapshotPoint = 'set-up' | 'later';
 export interface RunningProgram {
   /** The real folder with the files that the program has changed, if it runs under the tracer. */
   readonly folderPath?: string;
+  /** Returns a text for each file that programs have filled on its host, which changes with the file. */
+  listOwnFiles?(): readonly string[];
   /** Handles a signal other than SIGKILL. Called in a task of its process. */
   signal(name: Exclude<SignalName, 'SIGKILL'>): void;
   /** Returns the error of an `eventually` condition that has not been true yet. Called after each step. */

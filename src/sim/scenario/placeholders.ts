@@ -3,6 +3,7 @@
  * command. `${address.db1}` and `${peers.db}` are about other services, and `${peers:{host}:2380}` has a template.
  */
 import { mapTexts } from '../../base/lib/json.ts';
+import { isStandby } from './actions.ts';
 import { HostNames } from './addresses.ts';
 import { type Placeholder, replacePlaceholders } from './placeholder-syntax.ts';
 import type { ServiceHost } from './services.ts';
@@ -10,7 +11,7 @@ import type { ServiceHost } from './services.ts';
 const VALUES = ['host', 'index', 'address'];
 const LISTS = ['peers', 'others'];
 const TEMPLATE_FIELD = /(\$?)\{([a-z]\w*)(?: ?([+-]) ?(\d{1,9}))?\}/g;
-const FILLED_FIELDS = ['command', 'prepare', 'cwd', 'env', 'args', 'files', 'volumes', 'ready'];
+const FILLED_FIELDS = ['command', 'prepare', 'cwd', 'env', 'args', 'files', 'volumes', 'ready', 'actions'];
 /** A file that starts with `#!`, or a command line such as `sh -c …`. */
 const SCRIPT = /^#!|\b(?:ba|da|z)?sh(?: -\w+)* -\w*c /;
 
@@ -106,7 +107,12 @@ export function fillText(
         if (value === undefined) onUnfilled?.(field, name);
         return value ?? field;
       });
-    return joinItems(hosts.filter((peer) => name === 'peers' || peer !== host).map(fillItem), next);
+    return joinItems(
+      hosts
+        .filter((peer) => (peer === host ? name === 'peers' : !isStandby(names.plans, peer)))
+        .map(fillItem),
+      next,
+    );
   };
   return replacePlaceholders(text, (found) => {
     if (found.isEscaped) return isWellFormed(found) ? found.text : undefined;

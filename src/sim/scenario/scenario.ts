@@ -2,6 +2,7 @@ import type { Level } from '../../base/model/operation.ts';
 import type { Profile } from '../../base/model/profile.ts';
 import type { Ticks } from '../../base/model/time.ts';
 import type { Act } from './act.ts';
+import { isStandby } from './actions.ts';
 import type { Baseline } from './baseline.ts';
 import type { Expectation } from './expectation.ts';
 import type { LatencyShape } from './faults/links/latency-shape.ts';
@@ -142,16 +143,22 @@ export function hasSharedSetUp({ startup }: Pick<Scenario, 'startup'>): boolean 
   return startup?.timeFrom === 'ready';
 }
 
-/** Returns the hosts that get the operations of the workload. */
-export function listTargetHosts({ hosts, workload }: Scenario): readonly number[] {
+/** Returns the hosts that get the operations of the workload, until an action changes the members. */
+export function listTargetHosts(scenario: Scenario): readonly number[] {
+  return listPossibleTargets(scenario).filter((host) => !isStandby(scenario.hosts, host));
+}
+
+export function listPossibleTargets({ hosts, workload }: Scenario): readonly number[] {
   const isTarget = ({ process, service }: HostPlan): boolean =>
     process === undefined ? service === undefined : workload?.target?.includes(process.service) === true;
   return hosts.filter(isTarget).map(({ number }) => number);
 }
 
-/** Returns the hosts of all services, without clients and the workload. */
+/** Returns the hosts of all services, without clients, standby hosts and the workload. */
 export function listServerHosts({ hosts }: Scenario): readonly number[] {
-  return hosts.filter((host) => runsApplication(host) && !isWorkloadHost(host)).map(({ number }) => number);
+  return hosts
+    .filter((host) => runsApplication(host) && !isWorkloadHost(host) && !isStandby(hosts, host.number))
+    .map(({ number }) => number);
 }
 
 export function findWorkloadPlan({ hosts }: Scenario): WorkloadHostPlan | undefined {

@@ -103,6 +103,18 @@ export type ReadyCheck =
   | { readonly command: string }
   | { readonly output: string };
 
+export interface ActionPlan {
+  /** A command that runs while the server is down, or true for a plain restart. */
+  readonly stopped?: string | true;
+  /** A command, and a function of the adapter, that run while the server is up. */
+  readonly run?: string;
+  readonly call?: string;
+  /** A command that succeeds once the host has caught up, or has handed over its data. */
+  readonly ready?: string;
+  /** With false, the host is stopped whatever the state of the others. */
+  readonly careful?: boolean;
+}
+
 interface ProcessFields {
   readonly service: string;
   /** Only set in a scenario with a `StartupPlan`. A client of the role `setup` ends before all is ready. */
@@ -127,6 +139,9 @@ interface ProcessFields {
   readonly templates?: Readonly<Record<string, unknown>>;
   /** Whether generated faults leave its process alive. */
   readonly spared?: boolean;
+  readonly actions?: Readonly<Record<string, ActionPlan>>;
+  /** How many of the service's hosts wait for the action `join`. */
+  readonly standby?: number;
 }
 
 /** Present if hosts start when others are ready, and not only at fixed ticks. */

@@ -14,6 +14,7 @@ export type Fault =
   /** `stopped`: the process has ended on a host that runs. `aimed`: an aimed fault has met its message. */
   | { readonly kind: 'stopped' | 'aimed'; readonly cause: EventOf<'noted'> }
   | { readonly kind: 'signal'; readonly cause: EventOf<'noted'>; readonly signal: string }
+  | { readonly kind: 'action'; readonly cause: EventOf<'noted'>; readonly name: string }
   | { readonly kind: 'link'; readonly cause: EventOf<'fault-installed'> }
   /** Packet loss on all links. */
   | { readonly kind: 'loss'; readonly cause: EventOf<'loss-changed'> };
@@ -81,6 +82,8 @@ function readNote(cause: EventOf<'noted'>): FaultChange | undefined {
   const { note } = cause;
   const { kind } = note;
   if (kind === 'signal-received') return { begins: { kind: 'signal', cause, signal: note.signal } };
+  if (kind === 'action' && note.phase !== 'skipped')
+    return note.phase === 'began' ? { begins: { kind, cause, name: note.name } } : { ends: [kind] };
   if (kind === 'fault-hit') return { begins: { kind: 'aimed', cause } };
   if (kind === 'process-killed' || kind === 'process-exited' || kind === 'process-threw')
     return { begins: { kind: 'stopped', cause }, ends: ['paused'] };

@@ -33,6 +33,9 @@ export type ProcessNote =
   /** The process has reached a `sometimes` assertion. */
   | { readonly kind: 'goal-reached'; readonly goal: string };
 
+/** `unknown`: a join or a leave is under way, or has failed, and so may have taken effect. */
+export type Membership = 'member' | 'unknown' | 'left';
+
 /** What any system can add to the trace: free text, members, decisions and assertion results. */
 export type CommonNote =
   | ProcessNote
@@ -49,6 +52,14 @@ export type CommonNote =
    * `restart`: its process has ended by itself, and is started again.
    */
   | { readonly kind: 'warned'; readonly text: string; readonly cause?: 'no-peer' | 'restart' }
+  /** An operator's action on this host. `membership` is set if it changes that. */
+  | {
+      readonly kind: 'action';
+      readonly name: string;
+      readonly phase: 'began' | 'succeeded' | 'failed' | 'skipped';
+      readonly reason?: string;
+      readonly membership?: Membership;
+    }
   /** An aimed fault has taken effect. */
   | { readonly kind: 'fault-hit'; readonly text: string }
   /** A request, promise or client never finishes. `what` is the same for hangs that are alike. */

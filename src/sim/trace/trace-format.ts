@@ -4,6 +4,7 @@ import type { VariantTable } from '../../base/codec/table.ts';
 import { hashText } from '../../base/lib/hash.ts';
 import type { Timer } from '../../base/lib/numbers.ts';
 import { node } from './fields/ids.ts';
+import { formatAction } from './format/action.ts';
 import { nodeName } from './format/name.ts';
 import type { AnyMessage, AnyNote, CommonNote, CustomMessage } from './kinds.ts';
 import { PROCESS_NOTES } from './process-note.ts';
@@ -62,6 +63,16 @@ export const COMMON_NOTES: VariantTable<CommonNote> = {
     code: 0x71,
     fields: { text, cause: optional(oneOf(['no-peer', 'restart'])) },
     format: (note) => `warning: ${note.text}`,
+  },
+  action: {
+    code: 0x6e,
+    fields: {
+      name: text,
+      phase: oneOf(['began', 'succeeded', 'failed', 'skipped']),
+      reason: optional(text),
+      membership: optional(oneOf(['member', 'unknown', 'left'])),
+    },
+    format: (note) => formatAction(note),
   },
   'fault-hit': { code: 0x76, fields: { text }, format: (note) => `fault: ${note.text}` },
   hung: { code: 0x77, fields: { what: text, text }, format: (note) => `hang: ${note.text}` },

@@ -79,6 +79,10 @@ export class SimulatedHostControls<Node extends HostedNode> implements HostContr
     if (isRunning(host)) this.#endProcess(host, () => this.#world.hosting.processes?.kill(host));
   }
 
+  operate(host: Host<Node>, action: string): void {
+    this.#world.hosting.operator?.start(host.number, action);
+  }
+
   /** A pause ends with its process. */
   #endProcess(host: Host<Node>, end: () => void): void {
     end();

@@ -85,6 +85,8 @@ export interface Hosting<Node extends HostedNode> {
   /** Set if the scenario has a `startup`. */
   readonly startup?: HostStarter | undefined;
   readonly supervisor?: Supervisor;
+  /** Set if a service has actions. */
+  readonly operator?: { readonly isBusy: boolean; start(host: number, action: string): void } | undefined;
   /** Has an operator remove a node from the ring. `isLost` declares its data permanently lost. */
   removeNode?(node: NodeId, receiver: Host<Node>, isLost: boolean): void;
 }

@@ -61,6 +61,7 @@ export class RealFaultInjector {
       await this.#cluster.call(host, 'POST', '/cluster/leave', REPLY_TIMEOUT_MS);
     },
     kill: () => missing('a way to kill a node but not its host'),
+    operate: () => missing('actions of a node'),
     signal: () => missing("a way to send a program's signal to a node"),
     dismiss: () => missing('a way to remove a dead node'),
   };

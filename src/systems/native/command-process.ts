@@ -14,6 +14,7 @@ import type { CommandListener } from './command-listener.ts';
 import { reportOutput } from './command-listener.ts';
 import { FileCalls } from './file-calls.ts';
 import { parseStack } from './origins/origin-reports.ts';
+import { listOwnFiles } from './own-files.ts';
 import type { ProgramEnd } from './program-end.ts';
 import { ProgramLog } from './program-log.ts';
 import { ProgramUdpPorts } from './program-udp-ports.ts';
@@ -109,6 +110,10 @@ export class CommandProcess implements RunningProgram {
 
   get folderPath(): string {
     return this.#program.getFolderPath();
+  }
+
+  listOwnFiles(): readonly string[] {
+    return listOwnFiles(this.folderPath);
   }
 
   signal(name: SignalName): void {
@@ -381,8 +386,8 @@ export class CommandProcess implements RunningProgram {
   }
 
   #warnOfReadOnly(path: string): void {
-    // pthread_setname_np(3) writes there, and no program depends on the names of its threads.
-    if (/^\/proc\/.*\/comm$/.test(path)) return;
+    // pthread_setname_np(3) writes there, and no program depends on the names of its threads, or on what the JVM wants in a core file.
+    if (/^\/proc\/.*\/(?:comm|coredump_filter)$/.test(path)) return;
     this.#kernel.recordOnce({
       kind: 'warned',
       text: `${this.#kernel.hostName} could not write to ${path}, which is read-only; a service can write to its project, HOME, /tmp and /run`,

@@ -1,6 +1,6 @@
 import { devNull } from 'node:os';
 import { isAbsolute, relative, resolve } from 'node:path';
-import { must } from '../../base/lib/assert.ts';
+import { listCommands } from '../../sim/scenario/actions.ts';
 import type { CommandPlan } from '../../sim/scenario/services.ts';
 import { splitCommand } from './command-words.ts';
 import { lookUpTracer } from './find-tracer.ts';
@@ -50,6 +50,8 @@ export class ServerRunner {
     this.#createCommand = (line, beside) =>
       new ServerCommand(line, project, tracer.path, { mayBeBuilt, limits, beside });
     this.#command = this.#createCommand(words);
+    for (const line of Object.values(plan.actions ?? {}).flatMap(listCommands))
+      if (!/^\S*\$\{/.test(line)) this.checkCommand(line);
     this.#preparedFolder =
       prepareWords && getPreparedFolder(this.#createCommand(prepareWords), words, { files, env });
   }
@@ -80,9 +82,9 @@ export class ServerRunner {
     return host;
   }
 
-  /** Starts another command in the folder of a host whose server runs. Its standard error is not kept. */
+  /** Starts another command in the folder of a server's host. Its standard error is not kept. */
   startBeside(command: string, options: ServerOptions): ServerProgram {
-    const host = must(this.#hosts.get(options.hostKey), 'folder of', options.hostName);
+    const host = this.#openHost(options);
     const commandOptions = { ...getCommandOptions(options), errorFile: devNull };
     return host.start(this.#createCommand(splitCommand(command), this.#command), commandOptions);
   }

@@ -35,6 +35,8 @@ export interface KernelNodeOptions {
   readonly isAwaited: () => boolean;
   /** Whether the process is started again if it ends by itself. */
   readonly isSupervised: () => boolean;
+  /** Whether an operator keeps the process from starting. */
+  readonly isHeld: () => boolean;
   /** Whether it serves others, unlike a job that may finish. */
   readonly isServer: boolean;
 }
@@ -56,6 +58,9 @@ export class KernelNode implements ServingNode {
   #wasSignalled = false;
   readonly #restartTimer: RestartTimer;
   #readiness: Readiness | undefined;
+  readonly #commands: RunningProgram[] = [];
+  /** One of an earlier boot. */
+  readonly #lastProgram: RunningProgram | undefined;
   /** On a workload's host: the hosts from which it has read in this step. */
   readonly #senders = new Set<number>();
   readonly #lastLines: string[] = [];
@@ -64,12 +69,19 @@ export class KernelNode implements ServingNode {
   constructor(kernel: Kernel, options: KernelNodeOptions) {
     this.#kernel = kernel;
     this.#options = options;
+    const { node: previous } = options.host;
+    this.#lastProgram = options.isHeld() && previous instanceof KernelNode ? previous.#anyProgram : undefined;
     this.#restartTimer = new RestartTimer(kernel, () => this.#start());
     if (options.host.runsWorkload) kernel.onRead = (from) => this.#senders.add(from);
     kernel.onNote.add((note) => {
       const line = formatLogLine(note);
       if (line !== undefined && this.#lastLines.push(line) > QUOTED_LINES) this.#lastLines.shift();
     });
+  }
+
+  /** It stands for the host's files, also in a boot in which the server is held. */
+  get #anyProgram(): RunningProgram | undefined {
+    return this.#program ?? this.#commands.at(-1) ?? this.#lastProgram;
   }
 
   get hasEnded(): boolean {
@@ -83,7 +95,11 @@ export class KernelNode implements ServingNode {
 
   /** Whether a fault has ended the process. */
   get wasKilled(): boolean {
-    return this.hasEnded && this.#wasSignalled;
+    return this.hasEnded && this.#wasSignalled && !this.#options.isHeld();
+  }
+
+  get isUp(): boolean {
+    return this.#process?.hasEnded === false;
   }
 
   /** Whether the process stays up and listens on its port, or is a job that has finished. */
@@ -137,17 +153,18 @@ export class KernelNode implements ServingNode {
     this.#endStep();
   }
 
-  /** Starts a command beside the service. `onEnd` gets why it has failed, or undefined. */
-  runCommand(now: Tick, command: string, onEnd: (failure: string | undefined) => void): void {
+  /** Starts a command beside the service, and returns what kills it. `onEnd` gets why it has failed, or undefined. */
+  runCommand(now: Tick, command: string, onEnd: (failure: string | undefined) => void): () => void {
     const { code, host } = this.#options;
-    this.useKernel(now, (kernel) => {
-      const probe = kernel.spawn(this.#endRun);
-      const end = (failure: string | undefined): void => {
-        probe.end();
-        onEnd(failure);
-      };
-      probe.post(() => code.startProbe(kernel, probe, host, { command, onEnd: end }));
-    });
+    const probe = this.#kernel.spawn(this.#endRun);
+    const end = (failure: string | undefined): void => {
+      probe.end();
+      onEnd(failure);
+    };
+    this.useKernel(now, (kernel) =>
+      probe.post(() => this.#commands.push(code.startProbe(kernel, probe, host, { command, onEnd: end }))),
+    );
+    return () => probe.end();
   }
 
   record(note: CommonNote): void {
@@ -239,6 +256,18 @@ export class KernelNode implements ServingNode {
     this.#endStep();
   }
 
+  /** Starts the process that an operator has held, unless it still runs. */
+  startAgain(now: Tick): void {
+    if (this.isUp) return;
+    this.useKernel(now, (kernel) => kernel.record({ kind: 'process-restarted' }));
+    this.restart(now);
+  }
+
+  /** Returns a text for each file with data of this host, which changes with the file. */
+  listOwnFiles(): readonly string[] {
+    return this.#anyProgram?.listOwnFiles?.() ?? (this.#kernel.disk.isBlank ? [] : ['disk']);
+  }
+
   heal(now: Tick): void {
     if (this.#hasFailed || (this.wasKilled && this.#options.isSupervised())) this.restart(now);
   }
@@ -261,13 +290,15 @@ export class KernelNode implements ServingNode {
 
   /** Releases what the node holds outside of the simulation, when its host boots again or the run is over. */
   discard(options: { readonly isRunOver: boolean }): void {
-    this.#program?.discard(options);
+    for (const command of this.#commands) command.discard({ isRunOver: false });
+    this.#anyProgram?.discard(options);
     this.#gateway?.discard();
   }
 
   #start(): void {
-    const { code, host } = this.#options;
+    const { code, host, isHeld } = this.#options;
     this.#restartTimer.clear();
+    if (isHeld()) return;
     this.#hasFailed = false;
     this.#wasSignalled = false;
     this.#kernel.tcp.listenedPorts.clear();
@@ -326,7 +357,7 @@ export class KernelNode implements ServingNode {
   #supervise(): void {
     const { isSupervised, onError } = this.#options;
     if (!this.hasEnded || this.#wasSignalled || this.#restartTimer.isSet) return;
-    if (this.#hasFinishedJob || !isSupervised()) return;
+    if (this.#hasFinishedJob || !isSupervised() || this.#options.isHeld()) return;
     const lastLine = this.#lastLines.at(-1);
     if (this.#options.host.runsWorkload) this.#restartTimer.setForAdapter(lastLine);
     else this.#restartTimer.setForServer(lastLine, typeof onError === 'object' ? onError.restart : undefined);

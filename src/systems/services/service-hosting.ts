@@ -9,7 +9,7 @@ import { Stalls } from '../../sim/kernel/stalls.ts';
 import { WallClock } from '../../sim/kernel/wall-clock.ts';
 import { HostNames } from '../../sim/scenario/addresses.ts';
 import { fillPlaceholders } from '../../sim/scenario/placeholders.ts';
-import { hasSharedSetUp, listTargetHosts, type Scenario } from '../../sim/scenario/scenario.ts';
+import { hasSharedSetUp, listPossibleTargets, type Scenario } from '../../sim/scenario/scenario.ts';
 import { runsApplication } from '../../sim/scenario/services.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { SocketObserver } from '../../sim/trace/socket-event.ts';
@@ -22,8 +22,10 @@ import type { Progress, WatchedHosting } from '../protocol/time-limit.ts';
 import { KernelNode } from './kernel-node.ts';
 import { MonitoredHosts } from './monitor/hosts.ts';
 import { RunMonitor } from './monitor/run-monitor.ts';
+import { Operator } from './operator/operator.ts';
 import type { ServicesCode } from './services-code.ts';
 import { Startup } from './startup.ts';
+import { WorkloadRequests } from './workload-requests.ts';
 
 /**
  * Many programs seed their random numbers from the clock. Peers that start in the same nanosecond would then draw equal
@@ -37,6 +39,7 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
   readonly progress: Progress = { steps: 0, host: 0, now: 0 };
   readonly startup: Startup | undefined;
   readonly supervisor: RunMonitor;
+  readonly operator: Operator | undefined;
   readonly gates = new ReadGates();
   readonly processes: ProcessControls<KernelNode> = {
     signal: (host, name) => this.#world.callNode(host, (node, now) => node.signal(name, now)),
@@ -79,6 +82,8 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
       act.kind === 'aim' && act.aimed.aim.kind === 'lookup' ? [act.aimed.aim.name?.toLowerCase() ?? ''] : [],
     );
     this.#names = new HostNames(hosts, askedNames);
+    if (requests instanceof WorkloadRequests && hosts.some(({ process }) => process?.actions))
+      this.operator = new Operator(scenario, this.#names, world, requests, recorder);
     const { gates } = this;
     const monitor = new RunMonitor(
       scenario,
@@ -190,12 +195,13 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
       onProcessEnd: () => this.supervisor.onProcessEnd(host.number),
       isAwaited: () =>
         this.startup !== undefined && this.startup.readyTick === undefined && kernel.plan.role === undefined,
+      isHeld: () => this.operator?.isHeld(host.number) === true,
       isSupervised: () =>
         this.#scenario.recoveryTicks !== undefined &&
         kernel.plan.role === undefined &&
         (!host.runsWorkload || this.#scenario.baseline?.norm !== undefined) &&
         (this.startup === undefined || this.startup.readyTick !== undefined),
-      isServer: kernel.plan.port !== undefined || listTargetHosts(this.#scenario).includes(host.number),
+      isServer: kernel.plan.port !== undefined || listPossibleTargets(this.#scenario).includes(host.number),
       hostCount: world.hosts.length,
     });
   }

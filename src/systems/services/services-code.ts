@@ -30,7 +30,7 @@ export interface ServicesCode extends LoadedCode {
    */
   startProgram(kernel: Kernel, process: KernelProcess, hostKey: object): RunningProgram;
   /** Starts a command on the host of a service that has one, with the same files and variables. */
-  startProbe(kernel: Kernel, process: KernelProcess, hostKey: object, probe: Probe): void;
+  startProbe(kernel: Kernel, process: KernelProcess, hostKey: object, probe: Probe): RunningProgram;
   /** Starts the process through which requests from outside reach a host. */
   startGateway(
     kernel: Kernel,

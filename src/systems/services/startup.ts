@@ -6,6 +6,7 @@
  */
 
 import { must } from '../../base/lib/assert.ts';
+import { isStandby } from '../../sim/scenario/actions.ts';
 import type { HostNames } from '../../sim/scenario/addresses.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { isDatabase, listAwaited, type ProcessPlan } from '../../sim/scenario/services.ts';
@@ -111,7 +112,7 @@ export class Startup implements HostStarter {
   #isFinished({ host, plan, startedAt }: PendingHost): boolean {
     const { node } = host;
     if (startedAt === undefined || node === undefined) return false;
-    if (plan.use === 'workload') return true;
+    if (plan.use === 'workload' || isStandby(this.#names.plans, host.number)) return true;
     if (plan.role !== undefined) return node.hasEnded || host.state === 'crashed';
     const mayBeWorker =
       plan.port === undefined && plan.ready === undefined && !this.#awaited.has(plan.service);
@@ -122,7 +123,7 @@ export class Startup implements HostStarter {
 
   #finish({ host, plan }: PendingHost): void {
     this.#lastProgressTick = this.#world.now;
-    if (plan.use === 'workload') return;
+    if (plan.use === 'workload' || isStandby(this.#names.plans, host.number)) return;
     if (plan.role === undefined) this.#world.callNode(host, (node) => node.record({ kind: 'ready' }));
     else if (host.node?.exitStatus !== 0) this.#failed.add(plan.service);
   }

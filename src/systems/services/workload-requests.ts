@@ -1,5 +1,6 @@
 import { must } from '../../base/lib/assert.ts';
 import type { Script } from '../../base/lib/script.ts';
+import type { Key } from '../../base/model/ids.ts';
 import { requestId } from '../../base/model/ids.ts';
 import type { Operation } from '../../base/model/operation.ts';
 import { writtenValue } from '../../base/model/operation.ts';
@@ -9,6 +10,7 @@ import type { Route } from '../../sim/clients/cluster-client.ts';
 import { numberSession } from '../../sim/clients/cluster-client.ts';
 import type { LeaderWorld } from '../../sim/clients/leader-watch.ts';
 import { RequestQueue } from '../../sim/clients/request-queue.ts';
+import { isServed } from '../../sim/clients/responses/interpret.ts';
 import type { StoreExchange } from '../../sim/clients/responses/response-kind.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { AdapterCall, Transport } from '../../sim/kernel/program.ts';
@@ -19,7 +21,7 @@ import {
   hasAdapter,
   hasOwnClient,
   isSentAsPut,
-  listTargetHosts,
+  listPossibleTargets,
   type Scenario,
 } from '../../sim/scenario/scenario.ts';
 import { isWorkloadHost, nameServiceHosts } from '../../sim/scenario/services.ts';
@@ -27,6 +29,7 @@ import type { WorkloadPlan } from '../../sim/scenario/workload.ts';
 import type { AdapterFunction } from '../../sim/scenario/workloads/adapter-function.ts';
 import type { CallOutcome } from '../../sim/scenario/workloads/workload.ts';
 import type { Served } from '../../sim/trace/event.ts';
+import { Members } from '../../sim/trace/members.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { World } from '../../sim/world/world.ts';
@@ -34,6 +37,8 @@ import { type KernelNode, replyOnce } from './kernel-node.ts';
 
 /** Begins work on a transport, and returns what aborts it. */
 type Start<Outcome> = (transport: Transport, route: Route, reply: (outcome: Outcome) => void) => () => void;
+
+export type HostService = 'serves' | 'refuses' | 'silent';
 
 interface Reply {
   readonly answer: Answer;
@@ -66,6 +71,7 @@ const LEADS_CALL: AdapterCall<boolean> = {
 export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld, LeaderWorld {
   /** The hosts of the services that the workload goes to. */
   readonly targets: readonly number[];
+  readonly members: Members;
   learned: LearnedResponses | undefined;
   readonly #world: World<KernelNode>;
   readonly #ownHosts: readonly number[];
@@ -77,6 +83,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   readonly #busyClients = new Set<number>();
   /** When the latest operation that succeeded was sent. */
   #lastSuccessTick = -1;
+  #lastKey: Key | undefined;
   /** Whether the call that is ending has had no response. */
   #isCallSilent = false;
 
@@ -88,7 +95,8 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     this.#world = world;
     this.learned = scenario.baseline?.norm?.responses;
     this.#hasAdapter = hasAdapter(scenario);
-    this.targets = listTargetHosts(scenario);
+    this.targets = listPossibleTargets(scenario);
+    this.members = new Members(scenario);
     this.#ownHosts = hosts.filter(isWorkloadHost).map(({ number }) => number);
   }
 
@@ -96,7 +104,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   override listRunningHosts(): readonly number[] {
     return this.targets.filter((number) => {
       const { state, node } = this.#world.host(number);
-      return state !== 'crashed' && node?.isListening === true;
+      return state !== 'crashed' && node?.isListening === true && this.members.get(number) === 'member';
     });
   }
 
@@ -128,9 +136,8 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
         this.#toOwnRoute({ client, host: target.number }),
         this.#toStart(operation, this.#trackResends(target, operation, client)),
         ({ answer, exchange }) => {
-          const isServed =
-            answer.kind === 'ok' || (answer.kind === 'failed' && answer.reason !== 'unavailable');
-          if (this.#aborts.delete(request) && isServed)
+          if (answer.kind === 'ok' && writtenValue(operation) !== null) this.#lastKey = operation.key;
+          if (this.#aborts.delete(request) && isServed(operation, answer))
             this.#lastSuccessTick = Math.max(this.#lastSuccessTick, sentAt);
           const silence = exchange && exchange.response === undefined && this.#silence;
           this.reply(target, requestId(request), answer, {
@@ -150,10 +157,8 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   override sendScripted(act: Extract<Act, { kind: 'request' }>, target: Host<ServingNode>): void {
     if (!act.viaWorkload) return super.sendScripted(act, target);
     const { request, operation, expected } = act;
-    // An adapter may keep a connection for each client, so an additional client has one host and one open request.
-    let client = this.#plan.clients + target.number;
-    while (this.#busyClients.has(client)) client += this.#world.hosts.length;
-    this.#busyClients.add(client);
+    if (this.members.get(target.number) !== 'member') return;
+    const client = this.#takeClient(target.number);
     const lastSession = numberSession(this.#plan, {
       client: this.#plan.clients,
       host: this.#world.hosts.length,
@@ -168,6 +173,55 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
         this.reply(target, requestId(request), answer, this.#findServer(target.number, exchange));
       },
     );
+  }
+
+  /** An adapter may keep a connection for each client, so an additional client has one host and one open request. */
+  #takeClient(host: number): number {
+    let client = this.#plan.clients + host;
+    while (this.#busyClients.has(client)) client += this.#world.hosts.length;
+    this.#busyClients.add(client);
+    return client;
+  }
+
+  /** Has an additional client do something that is no part of the history. */
+  *#sendAside<Outcome>(
+    host: number,
+    start: Start<Outcome>,
+    ifLate: Outcome,
+    timeoutTicks?: number,
+  ): Script<Outcome> {
+    const client = this.#takeClient(host);
+    const outcome = yield (resume) =>
+      this.#startWithTimeout({ client, host }, start, ifLate, resume, timeoutTicks);
+    this.#busyClients.delete(client);
+    return outcome as Outcome;
+  }
+
+  /** Reads the key that was written last. A workload of calls has no read that changes nothing. */
+  *checkHost(host: number): Script<HostService> {
+    if (this.#lastKey === undefined) return 'serves';
+    const read = { kind: 'read', key: this.#lastKey } as const;
+    const { answer, exchange } = yield* this.#sendAside(host, this.#toStart(read), {
+      ...TIMED_OUT,
+      exchange: { text: '' },
+    });
+    if (isServed(read, answer)) return 'serves';
+    return exchange && exchange.response === undefined ? 'silent' : 'refuses';
+  }
+
+  /** Calls the adapter's function for an action, and returns why it has failed. */
+  callAction(name: string, host: number, timeoutTicks: number): Script<string | undefined> {
+    const names = nameServiceHosts(this.#scenario.hosts);
+    const call: AdapterCall<string | undefined> = {
+      name,
+      fields: { hosts: this.members.listTargets().flatMap((member) => names[member - 1] ?? []) },
+      toOutcome: (result) => (result === false ? `${name} returns false` : undefined),
+      ifThrown: undefined,
+      fromError: String,
+    };
+    const start: Start<string | undefined> = (transport, route, reply) =>
+      must(transport.call?.(call, route, reply), 'an adapter');
+    return this.#sendAside(host, start, `${name} does not return within ${timeoutTicks} ms`, timeoutTicks);
   }
 
   /** A write that a store's client repeats may take effect again, so the history gets it again, with an unknown fate. */
@@ -269,6 +323,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     start: Start<Outcome>,
     ifLate: Outcome,
     onOutcome: (outcome: Outcome) => void,
+    timeoutTicks = this.#plan.timeoutTicks,
   ): void {
     let isOver = false;
     const finish = (outcome: Outcome): void => {
@@ -278,7 +333,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     };
     const abort = this.#start(route, start, finish);
     const pauseTicks = this.learned?.framing?.end === 'unknown' ? FRAMING_PAUSE_TICKS : 0;
-    this.schedule(this.#plan.timeoutTicks + pauseTicks, () => {
+    this.schedule(timeoutTicks + pauseTicks, () => {
       if (!isOver) abort();
       finish(ifLate);
     });

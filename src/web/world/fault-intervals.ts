@@ -70,6 +70,8 @@ function labelFault(fault: Fault, playback: Playback): string {
       return 'clock wrong';
     case 'disk':
       return `disk: ${fault.cause.fault}`;
+    case 'action':
+      return fault.name;
     case 'signal':
       return fault.signal;
     default:

@@ -93,15 +93,18 @@ export async function runCluster(t: ExecutionContext, text: string, files = {}, 
   await runInMacrotask(() => testcase.measureHere?.());
   const scenario = testcase.build(seed);
   let endTick = 0;
+  const actions: object[] = [];
   const run = await runInMacrotask(() =>
-    runAndJudge(scenario, ({ tick }) => {
-      endTick = tick;
+    runAndJudge(scenario, (event) => {
+      endTick = event.tick;
+      if (event.kind === 'noted' && event.note.kind === 'action') actions.push(event);
     }),
   );
   const rows = run.judged.rows.filter(({ met }) => !met);
   return {
     ...run,
     endTick,
+    actions,
     unmet: rows.map((row) => `${row.checker} ${row.verdict}: ${row.witness?.why ?? row.seen}`).join('\n'),
   };
 }

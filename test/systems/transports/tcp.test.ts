@@ -68,7 +68,7 @@ const run = (t, workload: string, serve: string) =>
   runCluster(t, formatScenario(workload, { hosts: 1 }), { 'store.js': formatServer(serve) });
 
 test('a response that the baseline has not seen is neither an acknowledgement nor a value', async (t) => {
-  const serve = `if (isRestarted && process.uptime() < 0.3) return onLine(() => say('Warming up\\n')); ${PLAIN}`;
+  const serve = `if (isRestarted && Date.now() < (globalThis.first ??= Date.now()) + 300) return onLine(() => say('Warming up\\n')); ${PLAIN}`;
   t.is((await run(t, `tcp: { ${REQUESTS} }`, serve)).unmet, '');
 });
 

@@ -4,6 +4,7 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../../sim/scenario/services.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import { type Fault, listFaultPeriods, readFaultChange } from '../../../sim/trace/fault-periods.ts';
+import { formatAction } from '../../../sim/trace/format/action.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../../run/create-wording.ts';
 import { runsMaelstrom } from '../../run/scenario-kind.ts';
@@ -112,7 +113,7 @@ function describeState({ kind, cause }: Fault, names: string, scenario: Scenario
     case 'slow':
       return [`${names} slow`, describeFault(cause, scenario) ?? []].flat().join(': ');
     default:
-      return `${names} ${kind satisfies 'down' | 'paused' | 'stopped' | 'signal' | 'aimed'}`;
+      return `${names} ${kind satisfies 'down' | 'paused' | 'stopped' | 'signal' | 'aimed' | 'action'}`;
   }
 }
 
@@ -124,6 +125,8 @@ export function formatFault(event: TraceEvent, scenario: Scenario): string | und
     case 'fault-removed':
       return `no longer: ${describeLinkFault(event, scenario)}`;
     case 'noted':
+      if (event.note.kind === 'action')
+        return formatAction(event.note, createWording(scenario).name(event.node));
       return event.note.kind === 'fault-hit' ? event.note.text : undefined;
     case 'clock-changed':
     case 'disk-changed': {

@@ -59,10 +59,11 @@ export function listPeriods({ events, scenario }: WatchedRun): readonly Period[]
 const byStart = (a: { from: Place }, b: { from: Place }): number => a.from.eventIndex - b.from.eventIndex;
 
 function describeCondition(
-  { kind, cause }: Fault,
+  fault: Fault,
   scenario: Scenario,
   wording: Wording,
 ): (Pick<Period, 'condition'> & Partial<Period>) | undefined {
+  const { kind, cause } = fault;
   const name = 'node' in cause ? wording.name(hostNumber(cause.node, scenario.hosts.length)) : '';
   switch (kind) {
     case 'down':
@@ -70,6 +71,8 @@ function describeCondition(
     case 'stopped':
     case 'paused':
       return { condition: kind };
+    case 'action':
+      return { condition: 'impaired', text: `the action ${fault.name} runs on ${name}` };
     case 'slow':
       return { condition: 'impaired', text: `${name} is slow` };
     case 'clock':

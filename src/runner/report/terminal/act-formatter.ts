@@ -1,6 +1,7 @@
 import type { Ratio } from '../../../base/lib/ratio.ts';
 import { formatCount } from '../../../base/lib/words.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
+import { formatAction } from '../../../sim/trace/format/action.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import { formatTimeColumn, NODE_WORDING, type Wording } from '../../../sim/trace/format/wording.ts';
 import { formatNodeAction, type NodeAction, type NodeEvent, toNodeAction } from './node-actions.ts';
@@ -142,6 +143,8 @@ export class ActFormatter {
       this.#restartWarnings.add(note.text);
     }
     if (note.kind === 'warned') return this.#addText(tick, `warning: ${sanitize(note.text)}`);
+    if (note.kind === 'action')
+      return this.#addText(tick, sanitize(formatAction(note, this.#wording.label(node))));
     if (note.kind === 'fault-hit') return this.#addText(tick, this.#paint.strong(sanitize(note.text)));
     const ringChange = note.kind === 'epoch-adopted' ? this.#ringChanges.add(note) : undefined;
     if (ringChange !== undefined) this.#addText(tick, ringChange);

@@ -5,8 +5,9 @@ import { UNCHECKED } from '../../../sim/scenario/expectation.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { listTargetHosts } from '../../../sim/scenario/scenario.ts';
 import { isAtomicKind } from '../../../sim/scenario/workload.ts';
+import { sanitize } from '../../../sim/trace/format/name.ts';
 import type { Coverage } from '../../run/recovery/coverage.ts';
-import { hadFault } from '../../run/recovery/coverage.ts';
+import { hadFault, listIdleActions } from '../../run/recovery/coverage.ts';
 import { wrapText } from './story.ts';
 
 const USUAL_FAULTS = [
@@ -24,6 +25,7 @@ export function formatCoverage({
   leaderChanges,
   restarts,
   writesReadBack,
+  actions = {},
 }: Coverage): readonly string[] {
   const counts = Object.entries(faults).map(([name, count]) => (count === 1 ? name : `${name} (${count})`));
   const facts = [
@@ -33,6 +35,12 @@ export function formatCoverage({
   ];
   return [
     ...formatLabeled('faults', counts.join(', ') || 'none took effect'),
+    ...Object.entries(actions).flatMap(([name, { begun, succeeded, reason }]) =>
+      formatLabeled(
+        'action',
+        `${name} succeeded ${succeeded} of ${formatCount(begun, 'time')}${succeeded === 0 && reason ? `: ${sanitize(reason)}` : ''}`,
+      ),
+    ),
     ...formatLabeled('tested', facts.join(', ')),
   ];
 }
@@ -50,6 +58,7 @@ export function listGaps(scenario: Scenario, tested: Coverage | undefined): read
   const { reading = Infinity, denying = 0 } = baseline?.norm ?? {};
   const gaps = [
     ...USUAL_FAULTS.filter((name) => !hadFault(tested, name)).map((name) => `${name}s`),
+    ...listIdleActions(tested),
     ...expectations.flatMap(({ checker, wanted }) => (wanted === UNCHECKED ? [checker] : [])),
     ...(reading - denying < listTargetHosts(scenario).length
       ? ['the copies on hosts that refuse reads']

@@ -2,7 +2,7 @@ import { MAX_SEED } from '../../../base/lib/random.ts';
 import { formatCount } from '../../../base/lib/words.ts';
 import { isGoal } from '../../../sim/scenario/goal.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
-import { addCoverage } from '../../run/recovery/coverage.ts';
+import { ACTION_CLAIM, addCoverage } from '../../run/recovery/coverage.ts';
 import { VERDICT_NAMES } from '../../run/verdict.ts';
 import { type FailureGroup, formatRepeatWarning } from '../../search/sweep/summary.ts';
 import type { SweepProgress } from '../../search/sweep/sweep.ts';
@@ -173,7 +173,7 @@ function formatVacuous(report: SweptTestcaseReport, paint: Paint): readonly stri
       ? `any of ${formatCount(runCount, 'seed')}`
       : `${seedCount} of ${formatCount(runCount, 'seed')}`;
     // A `sometimes` claim marks a place in a custom protocol that at least one run should reach.
-    const reason = isGoal(claim) ? 'not reached' : 'nothing to check';
+    const reason = isGoal(claim) || claim.startsWith(ACTION_CLAIM) ? 'not reached' : 'nothing to check';
     return `  ${paint.faint(mark)}  ${testcase}: ${claim}: ${reason} in ${seedShare}`;
   });
 }

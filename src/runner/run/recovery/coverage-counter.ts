@@ -6,7 +6,7 @@ import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.t
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { type Fault, readFaultChange } from '../../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
-import type { Coverage } from './coverage.ts';
+import type { ActionCoverage, Coverage } from './coverage.ts';
 import { readRecovery } from './judge-recovery.ts';
 
 /** Counts the faults that took effect. It reads events and not the plan, whose acts may have been skipped. */
@@ -37,6 +37,10 @@ export class CoverageCounter {
     // No event says what a host finds on its disk, but a restart is never skipped.
     for (const act of this.#scenario.acts)
       if (act.kind === 'restart' && act.disk.kind !== 'kept') names.push(`${act.disk.kind} disk`);
+    const { acts, roundLimits } = this.#scenario;
+    const actions = [...(roundLimits?.actions ?? []), ...acts.filter((act) => act.kind === 'action')].map(
+      ({ name }) => name,
+    );
     const run = readRecovery(trace, this.#scenario);
     return {
       faults: Object.fromEntries(
@@ -45,6 +49,9 @@ export class CoverageCounter {
       leaderChanges: this.#leaderCount === 0 ? null : this.#leaderCount - 1,
       restarts: this.#restartCount,
       writesReadBack: run === undefined ? 0 : listWritesReadBack(run).length,
+      ...(actions.length > 0 && {
+        actions: Object.fromEntries(actions.map((name) => [name, countAction(trace, name)])),
+      }),
     };
   }
 
@@ -56,6 +63,18 @@ export class CoverageCounter {
     if (count === 1) return ' of one host';
     return count >= majorityOf(targets.length) ? ' of a majority' : ' of a minority';
   }
+}
+
+function countAction({ actions }: TraceIndex, name: string): ActionCoverage {
+  const byPhase = groupBy(
+    actions.filter(({ note }) => note.name === name),
+    ({ note }) => note.phase,
+  );
+  return {
+    begun: byPhase.get('began')?.length ?? 0,
+    succeeded: byPhase.get('succeeded')?.length ?? 0,
+    reason: (byPhase.get('failed') ?? byPhase.get('skipped'))?.[0]?.note.reason,
+  };
 }
 
 function nameFault(fault: Fault): string | undefined {
@@ -79,6 +98,9 @@ function nameFault(fault: Fault): string | undefined {
       return fault.signal === 'SIGKILL' ? 'kill' : fault.signal;
     // The process has ended by itself, or by a signal that is counted.
     case 'stopped':
+      return undefined;
+    // These are counted with their outcomes.
+    case 'action':
       return undefined;
   }
 }

@@ -7,6 +7,40 @@ export interface Coverage {
   /** How often a process has ended by itself. */
   readonly restarts: number;
   readonly writesReadBack: number;
+  /** By name, for a scenario that has actions. */
+  readonly actions?: Readonly<Record<string, ActionCoverage>>;
+}
+
+export interface ActionCoverage {
+  readonly begun: number;
+  readonly succeeded: number;
+  /** Why it has once failed, or else why it was skipped. */
+  readonly reason?: string | undefined;
+}
+
+/** Begins the claim of a search that an action has succeeded. */
+export const ACTION_CLAIM = 'a success of the action ';
+
+export function listIdleActions(tested: Coverage | undefined): readonly string[] {
+  return Object.entries(tested?.actions ?? {}).flatMap(([name, { succeeded }]) =>
+    succeeded === 0 ? [ACTION_CLAIM + name] : [],
+  );
+}
+
+function addActions(
+  { actions: sum = {} }: Coverage,
+  { actions: next = {} }: Coverage,
+): Record<string, ActionCoverage> {
+  const add = (name: string): ActionCoverage => {
+    const both = [sum[name] ?? [], next[name] ?? []].flat();
+    const count = (field: 'begun' | 'succeeded'): number =>
+      both.reduce((total, one) => total + one[field], 0);
+    const failed = both.filter(({ begun, succeeded }) => begun > succeeded);
+    // The order in which workers report must not matter.
+    const [reason] = (failed.length > 0 ? failed : both).flatMap((one) => one.reason ?? []).sort();
+    return { begun: count('begun'), succeeded: count('succeeded'), reason };
+  };
+  return Object.fromEntries(Object.keys({ ...sum, ...next }).map((name) => [name, add(name)]));
 }
 
 export function addCoverage(sum: Coverage | undefined, next: Coverage | undefined): Coverage | undefined {
@@ -20,6 +54,7 @@ export function addCoverage(sum: Coverage | undefined, next: Coverage | undefine
       sum.leaderChanges === null ? next.leaderChanges : sum.leaderChanges + (next.leaderChanges ?? 0),
     restarts: sum.restarts + next.restarts,
     writesReadBack: sum.writesReadBack + next.writesReadBack,
+    ...((sum.actions ?? next.actions) && { actions: addActions(sum, next) }),
   };
 }
 

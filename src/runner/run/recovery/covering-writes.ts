@@ -8,6 +8,7 @@ import type { KeyReadBack } from '../../../check/recovery/read-back.ts';
 import type { ClusterClient } from '../../../sim/clients/cluster-client.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { listServerHosts } from '../../../sim/scenario/scenario.ts';
+import { Members } from '../../../sim/trace/members.ts';
 import { runsServices } from '../scenario-kind.ts';
 
 /** A shard with one host's share of randomly placed keys is missed with a chance below e^-4, or 2 %. */
@@ -26,12 +27,20 @@ export class CoveringWrites {
   readonly #client: ClusterClient;
   readonly #clientCount: number;
   readonly #minHosts: number;
+  /** They may be members, and then may be the only ones that accept some key. */
+  readonly #doubtfulHosts: readonly number[];
   readonly #acceptingHosts = new Set<number>();
   #pendingKeys: readonly (string | undefined)[];
 
   /** @param oldKeys are written in place of new ones, at whichever hosts accept them */
-  constructor(scenario: Scenario, client: ClusterClient, oldKeys?: readonly string[]) {
-    const norm = scenario.baseline?.norm;
+  constructor(
+    scenario: Scenario,
+    client: ClusterClient,
+    oldKeys?: readonly string[],
+    members = new Members(scenario),
+  ) {
+    const norm = scenario.baseline?.norm && members.scale(scenario.baseline.norm);
+    this.#doubtfulHosts = norm?.writing === 1 ? members.listTargets('unknown') : [];
     this.#client = client;
     this.#clientCount = must(scenario.workload, 'a workload').clients;
     this.#minHosts = oldKeys === undefined ? (norm?.writing ?? 1) : 0;
@@ -64,7 +73,7 @@ export class CoveringWrites {
   }
 
   *#write(client: number, hosts: readonly number[], key: string | undefined): Script<boolean> {
-    for (const host of hosts)
+    for (const host of [...hosts, ...this.#doubtfulHosts])
       if (yield* this.#client.write({ client, host }, key)) {
         this.#acceptingHosts.add(host);
         return true;

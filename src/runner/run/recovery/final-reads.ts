@@ -22,6 +22,7 @@ import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts
 import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
 import { runsApplication } from '../../../sim/scenario/services.ts';
 import { findAtomicWorkload, type WorkloadPlan } from '../../../sim/scenario/workload.ts';
+import { Members } from '../../../sim/trace/members.ts';
 import type { Recorder } from '../../../sim/trace/recorder.ts';
 import type { Host } from '../../../sim/world/host.ts';
 import { hasLastingFault } from '../../../sim/world/host-controls.ts';
@@ -29,7 +30,7 @@ import type { World } from '../../../sim/world/world.ts';
 import { KernelNode } from '../../../systems/services/kernel-node.ts';
 import { STEADY_MS } from '../../../systems/services/restart-timer.ts';
 import { CoveringWrites, chooseOldKeys } from './covering-writes.ts';
-import { findNorm, isChecked, listAccesses } from './judge-recovery.ts';
+import { findMembers, findNorm, isChecked, listAccesses } from './judge-recovery.ts';
 
 /** `partial`: some host has not served the key. */
 type Doubt = 'unserved' | 'diverged' | 'lost' | 'partial';
@@ -52,8 +53,10 @@ export class FinalReads {
   readonly #world: World<ServingNode>;
   readonly #queue: RequestQueue;
   readonly #recorder: Recorder;
-  readonly #targets: readonly number[];
-  readonly #norm: Norm | undefined;
+  /** These three are set anew when the last action has ended. */
+  #members: Members;
+  #targets: readonly number[];
+  #norm: Norm | undefined;
   readonly #trace = new TraceIndex();
   #state: 'waiting' | 'running' | 'over' = 'waiting';
 
@@ -64,6 +67,7 @@ export class FinalReads {
     this.#world = world;
     this.#queue = queue;
     this.#recorder = recorder;
+    this.#members = new Members(scenario);
     this.#targets = listTargetHosts(scenario);
     recorder.listen((event) => this.#trace.add(event));
   }
@@ -102,7 +106,10 @@ export class FinalReads {
     const world = this.#world;
     const { recoveryTicks = DEFAULT_RECOVERY_TICKS } = this.#scenario;
     do yield* sleep(this.#queue, IDLE_POLL_TICKS);
-    while (!this.#queue.isIdle());
+    while (!this.#queue.isIdle() || world.hosting.operator?.isBusy);
+    this.#members = findMembers(this.#trace, this.#scenario);
+    this.#targets = this.#members.listTargets();
+    this.#norm &&= this.#members.scale(this.#norm);
     const deadline = world.now + recoveryTicks;
     this.#recorder.recordRare({ kind: 'recovery-began', tick: world.now });
     let refusedKeys = yield* this.#writeUntil(deadline);
@@ -129,7 +136,7 @@ export class FinalReads {
   /** Returns the keys that no host has accepted. */
   *#writeUntil(deadline: number, oldKeys?: readonly string[]): Script<readonly string[]> {
     if (!isChecked(this.#scenario, 'recovery')) return [];
-    const writes = new CoveringWrites(this.#scenario, this.#client, oldKeys);
+    const writes = new CoveringWrites(this.#scenario, this.#client, oldKeys, this.#members);
     while (!(yield* writes.attempt(this.#listRunningTargets())) && this.#world.now < deadline)
       yield* sleep(this.#queue, WRITE_RETRY_TICKS);
     return writes.refusedKeys;
@@ -175,7 +182,10 @@ export class FinalReads {
       pass: this.#trace.readPasses.length + 1,
     });
     const maxSilentTicks = MAX_SILENT_TIMEOUTS * this.#plan.timeoutTicks;
-    const hosts = this.#listRunningTargets().map((host) => ({
+    // A host that may have left is only asked for the keys that no member serves.
+    const doubtful = this.#members.listTargets('unknown');
+    const servedKeys = new Set<string>();
+    const hosts = [...this.#listRunningTargets(), ...doubtful].map((host) => ({
       host,
       hasServed: false,
       refusals: 0,
@@ -187,8 +197,10 @@ export class FinalReads {
         for (const state of hosts) {
           if ((!state.hasServed && state.refusals >= MAX_REFUSALS) || state.silentTicks > maxSilentTicks)
             continue;
+          if (doubtful.includes(state.host) && servedKeys.has(key)) continue;
           const sentAt = world.now;
           const isServed = yield* client.read({ client: number, host: state.host }, key);
+          if (isServed) servedKeys.add(key);
           state.hasServed ||= isServed;
           state.refusals += isServed ? 0 : 1;
           state.silentTicks = isServed ? 0 : state.silentTicks + world.now - sentAt;
@@ -241,6 +253,7 @@ export class FinalReads {
     const { hosts, now } = this.#world;
     const isDown = ({ number, state, node }: Host): boolean =>
       runsApplication(this.#scenario.hosts[number - 1]) &&
+      this.#members.get(number) === 'member' &&
       (state === 'crashed' || (node instanceof KernelNode && !node.isSteady(now)));
     return hosts.filter(isDown).map(({ nodeId }) => nodeId);
   }

@@ -11,8 +11,9 @@ import type { Judgement } from '../../../check/trace/witness.ts';
 import { holds, mergeVerdicts, undecided } from '../../../check/verdict.ts';
 import type { Norm } from '../../../sim/scenario/baseline.ts';
 import { type CheckerName, UNCHECKED } from '../../../sim/scenario/expectation.ts';
-import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { findAtomicWorkload } from '../../../sim/scenario/workload.ts';
+import { Members } from '../../../sim/trace/members.ts';
 import type { CheckerInput } from '../checker-input.ts';
 import { createWording } from '../create-wording.ts';
 import { collectCalls } from '../judge-calls.ts';
@@ -30,17 +31,25 @@ export function readRecovery(trace: TraceIndex, scenario: Scenario): RecoveredRu
   const { recoveryBegan: began, recoveryEnded: ended } = trace;
   if (began === undefined || ended === undefined) return undefined;
   const accesses = listAccesses(trace, scenario);
+  const [members, norm] = [findMembers(trace, scenario), findNorm(scenario)];
   return {
     trace,
     began,
     ended,
     accesses,
     keys: readBack(accesses, trace),
-    targets: listTargetHosts(scenario),
-    norm: findNorm(scenario),
+    targets: members.listTargets(),
+    norm: norm && members.scale(norm),
     lastError: quoteLastError(trace, scenario.hosts),
     wording: createWording(scenario),
   };
+}
+
+export function findMembers({ actions }: TraceIndex, scenario: Scenario): Members {
+  return new Members(
+    scenario,
+    actions.map(({ event }) => event),
+  );
 }
 
 /** A scenario that names `convergence` says that a host which calls a key missing lacks it. */

@@ -15,6 +15,7 @@ import { formatFingerprint } from '../../explain/identity/identity.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import { gradeRun } from '../../run/judge-run.ts';
+import { listIdleActions } from '../../run/recovery/coverage.ts';
 import { runsServices } from '../../run/scenario-kind.ts';
 import { formatKey } from '../accepted/failure-key.ts';
 import { formatReleasedSweepKey } from '../accepted/released-keys.ts';
@@ -88,12 +89,13 @@ function runScenario(scenario: Scenario, { failedCheckers = [], onRepeat }: Seed
   const vacuous = [
     ...checks.filter((check) => check.vacuous).map(({ checker }) => checker),
     ...unreachedGoals,
+    ...listIdleActions(tested),
   ];
   const unmetChecks = checks.filter((check) => !check.met && check.verdict !== 'undecided');
   const toKey = (check: JudgedRow): string => formatKey(identifyRow(scenario, check, watched).identity);
   const releasedKeys = unmetChecks.map((check): KeyPair => [toKey(check), formatReleasedSweepKey(check)]);
   const failures = [...releasedKeys.map(([key]) => key), ...missedPoints.map(identifyPointsRow)];
-  const outcome = { vacuous, digest, ...(tested && { tested }) };
+  const outcome = { vacuous, digest, ...(tested && { tested: maskSecrets(tested) }) };
   if (failures.length > 0) return { verdict: 'broken', failures, releasedKeys, ...outcome };
   // A check that could not decide counts as a milder kind of failure.
   const undecided = checks.filter((check) => check.verdict === 'undecided' && !check.vacuous);

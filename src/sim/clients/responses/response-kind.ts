@@ -38,7 +38,8 @@ export const ACCEPTED = 202;
 export const SUCCESS = 200;
 export const NOT_FOUND = 404;
 export const SERVER_ERROR = 500;
-const MAX_KIND_LINES = 8;
+/** A client may print its whole usage after the line that tells its errors apart. */
+const MAX_KIND_LINES = 48;
 const MAX_KIND_LENGTH = 200;
 const MAX_DEPTH = 8;
 
@@ -135,7 +136,10 @@ export function getKind(
   operation: ClientRequest,
   places: readonly string[] = [],
 ): string {
-  if (isFreeText(response)) return listKindLines(response).slice(-MAX_KIND_LINES).join('\n');
+  if (isFreeText(response)) {
+    const lines = listKindLines(response);
+    return lines.toSpliced(MAX_KIND_LINES / 2, lines.length - MAX_KIND_LINES).join('\n');
+  }
   const { body, code } = response;
   const status = code === undefined ? response.status : formatCode(code || '');
   const mask = (text: string): string =>

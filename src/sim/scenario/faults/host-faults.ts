@@ -1,5 +1,6 @@
 import { must } from '../../../base/lib/assert.ts';
 import type { FieldSchemas } from '../file/schema-builders.ts';
+import { action } from './hosts/action.ts';
 import { clock } from './hosts/clock.ts';
 import { crash } from './hosts/crash.ts';
 import { disk } from './hosts/disk.ts';
@@ -13,7 +14,20 @@ import { signal } from './hosts/signal.ts';
 import { slow } from './hosts/slow.ts';
 
 /** The registry of faults that affect hosts rather than network links, keyed by their name in a scenario file. */
-export const HOST_FAULTS = { crash, restart, pause, resume, slow, clock, disk, signal, kill, leave, dismiss };
+export const HOST_FAULTS = {
+  crash,
+  restart,
+  pause,
+  resume,
+  slow,
+  clock,
+  disk,
+  signal,
+  kill,
+  leave,
+  dismiss,
+  action,
+};
 
 /** What a host fault does, such as `{ kind: 'pause' }`, without its tick and target hosts. */
 export type HostAction = ReturnType<(typeof HOST_FAULTS)[keyof typeof HOST_FAULTS]['createAction']>;

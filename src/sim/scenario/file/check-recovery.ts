@@ -7,6 +7,7 @@ import { describeCluster } from '../rounds/cluster.ts';
 import { listRoundKinds } from '../rounds/faults.ts';
 import { listApis } from '../store-api.ts';
 import { findAtomicWorkload } from '../workload.ts';
+import { checkActions } from './check-actions.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
 import type { SwarmRanges } from './swarm-fields.ts';
 import type { ReportError } from './with-check.ts';
@@ -17,6 +18,7 @@ export function hasFinalReads(file: ScenarioFile): boolean {
 
 export function checkRecovery(file: ScenarioFile, reportError: ReportError): void {
   const { swarm, workload, services, recovery } = file;
+  checkActions(file, reportError);
   if (swarm?.rounds !== undefined) checkRounds(file, swarm, reportError);
   else if (swarm?.failover !== undefined)
     reportError(['swarm', 'failover'], 'failover applies only to rounds', 'failover together with rounds');
@@ -87,7 +89,10 @@ function checkRounds(file: ScenarioFile, swarm: SwarmRanges, reportError: Report
     );
   const kinds = listRoundKinds(file, swarm, cluster);
   const idleKinds = swarm.faults.filter((kind) => !kinds.includes(kind));
-  if (file.fieldsInFile.includes('swarm.faults') && (idleKinds.length > 0 || kinds.length === 0))
+  if (
+    file.fieldsInFile.includes('swarm.faults') &&
+    (idleKinds.length > 0 || kinds.length + cluster.actions.length === 0)
+  )
     reportError(
       ['swarm', 'faults'],
       `${joinWithAnd(idleKinds) || 'an empty list'} cannot affect these hosts`,

@@ -1,6 +1,8 @@
+import { joinWithOr } from '../../../base/lib/words.ts';
+import { listActions } from '../actions.ts';
 import { planServices } from '../expand/services.ts';
 import type { FaultEntry } from '../faults/entry-types.ts';
-import { isTraced, SERVICES_PLACEHOLDER } from '../services.ts';
+import { isTraced, nameServiceHosts, SERVICES_PLACEHOLDER } from '../services.ts';
 import { isAtomicKind } from '../workload.ts';
 import type { AnyHosts } from './hosts.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
@@ -37,6 +39,8 @@ export function findRefusal(file: ScenarioFile, entry: FaultEntry): Refusal | un
       return services
         ? undefined
         : { problem: 'only services have a process apart from their host', allowed: 'crash' };
+    case 'action':
+      return findHostWithoutAction(file, entry.action, entry.host);
     case 'aim':
       if (services === undefined)
         return {
@@ -106,4 +110,18 @@ function findHostWithoutDisk(
         allowed: 'a disk that is slow, stalled, full, torn, failing (eio) or lost',
       }
     : undefined;
+}
+
+function findHostWithoutAction(file: ScenarioFile, name: string, chosen: AnyHosts): Refusal | undefined {
+  const hosts = planServices(file);
+  const actions = listActions(hosts);
+  const able = actions.find((action) => action.name === name)?.hosts;
+  if (able === undefined)
+    return {
+      problem: `no service has the action ${name}`,
+      allowed: joinWithOr(actions.map((action) => action.name)) || 'actions in a service',
+    };
+  if (!Array.isArray(chosen) || chosen.some((host) => able.includes(host))) return undefined;
+  const names = nameServiceHosts(hosts).filter((_, index) => able.includes(index + 1));
+  return { problem: `these hosts cannot get the action ${name}`, allowed: joinWithOr(names) };
 }

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import type { HttpApi } from '../http-api.ts';
 import { type DatabaseName, nameServiceHosts, type ProcessPlan, SERVER_PORTS } from '../services.ts';
 import type { CommandApi, GrpcApi, TcpApi } from '../store-api.ts';
+import { actionFields } from './action-fields.ts';
 import { httpField } from './http-fields.ts';
 import { boolean, integer, matching, oneOf, text, tick } from './scalars.ts';
 import {
@@ -160,8 +161,20 @@ const commandFields = {
   limits: optional(limitsSchema, 'limits beyond which the program is stopped'),
 };
 
-const fileService = objectOf({ ...fileFields, ready: readyField, ...identityFields, ...serviceFields });
-const commandService = objectOf({ ...commandFields, ready: readyField, ...identityFields, ...serviceFields });
+const fileService = objectOf({
+  ...fileFields,
+  ready: readyField,
+  ...identityFields,
+  ...serviceFields,
+  ...actionFields,
+});
+const commandService = objectOf({
+  ...commandFields,
+  ready: readyField,
+  ...identityFields,
+  ...serviceFields,
+  ...actionFields,
+});
 const redisService = objectOf({
   use: required(serverName(['redis']), 'built-in simulated server'),
   ...hostFields,

@@ -5,6 +5,7 @@
 
 import * as v from 'valibot';
 import { DEFAULT_SWARM_KINDS, SWARM_KINDS } from '../swarm/kinds.ts';
+import { actionName } from './action-fields.ts';
 import { MAX_HOST_COUNT } from './cluster-fields.ts';
 import { boolean, describeInteger, integer, oneOf, share } from './scalars.ts';
 import { choice, listOf, objectOf, optional, required, valueOrObject } from './schema-builders.ts';
@@ -59,6 +60,10 @@ const ranges = objectOf({
     faultKinds,
     'allowed kinds of faults; each run enables a random subset. Services also get kill, term and connection by default',
     [...DEFAULT_SWARM_KINDS],
+  ),
+  actions: optional(
+    listOf(actionName, 'a list of names'),
+    'with rounds: allowed actions of the services; all by default',
   ),
   most: optional(
     integer(1, 50),

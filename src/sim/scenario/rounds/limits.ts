@@ -1,3 +1,4 @@
+import type { NamedAction } from '../actions.ts';
 import type { SwarmKind } from '../swarm/kinds.ts';
 
 /** A host counts as recovered so many failover times after its fault has ended. */
@@ -21,6 +22,7 @@ export interface RoundCluster {
   readonly canHitLeader: boolean;
   /** Whether the scenario says that only a minority may fail. */
   readonly keepsMajority: boolean;
+  readonly actions: readonly NamedAction[];
 }
 
 /** What a scenario with `rounds` allows. A search that chooses the faults itself keeps to it. */

@@ -4,6 +4,8 @@ import { must } from '../../../base/lib/assert.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
 import type { FaultEntry } from '../faults/entry-types.ts';
 import type { SwarmKind } from '../swarm/kinds.ts';
+import type { DrawnAction } from './actions.ts';
+import { drawQuickActions, drawSerialAction, toActionEntries } from './actions.ts';
 import {
   createEntries,
   ENTRIES_PER_ROUND,
@@ -49,7 +51,9 @@ export function drawRounds(
     cluster.keepsMajority ? { ...round, target: 'leader' as const } : round,
   );
   const entries: FaultEntry[] = [];
+  const actions: DrawnAction[] = [];
   let previous: Round | undefined;
+  let lastTick = startTick;
   for (let index = 0; index < count && kinds.length > 0; index += 1) {
     const random = context.random.forPart(`rounds/${index}`);
     const drawTicks = (name: string, factors: readonly number[]): number => {
@@ -64,14 +68,20 @@ export function drawRounds(
           target: random.pick('target', cluster.keepsMajority ? MINORITY_TARGETS : TARGETS),
         };
 
+    const serial = cluster.keepsMajority
+      ? undefined
+      : drawSerialAction(seed + index, failoverTicks, { ...context, random });
     // A host that is still recovering is no part of a healthy majority.
     const needsRest =
       isPlain ||
+      serial !== undefined ||
       cluster.keepsMajority ||
       DESTRUCTIVE_KINDS.some((name) => name === kind || name === previous?.kind);
-    const earliest =
-      (previous?.until ?? startTick) +
-      drawTicks('rest', needsRest ? [index === 0 ? 1 : RECOVERY_FAILOVERS] : [0.1, 0.5, 2, 2, 2]);
+    const restedTick =
+      lastTick + drawTicks('rest', needsRest ? [index === 0 ? 1 : RECOVERY_FAILOVERS] : [0.1, 0.5, 2, 2, 2]);
+    if (serial !== undefined) actions.push({ ...serial, at: restedTick });
+    // The fault comes while that action is at work.
+    const earliest = restedTick + (serial ? random.integer('action/lead', { min: 1, max: serial.ticks }) : 0);
     const requestTick = startTick + Math.ceil((earliest - startTick) / intervalTicks) * intervalTicks;
     // A disk stalls while it is idle: a sync that is caught midway would hold up the next writes.
     const at =
@@ -86,6 +96,22 @@ export function drawRounds(
     const number = FIRST_SWARM_ACT_NUMBER + index * ENTRIES_PER_ROUND * NUMBERS_PER_ENTRY;
     previous = { kind, target, isPlain, at, until: at + length, number };
     entries.push(...createEntries(previous, { ...context, random }));
+    actions.push(...drawQuickActions(seed + index, { ...previous, from: lastTick }, { ...context, random }));
+    lastTick = previous.until;
   }
-  return { entries, lastTick: previous?.until ?? startTick };
+  // A stopped host and a fault together could cost the majority, so such actions get rounds of their own.
+  const calmRounds =
+    kinds.length === 0 || cluster.keepsMajority ? Math.min(count, 2 * cluster.actions.length) : 0;
+  for (let index = 0; index < calmRounds; index += 1) {
+    const own = { ...context, random: context.random.forPart(`actions/${index}`) };
+    const serial = drawSerialAction(seed + index, failoverTicks, own);
+    const at = lastTick + (index === 0 && previous ? RECOVERY_FAILOVERS : 1) * failoverTicks;
+    const until = at + (serial?.ticks ?? failoverTicks);
+    actions.push(
+      ...(serial ? [{ ...serial, at }] : []),
+      ...drawQuickActions(seed + index, { from: lastTick, at, until }, own),
+    );
+    lastTick = until;
+  }
+  return { entries: [...entries, ...toActionEntries(actions)], lastTick };
 }

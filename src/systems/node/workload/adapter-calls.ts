@@ -45,11 +45,12 @@ export class AdapterCalls {
     if (typeof run !== 'function') {
       if (ifMissing !== undefined) return reply(ifMissing);
       throw new CustomProtocolError(
-        `the adapter has no function ${name}; export one, or choose a workload kind without it`,
+        `the adapter has no function ${name}; export one${call.fromError ? '' : ', or choose a workload kind without it'}`,
       );
     }
     const fail = (problem: string, isSilent = false): void => {
       const text = `${name} ${fields['key'] ?? `at ${context.host}`} ${problem}`;
+      if (call.fromError !== undefined) return reply(call.fromError(`${name} ${problem}`));
       this.#process.record({ kind: 'process-remark', text, failed: name });
       reply(call.ifThrown, isSilent ? { text } : undefined);
     };

@@ -132,6 +132,7 @@ export function loadServices(bundleJson: string): ServicesCode {
           probe.onEnd(isCleanExit(end) ? undefined : `${end.text} ${lastLine}`.trim()),
       });
       process.hold(() => program.discard({ isRunOver: false }));
+      return program;
     },
     startGateway,
     dropSnapshots: () => commands.dropSnapshots(),

@@ -92,6 +92,8 @@ export class MomentWatch implements SocketObserver {
     if (event.kind === 'requested' && event.operation.kind !== 'read') this.#openWrites.add(event.request);
     if (event.kind === 'replied' && this.#openWrites.delete(event.request) && event.outcome.kind === 'ok')
       this.#add(hostNumber(findServer(event) ?? event.node, this.#hostCount), ACKNOWLEDGEMENT);
+    if (event.kind === 'noted' && event.note.kind === 'action' && event.note.phase === 'began')
+      this.#add(hostNumber(event.node, this.#hostCount), `gets the action ${event.note.name}`);
     if (event.kind === 'noted' && event.note.kind === 'said')
       this.#add(
         hostNumber(event.node, this.#hostCount),

@@ -26,6 +26,9 @@ const OWN_HOST_PERCENT = 75;
 const ONE_LINK_PERCENT = 30;
 /** A host that is cut off gets some writes, so that its data differs from that of the others. */
 const WRITE_COUNTS = [0, 1, 1, 2, 6];
+/** The time between two actions, in percent of the failover time. */
+const ACTION_PAUSE_PERCENT = 30;
+const MAX_SERIAL_ACTIONS = 2;
 
 export class Nemesis {
   readonly faults: TimedFault[] = [];
@@ -41,6 +44,8 @@ export class Nemesis {
   #tick = -1;
   /** When it starts a fault, unless a moment comes first. */
   #dueTick = 0;
+  #actionTick: number;
+  #serialCount = 0;
 
   constructor(scenario: Scenario, tactics: Tactics) {
     this.#limits = must(scenario.roundLimits, 'rounds');
@@ -49,6 +54,9 @@ export class Nemesis {
     this.prober = new Prober(scenario);
     this.#dice = new Dice(openStream(scenario.seed, 'explore/nemesis'));
     this.#firstTick = findQuietTick(scenario) + this.#limits.failoverTicks;
+    const { actions, failoverTicks } = this.#limits;
+    this.#actionTick =
+      actions.length === 0 ? Infinity : this.#firstTick - this.#dice.below(failoverTicks >> 1);
     this.#lastTick = must(scenario.heal, 'a heal').at - this.#limits.failoverTicks;
   }
 
@@ -63,6 +71,7 @@ export class Nemesis {
       this.#tick = tick;
       const moments = this.watch.take();
       if (tick >= this.#firstTick) this.#react(moments);
+      if (tick >= this.#actionTick) this.#startAction();
     }
     const hasFaultAct = this.faults.some(({ at, until }) => at === tick || until === tick);
     const acts = hasFaultAct ? [...this.faults.flatMap(toActs), ...this.prober.acts] : this.prober.acts;
@@ -81,6 +90,19 @@ export class Nemesis {
       aims.length === 0 || aims.includes(label) || aims.includes(situation);
     const cause = moments.find((moment) => isAim(moment) && this.#drawPercent(answerPercent));
     if (cause !== undefined || this.#tick >= this.#dueTick) this.#changeFaults(cause);
+  }
+
+  /** An action that stops a host waits for a gap between the faults, so more of them would only queue up. */
+  #startAction(): void {
+    const { actions, keepsMajority } = this.#limits;
+    const allowed = actions.filter(
+      ({ isSerial }) => !isSerial || (!keepsMajority && this.#serialCount < MAX_SERIAL_ACTIONS),
+    );
+    this.#actionTick = this.#tick + this.#drawTicks(ACTION_PAUSE_PERCENT);
+    if (allowed.length === 0) return;
+    const action = this.#dice.pick(allowed);
+    this.#serialCount += Number(action.isSerial);
+    this.prober.operate(this.#tick, action);
   }
 
   /** A host that is cut off or paused has no rare moments, and is the most likely to have missed the latest write. */

@@ -11,6 +11,7 @@ import type { Operation } from '../../../../base/model/operation.ts';
 import { writtenValue } from '../../../../base/model/operation.ts';
 import { createFirstWrite, drawValue } from '../../../../sim/clients/draw-operation.ts';
 import type { Act } from '../../../../sim/scenario/act.ts';
+import type { NamedAction } from '../../../../sim/scenario/actions.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../../../sim/scenario/expand/expansion.ts';
 import { listTargetHosts, type Scenario } from '../../../../sim/scenario/scenario.ts';
 import type { WorkloadPlan } from '../../../../sim/scenario/workload.ts';
@@ -67,17 +68,32 @@ export class Prober {
     if (keys.length > 0) this.#send(at, host, { kind: 'read', key: this.#dice.pick(keys) });
   }
 
+  operate(at: number, { name, hosts }: NamedAction): void {
+    const numbers = [this.#dice.pick(hosts)];
+    if (this.acts.length < MAX_PROBES)
+      this.acts.push({
+        kind: 'action',
+        name,
+        at,
+        number: this.#nextNumber,
+        hosts: { kind: 'numbers', numbers },
+      });
+  }
+
+  /** These numbers follow those of all faults, as the acts do within a tick. */
+  get #nextNumber(): number {
+    return FIRST_SWARM_ACT_NUMBER + (MAX_FAULTS + this.acts.length) * NUMBERS_PER_ENTRY;
+  }
+
   #send(at: number, host: number, operation: Operation): void {
     const index = this.acts.length;
     if (index >= MAX_PROBES || this.#targets.length === 0) return;
     // A host behind a proxy is reached through that.
     const by = this.#targets.includes(host) ? host : this.#dice.pick(this.#targets);
-    // These numbers follow those of all faults, as the acts do within a tick.
-    const number = FIRST_SWARM_ACT_NUMBER + (MAX_FAULTS + index) * NUMBERS_PER_ENTRY;
     this.acts.push({
       kind: 'request',
       at,
-      number,
+      number: this.#nextNumber,
       request: FIRST_PROBE_ID + index,
       operation,
       expected: writtenValue(operation),

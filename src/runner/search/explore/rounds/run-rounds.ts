@@ -5,6 +5,7 @@ import type { Scenario } from '../../../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../../../sim/trace/event.ts';
 import { CustomProtocolError } from '../../../../systems/sandbox/custom-protocol-error.ts';
 import { Judge, type JudgedRow } from '../../../run/judge.ts';
+import { listIdleActions } from '../../../run/recovery/coverage.ts';
 import { simulate } from '../../../run/simulate.ts';
 import { createSurvey, describeError, summarize, type Trial, type TrialResult, withTrial } from '../trial.ts';
 import { Nemesis } from './nemesis.ts';
@@ -39,7 +40,8 @@ export function runRounds(base: Scenario, trial: Trial): TrialResult {
     if (!(error instanceof CustomProtocolError)) throw error;
     return { ...summarizeRows([]), failures: [describeError(error, scenario)] };
   }
-  return { ...summarizeRows(judge.end().rows), tested: judge.measureCoverage() };
+  const [result, tested] = [summarizeRows(judge.end().rows), judge.measureCoverage()];
+  return { ...result, tested, unreached: [...result.unreached, ...listIdleActions(tested)] };
 }
 
 function listDoubts(rows: readonly JudgedRow[], { rounds }: Trial): readonly string[] {

@@ -19,6 +19,8 @@ export interface HostControls<Host, Result> {
   signal(host: Host, name: SignalName): Result;
   /** Ends the process of a service, until `restart` or `heal`. */
   kill(host: Host): Result;
+  /** Starts an action of the host's service. */
+  operate(host: Host, action: string): Result;
   /** Asks the host to leave the ring. */
   leave(host: Host): Result;
   /** Asks another host to remove this one from the ring. `isLost` declares its records permanently lost. */

@@ -1,0 +1,212 @@
+import { majorityOf } from '../../../base/lib/numbers.ts';
+import type { Script } from '../../../base/lib/script.ts';
+import { mapTogether, runScript, sleep } from '../../../base/lib/script.ts';
+import { findAction, isSerialAction, isStandby, JOIN, LEAVE } from '../../../sim/scenario/actions.ts';
+import type { HostNames } from '../../../sim/scenario/addresses.ts';
+import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { ActionPlan } from '../../../sim/scenario/services.ts';
+import { runsApplication } from '../../../sim/scenario/services.ts';
+import type { CommonNote, Membership } from '../../../sim/trace/kinds.ts';
+import type { Members } from '../../../sim/trace/members.ts';
+import type { Recorder } from '../../../sim/trace/recorder.ts';
+import type { Host } from '../../../sim/world/host.ts';
+import type { World } from '../../../sim/world/world.ts';
+import type { KernelNode } from '../kernel-node.ts';
+import type { HostService, WorkloadRequests } from '../workload-requests.ts';
+import type { Failure, Workplace } from './procedure.ts';
+import { Procedure, poll } from './procedure.ts';
+
+type ActionNote = Extract<CommonNote, { kind: 'action' }>;
+
+interface Job {
+  readonly host: number;
+  readonly name: string;
+  readonly plan: ActionPlan;
+  readonly steps: Procedure;
+}
+
+/** Starts quick actions at once, and those that stop or start servers one after the other. */
+export class Operator {
+  readonly #scenario: Scenario;
+  readonly #names: HostNames;
+  readonly #recorder: Recorder;
+  readonly #place: Workplace;
+  readonly #members: Members;
+  /** The first is under way. */
+  readonly #serialJobs: Job[] = [];
+  #quickCount = 0;
+  /** The host whose data is gone, without a command that has shown it to be copied again. */
+  #emptiedHost: number | undefined;
+  /** The actions that have left the data of a host as it was. */
+  readonly #harmlessNames = new Set<string>();
+  /** Why no further server is stopped. */
+  #haltReason: string | undefined;
+
+  constructor(
+    scenario: Scenario,
+    names: HostNames,
+    world: World<KernelNode>,
+    requests: WorkloadRequests,
+    recorder: Recorder,
+  ) {
+    const { hosts, recoveryTicks = DEFAULT_RECOVERY_TICKS } = scenario;
+    const heldHosts = new Set(hosts.flatMap(({ number }) => (isStandby(hosts, number) ? [number] : [])));
+    this.#scenario = scenario;
+    this.#names = names;
+    this.#recorder = recorder;
+    this.#members = requests.members;
+    this.#place = { world, requests, heldHosts, maxWaitTicks: recoveryTicks };
+  }
+
+  get isBusy(): boolean {
+    return this.#quickCount + this.#serialJobs.length > 0;
+  }
+
+  isHeld(host: number): boolean {
+    return this.#place.heldHosts.has(host);
+  }
+
+  start(host: number, name: string): void {
+    const plan = findAction(this.#names.plans[host - 1], name);
+    if (plan === undefined) return this.#record({ host, name }, 'skipped', 'its service has no such action');
+    const job = { host, name, plan, steps: new Procedure(this.#place, host, plan) };
+    if (!isSerialAction(name, plan)) runScript(this.#doQuickJob(job));
+    else if (this.#serialJobs.push(job) === 1) runScript(this.#doSerialJobs());
+  }
+
+  *#doQuickJob(job: Job): Script<void> {
+    if (this.isHeld(job.host)) return this.#record(job, 'skipped', 'its server is stopped');
+    this.#quickCount += 1;
+    this.#record(job, 'began');
+    this.#recordEnd(job, yield* job.steps.work());
+    this.#quickCount -= 1;
+  }
+
+  *#doSerialJobs(): Script<void> {
+    for (let [job] = this.#serialJobs; job !== undefined; [job] = this.#serialJobs) {
+      const objection = this.#findObjection(job) ?? (yield* this.#awaitService(job));
+      if (objection !== undefined) this.#record(job, 'skipped', objection);
+      else if (job.name === JOIN) yield* this.#join(job);
+      else if (job.name === LEAVE) yield* this.#leave(job);
+      else yield* this.#restart(job);
+      this.#serialJobs.shift();
+    }
+  }
+
+  #findObjection({ host, name, plan }: Job): Failure {
+    const members = this.#members;
+    if (name === JOIN)
+      return members.get(host) === 'standby' ? this.#haltReason : 'it is no standby host any more';
+    if (members.get(host) !== 'member') return 'it is no member';
+    if (plan.careful === false) return undefined;
+    const { hosts } = this.#scenario;
+    const peers = hosts.filter((peer) => findAction(peer, name)).map(({ number }) => number);
+    const firstCount = peers.filter((peer) => !isStandby(hosts, peer)).length;
+    if (
+      name === LEAVE &&
+      peers.filter((peer) => members.get(peer) === 'member').length <= majorityOf(firstCount)
+    )
+      return 'too few members would remain';
+    if ((this.#emptiedHost ?? host) === host || this.#harmlessNames.has(name)) return this.#haltReason;
+    return `the data of ${this.#names.getName(this.#emptiedHost ?? host)} is gone, and its action has no ready command`;
+  }
+
+  *#restart(job: Job): Script<void> {
+    const { host, name, plan, steps } = job;
+    const listFiles = (): readonly string[] => this.#place.world.host(host).node?.listOwnFiles() ?? [];
+    this.#record(job, 'began');
+    yield* steps.stop();
+    const files = listFiles();
+    const stoppedFailure = yield* steps.insist(() => steps.workStopped());
+    const kept = new Set(listFiles());
+    const isHarmless = files.length > 0 && files.every((file) => kept.has(file));
+    if (!isHarmless && plan.ready === undefined) this.#emptiedHost = host;
+    if (isHarmless && stoppedFailure === undefined) this.#harmlessNames.add(name);
+    yield* steps.start();
+    const failure = stoppedFailure ?? (yield* steps.insist(() => steps.work()));
+    const lateFailure = (yield* this.#awaitService(job)) ?? (yield* steps.awaitReady());
+    if (lateFailure !== undefined) this.#halt(job);
+    // A procedure that broke off may have left the host half replaced, which is not the store's fault.
+    this.#recordEnd(job, failure ?? lateFailure, failure && lateFailure ? 'unknown' : undefined);
+  }
+
+  *#join(job: Job): Script<void> {
+    const { steps } = job;
+    this.#record(job, 'began', undefined, 'unknown');
+    let failure = yield* steps.insist(() => steps.workStopped());
+    if (failure === undefined) yield* steps.start();
+    failure ??= (yield* steps.insist(() => steps.work())) ?? (yield* steps.awaitReady());
+    if (failure !== undefined) this.#halt(job);
+    this.#recordEnd(job, failure, failure === undefined ? 'member' : 'unknown');
+  }
+
+  *#leave(job: Job): Script<void> {
+    const { host, plan, steps } = job;
+    this.#record(job, 'began', undefined, 'unknown');
+    // Many servers exit by themselves once they are removed.
+    this.#place.heldHosts.add(host);
+    let failure = (yield* steps.insist(() => steps.work())) ?? (yield* steps.awaitReady());
+    if (failure === undefined) yield* steps.stop();
+    failure ??= yield* steps.insist(() => steps.workStopped());
+    if (plan.ready === undefined) this.#emptiedHost = host;
+    if (failure !== undefined) {
+      this.#halt(job);
+      yield* steps.start();
+    }
+    this.#recordEnd(job, failure, failure === undefined ? 'left' : 'unknown');
+  }
+
+  #halt({ host, name }: Job): void {
+    this.#haltReason ??= `${name} has failed on ${this.#names.getName(host)}`;
+  }
+
+  *#awaitService({ plan }: Job): Script<Failure> {
+    if (plan.careful === false) return undefined;
+    const failure = yield* poll(this.#place, () => this.#checkService());
+    this.#haltReason ??= failure;
+    return failure;
+  }
+
+  /** Demands what the checker `recovery` does, for one key. */
+  *#checkService(): Script<Failure> {
+    const { world, requests } = this.#place;
+    const isDown = ({ number, node }: Host<KernelNode>): boolean =>
+      runsApplication(this.#scenario.hosts[number - 1]) &&
+      this.#members.get(number) === 'member' &&
+      node?.isSteady(world.now) === false;
+    const down = world.hosts.find(isDown);
+    if (down !== undefined) return `${this.#names.getName(down.number)} does not run`;
+    const targets = this.#members.listTargets();
+    const states = yield* mapTogether(targets, targets.length, (host) => requests.checkHost(host));
+    yield* sleep(requests, 1);
+    const norm = this.#scenario.baseline?.norm;
+    const { answering = targets.length, reading = 1 } = norm ? this.#members.scale(norm) : {};
+    const count = (state: HostService): number => states.filter((one) => one === state).length;
+    if (count('serves') >= reading && count('serves') + count('refuses') >= answering) return undefined;
+    return `only ${count('serves')} of ${targets.length} hosts serve reads`;
+  }
+
+  #recordEnd(job: Job, failure: Failure, member?: Membership): void {
+    this.#record(job, failure === undefined ? 'succeeded' : 'failed', failure, member);
+  }
+
+  #record(
+    { host, name }: Pick<Job, 'host' | 'name'>,
+    phase: ActionNote['phase'],
+    reason?: string,
+    member?: Membership,
+  ): void {
+    const { world } = this.#place;
+    const note: ActionNote = {
+      kind: 'action',
+      name,
+      phase,
+      ...(reason && { reason }),
+      ...(member && { membership: member }),
+    };
+    const event = { kind: 'noted', tick: world.now, node: world.host(host).nodeId, note } as const;
+    this.#members.add(event);
+    this.#recorder.recordRare(event);
+  }
+}

@@ -1,0 +1,38 @@
+import { testWith } from '../../servers/installed.ts';
+import { runCluster } from '../small-cluster.ts';
+
+/** The two servers know nothing of each other, and the workload asks only whether a write is kept somewhere. */
+const run = (t, action: string, faults = '') =>
+  runCluster(
+    t,
+    `services: { db: { hosts: 2, port: 6379, actions: { chore: ${action} },
+  command: redis-server --appendonly yes --appendfsync always --protected-mode no --save '' } }
+timeFrom: ready
+workload: { once: 1, every: 200, tcp: { put: 'SET {key} {value}', read: { send: 'GET {key}', value: '{value}' } } }
+baseline: false
+faults: [{ at: 900, action: chore, host: [db1, db2] }, ${faults}]
+recovery: 1500
+expect: { convergence: unchecked }`,
+  );
+
+testWith(['redis-server'], 'without a ready command, only one host loses its data', async (t) => {
+  const blind = await run(t, '{ stopped: rm -r appendonlydir }');
+  t.like(blind.tested.actions.chore, { begun: 1, succeeded: 1 });
+  t.regex(blind.tested.actions.chore.reason, /the data of db1 is gone/);
+  t.regex(blind.unmet, /^acknowledged-writes broken/);
+  t.is(
+    (await run(t, '{ stopped: rm -r appendonlydir, ready: redis-cli ping }')).tested.actions.chore.succeeded,
+    2,
+  );
+});
+
+testWith(
+  ['redis-server'],
+  'an upgrade reaches every host, and is repeated after a power failure',
+  async (t) => {
+    const action = `{ stopped: "sh -c 'sleep 0.5; ln -sfn v\${index} current'", run: "sh -c 'test $(readlink current) = v\${index}'" }`;
+    const { unmet, tested } = await run(t, action, '{ at: 1300, crash: db1, until: 1400 }');
+    t.is(unmet, '');
+    t.like(tested.actions.chore, { begun: 2, succeeded: 2 });
+  },
+);
