@@ -7,7 +7,7 @@ import type {
   UntypedServiceImplementation,
 } from '@grpc/grpc-js';
 import { status as grpcStatus } from '@grpc/grpc-js';
-import { loadSync } from '@grpc/proto-loader';
+import { loadSync, type PackageDefinition } from '@grpc/proto-loader';
 import { formatVersion } from '../../../base/model/version.ts';
 import type { Selection, WatchEvent } from '../../../base/model/watch-event.ts';
 import { readPageEntries, UNREAD_VALUES } from '../../client/key-page.ts';
@@ -82,10 +82,12 @@ type Method = 'GET' | 'PUT' | 'DELETE';
 type UnaryCall = ServerUnaryCall<KeyRequest, object>;
 type WatchCall = ServerWritableStream<WatchRequest, object>;
 
+let definitions: PackageDefinition | undefined;
+
 /** Loads a service for clients. `store.proto` must be next to this file, or to its bundle. */
 export function loadStoreService(name: 'Store' | 'Atomic' = 'Store'): ServiceDefinition {
   const path = fileURLToPath(new URL('./store.proto', import.meta.url));
-  const definitions = loadSync(path, { enums: String, longs: Number, defaults: true });
+  definitions ??= loadSync(path, { enums: String, longs: Number, defaults: true });
   return definitions[`orrery.v1.${name}`] as ServiceDefinition;
 }
 
