@@ -1,6 +1,6 @@
 /**
  * Gets duplicates of the program's descriptors. Containers refuse pidfd_getfd(2), and /proc cannot open sockets,
- * so the thread is made to send its descriptor to the tracer (SCM_RIGHTS in unix(7)). That costs two stops.
+ * so without that call the thread is made to send its descriptor to the tracer (SCM_RIGHTS in unix(7)). That costs two stops.
  */
 #include "call_instruction.h"
 #include "sockets.h"
@@ -150,13 +150,23 @@ static void send_descriptor(struct thread *thread, struct detour *detour, int se
   write_memory(thread->tid, scratch, &saved, sizeof saved);
 }
 
+static struct thread *get_sender_owner(struct thread *thread) {
+  struct thread *leader = find_thread(thread->pid);
+  return leader == NULL ? thread : leader;
+}
+
+/** The program may have closed the socket, as execve does. */
+static bool has_sender(struct thread *thread) {
+  const struct thread *owner = get_sender_owner(thread);
+  struct stat status;
+  return owner->sender != NO_FD && stat_descriptor(thread, owner->sender, &status) && status.st_ino == owner->sender_inode;
+}
+
 /** Gives the process a socket to send through, unless it has one. Returns it, or a negated errno. */
 static int find_sender(struct thread *thread, struct detour *detour, bool *is_temporary) {
-  struct thread *leader = find_thread(thread->pid), *owner = leader == NULL ? thread : leader;
+  struct thread *owner = get_sender_owner(thread);
   struct stat status;
-  // The program may have closed the socket, as execve does.
-  if (owner->sender != NO_FD && stat_descriptor(thread, owner->sender, &status) && status.st_ino == owner->sender_inode)
-    return owner->sender;
+  if (has_sender(thread)) return owner->sender;
   // The filter tests the first argument of `socket`, and may see that of a call that is replaced. So another call goes first.
   if (detour->is_at_entry) make_call(detour, SYS_getpid, 0, 0, 0);
   const int low = (int)make_call(detour, SYS_socket, AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
@@ -169,11 +179,25 @@ static int find_sender(struct thread *thread, struct detour *detour, bool *is_te
   return owner->sender = high;
 }
 
+/** Returns NO_FD if the kernel refuses. For any thread but the first it needs Linux 6.9; see pidfd_open(2). */
+static int take_descriptor(const struct thread *thread, int descriptor) {
+  enum { CALL_PIDFD_OPEN = 434, CALL_PIDFD_GETFD = 438, OF_THREAD = O_EXCL };
+  const int pidfd = (int)syscall(CALL_PIDFD_OPEN, thread->tid, thread->tid == thread->pid ? 0 : OF_THREAD);
+  if (pidfd < 0) return NO_FD;
+  const int fd = (int)syscall(CALL_PIDFD_GETFD, pidfd, descriptor, 0);
+  close(pidfd);
+  activity_count++;
+  return fd < 0 ? NO_FD : fd;
+}
+
 /**
  * Duplicates a program's descriptor into the tracer. The caller closes it. Returns NO_FD on failure.
  * Only for `before` and `after` handlers of the thread, before they change its call.
  */
 int duplicate_descriptor(struct thread *thread, int descriptor) {
+  // A program can see its sender, so it gets one on every machine.
+  const int taken = has_sender(thread) && descriptor != get_sender_owner(thread)->sender ? take_descriptor(thread, descriptor) : NO_FD;
+  if (taken != NO_FD) return taken;
   if (inbox == NO_FD) open_inbox();
   bool is_temporary = false;
   struct detour detour = begin_detour(thread);
