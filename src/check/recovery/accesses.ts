@@ -36,18 +36,28 @@ export function listOperationAccesses({ requests }: TraceIndex): readonly Access
     const { operation } = call.event;
     if (!keys.has(operation.key) || operation.token?.repeated) return [];
     const result = timeout === undefined ? reply?.event.outcome : undefined;
-    const span = { key: operation.key, call, end: timeout ?? reply };
+    const { key } = operation;
+    const end = timeout ?? reply;
     if (operation.kind === 'read') {
       const value = result && getReadValue(result);
       return [
-        { ...span, kind: 'read', outcome: value === undefined ? 'failed' : 'ok', value: value ?? null },
+        {
+          key,
+          call,
+          end,
+          kind: 'read',
+          outcome: value === undefined ? 'failed' : 'ok',
+          value: value ?? null,
+        },
       ];
     }
     const outcome = operation.sloppy ? 'unknown' : (result?.kind ?? 'unknown');
     const isDeclined = result?.kind === 'failed' && operation.kind !== 'put' && isDefiniteAnswer(result);
     return [
       {
-        ...span,
+        key,
+        call,
+        end,
         kind: 'put',
         outcome,
         isDeclined,

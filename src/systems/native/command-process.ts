@@ -383,5 +383,5 @@ export class CommandProcess implements RunningProgram {
 
 /** The kernel keeps bytes in strings, one in each character. */
 function toText(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString('latin1');
+  return (Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes)).toString('latin1');
 }

@@ -30,6 +30,7 @@ export class RealHost implements ServerFiles {
   run(program: number, now: number, inputs: readonly ProgramInput[]): ServerStep {
     const step = must(this.programs.get(program), 'program', program).run(now, inputs);
     if (step.ended !== undefined) this.programs.delete(program);
+    if (!step.records.some(namesInode)) return step;
     return { ...step, records: step.records.map((record) => this.#translate(record)) };
   }
 
@@ -59,9 +60,12 @@ export class RealHost implements ServerFiles {
   }
 
   #translate(record: ProgramOutput): ServerOutput {
-    const { kind, number, bytes } = record;
-    if (kind === 'change') return { ...record, change: parseChange(bytes, this.#ids) };
-    const namesInode = kind === 'map' || (kind === 'sync' && number !== 0);
-    return namesInode ? { ...record, number: this.#ids.get(number) } : record;
+    const { kind, connection, number, bytes } = record;
+    if (kind === 'change') return { kind, connection, number, bytes, change: parseChange(bytes, this.#ids) };
+    return namesInode(record) ? { kind, connection, number: this.#ids.get(number), bytes } : record;
   }
+}
+
+function namesInode({ kind, number }: ProgramOutput): boolean {
+  return kind === 'change' || kind === 'map' || (kind === 'sync' && number !== 0);
 }

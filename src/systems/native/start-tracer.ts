@@ -5,7 +5,6 @@ import { TracerPipes } from './tracer-pipes.ts';
 
 /** The wall-clock time that programs see at the start of a run: 2020-01-01, in nanoseconds since 1970. */
 const START_TIME_NS = '1577836800000000000';
-const EMPTY = Buffer.alloc(0);
 /** Every request to a tracer process carries a virtual time, which the fork server ignores. */
 const NO_TIME = 0;
 
@@ -46,12 +45,15 @@ class TracerSpawner {
       command,
       ...args,
     ];
-    this.#pipes.sendRequest(NO_TIME, Buffer.from(fields.map((field) => `${field}\0`).join('')));
+    this.#pipes.sendRequest(
+      NO_TIME,
+      fields.map((field) => Buffer.from(`${field}\0`)),
+    );
     if (this.#pipes.read().kind !== 'ready') throw new Error('the process that starts tracers has ended');
     // The descriptors that `TracerPipes` opens in the server's /proc folder now lead to the new tracer.
     const pipes = new TracerPipes(this.#pid);
     // An empty request tells the server that the new pipes are open, so it can close its copies.
-    this.#pipes.sendRequest(NO_TIME, EMPTY);
+    this.#pipes.sendRequest(NO_TIME, []);
     return pipes;
   }
 }

@@ -5,6 +5,7 @@ import type { ProgramInput, ProgramOutput } from './server-program.ts';
 import { toShortage } from './shortage.ts';
 import { startTracer } from './start-tracer.ts';
 import { measureStep } from './step-observer.ts';
+import { formatRecords, parseRecords } from './tracer-format.ts';
 import type { TracerPipes, TracerReply } from './tracer-pipes.ts';
 
 /** The result of one step, in which a program runs until it blocks. */
@@ -66,7 +67,7 @@ export class TracedProgram {
 
   /** The first half of `run`. It does not wait, so programs can run in parallel. */
   startStep(now: number, inputs: readonly ProgramInput[]): void {
-    if (this.#isAlive) this.#tracer?.sendRequest(now, Buffer.concat(inputs.flatMap(formatRecord)));
+    if (this.#isAlive) this.#tracer?.sendRequest(now, formatRecords(inputs));
     this.#isInStep = true;
     this.#stepTime = now;
   }
@@ -133,7 +134,7 @@ export class TracedProgram {
   }
 
   #command(command: number, snapshot: number): TracerReply {
-    this.#tracer?.sendRequest(command, Buffer.from(`${snapshot}`));
+    this.#tracer?.sendRequest(command, [`${snapshot}`]);
     const reply = this.#tracer?.read() ?? { kind: 'tracer-failed', detail: 0, output: Buffer.alloc(0) };
     if (reply.kind !== 'done' && reply.kind !== 'refused') this.#close();
     return reply;
@@ -154,25 +155,4 @@ export class TracedProgram {
     if (reply.kind === 'tracer-crashed') return reply;
     return { ...reply, output: Buffer.concat([startupReply.output, reply.output]) };
   }
-}
-
-/** Serializes a record as the line `KIND CONNECTION NUMBER SIZE`, followed by `SIZE` bytes. */
-function formatRecord({ kind, connection, number, bytes }: ProgramInput): readonly Uint8Array[] {
-  return [Buffer.from(`${kind} ${connection} ${number} ${bytes.length}\n`), bytes];
-}
-
-function parseRecords(output: Buffer): readonly ProgramOutput[] {
-  const records: ProgramOutput[] = [];
-  for (let offset = 0; offset < output.length; ) {
-    const headerEnd = output.indexOf('\n', offset);
-    const [kind, connection, number, size] = output.toString('latin1', offset, headerEnd).split(' ');
-    offset = headerEnd + 1 + Number(size);
-    records.push({
-      kind: kind as ProgramOutput['kind'],
-      connection: Number(connection),
-      number: Number(number),
-      bytes: output.subarray(headerEnd + 1, offset),
-    });
-  }
-  return records;
 }

@@ -1,5 +1,6 @@
 import { closeSync, openSync, readSync, writeSync } from 'node:fs';
 import { sleepSync } from '../../base/os/wait-for-pipe.ts';
+import { FieldReader, formatRequest } from './tracer-format.ts';
 
 /** The tracer publishes the pipes under these file descriptors; see `tracer/protocol.c`. */
 const REQUESTS_FD = 100;
@@ -7,7 +8,6 @@ const REPLIES_FD = 101;
 /** How long to wait for the tracer to create its pipes. */
 const START_TIMEOUT_MS = 10_000;
 const RETRY_PAUSE_MS = 0.1;
-const LINE_FEED = 10;
 const EMPTY = Buffer.alloc(0);
 
 const readBuffer = Buffer.alloc(65536);
@@ -44,8 +44,8 @@ export class TracerPipes {
   }
 
   /** Sends the current virtual time, in nanoseconds, and the input for the program. */
-  sendRequest(now: number, input: Buffer): void {
-    const request = Buffer.concat([Buffer.from(`${now} ${input.length}\n`), input]);
+  sendRequest(now: number, input: readonly (string | Uint8Array)[]): void {
+    const request = formatRequest(now, input);
     try {
       for (let written = 0; written < request.length; )
         written += writeSync(this.#requestsFd, request, written);
@@ -58,20 +58,19 @@ export class TracerPipes {
   /** Blocks until the next reply is complete. Its kind is `tracer-failed` if the tracer has died. */
   read(): TracerReply {
     // A reply is the line `KIND DETAIL SIZE`, followed by SIZE bytes of output.
-    let bytes = this.#unparsed.length === 0 ? this.#readChunk() : this.#unparsed;
-    while (!bytes.includes(LINE_FEED)) bytes = Buffer.concat([bytes, this.#readChunk()]);
-    const outputStart = bytes.indexOf(LINE_FEED) + 1;
-    const [kind = '', detail, size] = bytes.toString('latin1', 0, outputStart - 1).split(' ');
-    const outputEnd = outputStart + Number(size);
-    const parts = [bytes];
-    for (let length = bytes.length; length < outputEnd; ) {
-      const part = this.#readChunk();
-      parts.push(part);
-      length += part.length;
+    for (let bytes = this.#unparsed.length === 0 ? this.#readChunk() : this.#unparsed; ; ) {
+      const reader = new FieldReader(bytes);
+      const reply = {
+        kind: reader.readWord(),
+        detail: reader.readInteger(),
+        output: reader.readBytes(reader.readInteger()),
+      };
+      if (reader.offset <= bytes.length) {
+        this.#unparsed = reader.readBytes(bytes.length - reader.offset);
+        return reply;
+      }
+      bytes = this.#extend(bytes, reader.offset);
     }
-    const received = parts.length === 1 ? bytes : Buffer.concat(parts);
-    this.#unparsed = received.subarray(outputEnd);
-    return { kind, detail: Number(detail), output: received.subarray(outputStart, outputEnd) };
   }
 
   /** Closes the pipes. The tracer then kills its program and ends. */
@@ -82,10 +81,23 @@ export class TracerPipes {
     closeSync(this.#repliesFd);
   }
 
+  #extend(bytes: Buffer, minLength: number): Buffer {
+    const parts = [bytes];
+    for (let length = bytes.length; length < minLength; ) {
+      const part = this.#readChunk();
+      parts.push(part);
+      length += part.length;
+    }
+    return Buffer.concat(parts);
+  }
+
   #readChunk(): Buffer {
-    const size = readSync(this.#repliesFd, readBuffer);
+    const size = readSync(this.#repliesFd, readBuffer, 0, readBuffer.length, null);
     // End of file: the tracer has died.
-    return size === 0 ? Buffer.from('tracer-failed 0 0\n') : Buffer.from(readBuffer.subarray(0, size));
+    if (size === 0) return Buffer.from('tracer-failed 0 0\n');
+    const chunk = Buffer.allocUnsafe(size);
+    readBuffer.copy(chunk, 0, 0, size);
+    return chunk;
   }
 }
 
