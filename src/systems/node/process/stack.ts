@@ -35,6 +35,7 @@ const POSITION_METHODS = new Map<string | symbol, keyof SourcePosition>([
 
 /** The values of `Error.prepareStackTrace` that take call sites as V8 gives them. */
 const ownFormatters = new WeakSet<Formatter>([listFrames]);
+let defaultFormatter: Formatter | undefined;
 
 /**
  * Runs `callback` with stack traces filtered to the frames of services. A service may send a stack to its
@@ -55,6 +56,7 @@ export function withServiceStacks<T>(callback: () => T, translator: StackTransla
     return formatHeadline(error) + translator.translateStack(lines.join(''));
   };
   ownFormatters.add(formatStack);
+  defaultFormatter = formatStack;
   let formatter = formatStack;
   Object.defineProperty(Error, 'prepareStackTrace', {
     configurable: true,
@@ -77,6 +79,20 @@ export function withServiceStacks<T>(callback: () => T, translator: StackTransla
     Object.defineProperty(Error, 'prepareStackTrace', { value: prepareStackTrace, writable: true });
     Error.stackTraceLimit = stackTraceLimit;
   }
+}
+
+/**
+ * Whether a package of the service has called `callee`, which must be running. It reads one frame, which is much
+ * cheaper than a whole stack trace.
+ */
+export function isCalledByPackage(callee: (...args: never) => unknown): boolean {
+  const { stackTraceLimit } = Error;
+  // With a `code`, the stack has no frames of the simulator, which may be installed as a package too.
+  const holder = { code: '', stack: undefined as unknown };
+  Error.stackTraceLimit = 1;
+  Error.captureStackTrace(holder, callee);
+  Error.stackTraceLimit = stackTraceLimit;
+  return Error.prepareStackTrace === defaultFormatter && String(holder.stack).includes('node_modules/');
 }
 
 /** Returns a call site that tells its position in the user's files. It looks that up only when asked. */

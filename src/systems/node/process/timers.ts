@@ -4,6 +4,7 @@ import { defineTimerPromises } from '../../sandbox/globals/timer-promises.ts';
 import { defineTimers, type TimerLoop, type Timers } from '../../sandbox/globals/timers.ts';
 import { keepContext } from './drain-jobs.ts';
 import type { ServiceProcess } from './service-process.ts';
+import { isCalledByPackage } from './stack.ts';
 
 export interface TimersModule extends Timers {
   readonly promises: ReturnType<typeof defineTimerPromises>;
@@ -48,7 +49,7 @@ export function createTimers(process: ServiceProcess): TimersModule {
   const timers: Timers = {
     ...baseTimers,
     setTimeout: (...args) => {
-      process.traceWait();
+      if (!isCalledByPackage(timers.setTimeout)) process.traceWait();
       return baseTimers.setTimeout(...args);
     },
   };
