@@ -50,6 +50,8 @@ export interface KernelOptions {
   readonly hasSharedSetUp?: boolean;
   /** How far into its first millisecond a command starts. */
   readonly startOffsetNs?: number;
+  /** Whether the run tests a cluster against its baseline. No finding of 0.5.0 does. */
+  readonly hasBaseline?: boolean;
   readonly createFilter?: (kernel: Kernel, to: number, port: number) => StreamFilter | undefined;
   /** Whether a simulated Node process exits when it has nothing left to do. */
   readonly exitsWhenIdle?: boolean;
@@ -99,6 +101,7 @@ export class Kernel implements Machine {
   readonly #freeTimers: Timer[] = [];
   readonly #recordedOnce = new Set<string>();
   #hasSent = false;
+  #usedNetworkAt = -1;
 
   constructor(options: KernelOptions) {
     const { host, dice } = options;
@@ -146,6 +149,15 @@ export class Kernel implements Machine {
     return this.#options.exitsWhenIdle === true;
   }
 
+  get hasBaseline(): boolean {
+    return this.#options.hasBaseline === true;
+  }
+
+  /** Whether the host has sent data to another, or asked for a connection, at this time or later. */
+  hasUsedNetworkSince(time: number): boolean {
+    return this.#usedNetworkAt >= time;
+  }
+
   get startOffsetNs(): number {
     return this.#options.startOffsetNs ?? 0;
   }
@@ -184,7 +196,9 @@ export class Kernel implements Machine {
 
   send(to: number, packet: Packet): void {
     if (to === this.host) return this.#loopback.push(packet);
-    this.#hasSent ||= packet.kind === 'data' || packet.kind === 'datagram';
+    const hasData = packet.kind === 'data' || packet.kind === 'datagram';
+    this.#hasSent ||= hasData;
+    if (hasData || (packet.kind === 'open' && packet.fromClient)) this.#usedNetworkAt = this.now;
     const text = this.#options.shared.omitsPacketText ? '' : JSON.stringify(packet);
     const message: PacketMessage = { kind: 'guest', text, packet };
     this.#options.effects.send(this.#options.getNodeId(to), message);

@@ -243,6 +243,10 @@ export class KernelNode implements ServingNode {
     if (this.#hasFailed || (this.wasKilled && this.#options.isSupervised())) this.restart(now);
   }
 
+  retryFutileStart(now: Tick): void {
+    this.useKernel(now, () => this.#restartTimer.retryNow());
+  }
+
   updatePaused(now: Tick): void {
     this.#beginStep(now);
     if (this.#process !== undefined) this.#process.isPaused = this.#options.host.state === 'paused';
@@ -319,6 +323,7 @@ export class KernelNode implements ServingNode {
     });
     this.#end();
     this.#hasFailed = true;
+    this.#restartTimer.recordFailure([...cause, end].join('\n'));
     if (typeof onError === 'object' && !this.#options.isSupervised()) this.#restartTimer.set(onError.restart);
   }
 

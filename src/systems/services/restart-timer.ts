@@ -3,6 +3,12 @@ import type { Kernel } from '../../sim/kernel/kernel.ts';
 /** A supervised process is restarted after this delay, which doubles each time up to the maximum. */
 const FIRST_RESTART_MS = 250;
 const MAX_RESTART_MS = 8000;
+/**
+ * A start is futile if it fails like the one before, at once and without using the network. Little but time can help
+ * such a process, so its delay grows faster and further.
+ */
+const FUTILE_FACTOR = 4;
+const MAX_FUTILE_MS = 24_000;
 /** A process that had to be restarted counts as up once it has run for this long. */
 export const STEADY_MS = 5000;
 
@@ -13,6 +19,10 @@ export class RestartTimer {
   #stop: (() => void) | undefined;
   #delayMs = FIRST_RESTART_MS;
   #restartedAt = -Infinity;
+  #startedAt = 0;
+  #cause: string | undefined;
+  #previousCause: string | undefined;
+  #futileCount = 0;
 
   constructor(kernel: Kernel, start: () => void) {
     this.#kernel = kernel;
@@ -31,6 +41,23 @@ export class RestartTimer {
   clear(): void {
     this.#stop?.();
     this.#stop = undefined;
+    this.#startedAt = this.#kernel.now;
+    this.#previousCause = this.#cause;
+    this.#cause = undefined;
+    // A restart from outside may come long before the one that was planned.
+    if (this.#futileCount > 0) this.#restartedAt = this.#kernel.now;
+  }
+
+  /** Call this when an error has ended the process. */
+  recordFailure(cause: string): void {
+    const kernel = this.#kernel;
+    const isOwnFailure = !kernel.hasUsedNetworkSince(this.#startedAt) && !kernel.disk.isFull;
+    if (kernel.hasBaseline && isOwnFailure && kernel.now - this.#startedAt < STEADY_MS) this.#cause = cause;
+  }
+
+  /** Ends the delay after a futile start. */
+  retryNow(): void {
+    if (this.isSet && this.#futileCount > 0) this.#restart();
   }
 
   set(delayMs: number): void {
@@ -38,15 +65,12 @@ export class RestartTimer {
   }
 
   /** Restarts a server as systemd or Kubernetes would, and reports that. */
-  setForServer(lastLine: string | undefined, delayMs = this.#delayMs): void {
+  setForServer(lastLine: string | undefined, delayMs = this.#chooseDelay()): void {
     const text = `${this.#kernel.hostName} has ended by itself, and is restarted: it ${lastLine}`;
     this.#kernel.record({ kind: 'warned', cause: 'restart', text });
     this.#delayMs = Math.min(MAX_RESTART_MS, 2 * this.#delayMs);
     this.#restartedAt = this.#kernel.now + delayMs;
-    this.#stop = this.#kernel.startTimer(delayMs, () => {
-      this.#kernel.record({ kind: 'process-restarted' });
-      this.#start();
-    });
+    this.#stop = this.#kernel.startTimer(delayMs, () => this.#restart());
   }
 
   /** An adapter starts again at once, since the store would seem silent meanwhile. */
@@ -54,5 +78,19 @@ export class RestartTimer {
     const text = `the adapter has crashed, and is started again; this is no failure of the store: it ${lastLine}`;
     this.#kernel.recordOnce({ kind: 'warned', text });
     this.set(1);
+  }
+
+  #chooseDelay(): number {
+    const isFutile = this.#cause !== undefined && this.#cause === this.#previousCause;
+    this.#futileCount = isFutile ? this.#futileCount + 1 : 0;
+    return Math.max(
+      this.#delayMs,
+      Math.min(MAX_FUTILE_MS, FIRST_RESTART_MS * FUTILE_FACTOR ** this.#futileCount),
+    );
+  }
+
+  #restart(): void {
+    this.#kernel.record({ kind: 'process-restarted' });
+    this.#start();
   }
 }

@@ -173,6 +173,7 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
       shared: this.#shared,
       hasSharedSetUp: hasSharedSetUp(this.#scenario),
       startOffsetNs: this.#scenario.baseline?.norm === undefined ? 0 : (host.number % 256) * START_SPACING_NS,
+      hasBaseline: this.#scenario.baseline?.norm !== undefined,
       createFilter: this.#code.createFilter,
       exitsWhenIdle: this.startup !== undefined,
     });

@@ -105,8 +105,9 @@ export class FinalReads {
     while (!this.#queue.isIdle());
     const deadline = world.now + recoveryTicks;
     this.#recorder.recordRare({ kind: 'recovery-began', tick: world.now });
-    let refusedKeys = yield* this.#writeUntil(deadline);
     const graceTicks = Math.ceil(recoveryTicks / GRACE_DIVISOR);
+    if (this.#norm) runScript(this.#retryStartsAfter(recoveryTicks - Math.min(STEADY_MS, graceTicks)));
+    let refusedKeys = yield* this.#writeUntil(deadline);
     // One step may have used up all the time, and the next needs some too.
     const extendDeadline = (): number => (this.#norm ? Math.max(deadline, world.now + graceTicks) : deadline);
     yield* this.#readUntilSettled(extendDeadline(), graceTicks);
@@ -126,12 +127,25 @@ export class FinalReads {
     this.#state = 'over';
   }
 
+  /** A process whose restarts have become rare gets one near the end of the time for recovery. */
+  *#retryStartsAfter(ticks: number): Script<void> {
+    yield* sleep(this.#queue, ticks);
+    if (this.#state === 'over') return;
+    for (const host of this.#world.liveHosts())
+      this.#world.queueRequest(host, (node, now) => node instanceof KernelNode && node.retryFutileStart(now));
+  }
+
   /** Returns the keys that no host has accepted. */
   *#writeUntil(deadline: number, oldKeys?: readonly string[]): Script<readonly string[]> {
     if (!isChecked(this.#scenario, 'recovery')) return [];
     const writes = new CoveringWrites(this.#scenario, this.#client, oldKeys);
-    while (!(yield* writes.attempt(this.#listRunningTargets())) && this.#world.now < deadline)
-      yield* sleep(this.#queue, WRITE_RETRY_TICKS);
+    const world = this.#world;
+    const firstTick = world.now;
+    while (!(yield* writes.attempt(this.#listRunningTargets())) && world.now < deadline) {
+      // The pauses grow, but the last attempt is still made at the deadline.
+      const backOffTicks = this.#norm ? Math.min((world.now - firstTick) >> 3, deadline - world.now) : 0;
+      yield* sleep(this.#queue, Math.max(WRITE_RETRY_TICKS, backOffTicks));
+    }
     return writes.refusedKeys;
   }
 
