@@ -26,6 +26,9 @@ globalThis.setTimeout = timers.setTimeout = new Proxy(timers.setTimeout, {
 `,
 };
 
+/** Marks a host whose processes are restarted too often to gain from compiling much of their code. */
+export const RESTARTS_MARKER: Scripts = { '/run/orrery-restarts': '' };
+
 const ORIGIN_HOOKS = ['origins.cjs', 'origins.rb', 'sitecustomize.py'];
 let originHooks: Scripts | undefined;
 

@@ -1,5 +1,6 @@
 import { getAddress } from '../../sim/kernel/addresses.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
+import { RESTARTS_MARKER } from './runtime-hooks.ts';
 import type { ServerOptions } from './server-program.ts';
 
 /**
@@ -17,7 +18,7 @@ export function prepareServer(kernel: Kernel, hostKey: object): ServerOptions {
     address: getAddress(kernel.host),
     hostName: kernel.hostName,
     hostsFile: kernel.names.formatHostsFile(kernel.host),
-    runFiles: 'runFiles' in plan ? plan.runFiles : undefined,
+    runFiles: { ...(kernel.hasBaseline && RESTARTS_MARKER), ...('runFiles' in plan && plan.runFiles) },
     environment: { HOSTNAME: kernel.hostName, ...env, ...(port === undefined ? {} : { PORT: `${port}` }) },
     seed: drawSeed(kernel),
     hasSharedSetUp: kernel.hasSharedSetUp,

@@ -59,3 +59,8 @@ baseline: { answering: 2, reading: 2, writing: 2 }`;
     t.is(new Set(log.flatMap((line) => /prints (\d+)$/.exec(line)?.[1] ?? [])).size, 2);
   },
 );
+
+testWith(['python3', 'java'], 'the JVM of a cluster compiles only its hottest code', async (t) => {
+  const script = 'java -XX:+PrintCommandLineFlags -version | grep Tier3CompileThreshold=40000 && serve 80';
+  t.is((await measureHooked(t, OPTIONS, startWith(script))).norm?.answering, 1);
+});

@@ -24,6 +24,7 @@ needs(TRACER, 'java').test('the JVM compiles in the foreground', async (t) => {
   const command = "sh -c 'java -XX:+PrintCommandLineFlags -version'";
   const { lines } = await runIn(createFiles(t, {}), { services: { app: { command } } });
   t.regex(lines.join(), /-XX:-BackgroundCompilation/);
+  t.notRegex(lines.join(), /Threshold/);
 });
 
 needs(TRACER, 'cc').test('a MongoDB with no shared libstdc++ warns without cpuid_fault', (t) => {

@@ -12,12 +12,12 @@
 
 #include "fs/fs.h"
 
-enum { MAX_OPTIONS = 2, WORD = sizeof(uint64_t), STACK_ALIGNMENT = 16 };
+enum { MAX_OPTIONS = 7, WORD = sizeof(uint64_t), STACK_ALIGNMENT = 16 };
 
 static const struct runtime {
   /** Of the executable, without a version at its end. */
   const char *name;
-  /** The script that it is to load. On a host without that file it is left alone. Must match ../runtime-hooks.ts. */
+  /** The script that it is to load, or a marker. On a host without that file the entry does not apply. Must match ../runtime-hooks.ts. */
   const char *hook;
   const char *options[MAX_OPTIONS];
   /** A variable that lists paths, and the one that is put before the others. */
@@ -28,6 +28,11 @@ static const struct runtime {
   bool uses_processor_randomness;
 } runtimes[] = {
   { "node", "/run/orrery.cjs", { "--no-concurrent-recompilation", "--require=/run/orrery.cjs" }, NULL, NULL, "-permission", false },
+  // The JVM raises its thresholds while its compilers are busy, which they never are with -Xbatch. These are 20 times the
+  // defaults. Java 8 lacks CompileThresholdScaling.
+  { .name = "java", .hook = "/run/orrery-restarts",
+    .options = { "-Xbatch", "-XX:Tier3InvocationThreshold=4000", "-XX:Tier3MinInvocationThreshold=2000", "-XX:Tier3CompileThreshold=40000",
+                 "-XX:Tier4InvocationThreshold=100000", "-XX:Tier4MinInvocationThreshold=12000", "-XX:Tier4CompileThreshold=300000" } },
   { .name = "java", .options = { "-Xbatch" } },
   { .name = "ruby", .hook = "/run/origins.rb", .options = { "-r/run/origins.rb" } },
   { .name = "python", .hook = "/run/sitecustomize.py", .search_path = "PYTHONPATH=", .first_path = "/run" },
@@ -72,7 +77,7 @@ static bool install_random_device(const struct thread *thread, const char *libra
 }
 
 static const struct runtime *find_runtime(const struct thread *thread) {
-  char link[64], path[PATH_MAX] = "";
+  char link[64], path[PATH_MAX] = "", hook[PATH_MAX];
   sprintf(link, "/proc/%d/exe", thread->tid);
   const char *slash = readlink(link, path, sizeof path - 1) > 0 ? strrchr(path, '/') : NULL;
   for (size_t i = 0; slash != NULL && i < sizeof runtimes / sizeof *runtimes; i++) {
@@ -83,7 +88,7 @@ static const struct runtime *find_runtime(const struct thread *thread) {
     if (strncmp(slash + 1, "nodejs", strlen("nodejs")) == 0) version += strlen("js");
     if (version[strspn(version, "-.0123456789")] != 0) continue;
     if (strcmp(runtime->name, "node") == 0 && !is_nodejs(thread)) return NULL;
-    return runtime->hook == NULL || (join_path(path, host_folder, runtime->hook) && access(path, R_OK) == 0) ? runtime : NULL;
+    if (runtime->hook == NULL || (join_path(hook, host_folder, runtime->hook) && access(hook, R_OK) == 0)) return runtime;
   }
   return NULL;
 }
