@@ -1,5 +1,6 @@
 /** The CPU time of a whole sweep of a cluster, with all its processes, as a share of what 0.5.0 needs. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { writeRaftScenario } from '../runner/search/explore/raft/raft-store.ts';
@@ -10,35 +11,81 @@ import type { Figure } from './measure.ts';
 
 const shipped = (name: string) => () => join(repositoryRoot, 'testcases/databases/rounds', `${name}.yaml`);
 
+/** A version manager's `python3` is a script that costs more than the interpreter. */
+const PYTHON_STORE = '/usr/bin/python3 store.py';
+
 const CLUSTERS = {
   etcd: { getFile: shipped('etcd-keeps-writes'), bar: 0.5 },
   sentinel: { getFile: shipped('sentinel-loses-writes'), bar: 0.6 },
+  unstartable: { getFile: (folder: string) => writeStore(folder, `${PYTHON_STORE} --unsynced-id`), bar: 0.5 },
   orrery: { getFile: shipped('orrery-keeps-writes'), bar: 0.7 },
   raft: { getFile: writeRaftScenario, bar: 0.7 },
+  jvm: { getFile: writeJavaStore, bar: 0.7 },
 };
 
+const isChosen = (name: string): boolean => process.env['CLUSTERS']?.includes(name) !== false;
+
 export async function* benchClusterCost(): AsyncIterable<Figure> {
-  const released = buildReleased('0.5.0', true);
+  const released = join(buildReleased('0.5.0', true), '../..');
   const folder = mkdtempSync(join(tmpdir(), 'orrery-bench-'));
   try {
+    cpSync(join(repositoryRoot, 'test/bench/stores'), folder, { recursive: true });
     for (const [name, { getFile, bar }] of Object.entries(CLUSTERS)) {
-      if (process.env['CLUSTERS']?.includes(name) === false) continue;
+      if (!isChosen(name)) continue;
       const file = getFile(folder);
-      const before = await measureSweep(released, file, folder);
-      const now = await measureSweep(join(repositoryRoot, 'dist/application.cjs'), file, folder);
+      const before = await measureSweep(released, file);
+      const now = await measureSweep(repositoryRoot, file);
       yield { what: `${name}: CPU time of a sweep of four seeds`, value: now, unit: 's' };
       yield { what: `${name}: that time over the time of 0.5.0`, value: now / before, unit: '×', bar };
     }
+    if (!isChosen('growth')) return;
+    const few = await measureSweep(repositoryRoot, writeStore(folder, PYTHON_STORE), 1);
+    const many = await measureSweep(repositoryRoot, writeStore(folder, PYTHON_STORE, 30), 1);
+    yield {
+      what: 'growth: CPU time of one seed with 30 hosts over that with three',
+      value: many / few,
+      unit: '×',
+      bar: 12,
+    };
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
-async function measureSweep(program: string, file: string, folder: string): Promise<number> {
+function writeJavaStore(folder: string): string {
+  execFileSync('javac', ['Store.java'], { cwd: folder });
+  return writeStore(folder, 'java Store');
+}
+
+/** Writes the scenario for a program of `stores/`, and returns its path. */
+function writeStore(folder: string, program: string, hosts = 3): string {
+  const scenario = {
+    services: { store: { hosts, port: 8000, command: `${program} \${host} \${peers:{host}}` } },
+    workload: {
+      http: { read: { path: '/{key}', value: '{value}' }, put: { path: '/{key}', body: '{value}' } },
+    },
+    // 0.5.0 misses that a shard has no failover, so the two versions would plan rounds of different lengths.
+    swarm: { rounds: 6, failover: 1000 },
+    expect: { register: 'linearizable' },
+  };
+  const file = join(folder, 'store.yaml');
+  writeFileSync(file, JSON.stringify(scenario));
+  return file;
+}
+
+/** @param root the checkout whose build runs the sweep */
+async function measureSweep(root: string, file: string, seedCount = 4): Promise<number> {
   const lines: string[] = [];
-  const command = [process.execPath, program, 'sweep', file, '--seeds', '1..4', '--workers', '1'];
-  const { ended, readSeconds } = startCounted(folder, command, (line) => lines.push(line));
-  await ended;
-  if (!lines.some((line) => /(?:passed|failed): .*4 runs$/.test(line))) throw new Error(lines.join('\n'));
-  return readSeconds();
+  const command = [join(root, 'Application'), 'sweep', file, '--seeds', `1..${seedCount}`, '--workers', '1'];
+  // The scenario's folder is visible to its programs, so nothing may change there.
+  const cwd = mkdtempSync(join(tmpdir(), 'orrery-bench-'));
+  try {
+    const { ended, readSeconds } = startCounted(cwd, command, (line) => lines.push(line));
+    await ended;
+    const summary = new RegExp(`(?:passed|failed): .*${seedCount} runs?$`);
+    if (!lines.some((line) => summary.test(line))) throw new Error(lines.join('\n'));
+    return readSeconds();
+  } finally {
+    rmSync(cwd, { recursive: true, force: true });
+  }
 }
