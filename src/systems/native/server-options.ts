@@ -1,4 +1,5 @@
 import type { Kernel } from '../../sim/kernel/kernel.ts';
+import { RESTARTS_MARKER } from './runtime-hooks.ts';
 import type { ServerOptions } from './server-program.ts';
 
 /**
@@ -16,7 +17,7 @@ export function prepareServer(kernel: Kernel, hostKey: object): ServerOptions {
     address: kernel.names.getAddress(kernel.host),
     hostName: hostname,
     hostsFile: kernel.names.formatHostsFile(kernel.host),
-    runFiles: 'runFiles' in plan ? plan.runFiles : undefined,
+    runFiles: { ...(kernel.hasBaseline && RESTARTS_MARKER), ...('runFiles' in plan && plan.runFiles) },
     environment: { HOSTNAME: hostname, ...env, ...(port === undefined ? {} : { PORT: `${port}` }) },
     seed: drawSeed(kernel),
     hasSharedSetUp: kernel.hasSharedSetUp,
