@@ -57,7 +57,8 @@ export function checkNoLostWrite(run: RecoveredRun): Judgement {
   if (first !== undefined) {
     const { write, reads } = first;
     const isElement = write.kind === 'add';
-    const what = isElement ? `the element ${write.value} of` : `the write of ${formatAccessValue(write)} to`;
+    const change = write.value === null ? 'the deletion of' : `the write of ${formatAccessValue(write)} to`;
+    const what = isElement ? `the element ${write.value} of` : change;
     const when = wording.time((write.end ?? write.call).event.tick);
     const server = findServer(write.end?.event);
     const by = server === undefined ? '' : ` by ${wording.name(server)}`;

@@ -13,9 +13,7 @@ import { chooseLastLines } from './process-failure.ts';
 
 export type EventOf<Kind extends RareEvent['kind']> = Extract<RareEvent, { readonly kind: Kind }>;
 
-export type DataEvent = EventOf<
-  'surveyed' | `keys-${'requested' | 'replied'}` | `watch-${'opened' | 'told' | 'closed'}`
->;
+export type DataEvent = EventOf<'surveyed' | `keys-${'requested' | 'replied'}`>;
 
 /** An event with its 0-based position among all rare events. Positions also order events within a tick. */
 export interface IndexedEvent<Event extends RareEvent = RareEvent> {
@@ -74,6 +72,8 @@ export class TraceIndex {
   readonly failedAssertions: IndexedNote<'claim-failed'>[] = [];
   /** The calls of services that are not simulated. */
   readonly unsimulatedCalls: IndexedNote<'not-simulated'>[] = [];
+  /** Watches being opened and closed, and the changes they delivered. */
+  readonly watches: IndexedEvent<EventOf<'watch-opened' | 'watch-told' | 'watch-closed'>>[] = [];
   readonly actions: IndexedNote<'action'>[] = [];
   readonly hangs: IndexedNote<'hung'>[] = [];
   readonly untested: IndexedNote<'untested'>[] = [];
@@ -139,10 +139,12 @@ export class TraceIndex {
       case 'surveyed':
       case 'keys-requested':
       case 'keys-replied':
+        this.addDataEvent?.(position, event);
+        return;
       case 'watch-opened':
       case 'watch-told':
       case 'watch-closed':
-        this.addDataEvent?.(position, event);
+        this.watches.push({ position, event });
         return;
       case 'recovery-began':
         this.recoveryBegan = { position, event };
@@ -172,7 +174,7 @@ export class TraceIndex {
     return node === undefined ? event : { ...event, node };
   }
 
-  /** Lets the index of a key-value store keep its listings, watches and final states. */
+  /** Lets the index of a key-value store keep its listings and final states. */
   protected addDataEvent?(position: number, event: DataEvent): void;
 
   protected addNote(position: number, event: EventOf<'noted'>): void {

@@ -36,7 +36,7 @@ export class DrivenCluster {
   leader: number | undefined;
 
   constructor(planned: Scenario, sockets?: SocketObserver) {
-    const load = must(planned.workload, 'a workload');
+    const { preload: _, watch: _watch, ...load } = must(planned.workload, 'a workload');
     const isSparse = getRequestInterval(load) > MAX_INTERVAL_TICKS;
     this.plan = {
       ...load,

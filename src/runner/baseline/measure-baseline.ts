@@ -38,6 +38,7 @@ import {
   countHosts,
   countWritingHosts,
   createCensusReads,
+  findsDelete,
   measureOperations,
   OPEN_NORM,
   runLoad,
@@ -153,7 +154,8 @@ function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: Basel
     ...listIdleFunctions(trace, scenario).map(({ reason }) => `in the baseline, ${reason}`),
     ...(ports.length === 0 ? [] : [describeSharedHost(ports)]),
   ];
-  return { norm, ...times, ownerCount, writesFiles, lines, failures, reasons };
+  const canDelete = yield* findsDelete(cluster);
+  return { norm, ...times, canDelete, ownerCount, writesFiles, lines, failures, reasons };
 }
 
 function findFailures(

@@ -136,8 +136,7 @@ export class ResponseProbe {
         learned.cas = [...new Set([...(learned.cas ?? []), toKind(swap)])];
         value = next;
       }
-      const deletion =
-        writes.includes('delete') && (yield* this.#change({ kind: 'delete', key }, index, value));
+      const deletion = api.delete && (yield* this.#change({ kind: 'delete', key }, index, value));
       if (deletion) learned.delete = [...new Set([...(learned.delete ?? []), toKind(deletion)])];
     }
     return learned;

@@ -1,5 +1,6 @@
 /** Runs a short load and the final reads on a healthy cluster, and counts what its hosts do. */
 
+import { must } from '../../base/lib/assert.ts';
 import type { Script } from '../../base/lib/script.ts';
 import { mapTogether, sleep } from '../../base/lib/script.ts';
 import type { Access } from '../../check/recovery/accesses.ts';
@@ -9,7 +10,9 @@ import { listAnsweringHosts, listDenyingHosts } from '../../check/recovery/hosts
 import { type KeyReadBack, readBack } from '../../check/recovery/read-back.ts';
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import type { Norm } from '../../sim/scenario/baseline.ts';
+import { findStoreApi, hasAdapter } from '../../sim/scenario/scenario.ts';
 import { listWrites } from '../../sim/scenario/workload.ts';
+import { WorkloadRequests } from '../../systems/services/workload-requests.ts';
 import { CoveringWrites, chooseOldKeys, KEYS_PER_HOST } from '../run/recovery/covering-writes.ts';
 import { FinalReads } from '../run/recovery/final-reads.ts';
 import { listIdleFunctions } from '../run/recovery/judge-workload.ts';
@@ -109,4 +112,16 @@ export function* canOverwrite(
     listWrites(plan.kind).includes('put') &&
     (yield* new CoveringWrites(scenario, client, chooseOldKeys(keys)).attempt(targets))
   );
+}
+
+/** Whether rounds can add deletions to the workload. A store may not expect one on the default routes. */
+export function* findsDelete({ scenario, plan, queue, targets }: DrivenCluster): Script<boolean> {
+  if (
+    !(queue instanceof WorkloadRequests && scenario.roundLimits && listWrites(plan.kind).includes('put')) ||
+    plan.deletes === false
+  )
+    return false;
+  return hasAdapter(scenario)
+    ? yield* queue.hasDeleteFunction(must(targets[0], 'a host'))
+    : findStoreApi(scenario)?.delete !== undefined;
 }

@@ -13,6 +13,7 @@ import { outcomeCode } from '../../check/history/history.ts';
 import { isReadOnly, verbCode } from '../../check/history/verb.ts';
 import { checkFinalAgreement, checkNoLostWrite } from '../../check/recovery/checkers.ts';
 import { checkRecovery } from '../../check/recovery/recovery.ts';
+import { checkWatchOrder } from '../../check/recovery/watch-order.ts';
 import { checkAgreement } from '../../check/trace/agreement.ts';
 import { checkAlways } from '../../check/trace/always.ts';
 import { checkAvailability } from '../../check/trace/availability.ts';
@@ -70,9 +71,9 @@ import { checkSuccessfulCalls, collectCalls, createWorkloadCheckers } from './ju
 import { listClientHosts } from './judge-clients.ts';
 import { checkRegister, toTraceVerdict } from './judge-register.ts';
 import { judgePanics } from './recovery/judge-panics.ts';
-import { byFinalReads, checkQueue } from './recovery/judge-recovery.ts';
+import { byFinalReads, checkQueue, listAccesses } from './recovery/judge-recovery.ts';
 import { judgeLoad } from './recovery/judge-workload.ts';
-import { runsMaelstrom } from './scenario-kind.ts';
+import { runsMaelstrom, runsServices } from './scenario-kind.ts';
 
 /** The longest that an operation may take: the 200 ms timeout of `lan` and `drill`, plus round trips. */
 const MAX_STALL_TICKS = 250;
@@ -132,6 +133,7 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
   'complete-listings': ({ trace, scenario }) =>
     checkCompleteListings(trace, { settleTicks: computeSettleTicks(scenario) }),
   watches: ({ trace, scenario }) => {
+    if (runsServices(scenario)) return checkWatchOrder(trace, listAccesses(trace, scenario));
     const settings = resolveSettings(scenario);
     const keepsValues = settings.agreedRing && !hasCapacity(settings);
     return checkWatches(trace, { tombstoneTicks: settings.hintLifeTicks, keepsValues });

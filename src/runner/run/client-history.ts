@@ -8,7 +8,7 @@ import { HistoryBuilder } from '../../check/history/history-builder.ts';
 import type { Verb } from '../../check/history/verb.ts';
 import { getReadValue } from '../../check/trace/trace-index.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { listWrites } from '../../sim/scenario/workload.ts';
+import { DELETED_KEY, listWrites } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 
 /**
@@ -134,6 +134,8 @@ export class ClientHistory {
         const { request, operation, client, tick } = event;
         // The repetition of an acknowledged write is no operation of its own: it must have no effect.
         if (operation.token?.repeated === true) return undefined;
+        // The models of registers have no deletions, so only final reads judge these keys.
+        if (client !== undefined && DELETED_KEY.test(operation.key)) return undefined;
         const process = client === undefined ? `r${request}` : this.#formatProcess(client);
         this.#pendingCalls.set(request, { process, client, operation });
         const call = this.#createEvent('invoke', process, operation, tick);

@@ -212,6 +212,7 @@ function listRequiredCheckers(scenario: Scenario, trace: StoreTrace): readonly C
   if (runsMaelstrom(scenario) && !usesStore(scenario)) return [];
   const checkers: CheckerName[] = [];
   if (hosts.some(({ process }) => process?.role !== undefined)) checkers.push('clients');
+  if (scenario.workload?.watch && scenario.workload.target) checkers.push('watches');
   if (scenario.race !== undefined) checkers.push('races');
   // Check the assertions of services if they have any, or if nothing else would judge the run.
   const hasAssertions =

@@ -54,10 +54,10 @@ function createHosting(
 ): Hosting<ServingNode> {
   const { protocol } = scenario;
   const queue = createQueue(scenario, world, recorder);
+  if (scenario.workload?.finalReads && !options.isDriven)
+    queue.finalReads = new FinalReads(scenario, world, queue, recorder);
   const startWorkload = (): void => {
     startClients(scenario, world, queue);
-    if (scenario.workload?.finalReads && !options.isDriven)
-      queue.finalReads = new FinalReads(scenario, world, queue, recorder);
     if (scenario.recoveryTicks !== undefined || scenario.acts.some(aimsAtLeader))
       queue.leaderWatch = new LeaderWatch(scenario, world, queue, recorder);
   };

@@ -19,6 +19,10 @@ const ONCE_DRAW = 7;
 /** The first of `RANDOM_VALUE_LENGTH` purposes. */
 const VALUE_DRAW = 8;
 
+/** With `deletes`, a client writes a key once in so many turns, and deletes it some turns later. */
+const DELETE_PERIOD = 10;
+const DELETE_DELAY = 3;
+
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 /** These are 65 bits, so values are unique. */
 export const RANDOM_VALUE_LENGTH = 14;
@@ -103,6 +107,11 @@ function drawOperation(
   const { writes, increments, chooseKey = drawAnyKey } = getKeyWorkload(plan);
   if (increments && knownValues.latestKey !== undefined)
     return createIncrement(knownValues.latestKey, knownValues);
+  const phase = plan.deletes && batchIndex === 0 ? (turn + client) % DELETE_PERIOD : undefined;
+  const toDeletedKey = (writeTurn: number): Key => toKey(`k${writeTurn * plan.clients + client}d`);
+  if (phase === 0)
+    return { kind: 'put', key: toDeletedKey(turn), value: drawValue(plan, stream, client, turn, 0) };
+  if (phase === DELETE_DELAY && turn > phase) return { kind: 'delete', key: toDeletedKey(turn - phase) };
   const drawFor = (purpose: number) => draw(stream, client, turn, purpose, 0);
   const keyIndex = (chooseKey({ plan, client, turn, drawFor }) + batchIndex) % plan.keys;
   const isRead = drawFor(READ_DRAW) < threshold(plan.reads);

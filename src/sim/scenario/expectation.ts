@@ -37,7 +37,7 @@ export const CHECKER_MEANINGS = {
   'complete-listings':
     'a page of keys is in order, and has every key of its range that was written and not deleted',
   watches:
-    'a watcher sees only changes that are not lost later, in version order per key, and ends with the newest one',
+    'a watcher sees only changes that are not lost later, in version order per key, and ends with the newest one. For services: watchers see all acknowledged changes once, and in one order',
   'bounded-stall': 'a node that stays up replies to every operation in time, whichever other nodes fail',
   staleness:
     'a read returns nothing older than a write that completed before the read began, or older by a limited time at most',

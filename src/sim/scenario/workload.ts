@@ -89,6 +89,12 @@ export interface WorkloadPlan extends WorkloadSettings {
   /** The consistency level of conditional writes. Defaults to `level`. */
   readonly conditions?: Level;
   readonly watch?: WatchPlan;
+  /** Whether clients also write keys that they delete a few turns later. */
+  readonly deletes?: boolean;
+  /** The length to which values are padded. */
+  readonly valueSize?: number;
+  /** How many keys are written during the set-up. */
+  readonly preload?: number;
   /** The services that it goes to. Set if, and only if, the scenario has services. */
   readonly target?: readonly string[];
 }
@@ -106,4 +112,11 @@ export function getRequestInterval({ loop }: WorkloadPlan): number {
 export function extendLoad(plan: WorkloadPlan, tick: number): WorkloadPlan {
   const operations = plan.clients * (plan.batch ?? 1) * Math.ceil(tick / getRequestInterval(plan));
   return { ...plan, operations: Math.min(MAX_OPERATIONS, operations) };
+}
+
+export const DELETED_KEY = /^k\d+d$/;
+
+/** Such a key is written once and deleted once. Only the final reads judge it, and so it hides no lost write. */
+export function isDeletedKey(plan: WorkloadPlan | undefined, key: string): boolean {
+  return plan?.deletes === true && DELETED_KEY.test(key);
 }

@@ -42,7 +42,7 @@ export function prepareAndRecoverDisk(
       host.disk.restoreBackup(diskAtRestart.ticks);
       break;
   }
-  if (host.disk.holdsFiles && host.diskOwnerId !== BLANK_DISK) host.diskOwnerId = host.nodeId;
+  if (host.disk.holds === 'files' && host.diskOwnerId !== BLANK_DISK) host.diskOwnerId = host.nodeId;
   if (host.diskOwnerId !== host.nodeId) {
     host.disk.wipe();
     host.nodeId = nextNodeId(host.nodeId, hosts.length);

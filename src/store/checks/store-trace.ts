@@ -39,8 +39,6 @@ export class StoreTrace extends TraceIndex {
   relearnedCount = 0;
   /** Key listing requests and their replies. */
   readonly listings: IndexedEvent<EventOf<'keys-requested' | 'keys-replied'>>[] = [];
-  /** Watches being opened and closed, and the changes they delivered. */
-  readonly watches: IndexedEvent<EventOf<'watch-opened' | 'watch-told' | 'watch-closed'>>[] = [];
 
   override add(event: RareEvent): void {
     if (event.kind === 'requested' && event.operation.token !== undefined)
@@ -63,7 +61,6 @@ export class StoreTrace extends TraceIndex {
     if (event.kind === 'surveyed') this.finalStates.push(event);
     else if (event.kind === 'keys-requested' || event.kind === 'keys-replied')
       this.listings.push({ position, event });
-    else this.watches.push({ position, event });
   }
 
   protected override addNote(position: number, event: EventOf<'noted'>): void {

@@ -1,5 +1,7 @@
 import { RealFileInspector } from './file-inspector.ts';
 import type { HostFolder } from './host-folder.ts';
+import type { Rot } from './own-files.ts';
+import { corruptOwnFiles } from './own-files.ts';
 import { KILLED, type ProgramEnd } from './program-end.ts';
 import { readLastLines } from './program-runner.ts';
 import type { ServerCommand } from './server-command.ts';
@@ -23,6 +25,12 @@ export class ServerHost implements ServerFiles {
   /** @param fill must be the same for all hosts that share snapshots */
   resetFiles(fill: (folder: HostFolder) => void): void {
     this.#replay.call({ kind: 'files', details: ['reset'] }, (host) => host.resetFiles(fill));
+  }
+
+  corruptFiles({ share, seed }: Rot, spared: readonly string[]): readonly string[] {
+    return this.#replay.call({ kind: 'files', details: ['rot', share, seed] }, (host) =>
+      corruptOwnFiles(host.folder.path, { share, seed }, spared),
+    );
   }
 
   start(command: ServerCommand, options: CommandOptions): ServerProgram {

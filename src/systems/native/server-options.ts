@@ -1,3 +1,4 @@
+import { formatCount } from '../../base/lib/words.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import { RESTARTS_MARKER } from './runtime-hooks.ts';
 import type { ServerOptions } from './server-program.ts';
@@ -14,6 +15,7 @@ export function prepareServer(kernel: Kernel, hostKey: object): ServerOptions {
   return {
     hostKey,
     keepsFiles,
+    ...takeRot(kernel),
     address: kernel.names.getAddress(kernel.host),
     hostName: hostname,
     hostsFile: kernel.names.formatHostsFile(kernel.host),
@@ -28,4 +30,18 @@ export function prepareServer(kernel: Kernel, hostKey: object): ServerOptions {
 /** Combines two 16-bit halves into a 32-bit seed. */
 export function drawSeed({ programDice }: Kernel): number {
   return programDice.below(0x1_0000) * 0x1_0000 + programDice.below(0x1_0000);
+}
+
+function takeRot(kernel: Kernel): Pick<ServerOptions, 'rot'> {
+  const share = kernel.disk.rot;
+  if (share === undefined) return {};
+  kernel.disk.rot = undefined;
+  const report = ([first, ...others]: readonly string[]): void => {
+    const more = others.length === 0 ? '' : `, and in ${formatCount(others.length, 'other block')}`;
+    kernel.record({
+      kind: 'process-remark',
+      text: first ? `has a flipped bit in ${first}${more}` : 'has no file that could rot',
+    });
+  };
+  return { rot: { share, seed: drawSeed(kernel), report } };
 }

@@ -1,6 +1,7 @@
 import type { FileInspector } from '../../sim/kernel/disk/disk-reporter.ts';
 import type { SnapshotPoint } from '../../sim/kernel/program.ts';
 import type { HostIdentity } from './host-folder.ts';
+import type { Rot } from './own-files.ts';
 import type { ProgramEnd } from './program-end.ts';
 import type { FileChange, PowerLoss } from './undo-log.ts';
 
@@ -180,6 +181,8 @@ export interface ServerOptions extends CommandOptions {
   readonly hostKey: object;
   /** Whether to keep the files that the program wrote before its host restarted. */
   readonly keepsFiles: boolean;
+  /** Corrupts those files first. */
+  readonly rot?: Rot & { readonly report: (places: readonly string[]) => void };
   /** Whether other runs may begin as this one does, so that snapshots are of use. */
   readonly hasSharedSetUp: boolean;
   /** Called if the run cannot go on as it has begun, since the program did not repeat what it was recorded to do. */

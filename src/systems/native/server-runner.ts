@@ -79,6 +79,13 @@ export class ServerRunner {
     const host = this.#hosts.get(options.hostKey) ?? this.#createHost(options);
     this.#hosts.set(options.hostKey, host);
     if (!options.keepsFiles) host.resetFiles((folder) => this.#fill(folder));
+    else
+      options.rot?.report(
+        host.corruptFiles(
+          options.rot,
+          Object.keys(this.#files).map((path) => resolve(this.#command.workingFolder, path)),
+        ),
+      );
     return host;
   }
 
@@ -114,6 +121,7 @@ function getCommandOptions(options: ServerOptions): CommandOptions {
   const {
     hostKey: _key,
     keepsFiles: _keeps,
+    rot: _rot,
     hasSharedSetUp: _shared,
     onDivergence: _report,
     ...rest

@@ -37,6 +37,7 @@ export interface KernelNodeOptions {
   readonly isSupervised: () => boolean;
   /** Whether an operator keeps the process from starting. */
   readonly isHeld: () => boolean;
+  readonly acceptsExit: () => boolean;
   /** Whether it serves others, unlike a job that may finish. */
   readonly isServer: boolean;
 }
@@ -362,7 +363,7 @@ export class KernelNode implements ServingNode {
   #supervise(): void {
     const { isSupervised, onError } = this.#options;
     if (!this.hasEnded || this.#wasSignalled || this.#restartTimer.isSet) return;
-    if (this.#hasFinishedJob || !isSupervised() || this.#options.isHeld()) return;
+    if (this.#hasFinishedJob || !isSupervised() || this.#options.acceptsExit()) return;
     const lastLine = this.#lastLines.at(-1);
     if (this.#options.host.runsWorkload) this.#restartTimer.setForAdapter(lastLine);
     else this.#restartTimer.setForServer(lastLine, typeof onError === 'object' ? onError.restart : undefined);

@@ -25,6 +25,7 @@ import { RunMonitor } from './monitor/run-monitor.ts';
 import { Operator } from './operator/operator.ts';
 import type { ServicesCode } from './services-code.ts';
 import { Startup } from './startup.ts';
+import { preload } from './workload/preload.ts';
 import { WorkloadRequests } from './workload-requests.ts';
 
 /**
@@ -108,9 +109,16 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
         if (hasSharedSetUp(scenario)) this.#endSharedSetUp();
         onReady();
       });
+    if (
+      this.startup &&
+      scenario.workload?.preload &&
+      requests instanceof WorkloadRequests &&
+      !scenario.baseline?.obstacle
+    )
+      this.startup.lastStep = preload(scenario, requests);
     for (const { number, process } of hosts)
-      world.host(number).disk.holdsFiles =
-        (process?.use === 'workload' ? process.cli : process?.command) === undefined;
+      world.host(number).disk.holds =
+        (process?.use === 'workload' ? process.cli : process?.command) === undefined ? 'files' : 'real-files';
     const { hostsByPort } = this.#shared;
     for (const { number, process: { port } = {} } of hosts)
       if (port !== undefined) hostsByPort.set(port, (hostsByPort.get(port) ?? new Set()).add(number));
@@ -197,6 +205,7 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
       isAwaited: () =>
         this.startup !== undefined && this.startup.readyTick === undefined && kernel.plan.role === undefined,
       isHeld: () => this.operator?.isHeld(host.number) === true,
+      acceptsExit: () => this.operator?.acceptsExit(host.number) === true,
       isSupervised: () =>
         this.#scenario.recoveryTicks !== undefined &&
         kernel.plan.role === undefined &&

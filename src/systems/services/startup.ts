@@ -6,6 +6,8 @@
  */
 
 import { must } from '../../base/lib/assert.ts';
+import type { Script } from '../../base/lib/script.ts';
+import { runScript } from '../../base/lib/script.ts';
 import { isStandby } from '../../sim/scenario/actions.ts';
 import type { HostNames } from '../../sim/scenario/addresses.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -37,6 +39,11 @@ interface PendingHost {
 export class Startup implements HostStarter {
   readyTick: number | undefined;
   hasFailed = false;
+  /** The last step of the set-up, once all hosts are ready. It returns why it has failed. */
+  lastStep: Script<string | undefined> | undefined;
+  #isInLastStep = false;
+  #lastStepFailure: string | undefined;
+  #lastHost: Host<KernelNode> | undefined;
   /** Only set if the set-up waits for start-up statements. */
   readonly traffic: StartupTraffic | undefined;
   readonly #world: World<KernelNode>;
@@ -94,7 +101,8 @@ export class Startup implements HostStarter {
       this.#pending = this.#pending.filter((pending) => !finished.includes(pending));
       for (const pending of finished) this.#finish(pending);
     }
-    if (this.readyTick === undefined) this.#updateSetUp(finished.at(-1)?.host);
+    this.#lastHost = finished.at(-1)?.host ?? this.#lastHost;
+    if (this.readyTick === undefined) this.#updateSetUp(this.#lastHost);
     for (const pending of this.#pending) {
       if (pending.startedAt !== undefined || !this.#mayStart(pending)) continue;
       pending.startedAt = now;
@@ -134,6 +142,11 @@ export class Startup implements HostStarter {
     this.hasFailed = this.#failed.size > 0;
     if (this.hasFailed) return;
     if (setUp.length === 0) {
+      if (this.lastStep !== undefined) runScript(this.#runLastStep(this.lastStep));
+      if (this.#isInLastStep) return;
+      const text = this.#lastStepFailure;
+      if (text !== undefined && lastHost)
+        this.#world.callNode(lastHost, (node) => node.record({ kind: 'untested', text }));
       this.readyTick = now;
       if (lastHost !== undefined)
         this.#world.callNode(lastHost, (node) => node.record({ kind: 'set-up-ended' }));
@@ -142,6 +155,13 @@ export class Startup implements HostStarter {
       setUp.every(({ startTick }) => now - Math.max(startTick, this.#lastProgressTick) > MAX_WAIT_MS)
     )
       throw this.#createWaitError(`after ${MAX_WAIT_MS / 1000} s of simulated time`);
+  }
+
+  *#runLastStep(step: Script<string | undefined>): Script<void> {
+    this.lastStep = undefined;
+    this.#isInLastStep = true;
+    this.#lastStepFailure = yield* step;
+    this.#isInLastStep = false;
   }
 
   #getStartTick({ plan, startTick }: PendingHost): number {

@@ -9,11 +9,13 @@ import type { ClientOperation } from '../../sim/clients/clients.ts';
 import type { Route } from '../../sim/clients/cluster-client.ts';
 import { numberSession } from '../../sim/clients/cluster-client.ts';
 import type { LeaderWorld } from '../../sim/clients/leader-watch.ts';
+import { padOperation, unpadValue } from '../../sim/clients/padding.ts';
 import { RequestQueue } from '../../sim/clients/request-queue.ts';
 import { isServed } from '../../sim/clients/responses/interpret.ts';
 import type { StoreExchange } from '../../sim/clients/responses/response-kind.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
-import type { AdapterCall, Transport } from '../../sim/kernel/program.ts';
+import type { WatchRequest } from '../../sim/clients/watchers.ts';
+import type { AdapterCall } from '../../sim/kernel/program.ts';
 import type { Act } from '../../sim/scenario/act.ts';
 import type { LearnedResponses } from '../../sim/scenario/baseline.ts';
 import type { Answer } from '../../sim/scenario/protocol.ts';
@@ -26,6 +28,7 @@ import {
 } from '../../sim/scenario/scenario.ts';
 import { isWorkloadHost, nameServiceHosts } from '../../sim/scenario/services.ts';
 import type { WorkloadPlan } from '../../sim/scenario/workload.ts';
+import { isDeletedKey } from '../../sim/scenario/workload.ts';
 import type { AdapterFunction } from '../../sim/scenario/workloads/adapter-function.ts';
 import type { CallOutcome } from '../../sim/scenario/workloads/workload.ts';
 import type { Served } from '../../sim/trace/event.ts';
@@ -33,10 +36,10 @@ import { Members } from '../../sim/trace/members.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { World } from '../../sim/world/world.ts';
-import { type KernelNode, replyOnce } from './kernel-node.ts';
-
-/** Begins work on a transport, and returns what aborts it. */
-type Start<Outcome> = (transport: Transport, route: Route, reply: (outcome: Outcome) => void) => () => void;
+import type { KernelNode } from './kernel-node.ts';
+import { AdapterWatches } from './workload/adapter-watches.ts';
+import type { Start } from './workload/sender.ts';
+import { toCallStart, WorkloadSender } from './workload/sender.ts';
 
 export type HostService = 'serves' | 'refuses' | 'silent';
 
@@ -80,7 +83,8 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   readonly #hasAdapter: boolean;
   /** For each operation in flight, by request ID. */
   readonly #aborts = new Map<number, () => void>();
-  readonly #busyClients = new Set<number>();
+  readonly #sender: WorkloadSender;
+  readonly #watches: AdapterWatches;
   /** When the latest operation that succeeded was sent. */
   #lastSuccessTick = -1;
   #lastKey: Key | undefined;
@@ -98,6 +102,8 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     this.targets = listPossibleTargets(scenario);
     this.members = new Members(scenario);
     this.#ownHosts = hosts.filter(isWorkloadHost).map(({ number }) => number);
+    this.#sender = new WorkloadSender(world, this.#plan, this, this.#ownHosts);
+    this.#watches = new AdapterWatches(this.#sender, this, this.#plan.valueSize);
   }
 
   /** Like a load balancer, a client knows which hosts listen, but not which of them it can reach. */
@@ -117,10 +123,14 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     );
   }
 
-  /** Sends an operation that is no part of the history. */
+  /** Sends an operation of a baseline as it is. It is no part of the history. */
   *probe(host: number, operation: Operation): Script<StoreExchange> {
+    const timeoutTicks =
+      this.#plan.timeoutTicks + (this.learned?.framing?.end === 'unknown' ? FRAMING_PAUSE_TICKS : 0);
+    const start: Start<Reply> = (transport, route, reply) =>
+      transport.send(operation, route, (answer, exchange) => reply({ answer, exchange }), this.learned);
     const { exchange } = (yield (resume) =>
-      this.#startWithTimeout({ client: 1, host }, this.#toStart(operation), TIMED_OUT, resume)) as Reply;
+      this.#sender.startWithTimeout({ client: 1, host }, start, TIMED_OUT, resume, timeoutTicks)) as Reply;
     const name = nameServiceHosts(this.#scenario.hosts)[host - 1];
     return (
       exchange ?? {
@@ -132,7 +142,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   protected override deliverOperations(target: Host, operations: readonly ClientOperation[]): void {
     for (const { client, request, operation } of operations) {
       const sentAt = this.now;
-      const abort = this.#start(
+      const abort = this.#sender.start(
         this.#toOwnRoute({ client, host: target.number }),
         this.#toStart(operation, this.#trackResends(target, operation, client)),
         ({ answer, exchange }) => {
@@ -151,60 +161,73 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   }
 
   override isIdle(): boolean {
-    return super.isIdle() && this.#busyClients.size === 0;
+    return super.isIdle() && this.#sender.isIdle;
   }
 
   override sendScripted(act: Extract<Act, { kind: 'request' }>, target: Host<ServingNode>): void {
     if (!act.viaWorkload) return super.sendScripted(act, target);
     const { request, operation, expected } = act;
     if (this.members.get(target.number) !== 'member') return;
-    const client = this.#takeClient(target.number);
+    const client = this.#sender.takeClient(target.number);
     const lastSession = numberSession(this.#plan, {
       client: this.#plan.clients,
       host: this.#world.hosts.length,
     });
     this.recordRequest(target, request, operation, expected, lastSession + client);
-    this.#startWithTimeout(
+    this.#sender.startWithTimeout(
       { client, host: target.number },
       this.#toStart(operation, this.#trackResends(target, operation, lastSession + client)),
       TIMED_OUT,
       ({ answer, exchange }) => {
-        this.#busyClients.delete(client);
+        this.#sender.releaseClient(client);
         this.reply(target, requestId(request), answer, this.#findServer(target.number, exchange));
       },
     );
   }
 
-  /** An adapter may keep a connection for each client, so an additional client has one host and one open request. */
-  #takeClient(host: number): number {
-    let client = this.#plan.clients + host;
-    while (this.#busyClients.has(client)) client += this.#world.hosts.length;
-    this.#busyClients.add(client);
-    return client;
+  sendAside(host: number, operation: Operation): Script<Reply> {
+    return this.#sender.sendAside(host, this.#toStart(operation), { ...TIMED_OUT, exchange: { text: '' } });
   }
 
-  /** Has an additional client do something that is no part of the history. */
-  *#sendAside<Outcome>(
-    host: number,
-    start: Start<Outcome>,
-    ifLate: Outcome,
-    timeoutTicks?: number,
-  ): Script<Outcome> {
-    const client = this.#takeClient(host);
-    const outcome = yield (resume) =>
-      this.#startWithTimeout({ client, host }, start, ifLate, resume, timeoutTicks);
-    this.#busyClients.delete(client);
-    return outcome as Outcome;
+  /** Puts a write that is sent aside into the history. Call the result with the host that has accepted it, if any. */
+  recordWrite(route: Route, request: number, operation: Operation): (servedBy?: number) => void {
+    const [host, value] = [this.#world.host(route.host), writtenValue(operation)];
+    this.recordRequest(host, request, operation, value, numberSession(this.#plan, route));
+    return (servedBy = 0) =>
+      this.reply(host, requestId(request), servedBy ? { kind: 'ok', value } : TIMED_OUT.answer, { servedBy });
+  }
+
+  /** Finds out by the deletion of a key that nothing uses. */
+  hasDeleteFunction(host: number): Script<boolean> {
+    const call = {
+      name: 'delete',
+      fields: { key: 'k0r' },
+      toOutcome: () => true,
+      ifThrown: true,
+      ifMissing: false,
+    };
+    return this.#sender.sendAside(host, toCallStart(call), true);
+  }
+
+  override openWatch(host: number, watch: number, request: WatchRequest): void {
+    super.openWatch(host, watch, request);
+    this.#watches.open(this.#world.host(host), watch, request);
+  }
+
+  override isWatchOpen(watch: number): boolean {
+    return super.isWatchOpen(watch) && this.#watches.isOpen(watch);
+  }
+
+  override closeWatch(watch: number): void {
+    this.#watches.close(watch);
+    super.closeWatch(watch);
   }
 
   /** Reads the key that was written last. A workload of calls has no read that changes nothing. */
   *checkHost(host: number): Script<HostService> {
     if (this.#lastKey === undefined) return 'serves';
     const read = { kind: 'read', key: this.#lastKey } as const;
-    const { answer, exchange } = yield* this.#sendAside(host, this.#toStart(read), {
-      ...TIMED_OUT,
-      exchange: { text: '' },
-    });
+    const { answer, exchange } = yield* this.sendAside(host, read);
     if (isServed(read, answer)) return 'serves';
     return exchange && exchange.response === undefined ? 'silent' : 'refuses';
   }
@@ -219,9 +242,12 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
       ifThrown: undefined,
       fromError: String,
     };
-    const start: Start<string | undefined> = (transport, route, reply) =>
-      must(transport.call?.(call, route, reply), 'an adapter');
-    return this.#sendAside(host, start, `${name} does not return within ${timeoutTicks} ms`, timeoutTicks);
+    return this.#sender.sendAside(
+      host,
+      toCallStart(call),
+      `${name} does not return within ${timeoutTicks} ms`,
+      timeoutTicks,
+    );
   }
 
   /** A write that a store's client repeats may take effect again, so the history gets it again, with an unknown fate. */
@@ -242,11 +268,22 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   }
 
   #toStart(operation: Operation, onResend?: () => void): Start<Reply> {
+    const { valueSize } = this.#plan;
+    const convert = (answer: Answer): Answer => {
+      if (answer.kind === 'ok')
+        return { ...answer, value: answer.value && unpadValue(answer.value, valueSize) };
+      // A replica that lacks the key may still leave a tombstone.
+      return isDeletedKey(this.#plan, operation.key) &&
+        operation.kind === 'delete' &&
+        answer.reason === 'not-found'
+        ? TIMED_OUT.answer
+        : answer;
+    };
     return (transport, route, reply) =>
       transport.send(
-        operation,
+        padOperation(operation, valueSize),
         route,
-        (answer, exchange) => reply({ answer, exchange }),
+        (answer, exchange) => reply({ answer: convert(answer), exchange }),
         this.learned,
         onResend,
       );
@@ -312,47 +349,15 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
         transport.call?.(call, ownRoute, (outcome, exchange) => reply([outcome, exchange !== undefined])),
         'an adapter',
       );
-    this.#startWithTimeout(this.#toOwnRoute(route), start, [call.ifThrown, true], ([outcome, isSilent]) => {
-      this.#isCallSilent = isSilent;
-      onOutcome(outcome);
-    });
-  }
-
-  #startWithTimeout<Outcome>(
-    route: Route,
-    start: Start<Outcome>,
-    ifLate: Outcome,
-    onOutcome: (outcome: Outcome) => void,
-    timeoutTicks = this.#plan.timeoutTicks,
-  ): void {
-    let isOver = false;
-    const finish = (outcome: Outcome): void => {
-      if (isOver) return;
-      isOver = true;
-      onOutcome(outcome);
-    };
-    const abort = this.#start(route, start, finish);
-    const pauseTicks = this.learned?.framing?.end === 'unknown' ? FRAMING_PAUSE_TICKS : 0;
-    this.schedule(timeoutTicks + pauseTicks, () => {
-      if (!isOver) abort();
-      finish(ifLate);
-    });
-  }
-
-  /** Starts work in the process of the client's host, and returns what aborts it. Only its first reply counts. */
-  #start<Outcome>(route: Route, start: Start<Outcome>, reply: (outcome: Outcome) => void): () => void {
-    const { client } = route;
-    const host = this.#world.host(
-      must(this.#ownHosts[(client - 1) % this.#ownHosts.length], 'host of', client),
+    this.#sender.startWithTimeout(
+      this.#toOwnRoute(route),
+      start,
+      [call.ifThrown, true],
+      ([outcome, isSilent]) => {
+        this.#isCallSilent = isSilent;
+        onOutcome(outcome);
+      },
     );
-    const post = (task: (transport: Transport) => void): void =>
-      this.#world.queueRequest(host, (node, now) => node.useWorkload(now, task));
-    let started: { readonly transport: Transport; readonly abort: () => void } | undefined;
-    post((transport) => {
-      started = { transport, abort: start(transport, route, replyOnce(reply)) };
-    });
-    // After a restart of the host there is nothing left to abort.
-    return () => post((transport) => transport === started?.transport && started.abort());
   }
 
   /**

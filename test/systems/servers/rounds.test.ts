@@ -112,6 +112,16 @@ const VARIANTS: Readonly<Record<string, Variant>> = {
   'etcd passes': { ...ETCD, soakSeeds: 20 },
   'etcd passes through grpc': { ...ETCD, edits: { 'adapter: etcd.js': ETCD_CALLS }, soakSeeds: 3 },
   'etcd passes through grpc-js': { ...ETCD, edits: { 'etcd.js': 'etcd-grpc.js' }, soakSeeds: 3 },
+  'etcd passes with replaced members and watches': {
+    ...ETCD,
+    file: 'etcd-survives-an-operator',
+    soakSeeds: 10,
+  },
+  'our server passes with joins, leaves, replaced disks and restarts': {
+    ...OWN,
+    file: 'orrery-survives-an-operator',
+    isSoakOnly: true,
+  },
   'MongoDB with majorities passes': { ...MONGODB, soakSeeds: 20 },
   'MongoDB with w: 1 loses writes': { ...MONGODB, edits: { 'w=majority': 'w=1' }, failure: LOST },
   'our server passes with the storage log': OWN,

@@ -103,8 +103,8 @@ test('templates are checked before any run', (t) => {
 test('a store that deadlocks on concurrent writes fails, and its requests are not blamed', async (t) => {
   const serve = `onLine((verb, key, value) => {
     if (verb === 'GET') return say((values.get(key) ?? 'NONE') + '\\n');
-    globalThis.writers = (globalThis.writers ?? 0) + 1;
-    setTimeout(() => writers === 1 && (writers--, set(key, value), say('OK\\n')), 30);
+    values.writers = (values.writers ?? 0) + 1;
+    setTimeout(() => values.writers === 1 && (values.writers--, set(key, value), say('OK\\n')), 30);
   })`;
   const { scenario } = await run(t, `timeout: 200, tcp: { ${REQUESTS} }`, serve);
   t.regex(

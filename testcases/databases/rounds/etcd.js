@@ -16,3 +16,19 @@ export async function leads(call) {
   const { header, leader } = await request(call, 'maintenance/status', {});
   return header.member_id === leader;
 }
+
+export async function watch({ host, port, signal, after = 0, onChange }) {
+  const body = JSON.stringify({ create_request: { key: btoa('k'), range_end: btoa('l'), start_revision: after + 1 } });
+  const response = await fetch(`http://${host}:${port}/v3/watch`, { method: 'POST', body, signal });
+  let unread = '';
+  for await (const bytes of response.body) {
+    const lines = (unread + Buffer.from(bytes)).split('\n');
+    unread = lines.pop();
+    for (const line of lines) {
+      const { result } = JSON.parse(line);
+      if (!result || result.canceled) throw new Error(line);
+      for (const { kv } of result.events ?? [])
+        onChange({ key: atob(kv.key), value: kv.value && atob(kv.value), position: Number(kv.mod_revision) });
+    }
+  }
+}

@@ -13,6 +13,7 @@ import type { NodeId } from '../../../base/model/ids.ts';
 import { addToList } from '../../../check/collections.ts';
 import { listAnsweringHosts, listDenyingHosts } from '../../../check/recovery/hosts.ts';
 import { disagree, isDemanded, type KeyReadBack, readBack } from '../../../check/recovery/read-back.ts';
+import { hasLaggingWatcher } from '../../../check/recovery/watch-order.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { ClusterClient } from '../../../sim/clients/cluster-client.ts';
 import type { RequestQueue } from '../../../sim/clients/request-queue.ts';
@@ -123,6 +124,13 @@ export class FinalReads {
       const keys = readBack(listAccesses(this.#trace, this.#scenario), this.#trace);
       refusedKeys = yield* this.#writeUntil(extendDeadline(), chooseOldKeys(keys));
     }
+    while (
+      this.#plan.watch &&
+      this.#plan.target &&
+      world.now < deadline &&
+      hasLaggingWatcher(this.#trace, listAccesses(this.#trace, this.#scenario))
+    )
+      yield* sleep(this.#queue, WRITE_RETRY_TICKS);
     // A process that has been restarted just now may yet stay up.
     if (this.#awaitsHost) yield* sleep(this.#queue, STEADY_MS);
     this.#recorder.recordRare({

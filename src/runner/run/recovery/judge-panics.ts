@@ -11,7 +11,11 @@ import { isChecked } from './judge-recovery.ts';
 export function judgePanics(trace: TraceIndex, scenario: Scenario): Judgement {
   const toHost = (node: number): number => hostNumber(node, scenario.hosts.length);
   // No event says what a host finds on its disk, and its peers may be the ones that notice.
-  const hasDamage = scenario.acts.some((act) => act.kind === 'restart' && act.disk.kind !== 'kept');
+  const hasDamage = scenario.acts.some(
+    (act) =>
+      (act.kind === 'restart' && act.disk.kind !== 'kept') ||
+      (act.kind === 'set-disk' && act.disk.kind === 'rot'),
+  );
   const listHarms = (node: number, tick: number): readonly Harm[] =>
     [...trace.faultAndMemberEvents, ...trace.diskFaults].flatMap(({ event }): readonly Harm[] => {
       const kind = event.tick <= tick ? readFaultChange(event)?.begins?.kind : undefined;

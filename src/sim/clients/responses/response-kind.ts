@@ -84,7 +84,7 @@ export function listLines(text: string): readonly string[] {
 /** Replaces keys, values and other words that vary by `#`. */
 export function maskLine(line: string): string {
   const mask = (word: string): string =>
-    /\d/.test(word) || (word.length >= RANDOM_VALUE_LENGTH && /^[a-z]+$/.test(word)) ? '#' : word;
+    /\d/.test(word) || (word.length >= RANDOM_VALUE_LENGTH && /^[a-z.]+$/.test(word)) ? '#' : word;
   const parts = line.replace(/\s+/g, ' ').split(OUTCOME_NUMBER);
   const masked = parts
     .map((part, index) => (index % 2 === 0 ? part.replace(/[\w\xb5]+(?:[.-][\w\xb5]+)*/g, mask) : part))

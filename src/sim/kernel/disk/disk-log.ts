@@ -1,4 +1,5 @@
 import type { Dice } from '../../../base/lib/random.ts';
+import type { Ratio } from '../../../base/lib/ratio.ts';
 import type { AnyLogEntry } from '../../trace/kinds.ts';
 import type { Recovery } from '../../world/disk/disk-content.ts';
 import type { HostDisk } from '../../world/disk/host-disk.ts';
@@ -16,6 +17,8 @@ export class DiskLog {
   readonly saved: readonly unknown[];
   /** Returns the entries that still reach the disk when the power fails. */
   onPowerFailure: (unsynced?: 'lost') => readonly unknown[] = () => [];
+  /** The share of real files that is to be corrupted before a program sees them. */
+  rot: Ratio | undefined;
   readonly #disk: HostDisk;
   readonly #effects: HostEffects;
   #nextIndex: number;
@@ -25,6 +28,7 @@ export class DiskLog {
     this.saved = entries.map((entry): unknown =>
       entry.kind === 'guest' ? JSON.parse(entry.text) : undefined,
     );
+    this.rot = disk.takeRot();
     this.#disk = disk;
     this.#effects = effects;
     this.#nextIndex = nextIndex;

@@ -8,6 +8,7 @@ import { checkServiceNames, checkWorkloadTarget } from './check-services.ts';
 import { findRefusal } from './fault-refusals.ts';
 import type { Path } from './positions.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
+import { serviceWorkloadFields } from './service-fields.ts';
 import type { ReportError } from './with-check.ts';
 
 const NO_PROGRAM_PROBLEM = 'Maelstrom requests need a program that replies to them';
@@ -30,7 +31,7 @@ export function checkProtocol(file: ScenarioFile, reportError: ReportError): voi
   for (const field of ['addresses', 'reads', 'stalls'] as const)
     if (services === undefined && file.network[field] !== undefined)
       reportError(['network', field], `${field} applies only to services`, 'a scenario with services');
-  for (const field of ['target', 'http', 'adapter', 'hosts', 'env'] as const)
+  for (const field of Object.keys(serviceWorkloadFields) as (keyof typeof serviceWorkloadFields)[])
     if (services === undefined && file.workload?.[field] !== undefined)
       reportError(['workload', field], `${field} applies only to services`, 'a scenario with services');
   for (const { checker } of file.expect)
@@ -79,7 +80,7 @@ function rejectStoreFields(file: ScenarioFile, reportError: ReportError): void {
   for (const field of ['replicas', 'tokens', 'consistency'] as const)
     if (cluster[field] !== undefined) reject(['cluster', field]);
   for (const field of ['lists', 'watch'] as const)
-    if (workload?.[field] !== undefined) reject(['workload', field]);
+    if (workload?.[field] !== undefined && !(field === 'watch' && file.services)) reject(['workload', field]);
   const atomic = findAtomicWorkload(workload?.kind);
   if (workload && atomic && file.services === undefined)
     reject(['workload', 'kind'], 'a workload without transactions and locks');
@@ -88,6 +89,7 @@ function rejectStoreFields(file: ScenarioFile, reportError: ReportError): void {
     ...PROTOCOL_CHECKERS,
     ...(isMaelstromProgram(protocol) ? ['availability' as const] : []),
     ...(file.services !== undefined || hasFinalReads(file) ? RECOVERY_CHECKERS : []),
+    ...(file.services && workload?.watch ? ['watches' as const] : []),
     ...(atomic ? [atomic.checker] : []),
   ];
   for (const { checker } of expect)

@@ -1,12 +1,13 @@
 /** Checks across the fields that concern rounds, final reads and the workloads of adapters. */
 import { joinWithAnd } from '../../../base/lib/words.ts';
 import { testsCluster } from '../expand/baseline.ts';
+import { planStartup } from '../expand/services.ts';
 import { planWorkload } from '../expand/workload.ts';
 import { RECOVERY_CHECKERS } from '../expectation.ts';
 import { describeCluster } from '../rounds/cluster.ts';
 import { listRoundKinds } from '../rounds/faults.ts';
 import { listApis } from '../store-api.ts';
-import { findAtomicWorkload } from '../workload.ts';
+import { findAtomicWorkload, listWrites } from '../workload.ts';
 import { checkActions } from './check-actions.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
 import type { SwarmRanges } from './swarm-fields.ts';
@@ -19,6 +20,7 @@ export function hasFinalReads(file: ScenarioFile): boolean {
 export function checkRecovery(file: ScenarioFile, reportError: ReportError): void {
   const { swarm, workload, services, recovery } = file;
   checkActions(file, reportError);
+  checkData(file, reportError);
   if (swarm?.rounds !== undefined) checkRounds(file, swarm, reportError);
   else if (swarm?.failover !== undefined)
     reportError(['swarm', 'failover'], 'failover applies only to rounds', 'failover together with rounds');
@@ -98,4 +100,24 @@ function checkRounds(file: ScenarioFile, swarm: SwarmRanges, reportError: Report
       `${joinWithAnd(idleKinds) || 'an empty list'} cannot affect these hosts`,
       'other kinds, such as crash and pause',
     );
+}
+
+function checkData(file: ScenarioFile, reportError: ReportError): void {
+  const { workload, services } = file;
+  if (workload === undefined || services === undefined) return;
+  const reject = (field: string, problem: string, allowed: string): void =>
+    reportError(['workload', field], problem, allowed);
+  for (const field of ['deletes', 'valueSize', 'preload', 'watch'] as const) {
+    if (workload[field] && !listWrites(workload.kind).includes('put'))
+      reject(field, `${field} does not apply to the workload ${workload.kind}`, 'the kind registers or cas');
+    if (workload[field] && field !== 'valueSize' && !testsCluster(file))
+      reject(field, `only the test of a cluster has ${field}`, `${field} with rounds or recovery`);
+  }
+  const [api] = listApis(workload);
+  if (workload.deletes && api && !api.delete)
+    reject('deletes', 'no request deletes a key', `${api.field} with delete`);
+  if (workload.watch && workload.adapter === undefined)
+    reject('watch', 'watches need an adapter', 'an adapter with the function watch');
+  if (workload.preload && planStartup(file)?.timeFrom !== 'ready')
+    reject('preload', 'it is written during the set-up', 'timeFrom: ready');
 }

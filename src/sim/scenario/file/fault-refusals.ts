@@ -68,7 +68,7 @@ export function findRefusal(file: ScenarioFile, entry: FaultEntry): Refusal | un
           problem: 'eio and spikes affect file calls, which only services make',
           allowed: 'another fault of the disk',
         };
-      return findHostWithoutDisk(file, entry.disk.host, (entry.disk.rot ?? entry.disk.spikes) !== undefined);
+      return findHostWithoutDisk(file, entry.disk.host, entry.disk.spikes !== undefined);
     case 'crash':
     case 'restart': {
       if (typeof entry.disk !== 'object') return undefined;
@@ -107,7 +107,7 @@ function findHostWithoutDisk(
   return needsOwnFiles && plans.some(isTraced)
     ? {
         problem: 'this fault is not simulated for a service with a command',
-        allowed: 'a disk that is slow, stalled, full, torn, failing (eio) or lost',
+        allowed: 'a disk that is slow, stalled, full, torn, rotting, failing (eio) or lost',
       }
     : undefined;
 }

@@ -270,6 +270,15 @@ export const serviceWorkloadFields = {
     pathOrCommand,
     "module that does each operation with a system's own client, in place of HTTP",
   ),
+  deletes: optional(
+    boolean,
+    'also delete keys, and check that they stay deleted; the default with rounds, if the store can',
+  ),
+  valueSize: optional(integer(64, 1_000_000), 'length of each value, in bytes; about 14 by default'),
+  preload: optional(
+    integer(1, 1_000_000),
+    'number of keys that are written once, before the runs of all seeds',
+  ),
   hosts: optional(
     integer(1, MAX_HOSTS),
     'number of hosts that the clients of services share: workload1 …; 1 by default',

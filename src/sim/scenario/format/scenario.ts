@@ -195,6 +195,9 @@ function toWorkloadSection(plan: WorkloadPlan): Fields {
     level: plan.level,
     conditions: plan.conditions,
     ttl: plan.ttl,
+    deletes: plan.deletes,
+    valueSize: plan.valueSize,
+    preload: plan.preload,
     watch: plan.watch === undefined ? undefined : toWatchSection(plan.watch),
   });
 }

@@ -59,6 +59,7 @@ export function expandRounds(
   // Faults before the first election would meet no data.
   const load = {
     ...(startTicks > failoverTicks / 2 && { start: startTicks }),
+    ...(baseline.canDelete && { deletes: true }),
     // A host that refuses most keys needs more requests, to accept as many writes during a fault.
     ...planLoad(
       file,

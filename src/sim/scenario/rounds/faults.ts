@@ -96,7 +96,10 @@ function drawEntries(round: Round, context: RoundContext): readonly DrawnEntry[]
     case 'pause':
       return drawOutage(round, victims, random);
     case 'disk':
+    case 'eio':
       return drawStall(round, victims, context);
+    case 'full':
+      return [{ entryKind: 'disk', at, until, disk: { host: victims, full: true } }];
     case 'partition':
       return drawPartition(round, victims, order, context);
     default:
@@ -129,13 +132,18 @@ function drawOutage(
   ];
 }
 
-/** A stalled disk widens the gap between an early acknowledgement and its sync, and the power fails in that gap. */
+/** A stalled or failing disk widens the gap between an early acknowledgement and its sync, and the power fails in that gap. */
 function drawStall(
-  { at, until, number }: Round,
+  { kind, at, until, number }: Round,
   victims: Victims,
   { kinds }: RoundContext,
 ): readonly DrawnEntry[] {
-  const stall = { entryKind: 'disk', at, until, disk: { host: victims, stall: true } };
+  const stall = {
+    entryKind: 'disk',
+    at,
+    until,
+    disk: { host: victims, [kind === 'eio' ? kind : 'stall']: true },
+  };
   if (!kinds.includes('crash')) return [stall];
   const crash = victims === 'leader' ? { 'chosen-by': number } : victims;
   return [stall, { entryKind: 'crash', at: until - Math.ceil((until - at) / 4), until, crash, disk: 'kept' }];

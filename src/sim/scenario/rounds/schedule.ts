@@ -90,8 +90,8 @@ export function drawRounds(
     let length = drawTicks('length', isPlain ? [0.2] : [0.1, 1, 2, 2]);
     if (kind === 'partition' && isPlain)
       length = Math.max(LONG_PARTITION * failoverTicks, index === 0 ? firstPartitionTicks : 0);
-    // Some writes must meet the stalled disk.
-    if (kind === 'disk') length = Math.max(length, 4 * intervalTicks);
+    // Some writes must meet the disk or the clock.
+    if (['disk', 'full', 'eio', 'skew'].includes(kind)) length = Math.max(length, 4 * intervalTicks);
 
     const number = FIRST_SWARM_ACT_NUMBER + index * ENTRIES_PER_ROUND * NUMBERS_PER_ENTRY;
     previous = { kind, target, isPlain, at, until: at + length, number };

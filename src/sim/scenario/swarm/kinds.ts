@@ -11,7 +11,7 @@ import {
   drawPartition,
 } from '../faults/compound/partition.ts';
 import { drawSwizzle } from '../faults/compound/swizzle.ts';
-import { drawClock } from '../faults/hosts/clock.ts';
+import { drawClock, drawSkew } from '../faults/hosts/clock.ts';
 import {
   drawCopiedDisk,
   drawCrash,
@@ -19,7 +19,7 @@ import {
   drawOlderDisk,
   drawSwappedDisks,
 } from '../faults/hosts/crash.ts';
-import { drawDisk, drawRot } from '../faults/hosts/disk.ts';
+import { drawDisk, drawFailingSyncs, drawFullDisk, drawRot } from '../faults/hosts/disk.ts';
 import { drawDismiss } from '../faults/hosts/dismiss.ts';
 import { drawKill } from '../faults/hosts/kill.ts';
 import { drawLeave } from '../faults/hosts/leave.ts';
@@ -69,6 +69,9 @@ export const FAULT_GENERATORS = {
   kill: drawKill,
   term: drawTermination,
   connection: drawConnectionFault,
+  full: drawFullDisk,
+  eio: drawFailingSyncs,
+  skew: drawSkew,
 };
 
 export type SwarmKind = keyof typeof FAULT_GENERATORS;

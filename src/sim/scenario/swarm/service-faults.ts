@@ -24,6 +24,9 @@ export const SPARES_CLIENTS: readonly SwarmKind[] = [
   'swapped',
   'older',
   'copied',
+  'full',
+  'eio',
+  'skew',
 ];
 /** How much more often than others a kind is drawn. */
 const WEIGHTS: Readonly<Partial<Record<SwarmKind, number>>> = {

@@ -1,5 +1,6 @@
 import { assert, unreachable } from '../../../base/lib/assert.ts';
 import type { RandomStream } from '../../../base/lib/random.ts';
+import type { Ratio } from '../../../base/lib/ratio.ts';
 import { threshold } from '../../../base/lib/ratio.ts';
 import type { DiskFault } from '../../scenario/faults/hosts/host-controls.ts';
 import type { AnyLogEntry } from '../../trace/kinds.ts';
@@ -54,10 +55,11 @@ const SYNCS_PER_SNAPSHOT = 4;
  */
 export class HostDisk {
   /**
-   * Whether the log holds a file system. Such a disk stores what it has accepted even when it is full, since the
-   * file system refuses writes in advance, and its files are readable on any host.
+   * What the log stands for. A disk with files stores what it has accepted even when it is full, since the file system
+   * refuses writes in advance. `files` are readable on any host, and of `real-files` the log has only the syncs.
    */
-  holdsFiles = false;
+  holds: 'log' | 'files' | 'real-files' = 'log';
+  #pendingRot: Ratio | undefined;
   /** How long a sync takes on a healthy disk. */
   readonly #normalSyncTicks: number;
   readonly #random: RandomStream;
@@ -184,7 +186,8 @@ export class HostDisk {
         return [];
       case 'rot':
         this.#applyRot();
-        this.#corruptionThreshold = threshold(fault.ratio);
+        if (this.holds === 'real-files') this.#pendingRot = fault.ratio;
+        else this.#corruptionThreshold = threshold(fault.ratio);
         return [];
       default:
         return unreachable(fault);
@@ -219,6 +222,13 @@ export class HostDisk {
     this.#assertHostDown();
     this.#applyRot();
     return this.#content.recover(salvageEntry);
+  }
+
+  /** Returns the share of real files that has rotted since the last boot. */
+  takeRot(): Ratio | undefined {
+    const share = this.#pendingRot;
+    this.#pendingRot = undefined;
+    return share;
   }
 
   /** Replaces the disk with a blank one. The host must be down. */
@@ -294,7 +304,7 @@ export class HostDisk {
    */
   #setState(state: 'running' | 'stall' | 'full', syncTicks: number, now: number): readonly DueWrite[] {
     this.#isFull = state === 'full';
-    this.#state = this.#isFull && this.holdsFiles ? 'running' : state;
+    this.#state = this.#isFull && this.holds !== 'log' ? 'running' : state;
     this.#syncTicks = syncTicks;
     const isSyncing = this.#pendingEntries.some(({ durableAt }) => durableAt !== UNKNOWN_TICK);
     const rescheduled: DueWrite[] = [];

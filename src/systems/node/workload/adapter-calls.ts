@@ -5,6 +5,7 @@ import { UNAVAILABLE } from '../../../base/model/operation.ts';
 import type { StoreExchange } from '../../../sim/clients/responses/response-kind.ts';
 import type { AdapterCall } from '../../../sim/kernel/program.ts';
 import type { Answer, ClientRequest } from '../../../sim/scenario/protocol.ts';
+import { DELETED_KEY } from '../../../sim/scenario/workload.ts';
 import { type Reject, toText } from '../../../sim/scenario/workloads/adapter-function.ts';
 import { CustomProtocolError } from '../../sandbox/custom-protocol-error.ts';
 import { getMessage } from '../../sandbox/error-context.ts';
@@ -100,7 +101,8 @@ export function fromOperation(operation: ClientRequest): AdapterCall<Answer> {
       const value = toText(result, reject);
       return value === null ? { kind: 'failed', reason: 'not-found' } : { kind: 'ok', value };
     }
-    if (kind !== 'put' && typeof result !== 'boolean')
+    // Rounds delete with any adapter that can, and do not ask whether the key had a value.
+    if (kind !== 'put' && typeof result !== 'boolean' && !DELETED_KEY.test(operation.key))
       reject('true if it has changed the key, and false if not');
     if (result === false) return kind === 'put' ? UNAVAILABLE : { kind: 'failed', reason: REFUSALS[kind] };
     return { kind: 'ok', value: 'value' in operation ? operation.value : null };

@@ -50,6 +50,15 @@ export interface Adapter {
   /** Returns whether the key had a value. */
   delete?(operation: AdapterOperation): AdapterResult<boolean>;
 
+  /** Passes the changes of the keys with this prefix to `onChange`, until `signal` aborts. `after` is the last `position`. */
+  watch?(
+    call: AdapterArgs<{
+      prefix: string;
+      after: unknown;
+      onChange: (change: { key: string; value?: string | null | undefined; position: unknown }) => void;
+    }>,
+  ): PromiseLike<unknown>;
+
   /** Returns whether `host` takes itself for the leader. Faults can then hit the leader. */
   leads?(context: AdapterContext): AdapterResult<boolean>;
 

@@ -67,6 +67,14 @@ export class Operator {
     return this.#place.heldHosts.has(host);
   }
 
+  /** Whether a server that has ended by itself stays down. Many exit once they are removed. */
+  acceptsExit(host: number): boolean {
+    const [job] = this.#serialJobs;
+    if (job?.name === LEAVE && job.host === host && this.#members.get(host) === 'unknown')
+      this.#place.heldHosts.add(host);
+    return this.isHeld(host);
+  }
+
   start(host: number, name: string): void {
     const plan = findAction(this.#names.plans[host - 1], name);
     if (plan === undefined) return this.#record({ host, name }, 'skipped', 'its service has no such action');
@@ -144,8 +152,6 @@ export class Operator {
   *#leave(job: Job): Script<void> {
     const { host, plan, steps } = job;
     this.#record(job, 'began', undefined, 'unknown');
-    // Many servers exit by themselves once they are removed.
-    this.#place.heldHosts.add(host);
     let failure = (yield* steps.insist(() => steps.work())) ?? (yield* steps.awaitReady());
     if (failure === undefined) yield* steps.stop();
     failure ??= yield* steps.insist(() => steps.workStopped());

@@ -79,3 +79,12 @@ export const drawClock = withRandomVictim(({ period, victim, random }) => {
   const clockFields = random.pick('what', [{ offset: shift }, { step: shift }, { drift }, { freeze: true }]);
   return [{ entryKind: 'clock', ...period, clock: { host: [victim], ...clockFields } }];
 });
+
+/** From beyond a lease or an election timeout to a wrong time zone. */
+const SKEW_TICKS = [20_000, 600_000, 7_200_000, 28_800_000];
+
+/** Generator for swarms: a clock that is wrong by seconds to hours. */
+export const drawSkew = withRandomVictim(({ period, victim, random }) => {
+  const offset = random.pick('ticks', SKEW_TICKS) * (random.coin('ahead') ? 1 : -1);
+  return [{ entryKind: 'clock', ...period, clock: { host: [victim], offset } }];
+});

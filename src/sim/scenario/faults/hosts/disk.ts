@@ -108,3 +108,11 @@ export const drawRot = withRandomVictim(({ period, atEnd, victim, random }) => {
     { entryKind: 'disk', ...period, number: atEnd.number, disk: { host: [victim], rot } },
   ];
 });
+
+export const drawFullDisk = withRandomVictim(({ period, victim }) => [
+  { entryKind: 'disk', ...period, disk: { host: [victim], full: true } },
+]);
+
+export const drawFailingSyncs = withRandomVictim(({ period, victim }) => [
+  { entryKind: 'disk', ...period, disk: { host: [victim], eio: true } },
+]);

@@ -1,0 +1,94 @@
+import test from 'ava';
+import { formatStore } from '../../runner/baseline/hooked-store.ts';
+import { loadCluster, runCluster } from './small-cluster.ts';
+
+const format = (workload: string, faults = 'pause') => `
+services: { db: { file: store.js, port: 80, env: { PEERS: db1 } } }
+workload: { every: 100, ${workload} }
+swarm: { rounds: 1, failover: 500, faults: [${faults}] }
+recovery: 3000
+expect: { register: linearizable }`;
+const run = (t, workload: string, hook = '', files = {}) =>
+  runCluster(t, format(workload), { 'store.js': formatStore(hook), ...files });
+const ROUTES =
+  "http: { put: { path: '/{key}', body: '{value}' }, read: { path: '/{key}' }, delete: { path: '/{key}' } }";
+
+test('rounds delete if the store can, and find a key that comes back', async (t) => {
+  const revives =
+    "if (request.method === 'DELETE') setTimeout((old) => values.set(key, old), 200, values.get(key))";
+  t.is((await run(t, ROUTES)).unmet, '');
+  t.regex(
+    (await run(t, ROUTES, revives)).unmet,
+    /^acknowledged-writes broken: the deletion of k\d+d was acknowledged/,
+  );
+  t.is((await run(t, `deletes: false, ${ROUTES}`, revives)).unmet, '');
+});
+
+test('large values are checked to their last byte', async (t) => {
+  const cuts = (length: number) =>
+    `if (!isWrite && values.has(key)) return send(200, values.get(key).slice(0, key === '/k1' ? ${length} : Infinity))`;
+  t.is((await run(t, 'valueSize: 5000', cuts(5000))).unmet, '');
+  t.regex((await run(t, 'valueSize: 5000', cuts(4999))).unmet, /4999 bytes, damaged/);
+});
+
+test('preloaded keys are written before the load, and some are read back', async (t) => {
+  t.is((await run(t, 'preload: 70')).unmet, '');
+  const forgets = "if (values.has('/k30000069') && key.length < 6) values.delete('/k30000003')";
+  t.regex((await run(t, 'preload: 70', forgets)).unmet, /^acknowledged-writes broken: .* to k30000003/);
+  const refuses = "if (key === '/k30000001') return send(507)";
+  t.regex((await run(t, 'preload: 9', refuses)).unmet, /no host accepts write 2 of workload.preload: .*507/);
+});
+
+test('rounds can fill a disk, fail its syncs, and set a clock far off', (t) => {
+  const draw = (kind: string) => loadCluster(t, `${format('', kind)}\nbaseline: false`).build(1).acts[0];
+  t.like([draw('full'), draw('eio')], [{ disk: { kind: 'full' } }, { disk: { kind: 'eio' } }]);
+  t.true(Math.abs(draw('skew').clock.ticks) >= 20_000);
+});
+
+const LOG = `const log = (values.log ??= []); if (isWrite) log.push({ key: key.slice(1), value: body, position: log.length + 1 });
+  if (key === '/log') return send(200, JSON.stringify(log))`;
+/** `flaw` may change `after` when a watch begins, and `edit` the changes of each poll. */
+const formatAdapter = (flaw: string, edit: string) => `
+exports.put = ({ key, value }) => fetch('http://db/' + key, { method: 'PUT', body: value });
+exports.read = async ({ key }) => (await (await fetch('http://db/' + key)).text()) || null;
+exports.watch = async ({ after = 0, signal, onChange }) => {
+  ${flaw};
+  for (;;) {
+    const changes = (await (await fetch('http://db/log', { signal })).json()).slice(after);
+    after += changes.length;
+    changes${edit}.forEach(onChange);
+    await new Promise((resolve) => setTimeout(resolve, 250));
+  }
+};`;
+
+for (const [title, flaw, edit, verdict] of [
+  ['that resumes where it ended passes', '', '', /^$/],
+  [
+    'that resumes too early repeats a change',
+    'after &&= after - 1',
+    '',
+    /^watches broken: watcher \d+ received .* again/,
+  ],
+  [
+    'that resumes too late skips a change',
+    'after &&= after + 1',
+    '',
+    /^watches broken: .*(?:never received|, and watcher)/,
+  ],
+  ['that reverses changes fails', '', '.reverse()', /^watches broken: .*which was written later/],
+  ['that stalls fails', 'if (after) await new Promise(() => {})', '', /^watches broken: .*never received/],
+  [
+    'that cannot resume is undecided',
+    "if (after) throw new Error('compacted')",
+    '',
+    /^watches undecided: .*compacted/,
+  ],
+])
+  test(`a watch ${title}`, async (t) => {
+    const text = `${format('adapter: client.js, watch: { watchers: 2, reconnect: 700 }')}\nbaseline: false`;
+    t.regex(
+      (await runCluster(t, text, { 'store.js': formatStore(LOG), 'client.js': formatAdapter(flaw, edit) }))
+        .unmet,
+      verdict,
+    );
+  });
