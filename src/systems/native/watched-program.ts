@@ -256,10 +256,10 @@ function killProcessGroup(pid: number): void {
   attempt(() => process.kill(-pid, 'SIGKILL'));
 }
 
-/** Source: the second field of proc_pid_statm(5), which counts pages. Returns 0 if the process is gone. */
+/** Source: proc_pid_status(5), whose unit is the same for every size of pages. Returns 0 if the process is gone. */
 function readResidentBytes(pid: number): number {
-  const PAGE_BYTES = 4096;
-  return PAGE_BYTES * Number(attempt(() => readFileSync(`/proc/${pid}/statm`, 'latin1').split(' ')[1]) ?? 0);
+  const status = attempt(() => readFileSync(`/proc/${pid}/status`, 'latin1')) ?? '';
+  return 1024 * Number(/^VmRSS:\s*(\d+) kB$/m.exec(status)?.[1] ?? 0);
 }
 
 function formatMebibytes(bytes: number): string {
