@@ -26,7 +26,8 @@ const struct call_policy policies[CALL_TABLE_SIZE] = {
   ALLOW(vmsplice), ALLOW(copy_file_range), ALLOW(readahead), ALLOW(fadvise64), ALLOW(fallocate), ALLOW(ftruncate),
   ALLOW(fstat), ALLOW(fstatfs), ALLOW(fchdir), ALLOW(fchmod), ALLOW(fchown), ALLOW(getdents64), ALLOW(fsync),
   ALLOW(fdatasync), ALLOW(sync), ALLOW(syncfs), ALLOW(sync_file_range), ALLOW(fsetxattr), ALLOW(fgetxattr),
-  ALLOW(flistxattr), ALLOW(fremovexattr),
+  ALLOW(flistxattr), ALLOW(fremovexattr), ALLOW(io_setup), ALLOW(io_destroy), ALLOW(io_submit), ALLOW(io_getevents),
+  ALLOW(io_cancel),
   // Paths
   ALLOW(openat), ALLOW(newfstatat), ALLOW(statx), ALLOW(statfs), ALLOW(faccessat), ALLOW(faccessat2, 439), ALLOW(truncate),
   ALLOW(getcwd), ALLOW(chdir), ALLOW(renameat), ALLOW(renameat2), ALLOW(mkdirat), ALLOW(linkat), ALLOW(unlinkat),
@@ -72,8 +73,9 @@ const struct call_policy policies[CALL_TABLE_SIZE] = {
   FORBID(quotactl), FORBID(kexec_load), FORBID(kexec_file_load), FORBID(add_key), FORBID(request_key), FORBID(keyctl),
   FORBID(migrate_pages), FORBID(move_pages), FORBID(unshare), FORBID(setns), FORBID(perf_event_open), FORBID(fanotify_init),
   FORBID(fanotify_mark), FORBID(name_to_handle_at), FORBID(open_by_handle_at), FORBID(bpf), FORBID(userfaultfd),
-  // Asynchronous I/O would go on while the program is stopped. Kernels can be built without it.
-  LACK(io_setup), LACK(io_destroy), LACK(io_getevents), LACK(io_pgetevents), LACK(io_submit), LACK(io_cancel),
+  // Linux before 4.18 lacks it, so programs fall back to io_getevents.
+  LACK(io_pgetevents),
+  // Its requests would go on while the program is stopped. Kernels can be built without it.
   LACK(io_uring_setup, 425), LACK(io_uring_enter, 426), LACK(io_uring_register, 427),
   // Obsolete, or never implemented.
   LACK(nfsservctl), LACK(lookup_dcookie),

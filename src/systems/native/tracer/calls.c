@@ -2,6 +2,7 @@
  * The tables of intercepted and stubbed system calls, and the seccomp filter that is built from them. All
  * other calls are passed to the kernel or refused, as call_policy.c says.
  */
+#include "fs/async_io.h"
 #include "fs/fs.h"
 #include "go.h"
 #include "sockets.h"
@@ -213,6 +214,12 @@ const struct call_handlers calls[CALL_TABLE_SIZE + ABSENT_CALL_COUNT] = {
   [SYS_fremovexattr] = { refuse_as_unsupported, SERVERS_ONLY },
   [SYS_getdents] = { refuse_as_missing, SERVERS_ONLY },
   [SYS_copy_file_range] = { refuse_as_missing, SERVERS_ONLY },
+  // Asynchronous I/O
+  [SYS_io_setup] = { before_io_setup, after_io_setup },
+  [SYS_io_destroy] = { before_io_destroy, restore_arguments },
+  [SYS_io_submit] = { emulate_io_submit },
+  [SYS_io_getevents] = { emulate_io_getevents },
+  [SYS_io_cancel] = { emulate_io_cancel },
   // Shared memory and users
   [SYS_shmget] = { before_shmget, after_shmget, SERVERS_ONLY },
   [SYS_shmat] = { before_shmat, after_shmat, SERVERS_ONLY },

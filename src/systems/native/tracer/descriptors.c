@@ -191,6 +191,17 @@ void close_descriptor(struct thread *thread, int descriptor) {
   end_detour(&detour);
 }
 
+/** Has the thread make a call with four arguments, which must not block. No handler sees it. Only for handlers of the thread. */
+int64_t make_extra_call(struct thread *thread, const struct registers *call) {
+  struct detour detour = begin_detour(thread);
+  const struct registers original = detour.registers;
+  detour.registers.arg4 = call->arg4;
+  const int64_t result = make_call(&detour, call->number, call->arg1, call->arg2, call->arg3);
+  detour.registers = original;
+  end_detour(&detour);
+  return result;
+}
+
 /** Whether the descriptor in the call's first argument has O_NONBLOCK set; see proc_pid_fdinfo(5). */
 bool is_nonblocking(struct thread *thread) {
   char path[64], text[64] = { 0 };

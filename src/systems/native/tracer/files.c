@@ -102,6 +102,7 @@ enum action before_pread(struct thread *thread) {
 enum action before_readv(struct thread *thread) {
   struct stat status;
   if (!stat_descriptor(thread, (int)thread->call.arg1, &status)) return CONTINUE;
+  if (is_machine_file(&status)) return read_machine_file(thread);
   return is_random_device(&status) ? read_random_device(thread) : wait_if_blocking(thread, &status, POLLIN);
 }
 

@@ -11,6 +11,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "proc_processes.h"
 #include "runtimes.h"
 #include "shortages.h"
 
@@ -110,6 +111,7 @@ void end_thread(pid_t tid, int status) {
   struct thread *thread = find_thread(tid);
   if (thread == NULL) return;
   pid_t pid = thread->pid, parent_pid = thread->parent_pid;
+  if (tid == pid) add_zombie(thread, status);
   if (tid == pid) end_adopted_child(thread, status);
   remove_thread(thread);
   if (WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL && count_new_oom_kills() > 0) end_program("shortage", ENOMEM);

@@ -4,6 +4,7 @@
  * getrusage(2) and sysinfo(2). A file of /proc that is neither faked nor known to be steady reads as empty.
  */
 #include "fs/fs.h"
+#include "proc_processes.h"
 #include "sockets.h"
 
 #include <errno.h>
@@ -12,11 +13,9 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
+#include <sys/uio.h>
 #include <time.h>
 #include <unistd.h>
-
-/** The resident and mapped memory reported for every process. */
-enum { RESIDENT_BYTES = 64 << 20, MAPPED_BYTES = 1 << 30 };
 
 /** Kernel settings that servers check at startup, with values that trigger no warnings. */
 static const struct {
@@ -98,34 +97,12 @@ static int format_kernel_setting(const char *path, off_t offset, char *text, siz
   return -1;
 }
 
-/** See proc_pid_status(5). The names and the signals are the real ones. */
-static int format_status(struct thread *thread, char *text, size_t capacity) {
-  char real[4096];
-  int thread_count = 0;
-  read_proc_file(thread, "status", real, sizeof real);
-  const char *signals = strstr(real, "SigPnd:"), *signals_end = strstr(real, "CapInh:");
-  if (signals == NULL || signals_end == NULL) signals = signals_end = "";
-  for_each_thread(other) thread_count += other->pid == thread->pid;
-  const int user = has_network() ? VIRTUAL_USER_ID : getuid(), group = has_network() ? VIRTUAL_USER_ID : getgid();
-  const int mapped = MAPPED_BYTES / 1024, resident = RESIDENT_BYTES / 1024;
+/** See proc_stat(5). The start of a process counts from `btime`. */
+static int format_machine_stat(char *text, size_t capacity) {
   return snprintf(text, capacity,
-                  "%.*s\nState:\tR (running)\nTgid:\t%d\nPid:\t%d\nPPid:\t%d\nTracerPid:\t0\nUid:\t%d\t%d\t%d\t%d\n"
-                  "Gid:\t%d\t%d\t%d\t%d\nVmPeak:\t%8d kB\nVmSize:\t%8d kB\nVmHWM:\t%8d kB\nVmRSS:\t%8d kB\n"
-                  "VmSwap:\t       0 kB\nThreads:\t%d\n%.*sCapEff:\t0000000000000000\nCpus_allowed:\t1\nCpus_allowed_list:\t0\n"
-                  "Mems_allowed:\t1\nMems_allowed_list:\t0\nvoluntary_ctxt_switches:\t0\nnonvoluntary_ctxt_switches:\t0\n",
-                  (int)strcspn(real, "\n"), real, to_virtual_id(thread->pid), thread->virtual_id,
-                  thread->parent_pid == 0 ? INIT_ID : to_virtual_id(thread->parent_pid), user, user, user, user, group, group, group,
-                  group, mapped, mapped, resident, resident, thread_count, (int)(signals_end - signals), signals);
-}
-
-/** See proc_pid_stat(5). `thread` is NULL if it has ended. */
-static int format_stat(struct thread *thread, int id, char *text, size_t capacity) {
-  char name[32] = "program";
-  if (thread != NULL) read_proc_file(thread, "comm", name, sizeof name);
-  // Fields 14, 23 and 24 are the user time in 1/100 s, mapped bytes and resident pages.
-  return snprintf(text, capacity, "%d (%.*s) R 1 %d %d 0 -1 0 0 0 0 0 %ld 0 0 0 20 0 1 0 0 %ld %d 18446744073709551615\n", id,
-                  (int)strcspn(name, "\n"), name, id, id, virtual_clock->now / (SECOND / 100), (long)MAPPED_BYTES,
-                  RESIDENT_BYTES / getpagesize());
+                  "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\nintr 0\nctxt 0\nbtime %ld\nprocesses 1\nprocs_running 1\n"
+                  "procs_blocked 0\nsoftirq 0 0 0 0 0 0 0 0 0 0 0\n",
+                  (read_clock(CLOCK_REALTIME) - read_clock(CLOCK_BOOTTIME)) / SECOND);
 }
 
 /**
@@ -133,18 +110,16 @@ static int format_stat(struct thread *thread, int id, char *text, size_t capacit
  * @param id the virtual id of the process or thread that the file describes, or 0 for a global file
  */
 static int format_proc_file(const char *name, int id, char *text, size_t capacity) {
-  struct thread *described = id == 0 ? NULL : find_thread(to_real_id(id));
-  if (strcmp(name, "stat") == 0 && id == 0)
-    return snprintf(text, capacity, "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\n");
-  if (strcmp(name, "stat") == 0) return format_stat(described, id, text, capacity);
+  if (strcmp(name, "stat") == 0) return id == 0 ? format_machine_stat(text, capacity) : format_process_stat(id, text, capacity);
   const int resident_pages = RESIDENT_BYTES / getpagesize();
   if (strcmp(name, "statm") == 0)
     return snprintf(text, capacity, "%d %d 0 0 0 %d 0\n", MAPPED_BYTES / getpagesize(), resident_pages, resident_pages);
-  if (strcmp(name, "uptime") == 0) return snprintf(text, capacity, "%ld.00 0.00\n", read_clock(CLOCK_MONOTONIC) / SECOND);
+  const long hundredths = read_clock(CLOCK_BOOTTIME) / (SECOND / 100);
+  if (strcmp(name, "uptime") == 0) return snprintf(text, capacity, "%ld.%02ld 0.00\n", hundredths / 100, hundredths % 100);
   const long total = MACHINE_MEMORY_BYTES / 1024;
   if (strcmp(name, "meminfo") == 0)
     return snprintf(text, capacity, "MemTotal: %lu kB\nMemFree: %lu kB\nMemAvailable: %lu kB\n", total, total / 2, total / 2);
-  if (strcmp(name, "status") == 0 && described != NULL) return format_status(described, text, capacity);
+  if (strcmp(name, "status") == 0) return format_process_status(id, text, capacity);
   for (size_t i = 0; i < sizeof constants / sizeof *constants; i++)
     if (strcmp(name, constants[i].name) == 0) return snprintf(text, capacity, "%s", constants[i].text);
   for (size_t i = 0; i < sizeof steady_names / sizeof *steady_names; i++)
@@ -177,10 +152,21 @@ static int format_machine_file(struct thread *thread, int descriptor, off_t offs
   return format_proc_file(name, real_id == 0 ? 0 : to_virtual_id(real_id), text, capacity);
 }
 
-/** read(file, buffer, size) or pread(file, buffer, size, offset) on a file in /proc or /sys. */
+/** Returns the buffer of a read. Of the parts of a readv(2), with which musl reads, a short read fills only the first. */
+static struct iovec find_buffer(struct thread *thread) {
+  const struct registers *call = &thread->call;
+  if (call->number != SYS_readv) return (struct iovec){ (void *)call->arg2, call->arg3 };
+  struct iovec part = { 0 };
+  for (uint64_t i = 0; i < call->arg3 && i < IOV_MAX && part.iov_len == 0; i++)
+    read_memory(thread->tid, call->arg2 + i * sizeof part, &part, sizeof part);
+  return part;
+}
+
+/** read(file, buffer, size), readv or pread(file, buffer, size, offset) on a file in /proc or /sys. */
 enum action read_machine_file(struct thread *thread) {
   const int descriptor = (int)thread->call.arg1;
-  const uint64_t buffer = thread->call.arg2, requested_size = thread->call.arg3;
+  const struct iovec part = find_buffer(thread);
+  const uint64_t buffer = (uint64_t)part.iov_base, requested_size = part.iov_len;
   const bool has_offset = thread->call.number == SYS_pread64;
   int tracer_fd = duplicate_descriptor(thread, descriptor);
   if (tracer_fd == NO_FD) return CONTINUE;

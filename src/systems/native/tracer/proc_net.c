@@ -1,15 +1,17 @@
 /**
  * Lists the program's simulated sockets in /proc/net, where `netstat` and `lsof` look for them, as does `ss` when
- * sock_diag(7) is refused. Sources: proc_net(5), and Documentation/networking/proc_net_tcp.rst in Linux.
+ * sock_diag(7) is refused. It also lists the routes and interfaces, for `route` and `ifconfig`.
+ * Sources: proc_net(5), and Documentation/networking/proc_net_tcp.rst in Linux.
  */
 #include "fs/fs.h"
+#include "interfaces.h"
 #include "sockets.h"
 
 #include <arpa/inet.h>
 #include <netinet/tcp.h>
 
 /** Linux pads the lines of each table to one width. */
-enum { TCP_WIDTH = 149, UDP_WIDTH = 127, UNLISTED = 0 };
+enum { TCP_WIDTH = 149, UDP_WIDTH = 127, ROUTE_WIDTH = 127, UNLISTED = 0 };
 #define COLUMNS "st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode"
 
 static int get_tcp_state(const struct socket *socket) {
@@ -57,8 +59,24 @@ static int format_table(const struct table *table, char *text, size_t capacity) 
   return size;
 }
 
+static int format_routes(char *text, size_t capacity) {
+  const char *heading = "Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT";
+  char by_default[ROUTE_WIDTH], to_subnet[ROUTE_WIDTH];
+  sprintf(by_default, "eth0\t00000000\t%08X\t0003\t0\t0\t0\t00000000\t0\t0\t0", get_gateway());
+  sprintf(to_subnet, "eth0\t%08X\t00000000\t0001\t0\t0\t0\t%08X\t0\t0\t0", get_subnet(own_address), get_subnet(INADDR_BROADCAST));
+  return snprintf(text, capacity, "%-*s\n%-*s\n%-*s\n", ROUTE_WIDTH, heading, ROUTE_WIDTH, by_default, ROUTE_WIDTH, to_subnet);
+}
+
+#define NO_TRAFFIC "       0       0    0    0    0     0          0         0        0       0    0    0    0     0       0          0\n"
+static const char DEVICES[] =
+  "Inter-|   Receive                                                |  Transmit\n"
+  " face |bytes    packets errs drop fifo frame compressed multicast|bytes    packets errs drop fifo colls carrier compressed\n"
+  "    lo:" NO_TRAFFIC "  eth0:" NO_TRAFFIC;
+
 /** Formats a file of /proc/net, and returns its length. `text` must have room for a heading and a row for each slot. */
 int format_net_file(const char *name, char *text, size_t capacity) {
+  if (has_network() && strcmp(name, "route") == 0) return format_routes(text, capacity);
+  if (has_network() && strcmp(name, "dev") == 0) return snprintf(text, capacity, "%s", DEVICES);
   for (size_t i = 0; i < sizeof tables / sizeof *tables; i++)
     if (strcmp(name, tables[i].name) == 0) return format_table(&tables[i], text, capacity);
   return 0;

@@ -115,6 +115,8 @@ static void start_program(char **command) {
   }
   first_pid = child;
   struct thread *first = add_thread(child);
+  // The first step tells the time.
+  first->start_time = NEVER;
   first->virtual_id = assign_virtual_id(child);
   close(gate[0]);
   close(gate[1]);
@@ -200,6 +202,7 @@ _Noreturn void trace_program(char *request, size_t size) {
     }
     // The clock of the program may be ahead already, and must not go back.
     if (now > virtual_clock->now) virtual_clock->now = now;
+    if (threads[0].start_time == NEVER) threads[0].start_time = now;
     // A server gets no input within a tick, so one step may cover all of it.
     virtual_clock->limit = has_network() ? now - now % MILLISECOND + MILLISECOND - 1 : now + MAX_CLOCK_LEAD;
     begin_step();

@@ -118,6 +118,8 @@ enum action before_setsockopt(struct thread *thread) {
   if (timeout != NULL) return finish_call(thread, set_timeout(thread, timeout));
   if (level == SOL_SOCKET && name == SO_LINGER)
     return finish_call(thread, read_value(thread, &socket->options.linger, sizeof socket->options.linger));
+  // `ip` asks for longer errors and stricter checks, and does without them as on older kernels.
+  if (level == SOL_NETLINK) return finish_call(thread, -ENOPROTOOPT);
   add_text_record("warning", 0, 0, "sets socket option %d of level %d, which is not simulated, and gets ENOPROTOOPT", name, level);
   return finish_call(thread, -ENOPROTOOPT);
 }

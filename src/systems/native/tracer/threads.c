@@ -41,7 +41,7 @@ struct thread *add_thread(pid_t tid) {
   struct thread *thread = find_slot(FREE_SLOT_TID);
   if (thread == NULL && thread_slot_count == MAX_THREADS) end_program("thread-limit", MAX_THREADS);
   if (thread == NULL) thread = &threads[thread_slot_count++];
-  *thread = (struct thread){ .tid = tid, .pid = tid, .state = RUNNING };
+  *thread = (struct thread){ .tid = tid, .pid = tid, .start_time = virtual_clock->now, .state = RUNNING };
   return thread;
 }
 

@@ -36,6 +36,8 @@ struct thread {
   pid_t tid, pid, parent_pid;
   /** The virtual thread id that the program sees. */
   int virtual_id;
+  /** The value of the virtual clock when the thread began. */
+  nanoseconds start_time;
   enum thread_state state;
   /** The registers at the entry of the latest intercepted system call. */
   struct registers call;
@@ -216,6 +218,7 @@ void wake_changed_futexes(pid_t pid);
 
 /* descriptors.c */
 int duplicate_descriptor(struct thread *thread, int descriptor);
+int64_t make_extra_call(struct thread *thread, const struct registers *call);
 
 /* files.c */
 bool stat_descriptor(struct thread *thread, int descriptor, struct stat *status);

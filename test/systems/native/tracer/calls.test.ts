@@ -67,7 +67,7 @@ traced('every system call in the headers of the kernel is classified', CC, (t) =
 
 traced('each refused call is in the trace once', CC, async (t) => {
   t.deepEqual(await runService(t, machine('refused').join(' ')), [
-    'probe1: is refused the system call io_setup: ENOSYS',
+    'probe1: is refused the system call io_uring_setup: ENOSYS',
     'probe1: is refused the system call number 400: ENOSYS',
     'probe1: is refused the system call chroot: EPERM',
     'probe1: exits with code 0',

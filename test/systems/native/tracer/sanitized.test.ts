@@ -13,6 +13,8 @@ const TESTS = [
   'tracer/processes',
   'tracer/sockets',
   'tracer/signals',
+  'tracer/like-linux',
+  'files/async-io',
   'files/view',
   'files/outside',
   'snapshot/states',

@@ -108,6 +108,8 @@ before_handler emulate_chmod, emulate_chown, emulate_utimes, refuse_as_unsupport
 extern bool is_disk_full;
 before_handler before_file_write, before_splice, emulate_truncate, before_fallocate, emulate_sync;
 after_handler after_write, after_mmap;
+int prepare_async_write(struct thread *thread, const struct registers *call, int call_flags, ino_t *to_sync);
+int find_synced_inode(struct thread *thread, int descriptor, ino_t *inode);
 void finish_sync(int thread_id, int error);
 
 /* undo_log.c */

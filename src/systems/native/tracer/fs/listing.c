@@ -2,6 +2,7 @@
  * Lists a folder in the order of a fixed hash of the names, as ext4 does with a hash of its own. The position of
  * the open folder is the last hash that was returned, so deleting entries during a listing skips no others.
  */
+#include "../proc_processes.h"
 #include "fs.h"
 
 #include <dirent.h>
@@ -42,7 +43,7 @@ static struct buffer read_entries(const struct place *folder, DIR *stream, off_t
     strcpy(entry.name, found->d_name);
     const int id = has_ids ? atoi(entry.name) : 0;
     // The processes of the machine are left out.
-    if (id != 0 && to_virtual_id(id) == id) continue;
+    if (id != 0 && !is_listed_in_proc(to_virtual_id(id))) continue;
     if (id != 0) sprintf(entry.name, "%d", to_virtual_id(id));
     entry.hash = hash_name(entry.name);
     if (entry.hash > position) memcpy(extend_buffer(&entries, sizeof entry), &entry, sizeof entry);

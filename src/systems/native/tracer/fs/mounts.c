@@ -1,4 +1,5 @@
 /** Maps the paths that a server sees to those of the machine, and back. ../../host-folder.ts creates the folders. */
+#include "../proc_processes.h"
 #include "fs.h"
 
 #include <stdlib.h>
@@ -107,6 +108,10 @@ bool leads_to_project(char *path) {
   return project_alias != NULL && !is_mount_point(path) && skip_folder(project_alias, path) != NULL;
 }
 
+static pid_t to_listed_real_id(int id) {
+  return is_listed_in_proc(id) ? to_real_id(id) : id;
+}
+
 /** Translates /proc/ID and /proc/ID/task/ID. An id that `convert` does not know becomes 0, which does not exist. */
 static bool convert_ids(const char *path, char *to, int (*convert)(int)) {
   int id, size = 0, task_size = 0, task_id;
@@ -138,7 +143,7 @@ bool to_original(const char *path, char *real) {
 /** The result may pass through placeholders, or be one. Returns false if it is too long. */
 bool to_real(const char *path, char *real) {
   if (skip_folder(path, DISPLACED) != NULL) return to_original(path, real);
-  return find_mount(path) >= 0 ? join_path(real, host_folder, path) : convert_ids(path, real, to_real_id);
+  return find_mount(path) >= 0 ? join_path(real, host_folder, path) : convert_ids(path, real, to_listed_real_id);
 }
 
 /** Rewrites a path that the kernel reports for an open file. */

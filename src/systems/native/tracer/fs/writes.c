@@ -1,4 +1,5 @@
 /** The calls that change the contents of a file, and those that wait until changes are durable. */
+#include "async_io.h"
 #include "fs.h"
 
 #include <sys/mman.h>
@@ -22,8 +23,7 @@ static bool find_disk_file(struct thread *thread, int descriptor, struct stat *s
 }
 
 /** Returns how many bytes a call of the write family writes. */
-static off_t count_bytes(struct thread *thread) {
-  const struct registers *call = &thread->call;
+static off_t count_bytes(struct thread *thread, const struct registers *call) {
   if (call->number == SYS_write || call->number == SYS_pwrite64) return call->arg3;
   struct iovec parts[IOV_MAX];
   off_t count = 0;
@@ -53,23 +53,45 @@ static enum action report_assertions(struct thread *thread, off_t size) {
   return finish_call(thread, size);
 }
 
+/**
+ * Logs a call of the write family on a file of the disk. Returns 0, or the error with which it must fail.
+ * @param to_sync set to the file's inode if the write must be durable when it completes
+ */
+static int log_write_call(struct thread *thread, const struct registers *call, int call_flags, const struct stat *status, off_t size,
+                          ino_t *to_sync) {
+  off_t offset;
+  int flags;
+  read_position(thread, call->arg1, &offset, &flags);
+  if ((flags & O_ACCMODE) == O_RDONLY) return 0;
+  if (call->number != SYS_write && call->number != SYS_writev && (off_t)call->arg4 >= 0) offset = call->arg4;
+  if (flags & O_APPEND || call_flags & WRITE_APPENDS) offset = status->st_size;
+  if (is_disk_full && offset + size > status->st_size) return -ENOSPC;
+  log_write(status, offset, size);
+  if (flags & O_DSYNC || call_flags & WRITE_SYNCS) *to_sync = status->st_ino;
+  return 0;
+}
+
 /** write, writev, pwrite64, pwritev or pwritev2 on a regular file. Such a write is never short. */
 enum action before_file_write(struct thread *thread) {
   const struct registers *call = &thread->call;
   struct stat status;
-  off_t offset, size = count_bytes(thread);
-  int flags, call_flags = call->number == SYS_pwritev2 ? call->arg6 : 0;
+  const off_t size = count_bytes(thread, call);
   if (size <= 0) return CONTINUE;
   check_room(size);
   if (!has_network()) return CONTINUE;
   if (!find_disk_file(thread, call->arg1, &status)) return is_assertion_file(thread, call->arg1) ? report_assertions(thread, size) : CONTINUE;
-  read_position(thread, call->arg1, &offset, &flags);
-  if ((flags & O_ACCMODE) == O_RDONLY) return CONTINUE;
-  if (call->number != SYS_write && call->number != SYS_writev && (off_t)call->arg4 >= 0) offset = call->arg4;
-  if (flags & O_APPEND || call_flags & WRITE_APPENDS) offset = status.st_size;
-  if (is_disk_full && offset + size > status.st_size) return finish_call(thread, -ENOSPC);
-  log_write(&status, offset, size);
-  return flags & O_DSYNC || call_flags & WRITE_SYNCS ? STOP_AFTER_CALL : CONTINUE;
+  ino_t to_sync = 0;
+  const int error = log_write_call(thread, call, call->number == SYS_pwritev2 ? call->arg6 : 0, &status, size, &to_sync);
+  return error != 0 ? finish_call(thread, error) : to_sync != 0 ? STOP_AFTER_CALL : CONTINUE;
+}
+
+/** Like `log_write_call`, for the call that stands for an asynchronous write to any regular file. */
+int prepare_async_write(struct thread *thread, const struct registers *call, int call_flags, ino_t *to_sync) {
+  struct stat status;
+  const off_t size = count_bytes(thread, call);
+  if (size <= 0 || !has_network() || !find_disk_file(thread, call->arg1, &status)) return 0;
+  check_room(size);
+  return log_write_call(thread, call, call_flags, &status, size, to_sync);
 }
 
 /** Sends a record about an inode to the simulator's disk, and parks the thread until that has answered. */
@@ -86,6 +108,7 @@ static enum action wait_for_disk(struct thread *thread, ino_t inode, int64_t res
 }
 
 void finish_sync(int thread_id, int error) {
+  if (finish_async_sync(thread_id, error)) return;
   struct thread *thread = find_thread(to_real_id(thread_id));
   if (thread != NULL && thread->state == PARKED && thread->wait.is_for_disk)
     wake_thread(thread, error != 0 ? -error : thread->wait.timeout_result);
@@ -165,6 +188,20 @@ static ino_t find_mapped_inode(struct thread *thread, uint64_t address) {
   return found;
 }
 
+/** Sets the inode that a sync of a descriptor makes durable, if that is on the disk. Returns 0, or a negated errno. */
+int find_synced_inode(struct thread *thread, int descriptor, ino_t *inode) {
+  struct stat status;
+  struct place place;
+  if (!stat_descriptor(thread, descriptor, &status)) return -EBADF;
+  if (!S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode)) return -EINVAL;
+  // It may have been opened before it was copied.
+  if (resolve_name(thread, descriptor, "", AT_EMPTY_PATH, &place) == 0 && !place.is_descriptor) {
+    if (!is_on_disk(place.path) || lstat(place.real, &status) != 0) return 0;
+  }
+  *inode = status.st_ino;
+  return 0;
+}
+
 /** fsync(file), fdatasync, msync(address, size, flags), sync() and syncfs. No real disk has to store anything. */
 enum action emulate_sync(struct thread *thread) {
   const uint64_t number = thread->call.number;
@@ -173,13 +210,7 @@ enum action emulate_sync(struct thread *thread) {
     const ino_t inode = thread->call.arg3 & MS_SYNC ? find_mapped_inode(thread, thread->call.arg1) : 0;
     return inode == 0 ? finish_call(thread, 0) : wait_for_disk(thread, inode, 0);
   }
-  struct stat status;
-  struct place place;
-  if (!stat_descriptor(thread, thread->call.arg1, &status)) return finish_call(thread, -EBADF);
-  if (!S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode)) return finish_call(thread, -EINVAL);
-  // It may have been opened before it was copied.
-  if (resolve_name(thread, thread->call.arg1, "", AT_EMPTY_PATH, &place) == 0 && !place.is_descriptor) {
-    if (!is_on_disk(place.path) || lstat(place.real, &status) != 0) return finish_call(thread, 0);
-  }
-  return wait_for_disk(thread, status.st_ino, 0);
+  ino_t inode = 0;
+  const int error = find_synced_inode(thread, thread->call.arg1, &inode);
+  return inode == 0 ? finish_call(thread, error) : wait_for_disk(thread, inode, 0);
 }

@@ -2,6 +2,7 @@
  * The fork of a saved child is a child of its template, and not of its parent's fork. So the tracer stands in for the
  * kernel between the two: it sends the signals about their ends, and answers wait4(2) and waitid(2).
  */
+#include "../proc_processes.h"
 #include "saved.h"
 
 #include <stdlib.h>
@@ -45,6 +46,7 @@ static void forget_child(const struct child *child) {
   struct child **link = &children;
   while (*link != child) link = &(*link)->next;
   *link = child->next;
+  remove_zombie(child->id);
 }
 
 static siginfo_t describe_end(const struct child *child) {

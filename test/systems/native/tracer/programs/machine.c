@@ -39,7 +39,7 @@ int main(int argc, char **argv) {
   pthread_t thread;
   if (strcmp(argv[1], "random") == 0) print_random_values();
   if (strcmp(argv[1], "refused") == 0)
-    for (int i = 0; i < 2; i++) syscall(SYS_io_setup, 0, 0), syscall(400), syscall(SYS_chroot, NULL);
+    for (int i = 0; i < 2; i++) syscall(SYS_io_uring_setup, 0, 0), syscall(400), syscall(SYS_chroot, NULL);
   if (strcmp(argv[1], "queue") == 0) syscall(SYS_msgctl, -1, 0, 0);
   if (strcmp(argv[1], "spin") == 0) {
     pthread_create(&thread, NULL, set_flag_later, NULL);
