@@ -29,7 +29,8 @@ function printError(error: unknown, args: readonly string[]): ExitStatus {
     // What a program has thrown is quoted with its line breaks, and indented so that no line passes for ours.
     const isThrown = error instanceof CustomProtocolError && error.cause !== undefined;
     err.line(isThrown ? maskText(error.message).replace(/\n(?=\S)/g, '\n  ') : error.message);
-    if (error instanceof CustomProtocolError) err.lines(quoteStandardOutput(error.facts));
+    if (error instanceof CustomProtocolError)
+      err.lines([...quoteStandardOutput(error.facts), ...formatRefusals(error.facts)]);
     return getErrorStatus(error);
   }
   const internalError = error instanceof InternalError ? error : undefined;
@@ -50,4 +51,11 @@ function printError(error: unknown, args: readonly string[]): ExitStatus {
 function quoteStandardOutput({ errorOutput, lastOutput = [] }: ErrorFacts): readonly string[] {
   if (errorOutput !== '' || lastOutput.length === 0) return [];
   return ['It wrote last to its standard output:', ...lastOutput.map(sanitizeOutput)];
+}
+
+function formatRefusals({ refusals = [] }: ErrorFacts): readonly string[] {
+  return refusals.map(
+    ({ hostName, call }) =>
+      `Orrery refused ${hostName} the system call ${call}; if the program needs it, configure it to do without.`,
+  );
 }

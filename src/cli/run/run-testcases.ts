@@ -3,6 +3,7 @@ import { type ExitStatus, getWorstStatus } from '../../base/os/exit-status.ts';
 import { identifyError } from '../../runner/explain/identity/failures.ts';
 import { runGuarded } from '../../runner/open/internal-error.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
+import { NODE_LOGS } from '../../runner/open/run-folder.ts';
 import { runTestcase } from '../../runner/open/run-testcase.ts';
 import { hasClassicLogs, type Testcase } from '../../runner/open/testcase.ts';
 import type { runAndWriteReport } from '../../runner/report/pages/write-report.ts';
@@ -56,6 +57,7 @@ export async function runTestcases(testcases: readonly Testcase[], options: RunO
       if (!(error instanceof CustomProtocolError)) throw error;
       const scenario = testcase.build(seed);
       print([formatKeyLine(identifyError(scenario, error), paint)]);
+      if (runsServices(scenario)) print([`  logs  ${options.trace ? folder : join(folder, NODE_LOGS)}`]);
       // The page of services also shows a run that an error has ended.
       if (runsServices(scenario)) await report();
       throw error;

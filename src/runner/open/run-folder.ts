@@ -1,5 +1,5 @@
 import { closeSync, openSync, readSync, unlinkSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { makeFolder } from '../../base/os/make-folder.ts';
 import { createHistoryMask, maskOutput, maskText } from '../../base/os/secrets.ts';
 import { explainFailedWrite, isSystemError } from '../../base/os/system-error.ts';
@@ -9,6 +9,8 @@ const RESULT_FILE = 'result.json';
 const HISTORY_FILE = 'history.ndjson';
 /** The only file whose secrets are not masked. */
 const RAW_FILE = 'trace.ndjson';
+/** The subfolder with the output of processes, which is also written if the run throws. */
+export const NODE_LOGS = 'node-logs';
 const COPY_BYTES = 1 << 16;
 const WRITE_ERROR_ADVICE = 'choose another folder with --out DIR';
 
@@ -59,6 +61,16 @@ export class RunFolder {
     for (const [path, fd] of this.#deferredFiles ?? []) copy(fd, path, this.#create(path, 'w'));
     const path = join(this.path, RESULT_FILE);
     append(path, this.#create(path, 'w'), maskOutput(result));
+  }
+
+  /** For a run that has thrown: saves the logs that were held back, apart from the files of an earlier run. */
+  saveDeferredLogs(): void {
+    for (const [path, fd] of this.#deferredFiles ?? []) {
+      if (!path.endsWith('.log')) continue;
+      const saved = join(this.path, NODE_LOGS, basename(path));
+      explainFailedWrite(saved, WRITE_ERROR_ADVICE, () => makeFolder(join(this.path, NODE_LOGS)));
+      copy(fd, saved, this.#create(saved, 'w'));
+    }
   }
 
   #create(path: string, flags: 'w' | 'w+'): number {

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { must } from '../../base/lib/assert.ts';
+import { attempt } from '../../base/lib/attempt.ts';
 import { version } from '../../base/os/home.ts';
 import { formatHistoryEvent, type HistoryEvent } from '../../check/history/event.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -16,7 +17,7 @@ import { type RunListeners, type SimulatedRun, simulate } from '../run/simulate.
 import { formatTraceLine } from '../run/trace.ts';
 import { getPointsVerdict, getScenarioVerdict } from '../run/verdict.ts';
 import { HostLogFiles } from './host-log-files.ts';
-import { RunFolder } from './run-folder.ts';
+import { NODE_LOGS, RunFolder } from './run-folder.ts';
 import { formatPathFromRun } from './saved-run.ts';
 import { hasClassicLogs, type Testcase } from './testcase.ts';
 
@@ -50,6 +51,10 @@ export function runPlan(plan: RunPlan, judge?: Judge): PlanResult {
   const folder = plan.folder === undefined ? undefined : new RunFolder(plan.folder, { isDeferred });
   try {
     return runInFolder(plan, folder, judge);
+  } catch (error) {
+    // A failure to write must not hide the error of the run.
+    if (runsServices(plan.scenario)) attempt(() => folder?.saveDeferredLogs());
+    throw error;
   } finally {
     folder?.close();
   }
@@ -119,7 +124,7 @@ function executeAndRecord(
   const files = folder === undefined ? undefined : openFiles(folder, plan);
   const hostLogs = folder && runsServices(scenario) ? new HostLogFiles(folder, scenario) : undefined;
   // Tells external programs where to write their logs during the run.
-  if (folder !== undefined) scenario.protocol?.runner?.saveLogs(join(folder.path, 'node-logs'));
+  if (folder !== undefined) scenario.protocol?.runner?.saveLogs(join(folder.path, NODE_LOGS));
   const writeDebugLog = (chunk: string): void => {
     grader?.feed(chunk);
     files?.listeners.dbgLog?.(chunk);

@@ -35,10 +35,18 @@ export interface Transport {
 /** Where in a run a snapshot is taken: at the end of the set-up, or at a point that a search has chosen. */
 export type SnapshotPoint = 'set-up' | 'later';
 
+/** A system call that the tracer has refused. */
+export interface Refusal {
+  readonly hostName: string;
+  /** With its error, as in `chroot (EPERM)`. */
+  readonly call: string;
+}
+
 /** A program that runs as a process on a kernel: a Node service, or a real program under the tracer. */
 export interface RunningProgram {
   /** The real folder with the files that the program has changed, if it runs under the tracer. */
   readonly folderPath?: string;
+  readonly refusals?: readonly Refusal[];
   /** Handles a signal other than SIGKILL. Called in a task of its process. */
   signal(name: Exclude<SignalName, 'SIGKILL'>): void;
   /** Returns the error of an `eventually` condition that has not been true yet. Called after each step. */

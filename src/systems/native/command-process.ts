@@ -3,7 +3,7 @@ import { LOOPBACK_ADDRESS } from '../../sim/kernel/addresses.ts';
 import { CONNECT_TIMEOUT_MS } from '../../sim/kernel/connection.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../sim/kernel/process.ts';
-import type { RunningProgram, SnapshotPoint } from '../../sim/kernel/program.ts';
+import type { Refusal, RunningProgram, SnapshotPoint } from '../../sim/kernel/program.ts';
 import type { TcpSocket } from '../../sim/kernel/tcp-socket.ts';
 import type { Listener } from '../../sim/kernel/tcp-stack.ts';
 import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
@@ -106,6 +106,10 @@ export class CommandProcess implements RunningProgram {
 
   get folderPath(): string {
     return this.#program.getFolderPath();
+  }
+
+  get refusals(): readonly Refusal[] {
+    return this.#log.refusals;
   }
 
   signal(name: SignalName): void {

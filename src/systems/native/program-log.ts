@@ -7,6 +7,7 @@ import {
   selectLastWords,
 } from '../../base/lib/error-cause.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { Refusal } from '../../sim/kernel/program.ts';
 import type { ErrorFacts } from '../sandbox/custom-protocol-error.ts';
 import { AssertionLines } from './assertion-lines.ts';
 import { LineSplitter } from './line-splitter.ts';
@@ -24,6 +25,8 @@ export class ProgramLog {
   readonly origins: OriginReports | undefined;
   /** The last line of output. */
   lastLine = '';
+  /** The system calls that it has been refused, each as `chroot (EPERM)`. */
+  readonly #refusedCalls = new Set<string>();
   /** The last lines that the program itself has printed. */
   readonly #output: OutputLine[] = [];
   readonly #kernel: Kernel;
@@ -45,6 +48,10 @@ export class ProgramLog {
     return this.#hangingThread;
   }
 
+  get refusals(): readonly Refusal[] {
+    return [...this.#refusedCalls].map((call) => ({ hostName: this.#kernel.hostName, call }));
+  }
+
   /** Handles a record that is meant for the log. Returns false for any other. */
   take({ kind, number, bytes }: ProgramOutput): boolean {
     const kernel = this.#kernel;
@@ -60,12 +67,14 @@ export class ProgramLog {
         this.origins?.addOrigin(readText());
         return true;
       case 'refused':
+        this.#refusedCalls.add(`${readText()} (${getSystemErrorName(-number)})`);
         this.#addLine(
           'process-remark',
           `is refused the system call ${readText()}: ${getSystemErrorName(-number)}`,
         );
         return true;
       case 'not-simulated':
+        this.#refusedCalls.add(`${readText()} (not simulated)`);
         kernel.refuseCall(
           `the system call ${readText()} is not simulated; configure the program to do without it`,
         );
@@ -105,6 +114,7 @@ export class ProgramLog {
         !isFatalSignal(programEnd) &&
         !endsInPanic(selectLastWords(this.#output, this.#kernel.now).map(({ text }) => text)),
       cause: cause.length > 0 ? cause : findCause(lastLine.map((line) => ({ ...line, isRoutine: false }))),
+      refusals: this.refusals,
       lastOutput: this.#output.slice(-KEPT_LINES).map(({ text }) => text),
     };
   }

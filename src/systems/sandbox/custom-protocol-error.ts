@@ -1,3 +1,5 @@
+import type { Refusal } from '../../sim/kernel/program.ts';
+
 /** What is known about an error besides its text. */
 export interface ErrorFacts {
   /**
@@ -18,6 +20,8 @@ export interface ErrorFacts {
   readonly errorOutput?: string | undefined;
   /** If a command has ended: the last lines of both its outputs. They vary between runs that fail alike, so the message omits them. */
   readonly lastOutput?: readonly string[];
+  /** Those of the commands that have ended or are not ready. The message omits them too, since saved keys depend on it. */
+  readonly refusals?: readonly Refusal[];
 }
 
 export interface ErrorOrigin {

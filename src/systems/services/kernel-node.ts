@@ -7,7 +7,7 @@ import type { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { Kernel, PacketMessage, PendingTimer } from '../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../sim/kernel/process.ts';
-import type { RunningProgram, SnapshotPoint, Transport } from '../../sim/kernel/program.ts';
+import type { Refusal, RunningProgram, SnapshotPoint, Transport } from '../../sim/kernel/program.ts';
 import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
 import type { CustomProtocol } from '../../sim/scenario/protocol-program.ts';
 import { sanitizeOutput } from '../../sim/trace/format/name.ts';
@@ -128,6 +128,10 @@ export class KernelNode implements ServingNode {
 
   get folderPath(): string | undefined {
     return this.#program?.folderPath;
+  }
+
+  get refusals(): readonly Refusal[] {
+    return this.#program?.refusals ?? [];
   }
 
   /** Does something with the kernel in a step of its own. For tools that drive a run from outside. */

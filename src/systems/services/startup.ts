@@ -173,7 +173,8 @@ export class Startup implements HostStarter {
       `${plan.service} is not ready`,
       ...(host.node?.describeWait().errors ?? []),
     ]);
-    return new CustomProtocolError([summary, ...causes].join('\n'), { cause });
+    const refusals = started.flatMap(({ host }) => host.node?.refusals ?? []);
+    return new CustomProtocolError([summary, ...causes].join('\n'), { cause, refusals });
   }
 }
 
