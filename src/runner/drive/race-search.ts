@@ -7,7 +7,7 @@ import { formatRacePage, type SavedFinding } from '../report/html/race-page.ts';
 import { pageParts } from '../report/pages/page-parts.ts';
 import { formatRaceJUnit } from '../report/race.ts';
 import { formatRaceProgress } from '../report/race-progress.ts';
-import { readFlowCoverage } from '../search/flow/flow-coverage.ts';
+import { readKnownRoutes } from '../search/flow/flow-coverage.ts';
 import { DEFAULT_BUDGET_MS, findRaces, type RaceResult } from '../search/race/find-races.ts';
 import type { RaceFinding } from '../search/race/finding.ts';
 import type { RaceDepth } from '../search/race/strategies/strategy.ts';
@@ -69,9 +69,9 @@ export async function searchRaces(
     signal,
     accepted,
     depth: search.depth,
-    readFlowCoverage:
+    readKnownRoutes:
       scenario.race?.route === undefined
-        ? (survey) => readFlowCoverage(dirname(testcase.file), scenario.raceSettings?.openapi, survey)
+        ? (survey) => readKnownRoutes(dirname(testcase.file), scenario.raceSettings?.openapi, survey)
         : undefined,
     onProgress: (measure) => search.onProgress?.(() => formatRaceProgress(measure())),
     onFinding: (finding, record, soFar) => {

@@ -132,6 +132,8 @@ export interface StartupPlan {
 export interface RacePlan {
   /** The route of the request that is held or cut off, such as `POST /carts/?/items`. */
   readonly route?: string;
+  /** That route with `?` for each parameter that the application declares. It names the key of a finding. */
+  readonly declaredRoute?: string;
   /** Only race it with requests of this route. */
   readonly beside?: string;
   /** Only cut it off. */

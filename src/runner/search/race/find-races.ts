@@ -4,6 +4,7 @@ import { Budget } from '../../../base/os/budget.ts';
 import type { RaceSchedule } from '../../../sim/scenario/race-schedule.ts';
 import { DEFAULT_IDLE_MS, type RacePlan, type RaceSettings } from '../../../sim/scenario/services.ts';
 import { AcceptedKeys } from '../accepted/accepted-keys.ts';
+import { createSavedDeclarer, type RouteDeclarer } from './declared-routes.ts';
 import type { RaceExecutor } from './executors.ts';
 import { hasFairSteps, isPlannedCast } from './fair-schedule.ts';
 import type { RaceFinding, RecordedFinding, TrialRecord } from './finding.ts';
@@ -51,9 +52,14 @@ export interface SearchOptions {
    */
   readonly onFinding?: (finding: RaceFinding, record: TrialRecord, soFar: RaceResult) => void;
   /** Compares the flow with the known operations of the application, or returns why it cannot. */
-  readonly readFlowCoverage?: ((survey: Survey) => Promise<FlowCoverage | string | undefined>) | undefined;
+  readonly readKnownRoutes?: ((survey: Survey) => Promise<KnownRoutes | string | undefined>) | undefined;
   /** Gets a function that measures the progress. */
   readonly onProgress?: (measure: () => RaceProgress) => void;
+}
+
+export interface KnownRoutes {
+  readonly coverage: FlowCoverage;
+  readonly declare: RouteDeclarer;
 }
 
 export interface RaceProgress {
@@ -128,9 +134,10 @@ class Search {
     if (!(await this.#playFlow())) return false;
     const survey = this.#survey;
     if (survey === undefined) return true;
-    const flowCoverage = await this.#options.readFlowCoverage?.(survey);
-    if (typeof flowCoverage === 'string') this.#gaps.note(`listing what the flow lacks: ${flowCoverage}`);
-    else this.#coverage = { ...this.#coverage, ...flowCoverage };
+    const known = await this.#options.readKnownRoutes?.(survey);
+    if (typeof known === 'string') this.#gaps.note(`listing what the flow lacks: ${known}`);
+    else this.#coverage = { ...this.#coverage, ...known?.coverage };
+    this.#groups.declare = typeof known === 'object' ? known.declare : createSavedDeclarer(only);
     const idleMs = settings.idle ?? (depth === 'quick' ? undefined : DEFAULT_IDLE_MS);
     const isNeeded = ({ route }: SurveyedRequest, index: number): boolean =>
       (idleMs !== undefined && index === survey.requests.length - 1) ||

@@ -17,7 +17,7 @@ export function toFileName({ key }: RaceFinding): string {
 
 export function narrowScenario(scenario: Scenario, finding: RaceFinding): Scenario {
   const [route = '', beside] = finding.operations ?? finding.routes;
-  const { schedule } = finding;
+  const { schedule, declaredRoute } = finding;
   const accepted = scenario.race?.accepted ?? [];
   return {
     ...scenario,
@@ -27,6 +27,7 @@ export function narrowScenario(scenario: Scenario, finding: RaceFinding): Scenar
     ).slice(0, MAX_TITLE_LENGTH),
     race: {
       route,
+      ...(declaredRoute !== undefined && { declaredRoute }),
       ...(beside === undefined ? { crash: true } : { beside }),
       ...(accepted.length > 0 && { accepted }),
       ...(schedule && { schedule }),

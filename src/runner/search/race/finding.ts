@@ -56,7 +56,9 @@ export interface RaceFinding {
   readonly effect: string;
   /** The routes of the held request, and of the one beside it. */
   readonly routes: readonly string[];
-  /** The same with the procedure or dispatching parameter, as in `POST /graphql#pay`. */
+  /** The route in the key, if the application declares more parameters than the first of `routes` shows. */
+  readonly declaredRoute?: string;
+  /** The routes with the procedure or dispatching parameter, as in `POST /graphql#pay`. */
   readonly operations?: readonly string[];
   readonly statements: readonly RaceStatement[];
   /** The outcome of the trial, and then the right ones, in the order of `Difference.right`. */

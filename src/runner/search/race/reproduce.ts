@@ -4,6 +4,7 @@ import { runInMacrotask } from '../../../base/os/run-in-macrotask.ts';
 import type { RaceSchedule } from '../../../sim/scenario/race-schedule.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
+import { createSavedDeclarer, withDeclaredRoute } from './declared-routes.ts';
 import { createExecutor, type RaceExecutor } from './executors.ts';
 import { DEFAULT_BUDGET_MS, findRaces, type RaceResult } from './find-races.ts';
 import type { RaceFinding, TrialRecord } from './finding.ts';
@@ -55,7 +56,8 @@ export class Reproduction {
   async judge(schedule: RaceSchedule): Promise<RaceFinding | undefined> {
     const knowledge = must(this.#knowledge, 'the profiles');
     const result = await this.#executor.run({ kind: 'repeat', schedule, knowledge });
-    return result.kind === 'trial' ? result.trial.findings.find(({ isMild }) => !isMild) : undefined;
+    const found = result.kind === 'trial' ? result.trial.findings.find(({ isMild }) => !isMild) : undefined;
+    return found && withDeclaredRoute(found, createSavedDeclarer(this.#scenario.race ?? {}));
   }
 
   listEvents(schedule: RaceSchedule): Promise<readonly TraceEvent[]> {

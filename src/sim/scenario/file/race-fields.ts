@@ -61,6 +61,10 @@ export const raceField = objectOf({
   unordered: optional(operations, 'operations that may arrive in either order'),
   openapi: optional(text(1, 1000), 'file of the OpenAPI description, or its URL in the simulation'),
   route: optional(text(1, 1000), 'route of the request that is held or cut off, such as POST /carts/?/items'),
+  declaredRoute: optional(
+    text(1, 1000),
+    'that route with ? for each parameter, as the key of a finding has it',
+  ),
   beside: optional(text(1, 1000), 'only race it with requests of this route'),
   crash: optional(boolean, 'only cut it off'),
   accepted: optional(

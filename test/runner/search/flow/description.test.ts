@@ -7,7 +7,7 @@ import {
   parseDescription,
   readDescriptionFile,
 } from '../../../../src/runner/search/flow/find-description.ts';
-import { listUnused } from '../../../../src/runner/search/flow/flow-coverage.ts';
+import { declareRoute, listUnused } from '../../../../src/runner/search/flow/flow-coverage.ts';
 import { addRoutes, describeRoutes } from '../../../../src/runner/search/flow/routes.ts';
 import type { Step } from '../../../../src/runner/search/flow/step.ts';
 import { writeProject } from '../../../systems/compose/project.ts';
@@ -130,6 +130,24 @@ test('a request counts for the one operation that fits it best', async (t) => {
     ]),
     ['PUT /users/{id}', 'POST /notes'],
   );
+});
+
+test('only the declared parameters of a route are hidden', async (t) => {
+  const templates = [
+    '/users/{id}',
+    '/users/me',
+    '/{page}',
+    '/jobs/{name}:cancel',
+    '/users/{id}/notes/{slug}',
+  ];
+  const description = await parse({
+    openapi: '3.0.0',
+    paths: Object.fromEntries(templates.map((path) => [path, { put: {} }])),
+  });
+  t.is(declareRoute(description, 'PUT /v1/users/?/notes/first/'), 'PUT /v1/users/?/notes/?/');
+  t.is(declareRoute(description, 'PUT /about'), 'PUT /?');
+  for (const route of ['PUT /users/me', 'POST /users/ann', 'PUT /admin/reset', 'PUT /jobs/a:cancel'])
+    t.is(declareRoute(description, route), route);
 });
 
 test('the field that a validator misses is found in its response', (t) => {

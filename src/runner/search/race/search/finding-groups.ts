@@ -1,6 +1,7 @@
 /** Groups findings by their cause. The result does not depend on the order in which they come in. */
 import { maskKey } from '../../../../base/os/secrets.ts';
 import { getOrAdd } from '../../../../check/collections.ts';
+import { type RouteDeclarer, withDeclaredRoute } from '../declared-routes.ts';
 import type { RaceFinding, RecordedFinding } from '../finding.ts';
 import { compareOrders, type Order } from './task-queue.ts';
 
@@ -20,15 +21,19 @@ interface Member extends Pick<RecordedFinding, 'harm' | 'signatures'> {
 }
 
 export class FindingGroups {
+  /** Set it before the first finding. */
+  declare: RouteDeclarer = (route) => route;
   readonly #accepted: ReadonlySet<string>;
   readonly #members = new Map<string, Member[]>();
+  readonly #foundKeys = new Set<string>();
   readonly #racing = new Set<string | undefined>();
 
   constructor(accepted: ReadonlySet<string>) {
     this.#accepted = accepted;
   }
 
-  isAccepted({ key, widerKeys }: RecordedFinding): boolean {
+  isAccepted(found: RecordedFinding): boolean {
+    const { key, widerKeys } = withDeclaredRoute(found, this.declare);
     return [key, ...widerKeys].some((one) => this.#accepted.has(one));
   }
 
@@ -38,11 +43,12 @@ export class FindingGroups {
   }
 
   /** @returns the finding if it now stands for a group that fails the search */
-  add(recorded: RecordedFinding, order: Order): RaceFinding | undefined {
+  add(found: RecordedFinding, order: Order): RaceFinding | undefined {
+    const recorded = withDeclaredRoute(found, this.declare);
     const { record: _record, widerKeys: _keys, harm, signatures, ...fields } = recorded;
     const finding = { ...fields, key: maskKey(recorded.key) };
     const { kind, isMild, operations } = finding;
-    const isAccepted = this.isAccepted(recorded);
+    const isAccepted = this.isAccepted(found);
     const member = {
       finding: { ...finding, isAccepted },
       unmaskedKey: recorded.key,
@@ -51,14 +57,16 @@ export class FindingGroups {
       order: [Number(isMild), Number(isAccepted), ...order],
     };
     const members = getOrAdd(this.#members, recorded.key, () => []);
+    this.#foundKeys.add(found.key);
     members.push(member);
     members.sort(compareMembers);
     if (kind === 'race' && !isMild) this.#racing.add(operations?.[0]);
     return members[0] === member && !isMild && !isAccepted ? finding : undefined;
   }
 
+  /** Returns the keys as trials know them, without declared routes. */
   listUnmaskedKeys(): readonly string[] {
-    return [...this.#members.keys()];
+    return [...this.#foundKeys];
   }
 
   /** The most harmful come first. */
