@@ -9,6 +9,7 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { ProcessPlan } from '../../../sim/scenario/services.ts';
 import { NODE_HOOK } from '../../../systems/native/runtime-hooks.ts';
 import type { ServicesCode } from '../../../systems/services/services-code.ts';
+import { listCopiedFields } from './copied-fields.ts';
 import { isObject, type Schema } from './description.ts';
 import { loadOpenApi } from './find-description.ts';
 import { REPORT_MARK, type Report } from './hook/report.ts';
@@ -67,7 +68,15 @@ export function readReports(lines: readonly string[]): readonly Report<Schema>[]
   return [...new Set(lines)].flatMap((line): readonly Report<Schema>[] => {
     const [, encoded] = line.split(REPORT_MARK);
     const report = encoded === undefined ? undefined : parseReport(encoded);
-    if (report?.kind !== 'schema') return report ? [report] : [];
+    if (report === undefined) return [];
+    if (report.kind === 'copy') {
+      const reads = listCopiedFields(report.source)?.map((name) => ({
+        kind: report.place,
+        path: [...report.path, name],
+      }));
+      return reads === undefined ? [] : [report, ...reads];
+    }
+    if (!('schema' in report)) return [report];
     return [{ ...report, schema: loadOpenApi().readSchema(report.schema) }];
   });
 }

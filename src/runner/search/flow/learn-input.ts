@@ -1,7 +1,7 @@
 /** Adds to an operation the fields that the application has looked for, or has demanded. */
 import type { Complaints } from './complaints.ts';
 import { type Field, isWriting, type Operation, type ScalarSchema, type Schema } from './description.ts';
-import { ALL_KEYS, ITEM } from './hook/report.ts';
+import { ALL_KEYS, ITEM, type Report } from './hook/report.ts';
 import { isPlainName } from './sample-values.ts';
 
 export const GUESSED: ScalarSchema = { kind: 'string', examples: [], isGuessed: true };
@@ -23,6 +23,7 @@ export function learnInput(
 ): boolean {
   const before = JSON.stringify(operation);
   learnParameters(operation, complaints);
+  learnDemandedQuery(operation, complaints);
   if (isWriting(operation)) learnBody(operation, complaints, sibling);
   return JSON.stringify(operation) !== before;
 }
@@ -46,6 +47,39 @@ function learnParameters(operation: Operation, { reports, mentions }: Complaints
   }
 }
 
+/** Adds what a validator requires of the query, and what a refusal demands if it cannot mean the body. */
+function learnDemandedQuery(operation: Operation, { reports, demanded }: Complaints): void {
+  const required = reports.flatMap((report) =>
+    report.kind === 'query-schema' && report.schema.kind === 'object'
+      ? report.schema.fields.filter(({ name, isRequired }) => isRequired || demanded.includes(name))
+      : [],
+  );
+  const copiesQuery = reports.some((report) => report.kind === 'copy' && report.place === 'query');
+  const meansQuery = !isWriting(operation) || (copiesQuery && !reports.some(isAboutJson));
+  const guessed = (meansQuery ? listLacking(operation, demanded) : []).map((name) => ({
+    name,
+    schema: GUESSED,
+  }));
+  const query = new Map(operation.parameters.query.map((field) => [field.name, field]));
+  for (const { name, schema } of [...required, ...guessed]) {
+    const known = query.get(name);
+    query.set(name, { ...known, name, isRequired: true, schema: merge(known?.schema, schema) });
+  }
+  operation.parameters = { ...operation.parameters, query: [...query.values()] };
+}
+
+function isAboutJson({ kind }: Report<Schema>): boolean {
+  return kind === 'body' || kind === 'schema';
+}
+
+function listLacking(operation: Operation, demanded: readonly string[]): readonly string[] {
+  const names = [
+    ...listFieldNames(operation),
+    ...operation.parameters.header.flatMap(({ name }) => name.split('-')),
+  ];
+  return demanded.filter((name) => !names.includes(name));
+}
+
 function learnBody(
   operation: Operation,
   { reports, demanded }: Complaints,
@@ -55,7 +89,7 @@ function learnBody(
     if (path.length <= MAX_DEPTH) operation.body = merge(operation.body, nest(path, schema));
   };
   operation.body &&= settle(operation.body);
-  const readsJson = reports.some(({ kind }) => kind === 'body' || kind === 'schema');
+  const readsJson = reports.some(isAboutJson);
   let copied: readonly string[] | undefined;
   for (const report of reports) {
     if (report.kind === 'schema') add(report.path, report.schema);
@@ -69,11 +103,11 @@ function learnBody(
       if (operation.encoding === 'json') operation.encoding = 'form';
     }
   }
-  const names = [
-    ...listFieldNames(operation),
-    ...operation.parameters.header.flatMap(({ name }) => name.split('-')),
-  ];
-  for (const name of demanded) if (!names.includes(name)) add([name], GUESSED);
+  // The hook has not seen the application look for these, so they belong to an object that it has copied.
+  const [owner = []] = reports.flatMap((one) =>
+    one.kind === 'copy' && one.place === 'body' ? [one.path] : [],
+  );
+  for (const name of listLacking(operation, demanded)) add([...owner, name], GUESSED);
   // A body that is passed on whole shows no fields.
   if (copied !== undefined && sibling !== undefined && listBodyFields(operation.body).length <= copied.length)
     add([], sibling);

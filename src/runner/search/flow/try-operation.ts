@@ -37,8 +37,9 @@ export function tryAs(draft: Draft, operation: Operation, user: User, isPersonal
   if (tries.send(last)) return true;
   last.vary((name) => !isPersonal || USERNAME.test(name));
   if (tries.send(last)) return true;
-  if (!operation.isUndescribed || !isWriting(operation) || draft.varied.has(operation))
-    return tries.keepFallback();
+  if (!operation.isUndescribed)
+    return REPAIRABLE.includes(status) && tries.sendBeyondDescription(create({ isWatched: true }));
+  if (!isWriting(operation) || draft.varied.has(operation)) return tries.keepFallback();
   draft.varied.add(operation);
   // Nothing has said what is wrong, so each guess is doubted in turn.
   return (
@@ -101,7 +102,7 @@ class Tries {
     this.status = step.reply.status;
     // A login may well delete old sessions, and find none.
     const isDone = hasSucceeded(step) && !(step.reply.isFutile && isWriting(operation) && !this.#isPersonal);
-    if (isDone && !operation.isUndescribed) return this.#keep(step);
+    if (isDone && !operation.isUndescribed && !attempt.isWatched) return this.#keep(step);
     const hasPlaceholder = listFields(operation).some(({ schema }) => schema.kind === 'unknown');
     const mayRepair = isAboutInput(step) && this.#left.changed > 0;
     const repair = attempt.repair(readComplaints(step, mayRepair));
@@ -114,6 +115,15 @@ class Tries {
     if (!goesOn) return false;
     this.#left[repair] -= 1;
     return this.send(attempt);
+  }
+
+  /** A description may omit some input, as it often does an upload. What the hook adds stays only if it helps. */
+  sendBeyondDescription(attempt: Attempt): boolean {
+    const { parameters, body, encoding } = this.#operation;
+    this.#left.changed = MAX_REPAIRS;
+    if (this.send(attempt) || this.keepFallback()) return true;
+    Object.assign(this.#operation, { parameters, body, encoding });
+    return false;
   }
 
   keepFallback(): boolean {

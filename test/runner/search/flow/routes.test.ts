@@ -1,4 +1,4 @@
-import { readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { stringify } from 'yaml';
@@ -68,10 +68,56 @@ serial('an unknown framework gets a message that says what to supply', (t) => {
   );
 });
 
-serial('validators, forms, uploads, headers and queries are learned', (t) => {
+serial('validators, forms, uploads, headers, queries and copies are learned', (t) => {
   const { run, read } = openFixture(t, 'node inputs.cjs');
-  t.regex(run('flow'), /reaches 7 of 7/);
+  t.regex(run('flow'), /reaches 11 of 11/);
   t.regex(read('flow.mjs'), /'\/optional', \{ bio: /);
+});
+
+needs(TRACER, succeeds('/usr/bin/python3 -c "import flask"')).serial(
+  'the fields of a copied dict are learned',
+  (t) => {
+    const routes = ['dict(request.json)', 'request.json.copy()', '{**request.json}'].map(
+      (copy, index) =>
+        `@app.post("/ponds${index}")\ndef add${index}():\n  pond = ${copy}\n  return "", 200 if pond.get("depth") else 400\n`,
+    );
+    const { run } = openProject(t, {
+      'orrery.yaml': 'services:\n  app: { command: /usr/bin/python3 app.py, port: 80 }\n',
+      'app.py': `from flask import Flask, request\napp = Flask("app")\n${routes.join('')}app.run(port=80)`,
+    });
+    t.regex(run('flow'), /reaches 3 of 3/);
+  },
+);
+
+serial('an upload that the description omits is sent', (t) => {
+  const { run } = openProject(t, {
+    ...SCENARIO,
+    'openapi.yaml': 'openapi: 3.1.0\npaths: { /scans: { post: {} } }',
+    'server.js': `require('express')().post('/scans', require('multer')().single('sheet'),
+      ({ file }, response) => response.sendStatus(file ? 201 : 400)).listen(80)`,
+  });
+  t.regex(run('flow'), /reaches 1 of 1/);
+});
+
+serial('a key names the declared route, also when saved, and the key with the slug still accepts', (t) => {
+  const { folder, run } = openProject(t, {
+    'orrery.yaml': stringify({
+      services: { redis: { use: 'redis' }, app: { file: 'server.cjs', port: 80, after: 'redis' } },
+      clients: { user: { command: 'curl -fsX POST app/ponds/lily/visits' } },
+    }),
+    'openapi.yaml': 'openapi: 3.1.0\npaths: { "/ponds/{slug}/visits": { post: {} } }',
+    'server.cjs': `const redis = new (require('ioredis'))({ host: 'redis' });
+      require('http').createServer(async (_, response) => response.end(await redis.set('n', +(await redis.get('n')) + 1))).listen(80)`,
+  });
+  const race = () => run('race', '--quick', '--workers', '1');
+  const output = race();
+  const [line = '', key = ''] = /key +(race .*)/.exec(output) ?? [];
+  t.regex(key, /^race POST \/ponds\/\?\/visits /);
+  t.true(run(/out\S*\.yaml/.exec(output)?.[0] ?? '').includes(line));
+  for (const slug of ['?', 'lily', 'rose']) {
+    writeFileSync(join(folder, 'orrery-accepted.txt'), key.replace('?', slug));
+    t.is(/ passed: /.test(race()), slug !== 'rose', slug);
+  }
 });
 
 for (const [use, need] of [

@@ -21,12 +21,26 @@ export interface Route {
   readonly query?: unknown;
 }
 
+/** Lines of the application's source. `after` begins with the line that is running. */
+export interface SourceExcerpt {
+  readonly before: readonly string[];
+  readonly after: readonly string[];
+}
+export const EXCERPT = { linesBefore: 10, linesAfter: 60, lineLength: 200 } as const;
+
 /** `Schema` is JSON Schema until the report has been read. */
 export type Report<Schema = unknown> =
   | { readonly kind: 'routes'; readonly routes: readonly Route[] }
   /** The application has looked for something that the request lacks. */
   | { readonly kind: 'body' | 'form' | 'file' | 'query' | 'header'; readonly path: readonly string[] }
-  /** A validator has checked this part of the body. */
-  | { readonly kind: 'schema'; readonly path: readonly string[]; readonly schema: Schema }
+  /** A validator has checked this part of the body, or the query. */
+  | { readonly kind: 'schema' | 'query-schema'; readonly path: readonly string[]; readonly schema: Schema }
+  /** The application's own code has listed the keys of this object, perhaps to copy it. */
+  | {
+      readonly kind: 'copy';
+      readonly place: 'body' | 'query';
+      readonly path: readonly string[];
+      readonly source: SourceExcerpt;
+    }
   /** The application has not found the text of this field in a list. */
   | { readonly kind: 'choices'; readonly path: readonly string[]; readonly choices: readonly string[] };

@@ -1,5 +1,7 @@
 /** Reports what a handler looks for in a request, and does not find. */
-import { ALL_KEYS, ITEM, REPORT_MARK, type Report } from './report.ts';
+import { readFileSync } from 'node:fs';
+import { attempt } from '../../../../base/lib/attempt.ts';
+import { ALL_KEYS, EXCERPT, ITEM, REPORT_MARK, type Report, type SourceExcerpt } from './report.ts';
 
 type Place = 'body' | 'query' | 'header';
 type Path = readonly string[];
@@ -12,6 +14,7 @@ const LIST_USE = /^(?:map|flatMap|forEach|filter|reduce|some|every|find|join|0|S
 const MAX_CHOICES = 4;
 
 const bodyPaths = new WeakMap<object, Path>();
+const queries = new WeakSet<object>();
 const textPaths = new Map<unknown, Path>();
 const reported = new Set<string>();
 
@@ -26,10 +29,11 @@ export function report(content: Report): void {
   reported.add(line);
 }
 
-/** Reports the schema with which a validator checks a value, if that is a part of the body. */
+/** Reports the schema with which a validator checks a value, if that is the query or a part of the body. */
 export function reportSchema(value: object, describe: () => unknown): void {
   const path = bodyPaths.get(value);
   if (path !== undefined) report({ kind: 'schema', path, schema: describe() });
+  else if (queries.has(value)) report({ kind: 'query-schema', path: [], schema: describe() });
 }
 
 /** Call this when the application searches a list, as in `['open', 'paid'].includes(status)`. */
@@ -62,14 +66,17 @@ export function watch<Value>(value: Value, kind: Place, path: Path = []): Value 
     },
     ownKeys(target) {
       if (kind === 'body') report({ kind, path: [...path, ALL_KEYS] });
+      if (kind !== 'header') reportCopy(kind, path);
       return Reflect.ownKeys(target);
     },
   });
   if (kind === 'body') bodyPaths.set(proxy, path);
+  if (kind === 'query') queries.add(proxy);
   return proxy;
 }
 
 export function copyIfWatched(value: object): unknown {
+  if (queries.has(value)) return watch(JSON.parse(JSON.stringify(value)), 'query');
   const path = bodyPaths.get(value);
   return path && watch(JSON.parse(JSON.stringify(value)), 'body', path);
 }
@@ -88,9 +95,27 @@ function toFieldName(owner: object, key: string, path: Path): string | undefined
   return isMethod || key in owner || NO_FIELD.test(key) ? undefined : key;
 }
 
-function isCalledByReader(): boolean {
+function reportCopy(place: 'body' | 'query', path: Path): void {
+  const [, file, line] = /(?:file:\/\/)?(\/.*):(\d+):\d+\)?$/.exec(findCaller()) ?? [];
+  if (file === undefined || file.includes('/node_modules/')) return;
+  const source = attempt(() => readExcerpt(file, Number(line) - 1));
+  if (source !== undefined) report({ kind: 'copy', place, path, source });
+}
+
+function readExcerpt(file: string, index: number): SourceExcerpt {
+  const lines = readFileSync(file, 'utf8').split('\n');
+  const take = (start: number, end: number): readonly string[] =>
+    lines.slice(Math.max(0, start), end).map((line) => line.slice(0, EXCERPT.lineLength));
+  return { before: take(index - EXCERPT.linesBefore, index), after: take(index, index + EXCERPT.linesAfter) };
+}
+
+/** Returns the frame of the stack that has called the hook. */
+function findCaller(): string {
   const frames = `${new Error().stack}`.split('\n');
-  const caller = frames.find((line) => line.includes('/') && !line.includes('/run/flow-hook')) ?? '';
-  const library = /.*node_modules\/([^/]+)|\b(node):/.exec(caller)?.slice(1).join('');
+  return frames.find((line) => line.includes('/') && !line.includes('/run/flow-hook')) ?? '';
+}
+
+function isCalledByReader(): boolean {
+  const library = /.*node_modules\/([^/]+)|\b(node):/.exec(findCaller())?.slice(1).join('');
   return library === undefined || READERS.test(library);
 }

@@ -11,6 +11,7 @@ const accept =
   (isValid, message = '') =>
   (request, response) =>
     isValid(request) ? response.end() : response.status(400).send(message);
+const hasAisle = ({ aisle }) => aisle !== undefined;
 const schema = Joi.object({ size: Joi.number().min(37).required() });
 
 express()
@@ -44,5 +45,27 @@ express()
   .post(
     '/optional',
     accept(({ body }) => structuredClone(body).bio !== null),
+  )
+  .post(
+    '/joi-query',
+    accept(({ query }) => !schema.validate(query).error),
+  )
+  .post(
+    '/copied-query',
+    accept(({ query }) => hasAisle({ ...query }), 'aisle is required'),
+  )
+  .post(
+    '/copied-part',
+    accept(({ body }) => hasAisle({ ...body.place }), 'aisle is required'),
+  )
+  .post(
+    '/copy',
+    accept(({ body }) => {
+      const pond = {
+        owner: 1,
+        ...body,
+      };
+      return typeof pond.depth === 'string';
+    }),
   )
   .listen(80);

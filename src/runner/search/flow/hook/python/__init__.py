@@ -4,6 +4,7 @@ import contextlib
 import functools
 import importlib.machinery
 import json
+import linecache
 import os
 import sys
 from typing import Any, Callable
@@ -11,6 +12,7 @@ from typing import Any, Callable
 # Must match ../report.ts.
 REPORT_MARK, ROUTES_PATH, WATCH_HEADER, BODY_END = b"@orrery-flow ", "/.orrery/routes", "HTTP_X_ORRERY_WATCH", " \t \t"
 ITEM, ALL_KEYS = "[]", "*"
+LINES_BEFORE, LINES_AFTER, LINE_LENGTH = 10, 60, 200
 
 # For each module, the file and the function that patch it.
 PATCHES = {
@@ -56,10 +58,22 @@ def notice(value: Any, key: Any, *_default: Any) -> None:
         report("body", path=[*value.path, key])
 
 
+def report_copy(value: Any) -> None:
+    caller = sys._getframe(2)
+    file, index = caller.f_code.co_filename, caller.f_lineno - 1
+    if value.path is not None and "/lib/python" not in file and file != __file__:
+        lines = [line.rstrip()[:LINE_LENGTH] for line in linecache.getlines(file)]
+        source = {"before": lines[:index][-LINES_BEFORE:], "after": lines[index:][:LINES_AFTER]}
+        report("copy", place="body", path=value.path, source=source)
+
+
 for reader in ("get", "pop", "__getitem__", "__contains__"):
     before_call(WatchedDict, reader, notice)
 for lister in ("keys", "items", "__iter__"):
     before_call(WatchedDict, lister, lambda value: notice(value, ALL_KEYS))
+# `dict(body)` and `{**body}` call `keys`. These wrappers are the outermost, so their caller is the application.
+for copier in ("keys", "copy"):
+    before_call(WatchedDict, copier, report_copy)
 before_call(WatchedList, "__iter__", lambda value: notice(value, ITEM))
 
 
