@@ -39,12 +39,20 @@ export interface Transport {
 /** Where in a run a snapshot is taken: at the end of the set-up, or at a point that a search has chosen. */
 export type SnapshotPoint = 'set-up' | 'later';
 
+/** A system call that the tracer has refused. */
+export interface Refusal {
+  readonly hostName: string;
+  /** With its error, as in `chroot (EPERM)`. */
+  readonly call: string;
+}
+
 /** A program that runs as a process on a kernel: a Node service, or a real program under the tracer. */
 export interface RunningProgram {
   /** The real folder with the files that the program has changed, if it runs under the tracer. */
   readonly folderPath?: string;
   /** Returns a text for each file that programs have filled on its host, which changes with the file. */
   listOwnFiles?(): readonly string[];
+  readonly refusals?: readonly Refusal[];
   /** Handles a signal other than SIGKILL. Called in a task of its process. */
   signal(name: Exclude<SignalName, 'SIGKILL'>): void;
   /** Returns the error of an `eventually` condition that has not been true yet. Called after each step. */

@@ -2,7 +2,7 @@ import { constants } from 'node:os';
 import { CONNECT_TIMEOUT_MS } from '../../sim/kernel/connection.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../sim/kernel/process.ts';
-import type { RunningProgram, SnapshotPoint } from '../../sim/kernel/program.ts';
+import type { Refusal, RunningProgram, SnapshotPoint } from '../../sim/kernel/program.ts';
 import type { TcpSocket } from '../../sim/kernel/tcp-socket.ts';
 import type { Listener } from '../../sim/kernel/tcp-stack.ts';
 import { LOOPBACK_ADDRESS } from '../../sim/scenario/addresses.ts';
@@ -114,6 +114,10 @@ export class CommandProcess implements RunningProgram {
 
   listOwnFiles(): readonly string[] {
     return listOwnFiles(this.folderPath);
+  }
+
+  get refusals(): readonly Refusal[] {
+    return this.#log.refusals;
   }
 
   signal(name: SignalName): void {
