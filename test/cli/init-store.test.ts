@@ -37,6 +37,7 @@ function search(store: Store): FoundRoutes {
     hosts: ['a', 'b'],
     isExhausted: false,
     wait: () => {},
+    createKey: () => `orrery${values.size}key`,
     send(host, { method, path, body }) {
       const [status, data] = respond(host, `${method} ${path} ${body}`);
       return { status, body: typeof data === 'string' ? data : JSON.stringify(data) };

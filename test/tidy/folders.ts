@@ -56,7 +56,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'base/os': ['node:', 'pako'],
   'sim/scenario': ['yaml', 'valibot'],
   'sim/traffic': ['@ioredis/commands'],
-  'systems/compose': ['node:', 'yaml', 'dockerfile-ast'],
+  'systems/compose': ['node:', 'yaml', 'dockerfile-ast', 'protobufjs'],
   'systems/native': ['node:', 'valibot'],
   'systems/stores': ['node:', 'node-sqlite3-wasm'],
   'systems/node': ['node:', 'esbuild'],

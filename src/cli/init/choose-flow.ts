@@ -4,19 +4,13 @@ import { stringify } from 'yaml';
 import { applicationCommand } from '../../base/os/home.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { isUserError } from '../../runner/open/internal-error.ts';
-import { prepareTestcase } from '../../runner/open/load.ts';
-import { dropSnapshots } from '../../runner/run/snapshots.ts';
 import { isWriting } from '../../runner/search/flow/description.ts';
 import { measureFlow } from '../../runner/search/flow/flow-coverage.ts';
-import {
-  type FlowRequest,
-  recordFlow,
-  toPlainScenario,
-  UntestableError,
-} from '../../runner/search/race/play/flow.ts';
+import { UntestableError } from '../../runner/search/race/play/flow.ts';
 import type { DraftedScenario } from '../../systems/compose/entry.ts';
 import { writeFlow } from '../flow/flow.ts';
 import { out } from '../output.ts';
+import { listRequestsOfTests, TESTS_BUDGET_SECONDS } from './run-tests.ts';
 
 export interface ChosenFlow {
   /** The new text of the scenario, if the tests become its client. */
@@ -36,9 +30,14 @@ export async function chooseFlow(
   const { description, source, reachedCount } = written;
   const own = reachedCount > 0 ? written : undefined;
   if (apiTests === undefined || reachedCount === description.operations.filter(isWriting).length) return own;
-  out.line(`Running ${apiTests}, which may reach more.`);
+  out.line(`Running ${apiTests}, which may reach more, for at most ${TESTS_BUDGET_SECONDS} s.`);
+  const startedAt = performance.now();
+  const progress = {
+    getSeconds: () => (performance.now() - startedAt) / 1000,
+    print: (line: string) => out.line(line),
+  };
   const requests = await unlessFailing('The tests cannot be the flow', () =>
-    runInMacrotask(() => listRequests(file, testsText)),
+    runInMacrotask(() => listRequestsOfTests(file, testsText, progress)),
   );
   if (requests === undefined) return own;
   const { knownWriterCount, lacking } = measureFlow(description, requests);
@@ -49,16 +48,6 @@ export async function chooseFlow(
     text: testsText + stringify({ race: { openapi: source } }),
     nextSteps: [`They are now the client of ${file}. Next:`, `  ${applicationCommand()} race`],
   };
-}
-
-function listRequests(file: string, text: string): readonly FlowRequest[] {
-  const { build, seed } = prepareTestcase({ file, text });
-  const scenario = toPlainScenario(build(seed));
-  try {
-    return recordFlow(scenario).requests;
-  } finally {
-    dropSnapshots(scenario);
-  }
 }
 
 async function unlessFailing<Result>(

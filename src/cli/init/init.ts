@@ -1,11 +1,9 @@
-import { lstatSync, writeFileSync } from 'node:fs';
+import { lstatSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findLastError } from '../../base/lib/error-cause.ts';
-import { escapeDirection } from '../../base/lib/terminal-codes.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { applicationCommand } from '../../base/os/home.ts';
-import { explainSystemError } from '../../base/os/system-error.ts';
 import { badInput, convertUserErrors } from '../../base/os/user-error.ts';
 import { runGuarded } from '../../runner/open/internal-error.ts';
 import type * as Compose from '../../systems/compose/entry.ts';
@@ -13,10 +11,12 @@ import { describeUnsupportedPlatform } from '../../systems/native/platform.ts';
 import { err, out } from '../output.ts';
 import { runBundle } from '../run-bundle.ts';
 import { chooseFlow } from './choose-flow.ts';
+import { runStartScript } from './run-start-script.ts';
+import { FILE, printScenario, writeScenario } from './scenario-file.ts';
 import { type Start, startDraft } from './start-draft.ts';
-import { ADAPTER_FILE, ADAPTER_TEXT, type DraftedStore, draftStore } from './store/draft-store.ts';
+import { findWorkload } from './store/find-workload.ts';
+import { saveOutline, saveStore } from './store/save-store.ts';
 
-const FILE = 'orrery.yaml';
 const MAX_STARTS = 5;
 
 /** Implements the `init` command: writes a scenario for the working directory, starts it, and corrects it. */
@@ -29,61 +29,95 @@ export async function init(): Promise<ExitStatus> {
       `${FILE} exists already; run it with ${runCommand}, or remove it to have a new one written`,
     );
   const compose = runBundle(join(dirname(fileURLToPath(import.meta.url)), 'compose.cjs')) as typeof Compose;
-  const first = await convertUserErrors(async () => compose.draftScenario(process.cwd(), process.env));
-  const { missingSteps, incomplete } = first;
-  writeFile(FILE, first.text, 'wx');
-  if (missingSteps.length > 0 || incomplete.length > 0) {
-    printScenario(first.text);
-    const [reason, ...lastSteps] =
-      incomplete.length > 0
-        ? ['a command is missing', `write the command of ${incomplete.join(', ')} into ${FILE}`, runCommand]
-        : [
-            'installing and building happen outside the simulation',
-            `rm ${FILE} && ${applicationCommand()} init`,
-          ];
-    out.line(`It was not started, since ${reason}. Next:`);
-    out.lines([...missingSteps, ...lastSteps].map((step) => `  ${step}`));
-    return EXIT.undecided;
+  const {
+    draft: first,
+    scripts,
+    outline,
+  } = await convertUserErrors(async () => compose.surveyProject(process.cwd(), process.env));
+  const startFirst = (draft: Compose.DraftedScenario) =>
+    runGuarded(runCommand, () => addSeed(startAndCorrect(draft)));
+  // The cluster of a compose file comes first, then that of a script, and then a single application.
+  const composed =
+    typeof first !== 'string' && first.equalServices && canStart(first) ? await startFirst(first) : undefined;
+  const status = await runGuarded(
+    runCommand,
+    () => (composed && initStore(composed)) ?? initFromScripts(scripts),
+  );
+  if (status !== undefined) return status;
+  if (typeof first === 'string') {
+    if (outline === undefined) throw badInput(first);
+    return saveOutline(outline);
   }
-  const { draft, start } = await runGuarded(runCommand, () => addSeed(startAndCorrect(first)));
-  writeFile(FILE, draft.text, 'w');
-  // The nodes of a store need not respond to `GET /`, or speak HTTP at all.
-  const store =
-    start.error === undefined ? await runGuarded(runCommand, () => draftStore(FILE, draft)) : undefined;
-  if (store !== undefined) return saveStore(store, start);
-  printScenario(draft.text);
-  out.lines(['Its start:', ...start.lines.map((line) => `  ${line}`)]);
-  if (start.error !== undefined) err.line(start.error);
-  out.line('');
+  if (!canStart(first)) return saveUnstarted(first, runCommand);
+  const { draft, start } = composed ?? (await startFirst(first));
+  if (start.status !== EXIT.ok && outline !== undefined) {
+    out.lines([...start.lines, ...(start.error?.split('\n') ?? [])].map((line) => `  ${line}`));
+    return saveOutline(outline);
+  }
+  saveStarted({ draft, start });
   const chosen = start.status === EXIT.ok ? await chooseFlow(FILE, draft) : undefined;
-  if (chosen?.text !== undefined) writeFile(FILE, chosen.text, 'w');
+  if (chosen?.text !== undefined) writeScenario(chosen.text);
   out.lines(chosen?.nextSteps ?? formatNextSteps(start.status, draft, runCommand));
   return start.status;
 }
 
-function saveStore({ text, routes }: DraftedStore, start: Start): ExitStatus {
-  writeFile(FILE, text, 'w');
+function canStart({ missingSteps, incomplete }: Compose.DraftedScenario): boolean {
+  return missingSteps.length === 0 && incomplete.length === 0;
+}
+
+function saveUnstarted(
+  { text, missingSteps, incomplete }: Compose.DraftedScenario,
+  runCommand: string,
+): ExitStatus {
+  writeScenario(text);
   printScenario(text);
-  out.lines(['Its start:', ...start.lines.map((line) => `  ${line}`), '']);
-  if (routes.kind === 'found')
-    out.line(
-      'It is a replicated store: values were written and read back. No fault has been tested yet. Next:',
-    );
-  else if (routes.kind === 'contradicted')
-    out.lines([
-      `It looks like a replicated store, but even without faults ${routes.reason}. Next:`,
-      `  check in ${FILE} that the nodes reach each other, and that the routes are those for clients`,
-    ]);
-  else {
-    if (lstatSync(ADAPTER_FILE, { throwIfNoEntry: false }) === undefined)
-      writeFile(ADAPTER_FILE, ADAPTER_TEXT, 'wx');
-    out.lines([
-      'It looks like a cluster, but none of the usual key-value routes works. Next:',
-      `  fill in ${ADAPTER_FILE} or, if the store speaks HTTP, replace adapter by http in ${FILE}`,
-    ]);
+  const [reason, ...lastSteps] =
+    incomplete.length > 0
+      ? ['a command is missing', `write the command of ${incomplete.join(', ')} into ${FILE}`, runCommand]
+      : [
+          'installing and building happen outside the simulation',
+          `rm ${FILE} && ${applicationCommand()} init`,
+        ];
+  out.line(`It was not started, since ${reason}. Next:`);
+  out.lines([...missingSteps, ...lastSteps].map((step) => `  ${step}`));
+  return EXIT.undecided;
+}
+
+function saveStarted({ draft, start }: StartedDraft): void {
+  writeScenario(draft.text);
+  printScenario(draft.text);
+  out.lines(['Its start:', ...start.lines.map((line) => `  ${line}`)]);
+  if (start.error !== undefined) err.line(start.error);
+  out.line('');
+}
+
+/** Returns undefined unless the draft is a cluster that starts. Its nodes need not survive `GET /`, or speak HTTP at all. */
+function initStore({ draft, start }: StartedDraft): ExitStatus | undefined {
+  const hasStarted = start.observed?.ports.has(draft.client.name) === true;
+  const found =
+    draft.equalServices && hasStarted ? findWorkload(FILE, draft, draft.equalServices) : undefined;
+  return found && saveStore(draft, found, start.warnings ?? []);
+}
+
+/** Returns undefined if no script starts several servers. */
+function initFromScripts(scripts: readonly Compose.ClusterScript[]): ExitStatus | undefined {
+  let failed: StartedDraft | undefined;
+  for (const script of scripts) {
+    out.line(`Running ${script.origin} in the simulation.`);
+    const { draft, remarks } = runStartScript(FILE, script);
+    if (draft === undefined) {
+      out.lines(['It starts no cluster.', ...remarks].map((line) => `  ${line}`));
+      continue;
+    }
+    const started = startAndCorrect(draft);
+    const status = initStore(started);
+    if (status !== undefined) return status;
+    failed ??= started;
   }
-  out.line(`  ${applicationCommand()} sweep ${FILE} --seeds 1..5`);
-  return routes.kind === 'found' ? EXIT.ok : EXIT.undecided;
+  if (failed === undefined) return undefined;
+  saveStarted(failed);
+  out.lines(formatNextSteps(EXIT.badInput, failed.draft, `${applicationCommand()} ${FILE}`));
+  return EXIT.badInput;
 }
 
 interface StartedDraft {
@@ -104,6 +138,7 @@ function addSeed({ draft, start }: StartedDraft): StartedDraft {
 }
 
 function startAndCorrect(first: Compose.DraftedScenario): StartedDraft {
+  writeScenario(first.text);
   out.line('Starting a draft.');
   let [draft, start] = [first, startDraft(FILE, first)];
   for (let count = 1; count < MAX_STARTS && start.observed !== undefined; count += 1) {
@@ -121,18 +156,6 @@ function startAndCorrect(first: Compose.DraftedScenario): StartedDraft {
     [draft, start] = [next, nextStart];
   }
   return { draft, start };
-}
-
-function printScenario(text: string): void {
-  // The draft has stand-ins in place of the secrets, and the user must see them as they are.
-  out.writeVerbatim(escapeDirection(`Wrote ${FILE}:\n\n${text.replace(/^(?=.)/gm, '  ')}\n`));
-}
-
-function writeFile(file: string, text: string, flag: 'w' | 'wx'): void {
-  explainSystemError(
-    () => writeFileSync(file, text, { flag }),
-    (reason) => `cannot write ${file}: ${reason}; run init where you may write`,
-  );
 }
 
 function formatNextSteps(

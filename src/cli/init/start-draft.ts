@@ -6,6 +6,7 @@ import { judge } from '../../runner/run/judge.ts';
 import { simulate } from '../../runner/run/simulate.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import type { AnyNote } from '../../sim/trace/kinds.ts';
 import { formatLogLine } from '../../sim/trace/process-note.ts';
 import type { DraftedScenario } from '../../systems/compose/entry.ts';
 import type { ObservedStart } from '../../systems/compose/observed-start.ts';
@@ -18,6 +19,8 @@ export interface Start {
   readonly status: ExitStatus;
   /** What the services did. */
   readonly lines: readonly string[];
+  /** Those of `lines` that warn of a service. */
+  readonly warnings?: readonly string[];
   readonly error?: string | undefined;
   /** Absent if nothing ran. */
   readonly observed?: ObservedStart;
@@ -68,7 +71,7 @@ function play(scenario: Scenario, client: DraftedScenario['client']): Start {
   );
   const lines = notes.flatMap(({ service, port, note }) => {
     if (note.kind === 'ready') return `${service} is ready${port === undefined ? '' : `, on port ${port}`}`;
-    return note.kind === 'warned' || note.kind === 'not-simulated' ? `warning: ${note.text}` : [];
+    return listWarnings(note);
   });
   const listOutput = (name: string): readonly string[] =>
     notes.flatMap(({ service, note }) => (service === name ? (formatLogLine(note)?.trimEnd() ?? []) : []));
@@ -100,5 +103,10 @@ function play(scenario: Scenario, client: DraftedScenario['client']): Start {
     unknownNames: [...watch.unknownNames],
     connections: watch.listConnections(),
   };
-  return { status, lines, error: error?.message, observed };
+  const warnings = notes.flatMap(({ service, note }) => (service === client.name ? [] : listWarnings(note)));
+  return { status, lines, warnings, error: error?.message, observed };
+}
+
+function listWarnings(note: AnyNote): readonly string[] {
+  return note.kind === 'warned' || note.kind === 'not-simulated' ? [`warning: ${note.text}`] : [];
 }

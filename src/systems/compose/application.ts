@@ -1,5 +1,6 @@
 /** Decides how a program of the project is started: as its container does, as its Procfile says, or as usual. */
 import type { ServerName } from '../../sim/scenario/services.ts';
+import { useImageProgram } from './built-programs.ts';
 import { type Container, translatePaths } from './container.ts';
 import type { Application } from './draft.ts';
 import type { Folder } from './folder.ts';
@@ -91,13 +92,18 @@ export function readApplication(source: ApplicationSource): Application | string
   const adapt = (
     text: string,
     assign = (line: string): string => line,
-  ): { readonly line: string; readonly command: string } => {
+  ): { readonly line: string; readonly command: string; readonly missingSteps: readonly string[] } => {
     const { shell, line: inner } = unwrapShell(text.replace(WRAPPER, ''));
-    const local = addInterpreter(translatePaths(inner.replace(WRAPPER, ''), container, folder), folder);
+    const built = useImageProgram(
+      translatePaths(inner.replace(WRAPPER, ''), container, folder),
+      container,
+      folder,
+    );
+    const local = addInterpreter(built.line, folder);
     const line = assign(stack?.adapt(assign(local)) ?? local);
-    return { line, command: toCommand(line, shell) };
+    return { line, command: toCommand(line, shell), missingSteps: built.missingSteps };
   };
-  const { line, command } = adapt(original, (text) => moveAssignments(text, env));
+  const { line, command, missingSteps } = adapt(original, (text) => moveAssignments(text, env));
   const expanded = stack?.expand?.(line) ?? line;
   if (FRONT_END.test(expanded)) return 'it serves a front end, and a client can call the back end itself';
   const scripts = readScripts(expanded, folder);
@@ -127,6 +133,7 @@ export function readApplication(source: ApplicationSource): Application | string
       : undefined,
     apiTests: stack?.apiTests,
     missingSteps: [
+      ...missingSteps,
       ...listMissingTools(`${line}\n${scripts}`),
       ...(stack?.listMissingSteps(`${line}\n${scripts}`, migrate?.line) ?? []),
     ],

@@ -4,7 +4,7 @@ import { DockerfileParser, Env, From, type Instruction } from 'dockerfile-ast';
 import { interpolate, type LookUp } from '../../base/lib/interpolate.ts';
 import { tryParseJson } from '../../base/lib/json.ts';
 import type { Folder } from './folder.ts';
-import { joinWords } from './shell-line.ts';
+import { BUILD_COMMAND, joinWords } from './shell-line.ts';
 
 /** A file or folder of the project, and where a container has it. */
 export interface Mount {
@@ -22,6 +22,8 @@ export interface Container {
   readonly port: number | undefined;
   readonly mounts: readonly Mount[];
   readonly volumes: readonly string[];
+  /** The commands with which the stages of its Dockerfile compile the project. */
+  readonly builds: readonly string[];
 }
 
 export const EMPTY_CONTAINER: Container = {
@@ -33,6 +35,7 @@ export const EMPTY_CONTAINER: Container = {
   port: undefined,
   mounts: [],
   volumes: [],
+  builds: [],
 };
 
 /** Variables that describe the image or its build, and not the application. */
@@ -81,7 +84,8 @@ export function readDockerfile(
     } else if (container !== undefined)
       stages.set(stage, apply(container, instruction, { context, stages, lookUp }));
   }
-  return withWorkdirSource(stages.get(target?.toLowerCase() || stage) ?? EMPTY_CONTAINER);
+  const builds = [...new Set([...stages.values()].flatMap((one) => one.builds))];
+  return withWorkdirSource({ ...(stages.get(target?.toLowerCase() || stage) ?? EMPTY_CONTAINER), builds });
 }
 
 /** After `COPY api/src ./src`, the working directory stands for `api`. */
@@ -110,6 +114,16 @@ function apply(
       return { ...container, command: line };
     case 'ENTRYPOINT':
       return { ...container, entrypoint: line };
+    case 'RUN': {
+      const steps = line
+        .replace(/\s+/g, ' ')
+        .split(/&&|;/)
+        .map((step) => step.trim());
+      return {
+        ...container,
+        builds: [...container.builds, ...steps.filter((step) => BUILD_COMMAND.test(step))],
+      };
+    }
     case 'WORKDIR':
       return { ...container, workdir: posix.resolve(container.workdir, words.join(' ')) };
     case 'EXPOSE':

@@ -10,6 +10,10 @@ export interface Draft {
   clientHost?: string;
   /** The application whose seed script runs. */
   readonly seeded?: string | undefined;
+  /** Whether it is known to be a cluster, and not an application. */
+  readonly isCluster?: boolean;
+  /** A script with the requests that join its nodes. */
+  readonly join?: string | undefined;
   readonly servers: Server[];
   readonly mailServers: Service[];
   readonly applications: Application[];
@@ -47,6 +51,10 @@ export interface Application extends Service {
   /** Whether its compose file gives it a port, so that it cannot be a worker. */
   readonly mustListen?: boolean | undefined;
   command: string;
+  readonly prepare?: string | undefined;
+  readonly start?: number | undefined;
+  readonly hostname?: string | undefined;
+  readonly address?: string | undefined;
   readonly cwd: string;
   readonly env: Map<string, string>;
   readonly envFiles: readonly string[];
@@ -71,6 +79,17 @@ export interface Application extends Service {
   readonly drivers: readonly (ServerName | 'sqlite')[];
   /** Commands that install or build it, and have not been run yet. */
   readonly missingSteps: readonly string[];
+}
+
+export function createDraft(): Draft {
+  return {
+    composeFiles: [],
+    comments: [],
+    servers: [],
+    mailServers: [],
+    applications: [],
+    leftOut: new Map(),
+  };
 }
 
 /** Lists all variables of an application, as a scenario may show them. */

@@ -1,19 +1,33 @@
 /** The entry of `compose.cjs`. It is a bundle of its own, so that no other command loads its parsers. */
 
 import { must } from '../../base/lib/assert.ts';
+import { catchError } from '../../base/lib/attempt.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { badInput, withinLimits } from '../../base/os/user-error.ts';
+import { quoteWord } from '../native/command-words.ts';
 import { ProgramError } from '../native/program-error.ts';
 import { NO_COMMAND } from './application.ts';
+import { type Guesses, guessRequests } from './cluster/guess-requests.ts';
+import { outlineStore, type StoreOutline } from './cluster/outline.ts';
+import { splitScript } from './cluster/split-script.ts';
+import { listStartScripts } from './cluster/start-scripts.ts';
+import { formatWatchScenario, parseWatchedScript } from './cluster/watch-script.ts';
 import { correctDraft, LOCAL_HOSTS } from './corrections.ts';
-import { chooseFreeName, type Draft } from './draft.ts';
+import { type Application, chooseFreeName, type Draft } from './draft.ts';
 import { type EqualServices, findEqualServices } from './equal-services.ts';
 import { Folder } from './folder.ts';
 import { type FirstClient, formatScenario } from './format.ts';
 import { listDevelopmentFiles } from './model/load.ts';
 import type { ObservedStart } from './observed-start.ts';
-import { readProject, type ShellVariables } from './read-project.ts';
+import { NothingToStartError, readProject, type ShellVariables } from './read-project.ts';
+import { BUILD_COMMAND } from './shell-line.ts';
 import { withStartOrder } from './start-order.ts';
+
+export type { RequestGuess } from './cluster/guess-requests.ts';
+export type { StoreOutline };
+
+/** The node of a cluster may wait for more than a request of HTTP has. */
+const NODE_TIMEOUT_SECONDS = 10;
 
 export interface DraftedScenario {
   readonly text: string;
@@ -29,6 +43,9 @@ export interface DraftedScenario {
   /** Like `text`, with those tests as its client. */
   readonly testsText: string;
   readonly equalServices: EqualServices | undefined;
+  guessRequests(): Guesses;
+  /** Returns the draft in which these services have other ports. */
+  withPorts(ports: ReadonlyMap<string, number | undefined>): DraftedScenario;
   /** Returns the draft that also runs the project's seed script, if it has one. */
   withSeed(): DraftedScenario | undefined;
   /** Returns the next draft, and how it differs from this one. */
@@ -43,6 +60,66 @@ export interface DraftedScenario {
 export function draftScenario(root: string, shell: ShellVariables = {}): DraftedScenario {
   const project = new Folder(root);
   return toScenario(readOrRefuse(project, shell), project, shell);
+}
+
+/** A script that may start a cluster. */
+export interface ClusterScript {
+  readonly origin: string;
+  /** The scenario that runs and watches it. */
+  readonly text: string;
+  /** @param printed the output of that scenario */
+  split(printed: readonly string[]): SplitCluster;
+}
+
+export interface SplitCluster {
+  readonly draft: DraftedScenario | undefined;
+  /** What may explain that there is no draft. */
+  readonly remarks: readonly string[];
+}
+
+/** All the ways in which a project may be started. */
+export interface Survey {
+  /** From its compose file, Dockerfile or language. A text says why there is none. */
+  readonly draft: DraftedScenario | string;
+  readonly scripts: readonly ClusterScript[];
+  readonly outline: StoreOutline | undefined;
+}
+
+/** @throws UserError if a file is invalid */
+export function surveyProject(root: string, shell: ShellVariables = {}): Survey {
+  const project = new Folder(root);
+  const found = catchError(NothingToStartError, () => readOrRefuse(project, shell));
+  const scripts = listStartScripts(project).map(
+    (script): ClusterScript => ({
+      origin: script.origin,
+      text: formatWatchScenario(script),
+      split(printed) {
+        const watched = parseWatchedScript(printed);
+        const draft = splitScript(script, watched, project);
+        const skipped = watched.commands.map(({ line }) => line).filter((line) => BUILD_COMMAND.test(line));
+        const steps = [...new Set([...script.missingSteps, ...skipped])].map(
+          (step) => `init builds nothing; if needed, first run: ${step}`,
+        );
+        return {
+          draft: draft && toScenario(draft, project, shell),
+          remarks: [...watched.output.split('\n').filter(Boolean), ...steps],
+        };
+      },
+    }),
+  );
+  if (found instanceof NothingToStartError)
+    return { draft: found.message, scripts, outline: outlineStore(project) };
+  const draft = toScenario(found, project, shell);
+  // With a database or a cache, it is an application.
+  if (found.servers.length > 0) return { draft, scripts: [], outline: undefined };
+  return { draft, scripts, outline: found.composeFiles.length > 0 ? undefined : outlineStore(project) };
+}
+
+/** `port` sets PORT, so a node that had that variable keeps it by its command. */
+function withPort(application: Application, port = application.port): Application {
+  const { env, command } = application;
+  if (!env.has('PORT') || env.get('PORT') === `${port}`) return { ...application, port };
+  return { ...application, port, command: `env PORT=${quoteWord(env.get('PORT') ?? '')} ${command}` };
 }
 
 function toScenario(draft: Draft, project: Folder, shell: ShellVariables): DraftedScenario {
@@ -62,6 +139,15 @@ function toScenario(draft: Draft, project: Folder, shell: ShellVariables): Draft
     withSeed: () =>
       seed === undefined ? undefined : toScenario({ ...draft, seeded: client.after }, project, shell),
     equalServices: findEqualServices(draft),
+    guessRequests: () =>
+      guessRequests(
+        project,
+        draft.applications.map(({ command }) => command),
+      ),
+    withPorts(ports) {
+      const applications = draft.applications.map((one) => withPort(one, ports.get(one.name)));
+      return toScenario({ ...draft, applications }, project, shell);
+    },
     correct(start) {
       const copy = structuredClone(draft);
       const changes = correctDraft(copy, start, project);
@@ -93,7 +179,7 @@ function chooseClient(draft: Draft): FirstClient {
     .sort((a, b) => Number(b.mustListen ?? false) - Number(a.mustListen ?? false));
   const target =
     listening.find(({ name }) => !listening.some(({ after }) => after.includes(name))) ?? listening[0];
-  const { name, port, ready, hosts = 1 } = must(target, 'application with a port');
+  const { name, port = 80, ready, hosts = 1 } = must(target ?? draft.applications[0], 'application');
   const path = ready !== undefined && 'path' in ready ? ready.path : '/';
   const toUrl = (host: string): string => `http://${host}:${port}${path}`;
   // A local name leads to the only host that listens on a port. The stand-in for mail has port 80 too.
@@ -107,5 +193,6 @@ function chooseClient(draft: Draft): FirstClient {
     url: toUrl(draft.clientHost ?? name),
     otherUrls,
     after: name,
+    ...(findEqualServices(draft) && { timeoutSeconds: NODE_TIMEOUT_SECONDS }),
   };
 }

@@ -3,6 +3,8 @@ import { type Application, type Draft, hasName, listVariables } from './draft.ts
 
 export interface EqualServices {
   readonly names: readonly string[];
+  /** The other services that listen. One of them may be the router for clients. */
+  readonly others: readonly string[];
   /** Whether some names differ only in a number or a last letter. Unrelated services can share a program too. */
   readonly areNumbered: boolean;
   /** Whether two of them name each other in their commands or variables. */
@@ -10,22 +12,33 @@ export interface EqualServices {
 }
 
 /** Returns the largest group of hosts that run one program. Copies of a backend keep their data in a database instead. */
-export function findEqualServices({ applications, servers }: Draft): EqualServices | undefined {
+export function findEqualServices({
+  applications,
+  servers,
+  isCluster = false,
+}: Draft): EqualServices | undefined {
   if (servers.length > 0) return undefined;
-  const listening = applications.filter(({ isOwn, isJob, port }) => isOwn && !isJob && port !== undefined);
+  const own = applications.filter(({ isOwn, isJob }) => isOwn && !isJob);
+  const withPort = own.filter(({ port }) => port !== undefined);
+  // The nodes of a cluster may speak only UDP.
+  const listening = isCluster && withPort.length === 0 ? own : withPort;
   const groups = [getStem, getProgram].flatMap((getKey) =>
     listening.map((one) =>
       listening.filter((other) => other.cwd === one.cwd && getKey(other) === getKey(one)),
     ),
   );
-  const [group = []] = groups.sort((a, b) => countHosts(b) - countHosts(a));
+  const [largest = []] = groups.sort((a, b) => countHosts(b) - countHosts(a));
+  const group = isCluster && countHosts(largest) < 2 ? listening : largest;
   if (countHosts(group) < 2) return undefined;
   return {
     names: group.map(({ name }) => name),
-    areNumbered: new Set(group.map(getStem)).size < countHosts(group),
-    knowEachOther: group.some((one) =>
-      group.some((other) => other !== one && mentions(one, other) && mentions(other, one)),
-    ),
+    others: listening.filter((one) => !group.includes(one)).map(({ name }) => name),
+    areNumbered: isCluster || new Set(group.map(getStem)).size < countHosts(group),
+    knowEachOther:
+      isCluster ||
+      group.some((one) =>
+        group.some((other) => other !== one && mentions(one, other) && mentions(other, one)),
+      ),
   };
 }
 
@@ -41,6 +54,7 @@ function getStem({ name }: Application): string {
 /** Returns the command without its options, numbers and the service's own name. */
 function getProgram({ command, name }: Application): string {
   return command
+    .replace(/^sh -c 'cd \S+ && exec /, '')
     .replace(/ -(?![mcu] |jar ).*/s, '')
     .replaceAll(` ${name} `, ' ')
     .replace(/\d+/g, '');
@@ -48,5 +62,5 @@ function getProgram({ command, name }: Application): string {
 
 function mentions(one: Application, other: Application): boolean {
   const words = [one.command, ...listVariables(one).values()].join(' ').split(/[^\w.-]+/);
-  return words.some((word) => hasName(other, word));
+  return words.some((word) => hasName(other, word) || word === other.address);
 }

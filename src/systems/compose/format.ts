@@ -16,6 +16,8 @@ export interface FirstClient {
   readonly after: string;
   /** It calls these too, after `url`. */
   readonly otherUrls?: readonly string[];
+  /** Set if the server may not speak HTTP, and so never respond. */
+  readonly timeoutSeconds?: number;
   /** Whether the application's own tests take its place. */
   readonly runsTests?: boolean;
 }
@@ -36,8 +38,13 @@ export function formatScenario(draft: Draft, client: FirstClient): string {
     })),
   ];
   const clients = [
+    ...(draft.join === undefined
+      ? []
+      : [toJoinEntry(draft.join, chooseFreeName(draft, 'join'), applications)]),
     ...(target && seeded ? [toSeedEntry(target, chooseFreeName(draft, 'seed'))] : []),
-    target && client.runsTests ? toTestsEntry(target, chooseFreeName(draft, 'tests')) : toClientEntry(client),
+    target && client.runsTests
+      ? toTestsEntry(target, chooseFreeName(draft, 'tests'))
+      : toClientEntry(client, target),
   ];
   const sections = { services: toSection(services), clients: toSection(clients) };
   const document = new Document(sections, { anchorPrefix: 'env' });
@@ -94,10 +101,32 @@ function createSharer(): (fields: Fields) => Fields {
   };
 }
 
-function toClientEntry({ name, url, otherUrls = [], after }: FirstClient): Entry {
+function toClientEntry(
+  { name, url, otherUrls = [], after, timeoutSeconds }: FirstClient,
+  target: Application | undefined,
+): Entry {
   const comments = ['Put your own requests here, such as: sh flow.sh. Status 0 is a pass.'];
   const urls = [url, ...otherUrls].map(quoteWord).join(' -o /dev/null ');
-  return { name, comments, fields: { command: `curl -sS -o /dev/null -w '%{http_code}' ${urls}`, after } };
+  const limit = timeoutSeconds === undefined ? '' : ` -m ${timeoutSeconds}`;
+  return {
+    name,
+    comments,
+    fields: {
+      command: `curl -sS${limit} -o /dev/null -w '%{http_code}' ${urls}`,
+      after: target?.port && after,
+    },
+  };
+}
+
+function toJoinEntry(script: string, name: string, nodes: readonly Application[]): Entry {
+  const after = nodes.filter(({ port }) => port !== undefined).map((node) => node.name);
+  const fields = escapePlaceholders({
+    setup: true,
+    command: 'sh join.sh',
+    after,
+    files: { 'join.sh': script },
+  });
+  return { name, comments: ['The requests with which the start script joins the nodes.'], fields };
 }
 
 /** A test runner compiles and loads the whole application in one go. */
@@ -175,9 +204,13 @@ function toApplicationFields(application: Application, shareEnv: (env: Fields) =
   const variables = [...env].filter(([name, value]) => name !== 'PORT' || value !== `${port}`);
   const fields = escapePlaceholders({
     command,
+    prepare: application.prepare,
     cwd: cwd === '.' ? undefined : cwd,
     port,
     hosts,
+    hostname: application.hostname,
+    address: application.address,
+    start: application.start,
     after: after.length === 1 ? after[0] : [...after],
     ready,
     limits: application.limits && { ...application.limits },

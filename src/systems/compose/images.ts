@@ -1,7 +1,9 @@
 /** What stands in for the well-known images. No image is ever run. */
-import type { ServerName } from '../../sim/scenario/services.ts';
+
+import { SERVER_PORTS, type ServerName } from '../../sim/scenario/services.ts';
 import type { Container } from './container.ts';
 import type { Application } from './draft.ts';
+import { isInstalled } from './shell-line.ts';
 
 /** A program of this machine that stands in for an image. */
 export type InstalledProgram = Pick<Application, 'isOwn' | 'command' | 'port'> & Partial<Application>;
@@ -39,6 +41,29 @@ export function findImageCommand({ image, command }: Container): InstalledProgra
   const known = Object.entries(COMMAND_IMAGES).find(([name]) => name === getImageName(image))?.[1];
   const args = command.replace(/^[^-]\S* ?/, '');
   return known && { isOwn: false, port: known.port, command: `${known.command} ${args}`.trim() };
+}
+
+/** Returns the installed server for a node of a cluster that is made of stock images, with the image's arguments. */
+export function findStockCommand({
+  image,
+  entrypoint,
+  command,
+  port,
+}: Container): InstalledProgram | undefined {
+  const name = getImageName(image);
+  const isRedis = findServerKind(image) === 'redis';
+  const program = [`${name}-server`, `${name}d`, name].find(isInstalled);
+  if (program === undefined || TOOL_IMAGE.test(name) || isProxy(image) || (findServerKind(image) && !isRedis))
+    return undefined;
+  const line = `${entrypoint} ${command}`.trim().replace(/^\/\S*bin\//, '');
+  const hasProgram = isInstalled(line.split(' ')[0] ?? '');
+  const usualPort = isRedis ? SERVER_PORTS.redis : COMMAND_IMAGES[name]?.port;
+  const isServer = !hasProgram || line.includes(program);
+  return {
+    isOwn: true,
+    command: hasProgram ? line : `${program} ${line}`.trim(),
+    port: port ?? (isServer ? usualPort : undefined),
+  };
 }
 
 export function isProxy(image: string): boolean {

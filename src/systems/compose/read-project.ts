@@ -1,15 +1,18 @@
 /** Finds the services of a project: those of its compose file, and what its folders add to them. */
 
-import { badInput } from '../../base/os/user-error.ts';
+import { EXIT } from '../../base/os/exit-status.ts';
+import { UserError } from '../../base/os/user-error.ts';
 import { MIGRATES, NO_COMMAND, readApplication, readProcfile, readStack } from './application.ts';
 import { withContainerPaths } from './attachments.ts';
 import { addDriverServers, addNamedServers, connect, replaceServerSecrets } from './connections.ts';
 import { EMPTY_CONTAINER, readDockerfile } from './container.ts';
-import { type Application, chooseFreeName, type Draft, toServiceName } from './draft.ts';
+import { type Application, chooseFreeName, createDraft, type Draft, toServiceName } from './draft.ts';
+import { findEqualServices } from './equal-services.ts';
 import type { Folder } from './folder.ts';
-import { isProxy } from './images.ts';
+import { findServerKind, isProxy } from './images.ts';
 import { connectMail } from './mail.ts';
 import { loadComposeModel } from './model/load.ts';
+import type { ComposeModel } from './model/model.ts';
 import { listWorkspaceMembers } from './stacks/node.ts';
 import { addComposeServices } from './translate.ts';
 import { findEnvFile, isExample, makeUpValue, readEnvFiles } from './variables.ts';
@@ -18,14 +21,7 @@ export type ShellVariables = Readonly<Record<string, string | undefined>>;
 
 /** @throws UserError if a file is invalid, or no application is found */
 export function readProject(project: Folder, { COMPOSE_FILE, COMPOSE_PROFILES }: ShellVariables): Draft {
-  const draft: Draft = {
-    composeFiles: [],
-    comments: [],
-    servers: [],
-    mailServers: [],
-    applications: [],
-    leftOut: new Map(),
-  };
+  const draft = createDraft();
   // Other variables of the shell may be secrets, and a scenario must run without them.
   const shell = Object.entries({ COMPOSE_FILE, COMPOSE_PROFILES, PWD: '.' });
   const model = loadComposeModel(project, {
@@ -40,18 +36,11 @@ export function readProject(project: Folder, { COMPOSE_FILE, COMPOSE_PROFILES }:
   });
   draft.composeFiles.push(...model.files);
   addComposeServices(draft, project, model);
-  const { applications, leftOut } = draft;
+  const { applications } = draft;
   const local = applications.some(({ isOwn }) => isOwn) ? [] : addLocalApplications(draft, project);
   const own = applications.filter(({ isOwn }) => isOwn);
   const main = own.find(({ isJob, command }) => !isJob && !MIGRATES.test(command)) ?? own[0];
-  if (main === undefined)
-    throw badInput(
-      [
-        'found nothing to start; run init in a folder with a compose file, a Dockerfile, a Procfile, package.json,',
-        'requirements.txt, pyproject.toml, Gemfile or go.mod that says how its application is started',
-        ...[...leftOut].map(([name, reason]) => `  ${name}: ${reason}`),
-      ].join('\n'),
-    );
+  if (main === undefined) return readStockCluster(project, model);
   // It gets this port in PORT. If it listens elsewhere, the first start shows that.
   if (own.every(({ port }) => port === undefined))
     main.port =
@@ -66,6 +55,28 @@ export function readProject(project: Folder, { COMPOSE_FILE, COMPOSE_PROFILES }:
   for (const application of local) addDriverServers(draft, application, project);
   for (const application of own) connect(draft, application);
   return draft;
+}
+
+export class NothingToStartError extends UserError {
+  constructor(message: string) {
+    super(EXIT.badInput, message);
+  }
+}
+
+/** Without code of its own, a compose file may describe a cluster of servers that are installed here too. */
+function readStockCluster(project: Folder, model: ComposeModel): Draft {
+  const draft = { ...createDraft(), composeFiles: [...model.files], isCluster: true };
+  addComposeServices(draft, project, model);
+  if (findEqualServices({ ...draft, isCluster: false }) !== undefined) return draft;
+  throw new NothingToStartError(
+    [
+      'found nothing to start; run init in a folder with a compose file, a Dockerfile, a Procfile, package.json,',
+      'requirements.txt, pyproject.toml, Gemfile or go.mod that says how its application is started',
+      ...[...draft.leftOut]
+        .filter(([name]) => !findServerKind(model.services[name]?.image ?? ''))
+        .map(([name, reason]) => `  ${name}: ${reason}`),
+    ].join('\n'),
+  );
 }
 
 /** Adds the application that its owner starts outside of any container, and its workers. */

@@ -5,6 +5,9 @@ import { quoteWord, splitCommand } from '../native/command-words.ts';
 import { findProgram } from '../native/environment.ts';
 import { ProgramError } from '../native/program-error.ts';
 
+export const BUILD_COMMAND =
+  /^(\w+=\S* )*(\.\/)?(go build|cargo build|c?make|mvnw?|gradlew?|ant|javac|gcc|g\+\+|clang\+*)( |$)/;
+
 export function joinWords(words: readonly string[]): string {
   return words.map(quoteWord).join(' ');
 }

@@ -7,7 +7,14 @@ import { type Container, EMPTY_CONTAINER, findInProject, readDockerfile } from '
 import { type Application, type Draft, isNameTaken, toServiceName } from './draft.ts';
 import { readFastcgiProgram } from './fastcgi.ts';
 import type { Folder } from './folder.ts';
-import { explainImage, findImageCommand, findServerKind, getImageName, isProxy } from './images.ts';
+import {
+  explainImage,
+  findImageCommand,
+  findServerKind,
+  findStockCommand,
+  getImageName,
+  isProxy,
+} from './images.ts';
 import { isMailServer } from './mail.ts';
 import type { ComposeModel, ComposeService } from './model/model.ts';
 import { readServer } from './servers.ts';
@@ -36,7 +43,7 @@ export function addComposeServices(draft: Draft, project: Folder, model: Compose
   if (others.length > 0)
     draft.comments.push(`Not read, unless included; COMPOSE_FILE selects files: ${others.join(', ')}`);
   for (const [key, service] of Object.entries(model.services)) {
-    const reason = addService(draft, { project, model, key, service });
+    const reason = addService(draft, { project, model, key, service, isStock: draft.isCluster === true });
     if (reason !== undefined) draft.leftOut.set(toServiceName(key), reason);
   }
 }
@@ -45,6 +52,8 @@ interface Source {
   readonly project: Folder;
   readonly model: ComposeModel;
   readonly key: string;
+  /** Whether the images themselves are under test. */
+  readonly isStock: boolean;
   readonly service: ComposeService;
 }
 
@@ -60,7 +69,7 @@ function addService(draft: Draft, source: Source): string | undefined {
   const build = findBuild(source);
   const container = readContainer(source, build);
   const server = readServer({ ...container, env: new Map([...listFileVariables(source), ...container.env]) });
-  if (server !== undefined) {
+  if (server !== undefined && !source.isStock) {
     const publishedPort = Number(service.ports?.[0]?.published) || undefined;
     server.comments.push(...describeUnused(source));
     return void draft.servers.push({ ...server, ...names, publishedPort });
@@ -71,7 +80,29 @@ function addService(draft: Draft, source: Source): string | undefined {
   if (typeof program === 'string') return program;
   program.comments.push(...describeUnused(source));
   const after = Object.keys(service.depends_on ?? {}).map(toServiceName);
-  return void draft.applications.push({ ...program, ...names, after, hosts });
+  const identity =
+    (hosts ?? 1) > 1
+      ? { aliases: [...names.aliases, ...listReplicaNames(source)] }
+      : readIdentity(service, names);
+  return void draft.applications.push({ ...program, ...names, ...identity, after, hosts });
+}
+
+function readIdentity(
+  { hostname = '', networks = {} }: ComposeService,
+  { name, aliases }: Pick<Application, 'name' | 'aliases'>,
+): Partial<Application> {
+  const address = Object.values(networks).find((network) => network.ipv4_address)?.ipv4_address;
+  const isFree = [name, ...aliases].includes(hostname.toLowerCase());
+  return { address, ...(isFree && { hostname }) };
+}
+
+/** Compose names replicas PROJECT-SERVICE-1, formerly with underscores. The project is by default named as its folder. */
+function listReplicaNames({ project, model, key }: Source): readonly string[] {
+  const settings = Object.values(model.services).map(({ command, environment }) => [command, environment]);
+  const words = [`${basename(project.locate('.'))}-${key}-1`, ...JSON.stringify(settings).split(/[^\w-]+/)];
+  const stems = words.flatMap((word) => /^([a-z][\w-]*[-_])\d+$/.exec(word.toLowerCase())?.[1] ?? []);
+  const [usual, ...named] = stems.filter((stem) => stem.endsWith(`-${key}-`) || stem.endsWith(`_${key}_`));
+  return [...new Set(named.length > 0 ? named : [usual ?? []].flat())].map((stem) => `${stem}\${index}`);
 }
 
 function readProgram(
@@ -80,7 +111,9 @@ function readProgram(
   context: Folder | undefined,
 ): Application | string {
   const { project, model, key, service } = source;
-  const installed = findImageCommand(container) ?? readFastcgiProgram(project, container);
+  const installed = source.isStock
+    ? findStockCommand(container)
+    : (findImageCommand(container) ?? readFastcgiProgram(project, container));
   const folder = installed === undefined ? findOwnFolder(container, context) : project;
   if (folder === undefined) return explainImage(container);
   const declared = listEnvFiles(source);
@@ -213,6 +246,7 @@ function readContainer(source: Source, build: ComposeService['build']): Containe
   const words = command ?? (entrypoint ? [] : undefined);
   return {
     image: built.image,
+    builds: built.builds,
     entrypoint: entrypoint ? joinWords(entrypoint) : built.entrypoint,
     command: words ? joinWords(words) : built.command,
     workdir: service.working_dir || built.workdir,

@@ -1,6 +1,6 @@
 /**
  * Finds the routes of a store by trying the usual ones. A guess counts only if a value can be written, overwritten
- * and read back, and if no node then contradicts it: a wrong description would report lost writes in every run.
+ * and read back (or the store refuses to overwrite), and if no node then contradicts it: a wrong description would report lost writes in every run.
  */
 
 import { toStoreAnswer } from '../../../sim/clients/responses/interpret.ts';
@@ -17,12 +17,19 @@ export interface Cluster {
   readonly isExhausted: boolean;
   /** The status is 0 if there is no response. */
   send(host: string, request: HttpRequest): StoreResponse;
+  /** Returns a key that no search has used. */
+  createKey(): string;
   wait(durationMs: number): void;
 }
 
 export type FoundRoutes =
-  | { readonly kind: 'found'; readonly http: HttpApi }
-  | { readonly kind: 'contradicted'; readonly http: HttpApi; readonly reason: string }
+  | { readonly kind: 'found'; readonly http: HttpApi; readonly writesOnce: boolean }
+  | {
+      readonly kind: 'contradicted';
+      readonly http: HttpApi;
+      readonly writesOnce: boolean;
+      readonly reason: string;
+    }
   | { readonly kind: 'none' };
 
 const NO_ROUTE = [404, 405, 501];
@@ -31,14 +38,12 @@ const APPLY_MS = 500;
 const REPLICATION_MS = 10_000;
 const [FIRST_VALUE, SECOND_VALUE] = ['orreryfirst', 'orrerysecond'];
 
-export function findRoutes(cluster: Cluster): FoundRoutes {
+export function findRoutes(cluster: Cluster, guesses = listUsualRoutes()): FoundRoutes {
   let result: FoundRoutes = { kind: 'none' };
-  let count = 0;
-  for (const { writes, reads } of listUsualRoutes())
+  for (const { writes, reads } of guesses)
     for (const put of writes) {
       if (cluster.isExhausted) return result;
-      count += 1;
-      const key = `orrery${count}key`;
+      const key = cluster.createKey();
       const responses = sendToAll(cluster, put, { kind: 'put', key, value: FIRST_VALUE });
       if (responses.every(({ status }) => NO_ROUTE.includes(status))) break;
       if (!responses.some(isSuccess)) continue;
@@ -46,10 +51,13 @@ export function findRoutes(cluster: Cluster): FoundRoutes {
       const read = findRead(cluster, reads, key);
       const described = read && describeWrite(cluster, put, read, key);
       if (read === undefined || described === undefined) continue;
-      const http = { read, put: described };
+      const http = { read, put: described.put };
+      const { writesOnce } = described;
       const reason = findContradiction(cluster, http, key);
-      if (reason === undefined) return { kind: 'found', http };
-      if (result.kind === 'none') result = { kind: 'contradicted', http, reason };
+      if (reason === undefined && !writesOnce) return { kind: 'found', http, writesOnce };
+      if (reason === undefined && result.kind !== 'found') result = { kind: 'found', http, writesOnce };
+      if (reason !== undefined && result.kind === 'none')
+        result = { kind: 'contradicted', http, writesOnce, reason };
     }
   return result;
 }
@@ -93,13 +101,14 @@ function findRead(cluster: Cluster, reads: readonly HttpRoute[], key: string): H
   return undefined;
 }
 
-/** Finds a host at which `put` overwrites a value, and returns the route with the response of that host as `ok`. */
+/** Finds a host at which `put` overwrites a value or refuses to, and returns the route with the response of that host as `ok`. */
 function describeWrite(
   cluster: Cluster,
   put: HttpRoute,
   read: HttpRoute,
   keyPrefix: string,
-): HttpRoute | undefined {
+): { readonly put: HttpRoute; readonly writesOnce: boolean } | undefined {
+  let writesOnce = false;
   // With one key for all hosts, one of them owns it.
   const key = `${keyPrefix}twice`;
   for (const host of cluster.hosts) {
@@ -107,12 +116,14 @@ function describeWrite(
     cluster.wait(APPLY_MS);
     const second = send(cluster, host, put, { kind: 'put', key, value: SECOND_VALUE });
     cluster.wait(APPLY_MS);
-    if (!isSuccess(second) || !readAtAll(cluster, read, key).some((answer) => hasValue(answer, SECOND_VALUE)))
-      continue;
+    const answers = readAtAll(cluster, read, key);
+    writesOnce ||=
+      isSuccess(first) && second.status >= 400 && answers.some((answer) => hasValue(answer, FIRST_VALUE));
+    if (!isSuccess(second) || !answers.some((answer) => hasValue(answer, SECOND_VALUE))) continue;
     const ok = describeSuccess(first, second);
-    return { ...put, ...(ok && { ok: [ok] }) };
+    return { put: { ...put, ...(ok && { ok: [ok] }) }, writesOnce: false };
   }
-  return undefined;
+  return writesOnce ? { put, writesOnce } : undefined;
 }
 
 /** Writes a key at each host. If the write is acknowledged, each host must return its value or an error. */

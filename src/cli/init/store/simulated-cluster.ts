@@ -6,8 +6,10 @@ import { Session } from '../../../runner/search/race/play/session.ts';
 import type { StoreResponse } from '../../../sim/clients/responses/response-kind.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../../../sim/scenario/services.ts';
+import { isRunning } from '../../../sim/world/host.ts';
 import type { HttpRequest } from '../../../systems/node/http/store-routes.ts';
 import type { Cluster } from './find-routes.ts';
+import type { ClientPorts } from './format-store.ts';
 
 /** The nodes listen before they have a leader. */
 const ELECTION_MS = 15_000;
@@ -15,57 +17,92 @@ const ELECTION_MS = 15_000;
 const MAX_UNANSWERED_PER_HOST = 8;
 const MAX_REQUESTS_PER_HOST = 1500;
 
-/** The hosts of some services in a running simulation. Requests come from the scenario's client, which must idle. */
-export class SimulatedCluster implements Cluster {
-  readonly hosts: readonly string[];
+/** A cluster in a running simulation. Requests come from the scenario's client, which must idle. */
+export class SimulatedCluster {
   readonly #scenario: Scenario;
-  readonly #nodes = new Map<string, { readonly number: number; readonly url: URL }>();
   #session: Session | undefined;
-  #requestCount = 0;
-  #unansweredCount = 0;
+  #keyCount = 0;
 
-  constructor(scenario: Scenario, services: readonly string[]) {
+  constructor(scenario: Scenario) {
     this.#scenario = toPlainScenario(scenario);
-    const names = nameServiceHosts(scenario.hosts);
-    for (const { number, process } of scenario.hosts)
-      if (process !== undefined && services.includes(process.service))
-        this.#nodes.set(names[number - 1] ?? '', {
-          number,
-          url: new URL(`http://${process.service}:${process.port}`),
-        });
-    this.hosts = [...this.#nodes.keys()];
   }
 
-  get isExhausted(): boolean {
-    const { length } = this.hosts;
-    return (
-      this.#unansweredCount > MAX_UNANSWERED_PER_HOST * length ||
-      this.#requestCount > MAX_REQUESTS_PER_HOST * length
-    );
-  }
-
-  /** Whether one of the hosts has opened a connection to another. */
-  get isConnected(): boolean {
-    const numbers = [...this.#nodes.values()].map(({ number }) => number);
+  /** Whether a host of these services has opened a connection to another. */
+  areConnected(services: readonly string[]): boolean {
+    const numbers = services.flatMap((service) => this.#listHosts(service));
     return [...this.#open().connections.values()].some(
       ({ client, server }) => client !== server && numbers.includes(client) && numbers.includes(server),
     );
   }
 
-  send(host: string, { method, path, headers, body }: HttpRequest): StoreResponse {
-    const { number, url } = must(this.#nodes.get(host), host);
-    const session = this.#open();
-    const bytes = formatRequest(`${method} ${path}`, url.host, Object.entries(headers), body);
-    const reply = fetchInSession(session, url, bytes, number);
-    this.#requestCount += 1;
-    if (reply.status === 0) this.#unansweredCount += 1;
-    // A node may die of a body that it does not expect.
-    if (session.isOver || session.exits.some((exit) => exit.host === number)) this.#leave();
-    return reply;
+  /** Returns the TCP ports of a service, its stated one first. */
+  listPorts(service: string): readonly number[] {
+    const { world } = this.#open();
+    const host = must(this.#listHosts(service)[0], service);
+    const ports = [this.#scenario.hosts[host - 1]?.process?.port ?? []].flat();
+    if (isRunning(world.host(host)))
+      world.callNode(world.host(host), (node, now) =>
+        node.useKernel(now, ({ tcp }) => void ports.push(...[...tcp.listenedPorts].sort((a, b) => a - b))),
+      );
+    return [...new Set(ports)];
   }
 
-  wait(durationMs: number): void {
-    this.#open().play(durationMs);
+  speaksHttp(ports: ClientPorts): boolean {
+    const {
+      hosts: [host = ''],
+      send,
+    } = this.select(ports);
+    // A server may leave a path that it does not know without a response.
+    return ['/', '/kv/orrery'].some(
+      (path) => send(host, { method: 'GET', path, headers: {}, body: Buffer.of() }).status > 0,
+    );
+  }
+
+  /** Returns the hosts of some services, as seen at these ports. */
+  select(ports: ClientPorts): Cluster {
+    const names = nameServiceHosts(this.#scenario.hosts);
+    const nodes = new Map(
+      [...ports].flatMap(([service, port = 80]) =>
+        this.#listHosts(service).map(
+          (number) =>
+            [names[number - 1] ?? '', { number, url: new URL(`http://${service}:${port}`) }] as const,
+        ),
+      ),
+    );
+    let [requestCount, unansweredCount] = [0, 0];
+    return {
+      hosts: [...nodes.keys()],
+      get isExhausted() {
+        return (
+          unansweredCount > MAX_UNANSWERED_PER_HOST * nodes.size ||
+          requestCount > MAX_REQUESTS_PER_HOST * nodes.size
+        );
+      },
+      send: (host, request) => {
+        const { number, url } = must(nodes.get(host), host);
+        const response = this.#send(number, url, request);
+        requestCount += 1;
+        if (response.status === 0) unansweredCount += 1;
+        return response;
+      },
+      createKey: () => `orrery${++this.#keyCount}key`,
+      wait: (durationMs) => this.#open().play(durationMs),
+    };
+  }
+
+  #listHosts(service: string): readonly number[] {
+    return this.#scenario.hosts
+      .filter(({ process }) => process?.service === service)
+      .map(({ number }) => number);
+  }
+
+  #send(host: number, url: URL, { method, path, headers, body }: HttpRequest): StoreResponse {
+    const session = this.#open();
+    const bytes = formatRequest(`${method} ${path}`, url.host, Object.entries(headers), body);
+    const reply = fetchInSession(session, url, bytes, host);
+    // A node may die of a body that it does not expect.
+    if (session.isOver || session.exits.some((exit) => exit.host === host)) this.#leave();
+    return reply.firstLine.startsWith('HTTP/') ? reply : { status: 0, body: '' };
   }
 
   close(): void {

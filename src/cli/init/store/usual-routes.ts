@@ -1,5 +1,6 @@
 /** The requests by which key-value stores usually write and read, the likeliest first. */
 import type { HttpRoute } from '../../../sim/scenario/http-api.ts';
+import type { ShownRequests } from '../../../systems/compose/cluster/shown-requests.ts';
 
 export interface RouteGuess {
   /** These differ only in their query and body, so a 404 for one holds for all. */
@@ -22,6 +23,25 @@ export function listUsualRoutes(): readonly RouteGuess[] {
     ];
   });
   return [...named, ...listGuesses(['PUT', 'POST'], '', [''])];
+}
+
+/** Returns the requests of a README, and the usual ones for the paths that it names. */
+export function listShownRoutes({ http, paths }: ShownRequests): readonly RouteGuess[] {
+  return [
+    ...http.writes.map((write) => {
+      const [path = ''] = write.path.split('?');
+      const reads = [
+        ...http.reads,
+        { method: 'GET', path: path.includes('{key}') ? path.replace('/{value}', '') : `${path}/{key}` },
+      ];
+      // A README may also show internal routes, which read only one replica.
+      return {
+        writes: [write],
+        reads: reads.sort((a, b) => Number(b.path === path) - Number(a.path === path)),
+      };
+    }),
+    ...paths.flatMap((path) => listGuesses(['PUT', 'POST'], path, [...new Set([path, ...paths])])),
+  ];
 }
 
 function listGuesses(

@@ -3,6 +3,7 @@
 import { dirname } from 'node:path';
 import { InputBudget, LIMITS, requireDepth } from '../../../base/lib/limits.ts';
 import { badInput, withinLimits } from '../../../base/os/user-error.ts';
+import { describesStore, readReadme } from '../cluster/readme.ts';
 import type { Folder } from '../folder.ts';
 import type { Variables } from '../variables.ts';
 import { type Fields, mapFields, toFields, toList, toText } from './fields.ts';
@@ -27,12 +28,15 @@ export function listDevelopmentFiles(project: Folder): readonly string[] {
   return project.list().filter((name) => /compose[.-](dev|development|local)\.ya?ml$/.test(name));
 }
 
-/** Returns the files that Docker would take, or else one for development. */
+/** Returns the files that Docker would take, or else one for development, or the one that a store's README names. */
 function findComposeFiles(project: Folder): readonly string[] {
+  const readme = readReadme(project);
+  const named = describesStore(readme) ? readme.matchAll(/compose -f (\S+\.ya?ml)/g) : [];
   const file = project.find(
     ...USUAL_NAMES,
     ...listDevelopmentFiles(project),
     ...USUAL_NAMES.map((name) => `docker/${name}`),
+    ...[...named].map(([, path = '']) => path),
   );
   if (file === undefined) return [];
   const overrides = USUAL_NAMES.map((name) =>

@@ -57,7 +57,7 @@ export interface ComposeService {
   readonly configs?: readonly Attachment[];
   readonly depends_on?: ByName<{ readonly condition: string }>;
   readonly links?: readonly string[];
-  readonly networks?: ByName<{ readonly aliases: readonly string[] }>;
+  readonly networks?: ByName<{ readonly aliases: readonly string[]; readonly ipv4_address?: string }>;
   readonly container_name?: string;
   readonly hostname?: string;
   readonly healthcheck?: { readonly test?: readonly string[]; readonly disable?: boolean };

@@ -48,7 +48,10 @@ export function normalizeService(service: unknown, folder: Folder, scope: Variab
       })),
     links: toTexts,
     networks: (names) =>
-      mapFields(toMapping(names), (network) => ({ aliases: toTexts(toFields(network)['aliases']) })),
+      mapFields(toMapping(names), (network) => {
+        const { aliases, ipv4_address } = toFields(network);
+        return { aliases: toTexts(aliases), ...(typeof ipv4_address === 'string' && { ipv4_address }) };
+      }),
     healthcheck: (check) =>
       applyReaders(check, {
         test: (test) => toTexts(Array.isArray(test) ? test : ['CMD-SHELL', test]),

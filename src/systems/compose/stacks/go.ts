@@ -1,4 +1,4 @@
-import { basename, dirname } from 'node:path';
+import { basename, dirname, normalize } from 'node:path';
 import type { Folder } from '../folder.ts';
 import type { Stack } from './stack.ts';
 
@@ -6,13 +6,14 @@ export function readGoStack(folder: Folder): Stack | undefined {
   if (!folder.hasFile('go.mod')) return undefined;
   const manifest = folder.read('go.mod');
   const mainPackages = folder
-    .listSources(2)
+    .listSources(3)
     .filter((file) => file.endsWith('.go') && /^package main\b/m.test(folder.peek(file)))
     .map((file) => (dirname(file) === '.' ? '.' : `./${dirname(file)}`));
   const usual = mainPackages.find((path) => /^\.$|server|api|app|web/.test(path)) ?? mainPackages[0];
   const moduleName = basename(/^module\s+(\S+?)(\/v\d+)?$/m.exec(manifest)?.[1] ?? 'server');
   const toBinary = (path: string): string => `bin/${path === '.' ? moduleName : basename(path)}`;
   const findPackage = (name: string): string =>
+    mainPackages.find((path) => normalize(path) === normalize(name)) ??
     mainPackages.find((path) => basename(path) === basename(name.endsWith('.go') ? dirname(name) : name)) ??
     usual ??
     '.';

@@ -1,0 +1,124 @@
+/** Searches the services, ports and transports of a cluster for the way in which clients write and read. */
+import { prepareTestcase } from '../../../runner/open/load.ts';
+import type { DraftedScenario, RequestGuess } from '../../../systems/compose/entry.ts';
+import type { EqualServices } from '../../../systems/compose/equal-services.ts';
+import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
+import { ScenarioClients } from '../../flow/scenario-clients.ts';
+import { out } from '../../output.ts';
+import { findRoutes } from './find-routes.ts';
+import { type ClientPorts, formatStore, type Workload } from './format-store.ts';
+import { SimulatedCluster } from './simulated-cluster.ts';
+import { tryRequests } from './try-requests.ts';
+import { listShownRoutes, listUsualRoutes } from './usual-routes.ts';
+
+export type FoundWorkload = Workload &
+  ({ readonly kind: 'found' } | { readonly kind: 'contradicted' | 'guessed'; readonly reason: string });
+
+interface Survey {
+  found?: FoundWorkload;
+  arePeers: boolean;
+  readonly http: ClientPorts[];
+  readonly notHttp: ClientPorts[];
+}
+
+const MAX_PORTS = 4;
+/** Each guess that is not HTTP starts the cluster anew. */
+const BUDGET_MS = 180_000;
+const HTTP_EXAMPLE = {
+  put: { method: 'PUT', path: '/kv/{key}', body: '{value}' },
+  read: { path: '/kv/{key}' },
+};
+
+/** Returns undefined if the services do not prove to be a cluster. */
+export function findWorkload(
+  file: string,
+  draft: DraftedScenario,
+  nodes: EqualServices,
+): FoundWorkload | undefined {
+  const { shown, guesses } = draft.guessRequests();
+  const { found, arePeers, http, notHttp } = surveyHttp(file, draft.text, nodes, listShownRoutes(shown));
+  if (found?.kind === 'found') return found;
+  const isCluster = nodes.areNumbered && arePeers;
+  if (!isCluster && notHttp.length === 0) return undefined;
+  const deadline = performance.now() + BUDGET_MS;
+  const failed: (FoundWorkload & { readonly isSilent: boolean })[] = [];
+  for (const requests of guesses)
+    for (const ports of 'tcp' in requests ? notHttp : [...notHttp, ...http]) {
+      if (performance.now() > deadline) break;
+      out.line(`Trying ${describeGuess(requests)} at ${describePorts(ports)}.`);
+      const trial = tryRequests(file, formatStore(draft, { ports, requests }));
+      if (trial.kind === 'works') return { ...trial, kind: 'found', ports, requests };
+      failed.push({ ...trial, kind: 'guessed', ports, requests });
+    }
+  if (!isCluster) return undefined;
+  const [put, read] = [shown.http.writes[0] ?? HTTP_EXAMPLE.put, shown.http.reads[0] ?? HTTP_EXAMPLE.read];
+  const [ports = new Map(nodes.names.map((name) => [name, undefined]))] = http;
+  const example = {
+    kind: 'guessed',
+    reason: 'none of the usual routes works',
+    ports,
+    requests: { http: { put, read } },
+  } as const;
+  return (
+    found ?? failed.find(({ isSilent }) => !isSilent) ?? (http.length > 0 ? example : (failed[0] ?? example))
+  );
+}
+
+/** HTTP has hundreds of guesses, so they share one run. */
+function surveyHttp(
+  file: string,
+  text: string,
+  nodes: EqualServices,
+  shown: ReturnType<typeof listShownRoutes>,
+): Survey {
+  const { build, seed } = prepareTestcase({
+    file,
+    text: new ScenarioClients(text).withOnly('sleep 1000000'),
+  });
+  const cluster = new SimulatedCluster(build(seed));
+  const survey: Survey = { arePeers: nodes.knowEachOther, http: [], notHttp: [] };
+  try {
+    survey.arePeers ||= cluster.areConnected(nodes.names);
+    const groups = [nodes.names, ...nodes.others.map((name) => [name])];
+    for (const ports of groups.flatMap((group) => listClientPorts(cluster, group)))
+      (cluster.speaksHttp(ports) ? survey.http : survey.notHttp).push(ports);
+    for (const routes of [shown, listUsualRoutes()].filter(({ length }) => length > 0))
+      for (const ports of survey.http) {
+        out.line(
+          `Trying ${routes === shown ? "the README's" : 'the usual'} routes at ${describePorts(ports)}.`,
+        );
+        const result = findRoutes(cluster.select(ports), routes);
+        if (result.kind === 'none') continue;
+        const found = { ...result, ports, requests: { http: result.http } };
+        if (found.kind === 'found' && !found.writesOnce) return { ...survey, found };
+        if (survey.found === undefined || (survey.found.kind !== 'found' && found.kind === 'found'))
+          survey.found = found;
+      }
+  } catch (error) {
+    // A program has exceeded a limit. The draft starts, so it is still of use.
+    if (!(error instanceof CustomProtocolError)) throw error;
+  } finally {
+    cluster.close();
+  }
+  return survey;
+}
+
+/** Returns the first port of each service, then the second of each, and so on. */
+function listClientPorts(cluster: SimulatedCluster, services: readonly string[]): readonly ClientPorts[] {
+  const lists = services.map((name) => [name, cluster.listPorts(name)] as const);
+  const length = Math.min(MAX_PORTS, Math.max(1, ...lists.map(([, ports]) => ports.length)));
+  return Array.from(
+    { length },
+    (_, rank) => new Map(lists.map(([name, ports]) => [name, ports[rank] ?? ports.at(-1)])),
+  );
+}
+
+function describePorts(ports: ClientPorts): string {
+  return [...ports].map(([name, port]) => (port === undefined ? name : `${name}:${port}`)).join(', ');
+}
+
+function describeGuess(guess: RequestGuess): string {
+  if ('grpc' in guess) return `${guess.grpc.put.method} of ${guess.grpc.proto}`;
+  if ('tcp' in guess) return `the line ${JSON.stringify(guess.tcp.put)}`;
+  return [guess.command.put, guess.command.shell ?? []].flat().join(' in ');
+}

@@ -1,0 +1,174 @@
+/** Gives each server that a start script has started its own host. They still find each other on `localhost`. */
+import { posix } from 'node:path';
+import { attempt } from '../../../base/lib/attempt.ts';
+import { quoteWord, splitCommand } from '../../native/command-words.ts';
+import { isWithin } from '../../native/project.ts';
+import { type Application, createDraft, type Draft, toServiceName } from '../draft.ts';
+import type { Folder } from '../folder.ts';
+import { joinWords, toCommand } from '../shell-line.ts';
+import { readEnvFiles } from '../variables.ts';
+import { CLIENT } from './readme.ts';
+import { JOIN_WORD, type StartScript } from './start-scripts.ts';
+import type { WatchedProcess, WatchedScript } from './watch-script.ts';
+
+/** Shorter pauses between nodes are not the script's intention. */
+const PAUSE_MS = 500;
+
+/** Returns undefined unless several servers have started. */
+export function splitScript(script: StartScript, watched: WatchedScript, project: Folder): Draft | undefined {
+  const processes = watched.processes.map((process) => restoreTitle(process, watched));
+  if (processes.length < 2) return undefined;
+  const programs = processes.map(nameProgram);
+  const firstMs = Math.min(...processes.map(({ seenAtMs }) => seenAtMs));
+  const applications = processes.map((process, index): Application => {
+    const program = programs[index] ?? '';
+    const count = (names: readonly string[]): number => names.filter((name) => name === program).length;
+    return {
+      name: count(programs) > 1 ? `${program}${count(programs.slice(0, index + 1))}` : program,
+      comments: process.ports.length > 1 ? [`It listens on ${process.ports.join(', ')}.`] : [],
+      command: toHostCommand(process.words, process.cwd, watched),
+      port: process.ports.find((port) => `${port}` === process.env.get('PORT')) ?? process.ports[0],
+      start: Math.round((process.seenAtMs - firstMs) / PAUSE_MS) * PAUSE_MS || undefined,
+      ...toVariables(process, watched, project),
+      ...toFiles(process, script, watched),
+      isOwn: true,
+      cwd: '.',
+      aliases: [],
+      after: [],
+      drivers: [],
+      missingSteps: [],
+    };
+  });
+  const comments = [
+    `From ${script.origin}. Each server has its own host, and a port of localhost leads to the host that has it.`,
+  ];
+  return { ...createDraft(), comments, applications, isCluster: true, join: findJoin(processes, watched) };
+}
+
+function toWords(line: string): readonly string[] {
+  return attempt(() => splitCommand(line)) ?? [];
+}
+
+/** A server such as Redis writes a title over its arguments. The trace has the command with its port. */
+function restoreTitle(process: WatchedProcess, { commands }: WatchedScript): WatchedProcess {
+  const [title = '', ...rest] = process.words;
+  if (!title.includes(' ') || rest.some((word) => word !== '')) return process;
+  const traced = commands.find(
+    ({ line, cwd }) =>
+      line.startsWith(`${title.split(' ')[0]} `) && `${cwd} ${line}`.includes(`${process.ports[0]}`),
+  );
+  return traced
+    ? { ...process, cwd: traced.cwd, words: toWords(traced.line.replace(' --daemonize yes', '')) }
+    : process;
+}
+
+/** Returns `store` for `bin/store`, `python3 -u store.py` and `java -cp classes example.Store`. */
+function nameProgram({ words }: WatchedProcess): string {
+  const program = words.find(
+    (word, index) =>
+      !/^-|(^|\/)(java|python[\d.]*|node|ruby|dotnet)$/.test(word) &&
+      !/^-(cp|classpath)$/.test(words[index - 1] ?? ''),
+  );
+  const isNode = /(^|\/)node$/.test(words[0] ?? '') && !/\.[cm]?[jt]s$/.test(program ?? '');
+  const name = posix
+    .basename(isNode ? '' : (program ?? ''))
+    .replace(/\.(py|[cm]?[jt]s|rb|jar|dll|out)$/, '')
+    .replace(/-\d.*|\d+$/, '');
+  return toServiceName(name.split('.').at(-1) || 'node');
+}
+
+/** Rewrites the absolute paths of the project for a program that runs in `cwd`. */
+function toRelative(text: string, cwd: string, { root }: WatchedScript): string {
+  return text.replace(/(?<=^|[=:,])\/[^\s:,]*/g, (path) =>
+    isWithin(path, root) && isWithin(cwd, root)
+      ? `./${posix.relative(cwd, path)}`.replace(/^\.\/\.\./, '..')
+      : path,
+  );
+}
+
+function toHostCommand(words: readonly string[], cwd: string, watched: WatchedScript): string {
+  // The path of an interpreter is that of this machine.
+  const local = words.map((word) =>
+    toRelative(word, cwd, watched).replace(/^\/.*\/bin\/(java|python3?|node|ruby)$/, '$1'),
+  );
+  if (cwd === watched.root) return joinWords(local);
+  return toCommand(`cd ${quoteWord(toRelative(cwd, watched.root, watched))} && exec ${joinWords(local)}`);
+}
+
+/** What the script has taken from `.env` stays there. */
+function toVariables(
+  { env, cwd }: WatchedProcess,
+  watched: WatchedScript,
+  project: Folder,
+): Pick<Application, 'env' | 'envFiles' | 'inherited'> {
+  const inherited = readEnvFiles(project, project.hasFile('.env') ? ['.env'] : []);
+  const own = [...env].filter(([name, value]) => inherited.get(name)?.value !== value);
+  return {
+    env: new Map(own.map(([name, value]) => [name, toRelative(value, cwd, watched)])),
+    envFiles: own.length < env.size ? ['.env'] : [],
+    inherited,
+  };
+}
+
+/** A host gets the folders and files that the script has made, except those that only other nodes name. */
+function toFiles(
+  process: WatchedProcess,
+  { text }: StartScript,
+  watched: WatchedScript,
+): Pick<Application, 'prepare' | 'files'> {
+  const { root, commands, processes } = watched;
+  const isNamedBy = ({ words, env, cwd }: WatchedProcess, path: string): boolean =>
+    ['.', ...words, ...env.values()].some((word) =>
+      isWithin(posix.resolve(cwd, word.replace(/^-[\w.-]+=/, '')), path),
+    );
+  const isNeeded = (path: string): boolean =>
+    isNamedBy(process, path) || !processes.some((other) => isNamedBy(other, path));
+  const made = commands
+    .filter(({ line }) => line.startsWith('mkdir '))
+    .flatMap(({ cwd, line }) =>
+      toWords(line)
+        .slice(1)
+        .filter((word) => !word.startsWith('-'))
+        .map((word) => posix.resolve(cwd, word)),
+    );
+  // Other new files hold the state or the output of a node.
+  const written = [...text.matchAll(/\b(?:cat|echo|printf|sed|envsubst|jq)\b.*>.*|\b(?:cp|tee) .*/g)].join(
+    '\n',
+  );
+  const files = [...watched.files].filter(
+    ([path]) =>
+      isNeeded(path) &&
+      (written.includes(posix.basename(path)) ||
+        (isNamedBy(process, path) &&
+          (written.includes(posix.extname(path)) || /conf|cfg|\.(ya?ml|toml|ini|properties)$/.test(path)))),
+  );
+  const outside = files.filter(([path]) => !isWithin(path, root));
+  const folders = new Set([...made.filter(isNeeded), ...outside.map(([path]) => posix.dirname(path))]);
+  const toLocal = (path: string): string =>
+    isWithin(path, root) ? posix.relative(root, path) : `.configs${path}`;
+  const steps = [
+    joinWords(['mkdir', '-p', ...[...folders].map((path) => toRelative(path, root, watched))]),
+    ...outside.map(([path]) => joinWords(['cp', toLocal(path), path])),
+  ];
+  return {
+    prepare: folders.size === 0 ? undefined : toCommand(steps.join(' && ')),
+    files: Object.fromEntries(files.map(([path, content]) => [toLocal(path), content])),
+  };
+}
+
+/** Returns a script with the requests that make the nodes a cluster. The first node may have to elect itself before. */
+function findJoin(processes: readonly WatchedProcess[], watched: WatchedScript): string | undefined {
+  const servers = processes.map(({ words }) => joinWords(words));
+  const requests = watched.commands.flatMap(({ cwd, line }) => {
+    const words = toWords(line);
+    const isRequest =
+      /^(curl|wget|grpcurl) /.test(line) ||
+      (CLIENT.test(line) && /^([\w.-]*\/|\S*(cli|ctl) |java |python|node )/.test(line));
+    return isRequest && JOIN_WORD.test(line) && !servers.includes(joinWords(words))
+      ? [toHostCommand(words, cwd, watched)]
+      : [];
+  });
+  return requests.length === 0
+    ? undefined
+    : [...new Set(requests)].map((line, index) => `sleep ${index === 0 ? 5 : 1}\n${line}\n`).join('');
+}
