@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { parse } from 'yaml';
@@ -19,6 +19,8 @@ interface Store {
   readonly written?: unknown;
   /** What all hosts but the last respond to a write, which they ignore. */
   readonly follower?: Reply;
+  /** The response to a second write of a key, which is then ignored. */
+  readonly exists?: Reply;
 }
 
 function search(store: Store): FoundRoutes {
@@ -30,6 +32,7 @@ function search(store: Store): FoundRoutes {
     if (value === undefined)
       return stored ? [200, store.found(stored, key)] : (store.missing?.(key) ?? [404, '']);
     if (store.follower && host !== 'b') return store.follower;
+    if (stored && store.exists) return store.exists;
     values.set(key, value);
     return [200, store.written ?? 'OK'];
   };
@@ -107,6 +110,12 @@ test('routes are not trusted if a host acknowledges a write that cannot be read'
   t.deepEqual(search({ ...REST, found: () => ({}) }), { kind: 'none' });
 });
 
+test('a store is create-only if it refuses a second write, but not if it drops one', (t) => {
+  t.like(search(REST), { kind: 'found', writesOnce: false });
+  t.like(search({ ...REST, exists: [409, 'exists'] }), { kind: 'found', writesOnce: true });
+  t.deepEqual(search({ ...REST, exists: [200, 'OK'] }), { kind: 'none' });
+});
+
 test('a route that ignores the key does not fit', (t) => {
   t.deepEqual(search({ ...REST, put: /^PUT \/(data) .*"value":"(\w+)"/, read: /^GET \/(data)/ }), {
     kind: 'none',
@@ -177,7 +186,7 @@ testTraced('init writes a scenario that finds the lost writes of a store without
 });
 
 testTraced(
-  'init writes an adapter for a cluster that does not speak HTTP, which does not pass as it is',
+  'init marks the two requests of a cluster that responds to nothing, which does not pass as it is',
   (t) => {
     const code = "require('net').createServer((socket) => socket.on('error', () => {})).listen(8000)";
     const folder = writeProject(t, project(NODES, code, PEERS));
@@ -185,7 +194,8 @@ testTraced(
     t.is(status, 2, stdout + stderr);
     const run = runDraft(folder);
     t.not(run.status, 0);
-    t.regex(run.stdout + run.stderr, /fill in \w+ in orrery-adapter.mjs/);
+    t.regex(stdout, /tcp:\n +put: .* # TODO.*\n +read: .* # TODO/);
+    t.regex(run.stdout + run.stderr, /no host accepts a write/);
   },
 );
 
@@ -197,5 +207,47 @@ testTraced('init treats copies of a backend that do not talk to each other as a 
   const { status, stdout } = runApplication(['init'], folder);
   t.is(status, 0);
   t.regex(stdout, /write requests to http:\/\/web1:8000\/ into flow.sh/);
-  t.false(existsSync(join(folder, 'orrery-adapter.mjs')));
+  t.notRegex(stdout, /workload:/);
+});
+
+testTraced('init splits a start script, and finds create-only lines at the second port', (t) => {
+  const script = `set -e; make
+    for i in 1 2; do
+      mkdir -p data/$i; echo 700$i >data/$i/node.conf
+      (cd data/$i; CLIENTS=800$i node "$PWD/../../store.js" node.conf &)
+    done
+    sleep 1; curl -d 'a "b"' localhost:7001/join`;
+  const code = `const values = {}; let isJoined = false;
+    require('http').createServer(async (request, response) => {
+      isJoined ||= request.url === '/join' && (await request.toArray()).join('') === 'a "b"';
+      response.writeHead(404).end();
+    }).listen(+require('fs').readFileSync(process.argv[2]));
+    require('net').createServer((socket) => socket.on('error', () => {}).on('data', (line) => {
+      const [verb, key, value] = line.toString().trim().split(' ');
+      if (isJoined && verb === 'FETCH') return socket.write((values[key] ?? 'not found') + '\\n');
+      if (!isJoined || verb !== 'ADD' || values[key]) return socket.end('ERROR\\n');
+      values[key] = value;
+      socket.write('OK\\n');
+    })).listen(process.env.CLIENTS);`;
+  const folder = writeProject(t, {
+    'cluster.sh': script,
+    'store.js': code,
+    'README.md': '`ADD a 1`, `FETCH a`',
+  });
+  const { status, stdout, stderr } = runApplication(['init'], folder);
+  t.is(status, 0, stdout + stderr);
+  const { services, workload } = parse(readFileSync(join(folder, 'orrery.yaml'), 'utf8'));
+  t.deepEqual(services.store2, {
+    command: "sh -c 'cd ./data/2 && exec node ../../store.js node.conf'",
+    prepare: 'mkdir -p ./data/2',
+    port: 8002,
+    files: { 'data/2/node.conf': '7002\n' },
+    env: { CLIENTS: '8002' },
+  });
+  t.deepEqual(workload, {
+    target: ['store1', 'store2'],
+    tcp: { put: 'ADD {key} {value}', read: 'FETCH {key}' },
+    once: 1,
+  });
+  t.deepEqual(readdirSync(folder).sort(), ['README.md', 'cluster.sh', 'orrery.yaml', 'store.js']);
 });

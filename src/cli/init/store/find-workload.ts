@@ -41,7 +41,7 @@ export function findWorkload(
   const isCluster = nodes.areNumbered && arePeers;
   if (!isCluster && notHttp.length === 0) return undefined;
   const deadline = performance.now() + BUDGET_MS;
-  const failed: (FoundWorkload & { readonly isSilent: boolean })[] = [];
+  const failed: (FoundWorkload & { readonly isAccepted: boolean })[] = [];
   for (const requests of guesses)
     for (const ports of 'tcp' in requests ? notHttp : [...notHttp, ...http]) {
       if (performance.now() > deadline) break;
@@ -60,7 +60,9 @@ export function findWorkload(
     requests: { http: { put, read } },
   } as const;
   return (
-    found ?? failed.find(({ isSilent }) => !isSilent) ?? (http.length > 0 ? example : (failed[0] ?? example))
+    found ??
+    failed.find(({ isAccepted }) => isAccepted) ??
+    (http.length > 0 ? example : (failed[0] ?? example))
   );
 }
 

@@ -12,7 +12,7 @@ import type { Cluster } from './find-routes.ts';
 import type { ClientPorts } from './format-store.ts';
 
 /** The nodes listen before they have a leader. */
-const ELECTION_MS = 15_000;
+export const ELECTION_MS = 15_000;
 /** A server that does not speak HTTP, or that accepts everything, could keep the search busy for long. */
 const MAX_UNANSWERED_PER_HOST = 8;
 const MAX_REQUESTS_PER_HOST = 1500;

@@ -57,7 +57,7 @@ function findRequest(
     .sort((a, b) => a.name.length - b.name.length)
     .map(({ name, requestType }) => ({
       method: all.some((other) => other !== service && name in other.methods)
-        ? `${service.name}/${name}`
+        ? `${service.name}.${name}`
         : name,
       body: toBody(
         attempt(() => service.lookupType(requestType)),

@@ -1,12 +1,13 @@
 /** Lists the requests other than HTTP by which a store may write and read, the likeliest first. */
 import type { Folder } from '../folder.ts';
 import { type GrpcRequests, listGrpcRequests } from './grpc-requests.ts';
+import { findWorkingFolder } from './readme.ts';
 import { readShownRequests, type ShownRequests, type TextRequests } from './shown-requests.ts';
 
 /** A field of a scenario's `workload`. */
 export type RequestGuess =
   | { readonly tcp: TextRequests }
-  | { readonly command: TextRequests & { readonly shell?: string } }
+  | { readonly command: TextRequests & { readonly shell?: string; readonly cwd?: string } }
   | { readonly grpc: GrpcRequests };
 
 export interface Guesses {
@@ -26,13 +27,19 @@ export function guessRequests(project: Folder, commands: readonly string[]): Gue
   const shown = readShownRequests(project);
   const usual = USUAL_LINES.filter(({ put }) => shown.lines.every((lines) => lines.put !== put));
   const typed = shown.lines.length > 0 ? shown.lines : usual;
+  const locate = (command: string): { readonly cwd?: string } => {
+    const cwd = findWorkingFolder(command, project);
+    return cwd === '.' ? {} : { cwd };
+  };
   const guesses = [
     ...(commands.some((command) => /^etcd\b/.test(command)) ? [{ command: ETCD }] : []),
     ...listGrpcRequests(project).map((grpc) => ({ grpc })),
     ...shown.lines.map((tcp) => ({ tcp })),
-    ...shown.commands.map((command) => ({ command })),
+    ...shown.commands.map((command) => ({ command: { ...locate(command.put), ...command } })),
     ...usual.map((tcp) => ({ tcp })),
-    ...shown.shells.flatMap((shell) => typed.map((lines) => ({ command: { shell, ...lines } }))),
+    ...shown.shells.flatMap((shell) =>
+      typed.map((lines) => ({ command: { ...locate(shell), shell, ...lines } })),
+    ),
   ];
   return { shown, guesses };
 }

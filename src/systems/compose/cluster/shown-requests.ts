@@ -2,17 +2,10 @@
 import { attempt } from '../../../base/lib/attempt.ts';
 import { type Json, tryParseJson } from '../../../base/lib/json.ts';
 import type { HttpRoute } from '../../../sim/scenario/http-api.ts';
-import { quoteWord, splitCommand } from '../../native/command-words.ts';
+import { splitCommand } from '../../native/command-words.ts';
 import type { Folder } from '../folder.ts';
 import { isInstalled, needsShell } from '../shell-line.ts';
-import {
-  CLIENT,
-  findWorkingFolder,
-  LAUNCH,
-  listCodeSections,
-  readReadme,
-  useBuiltPrograms,
-} from './readme.ts';
+import { CLIENT, LAUNCH, listCodeSections, readReadme, useBuiltPrograms } from './readme.ts';
 
 export interface TextRequests {
   readonly put: string;
@@ -64,9 +57,7 @@ export function readShownRequests(project: Folder): ShownRequests {
     paths: unique(paths),
     lines: pair(lines),
     commands: pair(commands),
-    shells: unique(
-      commands.filter((line) => CLIENT.test(line.replace(/^env -C /, '')) && !line.includes('{key}')),
-    ).slice(0, 2),
+    shells: unique(commands.filter((line) => CLIENT.test(line) && !line.includes('{key}'))).slice(0, 2),
   };
 }
 
@@ -152,9 +143,7 @@ function toClientCommand(line: string, project: Folder): string | undefined {
     .replace(/(?<=[ =]):\d{4,5}\b/, '{host}:{port}')
     .replace(/^redis-cli(?!.* -h )/, '$& -h {host}')
     .replace(/^\w+=/, 'env $&');
-  if (needsShell(addressed)) return undefined;
-  const folder = findWorkingFolder(addressed, project);
-  return folder === '.' ? addressed : `env -C ${quoteWord(folder)} ${addressed}`;
+  return needsShell(addressed) ? undefined : addressed;
 }
 
 function parseCurl(line: string): HttpRoute | undefined {

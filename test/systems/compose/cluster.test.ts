@@ -1,0 +1,130 @@
+import { chmodSync } from 'node:fs';
+import { join } from 'node:path';
+import test, { type ExecutionContext } from 'ava';
+import { guessRequests } from '../../../src/systems/compose/cluster/guess-requests.ts';
+import { listStartScripts } from '../../../src/systems/compose/cluster/start-scripts.ts';
+import { draftScenario, surveyProject } from '../../../src/systems/compose/entry.ts';
+import { Folder } from '../../../src/systems/compose/folder.ts';
+import { needs } from '../../needs.ts';
+import { draft, type Files, writeProject } from './project.ts';
+
+const readme = (code: string): Files => ({
+  'README.md': `A replicated key-value store.\n~~~\n${code}\n~~~\n`,
+});
+const guess = (t: ExecutionContext, files: Files) => guessRequests(new Folder(writeProject(t, files)), []);
+
+test("a README's curl becomes a template", (t) => {
+  for (const [line, write] of [
+    ['-L http://127.0.0.1:12380/my-key -XPUT -d hello', { method: 'PUT', path: '/{key}', body: '{value}' }],
+    [
+      `localhost:1/key \\\n -d '{"a":\n"b"}' # ok`,
+      { method: 'POST', path: '/key', body: { '{key}': '{value}' } },
+    ],
+    [
+      `:1/do -d '{"op":"w","k":"a","v":"b","ttl":5}' | jq`,
+      { method: 'POST', path: '/do', body: { op: 'w', k: '{key}', v: '{value}' } },
+    ],
+    [
+      "'localhost:1/s?key=a&val=b' -H 'X-Level: all'",
+      { method: 'GET', path: '/s?key={key}&val={value}', headers: { 'x-level': 'all' } },
+    ],
+    ['$URL/set/a/b', { method: 'GET', path: '/set/{key}/{value}' }],
+  ] as const)
+    t.deepEqual(guess(t, readme(`$ curl ${line}`)).shown.http.writes, [write]);
+});
+
+test("a README's lines and clients are the first guesses", (t) => {
+  for (const [code, first] of [
+    [
+      'echo "WRITE a 1" | nc localhost 1\n> READ a',
+      { tcp: { put: 'WRITE {key} {value}', read: 'READ {key}' } },
+    ],
+    [
+      './kv -a localhost:1 set a "b c"',
+      {
+        command: { put: './kv -a {host}:{port} set {key} {value}', read: './kv -a {host}:{port} get {key}' },
+      },
+    ],
+    [
+      './kv -op put -key a -value=b',
+      { command: { put: './kv -op put -key {key} -value={value}', read: './kv -op get -key {key}' } },
+    ],
+  ] as const)
+    t.deepEqual(guess(t, readme(code)).guesses[0], first);
+  t.deepEqual(guess(t, readme('java -cp classes Client <host> <port>\nkv> put <k> <v>')).guesses.at(-1), {
+    command: { shell: 'java -cp classes Client {host} {port}', put: 'put {key} {value}', read: 'get {key}' },
+  });
+});
+
+test('the methods of gRPC are found with nested and imported messages', (t) => {
+  const { guesses } = guess(t, {
+    'api/kv.proto': `syntax = "proto3"; import "pair.proto"; message Write { int32 id = 1; Pair pair = 2; }
+      service KV { rpc PutIfAbsent(Write) returns (Pair); rpc Put(Write) returns (Pair); rpc Get(Pair) returns (Pair); }`,
+    'api/pair.proto': 'syntax = "proto3"; message Pair { string key = 1; bytes value = 2; }',
+    'broken.proto': 'message {',
+  });
+  const put = { method: 'Put', body: { pair: { key: '{key}', value: '{value}' } } };
+  t.deepEqual(guesses[0], {
+    grpc: { proto: 'api/kv.proto', put, read: { method: 'Get', body: { key: '{key}' } } },
+  });
+});
+
+test("a README's servers and join requests become a script, without its builds and clients", (t) => {
+  const code = 'make\ngo run ./kv 1\ngo run ./kv 2\n./client\ncurl localhost:1/join\ncurl localhost:1/a';
+  const files = { ...readme(code), 'go.mod': 'module x', 'kv/main.go': 'package main' };
+  const [script, other] = listStartScripts(new Folder(writeProject(t, files)));
+  t.regex(script?.text ?? '', /eval '\S+\/kv 1 & sleep 2\n\S+\/kv 2 & sleep 2\ncurl localhost:1\/join'$/);
+  t.is(script?.missingSteps[0], 'go build -o bin/kv ./kv');
+  t.is(other, undefined);
+});
+
+test('only a store that nothing starts gets an outline', (t) => {
+  t.regex(
+    surveyProject(writeProject(t, readme('./kv <port>'))).outline?.text ?? '',
+    /shows: \.\/kv <port>.*command: TODO/s,
+  );
+  t.is(surveyProject(writeProject(t, { 'README.md': 'A shop.' })).outline, undefined);
+});
+
+test('host names, fixed addresses and the names of replicas are kept', (t) => {
+  const seed = { build: '.', hostname: 'seed', networks: { ring: { ipv4_address: '192.0.2.1' } } };
+  const db = { build: '.', scale: 2, environment: { PEERS: 'ring_db_1:80,ring_db_2:80' } };
+  const files = {
+    Dockerfile: 'FROM node\nCOPY . .\nCMD node a.js',
+    'compose.yaml': { services: { seed, db } },
+  };
+  t.like(draft(t, files).services, {
+    seed: { hostname: 'seed', address: '192.0.2.1' },
+    db: { aliases: [`ring_db_\${index}`] },
+  });
+});
+
+needs('redis-server').test('a cluster of stock images runs the installed server', (t) => {
+  const services = {
+    main: { image: 'redis:7' },
+    copy: { image: 'redis:7', command: '--replicaof main 6379' },
+  };
+  t.like(draft(t, { 'compose.yaml': { services } }), {
+    services: { copy: { command: 'redis-server --replicaof main 6379', port: 6379 } },
+    equalServices: { names: ['main', 'copy'] },
+  });
+});
+
+test('the program is the one that the Dockerfile builds', (t) => {
+  const image = (build: string, made: string, command: string): string =>
+    `FROM a AS b\nWORKDIR /s\nCOPY . .\nRUN apk add git && ${build}\nFROM c\nCOPY --from=b ${made}\nCMD ${command}`;
+  const go = { 'go.mod': 'module x', 'api/main.go': 'package main', 'cmd/kv/main.go': 'package main' };
+  const Dockerfile = image('go build -o /kvd ./cmd/kv', '/kvd /bin/kvd', 'kvd');
+  t.deepEqual(draft(t, { ...go, Dockerfile }).missingSteps, ['go build -o bin/kv ./cmd/kv']);
+  const java = { Dockerfile: image('mvn package', '/s/target/*.jar app.jar', 'java -jar app.jar') };
+  t.deepEqual(draft(t, java).missingSteps, ['mvn package']);
+  t.like(draft(t, { ...java, 'target/kv-1.jar': '' }).services, {
+    app: { command: 'java -jar ./target/kv-1.jar' },
+  });
+  const folder = writeProject(t, {
+    Dockerfile: image('make', '/s/build/kv /bin/kvd', 'kvd -v'),
+    'build/kv': '',
+  });
+  chmodSync(join(folder, 'build/kv'), 0o755);
+  t.regex(draftScenario(folder).text, /command: \.\/build\/kv -v/);
+});
