@@ -112,7 +112,11 @@ export function surveyProject(root: string, shell: ShellVariables = {}): Survey 
   const draft = toScenario(found, project, shell);
   // With a database or a cache, it is an application.
   if (found.servers.length > 0) return { draft, scripts: [], outline: undefined };
-  return { draft, scripts, outline: found.composeFiles.length > 0 ? undefined : outlineStore(project) };
+  return {
+    draft,
+    scripts,
+    outline: found.composeFiles.length > 0 ? undefined : outlineStore(project, found.applications),
+  };
 }
 
 /** `port` sets PORT, so a node that had that variable keeps it by its command. */

@@ -43,10 +43,12 @@ export function findWorkload(
   const deadline = performance.now() + BUDGET_MS;
   const failed: (FoundWorkload & { readonly isAccepted: boolean })[] = [];
   for (const requests of guesses)
-    for (const ports of 'tcp' in requests ? notHttp : [...notHttp, ...http]) {
+    for (const ports of 'command' in requests
+      ? [...notHttp, ...http]
+      : [...notHttp.filter(hasTcp), ...('grpc' in requests ? http : [])]) {
       if (performance.now() > deadline) break;
       out.line(`Trying ${describeGuess(requests)} at ${describePorts(ports)}.`);
-      const trial = tryRequests(file, formatStore(draft, { ports, requests }));
+      const trial = tryRequests(file, formatStore(draft, { ports, requests }), deadline);
       if (trial.kind === 'works') return { ...trial, kind: 'found', ports, requests };
       failed.push({ ...trial, kind: 'guessed', ports, requests });
     }
@@ -113,6 +115,10 @@ function listClientPorts(cluster: SimulatedCluster, services: readonly string[])
     { length },
     (_, rank) => new Map(lists.map(([name, ports]) => [name, ports[rank] ?? ports.at(-1)])),
   );
+}
+
+function hasTcp(ports: ClientPorts): boolean {
+  return [...ports.values()].some((port) => port !== undefined);
 }
 
 function describePorts(ports: ClientPorts): string {

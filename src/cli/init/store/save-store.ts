@@ -24,10 +24,7 @@ function describe(found: FoundWorkload): readonly string[] {
       'It is a replicated store: values were written and read back. No fault has been tested yet. Next:',
     ];
   if (found.kind === 'guessed')
-    return [
-      `It looks like a cluster, but no value could be written and read back: ${found.reason}. Next:`,
-      FILL_IN,
-    ];
+    return [`It looks like a cluster, but no guess of its requests works: ${found.reason}. Next:`, FILL_IN];
   return [
     `It looks like a replicated store, but even without faults ${found.reason}. Next:`,
     `  check in ${FILE} that the nodes reach each other, and that the routes are those for clients`,

@@ -1,6 +1,7 @@
 /** Tries a guess of the two requests as the baseline would, on a cluster that is started for it. */
-import { assert, must } from '../../../base/lib/assert.ts';
-import { type Script, sleep } from '../../../base/lib/script.ts';
+import { assert } from '../../../base/lib/assert.ts';
+import { runScript, type Script, sleep } from '../../../base/lib/script.ts';
+import { key as toKey } from '../../../base/model/ids.ts';
 import { DrivenCluster } from '../../../runner/baseline/driven-cluster.ts';
 import { ResponseProbe } from '../../../runner/baseline/probe-responses.ts';
 import { isUserError } from '../../../runner/open/internal-error.ts';
@@ -21,6 +22,7 @@ export type Trial =
   | { readonly kind: 'fails'; readonly reason: string; readonly isAccepted: boolean };
 
 const APPLY_MS = 500;
+const POLL_MS = 10;
 const TIMEOUT_MS = 10_000;
 
 /** Most guesses are wrong, so they get less time than a baseline. */
@@ -30,8 +32,11 @@ class GuessedCluster extends DrivenCluster {
   }
 }
 
-/** @param text the services, and the guess as their workload */
-export function tryRequests(file: string, text: string): Trial {
+/**
+ * @param text the services, and the guess as their workload
+ * @param deadline in the time of `performance.now`
+ */
+export function tryRequests(file: string, text: string, deadline: number): Trial {
   let cluster: DrivenCluster | undefined;
   try {
     // Loading it as a testcase would measure the whole baseline.
@@ -39,7 +44,7 @@ export function tryRequests(file: string, text: string): Trial {
     const program = loadServices(bundleServices(file, services));
     cluster = new GuessedCluster({ ...build(1), protocol: { file: SERVICES_PLACEHOLDER, program } });
     cluster.plan.timeoutTicks = TIMEOUT_MS;
-    return cluster.play(probe(cluster));
+    return cluster.play(probeUntil(cluster, deadline));
   } catch (error) {
     if (!isUserError(error) || error instanceof TracerError) throw error;
     return { kind: 'fails', reason: error.message, isAccepted: false };
@@ -51,10 +56,20 @@ export function tryRequests(file: string, text: string): Trial {
   }
 }
 
+function* probeUntil(cluster: DrivenCluster, deadline: number): Script<Trial> {
+  let trial: Trial | undefined;
+  function* keepTrial(): Script<void> {
+    trial = yield* probe(cluster);
+  }
+  yield* cluster.start();
+  runScript(keepTrial());
+  while (trial === undefined && performance.now() < deadline) yield* sleep(cluster.queue, POLL_MS);
+  return trial ?? { kind: 'fails', reason: 'the time for guessing is over', isAccepted: false };
+}
+
 function* probe(cluster: DrivenCluster): Script<Trial> {
   const { queue } = cluster;
   assert(queue instanceof WorkloadRequests, 'services have a workload');
-  yield* cluster.start();
   const result = yield* new ResponseProbe(cluster).run();
   if ('obstacle' in result) {
     const { problem, evidence, field } = result.obstacle;
@@ -69,8 +84,8 @@ function* probe(cluster: DrivenCluster): Script<Trial> {
 }
 
 /** A store that acknowledges the second write and drops it has a bug, which the test must be able to find. */
-function* refusesSecondWrite({ client, targets }: DrivenCluster, queue: WorkloadRequests): Script<boolean> {
-  const key = must(client.nameNewKeys(1)[0], 'a key');
+function* refusesSecondWrite({ targets }: DrivenCluster, queue: WorkloadRequests): Script<boolean> {
+  const key = toKey('orrerytwice');
   function* write(
     host: number,
     value: string,

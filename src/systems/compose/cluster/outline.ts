@@ -1,3 +1,4 @@
+import type { Application } from '../draft.ts';
 import type { Folder } from '../folder.ts';
 import { BUILD_COMMAND } from '../shell-line.ts';
 import { guessRequests } from './guess-requests.ts';
@@ -14,7 +15,7 @@ export interface StoreOutline {
 const MAX_QUOTED_LINES = 6;
 
 /** Returns undefined unless the README describes a replicated store. */
-export function outlineStore(project: Folder): StoreOutline | undefined {
+export function outlineStore(project: Folder, tried: readonly Application[] = []): StoreOutline | undefined {
   const readme = readReadme(project);
   if (!describesStore(readme)) return undefined;
   const starts = listCodeSections(readme)
@@ -28,6 +29,7 @@ export function outlineStore(project: Folder): StoreOutline | undefined {
     ...[...new Set(starts)]
       .slice(0, MAX_QUOTED_LINES)
       .map((line) => `  # The README shows: ${line.replace(/\s/g, ' ')}`),
+    ...tried.map(({ command }) => `  # This alone does not start it: ${command.replace(/\s/g, ' ')}`),
     '  db:',
     '    hosts: 3',
     '    port: 8000 # The port for clients.',

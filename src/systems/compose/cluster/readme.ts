@@ -3,6 +3,7 @@ import { findBuilt } from '../built-programs.ts';
 import type { Folder } from '../folder.ts';
 import { readGoStack } from '../stacks/go.ts';
 
+const INTRODUCTION_LENGTH = 1500;
 const MAX_LINE_LENGTH = 2000;
 /** A line that runs a program of the project. */
 export const LAUNCH =
@@ -13,8 +14,13 @@ export function readReadme(project: Folder): string {
   return project.peek(project.list().find((name) => /^readme(\.(md|txt|rst))?$/i.test(name)) ?? 'README.md');
 }
 
+/** Further down, the README of an application may mention a store that it uses. */
 export function describesStore(readme: string): boolean {
-  return /key[-/ ]?value|\bkv\b/i.test(readme) && /distributed|replica|\braft\b|paxos/i.test(readme);
+  const introduction = readme.replace(/https?:\S+/g, '').slice(0, INTRODUCTION_LENGTH);
+  return (
+    /key[-/ ]?value|kv\b|\bkv|\braft\b|paxos/i.test(introduction) &&
+    /distributed|replica|\braft\b|paxos/i.test(readme)
+  );
 }
 
 /** Returns the code below each heading, without prompts and comments. An empty line ends a block. */

@@ -48,6 +48,7 @@ export ORRERY_PROJECT=$PWD
 env -0 | record base
 list_files >$own/before
 sleep 1000 | PATH=$own:$PATH bash -c 'PS4="+\$PWD+ "; BASH_XTRACEFD=19; set -x; . "$0"' "./$1" >$own/output 2>&1 19>$own/trace &
+exec 9< <(sleep 1000)
 declare -A seen
 for ((poll = 0, last = 0; poll < last + 80 && poll < 600; poll++)); do
   for protocol in tcp udp; do
@@ -62,7 +63,7 @@ for ((poll = 0, last = 0; poll < last + 80 && poll < 600; poll++)); do
         record $protocol $pid $port $poll
     done <<<"$(</proc/net/$protocol)"
   done
-  sleep ${POLL_MS / 1000}
+  read -u 9 -t ${POLL_MS / 1000}
 done
 list_files | grep -vxFf $own/before | head -50 | while read -r file; do record file "$file" <"$file"; done
 head -c 200000 $own/trace | record trace
