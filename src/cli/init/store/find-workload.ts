@@ -19,6 +19,8 @@ interface Survey {
   arePeers: boolean;
   readonly http: ClientPorts[];
   readonly notHttp: ClientPorts[];
+  /** Of services without TCP. Only the store's own client can talk to them. */
+  readonly udp: ClientPorts[];
 }
 
 const MAX_PORTS = 4;
@@ -36,16 +38,18 @@ export function findWorkload(
   nodes: EqualServices,
 ): FoundWorkload | undefined {
   const { shown, guesses } = draft.guessRequests();
-  const { found, arePeers, http, notHttp } = surveyHttp(file, draft.text, nodes, listShownRoutes(shown));
+  const { found, arePeers, http, notHttp, udp } = surveyHttp(file, draft.text, nodes, listShownRoutes(shown));
   if (found?.kind === 'found') return found;
   const isCluster = nodes.areNumbered && arePeers;
   if (!isCluster && notHttp.length === 0) return undefined;
   const deadline = performance.now() + BUDGET_MS;
   const failed: (FoundWorkload & { readonly isAccepted: boolean })[] = [];
   for (const requests of guesses)
-    for (const ports of 'command' in requests
-      ? [...notHttp, ...http]
-      : [...notHttp.filter(hasTcp), ...('grpc' in requests ? http : [])]) {
+    for (const ports of [
+      ...notHttp,
+      ...('tcp' in requests ? [] : http),
+      ...('command' in requests ? udp : []),
+    ]) {
       if (performance.now() > deadline) break;
       out.line(`Trying ${describeGuess(requests)} at ${describePorts(ports)}.`);
       const trial = tryRequests(file, formatStore(draft, { ports, requests }), deadline);
@@ -80,12 +84,15 @@ function surveyHttp(
     text: new ScenarioClients(text).withOnly('sleep 1000000'),
   });
   const cluster = new SimulatedCluster(build(seed));
-  const survey: Survey = { arePeers: nodes.knowEachOther, http: [], notHttp: [] };
+  const survey: Survey = { arePeers: nodes.knowEachOther, http: [], notHttp: [], udp: [] };
   try {
     survey.arePeers ||= cluster.areConnected(nodes.names);
     const groups = [nodes.names, ...nodes.others.map((name) => [name])];
-    for (const ports of groups.flatMap((group) => listClientPorts(cluster, group)))
-      (cluster.speaksHttp(ports) ? survey.http : survey.notHttp).push(ports);
+    for (const group of groups) {
+      const tcp = listClientPorts(cluster, group, 'tcp');
+      for (const ports of tcp) (cluster.speaksHttp(ports) ? survey.http : survey.notHttp).push(ports);
+      if (tcp.length === 0) survey.udp.push(...listClientPorts(cluster, group, 'udp'));
+    }
     for (const routes of [shown, listUsualRoutes()].filter(({ length }) => length > 0))
       for (const ports of survey.http) {
         out.line(
@@ -108,17 +115,17 @@ function surveyHttp(
 }
 
 /** Returns the first port of each service, then the second of each, and so on. */
-function listClientPorts(cluster: SimulatedCluster, services: readonly string[]): readonly ClientPorts[] {
-  const lists = services.map((name) => [name, cluster.listPorts(name)] as const);
-  const length = Math.min(MAX_PORTS, Math.max(1, ...lists.map(([, ports]) => ports.length)));
+function listClientPorts(
+  cluster: SimulatedCluster,
+  services: readonly string[],
+  protocol: 'tcp' | 'udp',
+): readonly ClientPorts[] {
+  const lists = services.map((name) => [name, cluster.listPorts(name, protocol)] as const);
+  const length = Math.min(MAX_PORTS, Math.max(...lists.map(([, ports]) => ports.length)));
   return Array.from(
     { length },
     (_, rank) => new Map(lists.map(([name, ports]) => [name, ports[rank] ?? ports.at(-1)])),
   );
-}
-
-function hasTcp(ports: ClientPorts): boolean {
-  return [...ports.values()].some((port) => port !== undefined);
 }
 
 function describePorts(ports: ClientPorts): string {

@@ -2,7 +2,7 @@
 import { Document, isCollection, isMap, isScalar, isSeq, parseDocument, visit } from 'yaml';
 import type { DraftedScenario } from '../../../systems/compose/entry.ts';
 
-/** The services that get the operations, with their ports. One that speaks only UDP has none. */
+/** The services that get the operations, with their ports if these are known. */
 export type ClientPorts = ReadonlyMap<string, number | undefined>;
 
 export interface Workload {

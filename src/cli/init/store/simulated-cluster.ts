@@ -35,14 +35,20 @@ export class SimulatedCluster {
     );
   }
 
-  /** Returns the TCP ports of a service, its stated one first. */
-  listPorts(service: string): readonly number[] {
+  /** Returns the ports of a service, its stated one first. */
+  listPorts(service: string, protocol: 'tcp' | 'udp'): readonly number[] {
     const { world } = this.#open();
     const host = must(this.#listHosts(service)[0], service);
     const ports = [this.#scenario.hosts[host - 1]?.process?.port ?? []].flat();
     if (isRunning(world.host(host)))
       world.callNode(world.host(host), (node, now) =>
-        node.useKernel(now, ({ tcp }) => void ports.push(...[...tcp.listenedPorts].sort((a, b) => a - b))),
+        node.useKernel(
+          now,
+          ({ tcp, udp }) =>
+            void ports.push(
+              ...[...(protocol === 'tcp' ? tcp.listenedPorts : udp.serverPorts)].sort((a, b) => a - b),
+            ),
+        ),
       );
     return [...new Set(ports)];
   }

@@ -30,7 +30,7 @@ export function splitScript(script: StartScript, watched: WatchedScript, project
       port: process.ports.find((port) => `${port}` === process.env.get('PORT')) ?? process.ports[0],
       start: Math.round((process.seenAtMs - firstMs) / PAUSE_MS) * PAUSE_MS || undefined,
       ...toVariables(process, watched, project),
-      ...toFiles(process, script, watched),
+      ...toFiles(process, script, { ...watched, processes }),
       isOwn: true,
       cwd: '.',
       aliases: [],

@@ -31,11 +31,12 @@ const POLL_MS = 100;
 /** Building happens outside of the simulation, and nothing is left to clean up in it. */
 const SKIPPED =
   'go cargo make cmake mvn gradle ant javac gcc g++ protoc pip pip3 docker docker-compose sudo pkill killall fuser rm';
-const SHELL_VARIABLES = ['_', 'PWD', 'OLDPWD', 'SHLVL', 'PATH'];
+/** A shell or a version manager sets these. */
+const MACHINE_VARIABLE = /^(_|(OLD)?PWD|SHLVL|PATH|_?(PYENV|RBENV|ASDF|NVM)_.*)$/;
 
 /** It ends 8 s after the last new socket. Each record is a line with its kind, followed by its content in base64. */
 const WATCHER = String.raw`
-record() { echo "@ $*"; base64 -w 400; }
+record() { echo @ "$@"; base64 -w 400; }
 list_files() {
   find "$PWD"/ /tmp/ -maxdepth 4 \( -name node_modules -o -name '.?*' \) -prune -o -type f -size -20k -print |
     grep -E '\.(json|ya?ml|toml|conf|config|cfg|ini|properties|txt|env)$'
@@ -50,10 +51,15 @@ list_files >$own/before
 sleep 1000 | PATH=$own:$PATH bash -c 'PS4="+\$PWD+ "; BASH_XTRACEFD=19; set -x; . "$0"' "./$1" >$own/output 2>&1 19>$own/trace &
 exec 9< <(sleep 1000)
 declare -A seen
+# Splitting words is much faster than read, which makes a system call for each byte.
+IFS=$'\n'
 for ((poll = 0, last = 0; poll < last + 80 && poll < 600; poll++)); do
   for protocol in tcp udp; do
-    while read -r _ address _ state _ _ _ _ _ inode _; do
-      [[ $protocol$state =~ tcp0A|udp07 && ! -v seen[$protocol$address] ]] || continue
+    for row in $(</proc/net/$protocol); do
+      [[ $protocol$row = tcp*':0000 0A '* || $protocol$row = udp*':0000 07 '* ]] || continue
+      IFS=' '; set -- $row; IFS=$'\n'
+      address=$2; shift; inode=$9
+      [[ -v seen[$protocol$address] ]] && continue
       seen[$protocol$address]=1
       IFS=: read -r _ port <<<"$address"
       [[ $protocol = udp ]] && ((16#$port >= 32768)) && continue
@@ -61,7 +67,7 @@ for ((poll = 0, last = 0; poll < last + 80 && poll < 600; poll++)); do
       pid=$(find /proc/[0-9]*/fd -lname "socket:\[$inode\]" | cut -d/ -f3 | sort -n | head -1)
       [[ $pid ]] && { readlink -z /proc/$pid/cwd; cat /proc/$pid/cmdline; printf '\1'; cat /proc/$pid/environ; } |
         record $protocol $pid $port $poll
-    done <<<"$(</proc/net/$protocol)"
+    done
   done
   read -u 9 -t ${POLL_MS / 1000}
 done
@@ -102,7 +108,7 @@ export function parseWatchedScript(printed: readonly string[]): WatchedScript {
     const [line = '', variables = ''] = content.split('\0\x01');
     const [cwd = '', ...words] = line.split('\0');
     const added = [...parseVariables(variables)].filter(
-      ([name, value]) => base.get(name) !== value && !SHELL_VARIABLES.includes(name),
+      ([name, value]) => base.get(name) !== value && !MACHINE_VARIABLE.test(name),
     );
     const known = processes.get(Number(id)) ?? {
       words,
