@@ -1,0 +1,109 @@
+/** Tries a guess of the two requests as the baseline would, on a cluster that is started for it. */
+import { assert } from '../../../base/lib/assert.ts';
+import { runScript, type Script, sleep } from '../../../base/lib/script.ts';
+import { key as toKey } from '../../../base/model/ids.ts';
+import { DrivenCluster } from '../../../runner/baseline/driven-cluster.ts';
+import { ResponseProbe } from '../../../runner/baseline/probe-responses.ts';
+import { isUserError } from '../../../runner/open/internal-error.ts';
+import { readScenarioFile } from '../../../runner/open/parse/scenario-file.ts';
+import { closeSimulation } from '../../../runner/run/simulation.ts';
+import { dropSnapshots } from '../../../runner/run/snapshots.ts';
+import { getKind } from '../../../sim/clients/responses/response-kind.ts';
+import { SERVICES_PLACEHOLDER } from '../../../sim/scenario/services.ts';
+import { TracerError } from '../../../systems/sandbox/tracer-error.ts';
+import { bundleServices, loadServices } from '../../../systems/services/load/load.ts';
+import { WorkloadRequests } from '../../../systems/services/workload-requests.ts';
+import { ROUNDS } from './format-store.ts';
+import { ELECTION_MS } from './simulated-cluster.ts';
+
+export type Trial =
+  | { readonly kind: 'works'; readonly writesOnce: boolean }
+  /** `isAccepted`: the store seems to understand the write. */
+  | { readonly kind: 'fails'; readonly reason: string; readonly isAccepted: boolean };
+
+const APPLY_MS = 500;
+const POLL_MS = 10;
+const TIMEOUT_MS = 10_000;
+
+/** Most guesses are wrong, so they get less time than a baseline. */
+class GuessedCluster extends DrivenCluster {
+  override get maxWaitTicks(): number {
+    return ELECTION_MS;
+  }
+}
+
+/**
+ * @param text the services, and the guess as their workload
+ * @param deadline in the time of `performance.now`
+ */
+export function tryRequests(file: string, text: string, deadline: number): Trial {
+  let cluster: DrivenCluster | undefined;
+  try {
+    // Loading it as a testcase would measure the whole baseline.
+    const { build, services = [] } = readScenarioFile(text + ROUNDS, file);
+    const program = loadServices(bundleServices(file, services));
+    cluster = new GuessedCluster({ ...build(1), protocol: { file: SERVICES_PLACEHOLDER, program } });
+    cluster.plan.timeoutTicks = TIMEOUT_MS;
+    return cluster.play(probeUntil(cluster, deadline));
+  } catch (error) {
+    if (!isUserError(error) || error instanceof TracerError) throw error;
+    return { kind: 'fails', reason: error.message, isAccepted: false };
+  } finally {
+    if (cluster !== undefined) {
+      closeSimulation(cluster.simulation);
+      dropSnapshots(cluster.scenario);
+    }
+  }
+}
+
+function* probeUntil(cluster: DrivenCluster, deadline: number): Script<Trial> {
+  let trial: Trial | undefined;
+  function* keepTrial(): Script<void> {
+    trial = yield* probe(cluster);
+  }
+  yield* cluster.start();
+  runScript(keepTrial());
+  while (trial === undefined && performance.now() < deadline) yield* sleep(cluster.queue, POLL_MS);
+  return trial ?? { kind: 'fails', reason: 'the time for guessing is over', isAccepted: false };
+}
+
+function* probe(cluster: DrivenCluster): Script<Trial> {
+  const { queue } = cluster;
+  assert(queue instanceof WorkloadRequests, 'services have a workload');
+  const result = yield* new ResponseProbe(cluster).run();
+  if ('obstacle' in result) {
+    const { problem, evidence, field } = result.obstacle;
+    return {
+      kind: 'fails',
+      reason: [problem, ...evidence.slice(0, 2)].join('; '),
+      isAccepted: field.includes('read'),
+    };
+  }
+  queue.learned = result.responses;
+  return { kind: 'works', writesOnce: yield* refusesSecondWrite(cluster, queue) };
+}
+
+/** A store that acknowledges the second write and drops it has a bug, which the test must be able to find. */
+function* refusesSecondWrite({ targets }: DrivenCluster, queue: WorkloadRequests): Script<boolean> {
+  const key = toKey('orrerytwice');
+  function* write(
+    host: number,
+    value: string,
+  ): Script<{ readonly kind: string | undefined; readonly isStored: boolean }> {
+    const operation = { kind: 'put', key, value } as const;
+    const { response } = yield* queue.probe(host, operation);
+    yield* sleep(queue, APPLY_MS);
+    const read = yield* queue.probe(host, { kind: 'read', key });
+    return {
+      kind: response && getKind(response, operation),
+      isStored: read.response?.body.includes(value) === true,
+    };
+  }
+  for (const host of targets) {
+    const first = yield* write(host, 'orreryfirst');
+    if (!first.isStored) continue;
+    const second = yield* write(host, 'orrerysecond');
+    return !second.isStored && second.kind !== undefined && second.kind !== first.kind;
+  }
+  return false;
+}
