@@ -22,6 +22,7 @@ import { addErrorContext, getMessage, isProgramError, listErrorDetails } from '.
 import { Readiness } from './readiness.ts';
 import { RestartTimer } from './restart-timer.ts';
 import type { ServicesCode } from './services-code.ts';
+import { SideCommands } from './side-commands.ts';
 
 export interface KernelNodeOptions {
   readonly host: Host;
@@ -59,9 +60,7 @@ export class KernelNode implements ServingNode {
   #wasSignalled = false;
   readonly #restartTimer: RestartTimer;
   #readiness: Readiness | undefined;
-  readonly #commands: RunningProgram[] = [];
-  /** One of an earlier boot. */
-  readonly #lastProgram: RunningProgram | undefined;
+  readonly #commands: SideCommands;
   /** On a workload's host: the hosts from which it has read in this step. */
   readonly #senders = new Set<number>();
   readonly #lastLines: string[] = [];
@@ -71,7 +70,11 @@ export class KernelNode implements ServingNode {
     this.#kernel = kernel;
     this.#options = options;
     const { node: previous } = options.host;
-    this.#lastProgram = options.isHeld() && previous instanceof KernelNode ? previous.#anyProgram : undefined;
+    this.#commands = new SideCommands(
+      kernel,
+      (process, probe) => options.code.startProbe(kernel, process, options.host, probe),
+      options.isHeld() && previous instanceof KernelNode ? previous.#anyProgram : undefined,
+    );
     this.#restartTimer = new RestartTimer(kernel, () => this.#start());
     if (options.host.runsWorkload) kernel.onRead = (from) => this.#senders.add(from);
     kernel.onNote.add((note) => {
@@ -80,9 +83,8 @@ export class KernelNode implements ServingNode {
     });
   }
 
-  /** It stands for the host's files, also in a boot in which the server is held. */
   get #anyProgram(): RunningProgram | undefined {
-    return this.#program ?? this.#commands.at(-1) ?? this.#lastProgram;
+    return this.#program ?? this.#commands.latest;
   }
 
   get hasEnded(): boolean {
@@ -160,16 +162,10 @@ export class KernelNode implements ServingNode {
 
   /** Starts a command beside the service, and returns what kills it. `onEnd` gets why it has failed, or undefined. */
   runCommand(now: Tick, command: string, onEnd: (failure: string | undefined) => void): () => void {
-    const { code, host } = this.#options;
-    const probe = this.#kernel.spawn(this.#endRun);
-    const end = (failure: string | undefined): void => {
-      probe.end();
-      onEnd(failure);
-    };
-    this.useKernel(now, (kernel) =>
-      probe.post(() => this.#commands.push(code.startProbe(kernel, probe, host, { command, onEnd: end }))),
-    );
-    return () => probe.end();
+    this.#beginStep(now);
+    const kill = this.#commands.add({ command, onEnd }, this.#endRun);
+    this.#endStep();
+    return kill;
   }
 
   record(note: CommonNote): void {
@@ -299,7 +295,7 @@ export class KernelNode implements ServingNode {
 
   /** Releases what the node holds outside of the simulation, when its host boots again or the run is over. */
   discard(options: { readonly isRunOver: boolean }): void {
-    for (const command of this.#commands) command.discard({ isRunOver: false });
+    this.#commands.killAll();
     this.#anyProgram?.discard(options);
     this.#gateway?.discard();
   }

@@ -195,6 +195,15 @@ export class Operator {
 
   #recordEnd(job: Job, failure: Failure, member?: Membership): void {
     this.#record(job, failure === undefined ? 'succeeded' : 'failed', failure, member);
+    if (member !== 'unknown') return;
+    const { world } = this.#place;
+    const text = `${this.#names.getName(job.host)} may be no member after its action ${job.name} has failed, and is not judged`;
+    this.#recorder.recordRare({
+      kind: 'noted',
+      tick: world.now,
+      node: world.host(job.host).nodeId,
+      note: { kind: 'warned', text },
+    });
   }
 
   #record(

@@ -27,12 +27,13 @@ const MAX_POLL_TICKS = 2000;
 /** Kubernetes waits as long between SIGTERM and SIGKILL. */
 const GRACE_TICKS = 30_000;
 /** The pauses before further attempts. etcd, for one, changes members only after five healthy seconds. */
-const RETRY_TICKS = [2000, 6000];
+const RETRY_TICKS = [2000, 10_000];
 
 export class Procedure {
   readonly #place: Workplace;
   readonly #host: Host<KernelNode>;
   readonly #plan: ActionPlan;
+  #lastFaultTick = -1;
 
   constructor(place: Workplace, host: number, plan: ActionPlan) {
     this.#place = place;
@@ -61,14 +62,17 @@ export class Procedure {
     return failure ?? syncFailure;
   }
 
-  /** Repeats a step that has failed, each time after the faults have ended. */
+  /** Repeats a step that has failed. Only an attempt after a pause without faults counts, if none disturbs it either. */
   *insist(step: () => Script<Failure>): Script<Failure> {
+    const place = this.#place;
     let failure = yield* step();
-    for (const ticks of RETRY_TICKS) {
-      if (failure === undefined) break;
-      while (hasFault(this.#place)) yield* sleep(this.#place.requests, POLL_TICKS);
-      yield* sleep(this.#place.requests, ticks);
+    for (let count = 0; failure !== undefined && count < RETRY_TICKS.length; ) {
+      yield* sleep(place.requests, POLL_TICKS);
+      const startTick = place.world.now;
+      yield* this.#waitUntil(() => hasFault(place), RETRY_TICKS[count] ?? 0);
+      if (hasFault(place)) continue;
       failure = yield* step();
+      if (this.#lastFaultTick < startTick) count += 1;
     }
     return failure;
   }
@@ -121,8 +125,10 @@ export class Procedure {
   }
 
   *#waitUntil(isDone: () => boolean, maxTicks: number): Script<void> {
-    for (let ticks = 0; ticks < maxTicks && !isDone(); ticks += POLL_TICKS)
+    for (let ticks = 0; ticks < maxTicks && !isDone(); ticks += POLL_TICKS) {
       yield* sleep(this.#place.requests, POLL_TICKS);
+      if (hasFault(this.#place)) this.#lastFaultTick = this.#place.world.now;
+    }
   }
 }
 

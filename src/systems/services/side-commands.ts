@@ -1,0 +1,42 @@
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { KernelProcess } from '../../sim/kernel/process.ts';
+import type { RunningProgram } from '../../sim/kernel/program.ts';
+import type { Probe } from './services-code.ts';
+
+/** The commands that run beside the service of a host, in one boot. */
+export class SideCommands {
+  readonly #kernel: Kernel;
+  readonly #start: (process: KernelProcess, probe: Probe) => RunningProgram;
+  readonly #programs: RunningProgram[];
+
+  /** @param earlier a program of the last boot */
+  constructor(
+    kernel: Kernel,
+    start: (process: KernelProcess, probe: Probe) => RunningProgram,
+    earlier?: RunningProgram,
+  ) {
+    this.#kernel = kernel;
+    this.#start = start;
+    this.#programs = earlier === undefined ? [] : [earlier];
+  }
+
+  /** It stands for the host's files while an operator holds the server. */
+  get latest(): RunningProgram | undefined {
+    return this.#programs.at(-1);
+  }
+
+  /** Returns what kills the command. It starts in the kernel's next step. */
+  add({ command, onEnd }: Probe, onError: (error: unknown) => void): () => void {
+    const process = this.#kernel.spawn(onError);
+    const end = (failure: string | undefined): void => {
+      process.end();
+      onEnd(failure);
+    };
+    process.post(() => this.#programs.push(this.#start(process, { command, onEnd: end })));
+    return () => process.end();
+  }
+
+  killAll(): void {
+    for (const program of this.#programs) program.discard({ isRunOver: false });
+  }
+}
