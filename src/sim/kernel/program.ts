@@ -80,3 +80,11 @@ export const FATAL_SIGNALS = [
   'SIGSYS',
   'SIGPIPE',
 ] as const;
+
+export function replyOnce<Answer>(reply: (answer: Answer) => void): (answer: Answer) => void {
+  let hasReplied = false;
+  return (answer) => {
+    if (!hasReplied) reply(answer);
+    hasReplied = true;
+  };
+}

@@ -1,6 +1,6 @@
 import { constants } from 'node:os';
 import type { ProgramPlan } from './program-plan.ts';
-import type { TracerReply } from './tracer-pipes.ts';
+import type { TracerReply } from './tracer-reply.ts';
 
 const MIB = 1024 * 1024;
 const { ENOENT, EACCES } = constants.errno;

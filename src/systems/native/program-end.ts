@@ -4,7 +4,7 @@ import { FATAL_SIGNALS } from '../../sim/kernel/program.ts';
 import { describeEnd } from './describe-end.ts';
 import type { ProgramPlan } from './program-plan.ts';
 import { describeShortage } from './shortage.ts';
-import type { TracerReply } from './tracer-pipes.ts';
+import type { TracerReply } from './tracer-reply.ts';
 
 /** How a traced program has ended. `text` says so for people, such as `exit status 1`. */
 export type ProgramEnd = { readonly text: string } & (

@@ -6,7 +6,8 @@ import { toShortage } from './shortage.ts';
 import { startTracer } from './start-tracer.ts';
 import { measureStep } from './step-observer.ts';
 import { formatRecords, parseRecords } from './tracer-format.ts';
-import type { TracerPipes, TracerReply } from './tracer-pipes.ts';
+import type { TracerPipes } from './tracer-pipes.ts';
+import type { TracerReply } from './tracer-reply.ts';
 
 /** The result of one step, in which a program runs until it blocks. */
 export interface TracedStep {

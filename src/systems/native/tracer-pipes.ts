@@ -1,6 +1,7 @@
 import { closeSync, openSync, readSync, writeSync } from 'node:fs';
 import { sleepSync } from '../../base/os/wait-for-pipe.ts';
 import { FieldReader, formatRequest } from './tracer-format.ts';
+import type { TracerReply } from './tracer-reply.ts';
 
 /** The tracer publishes the pipes under these file descriptors; see `tracer/protocol.c`. */
 const REQUESTS_FD = 100;
@@ -11,19 +12,6 @@ const RETRY_PAUSE_MS = 0.1;
 const EMPTY = Buffer.alloc(0);
 
 const readBuffer = Buffer.alloc(65536);
-
-/** A reply from the tracer, which says why a step of the program ended. */
-export interface TracerReply {
-  /** `wait` if the program is blocked. Otherwise how it ended, such as `exit` or `signal`; see `describeEnd`. */
-  readonly kind: string;
-  /**
-   * For `wait`, the virtual time at which the program must run next, or -1 if it waits only for input. For
-   * the other kinds, an exit status, a signal number, the exceeded limit or an errno.
-   */
-  readonly detail: number;
-  /** What the program has written since the previous reply. */
-  readonly output: Buffer;
-}
 
 /**
  * A synchronous connection to a tracer process, which runs its program for one step per request. Node cannot

@@ -8,6 +8,7 @@ import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { Kernel, PacketMessage, PendingTimer } from '../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../sim/kernel/process.ts';
 import type { Refusal, RunningProgram, SnapshotPoint, Transport } from '../../sim/kernel/program.ts';
+import { replyOnce } from '../../sim/kernel/program.ts';
 import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
 import type { CustomProtocol } from '../../sim/scenario/protocol-program.ts';
 import { sanitizeOutput } from '../../sim/trace/format/name.ts';
@@ -418,12 +419,4 @@ export class KernelNode implements ServingNode {
       lines,
     );
   }
-}
-
-export function replyOnce<Answer>(reply: (answer: Answer) => void): (answer: Answer) => void {
-  let hasReplied = false;
-  return (answer) => {
-    if (!hasReplied) reply(answer);
-    hasReplied = true;
-  };
 }

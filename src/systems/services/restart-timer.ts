@@ -7,7 +7,7 @@ const MAX_RESTART_MS = 8000;
  * A start is futile if it fails like the one before, at once and without using the network. Little but time can help
  * such a process, so its delay grows faster and further.
  */
-const FUTILE_FACTOR = 4;
+const FUTILE_DOUBLINGS = 2;
 const MAX_FUTILE_MS = 24_000;
 /** A process that had to be restarted counts as up once it has run for this long. */
 export const STEADY_MS = 5000;
@@ -85,7 +85,7 @@ export class RestartTimer {
     this.#futileCount = isFutile ? this.#futileCount + 1 : 0;
     return Math.max(
       this.#delayMs,
-      Math.min(MAX_FUTILE_MS, FIRST_RESTART_MS * FUTILE_FACTOR ** this.#futileCount),
+      Math.min(MAX_FUTILE_MS, FIRST_RESTART_MS << Math.min(16, FUTILE_DOUBLINGS * this.#futileCount)),
     );
   }
 

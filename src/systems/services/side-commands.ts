@@ -6,13 +6,13 @@ import type { Probe } from './services-code.ts';
 /** The commands that run beside the service of a host, in one boot. */
 export class SideCommands {
   readonly #kernel: Kernel;
-  readonly #start: (process: KernelProcess, probe: Probe) => RunningProgram;
+  readonly #start: (child: KernelProcess, probe: Probe) => RunningProgram;
   readonly #programs: RunningProgram[];
 
   /** @param earlier a program of the last boot */
   constructor(
     kernel: Kernel,
-    start: (process: KernelProcess, probe: Probe) => RunningProgram,
+    start: (child: KernelProcess, probe: Probe) => RunningProgram,
     earlier?: RunningProgram,
   ) {
     this.#kernel = kernel;
@@ -27,13 +27,13 @@ export class SideCommands {
 
   /** Returns what kills the command. It starts in the kernel's next step. */
   add({ command, onEnd }: Probe, onError: (error: unknown) => void): () => void {
-    const process = this.#kernel.spawn(onError);
+    const child = this.#kernel.spawn(onError);
     const end = (failure: string | undefined): void => {
-      process.end();
+      child.end();
       onEnd(failure);
     };
-    process.post(() => this.#programs.push(this.#start(process, { command, onEnd: end })));
-    return () => process.end();
+    child.post(() => this.#programs.push(this.#start(child, { command, onEnd: end })));
+    return () => child.end();
   }
 
   killAll(): void {

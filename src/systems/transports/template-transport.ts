@@ -5,12 +5,12 @@ import type { Encode } from '../../sim/clients/responses/templates.ts';
 import { escapeJson, fillTemplate } from '../../sim/clients/responses/templates.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { Transport } from '../../sim/kernel/program.ts';
+import { replyOnce } from '../../sim/kernel/program.ts';
 import { fillForTarget } from '../../sim/scenario/placeholders.ts';
 import type { Answer, ClientRequest } from '../../sim/scenario/protocol.ts';
 import type { Framing, ResponseRules, Routes, TextRoute } from '../../sim/scenario/store-api.ts';
 import { nameRoute } from '../../sim/scenario/store-api.ts';
 import { DEFAULT_PORT } from '../node/http/external-request.ts';
-import { replyOnce } from '../services/kernel-node.ts';
 
 /** One operation on its way to a host. */
 export interface TemplateRequest<Route> {

@@ -21,7 +21,7 @@ services:
       leave: { run: curl -fsS -X POST localhost:5001/cluster/leave, ready: sh has-left.sh }
 workload:
   http:
-    read: { path: '/kv/{key}?level=linearizable' }
+    read: { path: '/kv/{key}?level=linearizable', value: value }
     put: { path: '/kv/{key}?level=linearizable', body: { value: '{value}' } }
     delete: { path: '/kv/{key}?level=linearizable' }
 swarm: { rounds: 4 }

@@ -6,9 +6,9 @@ import type { Script } from '../../../base/lib/script.ts';
 import { mapTogether } from '../../../base/lib/script.ts';
 import type { KeyReadBack } from '../../../check/recovery/read-back.ts';
 import type { ClusterClient } from '../../../sim/clients/cluster-client.ts';
+import { Members } from '../../../sim/clients/members.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { listServerHosts } from '../../../sim/scenario/scenario.ts';
-import { Members } from '../../../sim/trace/members.ts';
 import { runsServices } from '../scenario-kind.ts';
 
 /** A shard with one host's share of randomly placed keys is missed with a chance below e^-4, or 2 %. */

@@ -16,6 +16,7 @@ import { disagree, isDemanded, type KeyReadBack, readBack } from '../../../check
 import { hasLaggingWatcher } from '../../../check/recovery/watch-order.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { ClusterClient } from '../../../sim/clients/cluster-client.ts';
+import { Members } from '../../../sim/clients/members.ts';
 import type { RequestQueue } from '../../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../../sim/clients/serving-node.ts';
 import type { Norm } from '../../../sim/scenario/baseline.ts';
@@ -23,7 +24,6 @@ import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts
 import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
 import { runsApplication } from '../../../sim/scenario/services.ts';
 import { findAtomicWorkload, type WorkloadPlan } from '../../../sim/scenario/workload.ts';
-import { Members } from '../../../sim/trace/members.ts';
 import type { Recorder } from '../../../sim/trace/recorder.ts';
 import type { Host } from '../../../sim/world/host.ts';
 import { hasLastingFault } from '../../../sim/world/host-controls.ts';

@@ -11,7 +11,7 @@ import { describeCrash } from '../describe-end.ts';
 import { HostFolder } from '../host-folder.ts';
 import { RealHost } from '../real-host.ts';
 import { toShortage } from '../shortage.ts';
-import type { TracerReply } from '../tracer-pipes.ts';
+import type { TracerReply } from '../tracer-reply.ts';
 import { type Exchange, type HostRequest, isSameRequest, isSameResult, measureExchange } from './exchange.ts';
 import {
   type HostSnapshots,

@@ -1,6 +1,7 @@
 import { majorityOf } from '../../../base/lib/numbers.ts';
 import type { Script } from '../../../base/lib/script.ts';
 import { mapTogether, runScript, sleep } from '../../../base/lib/script.ts';
+import type { Members } from '../../../sim/clients/members.ts';
 import { findAction, isSerialAction, isStandby, JOIN, LEAVE } from '../../../sim/scenario/actions.ts';
 import type { HostNames } from '../../../sim/scenario/addresses.ts';
 import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts';
@@ -8,7 +9,6 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { ActionPlan } from '../../../sim/scenario/services.ts';
 import { runsApplication } from '../../../sim/scenario/services.ts';
 import type { CommonNote, Membership } from '../../../sim/trace/kinds.ts';
-import type { Members } from '../../../sim/trace/members.ts';
 import type { Recorder } from '../../../sim/trace/recorder.ts';
 import type { Host } from '../../../sim/world/host.ts';
 import type { World } from '../../../sim/world/world.ts';

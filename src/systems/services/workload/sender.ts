@@ -3,9 +3,10 @@ import type { Script } from '../../../base/lib/script.ts';
 import type { Route } from '../../../sim/clients/cluster-client.ts';
 import type { RequestQueue } from '../../../sim/clients/request-queue.ts';
 import type { AdapterCall, Transport } from '../../../sim/kernel/program.ts';
+import { replyOnce } from '../../../sim/kernel/program.ts';
 import type { WorkloadPlan } from '../../../sim/scenario/workload.ts';
 import type { World } from '../../../sim/world/world.ts';
-import { type KernelNode, replyOnce } from '../kernel-node.ts';
+import type { KernelNode } from '../kernel-node.ts';
 
 /** Begins work on a transport, and returns what aborts it. */
 export type Start<Outcome> = (

@@ -4,9 +4,9 @@ import { isStandby } from '../scenario/actions.ts';
 import type { Norm } from '../scenario/baseline.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { listPossibleTargets, listTargetHosts } from '../scenario/scenario.ts';
+import type { RareEvent } from '../trace/event.ts';
+import type { Membership } from '../trace/kinds.ts';
 import { hostNumber } from '../world/node-ids.ts';
-import type { RareEvent } from './event.ts';
-import type { Membership } from './kinds.ts';
 
 export class Members {
   readonly #scenario: Scenario;
