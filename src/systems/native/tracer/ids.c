@@ -2,6 +2,7 @@
  * Virtual process and thread ids, and the system calls that take or return them. The ids are derived from the
  * seed, and the program never sees the real ones.
  */
+#include "proc_processes.h"
 #include "signals.h"
 #include "snapshot/snapshot.h"
 
@@ -116,6 +117,8 @@ enum action after_wait(struct thread *thread, int64_t result) {
   if (result == -ECHILD && has_adopted_child(thread)) result = 0;
   if (result < 0) return finish_call(thread, result);
   if (usage_address != 0) write_memory(thread->tid, usage_address, no_usage, sizeof no_usage);
+  const pid_t child = is_wait4 ? (pid_t)result : info.si_pid;
+  if (child != 0 && !(options & WNOWAIT)) remove_zombie(to_virtual_id(child));
   if (info.si_pid != 0) {
     translate_signal_info(&info);
     write_memory(thread->tid, call->arg3, &info, sizeof info);

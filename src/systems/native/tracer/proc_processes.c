@@ -18,7 +18,7 @@ struct task {
   int exit_status;
 };
 
-/** The processes that have ended last. The kernel removes one from /proc when its parent has waited for it. */
+/** The processes that have ended last, until their parents wait for them. */
 enum { MAX_ZOMBIES = 256 };
 static struct task zombies[MAX_ZOMBIES];
 
@@ -48,7 +48,7 @@ void add_zombie(const struct thread *thread, int status) {
   zombie->exit_status = status;
 }
 
-/** Call this if a parent has waited for its child without the kernel. */
+/** Call this when a parent has waited for its child, whose real id may then go to any process of the machine. */
 void remove_zombie(int id) {
   for (struct task *zombie = zombies; zombie < zombies + MAX_ZOMBIES; zombie++)
     if (zombie->id == id) *zombie = (struct task){ 0 };
