@@ -1,5 +1,6 @@
 import { closeSync, openSync, readSync, unlinkSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { attempt } from '../../base/lib/attempt.ts';
 import { makeFolder } from '../../base/os/make-folder.ts';
 import { createHistoryMask, maskOutput, maskText } from '../../base/os/secrets.ts';
 import { explainFailedWrite, isSystemError } from '../../base/os/system-error.ts';
@@ -37,6 +38,8 @@ export class RunFolder {
   /** Creates or truncates a file in the folder, and returns a function that appends to it. */
   open(name: string): WriteChunk {
     const path = join(this.path, name);
+    // The log of an earlier failed start would pass for one of this run.
+    if (name.endsWith('.log')) attempt(() => unlinkSync(join(this.path, NODE_LOGS, name)));
     const fd = this.#deferredFiles ? this.#createTemporary(path) : this.#create(path, 'w');
     this.#deferredFiles?.set(path, fd);
     const mask = chooseMask(name);

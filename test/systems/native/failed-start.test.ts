@@ -1,11 +1,12 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runApplication } from '../../cli/application.ts';
 import { needs, TRACER } from '../../needs.ts';
 import { createFiles } from './files/run-command.ts';
 
 const CLIENT = "clients: { user: { command: 'true', after: db } }";
-const WORKLOAD = "workload: { http: { put: { path: '/{key}', body: '{value}' }, read: { path: '/{key}' } } }";
+const WORKLOAD = `workload: { http: { put: { path: '/{key}', body: '{value}' }, read: { path: '/{key}' } } }
+swarm: { rounds: 1 }`;
 
 for (const [failure, last, rest] of [
   ['exits', 'exit 1', CLIENT],
@@ -26,3 +27,14 @@ for (const [failure, last, rest] of [
       t.regex(readFileSync(join(folder, logs, 'db1.log'), 'utf8'), /\| 1\n.*\| 100\n/s);
     },
   );
+
+needs(TRACER).test('the next run removes the log of a failed start', (t) => {
+  const folder = createFiles(t, { 'run.yaml': 'services: { db: { command: cat file } }\nend: 10' });
+  const run = (): readonly string[] => {
+    runApplication(['run.yaml'], folder);
+    return readdirSync(join(folder, 'out/run/1/node-logs'));
+  };
+  t.deepEqual(run(), ['db1.log']);
+  writeFileSync(join(folder, 'file'), '');
+  t.deepEqual(run(), []);
+});
