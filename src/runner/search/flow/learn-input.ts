@@ -107,7 +107,8 @@ function learnBody(
   const [owner = []] = reports.flatMap((one) =>
     one.kind === 'copy' && one.place === 'body' ? [one.path] : [],
   );
-  for (const name of listLacking(operation, demanded)) add([...owner, name], GUESSED);
+  const lacking = owner.length > 0 ? demanded : listLacking(operation, demanded);
+  for (const name of lacking) add([...owner, name], GUESSED);
   // A body that is passed on whole shows no fields.
   if (copied !== undefined && sibling !== undefined && listBodyFields(operation.body).length <= copied.length)
     add([], sibling);
