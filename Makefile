@@ -91,6 +91,8 @@ soak-deleted-keys: $(soaking)
 	@$(call soak-tests,60m,store/server/deleted-keys)
 soak-native: $(soaking)
 	@$(call soak-tests,60m,$(addprefix systems/native/,files/power-failure launcher servers/servers tracer/kill tracer/repeat))
+soak-failover: $(soaking)
+	@$(bin)/ava --timeout=20m dist/test/systems/native/clusters/failover.soak.js
 soak-snapshots: $(soaking)
 	@$(call soak-tests,60m,systems/native/snapshot/servers systems/native/snapshot/leaks)
 soak-race: $(soaking)
