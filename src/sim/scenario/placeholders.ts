@@ -112,6 +112,7 @@ export function fillText(
         .filter((peer) => (peer === host ? name === 'peers' : !isStandby(names.plans, peer)))
         .map(fillItem),
       next,
+      !SCRIPT.test(text) && !text.includes('\n'),
     );
   };
   return replacePlaceholders(text, (found) => {
@@ -142,11 +143,14 @@ function getValue(names: HostNames, host: number, name: string, offset?: number)
 }
 
 /** Joins with commas, unless the items end in a separator. A line, or a statement such as `server db1;`, keeps its end. */
-function joinItems(items: readonly string[], next: string): string {
+function joinItems(items: readonly string[], next: string, isPlainLine: boolean): string {
   const [first = ''] = items;
   if (!/[\s;,]$/.test(first)) return items.join(',');
   const endsText = ['', '"', "'"].includes(next);
-  const isSeparator = /^\S*;$|,$/.test(first) || (first.endsWith(' ') && endsText);
+  const isSeparator =
+    first.endsWith(',') ||
+    (/^\S*;$/.test(first) && (endsText || (next === ' ' && isPlainLine))) ||
+    (first.endsWith(' ') && endsText);
   return items.join('').slice(0, isSeparator ? -1 : undefined);
 }
 

@@ -172,9 +172,13 @@ export class MessageRouter {
     // A replica that has promised a Paxos ballot refuses older records, so only a consensus round can repair
     // it. After a read repair, the coordinator of the read runs that round itself.
     if (message.request === undefined)
-      for (const record of message.records)
-        if (blockedKeys.includes(record.key))
-          dispatcher.consensus.repropose(record.key, now, effects, undefined, record);
+      for (const record of message.records) {
+        const { key } = record;
+        if (!blockedKeys.includes(key)) continue;
+        // A ballot would find the record of a replica. A node that has lost entries cannot tell a purged value.
+        const mayPropose = !view.getReplicas(key).includes(from) && this.#parts.relearning.canAnswerForAll;
+        dispatcher.consensus.repropose(key, now, effects, undefined, mayPropose ? record : undefined);
+      }
     for (const { key } of message.records)
       stabilizer.onRecordArrived(key, view.getReplicas(key), now, effects);
   }

@@ -29,7 +29,7 @@ import {
 } from '../../sim/scenario/scenario.ts';
 import { isWorkloadHost, nameServiceHosts } from '../../sim/scenario/services.ts';
 import type { WorkloadPlan } from '../../sim/scenario/workload.ts';
-import { isDeletedKey } from '../../sim/scenario/workload.ts';
+import { DELETED_KEY, isDeletedKey } from '../../sim/scenario/workload.ts';
 import type { AdapterFunction } from '../../sim/scenario/workloads/adapter-function.ts';
 import type { CallOutcome } from '../../sim/scenario/workloads/workload.ts';
 import type { Served } from '../../sim/trace/event.ts';
@@ -88,6 +88,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   /** When the latest operation that succeeded was sent. */
   #lastSuccessTick = -1;
   #lastKey: Key | undefined;
+  readonly #deletedValues = new Set<string>();
   /** Whether the call that is ending has had no response. */
   #isCallSilent = false;
 
@@ -146,7 +147,8 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
         this.#toOwnRoute({ client, host: target.number }),
         this.#toStart(operation, this.#trackResends(target, operation, client)),
         ({ answer, exchange }) => {
-          if (answer.kind === 'ok' && writtenValue(operation) !== null) this.#lastKey = operation.key;
+          if (answer.kind === 'ok' && writtenValue(operation) !== null && !DELETED_KEY.test(operation.key))
+            this.#lastKey = operation.key;
           if (this.#aborts.delete(request) && isServed(operation, answer))
             this.#lastSuccessTick = Math.max(this.#lastSuccessTick, sentAt);
           const silence = exchange && exchange.response === undefined && this.#silence;
@@ -269,13 +271,21 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
 
   #toStart(operation: Operation, onResend?: () => void): Start<Reply> {
     const { valueSize } = this.#plan;
+    const isDeleted = isDeletedKey(this.#plan, operation.key);
+    if (isDeleted && operation.kind === 'put') this.#deletedValues.add(operation.value);
     const convert = (answer: Answer): Answer => {
+      // A store may show a tombstone in any way, so only the old value counts as the key's return.
+      if (
+        isDeleted &&
+        operation.kind === 'read' &&
+        answer.kind === 'ok' &&
+        !this.#deletedValues.has(unpadValue(answer.value ?? '', valueSize))
+      )
+        return { kind: 'failed', reason: 'not-found' };
       if (answer.kind === 'ok')
         return { ...answer, value: answer.value && unpadValue(answer.value, valueSize) };
       // A replica that lacks the key may still leave a tombstone.
-      return isDeletedKey(this.#plan, operation.key) &&
-        operation.kind === 'delete' &&
-        answer.reason === 'not-found'
+      return isDeleted && operation.kind === 'delete' && answer.reason === 'not-found'
         ? TIMED_OUT.answer
         : answer;
     };

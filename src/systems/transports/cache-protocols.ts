@@ -30,7 +30,14 @@ function decodeResp(bytes: string, replyCount: number): Decoded {
     for (let count = 1; ; count += 1) {
       const { done, value } = readRespValue(stream, String).next();
       if (!done) return 'incomplete';
-      if (count === replyCount || value.type === '-') return fromResp(value);
+      const error = [value, ...(value.items ?? [])].find(({ type }) => type === '-');
+      if (error !== undefined) return fromResp(error);
+      // After another command, a number is likely that of WAIT, and is then part of the outcome.
+      if (count === replyCount)
+        return {
+          ...fromResp(value),
+          ...(count > 1 && value.type === ':' && { code: `integer ${value.text}` }),
+        };
     }
   } catch (error) {
     if (error instanceof UndecodableError) return undefined;

@@ -43,6 +43,8 @@ export type Deliver<Route> = (
 ) => () => void;
 
 const MAX_QUOTED_LENGTH = 200;
+const RESEND_WARNING =
+  'the client sends some writes more than once, so a stale read of their values cannot be told from a late repetition';
 const UNKNOWN: Answer = { kind: 'unknown', reason: 'timeout' };
 const NO_EFFECT: Answer = { kind: 'failed', reason: 'unavailable' };
 
@@ -97,6 +99,7 @@ export function createTemplateTransport<Route extends ResponseRules>(
       },
       onResend: () => {
         wasResent = true;
+        if (onResend !== undefined) kernel.recordOnce({ kind: 'warned', text: RESEND_WARNING });
         onResend?.();
       },
     };

@@ -3,6 +3,7 @@ import { createFileSchema } from '../../../src/runner/open/parse/scenario-file.t
 import { MAX_HOST_COUNT } from '../../../src/sim/scenario/file/cluster-fields.ts';
 import { createEntrySchemas } from '../../../src/sim/scenario/file/fault-field.ts';
 import { createOutline, type Outline, type OutlineField } from '../../../src/sim/scenario/file/outline.ts';
+import { API_FIELDS } from '../../../src/sim/scenario/store-api.ts';
 import { code, plain, table } from './table.ts';
 
 const HEAD = ['field', 'meaning', 'allowed', 'default'];
@@ -25,8 +26,10 @@ export function fieldTable(below?: string): string {
   );
   return table(
     HEAD,
-    // The fields of `workload.http` repeat for each route, and have a page of their own.
-    fieldsOf(value).flatMap((field) => (field.name === 'http' ? [rowOf(field, '')] : rowsOf(field, ''))),
+    // The fields of a transport repeat for each route, and have a page of their own.
+    fieldsOf(value).flatMap((field) =>
+      API_FIELDS.includes(field.name) ? [rowOf(field, '')] : rowsOf(field, ''),
+    ),
   );
 }
 

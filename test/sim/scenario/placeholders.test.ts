@@ -26,6 +26,8 @@ for (const [text, filled] of [
   ['${peers:server.{index}={host}\n}', 'server.1=etcd1\nserver.2=etcd2\n'],
   ['${address.db} ${address.etcd1} ${peers.db}', '10.0.0.1 10.0.0.2 db1'],
   ['${index-1} ${index + 8079} ${others} ${others:{index-1}@{port+10}}', '1 8081 etcd1 0@11'],
+  ['${peers:{host};}backup', 'etcd1;etcd2;backup'],
+  ['sh -c "${peers:./{host};} ls"', 'sh -c "./etcd1;./etcd2; ls"'],
   ['${peers:{host};} ${peers:server {host};}', 'etcd1;etcd2 server etcd1;server etcd2;'],
   ['${peers:--join={host} }-v "${peers:{host} }"', '--join=etcd1 --join=etcd2 -v "etcd1 etcd2"'],
   ['[${peers:{"id":{index},"tags":{}}}]', '[{"id":1,"tags":{}},{"id":2,"tags":{}}]'],

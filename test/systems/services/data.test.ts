@@ -16,7 +16,11 @@ const ROUTES =
 test('rounds delete if the store can, and find a key that comes back', async (t) => {
   const revives =
     "if (request.method === 'DELETE') setTimeout((old) => values.set(key, old), 200, values.get(key))";
-  t.is((await run(t, ROUTES)).unmet, '');
+  t.is(
+    (await run(t, ROUTES, "if (request.method === 'DELETE') return send(200, void values.set(key, 'gone'))"))
+      .unmet,
+    '',
+  );
   t.regex(
     (await run(t, ROUTES, revives)).unmet,
     /^acknowledged-writes broken: the deletion of k\d+d was acknowledged/,

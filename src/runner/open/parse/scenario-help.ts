@@ -64,19 +64,25 @@ function withoutCommonFields(outline: Outline): Outline {
     : outline;
 }
 
-function formatFields(outline: Outline, indent: string): readonly string[] {
-  return outline.kind === 'object' ? outline.fields.flatMap((field) => formatField(field, indent)) : [];
+/** @param listed the forms whose fields were listed before, such as the pattern of a response */
+function formatFields(outline: Outline, indent: string, listed = new Set<string>()): readonly string[] {
+  return outline.kind === 'object'
+    ? outline.fields.flatMap((field) => formatField(field, indent, listed))
+    : [];
 }
 
-function formatField(field: OutlineField, indent: string): readonly string[] {
+function formatField(field: OutlineField, indent: string, listed: Set<string>): readonly string[] {
   const { name, helpText, value } = field;
   const allowed = getAllowedValues(value);
   const description = allowed === '' || allowed === helpText ? helpText : `${helpText}: ${allowed}`;
   // Of the options of a union, only the first large object is listed field by field.
   const nestedOutline = value.kind === 'union' ? value.options.find(needsOwnLines) : value;
+  const form = JSON.stringify(nestedOutline);
+  const isListed = value.kind === 'union' && listed.has(form);
+  listed.add(form);
   return [
     `${indent}${name}: ${description}${formatDefault(field)}`,
-    ...(nestedOutline === undefined ? [] : formatFields(nestedOutline, indent + INDENT)),
+    ...(nestedOutline === undefined || isListed ? [] : formatFields(nestedOutline, indent + INDENT, listed)),
   ];
 }
 

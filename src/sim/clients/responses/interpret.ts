@@ -15,14 +15,13 @@ import {
   getTone,
   hasKind,
   isFreeText,
-  listLines,
   NOT_FOUND,
   SUCCESS,
   saysMissing,
   saysRefusal,
 } from './response-kind.ts';
 import { compileTemplate, findJsonField, readValueAt } from './templates.ts';
-import { extendsKind, findTextValue } from './text-response.ts';
+import { beginsLikeKind, extendsKind, findTextValue } from './text-response.ts';
 
 const CONFLICT = 409;
 const PRECONDITION_FAILED = 412;
@@ -167,8 +166,11 @@ function guessWrite(
     return 'ok';
   // "OK" may only say that the comparison was made.
   if (name === 'cas') return 'error';
+  if (name === 'delete' && isSuccessStatus(status) && /^\W*(?:ok|deleted|removed)\W*$/i.test(body))
+    return 'ok';
   if (isFreeText(response))
-    return tone === 'success' && [body, ...known].every((text) => listLines(text).length === 1)
+    return tone === 'success' &&
+      (/^\W*(?:ok|success|stored|updated)\W*$/i.test(body) || beginsLikeKind(response, known))
       ? 'ok'
       : 'error';
   return tone === 'success' || (isHttp && tone === 'neutral' && !hasKind(learned.writeErrors, kind))

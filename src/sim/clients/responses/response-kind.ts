@@ -45,10 +45,11 @@ const MAX_DEPTH = 8;
 
 /** The fields of the outcome may be wrapped in one of these. */
 const ENVELOPE = /^(?:result|data|response|body|meta)\./i;
-const FLAG_FIELD = /^(?:ok|success(?:ful)?|succeeded|committed|acknowledged|ack|stored|applied)$/i;
+const FLAG_FIELD = /^(?:is_?)?(?:ok|success(?:ful)?|succeeded|committed|acknowledged|ack|stored|applied)$/i;
 const ERROR_FIELD = /^(?:err|errors?|errmsg|err(?:or)?_?(?:code|message)|errno|exception)(?:\.|$)/i;
 const CODE_FIELD = /^(?:code|status(?:_?code)?|rc|ret)$/i;
-const MESSAGE_FIELD = /^(?:\.|status|result|state|outcome|type|code|message|msg|reason|detail)$/i;
+const MESSAGE_FIELD =
+  /^(?:\.|status|result|state|outcome|type|code|message|msg|reason|detail|reply|response)$/i;
 const FOUND_FIELD = /(?:^|\.)(?:found|exists?|present|hit)$/i;
 
 const SUCCESS_WORDS =
@@ -64,10 +65,11 @@ const MISSING_WORDS =
 /** A field that says that there is no error, and one that denies a success, in any notation. */
 const NO_ERROR =
   /\b(?:no errors?|0 (?:errors|failed)|err(?:ors?)?\W+(?:null|none|nil|false|ok|0)\b|err(?:or)?['"]?: ?(?:""|''))/gi;
-const NO_SUCCESS = /\b(?:ok|success)\W+(?:false|0)\b|\b(?:not |un)success|\bleader is\b|^[45]\d\d\b|^-1$/i;
+const NO_SUCCESS =
+  /\b(?:ok|success|stored|committed)\W+(?:false|0)\b|\b(?:not |never |un)(?:succe|stored)|\bleader is\b|^[45]\d\d\b|^-1$/i;
 /** A number that stands for an outcome, unlike that of a node, a version or a time. */
 const OUTCOME_NUMBER =
-  /(^(?:[2-5]\d\d(?= [a-z])|0$|-1$)|\b(?:status|code|rc|success|result|returned|response|reply)\W{1,4}(?:[01]|[2-5]\d\d)\b(?![.:]\d)|\(integer\) 0$)/i;
+  /(^(?:[2-5]\d\d(?= [a-z])|0$|-1$)|\b(?:status|code|rc|success|result|returned|response|reply)\W{1,4}(?:[01]|[2-5]\d\d)\b(?![.:]\d)|\(integer\) 0$|\b0(?= of \d|\/\d))/i;
 
 export function isJsonDocument(body: string): boolean {
   return /^\s*[[{]/.test(body) && tryParseJson(body) !== undefined;
@@ -144,7 +146,11 @@ export function getKind(
   const status = code === undefined ? response.status : formatCode(code || '');
   const mask = (text: string): string =>
     text.replace(/[\w.-]+/g, (word) =>
-      word === writtenValue(operation) ? '{value}' : word.replace(/^.*\d.*/, '#'),
+      word === writtenValue(operation)
+        ? '{value}'
+        : code !== undefined && operation.kind !== 'read'
+          ? word.replace(/^.*\d.*|^[a-z.]{14,}$/, '#')
+          : word.replace(/^.*\d.*/, '#'),
     );
   const paths = places.map((place) => place.match(/[^.[\]]+/g)?.join('.'));
   const format = ([path, value]: readonly [string, Json]): string => {
@@ -153,7 +159,10 @@ export function getKind(
     const isFlag =
       typeof value === 'boolean' && (FLAG_FIELD.test(path.replace(/^\D*\./, '')) || isRefusalField(path));
     const names = [FLAG_FIELD, ERROR_FIELD, CODE_FIELD, MESSAGE_FIELD, FOUND_FIELD];
-    if (!isFlag && !names.some((name) => name.test(path.replace(ENVELOPE, '')))) return mask(path);
+    // Without a status of HTTP, any flag or text may be what tells a failed write from an acknowledged one.
+    const mayTell = code !== undefined && operation.kind !== 'read' && typeof value !== 'number';
+    if (!isFlag && !mayTell && !names.some((name) => name.test(path.replace(ENVELOPE, ''))))
+      return mask(path);
     return `${mask(path)}: ${typeof value === 'string' ? mask(JSON.stringify(value)) : value}`;
   };
   const fields = listJsonFields(body);

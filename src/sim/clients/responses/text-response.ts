@@ -5,28 +5,56 @@
 
 import type { LearnedResponses } from '../../scenario/baseline.ts';
 import type { ClientRequest } from '../../scenario/protocol.ts';
+import { RANDOM_VALUE_LENGTH } from '../draw-operation.ts';
 import type { StoreResponse } from './response-kind.ts';
 import { getLineTone, hasKind, listKindLines, listLines, maskLine, saysMissing } from './response-kind.ts';
-import { readValueAt } from './templates.ts';
+import { compileTemplate, readValueAt } from './templates.ts';
 
-/** Values of a workload are words in lower case, or numbers. */
-const MESSAGE = /^$|[\sA-Z]/;
+/** Without a baseline, anything but this counts as a value. */
+const MESSAGE = /^$|[\sA-Z]|\.$/;
+/** The start of a random value, or a value with a number, such as `c2.17`. */
+const WORKLOAD_VALUE = /^(?:[a-z]{13}|(?:c|recovered\.)?\d+(?:\.[a-z\d]+)*$)/;
 
-/** Returns the longest text that stands at one of the places in some line, and is no message. */
+/** Returns the text that stands at one of the places in some line. One with the form of the workload's values wins. */
 export function findTextValue(
   { body }: StoreResponse,
   operation: ClientRequest,
-  { values, missing, readErrors }: LearnedResponses,
+  { values, missing, readErrors, acknowledgements }: LearnedResponses,
 ): string | undefined {
   const usualLines = [...missing, ...readErrors].flatMap(splitKind);
-  const found = listLines(body).flatMap((line) => {
-    const places = values.length === 0 ? ['{value}'] : values;
-    const [value = ''] = places.flatMap((place) => readValueAt(line, place, operation) ?? []);
-    const isUsual = maskLine(value) !== '#' && hasKind(usualLines, maskLine(line));
-    const isMessage = MESSAGE.test(value) || getLineTone(value) !== 'neutral' || saysMissing({ body: value });
-    return isUsual || isMessage || value === operation.key ? [] : [value];
-  });
-  return found.sort((a, b) => a.length - b.length).at(-1);
+  const hasBaseline = acknowledgements.length > 0;
+  const read = (line: string, place: string): readonly string[] => {
+    const isEmpty =
+      place.includes('{value}') && compileTemplate(place.replace('{value}', '').trim(), operation).test(line);
+    const value = readValueAt(line, place, operation) ?? (isEmpty ? '' : undefined);
+    if (
+      value === undefined ||
+      value === operation.key ||
+      getLineTone(value) !== 'neutral' ||
+      saysMissing({ body: value })
+    )
+      return [];
+    if (maskLine(value) !== '#' && hasKind(usualLines, maskLine(line))) return [];
+    if (!hasBaseline) return MESSAGE.test(value) ? [] : [value];
+    // Behind words that only ever precede a value, a damaged one must count too.
+    const isTelling =
+      place !== '{value}' &&
+      usualLines.every((usual) => readValueAt(usual, place, { kind: 'read', key: '#' }) === undefined);
+    return isTelling || WORKLOAD_VALUE.test(value) ? [value] : [];
+  };
+  const places = values.length === 0 ? ['{value}'] : values;
+  const found = listLines(body).flatMap((line) => places.flatMap((place) => read(line, place)).slice(0, 1));
+  return (
+    found.findLast((value) => value.length >= RANDOM_VALUE_LENGTH && maskLine(value) === '#') ?? found.at(-1)
+  );
+}
+
+/** Whether a line that the baseline has not seen begins like an acknowledgement, as `OK (2 of 3)` does. */
+export function beginsLikeKind({ body }: StoreResponse, kinds: readonly string[]): boolean {
+  const [line = '', another] = listLines(body).map(maskLine);
+  const isStart = (kind: string): boolean =>
+    getLineTone(kind) === 'success' && line.startsWith(kind) && /^(?:,| [(#])/.test(line.slice(kind.length));
+  return another === undefined && kinds.some(isStart);
 }
 
 /**

@@ -135,8 +135,11 @@ export class Operator {
     const failure = stoppedFailure ?? (yield* steps.insist(() => steps.work()));
     const lateFailure = (yield* this.#awaitService(job)) ?? (yield* steps.awaitReady());
     if (lateFailure !== undefined) this.#halt(job);
-    // A procedure that broke off may have left the host half replaced, which is not the store's fault.
-    this.#recordEnd(job, failure ?? lateFailure, failure && lateFailure ? 'unknown' : undefined);
+    // A command that broke off may have left the host half replaced, and then the store is not to blame.
+    const { world } = this.#place;
+    const isInDoubt =
+      lateFailure && (stoppedFailure || (failure && world.host(host).node?.isSteady(world.now)));
+    this.#recordEnd(job, failure ?? lateFailure, isInDoubt ? 'unknown' : undefined);
   }
 
   *#join(job: Job): Script<void> {
@@ -144,9 +147,10 @@ export class Operator {
     this.#record(job, 'began', undefined, 'unknown');
     let failure = yield* steps.insist(() => steps.workStopped());
     if (failure === undefined) yield* steps.start();
-    failure ??= (yield* steps.insist(() => steps.work())) ?? (yield* steps.awaitReady());
-    if (failure !== undefined) this.#halt(job);
-    this.#recordEnd(job, failure, failure === undefined ? 'member' : 'unknown');
+    failure ??= yield* steps.insist(() => steps.work());
+    const lateFailure = failure ?? (yield* steps.awaitReady());
+    if (lateFailure !== undefined) this.#halt(job);
+    this.#recordEnd(job, lateFailure, failure === undefined ? 'member' : 'unknown');
   }
 
   *#leave(job: Job): Script<void> {
@@ -202,7 +206,7 @@ export class Operator {
       kind: 'noted',
       tick: world.now,
       node: world.host(job.host).nodeId,
-      note: { kind: 'warned', text },
+      note: { kind: job.name === JOIN || job.name === LEAVE ? 'warned' : 'untested', text },
     });
   }
 

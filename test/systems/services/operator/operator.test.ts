@@ -33,7 +33,12 @@ const ROLL = 'actions: { roll: { stopped: true } }';
 
 test('an action that stops hosts waits for the end of a fault, and for each host to serve again', async (t) => {
   const faults = '{ at: 400, pause: db3, until: 900 }, { at: 500, action: roll, host: [db2, db1] }';
-  const rolled = await run(t, ROLL, faults, 'if (isRestarted && Date.now() < (globalThis.first ??= Date.now()) + 700) return send(503)');
+  const rolled = await run(
+    t,
+    ROLL,
+    faults,
+    'if (isRestarted && Date.now() < (globalThis.first ??= Date.now()) + 700) return send(503)',
+  );
   t.is(rolled.unmet, '');
   t.is(listSteps(rolled), 'began 2, succeeded 2, began 1, succeeded 1');
   t.true(rolled.actions[0].tick > 900);
@@ -115,4 +120,18 @@ test('an action that cannot work is refused', (t) => {
     /no service has the action rol; allowed: join, roll or wipe/,
   );
   refuses(ALL, 'faults: [{ at: 1, action: join, host: db1 }]', /allowed: db3/);
+});
+
+test('a step that fails because the server does not serve again prevents a pass', async (t) => {
+  const upgrade = async (hook: string) =>
+    (
+      await run(
+        t,
+        'actions: { up: { stopped: true, call: refuse } }',
+        '{ at: 500, action: up, host: db1 }',
+        hook,
+      )
+    ).unmet;
+  t.regex(await upgrade('if (isRestarted) process.exit(1)'), /recovery broken/);
+  t.regex(await upgrade('if (isRestarted) return send(503)'), /^exercised undecided: db1 may be no member/);
 });
