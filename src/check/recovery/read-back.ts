@@ -85,12 +85,24 @@ function findLostValue(
   return reads.some(({ value }) => allowed.has(value)) ? [] : acknowledged.slice(-1);
 }
 
-/** The last acknowledged write may have been replaced by any write that had not certainly ended before it began. */
+/**
+ * The last acknowledged write may have been replaced by any write that had not certainly taken effect before it began.
+ * One of unknown fate has, if a read had returned its value, and no other write has that value.
+ */
 function listAllowedValues(all: readonly Access[], last: Access | undefined): ReadonlySet<Access['value']> {
   const allowed = new Set<Access['value']>();
+  const isEarlier = ({ end }: Access): boolean => (end?.position ?? Infinity) < (last?.call.position ?? 0);
+  const writes = all.filter(({ kind }) => kind === 'put');
+  const writesByValue = groupBy(writes, ({ value }) => value);
+  const seen = new Set<Access['value']>(
+    all.flatMap((read) =>
+      read.kind === 'read' && read.outcome === 'ok' && isEarlier(read) ? (read.value ?? []) : [],
+    ),
+  );
   for (const write of all) {
     if (write.kind !== 'put') continue;
-    if (write.outcome === 'ok' && (write.end?.position ?? Infinity) < (last?.call.position ?? 0)) continue;
+    const wasSeen = seen.has(write.value) && writesByValue.get(write.value)?.length === 1;
+    if ((write.outcome === 'ok' || wasSeen) && isEarlier(write)) continue;
     allowed.add(write.value);
     if (write.mayExpire) allowed.add(null);
   }

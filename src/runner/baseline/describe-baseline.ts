@@ -16,6 +16,7 @@ export function describeHosts(
   targetCount: number,
   ownerCount: number,
 ): string {
+  if (answering === 0) return 'no host responds any more';
   if (targetCount === 1) return 'the host serves reads and writes';
   const facts = [
     `${answering} of ${targetCount} hosts ${answering === 1 ? 'responds' : 'respond'}`,

@@ -13,7 +13,9 @@ export class ClientTraffic {
   /** By connection: the last bytes written, in which the mark may have begun. */
   readonly #tails = new Map<string, string>();
   #markCount = 0;
-  #sendCount = 1;
+  #sendCount = 0;
+  /** When the write was last sent, unless something has been received since. */
+  #sentAt: number | undefined;
 
   constructor(request: TemplateRequest<unknown>) {
     const { operation } = request;
@@ -24,6 +26,7 @@ export class ClientTraffic {
 
   addRead(host: number): void {
     this.#server = host;
+    this.#sentAt = undefined;
   }
 
   /** If the bytes are encoded or encrypted, each connection may have carried the write. */
@@ -33,8 +36,10 @@ export class ClientTraffic {
     this.#tails.set(connection, parts.at(-1)?.slice(-this.#mark.length) ?? '');
     if (parts.length > 1) this.#markCount += 1;
     if ((this.#markCount || this.#tails.size) <= this.#sendCount) return;
-    this.#sendCount += 1;
-    this.#request.onResend();
+    // Copies that leave together are for several replicas, and no retry.
+    const { now } = this.#request.clock;
+    if (++this.#sendCount > 1 && this.#sentAt !== now) this.#request.onResend();
+    this.#sentAt = now;
   }
 
   /** What a client prints without having heard from any host is no response of the store. */

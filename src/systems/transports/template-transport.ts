@@ -18,6 +18,7 @@ export interface TemplateRequest<Route> {
   readonly operation: ClientRequest;
   readonly host: number;
   readonly port: number;
+  readonly clock: Pick<Kernel, 'now'>;
   readonly framing: Framing | undefined;
   fillTarget(template: string): string;
   /** Fills in the placeholders of the host, and then those of the operation. */
@@ -84,6 +85,7 @@ export function createTemplateTransport<Route extends ResponseRules>(
       operation,
       host,
       port,
+      clock: kernel,
       framing: learned?.framing,
       fillTarget: (template) => fillForTarget(template, names, host, port),
       fill: (template, encode) => fillTemplate(request.fillTarget(template), operation, encode),

@@ -96,3 +96,13 @@ for (const [title, flaw, edit, verdict] of [
       verdict,
     );
   });
+
+test('a write of unknown fate that was read long ago does not excuse the loss of later ones', async (t) => {
+  const keepsFirst = `if (key === '/k0' && isWrite) return values.has(key) ? send(values.wasRead ? 200 : 503) : send(503, void values.set(key, body));
+    values.wasRead ||= values.has('/k0') && key === '/k0'`;
+  const text = `${format('keys: 1, once: 0')}\nbaseline: false`;
+  t.regex(
+    (await runCluster(t, text, { 'store.js': formatStore(keepsFirst) })).unmet,
+    /^acknowledged-writes broken/,
+  );
+});

@@ -1,8 +1,9 @@
 // An adapter that calls etcd through grpc-js.
+import { fileURLToPath } from 'node:url';
 import { credentials, loadPackageDefinition } from '@grpc/grpc-js';
 import { loadSync } from '@grpc/proto-loader';
 
-const { KV } = loadPackageDefinition(loadSync('etcd.proto')).etcdserverpb;
+const { KV } = loadPackageDefinition(loadSync(fileURLToPath(new URL('etcd.proto', import.meta.url)))).etcdserverpb;
 const OPTIONS = { 'grpc.enable_retries': 0, 'grpc.max_reconnect_backoff_ms': 1000 };
 const clients = {};
 

@@ -29,7 +29,7 @@ export function adviseOnMemory(
   if (writesFiles !== false || failures.length > 0 || !hasLostData) return [];
   const faults = listServerHosts(scenario).length > 1 ? 'pause, partition' : 'pause';
   return [
-    `the store writes no file, so a host loses its data when it stops; if that is intended, write faults: [${faults}] in swarm`,
+    `the store writes no file during the baseline, so a host loses its data when it stops; if that is intended, write faults: [${faults}] in swarm`,
   ];
 }
 
