@@ -23,7 +23,7 @@ import type { Norm } from '../../../sim/scenario/baseline.ts';
 import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts';
 import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
 import { runsApplication } from '../../../sim/scenario/services.ts';
-import { findAtomicWorkload, type WorkloadPlan } from '../../../sim/scenario/workload.ts';
+import { findAtomicWorkload, getRequestInterval, type WorkloadPlan } from '../../../sim/scenario/workload.ts';
 import type { Recorder } from '../../../sim/trace/recorder.ts';
 import type { Host } from '../../../sim/world/host.ts';
 import { hasLastingFault } from '../../../sim/world/host-controls.ts';
@@ -107,7 +107,8 @@ export class FinalReads {
     const world = this.#world;
     const { recoveryTicks = DEFAULT_RECOVERY_TICKS } = this.#scenario;
     do yield* sleep(this.#queue, IDLE_POLL_TICKS);
-    while (!this.#queue.isIdle() || world.hosting.operator?.isBusy);
+    while (!this.#queue.isIdle());
+    yield* this.#awaitOperator();
     this.#members = findMembers(this.#trace, this.#scenario);
     this.#targets = this.#members.listTargets();
     this.#norm &&= this.#members.scale(this.#norm);
@@ -148,6 +149,15 @@ export class FinalReads {
     if (this.#state === 'over') return;
     for (const host of this.#world.liveHosts())
       this.#world.queueRequest(host, (node, now) => node instanceof KernelNode && node.retryFutileStart(now));
+  }
+
+  /** Actions may outlast the load, and should still meet writes. */
+  *#awaitOperator(): Script<void> {
+    for (let turn = 0; this.#world.hosting.operator?.isBusy; turn += 1) {
+      const [[host], [key]] = [rotate(this.#queue.listRunningHosts(), turn), this.#client.nameNewKeys(1)];
+      if (host !== undefined) yield* this.#client.write({ client: 1, host }, key);
+      yield* sleep(this.#queue, Math.max(FIRST_PAUSE_TICKS, getRequestInterval(this.#plan)));
+    }
   }
 
   /** Returns the keys that no host has accepted. */

@@ -1,8 +1,9 @@
 /** Adds the actions of services to a round. */
 
 import { rotate } from '../../../base/lib/order.ts';
-import { JOIN, LEAVE } from '../actions.ts';
+import { isStandby, JOIN, LEAVE } from '../actions.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
+import { planServices } from '../expand/services.ts';
 import type { FaultEntry } from '../faults/entry-types.ts';
 import type { RoundContext } from './faults.ts';
 import { ENTRIES_PER_ROUND } from './faults.ts';
@@ -24,7 +25,7 @@ export interface DrawnAction {
 export function drawSerialAction(
   turn: number,
   failoverTicks: number,
-  { cluster, random }: RoundContext,
+  { cluster, random, file }: RoundContext,
 ): (Omit<DrawnAction, 'at'> & { readonly ticks: number }) | undefined {
   const [action] = rotate(
     cluster.actions.filter(({ isSerial }) => isSerial),
@@ -32,8 +33,11 @@ export function drawSerialAction(
   );
   if (action === undefined) return undefined;
   const { name } = action;
+  // A standby host may not have joined by then.
+  const plans = planServices(file);
+  const candidates = action.hosts.filter((one) => name !== LEAVE || !isStandby(plans, one));
   const host = random
-    .shuffle('action/hosts', action.hosts)
+    .shuffle('action/hosts', candidates)
     .slice(0, name === JOIN || name === LEAVE ? 1 : undefined);
   return { action: name, host, ticks: FAILOVERS_PER_HOST * failoverTicks * host.length };
 }
