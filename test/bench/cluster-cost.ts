@@ -64,7 +64,7 @@ function writeStore(folder: string, program: string, hosts = 3): string {
     workload: {
       http: { read: { path: '/{key}', value: '{value}' }, put: { path: '/{key}', body: '{value}' } },
     },
-    // 0.5.0 misses that a shard has no failover, so the two versions would plan rounds of different lengths.
+    // Stated, so that both versions plan rounds of the same length.
     swarm: { rounds: 6, failover: 1000 },
     expect: { register: 'linearizable' },
   };
