@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { parse } from 'yaml';
@@ -151,12 +151,7 @@ test('equal services are those with one program and no database', (t) => {
 
 const { test: testTraced } = needs(TRACER, 'curl');
 
-/** Runs what init has written. Outside the soak, two of its rounds are enough. */
-function runDraft(folder: string) {
-  const file = join(folder, 'orrery.yaml');
-  if (!IS_SOAK) writeFileSync(file, readFileSync(file, 'utf8').replace('rounds: 6', 'rounds: 2'));
-  return runApplication(['orrery.yaml'], folder);
-}
+const testVariant: typeof testTraced = IS_SOAK ? testTraced : () => {};
 
 testTraced('init writes a scenario that finds the lost writes of a store without a disk', (t) => {
   // It dies of the first request that init tries.
@@ -180,20 +175,23 @@ testTraced('init writes a scenario that finds the lost writes of a store without
     workload: { target: NODES, http: { read: { path: '/keys/{key}' } } },
     swarm: { rounds: 6 },
   });
-  const run = runDraft(folder);
+  if (!IS_SOAK) return;
+  const run = runApplication(['orrery.yaml'], folder);
   t.is(run.status, 1, run.stdout + run.stderr);
   t.regex(run.stdout, /acknowledged-writes/);
 });
 
-testTraced(
+testVariant(
   'init marks the two requests of a cluster that responds to nothing, which does not pass as it is',
   (t) => {
-    const code = "require('net').createServer((socket) => socket.on('error', () => {})).listen(8000)";
+    const code =
+      "require('net').createServer((socket) => socket.on('error', () => {})).listen(8000); require('net').createServer((socket) => socket.destroy()).listen(8001)";
     const folder = writeProject(t, project(NODES, code, PEERS));
     const { status, stdout, stderr } = runApplication(['init'], folder);
     t.is(status, 2, stdout + stderr);
-    const run = runDraft(folder);
+    const run = runApplication(['orrery.yaml'], folder);
     t.not(run.status, 0);
+    t.regex(stdout, /port: 8000 # TODO.*tcp:/s);
     t.regex(stdout, /tcp:\n +put: .* # TODO.*\n +read: .* # TODO/);
     t.regex(run.stdout + run.stderr, /no host accepts a write/);
   },
@@ -210,16 +208,44 @@ testTraced('init treats copies of a backend that do not talk to each other as a 
   t.notRegex(stdout, /workload:/);
 });
 
+testVariant('a backend stays one although a script starts copies of it', (t) => {
+  const folder = writeProject(t, {
+    Procfile: 'web: node a.js',
+    'cluster.sh': 'PORT=8001 node a.js & PORT=8002 node a.js &',
+    'a.js':
+      "require('http').createServer((_, response) => response.writeHead(404).end()).listen(process.env.PORT)",
+  });
+  const { status, stdout } = runApplication(['init'], folder);
+  t.is(status, 0, stdout);
+  t.regex(stdout, /Trying the usual routes.*into flow.sh/s);
+});
+
+testTraced('init prefers a method of gRPC that refuses to a port of metrics, and marks the requests', (t) => {
+  const code = `require('http').createServer((_, response) => response.writeHead(404).end()).listen(8000);
+    require('http2').createServer().on('stream', (stream) => {
+      stream.respond({ 'content-type': 'application/grpc' }, { waitForTrailers: true });
+      stream.on('wantTrailers', () => stream.sendTrailers({ 'grpc-status': '0' })).end(Buffer.alloc(5));
+    }).listen(9000);`;
+  const folder = writeProject(t, {
+    ...project(NODES, code, PEERS),
+    'kv.proto': `syntax = "proto3"; message Pair { string key = 1; string value = 2; } message Reply { bool success = 1; }
+      service KV { rpc Put(Pair) returns (Reply); rpc Get(Pair) returns (Reply); }`,
+  });
+  const { status, stdout, stderr } = runApplication(['init'], folder);
+  t.is(status, 2, stdout + stderr);
+  t.regex(stdout, /port: 9000\n.*grpc:.*put: .* # TODO.*read: .* # TODO.*"success":false/s);
+});
+
 testTraced('init splits a start script, and finds create-only lines at the second port', (t) => {
-  const script = `set -e; make
+  const script = `set -e; make; . ./.env
     for i in 1 2; do
       mkdir -p data/$i; echo 700$i >data/$i/node.conf
       (cd data/$i; CLIENTS=800$i node "$PWD/../../store.js" node.conf &)
     done
-    sleep 1; curl -d 'a "b"' localhost:7001/join`;
+    sleep 1; curl -d 'a "b"' localhost:7001/join/$TOKEN`;
   const code = `const values = {}; let isJoined = false;
     require('http').createServer(async (request, response) => {
-      isJoined ||= request.url === '/join' && (await request.toArray()).join('') === 'a "b"';
+      isJoined ||= request.url === '/join/hush-1x9Q' && (await request.toArray()).join('') === 'a "b"';
       response.writeHead(404).end();
     }).listen(+require('fs').readFileSync(process.argv[2]));
     require('net').createServer((socket) => socket.on('error', () => {}).on('data', (line) => {
@@ -232,10 +258,12 @@ testTraced('init splits a start script, and finds create-only lines at the secon
   const folder = writeProject(t, {
     'cluster.sh': script,
     'store.js': code,
+    '.env': 'TOKEN=hush-1x9Q',
     'README.md': '`ADD a 1`, `FETCH a`',
   });
   const { status, stdout, stderr } = runApplication(['init'], folder);
   t.is(status, 0, stdout + stderr);
+  t.notRegex(stdout, /hush/);
   const { services, workload } = parse(readFileSync(join(folder, 'orrery.yaml'), 'utf8'));
   t.deepEqual(services.store2, {
     command: "sh -c 'cd ./data/2 && exec node ../../store.js node.conf'",
@@ -249,5 +277,5 @@ testTraced('init splits a start script, and finds create-only lines at the secon
     tcp: { put: 'ADD {key} {value}', read: 'FETCH {key}' },
     once: 1,
   });
-  t.deepEqual(readdirSync(folder).sort(), ['README.md', 'cluster.sh', 'orrery.yaml', 'store.js']);
+  t.deepEqual(readdirSync(folder).sort(), ['.env', 'README.md', 'cluster.sh', 'orrery.yaml', 'store.js']);
 });

@@ -33,6 +33,7 @@ export async function init(): Promise<ExitStatus> {
     draft: first,
     scripts,
     outline,
+    seemsApplication,
   } = await convertUserErrors(async () => compose.surveyProject(process.cwd(), process.env));
   const startFirst = (draft: Compose.DraftedScenario) =>
     runGuarded(runCommand, () => addSeed(startAndCorrect(draft)));
@@ -41,7 +42,7 @@ export async function init(): Promise<ExitStatus> {
     typeof first !== 'string' && first.equalServices && canStart(first) ? await startFirst(first) : undefined;
   const status = await runGuarded(
     runCommand,
-    () => (composed && initStore(composed)) ?? initFromScripts(scripts),
+    () => (composed && initStore(composed)) ?? initFromScripts(scripts, seemsApplication),
   );
   if (status !== undefined) return status;
   if (typeof first === 'string') {
@@ -92,15 +93,22 @@ function saveStarted({ draft, start }: StartedDraft): void {
 }
 
 /** Returns undefined unless the draft is a cluster that starts. Its nodes need not survive `GET /`, or speak HTTP at all. */
-function initStore({ draft, start }: StartedDraft): ExitStatus | undefined {
+function initStore({ draft, start }: StartedDraft, needsProof = false): ExitStatus | undefined {
   const hasStarted = start.observed?.ports.has(draft.client.name) === true;
   const found =
     draft.equalServices && hasStarted ? findWorkload(FILE, draft, draft.equalServices) : undefined;
+  if (needsProof && found?.kind !== 'found') return undefined;
   return found && saveStore(draft, found, start.warnings ?? []);
 }
 
-/** Returns undefined if no script starts several servers. */
-function initFromScripts(scripts: readonly Compose.ClusterScript[]): ExitStatus | undefined {
+/**
+ * Returns undefined if no script starts several servers.
+ * @param needsProof whether they must also store a value, since an application may have a script that starts copies of it
+ */
+function initFromScripts(
+  scripts: readonly Compose.ClusterScript[],
+  needsProof: boolean,
+): ExitStatus | undefined {
   let failed: StartedDraft | undefined;
   for (const script of scripts) {
     out.line(`Running ${script.origin} in the simulation.`);
@@ -110,11 +118,11 @@ function initFromScripts(scripts: readonly Compose.ClusterScript[]): ExitStatus 
       continue;
     }
     const started = startAndCorrect(draft);
-    const status = initStore(started);
+    const status = initStore(started, needsProof);
     if (status !== undefined) return status;
     failed ??= started;
   }
-  if (failed === undefined) return undefined;
+  if (failed === undefined || needsProof) return undefined;
   saveStarted(failed);
   out.lines(formatNextSteps(EXIT.badInput, failed.draft, `${applicationCommand()} ${FILE}`));
   return EXIT.badInput;

@@ -1,5 +1,7 @@
 /** Finds what the user has built here, for commands that name a compiler or a file that only an image has. */
+import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
+import { attempt } from '../../base/lib/attempt.ts';
 import type { Container } from './container.ts';
 import type { Folder } from './folder.ts';
 import { isInstalled } from './shell-line.ts';
@@ -22,15 +24,31 @@ export function findBuilt(folder: Folder, name: string): string | undefined {
     tail === undefined
       ? file === name
       : file.startsWith(head) && file.endsWith(tail) && !/^original-|-plain\./.test(file);
-  return [...OUTPUT_FOLDERS, ...folder.listSourceFolders()]
-    .flatMap((path) =>
-      folder
-        .open(path)
-        .list()
-        .filter(fits)
-        .map((file) => posix.join(path, file)),
-    )
-    .find((path) => path.endsWith('.jar') || folder.isExecutable(path));
+  return listOutputs(folder).find(
+    (path) => fits(posix.basename(path)) && (path.endsWith('.jar') || folder.isExecutable(path)),
+  );
+}
+
+/** Finds the binary of a main package under any name. For its stack traces, it has the paths of its source files. */
+export function findGoBinary(folder: Folder, mainPackage: string): string | undefined {
+  const source = folder.open(mainPackage);
+  const marks = source
+    .list()
+    .filter((file) => file.endsWith('.go') && /^func main\(/m.test(source.peek(file)))
+    .map((file) => `${source.path === '.' ? source.locate(file) : `/${source.name(file)}`}\0`);
+  return listOutputs(folder).find((path) => {
+    const bytes = folder.isExecutable(path) ? attempt(() => readFileSync(folder.locate(path))) : undefined;
+    return marks.some((mark) => bytes?.includes(mark));
+  });
+}
+
+function listOutputs(folder: Folder): readonly string[] {
+  return [...OUTPUT_FOLDERS, ...folder.listSourceFolders()].flatMap((path) =>
+    folder
+      .open(path)
+      .list()
+      .map((file) => posix.join(path, file)),
+  );
 }
 
 /** Makes a line start the program that its Dockerfile builds, and lists the steps of that build if it is missing. */

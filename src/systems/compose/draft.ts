@@ -13,7 +13,7 @@ export interface Draft {
   /** Whether it is known to be a cluster, and not an application. */
   readonly isCluster?: boolean;
   /** A script with the requests that join its nodes. */
-  readonly join?: string | undefined;
+  readonly join?: { readonly script: string; readonly envFiles: readonly string[] } | undefined;
   readonly servers: Server[];
   readonly mailServers: Service[];
   readonly applications: Application[];

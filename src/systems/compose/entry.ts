@@ -9,6 +9,7 @@ import { ProgramError } from '../native/program-error.ts';
 import { NO_COMMAND } from './application.ts';
 import { type Guesses, guessRequests } from './cluster/guess-requests.ts';
 import { outlineStore, type StoreOutline } from './cluster/outline.ts';
+import { describesStore, readReadme } from './cluster/readme.ts';
 import { splitScript } from './cluster/split-script.ts';
 import { listStartScripts } from './cluster/start-scripts.ts';
 import { formatWatchScenario, parseWatchedScript } from './cluster/watch-script.ts';
@@ -82,6 +83,8 @@ export interface Survey {
   /** From its compose file, Dockerfile or language. A text says why there is none. */
   readonly draft: DraftedScenario | string;
   readonly scripts: readonly ClusterScript[];
+  /** Whether it has a draft, and a README that introduces no store. */
+  readonly seemsApplication: boolean;
   readonly outline: StoreOutline | undefined;
 }
 
@@ -108,13 +111,14 @@ export function surveyProject(root: string, shell: ShellVariables = {}): Survey 
     }),
   );
   if (found instanceof NothingToStartError)
-    return { draft: found.message, scripts, outline: outlineStore(project) };
+    return { draft: found.message, scripts, seemsApplication: false, outline: outlineStore(project) };
   const draft = toScenario(found, project, shell);
   // With a database or a cache, it is an application.
-  if (found.servers.length > 0) return { draft, scripts: [], outline: undefined };
+  if (found.servers.length > 0) return { draft, scripts: [], seemsApplication: true, outline: undefined };
   return {
     draft,
     scripts,
+    seemsApplication: !describesStore(readReadme(project)),
     outline: found.composeFiles.length > 0 ? undefined : outlineStore(project, found.applications),
   };
 }

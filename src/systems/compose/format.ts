@@ -118,13 +118,18 @@ function toClientEntry(
   };
 }
 
-function toJoinEntry(script: string, name: string, nodes: readonly Application[]): Entry {
+function toJoinEntry(
+  { script, envFiles }: NonNullable<Draft['join']>,
+  name: string,
+  nodes: readonly Application[],
+): Entry {
   const after = nodes.filter(({ port }) => port !== undefined).map((node) => node.name);
   const fields = escapePlaceholders({
     setup: true,
     command: 'sh join.sh',
     after,
     files: { 'join.sh': script },
+    envFile: [...envFiles],
   });
   return { name, comments: ['The requests with which the start script joins the nodes.'], fields };
 }

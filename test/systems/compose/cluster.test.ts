@@ -1,6 +1,7 @@
 import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
+import { parse } from 'yaml';
 import { guessRequests } from '../../../src/systems/compose/cluster/guess-requests.ts';
 import { listStartScripts } from '../../../src/systems/compose/cluster/start-scripts.ts';
 import { draftScenario, surveyProject } from '../../../src/systems/compose/entry.ts';
@@ -51,7 +52,7 @@ test("a README's lines and clients are the first guesses", (t) => {
     ],
   ] as const)
     t.deepEqual(guess(t, readme(code)).guesses[0], first);
-  t.deepEqual(guess(t, readme('java -cp classes Client <host> <port>\nkv> put <k> <v>')).guesses.at(-1), {
+  t.deepEqual(guess(t, readme('java -cp classes Client <host> <port>\nkv> put <k> <v>')).guesses[1], {
     command: { shell: 'java -cp classes Client {host} {port}', put: 'put {key} {value}', read: 'get {key}' },
   });
 });
@@ -78,10 +79,64 @@ test("a README's servers and join requests become a script, without its builds a
   t.is(other, undefined);
 });
 
+test('go run becomes the binary of its package, whatever its name, and never its folder', (t) => {
+  const main = 'package main\nfunc main() {}';
+  const folder = writeProject(t, {
+    ...readme('go run router/main.go\ngo run kv/main.go 1'),
+    'go.mod': 'module x',
+    'router/main.go': main,
+    'kv/main.go': main,
+    'bin/broker': '\0/src/router/main.go\0',
+  });
+  chmodSync(join(folder, 'bin/broker'), 0o755);
+  const [script] = listStartScripts(new Folder(folder));
+  t.regex(script?.text ?? '', /\/bin\/broker &.*\n.*\/bin\/kv 1 &/);
+  t.deepEqual(script?.missingSteps, ['go build -o bin/kv ./kv']);
+});
+
+/** Returns the scenario for a script that has started `build/kv` twice, from the records of the watcher. */
+function split(
+  t: ExecutionContext,
+  files: Files,
+  words: string,
+  env = '',
+  others: Readonly<Record<string, string>> = {},
+): string {
+  const node = `/p /p/build/kv ${words} \x01${env}`.replaceAll(' ', '\0');
+  const records = { base: 'ORRERY_PROJECT=/p', 'tcp 1 50 0': node, 'tcp 2 51 0': node, ...others };
+  const printed = Object.entries(records).flatMap(([head, text]) => [`@ ${head}`, btoa(text)]);
+  return surveyProject(writeProject(t, files)).scripts[0]?.split(printed).draft?.text ?? '';
+}
+
+test("a README's only command may launch all nodes, under names that are not in PATH", (t) => {
+  t.like(parse(split(t, readme('./build/launcher'), 'worker -v')), {
+    services: { kv2: { command: './build/kv -v' } },
+  });
+});
+
+test('the secrets that a script passes on are not copied', (t) => {
+  const files = { 'cluster.sh': 'kv &', '.env': 'TOKEN=hush-1x9Q', 'prod.env': 'SALT=hush-2x9Q' };
+  const text = split(t, files, 'kv -t hush-1x9Q --password hush-3x9Q a.conf', 'RENAMED=hush-2x9Q', {
+    trace: '+/p+ . prod.env\n+/p+ curl -u a:hush-1x9Q localhost/join',
+    'file /p/a.conf': 'a=hush-2x9Q\n"apiKey": "hush-4x9Q"',
+  });
+  t.notRegex(text, /hush/);
+  t.like(parse(text), {
+    services: {
+      kv1: {
+        command: `./build/kv -t '\${envFile.TOKEN}' --password aaaaaaaaa a.conf`,
+        envFile: ['.env', 'prod.env'],
+        files: { 'a.conf': `a=\${envFile.SALT}\n"apiKey": "aaaaaaaaa"` },
+      },
+    },
+    clients: { join: { envFile: ['.env'] } },
+  });
+});
+
 test('only a store that nothing starts gets an outline', (t) => {
   t.regex(
     surveyProject(writeProject(t, readme('./kv <port>'))).outline?.text ?? '',
-    /shows: \.\/kv <port>.*command: TODO/s,
+    /shows: \.\/kv <port>.*hosts: 3 # TODO.*port: 8000 # TODO.*command: TODO/s,
   );
   t.is(surveyProject(writeProject(t, { 'README.md': 'A shop.' })).outline, undefined);
 });

@@ -51,6 +51,9 @@ export function findWorkload(
       ...('command' in requests ? udp : []),
     ]) {
       if (performance.now() > deadline) break;
+      const served = failed.find((one) => one.isAccepted && 'grpc' in one.requests);
+      if (served?.requests === requests && http.includes(ports)) continue;
+      if (served?.ports === ports && 'tcp' in requests) continue;
       out.line(`Trying ${describeGuess(requests)} at ${describePorts(ports)}.`);
       const trial = tryRequests(file, formatStore(draft, { ports, requests }), deadline);
       if (trial.kind === 'works') return { ...trial, kind: 'found', ports, requests };
@@ -65,11 +68,9 @@ export function findWorkload(
     ports,
     requests: { http: { put, read } },
   } as const;
-  return (
-    found ??
-    failed.find(({ isAccepted }) => isAccepted) ??
-    (http.length > 0 ? example : (failed[0] ?? example))
-  );
+  const likeliest = http.length > 0 ? example : (failed[0] ?? example);
+  const arePortsGuessed = http.length + notHttp.length + udp.length !== 1;
+  return found ?? failed.find(({ isAccepted }) => isAccepted) ?? { ...likeliest, arePortsGuessed };
 }
 
 /** HTTP has hundreds of guesses, so they share one run. */

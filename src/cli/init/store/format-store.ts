@@ -10,6 +10,7 @@ export interface Workload {
   /** The field of a transport, such as `{ tcp: … }`. */
   readonly requests: object;
   readonly writesOnce?: boolean;
+  readonly arePortsGuessed?: boolean;
 }
 
 export const ROUNDS = `# Each round is a fault and a recovery. At the end, all keys are read at all nodes.
@@ -19,11 +20,18 @@ swarm: { rounds: 6 }
 `;
 
 /** Returns the services and the workload. */
-export function formatStore(draft: DraftedScenario, { ports, requests, writesOnce }: Workload): string {
+export function formatStore(
+  draft: DraftedScenario,
+  { ports, requests, writesOnce, arePortsGuessed }: Workload,
+): string {
   const document = parseDocument(draft.withPorts(ports).text);
   document.deleteIn(['clients', draft.client.name]);
   const clients = document.get('clients');
   if (isMap(clients) && clients.items.length === 0) document.delete('clients');
+  for (const name of arePortsGuessed ? ports.keys() : []) {
+    const port = document.getIn(['services', name, 'port'], true);
+    if (isScalar(port)) port.comment = ' TODO: the port for clients';
+  }
   const once = writesOnce ? '  once: 1 # The store does not overwrite, so each write has a new key.\n' : '';
   return (
     document.toString({ lineWidth: 0 }) + formatWorkload({ target: [...ports.keys()], ...requests }) + once
@@ -45,9 +53,10 @@ export function formatWorkload(workload: object): string {
   return document.toString({ lineWidth: 0, singleQuote: true, doubleQuotedAsJSON: true });
 }
 
-/** Marks the two requests of a scenario as lines to fill in. */
+/** Marks the requests of a scenario as lines to fill in. */
 export function markRequests(text: string): string {
   return text
+    .replace(/^ {4}shell: .*/m, '$& # TODO: how the client is started')
     .replace(/^ {4}put: .*/m, '$& # TODO: how a client writes')
     .replace(/^ {4}read: .*/m, '$& # TODO: how a client reads');
 }

@@ -21,6 +21,8 @@ export type Trial =
   /** `isAccepted`: the store seems to understand the write. */
   | { readonly kind: 'fails'; readonly reason: string; readonly isAccepted: boolean };
 
+/** Any other status of gRPC comes from the method's own handler. */
+const UNSERVED: readonly unknown[] = [undefined, 'UNIMPLEMENTED', 'UNKNOWN', 'INTERNAL'];
 const APPLY_MS = 500;
 const POLL_MS = 10;
 const TIMEOUT_MS = 10_000;
@@ -76,11 +78,20 @@ function* probe(cluster: DrivenCluster): Script<Trial> {
     return {
       kind: 'fails',
       reason: [problem, ...evidence.slice(0, 2)].join('; '),
-      isAccepted: field.includes('read'),
+      isAccepted: field.includes('read') || (field.includes('grpc') && (yield* servesMethod(cluster, queue))),
     };
   }
   queue.learned = result.responses;
   return { kind: 'works', writesOnce: yield* refusesSecondWrite(cluster, queue) };
+}
+
+/** Even a refusal shows that the port and the method of gRPC are right. */
+function* servesMethod({ targets }: DrivenCluster, queue: WorkloadRequests): Script<boolean> {
+  for (const host of targets) {
+    const { response } = yield* queue.probe(host, { kind: 'put', key: toKey('orrery'), value: 'orrery' });
+    if (!UNSERVED.includes(response?.code)) return true;
+  }
+  return false;
 }
 
 /** A store that acknowledges the second write and drops it has a bug, which the test must be able to find. */

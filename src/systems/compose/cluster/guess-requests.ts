@@ -31,15 +31,19 @@ export function guessRequests(project: Folder, commands: readonly string[]): Gue
     const cwd = findWorkingFolder(command, project);
     return cwd === '.' ? {} : { cwd };
   };
+  const shells = shown.shells.flatMap((shell) =>
+    typed.map((lines) => ({ command: { ...locate(shell), shell, ...lines } })),
+  );
+  // A client that takes no address may reach only one node.
+  const addressed = shells.filter(({ command }) => /\{(host|port)\}/.test(command.shell));
   const guesses = [
     ...(commands.some((command) => /^etcd\b/.test(command)) ? [{ command: ETCD }] : []),
     ...listGrpcRequests(project).map((grpc) => ({ grpc })),
     ...shown.lines.map((tcp) => ({ tcp })),
     ...shown.commands.map((command) => ({ command: { ...locate(command.put), ...command } })),
+    ...addressed,
     ...usual.map((tcp) => ({ tcp })),
-    ...shown.shells.flatMap((shell) =>
-      typed.map((lines) => ({ command: { ...locate(shell), shell, ...lines } })),
-    ),
+    ...shells.filter((shell) => !addressed.includes(shell)),
   ];
   return { shown, guesses };
 }

@@ -31,8 +31,8 @@ export function outlineStore(project: Folder, tried: readonly Application[] = []
       .map((line) => `  # The README shows: ${line.replace(/\s/g, ' ')}`),
     ...tried.map(({ command }) => `  # This alone does not start it: ${command.replace(/\s/g, ' ')}`),
     '  db:',
-    '    hosts: 3',
-    '    port: 8000 # The port for clients.',
+    '    hosts: 3 # TODO: the number of nodes',
+    '    port: 8000 # TODO: the port for clients',
     `    command: TODO # such as ./store --id \${index} --port 8000 --peers \${others:{host}:8000}`,
   ];
   const { shown, guesses } = guessRequests(project, []);

@@ -1,5 +1,6 @@
 /** Reads the commands that a project's README shows. */
-import { findBuilt } from '../built-programs.ts';
+import { posix } from 'node:path';
+import { findBuilt, findGoBinary } from '../built-programs.ts';
 import type { Folder } from '../folder.ts';
 import { readGoStack } from '../stacks/go.ts';
 
@@ -56,21 +57,24 @@ export function useBuiltPrograms(
   root = '.',
 ): { readonly text: string; readonly missingSteps: readonly string[] } {
   const missingSteps: string[] = [];
-  const use = (name: string, steps: readonly string[]): string => {
-    const path = findBuilt(project, name);
+  const use = (path: string | undefined, usualPath: string, steps: readonly string[]): string => {
     if (path === undefined) missingSteps.push(...steps);
-    return `${root}/${path ?? name}`;
+    return `${root}/${path ?? usualPath}`;
   };
   const go = text.includes('go run') ? readGoStack(project) : undefined;
   const built = text
     .replace(/\bgo run (?:-race )?(\S+)( \S+\.go)*/g, (command, path: string) => {
       const binary = go?.adapt(`go run ${path}`);
-      return go && binary ? use(binary.replace('bin/', ''), go.listMissingSteps(binary)) : command;
+      if (go === undefined || binary === undefined) return command;
+      const found =
+        findBuilt(project, posix.basename(binary)) ??
+        findGoBinary(project, path.endsWith('.go') ? posix.dirname(path) : path);
+      return use(found, binary, go.listMissingSteps(binary));
     })
     .replace(/\bcargo run(?: (?:--release|--quiet|-q|(?:--bin|-p) \S+))*(?: --(?= ))?/g, (command) => {
-      const name =
-        /.*(?:--bin|-p) (\S+)/.exec(command) ?? /^name *= *"(.+)"/m.exec(project.peek('Cargo.toml'));
-      return use(name?.[1] ?? '', ['cargo build --release']);
+      const [, name = ''] =
+        /.*(?:--bin|-p) (\S+)/.exec(command) ?? /^name *= *"(.+)"/m.exec(project.peek('Cargo.toml')) ?? [];
+      return use(findBuilt(project, name), `target/release/${name}`, ['cargo build --release']);
     });
   return { text: built, missingSteps };
 }

@@ -6,8 +6,9 @@ import { isWithin } from '../../native/project.ts';
 import { type Application, createDraft, type Draft, toServiceName } from '../draft.ts';
 import type { Folder } from '../folder.ts';
 import { joinWords, toCommand } from '../shell-line.ts';
-import { readEnvFiles } from '../variables.ts';
+import { listReferences } from '../variables.ts';
 import { CLIENT } from './readme.ts';
+import { findScriptSecrets, type ScriptSecrets } from './script-secrets.ts';
 import { JOIN_WORD, type StartScript } from './start-scripts.ts';
 import type { WatchedProcess, WatchedScript } from './watch-script.ts';
 
@@ -16,21 +17,27 @@ const PAUSE_MS = 500;
 
 /** Returns undefined unless several servers have started. */
 export function splitScript(script: StartScript, watched: WatchedScript, project: Folder): Draft | undefined {
-  const processes = watched.processes.map((process) => restoreTitle(process, watched));
+  const processes = watched.processes.map((process) =>
+    restoreProgram(restoreTitle(process, watched), watched),
+  );
   if (processes.length < 2) return undefined;
+  const secrets = findScriptSecrets(watched, project);
   const programs = processes.map(nameProgram);
   const firstMs = Math.min(...processes.map(({ seenAtMs }) => seenAtMs));
   const applications = processes.map((process, index): Application => {
     const program = programs[index] ?? '';
     const count = (names: readonly string[]): number => names.filter((name) => name === program).length;
+    const command = toHostCommand(process.words.map(secrets.hide), process.cwd, watched);
+    const { prepare, files = {} } = toFiles(process, script, { ...watched, processes }, secrets);
     return {
       name: count(programs) > 1 ? `${program}${count(programs.slice(0, index + 1))}` : program,
       comments: process.ports.length > 1 ? [`It listens on ${process.ports.join(', ')}.`] : [],
-      command: toHostCommand(process.words, process.cwd, watched),
+      command,
+      prepare,
+      files,
       port: process.ports.find((port) => `${port}` === process.env.get('PORT')) ?? process.ports[0],
       start: Math.round((process.seenAtMs - firstMs) / PAUSE_MS) * PAUSE_MS || undefined,
-      ...toVariables(process, watched, project),
-      ...toFiles(process, script, { ...watched, processes }),
+      ...toVariables(process, watched, secrets, [command, ...Object.values(files)]),
       isOwn: true,
       cwd: '.',
       aliases: [],
@@ -41,8 +48,16 @@ export function splitScript(script: StartScript, watched: WatchedScript, project
   });
   const comments = [
     `From ${script.origin}. Each server has its own host, and a port of localhost leads to the host that has it.`,
+    ...secrets.madeUp.map(
+      (name) => `A ${name} is replaced by aaa...; if the real one is needed, put it into .env.`,
+    ),
   ];
-  return { ...createDraft(), comments, applications, isCluster: true, join: findJoin(processes, watched) };
+  const requests = findJoin(processes, watched, secrets);
+  const join =
+    requests === undefined
+      ? undefined
+      : { script: requests, envFiles: listFilesOf(listReferences(requests), secrets) };
+  return { ...createDraft(), comments, applications, isCluster: true, join };
 }
 
 function toWords(line: string): readonly string[] {
@@ -60,6 +75,13 @@ function restoreTitle(process: WatchedProcess, { commands }: WatchedScript): Wat
   return traced
     ? { ...process, cwd: traced.cwd, words: toWords(traced.line.replace(' --daemonize yes', '')) }
     : process;
+}
+
+/** A launcher may give a program of the project a name by which no shell would find it. */
+function restoreProgram(process: WatchedProcess, { root }: WatchedScript): WatchedProcess {
+  const [name = '', ...rest] = process.words;
+  const isOwn = process.executable !== '' && isWithin(process.executable, root);
+  return isOwn && !name.includes('/') ? { ...process, words: [process.executable, ...rest] } : process;
 }
 
 /** Returns `store` for `bin/store`, `python3 -u store.py` and `java -cp classes example.Store`. */
@@ -95,19 +117,31 @@ function toHostCommand(words: readonly string[], cwd: string, watched: WatchedSc
   return toCommand(`cd ${quoteWord(toRelative(cwd, watched.root, watched))} && exec ${joinWords(local)}`);
 }
 
-/** What the script has taken from `.env` stays there. */
+/**
+ * What the script has taken from a `.env` file stays there.
+ * @param texts the node's other fields that may refer to such a file
+ */
 function toVariables(
   { env, cwd }: WatchedProcess,
   watched: WatchedScript,
-  project: Folder,
+  secrets: ScriptSecrets,
+  texts: readonly string[],
 ): Pick<Application, 'env' | 'envFiles' | 'inherited'> {
-  const inherited = readEnvFiles(project, project.hasFile('.env') ? ['.env'] : []);
-  const own = [...env].filter(([name, value]) => inherited.get(name)?.value !== value);
-  return {
-    env: new Map(own.map(([name, value]) => [name, toRelative(value, cwd, watched)])),
-    envFiles: own.length < env.size ? ['.env'] : [],
-    inherited,
-  };
+  const { variables, hide } = secrets;
+  const own = new Map(
+    [...env]
+      .filter(([name, value]) => variables.get(name)?.value !== value)
+      .map(([name, value]) => [name, toRelative(hide(value), cwd, watched)]),
+  );
+  const used = [
+    ...[...env.keys()].filter((name) => !own.has(name)),
+    ...[...texts, ...own.values()].flatMap(listReferences),
+  ];
+  return { env: own, envFiles: listFilesOf(used, secrets), inherited: variables };
+}
+
+function listFilesOf(names: readonly string[], { variables }: ScriptSecrets): string[] {
+  return [...new Set(names.flatMap((name) => variables.get(name)?.file ?? []))];
 }
 
 /** A host gets the folders and files that the script has made, except those that only other nodes name. */
@@ -115,6 +149,7 @@ function toFiles(
   process: WatchedProcess,
   { text }: StartScript,
   watched: WatchedScript,
+  { hide }: ScriptSecrets,
 ): Pick<Application, 'prepare' | 'files'> {
   const { root, commands, processes } = watched;
   const isNamedBy = ({ words, env, cwd }: WatchedProcess, path: string): boolean =>
@@ -152,12 +187,16 @@ function toFiles(
   ];
   return {
     prepare: folders.size === 0 ? undefined : toCommand(steps.join(' && ')),
-    files: Object.fromEntries(files.map(([path, content]) => [toLocal(path), content])),
+    files: Object.fromEntries(files.map(([path, content]) => [toLocal(path), hide(content)])),
   };
 }
 
 /** Returns a script with the requests that make the nodes a cluster. The first node may have to elect itself before. */
-function findJoin(processes: readonly WatchedProcess[], watched: WatchedScript): string | undefined {
+function findJoin(
+  processes: readonly WatchedProcess[],
+  watched: WatchedScript,
+  { hide }: ScriptSecrets,
+): string | undefined {
   const servers = processes.map(({ words }) => joinWords(words));
   const requests = watched.commands.flatMap(({ cwd, line }) => {
     const words = toWords(line);
@@ -165,7 +204,7 @@ function findJoin(processes: readonly WatchedProcess[], watched: WatchedScript):
       /^(curl|wget|grpcurl) /.test(line) ||
       (CLIENT.test(line) && /^([\w.-]*\/|\S*(cli|ctl) |java |python|node )/.test(line));
     return isRequest && JOIN_WORD.test(line) && !servers.includes(joinWords(words))
-      ? [toHostCommand(words, cwd, watched)]
+      ? [toHostCommand(words.map(hide), cwd, watched)]
       : [];
   });
   return requests.length === 0

@@ -39,11 +39,14 @@ export function listStartScripts(project: Folder): readonly StartScript[] {
   const typed = [...sections, sections.flat()].flatMap((lines) =>
     toScript('the commands of the README', lines, project),
   );
+  // One command may start all nodes.
+  const launchers = sections.flatMap((lines) => toScript('the command of the README', lines, project, 1));
   const found = [
     ...files.filter((file) => !isDemo(file)).slice(0, MAX_PER_KIND),
     ...(isStore ? toScript('Procfile', [...readProcfile(project).values()], project) : []),
     ...typed.slice(0, MAX_PER_KIND),
     ...files.filter(isDemo).slice(0, 1),
+    ...(typed.length === 0 ? launchers : []).slice(0, MAX_PER_KIND),
   ];
   return found
     .filter(({ text }, index) => found.findIndex((other) => other.text === text) === index)
@@ -71,14 +74,20 @@ function listScriptFiles(project: Folder): readonly Found[] {
 }
 
 /** Each block stands for a terminal. Its servers go into the background, with a pause as between typed commands. */
-function toScript(origin: string, lines: readonly string[], project: Folder): readonly Found[] {
+function toScript(
+  origin: string,
+  lines: readonly string[],
+  project: Folder,
+  minServers = 2,
+): readonly Found[] {
   const isServer = (line: string): boolean =>
     LAUNCH.test(line) &&
     !CLIENT.test(line) &&
     !BUILD_COMMAND.test(line) &&
     !/^\S*(test|bench)|^\/|^[^.\s]\S*\.\w+$|^\S*\/$|<[\w-]+.*>/.test(line);
   const isLoop = lines.some((line) => /\bdone$/.test(line)) && lines.some((line) => /&( done)?$/.test(line));
-  if (new Set(lines.filter((line) => isServer(line) && !/\.sh$/.test(line))).size < 2 && !isLoop) return [];
+  if (new Set(lines.filter((line) => isServer(line) && !/\.sh$/.test(line))).size < minServers && !isLoop)
+    return [];
   const kept = lines.flatMap((line) => {
     if (line === '' || SHELL_SYNTAX.test(line)) return line;
     if (isServer(line)) return line.endsWith('&') ? line : `${line} & sleep 2`;

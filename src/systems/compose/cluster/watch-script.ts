@@ -10,6 +10,7 @@ import type { StartScript } from './start-scripts.ts';
 export interface WatchedProcess {
   readonly words: readonly string[];
   readonly cwd: string;
+  readonly executable: string;
   /** What the script has added to the environment. */
   readonly env: ReadonlyMap<string, string>;
   /** Its TCP ports. A node may have only UDP. */
@@ -65,7 +66,7 @@ for ((poll = 0, last = 0; poll < last + 80 && poll < 600; poll++)); do
       [[ $protocol = udp ]] && ((16#$port >= 32768)) && continue
       last=$poll
       pid=$(find /proc/[0-9]*/fd -lname "socket:\[$inode\]" | cut -d/ -f3 | sort -n | head -1)
-      [[ $pid ]] && { readlink -z /proc/$pid/cwd; cat /proc/$pid/cmdline; printf '\1'; cat /proc/$pid/environ; } |
+      [[ $pid ]] && { readlink -z /proc/$pid/cwd; readlink -z /proc/$pid/exe || printf '\0'; cat /proc/$pid/cmdline; printf '\1'; cat /proc/$pid/environ; } |
         record $protocol $pid $port $poll
     done
   done
@@ -106,13 +107,14 @@ export function parseWatchedScript(printed: readonly string[]): WatchedScript {
   } of records) {
     if (kind !== 'tcp' && kind !== 'udp') continue;
     const [line = '', variables = ''] = content.split('\0\x01');
-    const [cwd = '', ...words] = line.split('\0');
+    const [cwd = '', executable = '', ...words] = line.split('\0');
     const added = [...parseVariables(variables)].filter(
       ([name, value]) => base.get(name) !== value && !MACHINE_VARIABLE.test(name),
     );
     const known = processes.get(Number(id)) ?? {
       words,
       cwd,
+      executable,
       env: new Map(added),
       ports: [],
       seenAtMs: Number(poll) * POLL_MS,
