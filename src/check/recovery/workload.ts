@@ -21,7 +21,9 @@ export function checkWorkload(trace: TraceIndex, accesses: readonly Access[], ho
   const successCount = load.filter(hasSucceeded).length;
   const fail = (reason: string): Judgement => ({ verdict: undecided(reason), seen: reason });
   if (load.length === 0 && trace.calls.size === 0)
-    return fail('no operation was sent: no host of the target listened while the workload ran');
+    return fail(
+      'no operation was sent: no host of the target listened while the workload ran; with `timeFrom: ready`, the workload waits for the servers',
+    );
   if (successCount === 0)
     return fail(
       `none of ${formatCount(trace.calls.size || load.length, 'operation')} succeeded${explain(load)}`,

@@ -6,6 +6,7 @@ import type { Access } from '../../check/recovery/accesses.ts';
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { listServerHosts } from '../../sim/scenario/scenario.ts';
+import { isRuntimeFile } from '../../sim/trace/disk-event.ts';
 import { shorten } from '../../sim/trace/format/name.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
 import type { ListeningProcess, SocketEvent, SocketObserver } from '../../sim/trace/socket-event.ts';
@@ -56,7 +57,9 @@ export class ClusterWatch implements SocketObserver {
 
   get writesFiles(): boolean {
     return this.disks.events.some(
-      ({ kind, host }) => (kind === 'write' || kind === 'sync') && this.#servers.includes(host),
+      (event) =>
+        this.#servers.includes(event.host) &&
+        (event.kind === 'sync' || (event.kind === 'write' && !isRuntimeFile(event.path))),
     );
   }
 

@@ -59,3 +59,8 @@ export function formatDroppedFile({ path, byteCount, undone }: DroppedFile): str
   if (undone === undefined || (undone === 'resize' && byteCount > 0)) return `${size} of ${path}`;
   return `${UNDONE_WORDS[undone]} ${path}${byteCount > 0 ? ` (${size})` : ''}`;
 }
+
+/** Every JVM keeps its counters in such a file, which holds nothing of the program. */
+export function isRuntimeFile(path: string): boolean {
+  return /^\/?tmp\/hsperfdata_/.test(path);
+}

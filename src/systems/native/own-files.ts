@@ -15,6 +15,7 @@ import { must } from '../../base/lib/assert.ts';
 import { Dice, openStream, sampleBelow } from '../../base/lib/random.ts';
 import type { Ratio } from '../../base/lib/ratio.ts';
 import { unlessSystemError } from '../../base/os/system-error.ts';
+import { isRuntimeFile } from '../../sim/trace/disk-event.ts';
 
 /** These hold the simulator's files, and what lives in memory. */
 const OTHER_FOLDERS = ['etc', 'inodes', 'run', 'dev'];
@@ -29,7 +30,7 @@ function walk(hostFolder: string, folder = ''): readonly (readonly [path: string
     const path = join(folder, name);
     const status = lstatSync(join(hostFolder, path));
     if (status.isDirectory()) return OTHER_FOLDERS.includes(path) ? [] : walk(hostFolder, path);
-    return status.isFile() && status.size > 0 ? [[path, status] as const] : [];
+    return status.isFile() && status.size > 0 && !isRuntimeFile(path) ? [[path, status] as const] : [];
   });
 }
 

@@ -64,3 +64,21 @@ testWith(['python3', 'java'], 'the JVM of a cluster compiles only its hottest co
   const script = 'java -XX:+PrintCommandLineFlags -version | grep Tier3CompileThreshold=40000 && serve 80';
   t.is((await measureHooked(t, OPTIONS, startWith(script))).norm?.answering, 1);
 });
+
+testWith(['java', 'javac'], 'the counters of a JVM do not count as files of its store', async (t) => {
+  const source = `public class Store {
+    public static void main(String[] arguments) throws Exception {
+      var values = new java.util.HashMap<String, String>();
+      for (var server = new java.net.ServerSocket(80); ; )
+        try (var client = server.accept()) {
+          var request = new byte[1000];
+          client.getInputStream().read(request);
+          var words = new String(request).split(" ")[1].split("/");
+          if (words.length > 3) values.put(words[2], words[3]);
+          client.getOutputStream().write("HTTP/1.0 200 OK\\r\\n\\r\\n".concat(values.getOrDefault(words[2], "")).getBytes());
+        }
+    }
+  }`;
+  const options = { ...OPTIONS, program: 'command: java Store.java' };
+  t.is((await measureHooked(t, options, { 'Store.java': source })).writesFiles, false);
+});

@@ -3,7 +3,7 @@ import { maskText, toOneLine } from '../../../base/os/secrets.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { formatListing, formatSelection } from '../../../sim/trace/format/listing.ts';
 import { formatVersion, sanitizeOutput } from '../../../sim/trace/format/name.ts';
-import { formatWatchEvent } from '../../../sim/trace/format/operation.ts';
+import { formatWatchEvent, hasNoReason } from '../../../sim/trace/format/operation.ts';
 import { nameCallee, nameReplier } from '../../../sim/trace/format/parties.ts';
 import { formatTimeColumn, type Wording } from '../../../sim/trace/format/wording.ts';
 import { describeEvent, TRACE_FORMAT } from '../../run/trace.ts';
@@ -104,7 +104,7 @@ function formatOperation(operation: Operation): string {
 
 function formatOutcome(outcome: Outcome): string {
   if (outcome.kind === 'ok') return `ok, ${outcome.value ?? 'no value'}`;
-  return `${outcome.kind}, ${outcome.reason}`;
+  return hasNoReason(outcome) ? outcome.kind : `${outcome.kind}, ${outcome.reason}`;
 }
 
 /** Formats how a replica judged an operation or its coordinator decided it, with the replicas. */

@@ -14,8 +14,14 @@ export function formatOperation(operation: Operation): string {
 
 /** Formats the result of an operation: `ok, 'red'` or `failed (not-found)`. */
 export function formatOutcome(outcome: OperationResult): string {
+  if (hasNoReason(outcome)) return outcome.kind;
   if (outcome.kind !== 'ok') return `${outcome.kind} (${outcome.reason})`;
   return outcome.value === null ? 'ok' : `ok, ${formatValue(outcome.value)}`;
+}
+
+/** The trace has `timeout` for whatever leaves the fate of a write open, also for a service's immediate error. */
+export function hasNoReason(outcome: OperationResult): boolean {
+  return outcome.kind === 'unknown' && outcome.reason === 'timeout';
 }
 
 /** Formats an event that a watch sends to its client: a changed key, or a progress marker. */
