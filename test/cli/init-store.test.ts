@@ -15,7 +15,7 @@ interface Store {
   readonly put: RegExp;
   readonly read: RegExp;
   readonly found: (value: string, key: string) => unknown;
-  readonly missing?: (key: string) => Reply;
+  readonly missing?: (key: string, host: string) => Reply;
   readonly written?: unknown;
   /** What all hosts but the last respond to a write, which they ignore. */
   readonly follower?: Reply;
@@ -30,7 +30,7 @@ function search(store: Store): FoundRoutes {
     if (key === undefined) return [request.includes(' /api') ? 404 : 400, ''];
     const stored = values.get(key);
     if (value === undefined)
-      return stored ? [200, store.found(stored, key)] : (store.missing?.(key) ?? [404, '']);
+      return stored ? [200, store.found(stored, key)] : (store.missing?.(key, host) ?? [404, '']);
     if (store.follower && host !== 'b') return store.follower;
     if (stored && store.exists) return store.exists;
     values.set(key, value);
@@ -95,6 +95,10 @@ test('the routes and responses of a store are found by trying', (t) => {
         put: { ok: [{ body: 'OK' }] },
         read: { value: 'shard *: {value}', missing: [{ status: [500], body: 'no {key}' }] },
       },
+    ],
+    [
+      { ...REST, missing: (_, host) => [host === 'a' ? 500 : 404, 'none'] },
+      { read: { missing: [{ status: [500] }, { status: [404] }] } },
     ],
     [{ ...REST, put: /^PUT \/kv\/(\w+) (.+)/ }, { put: { body: '{value}' } }],
     [{ ...REST, put: /^PUT \/kv\/(\w+) \{"key":"\w+","value":"(\w+)"/ }, { put: { path: '/kv/{key}' } }],

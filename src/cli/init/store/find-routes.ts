@@ -36,6 +36,7 @@ const NO_ROUTE = [404, 405, 501];
 /** Some stores acknowledge a write before they apply it, and some replicate it only by gossip. */
 const APPLY_MS = 500;
 const REPLICATION_MS = 10_000;
+const UNWRITTEN_KEY = 'orreryunwritten';
 const [FIRST_VALUE, SECOND_VALUE] = ['orreryfirst', 'orrerysecond'];
 
 export function findRoutes(cluster: Cluster, guesses = listUsualRoutes()): FoundRoutes {
@@ -92,13 +93,24 @@ function findRead(cluster: Cluster, reads: readonly HttpRoute[], key: string): H
       const value = isSuccess(found) ? findValuePlace(found, FIRST_VALUE) : undefined;
       if (value === undefined) continue;
       const missing = [host, ...cluster.hosts]
-        .map((other) => send(cluster, other, read, { kind: 'read', key: 'orreryunwritten' }))
+        .map((other) => send(cluster, other, read, { kind: 'read', key: UNWRITTEN_KEY }))
         .find((response) => isSuccess(response) || response.status >= 400);
       // If every key has the value, the store has taken another part of the path for the key.
-      if (missing !== undefined && findValuePlace(missing, FIRST_VALUE) !== value)
-        return { ...read, value, missing: [describeMissing(missing, found, value)] };
+      if (missing === undefined || findValuePlace(missing, FIRST_VALUE) === value) continue;
+      // A router and its nodes may report a missing key differently.
+      const others = missing.status !== 404 && usesNotFound(cluster, read, key) ? [{ status: [404] }] : [];
+      return { ...read, value, missing: [describeMissing(missing, found, value), ...others] };
     }
   return undefined;
+}
+
+/** Whether a host that serves `key` responds with 404 for a key that is missing. */
+function usesNotFound(cluster: Cluster, read: HttpRoute, key: string): boolean {
+  return cluster.hosts.some(
+    (host) =>
+      isSuccess(send(cluster, host, read, { kind: 'read', key })) &&
+      send(cluster, host, read, { kind: 'read', key: UNWRITTEN_KEY }).status === 404,
+  );
 }
 
 /** Finds a host at which `put` overwrites a value or refuses to, and returns the route with the response of that host as `ok`. */

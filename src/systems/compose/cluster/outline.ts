@@ -37,8 +37,10 @@ export function outlineStore(project: Folder, tried: readonly Application[] = []
   ];
   const { shown, guesses } = guessRequests(project, []);
   const [[put], [read]] = [shown.http.writes, shown.http.reads];
+  // A REPL would be one more line that nothing has tried.
+  const plain = guesses.find((guess) => !('command' in guess && guess.command.shell));
   return {
     text: `${lines.join('\n')}\n`,
-    requests: put && read ? { http: { put, read } } : (guesses[0] ?? {}),
+    requests: put && read ? { http: { put, read } } : (plain ?? {}),
   };
 }
