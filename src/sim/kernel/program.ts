@@ -4,6 +4,7 @@ import type { LearnedResponses } from '../scenario/baseline.ts';
 import type { SignalName } from '../scenario/faults/hosts/host-controls.ts';
 import type { Answer, ClientRequest } from '../scenario/protocol.ts';
 import type { AdapterFunction } from '../scenario/workloads/adapter-function.ts';
+import type { RefusedCall } from './refused-call.ts';
 
 /** A call of one function of an adapter. */
 export interface AdapterCall<Outcome> extends AdapterFunction<Outcome> {
@@ -39,20 +40,13 @@ export interface Transport {
 /** Where in a run a snapshot is taken: at the end of the set-up, or at a point that a search has chosen. */
 export type SnapshotPoint = 'set-up' | 'later';
 
-/** A system call that the tracer has refused. */
-export interface Refusal {
-  readonly hostName: string;
-  /** With its error, as in `chroot (EPERM)`. */
-  readonly call: string;
-}
-
 /** A program that runs as a process on a kernel: a Node service, or a real program under the tracer. */
 export interface RunningProgram {
   /** The real folder with the files that the program has changed, if it runs under the tracer. */
   readonly folderPath?: string;
   /** Returns a text for each file that programs have filled on its host, which changes with the file. */
   listOwnFiles?(): readonly string[];
-  readonly refusals?: readonly Refusal[];
+  readonly refusals?: readonly RefusedCall[];
   /** Handles a signal other than SIGKILL. Called in a task of its process. */
   signal(name: Exclude<SignalName, 'SIGKILL'>): void;
   /** Returns the error of an `eventually` condition that has not been true yet. Called after each step. */

@@ -2,7 +2,8 @@ import { constants } from 'node:os';
 import { CONNECT_TIMEOUT_MS } from '../../sim/kernel/connection.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../sim/kernel/process.ts';
-import type { Refusal, RunningProgram, SnapshotPoint } from '../../sim/kernel/program.ts';
+import type { RunningProgram, SnapshotPoint } from '../../sim/kernel/program.ts';
+import type { RefusedCall } from '../../sim/kernel/refused-call.ts';
 import type { TcpSocket } from '../../sim/kernel/tcp-socket.ts';
 import type { Listener } from '../../sim/kernel/tcp-stack.ts';
 import { LOOPBACK_ADDRESS } from '../../sim/scenario/addresses.ts';
@@ -116,7 +117,7 @@ export class CommandProcess implements RunningProgram {
     return listOwnFiles(this.folderPath);
   }
 
-  get refusals(): readonly Refusal[] {
+  get refusals(): readonly RefusedCall[] {
     return this.#log.refusals;
   }
 

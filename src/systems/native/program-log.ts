@@ -7,7 +7,7 @@ import {
   selectLastWords,
 } from '../../base/lib/error-cause.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
-import type { Refusal } from '../../sim/kernel/program.ts';
+import type { RefusedCall } from '../../sim/kernel/refused-call.ts';
 import type { ErrorFacts } from '../sandbox/custom-protocol-error.ts';
 import { AssertionLines } from './assertion-lines.ts';
 import { LineSplitter } from './line-splitter.ts';
@@ -48,7 +48,7 @@ export class ProgramLog {
     return this.#hangingThread;
   }
 
-  get refusals(): readonly Refusal[] {
+  get refusals(): readonly RefusedCall[] {
     return [...this.#refusedCalls].map((call) => ({ hostName: this.#kernel.hostName, call }));
   }
 

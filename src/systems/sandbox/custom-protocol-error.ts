@@ -1,4 +1,4 @@
-import type { Refusal } from '../../sim/kernel/program.ts';
+import type { RefusedCall } from '../../sim/kernel/refused-call.ts';
 
 /** What is known about an error besides its text. */
 export interface ErrorFacts {
@@ -21,7 +21,7 @@ export interface ErrorFacts {
   /** If a command has ended: the last lines of both its outputs. They vary between runs that fail alike, so the message omits them. */
   readonly lastOutput?: readonly string[];
   /** Those of the commands that have ended or are not ready. The message omits them too, since saved keys depend on it. */
-  readonly refusals?: readonly Refusal[];
+  readonly refusals?: readonly RefusedCall[];
 }
 
 export interface ErrorOrigin {

@@ -7,8 +7,9 @@ import type { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { Kernel, PacketMessage, PendingTimer } from '../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../sim/kernel/process.ts';
-import type { Refusal, RunningProgram, SnapshotPoint, Transport } from '../../sim/kernel/program.ts';
+import type { RunningProgram, SnapshotPoint, Transport } from '../../sim/kernel/program.ts';
 import { replyOnce } from '../../sim/kernel/program.ts';
+import type { RefusedCall } from '../../sim/kernel/refused-call.ts';
 import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
 import type { CustomProtocol } from '../../sim/scenario/protocol-program.ts';
 import { sanitizeOutput } from '../../sim/trace/format/name.ts';
@@ -150,7 +151,7 @@ export class KernelNode implements ServingNode {
     return this.#program?.folderPath;
   }
 
-  get refusals(): readonly Refusal[] {
+  get refusals(): readonly RefusedCall[] {
     return this.#program?.refusals ?? [];
   }
 
