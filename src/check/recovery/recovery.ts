@@ -12,8 +12,8 @@ import { isRead, isWrite } from './accesses.ts';
 import type { RecoveredRun } from './checkers.ts';
 import { failWith, listAttempts } from './checkers.ts';
 import { isAccepted, listAnsweringHosts, listOfferedHosts } from './hosts.ts';
+import { quoteErrors } from './quote-errors.ts';
 import { isDemanded } from './read-back.ts';
-import { describeTimeouts } from './workload.ts';
 
 export function checkRecovery(run: RecoveredRun): Judgement {
   const { began, ended, wording } = run;
@@ -51,9 +51,9 @@ function findIdleWorkload(run: RecoveredRun): Finding {
   if (run.norm !== undefined) return undefined;
   const successes = run.accesses.filter(({ outcome }) => outcome === 'ok');
   if (!successes.some(isWrite))
-    return undecided(`no write has ever succeeded${explain(run, run.accesses.filter(isWrite))}`);
+    return undecided(`no write has ever succeeded${quoteErrors(run, run.accesses.filter(isWrite))}`);
   return successes.every(isWrite)
-    ? undecided(`no read has ever succeeded${explain(run, run.accesses.filter(isRead))}`)
+    ? undecided(`no read has ever succeeded${quoteErrors(run, run.accesses.filter(isRead))}`)
     : undefined;
 }
 
@@ -62,7 +62,7 @@ function findUnservedKey(run: RecoveredRun, attempts: readonly Access[]): Findin
   const unserved = keys.filter(({ reads }) => reads.length === 0);
   if (unserved.length === 0) return undefined;
   const reads = attempts.filter(isRead);
-  const why = `${nameTime(run)}, no host serves ${unserved.length} of ${formatCount(keys.length, 'key')}${explain(run, reads)}`;
+  const why = `${nameTime(run)}, no host serves ${unserved.length} of ${formatCount(keys.length, 'key')}${quoteErrors(run, reads)}`;
   const asked = new Set(reads.map(({ key }) => key));
   const example =
     unserved.find(({ key, acknowledged }) => asked.has(key) && acknowledged.length > 0) ?? unserved[0];
@@ -78,13 +78,13 @@ function findRefusedWrite(run: RecoveredRun, attempts: readonly Access[]): Findi
   if (!writes.some(isAccepted))
     return failWith(
       'writes are not accepted again',
-      `${nameTime(run)}, no host accepts a write${explain(run, writes)}`,
+      `${nameTime(run)}, no host accepts a write${quoteErrors(run, writes)}`,
       writes.slice(-2),
     );
   const { refusedKeys = [] } = run.ended.event;
   const refused = writes.filter(({ key }) => refusedKeys.includes(key));
   if (refused.length === 0) return undefined;
-  const why = `${nameTime(run)}, no host accepts a write of ${refused.at(-1)?.key}, although other keys can be written${explain(run, refused)}`;
+  const why = `${nameTime(run)}, no host accepts a write of ${refused.at(-1)?.key}, although other keys can be written${quoteErrors(run, refused)}`;
   return failWith('some keys cannot be written', why, refused.slice(-2));
 }
 
@@ -101,7 +101,7 @@ function compareHosts(run: RecoveredRun, attempts: readonly Access[]): Finding {
     if (hosts.length >= Math.min(count, targets.length)) return undefined;
     const others = targets.filter((host) => !hosts.includes(host));
     const failed = tried.filter(({ call }) => others.includes(call.event.node));
-    const why = `${nameTime(run)}, ${wording.names(others)} ${others.length === 1 ? 'does' : 'do'} not ${deed}, but ${count} of ${targets.length} hosts did in the baseline${explain(run, failed)}`;
+    const why = `${nameTime(run)}, ${wording.names(others)} ${others.length === 1 ? 'does' : 'do'} not ${deed}, but ${count} of ${targets.length} hosts did in the baseline${quoteErrors(run, failed)}`;
     return failWith(kind, why, failed.slice(-2));
   };
   const answering = listAnsweringHosts(attempts);
@@ -130,16 +130,6 @@ function compareHosts(run: RecoveredRun, attempts: readonly Access[]): Finding {
           `${wording.names(silent)} did not respond, and the baseline lacked a host too; if a service is not meant for clients, name the others in workload.target`,
         ))
   );
-}
-
-function explain({ trace, lastError, norm }: RecoveredRun, tried: readonly Access[]): string {
-  const { call, end } = tried.at(-1) ?? {};
-  if (norm === undefined || call === undefined) return describeTimeouts(tried) + lastError;
-  // The baseline has shown that the store is not merely slow.
-  if (end?.event.kind === 'gave-up')
-    return `; the last request got no response within ${end.event.tick - call.event.tick} ms`;
-  const error = trace.errorsByPosition.get((end?.position ?? 0) - 1);
-  return error === undefined ? lastError : `; last: ${error}`;
 }
 
 /** The baseline itself is judged too, and has no faults to heal. */

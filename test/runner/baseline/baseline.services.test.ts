@@ -45,6 +45,17 @@ test('a shard that stays read-only fails recovery', async (t) => {
   );
 });
 
+test('the refusal of one host does not hide the error of another', async (t) => {
+  const judge = async (text: string) => {
+    const rest = 'faults: [{ at: 150, kill: all, until: 160 }]';
+    return (await runHooked(t, `if (isRestarted) return send(503, ${text})`, { rest })).unmet.match(
+      /^recovery .*/m,
+    )[0];
+  };
+  t.regex(await judge("me === 'db1' ? 'stuck' : 'follower'"), /; at db1: .*stuck; last: .*follower$/);
+  t.notRegex(await judge("'follower'"), /; at db/);
+});
+
 test('old keys must accept writes again, unless they never did', async (t) => {
   const judge = async (when: string) =>
     (await runHooked(t, `if (isWrite && values.has(key) && (${when})) return send(409)`, { rest: RESTART }))
