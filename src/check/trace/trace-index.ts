@@ -2,13 +2,14 @@
  * The input to all checkers of simulated runs: a run's events, indexed by subject. It holds only "rare"
  * events, meaning everything except the high-volume packet, timer and disk-write events.
  */
-import { SEARCHED_LINES } from '../../base/lib/error-cause.ts';
+
 import type { NodeId, RequestId } from '../../base/model/ids.ts';
 import type { OperationResult } from '../../base/model/operation.ts';
 import type { Tick } from '../../base/model/time.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { AnyNote } from '../../sim/trace/kinds.ts';
 import { isProcessNote } from '../../sim/trace/process-note.ts';
+import { LastOutput } from './last-output.ts';
 import { chooseLastLines } from './process-failure.ts';
 
 export type EventOf<Kind extends RareEvent['kind']> = Extract<RareEvent, { readonly kind: Kind }>;
@@ -79,8 +80,7 @@ export class TraceIndex {
   readonly untested: IndexedNote<'untested'>[] = [];
   /** The clients that have exited, each with its last lines of output. */
   readonly exits: (IndexedNote<'exited'> & { readonly output: readonly RareEvent[] })[] = [];
-  /** The last lines that each node has printed. */
-  readonly lastOutput = new Map<NodeId, RareEvent[]>();
+  readonly lastOutput = new LastOutput();
   readonly panics: Panic[] = [];
   /** When a process of each node has last ended. */
   readonly lastEnds = new Map<NodeId, number>();
@@ -179,11 +179,7 @@ export class TraceIndex {
 
   protected addNote(position: number, event: EventOf<'noted'>): void {
     const { note } = event;
-    if (note.kind === 'said' || isProcessNote(note)) {
-      const lines = this.lastOutput.get(event.node) ?? [];
-      if (lines.push(event) > SEARCHED_LINES) lines.shift();
-      this.lastOutput.set(event.node, lines);
-    }
+    if (note.kind === 'said' || isProcessNote(note)) this.lastOutput.add(event);
     switch (note.kind) {
       case 'process-remark':
         if (note.failed === undefined) return;
