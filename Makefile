@@ -122,6 +122,7 @@ docs: Application dist/.tests ## write tables and outputs of the docs anew, from
 
 screenshots: Application dist/.tests dist/.site ## make the pictures of the docs anew, or some: PICTURES=services
 	@node dist/test/browser/screenshots.js $(PICTURES)
+	@pngquant --speed 1 --nofs --strip --force --ext .png $(patsubst %,src/web/pictures/%.png,$(or $(PICTURES),*))
 
 clean: ## remove all that was built or logged; keeps node_modules
 	rm -rf dist out Application ./*.log $(generated)
