@@ -29,11 +29,11 @@ void show_as_terminal(struct stat *status) {
 /** ioctl(file, command, argument), as in ioctl_tty(2). The settings are kept, but have no effect. */
 enum action before_terminal_ioctl(struct thread *thread) {
   static const uint16_t window[4] = { ROWS, COLUMNS };
-  const unsigned command = thread->call.arg2;
+  const unsigned command = (unsigned)thread->call.arg2;
   const uint64_t argument = thread->call.arg3;
   const size_t size = _IOC_SIZE(command) == 0 ? sizeof(struct termios) : sizeof settings;
   struct stat status;
-  if (!has_terminal || !stat_descriptor(thread, thread->call.arg1, &status) || !is_terminal(&status)) return CONTINUE;
+  if (!has_terminal || !stat_descriptor(thread, (int)thread->call.arg1, &status) || !is_terminal(&status)) return CONTINUE;
   switch (command) {
     case TCGETS: case TCGETS2:
       return finish_call(thread, write_memory(thread->tid, argument, &settings, size) ? 0 : -EFAULT);
