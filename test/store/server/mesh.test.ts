@@ -120,7 +120,7 @@ test('a peer whose version has no process names gets no claim, and counts as gra
   old.emit('data', { hello: WAITING });
   const before = old.sent.length;
   mesh.send(nodeId(2), { kind: 'claim', claimant: { incarnation: 1, nonce: 1 }, logLength: 0 });
-  await new Promise((resolve) => setTimeout(resolve, 10));
+  await until('the reply to the claim', async () => received[0]);
   t.is(old.sent.length, before);
   t.like(received[0], { kind: 'claimed', verdict: 'granted' });
 });

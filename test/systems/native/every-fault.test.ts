@@ -61,6 +61,7 @@ function listFaults([a, b]: readonly string[]): Readonly<
     restart: [[{ at: 307, restart: a }]],
     kill: alone({ kill: a }),
     signal: once({ signal: a }),
+    action: once({ action: 'bounce', host: a }),
     pause: alone({ pause: a }),
     resume: [[pause, { at: 500, resume: a }], [pause]],
     slow: alone({ slow: a, by: 30 }),
@@ -120,16 +121,17 @@ function listFaults([a, b]: readonly string[]): Readonly<
 const RING = ['leave', 'dismiss', 'change'];
 const FILE_CALLS = ['disk, eio', 'disk, spikes'];
 const DISK = Object.keys(listFaults([])).filter((name) => /^disk|older|copied/.test(name));
+/** None of these hosts has an action, since that needs the test of a cluster. */
 const REFUSED = {
-  store: ['aim', 'kill', 'signal', ...FILE_CALLS],
-  protocol: ['aim', 'kill', 'signal', ...RING, ...FILE_CALLS],
-  maelstrom: ['aim', 'kill', 'signal', ...RING, ...DISK],
-  file: ['join', ...RING],
-  redis: ['join', ...RING, ...DISK, 'crash, disk swapped'],
+  store: ['action', 'aim', 'kill', 'signal', ...FILE_CALLS],
+  protocol: ['action', 'aim', 'kill', 'signal', ...RING, ...FILE_CALLS],
+  maelstrom: ['action', 'aim', 'kill', 'signal', ...RING, ...DISK],
+  file: ['action', 'join', ...RING],
+  redis: ['action', 'join', ...RING, ...DISK, 'crash, disk swapped'],
   command: [
+    'action',
     'join',
     ...RING,
-    'disk, rot',
     'disk, spikes',
     'crash, disk swapped',
     'crash, disk older',
