@@ -34,6 +34,8 @@ export function findRoute(
   api: HttpApi = PLAIN_API,
   learned?: LearnedResponses,
 ): HttpRoute | undefined {
+  // The default route for `create` is a plain write, which cannot stand for a compare-and-set from no value.
+  if (operation.kind === 'cas' && api.cas === undefined) return undefined;
   const route = api[nameRoute(operation)];
   const accepts202 = api === PLAIN_API && operation.kind !== 'read' && learned === undefined;
   return (

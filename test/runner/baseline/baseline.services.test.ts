@@ -193,6 +193,12 @@ test('a function that never succeeds prevents a pass, with its error', async (t)
   t.regex(unmet, /^workload undecided: .*no cas succeeded.*cleint is not defined$/);
 });
 
+test('the default routes send no compare-and-set as a plain write', async (t) => {
+  const { unmet } = await runHooked(t, '', { ...ALONE, workload: 'kind: cas' });
+  t.regex(unmet, /undecided: .*no HTTP route describes cas/);
+  t.notRegex(unmet, /broken/);
+});
+
 test("an adapter's returned refusal, crash and broken leads are not the store's failures", async (t) => {
   const code = "exports.leads = () => cleint.role(); setTimeout(() => { throw new Error('idle'); }, 250);";
   const { unmet, lines, tested } = await runAdapter(

@@ -103,7 +103,7 @@ test('a description that cannot work is refused', (t) => {
   for (const [workload, message] of [
     [
       `http: { ${READ}, put: { path: '/{key}', body: {value} } }`,
-      /has no \{value\}; allowed: '\{value\}', in quotes/,
+      /has no \{value\}; allowed: a text in quotes with \{value\}/,
     ],
     [`http: { ${PUT}, read: { path: '/{id}', value: v } }`, /cannot have \{id\}; allowed: \{key\}/],
     [`http: { ${PUT}, read: { path: 'http://db/{key}', value: v } }`, /path without a host/],
@@ -111,7 +111,8 @@ test('a description that cannot work is refused', (t) => {
     [`http: { ${PUT}, read: { path: '/{key}', value: v, missing: {} } }`, /would match every response/],
     [`http: { ${PUT}, ${READ}, headers: { a: "b\\nc" } }`, /one line of ASCII/],
     [`http: { ${PUT}, ${READ} }, adapter: a.js`, /exclude each other/],
-    [`http: { ${PUT}, ${READ} }, kind: cas`, /allowed: an adapter/],
+    [`http: { ${PUT}, ${READ} }, kind: cas`, /http with cas, or/],
+    [`http: { ${PUT}, ${READ} }, kind: bank`, /allowed: an adapter/],
     [`http: { ${PUT}, ${READ} }, kind: churn`, /http with create, delete/],
   ] as const)
     t.throws(() => parse(workload), { message });

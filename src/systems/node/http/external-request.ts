@@ -137,9 +137,10 @@ export class ExternalRequests {
       if (plan.use === 'workload')
         this.#process.record({ kind: 'process-remark', text, failed: operation.kind });
     };
-    const route = findRoute(operation, plan.use === 'workload' ? plan.http : undefined, learned);
+    const api = plan.use === 'workload' ? plan.http : undefined;
+    const route = findRoute(operation, api, learned);
     if (route === undefined) {
-      const text = `no HTTP route describes ${nameRoute(operation)}; state it in workload.http, or choose another workload.kind`;
+      const text = `no HTTP route describes ${api?.cas ? nameRoute(operation) : operation.kind}; state it in workload.http, or choose another workload.kind`;
       recordFailure(text);
       return reply(UNAVAILABLE, { text });
     }
