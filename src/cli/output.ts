@@ -10,6 +10,9 @@ const STDERR_FD = 2;
 
 /** Moves the terminal cursor to the start of the line, and erases the line. */
 const ERASE_LINE = '\r\u001b[K';
+const LINE_UP = '\u001b[A';
+/** A line that the terminal has wrapped could not be counted and erased. */
+const [WRAP_OFF, WRAP_ON] = ['\u001b[?7l', '\u001b[?7h'];
 
 /**
  * A synchronous writer for stdout or stderr. Once the reader closes the stream, as `| head` does, further
@@ -19,7 +22,8 @@ const ERASE_LINE = '\r\u001b[K';
 class Output {
   readonly #fd: number;
   #isOpen = true;
-  #hasProgress = false;
+  /** The number of lines of progress that the terminal shows. */
+  #progressLines = 0;
 
   constructor(fd: number) {
     this.#fd = fd;
@@ -34,16 +38,22 @@ class Output {
     for (const line of lines) this.line(toOneLine(line));
   }
 
-  /** Replaces the line of progress. Does nothing unless the stream is a terminal. */
+  /** Replaces the lines of progress. Does nothing unless the stream is a terminal. */
   showProgress(text: string): void {
-    this.#hasProgress ||= this.isTerminal;
-    if (this.#hasProgress) this.write(`${ERASE_LINE}${text}`);
+    if (this.#progressLines === 0 && !this.isTerminal) return;
+    const lineCount = text.split('\n').length;
+    this.write(this.#eraser + (lineCount > 1 ? WRAP_OFF + text + WRAP_ON : text));
+    this.#progressLines = lineCount;
   }
 
   /** Call this before anything else is printed. */
   clearProgress(): void {
-    if (this.#hasProgress) this.write(ERASE_LINE);
-    this.#hasProgress = false;
+    if (this.#progressLines > 0) this.write(this.#eraser);
+    this.#progressLines = 0;
+  }
+
+  get #eraser(): string {
+    return ERASE_LINE + (LINE_UP + ERASE_LINE).repeat(Math.max(0, this.#progressLines - 1));
   }
 
   json(value: unknown): void {

@@ -18,6 +18,7 @@ const BUDGETS: Readonly<Record<string, number>> = {
   'docs/reference/commands.md': 400,
   'docs/reference/explore.md': 1600,
   'docs/reference/failures.md': 2200,
+  'docs/reference/grade.md': 1500,
   'docs/reference/grading.md': 2900,
   'docs/reference/histories.md': 4400,
   'docs/reference/hosts.md': 2500,

@@ -81,6 +81,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'store/client': ['node:', 'undici'],
   'store/torture': ['node:'],
   'runner/open': ['node:', 'yaml'],
+  'runner/report/grade': ['yaml'],
   'runner/report/pages': ['node:'],
   'runner/search/flow': ['node:', 'openapi-sampler', '@apidevtools/json-schema-ref-parser'],
   'runner/search/accepted': ['node:'],

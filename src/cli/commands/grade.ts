@@ -1,52 +1,101 @@
+import { parseDuration } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import { parseSeedRange } from '../../runner/search/sweep/bounds.ts';
 import { countSeeds } from '../../runner/search/sweep/seed-range.ts';
-import { DEFAULT_OUT, defineCommand, switchFlag, textFlag, textFlagWithDefault } from '../flags.ts';
-import { parseSeed } from '../parse-number.ts';
+import {
+  acceptedFlag,
+  DEFAULT_OUT,
+  defineCommand,
+  snapshotFlag,
+  switchFlag,
+  textFlag,
+  textFlagWithDefault,
+} from '../flags.ts';
+import { parseSeed, parseWorkerCount } from '../parse-number.ts';
+
+const DEFAULT_SEEDS = '100';
 
 /**
- * The `grade` command: scores classic (`*.conf`) testcases under many seeds or, with `--log`, scores logs
- * written by another program. See docs/reference/grading.md.
+ * The `grade` command: tells what the store of a scenario survives (docs/reference/grade.md), scores classic
+ * (`*.conf`) testcases under many seeds or, with `--log`, scores the logs of another program (grading.md).
  */
 export const gradeCommand = defineCommand({
   command: 'grade [testcases..]',
-  describe: 'grade testcases from their logs, under many seeds',
+  describe: 'tell what a store survives, or grade classic testcases',
   builder: (parser) =>
     parser
       .positional('testcases', {
         type: 'string',
         array: true,
-        describe: 'testcase files, or folders of them; the bundled ones if not given',
+        describe: 'scenarios of stores, *.conf files, or folders; the bundled *.conf if not given',
       })
-      .option('seeds', textFlagWithDefault('range of seeds like 1..1000, or a count', '100'))
+      .option('seeds', textFlag('range of seeds like 1..1000, or a count', `"${DEFAULT_SEEDS}"`))
+      .option('time', textFlag('stores: time for each, unless --seeds is given', 'the whole table, or 1m'))
+      .option('workers', textFlag('stores: number of worker processes', 'one per core'))
+      .option('snapshot', snapshotFlag)
+      .option('accepted', acceptedFlag)
       .option('from', textFlag('first seed, if --seeds is a number; 1 if not given'))
       .option('out', textFlagWithDefault('folder for the files of failing runs', DEFAULT_OUT))
       .option('json', switchFlag('print JSON'))
       .option('log', textFlag('grade this dbg.log, or all logs below a folder, and run nothing'))
       .option('as', textFlag('with --log: testcase of the log, if its name or folder does not contain it'))
       .option('nodes', textFlag('with --log: number of nodes in the assignment; 10 if not given'))
-      .option('csv', switchFlag('with --log: print a table for spreadsheets'))
+      .option('csv', switchFlag('stores, or with --log: print a table for spreadsheets'))
       .option('strict', switchFlag('with --log: give all or no points for each criterion'))
+      .example('$0 grade orrery.yaml', 'tell what a store survives')
       .example('$0 grade', 'grade the classic testcases under 100 seeds each')
       .example('$0 grade testcases/read.conf --seeds 1..1000', 'grade one testcase under more seeds')
       .example('$0 grade --log dbg.log --as read', 'grade a log that another program wrote')
       .example('$0 grade --log class --csv', 'grade the logs of a class'),
-  run: async ({ testcases = [], seeds, from, out, json, log, csv, as, nodes, strict, color }) => {
-    const seedOptions = parseSeedFlags(seeds, from);
+  run: async ({
+    testcases = [],
+    seeds,
+    from,
+    out,
+    json,
+    log,
+    csv,
+    as,
+    nodes,
+    strict,
+    color,
+    time,
+    workers,
+    accepted,
+  }) => {
+    const seedOptions = parseSeedFlags(seeds ?? DEFAULT_SEEDS, from);
+    const { findStores } = await import('../../runner/open/stores.ts');
+    const stores = log === undefined ? findStores(testcases) : [];
+    if (stores.length > 0) {
+      rejectFlags({ as, nodes, strict }, '--log');
+      const { printStoreGrades } = await import('../grade/grade-stores.ts');
+      return printStoreGrades(stores, {
+        firstSeed: (seeds ?? from) === undefined ? undefined : seedOptions.firstSeed,
+        seedCount: seeds === undefined ? undefined : seedOptions.seedCount,
+        timeLimitMs: time === undefined ? undefined : parseDuration(time, '--time'),
+        workers: parseWorkerCount(workers),
+        format: chooseFormat({ json, csv }),
+        outFolder: out,
+        accepted,
+        color,
+      });
+    }
+    rejectFlags({ time, workers, accepted }, 'the scenario of a store');
     if (log !== undefined) {
       if (testcases.length > 0) throw badUsage('--log grades logs; give no testcases with it');
       const format = chooseFormat({ json, csv });
       const { gradeSubmissions } = await import('../grade/grade-submissions.ts');
       return gradeSubmissions({ path: log, testcase: as, nodes, strict, format, color });
     }
-    rejectLogOnlyFlags({ as, nodes, csv, strict });
+    rejectFlags({ as, nodes, csv, strict }, '--log');
     const { grade } = await import('../grade/grade.ts');
     return grade({ paths: testcases, ...seedOptions, outFolder: out, json, color });
   },
 });
 
-function rejectLogOnlyFlags(flags: Record<string, string | boolean | undefined>): void {
-  for (const [name, value] of Object.entries(flags)) if (value) throw badUsage(`--${name} goes with --log`);
+function rejectFlags(flags: Record<string, string | boolean | undefined>, purpose: string): void {
+  for (const [name, value] of Object.entries(flags))
+    if (value) throw badUsage(`--${name} goes with ${purpose}`);
 }
 
 function parseSeedFlags(seeds: string, from: string | undefined): { firstSeed: number; seedCount: number } {

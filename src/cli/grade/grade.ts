@@ -1,17 +1,11 @@
 import { join } from 'node:path';
 import { must } from '../../base/lib/assert.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
-import { badInput } from '../../base/os/user-error.ts';
 import { isMissed } from '../../check/points-table.ts';
 import { EXAMPLES_FOLDER, relativeToCwd } from '../../runner/open/examples.ts';
-import { findTestcases } from '../../runner/open/find.ts';
 import { InternalError } from '../../runner/open/internal-error.ts';
 import { loadTestcases } from '../../runner/open/load.ts';
-import {
-  CLASSIC_EXTENSIONS,
-  FOLDER_SCAN_EXTENSIONS,
-  isScenarioFile,
-} from '../../runner/open/parse/testcase.ts';
+import { CLASSIC_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import { runTestcase } from '../../runner/open/run-testcase.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
@@ -39,7 +33,6 @@ export interface GradeOptions {
  */
 export async function grade(options: GradeOptions): Promise<ExitStatus> {
   const paths = options.paths.length > 0 ? options.paths : [relativeToCwd(EXAMPLES_FOLDER)];
-  requireClassicTestcases(paths);
   const testcases = loadTestcases(paths, CLASSIC_EXTENSIONS);
   const paint = await choosePaint(options.color);
   const { firstSeed, seedCount } = options;
@@ -58,17 +51,6 @@ export async function grade(options: GradeOptions): Promise<ExitStatus> {
 function chooseExitStatus(grades: readonly Grade[]): ExitStatus {
   if (grades.some(({ missed }) => missed.length > 0)) return EXIT.failed;
   return grades.every(({ held: passedCount, runs }) => passedCount === runs) ? EXIT.ok : EXIT.undecided;
-}
-
-/** Throws if a path contains only scenarios, which have no points. */
-function requireClassicTestcases(paths: readonly string[]): void {
-  for (const path of paths) {
-    const files = findTestcases([path], FOLDER_SCAN_EXTENSIONS);
-    if (files.every(isScenarioFile))
-      throw badInput(
-        `${path}: scenarios have no points; run them without grade, or sweep them over many seeds; allowed: classic testcases, *.conf`,
-      );
-  }
 }
 
 function gradeTestcase(testcase: Testcase, options: GradeOptions, progress: ProgressLine): Grade {

@@ -4,14 +4,16 @@ import { reportsTrouble } from '../../base/lib/error-cause.ts';
 import type { NodeId } from '../../base/lib/numbers.ts';
 import type { Access } from '../../check/recovery/accesses.ts';
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
+import type { PacketMessage } from '../../sim/kernel/kernel.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { listServerHosts } from '../../sim/scenario/scenario.ts';
 import { isRuntimeFile } from '../../sim/trace/disk-event.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
 import { shorten } from '../../sim/trace/format/name.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
 import type { ListeningProcess, SocketEvent, SocketObserver } from '../../sim/trace/socket-event.ts';
 import { DiskRecorder } from '../explain/trail/disk-recorder.ts';
-import type { Place, Sighting } from '../explain/trail/sighting.ts';
+import type { Place, Sighting, WatchedRun } from '../explain/trail/sighting.ts';
 import { followValue } from '../explain/trail/trail.ts';
 import { createPattern } from '../explain/trail/value-search.ts';
 
@@ -32,6 +34,7 @@ export class ClusterWatch implements SocketObserver {
   readonly #scenario: Scenario;
   readonly #servers: readonly number[];
   readonly #sockets: (SocketEvent & Place)[] = [];
+  readonly #datagrams: TraceEvent[] = [];
   readonly #unknownNames = new Set<string>();
   readonly #listeners: (ListeningProcess & { readonly host: number; readonly port: number })[] = [];
   #isStopped = false;
@@ -45,6 +48,15 @@ export class ClusterWatch implements SocketObserver {
     if (!this.#isStopped) this.#sockets.push({ ...event, eventIndex: 0 });
   };
 
+  readonly addEvent = (event: TraceEvent): void => {
+    if (
+      !this.#isStopped &&
+      event.kind === 'sent' &&
+      (event.message as PacketMessage).packet.kind === 'datagram'
+    )
+      this.#datagrams.push(event);
+  };
+
   readonly onUnknownName = (name: string): void => void this.#unknownNames.add(name);
 
   readonly onProcessListen = (host: number, port: number, process: ListeningProcess): void =>
@@ -53,6 +65,15 @@ export class ClusterWatch implements SocketObserver {
   stop(): void {
     this.#isStopped = true;
     this.disks.followsChanges = false;
+  }
+
+  get run(): WatchedRun {
+    return {
+      scenario: this.#scenario,
+      events: this.#datagrams,
+      sockets: this.#sockets,
+      disks: this.disks.events,
+    };
   }
 
   get writesFiles(): boolean {
@@ -65,13 +86,12 @@ export class ClusterWatch implements SocketObserver {
 
   /** Returns undefined if the values are too common to be followed. */
   measureSpread(accesses: readonly Access[]): Spread | undefined {
-    const run = { scenario: this.#scenario, events: [], sockets: this.#sockets, disks: this.disks.events };
     const trails = accesses
       .flatMap(({ kind, outcome, value }) =>
         kind === 'put' && outcome === 'ok' && value && createPattern(value) ? [value] : [],
       )
       .slice(0, FOLLOWED_VALUES)
-      .map((value) => followValue(run, value) ?? []);
+      .map((value) => followValue(this.run, value) ?? []);
     const count = (isWanted: (sighting: Sighting) => boolean): number =>
       Math.max(
         ...trails.map(

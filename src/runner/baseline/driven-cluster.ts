@@ -13,12 +13,12 @@ import { runsApplication } from '../../sim/scenario/services.ts';
 import type { WorkloadPlan } from '../../sim/scenario/workload.ts';
 import { getRequestInterval, MAX_OPERATIONS } from '../../sim/scenario/workload.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
-import type { SocketObserver } from '../../sim/trace/socket-event.ts';
 import type { Simulation } from '../../sim/world/simulation.ts';
 import { playUntilOverOrHung } from '../../systems/protocol/time-limit.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { openSimulation } from '../run/simulation.ts';
 import { createRecorder } from '../run/trace.ts';
+import type { ClusterWatch } from './cluster-watch.ts';
 
 const MAX_RUN_TICKS = 1_800_000;
 /** The load is short, so it is at least this dense. */
@@ -35,7 +35,7 @@ export class DrivenCluster {
   /** The host that has last said that it leads. */
   leader: number | undefined;
 
-  constructor(planned: Scenario, sockets?: SocketObserver) {
+  constructor(planned: Scenario, watch?: ClusterWatch) {
     const { preload: _, watch: _watch, ...load } = must(planned.workload, 'a workload');
     const isSparse = getRequestInterval(load) > MAX_INTERVAL_TICKS;
     this.plan = {
@@ -56,7 +56,7 @@ export class DrivenCluster {
       endTick: MAX_RUN_TICKS,
     };
     this.targets = listTargetHosts(planned);
-    this.recorder = createRecorder({ sockets });
+    this.recorder = createRecorder(watch && { sockets: watch, onEvent: watch.addEvent });
     this.recorder.listen((event) => {
       if (event.kind === 'leader-changed') this.leader = event.node;
     });

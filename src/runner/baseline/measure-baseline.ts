@@ -30,6 +30,7 @@ import {
   describeTimes,
 } from './describe-baseline.ts';
 import { DrivenCluster } from './driven-cluster.ts';
+import { findReplicas } from './find-replicas.ts';
 import { measureFailover } from './measure-failover.ts';
 import { explainAccesses } from './obstacles.ts';
 import { ResponseProbe } from './probe-responses.ts';
@@ -155,7 +156,17 @@ function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: Basel
     ...(ports.length === 0 ? [] : [describeSharedHost(ports)]),
   ];
   const canDelete = yield* findsDelete(cluster);
-  return { norm, ...times, canDelete, ownerCount, writesFiles, lines, failures, reasons };
+  return {
+    norm,
+    ...times,
+    canDelete,
+    ownerCount,
+    writesFiles,
+    replicas: findReplicas(run, watch.run),
+    lines,
+    failures,
+    reasons,
+  };
 }
 
 function findFailures(

@@ -1,12 +1,17 @@
-/** The workers of `race` and `explore`. */
+/** The workers of `race`, `explore` and `grade`. */
 
 import type { Testcase, TestcaseText } from '../open/testcase.ts';
 import { createPool } from '../search/pool/worker-pool.ts';
 import { createLocalExecutor } from '../search/race/executors.ts';
 import { createExploreExecutor } from './explore-tasks.ts';
+import { createGradeExecutor } from './grade-tasks.ts';
 import type { SearchSettings } from './settings.ts';
 
-export const EXECUTORS = { race: createLocalExecutor, explore: createExploreExecutor };
+export const EXECUTORS = {
+  race: createLocalExecutor,
+  explore: createExploreExecutor,
+  grade: createGradeExecutor,
+};
 
 export type SearchName = keyof typeof EXECUTORS;
 type ExecutorOf<Name extends SearchName> = ReturnType<(typeof EXECUTORS)[Name]>;

@@ -7,6 +7,7 @@ import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { SocketEvent } from '../../sim/trace/socket-event.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import type { JudgedRun } from '../run/judge.ts';
+import type { Improviser } from '../run/judge-run.ts';
 import { type RunVerdicts, runAndJudge } from '../run/judge-run.ts';
 import { runUntilFailure } from '../run/run-until-failure.ts';
 import { simulate } from '../run/simulate.ts';
@@ -30,7 +31,11 @@ export function observeRun(scenario: Scenario, keeps?: (event: TraceEvent) => bo
 }
 
 /** Like `observeRun`, without the origins of statements. */
-export function watchRun(scenario: Scenario, keeps?: (event: TraceEvent) => boolean): Observation {
+export function watchRun(
+  scenario: Scenario,
+  keeps?: (event: TraceEvent) => boolean,
+  improviser?: Improviser,
+): Observation {
   const events: TraceEvent[] = [];
   const sockets: PlacedSocketEvent[] = [];
   const record = (event: SocketEvent) => void sockets.push({ ...event, eventIndex: events.length - 1 });
@@ -40,7 +45,7 @@ export function watchRun(scenario: Scenario, keeps?: (event: TraceEvent) => bool
     if (keeps?.(event) ?? true) events.push(event);
     disks.followsChanges ||= event.kind === 'requested';
   };
-  const outcome = catchError(CustomProtocolError, () => runAndJudge(scenario, onEvent, observer));
+  const outcome = catchError(CustomProtocolError, () => runAndJudge(scenario, onEvent, observer, improviser));
   return { scenario, events, sockets, disks: disks.events, outcome };
 }
 

@@ -9,6 +9,7 @@ import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import type { Baseline } from '../../sim/scenario/baseline.ts';
 import type { LoadedCode, ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
+import type { RoundChoice } from '../../sim/scenario/rounds/choice.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import { ProgramError } from '../../systems/native/program-error.ts';
@@ -78,14 +79,18 @@ export function prepareTestcase(source: TestcaseText, inProcessProtocol?: Protoc
     const hosted = {
       ...testcase,
       source: bundle === undefined ? source : { ...source, program: bundle },
-      build: (runSeed: number, baseline?: Baseline): Scenario => {
-        const scenario = build(runSeed, baseline);
+      build: (runSeed: number, baseline?: Baseline, choice?: RoundChoice): Scenario => {
+        const scenario = build(runSeed, baseline, choice);
         return { ...scenario, protocol: { file: name, ...scenario.protocol, program } };
       },
     };
     return code.baselineNeeds
       ? withMeasurement(hosted, code.baselineNeeds)
-      : { ...hosted, build: (runSeed) => hosted.build(runSeed) };
+      : {
+          ...hosted,
+          build: (runSeed) => hosted.build(runSeed),
+          buildWith: (runSeed, choice) => hosted.build(runSeed, undefined, choice),
+        };
   };
   if (command !== undefined) return { ...testcase, build: addProgramRunner(build, command, file) };
   if (services !== undefined) {

@@ -9,6 +9,7 @@ import type { Baseline } from '../../sim/scenario/baseline.ts';
 import type { BaselineNeeds } from '../../sim/scenario/expand/baseline.ts';
 import { findPlace } from '../../sim/scenario/file/positions.ts';
 import { readYaml } from '../../sim/scenario/file/yaml-text.ts';
+import type { RoundChoice } from '../../sim/scenario/rounds/choice.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { BASELINE_SEED, measureBaseline } from '../baseline/measure-baseline.ts';
 import { runsServices } from '../run/scenario-kind.ts';
@@ -18,7 +19,7 @@ import type { Testcase, TestcaseText } from './testcase.ts';
 export const MEASURE_VARIABLE = 'ORRERY_MEASURE_BASELINE';
 
 type UnmeasuredTestcase = Omit<Testcase, 'build'> & {
-  readonly build: (seed: number, baseline?: Baseline) => Scenario;
+  readonly build: (seed: number, baseline?: Baseline, choice?: RoundChoice) => Scenario;
 };
 
 export function withMeasurement(testcase: UnmeasuredTestcase, needs: BaselineNeeds): Testcase {
@@ -39,6 +40,7 @@ export function withMeasurement(testcase: UnmeasuredTestcase, needs: BaselineNee
     ...testcase,
     measureHere,
     build: (seed) => testcase.build(seed, getBaseline()),
+    buildWith: (seed, choice) => testcase.build(seed, getBaseline(), choice),
     // Workers get the result with the text, and do not measure again.
     get source() {
       return { ...source, baseline: getBaseline() };

@@ -1,6 +1,7 @@
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
 import type { Baseline } from '../../sim/scenario/baseline.ts';
+import type { RoundChoice } from '../../sim/scenario/rounds/choice.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { isUserError } from './internal-error.ts';
 import { DEFAULT_SEED, readClassic } from './parse/testcase.ts';
@@ -32,6 +33,8 @@ export interface Testcase {
   readonly seed: number;
   /** Builds the scenario for one seed. */
   readonly build: (seed: number) => Scenario;
+  /** For services with rounds: builds the scenario with other rounds, and with the same baseline and snapshots. */
+  readonly buildWith?: (seed: number, choice: RoundChoice) => Scenario;
   /** Measures the baseline in this process, so that `build` need not start another. Not for promise callbacks. */
   readonly measureHere?: () => Baseline;
   /** What a worker process needs to load it: the file's text, and any bundled code (as `program`). */

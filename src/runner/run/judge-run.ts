@@ -6,6 +6,7 @@ import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import { RunGrader } from '../../store/course/run-grader.ts';
 import { Judge, type JudgedRun } from './judge.ts';
 import type { Coverage } from './recovery/coverage.ts';
+import type { RunListeners } from './simulate.ts';
 import { simulate } from './simulate.ts';
 
 /** All that is known about the outcome of a run. */
@@ -37,30 +38,39 @@ export function gradeRun(scenario: Scenario): Pick<RunVerdicts, 'points' | 'dige
   return { points: grader?.end(), digest: `${digest}` };
 }
 
+/** Adds acts to a run while it goes on, in reaction to its events. */
+export type Improviser = Pick<RunListeners, 'onRareEvent'> & Pick<SimulationOptions, 'improvise'>;
+
 /** Simulates a scenario, runs its checkers, and grades it if applicable. Events only go to `onEvent`. */
 export function runAndJudge(
   scenario: Scenario,
   onEvent?: (event: TraceEvent) => void,
   sockets?: SocketObserver,
+  { onRareEvent, ...options }: Improviser = {},
 ): RunVerdicts {
   const judge = new Judge(scenario);
   const grader = scenario.grading === undefined ? undefined : new RunGrader(scenario.grading);
   const goals = new Set(scenario.protocol?.program?.goals);
   const reachedGoals = new Set<string>();
-  const { digest } = simulate(scenario, {
-    // Gets every event but the high-volume ones, such as packets and timers.
-    onRareEvent: (event) => {
-      const note = event.kind === 'noted' ? event.note : undefined;
-      if (note?.kind === 'goal-reached') reachedGoals.add(note.goal);
-      if (note?.kind === 'goal-declared') goals.add(note.goal);
-      // Faults that came after the clients had ended.
-      if (event.kind === 'act-skipped' && scenario.startup?.endsWithClients === true) goals.add(event.act);
-      judge.add(event);
-      grader?.add(event);
+  const { digest } = simulate(
+    scenario,
+    {
+      // Gets every event but the high-volume ones, such as packets and timers.
+      onRareEvent: (event) => {
+        const note = event.kind === 'noted' ? event.note : undefined;
+        if (note?.kind === 'goal-reached') reachedGoals.add(note.goal);
+        if (note?.kind === 'goal-declared') goals.add(note.goal);
+        // Faults that came after the clients had ended.
+        if (event.kind === 'act-skipped' && scenario.startup?.endsWithClients === true) goals.add(event.act);
+        judge.add(event);
+        grader?.add(event);
+        onRareEvent?.(event);
+      },
+      ...(onEvent === undefined ? {} : { onEvent }),
+      sockets,
     },
-    ...(onEvent === undefined ? {} : { onEvent }),
-    sockets,
-  });
+    options,
+  );
   return {
     scenario,
     judged: judge.end(),

@@ -18,6 +18,8 @@ export class Members {
   }
 
   add(event: RareEvent): void {
+    if (event.kind === 'host-crashed' && event.isForever)
+      this.#changed.set(hostNumber(event.node, this.#scenario.hosts.length), 'left');
     if (event.kind === 'noted' && event.note.kind === 'action' && event.note.membership !== undefined)
       this.#changed.set(hostNumber(event.node, this.#scenario.hosts.length), event.note.membership);
   }

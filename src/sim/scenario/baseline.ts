@@ -16,6 +16,8 @@ export interface Baseline {
   /** Among how many hosts the keys are divided, if each refuses the others' keys. */
   readonly ownerCount?: number;
   readonly writesFiles?: boolean;
+  /** One key with the hosts that store it, if these are several. */
+  readonly replicas?: { readonly key: string; readonly hosts: readonly number[] } | undefined;
   /** Whether the workload has a request or a function that deletes. */
   readonly canDelete?: boolean;
   /** What was learned, for people. */

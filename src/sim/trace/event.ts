@@ -63,7 +63,7 @@ type HostEvent =
   | { readonly kind: 'host-started' }
   /** The host has booted from a copy of another disk, and runs a clone of node `of` until it next crashes. */
   | { readonly kind: 'node-copied'; readonly of: NodeId }
-  | { readonly kind: 'host-crashed' }
+  | { readonly kind: 'host-crashed'; readonly isForever?: true }
   /** The workload's adapter says that this host leads, and it was not the last one to do so. */
   | { readonly kind: 'leader-changed' }
   | { readonly kind: 'host-paused' }

@@ -36,7 +36,11 @@ export const RARE_EVENTS: VariantTable<SimulatorEvent, 'kind' | 'tick' | 'node',
     format: (event, wording) =>
       `${wording.name(event.node)} runs a second process of ${wording.name(event.of)}`,
   },
-  'host-crashed': { code: 3, fields: {}, format: ({ node }, wording) => `${wording.name(node)} crashes` },
+  'host-crashed': {
+    code: 3,
+    fields: { isForever: optional(trueIfPresent) },
+    format: ({ node }, wording) => `${wording.name(node)} crashes`,
+  },
   'host-paused': { code: 4, fields: {}, format: ({ node }, wording) => `${wording.name(node)} is paused` },
   'host-resumed': { code: 5, fields: {}, format: ({ node }, wording) => `${wording.name(node)} resumes` },
   'host-slowed': {

@@ -27,6 +27,8 @@ export interface Host<Node extends HostedNode = HostedNode> {
   nodeId: NodeId;
   /** If the host booted from a copy of another host's disk, the ID of the node that it duplicates. */
   copyOf: NodeId | undefined;
+  /** Whether its last crash outlasts a heal. */
+  isDead: boolean;
   /** The cluster name that the host is configured with. Undefined means the default from the settings. */
   readonly cluster: string | undefined;
   /** How many times the current node has booted. Reset when `nodeId` changes. */
@@ -72,6 +74,7 @@ export function createHost<Node extends HostedNode>(
     node: undefined,
     nodeId: firstNodeId(number),
     copyOf: undefined,
+    isDead: false,
     cluster,
     incarnation: 0,
     bootCount: 0,

@@ -113,13 +113,19 @@ export class World<Node extends HostedNode> {
   }
 
   /** Crashes a host. It loses everything that is not durable, and sends and receives nothing until restarted. */
-  crash(host: Host<Node>, unsynced?: 'lost'): void {
+  crash(host: Host<Node>, unsynced?: 'lost', isForever?: true): void {
     if (host.state === 'crashed' || host.state === 'waiting') return;
     host.state = 'crashed';
+    host.isDead = isForever === true;
     host.timers.clear();
     host.deferredEvents.length = 0;
     host.disk.crash(this.now, host.node?.losePower?.(this.now, unsynced));
-    this.#recorder.recordRare({ kind: 'host-crashed', tick: this.now, node: host.nodeId });
+    this.#recorder.recordRare({
+      kind: 'host-crashed',
+      tick: this.now,
+      node: host.nodeId,
+      ...(isForever && { isForever }),
+    });
   }
 
   /** Schedules a restart in `after` ticks. It is skipped if the host has restarted by then. */

@@ -1,7 +1,7 @@
 // Entry point of the script embedded in HTML reports. It reads a run or a checked history from the page's
 // data elements, and mounts the player in place of the static summary.
 
-import { createApp } from 'vue';
+import { type App, createApp } from 'vue';
 import { parseRecordedRun } from '../../runner/report/recording/recorded-run.ts';
 import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
 import { decompressText } from '../link/compress.ts';
@@ -43,6 +43,32 @@ async function showRun(): Promise<void> {
   createApp(RecordedApp, { metadata, source }).mount('#app');
 }
 
-const historyJson = readElementText('history');
-if (historyJson === undefined) void showRun();
-else showHistory(JSON.parse(historyJson));
+/** The page of `grade` keeps its table, and shows the run of a failure only while the address names one. */
+function followFailures(failures: readonly RunMetadata[]): void {
+  let app: App | undefined;
+  // The table has its own styles, which those of the player would override.
+  const sheets = [...document.adoptedStyleSheets];
+  const show = async (): Promise<void> => {
+    const { hash } = location;
+    const number = Number(new URLSearchParams(hash.slice(1)).get('failure'));
+    const metadata = failures[number - 1];
+    const json =
+      metadata && (await decompressText(readElementText(`run-${number}`) ?? '', Number.POSITIVE_INFINITY));
+    if (location.hash !== hash) return;
+    app?.unmount();
+    document.adoptedStyleSheets = json === undefined ? [] : sheets;
+    document.documentElement.toggleAttribute('data-player', json !== undefined);
+    app =
+      json === undefined
+        ? undefined
+        : createApp(ReportedServices, { metadata, run: JSON.parse(json), hasTable: true });
+    app?.mount('#app');
+  };
+  addEventListener('hashchange', () => void show());
+  void show();
+}
+
+const [historyJson, failuresJson] = [readElementText('history'), readElementText('failures')];
+if (historyJson !== undefined) showHistory(JSON.parse(historyJson));
+else if (failuresJson !== undefined) followFailures(JSON.parse(failuresJson));
+else void showRun();

@@ -2,16 +2,15 @@
 // Root component of `report.html` for a run of services. It cannot run anything, so it offers commands.
 
 import type { ServicesRun } from '../../runner/report/recording/services/services-run.ts';
-import ServicesPage from '../services/services-page.vue';
-import OddsPanel from './odds-panel.vue';
-import { appendChangeFlag, type RunMetadata } from './run-metadata.ts';
+import { type RunMetadata } from './run-metadata.ts';
 import './header.css';
 
-defineProps<{ metadata: RunMetadata; run: ServicesRun }>();
+defineProps<{ metadata: RunMetadata; run: ServicesRun; hasTable?: boolean }>();
 </script>
 
 <template>
   <ServicesPage :name="metadata.name" :run="run">
+    <template v-if="hasTable" #actions><a href="#summary">Back to the table</a></template>
     <template #about>
       <h3>Reproduce</h3>
       <pre>{{ metadata.command }}</pre>

@@ -123,7 +123,13 @@ const VARIANTS: Readonly<Record<string, Variant>> = {
     isSoakOnly: true,
   },
   'MongoDB with majorities passes': { ...MONGODB, soakSeeds: 20 },
-  'MongoDB with w: 1 loses writes': { ...MONGODB, edits: { 'w=majority': 'w=1' }, failure: LOST },
+  'MongoDB with w: 1 loses writes': { ...MONGODB, file: 'mongodb-loses-writes', failure: LOST },
+  'NATS JetStream loses writes': {
+    program: 'nats-server',
+    file: 'nats-loses-writes',
+    failure: LOST,
+    isSoakOnly: true,
+  },
   'our server passes with the storage log': OWN,
   'our server passes with the storage json': {
     ...OWN,

@@ -1,5 +1,5 @@
 title: MongoDB with majorities keeps acknowledged writes through rounds of faults
-why: With w=1 in the URL it loses some.
+why: A write is acknowledged once a majority has synced it.
 source: ../mongodb-with-w-1-rolls-back-writes.yaml, without a fault written by hand
 services:
   db: { use: mongodb, args: [--replSet, main], hosts: 3 }

@@ -44,5 +44,5 @@ export function saveOutline({ text, requests }: StoreOutline): ExitStatus {
 function save(text: string, lines: readonly string[]): void {
   writeScenario(text + ROUNDS);
   printScenario(text + ROUNDS);
-  out.lines([...lines, `  ${applicationCommand()} sweep ${FILE} --seeds 1..5`]);
+  out.lines([...lines, `  ${applicationCommand()} grade ${FILE}`]);
 }

@@ -4,6 +4,7 @@ import { planServices } from '../../../sim/scenario/expand/services.ts';
 import { parseScenarioFile } from '../../../sim/scenario/file/parse.ts';
 import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
 import { createScenarioSchema } from '../../../sim/scenario/file/scenario-fields.ts';
+import { withChoice } from '../../../sim/scenario/rounds/choice.ts';
 import { settingsField } from '../../../store/simulated/settings-fields.ts';
 import type { ParsedTestcase } from './testcase.ts';
 
@@ -24,7 +25,8 @@ export function readScenarioFile(text: string, fileName: string): ParsedTestcase
     ...(typeof protocol === 'string' ? { protocol } : {}),
     ...(typeof protocol === 'object' ? { command: protocol.command } : {}),
     seed,
-    build: (runSeed = seed, baseline) => buildScenario(scenarioFile, runSeed, baseline),
+    build: (runSeed = seed, baseline, choice) =>
+      buildScenario(choice ? withChoice(scenarioFile, choice) : scenarioFile, runSeed, baseline),
     baselineNeeds: findBaselineNeeds(scenarioFile),
   };
 }

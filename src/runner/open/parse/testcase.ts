@@ -3,6 +3,7 @@
 import type { Ratio } from '../../../base/lib/ratio.ts';
 import type { Baseline } from '../../../sim/scenario/baseline.ts';
 import type { BaselineNeeds } from '../../../sim/scenario/expand/baseline.ts';
+import type { RoundChoice } from '../../../sim/scenario/rounds/choice.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { ProcessPlan } from '../../../sim/scenario/services.ts';
 import { buildClassic } from '../../../store/course/conf/build.ts';
@@ -20,7 +21,7 @@ export interface ParsedTestcase {
   /** The command of an external program that the hosts run. Its paths are relative to the testcase. */
   readonly command?: string;
   /** Builds the scenario. `seed` defaults to the file's seed, or else `DEFAULT_SEED`. */
-  readonly build: (seed?: number, baseline?: Baseline) => Scenario;
+  readonly build: (seed?: number, baseline?: Baseline, choice?: RoundChoice) => Scenario;
   /** Set if the caller must measure a baseline, and pass it to `build`. */
   readonly baselineNeeds?: BaselineNeeds | undefined;
 }

@@ -5,6 +5,7 @@ import { maskSecrets } from '../../../base/os/secrets.ts';
 import type { Act } from '../../../sim/scenario/act.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { listBaselineRemarks } from '../../../sim/scenario/scenario.ts';
+import type { Observation } from '../../explain/observe-run.ts';
 import { isClusterRun, observeRun } from '../../explain/observe-run.ts';
 import { chooseRowToExplain, type Recording } from '../../explain/recording.ts';
 import { explainFailure } from '../../explain/story.ts';
@@ -29,7 +30,13 @@ export interface ShownFailure {
 
 /** Records a run of services. An error of a service ends it without verdicts, and is its failure. */
 export function recordServices(scenario: Scenario): ShownFailure & { readonly recording: Recording } {
-  const { outcome, ...run } = observeRun(scenario);
+  return toShownRun(observeRun(scenario));
+}
+
+export function toShownRun({
+  outcome,
+  ...run
+}: Observation): ShownFailure & { readonly recording: Recording } {
   if (!(outcome instanceof Error)) return { recording: { ...run, ...outcome } };
   // The page shows host and time by itself.
   const traffic = describeTraffic(run, outcome.problem);

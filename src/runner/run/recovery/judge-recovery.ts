@@ -45,10 +45,12 @@ export function readRecovery(trace: TraceIndex, scenario: Scenario): RecoveredRu
   };
 }
 
-export function findMembers({ actions }: TraceIndex, scenario: Scenario): Members {
+export function findMembers({ actions, faultAndMemberEvents }: TraceIndex, scenario: Scenario): Members {
   return new Members(
     scenario,
-    actions.map(({ event }) => event),
+    [...actions, ...faultAndMemberEvents.filter(({ event }) => event.kind === 'host-crashed')].map(
+      ({ event }) => event,
+    ),
   );
 }
 

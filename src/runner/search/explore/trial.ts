@@ -52,6 +52,8 @@ export interface TrialResult {
   readonly failures: readonly TrialFailure[];
   /** Why the search cannot pass. */
   readonly doubts: readonly string[];
+  /** With rounds: the same reasons, by checker. */
+  readonly undecided?: Readonly<Record<string, string>>;
   /** Why a fault of the trial has not happened: nobody read its message, or the run never came to it. */
   readonly miss: 'unread' | 'unreached' | undefined;
   /** The checkers that had nothing to check, and the `sometimes` assertions that were not reached. */

@@ -71,6 +71,15 @@ export function findRefusal(file: ScenarioFile, entry: FaultEntry): Refusal | un
       return findHostWithoutDisk(file, entry.disk.host, entry.disk.spikes !== undefined);
     case 'crash':
     case 'restart': {
+      if (
+        entry.entryKind === 'crash' &&
+        entry.forever &&
+        (services === undefined || entry.until !== undefined)
+      )
+        return {
+          problem: 'forever applies only to services, and excludes until',
+          allowed: 'a crash without forever',
+        };
       if (typeof entry.disk !== 'object') return undefined;
       const hosts = entry.entryKind === 'crash' ? entry.crash : entry.restart;
       const { swapped } = entry.disk;

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { MAX_SEED } from '../../../base/lib/random.ts';
+import type { PlannedRound } from '../rounds/choice.ts';
 import type { RoundLimits } from '../rounds/limits.ts';
 import type { SettingsOverrides } from '../scenario.ts';
 import { CLASSIC_GRADINGS } from '../scenario.ts';
@@ -124,6 +125,8 @@ export type ScenarioFile = v.InferOutput<ReturnType<typeof createScenarioSchema>
    * `workload.think`. A swarm (random scenario) leaves these unchanged.
    */
   readonly fieldsInFile: readonly string[];
+  /** Set by a `RoundChoice`. */
+  readonly plannedRounds?: readonly PlannedRound[];
   /** Set once `swarm.rounds` has been expanded. */
   readonly roundLimits?: RoundLimits;
 };

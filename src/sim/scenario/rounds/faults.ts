@@ -1,6 +1,8 @@
 /** Turns one round into ordinary entries of `faults`. */
 
+import { must } from '../../../base/lib/assert.ts';
 import { majorityOf } from '../../../base/lib/numbers.ts';
+import type { Ratio } from '../../../base/lib/ratio.ts';
 import { NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
 import { createPartitionShape } from '../faults/compound/partition-shapes.ts';
 import type { FaultEntry } from '../faults/entry-types.ts';
@@ -13,13 +15,17 @@ import { SwarmRandom } from '../swarm/swarm-random.ts';
 import { MIN_FAILOVER_TICKS } from './failover.ts';
 import type { RoundCluster } from './limits.ts';
 
-export type RoundTarget = 'one' | 'minority' | 'majority' | 'all' | 'leader';
+/** A number names one host. */
+export type RoundTarget = 'one' | 'minority' | 'majority' | 'all' | 'leader' | number;
 
 export interface Round {
-  readonly kind: SwarmKind;
+  /** `distance` is no fault: one host is as far from its peers as the swarm allows, and all other links are as short. */
+  readonly kind: SwarmKind | 'distance';
   readonly target: RoundTarget;
   /** Whether it takes its simplest and harshest form: a clean cut, or the loss of all unsynced data. */
   readonly isPlain: boolean;
+  /** For `crash`: the host does not come back. */
+  readonly isForever?: boolean;
   readonly at: number;
   readonly until: number;
   /** The act number of its first entry. */
@@ -39,6 +45,8 @@ const DEFAULT_KINDS: readonly SwarmKind[] = ['crash', 'kill', 'pause', 'partitio
 export const ENTRIES_PER_ROUND = 100;
 /** With fewer hosts, a ring of majorities cuts no link. */
 const MIN_RING_HOSTS = 4;
+const PLAIN_LOSS: Ratio = { numerator: 1, denominator: 10 };
+const PLAIN_SKEW_TICKS = 7_200_000;
 
 /** Returns the allowed kinds of faults that can affect the hosts of this scenario. */
 export function listRoundKinds(
@@ -82,11 +90,15 @@ function drawEntries(round: Round, context: RoundContext): readonly DrawnEntry[]
     minority: Math.max(1, group.minority),
     majority: majorityOf(order.length),
   };
-  const chosen =
-    target === 'all' ? cluster.groups.flatMap(({ hosts }) => hosts) : order.slice(0, counts[target]);
+  const named = typeof target === 'number' ? [target] : cluster.groups.flatMap(({ hosts }) => hosts);
+  const chosen = target === 'all' || typeof target === 'number' ? named : order.slice(0, counts[target]);
   const hosts = chosen.toSorted((a, b) => a - b);
   const victims = target === 'leader' && cluster.canHitLeader ? target : hosts;
+  const plain = round.isPlain ? createPlainEntry(round, victims) : undefined;
+  if (plain !== undefined) return [plain];
   switch (kind) {
+    case 'distance':
+      return createDistance(round, hosts, context);
     case 'crash': {
       const isTotal = file.services !== undefined && (round.isPlain || random.coin('unsynced'));
       const fields = { disk: 'kept', ...(isTotal && { unsynced: 'lost' }) };
@@ -115,6 +127,33 @@ function drawEntries(round: Round, context: RoundContext): readonly DrawnEntry[]
         random,
       });
   }
+}
+
+/** Returns the plain form of the kinds whose generators choose their victims and their strength themselves. */
+function createPlainEntry({ kind, at, until, isForever }: Round, victims: Victims): DrawnEntry | undefined {
+  if (isForever) return { entryKind: 'crash', at, crash: victims, disk: 'kept', forever: true };
+  if (kind === 'loss') return { entryKind: kind, at, until, loss: PLAIN_LOSS };
+  if (kind === 'lost') return { entryKind: 'crash', at, until, crash: victims, disk: kind };
+  return kind === 'skew'
+    ? { entryKind: 'clock', at, until, clock: { host: victims, offset: PLAIN_SKEW_TICKS } }
+    : undefined;
+}
+
+/** A client then reaches the far host sooner than the news of its own write does. */
+function createDistance(
+  { at, until }: Round,
+  far: readonly number[],
+  { file, cluster }: RoundContext,
+): readonly DrawnEntry[] {
+  const { min, max } = must(file.swarm, 'a swarm').latency;
+  const from = cluster.servers.filter((host) => !far.includes(host));
+  const toEntry = (ticks: number): DrawnEntry => ({
+    entryKind: 'latency',
+    at,
+    until,
+    latency: { kind: 'uniform', min: ticks, max: ticks },
+  });
+  return from.length === 0 ? [] : [toEntry(min), { ...toEntry(max), from, to: far }];
 }
 
 /** The hosts fail together. Sometimes one returns last, so that the others have to recover without its data. */

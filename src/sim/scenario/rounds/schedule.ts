@@ -1,6 +1,7 @@
 /** Decides what each round does, and when. Lengths are multiples of the failover time. */
 
 import { must } from '../../../base/lib/assert.ts';
+import { JOIN } from '../actions.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
 import type { FaultEntry } from '../faults/entry-types.ts';
 import type { SwarmKind } from '../swarm/kinds.ts';
@@ -25,7 +26,7 @@ export interface RoundTiming {
 }
 
 /** What loses writes most often. Each run begins with two of these, and three seeds in a row put each first. */
-const LIKELIEST: readonly Pick<Round, 'kind' | 'target'>[] = [
+const LIKELIEST: readonly { readonly kind: SwarmKind; readonly target: RoundTarget }[] = [
   { kind: 'disk', target: 'all' },
   { kind: 'crash', target: 'all' },
   { kind: 'partition', target: 'leader' },
@@ -47,6 +48,7 @@ export function drawRounds(
   context: RoundContext,
 ): { readonly entries: readonly FaultEntry[]; readonly lastTick: number } {
   const { kinds, cluster } = context;
+  const { plannedRounds: plan } = context.file;
   const likeliest = LIKELIEST.filter(({ kind }) => kinds.includes(kind)).map((round) =>
     cluster.keepsMajority ? { ...round, target: 'leader' as const } : round,
   );
@@ -54,19 +56,25 @@ export function drawRounds(
   const actions: DrawnAction[] = [];
   let previous: Round | undefined;
   let lastTick = startTick;
-  for (let index = 0; index < count && kinds.length > 0; index += 1) {
+  const faultCount = plan?.length ?? (kinds.length > 0 ? count : 0);
+  for (let index = 0; index < faultCount; index += 1) {
     const random = context.random.forPart(`rounds/${index}`);
     const drawTicks = (name: string, factors: readonly number[]): number => {
       const percent = random.integer(`${name}/percent`, { min: 80, max: 120 });
       return Math.ceil((failoverTicks * random.pick(name, factors) * percent) / 100);
     };
-    const isPlain = index < Math.min(LIKELIEST_PER_RUN, likeliest.length);
-    const { kind, target } = isPlain
-      ? must(likeliest[((seed % likeliest.length) + index) % likeliest.length], 'a round')
-      : {
-          kind: random.pick('kind', kinds),
-          target: random.pick('target', cluster.keepsMajority ? MINORITY_TARGETS : TARGETS),
-        };
+    const planned = plan?.[index];
+    const isPlain = planned
+      ? planned.failovers !== undefined
+      : index < Math.min(LIKELIEST_PER_RUN, likeliest.length);
+    const { kind, target } =
+      planned ??
+      (isPlain
+        ? must(likeliest[((seed % likeliest.length) + index) % likeliest.length], 'a round')
+        : {
+            kind: random.pick('kind', kinds),
+            target: random.pick('target', cluster.keepsMajority ? MINORITY_TARGETS : TARGETS),
+          });
 
     const serial = cluster.keepsMajority
       ? undefined
@@ -74,6 +82,7 @@ export function drawRounds(
     // A host that is still recovering is no part of a healthy majority.
     const needsRest =
       isPlain ||
+      planned !== undefined ||
       serial !== undefined ||
       cluster.keepsMajority ||
       DESTRUCTIVE_KINDS.some((name) => name === kind || name === previous?.kind);
@@ -90,11 +99,12 @@ export function drawRounds(
     let length = drawTicks('length', isPlain ? [0.2] : [0.1, 1, 2, 2]);
     if (kind === 'partition' && isPlain)
       length = Math.max(LONG_PARTITION * failoverTicks, index === 0 ? firstPartitionTicks : 0);
+    if (planned?.failovers !== undefined) length = Math.ceil(planned.failovers * failoverTicks);
     // Some writes must meet the disk or the clock.
     if (['disk', 'full', 'eio', 'skew'].includes(kind)) length = Math.max(length, 4 * intervalTicks);
 
     const number = FIRST_SWARM_ACT_NUMBER + index * ENTRIES_PER_ROUND * NUMBERS_PER_ENTRY;
-    previous = { kind, target, isPlain, at, until: at + length, number };
+    previous = { ...planned, kind, target, isPlain, at, until: at + length, number };
     entries.push(...createEntries(previous, { ...context, random }));
     actions.push(...drawQuickActions(seed + index, { ...previous, from: lastTick }, { ...context, random }));
     lastTick = previous.until;
@@ -102,9 +112,15 @@ export function drawRounds(
   // A stopped host and a fault together could cost the majority, so such actions get rounds of their own.
   const calmRounds =
     kinds.length === 0 || cluster.keepsMajority ? Math.min(count, 2 * cluster.actions.length) : 0;
+  const firstTurn = plan
+    ? Math.max(
+        0,
+        cluster.actions.findIndex(({ name }) => name === JOIN),
+      )
+    : seed;
   for (let index = 0; index < calmRounds; index += 1) {
     const own = { ...context, random: context.random.forPart(`actions/${index}`) };
-    const serial = drawSerialAction(seed + index, failoverTicks, own);
+    const serial = drawSerialAction(firstTurn + index, failoverTicks, own);
     const at = lastTick + (index === 0 && previous ? RECOVERY_FAILOVERS : 1) * failoverTicks;
     const until = at + (serial?.ticks ?? failoverTicks);
     actions.push(

@@ -54,18 +54,21 @@ export class Prober {
     if (key) this.#writtenKeys.push(key);
   }
 
-  write(at: number, host: number): void {
-    const index = this.acts.length;
+  write(at: number, host: number, key = toKey(`k${this.acts.length}p`)): void {
     this.#send(
       at,
       host,
-      createFirstWrite(this.#plan, toKey(`k${index}p`), drawValue(this.#plan, this.#stream, 0, index, 0)),
+      createFirstWrite(this.#plan, key, drawValue(this.#plan, this.#stream, 0, this.acts.length, 0)),
     );
   }
 
   read(at: number, host: number, keyCount = this.#dice.pick(KEY_COUNTS)): void {
     const keys = this.#writtenKeys.slice(-keyCount);
-    if (keys.length > 0) this.#send(at, host, { kind: 'read', key: this.#dice.pick(keys) });
+    if (keys.length > 0) this.readKey(at, host, this.#dice.pick(keys));
+  }
+
+  readKey(at: number, host: number, key: Key): void {
+    this.#send(at, host, { kind: 'read', key });
   }
 
   operate(at: number, { name, hosts }: NamedAction): void {

@@ -25,12 +25,14 @@ export function runRounds(base: Scenario, trial: Trial): TrialResult {
       ...trial,
       rounds: { kind: 'played', faults: nemesis.faults, probes: nemesis.prober.acts },
     };
+    const undecided = Object.fromEntries(listDoubts(rows, trial));
     return {
       // The identity of a lost write takes a second run, which needs the faults that this one has chosen.
       ...summarize(played ? withTrial(base, played) : scenario, trial, createSurvey(), events, rows),
       ...(nemesis && played && { played, moments: [...nemesis.moments.values()] }),
       features: [],
-      doubts: listDoubts(rows, trial),
+      undecided,
+      doubts: Object.entries(undecided).map(([checker, reason]) => `${checker}: ${reason}`),
     };
   };
   try {
@@ -44,7 +46,10 @@ export function runRounds(base: Scenario, trial: Trial): TrialResult {
   return { ...result, tested, unreached: [...result.unreached, ...listIdleActions(tested)] };
 }
 
-function listDoubts(rows: readonly JudgedRow[], { rounds }: Trial): readonly string[] {
+function listDoubts(
+  rows: readonly JudgedRow[],
+  { rounds }: Trial,
+): readonly (readonly [checker: string, reason: string])[] {
   // Dense faults may leave the load without a success. That is no doubt if the cluster serves again afterwards.
   const excusesLoad =
     rounds?.kind === 'aimed' &&
@@ -54,5 +59,5 @@ function listDoubts(rows: readonly JudgedRow[], { rounds }: Trial): readonly str
       ({ verdict, vacuous, checker }) =>
         verdict === 'undecided' && !vacuous && !(excusesLoad && checker === 'workload'),
     )
-    .map(({ checker, seen }) => `${checker}: ${seen}`);
+    .map(({ checker, seen }) => [checker, seen]);
 }

@@ -5,6 +5,7 @@ import { defineDiskField, restartWith } from './restart.ts';
 export interface Crash {
   readonly kind: 'crash';
   readonly unsynced?: 'lost';
+  readonly isForever?: true;
 }
 
 /**
@@ -21,11 +22,23 @@ export const crash = defineHostFault({
       kit.oneOf(['lost']),
       'for services: nothing that was not synced survives; by default the seed decides',
     ),
+    forever: kit.optional(
+      kit.trueFlag,
+      'for services: the hosts stay down after heal, and nothing is demanded of them',
+    ),
   }),
   getHosts: (entry) => entry.crash,
-  createAction: ({ unsynced }): Crash => ({ kind: 'crash', ...(unsynced && { unsynced }) }),
-  formatEntry: ({ unsynced }, hosts) => ({ crash: hosts, ...(unsynced && { unsynced }) }),
-  apply: (controls, host, { unsynced }) => controls.crash(host, unsynced),
+  createAction: ({ unsynced, forever }): Crash => ({
+    kind: 'crash',
+    ...(unsynced && { unsynced }),
+    ...(forever && { isForever: true }),
+  }),
+  formatEntry: ({ unsynced, isForever }, hosts) => ({
+    crash: hosts,
+    ...(unsynced && { unsynced }),
+    ...(isForever && { forever: true }),
+  }),
+  apply: (controls, host, { unsynced, isForever }) => controls.crash(host, unsynced, isForever),
   playerButtons: [{ label: 'Crash', effect: 'crashes', action: { kind: 'crash' } }],
   // Callers that only ask which kind of action ends a crash pass no entry.
   endAction: (entry) => restartWith(entry?.disk ?? 'kept'),

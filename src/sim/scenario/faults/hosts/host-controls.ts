@@ -6,7 +6,7 @@ import type { Ratio } from '../../../../base/lib/ratio.ts';
  */
 export interface HostControls<Host, Result> {
   /** Simulates a power failure: everything that is not durable is lost. */
-  crash(host: Host, unsynced?: 'lost'): Result;
+  crash(host: Host, unsynced?: 'lost', isForever?: true): Result;
   /** Restarts the host. If it is up it crashes first, except that a service with its disk kept only gets a new process. */
   restart(host: Host, disk: DiskAtRestart): Result;
   pause(host: Host): Result;

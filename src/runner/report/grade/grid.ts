@@ -1,0 +1,135 @@
+/** The tables of `grade` as words, for the terminal, the page and Markdown alike. */
+
+import type { Column } from '../../search/grade/checks.ts';
+import type { StoreTable, TableFailure, TableRow } from './report.ts';
+
+export interface GridCell {
+  readonly text: string;
+  readonly tone?: 'good' | 'bad' | 'warning' | 'faint' | undefined;
+  /** The numbers of its failures, which follow the text. */
+  readonly failures?: readonly number[];
+}
+
+/** The first row is the header. The last cell of a shorter row takes up the rest. */
+export type Grid = readonly (readonly GridCell[])[];
+
+export const COLUMN_TITLES: Readonly<Record<Column, string>> = {
+  writes: 'writes kept',
+  agreement: 'hosts agree',
+  reads: 'reads',
+  recovery: 'recovers',
+  other: 'other checks',
+};
+
+const NOTHING: GridCell = { text: '–', tone: 'faint' };
+const UNDECIDED: GridCell = { text: '?', tone: 'warning' };
+
+export function createGrid({ rows, failures }: StoreTable): Grid {
+  const showsOther = rows.some(
+    ({ cells: { other, writes } }) => other.verdict === 'failed' || (other.reason && !writes.reason),
+  );
+  const { writes, agreement, reads, recovery, other } = COLUMN_TITLES;
+  const header = [
+    '',
+    writes,
+    agreement,
+    reads,
+    'serves',
+    recovery,
+    ...(showsOther ? [other] : []),
+    'runs',
+    'writes',
+  ];
+  const createRow = (row: TableRow): readonly GridCell[] => {
+    const { title, promised, notApplicable, model, servedPercent, recoveryMs } = row;
+    if (notApplicable !== undefined)
+      return [{ text: title }, { text: `does not apply: ${notApplicable}`, tone: 'faint' }];
+    const createCell = (column: Column, success = 'yes'): GridCell => {
+      const { verdict, failures: numbers } = row.cells[column];
+      if (verdict === 'passed') return { text: success, tone: 'good' };
+      if (verdict !== 'failed') return verdict === 'undecided' ? UNDECIDED : NOTHING;
+      const { checker } = failures.find(({ number }) => number === numbers[0]) ?? {};
+      return {
+        text: nameFailedCell(checker, column === 'reads' ? model : undefined),
+        tone: 'bad',
+        failures: numbers,
+      };
+    };
+    return [
+      { text: promised ? `${title} *` : title },
+      createCell('writes'),
+      createCell('agreement'),
+      createCell('reads', model),
+      servedPercent === undefined ? NOTHING : { text: `${servedPercent} %` },
+      createCell(
+        'recovery',
+        recoveryMs === undefined ? undefined : `${(Math.ceil(recoveryMs / 100) / 10).toFixed(1)} s`,
+      ),
+      ...(showsOther ? [createCell('other')] : []),
+      { text: `${row.runs}`, tone: 'faint' },
+      { text: `${row.writesReadBack}`, tone: 'faint' },
+    ];
+  };
+  return rows.length === 0 ? [] : [header.map((text) => ({ text })), ...rows.map(createRow)];
+}
+
+/** Every model of registers below `regular` allows a read to miss an acknowledged write. */
+function nameFailedCell(checker: string | undefined, model: string | undefined): string {
+  if (checker === 'no-panic') return 'PANIC';
+  return checker === 'register' && model !== 'regular' ? 'STALE' : (model ?? 'NO');
+}
+
+/** Has one column for each store. */
+export function createComparison(stores: readonly StoreTable[]): Grid {
+  const rows = stores
+    .flatMap((store) => store.rows)
+    .sort((a, b) => Number(a.mixes !== undefined) - Number(b.mixes !== undefined));
+  const titles = [...new Set(rows.map(({ title }) => title))];
+  const tones = { passed: 'good', failed: 'bad', undecided: 'warning' } as const;
+  return [
+    ['', ...stores.map(({ name }) => name)].map((text) => ({ text })),
+    ...titles.map((title) => [
+      { text: title },
+      ...stores.map((store) =>
+        summarizeRow(
+          store,
+          store.rows.find((row) => row.title === title),
+        ),
+      ),
+    ]),
+    [
+      { text: 'by its own promises' },
+      ...stores.map(({ verdict }) => ({ text: verdict, tone: tones[verdict] })),
+    ],
+  ];
+}
+
+/** Names all that has gone wrong in a row. */
+export function summarizeRow({ failures, error }: StoreTable, row: TableRow | undefined): GridCell {
+  if (row === undefined || row.notApplicable !== undefined) return error === undefined ? NOTHING : UNDECIDED;
+  const cells = Object.values(row.cells);
+  const own = cells.flatMap((cell) => failures.filter(({ number }) => cell.failures.includes(number)));
+  if (own.length > 0)
+    return {
+      text: [...new Set(own.map(nameFailure))].join(', '),
+      tone: 'bad',
+      failures: own.map(({ number }) => number),
+    };
+  return cells.some(({ verdict }) => verdict === 'undecided') ? UNDECIDED : { text: 'yes', tone: 'good' };
+}
+
+export function nameFailure({ checker }: TableFailure): string {
+  const names: Readonly<Record<string, string>> = {
+    'acknowledged-writes': 'lost writes',
+    convergence: 'hosts disagree',
+    register: 'stale reads',
+    recovery: 'no recovery',
+    'no-panic': 'a panic',
+    protocol: 'an error',
+  };
+  return names[checker] ?? `${checker} fails`;
+}
+
+export function formatGridCell({ text, failures }: GridCell): string {
+  return failures ? `${text} (${failures.join(', ')})` : text;
+}

@@ -1,0 +1,148 @@
+/** The page of `grade`. It holds the run of each failure, which its script shows as a timeline. */
+
+import type { PageParts } from '../html/document.ts';
+import { formatDocument } from '../html/document.ts';
+import { escapeJson, escapeText } from '../html/escape.ts';
+import type { Grid, GridCell } from './grid.ts';
+import { createComparison, createGrid } from './grid.ts';
+import type { GradeReport, StoreTable, TableFailure } from './report.ts';
+import {
+  ADVICE_INTRO,
+  describeFailure,
+  describeVerdict,
+  findFirstToFix,
+  formatFailureTitle,
+  listTableNotes,
+} from './sentences.ts';
+
+const STYLE = `
+.summary h3 { font-size: 1rem; margin: 1.2rem 0 0.2rem; }
+.summary a { color: var(--blue); }
+.summary td a { color: inherit; }
+.summary td.bad { font-weight: 600; }
+.summary tbody th { color: var(--ink); font-weight: 400; }
+.summary p, .summary dd { overflow-wrap: anywhere; }
+.summary article p { margin: 0.3rem 0; }
+.summary dt { font-weight: 600; }
+.summary summary { cursor: pointer; color: var(--faint); }
+`;
+
+const MEANINGS = {
+  '*': 'The scenario promises that the store survives this row. Only promises decide the verdict.',
+  yes: 'No failure was seen in the runs of the row, which read back so many acknowledged writes. That is no proof.',
+  '?': 'The row has tested too little.',
+  '–': 'This was not checked. Reads are not judged where a write is lost.',
+  'a host':
+    'One host at a time has the fault, the leader among them. The cluster gets time to recover in between.',
+  'writes kept': 'At the end, some host still has each acknowledged write.',
+  'hosts agree': 'At the end, all hosts that serve a key return the same value.',
+  reads:
+    'This is the strongest consistency model that held. STALE means that a read missed an acknowledged write.',
+  serves:
+    'The operations that succeeded while the fault lasted, as a share of those without a fault. Each client keeps its host.',
+  recovers:
+    'The longest time from the end of a fault until the cluster served as before. Times are simulated: they include timeouts, network and disks, but computing takes no time.',
+};
+
+/** @param timelines the compressed run of each failure, in the order of their numbers */
+export function formatGradePage(
+  { stores, version }: GradeReport,
+  timelines: readonly string[],
+  parts: PageParts,
+): string {
+  const title =
+    stores.length === 1 ? `What ${stores[0]?.name} survives` : `What ${stores.length} stores survive`;
+  const runs = stores.flatMap(({ name, failures }) =>
+    failures.map(({ situation, command }) => ({
+      name: `${name}: ${situation}`,
+      command,
+      runsServices: true,
+    })),
+  );
+  const summary = [
+    `<h1>${escapeText(title)}</h1>`,
+    ...(stores.length > 1 ? formatPageGrid(createComparison(stores), 'All stores') : []),
+    ...stores.flatMap(formatStore),
+    '<section><h2>How to read this</h2><dl>',
+    ...Object.entries(MEANINGS).map(([term, text]) => `<dt>${term}</dt><dd>${text}</dd>`),
+    `</dl></section><footer class="faint">Graded by Orrery ${escapeText(version)}.</footer>`,
+  ];
+  const data = [
+    `<script type="application/json" id="failures">${escapeJson(runs)}</script>`,
+    ...timelines.map(
+      (timeline, index) => `<script type="text/plain" id="run-${index + 1}">${timeline}</script>`,
+    ),
+  ];
+  return formatDocument(
+    {
+      title,
+      head: [],
+      style: STYLE,
+      summary: ['<main>', ...summary, '</main>'],
+      data: runs.length === 0 ? [] : data,
+    },
+    parts,
+  );
+}
+
+function formatStore(table: StoreTable): readonly string[] {
+  const { name, verdict, failures, advice, baseline } = table;
+  const badge = { passed: 'holds', failed: 'broken', undecided: 'undecided' }[verdict];
+  const formatList = (texts: readonly string[]): string =>
+    `<ul class="faint">${texts.map((text) => `<li>${escapeText(text)}</li>`).join('')}</ul>`;
+  return [
+    `<section><h2>${escapeText(name)}</h2>`,
+    `<p><span class="badge ${badge}">${verdict}</span> <strong>${escapeText(describeVerdict(table))}</strong></p>`,
+    ...formatPageGrid(createGrid(table), `The table of ${name}`),
+    formatList(listTableNotes(table)),
+    ...failures.flatMap((failure) => formatFailure(failure, table)),
+    ...(advice.length === 0
+      ? []
+      : [
+          `<h3>For CI</h3><p>${ADVICE_INTRO}</p><p>${advice.map((line) => `<code>${escapeText(line)}</code>`).join('<br>')}</p>`,
+        ]),
+    ...(baseline.length === 0 ? [] : ['<h3>Without faults</h3>', formatList(baseline)]),
+    '</section>',
+  ];
+}
+
+function formatFailure(failure: TableFailure, table: StoreTable): readonly string[] {
+  const { number, command, steps, promised, key } = failure;
+  const isFirst = failure === (findFirstToFix(table) ?? table.failures[0]);
+  return [
+    `<article><h3>${escapeText(formatFailureTitle(failure))}${promised ? '' : ' <span class="faint">– breaks no promise</span>'}</h3>`,
+    `<p>${escapeText(describeFailure(failure, table))}</p>`,
+    `<p>${formatLink(number, 'Open the timeline')}, or run <code>${escapeText(command)}</code></p>`,
+    `<details${isFirst ? ' open' : ''}><summary>What happened</summary><ol class="story">`,
+    ...steps.map(({ tick, text }) => `<li><span class="faint">${tick} ms</span> ${escapeText(text)}</li>`),
+    `</ol><p class="faint">Its key is <code>${escapeText(key)}</code></p></details></article>`,
+  ];
+}
+
+function formatPageGrid([header, ...rows]: Grid, label: string): readonly string[] {
+  if (header === undefined) return [];
+  const formatRow = ([title, ...cells]: readonly GridCell[]): string => {
+    const span = cells.length === 1 ? ` colspan="${header.length - 1}"` : '';
+    const formatCell = (cell: GridCell): string =>
+      `<td class="${cell.tone ?? ''}"${span}>${formatCellContent(cell)}</td>`;
+    return `<tr><th scope="row">${escapeText(title?.text ?? '')}</th>${cells.map(formatCell).join('')}</tr>`;
+  };
+  return [
+    `<div class="table-scroller" role="region" tabindex="0" aria-label="${escapeText(label)}"><table><thead><tr>`,
+    ...header.map(({ text }) => `<th scope="col">${escapeText(text || 'situation')}</th>`),
+    '</tr></thead><tbody>',
+    ...rows.map(formatRow),
+    '</tbody></table></div>',
+  ];
+}
+
+function formatCellContent({ text, failures = [] }: GridCell): string {
+  const links = failures.map((number, index) =>
+    formatLink(number, `${index === 0 ? `${text} ` : ''}(${number})`),
+  );
+  return links.join(' ') || escapeText(text);
+}
+
+function formatLink(number: number, text: string): string {
+  return `<a href="#failure=${number}">${escapeText(text)}</a>`;
+}

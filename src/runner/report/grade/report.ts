@@ -1,0 +1,186 @@
+/** The result of `grade` for stores, as `--json` prints it. All other forms are made from this. */
+
+import { must } from '../../../base/lib/assert.ts';
+import { mapTexts } from '../../../base/lib/json.ts';
+import { escapeDirection } from '../../../base/lib/terminal-codes.ts';
+import { version } from '../../../base/os/home.ts';
+import { maskSecrets } from '../../../base/os/secrets.ts';
+import type { NamedStore } from '../../open/stores.ts';
+import type { Column } from '../../search/grade/checks.ts';
+import { COLUMNS } from '../../search/grade/checks.ts';
+import type { StoreGrading } from '../../search/grade/grade-store.ts';
+import type { CellVerdict, Row, RowFailure } from '../../search/grade/row.ts';
+import { formatAdvice } from './advice.ts';
+
+export interface GradeReport {
+  readonly version: string;
+  readonly verdict: StoreVerdict;
+  readonly stores: readonly StoreTable[];
+}
+
+type StoreVerdict = 'passed' | 'failed' | 'undecided';
+
+export interface StoreTable extends NamedStore {
+  /** By the promised cells alone. */
+  readonly verdict: StoreVerdict;
+  /** Why the store could not be run. */
+  readonly error?: string | undefined;
+  readonly baseline: readonly string[];
+  readonly rows: readonly TableRow[];
+  readonly failures: readonly TableFailure[];
+  /** The lines of a scenario that hold the store to what it has survived. */
+  readonly advice: readonly string[];
+}
+
+export interface TableRow {
+  readonly name: string;
+  readonly title: string;
+  readonly promised: boolean;
+  readonly notApplicable?: string | undefined;
+  /** The kinds of faults that a row of mixed faults had. */
+  readonly mixes?: readonly string[] | undefined;
+  readonly runs: number;
+  readonly writesReadBack: number;
+  readonly cells: Readonly<Record<Column, TableCell>>;
+  /** The strongest model that the reads have met. */
+  readonly model?: string | undefined;
+  readonly servedPercent?: number | undefined;
+  readonly recoveryMs?: number | undefined;
+}
+
+export interface TableCell {
+  readonly verdict: CellVerdict;
+  readonly promised: boolean;
+  /** Their numbers. */
+  readonly failures: readonly number[];
+  readonly reason?: string | undefined;
+}
+
+export interface TableFailure
+  extends Pick<RowFailure, 'column' | 'checker' | 'key' | 'text' | 'cause' | 'file' | 'command' | 'steps'> {
+  /** Counts through all stores, from 1. */
+  readonly number: number;
+  /** The title of its row. */
+  readonly situation: string;
+  readonly promised: boolean;
+  readonly accepted: boolean;
+}
+
+/** A store while it is being graded. */
+export interface GradedStore extends NamedStore {
+  isFinished: boolean;
+  grading?: StoreGrading;
+  /** As its file states it. */
+  swarm?: Readonly<Record<string, unknown>>;
+  error?: string;
+}
+
+/** Returns the report, and the compressed run of each failure in the order of their numbers. */
+export function createGradeReport(
+  stores: readonly GradedStore[],
+  isStopped: boolean,
+): { readonly report: GradeReport; readonly timelines: readonly string[] } {
+  const failures = stores.flatMap(({ grading }) => grading?.rows.flatMap(sortFailures) ?? []);
+  const tables = stores.map((store) => createTable(store, (failure) => failures.indexOf(failure) + 1));
+  const has = (verdict: StoreVerdict): boolean => tables.some((table) => table.verdict === verdict);
+  const report = {
+    version,
+    verdict: chooseVerdict(has('failed'), isStopped || has('undecided')),
+    stores: tables,
+  };
+  return {
+    report: mapTexts(maskSecrets(report), escapeDirection),
+    timelines: failures.map(({ timeline }) => timeline),
+  };
+}
+
+function sortFailures({ failures }: Row): readonly RowFailure[] {
+  return COLUMNS.flatMap((column) => failures.filter((failure) => failure.column === column));
+}
+
+function chooseVerdict(hasFailed: boolean, isOpen: boolean): StoreVerdict {
+  if (hasFailed) return 'failed';
+  return isOpen ? 'undecided' : 'passed';
+}
+
+function createTable(
+  { name, file, grading, swarm, error, isFinished }: GradedStore,
+  getNumber: (failure: RowFailure) => number,
+): StoreTable {
+  const { rows = [], scenario } = grading ?? {};
+  const failures = rows.flatMap((row) =>
+    sortFailures(row).map((failure): TableFailure => {
+      const { column, checker, key, text, cause, command, steps, breaksPromise, isAccepted } = failure;
+      const { title, isPromised } = row.situation;
+      return {
+        ...{
+          number: getNumber(failure),
+          situation: title,
+          promised: isPromised && breaksPromise,
+          accepted: isAccepted,
+        },
+        ...{ column, checker, key, text, cause, file: failure.file, command, steps },
+      };
+    }),
+  );
+  const isOpen = rows.some(({ cells }) =>
+    cells.some(({ isPromised, reason }) => isPromised && reason !== undefined),
+  );
+  return {
+    name,
+    file,
+    verdict: chooseVerdict(
+      failures.some(({ promised, accepted }) => promised && !accepted),
+      isOpen || !isFinished,
+    ),
+    error,
+    baseline: scenario?.baseline?.lines ?? [],
+    rows: rows.map((row) => createRow(row, must(grading, 'a grading'), getNumber)),
+    failures,
+    advice: grading && isFinished ? formatAdvice(grading, swarm) : [],
+  };
+}
+
+function createRow(
+  row: Row,
+  { rows: [calm = row], scenario }: StoreGrading,
+  getNumber: (failure: RowFailure) => number,
+): TableRow {
+  const { name, title, isPromised, obstacle, plan, choice = scenario.roundLimits } = row.situation;
+  const createCell = (column: Column): TableCell => {
+    const cell = row.getCell(column);
+    return {
+      verdict: cell.verdict,
+      promised: cell.isPromised,
+      failures: cell.failures.map(getNumber),
+      reason: cell.reason,
+    };
+  };
+  const cells = Object.fromEntries(
+    COLUMNS.map((column) => [column, createCell(column)]),
+  ) as TableRow['cells'];
+  const share = measureRate(row) / measureRate(calm);
+  const waits = row.runs.flatMap(({ service }) => service?.recoveryMs ?? []);
+  return {
+    name,
+    title,
+    promised: isPromised && obstacle === undefined,
+    notApplicable: obstacle,
+    mixes: plan ? undefined : choice?.kinds,
+    runs: row.runs.length,
+    writesReadBack: row.tested?.writesReadBack ?? 0,
+    cells,
+    model: ['passed', 'failed'].includes(cells.reads.verdict)
+      ? row.models.find((model) => model !== 'holds')
+      : undefined,
+    servedPercent: Number.isFinite(share) ? Math.min(100, Math.round(100 * share)) : undefined,
+    recoveryMs: cells.recovery.verdict === 'passed' && waits.length > 0 ? Math.max(...waits) : undefined,
+  };
+}
+
+/** Returns the successes per turn of the clients, or NaN if no turn was counted. */
+function measureRate({ runs }: Row): number {
+  const count = (field: 'turns' | 'successes'): number =>
+    runs.reduce((sum, { service }) => sum + (service?.[field] ?? 0), 0);
+  return count('successes') / count('turns');
+}

@@ -1,0 +1,81 @@
+/** The tables of `grade` for the terminal. */
+
+import { groupBy } from '../../../check/collections.ts';
+import { sanitize } from '../../../sim/trace/format/name.ts';
+import type { Paint } from '../terminal/paint.ts';
+import { wrapText } from '../terminal/story.ts';
+import type { Cell } from '../terminal/table.ts';
+import { formatTable, INDENT_CELL } from '../terminal/table.ts';
+import type { Grid, GridCell } from './grid.ts';
+import { createComparison, createGrid, formatGridCell } from './grid.ts';
+import type { GradeReport, StoreTable } from './report.ts';
+import {
+  ADVICE_INTRO,
+  describeFailure,
+  describeVerdict,
+  formatFailureTitle,
+  LEGEND,
+  listTableNotes,
+} from './sentences.ts';
+
+/** More stores would not fit side by side. */
+const STORES_PER_TABLE = 3;
+
+export function formatGrid(grid: Grid, paint: Paint): readonly string[] {
+  const paints = { good: paint.good, bad: paint.bad, warning: paint.strong, faint: paint.faint };
+  const toCell = (cell: GridCell): Cell => ({
+    text: sanitize(formatGridCell(cell)),
+    ...(cell.tone && { paint: paints[cell.tone] }),
+  });
+  // A remark across several columns must not widen the first of them.
+  const toRemark = ({ text }: GridCell): Cell => ({ text: '', paint: () => paint.faint(text) });
+  return formatTable(
+    grid.map((row) => [
+      INDENT_CELL,
+      ...row.map((cell, index) => (index > 0 && row.length !== grid[0]?.length ? toRemark : toCell)(cell)),
+    ]),
+  );
+}
+
+export function formatGradeReport({ stores }: GradeReport, page: string, paint: Paint): readonly string[] {
+  const [first, second] = stores;
+  const pageLine = `  page  ${page}`;
+  if (first !== undefined && second === undefined) return formatStore(first, [pageLine], paint);
+  const groups = groupBy(stores, (store) => Math.floor(stores.indexOf(store) / STORES_PER_TABLE));
+  return [
+    ...stores.flatMap((store) => ['', paint.strong(sanitize(store.name)), ...formatStore(store, [], paint)]),
+    ...[...groups.values()].flatMap((some) => [
+      '',
+      ...formatGrid(
+        createComparison(some).map((row) => row.map(({ text, tone }) => ({ text, tone }))),
+        paint,
+      ),
+    ]),
+    '',
+    pageLine,
+  ];
+}
+
+function formatStore(table: StoreTable, files: readonly string[], paint: Paint): readonly string[] {
+  const { failures, verdict, advice, rows } = table;
+  const wrap = (text: string, indent = '  '): readonly string[] => wrapText(sanitize(text), indent, indent);
+  // A failure that an earlier row has had too is not told again.
+  const notes = failures.flatMap((failure) => [
+    `  ${paint.strong(sanitize(formatFailureTitle(failure)))}`,
+    ...(failures.find(({ key }) => key === failure.key) === failure
+      ? wrap(describeFailure(failure, table), '      ')
+      : []),
+    `      ${paint.faint(failure.command)}`,
+  ]);
+  const paintVerdict = { passed: paint.good, failed: paint.bad, undecided: paint.strong }[verdict];
+  const blocks = [
+    formatGrid(createGrid(table), paint),
+    rows.length === 0
+      ? []
+      : [LEGEND, ...listTableNotes(table)].flatMap((text) => wrap(text).map((line) => paint.faint(line))),
+    notes,
+    [...wrap(`${verdict}: ${describeVerdict(table)}`).map((line) => paintVerdict(line)), ...files],
+    advice.length === 0 ? [] : [...wrap(ADVICE_INTRO), ...advice.map((line) => `    ${line}`)],
+  ];
+  return blocks.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines]));
+}

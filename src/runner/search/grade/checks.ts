@@ -1,0 +1,52 @@
+/** Which checkers fill the columns of the table, and which of them the scenario promises. */
+
+import { CONSISTENCY_MODELS } from '../../../check/consistency/check-model.ts';
+import type { CheckerName, Expectation } from '../../../sim/scenario/expectation.ts';
+import { UNCHECKED } from '../../../sim/scenario/expectation.ts';
+import { ISOLATION_LEVELS } from '../../../sim/scenario/file/expectation-fields.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { findAtomicWorkload } from '../../../sim/scenario/workload.ts';
+
+export const COLUMNS = ['writes', 'agreement', 'reads', 'recovery', 'other'] as const;
+export type Column = (typeof COLUMNS)[number];
+
+export function findColumn(scenario: Scenario, checker: string): Column {
+  if (checker === 'acknowledged-writes') return 'writes';
+  if (checker === 'convergence') return 'agreement';
+  if (checker === 'recovery') return 'recovery';
+  return checker === getReadChecker(scenario) ? 'reads' : 'other';
+}
+
+export function getReadChecker({ workload }: Scenario): CheckerName {
+  return findAtomicWorkload(workload?.kind)?.checker ?? 'register';
+}
+
+/** Returns what can be expected of the reads, from the strongest model to the weakest. */
+export function listModels(scenario: Scenario): readonly [string, ...string[]] {
+  const checker = getReadChecker(scenario);
+  const levels = checker.startsWith('txn-') ? ISOLATION_LEVELS.toReversed() : [];
+  const [strongest = 'holds', ...weaker] = checker === 'register' ? CONSISTENCY_MODELS : levels;
+  return [strongest, ...weaker];
+}
+
+/** Returns what the scenario promises of a checker, if anything: `holds`, or a model. */
+export function findPromise(scenario: Scenario, checker: string): string | undefined {
+  const { wanted = checker === 'register' ? UNCHECKED : 'holds' } =
+    scenario.expectations.find((named) => named.checker === checker) ?? {};
+  if (wanted === UNCHECKED || wanted === 'broken') return undefined;
+  return wanted === 'holds' && checker === getReadChecker(scenario) ? listModels(scenario)[0] : wanted;
+}
+
+/** Returns the expectations of a graded run: the promises, and all columns whether they are promised or not. */
+export function listChecks(scenario: Scenario, model: string): readonly Expectation[] {
+  const checker = getReadChecker(scenario);
+  // Such followers would look as if they had no data.
+  const hasDenyingHosts = Boolean(scenario.baseline?.norm?.denying);
+  const isKept = (named: Expectation): boolean =>
+    findPromise(scenario, named.checker) !== undefined ||
+    (named.checker === 'convergence' && hasDenyingHosts && named.wanted === UNCHECKED);
+  return [
+    ...scenario.expectations.filter((named) => named.checker !== checker && isKept(named)),
+    { checker, wanted: model },
+  ];
+}

@@ -1,0 +1,220 @@
+/** The search of `orrery grade` for one store: which row gets the next run. README.md describes the order. */
+
+import { must } from '../../../base/lib/assert.ts';
+import { rotate } from '../../../base/lib/order.ts';
+import { MAX_SEED } from '../../../base/lib/random.ts';
+import { Budget } from '../../../base/os/budget.ts';
+import { runInOrder } from '../../../base/os/run-in-order.ts';
+import type { Expectation } from '../../../sim/scenario/expectation.ts';
+import { RECOVERY_CHECKERS } from '../../../sim/scenario/expectation.ts';
+import type { RoundChoice } from '../../../sim/scenario/rounds/choice.ts';
+import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { isChecked } from '../../run/recovery/judge-recovery.ts';
+import type { AcceptedKeys } from '../accepted/accepted-keys.ts';
+import { exploreRounds } from '../explore/rounds/explore-rounds.ts';
+import type { Trial, TrialResult } from '../explore/trial.ts';
+import { getReadChecker, listModels } from './checks.ts';
+import type { RunGrade } from './graded-run.ts';
+import type { FailureMark, SavedFailure } from './row.ts';
+import { Row } from './row.ts';
+import type { Situation } from './situations.ts';
+import { listSituations } from './situations.ts';
+import { chooseExpectations, chooseSurvived, listRowsWithin } from './survived.ts';
+
+/** A run of a row. `trial` takes the place of its rounds. */
+export interface RowTask {
+  readonly name: string;
+  readonly seed: number;
+  readonly choice: RoundChoice | undefined;
+  readonly trial?: Trial | undefined;
+  /** These need not be saved again. */
+  readonly known: readonly FailureMark[];
+}
+
+export interface RowResult {
+  readonly grade: RunGrade;
+  readonly failures: readonly SavedFailure[];
+}
+
+/** Does one task at a time. */
+export interface Grader {
+  runRow(task: RowTask): Promise<RowResult>;
+  runTrial(trial: Trial, choice: RoundChoice, expectations: readonly Expectation[]): Promise<TrialResult>;
+}
+
+export interface GradingOptions {
+  readonly graders: readonly Grader[];
+  readonly firstSeed: number;
+  /** How many runs each row gets. By default, the budget decides. */
+  readonly seedCount: number | undefined;
+  readonly budget: Budget;
+  /** Whether even the rows that nobody has promised get their first run when the time is over. */
+  readonly fillsTable: boolean;
+  readonly signal: AbortSignal | undefined;
+  readonly accepted: AcceptedKeys;
+  readonly onRun: (row: Row) => void;
+}
+
+export const AIMED = 'aimed';
+export const SURVIVED = 'survived';
+/** A row that has tested too little gets up to so many runs, whatever the time. */
+const MAX_ATTEMPTS = 3;
+/** The share of the remaining time that goes to more seeds. The rest goes to aimed runs. */
+const SEED_SHARE = 1 / 4;
+
+export class StoreGrading {
+  readonly scenario: Scenario;
+  readonly rows: Row[] = [];
+  readonly #options: GradingOptions;
+  readonly #limits: RoundLimits;
+
+  constructor(scenario: Scenario, options: GradingOptions) {
+    this.scenario = scenario;
+    this.#options = options;
+    this.#limits = must(scenario.roundLimits, 'rounds');
+    for (const situation of listSituations(scenario)) this.#addRow(situation);
+  }
+
+  async run(): Promise<void> {
+    const { budget, seedCount, fillsTable } = this.#options;
+    const isDue = (row: Row): boolean => row.situation.isPromised || fillsTable || !budget.isSpent;
+    const rows = this.rows.filter(({ situation }) => situation.obstacle === undefined);
+    const { obstacle, norm } = this.scenario.baseline ?? {};
+    // Faults would test nothing in a store that cannot be started, written or read.
+    if (obstacle !== undefined || (this.scenario.baseline?.reasons?.length && norm === undefined))
+      return this.#runEach(rows.slice(0, 1));
+    for (let count = 0; count < (seedCount ?? MAX_ATTEMPTS); count += 1)
+      await this.#runEach(rows, (row) => seedCount !== undefined || (row.needsRun && isDue(row)));
+    if (seedCount === undefined)
+      await this.#addSeeds(new Budget(SEED_SHARE * budget.leftMs, this.#options.signal));
+    await this.#mixSurvived();
+    if (seedCount === undefined) await this.#aimFaults();
+  }
+
+  #addRow(situation: Situation): Row {
+    const row = new Row(situation, this.scenario, this.rows[0]);
+    this.rows.push(row);
+    return row;
+  }
+
+  /** The mixed rounds come first, since they are the likeliest to fail after a first run has passed. */
+  async #addSeeds(budget: Budget): Promise<void> {
+    const isOpen = (row: Row): boolean => !row.situation.obstacle && row.isSurvived && !budget.isSpent;
+    while (this.rows.some(isOpen)) await this.#runEach(rotate(this.rows, this.rows.length - 1), isOpen);
+  }
+
+  /** Tries the rounds that will be recommended for CI. */
+  async #mixSurvived(): Promise<void> {
+    const { budget, seedCount, fillsTable, graders } = this.#options;
+    const choice = chooseSurvived(this.rows, this.#limits, 'all');
+    if (choice === undefined || budget.isStopped || (budget.isSpent && !fillsTable)) return;
+    const isPromised = choice.kinds.every((kind) => this.#limits.kinds.includes(kind));
+    const row = this.#addRow({ name: SURVIVED, title: 'all survived faults, mixed', isPromised, choice });
+    await this.#runEach(Array.from({ length: seedCount ?? graders.length }, () => row));
+  }
+
+  async #aimFaults(): Promise<void> {
+    const { budget, firstSeed, graders, signal } = this.#options;
+    const promised = chooseSurvived(this.rows, this.#limits, 'promised');
+    const choice = promised ?? chooseSurvived(this.rows, this.#limits, 'all');
+    if (choice === undefined || budget.isSpent) return;
+    const expectations = chooseExpectations(listRowsWithin(this.rows, choice), this.scenario);
+    const situation = {
+      name: AIMED,
+      title: 'survived faults, aimed',
+      isPromised: promised !== undefined,
+      choice,
+    };
+    let row: Row | undefined;
+    const examined = new Set<string>();
+    const runTrial = async (grader: Grader, trial: Trial): Promise<TrialResult> => {
+      const result = await grader.runTrial(trial, choice, expectations);
+      const keys = result.failures.map(({ key }) => key).join();
+      if (trial.rounds?.kind === 'calm' && keys === '') return result;
+      // Aimed runs are not recorded, so the first with each kind of failure is repeated.
+      const isNew = keys !== '' && !examined.has(keys);
+      examined.add(keys);
+      const task = {
+        name: AIMED,
+        seed: trial.seed,
+        choice,
+        trial: result.played ?? trial,
+        known: listMarks(row),
+      };
+      const { failures = [], grade = this.#gradeTrial(result, expectations) } = isNew
+        ? await grader.runRow(task)
+        : {};
+      row ??= this.#addRow(situation);
+      const isRepeated = result.failures.every(({ checker }) => !grade.passed.includes(checker));
+      this.#addResult(row, {
+        failures,
+        grade: isRepeated ? grade : { ...grade, reasons: { tracer: `a failure did not repeat: ${keys}` } },
+      });
+      return result;
+    };
+    await exploreRounds(
+      {
+        seed: firstSeed,
+        runners: graders.map((grader) => (trial) => runTrial(grader, trial)),
+        isOutOfBudget: () => budget.isSpent,
+        patience: Infinity,
+        signal,
+      },
+      { ...this.#limits, kinds: choice.kinds },
+    );
+  }
+
+  #gradeTrial(
+    { failures, undecided = {}, unreached, tested }: TrialResult,
+    expectations: readonly Expectation[],
+  ): RunGrade {
+    const models = listModels(this.scenario);
+    const reads = expectations.find(({ checker }) => checker === getReadChecker(this.scenario));
+    const checkers = [
+      ...RECOVERY_CHECKERS.filter((checker) => isChecked({ ...this.scenario, expectations }, checker)),
+      ...(reads ? [reads.checker] : []),
+    ];
+    const open = [...failures.map(({ checker }) => checker), ...Object.keys(undecided), ...unreached];
+    return {
+      passed: checkers.filter((checker) => !open.includes(checker)),
+      idle: checkers.filter((checker) => unreached.includes(checker)),
+      reasons: undecided,
+      models: reads?.wanted === models[0] ? models : models.filter((model) => model === reads?.wanted),
+      tested,
+    };
+  }
+
+  /** Gives each of these rows one more run, if it is still wanted when its turn comes. */
+  async #runEach(rows: readonly Row[], isWanted: (row: Row) => boolean = () => true): Promise<void> {
+    const { graders, firstSeed, signal } = this.#options;
+    const runRow = async (grader: Grader, row: Row): Promise<RowResult | undefined> => {
+      if (!isWanted(row)) return undefined;
+      const { name, choice, plan } = row.situation;
+      const attempt = row.begunCount++;
+      const planned = choice && plan ? { ...choice, plan: plan(attempt) } : choice;
+      return grader.runRow({
+        name,
+        seed: (firstSeed + attempt) % (MAX_SEED + 1),
+        choice: planned,
+        known: listMarks(row),
+      });
+    };
+    await runInOrder(rows, {
+      workers: graders.map((grader) => (row: Row) => runRow(grader, row)),
+      shouldStop: () => false,
+      signal,
+      onResult: (row, result) => result && this.#addResult(row, result),
+    });
+  }
+
+  #addResult(row: Row, { grade, failures }: RowResult): void {
+    row.runs.push(grade);
+    for (const failure of failures) row.addFailure(failure, this.#options.accepted);
+    this.#options.onRun(row);
+  }
+}
+
+function listMarks(row: Row | undefined): readonly FailureMark[] {
+  return (row?.listKnown() ?? []).map(({ key, breaksPromise }) => ({ key, breaksPromise }));
+}

@@ -1,0 +1,169 @@
+/** One run for a row of the table. It is recorded, so that a failure needs no second run for its story. */
+
+import { TraceIndex } from '../../../check/trace/trace-index.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { extendLoad, FIRST_PROBE_ID } from '../../../sim/scenario/workload.ts';
+import type { RareEvent } from '../../../sim/trace/event.ts';
+import { identifyRow } from '../../explain/identity/failures.ts';
+import type { Observation } from '../../explain/observe-run.ts';
+import { watchRun } from '../../explain/observe-run.ts';
+import { withoutIdleRows } from '../../run/idle-rows.ts';
+import type { JudgedRow } from '../../run/judge.ts';
+import { judge } from '../../run/judge.ts';
+import type { Coverage } from '../../run/recovery/coverage.ts';
+import { sortActs } from '../../shrink/act-groups.ts';
+import { formatKey } from '../accepted/failure-key.ts';
+import { formatReleasedSweepKey } from '../accepted/released-keys.ts';
+import { allowsProbes } from '../explore/rounds/prober.ts';
+import { describeError } from '../explore/trial.ts';
+import { findPromise, getReadChecker, listChecks, listModels } from './checks.ts';
+import { FollowUps, hasDeaths } from './follow-ups.ts';
+import type { Service } from './measure-service.ts';
+import { measureService } from './measure-service.ts';
+
+/** What a run adds to its row. */
+export interface RunGrade {
+  /** The checkers that have passed, those that had nothing to check, and the reasons of those that are undecided. */
+  readonly passed: readonly string[];
+  readonly idle: readonly string[];
+  readonly reasons: Readonly<Record<string, string>>;
+  /** The models that the reads have met. */
+  readonly models: readonly string[];
+  readonly tested: Coverage | undefined;
+  readonly service?: Service | undefined;
+}
+
+export interface RunFailure {
+  readonly checker: string;
+  readonly key: string;
+  readonly releasedKey: string;
+  readonly text: string;
+  /** How a write was lost, as far as its trail shows. */
+  readonly cause?: string | undefined;
+  /** Whether the scenario promises what has failed, at least under some faults. */
+  readonly breaksPromise: boolean;
+}
+
+export interface RecordedFailure extends RunFailure {
+  /** Its scenario has all faults and requests at fixed times. */
+  readonly run: Observation;
+}
+
+/** The load has so many turns between two deaths. */
+const TURNS_PER_DEATH = 4;
+
+/** @param options `isSharp` adds follow-up requests to the load */
+export function runGraded(
+  stated: Scenario,
+  { isSharp, isCalm }: Readonly<Record<'isSharp' | 'isCalm', boolean>>,
+): { readonly grade: RunGrade; readonly failures: readonly RecordedFailure[] } {
+  const planned = { ...lightenLoad(stated), expectations: listChecks(stated, listModels(stated)[0]) };
+  const followUps = isSharp ? new FollowUps(planned) : undefined;
+  const [trace, events] = [new TraceIndex(), [] as RareEvent[]];
+  const watched = watchRun(planned, undefined, {
+    improvise: (tick) => followUps?.improvise(tick) ?? [],
+    onRareEvent: (event) => {
+      events.push(event);
+      trace.add(event);
+      followUps?.addEvent(event);
+    },
+  });
+  const scenario = { ...planned, acts: sortActs([...planned.acts, ...(followUps?.acts ?? [])]) };
+  const { outcome } = watched;
+  if (outcome instanceof Error) {
+    const failure = {
+      ...describeError(outcome, scenario),
+      breaksPromise: true,
+      run: { ...watched, scenario },
+    };
+    return {
+      grade: { passed: [], idle: [], reasons: {}, models: [], tested: undefined },
+      failures: [failure],
+    };
+  }
+
+  const checker = getReadChecker(stated);
+  const strongest = outcome.judged.rows.find((row) => row.checker === checker);
+  const { models, shown } = strongest
+    ? judgeReads(stated, events, strongest)
+    : { models: [], shown: undefined };
+  const rows = withoutIdleRows(outcome.judged.rows).map((row) => (row === strongest ? (shown ?? row) : row));
+  const played = shown ? { ...scenario, expectations: listChecks(stated, shown.wanted) } : scenario;
+  const run = {
+    ...watched,
+    scenario: played,
+    outcome: { ...outcome, scenario: played, judged: { ...outcome.judged, rows } },
+  };
+  const listCheckers = (isWanted: (row: JudgedRow) => unknown): readonly string[] =>
+    rows.filter(isWanted).map((row) => row.checker);
+  const undecided = rows.filter(({ verdict, vacuous }) => verdict === 'undecided' && !vacuous);
+  return {
+    grade: {
+      passed: listCheckers(({ verdict }) => verdict === 'holds'),
+      idle: listCheckers(({ vacuous }) => vacuous),
+      reasons: Object.fromEntries(undecided.map((row) => [row.checker, row.seen])),
+      models,
+      tested: outcome.tested,
+      service: isSharp ? measureService(run, trace, isCalm) : undefined,
+    },
+    failures: withoutConsequences(rows.flatMap((row) => describeFailure(stated, run, row) ?? [])),
+  };
+}
+
+/** Deaths take minutes, and a later write could hide the loss of the one key whose replicas are known. */
+function lightenLoad(scenario: Scenario): Scenario {
+  const { workload, heal, recoveryTicks = 0 } = scenario;
+  if (!hasDeaths(scenario) || !workload || !heal || !allowsProbes(workload)) return scenario;
+  const loop = { kind: 'open', everyTicks: Math.ceil(recoveryTicks / 2 / TURNS_PER_DEATH) } as const;
+  const reads = { numerator: 1, denominator: 1 };
+  return { ...scenario, workload: extendLoad({ ...workload, loop, reads, deletes: false }, heal.at) };
+}
+
+/** Returns the models that have held, and the verdict to show: on the promised model, unless that has held. */
+function judgeReads(
+  stated: Scenario,
+  events: readonly RareEvent[],
+  strongest: JudgedRow,
+): { readonly models: readonly string[]; readonly shown: JudgedRow } {
+  const { checker, verdict, vacuous } = strongest;
+  const promise = findPromise(stated, checker);
+  const all = [...new Set([...listModels(stated), promise ?? strongest.wanted])];
+  if (verdict === 'holds' || vacuous) return { models: all, shown: strongest };
+  // `convergent` takes the last read of each client for final, and a follow-up is never repeated.
+  const isFollowUp = (event: RareEvent): boolean =>
+    event.kind === 'requested' && event.request >= FIRST_PROBE_ID && event.operation.kind === 'read';
+  const rows = all.slice(1).flatMap((wanted) => {
+    const judged = wanted === 'convergent' ? events.filter((event) => !isFollowUp(event)) : events;
+    return judge({ ...stated, expectations: [{ checker, wanted }] }, judged).rows.filter(
+      (row) => row.checker === checker,
+    );
+  });
+  return {
+    models: rows.flatMap(({ met, wanted }) => (met ? [wanted] : [])),
+    shown:
+      rows.find(({ met, wanted }) => wanted === promise && (!met || verdict === 'undecided')) ?? strongest,
+  };
+}
+
+function describeFailure(stated: Scenario, run: Observation, row: JudgedRow): RecordedFailure | undefined {
+  const { checker, wanted, witness } = row;
+  if (witness === undefined) return undefined;
+  const { identity } = identifyRow(run.scenario, row, run);
+  return {
+    checker,
+    key: formatKey(identity),
+    releasedKey: formatReleasedSweepKey(row),
+    text: witness.why,
+    cause: identity.cause?.join('; '),
+    breaksPromise: findPromise(stated, checker) === wanted,
+    run,
+  };
+}
+
+/** A read that misses a lost write is no second failure, unless only the reads are promised. */
+function withoutConsequences(failures: readonly RecordedFailure[]): readonly RecordedFailure[] {
+  const loss = failures.find(({ checker }) => checker === 'acknowledged-writes');
+  return failures.filter(
+    ({ checker, breaksPromise }) => checker !== 'register' || !loss || (breaksPromise && !loss.breaksPromise),
+  );
+}

@@ -1,0 +1,172 @@
+/** Sums up the runs of one situation, and decides its cells. */
+
+import { formatCount } from '../../../base/lib/words.ts';
+import { RECOVERY_CHECKERS, UNCHECKED } from '../../../sim/scenario/expectation.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Coverage } from '../../run/recovery/coverage.ts';
+import { addCoverage } from '../../run/recovery/coverage.ts';
+import type { AcceptedKeys } from '../accepted/accepted-keys.ts';
+import type { Column } from './checks.ts';
+import { COLUMNS, findColumn, findPromise, getReadChecker, listModels } from './checks.ts';
+import type { RunFailure, RunGrade } from './graded-run.ts';
+import type { Situation } from './situations.ts';
+
+export interface SavedFailure extends RunFailure {
+  /** The saved scenario, and the command that explains it. */
+  readonly file: string;
+  readonly command: string;
+  readonly steps: readonly { readonly tick: number; readonly text: string }[];
+  /** The run for the page, compressed. */
+  readonly timeline: string;
+}
+
+export interface RowFailure extends SavedFailure {
+  readonly column: Column;
+  readonly isAccepted: boolean;
+}
+
+/** `unchecked` also stands for what another failure of the row has kept from being checked. */
+export type CellVerdict = 'passed' | 'failed' | 'undecided' | 'unchecked';
+
+export interface RowCell {
+  readonly verdict: CellVerdict;
+  readonly isPromised: boolean;
+  readonly failures: readonly RowFailure[];
+  /** Why it is undecided. A cell can have failed a model that nobody has promised, and leave the promised one open. */
+  readonly reason?: string | undefined;
+}
+
+/** A row that has read back fewer acknowledged writes has tested too little. */
+const MIN_WRITES = 10;
+/** If one of these is undecided, no other verdict of the run means anything. */
+const PRECONDITIONS: readonly string[] = ['workload', 'fully-simulated', 'exercised', 'tracer'];
+
+export class Row {
+  readonly situation: Situation;
+  readonly runs: RunGrade[] = [];
+  readonly failures: RowFailure[] = [];
+  /** How many of its runs have been handed to a worker. */
+  begunCount = 0;
+  readonly #scenario: Scenario;
+  /** What fails without any fault also fails with one, even if the runs of this row have missed it. */
+  readonly #calm: Row | undefined;
+
+  constructor(situation: Situation, scenario: Scenario, calm?: Row) {
+    this.situation = situation;
+    this.#scenario = scenario;
+    this.#calm = calm;
+  }
+
+  get tested(): Coverage | undefined {
+    return this.runs.reduce<Coverage | undefined>((sum, { tested }) => addCoverage(sum, tested), undefined);
+  }
+
+  /** The models that the reads of all runs have met, beginning with the strongest. */
+  get models(): readonly string[] {
+    return (this.#calm?.models ?? listModels(this.#scenario)).filter((model) =>
+      this.runs.every(({ models }) => models.includes(model)),
+    );
+  }
+
+  get cells(): readonly RowCell[] {
+    return COLUMNS.map((column) => this.getCell(column));
+  }
+
+  /** Whether another run may decide a cell. */
+  get needsRun(): boolean {
+    const isFinal =
+      this.situation.obstacle !== undefined ||
+      this.runs.some(({ reasons }) => Object.keys(reasons).length > 0);
+    return !isFinal && this.cells.some(({ reason }) => reason !== undefined);
+  }
+
+  /**
+   * Whether the store has kept what it keeps without faults. Checkers that the scenario turns off do not count,
+   * and neither do reads that it does not promise.
+   */
+  get isSurvived(): boolean {
+    const counts = ({ checker, column, breaksPromise }: RowFailure): boolean =>
+      column === 'reads'
+        ? breaksPromise &&
+          !(this.#calm ?? this).failures.some((known) => known.column === column && known.breaksPromise)
+        : !this.#scenario.expectations.some(
+            (named) => named.checker === checker && named.wanted === UNCHECKED,
+          );
+    return COLUMNS.every((column) => {
+      const { failures, reason } = this.getCell(column);
+      return !failures.some(counts) && (reason === undefined || !this.#isPromised(column));
+    });
+  }
+
+  addFailure(failure: SavedFailure, accepted: AcceptedKeys): void {
+    if (this.listKnown().some((known) => isSameFailure(known, failure))) return;
+    const isAccepted = accepted.acceptsFailure(failure.key, [failure.releasedKey]);
+    this.failures.push({ ...failure, isAccepted, column: findColumn(this.#scenario, failure.checker) });
+  }
+
+  listKnown(): readonly RowFailure[] {
+    return [...(this.#calm?.failures ?? []), ...this.failures];
+  }
+
+  getCell(column: Column): RowCell {
+    const { obstacle, isPromised: isRowPromised } = this.situation;
+    if (obstacle !== undefined) return { verdict: 'unchecked', isPromised: false, failures: [] };
+    const isPromised = isRowPromised && this.#isPromised(column);
+    const failures =
+      this.runs.length === 0 ? [] : this.listKnown().filter((failure) => failure.column === column);
+    const isOwn = (checker: string): boolean => findColumn(this.#scenario, checker) === column;
+    const passed = this.runs.flatMap((run) => run.passed.filter(isOwn));
+    const reason = this.#findReason(isOwn, [...passed, ...failures.map(({ checker }) => checker)]);
+    if (failures.length > 0) {
+      const isOpen = isPromised && failures.every(({ breaksPromise }) => !breaksPromise);
+      return { verdict: 'failed', isPromised, failures, reason: isOpen ? reason : undefined };
+    }
+    if (reason !== undefined) return { verdict: 'undecided', isPromised, failures, reason };
+    const hasLostWrite = this.listKnown().some((failure) => failure.column === 'writes');
+    const isHidden = passed.length === 0 || (column === 'reads' && hasLostWrite);
+    return { verdict: isHidden ? 'unchecked' : 'passed', isPromised, failures };
+  }
+
+  #isPromised(column: Column): boolean {
+    const checkers = [...RECOVERY_CHECKERS, getReadChecker(this.#scenario)];
+    const checker = checkers.find((name) => findColumn(this.#scenario, name) === column);
+    return checker === undefined || findPromise(this.#scenario, checker) !== undefined;
+  }
+
+  #findReason(isOwn: (checker: string) => boolean, decided: readonly string[]): string | undefined {
+    if (this.runs.length === 0) return 'it has had no run';
+    const [, reason] =
+      this.runs
+        .flatMap(({ reasons }) => Object.entries(reasons))
+        .find(([checker]) => isOwn(checker) || PRECONDITIONS.includes(checker)) ?? [];
+    const idle = this.runs
+      .flatMap((run) => run.idle)
+      .find(
+        (checker) =>
+          isOwn(checker) &&
+          !decided.includes(checker) &&
+          this.runs.every((run) => run.idle.includes(checker)),
+      );
+    return reason ?? this.#findGap() ?? (idle && `the checker ${idle} had nothing to check`);
+  }
+
+  #findGap(): string | undefined {
+    const { tested, situation } = this;
+    if (tested === undefined) return 'an error has ended each run';
+    const { faults, writesReadBack, actions = {} } = tested;
+    // Each action has a row of its own, in which no fault keeps it from succeeding.
+    const [name, { reason = 'it was not begun' } = {}] =
+      Object.entries(actions).find(([, { succeeded }]) => situation.plan && succeeded === 0) ?? [];
+    if (name !== undefined) return `the action ${name} has not succeeded: ${reason}`;
+    if (this.#calm && Object.keys({ ...faults, ...actions }).length === 0) return 'no fault took effect';
+    return writesReadBack < MIN_WRITES
+      ? `only ${formatCount(writesReadBack, 'acknowledged write')} could be read back`
+      : undefined;
+  }
+}
+
+export type FailureMark = Pick<RunFailure, 'key' | 'breaksPromise'>;
+
+export function isSameFailure(known: FailureMark, failure: FailureMark): boolean {
+  return known.key === failure.key && (known.breaksPromise || !failure.breaksPromise);
+}

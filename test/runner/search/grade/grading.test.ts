@@ -1,0 +1,151 @@
+/** The order of runs, the cells and the verdict of `grade`, with results that the tests make up. */
+import test from 'ava';
+import { Budget } from '../../../../src/base/os/budget.ts';
+import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
+import { createGradeReport } from '../../../../src/runner/report/grade/report.ts';
+import { formatGradeCsv, formatGradeMarkdown } from '../../../../src/runner/report/grade/text-files.ts';
+import { AcceptedKeys } from '../../../../src/runner/search/accepted/accepted-keys.ts';
+import { listModels } from '../../../../src/runner/search/grade/checks.ts';
+import { StoreGrading } from '../../../../src/runner/search/grade/grade-store.ts';
+import { listSituations } from '../../../../src/runner/search/grade/situations.ts';
+
+const TESTED = { faults: { any: 1 }, leaderChanges: null, restarts: 0, writesReadBack: 50 };
+const failure = (checker, breaksPromise = true) => ({
+  checker,
+  key: `${checker}: x`,
+  releasedKey: '',
+  text: '<b>|',
+  breaksPromise,
+  steps: [],
+});
+const LOST = { failures: [failure('acknowledged-writes')] };
+const STALE = { failures: [failure('register', false)], models: ['k-atomic'] };
+
+const parse = ({ swarm = '', rest = '', service = 'hosts: 3' }) =>
+  readScenarioFile(
+    `services: { db: { command: db, port: 80, ${service} } }\nworkload: {}\nswarm: { rounds: 6, ${swarm} }\n${rest}`,
+    'a.yaml',
+  );
+
+/** @param results what differs from a pass, by the name of a row */
+async function grade(results, { accepted = [], options = {}, ...file } = {}) {
+  const scenario = parse(file).build(1, {});
+  const runRow = async ({ name }) => {
+    const { failures = [], ...rest } = results[name] ?? {};
+    const passed = ['acknowledged-writes', 'convergence', 'recovery', 'register'].filter(
+      (one) => !failures.some(({ checker }) => checker === one),
+    );
+    return {
+      failures,
+      grade: { passed, idle: [], reasons: {}, models: listModels(scenario), tested: TESTED, ...rest },
+    };
+  };
+  const grading = new StoreGrading(scenario, {
+    graders: [{ runRow }],
+    firstSeed: 1,
+    budget: new Budget(0),
+    fillsTable: true,
+    accepted: new AcceptedKeys(accepted),
+    onRun: () => {},
+    ...options,
+  });
+  await grading.run();
+  const { report } = createGradeReport(
+    [{ name: '=a', file: 'a.yaml', grading, swarm: { rounds: 6 }, isFinished: true }],
+    false,
+  );
+  return {
+    ...report.stores[0],
+    report,
+    row: Object.fromEntries(report.stores[0].rows.map((row) => [row.name, row])),
+  };
+}
+
+const VERDICTS = [
+  ['a promised row fails', { 'crash-all': LOST }, {}, 'failed'],
+  ['only the mixed rounds fail', { 'own-rounds': LOST }, {}, 'failed'],
+  ['a failure is accepted', { 'crash-all': LOST }, { accepted: ['acknowledged-writes: x'] }, 'passed'],
+  ['a fault fails that is not listed', { 'crash-all': LOST }, { swarm: 'faults: [kill]' }, 'passed'],
+  [
+    'all hosts fail, but a majority must stay up',
+    { 'kill-all': LOST },
+    { swarm: 'majority: true' },
+    'passed',
+  ],
+  ['a listed fault without a usual row fails', { eio: LOST }, { swarm: 'faults: [eio]' }, 'failed'],
+  ['reads are stale that nobody has promised', { kill: STALE }, {}, 'passed'],
+  ['a server panics', { kill: { failures: [failure('no-panic')] } }, {}, 'failed'],
+  [
+    'a promised row has too few writes',
+    { kill: { tested: { ...TESTED, writesReadBack: 3 } } },
+    {},
+    'undecided',
+  ],
+  ['a promised fault never takes effect', { kill: { tested: { ...TESTED, faults: {} } } }, {}, 'undecided'],
+  ['a call is not simulated', { kill: { reasons: { 'fully-simulated': 'io_uring' } } }, {}, 'undecided'],
+  ['a promised checker has nothing to check', { kill: { idle: ['watches'] } }, {}, 'undecided'],
+  ['another row is undecided', { skew: { reasons: { recovery: 'unknown' } } }, {}, 'passed'],
+  [
+    'an action never succeeds',
+    { 'action-compact': { tested: { ...TESTED, actions: { compact: { begun: 1, succeeded: 0 } } } } },
+    { service: 'hosts: 3, actions: { compact: ls }' },
+    'undecided',
+  ],
+];
+
+for (const [title, results, file, verdict] of VERDICTS)
+  test(`if ${title}, the verdict is ${verdict}`, async (t) => {
+    t.is((await grade(results, file)).verdict, verdict);
+  });
+
+test('the advice leaves out a kind of fault if any of its rows has failed', async (t) => {
+  t.deepEqual((await grade({ 'crash-all': LOST, skew: LOST })).advice, [
+    'swarm: { rounds: 6, faults: [ loss, pause, kill, partition, full ] }',
+    'expect: { register: linearizable }',
+  ]);
+});
+
+test('the advice has only promised faults if their mixture with others fails, and no model that has failed', async (t) => {
+  t.deepEqual((await grade({ survived: LOST, pause: STALE }, { swarm: 'faults: [pause]' })).advice, [
+    'swarm: { rounds: 6, faults: [ pause ] }',
+    'expect: { acknowledged-writes: holds }',
+  ]);
+});
+
+test('what fails without a fault fails in every row, and nothing is recommended', async (t) => {
+  const { row, advice, failures } = await grade({ 'no-fault': LOST, kill: LOST });
+  t.deepEqual([row.pause.cells.writes.failures, failures.length, advice], [[1], 1, []]);
+});
+
+test('when the time is over, exactly the promised rows still run', async (t) => {
+  const { rows, row } = await grade({}, { swarm: 'faults: [kill]', options: { fillsTable: false } });
+  t.deepEqual(
+    rows.filter(({ runs }) => runs > 0).map(({ name }) => name),
+    ['no-fault', 'kill', 'kill-all', 'own-rounds'],
+  );
+  t.is(row.crash.cells.writes.verdict, 'undecided');
+});
+
+test('a row that cannot apply costs no run', async (t) => {
+  const { row } = await grade({}, { service: 'hosts: 1', options: { seedCount: 2 } });
+  t.like(row, { partition: { runs: 0, notApplicable: 'there is only one host' }, 'crash-all': { runs: 2 } });
+});
+
+test('a promised row has no fault beyond the promised ones, and spares the spared', (t) => {
+  const { build } = parse({
+    swarm: 'faults: [crash]',
+    service: 'hosts: 3 }, proxy: { command: proxy, spared: true',
+  });
+  for (const { plan, choice, isPromised, name } of listSituations(build(1, {})).slice(1))
+    for (let attempt = 0; plan && isPromised && attempt < 5; attempt += 1) {
+      const { acts } = build(attempt, {}, { ...choice, plan: plan(attempt) });
+      t.deepEqual([...new Set(acts.map(({ kind }) => kind))], ['crash', 'restart', 'heal'], name);
+      t.false(acts.some(({ hosts }) => hosts?.numbers?.includes(4)));
+    }
+});
+
+test("a store's texts stay text in Markdown and in a spreadsheet", async (t) => {
+  const { report } = await grade({ kill: LOST });
+  t.true(formatGradeMarkdown(report).includes(String.raw`\<b\>\|`));
+  t.regex(formatGradeCsv(report), /\r\n'=a,failed,a host is killed,yes,failed,passed,unchecked,/);
+});

@@ -1,0 +1,54 @@
+import test from 'ava';
+import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
+import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
+import { runAndJudge } from '../../../../src/runner/run/judge-run.ts';
+import { runGraded } from '../../../../src/runner/search/grade/graded-run.ts';
+import { listSituations } from '../../../../src/runner/search/grade/situations.ts';
+import { loadCluster } from '../../../systems/services/small-cluster.ts';
+import { formatHooked, formatStore } from '../../baseline/hooked-store.ts';
+import { formatStoreScenario, PAIR_STORE } from './stores.ts';
+
+function runRow(t, name, text, store) {
+  const { build, buildWith, measureHere } = loadCluster(t, text, { 'store.js': store });
+  return runInMacrotask(() => {
+    measureHere();
+    const { choice, plan, obstacle } = listSituations(build(1)).find((row) => row.name === name);
+    return (
+      obstacle ??
+      runGraded(buildWith(1, { ...choice, plan: plan(0) }), { isSharp: true, isCalm: name === 'no-fault' })
+    );
+  });
+}
+
+test('the deaths of all replicas of a key lose it unless the store restores its copies', async (t) => {
+  const stabilizing = await runRow(
+    t,
+    'deaths',
+    formatStoreScenario({ hosts: 4, env: 'STABILIZE: on' }),
+    PAIR_STORE,
+  );
+  t.like(stabilizing, { grade: { tested: { faults: { 'power failure of one host': 2 } } } });
+  t.deepEqual(stabilizing.grade.passed.slice(0, 3), ['acknowledged-writes', 'convergence', 'recovery']);
+
+  const {
+    failures: [{ checker, run }],
+  } = await runRow(t, 'deaths', formatStoreScenario({ hosts: 4 }), PAIR_STORE);
+  t.is(checker, 'acknowledged-writes');
+  const saved = loadCluster(t, formatScenario(run.scenario), { 'store.js': PAIR_STORE });
+  t.is((await runInMacrotask(() => runAndJudge(saved.build(1)))).digest, run.outcome.digest);
+});
+
+test('no replica dies for good where every host has a copy', async (t) => {
+  t.is(await runRow(t, 'deaths', formatStoreScenario({ hosts: 2 }), PAIR_STORE), 'every host has a copy');
+});
+
+test('the first run without a fault shows the stale reads of asynchronous replication, and its saved scenario repeats it', async (t) => {
+  const text = formatHooked({
+    rest: 'swarm: { rounds: 1, failover: 300 }\nexpect: { register: convergent }',
+  });
+  const { failures, grade } = await runRow(t, 'no-fault', text, formatStore(''));
+  t.like(failures, [{ checker: 'register', breaksPromise: false }]);
+  t.is(grade.models[0], 'k-atomic');
+  const saved = loadCluster(t, formatScenario(failures[0].run.scenario), { 'store.js': formatStore('') });
+  t.is((await runInMacrotask(() => runAndJudge(saved.build(1)))).digest, failures[0].run.outcome.digest);
+});
