@@ -22,7 +22,7 @@ run-tests = sh test/run-tests.sh $@ $(or $(FILE),$(1))
 
 bundle := $(bin)/esbuild --bundle --platform=node --target=node20 --log-level=warning --outdir=dist --out-extension:.js=.cjs \
   --define:import.meta.url=bundleUrl '--banner:js=const bundleUrl = require("node:url").pathToFileURL(__filename).href;' \
-  --alias:string-width=./src/cli/string-width.ts --minify-whitespace --line-limit=160 \
+  --alias:string-width=./src/cli/string-width.ts --minify-whitespace --minify-syntax --line-limit=160 \
   --external:esbuild --external:undici --external:lmdb --external:bullmq --external:ioredis $(patsubst %,--external:@opentelemetry/%,exporter-trace-otlp-http resources sdk-trace-base)
 
 .PHONY: all test test-real test-arm64 $(suites:%=test-%) soak site package pack docs screenshots lint format bench clean help

@@ -1,5 +1,5 @@
 import { must } from '../../base/lib/assert.ts';
-import type { Tick } from '../../base/lib/numbers.ts';
+import type { NodeId, Tick } from '../../base/lib/numbers.ts';
 import type { BatchedRequest, ClientInput } from '../../base/model/client-input.ts';
 import { type RequestId, requestId } from '../../base/model/ids.ts';
 import type { KeyPage, Listing } from '../../base/model/listing.ts';
@@ -53,6 +53,11 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
   setClients(clients: Clients): void {
     this.#clients = clients;
     this.clusterClient = clients;
+  }
+
+  /** Returns the node that the events of requests to this host name. */
+  protected getNode({ nodeId }: Host): NodeId {
+    return nodeId;
   }
 
   protected get clients(): Clients | undefined {
@@ -113,7 +118,14 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
     const [tick, request] = [this.now, requestId(requestNumber)];
     this.#clientByRequest.set(requestNumber, client);
     host.openRequestCount += 1;
-    this.#recorder.recordRare({ kind: 'keys-requested', tick, node: host.nodeId, request, listing, client });
+    this.#recorder.recordRare({
+      kind: 'keys-requested',
+      tick,
+      node: this.getNode(host),
+      request,
+      listing,
+      client,
+    });
     this.#sendToNode(host, { kind: 'requested-keys', request, listing });
   }
 
@@ -126,7 +138,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
     this.#recorder.recordRare({
       kind: 'watch-opened',
       tick,
-      node: host.nodeId,
+      node: this.getNode(host),
       watch,
       ...recordedFields,
       client,
@@ -151,7 +163,12 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
     const watch = requestId(watchId);
     if (this.isWatchOpen(watchId)) this.#sendToNode(location.host, { kind: 'unwatched', watch });
     this.#watchLocations.delete(watchId);
-    this.#recorder.recordRare({ kind: 'watch-closed', tick: this.now, node: location.host.nodeId, watch });
+    this.#recorder.recordRare({
+      kind: 'watch-closed',
+      tick: this.now,
+      node: this.getNode(location.host),
+      watch,
+    });
   }
 
   scheduleWatcher(timer: WatcherTimer, watcherIndex: number, delayTicks: number, watchId = NO_REQUEST): void {
@@ -172,7 +189,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
   }
 
   recordCall(event: CallEvent & Served, host: number): void {
-    this.#recorder.recordRare({ ...event, tick: this.now, node: this.#world.host(host).nodeId });
+    this.#recorder.recordRare({ ...event, tick: this.now, node: this.getNode(this.#world.host(host)) });
   }
 
   /** Called when a timer fires. For a watcher's timer, `client` is the watcher's index and `request` is the watch. */
@@ -194,21 +211,33 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
   // Nodes call the next three methods during a step.
 
   reply(host: Host, request: RequestId, outcome: OperationResult, served?: Served): void {
-    const event = { kind: 'replied', tick: this.now, node: host.nodeId, request, outcome } as const;
+    const event = { kind: 'replied', tick: this.now, node: this.getNode(host), request, outcome } as const;
     this.#recorder.recordRare(served === undefined ? event : { ...event, ...served });
     const client = this.#removeRequest(host, request);
     if (client !== undefined) this.#clients?.handleReply(client, request, outcome);
   }
 
   replyKeys(host: Host, request: RequestId, page: KeyPage): void {
-    this.#recorder.recordRare({ kind: 'keys-replied', tick: this.now, node: host.nodeId, request, page });
+    this.#recorder.recordRare({
+      kind: 'keys-replied',
+      tick: this.now,
+      node: this.getNode(host),
+      request,
+      page,
+    });
     const client = this.#removeRequest(host, request);
     if (client !== undefined) this.#clients?.handlePage(client, request, page);
   }
 
   /** Passes an event of a watch from a node to the watcher. */
   deliver(host: Host, watch: RequestId, event: WatchEvent): void {
-    this.#recorder.recordRare({ kind: 'watch-told', tick: this.now, node: host.nodeId, watch, told: event });
+    this.#recorder.recordRare({
+      kind: 'watch-told',
+      tick: this.now,
+      node: this.getNode(host),
+      watch,
+      told: event,
+    });
     this.#clients?.watchers?.notify(watch, event);
   }
 
@@ -222,7 +251,14 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
   ): void {
     host.openRequestCount += 1;
     const [tick, request] = [this.now, requestId(id)];
-    const event = { kind: 'requested', tick, node: host.nodeId, request, operation, expected } as const;
+    const event = {
+      kind: 'requested',
+      tick,
+      node: this.getNode(host),
+      request,
+      operation,
+      expected,
+    } as const;
     this.#recorder.recordRare(client === undefined ? event : { client, ...event });
   }
 

@@ -1,4 +1,5 @@
 import { must } from '../../base/lib/assert.ts';
+import type { NodeId } from '../../base/lib/numbers.ts';
 import type { Script } from '../../base/lib/script.ts';
 import type { Key } from '../../base/model/ids.ts';
 import { requestId } from '../../base/model/ids.ts';
@@ -35,6 +36,7 @@ import type { CallOutcome } from '../../sim/scenario/workloads/workload.ts';
 import type { Served } from '../../sim/trace/event.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Host } from '../../sim/world/host.ts';
+import { firstNodeId } from '../../sim/world/node-ids.ts';
 import type { World } from '../../sim/world/world.ts';
 import type { KernelNode } from './kernel-node.ts';
 import { AdapterWatches } from './workload/adapter-watches.ts';
@@ -105,6 +107,11 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     this.#ownHosts = hosts.filter(isWorkloadHost).map(({ number }) => number);
     this.#sender = new WorkloadSender(world, this.#plan, this, this.#ownHosts);
     this.#watches = new AdapterWatches(this.#sender, this, this.#plan.valueSize);
+  }
+
+  /** A client knows only an address, which outlasts a lost disk. The checkers of final reads count hosts by it. */
+  protected override getNode({ number, nodeId }: Host): NodeId {
+    return this.#scenario.recoveryTicks === undefined ? nodeId : firstNodeId(number);
   }
 
   /** Like a load balancer, a client knows which hosts listen, but not which of them it can reach. */

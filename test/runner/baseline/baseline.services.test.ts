@@ -248,3 +248,12 @@ test('a store whose writes show late at all hosts gets the whole time for recove
   const hook = 'if (isWrite) return setTimeout(() => values.set(key, body), 1200), send(200)';
   t.is((await runHooked(t, hook, { hosts: 1 })).unmet, '');
 });
+
+test('a host that comes back with an empty disk is the same host for its clients', async (t) => {
+  const rest = 'faults: [{ at: 201, crash: db2, disk: lost, until: 210 }]';
+  const { judged } = await runHooked(t, "tell('?')", { rest });
+  t.deepEqual(
+    judged.rows.filter(({ met }) => !met),
+    [],
+  );
+});

@@ -2,8 +2,11 @@
 
 import { joinWithAnd } from '../../../base/lib/words.ts';
 import { groupBy } from '../../../check/collections.ts';
+import { shorten } from '../../../sim/trace/format/name.ts';
 import { nameFailure } from './grid.ts';
 import type { StoreTable, TableFailure } from './report.ts';
+
+const MAX_CAUSE_LENGTH = 300;
 
 export const LEGEND =
   'A star marks what the scenario promises. "Yes" means that no failure was seen in so many runs and writes. "Serves" compares the successes during the fault with those without it. Times are simulated.';
@@ -42,7 +45,7 @@ export function describeFailure(
 ): string {
   const { model } = rows.find(({ title }) => title === situation) ?? {};
   if (column === 'reads' && model !== undefined) return `${text}; the reads were ${model} at best`;
-  return column === 'recovery' && cause ? `${text}: ${cause}` : text;
+  return column === 'recovery' && cause ? `${text}: ${shorten(cause, MAX_CAUSE_LENGTH)}` : text;
 }
 
 /** Says why cells are undecided, and which faults the mixed rows had. */

@@ -216,5 +216,10 @@ export class StoreGrading {
 }
 
 function listMarks(row: Row | undefined): readonly FailureMark[] {
-  return (row?.listKnown() ?? []).map(({ key, breaksPromise }) => ({ key, breaksPromise }));
+  return (row?.listKnown() ?? []).map(({ checker, key, breaksPromise, isAccepted }) => ({
+    checker,
+    key,
+    breaksPromise,
+    isAccepted,
+  }));
 }

@@ -41,9 +41,10 @@ export function measureService(run: WatchedRun, trace: TraceIndex, isCalm: boole
     };
   });
   const served = accesses.filter(isServed).sort((a, b) => getEndTick(a) - getEndTick(b));
-  const waits = outages.flatMap(
-    ({ to }) => measureWait(served, to, scenario.baseline?.norm?.reading ?? 1) ?? [],
-  );
+  const waits = outages.flatMap(({ to }, index) => {
+    const wait = measureWait(served, to, scenario.baseline?.norm?.reading ?? 1);
+    return wait === undefined ? [] : Math.min(wait, (outages[index + 1]?.from ?? Infinity) - to);
+  });
   return {
     turns: counts.reduce((sum, { turns }) => sum + turns, 0),
     successes: counts.reduce((sum, { successes }) => sum + successes, 0),
@@ -51,12 +52,13 @@ export function measureService(run: WatchedRun, trace: TraceIndex, isCalm: boole
   };
 }
 
-/** Joins the faults that overlap. */
+/** Joins the faults that overlap. A stalled disk only leads up to a power failure. */
 function listOutages(run: WatchedRun): readonly { readonly from: number; readonly to: number }[] {
   const servers = must(run.scenario.roundLimits, 'rounds').servers;
   const outages: { from: number; to: number }[] = [];
   for (const { condition, hosts, from, to: { tick: to } = { tick: Infinity } } of listPeriods(run)) {
-    if (condition === 'leading' || hosts.some((host) => !servers.includes(host))) continue;
+    if (condition === 'leading' || condition === 'stalled' || hosts.some((host) => !servers.includes(host)))
+      continue;
     // What the field `network` states is there from the start.
     if (hosts.length === 0 && from.tick === 0) continue;
     const last = outages.at(-1);

@@ -165,8 +165,10 @@ export class Row {
   }
 }
 
-export type FailureMark = Pick<RunFailure, 'key' | 'breaksPromise'>;
+export type FailureMark = Pick<RowFailure, 'checker' | 'key' | 'breaksPromise' | 'isAccepted'>;
 
-export function isSameFailure(known: FailureMark, failure: FailureMark): boolean {
-  return known.key === failure.key && (known.breaksPromise || !failure.breaksPromise);
+/** The keys of stale reads differ only in how the checker has proved them. */
+export function isSameFailure(known: FailureMark, { checker, key, breaksPromise }: RunFailure): boolean {
+  const areBothStale = checker === 'register' && known.checker === checker && !known.isAccepted;
+  return (known.key === key || areBothStale) && (known.breaksPromise || !breaksPromise);
 }

@@ -3,8 +3,8 @@
 import { must } from '../../../base/lib/assert.ts';
 import { rotate } from '../../../base/lib/order.ts';
 import { JOIN, LEAVE } from '../../../sim/scenario/actions.ts';
-import type { PlannedRound, RoundChoice } from '../../../sim/scenario/rounds/choice.ts';
-import type { RoundTarget } from '../../../sim/scenario/rounds/faults.ts';
+import type { RoundChoice } from '../../../sim/scenario/rounds/choice.ts';
+import type { PlannedRound, RoundTarget } from '../../../sim/scenario/rounds/round.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { SwarmKind } from '../../../sim/scenario/swarm/kinds.ts';
 

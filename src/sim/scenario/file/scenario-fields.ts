@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { MAX_SEED } from '../../../base/lib/random.ts';
-import type { PlannedRound } from '../rounds/choice.ts';
 import type { RoundLimits } from '../rounds/limits.ts';
+import type { PlannedRound } from '../rounds/round.ts';
 import type { SettingsOverrides } from '../scenario.ts';
 import { CLASSIC_GRADINGS } from '../scenario.ts';
 import { baselineField } from './baseline-fields.ts';

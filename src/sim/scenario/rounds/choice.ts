@@ -4,13 +4,7 @@ import { must } from '../../../base/lib/assert.ts';
 import type { FaultEntry } from '../faults/entry-types.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import type { SwarmKind } from '../swarm/kinds.ts';
-import type { Round } from './faults.ts';
-
-/** A round whose kind and victims the seed does not choose. */
-export interface PlannedRound extends Pick<Round, 'kind' | 'target' | 'isForever'> {
-  /** Its length in failover times, which also makes it plain. By default, the seed chooses its length and its form. */
-  readonly failovers?: number;
-}
+import type { PlannedRound } from './round.ts';
 
 export interface RoundChoice {
   readonly kinds: readonly SwarmKind[];

@@ -14,23 +14,7 @@ import { FAULT_GENERATORS, type SwarmKind } from '../swarm/kinds.ts';
 import { SwarmRandom } from '../swarm/swarm-random.ts';
 import { MIN_FAILOVER_TICKS } from './failover.ts';
 import type { RoundCluster } from './limits.ts';
-
-/** A number names one host. */
-export type RoundTarget = 'one' | 'minority' | 'majority' | 'all' | 'leader' | number;
-
-export interface Round {
-  /** `distance` is no fault: one host is as far from its peers as the swarm allows, and all other links are as short. */
-  readonly kind: SwarmKind | 'distance';
-  readonly target: RoundTarget;
-  /** Whether it takes its simplest and harshest form: a clean cut, or the loss of all unsynced data. */
-  readonly isPlain: boolean;
-  /** For `crash`: the host does not come back. */
-  readonly isForever?: boolean;
-  readonly at: number;
-  readonly until: number;
-  /** The act number of its first entry. */
-  readonly number: number;
-}
+import type { Round } from './round.ts';
 
 export interface RoundContext {
   readonly file: ScenarioFile;

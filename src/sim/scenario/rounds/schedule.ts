@@ -7,14 +7,9 @@ import type { FaultEntry } from '../faults/entry-types.ts';
 import type { SwarmKind } from '../swarm/kinds.ts';
 import type { DrawnAction } from './actions.ts';
 import { drawQuickActions, drawSerialAction, toActionEntries } from './actions.ts';
-import {
-  createEntries,
-  ENTRIES_PER_ROUND,
-  type Round,
-  type RoundContext,
-  type RoundTarget,
-} from './faults.ts';
+import { createEntries, ENTRIES_PER_ROUND, type RoundContext } from './faults.ts';
 import { RECOVERY_FAILOVERS } from './limits.ts';
+import type { Round, RoundTarget } from './round.ts';
 
 export interface RoundTiming {
   readonly startTick: number;

@@ -1,13 +1,17 @@
 /** The order of runs, the cells and the verdict of `grade`, with results that the tests make up. */
+
 import test from 'ava';
 import { Budget } from '../../../../src/base/os/budget.ts';
+import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
 import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { createGradeReport } from '../../../../src/runner/report/grade/report.ts';
 import { formatGradeCsv, formatGradeMarkdown } from '../../../../src/runner/report/grade/text-files.ts';
 import { AcceptedKeys } from '../../../../src/runner/search/accepted/accepted-keys.ts';
+import { Prober } from '../../../../src/runner/search/explore/rounds/prober.ts';
 import { listModels } from '../../../../src/runner/search/grade/checks.ts';
 import { StoreGrading } from '../../../../src/runner/search/grade/grade-store.ts';
 import { listSituations } from '../../../../src/runner/search/grade/situations.ts';
+import { sortActs } from '../../../../src/runner/shrink/act-groups.ts';
 
 const TESTED = { faults: { any: 1 }, leaderChanges: null, restarts: 0, writesReadBack: 50 };
 const failure = (checker, breaksPromise = true) => ({
@@ -148,4 +152,19 @@ test("a store's texts stay text in Markdown and in a spreadsheet", async (t) => 
   const { report } = await grade({ kill: LOST });
   t.true(formatGradeMarkdown(report).includes(String.raw`\<b\>\|`));
   t.regex(formatGradeCsv(report), /\r\n'=a,failed,a host is killed,yes,failed,passed,unchecked,/);
+});
+
+test('every run of every row can be saved with its follow-up requests', (t) => {
+  const { build } = parse({ service: 'hosts: 4, actions: { compact: ls, restart: { stopped: true } }' });
+  const baseline = { replicas: { key: 'k7', hosts: [1, 2, 3] } };
+  for (const { plan, choice, name } of listSituations(build(1, baseline)))
+    for (const attempt of plan ? [0, 2] : []) {
+      const scenario = build(1, baseline, { ...choice, plan: plan(attempt) });
+      const prober = new Prober(scenario);
+      prober.write(5, 1);
+      t.notThrows(
+        () => formatScenario({ ...scenario, acts: sortActs([...scenario.acts, ...prober.acts]) }),
+        name,
+      );
+    }
 });

@@ -35,11 +35,16 @@ export class Prober {
   readonly #targets: readonly number[];
   readonly #stream: RandomStream;
   readonly #dice: Dice;
+  readonly #firstNumber: number;
   readonly #openWrites = new Map<number, Key>();
   readonly #writtenKeys: Key[] = [];
 
   constructor(scenario: Scenario) {
-    const { seed, workload } = scenario;
+    const { seed, workload, acts } = scenario;
+    this.#firstNumber = acts.reduce(
+      (first, { number }) => Math.max(first, number + NUMBERS_PER_ENTRY),
+      FIRST_SWARM_ACT_NUMBER + MAX_FAULTS * NUMBERS_PER_ENTRY,
+    );
     this.#plan = must(workload, 'a workload');
     this.#targets = allowsProbes(this.#plan) ? listTargetHosts(scenario) : [];
     this.#stream = openStream(seed, 'explore/values');
@@ -85,7 +90,7 @@ export class Prober {
 
   /** These numbers follow those of all faults, as the acts do within a tick. */
   get #nextNumber(): number {
-    return FIRST_SWARM_ACT_NUMBER + (MAX_FAULTS + this.acts.length) * NUMBERS_PER_ENTRY;
+    return this.#firstNumber + this.acts.length * NUMBERS_PER_ENTRY;
   }
 
   #send(at: number, host: number, operation: Operation): void {

@@ -1,0 +1,24 @@
+import type { SwarmKind } from '../swarm/kinds.ts';
+
+/** A number names one host. */
+export type RoundTarget = 'one' | 'minority' | 'majority' | 'all' | 'leader' | number;
+
+export interface Round {
+  /** `distance` is no fault: one host is as far from its peers as the swarm allows, and all other links are as short. */
+  readonly kind: SwarmKind | 'distance';
+  readonly target: RoundTarget;
+  /** Whether it takes its simplest and harshest form: a clean cut, or the loss of all unsynced data. */
+  readonly isPlain: boolean;
+  /** For `crash`: the host does not come back. */
+  readonly isForever?: boolean;
+  readonly at: number;
+  readonly until: number;
+  /** The act number of its first entry. */
+  readonly number: number;
+}
+
+/** A round whose kind and victims the seed does not choose. */
+export interface PlannedRound extends Pick<Round, 'kind' | 'target' | 'isForever'> {
+  /** Its length in failover times, which also makes it plain. By default, the seed chooses its length and its form. */
+  readonly failovers?: number;
+}
