@@ -199,8 +199,11 @@ void release_if_closed(struct socket *socket) {
   if (is_closed(socket)) end_output(socket, false);
 }
 
-/** Adds what the program wrote to the reply, up to the send window. Returns whether that may unblock a thread. */
-static bool collect_output(struct socket *socket) {
+/**
+ * Adds what the program wrote to the reply, up to the send window. Returns whether that may unblock a thread.
+ * @param events what poll(2) has just reported, or 0 if that is not known
+ */
+static bool collect_output(struct socket *socket, short events) {
   char bytes[65536];
   bool has_read = false;
   // Nothing to forward: datagrams are sent at once, the pair holds only the filler of `before_connect`, or the output has ended.
@@ -216,6 +219,8 @@ static bool collect_output(struct socket *socket) {
     memcpy(add_record("data", socket->id, 0, size), bytes, size);
     socket->send_window -= size;
     has_read = true;
+    // The pair is empty, and no end or error follows.
+    if (events == POLLIN && (size_t)size < max_size) break;
   }
   return has_read;
 }
@@ -227,16 +232,17 @@ bool transfer_socket_data(void) {
   struct pollfd polled[socket_slot_count + 1];
   int count = 0;
   for (int i = 0; i < socket_slot_count; i++)
-    if (sockets[i].tracer_end != NO_FD) polled[count++] = (struct pollfd){ sockets[i].tracer_end, POLLIN, 0 };
+    if (sockets[i].tracer_end != NO_FD) polled[count++] = (struct pollfd){ sockets[i].tracer_end, POLLIN | POLLRDHUP, 0 };
   while (count > 0 && collected_at != activity_count && poll(polled, count, 0) < 0)
     if (errno != EINTR) end_program("network-failed", errno);
   collected_at = activity_count;
   for (int i = 0, next = 0; i < socket_slot_count; i++) {
     if (sockets[i].tracer_end == NO_FD) continue;
+    const short events = polled[next++].revents;
     // The end of the input may be all that keeps a socket from being closed.
-    const bool may_have_output = polled[next++].revents != 0 || sockets[i].is_eof_pending;
+    const bool may_have_output = events != 0 || sockets[i].is_eof_pending;
     if (sockets[i].stage == OPEN && deliver_input(&sockets[i])) has_moved = true;
-    if (may_have_output && collect_output(&sockets[i])) has_moved = true;
+    if (may_have_output && collect_output(&sockets[i], events)) has_moved = true;
     if (may_have_output && sockets[i].send_window <= 0) collected_at = 0;
   }
   if (has_moved) recheck_parked_threads();
@@ -247,6 +253,6 @@ bool transfer_socket_data(void) {
 void flush_sockets(void) {
   for_each_socket(socket) {
     socket->send_window = INT32_MAX;
-    if (socket->stage == OPEN) collect_output(socket);
+    if (socket->stage == OPEN) collect_output(socket, 0);
   }
 }

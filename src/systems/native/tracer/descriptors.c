@@ -243,19 +243,28 @@ static struct kept_epoll {
   int thread_id, descriptor, fd;
 } kept_epolls[MAX_KEPT_EPOLLS];
 
-/** Like `duplicate_descriptor`, for the epoll(7) instance in the call's first argument. */
-int duplicate_epoll(struct thread *thread) {
+/** A thread that waits on the duplicate becomes its owner. */
+static void release_epoll(struct kept_epoll *kept) {
+  struct thread *user = NULL;
+  for_each_thread(thread)
+    if (thread->wait.fd == kept->fd) user = thread;
+  if (user != NULL) user->wait.is_fd_borrowed = false;
+  else close(kept->fd);
+  kept->fd = NO_FD;
+}
+
+/** Like `duplicate_descriptor`, for the epoll(7) instance in the call's first argument. The caller must not close it. */
+int borrow_epoll(struct thread *thread) {
   static unsigned next_slot;
   const int descriptor = (int)thread->call.arg1;
   struct kept_epoll *kept = kept_epolls, *const end = kept_epolls + MAX_KEPT_EPOLLS;
   while (kept < end && (kept->fd == NO_FD || kept->thread_id != thread->virtual_id || kept->descriptor != descriptor)) kept++;
   if (kept == end) {
     kept = &kept_epolls[next_slot++ % MAX_KEPT_EPOLLS];
-    if (kept->fd != NO_FD) close(kept->fd);
+    if (kept->fd != NO_FD) release_epoll(kept);
     *kept = (struct kept_epoll){ thread->virtual_id, descriptor, duplicate_descriptor(thread, descriptor) };
   }
-  const int fd = kept->fd == NO_FD ? -1 : fcntl(kept->fd, F_DUPFD_CLOEXEC, 1);
-  return fd < 0 ? NO_FD : fd;
+  return kept->fd;
 }
 
 /**
@@ -272,8 +281,7 @@ enum action before_epoll_create(struct thread *thread) {
   for (struct kept_epoll *kept = kept_epolls; kept < kept_epolls + MAX_KEPT_EPOLLS; kept++) {
     const struct thread *user = kept->fd == NO_FD ? NULL : find_thread(to_real_id(kept->thread_id));
     if (kept->fd == NO_FD || (user != NULL && user->pid != thread->pid)) continue;
-    close(kept->fd);
-    kept->fd = NO_FD;
+    release_epoll(kept);
   }
   return CONTINUE;
 }

@@ -17,6 +17,8 @@ static nanoseconds last_cpu_time, used_cpu_time;
 /** The real time at which the program was last seen to use the CPU. */
 static nanoseconds last_active_time;
 static bool is_timer_armed;
+/** Whether the file of standard error is within its limit, and has not grown since that was checked. */
+static bool is_stderr_checked;
 /** In bytes. Unlimited until standard error is the program's file. */
 static uint64_t max_stderr_size = UINT64_MAX;
 /** A program that gets no CPU time at all, as in a call that hangs, is ended after this many times the limit. */
@@ -92,8 +94,16 @@ void set_stderr_limit(void) {
   max_stderr_size = size > limits.output ? size : limits.output;
 }
 
+void record_stderr_growth(void) {
+  is_stderr_checked = false;
+}
+
 bool exceeds_stderr_limit(void) {
-  return stderr_size() > max_stderr_size;
+  if (is_stderr_checked) return false;
+  const bool exceeds = stderr_size() > max_stderr_size;
+  // Only the tracer writes to the file of a server.
+  is_stderr_checked = !exceeds && has_network();
+  return exceeds;
 }
 
 /**

@@ -134,16 +134,14 @@ enum action wait_for_file(struct thread *thread, short events) {
 
 /** Polls the epoll descriptor from the tracer, which saves the two extra stops that `before_poll` needs. */
 enum action before_epoll(struct thread *thread) {
-  int tracer_fd = duplicate_epoll(thread);
+  int tracer_fd = borrow_epoll(thread);
   if (tracer_fd == NO_FD) return before_poll(thread);
   if (is_ready(tracer_fd, POLLIN)) {
-    close(tracer_fd);
     thread->idle_poll_count = 0;
     return CONTINUE;
   }
   enum action action = time_out_or_park(thread);
   thread->wait.events = POLLIN;
-  if (action == STAY_STOPPED) thread->wait.fd = tracer_fd;
-  else close(tracer_fd);
+  if (action == STAY_STOPPED) thread->wait.fd = tracer_fd, thread->wait.is_fd_borrowed = true;
   return action;
 }

@@ -18,7 +18,7 @@ after_handler after_bind;
 /* descriptors.c */
 void close_descriptor(struct thread *thread, int descriptor);
 bool is_nonblocking(struct thread *thread);
-int duplicate_epoll(struct thread *thread);
+int borrow_epoll(struct thread *thread);
 void drop_stale_epoll_items(void);
 void close_inbox(void);
 before_handler before_epoll_create;

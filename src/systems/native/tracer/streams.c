@@ -7,6 +7,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -152,13 +153,18 @@ static void drain_output_pipes(void) {
   static uint64_t drained_at;
   if (drained_at == activity_count) return;
   drained_at = activity_count;
-  read_pipe(stderr_pipe[0], &piped_stderr);
-  read_pipe(stdout_pipe[0], &piped_stdout);
+  // A server prints nothing in most steps, which one call can tell.
+  struct pollfd pipes[] = { { stderr_pipe[0], POLLIN, 0 }, { stdout_pipe[0], POLLIN, 0 } };
+  if (!has_network() || poll(pipes, 2, 0) != 0) {
+    read_pipe(stderr_pipe[0], &piped_stderr);
+    read_pipe(stdout_pipe[0], &piped_stdout);
+  }
   // The pipes are drained before each write to standard error, so what that has is the older part.
   if (piped_stderr.size > 0) {
     memcpy(add_record("output", 0, STDERR_FILENO, piped_stderr.size), piped_stderr.bytes, piped_stderr.size);
     // The file only serves to quote from in an error message, so the run goes on without it.
     if (write(STDERR_FILENO, piped_stderr.bytes, piped_stderr.size) < 0) errno = 0;
+    record_stderr_growth();
   }
   if (piped_stdout.size > 0) memcpy(extend_output(piped_stdout.size), piped_stdout.bytes, piped_stdout.size);
   piped_stdout.size = piped_stderr.size = 0;

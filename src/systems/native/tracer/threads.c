@@ -46,7 +46,8 @@ struct thread *add_thread(pid_t tid) {
 }
 
 static void close_awaited_file(struct thread *thread) {
-  if (thread->wait.fd != NO_FD) close(thread->wait.fd);
+  if (thread->wait.fd != NO_FD && !thread->wait.is_fd_borrowed) close(thread->wait.fd);
+  thread->wait.is_fd_borrowed = false;
   thread->wait.fd = NO_FD;
 }
 

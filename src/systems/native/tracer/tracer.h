@@ -96,6 +96,8 @@ struct thread {
     uint32_t mask;
     /** Whether other processes may wake it (no FUTEX_PRIVATE_FLAG). */
     bool is_shared;
+    /** Whether `fd` is from `borrow_epoll`, and so stays open after the wait. */
+    bool is_fd_borrowed;
     /** The tracer's duplicate of the awaited descriptor, or NO_FD, and the poll(2) events to wait for. */
     int fd;
     short events;
@@ -315,6 +317,7 @@ extern struct limits limits;
 void begin_step(void);
 void stop_limit_checks(void);
 void set_stderr_limit(void);
+void record_stderr_growth(void);
 bool exceeds_stderr_limit(void);
 void check_stderr_limit(void);
 void check_limits(void);
