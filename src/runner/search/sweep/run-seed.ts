@@ -32,6 +32,11 @@ interface SeedContext {
   readonly failedCheckers?: readonly string[];
   /** Called before a possible second run. */
   readonly onRepeat?: (() => void) | undefined;
+  /**
+   * Called if other checkers than `failedCheckers` fail, whose failures may take another run to identify. An outcome
+   * with the same digest stands for this run.
+   */
+  readonly repeatFor?: (checkers: readonly string[]) => SeedOutcome | undefined;
 }
 
 /** Runs and judges a testcase under one seed. Any error but a `ShortageError` becomes that seed's failure. */
@@ -81,7 +86,10 @@ function identifyPointsRow({ claim }: PointsRow): string {
 }
 
 /** Runs a scenario, and judges it by its expectations and, if it is graded, its points. */
-function runScenario(scenario: Scenario, { failedCheckers = [], onRepeat }: SeedContext): SeedOutcome {
+function runScenario(
+  scenario: Scenario,
+  { failedCheckers = [], onRepeat, repeatFor }: SeedContext,
+): SeedOutcome {
   const { judged, points, digest, unreachedGoals, tested, watched } = runToIdentify(scenario, failedCheckers);
   if (judged.met === 'no' && runsServices(scenario)) onRepeat?.();
   const checks = withoutIdleRows(judged.rows);
@@ -92,6 +100,11 @@ function runScenario(scenario: Scenario, { failedCheckers = [], onRepeat }: Seed
     ...listIdleActions(tested),
   ];
   const unmetChecks = checks.filter((check) => !check.met && check.verdict !== 'undecided');
+  const newCheckers = unmetChecks
+    .map(({ checker }) => checker)
+    .filter((name) => !failedCheckers.includes(name));
+  const repeated = newCheckers.length > 0 ? repeatFor?.(newCheckers) : undefined;
+  if (repeated?.digest === digest && repeated.verdict === 'broken') return repeated;
   const toKey = (check: JudgedRow): string => formatKey(identifyRow(scenario, check, watched).identity);
   const releasedKeys = unmetChecks.map((check): KeyPair => [toKey(check), formatReleasedSweepKey(check)]);
   const failures = [...releasedKeys.map(([key]) => key), ...missedPoints.map(identifyPointsRow)];

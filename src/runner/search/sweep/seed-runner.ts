@@ -39,14 +39,20 @@ export function createSeedRunner(
     // Of several testcases, the worker that checks the set-up may never get some.
     const isFirst = (checksSetUp || testcases.length > 1) && !failuresByTestcase.has(index);
     const known = getOrAdd(failuresByTestcase, index, () => new Set());
-    const run = (): SeedOutcome => runSeed(testcase, seed, { failedCheckers: [...failedCheckers], onRepeat });
-    const outcome = run();
+    let second: SeedOutcome | undefined;
+    const repeatFor = (checkers: readonly string[]): SeedOutcome | undefined => {
+      if (!hasCommands || second !== undefined) return second;
+      onRepeat?.();
+      const run = (): SeedOutcome =>
+        runSeed(testcase, seed, { failedCheckers: [...failedCheckers, ...checkers], onRepeat });
+      second = isFirst && checksSetUp ? withoutSnapshots(run) : run();
+      return second;
+    };
+    const outcome = runSeed(testcase, seed, { failedCheckers: [...failedCheckers], onRepeat, repeatFor });
     if (outcome.verdict === 'broken')
       for (const failure of outcome.failures) failedCheckers.add(parseFingerprint(failure).checker);
     if (!hasCommands || (!isFirst && outcome.failures.every((failure) => known.has(failure)))) return outcome;
     for (const failure of outcome.failures) known.add(failure);
-    onRepeat?.();
-    const second = isFirst && checksSetUp ? withoutSnapshots(run) : run();
-    return isDeepStrictEqual(second, outcome) ? outcome : { ...outcome, isUnrepeatable: true };
+    return isDeepStrictEqual(repeatFor([]), outcome) ? outcome : { ...outcome, isUnrepeatable: true };
   };
 }
