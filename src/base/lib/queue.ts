@@ -5,9 +5,11 @@ const COMPACTION_SLACK = 512;
 export class Queue<T> {
   #items: (T | undefined)[] = [];
   #firstIndex = 0;
+  /** The slots from here on are free. A queue that is often empty reuses them, and so allocates nothing. */
+  #endIndex = 0;
 
   get length(): number {
-    return this.#items.length - this.#firstIndex;
+    return this.#endIndex - this.#firstIndex;
   }
 
   get first(): T | undefined {
@@ -15,7 +17,8 @@ export class Queue<T> {
   }
 
   push(item: T): void {
-    this.#items.push(item);
+    this.#items[this.#endIndex] = item;
+    this.#endIndex += 1;
   }
 
   shift(): T | undefined {
@@ -24,8 +27,10 @@ export class Queue<T> {
     // Clear the slot, so that the item can be garbage-collected before the next compaction.
     this.#items[this.#firstIndex] = undefined;
     this.#firstIndex += 1;
-    if (this.length === 0 || this.#firstIndex > COMPACTION_SLACK + this.length) {
-      this.#items = this.#items.slice(this.#firstIndex);
+    const isSparse = this.#firstIndex > COMPACTION_SLACK + this.length;
+    if (isSparse) this.#items = this.#items.slice(this.#firstIndex, this.#endIndex);
+    if (isSparse || this.length === 0) {
+      this.#endIndex = this.length;
       this.#firstIndex = 0;
     }
     return first;

@@ -37,8 +37,11 @@ export interface Transport {
   ): () => void;
 }
 
-/** Where in a run a snapshot is taken: at the end of the set-up, or at a point that a search has chosen. */
-export type SnapshotPoint = 'set-up' | 'later';
+/**
+ * Where in a run a snapshot is taken: at the end of the set-up, or at a point that a search has chosen. After
+ * `set-up-only`, the run takes no other.
+ */
+export type SnapshotPoint = 'set-up' | 'set-up-only' | 'later';
 
 /** A program that runs as a process on a kernel: a Node service, or a real program under the tracer. */
 export interface RunningProgram {

@@ -64,11 +64,13 @@ export class TcpStack {
   readonly listenedPorts = new Set<number>();
   readonly #machine: Machine;
   readonly #ports: EphemeralPorts;
-  readonly #connections = new Map<string, Connection>();
+  /** By peer and side, and then by ID. A key made of all three would have to be built and hashed for each segment. */
+  readonly #connections = new Map<number, Map<string, Connection>>();
+  #connectionCount = 0;
   readonly #listeners = new Map<number, readonly ListenerState[]>();
   /** What may have something to send at the end of the step. */
   readonly #activeSockets = new Set<TcpSocket>();
-  readonly #activeConnections = new Set<Connection>();
+  readonly #activeConnections = new Queue<Connection>();
   #purgeSize = MIN_CONNECTIONS_TO_PURGE;
 
   constructor(machine: Machine, ports: EphemeralPorts) {
@@ -124,12 +126,12 @@ export class TcpStack {
 
   receive(from: number, segment: Segment): void {
     const { id, port, kind, loopback } = segment;
-    const identity = { id, isClient: !segment.fromClient, port, remoteHost: from, loopback };
-    const connection = this.#connections.get(getKey(identity));
+    const connection = this.#connections.get(getPeerKey(from, !segment.fromClient))?.get(id);
     if (connection !== undefined) {
-      this.#activeConnections.add(connection);
+      this.#activeConnections.push(connection);
       return connection.receive(segment);
     }
+    const identity = { id, isClient: !segment.fromClient, port, remoteHost: from, loopback };
     const listener = kind === 'open' && !identity.isClient ? this.#findListener(identity) : undefined;
     if (listener !== undefined) this.#answer(listener, identity, segment);
     else if (kind !== 'reset')
@@ -143,9 +145,7 @@ export class TcpStack {
       socket.connection.sendOutput();
       socket.connection.sendAcknowledgement();
     }
-    if (this.#activeConnections.size === 0) return;
-    for (const connection of this.#activeConnections) connection.sendAcknowledgement();
-    this.#activeConnections.clear();
+    while (this.#activeConnections.length > 0) this.#activeConnections.shift()?.sendAcknowledgement();
   }
 
   #findListener({ port, loopback, id }: ConnectionIdentity): ListenerState | undefined {
@@ -184,17 +184,23 @@ export class TcpStack {
   }
 
   #addConnection(identity: ConnectionIdentity, clientOpen?: Segment): Connection {
-    if (this.#connections.size >= this.#purgeSize) this.#purge();
+    if (this.#connectionCount >= this.#purgeSize) this.#purge();
     const connection = new Connection(this.#machine, identity, clientOpen);
-    this.#connections.set(getKey(identity), connection);
+    const key = getPeerKey(identity.remoteHost, identity.isClient);
+    this.#connections.set(key, (this.#connections.get(key) ?? new Map()).set(identity.id, connection));
+    this.#connectionCount += 1;
     return connection;
   }
 
   /** Forgets the connections that finished long ago. */
   #purge(): void {
-    for (const [key, { isFinished, receivedAt }] of this.#connections)
-      if (isFinished && receivedAt + TIME_WAIT_MS < this.#machine.now) this.#connections.delete(key);
-    this.#purgeSize = Math.max(MIN_CONNECTIONS_TO_PURGE, 2 * this.#connections.size);
+    this.#connectionCount = 0;
+    for (const byId of this.#connections.values()) {
+      for (const [id, { isFinished, receivedAt }] of byId)
+        if (isFinished && receivedAt + TIME_WAIT_MS < this.#machine.now) byId.delete(id);
+      this.#connectionCount += byId.size;
+    }
+    this.#purgeSize = Math.max(MIN_CONNECTIONS_TO_PURGE, 2 * this.#connectionCount);
   }
 
   #takePort(): number {
@@ -211,6 +217,6 @@ function conflicts(a: ListenOptions, b: ListenOptions): boolean {
   return overlap && !(a.reusePort === true && b.reusePort === true);
 }
 
-function getKey({ remoteHost, id, isClient }: ConnectionIdentity): string {
-  return `${remoteHost} ${id} ${isClient}`;
+function getPeerKey(remoteHost: number, isClient: boolean): number {
+  return 2 * remoteHost + Number(isClient);
 }

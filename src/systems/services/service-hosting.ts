@@ -150,7 +150,8 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
   }
 
   #endSharedSetUp(): void {
-    this.#saveCommands('set-up');
+    const { isDriven, snapshotTicks } = this.#options;
+    this.#saveCommands(isDriven || snapshotTicks ? 'set-up' : 'set-up-only');
     this.#world.endSharedSetUp();
     for (const { node } of this.#world.hosts) node?.reseed();
     this.#startStalls();

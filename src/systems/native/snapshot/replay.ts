@@ -38,6 +38,8 @@ export class Replay {
   /** For each exchange of the log, the function that executes its request. */
   #actions: ((host: RealHost) => unknown)[] = [];
   #logBytes = 0;
+  /** Without another snapshot to come, the log is only needed until the host is real. */
+  #maySave = true;
   /** The snapshots whose logs begin with the log of this run. Empty once the host is real. */
   #candidates: readonly Snapshot[];
   #base: Snapshot | undefined;
@@ -72,16 +74,17 @@ export class Replay {
     this.#log.push(exchange);
     this.#actions.push(action);
     this.#logBytes += exchange.sizeBytes;
-    if (logged === undefined && this.#logBytes > MAX_LOG_BYTES) this.#stopLogging();
+    if (logged === undefined && (!this.#maySave || this.#logBytes > MAX_LOG_BYTES)) this.#stopLogging();
     return result;
   }
 
   save(point: SnapshotPoint): void {
     const snapshots = this.#snapshots;
+    this.#maySave = point !== 'set-up-only';
     if (snapshots === undefined || snapshots.hasGivenUp || (point === 'later' && !snapshots.savesLater))
       return;
     const isSaved = this.#candidates.some(({ log }) => log.length === this.#log.length);
-    if (point === 'set-up')
+    if (point !== 'later')
       snapshots.missCount = isSaved || this.#host === undefined ? 0 : snapshots.missCount + 1;
     if (isSaved) return;
     if (snapshots.missCount > MAX_MISSES)
@@ -92,7 +95,7 @@ export class Replay {
     // It may just have diverged.
     if (snapshots.hasGivenUp) return;
     const refusal = this.#addSnapshot(snapshots, host);
-    if (refusal !== undefined && point === 'set-up') snapshots.giveUp(refusal);
+    if (refusal !== undefined && point !== 'later') snapshots.giveUp(refusal);
     limitSnapshots();
   }
 

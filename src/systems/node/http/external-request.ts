@@ -4,7 +4,8 @@
  * by a route of `store-routes.ts`, or carries a whole HTTP request in its key.
  */
 import { isUtf8 } from 'node:buffer';
-import type { IncomingMessage, request as requestOverHttp } from 'node:http';
+import type { IncomingMessage, OutgoingMessage, request as requestOverHttp } from 'node:http';
+import type { Duplex } from 'node:stream';
 import { mapTexts } from '../../../base/lib/json.ts';
 import { isServed, toStoreAnswer } from '../../../sim/clients/responses/interpret.ts';
 import type { StoreExchange, StoreResponse } from '../../../sim/clients/responses/response-kind.ts';
@@ -14,6 +15,7 @@ import { fillForTarget } from '../../../sim/scenario/placeholders.ts';
 import type { Answer, ClientRequest } from '../../../sim/scenario/protocol.ts';
 import { nameRoute } from '../../../sim/scenario/store-api.ts';
 import { shorten } from '../../../sim/trace/format/name.ts';
+import { connect } from '../net/net-module.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 import { FORM_BOUNDARY } from './fetch.ts';
 import { decodeBody, type HttpRequest, toStoreRequest } from './store-routes.ts';
@@ -57,6 +59,12 @@ interface AddressedRequest extends HttpRequest {
   readonly port: number;
 }
 
+/** Stands in for an `AbortSignal`, which costs much more to create and to listen to. */
+interface Cancellation {
+  isCancelled: boolean;
+  outgoing?: OutgoingMessage | undefined;
+}
+
 type Exchange =
   | {
       readonly kind: 'response';
@@ -98,21 +106,28 @@ export class ExternalRequests {
 
   /**
    * @param reply may be called more than once; only the first call counts
-   * @param signal closes the connection, after which there is no reply. Abort it within a step of the process.
+   * @returns what closes the connection, after which there is no reply. Call it within a step of the process.
    */
   send(
     operation: ClientRequest,
     reply: (answer: Answer, exchange?: StoreExchange) => void,
     host = this.#process.kernel.host,
-    signal?: AbortSignal,
     learned?: LearnedResponses,
-  ): void {
+  ): () => void {
+    const cancellation: Cancellation = { isCancelled: false };
     const decoded = decodeHttpRequest(operation);
-    if (decoded === undefined) return this.#sendByRoute(operation, reply, host, signal, learned);
-    const request = this.#address(decoded, host);
+    if (decoded === undefined) this.#sendByRoute(operation, reply, host, cancellation, learned);
+    else this.#sendWhole(this.#address(decoded, host), reply, cancellation);
+    return () => {
+      cancellation.isCancelled = true;
+      cancellation.outgoing?.destroy();
+    };
+  }
+
+  #sendWhole(request: AddressedRequest, reply: (answer: Answer) => void, cancellation: Cancellation): void {
     // Only whole HTTP requests wait for the server. Workload clients have their own timeouts and retries.
     this.#waitForServer(request.port, () =>
-      this.#exchange(request, signal, (exchange) => {
+      this.#exchange(request, cancellation, (exchange) => {
         if (exchange.kind === 'error') return reply(toErrorAnswer(exchange.code));
         const { status, head, body } = exchange;
         const response: ExternalResponse = {
@@ -129,7 +144,7 @@ export class ExternalRequests {
     operation: ClientRequest,
     reply: (answer: Answer, exchange?: StoreExchange) => void,
     host: number,
-    signal: AbortSignal | undefined,
+    cancellation: Cancellation,
     learned: LearnedResponses | undefined,
   ): void {
     const { plan } = this.#process;
@@ -145,7 +160,7 @@ export class ExternalRequests {
       return reply(UNAVAILABLE, { text });
     }
     const send = (request: AddressedRequest, redirectCount: number): void =>
-      this.#exchange(request, signal, (exchange) => {
+      this.#exchange(request, cancellation, (exchange) => {
         const response = decodeResponse(exchange);
         const answer =
           exchange.kind === 'error'
@@ -179,28 +194,34 @@ export class ExternalRequests {
     // Node's client would not add a length to the body of a DELETE.
     const lengthHeader = request.body.length > 0 && { 'content-length': `${request.body.length}` };
     const headers = { host: `${service}:${servicePort}`, ...lengthHeader, ...request.headers };
-    const port = Number(URL.parse(`http://${headers.host}`)?.port || servicePort);
+    const port = Number(
+      ('host' in request.headers && URL.parse(`http://${headers.host}`)?.port) || servicePort,
+    );
     return { ...request, headers, hostname: kernel.names.getAddress(host), port };
   }
 
-  /** Sends one request. It calls `callback` once, or never if `signal` aborts first. */
+  /** Sends one request. It calls `callback` once, or never if it is cancelled first. */
   #exchange(
     { body, ...options }: AddressedRequest,
-    signal: AbortSignal | undefined,
+    cancellation: Cancellation,
     callback: (exchange: Exchange) => void,
   ): void {
-    if (signal?.aborted) return;
+    if (cancellation.isCancelled) return;
     let isFinished = false;
-    const abort = (): void => void outgoing.destroy();
     const finish = (exchange: Exchange): void => {
-      if (isFinished || signal?.aborted) return;
+      if (isFinished || cancellation.isCancelled) return;
       isFinished = true;
-      signal?.removeEventListener('abort', abort);
+      cancellation.outgoing = undefined;
       callback(exchange);
     };
     const fail = ({ code }: NodeJS.ErrnoException): void => finish({ kind: 'error', code });
-    // `agent: false` opens a connection per request.
-    const outgoing = this.#getRequestFunction()({ ...options, agent: false }, (head) => {
+    // Each request has a connection of its own, so it needs no agent.
+    const createConnection = (): Duplex => {
+      const socket = connect({ host: options.hostname, port: options.port });
+      // Node would keep it open after a request with `Connection: keep-alive`.
+      return socket.on('free', () => socket.destroy());
+    };
+    const outgoing = this.#getRequestFunction()({ ...options, createConnection }, (head) => {
       const chunks: Buffer[] = [];
       head.on('error', fail);
       head.on('data', (chunk: Buffer) => chunks.push(chunk));
@@ -208,7 +229,7 @@ export class ExternalRequests {
         finish({ kind: 'response', status: head.statusCode ?? 0, head, body: Buffer.concat(chunks) }),
       );
     });
-    signal?.addEventListener('abort', abort);
+    cancellation.outgoing = outgoing;
     outgoing.on('error', fail);
     outgoing.end(body);
   }

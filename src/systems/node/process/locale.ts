@@ -16,10 +16,13 @@ const LOCALE_METHODS = [
   ['String', 'toLocaleUpperCase', 0],
 ] as const;
 
+let machineLocale: string | undefined;
+
 /** Runs `callback` with the built-in locale methods defaulting to `LOCALE`. */
 export function withServiceLocale<T>(callback: () => T): T {
+  machineLocale ??= new Intl.Collator().resolvedOptions().locale;
   // Patching the prototypes makes V8 discard optimized code, so skip it if the locale already matches.
-  if (new Intl.Collator().resolvedOptions().locale === LOCALE) return callback();
+  if (machineLocale === LOCALE) return callback();
   const restore = replaceLocaleMethods(globalThis);
   try {
     return callback();
