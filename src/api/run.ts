@@ -42,7 +42,7 @@ export async function runScenario(source: ScenarioSource, options: RunOptions): 
   const runFolder = out === undefined ? undefined : join(out, opened.testcase.name, `${seed}`);
   // The files of a run refer to its scenario file, so a scenario object has to become one.
   if (runFolder !== undefined) opened = saveScenario(opened, runFolder);
-  const scenario = opened.testcase.build(seed);
+  const scenario = await runInMacrotask(() => opened.testcase.build(seed));
   // Services cannot be simulated from inside a promise callback, since they drain the microtask queue.
   return runInMacrotask(() => runAndCheck(opened, scenario, runFolder)).finally(() =>
     dropSnapshots(scenario),

@@ -2,6 +2,7 @@
 import { availableParallelism } from 'node:os';
 import { must } from '../base/lib/assert.ts';
 import { MAX_DURATION_MS, parseDuration } from '../base/os/parse-number.ts';
+import { measureBaselines } from '../runner/drive/measure-baselines.ts';
 import { sweepAndShrink } from '../runner/drive/sweep-and-shrink.ts';
 import { simulate } from '../runner/run/simulate.ts';
 import { defaultSeeds, MAX_WORKERS } from '../runner/search/sweep/bounds.ts';
@@ -67,6 +68,7 @@ export async function sweepScenario(source: ScenarioSource, options: SweepOption
   const opened = openScenario(source, resolveFolder(options));
   const { testcase, inProcessProtocol } = opened;
   if (inProcessProtocol !== undefined) requireDeterministic(opened, seeds.from);
+  const predecessor = await measureBaselines([testcase], { stderr: 'ignore', signal });
 
   const { summary: swept, shrunk } = await sweepAndShrink({
     testcases: [testcase],
@@ -74,7 +76,7 @@ export async function sweepScenario(source: ScenarioSource, options: SweepOption
     timeLimitMs,
     target:
       inProcessProtocol === undefined
-        ? { kind: 'workers', size: workers, timeoutMs: timeout, stderr: 'ignore' }
+        ? { kind: 'workers', size: workers, timeoutMs: timeout, stderr: 'ignore', predecessor }
         : { kind: 'in-process' },
     signal: signal ?? new AbortController().signal,
     // The library's sweeps cannot be resumed, so they keep no journal.

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
+import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
 import { runGuarded } from '../../runner/open/internal-error.ts';
-import { loadTestcase } from '../../runner/open/load.ts';
 import { formatMovedScenario } from '../../runner/open/moved-scenario.ts';
 import { openRun } from '../../runner/open/open-run.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
@@ -37,10 +37,11 @@ export interface ExploreOptions extends ServiceExploreOptions {
  */
 export async function explore(options: ExploreOptions): Promise<ExitStatus> {
   const { maxDeviations, maxDelayTicks, firstTick, maxRuns, outFolder, color } = options;
-  const { name, file, scenario } = openRun(options.testcasePath, options.seed, warn);
+  const { name, file, testcase, scenario } = await runInMacrotask(() =>
+    openRun(options.testcasePath, options.seed, warn),
+  );
   const { seed } = scenario;
-  if (runsServices(scenario) && !options.asksForPackets)
-    return exploreServices(loadTestcase(file), seed, options);
+  if (runsServices(scenario) && !options.asksForPackets) return exploreServices(testcase, seed, options);
   if (options.json || (options.junit ?? options.accepted ?? options.queue) !== undefined)
     throw badUsage(
       '--queue, --json, --junit and --accepted are for faults aimed at services; leave them out to explore packets',

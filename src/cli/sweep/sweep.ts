@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { EXIT, EXIT_BY_VERDICT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
+import { measureBaselines } from '../../runner/drive/measure-baselines.ts';
 import { type SweepOutcome, sweepAndShrink } from '../../runner/drive/sweep-and-shrink.ts';
 import { SweepReporter } from '../../runner/drive/sweep-report.ts';
 import { parseFingerprint } from '../../runner/explain/identity/identity.ts';
@@ -15,6 +16,7 @@ import { formatSweepJson } from '../../runner/report/sweep-result.ts';
 import { adviseOnFaults } from '../../runner/report/terminal/baseline.ts';
 import { listGaps, recommendFaults, recommendRounds } from '../../runner/report/terminal/coverage.ts';
 import { formatFirstFailure, formatSweep } from '../../runner/report/terminal/sweep.ts';
+import type { PoolOptions } from '../../runner/search/pool/worker-pool.ts';
 import type { Executor } from '../../runner/search/sweep/backlog.ts';
 import { identifyBuild } from '../../runner/search/sweep/build.ts';
 import type { JournalHeader, StoredJournal } from '../../runner/search/sweep/journal.ts';
@@ -95,6 +97,7 @@ interface PreparedSweep {
   readonly folder: string;
   readonly reporter: SweepReporter;
   readonly broker: Broker | undefined;
+  readonly predecessor: PoolOptions['predecessor'];
 }
 
 /** Loads the testcases and connects to Redis, so that anything unusable fails before the first run. */
@@ -102,6 +105,7 @@ async function prepareSweep(flags: SweepFlags, { settings }: SearchConsole): Pro
   const { paths, loss, junit, queueUrl } = flags;
   const files = findTestcases(paths, loss === undefined ? FOLDER_SCAN_EXTENSIONS : CLASSIC_EXTENSIONS);
   const testcases = files.map((file) => loadTestcase(file, loss));
+  const predecessor = await measureBaselines(testcases);
   const folder = join(flags.outFolder, 'sweep', formatSweepName(paths));
   const reporter = new SweepReporter(testcases, folder, settings);
   const resumedJournal = flags.resume ? readJournalToResume(folder) : undefined;
@@ -118,7 +122,7 @@ async function prepareSweep(flags: SweepFlags, { settings }: SearchConsole): Pro
   const broker = queueUrl === undefined ? undefined : await connectToRedis(queueUrl);
   // Check that the JUnit file is writable. Mode 'a' keeps its content.
   if (junit !== undefined) await withIoErrorMessage(junit, () => closeSync(openSync(junit, 'a')));
-  return { testcases, header, resumedJournal, folder, broker, reporter };
+  return { testcases, header, resumedJournal, folder, broker, reporter, predecessor };
 }
 
 /**
@@ -130,7 +134,7 @@ async function runSweep(
   prepared: PreparedSweep,
   terminal: SearchConsole,
 ): Promise<SweepOutcome> {
-  const { testcases, header, resumedJournal, folder, broker, reporter } = prepared;
+  const { testcases, header, resumedJournal, folder, broker, reporter, predecessor } = prepared;
   // What only the runs need is released before shrinking starts, or after an error; each of them once.
   const cleanups = [() => terminal.release(), () => broker?.close()];
   const release = (): void => {
@@ -154,7 +158,7 @@ async function runSweep(
       resumedJournal: previous,
       target:
         broker === undefined
-          ? { kind: 'workers', size: flags.workers, timeoutMs: flags.runTimeoutMs }
+          ? { kind: 'workers', size: flags.workers, timeoutMs: flags.runTimeoutMs, predecessor }
           : { kind: 'queue', executor: startQueueExecutor(flags, prepared, broker) },
       signal: terminal.settings.signal,
       onProgress: (state) => reporter.addProgress(state),

@@ -5,15 +5,17 @@ import { must } from '../../base/lib/assert.ts';
 import { EXIT } from '../../base/os/exit-status.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { badUsage } from '../../base/os/user-error.ts';
+import type { Baseline } from '../../sim/scenario/baseline.ts';
 import { withoutSnapshots } from '../../systems/native/snapshot/host-snapshots.ts';
 import { loadTestcase, prepareTestcase } from '../open/load.ts';
 import { MEASURE_VARIABLE } from '../open/measured-testcase.ts';
-import type { TestcaseText } from '../open/testcase.ts';
+import type { Testcase, TestcaseText } from '../open/testcase.ts';
 import { serveTasks, type TaskHandler } from '../search/pool/serve-tasks.ts';
 import type { SweepJob } from '../search/sweep/batch-feeder.ts';
 import { createBatchRunner } from '../search/sweep/run-batch.ts';
 import { createSeedRunner } from '../search/sweep/seed-runner.ts';
 import { runShrinkTask } from '../search/sweep/shrink-seed.ts';
+import type { BaselineJob } from './measure-baselines.ts';
 import { EXECUTORS, type TrialJob } from './task-workers.ts';
 
 /** Main function of a process spawned by a search or by `worker`: serves requests until its parent is gone. */
@@ -29,10 +31,20 @@ export async function runSweepWorker(): Promise<never> {
   process.exit(EXIT.ok);
 }
 
-function prepareJob(job: SweepJob | TrialJob | { readonly search: 'shrink' }): TaskHandler {
+/** By file. Snapshots belong to a loaded testcase, so a sweep goes on with those that this process has measured. */
+const measured = new Map<string, Testcase>();
+
+function measure(source: TestcaseText): Promise<Baseline> {
+  const testcase = prepareTestcase(source);
+  measured.set(source.file, testcase);
+  return runInMacrotask(must(testcase.measureHere, 'a cluster'));
+}
+
+function prepareJob(job: BaselineJob | SweepJob | TrialJob | { readonly search: 'shrink' }): TaskHandler {
+  if (job.search === 'baseline') return { run: measure };
   if (job.search === 'shrink') return { run: runShrinkTask };
   if (job.search === 'sweep') {
-    const testcases = job.testcases.map((text) => prepareTestcase(text));
+    const testcases = job.testcases.map((text) => measured.get(text.file) ?? prepareTestcase(text));
     return createBatchRunner(createSeedRunner(testcases, job));
   }
   const testcase =

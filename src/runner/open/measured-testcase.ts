@@ -3,6 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { EXIT } from '../../base/os/exit-status.ts';
 import { APPLICATION_FILE, WORKER_FLAGS } from '../../base/os/home.ts';
+import { isInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { maskSecrets } from '../../base/os/secrets.ts';
 import { badInput, UserError } from '../../base/os/user-error.ts';
 import type { Baseline } from '../../sim/scenario/baseline.ts';
@@ -31,13 +32,17 @@ export function withMeasurement(testcase: UnmeasuredTestcase, needs: BaselineNee
     );
     return baseline;
   };
+  const hasServices = (): boolean => runsServices(testcase.build(BASELINE_SEED));
   const getBaseline = (): Baseline => {
-    baseline ??= runsServices(testcase.build(BASELINE_SEED)) ? measureInWorker(source) : measureHere();
+    baseline ??= !isInMacrotask() && hasServices() ? measureInWorker(source) : measureHere();
     return baseline;
   };
   return {
     ...testcase,
     measureHere,
+    measureWith: async (measure) => {
+      if (baseline === undefined && hasServices()) baseline = await measure(source);
+    },
     build: (seed) => testcase.build(seed, getBaseline()),
     // Workers get the result with the text, and do not measure again.
     get source() {
@@ -54,11 +59,14 @@ function measureInWorker(source: TestcaseText): Baseline {
     { input: JSON.stringify(source), env: { ...process.env, [MEASURE_VARIABLE]: '1' }, encoding: 'utf8' },
   );
   if (status === EXIT.undecided || status === EXIT.badInput) throw new UserError(status, stderr.trim());
-  if (status !== 0)
-    throw badInput(
-      `${source.file}: the baseline could not be measured (${stderr?.trim() || signal}); to test without one, add baseline: false, and state failover in swarm`,
-    );
+  if (status !== 0) throw createMeasurementError(source.file, stderr?.trim() || `${signal}`);
   return JSON.parse(stdout) as Baseline;
+}
+
+export function createMeasurementError(file: string, reason: string): Error {
+  return badInput(
+    `${file}: the baseline could not be measured (${reason}); to test without one, add baseline: false, and state failover in swarm`,
+  );
 }
 
 /** Adds the lines for an obstacle, which end with the nearest field that the file has. */

@@ -8,6 +8,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { locateTestcase } from './examples.ts';
 import { loadTestcase } from './load.ts';
 import { findTestcaseOfRun, INJECTED_FAULTS_FILE, readSavedRun } from './saved-run.ts';
+import type { Testcase } from './testcase.ts';
 
 /** A reproducible run: a testcase built for one seed. */
 export interface OpenedRun {
@@ -16,6 +17,7 @@ export interface OpenedRun {
   /** The value of `--loss`. */
   readonly loss?: string | undefined;
   readonly name: string;
+  readonly testcase: Testcase;
   readonly scenario: Scenario;
   /** Set if the run was opened from an output folder, and its seed was not overridden. */
   readonly saved?: { readonly digest: string; readonly version: string };
@@ -73,7 +75,7 @@ function openRealRun(folder: string, seed: number, warn: Warn, loss?: string): O
 
 function buildRun(file: string, seed: number | undefined, loss?: string): OpenedRun {
   const testcase = loadTestcase(file, loss);
-  return { file, loss, name: testcase.name, scenario: testcase.build(seed ?? testcase.seed) };
+  return { file, loss, name: testcase.name, testcase, scenario: testcase.build(seed ?? testcase.seed) };
 }
 
 /** Warns if `digest`, from rerunning, differs from the digest of the saved run. */

@@ -34,6 +34,8 @@ export interface Testcase {
   readonly build: (seed: number) => Scenario;
   /** Measures the baseline in this process, so that `build` need not start another. Not for promise callbacks. */
   readonly measureHere?: () => Baseline;
+  /** Has `measure` find the baseline of services, unless it is known. */
+  readonly measureWith?: (measure: (source: TestcaseText) => Promise<Baseline>) => Promise<void>;
   /** What a worker process needs to load it: the file's text, and any bundled code (as `program`). */
   readonly source: TestcaseText;
 }

@@ -27,6 +27,9 @@ export type WorkerMessage =
 
 export type TaskHandler = Pick<Executor<unknown, unknown, unknown>, 'run'>;
 
+/** After this message, the next one is a job again. */
+export const END_OF_JOB = 'end-of-job';
+
 /** Serves the parent process. An error that the user cannot fix is our bug, and ends this process with its stack trace. */
 export function serveTasks<Job>(prepare: (job: Job) => TaskHandler): void {
   // A send only fails if the parent is gone, and then this process ends anyway.
@@ -36,6 +39,10 @@ export function serveTasks<Job>(prepare: (job: Job) => TaskHandler): void {
   send({ kind: 'reply' });
   let handler: TaskHandler | undefined;
   process.on('message', async (message) => {
+    if (message === END_OF_JOB) {
+      handler = undefined;
+      return send({ kind: 'reply' });
+    }
     try {
       const result = handler?.run(message, (progress) => send({ kind: 'progress', progress }));
       handler ??= prepare(message as Job);

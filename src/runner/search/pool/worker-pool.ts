@@ -6,6 +6,7 @@
 
 import { type ChildProcess, fork } from 'node:child_process';
 import { on, setMaxListeners } from 'node:events';
+import type { Socket } from 'node:net';
 import { EXIT } from '../../../base/os/exit-status.ts';
 import { APPLICATION_FILE, WORKER_FLAGS } from '../../../base/os/home.ts';
 import { UserError } from '../../../base/os/user-error.ts';
@@ -17,7 +18,7 @@ import {
   toShortage,
 } from '../../../systems/native/shortage.ts';
 import { ShortageError } from '../../../systems/sandbox/tracer-error.ts';
-import type { Executor, WorkerMessage } from './serve-tasks.ts';
+import { END_OF_JOB, type Executor, type WorkerMessage } from './serve-tasks.ts';
 
 export interface PoolOptions {
   readonly size: number;
@@ -30,6 +31,14 @@ export interface PoolOptions {
   readonly stderr?: 'inherit' | 'ignore' | undefined;
   /** Starts a process that calls `serveTasks`, in place of this program. */
   readonly spawn?: (() => ChildProcess) | undefined;
+  /** The first worker takes over this process, unless it has ended. */
+  readonly predecessor?: RetiredWorker | undefined;
+}
+
+/** A process that waits for another job. It does not keep this one alive. */
+interface RetiredWorker {
+  readonly child: ChildProcess;
+  readonly printedNotes: Set<string>;
 }
 
 /** The process of a worker has ended during a task. */
@@ -55,22 +64,28 @@ export function createPool<Task, Result, Progress = never>(
   getJob: (index: number) => object,
   options: PoolOptions,
 ): readonly Executor<Task, Result, Progress>[] {
-  const printedNotes = new Set<string>();
-  return Array.from({ length: options.size }, (_, index) => new Worker(getJob(index), options, printedNotes));
+  const { child, printedNotes = new Set<string>() } = options.predecessor ?? {};
+  return Array.from(
+    { length: options.size },
+    (_, index) => new PoolWorker(getJob(index), options, printedNotes, index === 0 ? child : undefined),
+  );
 }
 
-class Worker<Task, Result, Progress> implements Executor<Task, Result, Progress> {
+export class PoolWorker<Task, Result, Progress> implements Executor<Task, Result, Progress> {
   readonly #job: object;
   readonly #options: PoolOptions;
   /** All workers have the same notes, so they share this. */
   readonly #printedNotes: Set<string>;
   /** Undefined before the first task, and after the process was lost. */
   #child: ChildProcess | undefined;
+  /** Takes the place of the first new process. */
+  #inherited: ChildProcess | undefined;
   #isClosed = false;
   #oomKillsAtStart = 0;
   #oomLossCount = 0;
 
-  constructor(job: object, options: PoolOptions, printedNotes: Set<string>) {
+  constructor(job: object, options: PoolOptions, printedNotes: Set<string>, inherited?: ChildProcess) {
+    this.#inherited = inherited;
     this.#job = job;
     this.#options = options;
     this.#printedNotes = printedNotes;
@@ -101,20 +116,33 @@ class Worker<Task, Result, Progress> implements Executor<Task, Result, Progress>
   readonly close = (): void => {
     this.#isClosed = true;
     this.#options.signal?.removeEventListener('abort', this.close);
-    this.#child?.kill('SIGKILL');
+    (this.#child ?? this.#inherited)?.kill('SIGKILL');
   };
+
+  /** Closes this worker between two tasks, but leaves its process to a later pool. */
+  retire(): RetiredWorker | undefined {
+    const child = this.#child;
+    this.#child = undefined;
+    this.close();
+    if (child === undefined) return undefined;
+    for (const handle of [child, child.channel, child.stdin as Socket | null]) handle?.unref();
+    return { child, printedNotes: this.#printedNotes };
+  }
 
   async #start(timeoutMs: number): Promise<ChildProcess> {
     const { signal, stderr = 'inherit', spawn = () => spawnWorker(stderr) } = this.#options;
     for (let attempt = 1; ; attempt += 1) {
       if (this.#isClosed || signal?.aborted) throw new UserError(EXIT.undecided, 'the search was stopped');
       this.#oomKillsAtStart = countOomKills();
-      const child = spawn();
+      const inherited = this.#inherited?.connected ? this.#inherited : undefined;
+      this.#inherited = undefined;
+      inherited?.ref();
+      const child = inherited ?? spawn();
       this.#child = child.once('exit', () => {
         this.#child = undefined;
       });
       try {
-        await this.#request(child, undefined, START_TIMEOUT_MS);
+        await this.#request(child, inherited && END_OF_JOB, START_TIMEOUT_MS);
         await this.#request(child, this.#job, Math.max(timeoutMs, START_TIMEOUT_MS));
         return child;
       } catch (error) {
