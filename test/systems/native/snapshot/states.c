@@ -215,6 +215,23 @@ static void children(void) {
   printf(" %s\n", wait(NULL) < 0 && errno == ECHILD ? "none" : "more");
 }
 
+/** Two processes stay in a session and a group whose leader has ended. */
+static void daemons(void) {
+  int ends[2];
+  pipe(ends);
+  const pid_t leader = fork();
+  if (leader == 0) {
+    const pid_t group = setsid();
+    if (fork() != 0) _exit(0);
+    fork(), await_snapshot();
+    dprintf(ends[1], "%d", getpgrp() == group && getsid(0) == group), pause();
+  }
+  close(ends[1]), waitpid(leader, NULL, 0), await_snapshot(), usleep(2000);
+  const char *members = take(ends[0]);
+  const int result = kill(-leader, SIGTERM);
+  printf("daemons: %s %d %s\n", members, result, take(ends[0]));
+}
+
 static __thread int own_number;
 static void *work(void *pipe_end) {
   static char stack[65536];
@@ -298,7 +315,7 @@ static void randomness(void) {
 }
 
 int main(int argc, char **argv) {
-  void (*const cases[])(void) = { pipes, sockets, epolls, memory, files, locks, signals, threads, children, watches, interruptions, randomness, holes };
+  void (*const cases[])(void) = { pipes, sockets, epolls, memory, files, locks, signals, threads, children, watches, interruptions, randomness, holes, daemons };
   const char *obstacle = argc > 1 ? argv[1] : "";
   setvbuf(stdout, NULL, _IOLBF, 0);
   if (strcmp(obstacle, "fifo") == 0) mkfifo("/tmp/fifo", 0600), open("/tmp/fifo", O_RDWR);

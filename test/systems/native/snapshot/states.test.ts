@@ -16,6 +16,7 @@ const EXPECTED = [
   'threads: woken 7 worker 1 joined, rounds up',
   'watches: nothing 2 new 3 5',
   'holes: 0 7',
+  'daemons: 11 0 end',
   'interruptions: Interrupted system call Success',
   'children: 3 0 1 15 4 none',
 ];

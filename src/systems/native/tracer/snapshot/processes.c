@@ -9,13 +9,20 @@
 /** Real ids are below this (pid_max in proc(5)), and virtual ones are above twice this. */
 enum { GONE = 1 << 22 };
 
-/** The id of a thread that had ended becomes one that the kernel can never give to another. */
+static const struct process *find_founder(pid_t group) {
+  for_each(process, get_snapshot()->processes)
+    if (process->founds_group && process->group == group) return process;
+  return NULL;
+}
+
+/** The id of a thread that had ended becomes one that the kernel can never give to another, unless a group still has it. */
 pid_t get_restored_id(pid_t tid) {
   if (tid == 0) return 0;
   for_each(process, get_snapshot()->processes)
     for_each(thread, process->threads)
       if (thread->tid == tid) return thread->new_tid;
-  return tid | GONE;
+  const struct process *founder = find_founder(tid);
+  return founder != NULL ? founder->new_group : tid | GONE;
 }
 
 static const char *read_working_folder(pid_t pid) {
@@ -35,8 +42,7 @@ void inspect_processes(void) {
     process->group = getpgid(leader->pid);
     process->session = getsid(leader->pid);
     process->virtual_session = to_virtual_id(process->session);
-    if (find_thread(process->group) == NULL)
-      give_up("run it in the foreground, not as a daemon", "it has a process group whose leader has ended");
+    process->founds_group = find_thread(process->group) == NULL && find_founder(process->group) == NULL;
     process->working_folder = read_working_folder(leader->pid);
     process->descriptors = inspect_descriptors(leader->pid);
     inspect_mappings(process);
@@ -88,6 +94,27 @@ static int add_clone_call(int flags, const struct saved_thread *thread) {
   return add_call(SYS_clone, flags | CLONE_CHILD_CLEARTID, 0, 0, call.arg4, call.arg5);
 }
 
+/** A group can only get the id of a living process, so one more fork leads it until its members have joined; see setpgid(2). */
+static void start_group_leader(struct process *founder) {
+  const int call = add_call(SYS_clone, 0);
+  run_calls(founder->pid);
+  wait_for_ptrace_stop(founder->new_group = get_call_result(call));
+  add_call(SYS_setpgid, founder->new_group, 0);
+  run_calls(founder->pid);
+}
+
+static void wait_for_end(pid_t tid) {
+  for (int status; waitpid(tid, &status, __WALL) < 0 ? errno == EINTR : is_stop_status(status);) continue;
+}
+
+/** As a zombie, it would keep the group alive after its last member. */
+static void end_group_leader(const struct process *founder) {
+  kill(founder->new_group, SIGKILL);
+  wait_for_end(founder->new_group);
+  add_call(SYS_wait4, founder->new_group, 0, __WALL);
+  run_calls(founder->pid);
+}
+
 /** Gives each template a fork with one thread and no files. The other threads get their ids too. */
 void fork_processes(void) {
   const int thread_flags = CLONE_VM | CLONE_FS | CLONE_FILES | CLONE_SIGHAND | CLONE_THREAD | CLONE_SYSVSEM;
@@ -99,6 +126,7 @@ void fork_processes(void) {
     run_calls(process->pid);
     process->new_pid = process->threads->new_tid = get_call_result(call);
     wait_for_ptrace_stop(process->new_pid);
+    if (process->founds_group) start_group_leader(process);
     if (process->threads->next == NULL) continue;
     for_each(thread, process->threads->next) add_clone_call(thread_flags, thread);
     run_calls(process->new_pid);
@@ -139,10 +167,8 @@ void start_processes(void) {
     if (process->group == process->pid) start_process(process);
   for_each(process, get_snapshot()->processes)
     if (process->group != process->pid) start_process(process);
-}
-
-static void wait_for_end(pid_t tid) {
-  for (int status; waitpid(tid, &status, __WALL) < 0 ? errno == EINTR : is_stop_status(status);) continue;
+  for_each(process, get_snapshot()->processes)
+    if (process->founds_group) end_group_leader(process);
 }
 
 void kill_templates(const struct snapshot *snapshot) {

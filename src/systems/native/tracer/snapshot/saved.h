@@ -139,6 +139,9 @@ struct mapping {
 struct process {
   struct process *next;
   pid_t pid, new_pid, group, session;
+  /** Whether it is the first member of a group whose leader has ended. A restore founds that group anew, with this id. */
+  bool founds_group;
+  pid_t new_group;
   int virtual_session, parent_death_signal;
   /** The main thread comes first. */
   struct saved_thread *threads;
