@@ -20,10 +20,13 @@ interface Change {
   readonly told: IndexedEvent<EventOf<'watch-told'>>;
 }
 
+/** A client that starts over after a compaction counts as a new watcher. */
 interface Watcher {
   readonly client: number;
   readonly changes: Change[];
   lastOpened: EventOf<'watch-opened'>;
+  /** Whether its client has started over. */
+  isReplaced: boolean;
 }
 
 type Writes = ReadonlyMap<string, readonly Access[]>;
@@ -41,7 +44,10 @@ export function checkWatchOrder(trace: TraceIndex, accesses: readonly Access[]):
     accesses.filter((access) => isWrite(access) && access.outcome !== 'failed'),
     ({ key, value }) => nameChange(key, value),
   );
-  const seen = `${formatCount(watchers.flatMap(({ changes }) => changes).length, 'change')} sent to ${formatCount(watchers.length, 'watcher')}`;
+  const clientCount = new Set(watchers.map(({ client }) => client)).size;
+  const restartCount = watchers.length - clientCount;
+  const restarts = restartCount === 0 ? '' : `, which started over ${formatCount(restartCount, 'time')}`;
+  const seen = `${formatCount(watchers.flatMap(({ changes }) => changes).length, 'change')} sent to ${formatCount(clientCount, 'watcher')}${restarts}`;
   const verdicts = watchers.map(
     (watcher) =>
       findWrongChange(watcher, writes) ??
@@ -49,16 +55,38 @@ export function checkWatchOrder(trace: TraceIndex, accesses: readonly Access[]):
       findMissedWrite(watcher, trace, accesses, writes) ??
       holds,
   );
-  return {
-    verdict: watchers.length === 0 ? undecided('no watch was opened') : mergeVerdicts(verdicts),
-    seen,
-  };
+  if (watchers.length === 0) verdicts.push(undecided('no watch was opened'));
+  const idle = findIdleWatcher(watchers);
+  if (idle !== undefined)
+    verdicts.push(undecided(`watcher ${idle.client} received no change${quoteError(trace)}`));
+  if (restartCount > 0 && !watchers.some(hasResumed))
+    verdicts.push(
+      undecided('no watch could resume; keep more changes in a compaction, or lower watch.reconnect'),
+    );
+  return { verdict: mergeVerdicts(verdicts), seen };
+}
+
+function hasResumed({ changes }: Watcher): boolean {
+  return changes[0]?.told.event.watch !== changes.at(-1)?.told.event.watch;
+}
+
+function findIdleWatcher(watchers: readonly Watcher[]): Watcher | undefined {
+  return watchers.find(({ client }) =>
+    watchers.every((one) => one.client !== client || one.changes.length === 0),
+  );
+}
+
+function quoteError({ lastErrors }: TraceIndex): string {
+  const error = lastErrors.get('watch');
+  return error === undefined ? '' : `; last: ${error}`;
 }
 
 /** Whether some watcher has yet to receive a write of the load. */
 export function hasLaggingWatcher(trace: TraceIndex, accesses: readonly Access[]): boolean {
-  return collectWatchers(trace, accesses).some(
-    (watcher) => watcher.changes.length === 0 || findOwed(watcher, trace, accesses),
+  const watchers = collectWatchers(trace, accesses);
+  return (
+    findIdleWatcher(watchers) !== undefined ||
+    watchers.some((watcher) => !watcher.isReplaced && listOwed(watcher, trace, accesses).length > 0)
   );
 }
 
@@ -68,10 +96,16 @@ function collectWatchers({ watches }: TraceIndex, accesses: readonly Access[]): 
   const [byClient, byWatch] = [new Map<number, Watcher>(), new Map<number, Watcher>()];
   for (const { event, position } of watches) {
     if (event.kind === 'watch-opened') {
+      const earlier = byClient.get(event.client);
+      if (event.startsOver && earlier !== undefined) {
+        earlier.isReplaced = true;
+        byClient.delete(event.client);
+      }
       const watcher = getOrAdd(byClient, event.client, () => ({
         client: event.client,
         changes: [],
         lastOpened: event,
+        isReplaced: false,
       }));
       watcher.lastOpened = event;
       byWatch.set(event.watch, watcher);
@@ -80,7 +114,7 @@ function collectWatchers({ watches }: TraceIndex, accesses: readonly Access[]): 
         .get(event.watch)
         ?.changes.push({ name: nameChange(event.told.key, event.told.value), told: { event, position } });
   }
-  return [...byClient.values()];
+  return [...new Set(byWatch.values())];
 }
 
 function fail(kind: string, why: string, proof: readonly (IndexedEvent | undefined)[]): Finding {
@@ -145,14 +179,14 @@ function compareWatchers(one: Watcher, other: Watcher, writes: Writes): Finding 
 }
 
 /** A watch is known to work from its first change on. */
-function findOwed(
+function listOwed(
   { changes, lastOpened }: Watcher,
   trace: TraceIndex,
   accesses: readonly Access[],
-): Access | undefined {
+): readonly Access[] {
   const names = new Set(changes.map(({ name }) => name));
   const [from, until] = [changes[0]?.told.position ?? Infinity, trace.recoveryBegan?.position ?? Infinity];
-  return accesses.find(
+  return accesses.filter(
     ({ kind, outcome, key, value, call: { position } }) =>
       kind === 'put' &&
       outcome === 'ok' &&
@@ -169,20 +203,20 @@ function findMissedWrite(
   accesses: readonly Access[],
   writes: Writes,
 ): Finding {
-  const { client, changes, lastOpened } = watcher;
-  const error = trace.lastErrors.get('watch');
-  const quoted = error === undefined ? '' : `; last: ${error}`;
-  if (changes.length === 0) return undecided(`watcher ${client} received no change${quoted}`);
-  const owed = findOwed(watcher, trace, accesses);
+  const { client, changes, lastOpened, isReplaced } = watcher;
+  // A change that proves any gap also proves the one whose write ended first.
+  const [owed] = listOwed(watcher, trace, accesses).toSorted(
+    (a, b) => (a.end?.position ?? 0) - (b.end?.position ?? 0),
+  );
   if (owed === undefined) return undefined;
   const why = `watcher ${client} never received ${nameChange(owed.key, owed.value)}, which was acknowledged`;
   const later = changes.find(
     ({ name }) => (writes.get(name)?.[0]?.call.position ?? 0) > (owed.end?.position ?? 0),
   );
   if (later !== undefined) return fail('a change is skipped', why, [owed.call, owed.end, later.told]);
-  // A store may refuse to resume, as after a compaction.
+  if (isReplaced) return undefined;
   const isRefused = (trace.recoveryEnded?.event.tick ?? 0) - lastOpened.tick < REFUSED_TICKS;
   return isRefused
-    ? undecided(`${why}, since its watches keep ending${quoted}`)
+    ? undecided(`${why}, since its watches keep ending${quoteError(trace)}`)
     : fail('a watch stalls', why, [changes.at(-1)?.told, owed.call, owed.end]);
 }

@@ -28,6 +28,7 @@ export interface WatchRequest {
   readonly credit: number;
   /** The position to resume from. */
   readonly after?: WatchPosition;
+  readonly startsOver?: true;
 }
 
 interface Watcher {

@@ -111,6 +111,8 @@ export type ClientEvent =
       readonly watch: RequestId;
       readonly selection: Selection;
       readonly after?: WatchPosition;
+      /** The store no longer has the changes that followed the client's last one, so the watch does not resume. */
+      readonly startsOver?: true;
       readonly client: number;
     }
   /** A watch has sent the event `told` to its client. */

@@ -122,9 +122,15 @@ export const RARE_EVENTS: VariantTable<SimulatorEvent, 'kind' | 'tick' | 'node',
   },
   'watch-opened': {
     code: 26,
-    fields: { client: uint, watch: request, selection, after: optional(watchPosition) },
+    fields: {
+      client: uint,
+      watch: request,
+      selection,
+      after: optional(watchPosition),
+      startsOver: optional(trueIfPresent),
+    },
     format: (event, wording) =>
-      `client ${event.client} watches ${formatSelection(event.selection)} at ${wording.name(event.node)} (watch ${event.watch})`,
+      `client ${event.client} watches ${formatSelection(event.selection)} at ${wording.name(event.node)} (watch ${event.watch})${event.startsOver ? ', starting over' : ''}`,
   },
   'watch-told': {
     code: 27,

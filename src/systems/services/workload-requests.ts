@@ -212,7 +212,10 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   }
 
   override openWatch(host: number, watch: number, request: WatchRequest): void {
-    super.openWatch(host, watch, request);
+    super.openWatch(host, watch, {
+      ...request,
+      ...(this.#watches.isCompacted(request.client) && { startsOver: true }),
+    });
     this.#watches.open(this.#world.host(host), watch, request);
   }
 

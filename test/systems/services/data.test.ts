@@ -87,6 +87,30 @@ for (const [title, flaw, edit, verdict] of [
     '',
     /^watches undecided: .*compacted/,
   ],
+  [
+    'that starts over after a compaction passes',
+    'if (after && (exports.count = (exports.count ?? 0) + 1) === 1) return false',
+    '',
+    /^$/,
+  ],
+  [
+    'that hides a compaction fails',
+    'if (after && after === (exports.compacted ??= after)) after += 2',
+    '',
+    /^watches broken/,
+  ],
+  [
+    'that has a gap before it starts over fails',
+    'if (after) return (exports.isWhole = true, false)',
+    '.filter(({ position }) => exports.isWhole || position !== 9)',
+    /^watches broken: .*(?:never received|, and watcher)/,
+  ],
+  [
+    'that always starts over is undecided',
+    'if (after) return false',
+    '',
+    /^watches undecided: no watch could resume/,
+  ],
 ])
   test(`a watch ${title}`, async (t) => {
     const text = `${format('adapter: client.js, watch: { watchers: 2, reconnect: 700 }')}\nbaseline: false`;

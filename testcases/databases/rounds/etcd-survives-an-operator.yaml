@@ -1,4 +1,4 @@
-title: etcd keeps its writes and its watches while an operator replaces and defragments its members
+title: etcd keeps its writes and its watches while an operator replaces, compacts and defragments its members
 why: A member without data joins under a new ID, and gets the log or a snapshot from the leader. This needs etcdctl.
 source: The pages on runtime reconfiguration and maintenance in the operations guide of etcd
 services:
@@ -22,6 +22,7 @@ services:
         echo existing >state
         etcdctl member add ${host} --peer-urls http://${host}:2380
     actions:
+      compact: { call: compact }
       defragment: etcdctl defrag
       replace: { stopped: sh -e replace.sh, ready: etcdctl get k0 }
 workload: { adapter: etcd.js, watch: { watchers: 2, reconnect: 2500 } }

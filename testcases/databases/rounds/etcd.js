@@ -17,8 +17,13 @@ export async function leads(call) {
   return header.member_id === leader;
 }
 
-export async function watch({ host, port, signal, after = 0, onChange }) {
-  const body = JSON.stringify({ create_request: { key: btoa('k'), range_end: btoa('l'), start_revision: after + 1 } });
+export async function compact(call) {
+  const { header } = await request(call, 'maintenance/status', {});
+  await request(call, 'kv/compaction', { revision: Math.max(1, header.revision - 30) });
+}
+
+export async function watch({ host, port, signal, after, onChange }) {
+  const body = JSON.stringify({ create_request: { key: btoa('k'), range_end: btoa('l'), start_revision: after && after + 1 } });
   const response = await fetch(`http://${host}:${port}/v3/watch`, { method: 'POST', body, signal });
   let unread = '';
   for await (const bytes of response.body) {
@@ -26,6 +31,7 @@ export async function watch({ host, port, signal, after = 0, onChange }) {
     unread = lines.pop();
     for (const line of lines) {
       const { result } = JSON.parse(line);
+      if (result?.compact_revision) return false;
       if (!result || result.canceled) throw new Error(line);
       for (const { kv } of result.events ?? [])
         onChange({ key: atob(kv.key), value: kv.value && atob(kv.value), position: Number(kv.mod_revision) });

@@ -50,7 +50,10 @@ export interface Adapter {
   /** Returns whether the key had a value. */
   delete?(operation: AdapterOperation): AdapterResult<boolean>;
 
-  /** Passes the changes of the keys with this prefix to `onChange`, until `signal` aborts. `after` is the last `position`. */
+  /**
+   * Passes the changes of the keys with this prefix to `onChange`, until `signal` aborts. `after` is the last `position`.
+   * Resolves to `false` if the store no longer has the changes after it.
+   */
   watch?(
     call: AdapterArgs<{
       prefix: string;

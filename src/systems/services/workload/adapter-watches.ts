@@ -20,6 +20,7 @@ export class AdapterWatches {
   readonly #aborts = new Map<number, () => void>();
   /** By client. */
   readonly #positions = new Map<number, unknown>();
+  readonly #compactedClients = new Set<number>();
 
   constructor(sender: WorkloadSender, queue: RequestQueue, valueSize: number | undefined) {
     this.#sender = sender;
@@ -31,7 +32,13 @@ export class AdapterWatches {
     return this.#aborts.has(watch);
   }
 
+  /** Whether the store has said that it cannot resume the last watch of this client. */
+  isCompacted(client: number): boolean {
+    return this.#compactedClients.has(client);
+  }
+
   open(host: Host, watch: number, { client, selection }: WatchRequest): void {
+    if (this.#compactedClients.delete(client)) this.#positions.delete(client);
     const onChange = ({ key, value = null, position }: Readonly<Record<string, unknown>>): void => {
       if (!this.isOpen(watch)) return;
       if (position === undefined) throw new CustomProtocolError('onChange needs { key, value, position }');
@@ -45,11 +52,19 @@ export class AdapterWatches {
       });
     };
     const fields = { prefix: selection.prefix, after: this.#positions.get(client), onChange };
-    const call: AdapterCall<boolean> = { name: 'watch', fields, toOutcome: () => false, ifThrown: false };
+    const call: AdapterCall<boolean> = {
+      name: 'watch',
+      fields,
+      toOutcome: (result) => result === false,
+      ifThrown: false,
+    };
     const abort = this.#sender.start(
       { client: this.#sender.numberWatcher(client), host: host.number },
       toCallStart(call),
-      () => this.#queue.schedule(REOPEN_TICKS, () => this.close(watch)),
+      (isCompacted) => {
+        if (isCompacted && this.isOpen(watch)) this.#compactedClients.add(client);
+        this.#queue.schedule(REOPEN_TICKS, () => this.close(watch));
+      },
     );
     this.#aborts.set(watch, abort);
   }
