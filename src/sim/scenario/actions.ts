@@ -1,5 +1,6 @@
 /** What an operator does to the hosts of a service, such as a compaction, an upgrade or a change of members. */
 
+import { majorityOf } from '../../base/lib/numbers.ts';
 import type { ActionPlan, ServiceHost } from './services.ts';
 
 /** The actions with these names change the members. */
@@ -39,6 +40,11 @@ export function listActions(hosts: readonly ServiceHost[]): readonly NamedAction
 export function isStandby(hosts: readonly ServiceHost[], number: number): boolean {
   const { standby = 0, service } = hosts[number - 1]?.process ?? {};
   return standby > 0 && hosts[number - 1 + standby]?.process?.service !== service;
+}
+
+/** Of the hosts that can leave, a majority of their first number stays. */
+export function countMinMembers(hosts: readonly ServiceHost[]): number {
+  return majorityOf(hosts.filter((host) => findAction(host, LEAVE) && !isStandby(hosts, host.number)).length);
 }
 
 export function listCommands({ stopped, run, ready }: ActionPlan): readonly string[] {

@@ -38,7 +38,7 @@ export function formatCoverage({
     ...Object.entries(actions).flatMap(([name, { begun, succeeded, reason }]) =>
       formatLabeled(
         'action',
-        `${name} succeeded ${succeeded} of ${formatCount(begun, 'time')}${succeeded === 0 && reason ? `: ${sanitize(reason)}` : ''}`,
+        `${name} ${begun === 0 ? 'never began' : `succeeded ${succeeded} of ${formatCount(begun, 'time')}`}${succeeded === 0 && reason ? `: ${sanitize(reason)}` : ''}`,
       ),
     ),
     ...formatLabeled('tested', facts.join(', ')),

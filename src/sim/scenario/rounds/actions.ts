@@ -1,7 +1,7 @@
 /** Adds the actions of services to a round. */
 
 import { rotate } from '../../../base/lib/order.ts';
-import { isStandby, JOIN, LEAVE } from '../actions.ts';
+import { countMinMembers, isStandby, JOIN, LEAVE } from '../actions.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
 import { planServices } from '../expand/services.ts';
 import type { FaultEntry } from '../faults/entry-types.ts';
@@ -21,25 +21,59 @@ export interface DrawnAction {
   readonly host: readonly number[];
 }
 
-/** Returns the action that stops or starts servers in a round, if there is one, and the time that it needs. */
-export function drawSerialAction(
-  turn: number,
+/** The actions of one round that stop or start servers, and the time that the first of them needs. */
+export interface SerialActions {
+  readonly actions: readonly Omit<DrawnAction, 'at'>[];
+  readonly ticks: number;
+}
+
+/**
+ * Returns those of each round. The first `shortCount` rounds take one host each: a slow action on all hosts would keep
+ * the later actions waiting until the faults are over. In the last round, every action that can goes over all hosts.
+ */
+export function drawSerialActions(
+  { count, shortCount, seed }: Readonly<Record<'count' | 'shortCount' | 'seed', number>>,
   failoverTicks: number,
   { cluster, random, file }: RoundContext,
-): (Omit<DrawnAction, 'at'> & { readonly ticks: number }) | undefined {
-  const [action] = rotate(
-    cluster.actions.filter(({ isSerial }) => isSerial),
-    turn,
-  );
-  if (action === undefined) return undefined;
-  const { name } = action;
-  // A standby host may not have joined by then.
+): readonly (SerialActions | undefined)[] {
+  const serial = cluster.actions.filter(({ isSerial }) => isSerial);
+  if (serial.length === 0) return [];
   const plans = planServices(file);
-  const candidates = action.hosts.filter((one) => name !== LEAVE || !isStandby(plans, one));
-  const host = random
-    .shuffle('action/hosts', candidates)
-    .slice(0, name === JOIN || name === LEAVE ? 1 : undefined);
-  return { action: name, host, ticks: FAILOVERS_PER_HOST * failoverTicks * host.length };
+  const members = new Set(cluster.servers.filter((host) => !isStandby(plans, host)));
+  const queue = rotate(serial, seed).map(({ name, hosts }) => ({
+    name,
+    hosts: random.shuffle(`action/${name}/hosts`, hosts),
+    isRolling: name !== JOIN && name !== LEAVE,
+  }));
+  const listCandidates = ({ name, hosts }: (typeof queue)[number]): readonly number[] => {
+    const candidates = hosts.filter((host) => members.has(host) !== (name === JOIN));
+    return name === LEAVE && candidates.length <= countMinMembers(plans) ? [] : candidates;
+  };
+  return Array.from({ length: count }, (_, index) => {
+    const possible = queue.filter((action) => listCandidates(action).length > 0);
+    const isLast = index === count - 1 && shortCount > 0;
+    const rolling = possible.filter(({ isRolling }) => isRolling && isLast);
+    // A second leave could make the cluster too small for them.
+    const [next] = index < serial.length ? possible : [...rolling, ...possible];
+    const others = rolling.filter((action) => action !== next);
+    if (next === undefined) return undefined;
+    const host = listCandidates(next).slice(0, next.isRolling && index >= shortCount ? undefined : 1);
+    if (!next.isRolling) for (const one of host) members[next.name === JOIN ? 'add' : 'delete'](one);
+    queue.splice(queue.indexOf(next), 1);
+    const unused = next.hosts.filter((one) => !host.includes(one));
+    queue.push({ ...next, hosts: next.isRolling ? [...unused, ...host] : unused });
+    return {
+      actions: [
+        { action: next.name, host },
+        ...others.map((other) => ({ action: other.name, host: listCandidates(other) })),
+      ],
+      ticks: FAILOVERS_PER_HOST * failoverTicks * host.length,
+    };
+  });
+}
+
+export function placeActions(serial: SerialActions | undefined, at: number): readonly DrawnAction[] {
+  return serial?.actions.map((action) => ({ ...action, at })) ?? [];
 }
 
 /** Starts the other actions in turn: while all is well, just before the fault, during it, and as it ends. */

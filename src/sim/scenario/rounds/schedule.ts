@@ -5,7 +5,7 @@ import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../expand/expansion.t
 import type { FaultEntry } from '../faults/entry-types.ts';
 import type { SwarmKind } from '../swarm/kinds.ts';
 import type { DrawnAction } from './actions.ts';
-import { drawQuickActions, drawSerialAction, toActionEntries } from './actions.ts';
+import { drawQuickActions, drawSerialActions, placeActions, toActionEntries } from './actions.ts';
 import {
   createEntries,
   ENTRIES_PER_ROUND,
@@ -52,6 +52,13 @@ export function drawRounds(
   );
   const entries: FaultEntry[] = [];
   const actions: DrawnAction[] = [];
+  // A stopped host and a fault together could cost the majority, so such actions then get rounds of their own.
+  const isCalm = kinds.length === 0 || cluster.keepsMajority;
+  const serials = drawSerialActions(
+    { count, shortCount: isCalm ? 0 : count - 1, seed },
+    failoverTicks,
+    context,
+  );
   let previous: Round | undefined;
   let lastTick = startTick;
   for (let index = 0; index < count && kinds.length > 0; index += 1) {
@@ -68,9 +75,7 @@ export function drawRounds(
           target: random.pick('target', cluster.keepsMajority ? MINORITY_TARGETS : TARGETS),
         };
 
-    const serial = cluster.keepsMajority
-      ? undefined
-      : drawSerialAction(seed + index, failoverTicks, { ...context, random });
+    const serial = isCalm ? undefined : serials[index];
     // A host that is still recovering is no part of a healthy majority.
     const needsRest =
       isPlain ||
@@ -79,7 +84,7 @@ export function drawRounds(
       DESTRUCTIVE_KINDS.some((name) => name === kind || name === previous?.kind);
     const restedTick =
       lastTick + drawTicks('rest', needsRest ? [index === 0 ? 1 : RECOVERY_FAILOVERS] : [0.1, 0.5, 2, 2, 2]);
-    if (serial !== undefined) actions.push({ ...serial, at: restedTick });
+    actions.push(...placeActions(serial, restedTick));
     // The fault comes while that action is at work.
     const earliest = restedTick + (serial ? random.integer('action/lead', { min: 1, max: serial.ticks }) : 0);
     const requestTick = startTick + Math.ceil((earliest - startTick) / intervalTicks) * intervalTicks;
@@ -99,16 +104,14 @@ export function drawRounds(
     actions.push(...drawQuickActions(seed + index, { ...previous, from: lastTick }, { ...context, random }));
     lastTick = previous.until;
   }
-  // A stopped host and a fault together could cost the majority, so such actions get rounds of their own.
-  const calmRounds =
-    kinds.length === 0 || cluster.keepsMajority ? Math.min(count, 2 * cluster.actions.length) : 0;
+  const calmRounds = isCalm && cluster.actions.length > 0 ? count : 0;
   for (let index = 0; index < calmRounds; index += 1) {
     const own = { ...context, random: context.random.forPart(`actions/${index}`) };
-    const serial = drawSerialAction(seed + index, failoverTicks, own);
+    const serial = serials[index];
     const at = lastTick + (index === 0 && previous ? RECOVERY_FAILOVERS : 1) * failoverTicks;
     const until = at + (serial?.ticks ?? failoverTicks);
     actions.push(
-      ...(serial ? [{ ...serial, at }] : []),
+      ...placeActions(serial, at),
       ...drawQuickActions(seed + index, { from: lastTick, at, until }, own),
     );
     lastTick = until;

@@ -1,13 +1,21 @@
-import { majorityOf } from '../../../base/lib/numbers.ts';
+import { Dice, openStream } from '../../../base/lib/random.ts';
 import type { Script } from '../../../base/lib/script.ts';
 import { mapTogether, runScript, sleep } from '../../../base/lib/script.ts';
 import type { Members } from '../../../sim/clients/members.ts';
-import { findAction, isSerialAction, isStandby, JOIN, LEAVE } from '../../../sim/scenario/actions.ts';
+import {
+  countMinMembers,
+  findAction,
+  isSerialAction,
+  isStandby,
+  JOIN,
+  LEAVE,
+} from '../../../sim/scenario/actions.ts';
 import type { HostNames } from '../../../sim/scenario/addresses.ts';
 import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { ActionPlan } from '../../../sim/scenario/services.ts';
 import { runsApplication } from '../../../sim/scenario/services.ts';
+import { getRequestInterval } from '../../../sim/scenario/workload.ts';
 import type { CommonNote, Membership } from '../../../sim/trace/kinds.ts';
 import type { Recorder } from '../../../sim/trace/recorder.ts';
 import type { Host } from '../../../sim/world/host.ts';
@@ -26,6 +34,10 @@ interface Job {
   readonly steps: Procedure;
 }
 
+/** A stopped server stays down for so many requests of each client. A simulated restart alone is too fast to miss a write. */
+const MISSED_REQUESTS = [0, 1, 4];
+const MAX_DOWNTIME_TICKS = 10_000;
+
 /** Starts quick actions at once, and those that stop or start servers one after the other. */
 export class Operator {
   readonly #scenario: Scenario;
@@ -36,6 +48,8 @@ export class Operator {
   /** The first is under way. */
   readonly #serialJobs: Job[] = [];
   #quickCount = 0;
+  /** By host. */
+  readonly #stopCounts = new Map<number, number>();
   /** The host whose data is gone, without a command that has shown it to be copied again. */
   #emptiedHost: number | undefined;
   /** The actions that have left the data of a host as it was. */
@@ -109,12 +123,10 @@ export class Operator {
     if (members.get(host) !== 'member') return 'it is no member';
     if (plan.careful === false) return undefined;
     const { hosts } = this.#scenario;
-    const peers = hosts.filter((peer) => findAction(peer, name)).map(({ number }) => number);
-    const firstCount = peers.filter((peer) => !isStandby(hosts, peer)).length;
-    if (
-      name === LEAVE &&
-      peers.filter((peer) => members.get(peer) === 'member').length <= majorityOf(firstCount)
-    )
+    const states = hosts.filter((peer) => findAction(peer, name)).map(({ number }) => members.get(number));
+    const isSmallest = states.filter((state) => state === 'member').length <= countMinMembers(hosts);
+    // The rest of such a cluster may be unable to agree on a replacement.
+    if (isSmallest && (name === LEAVE || (states.includes('left') && !this.#harmlessNames.has(name))))
       return 'too few members would remain';
     if ((this.#emptiedHost ?? host) === host || this.#harmlessNames.has(name)) return this.#haltReason;
     return `the data of ${this.#names.getName(this.#emptiedHost ?? host)} is gone, and its action has no ready command`;
@@ -131,6 +143,7 @@ export class Operator {
     const isHarmless = files.length > 0 && files.every((file) => kept.has(file));
     if (!isHarmless && plan.ready === undefined) this.#emptiedHost = host;
     if (isHarmless && stoppedFailure === undefined) this.#harmlessNames.add(name);
+    yield* sleep(this.#place.requests, this.#drawDowntime(host));
     yield* steps.start();
     const failure = stoppedFailure ?? (yield* steps.insist(() => steps.work()));
     const lateFailure = (yield* this.#awaitService(job)) ?? (yield* steps.awaitReady());
@@ -140,6 +153,15 @@ export class Operator {
     const isInDoubt =
       lateFailure && (stoppedFailure || (failure && world.host(host).node?.isSteady(world.now)));
     this.#recordEnd(job, failure ?? lateFailure, isInDoubt ? 'unknown' : undefined);
+  }
+
+  /** It does not depend on the time or on other hosts, so that it survives shrinking. */
+  #drawDowntime(host: number): number {
+    const { seed, workload } = this.#scenario;
+    const count = this.#stopCounts.get(host) ?? 0;
+    this.#stopCounts.set(host, count + 1);
+    const missed = new Dice(openStream(seed, 'operator/downtime'), host, count).pick(MISSED_REQUESTS);
+    return 1 + Math.min(MAX_DOWNTIME_TICKS, workload ? missed * getRequestInterval(workload) : 0);
   }
 
   *#join(job: Job): Script<void> {

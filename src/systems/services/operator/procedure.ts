@@ -55,8 +55,10 @@ export class Procedure {
 
   /** Does `stopped`. Its changes are synced, since the store is not to blame for a half-deleted folder. */
   *workStopped(): Script<Failure> {
-    const { stopped } = this.#plan;
+    const { stopped, careful } = this.#plan;
     if (typeof stopped !== 'string') return undefined;
+    // A fault may have begun while the server was shutting down.
+    if (careful !== false) yield* this.#waitUntil(() => !hasFault(this.#place), Infinity);
     const failure = yield* this.#runCommand(stopped);
     const syncFailure = yield* this.#runCommand('sync');
     return failure ?? syncFailure;

@@ -80,6 +80,12 @@ test('a host that has joined is judged, and one that has left or never joined is
   t.is((await run(t, MEMBERS, '{ at: 500, crash: db3, until: 600 }', forgets)).unmet, '');
 });
 
+test('no data is destroyed in a cluster that has shrunk to a bare majority', async (t) => {
+  const faults = '{ at: 500, action: leave, host: db1 }, { at: 600, action: roll, host: db2 }';
+  const { tested } = await run(t, 'actions: { leave: {}, roll: { stopped: true } }', faults);
+  t.like(tested.actions.roll, { begun: 0, reason: 'too few members would remain' });
+});
+
 test('after a join that has failed, nothing is demanded of its host', async (t) => {
   const joined = await run(
     t,
@@ -106,6 +112,26 @@ test('rounds start every action, also during faults, and a saved scenario has th
     alone.acts.map(({ kind, name = kind }) => name),
     ['roll', 'heal'],
   );
+});
+
+test('a round takes one member, and the last takes all that remain', (t) => {
+  const fields = 'standby: 1, actions: { roll: { stopped: true }, join: {}, leave: {} }';
+  const steps = build(t, fields, 'swarm: { rounds: 5, failover: 1000, faults: [pause] }').acts.filter(
+    ({ kind }) => kind === 'action',
+  );
+  t.is(
+    steps.map(({ name, hosts }) => `${name} ${hosts.numbers.length}`).join(', '),
+    'join 1, leave 1, roll 1, roll 1, roll 2',
+  );
+  const [, left, first, second, last] = steps.map(({ hosts }) => hosts.numbers);
+  for (const rolled of [[...first, ...second], last]) t.deepEqual([...left, ...rolled].sort(), [1, 2, 3]);
+});
+
+test('a stopped host sometimes stays down for several requests of each client', async (t) => {
+  const roll = '{ at: 500, action: roll, host: db1 }, ';
+  const { actions } = await run(t, ROLL, roll.repeat(8));
+  const lengths = actions.flatMap(({ tick }, index) => (index % 2 ? [tick - actions[index - 1].tick] : []));
+  t.true(Math.min(...lengths) < 200 && Math.max(...lengths) > 800, `${lengths}`);
 });
 
 test('an action that cannot work is refused', (t) => {
