@@ -40,7 +40,13 @@ export function drawSerialActions(
   if (serial.length === 0) return [];
   const plans = planServices(file);
   const members = new Set(cluster.servers.filter((host) => !isStandby(plans, host)));
-  const queue = rotate(serial, seed).map(({ name, hosts }) => ({
+  const firstTurn = file.plannedRounds
+    ? Math.max(
+        0,
+        serial.findIndex(({ name }) => name === JOIN),
+      )
+    : seed;
+  const queue = rotate(serial, firstTurn).map(({ name, hosts }) => ({
     name,
     hosts: random.shuffle(`action/${name}/hosts`, hosts),
     isRolling: name !== JOIN && name !== LEAVE,
