@@ -49,6 +49,14 @@ test('rounds can fill a disk, fail its syncs, and set a clock far off', (t) => {
   t.true(Math.abs(draw('skew').clock.ticks) >= 20_000);
 });
 
+test('a server restarts while its clock is far off, if kills are allowed', (t) => {
+  const { acts } = loadCluster(
+    t,
+    `${format('', 'skew, kill').replace('rounds: 1', 'rounds: 6')}\nbaseline: false`,
+  ).build(1);
+  t.regex(acts.map(({ kind }) => kind).join(' '), /set-clock kill restart set-clock/);
+});
+
 const LOG = `const log = (values.log ??= []); if (isWrite) log.push({ key: key.slice(1), value: body, position: log.length + 1 });
   if (key === '/log') return send(200, JSON.stringify(log))`;
 /** `flaw` may change `after` when a watch begins, and `edit` the changes of each poll. */

@@ -6,6 +6,7 @@ import type { Ratio } from '../../../base/lib/ratio.ts';
 import { NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
 import { createPartitionShape } from '../faults/compound/partition-shapes.ts';
 import type { FaultEntry } from '../faults/entry-types.ts';
+import { drawSkewTicks } from '../faults/hosts/clock.ts';
 import { findRefusal } from '../file/fault-refusals.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import type { SwarmRanges } from '../file/swarm-fields.ts';
@@ -112,6 +113,8 @@ function drawEntries(round: Round, context: RoundContext): readonly DrawnEntry[]
       return drawStall(round, victims, context);
     case 'full':
       return [{ entryKind: 'disk', at, until, disk: { host: victims, full: true } }];
+    case 'skew':
+      return drawWrongClock(round, [random.pick('victim', hosts)], context);
     case 'partition':
       return drawPartition(round, victims, order, context);
     default:
@@ -186,6 +189,19 @@ function drawStall(
   if (!kinds.includes('crash')) return [stall];
   const crash = victims === 'leader' ? { 'chosen-by': number } : victims;
   return [stall, { entryKind: 'crash', at: until - Math.ceil((until - at) / 4), until, crash, disk: 'kept' }];
+}
+
+/** Many servers read the date only when they start. */
+function drawWrongClock(
+  { at, until }: Round,
+  host: readonly number[],
+  { kinds, random }: RoundContext,
+): readonly DrawnEntry[] {
+  const clock = { entryKind: 'clock', at, until, clock: { host, offset: drawSkewTicks(random) } };
+  const middle = (at + until) >> 1;
+  return kinds.includes('kill')
+    ? [clock, { entryKind: 'kill', at: middle, until: middle + 1, kill: host }]
+    : [clock];
 }
 
 /** The workload reaches all sides, so a host that is cut off can go on acknowledging writes. */

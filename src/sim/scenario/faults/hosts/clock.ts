@@ -1,4 +1,5 @@
 import { withRandomVictim } from '../../swarm/fault-generator.ts';
+import type { SwarmRandom } from '../../swarm/swarm-random.ts';
 import type { ClockFault } from './host-controls.ts';
 import { defineHostFault } from './host-fault.ts';
 
@@ -83,8 +84,12 @@ export const drawClock = withRandomVictim(({ period, victim, random }) => {
 /** From beyond a lease or an election timeout to a wrong time zone. */
 const SKEW_TICKS = [20_000, 600_000, 7_200_000, 28_800_000];
 
+export function drawSkewTicks(random: SwarmRandom): number {
+  return random.pick('ticks', SKEW_TICKS) * (random.coin('ahead') ? 1 : -1);
+}
+
 /** Generator for swarms: a clock that is wrong by seconds to hours. */
 export const drawSkew = withRandomVictim(({ period, victim, random }) => {
-  const offset = random.pick('ticks', SKEW_TICKS) * (random.coin('ahead') ? 1 : -1);
+  const offset = drawSkewTicks(random);
   return [{ entryKind: 'clock', ...period, clock: { host: [victim], offset } }];
 });
