@@ -1,11 +1,13 @@
 /** Runs real systems in rounds of faults: with the setting that keeps its promise, and with one that does not. */
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { prepareTestcase } from '../../../src/runner/open/load.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
+import { addCoverage, type Coverage, listIdleActions } from '../../../src/runner/run/recovery/coverage.ts';
 import { dropSnapshots } from '../../../src/runner/run/snapshots.ts';
 import { IS_SOAK } from '../../soak.ts';
+import { buildReleased } from '../../store/server/build-released.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { testWith } from './installed.ts';
 
@@ -37,6 +39,14 @@ const POSTGRES = { program: 'postgres', file: 'postgres-is-serializable' };
 const BANK = { 'kind: list-append': 'kind: bank', 'txn-list-append: serializable': 'bank: holds' };
 const MONGODB = { program: 'mongod', file: 'mongodb-keeps-writes', isSoakOnly: true } as const;
 const OWN = { program: 'node', file: 'orrery-keeps-writes' };
+const OPERATED = { ...OWN, file: 'orrery-survives-an-operator', isSoakOnly: true, soakSeeds: 4 } as const;
+const PROGRAM = '../../../dist/application.cjs';
+/** Stands for the program of 0.5.0, which is built from the history of the repository. */
+const RELEASED = '<released>';
+const WRONG_CLOCK = {
+  "linearizable', body": "linearizable&ttl_ms=600000', body",
+  'rounds: 5': 'rounds: 4, faults: [skew, kill], majority: true, actions: []',
+};
 /** Opens the files of the log without O_DSYNC. */
 const WITHOUT_DSYNC = `command: >-
       node --require ./no-sync.cjs`;
@@ -117,10 +127,27 @@ const VARIANTS: Readonly<Record<string, Variant>> = {
     file: 'etcd-survives-an-operator',
     soakSeeds: 10,
   },
-  'our server passes with joins, leaves, replaced disks and restarts': {
-    ...OWN,
-    file: 'orrery-survives-an-operator',
-    isSoakOnly: true,
+  'our server passes with joins, leaves, replaced disks and restarts': OPERATED,
+  'the server of 0.5.0 stops serving when its disks are replaced': {
+    ...OPERATED,
+    edits: { [PROGRAM]: RELEASED },
+    failure: /^recovery/,
+  },
+  'our server keeps expiring values when one clock is wrong': { ...OPERATED, edits: WRONG_CLOCK },
+  'the server of 0.5.0 loses expiring values when one clock is wrong': {
+    ...OPERATED,
+    edits: { ...WRONG_CLOCK, [PROGRAM]: RELEASED },
+    failure: LOST,
+  },
+  'our server passes an upgrade from 0.5.0, with joins and leaves': {
+    ...OPERATED,
+    edits: {
+      [PROGRAM]: 'current',
+      'port: 5001': `port: 5001\n    prepare: ln -s ${RELEASED} current`,
+      'replace: { stopped: rm -rf data': `upgrade: { stopped: ln -sf ${PROGRAM} current`,
+      'restart: { stopped: true }': '',
+      'rounds: 5': 'rounds: 4',
+    },
   },
   'MongoDB with majorities passes': { ...MONGODB, soakSeeds: 20 },
   'MongoDB with w: 1 loses writes': { ...MONGODB, file: 'mongodb-loses-writes', failure: LOST },
@@ -160,10 +187,12 @@ for (const [title, { program, file: name, edits = {}, failure, soakSeeds = 5, is
       t.true(text.includes(from), from);
       text = text.replace(from, to);
     }
+    text = text.replace(RELEASED, () => relative(dirname(file), buildReleased('0.5.0')));
     if (!IS_SOAK) text = text.replace('rounds: 6', 'rounds: 2');
     const { build, measureHere } = prepareTestcase({ file, text });
     await runInMacrotask(() => measureHere?.());
     t.teardown(() => dropSnapshots(build(1)));
+    let coverage: Coverage | undefined;
     for (let seed = 1; seed <= (IS_SOAK || failure ? soakSeeds : 1); seed += 1) {
       const { judged, tested } = await runInMacrotask(() => runAndJudge(build(seed)));
       const found = judged.rows.find(
@@ -181,7 +210,9 @@ for (const [title, { program, file: name, edits = {}, failure, soakSeeds = 5, is
         `seed ${seed}`,
       );
       t.true((tested?.writesReadBack ?? 0) >= 10, `seed ${seed}`);
+      coverage = addCoverage(coverage, tested);
     }
+    t.deepEqual(listIdleActions(coverage), []);
     t.is(failure, undefined, 'no seed fails in this way');
   });
 }

@@ -24,5 +24,5 @@ workload:
     read: { path: '/kv/{key}?level=linearizable', value: value }
     put: { path: '/kv/{key}?level=linearizable', body: { value: '{value}' } }
     delete: { path: '/kv/{key}?level=linearizable' }
-swarm: { rounds: 4 }
+swarm: { rounds: 5 }
 expect: { register: linearizable }
