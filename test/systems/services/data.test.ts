@@ -49,6 +49,14 @@ test('rounds can fill a disk, fail its syncs, and set a clock far off', (t) => {
   t.true(Math.abs(draw('skew').clock.ticks) >= 20_000);
 });
 
+test('a server restarts while its clock is far off, if kills are allowed', (t) => {
+  const { acts } = loadCluster(
+    t,
+    `${format('', 'skew, kill').replace('rounds: 1', 'rounds: 6')}\nbaseline: false`,
+  ).build(1);
+  t.regex(acts.map(({ kind }) => kind).join(' '), /set-clock kill restart set-clock/);
+});
+
 const LOG = `const log = (values.log ??= []); if (isWrite) log.push({ key: key.slice(1), value: body, position: log.length + 1 });
   if (key === '/log') return send(200, JSON.stringify(log))`;
 /** `flaw` may change `after` when a watch begins, and `edit` the changes of each poll. */
@@ -86,6 +94,30 @@ for (const [title, flaw, edit, verdict] of [
     "if (after) throw new Error('compacted')",
     '',
     /^watches undecided: .*compacted/,
+  ],
+  [
+    'that starts over after a compaction passes',
+    'if (after && (exports.count = (exports.count ?? 0) + 1) === 1) return false',
+    '',
+    /^$/,
+  ],
+  [
+    'that hides a compaction fails',
+    'if (after && after === (exports.compacted ??= after)) after += 2',
+    '',
+    /^watches broken/,
+  ],
+  [
+    'that has a gap before it starts over fails',
+    'if (after) return (exports.isWhole = true, false)',
+    '.filter(({ position }) => exports.isWhole || position !== 9)',
+    /^watches broken: .*(?:never received|, and watcher)/,
+  ],
+  [
+    'that always starts over is undecided',
+    'if (after) return false',
+    '',
+    /^watches undecided: no watch could resume/,
   ],
 ])
   test(`a watch ${title}`, async (t) => {

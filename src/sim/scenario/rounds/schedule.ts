@@ -1,12 +1,11 @@
 /** Decides what each round does, and when. Lengths are multiples of the failover time. */
 
 import { must } from '../../../base/lib/assert.ts';
-import { JOIN } from '../actions.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
 import type { FaultEntry } from '../faults/entry-types.ts';
 import type { SwarmKind } from '../swarm/kinds.ts';
 import type { DrawnAction } from './actions.ts';
-import { drawQuickActions, drawSerialAction, toActionEntries } from './actions.ts';
+import { drawQuickActions, drawSerialActions, placeActions, toActionEntries } from './actions.ts';
 import { createEntries, ENTRIES_PER_ROUND, type RoundContext } from './faults.ts';
 import { RECOVERY_FAILOVERS } from './limits.ts';
 import type { Round, RoundTarget } from './round.ts';
@@ -49,6 +48,13 @@ export function drawRounds(
   );
   const entries: FaultEntry[] = [];
   const actions: DrawnAction[] = [];
+  // A stopped host and a fault together could cost the majority, so such actions then get rounds of their own.
+  const isCalm = kinds.length === 0 || cluster.keepsMajority;
+  const serials = drawSerialActions(
+    { count, shortCount: isCalm ? 0 : count - 1, seed },
+    failoverTicks,
+    context,
+  );
   let previous: Round | undefined;
   let lastTick = startTick;
   const faultCount = plan?.length ?? (kinds.length > 0 ? count : 0);
@@ -71,9 +77,7 @@ export function drawRounds(
             target: random.pick('target', cluster.keepsMajority ? MINORITY_TARGETS : TARGETS),
           });
 
-    const serial = cluster.keepsMajority
-      ? undefined
-      : drawSerialAction(seed + index, failoverTicks, { ...context, random });
+    const serial = isCalm ? undefined : serials[index];
     // A host that is still recovering is no part of a healthy majority.
     const needsRest =
       isPlain ||
@@ -83,7 +87,7 @@ export function drawRounds(
       DESTRUCTIVE_KINDS.some((name) => name === kind || name === previous?.kind);
     const restedTick =
       lastTick + drawTicks('rest', needsRest ? [index === 0 ? 1 : RECOVERY_FAILOVERS] : [0.1, 0.5, 2, 2, 2]);
-    if (serial !== undefined) actions.push({ ...serial, at: restedTick });
+    actions.push(...placeActions(serial, restedTick));
     // The fault comes while that action is at work.
     const earliest = restedTick + (serial ? random.integer('action/lead', { min: 1, max: serial.ticks }) : 0);
     const requestTick = startTick + Math.ceil((earliest - startTick) / intervalTicks) * intervalTicks;
@@ -104,22 +108,15 @@ export function drawRounds(
     actions.push(...drawQuickActions(seed + index, { ...previous, from: lastTick }, { ...context, random }));
     lastTick = previous.until;
   }
-  // A stopped host and a fault together could cost the majority, so such actions get rounds of their own.
-  const calmRounds =
-    kinds.length === 0 || cluster.keepsMajority ? Math.min(count, 2 * cluster.actions.length) : 0;
-  const firstTurn = plan
-    ? Math.max(
-        0,
-        cluster.actions.findIndex(({ name }) => name === JOIN),
-      )
-    : seed;
+  const maxCalmRounds = kinds.length === 0 && cluster.actions.length > 0 ? count : 2 * cluster.actions.length;
+  const calmRounds = isCalm ? Math.min(count, maxCalmRounds) : 0;
   for (let index = 0; index < calmRounds; index += 1) {
     const own = { ...context, random: context.random.forPart(`actions/${index}`) };
-    const serial = drawSerialAction(firstTurn + index, failoverTicks, own);
+    const serial = serials[index];
     const at = lastTick + (index === 0 && previous ? RECOVERY_FAILOVERS : 1) * failoverTicks;
     const until = at + (serial?.ticks ?? failoverTicks);
     actions.push(
-      ...(serial ? [{ ...serial, at }] : []),
+      ...placeActions(serial, at),
       ...drawQuickActions(seed + index, { from: lastTick, at, until }, own),
     );
     lastTick = until;
