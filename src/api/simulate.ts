@@ -21,7 +21,16 @@ import { sweepScenario } from './sweep.ts';
 export interface SimulateOptions
   extends Omit<
     Partial<Scenario>,
-    'workload' | 'swarm' | 'seed' | 'faults' | 'grading' | 'maelstrom' | 'race' | 'recovery' | 'baseline'
+    | 'workload'
+    | 'swarm'
+    | 'seed'
+    | 'faults'
+    | 'grading'
+    | 'maelstrom'
+    | 'race'
+    | 'recovery'
+    | 'baseline'
+    | 'finding'
   > {
   /** Number of nodes. Default: 3. */
   readonly nodes?: number | undefined;

@@ -1,5 +1,6 @@
 /** Node fires a longer timer at once. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
+const STEP_DECAY = 0.9;
 
 /** The real time that a search may take from now on, unless it is stopped earlier. */
 export class Budget {
@@ -21,6 +22,19 @@ export class Budget {
 
   get leftMs(): number {
     return Math.max(0, this.#deadline - performance.now());
+  }
+
+  /** Returns what to ask between steps of work. It says to stop once so many steps like the last might not end in time. */
+  reserveSteps(count: number): () => boolean {
+    let [askedAt, stepMs, isOver] = [performance.now(), 0, false];
+    return () => {
+      const now = performance.now();
+      // It may be asked several times between two steps, so a long step is forgotten slowly.
+      stepMs = Math.max(now - askedAt, STEP_DECAY * stepMs);
+      askedAt = now;
+      isOver ||= this.isSpent || this.leftMs < count * stepMs;
+      return isOver;
+    };
   }
 
   /** Returns the result of work, or undefined as soon as the budget ends. The work may then fail unnoticed. */

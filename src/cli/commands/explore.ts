@@ -32,6 +32,7 @@ export const exploreCommand = defineCommand({
       .option('time', textFlagWithDefault('services: time limit, such as 90s or 10m', '5m'))
       .option('workers', textFlag('services: number of worker processes', 'one per core'))
       .option('queue', textFlag('services: URL of Redis, to search on the machines that run worker'))
+      .option('near', textFlag('services: saved finding to look for first, after a fix'))
       .option('ignore-status', switchFlag('services: a client may exit with any status after a fault'))
       .option(
         'deviations',

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { Budget } from '../../base/os/budget.ts';
 import { EXIT_BY_VERDICT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
@@ -10,8 +11,8 @@ import { identifyRow } from '../../runner/explain/identity/failures.ts';
 import { chooseRowToExplain, type Recording, recordRun } from '../../runner/explain/recording.ts';
 import { explainFailure, type Story } from '../../runner/explain/story.ts';
 import { InternalError } from '../../runner/open/internal-error.ts';
-import { formatMovedScenario } from '../../runner/open/moved-scenario.ts';
 import { type OpenedRun, openRun, type RunTarget, warnIfRunDiffers } from '../../runner/open/open-run.ts';
+import { formatBriefScenario } from '../../runner/open/parse/format-scenario.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import { formatLeadUp } from '../../runner/report/lead-up.ts';
 import { type OddsEstimate, runAndWriteReport, writeReport } from '../../runner/report/pages/write-report.ts';
@@ -30,11 +31,13 @@ import { getScenarioVerdict } from '../../runner/run/verdict.ts';
 import { toRecording } from '../../runner/search/race/finding-scenario.ts';
 import { shrink } from '../../runner/shrink/shrink.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
+import { relocateScenarioPaths } from '../../systems/protocol/load/relocate.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { DEFAULT_OUT } from '../flags.ts';
 import { err, out, warn } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { withFinding } from '../race/with-finding.ts';
+import { formatPassedFinding } from '../run/format-passed-finding.ts';
 
 /** Number of preceding events to print when a custom protocol throws. */
 const MAX_EVENTS_BEFORE_ERROR = 20;
@@ -126,6 +129,7 @@ function explainAndWriteReport(opened: OpenedRun, options: ExplainOptions, paint
     const { checker } = options;
     const reason = checker === undefined ? 'no checker has failed' : `${checker} has not failed`;
     out.line(`  nothing to explain: ${reason}`);
+    if (original.judged.met === 'yes') out.lines(formatPassedFinding(opened.file, scenario, original.digest));
   }
   const reportPath = writeReport(folder, {
     testcase: opened,
@@ -171,11 +175,12 @@ function recordSmallestRun(
       runs: MAX_SHRINK_RUNS,
       shouldStop: () => budget.isSpent,
     });
-  if (shrunk === undefined) return { recording: recordRun(scenario), original };
+  if (shrunk === undefined || (!shrunk.isMinimal && isDeepStrictEqual(shrunk.before, shrunk.after)))
+    return { recording: recordRun(scenario), original };
   // Shrinking keeps only the expectation that fails.
   const smaller = { ...shrunk.scenario, expectations: scenario.expectations };
   const shrunkFile = join(folder, 'shrunk.yaml');
-  const text = formatMovedScenario(smaller, file, shrunkFile);
+  const text = formatBriefScenario(relocateScenarioPaths(smaller, file, shrunkFile));
   writeFile(shrunkFile, text, 'choose another folder with --report DIR');
   return { recording: recordRun(smaller), original, shrunkFile };
 }

@@ -1,6 +1,7 @@
 import type { ExitStatus } from '../../base/os/exit-status.ts';
 import { type ExploreSearch, searchFaults } from '../../runner/drive/explore-search.ts';
 import { formatJson } from '../../runner/drive/result-files.ts';
+import { formatRunCommand } from '../../runner/open/run-command.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { adviseOnMemory, formatBaseline } from '../../runner/report/terminal/baseline.ts';
 import { formatLabeled, listGaps } from '../../runner/report/terminal/coverage.ts';
@@ -8,19 +9,24 @@ import {
   formatExploreFinding,
   formatFaultExploration,
 } from '../../runner/report/terminal/fault-exploration.ts';
+import { formatComparison, formatShrinking } from '../../runner/report/terminal/finding.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
 import type { ExploreFinding } from '../../runner/search/explore/search.ts';
 import { isCalm } from '../../runner/search/explore/trial.ts';
 import { choosePaint } from '../paint.ts';
 import { EXIT_BY_SEARCH_VERDICT, SearchConsole, type SearchFlags } from '../search-console.ts';
 import { withQueue } from '../sweep/search-queue.ts';
+import { readNearFinding } from './read-finding.ts';
 
 /** The search of a cluster goes on until its time is up, and must not look like a hang in a log. */
 const LOG_INTERVAL_MS = 30_000;
 
-export type ServiceExploreOptions = SearchFlags & Pick<ExploreSearch, 'maxRuns' | 'ignoresStatus'>;
+export type ServiceExploreOptions = SearchFlags &
+  Pick<ExploreSearch, 'maxRuns' | 'ignoresStatus'> & {
+    /** The file of an earlier finding. */
+    readonly near?: string | undefined;
+  };
 
-const SHRUNK_HINT = 'The saved scenarios are shrunk, so their faults may be milder.';
 const STATUS_HINT = 'If the clients may fail under faults, --ignore-status looks only for other failures.';
 
 /** Implements `explore` for a scenario with services. */
@@ -31,6 +37,7 @@ export async function exploreServices(
 ): Promise<ExitStatus> {
   const { maxRuns, ignoresStatus, outFolder } = options;
   const scenario = testcase.build(seed);
+  const near = options.near === undefined ? undefined : readNearFinding(options.near, testcase);
   const paint = await choosePaint(options.color);
   const terminal = new SearchConsole(options);
   const onFinding = (finding: ExploreFinding, command: string): void =>
@@ -39,10 +46,10 @@ export async function exploreServices(
       ...formatExploreFinding(finding, scenario, paint),
       `         ${paint.faint(command)}`,
     ]);
-  const { exploration, report } = await terminal.attend(() => {
+  const { exploration, report, scenarios } = await terminal.attend(() => {
     terminal.print([formatHeadline(testcase.name, scenario.title, seed, paint), ...formatBaseline(scenario)]);
     return withQueue(options, { search: 'explore', testcase, seed }, terminal.settings, (settings) =>
-      searchFaults(testcase, seed, { ...settings, maxRuns, ignoresStatus, outFolder, onFinding }),
+      searchFaults(testcase, seed, { ...settings, maxRuns, ignoresStatus, outFolder, onFinding, near }),
     );
   }, scenario.roundLimits && LOG_INTERVAL_MS);
   const failing = exploration.findings.filter(({ isAccepted }) => !isAccepted);
@@ -59,7 +66,13 @@ export async function exploreServices(
   const lines = [
     '',
     ...formatFaultExploration(exploration, paint),
-    ...(failing.length > 0 && !terminal.settings.signal.aborted ? [paint.faint(`  ${SHRUNK_HINT}`)] : []),
+    ...failing.map((finding, index) => {
+      const command = formatRunCommand(scenarios.getPath(finding), finding.trial.seed, 'shrink');
+      return paint.faint(
+        `  failure ${index + 1} ${formatShrinking(scenarios.shrunk.get(finding.key), command)}`,
+      );
+    }),
+    ...(near ? formatComparison(near.record, exploration) : []),
     ...notes.flatMap((note) => formatLabeled('note', note)),
     ...(hasFailedClient ? [`  ${STATUS_HINT}`] : []),
   ];

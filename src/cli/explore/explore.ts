@@ -41,6 +41,8 @@ export async function explore(options: ExploreOptions): Promise<ExitStatus> {
   const { seed } = scenario;
   if (runsServices(scenario) && !options.asksForPackets)
     return exploreServices(loadTestcase(file), seed, options);
+  if (options.near !== undefined)
+    throw badUsage('--near is for findings of services; leave it out to explore packets');
   if (options.json || (options.junit ?? options.accepted ?? options.queue) !== undefined)
     throw badUsage(
       '--queue, --json, --junit and --accepted are for faults aimed at services; leave them out to explore packets',

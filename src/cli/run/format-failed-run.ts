@@ -8,9 +8,17 @@ import type { Testcase } from '../../runner/open/testcase.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatStory } from '../../runner/report/terminal/story.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
-import type { JudgedRun } from '../../runner/run/judge.ts';
+import type { JudgedRow, JudgedRun } from '../../runner/run/judge.ts';
 import { formatKey } from '../../runner/search/accepted/failure-key.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+
+export interface FailureText {
+  readonly story: readonly string[];
+  /** The keys of the failures, and the commands that show more. */
+  readonly footer: readonly string[];
+  /** The failure that the story is about. */
+  readonly told?: JudgedRow | undefined;
+}
 
 /** Formats what led to the failure of services: their requests and statements, or the trail of a value, and its keys. */
 export function formatFailedRun(
@@ -18,7 +26,7 @@ export function formatFailedRun(
   scenario: Scenario,
   judged: JudgedRun | undefined,
   paint: Paint,
-): readonly string[] {
+): FailureText {
   const failed = judged && chooseRowToExplain(judged);
   const ofCluster = failed && isOfCluster(scenario, failed) ? failed.witness : undefined;
   const recording = recordRun(scenario, ofCluster && createOutputFilter(ofCluster));
@@ -27,15 +35,14 @@ export function formatFailedRun(
   const keys = recording.judged.rows
     .filter(({ met, witness }) => !met && witness)
     .map((unmet) => formatKeyLine(identifyRow(scenario, unmet, recording), paint));
-  if (!row || !story || (story.traffic === undefined && !isOfCluster(scenario, row))) return keys;
+  if (!row || !story || (story.traffic === undefined && !isOfCluster(scenario, row)))
+    return { story: [], footer: keys };
   const command = formatRunCommand(file, recording.scenario.seed, 'explain');
-  return [
-    '',
-    ...formatStory(story, paint, createWording(scenario)),
-    '',
-    ...keys,
-    `  ${paint.faint('shrunk, and as a page')}  ${command}`,
-  ];
+  return {
+    story: ['', ...formatStory(story, paint, createWording(scenario))],
+    footer: ['', ...keys, `  ${paint.faint('shrunk, and as a page')}  ${command}`],
+    told: ofCluster && failed,
+  };
 }
 
 export function formatKeyLine({ identity }: Failure, paint: Paint): string {

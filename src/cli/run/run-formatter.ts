@@ -16,6 +16,7 @@ import {
   formatScore,
 } from '../../runner/report/terminal/scenario.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
+import type { JudgedRow } from '../../runner/run/judge.ts';
 import type { ScenarioResult } from '../../runner/run/result.ts';
 import { getLastOperationTick } from '../../sim/clients/clients.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -29,6 +30,8 @@ export interface FinishedRun {
   readonly copiedLogs: readonly string[];
   /** The command that reproduces the run. */
   readonly command: string;
+  /** The failure whose story follows. */
+  readonly told?: JudgedRow | undefined;
 }
 
 export interface RunFormatter {
@@ -54,9 +57,14 @@ const classicFormatter: RunFormatter = {
 
 const scenarioFormatter: RunFormatter = {
   formatHead: (testcase, scenario, paint) =>
-    formatScenarioHeader({ ...scenario, testcase }, paint, formatBaseline(scenario)),
+    // The `why` of a finding is its violation, which the run reports itself.
+    formatScenarioHeader(
+      { ...scenario, testcase, ...(scenario.finding && { why: '' }) },
+      paint,
+      formatBaseline(scenario),
+    ),
 
-  formatResult({ scenario, result, folder, copiedLogs, command }, paint) {
+  formatResult({ scenario, result, folder, copiedLogs, command, told }, paint) {
     const { workload } = scenario;
     const plannedRequests = workload && {
       operations: workload.operations,
@@ -73,6 +81,7 @@ const scenarioFormatter: RunFormatter = {
       {
         files: formatFiles(folder, copiedLogs),
         command,
+        told,
         notes:
           result.verdict === 'holds'
             ? [...recommendFaults(scenario), ...listGaps(scenario, result.tested)]

@@ -1,5 +1,11 @@
+import { join } from 'node:path';
+import { toPlainText } from '../../base/lib/terminal-codes.ts';
+import { writeFile } from '../../base/os/make-folder.ts';
+import { maskText } from '../../base/os/secrets.ts';
+import { OUTPUT_FILE } from '../../runner/open/run-folder.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { ActFormatter } from '../../runner/report/terminal/act-formatter.ts';
+import { fitSections } from '../../runner/report/terminal/fit-sections.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import type { RunSummary } from '../../runner/report/terminal/run.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
@@ -8,8 +14,11 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { err } from '../output.ts';
 import { createActDetails } from './act-details.ts';
+import type { FailureText } from './format-failed-run.ts';
 import { type FinishedRun, RUN_FORMATTERS } from './run-formatter.ts';
 import { RunProgress } from './run-progress.ts';
+
+const MAX_FAILURE_LINES = 60;
 
 /** Prints one run to the terminal. */
 export class RunPrinter {
@@ -17,6 +26,9 @@ export class RunPrinter {
   readonly #scenario: Scenario;
   readonly #print: (lines: readonly string[]) => void;
   readonly #paint: Paint;
+  #head: readonly string[] = [];
+  /** The acts of a cluster wait for the verdict, since a failure needs most of the screen. */
+  readonly #heldActs: string[] = [];
 
   constructor(
     testcase: Testcase,
@@ -34,24 +46,69 @@ export class RunPrinter {
   printDuring<Result>(run: (onRareEvent: (event: RareEvent) => void) => Result): Result {
     const { kind, name } = this.#testcase;
     const scenario = this.#scenario;
-    this.#print(RUN_FORMATTERS[kind].formatHead(name, scenario, this.#paint));
+    this.#head = RUN_FORMATTERS[kind].formatHead(name, scenario, this.#paint);
+    this.#print(this.#head);
+    const printActs = this.#isCluster
+      ? (lines: readonly string[]) => void this.#heldActs.push(...lines)
+      : this.#print;
     const actFormatter = new ActFormatter(createActDetails(scenario), this.#paint, createWording(scenario));
     const progress = new RunProgress(scenario.endTick);
     const onRareEvent = (event: RareEvent): void => {
       // Maelstrom's built-in services run from the first tick to the last, so there is nothing to tell.
       const lines = 'node' in event && isService(event.node, scenario) ? [] : actFormatter.add(event);
-      if (lines.length > 0) err.clearProgress();
-      this.#print(lines);
+      if (lines.length > 0 && !this.#isCluster) err.clearProgress();
+      printActs(lines);
     };
 
-    const result = progress.showDuring(() => run(onRareEvent));
-    this.#print(actFormatter.end());
-    return result;
+    try {
+      const result = progress.showDuring(() => run(onRareEvent));
+      printActs(actFormatter.end());
+      return result;
+    } catch (error) {
+      this.#print(this.#heldActs);
+      throw error;
+    }
+  }
+
+  get #isCluster(): boolean {
+    return this.#scenario.workload?.target !== undefined && this.#scenario.recoveryTicks !== undefined;
+  }
+
+  /** Like `printResult`, followed by the story of the failure. For a cluster it fits a screen, and a file has the rest. */
+  printFailure(finished: Omit<FinishedRun, 'scenario'>, tell: () => FailureText): RunSummary {
+    if (!this.#isCluster) {
+      const summary = this.printResult(finished);
+      const { story, footer } = tell();
+      this.#print([...story, ...footer]);
+      return summary;
+    }
+    const { formatResult, formatScore } = RUN_FORMATTERS.scenario;
+    const run = { ...finished, scenario: this.#scenario };
+    const { story, footer, told } = tell();
+    const [acts, full] = [this.#heldActs, formatResult(run, this.#paint)];
+    const path = join(run.folder, OUTPUT_FILE);
+    const all = [...this.#head, ...acts, ...full, ...story, ...footer];
+    writeFile(
+      path,
+      `${all.map((line) => maskText(toPlainText(line))).join('\n')}\n`,
+      'choose another folder with --out DIR',
+    );
+    const result = formatResult({ ...run, told }, this.#paint);
+    this.#print(
+      fitSections(
+        [acts, result, story, footer],
+        [acts, story, result, footer],
+        MAX_FAILURE_LINES - this.#head.length,
+        path,
+      ),
+    );
+    return { ...run.result, score: formatScore(run.result) };
   }
 
   /** Prints the points or verdicts, and returns the run's line in a summary. */
   printResult(run: Omit<FinishedRun, 'scenario'>): RunSummary {
     const formatter = RUN_FORMATTERS[this.#testcase.kind];
+    this.#print(this.#heldActs);
     this.#print(formatter.formatResult({ ...run, scenario: this.#scenario }, this.#paint));
     return { ...run.result, score: formatter.formatScore(run.result) };
   }

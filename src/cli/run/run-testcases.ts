@@ -17,6 +17,7 @@ import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { copyLogs } from './copy-logs.ts';
 import { formatFailedRun, formatKeyLine } from './format-failed-run.ts';
+import { formatPassedFinding } from './format-passed-finding.ts';
 import { RunPrinter } from './run-printer.ts';
 
 export interface RunOptions {
@@ -89,9 +90,11 @@ function runAndPrint(testcase: Testcase, context: RunContext): RunSummary {
     runTestcase({ testcase, scenario, folder, isTraced, onRareEvent }),
   );
   const copiedLogs = hasClassicLogs(testcase) ? copyLogs(folder) : [];
-  const summary = printer.printResult({ result, folder, copiedLogs, command });
+  const run = { result, folder, copiedLogs, command };
   const hasFailed = result.rows.some(({ met, witness }) => !met && witness !== undefined);
   if (hasFailed && !quiet && runsServices(scenario))
-    print(formatFailedRun(testcase, scenario, result.judged, paint));
+    return printer.printFailure(run, () => formatFailedRun(testcase, scenario, result.judged, paint));
+  const summary = printer.printResult(run);
+  if (result.verdict === 'holds') print(formatPassedFinding(testcase.file, scenario, `${result.digest}`));
   return summary;
 }

@@ -4,19 +4,20 @@ import { join } from 'node:path';
 import { must } from '../../base/lib/assert.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import { Budget } from '../../base/os/budget.ts';
-import { writeFile } from '../../base/os/make-folder.ts';
-import { runInOrder } from '../../base/os/run-in-order.ts';
-import { formatMovedScenario } from '../open/moved-scenario.ts';
+import { getOrAdd } from '../../check/collections.ts';
 import { formatRunCommand } from '../open/run-command.ts';
 import type { Testcase } from '../open/testcase.ts';
 import { createExploreReport, type ExploreReport, formatExploreJUnit } from '../report/explore-result.ts';
 import { shortenKey } from '../search/accepted/failure-key.ts';
 import { exploreFaults } from '../search/explore/explore-faults.ts';
 import { exploreRounds } from '../search/explore/rounds/explore-rounds.ts';
+import type { NearFinding } from '../search/explore/rounds/near.ts';
 import type { ExploreFinding, FaultExploration } from '../search/explore/search.ts';
-import { withTrial } from '../search/explore/trial.ts';
-import { formatJson, OUT_ADVICE, ResultFiles } from './result-files.ts';
+import type { Trial } from '../search/explore/trial.ts';
+import { ExploreFiles } from './explore-files.ts';
+import { formatJson, ResultFiles } from './result-files.ts';
 import type { SearchSettings } from './settings.ts';
+import { shareWorkers } from './share-workers.ts';
 import { createWorkers } from './task-workers.ts';
 
 export interface ExploreSearch extends SearchSettings {
@@ -24,24 +25,34 @@ export interface ExploreSearch extends SearchSettings {
   readonly maxRuns: number;
   /** Whether a client may exit with any status after a fault. */
   readonly ignoresStatus: boolean;
+  /** An earlier finding to look for first. The search ends if it shows again. */
+  readonly near?: NearFinding | undefined;
   /** @param command explains it */
   readonly onFinding: (finding: ExploreFinding, command: string) => void;
 }
 
 const RANDOM_PATIENCE = 100;
-const SHRINK_LIMITS = { maxRuns: 40, timeBudgetMs: 15_000 };
+/** Shrinking may take as many runs as the search, but at least these. */
+const MIN_SHRINK_RUNS = 40;
+const MAX_SHRINK_MS = 30 * 60_000;
+
+interface ExploreResult {
+  readonly exploration: FaultExploration;
+  readonly report: ExploreReport;
+  readonly scenarios: ExploreFiles;
+}
 
 export async function searchFaults(
   testcase: Testcase,
   seed: number,
   search: ExploreSearch,
-): Promise<{ readonly exploration: FaultExploration; readonly report: ExploreReport }> {
-  const { signal } = search;
+): Promise<ExploreResult> {
+  const { signal, near } = search;
   const accepted = search.getAccepted(testcase.file);
   const folder = join(search.outFolder, 'explore', testcase.name);
-  const getPath = (finding: ExploreFinding): string => join(folder, `${shortenKey(finding.key)}.yaml`);
+  const scenarios = new ExploreFiles(testcase, folder);
   const getCommand = (finding: ExploreFinding): string =>
-    formatRunCommand(getPath(finding), finding.trial.seed, 'explain');
+    formatRunCommand(scenarios.getPath(finding), finding.trial.seed, 'explain');
   const toReport = (exploration: FaultExploration): ExploreReport =>
     createExploreReport(exploration, testcase.build(seed), getCommand);
   // The folder holds nothing but scenarios, so that all its files can be run.
@@ -52,52 +63,59 @@ export async function searchFaults(
   );
   const { roundLimits } = testcase.build(seed);
   const explore: typeof exploreFaults = (options) =>
-    roundLimits ? exploreRounds(options, roundLimits) : exploreFaults(options);
+    roundLimits ? exploreRounds(options, roundLimits, near) : exploreFaults(options);
   const budget = new Budget(search.timeLimitMs, signal);
   const workers = createWorkers('explore', testcase, seed, search);
+  const withWorker = shareWorkers(workers);
+  const findings: ExploreFinding[] = [];
+  const shrinkings = new Map<Trial, Promise<void>>();
+  const shrinkFindingsOf = (trial: Trial, runs: number): Promise<void> =>
+    withWorker(async (worker) => {
+      // An endless loop is found by the real clock, so it takes long and need not repeat.
+      const own = findings.filter((finding) => finding.trial === trial && !finding.isEndlessLoop);
+      const shrink = {
+        findings: own.map(({ key, checker }) => ({ key, checker })),
+        maxRuns: Math.max(MIN_SHRINK_RUNS, search.maxRuns),
+        timeBudgetMs: Math.min(MAX_SHRINK_MS, budget.leftMs / 2),
+      };
+      if (budget.isSpent) return;
+      search.onProgress?.(() => `${formatCount(runs, 'run')}; shrinking a finding`);
+      for (const shrunk of (await worker.run({ trial, shrink })).shrunk ?? [])
+        scenarios.shrunk.set(shrunk.key, shrunk);
+      for (const finding of own) scenarios.save(finding, Math.max(runs, finding.runCount));
+    });
   try {
     const exploration = await explore({
       seed,
       signal,
       accepted,
       runners: workers.map(
-        (worker) => async (trial) => must((await worker.run({ trial })).result, 'a result'),
+        () => (trial) => withWorker(async (worker) => must((await worker.run({ trial })).result, 'a result')),
       ),
-      isOutOfBudget: (runCount) => runCount >= search.maxRuns || budget.isSpent,
+      isOutOfBudget: (runCount) =>
+        runCount >= search.maxRuns ||
+        budget.isSpent ||
+        findings.some(({ key }) => shortenKey(key) === near?.record.key),
       patience: RANDOM_PATIENCE,
       ignores: ({ checker }) => search.ignoresStatus && checker === 'clients',
       onProgress: (done, planned) =>
         search.onProgress?.(() => (roundLimits ? formatCount(done, 'run') : `${done} of ${planned}  runs`)),
       onFinding: (finding, soFar) => {
-        const failing = withTrial(testcase.build(finding.trial.seed), finding.trial);
-        writeFile(
-          getPath(finding),
-          formatMovedScenario(failing, testcase.file, getPath(finding)),
-          OUT_ADVICE,
-        );
+        findings.push(finding);
+        scenarios.save(finding, soFar.runs);
         files.update(toReport(soFar));
         search.onFinding(finding, getCommand(finding));
+        // Its error is thrown below, once the results of the search are saved.
+        getOrAdd(shrinkings, finding.trial, () => shrinkFindingsOf(finding.trial, soFar.runs)).catch(
+          () => {},
+        );
       },
     });
     const report = toReport(exploration);
     files.finish(report);
-    // An endless loop is found by the real clock, so it takes long and need not repeat.
-    const shrinkable = exploration.findings.filter(
-      ({ isEndlessLoop, isAccepted }) => !isEndlessLoop && !isAccepted,
-    );
-    await runInOrder(shrinkable, {
-      workers: workers.map(
-        (worker) => (finding: ExploreFinding) =>
-          worker.run({
-            trial: finding.trial,
-            shrink: { checker: finding.checker, outputPath: getPath(finding), ...SHRINK_LIMITS },
-          }),
-      ),
-      signal,
-      shouldStop: () => false,
-      onResult: (finding, { shrunk }) => shrunk && writeFile(getPath(finding), shrunk, OUT_ADVICE),
-    });
-    return { exploration, report };
+    if (!budget.isStopped) await budget.unlessSpent(Promise.all(shrinkings.values()));
+    for (const finding of findings) scenarios.save(finding, exploration.runs);
+    return { exploration, report, scenarios };
   } finally {
     for (const worker of workers) worker.close();
   }

@@ -4,18 +4,22 @@ import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import type { Testcase } from '../open/testcase.ts';
 import { dropSnapshots } from '../run/snapshots.ts';
 import { runRounds } from '../search/explore/rounds/run-rounds.ts';
+import {
+  type FindingsToShrink,
+  type ShrunkFinding,
+  shrinkFindings,
+} from '../search/explore/shrink-findings.ts';
 import { runTrial, type Trial, type TrialResult, withTrial } from '../search/explore/trial.ts';
 import type { Executor } from '../search/pool/serve-tasks.ts';
-import { type ShrinkPlan, shrinkSeed } from '../search/sweep/shrink-seed.ts';
 
 interface ExploreTask {
   readonly trial: Trial;
-  readonly shrink?: Omit<ShrinkPlan, 'seed'>;
+  readonly shrink?: FindingsToShrink;
 }
 
 type ExploreExecutor = Executor<
   ExploreTask,
-  { readonly result?: TrialResult; readonly shrunk?: string | undefined }
+  { readonly result?: TrialResult; readonly shrunk?: readonly ShrunkFinding[] }
 >;
 
 export function createExploreExecutor(testcase: Testcase, seed: number): ExploreExecutor {
@@ -25,10 +29,7 @@ export function createExploreExecutor(testcase: Testcase, seed: number): Explore
         const scenario = testcase.build(trial.seed);
         if (shrink === undefined) return { result: (trial.rounds ? runRounds : runTrial)(scenario, trial) };
         return {
-          shrunk: shrinkSeed(
-            { ...testcase, build: () => withTrial(scenario, trial) },
-            { ...shrink, seed: trial.seed },
-          ),
+          shrunk: shrinkFindings(withTrial(scenario, trial), testcase.name, shrink),
         };
       }),
     close: () => dropSnapshots(testcase.build(seed)),

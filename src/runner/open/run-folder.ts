@@ -12,6 +12,8 @@ const HISTORY_FILE = 'history.ndjson';
 const RAW_FILE = 'trace.ndjson';
 /** The subfolder with the output of processes, which is also written if the run throws. */
 export const NODE_LOGS = 'node-logs';
+/** All that a failed run of a cluster has to say, of which the terminal gets a part. */
+export const OUTPUT_FILE = 'output.txt';
 const COPY_BYTES = 1 << 16;
 const WRITE_ERROR_ADVICE = 'choose another folder with --out DIR';
 
@@ -92,7 +94,7 @@ export class RunFolder {
 
   #removeEarlierRun(): void {
     explainFailedWrite(this.path, WRITE_ERROR_ADVICE, () => {
-      for (const name of [RESULT_FILE, HISTORY_FILE, RAW_FILE, 'report.html'])
+      for (const name of [RESULT_FILE, HISTORY_FILE, RAW_FILE, OUTPUT_FILE, 'report.html'])
         removeIfExists(join(this.path, name));
     });
   }

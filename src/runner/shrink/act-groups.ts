@@ -7,7 +7,7 @@ import { endsFaultOf } from '../../sim/scenario/faults/end-acts.ts';
 import { isTopology } from '../../sim/scenario/maelstrom/topology.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { changeHosts, listHosts } from './act-hosts.ts';
-import { ddmin } from './ddmin.ts';
+import { ddmin, ddminInPasses } from './ddmin.ts';
 import type { ShrinkSearch } from './search.ts';
 
 /** Acts that are removed together: a fault and its end, or a single act. */
@@ -72,6 +72,26 @@ export function removeActGroups(search: ShrinkSearch): void {
   ddmin(optionalGroups, (remaining) =>
     search.keepIfFails(keepGroups(scenario, [...remaining, ...requiredGroups])),
   );
+}
+
+/**
+ * Like `removeActGroups`, for runs so slow that the time may end first. Faults, actions and requests take turns, in this
+ * order, so that each kind loses its large chunks early.
+ */
+export function removeActsByKind(search: ShrinkSearch): void {
+  const groups = groupActs(search.best).filter((group) => !isRequired(group));
+  const isAction = ([act]: ActGroup): boolean => act?.kind === 'action';
+  const faults = groups.filter((group) => !isAction(group) && !isWork(group));
+  let turns = [faults, groups.filter(isAction), groups.filter(isWork)].map((ofKind) =>
+    ddminInPasses(ofKind, (remaining) => {
+      const removed = new Set(ofKind.filter((group) => !remaining.includes(group)).flat());
+      return search.keepIfFails({
+        ...search.best,
+        acts: search.best.acts.filter((act) => !removed.has(act)),
+      });
+    }),
+  );
+  while (turns.length > 0) turns = turns.filter((passes) => !passes.next().done);
 }
 
 /** Tries to remove each host from each fault that names it. */

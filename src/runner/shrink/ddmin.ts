@@ -7,6 +7,14 @@
  * @param fails tests a sublist, which keeps the original order; `items` itself must fail
  */
 export function ddmin<T>(items: readonly T[], fails: (remaining: readonly T[]) => boolean): readonly T[] {
+  return [...ddminInPasses(items, fails)].at(-1) ?? items;
+}
+
+/** Like `ddmin`, but yields what remains after each pass over the list, so that several lists can take turns. */
+export function* ddminInPasses<T>(
+  items: readonly T[],
+  fails: (remaining: readonly T[]) => boolean,
+): Generator<readonly T[], void> {
   let remaining = items;
   let chunkSize = remaining.length;
   while (remaining.length > 0) {
@@ -16,10 +24,10 @@ export function ddmin<T>(items: readonly T[], fails: (remaining: readonly T[]) =
       if (fails(candidate)) remaining = candidate;
       else start += chunkSize;
     }
-    if (chunkSize === 1 && remaining.length === previousLength) return remaining;
+    yield remaining;
+    if (chunkSize === 1 && remaining.length === previousLength) return;
     chunkSize = Math.max(1, Math.floor(Math.min(chunkSize, remaining.length) / 2));
   }
-  return remaining;
 }
 
 /** Binary-searches for the smallest value in `min..start` that still fails. `start` itself must fail. */

@@ -48,7 +48,7 @@ function assignNumbers(scenario: Scenario) {
 }
 
 /** Renumbers the acts and requests, and updates the references to them. */
-function renumberActs(scenario: Scenario): Scenario {
+export function renumberActs(scenario: Scenario): Scenario {
   const { numberByAct, newFaultIds } = assignNumbers(scenario);
   const newNumberByOld = new Map([...numberByAct].map(([act, number]) => [act.number, number]));
   let requestCount = 0;

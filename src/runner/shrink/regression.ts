@@ -1,11 +1,12 @@
 /**
- * Turns a shrunk scenario (a failing one, reduced to what the failure needs) into the text and file name of a
+ * Turns a shrunk scenario (a failing one, reduced to what the failure needs) into the scenario and file name of a
  * regression testcase. The caller writes the file.
  */
 
+import { describeFailover } from '../../sim/scenario/rounds/failover.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Failure } from '../explain/identity/failures.ts';
 import { formatFingerprint } from '../explain/identity/identity.ts';
-import { formatScenario } from '../open/parse/format-scenario.ts';
 import type { ShrinkResult } from './shrink.ts';
 
 /** The testcase and seed that a scenario was shrunk from. */
@@ -15,15 +16,15 @@ export interface Origin {
 }
 
 /**
- * Formats a shrunk scenario as a testcase file, with the violation and the origin in its description.
+ * Returns a shrunk scenario with the violation and the origin in its description.
  *
  * The scenario keeps the original expectation, so as a testcase it fails until the bug is fixed. If the
  * original expected the violation, the testcase passes for as long as the violation occurs.
  */
-export function formatRegression(
-  { scenario, failure }: Pick<ShrinkResult, 'scenario' | 'failure'>,
+export function describeRegression(
+  { scenario, failure, isMinimal }: Pick<ShrinkResult, 'scenario' | 'failure' | 'isMinimal'>,
   { testcase, seed }: Origin,
-): string {
+): Scenario {
   const { row: checkerResult, identity } = failure;
   // A run that an error aborted has no checker result, and only its fingerprint describes it.
   const violation =
@@ -31,11 +32,17 @@ export function formatRegression(
       ? formatFingerprint(identity)
       : `${checkerResult.checker}, ${checkerResult.witness.why}`;
   const purpose = scenario.why === '' ? '' : `${scenario.why}. `;
-  return formatScenario({
+  const { failover } = scenario.baseline ?? {};
+  return {
     ...scenario,
     why: `${purpose}Violation: ${violation}`,
-    source: `shrunk from ${testcase}, seed ${seed}`,
-  });
+    source: `${isMinimal ? 'shrunk' : 'not fully shrunk'} from ${testcase}, seed ${seed}`,
+    ...(scenario.finding && { finding: { ...scenario.finding, digest: failure.digest } }),
+    // That advice is for a swarm, which the result does not have.
+    remarks: scenario.remarks.filter(
+      (remark) => failover === undefined || remark !== describeFailover(failover),
+    ),
+  };
 }
 
 /** Returns a file name made of the testcase, the seed and the checker, such as `partition-7-register`. */

@@ -78,13 +78,12 @@ function keepRounds(scenario: Scenario, all: readonly Round[], kept: readonly Ro
 }
 
 /** Replaces the acts. The heal keeps its distance from the last one, and the load lasts until then. */
-function withFaults(scenario: Scenario, acts: readonly Act[]): Scenario {
+function withFaults(scenario: Scenario, acts: readonly Act[], restTicks = getRest(scenario)): Scenario {
   const { heal, workload } = scenario;
   assert(
     heal !== undefined && workload !== undefined,
     'a run with a time for recovery has a heal and a workload',
   );
-  const restTicks = heal.at - getEnd(listFaults(scenario));
   const at = Math.min(heal.at, Math.max(getEnd(acts), workload.startTick) + Math.max(1, restTicks));
   const healing = scenario.acts.flatMap((act) =>
     act.kind === 'heal' && act.at === heal.at ? [{ ...act, at }] : [],
@@ -97,6 +96,37 @@ function withFaults(scenario: Scenario, acts: readonly Act[]): Scenario {
     heal: { ...heal, at },
     endTick: scenario.endTick - (heal.at - at),
   };
+}
+
+/** Returns the time from the last act to the heal. */
+function getRest(scenario: Scenario): number {
+  return (
+    must(scenario.heal, 'a heal').at -
+    Math.max(scenario.workload?.startTick ?? 0, getEnd(listFaults(scenario)))
+  );
+}
+
+/** Halves the time before the heal for as long as the run fails. Removed faults leave such time behind. */
+export function healEarlier(search: ShrinkSearch): void {
+  for (let ticks = getRest(search.best) >> 1; ticks >= getInterval(search.best); ticks >>= 1)
+    if (!search.keepIfFails(withFaults(search.best, listFaults(search.best), ticks))) return;
+}
+
+/** Tries to keep only the requests for the keys that the failure is about, or else only those and the writes. */
+export function removeOtherKeys(search: ShrinkSearch): void {
+  const { best, failure } = search;
+  const keys = failure?.row?.witness?.events.flatMap((event) =>
+    event.kind === 'requested' ? [event.operation.key] : [],
+  );
+  for (const keepsWrites of [false, true]) {
+    const acts = best.acts.filter(
+      (act) =>
+        act.kind !== 'request' ||
+        keys?.includes(act.operation.key) ||
+        (keepsWrites && act.operation.kind !== 'read'),
+    );
+    if (acts.length === best.acts.length || search.keepIfFails({ ...best, acts })) return;
+  }
 }
 
 function listFaults({ acts }: Scenario): readonly Act[] {

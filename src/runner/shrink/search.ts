@@ -67,12 +67,13 @@ export class ShrinkSearch {
 
   /** Runs a candidate, and makes it `best` if it reproduces the failure. Returns whether it did. */
   keepIfFails(proposed: Scenario): boolean {
+    if (this.isOutOfBudget) return false;
     const candidate = withImpliedEnd(proposed);
     const candidateText = JSON.stringify(candidate);
     // Two differently seeded hashes and the length make a collision unlikely. One would only skip a
     // candidate.
     const candidateHash = `${hashText(candidateText, 1)}.${hashText(candidateText, 2)}.${candidateText.length}`;
-    if (this.isOutOfBudget || this.#rejectedHashes.has(candidateHash)) return false;
+    if (this.#rejectedHashes.has(candidateHash)) return false;
     this.#runs += 1;
     const { targetFingerprint, admits, onRun } = this.#options;
     const failure = findFailures(candidate, this.checker).find(

@@ -4,7 +4,8 @@ import { CHECKER_NAMES, type Expectation } from '../../sim/scenario/expectation.
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Failure } from '../explain/identity/failures.ts';
 import { parseFingerprint } from '../explain/identity/identity.ts';
-import { removeActGroups, removeHostsFromFaults } from './act-groups.ts';
+import { runsServices } from '../run/scenario-kind.ts';
+import { removeActGroups, removeActsByKind, removeHostsFromFaults } from './act-groups.ts';
 import { removeHosts } from './fewer-hosts.ts';
 import {
   keepWritesWhole,
@@ -13,8 +14,8 @@ import {
   simplifyLatency,
   weakenFaults,
 } from './network.ts';
-import { resetActNumbers, resetStartTicksAndRemarks } from './normalize.ts';
-import { halveTimes, removeRounds } from './rounds.ts';
+import { renumberActs, resetActNumbers, resetStartTicksAndRemarks } from './normalize.ts';
+import { halveTimes, healEarlier, removeOtherKeys, removeRounds } from './rounds.ts';
 import { ShrinkSearch } from './search.ts';
 import { measureSize, type Size } from './size.ts';
 import { closeGaps, endEarlier, shortenFaults } from './times.ts';
@@ -67,11 +68,22 @@ const PASSES: readonly ((search: ShrinkSearch) => void)[] = [
   endEarlier,
 ];
 
+/** A run of services is slow, and finding a time to the millisecond takes many runs. So those passes come last. */
+const SERVICE_PASSES: typeof PASSES = [
+  removeActsByKind,
+  ...PASSES.filter((pass) => ![removeActGroups, endEarlier, shortenFaults, closeGaps].includes(pass)),
+  endEarlier,
+  shortenFaults,
+  closeGaps,
+];
+
 /** The passes for a run with a time for recovery, which keeps its hosts, its heal and its final reads. */
 const ROUND_PASSES: typeof PASSES = [
   removeRounds,
+  removeOtherKeys,
+  removeActsByKind,
   resetActNumbers,
-  removeActGroups,
+  healEarlier,
   removeHostsFromFaults,
   removeClients,
   halveTimes,
@@ -102,6 +114,59 @@ export function shrink(
   targetFingerprint: string,
   options: ShrinkOptions,
 ): ShrinkResult | undefined {
+  const reduce: Reduce = (start, limits) => runPasses(start, targetFingerprint, limits);
+  const isSlow = runsServices(scenario) && (scenario.recoveryTicks ?? 0) > 2 * MIN_SHORT_RECOVERY_TICKS;
+  return isSlow && options.runs >= MIN_RUNS_FOR_SHORT_RECOVERY
+    ? reduceWithShortRecovery(scenario, options, reduce)
+    : reduce(scenario, options);
+}
+
+type Reduce = (scenario: Scenario, options: ShrinkOptions) => ShrinkResult | undefined;
+
+const SHORT_RECOVERY_DIVISOR = 10;
+/** A process that was restarted needs most of this time to count as up. */
+const MIN_SHORT_RECOVERY_TICKS = 6000;
+const MAX_CONFIRMING_RUNS = 2;
+/** With fewer runs, too many of them would only confirm. */
+const MIN_RUNS_FOR_SHORT_RECOVERY = 12;
+
+/**
+ * A failing run spends most of its time waiting for a recovery that never comes, so candidates wait less. But a cluster
+ * that is merely slow fails those too. If the result does not fail with the full time, the shrinking begins anew with that.
+ */
+function reduceWithShortRecovery(
+  scenario: Scenario,
+  options: ShrinkOptions,
+  reduce: Reduce,
+): ShrinkResult | undefined {
+  const { recoveryTicks = 0 } = scenario;
+  const { knownFailure: _, onKept, ...limits } = options;
+  const shortTicks = Math.max(MIN_SHORT_RECOVERY_TICKS, Math.ceil(recoveryTicks / SHORT_RECOVERY_DIVISOR));
+  const short = reduce(
+    { ...scenario, recoveryTicks: shortTicks },
+    {
+      ...limits,
+      runs: options.runs - MAX_CONFIRMING_RUNS,
+      onKept: (kept, failure) => onKept?.({ ...kept, recoveryTicks }, failure),
+    },
+  );
+  let runs = short?.runs ?? 1;
+  if (short !== undefined)
+    // A search that has run out of time has not renumbered its acts.
+    for (const result of [...(short.isMinimal ? [] : [renumberActs(short.scenario)]), short.scenario]) {
+      runs += 1;
+      const confirmed = reduce({ ...result, recoveryTicks }, { ...limits, runs: 1 });
+      if (confirmed) return { ...short, scenario: confirmed.scenario, failure: confirmed.failure, runs };
+    }
+  const full = reduce(scenario, { ...options, runs: Math.max(1, options.runs - runs) });
+  return full && { ...full, runs: runs + full.runs };
+}
+
+function runPasses(
+  scenario: Scenario,
+  targetFingerprint: string,
+  options: ShrinkOptions,
+): ShrinkResult | undefined {
   const { checker } = parseFingerprint(targetFingerprint);
   const originalSize = measureSize(scenario);
   const search = new ShrinkSearch(scenario, {
@@ -117,8 +182,9 @@ export function shrink(
   else if (!search.keepIfFails(scenario)) return undefined;
   const { isLiveness } = search;
   // Drop the other expectations, so that later runs need fewer checkers. `no-hang` gives an `eventually` more time.
-  const passes = scenario.recoveryTicks === undefined ? PASSES : ROUND_PASSES;
-  if (!isLiveness && passes === PASSES)
+  const plainPasses = runsServices(scenario) ? SERVICE_PASSES : PASSES;
+  const passes = scenario.recoveryTicks === undefined ? plainPasses : ROUND_PASSES;
+  if (!isLiveness && passes !== ROUND_PASSES)
     search.keepIfFails({ ...scenario, expectations: selectExpectation(scenario, checker) });
   // The length of the JSON serves as the measure of progress.
   for (let previousLength = Number.POSITIVE_INFINITY; ; ) {

@@ -69,6 +69,7 @@ export function buildScenario(parsedFile: ScenarioFile, seed: number, measured?:
     endTick,
     ...(file.recovery !== undefined && { recoveryTicks: file.recovery }),
     expectations: file.expect,
+    ...(file.finding && { finding: file.finding }),
     remarks: file.remarks,
   };
   const remarked = { ...scenario, remarks: [...file.remarks, ...listSettingRemarks(scenario)] };

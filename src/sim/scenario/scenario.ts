@@ -6,6 +6,7 @@ import { isStandby } from './actions.ts';
 import type { Baseline } from './baseline.ts';
 import type { Expectation } from './expectation.ts';
 import type { LatencyShape } from './faults/links/latency-shape.ts';
+import type { FindingRecord } from './finding.ts';
 import type { ServiceName } from './maelstrom/services.ts';
 import type { CustomProtocol } from './protocol-program.ts';
 import type { RoundLimits } from './rounds/limits.ts';
@@ -61,6 +62,7 @@ export interface Scenario {
   /** What the cluster does without faults. Only its `norm` is part of a scenario file. */
   readonly baseline?: Baseline;
   readonly expectations: readonly Expectation[];
+  readonly finding?: FindingRecord;
   /** Notes for the user, such as settings of a classic testcase that were ignored. */
   readonly remarks: readonly string[];
 }

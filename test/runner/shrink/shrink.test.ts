@@ -1,9 +1,10 @@
 import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
 import { findFailures } from '../../../src/runner/explain/identity/failures.ts';
+import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
 import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import { groupActs } from '../../../src/runner/shrink/act-groups.ts';
-import { formatRegression, formatRegressionName } from '../../../src/runner/shrink/regression.ts';
+import { describeRegression, formatRegressionName } from '../../../src/runner/shrink/regression.ts';
 import { type ShrinkResult, shrink } from '../../../src/runner/shrink/shrink.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import { BAD_SEED, GOOD_SEED, storm, WANTED } from './storm.ts';
@@ -40,7 +41,7 @@ test('no fault, end of a fault or operation of the result can be left out', (t) 
 });
 
 test('the result is a testcase that violates the same expectation', (t) => {
-  const text = formatRegression(shrunk(), origin);
+  const text = formatScenario(describeRegression(shrunk(), origin));
   const again = readScenarioFile(text, 'again.yaml').build();
   t.deepEqual(again.expectations, [{ checker: 'register', wanted: 'linearizable' }]);
   t.true(failsAs(again, WANTED));

@@ -22,6 +22,8 @@ export interface Failure {
   readonly row: JudgedRow | undefined;
   /** Set if something had not happened yet when the run ended, such as the condition of an `eventually`. */
   readonly isLiveness?: true;
+  /** The digest of its run, if `findFailures` has seen that to its end. */
+  readonly digest?: string;
 }
 
 /**
@@ -32,10 +34,10 @@ export interface Failure {
 export function findFailures(scenario: Scenario, checker?: string): readonly Failure[] {
   let failures: readonly Failure[] = [];
   const error = runUntilFailure(() => {
-    const { judged, watched } = runToIdentify(scenario, [checker]);
+    const { judged, watched, digest } = runToIdentify(scenario, [checker]);
     failures = judged.rows
       .filter((row) => row.verdict === 'broken' && row.checker === (checker ?? row.checker))
-      .map((row) => identifyRow(scenario, row, watched));
+      .map((row) => ({ ...identifyRow(scenario, row, watched), digest }));
   });
   return error === undefined ? failures : [identifyError(scenario, error)];
 }

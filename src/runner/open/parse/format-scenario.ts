@@ -1,6 +1,6 @@
 /** Serializes a scenario as YAML, for example to save a shrunk counterexample. */
 import type { Document, YAMLMap } from 'yaml';
-import { isCollection, isMap, isScalar, isSeq, parseDocument, Document as YamlDocument } from 'yaml';
+import { isCollection, isMap, isScalar, isSeq, parseDocument, visit, Document as YamlDocument } from 'yaml';
 import { assert } from '../../../base/lib/assert.ts';
 import { canonicalJson } from '../../../base/lib/json.ts';
 import { toBaselineField } from '../../../sim/scenario/baseline.ts';
@@ -8,6 +8,7 @@ import { buildScenario } from '../../../sim/scenario/build.ts';
 import { type FileStyle, toFileFields } from '../../../sim/scenario/format/scenario.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { ScenarioError } from '../../../sim/scenario/scenario-error.ts';
+import { SERVICES_PLACEHOLDER } from '../../../sim/scenario/services.ts';
 import { parseScenario } from './scenario-file.ts';
 
 const LINE_WIDTH = 120;
@@ -72,8 +73,34 @@ function canonicalize({ hasDefaultHeal: _, roundLimits: _limits, baseline, ...sc
 /** Both sides of a comparison use the same seed, so its value does not matter. */
 const ANY_SEED = 1;
 
+/** Each field costs a parse of the whole file, and a few lines less would not help the reader of a longer one. */
+const MAX_BRIEF_ACTS = 100;
+
+/** Like `formatScenario`, but a scenario of services omits its defaults, and has its short collections on one line. */
+export function formatBriefScenario(scenario: Scenario): string {
+  const text = formatScenario(scenario);
+  if (scenario.protocol?.file !== SERVICES_PLACEHOLDER || scenario.acts.length > MAX_BRIEF_ACTS) return text;
+  // The effect of these fields depends on the seed or on a measurement, so a comparison does not show it.
+  const kept = [
+    'seed',
+    'network',
+    'stalls',
+    'baseline',
+    ...(toBaselineField(scenario.baseline) === true ? ['timeout'] : []),
+  ];
+  const document = parseDocument(withoutDefaults(text, kept));
+  visit(document, {
+    Collection(_, node, { length: depth }) {
+      if (depth > 1 && JSON.stringify(node).length <= MAX_INLINE_LENGTH) node.flow = true;
+    },
+  });
+  const faults = document.get('faults');
+  if (isSeq(faults)) faults.flow = false;
+  return stringifyYaml(document);
+}
+
 /** Removes every field of a scenario file that makes no difference, by deleting each in turn and reparsing. */
-export function withoutDefaults(text: string): string {
+export function withoutDefaults(text: string, keptNames: readonly string[] = []): string {
   const document = parseDocument(text);
   const canonicalOriginal = tryCanonicalize(text, ANY_SEED);
   if (canonicalOriginal === undefined || !isMap(document.contents)) return text;
@@ -82,7 +109,11 @@ export function withoutDefaults(text: string): string {
       // Remove the field, and put it back if the scenario changes.
       const index = items.indexOf(pair);
       items.splice(index, 1);
-      if (tryCanonicalize(stringifyYaml(document), ANY_SEED) === canonicalOriginal) continue;
+      if (
+        !keptNames.includes(`${pair.key}`) &&
+        tryCanonicalize(stringifyYaml(document), ANY_SEED) === canonicalOriginal
+      )
+        continue;
       items.splice(index, 0, pair);
       if (isMap(pair.value)) removeDefaults(pair.value);
     }

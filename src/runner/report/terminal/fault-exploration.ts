@@ -26,6 +26,7 @@ export function describeTrial({ faults, rounds }: Trial, { hosts }: Scenario): r
 
 /** The saved scenario has each fault, so this only says what the run has mostly aimed at. */
 function describeRoundsPlan(plan: RoundsPlan): readonly string[] {
+  if (plan.kind === 'repeated') return ['the cluster gets the faults of the earlier finding'];
   if (plan.kind !== 'played')
     return plan.kind === 'plain' ? ['the cluster gets plain rounds, as in a sweep'] : [];
   const causes = groupBy(
@@ -71,7 +72,7 @@ export function formatFaultExploration(exploration: FaultExploration, paint: Pai
     `  ${paints[verdict](`${rounds ? `faults at ${share(points)} kinds of rare moments` : `${share(points)} points`}, ${failures}`)}`,
     paint.faint(
       rounds
-        ? `  ${formatCount(runs, 'run')}: 1 without faults, ${rounds.aimedRuns} with aimed faults, ${rounds.plainRuns} with plain rounds`
+        ? `  ${formatCount(runs, 'run')}: 1 without faults, ${rounds.aimedRuns} with aimed faults, ${rounds.plainRuns} with plain rounds${rounds.repeatedRuns ? `, ${rounds.repeatedRuns} with the faults of the finding` : ''}`
         : `  ${formatCount(runs, 'run')}: ${share(singleFaults)} with one fault, ${share(secondFaults)} with a second, ${randomRuns} random`,
     ),
     ...(rounds?.tested ? formatCoverage(rounds.tested) : []),

@@ -2,6 +2,7 @@ import { formatCount } from '../../../base/lib/words.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
+import type { JudgedRow } from '../../run/judge.ts';
 import type { RequestCounts, ScenarioResult } from '../../run/result.ts';
 import { formatCallStatistics } from './calls.ts';
 import { formatCoverage, formatLabeled } from './coverage.ts';
@@ -9,7 +10,7 @@ import { type Paint, paintVerdict } from './paint.ts';
 import { formatPointsTable, formatTotal } from './points.ts';
 import { formatHeadline, formatRunFooter } from './run.ts';
 import { wrapText } from './story.ts';
-import { formatVerdicts, formatWitnesses } from './verdicts.ts';
+import { formatOtherFailures, formatVerdicts, formatWitnesses } from './verdicts.ts';
 
 /** The width of the label column for `why` and `source`, including its margins. */
 const LABEL_WIDTH = 10;
@@ -45,7 +46,12 @@ export interface ScenarioClients {
 export function formatScenarioResult(
   result: ScenarioResult,
   clients: ScenarioClients,
-  output: { readonly files: string; readonly command: string; readonly notes?: readonly string[] },
+  output: {
+    readonly files: string;
+    readonly command: string;
+    readonly notes?: readonly string[];
+    readonly told?: JudgedRow | undefined;
+  },
   paint: Paint,
   wording: Wording,
 ): readonly string[] {
@@ -56,7 +62,9 @@ export function formatScenarioResult(
     ...(checkerResults.length === 0 ? [] : ['', ...formatVerdicts(checkerResults, paint)]),
     ...(calls === undefined ? [] : ['', ...formatCallStatistics(calls, messages.sent, paint)]),
     ...(points === undefined ? [] : ['', ...formatPointsTable(points, paint)]),
-    ...formatWitnesses(checkerResults, paint, wording),
+    ...(output.told
+      ? formatOtherFailures(checkerResults, output.told, paint)
+      : formatWitnesses(checkerResults, paint, wording)),
     ...(result.tested === undefined ? [] : ['', ...formatCoverage(result.tested)]),
     ...(output.notes ?? []).flatMap((note) => formatLabeled('note', note)),
     '',

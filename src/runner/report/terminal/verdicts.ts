@@ -42,6 +42,18 @@ export function formatWitnesses(
   ];
 }
 
+/** Formats one line for each failure but the one that has a story. */
+export function formatOtherFailures(
+  rows: readonly JudgedRow[],
+  told: JudgedRow,
+  paint: Paint,
+): readonly string[] {
+  const lines = rows.flatMap((row) =>
+    row !== told && row.witness ? [`  ${paint.bad(row.checker)}: ${row.witness.why}`] : [],
+  );
+  return lines.length === 0 ? [] : ['', ...lines];
+}
+
 function formatUnmetExpectation(row: JudgedRow, paint: Paint, wording: Wording): readonly string[] {
   const { checker, verdict, witness, seen } = row;
   if (witness === undefined) {

@@ -60,6 +60,8 @@ export interface FaultExploration {
   readonly rounds?: {
     readonly aimedRuns: number;
     readonly plainRuns: number;
+    /** Those with the faults of an earlier finding. */
+    readonly repeatedRuns?: number;
     readonly tested: ClusterCoverage | undefined;
   };
 }

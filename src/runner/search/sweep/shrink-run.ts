@@ -1,13 +1,16 @@
 /** Shrinks the run of a testcase file to the text of a new testcase file. */
 
+import { basename } from 'node:path';
 import { must } from '../../../base/lib/assert.ts';
 import { maskSecrets } from '../../../base/os/secrets.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { relocateScenarioPaths } from '../../../systems/protocol/load/relocate.ts';
 import type { Failure } from '../../explain/identity/failures.ts';
 import type { OpenedRun } from '../../open/open-run.ts';
-import { formatRegression } from '../../shrink/regression.ts';
+import { formatBriefScenario, formatScenario } from '../../open/parse/format-scenario.ts';
+import { describeRegression } from '../../shrink/regression.ts';
 import { type ShrinkOptions, type ShrinkResult, shrink } from '../../shrink/shrink.ts';
+import { formatKey, shortenKey } from '../accepted/failure-key.ts';
 
 /** A shrunk scenario, and the text of its testcase file. */
 export interface ShrunkTestcase extends ShrinkResult {
@@ -25,15 +28,24 @@ export function shrinkFailure(
   outputPath: string,
   { onText, ...options }: ShrinkOptions & { readonly onText?: ((text: string) => void) | undefined },
 ): ShrunkTestcase {
-  const format = (smaller: Scenario, itsFailure: Failure): string =>
-    formatRegression(
-      { scenario: relocateScenarioPaths(smaller, file, outputPath), failure: maskSecrets(itsFailure) },
+  const finding =
+    scenario.finding ??
+    (scenario.roundLimits && { search: basename(file), key: shortenKey(formatKey(failure.identity)) });
+  const describe = (smaller: Scenario, itsFailure: Failure, isMinimal: boolean): Scenario =>
+    describeRegression(
+      {
+        scenario: relocateScenarioPaths({ ...smaller, ...(finding && { finding }) }, file, outputPath),
+        failure: maskSecrets(itsFailure),
+        isMinimal,
+      },
       { testcase: name, seed: scenario.seed },
     );
-  const onKept: ShrinkOptions['onKept'] = (...kept) => onText?.(format(...kept));
+  const onKept: ShrinkOptions['onKept'] = (...kept) => onText?.(formatScenario(describe(...kept, false)));
   const shrunk = must(
     shrink(scenario, failure.fingerprint, { ...options, knownFailure: failure, onKept }),
     'a result',
   );
-  return { ...shrunk, text: format(shrunk.scenario, shrunk.failure) };
+  const text = formatBriefScenario(describe(shrunk.scenario, shrunk.failure, shrunk.isMinimal));
+  onText?.(text);
+  return { ...shrunk, text };
 }

@@ -7,6 +7,7 @@ import { baselineField } from './baseline-fields.ts';
 import { createClusterField } from './cluster-fields.ts';
 import { expectField } from './expectation-fields.ts';
 import { createEntryField } from './fault-field.ts';
+import { findingField } from './finding-fields.ts';
 import { createHostSchemas } from './hosts.ts';
 import { maelstromField } from './maelstrom-fields.ts';
 import { networkField } from './network-fields.ts';
@@ -113,6 +114,7 @@ export function createScenarioSchema(
     swarm: optional(swarmField, 'randomize omitted fields from the seed, and add random faults', false),
     expect: optional(expectField, 'checkers, and the verdict that each must reach', {}),
     grading: optional(oneOf(CLASSIC_GRADINGS), 'classic testcase whose grader scores the run'),
+    finding: optional(findingField, 'origin of a saved failure; written by explore and shrink'),
     remarks: optional(listOf(text(0, 1000), 'a list of texts'), 'notes for the reader', []),
   });
 }

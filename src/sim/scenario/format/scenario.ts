@@ -72,6 +72,7 @@ export function toFileFields(scenario: Scenario, style: FileStyle): Fields {
     baseline:
       hasServices && scenario.recoveryTicks !== undefined ? toBaselineField(scenario.baseline) : undefined,
     expect: expectations.length === 0 ? undefined : wantedByChecker,
+    finding: scenario.finding,
     remarks: remarks.length === 0 ? undefined : remarks,
   });
 }

@@ -18,7 +18,12 @@ export function relocateScenarioPaths(scenario: Scenario, fromFile: string, toFi
     const hosts = scenario.hosts.map((host) =>
       host.process ? { ...host, process: moveProcess(host.process, from, to) } : host,
     );
-    return { ...scenario, hosts };
+    const finding = scenario.finding && {
+      ...scenario.finding,
+      search: movePath(scenario.finding.search, from, to),
+      unshrunk: scenario.finding.unshrunk && movePath(scenario.finding.unshrunk, from, to),
+    };
+    return { ...scenario, hosts, ...(finding && { finding }) };
   }
   // An external program declares what it `speaks`, and its `file` is a whole command line.
   const move = protocol.speaks === undefined ? movePath : moveCommand;

@@ -6,6 +6,7 @@ import { addCoverage } from '../../../run/recovery/coverage.ts';
 import { type ExploreOptions, type FaultExploration, Search } from '../search.ts';
 import type { Trial } from '../trial.ts';
 import type { Moment } from './moments.ts';
+import { type NearFinding, planNearTrial } from './near.ts';
 import type { RoundsPlan, Tactics } from './plan.ts';
 import type { FaultEffect } from './timed-fault.ts';
 import { SWARM_KIND_BY_EFFECT } from './timed-fault.ts';
@@ -15,6 +16,8 @@ const FIRST_BATCH_SIZE = 2;
 const MAX_BATCH_SIZE = 32;
 /** One run in so many has plain rounds, which also stall disks, and have the other faults that the scenario names. */
 const RUNS_PER_PLAIN_RUN = 8;
+/** Of so many first runs, three in four are near an earlier finding. Of the later ones, one in four is. */
+const NEAR_FIRST_RUNS = 100;
 const AIM_COUNTS = [1, 2, 4, 8];
 /** A situation comes more seldom than its label, so a run waits for more of them. */
 const SITUATION_COUNTS = [0, 8, 24];
@@ -26,6 +29,7 @@ type FaultCounts = Map<string, number>;
 export async function exploreRounds(
   options: ExploreOptions,
   { kinds }: RoundLimits,
+  near?: NearFinding,
 ): Promise<FaultExploration> {
   const dice = new Dice(openStream(options.seed, 'explore'));
   const effects = (Object.keys(SWARM_KIND_BY_EFFECT) as FaultEffect[]).filter((effect) =>
@@ -39,13 +43,14 @@ export async function exploreRounds(
   const search = new Search(options, ({ trial: { rounds: plan }, result }) => {
     for (const moment of result.moments ?? []) count(moment, 0);
     if (plan?.kind === 'played') for (const { cause } of plan.faults) if (cause) count(cause, 1);
-    const { aimedRuns = 0, plainRuns = 0, tested } = search.coverage.rounds ?? {};
+    const { aimedRuns = 0, plainRuns = 0, repeatedRuns = 0, tested } = search.coverage.rounds ?? {};
     search.coverage = {
       ...search.coverage,
       points: { done: [...labels.values()].filter(Boolean).length, planned: labels.size },
       rounds: {
         aimedRuns: aimedRuns + Number(plan?.kind === 'played'),
         plainRuns: plainRuns + Number(plan?.kind === 'plain'),
+        ...(near && { repeatedRuns: repeatedRuns + Number(plan?.kind === 'repeated') }),
         tested: addCoverage(tested, result.tested),
       },
     };
@@ -55,8 +60,11 @@ export async function exploreRounds(
     faults: [],
     rounds,
   });
-  let [runCount, plainCount] = [0, 0];
+  let [runCount, plainCount, nearCount] = [0, 0, 0];
   const drawTrial = (): Trial => {
+    const index = runCount + nearCount;
+    if (near && index % 4 < (index < NEAR_FIRST_RUNS ? 3 : 1))
+      return planNearTrial(near, options.seed, nearCount++);
     runCount += 1;
     if (effects.length === 0 || runCount % RUNS_PER_PLAIN_RUN === FIRST_BATCH_SIZE)
       return toTrial(plainCount++, { kind: 'plain' });
@@ -71,6 +79,7 @@ export async function exploreRounds(
     const { done } = await search.runTrials(Array.from({ length: size }, drawTrial));
     if (done < size) break;
   }
+  if (near && search.conclude().verdict === 'failed') return search.conclude();
   const { rounds, points } = search.coverage;
   if (rounds?.aimedRuns && points.planned === 0)
     search.doubts.add(

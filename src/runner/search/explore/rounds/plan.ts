@@ -35,7 +35,16 @@ export type RoundsPlan =
   | { readonly kind: 'calm' | 'plain' }
   | { readonly kind: 'aimed'; readonly tactics: Tactics }
   /** What an aimed run has done. */
-  | { readonly kind: 'played'; readonly faults: readonly TimedFault[]; readonly probes: readonly Act[] };
+  | {
+      readonly kind: 'played';
+      readonly faults: readonly TimedFault[];
+      readonly probes: readonly Act[];
+      readonly tactics?: Tactics | undefined;
+    }
+  /** The faults and the load of an earlier finding. */
+  | { readonly kind: 'repeated'; readonly schedule: Schedule; readonly tactics: Tactics | undefined };
+
+export type Schedule = Pick<Scenario, 'acts' | 'workload' | 'network' | 'heal' | 'endTick'>;
 
 /** The lengths of the load, in failover times. The first and the last of them have no faults. */
 const FAILOVERS = { calm: 3, aimed: 14, played: 14 };
@@ -55,6 +64,7 @@ export function findQuietTick(scenario: Scenario): number {
 /** Returns the scenario with this plan in place of its rounds. The faults that its file lists stay. */
 export function withRoundsPlan(scenario: Scenario, plan: RoundsPlan): Scenario {
   if (plan.kind === 'plain') return scenario;
+  if (plan.kind === 'repeated') return { ...scenario, ...plan.schedule };
   const { failoverTicks, hasDefaultPace } = must(scenario.roundLimits, 'rounds');
   const [load, heal] = [must(scenario.workload, 'a workload'), must(scenario.heal, 'a heal')];
   const at = findQuietTick(scenario) + FAILOVERS[plan.kind] * failoverTicks;

@@ -12,7 +12,8 @@ import { Nemesis } from './nemesis.ts';
 
 export function runRounds(base: Scenario, trial: Trial): TrialResult {
   const scenario = withTrial(base, trial);
-  const nemesis = trial.rounds?.kind === 'aimed' ? new Nemesis(scenario, trial.rounds.tactics) : undefined;
+  const tactics = trial.rounds?.kind === 'aimed' ? trial.rounds.tactics : undefined;
+  const nemesis = tactics && new Nemesis(scenario, tactics);
   const judge = new Judge(scenario);
   const events: RareEvent[] = [];
   const onRareEvent = (event: RareEvent): void => {
@@ -23,7 +24,7 @@ export function runRounds(base: Scenario, trial: Trial): TrialResult {
   const summarizeRows = (rows: readonly JudgedRow[]): TrialResult => {
     const played: Trial | undefined = nemesis && {
       ...trial,
-      rounds: { kind: 'played', faults: nemesis.faults, probes: nemesis.prober.acts },
+      rounds: { kind: 'played', tactics, faults: nemesis.faults, probes: nemesis.prober.acts },
     };
     return {
       // The identity of a lost write takes a second run, which needs the faults that this one has chosen.
@@ -47,7 +48,7 @@ export function runRounds(base: Scenario, trial: Trial): TrialResult {
 function listDoubts(rows: readonly JudgedRow[], { rounds }: Trial): readonly string[] {
   // Dense faults may leave the load without a success. That is no doubt if the cluster serves again afterwards.
   const excusesLoad =
-    rounds?.kind === 'aimed' &&
+    (rounds?.kind === 'aimed' || rounds?.kind === 'repeated') &&
     rows.some(({ checker, verdict }) => checker === 'recovery' && verdict === 'holds');
   return rows
     .filter(

@@ -1,0 +1,72 @@
+/** Reads the finding that `explore --near` names. */
+
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import * as v from 'valibot';
+import { readTestcaseText } from '../../base/os/read-text.ts';
+import { badInput } from '../../base/os/user-error.ts';
+import { parseScenario } from '../../runner/open/parse/scenario-file.ts';
+import type { Testcase } from '../../runner/open/testcase.ts';
+import type { NearFinding } from '../../runner/search/explore/rounds/near.ts';
+import { type FaultEffect, SWARM_KIND_BY_EFFECT } from '../../runner/search/explore/rounds/timed-fault.ts';
+import { buildScenario } from '../../sim/scenario/build.ts';
+import type { FindingRecord } from '../../sim/scenario/finding.ts';
+import { listHostNames } from '../../sim/scenario/host-names.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { warn } from '../output.ts';
+
+const effect = v.picklist(Object.keys(SWARM_KIND_BY_EFFECT) as FaultEffect[]);
+const percent = v.pipe(v.number(), v.integer(), v.minValue(0));
+const tacticsSchema = v.optional(
+  v.pipe(
+    v.string(),
+    v.parseJson(),
+    v.object({
+      aims: v.array(v.string()),
+      effects: v.pipe(v.array(effect), v.nonEmpty()),
+      sideEffect: effect,
+      answerPercent: percent,
+      endPercent: percent,
+      sidePercent: percent,
+      waitPercent: percent,
+      reads: percent,
+      writes: percent,
+    }),
+  ),
+);
+
+export function readNearFinding(file: string, searched: Testcase): NearFinding {
+  const saved = readScenario(file);
+  const { finding: record } = saved;
+  if (record === undefined)
+    throw badInput(
+      `${file}: has no field finding; give --near a scenario that explore or shrink has saved, or leave --near out`,
+    );
+  const current = searched.build(saved.seed);
+  // Without the counts of `explore`, it was shrunk from the rounds of its seed.
+  const scenario = record.runs === undefined ? current : (readUnshrunk(file, record) ?? saved);
+  const describe = (one: Scenario): string =>
+    `${listHostNames(one)} ${one.workload?.kind} ${one.recoveryTicks === undefined}`;
+  if (current.roundLimits && describe(saved) !== describe(current))
+    throw badInput(
+      `${file}: its hosts or its workload differ from those of ${searched.file}; leave --near out`,
+    );
+  const tactics = v.safeParse(tacticsSchema, scenario.finding?.tactics);
+  if (!tactics.success)
+    throw badInput(`${file}: finding.tactics is damaged in its unshrunk form; remove that field`);
+  return { record, scenario, tactics: tactics.output };
+}
+
+function readUnshrunk(file: string, { unshrunk }: FindingRecord): Scenario | undefined {
+  if (unshrunk === undefined) return undefined;
+  const path = join(dirname(file), unshrunk);
+  if (existsSync(path)) return readScenario(path);
+  warn(`${path} is missing, so only the shrunk faults are repeated; they are less likely to meet the bug`);
+  return undefined;
+}
+
+/** Loads none of its programs. */
+function readScenario(file: string): Scenario {
+  const parsed = parseScenario(readTestcaseText(file), file);
+  return buildScenario(parsed, parsed.seed);
+}

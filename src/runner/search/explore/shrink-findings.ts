@@ -1,0 +1,70 @@
+/** Shrinks the failures of one run of a search. */
+
+import { Budget } from '../../../base/os/budget.ts';
+import { maskSecrets } from '../../../base/os/secrets.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { findFailures } from '../../explain/identity/failures.ts';
+import { describeRegression } from '../../shrink/regression.ts';
+import { type ShrinkResult, shrink } from '../../shrink/shrink.ts';
+import { measureSize } from '../../shrink/size.ts';
+import { formatKey } from '../accepted/failure-key.ts';
+import type { TrialFailure } from './trial.ts';
+
+export interface FindingsToShrink {
+  readonly findings: readonly Pick<TrialFailure, 'key' | 'checker'>[];
+  /** For each finding. */
+  readonly maxRuns: number;
+  /** For all together. */
+  readonly timeBudgetMs: number;
+}
+
+/** Plain data, which a worker can send. */
+export interface ShrunkFinding extends Pick<ShrinkResult, 'before' | 'after' | 'isMinimal'> {
+  readonly key: string;
+  readonly scenario: Omit<Scenario, 'protocol'>;
+  readonly digest: string | undefined;
+}
+
+/** The last candidate, and its confirmation with the full time for recovery. */
+const RESERVED_RUNS = 3;
+
+/** The failures of one run mostly have one cause, so each begins with the result of the last, if that shows it. */
+export function shrinkFindings(
+  original: Scenario,
+  testcase: string,
+  { findings, maxRuns, timeBudgetMs }: FindingsToShrink,
+): readonly ShrunkFinding[] {
+  const budget = new Budget(timeBudgetMs);
+  const results: ShrunkFinding[] = [];
+  let smallest: Scenario | undefined;
+  for (const [index, { key, checker }] of findings.entries())
+    for (const start of [smallest, original]) {
+      if (start === undefined || (start === original && budget.isSpent)) continue;
+      const shouldStop = budget.reserveSteps(RESERVED_RUNS + findings.length - 1 - index);
+      const knownFailure = findFailures(start, checker).find(({ identity }) => formatKey(identity) === key);
+      const shrunk =
+        knownFailure &&
+        shrink(start, knownFailure.fingerprint, {
+          knownFailure,
+          shouldStop,
+          runs: shouldStop() ? 0 : maxRuns,
+        });
+      if (shrunk === undefined) continue;
+      const { after, isMinimal, failure } = shrunk;
+      const { protocol: _, ...scenario } = describeRegression(
+        { ...shrunk, failure: maskSecrets(failure) },
+        { testcase, seed: original.seed },
+      );
+      results.push({
+        key,
+        scenario,
+        digest: failure.digest,
+        before: measureSize(original),
+        after,
+        isMinimal,
+      });
+      smallest = { ...shrunk.scenario, expectations: original.expectations };
+      break;
+    }
+  return results;
+}

@@ -1,0 +1,16 @@
+/** Where a saved failure comes from. It has no effect on the run. Paths count from the scenario's file. */
+export interface FindingRecord {
+  /** The scenario that was searched. */
+  readonly search: string;
+  /** The short key of the failure. */
+  readonly key: string;
+  /** Of the run that failed. */
+  readonly digest?: string | undefined;
+  /** How many runs of the search had this failure, and how many it made. */
+  readonly failed?: number | undefined;
+  readonly runs?: number | undefined;
+  /** The same finding before shrinking. */
+  readonly unshrunk?: string | undefined;
+  /** How an aimed run chose its faults, as JSON. */
+  readonly tactics?: string | undefined;
+}
