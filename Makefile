@@ -79,6 +79,8 @@ soak-rounds: $(soaking)
 	@$(call soak-tests,120m,systems/servers/rounds)
 soak-raft: $(soaking)
 	@$(call soak-tests,60m,runner/search/explore/raft/raft)
+soak-raft-findings: $(soaking)
+	@$(bin)/ava --timeout=120m dist/test/runner/search/explore/raft/findings.soak.js
 soak-computing: $(soaking)
 	@SOAK=1 AVA="$$AVA --timeout=20m" $(call run-tests,computing services mutants)
 soak-commands: $(soaking)

@@ -86,6 +86,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'runner/search/accepted': ['node:'],
   'runner/search/pool': ['node:'],
   'runner/search/race': ['node:'],
+  'runner/inspect': ['node:'],
   'runner/drive': ['node:'],
   'runner/search/sweep': ['node:', 'bullmq', 'ioredis'],
   cli: ['node:', 'yargs', 'chalk', 'yaml', 'valibot'],

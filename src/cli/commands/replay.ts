@@ -3,6 +3,8 @@ import { badUsage } from '../../base/os/user-error.ts';
 import { defineCommand, formatExamples, lossFlag, textFlag, textFlagWithDefault } from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
 
+const MAX_STEP = 10_000;
+
 /** The `replay` command: prints the events of a simulated run, or of a real node's recorded inputs. */
 export const replayCommand = defineCommand({
   command: 'replay [run]',
@@ -20,14 +22,19 @@ export const replayCommand = defineCommand({
       .option('node', textFlag('show only this node or host, such as n3 or shop1, and its final state'))
       .option('kind', textFlag('kinds of events or messages to show, such as sent,dropped,gossip'))
       .option('key', textFlag('show only the events of this key'))
+      .option('step', textFlag('services: numbered step of the failure, in place of --until'))
+      .option('checker', textFlag('checker whose steps are meant', 'the first that fails'))
+      .option('exec', textFlag('services: shell command to run on the host at that moment'))
+      .option('save', textFlag('services: folder for the files and cores of the host at that moment'))
       .epilogue(
         formatExamples(
           ['replay testcases/read.conf --from 150 --until 152 --key 0FsU9', 'show one operation'],
           ['replay out/read/1 --node n3 --kind noted,host-crashed', 'show what happened to one node'],
+          ['replay orrery.yaml --until 4850 --node db2 --exec ls', 'look into a host'],
           ['replay n3.1.rec --node n3', 'replay what a real node recorded'],
         ),
       ),
-  run: async ({ run, seed, loss, from, until, node, kind, key, color }) => {
+  run: async ({ run, seed, loss, from, until, node, kind, key, color, step, checker, exec, save }) => {
     if (run === undefined)
       throw badUsage('missing argument: the folder of a run, a testcase file, or a flight record');
     const parseTick = (text: string, flag: string) => parseInteger(text, flag, 0, Number.MAX_SAFE_INTEGER);
@@ -38,6 +45,10 @@ export const replayCommand = defineCommand({
       seed: seed === undefined ? undefined : parseSeed(seed),
       from: parseTick(from, '--from'),
       until: until === undefined ? undefined : parseTick(until, '--until'),
+      step: step === undefined ? undefined : parseInteger(step, '--step', 1, MAX_STEP),
+      checker,
+      exec,
+      save,
       node,
       kinds: kind?.split(','),
       key,

@@ -37,7 +37,9 @@ import { DEFAULT_OUT } from '../flags.ts';
 import { err, out, warn } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { withFinding } from '../race/with-finding.ts';
+import { formatSaveCommand } from '../replay/find-step.ts';
 import { formatPassedFinding } from '../run/format-passed-finding.ts';
+import { printStacks } from './print-stacks.ts';
 
 /** Number of preceding events to print when a custom protocol throws. */
 const MAX_EVENTS_BEFORE_ERROR = 20;
@@ -141,7 +143,14 @@ function explainAndWriteReport(opened: OpenedRun, options: ExplainOptions, paint
   out.line();
   const shrunkRows =
     shrunkFile === undefined ? [] : [['shrunk', `${shrunkFile}, the run shown above`] as const];
-  out.lines(formatLabeledRows([...shrunkRows, ['report', reportPath], ['reproduce', command]], paint));
+  const saveCommand =
+    explanation && formatSaveCommand(shrunkFile ?? opened.file, scenario.seed, explanation.story);
+  const checkerFlag =
+    checkerResult === chooseRowToExplain(recording.judged) ? '' : ` --checker ${checkerResult?.checker}`;
+  const saveRows = saveCommand ? [['inspect', saveCommand + checkerFlag] as const] : [];
+  out.lines(
+    formatLabeledRows([...shrunkRows, ...saveRows, ['report', reportPath], ['reproduce', command]], paint),
+  );
   return EXIT_BY_VERDICT[getScenarioVerdict(original.judged, original.points)];
 }
 
@@ -220,6 +229,7 @@ function printExplanation(
   const story = explainFailure(recording, checkerResult, witness);
   const wording = createWording(recording.scenario);
   out.lines(formatStory(story, paint, wording));
+  printStacks(recording.scenario, story, paint);
   const runsExternalPrograms = runsMaelstrom(recording.scenario) || runsServices(recording.scenario);
   const { futureCount, remark } = planFutures(
     requestedFutureCount,

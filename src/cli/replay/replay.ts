@@ -11,6 +11,7 @@ import { formatHeadline } from '../../runner/report/terminal/run.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
 import { EVENT_KINDS } from '../../runner/run/event-kinds.ts';
 import { type HostState, simulateHostState } from '../../runner/run/host-state.ts';
+import { runsServices } from '../../runner/run/scenario-kind.ts';
 import { type EventFilter, EventSelection } from '../../runner/run/select-events.ts';
 import { simulate } from '../../runner/run/simulate.ts';
 import { describeEvent } from '../../runner/run/trace.ts';
@@ -26,13 +27,17 @@ import { out, warn } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { parseNodeId } from '../parse-number.ts';
 import { withFinding } from '../race/with-finding.ts';
+import { findStep } from './find-step.ts';
+import { type LookOptions, lookIntoHost } from './look-into-host.ts';
 import { printAll, stepThrough } from './print-events.ts';
 import { replayFlight } from './replay-flight.ts';
 
 /** The target may also be a flight record. */
-export interface ReplayOptions extends RunTarget {
+export interface ReplayOptions extends RunTarget, LookOptions {
   readonly from: number;
-  readonly until: number | undefined;
+  /** The number of a step in the story of a failure, in place of `until`, and the checker of that failure. */
+  readonly step?: number | undefined;
+  readonly checker?: string | undefined;
   /** Name or number of a node. Only its events are printed, followed by its state. */
   readonly node: string | undefined;
   readonly kinds: readonly string[] | undefined;
@@ -51,6 +56,7 @@ export async function replay(options: ReplayOptions): Promise<ExitStatus> {
   checkFilters(options);
   const paint = await choosePaint(options.color);
   if (!options.target.endsWith(FLIGHT_RECORD_EXTENSION)) return replaySimulation(options, paint);
+  refuseLook(options, 'a flight record');
   const node = options.node === undefined ? undefined : parseNode(options.node);
   return replayFlight({ ...options, node }, paint);
 }
@@ -58,10 +64,21 @@ export async function replay(options: ReplayOptions): Promise<ExitStatus> {
 async function replaySimulation(options: ReplayOptions, paint: Paint): Promise<ExitStatus> {
   const run = openRun(options.target, options.seed, warn, options.loss);
   const { scenario } = run;
+  if (scenario.race !== undefined) refuseLook(options, 'a finding of race');
+  if (!runsServices(scenario)) refuseLook(options, 'a testcase without services');
   if (scenario.race !== undefined) return replayFinding(run, options, paint);
   const command = formatRunCommand(run, scenario.seed, 'replay');
-  const until = Math.min(options.until ?? Infinity, getLastTick(scenario));
   const node = options.node === undefined ? undefined : findNode(options.node, scenario);
+  const step = await runGuarded(command, () =>
+    options.step === undefined ? undefined : findStep(scenario, options.step, options.checker),
+  );
+  if ((options.exec ?? options.save) !== undefined) {
+    // This warns if the programs have changed since the run was saved.
+    if (run.saved !== undefined)
+      await runGuarded(command, () => simulateAndCollect(run, { ...options, node, until: 0 }, []));
+    return runGuarded(command, () => lookIntoHost(scenario, node, step, options, paint));
+  }
+  const until = Math.min(step?.tick ?? options.until ?? Infinity, getLastTick(scenario));
   // The protocol's errors are thrown at the end, so that the events before them are still printed.
   const errors: CustomProtocolError[] = [];
   const { events, lastTick } = await runGuarded(command, () =>
@@ -108,7 +125,16 @@ async function printEvents(
   else printAll(events, format, paint);
 }
 
-function checkFilters({ from, until, kinds = [] }: ReplayOptions): void {
+function refuseLook({ exec, save, step }: ReplayOptions, subject: string): void {
+  if ((exec ?? save ?? step) !== undefined)
+    throw badUsage(`--exec, --save and --step do not work for ${subject}; leave them out to see its events`);
+}
+
+function checkFilters({ from, until, step, checker, kinds = [] }: ReplayOptions): void {
+  if (step !== undefined && until !== undefined)
+    throw badUsage('--step and --until both name a moment; give only one of them');
+  if (step === undefined && checker !== undefined)
+    throw badUsage('--checker chooses the story for --step; add --step, or leave it out');
   if (until !== undefined && until < from)
     throw badUsage(`--until is ${until}; it must be at least --from (${from})`);
   for (const kind of kinds) {

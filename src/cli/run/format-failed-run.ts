@@ -11,6 +11,7 @@ import { createWording } from '../../runner/run/create-wording.ts';
 import type { JudgedRow, JudgedRun } from '../../runner/run/judge.ts';
 import { formatKey } from '../../runner/search/accepted/failure-key.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { formatSaveCommand } from '../replay/find-step.ts';
 
 export interface FailureText {
   readonly story: readonly string[];
@@ -38,9 +39,15 @@ export function formatFailedRun(
   if (!row || !story || (story.traffic === undefined && !isOfCluster(scenario, row)))
     return { story: [], footer: keys };
   const command = formatRunCommand(file, recording.scenario.seed, 'explain');
+  const saveCommand = formatSaveCommand(file, scenario.seed, story);
   return {
     story: ['', ...formatStory(story, paint, createWording(scenario))],
-    footer: ['', ...keys, `  ${paint.faint('shrunk, and as a page')}  ${command}`],
+    footer: [
+      '',
+      ...keys,
+      `  ${paint.faint('shrunk, and as a page')}  ${command}`,
+      ...(saveCommand ? [`  ${paint.faint('a host at a step')}       ${saveCommand}`] : []),
+    ],
     told: ofCluster && failed,
   };
 }

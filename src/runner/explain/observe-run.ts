@@ -38,7 +38,7 @@ export function watchRun(scenario: Scenario, keeps?: (event: TraceEvent) => bool
   const observer = { record, findsOrigins: false, disks: scenario.workload && disks };
   const onEvent = (event: TraceEvent): void => {
     if (keeps?.(event) ?? true) events.push(event);
-    disks.followsChanges ||= event.kind === 'requested';
+    disks.followsChanges ||= event.kind === 'requested' || event.kind === 'called';
   };
   const outcome = catchError(CustomProtocolError, () => runAndJudge(scenario, onEvent, observer));
   return { scenario, events, sockets, disks: disks.events, outcome };

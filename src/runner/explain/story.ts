@@ -65,14 +65,14 @@ export function explainFailure(recording: Recording, row: JudgedRow, witness: Tr
     isExpected: row.met,
     why: witness.why,
   };
-  if (isOfCluster(recording.scenario, row)) return { ...heading, ...tellByTrail(recording, witness) };
+  if (isOfCluster(recording.scenario, row)) return { ...heading, ...tellByTrail(recording, row, witness) };
   return { ...heading, ...(tellByTraffic(recording, witness) ?? tellByEvents(recording, witness)) };
 }
 
 type Steps = Omit<Story, 'checker' | 'meaning' | 'isExpected' | 'why'>;
 
-function tellByTrail(recording: Recording, witness: TraceWitness): Steps {
-  const lines = tellCluster(recording, witness);
+function tellByTrail(recording: Recording, { checker }: JudgedRow, witness: TraceWitness): Steps {
+  const lines = tellCluster(recording, checker, witness);
   const slice = lines.map(({ eventIndex }) => eventIndex);
   return { conditions: [], lines, from: lines[0]?.tick ?? 0, to: lines.at(-1)?.tick ?? 0, slice };
 }

@@ -40,12 +40,34 @@ export interface Transport {
 /** Where in a run a snapshot is taken: at the end of the set-up, or at a point that a search has chosen. */
 export type SnapshotPoint = 'set-up' | 'later';
 
+export interface CoreFile {
+  readonly path: string;
+  readonly executable: string;
+  /** The real folders of shared libraries that the program knows by other paths. */
+  readonly libraryFolders: readonly string[];
+}
+
+/** Looks into a program. After any of these calls, its run must not be judged. */
+export interface ProgramInspector {
+  /**
+   * Copies the files that the host has written into a real folder.
+   * @param entries what the disk's log holds, if the power has failed
+   */
+  saveFiles(folder: string, entries?: readonly unknown[]): void;
+  /** Stops a command for good, and writes a core of each process. That of the call at which it has paused comes first. */
+  saveCores?(folder: string): readonly CoreFile[];
+  /** Returns the lines of a script, from the inside out: at the call at which it has paused, or else for each thread. */
+  readScriptStacks?(): readonly (readonly string[])[];
+}
+
 /** A program that runs as a process on a kernel: a Node service, or a real program under the tracer. */
 export interface RunningProgram {
   /** The real folder with the files that the program has changed, if it runs under the tracer. */
   readonly folderPath?: string;
   /** Returns a text for each file that programs have filled on its host, which changes with the file. */
   listOwnFiles?(): readonly string[];
+  /** Set on the host of the observer's breakpoint. */
+  readonly inspector?: ProgramInspector | undefined;
   readonly refusals?: readonly RefusedCall[];
   /** Handles a signal other than SIGKILL. Called in a task of its process. */
   signal(name: Exclude<SignalName, 'SIGKILL'>): void;

@@ -5,7 +5,13 @@ import { formatCount } from '../../base/lib/words.ts';
 export type DiskEvent = { readonly tick: number; readonly host: number } & DiskFact;
 
 export type DiskFact =
-  | ({ readonly change: number; readonly file: number | string; readonly path: string } & (
+  | ({
+      readonly change: number;
+      readonly file: number | string;
+      readonly path: string;
+      /** The lines that have made the change, if a simulated Node tracks them. */
+      readonly stack?: readonly string[] | undefined;
+    } & (
       | {
           readonly kind: 'write';
           readonly offset: number;
@@ -42,7 +48,12 @@ export interface DiskObserver {
   record(event: DiskEvent): void;
   /** While this is false, it only hears of power failures, and so costs nothing. */
   readonly followsChanges: boolean;
+  /** Whether it hears of a write through a mapping twice: soon after it, and when the disk model finds it. */
+  readonly readsMappings?: boolean;
 }
+
+/** The `change` of such an early report. */
+export const UNLOGGED_CHANGE = -1;
 
 const UNDONE_WORDS = {
   create: 'the creation of',

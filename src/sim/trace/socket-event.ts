@@ -2,6 +2,8 @@
  * What the processes of services do with their sockets, loopback included. These events are not part of the
  * trace or its digest, and exist only in a run that has an observer.
  */
+
+import type { Breakpoint } from './breakpoint.ts';
 import type { DiskObserver } from './disk-event.ts';
 import type { FileWatch } from './file-watch.ts';
 
@@ -48,6 +50,7 @@ export interface ListeningProcess {
 export interface SocketObserver {
   record(event: SocketEvent): void;
   readonly disks?: DiskObserver | undefined;
+  readonly breakpoint?: Breakpoint;
   readonly onListen?: (host: number, port: number) => void;
   readonly onProcessListen?: (host: number, port: number, process: ListeningProcess) => void;
   /** A program has looked up a name that no host has. */

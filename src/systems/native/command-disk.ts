@@ -3,6 +3,7 @@ import { DiskReporter } from '../../sim/kernel/disk/disk-reporter.ts';
 import { type ByteHolder, PageCache } from '../../sim/kernel/disk/page-cache.ts';
 import { getList, type Survivor } from '../../sim/kernel/disk/survivors.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
+import { MappingWatch } from './inspect/mapping-watch.ts';
 import { MAX_MAPPED_BYTES, MappedFile } from './mapped-file.ts';
 import type { ServerFiles, ServerProgram } from './server-program.ts';
 import { type ContentChange, changesContent, type FileChange, type NameChange } from './undo-log.ts';
@@ -24,6 +25,7 @@ export function getCommandDisk(kernel: Kernel, program: ServerProgram): CommandD
  * written. When the power fails, the changes that the model does not keep are undone.
  */
 export class CommandDisk implements ByteHolder<FileChange> {
+  readonly mappingWatch: MappingWatch | undefined;
   readonly #kernel: Kernel;
   readonly #files: ServerFiles;
   readonly #cache: PageCache<FileChange>;
@@ -40,11 +42,14 @@ export class CommandDisk implements ByteHolder<FileChange> {
     this.#kernel = kernel;
     this.#files = program.files;
     const observer = kernel.observer?.disks;
+    const inspector = program.inspectFiles();
+    if (observer?.readsMappings)
+      this.mappingWatch = new MappingWatch(kernel, observer, inspector, this.#mapped);
     this.#cache = new PageCache(
       kernel,
       kernel.disk,
       this,
-      observer && new DiskReporter(kernel, observer, program.inspectFiles()),
+      observer && new DiskReporter(kernel, observer, inspector),
     );
   }
 

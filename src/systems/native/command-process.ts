@@ -14,6 +14,7 @@ import { type CommandDisk, getCommandDisk } from './command-disk.ts';
 import type { CommandListener } from './command-listener.ts';
 import { reportOutput } from './command-listener.ts';
 import { FileCalls } from './file-calls.ts';
+import { CommandInspector } from './inspect/command-inspector.ts';
 import { parseStack } from './origins/origin-reports.ts';
 import { listOwnFiles } from './own-files.ts';
 import type { ProgramEnd } from './program-end.ts';
@@ -50,6 +51,7 @@ interface ProgramSocket {
  * `KernelNode` puts the host's name before the errors thrown here, which can enter the trace.
  */
 export class CommandProcess implements RunningProgram {
+  readonly inspector: CommandInspector | undefined;
   readonly #kernel: Kernel;
   readonly #process: KernelProcess;
   readonly #program: ServerProgram;
@@ -96,7 +98,8 @@ export class CommandProcess implements RunningProgram {
       listener,
     );
     const options = prepareServer(kernel, hostKey);
-    const hooks = this.#log.origins && readOriginHooks();
+    const hooks =
+      this.#log.origins && readOriginHooks(kernel.observer?.breakpoint ? 'all calls' : 'statements');
     this.#program = startServer({ ...options, runFiles: { ...options.runFiles, ...hooks } });
     this.#disk = getCommandDisk(kernel, this.#program);
     this.#fileCalls = new FileCalls(
@@ -106,6 +109,11 @@ export class CommandProcess implements RunningProgram {
       this.#log.origins,
       (kind, thread) => this.#sendInput(kind, thread),
     );
+    if (listener === undefined && kernel.observer?.breakpoint?.host === kernel.host)
+      this.inspector = new CommandInspector(kernel.observer.breakpoint, this.#program, {
+        handle: (record) => this.#log.take(record) || this.#handleOutput(record),
+        nameConnection: (id) => this.#sockets.get(id)?.connection.key,
+      });
     this.#runSoon();
   }
 
@@ -200,7 +208,7 @@ export class CommandProcess implements RunningProgram {
     for (let stepCount = 0; stepCount < MAX_STEPS_PER_TICK; stepCount += 1) {
       const inputs = this.#pendingInputs;
       this.#pendingInputs = [];
-      const { records, wakeAt, ended } = this.#program.run(this.#programTimeNs, inputs);
+      const { records, wakeAt, ended } = (this.inspector ?? this.#program).run(this.#programTimeNs, inputs);
       if (this.#listener !== undefined) for (const record of records) reportOutput(this.#listener, record);
       for (const record of records)
         if (!this.#log.take(record) && !this.#fileCalls.take(record)) this.#handleOutput(record);
@@ -307,6 +315,7 @@ export class CommandProcess implements RunningProgram {
   #write(id: number, bytes: Uint8Array): void {
     const socket = this.#sockets.get(id);
     if (socket === undefined) return;
+    this.#disk.mappingWatch?.look();
     socket.unsentBytes += bytes.length;
     socket.connection.write(toText(bytes), () => this.#handleSent(id, socket, bytes.length));
   }

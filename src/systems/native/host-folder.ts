@@ -204,7 +204,7 @@ export class HostFolder {
   }
 }
 
-export function isPlaceholder(link: string): boolean {
+export function isPlaceholder(link: string | Buffer): boolean {
   return readlinkSync(link).startsWith(PLACEHOLDER);
 }
 

@@ -23,6 +23,10 @@ export class MappedFile {
     this.#size = this.#copy.length;
   }
 
+  get size(): number {
+    return this.#size;
+  }
+
   /** Applies a change that the tracer has logged to the copy. Returns false if the file has become too large. */
   follow(change: ContentChange): boolean {
     const size = change.kind === 'resize' ? change.size : Math.max(this.#size, change.offset + change.length);

@@ -32,9 +32,14 @@ export const RESTARTS_MARKER: Scripts = { '/run/orrery-restarts': '' };
 const ORIGIN_HOOKS = ['origins.cjs', 'origins.rb', 'sitecustomize.py'];
 let originHooks: Scripts | undefined;
 
-export function readOriginHooks(): Scripts {
+/** @param scope with `all calls`, Node also reports replies and the calls on open files */
+export function readOriginHooks(scope: 'statements' | 'all calls' = 'statements'): Scripts {
   originHooks ??= Object.fromEntries(
     ORIGIN_HOOKS.map((name) => [`/run/${name}`, readFileSync(join(INSTALL_ROOT, 'dist', name), 'utf8')]),
   );
-  return originHooks;
+  if (scope === 'statements') return originHooks;
+  return {
+    ...originHooks,
+    '/run/origins.cjs': `process[Symbol.for('orrery.allCalls')] = true;\n${originHooks['/run/origins.cjs']}`,
+  };
 }

@@ -38,6 +38,7 @@ export interface NetworkRecord<Kind extends string> {
  * | `track-origins` | its hooks are to report from now on | | |
  * | `watch-files` | its calls on files are to be reported | 1 to hold their threads | patterns, each ended by NUL |
  * | `slow-hand-offs` | its thread pools and child processes are to be slow for a while | | |
+ * | `step-calls`, `pause`, `report-stacks` | see `tracer/stepping.c` | | |
  * | `keep-holding`, `release` | the thread `connection` is held for longer, or may go on | | |
  */
 export type ProgramInput = NetworkRecord<
@@ -60,6 +61,9 @@ export type ProgramInput = NetworkRecord<
   | 'slow-hand-offs'
   | 'keep-holding'
   | 'release'
+  | 'step-calls'
+  | 'pause'
+  | 'report-stacks'
 >;
 /** The kinds of records that are about the program itself, and not about its sockets. */
 export type LogKind = 'output' | 'assertions' | 'origin' | 'refused' | 'not-simulated' | 'spin' | 'hang';
@@ -79,6 +83,7 @@ export type LogKind = 'output' | 'assertions' | 'origin' | 'refused' | 'not-simu
  * | `file` | the thread `connection` has made a watched call | its result | see `file-calls.ts` |
  * | `file-stack`, `file-origin` | like `stack` for that thread, and like `origin` for the process `connection` | | |
  * | `refused`, `not-simulated` | a system call has failed, as it may on Linux, or as it would not | an errno(3) | its name |
+ * | `thread`, `pause` | see `tracer/stepping.c` | | |
  * | `spin`, `hang` | a thread waits in a busy loop, or has used up the real time | | the thread and its place |
  * | `end`, `reset` | stop writing, or abort | for `end`, 1 to stop reading too | |
  * | `full` | the receive buffer is full, or no longer | 1 if it is full | |
@@ -113,6 +118,8 @@ export type ProgramOutput = NetworkRecord<
   | 'file'
   | 'file-stack'
   | 'file-origin'
+  | 'thread'
+  | 'pause'
   | LogKind
 >;
 

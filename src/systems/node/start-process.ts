@@ -5,6 +5,7 @@ import type { KernelProcess } from '../../sim/kernel/process.ts';
 import type { RunningProgram } from '../../sim/kernel/program.ts';
 import type { Answer, ClientRequest } from '../../sim/scenario/protocol.ts';
 import type { Globals } from '../sandbox/globals/create-globals.ts';
+import { saveFiles } from './fs/save-files.ts';
 import type { ServiceFolder } from './fs/service-folder.ts';
 import { ExternalRequests } from './http/external-request.ts';
 import type { SourceLocator } from './load/source-locator.ts';
@@ -59,6 +60,7 @@ export function startNodeProcess(
     });
   });
   return {
+    inspector: { saveFiles: (folder, entries) => saveFiles(process, folder, entries) },
     signal: (name) => process.signal(name),
     pollEventually: () => process.assertions.pollEventually(),
     discard: () => {

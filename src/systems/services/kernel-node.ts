@@ -23,7 +23,7 @@ import { CustomProtocolError, ProcessEndError } from '../sandbox/custom-protocol
 import { addErrorContext, getMessage, isProgramError, listErrorDetails } from '../sandbox/error-context.ts';
 import { Readiness } from './readiness.ts';
 import { RestartTimer } from './restart-timer.ts';
-import type { ServicesCode } from './services-code.ts';
+import type { Probe, ServicesCode } from './services-code.ts';
 import { SideCommands } from './side-commands.ts';
 
 export interface KernelNodeOptions {
@@ -151,6 +151,10 @@ export class KernelNode implements ServingNode {
     return this.#program?.folderPath;
   }
 
+  get inspector(): RunningProgram['inspector'] {
+    return this.#program?.inspector;
+  }
+
   get refusals(): readonly RefusedCall[] {
     return this.#program?.refusals ?? [];
   }
@@ -163,9 +167,14 @@ export class KernelNode implements ServingNode {
   }
 
   /** Starts a command beside the service, and returns what kills it. `onEnd` gets why it has failed, or undefined. */
-  runCommand(now: Tick, command: string, onEnd: (failure: string | undefined) => void): () => void {
+  runCommand(
+    now: Tick,
+    command: string,
+    onEnd: (failure: string | undefined) => void,
+    onOutput?: Probe['onOutput'],
+  ): () => void {
     this.#beginStep(now);
-    const kill = this.#commands.add({ command, onEnd }, this.#endRun);
+    const kill = this.#commands.add({ command, onEnd, ...(onOutput && { onOutput }) }, this.#endRun);
     this.#endStep();
     return kill;
   }

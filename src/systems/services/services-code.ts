@@ -14,6 +14,8 @@ export interface Probe {
   readonly command: string;
   /** Called with why the command has failed, or with undefined if it has succeeded. */
   readonly onEnd: (failure: string | undefined) => void;
+  /** Gets what it prints, with one byte in each character. */
+  readonly onOutput?: (bytes: string, isError: boolean) => void;
 }
 
 /** The loaded programs of a scenario's services. `load/load.ts` creates it. */

@@ -26,13 +26,13 @@ export class SideCommands {
   }
 
   /** Returns what kills the command. It starts in the kernel's next step. */
-  add({ command, onEnd }: Probe, onError: (error: unknown) => void): () => void {
+  add({ onEnd, ...probe }: Probe, onError: (error: unknown) => void): () => void {
     const child = this.#kernel.spawn(onError);
     const end = (failure: string | undefined): void => {
       child.end();
       onEnd(failure);
     };
-    child.post(() => this.#programs.push(this.#start(child, { command, onEnd: end })));
+    child.post(() => this.#programs.push(this.#start(child, { ...probe, onEnd: end })));
     return () => child.end();
   }
 

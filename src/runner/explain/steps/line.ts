@@ -1,5 +1,6 @@
 import { joinWithAnd } from '../../../base/lib/words.ts';
 import type { NodeId } from '../../../base/model/ids.ts';
+import type { SystemCall } from '../../../sim/trace/breakpoint.ts';
 import { nodeName } from '../../../sim/trace/format/name.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
 
@@ -14,6 +15,17 @@ export interface StoryLine {
    * details that a short story omits.
    */
   readonly weight: 'slight' | 'plain' | 'strong';
+  /** For services: where each host of the step can be looked into. */
+  readonly stops?: readonly Stop[];
+}
+
+/** A moment of one host: a system call, or else the end of the tick. */
+export interface Stop {
+  readonly host: number;
+  readonly tick: number;
+  readonly call?: SystemCall | undefined;
+  /** Set if an explanation shows the stack there. */
+  readonly role?: 'acknowledgement' | 'loss' | 'last change' | 'exit' | 'hang' | undefined;
 }
 
 /**

@@ -37,13 +37,19 @@ export function chooseOutput(
     if (hint === undefined || eventIndex <= from.eventIndex) continue;
     if (!hosts.has(hostNumber(hint.node, scenario.hosts.length))) continue;
     const text = `${name(hint.node)} prints: ${shorten(hint.message, MAX_LINE_LENGTH)}`;
-    candidates.push({ tick: event.tick, eventIndex, text, rank: 3 + hint.level });
+    candidates.push({
+      tick: event.tick,
+      eventIndex,
+      text,
+      rank: 3 + hint.level,
+      stops: [{ host: hostNumber(hint.node, scenario.hosts.length), tick: event.tick }],
+    });
   }
   return candidates.sort((a, b) => a.rank - b.rank).slice(0, MAX_LINES);
 }
 
 /** Returns a filter that drops the output which the story of this witness cannot use, since a log may exceed memory. */
-export function createOutputFilter({ events }: TraceWitness): (event: TraceEvent) => boolean {
+export function createOutputFilter({ events, node }: TraceWitness): (event: TraceEvent) => boolean {
   const quoted = new Set(events.map((event) => event.kind === 'noted' && formatLogLine(event.note)));
   const findHint = createHintFinder();
   const stoppedNodes = new Set<number>();
@@ -52,7 +58,12 @@ export function createOutputFilter({ events }: TraceWitness): (event: TraceEvent
     if (readFaultChange(event)?.begins?.kind === 'stopped') stoppedNodes.add(event.node);
     if (event.note.kind !== 'said') return true;
     // The first line after a stop shows that the process runs again.
-    return stoppedNodes.delete(event.node) || findHint(event) !== undefined || quoted.has(event.note.text);
+    return (
+      stoppedNodes.delete(event.node) ||
+      findHint(event) !== undefined ||
+      event.node === node ||
+      quoted.has(event.note.text)
+    );
   };
 }
 

@@ -10,6 +10,7 @@ export class DiskRecorder implements DiskObserver {
   readonly events: PlacedDiskEvent[] = [];
   /** Set it at the first operation. Until then no value exists, and a snapshot may stand in for the programs. */
   followsChanges = false;
+  readonly readsMappings = true;
   readonly #trace: readonly TraceEvent[];
   #byteCount = 0;
 

@@ -1,6 +1,8 @@
 /** Finds the files that hold a value, and what becomes of it there. */
 import { getOrAdd } from '../../../check/collections.ts';
+import type { SystemCall } from '../../../sim/trace/breakpoint.ts';
 import type { DiskEvent } from '../../../sim/trace/disk-event.ts';
+import { UNLOGGED_CHANGE } from '../../../sim/trace/disk-event.ts';
 import type { FileFate, Sighting, WatchedRun } from './sighting.ts';
 import { type Match, PieceSearch } from './value-search.ts';
 
@@ -9,8 +11,23 @@ export function followFiles({ disks = [] }: WatchedRun, pattern: RegExp): readon
   return disks.flatMap((event) => {
     const { host, tick, eventIndex } = event;
     const fates = getOrAdd(hosts, host, () => new HostCopies(pattern)).add(event);
-    return fates.map(([kind, { path, number }]) => ({ kind, path, copy: number, host, tick, eventIndex }));
+    return fates.map(([kind, { path, number }]) => ({
+      kind,
+      path,
+      copy: number,
+      host,
+      tick,
+      eventIndex,
+      call: findCall(event),
+    }));
   });
+}
+
+export function findCall(event: DiskEvent): SystemCall | undefined {
+  if (event.kind === 'sync') return { kind: 'sync', change: event.changes[0] ?? 0 };
+  return 'change' in event && event.change !== UNLOGGED_CHANGE
+    ? { kind: 'change', change: event.change }
+    : undefined;
 }
 
 /** The value in one file. A program may write it there many times, as when it rewrites a page. */

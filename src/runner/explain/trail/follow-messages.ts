@@ -3,7 +3,8 @@ import { must } from '../../../base/lib/assert.ts';
 import type { PacketMessage } from '../../../sim/kernel/kernel.ts';
 import type { Packet } from '../../../sim/kernel/segment.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
-import type { Sighting, WatchedRun } from './sighting.ts';
+import type { Stop } from '../steps/line.ts';
+import type { Place, Sighting, WatchedRun } from './sighting.ts';
 import { PieceSearch } from './value-search.ts';
 
 type Sending = Extract<Sighting, { readonly kind: 'sent' }>;
@@ -37,7 +38,14 @@ function followStreams({ sockets = [] }: WatchedRun, pattern: RegExp): readonly 
       const match = stream?.search.add(event.bytes);
       if (stream === undefined || match === undefined) continue;
       stream.unread.push({ end: match.end, index: sendings.length });
-      sendings.push({ kind: 'sent', tick, eventIndex, host, to: stream.to });
+      sendings.push({
+        kind: 'sent',
+        tick,
+        eventIndex,
+        host,
+        to: stream.to,
+        call: { kind: 'send', connection: event.connection },
+      });
     } else if (event.kind === 'read') {
       const stream = connections.get(event.connection)?.[event.side === 'client' ? 'server' : 'client'];
       if (stream === undefined) continue;
@@ -64,4 +72,24 @@ function followDatagrams({ events, scenario }: WatchedRun, pattern: RegExp): rea
     else if (sending !== undefined) sendings.set(packet, { received: place, ...sending });
   }
   return [...sendings.values()];
+}
+
+/** Returns the call that has sent the last bytes which a client of the workload read before it reported a reply. */
+export function findReplyStop({ sockets = [], scenario }: WatchedRun, reply: Place): Stop | undefined {
+  const earlier = sockets.filter(({ eventIndex }) => eventIndex < reply.eventIndex);
+  const read = earlier.findLast(
+    ({ kind, host }) => kind === 'read' && scenario.hosts[host - 1]?.process?.use === 'workload',
+  );
+  if (read?.kind !== 'read' || read.tick < reply.tick - 1) return undefined;
+  const { connection } = read;
+  const own = earlier.filter((event) => event.kind !== 'exit' && event.connection === connection);
+  let byteCount = own.reduce(
+    (sum, event) => sum + (event.kind === 'read' && event.side === read.side ? event.byteCount : 0),
+    0,
+  );
+  for (const event of own) {
+    if (event.kind === 'write' && event.side !== read.side) byteCount -= event.bytes.length;
+    if (byteCount <= 0) return { host: event.host, tick: event.tick, call: { kind: 'send', connection } };
+  }
+  return undefined;
 }

@@ -1,4 +1,5 @@
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { SystemCall } from '../../../sim/trace/breakpoint.ts';
 import type { DiskEvent } from '../../../sim/trace/disk-event.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import type { SocketEvent } from '../../../sim/trace/socket-event.ts';
@@ -14,6 +15,8 @@ export type PlacedDiskEvent = DiskEvent & Place;
 /** One thing that was seen to happen to a value. What was not seen may have happened nonetheless. */
 export type Sighting = Place & {
   readonly host: number;
+  /** The call by which the host has done it, if there is one. */
+  readonly call?: SystemCall | undefined;
 } /** `received` is absent if the other process has never read this message. */ & (
     | { readonly kind: 'sent'; readonly to: number; readonly received?: Place }
     /** `copy` is the same for the sightings in one file of a host, even if the file is renamed. */

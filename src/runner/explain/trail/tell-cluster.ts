@@ -2,30 +2,31 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import { toPlainText } from '../../../base/lib/terminal-codes.ts';
-import { formatCount, joinWithAnd, joinWithOr } from '../../../base/lib/words.ts';
-import { groupBy } from '../../../check/collections.ts';
+import { formatCount, joinWithOr } from '../../../base/lib/words.ts';
 import { getReadValue } from '../../../check/trace/trace-index.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
-import { formatDroppedFile } from '../../../sim/trace/disk-event.ts';
 import { findServer, type RareEvent, type TraceEvent } from '../../../sim/trace/event.ts';
 import { sanitize, shorten } from '../../../sim/trace/format/name.ts';
 import { formatOperation, formatOutcome } from '../../../sim/trace/format/operation.ts';
 import { createWording } from '../../run/create-wording.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import { describeEvent } from '../../run/trace.ts';
-import type { StoryLine } from '../steps/line.ts';
+import type { Stop, StoryLine } from '../steps/line.ts';
+import { locateEvent } from './accesses.ts';
 import { chooseOutput } from './choose-output.ts';
-import { formatPeriod, joinPeriods, listPeriods, type Period } from './periods.ts';
-import type { Place, Sighting, WatchedRun } from './sighting.ts';
+import { findReplyStop } from './follow-messages.ts';
+import { joinPeriods, listPeriods, type Period } from './periods.ts';
+import type { Place, WatchedRun } from './sighting.ts';
 import { isRemoval } from './sighting.ts';
+import { tellFault } from './tell-fault.ts';
+import { type DraftStory, tellOutage } from './tell-outage.ts';
 import { describeReach, type RankedStep, tellSightings } from './tell-trail.ts';
-import { findTrail, listHolders, listOperations, type Trail } from './trail.ts';
+import { findElementTrail, findTrail, listHolders, listOperations, type Trail } from './trail.ts';
 
 /** With its heading, a story then fits a screen of 25 lines. */
 const MAX_LINES = 16;
 const LINE_LENGTH = 78;
-const MAX_NAMED_FILES = 3;
 const MAX_CALL_LENGTH = 200;
 
 /** Whether a failure lies in what the clients of a workload saw, and not in an assertion or a hang of a program. */
@@ -37,22 +38,9 @@ export function isOfCluster({ workload }: Scenario, { checker, witness }: Judged
   );
 }
 
-export function tellCluster(run: WatchedRun, witness: TraceWitness): readonly StoryLine[] {
-  const locate = (event: TraceEvent): Place => ({ tick: event.tick, eventIndex: run.events.indexOf(event) });
-  const trail = findTrail(run, witness);
-  // A host that does not start again may have been damaged at any time.
-  const from = locate(must(witness.events.find(({ kind }) => kind !== 'noted') ?? run.events[0], 'an event'));
-  const to = locate(must(witness.events.at(-1) ?? run.events.at(-1), 'an event'));
-  const ack = trail?.write.reply && locate(trail.write.reply);
-  const holders = trail && listHolders(trail, to.eventIndex);
-  const faults = tellFaults(run, trail, from, to);
-  const steps = [
-    ...tellWitness(run, witness, trail, locate),
-    ...(trail === undefined ? [] : tellSightings(trail, run, ack)),
-    ...faults,
-    ...chooseOutput(run, holders ?? new Set(), from, to),
-  ];
-
+export function tellCluster(run: WatchedRun, checker: string, witness: TraceWitness): readonly StoryLine[] {
+  const isOutage = checker === 'recovery' || checker === 'no-panic';
+  const { steps, faults } = (isOutage && tellOutage(run, checker, witness)) || tellValue(run, witness);
   let room = MAX_LINES;
   const kept = new Set(
     steps
@@ -65,11 +53,29 @@ export function tellCluster(run: WatchedRun, witness: TraceWitness): readonly St
   const omitted = faults.filter((step) => !kept.has(step));
   const gap = omitted.slice(-1).map((step) => ({
     ...step,
+    stops: [],
     text: `(up to here, ${formatCount(omitted.length, 'fault or change of leader is', 'faults or changes of leader are')} left out)`,
   }));
   return [...steps.filter((step) => kept.has(step)), ...gap]
     .sort((a, b) => a.tick - b.tick || a.eventIndex - b.eventIndex)
     .map(({ rank, ...step }) => ({ ...step, weight: rank === 0 ? 'strong' : 'plain' }));
+}
+
+function tellValue(run: WatchedRun, witness: TraceWitness): DraftStory {
+  const locate = (event: TraceEvent): Place => locateEvent(run, event);
+  const trail = findTrail(run, witness) ?? findElementTrail(run, witness);
+  const from = locate(must(witness.events.find(({ kind }) => kind !== 'noted') ?? run.events[0], 'an event'));
+  const to = locate(must(witness.events.at(-1) ?? run.events.at(-1), 'an event'));
+  const ack = trail?.write.reply && locate(trail.write.reply);
+  const holders = trail && listHolders(trail, to.eventIndex);
+  const faults = tellFaults(run, trail, from, to);
+  const steps = [
+    ...tellWitness(run, witness, trail, locate),
+    ...(trail === undefined ? [] : tellSightings(trail, run, ack)),
+    ...faults,
+    ...chooseOutput(run, holders ?? new Set(), from, to),
+  ];
+  return { steps, faults };
 }
 
 function tellWitness(
@@ -79,15 +85,35 @@ function tellWitness(
   locate: (event: TraceEvent) => Place,
 ): readonly RankedStep[] {
   const wording = createWording(run.scenario);
-  const tell = (event: RareEvent, text: string): RankedStep => ({
-    ...locate(event),
-    text: sanitize(text),
-    rank: 0,
-  });
+  const tell = (event: RareEvent, text: string, role?: Stop['role']): RankedStep => {
+    const server = findServer(event);
+    const stop = server === undefined ? undefined : findReplyStop(run, locate(event));
+    return {
+      ...locate(event),
+      text: sanitize(text),
+      rank: 0,
+      stops: stop && stop.host === server ? [{ ...stop, role }] : [],
+    };
+  };
+  const tellAcknowledgement = (followed: Trail, reply: RareEvent): RankedStep => {
+    const server = findServer(reply);
+    const who = server === undefined ? 'it is acknowledged' : `${wording.name(server)} acknowledges it`;
+    return tell(reply, `${who}; ${describeReach(followed, run, locate(reply))}`, 'acknowledgement');
+  };
   const operations = listOperations(events);
   if (operations.length === 0)
-    return events.map((event) =>
-      tell(event, shorten(toPlainText(describeEvent(event, wording)).replaceAll('\n', ' '), MAX_CALL_LENGTH)),
+    return (
+      events
+        // Beside a trail, there is room only for the replies of the other calls.
+        .filter((event) => trail === undefined || event.kind !== 'called' || event === trail.write.call)
+        .map((event) =>
+          event === trail?.write.reply
+            ? tellAcknowledgement(trail, event)
+            : tell(
+                event,
+                shorten(toPlainText(describeEvent(event, wording)).replaceAll('\n', ' '), MAX_CALL_LENGTH),
+              ),
+        )
     );
 
   const steps: RankedStep[] = [];
@@ -98,10 +124,9 @@ function tellWitness(
     const outcome = reply === undefined ? 'no reply' : formatOutcome(reply.outcome);
     if (call.operation.kind !== 'read') {
       lastRead = { text: '', servers: new Set() };
-      if (call === trail?.write.call && reply?.outcome.kind === 'ok') {
-        const who = server === undefined ? 'it is acknowledged' : `${wording.name(server)} acknowledges it`;
-        steps.push(tell(call, request), tell(reply, `${who}; ${describeReach(trail, run, locate(reply))}`));
-      } else
+      if (call === trail?.write.call && reply?.outcome.kind === 'ok')
+        steps.push(tell(call, request), tellAcknowledgement(trail, reply));
+      else
         steps.push(
           tell(call, `${request}, and gets ${outcome}${reply ? ` at ${wording.time(reply.tick)}` : ''}`),
         );
@@ -134,7 +159,6 @@ function tellFaults(
   from: Place,
   to: Place,
 ): readonly RankedStep[] {
-  const wording = createWording(run.scenario);
   const writeTick = trail?.write.reply?.tick ?? from.tick;
   const last = trail?.sightings.at(-1);
   const goneTick = last && isRemoval(last) ? last.tick : Infinity;
@@ -142,51 +166,18 @@ function tellFaults(
   return joinPeriods(listPeriods(run))
     .filter((period) => period.from.tick <= to.tick && (period.to?.tick ?? Infinity) > from.tick)
     .flatMap((period): readonly RankedStep[] => {
-      const text = formatPeriod(period, wording);
       if (period.condition === 'leading')
         return listTargetHosts(run.scenario).length === 1
           ? []
-          : [{ ...period.from, text, rank: period.from.tick < from.tick ? 3 : rankLater(period) }];
-      const until = period.to === undefined ? '' : ` until ${wording.time(period.to.tick)}`;
+          : [tellFault(run, period, period.from.tick < from.tick ? 3 : rankLater(period))];
       const isActive = (tick: number): boolean =>
         period.from.tick <= tick && tick < (period.to?.tick ?? Infinity);
       const dropped = (trail?.sightings ?? []).filter(
         ({ kind, tick, host }) =>
           kind === 'dropped' && tick === period.from.tick && period.hosts.includes(host),
       );
-      const losses = period.condition === 'crashed' ? `; ${describeLosses(run, period, dropped)}` : '';
       const isDecisive = dropped.length > 0 || isActive(writeTick) || isActive(to.tick);
       const rank = isDecisive ? 0 : rankLater(period);
-      return [{ ...period.from, text: `${text}${until}${losses}`, rank }];
+      return [tellFault(run, period, rank, dropped)];
     });
-}
-
-/** Lists the files that have held the value first. Hosts that lose the same share one list. */
-function describeLosses(
-  { disks = [], scenario }: WatchedRun,
-  { hosts, from }: Period,
-  dropped: readonly Sighting[],
-): string {
-  const { names } = createWording(scenario);
-  const describe = (host: number): string => {
-    const failure = disks.find(
-      (event) => event.kind === 'power-failure' && event.host === host && event.tick === from.tick,
-    );
-    const files =
-      failure?.kind === 'power-failure' ? failure.dropped.toSorted((a, b) => b.byteCount - a.byteCount) : [];
-    const holding = files.filter(({ path }) =>
-      dropped.some((one) => one.host === host && 'path' in one && one.path === path),
-    );
-    const named = holding.length > 0 ? holding : files.slice(0, hosts.length === 1 ? MAX_NAMED_FILES : 1);
-    const others = files.length - named.length;
-    const list = `${joinWithAnd(named.map(formatDroppedFile))}${holding.length > 0 ? ', which held it' : ''}`;
-    return files.length === 0
-      ? 'no written data'
-      : `${list}${others > 0 ? `, and changes to ${formatCount(others, 'more file')}` : ''}`;
-  };
-  const parts = [...groupBy(hosts, describe)].map(([list, alike]) => {
-    const subject = alike.length > 1 && alike.length === hosts.length ? 'each' : names(alike);
-    return `${subject} ${subject === 'each' || alike.length === 1 ? 'loses' : 'lose'} ${list}`;
-  });
-  return sanitize(parts.join('; '));
 }

@@ -7,6 +7,7 @@ import { listTargetHosts } from '../../../sim/scenario/scenario.ts';
 import { isWorkloadHost } from '../../../sim/scenario/services.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import { createWording } from '../../run/create-wording.ts';
+import type { Stop } from '../steps/line.ts';
 import type { Place, Sighting, WatchedRun } from './sighting.ts';
 import { isRemoval } from './sighting.ts';
 import { listHolders, type Trail } from './trail.ts';
@@ -15,6 +16,7 @@ import { listHolders, type Trail } from './trail.ts';
 export interface RankedStep extends Place {
   readonly text: string;
   readonly rank: number;
+  readonly stops?: readonly Stop[];
 }
 
 /** What several hosts do within this time is told in one step. */
@@ -32,8 +34,11 @@ export function tellSightings(
   const isNew = (...parts: readonly unknown[]): boolean =>
     !told.has(parts.join()) && told.add(parts.join()).size > 0;
 
-  const drafts = withoutRewrites(sightings).flatMap((sighting): readonly Draft[] => {
-    const { host } = sighting;
+  const shown = withoutRewrites(sightings);
+  const loss = shown.findLast((one) => isRemoval(one) && one.call !== undefined);
+  const drafts = shown.flatMap((sighting): readonly Draft[] => {
+    const { host, tick, call } = sighting;
+    const stop: Stop = { host, tick, call, role: sighting === loss ? 'loss' : undefined };
     if (sighting.kind === 'sent') {
       const { to, received } = sighting;
       if (isClient(to) || told.has(`received,${to}`)) return [];
@@ -44,6 +49,7 @@ export function tellSightings(
           received === undefined ? 'is never received' : `is received only at ${time(received.tick)}`;
         drafts.push({
           ...sighting,
+          stop,
           host: to,
           rank: 1,
           format: (who) => `${from} sends it to ${who}, but that message ${fate}`,
@@ -51,6 +57,11 @@ export function tellSightings(
       } else if (received !== undefined && isNew('received', to))
         drafts.push({
           ...received,
+          stop: {
+            host: to,
+            tick: received.tick,
+            call: call?.kind === 'send' ? { ...call, kind: 'receive' } : undefined,
+          },
           host: to,
           rank: 1,
           format: (who, s) => `${who} receive${s} it from ${from}`,
@@ -61,18 +72,27 @@ export function tellSightings(
     if (format === undefined) return [];
     // What a host does with its first file tells the most.
     const isMain = getOrAdd(mainPaths, `${sighting.kind} ${host}`, () => sighting.path) === sighting.path;
-    return [{ ...sighting, rank: isMain ? 1 : 4, format }];
+    return [{ ...sighting, stop, rank: isMain ? 1 : 4, format }];
   });
 
-  return joinDrafts(drafts, ack).map(({ first: { tick, eventIndex, rank, format }, lastTick, hosts }) => {
-    const text = format(names(hosts.sort((a, b) => a - b)), hosts.length === 1 ? 's' : '');
-    return { tick, eventIndex, rank, text: lastTick === tick ? text : `${text} (by ${time(lastTick)})` };
-  });
+  return joinDrafts(drafts, ack).map(
+    ({ first: { tick, eventIndex, rank, format }, lastTick, hosts, stops }) => {
+      const text = format(names(hosts.sort((a, b) => a - b)), hosts.length === 1 ? 's' : '');
+      return {
+        tick,
+        eventIndex,
+        rank: stops.some(({ role }) => role) ? 0 : rank,
+        stops,
+        text: lastTick === tick ? text : `${text} (by ${time(lastTick)})`,
+      };
+    },
+  );
 }
 
 interface JoinedDraft {
   readonly first: Draft;
   readonly hosts: number[];
+  readonly stops: Stop[];
   lastTick: number;
 }
 
@@ -89,9 +109,11 @@ function joinDrafts(drafts: readonly Draft[], ack: Place | undefined): readonly 
           isBeforeAck(first) === isBeforeAck(draft) &&
           first.format('', '') === draft.format('', ''),
       );
-    if (step === undefined) steps.push({ first: draft, hosts: [draft.host], lastTick: draft.tick });
+    if (step === undefined)
+      steps.push({ first: draft, hosts: [draft.host], stops: [draft.stop], lastTick: draft.tick });
     else {
       step.hosts.push(draft.host);
+      step.stops.push(draft.stop);
       step.lastTick = draft.tick;
     }
   }
@@ -121,6 +143,7 @@ function withoutRewrites(sightings: readonly Sighting[]): readonly Sighting[] {
 interface Draft extends Place {
   readonly host: number;
   readonly rank: number;
+  readonly stop: Stop;
   /** @param s the ending of a verb: `s` for one host */
   readonly format: (who: string, s: string) => string;
 }

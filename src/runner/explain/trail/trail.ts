@@ -1,12 +1,14 @@
 /** Chooses the write that a failure is about, and follows its value. */
 import { writtenValue } from '../../../base/model/operation.ts';
+import type { Access } from '../../../check/recovery/accesses.ts';
 import { getReadValue } from '../../../check/trace/trace-index.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
+import { listRunAccesses } from './accesses.ts';
 import { followFiles } from './follow-files.ts';
 import { followMessages } from './follow-messages.ts';
 import type { Sighting, WatchedRun } from './sighting.ts';
-import { createPattern } from './value-search.ts';
+import { createElementPattern, createPattern } from './value-search.ts';
 
 /** An operation that helps to prove a failure. */
 export interface WitnessOperation {
@@ -15,7 +17,7 @@ export interface WitnessOperation {
 }
 
 export interface Trail {
-  readonly write: WitnessOperation;
+  readonly write: { readonly call: RareEvent; readonly reply: RareEvent | undefined };
   /** Up to the end of the witness, in order. */
   readonly sightings: readonly Sighting[];
 }
@@ -23,12 +25,37 @@ export interface Trail {
 /** Returns undefined if the value is too common to be told from other bytes. */
 export function followValue(run: WatchedRun, value: string): readonly Sighting[] | undefined {
   const pattern = createPattern(value);
-  return (
-    pattern &&
-    [...followMessages(run, pattern), ...followFiles(run, pattern)].sort(
-      (a, b) => a.eventIndex - b.eventIndex,
-    )
+  return pattern && followPattern(run, pattern);
+}
+
+function followPattern(run: WatchedRun, pattern: RegExp): readonly Sighting[] {
+  return [...followMessages(run, pattern), ...followFiles(run, pattern)].sort(
+    (a, b) => a.eventIndex - b.eventIndex,
   );
+}
+
+/** Follows an acknowledged element of the witness that a later read of its set, queue or list lacks. */
+export function findElementTrail(run: WatchedRun, { events }: TraceWitness): Trail | undefined {
+  if (!events.some(({ kind }) => kind === 'called')) return undefined;
+  const accesses = listRunAccesses(run).filter(
+    ({ call, outcome }) => outcome === 'ok' && events.includes(call.event),
+  );
+  const isMissed = ({ key, value, end }: Access): boolean =>
+    accesses.some(
+      (read) =>
+        read.kind === 'read' &&
+        read.key === key &&
+        read.call.position > (end?.position ?? 0) &&
+        !read.elements?.includes(`${value}`),
+    );
+  const add = accesses.find((access) => access.kind === 'add' && isMissed(access));
+  if (add === undefined) return undefined;
+  const sightings = followPattern(run, createElementPattern(add.key, `${add.value}`)).filter(
+    ({ tick }) => tick >= add.call.event.tick && tick <= (events.at(-1)?.tick ?? 0),
+  );
+  return sightings.length === 0
+    ? undefined
+    : { write: { call: add.call.event, reply: add.end?.event }, sightings };
 }
 
 /** Follows the last write of the witness that its last read has missed. */

@@ -28,6 +28,15 @@ export function createPattern(value: string): RegExp | undefined {
   return new RegExp([value, hex, hex.toUpperCase(), ...base64].join('|'), 'g');
 }
 
+/**
+ * Returns the pattern of an element of a set, queue or list. That is a small number, so it counts only shortly after its
+ * key. Between them may be a length as Redis writes it, some text without digits, and earlier elements.
+ */
+export function createElementPattern(key: string, element: string): RegExp {
+  const gap = String.raw`(?:\r\n\$\d+\r\n[^\d$\n]{0,2}|[^\d$\n]{1,24})(?:\d+"?, ?"?)*`;
+  return new RegExp(String.raw`${key.replaceAll('.', '\\.')}(?!\.?\d)${gap}${element}(?!\.?\d)`, 'g');
+}
+
 /** No form of a value is longer. */
 const MAX_FORM_LENGTH = 64;
 

@@ -25,9 +25,7 @@ export class DiskLog {
   readonly #onDurable = new Map<number, () => void>();
 
   constructor(disk: HostDisk, { entries, nextIndex }: Recovery, effects: HostEffects) {
-    this.saved = entries.map((entry): unknown =>
-      entry.kind === 'guest' ? JSON.parse(entry.text) : undefined,
-    );
+    this.saved = parseEntries({ entries });
     this.rot = disk.takeRot();
     this.#disk = disk;
     this.#effects = effects;
@@ -86,4 +84,8 @@ export class DiskLog {
 
 function encode(entry: unknown): AnyLogEntry {
   return { kind: 'guest', text: JSON.stringify(entry) };
+}
+
+export function parseEntries({ entries }: Pick<Recovery, 'entries'>): readonly unknown[] {
+  return entries.map((entry): unknown => (entry.kind === 'guest' ? JSON.parse(entry.text) : undefined));
 }

@@ -11,6 +11,8 @@ export interface FileInspector<C extends Change> {
   getPath(change: C): string;
   /** Returns what a write has just written, with one Latin-1 character per byte. */
   readBytes(write: C & Write): string;
+  /** Returns the lines of the code that is running. */
+  readStack?(): readonly string[] | undefined;
 }
 
 export class DiskReporter<C extends Change> {
@@ -29,7 +31,8 @@ export class DiskReporter<C extends Change> {
   /** Looks at a change as soon as it is made, and returns the function that reports it when its time has come. */
   inspect(change: C): (() => void) | undefined {
     const fact = this.#observer.followsChanges ? this.#describe(change) : undefined;
-    return fact && (() => this.#record(fact));
+    const stack = fact && this.#files.readStack?.();
+    return fact && (() => this.#record({ ...fact, ...(stack && { stack }) }));
   }
 
   report(kind: 'sync' | 'durable', all: readonly C[]): void {

@@ -48,3 +48,8 @@ export function chooseFrames(places: readonly string[]): Pick<Origin, 'source' |
   );
   return source === undefined ? {} : { source, callers };
 }
+
+/** Returns the frames that `chooseFrames` has taken. */
+export function listLines({ source, callers = [] }: Origin = {}): readonly string[] {
+  return source === undefined ? [] : [source, ...callers];
+}

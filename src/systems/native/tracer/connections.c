@@ -7,6 +7,7 @@
 #include "hand_offs.h"
 #include "origins.h"
 #include "sockets.h"
+#include "stepping.h"
 
 #include <arpa/inet.h>
 #include <errno.h>
@@ -142,7 +143,7 @@ void apply_records(char *bytes, size_t size) {
     bytes = rest + 1 + record_size;
     // Threads that are checked once more could run in another order than without the watch.
     if (strcmp(kind, "watch-files") == 0) watch_files(number, rest + 1, record_size);
-    else apply_record(kind, id, number, rest + 1, record_size), recheck_parked_threads();
+    else if (!apply_stepping_record(kind)) apply_record(kind, id, number, rest + 1, record_size), recheck_parked_threads();
   }
 }
 

@@ -15,6 +15,7 @@
 #include "fs/watch.h"
 #include "php_stack.h"
 #include "sockets.h"
+#include "stepping.h"
 
 /** A real-time signal that no runtime uses. Must match the hooks. */
 enum { STACK_SIGNAL = 61 };
@@ -106,11 +107,21 @@ bool ask_for_stack(struct thread *thread) {
   struct stack_access *stack = &thread->stack;
   if (!is_tracking || thread->is_retry || stack->kind == NO_STACK) return false;
   const struct socket *socket = find_written_connection(thread);
-  if (socket == NULL && !is_held_call(thread)) return false;
+  if (socket == NULL && !is_held_call(thread) && !is_stepped_change(thread)) return false;
   stack->connection = socket == NULL ? OF_FILE : socket->id;
   if (stack->kind == STACK_UNKNOWN || stack->kind == PHP_STACK) return report_php_stack(thread), false;
   stack->was_asked = !stack->was_asked && will_catch_signal(thread, STACK_SIGNAL) &&
                      syscall(SYS_tgkill, thread->pid, thread->tid, STACK_SIGNAL) == 0;
   if (stack->was_asked) repeat_call(thread);
   return stack->was_asked;
+}
+
+/** Makes each thread of a script report its stack. This interrupts their waits, so the run does not go on as it would have. */
+void ask_for_all_stacks(void) {
+  for_each_thread(thread) {
+    thread->stack.connection = OF_FILE;
+    if (thread->stack.kind == STACK_UNKNOWN || thread->stack.kind == PHP_STACK) report_php_stack(thread);
+    else if (will_catch_signal(thread, STACK_SIGNAL) && syscall(SYS_tgkill, thread->pid, thread->tid, STACK_SIGNAL) == 0)
+      wake_thread_for_signal(thread->tid, STACK_SIGNAL);
+  }
 }

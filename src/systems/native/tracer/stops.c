@@ -16,6 +16,7 @@
 #include "shortages.h"
 #include "signals.h"
 #include "spins.h"
+#include "stepping.h"
 
 uint64_t activity_count = 1;
 
@@ -174,6 +175,7 @@ static void handle_status(pid_t tid, int status) {
   if (stopped == NULL) stopped = add_thread(tid);
   int signal = 0;
   const enum action action = handle_stop(stopped, status, &signal);
+  pause_at_stop(stopped, status, signal);
   apply_action(stopped, action, signal);
 }
 

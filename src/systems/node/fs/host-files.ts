@@ -4,6 +4,7 @@ import type { InodeId } from '../../../sim/kernel/disk/change.ts';
 import { DiskReporter } from '../../../sim/kernel/disk/disk-reporter.ts';
 import { PageCache } from '../../../sim/kernel/disk/page-cache.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
+import { listLines } from '../../native/origins/choose-frames.ts';
 import { EPOCH_MS } from '../../sandbox/globals/define-date.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 import type { Edit, FileChange, Place } from './file-change.ts';
@@ -44,6 +45,11 @@ export class HostFiles {
     return files;
   }
 
+  /** Returns undefined if no process of this boot has used a file. */
+  static find(kernel: Kernel): HostFiles | undefined {
+    return filesByKernel.get(kernel);
+  }
+
   constructor(process: ServiceProcess) {
     const { kernel, serviceFolder } = process;
     this.#process = process;
@@ -56,6 +62,7 @@ export class HostFiles {
       new DiskReporter<FileChange>(kernel, observer, {
         getPath: ({ inode }) => this.#getPath(inode).replace(`${WORKING_DIRECTORY}/`, ''),
         readBytes: ({ bytes }) => bytes.toString('latin1'),
+        readStack: () => this.#process.origins && listLines(this.#process.origins.findOrigin()),
       });
     this.cache = new PageCache(
       kernel,

@@ -233,7 +233,10 @@ export class SimulatedSocket extends Duplex implements SocketHandler {
     if (this.#connection === undefined) return done(createNodeError('ERR_SOCKET_CLOSED', 'Socket is closed'));
     const bytes = (typeof chunk === 'string' ? Buffer.from(chunk, encoding) : chunk).toString('latin1');
     this.bytesWritten += bytes.length;
-    if (this.#origin !== undefined && this.#connection.connection.identity.isClient)
+    if (
+      this.#origin !== undefined &&
+      (this.#connection.connection.identity.isClient || this.#network.process.kernel.observer?.breakpoint)
+    )
       this.#connection.observe({ kind: 'writing', origin: this.#origin });
     this.#origin = undefined;
     this.#connection.write(bytes, (code) => {

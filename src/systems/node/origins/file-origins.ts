@@ -25,6 +25,10 @@ export function watchFileUse(onUse: (path: string) => void): void {
   }
 }
 
+export function watchTruncation(onUse: () => void): void {
+  precede(Reflect.get(process, 'binding')('fs'), 'ftruncate', onUse);
+}
+
 function precede(owner: object, name: string, before: (first: unknown) => unknown): void {
   const method: unknown = Object.getOwnPropertyDescriptor(owner, name)?.value;
   if (typeof method !== 'function') return;

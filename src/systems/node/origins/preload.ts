@@ -6,7 +6,7 @@
 import { writeSync } from 'node:fs';
 import { Socket } from 'node:net';
 import type { OriginEvent } from '../../../sim/trace/socket-event.ts';
-import { watchFileUse } from './file-origins.ts';
+import { watchFileUse, watchTruncation } from './file-origins.ts';
 import { OriginTracker } from './origin-tracker.ts';
 import { createLocator } from './source-maps.ts';
 
@@ -17,6 +17,9 @@ const PACKAGE_MANAGER = /\/(?:npm|npx|pnpm|yarn|corepack)(?:-cli)?(?:\.c?js)?$/;
 const REPORT_ORIGIN = 0x7ffffff0;
 const OPEN_SWITCH = 0x7ffffff1;
 const REPORT_FILE_ORIGIN = 0x7ffffff5;
+
+/** Must match `native/runtime-hooks.ts`. */
+const REPORTS_ALL_CALLS = Symbol.for('orrery.allCalls') in process;
 
 type Method = (this: Socket, ...args: unknown[]) => unknown;
 
@@ -49,12 +52,13 @@ function install(): void {
   });
   // V8 seeds this at its first use, from the generator that also hashes the keys of the tracker's maps.
   Math.random();
+  const reportCall = (path: string): unknown =>
+    writeSync(REPORT_FILE_ORIGIN, JSON.stringify({ path, origin: tracker.findOrigin() }));
   onTrackingStart(() => {
     isTracking = true;
     tracker.start();
-    watchFileUse((path) =>
-      writeSync(REPORT_FILE_ORIGIN, JSON.stringify({ path, origin: tracker.findOrigin() })),
-    );
+    watchFileUse(reportCall);
+    if (REPORTS_ALL_CALLS) watchTruncation(() => reportCall(''));
   });
   // Pipes have no port, and accepted sockets have a server.
   const isClient = (socket: Socket): boolean =>
@@ -65,7 +69,7 @@ function install(): void {
       const event = { kind: 'writing', origin: tracker.findOrigin() } as const;
       if (this.connecting) this.once('connect', () => report(this, event));
       else report(this, event);
-    }
+    } else if (isTracking && REPORTS_ALL_CALLS && Reflect.get(this, 'server')) reportCall('');
     return Reflect.apply(write, this, args);
   };
   const asReader = (read: Method): Method =>

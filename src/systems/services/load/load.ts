@@ -128,6 +128,7 @@ export function loadServices(bundleJson: string): ServicesCode {
     startProbe: (kernel, process, hostKey, probe) => {
       const start: StartServer = (options) => commands.get(kernel.plan).startBeside(probe.command, options);
       const program = new CommandProcess(kernel, process, start, hostKey, {
+        ...(probe.onOutput && { onOutput: probe.onOutput }),
         onEnd: (end, lastLine) =>
           probe.onEnd(isCleanExit(end) ? undefined : `${end.text} ${lastLine}`.trim()),
       });

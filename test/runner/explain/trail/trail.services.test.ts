@@ -17,6 +17,7 @@ import { shrinkFailure } from '../../../../src/runner/search/sweep/shrink-run.ts
 import { needs, TRACER } from '../../../needs.ts';
 import { testTraced } from '../../../systems/services/run-project.ts';
 import {
+  CLUSTER_FILES,
   formatCluster,
   loadCluster,
   POWER_FAILURE,
@@ -105,7 +106,10 @@ while True:
         values[request['key']] = request['value']; pages.write(request['value'].encode())
     client.sendall(json.dumps({'value': values.get(request['key'])}).encode()); client.close()`;
   const text = formatCluster('', POWER_FAILURE, 'command: python3 store.py').replace('hosts: 3', 'hosts: 1');
-  t.regex(await tell(t, text, { 'store.py': store }), /db1 loses 4 kB of pages, which held it/);
+  t.regex(
+    await tell(t, text, { 'store.py': store }),
+    /db1 writes it to pages, without a sync\ndb1 acknowledges.*\n.*db1 loses 4 kB of pages, which held it/,
+  );
 });
 
 test('a stale read shows the partition that has kept the value from its host', async (t) => {
@@ -216,3 +220,53 @@ test('a host that does not start again is quoted from its error on, although a l
   const story = await tell(t, formatCluster('PANICS: 1', 'faults: [{ at: 500, kill: db3, until: 600 }]'));
   t.regex(story, /db3 prints: panic: EOF\ndb3 prints: +errors\.go:114\n/);
 });
+
+test('the story of a failed start has the power failure before the first exit, and no harmless fault', async (t) => {
+  const store = `${CLUSTER_FILES['store.js']}
+    if (fs.existsSync('term') && fs.readFileSync('term', 'utf8') === '') { console.log('empty at', Date.now()); process.exit(1); }
+    setTimeout(() => { fs.writeFileSync('term', '2'); fs.fsyncSync(fs.openSync('.', 'r')); }, 700);`;
+  const faults = `baseline: false
+faults: [{ at: 50, kill: db2, until: 60 }, { at: 900, crash: db2, unsynced: lost, until: 950 }, { at: 1500, crash: db2, until: 1600 }]`;
+  const story = await tell(t, formatCluster('', faults), { 'store.js': store });
+  t.regex(story, /the last success: .* to db2/);
+  t.regex(
+    story,
+    /db2 writes to term\n(?:.*\n)?power fails on db2 until 9\d\d ms; db2 loses 1 byte of term\ndb2 prints: empty at \d+\ndb2 exits with code 1; .* \d+ more times$/,
+  );
+  t.notRegex(story, /process of db2/);
+});
+
+test('the story of refused writes leads from the last accepted one to the first error', async (t) => {
+  const story = await tell(
+    t,
+    formatCluster('REFUSES: writes', 'faults: [{ at: 500, kill: db1, until: 550 }]'),
+  );
+  t.regex(
+    story,
+    /^the last success: a client sends put .*\nthe process of db1 ends.*\nthe first error: .* put .*\nthe last of \d+ errors.*$/,
+  );
+});
+
+for (const kind of ['set', 'queue', 'list-append'])
+  test(`a lost element of the workload ${kind} has a trail`, async (t) => {
+    const store = `const lists = {};
+      require('node:net').createServer((socket) => socket.on('data', (line) => socket.end(JSON.stringify(JSON.parse(line).map(([verb, key, value]) => {
+        const list = (lists[key] ??= []);
+        if (verb !== 'append') return [verb, key, verb === 'r' ? [...list] : list.shift()];
+        list.push(value);
+        require('node:fs').appendFileSync('lists', key + '=' + list + ';');
+        return [verb, key, value];
+      }))))).listen(80);`;
+    const client = `const ask = (...steps) => require('./ask.js')('db1', steps);
+      exports.txn = ({ steps }) => ask(...steps);
+      exports.add = exports.enqueue = ({ key, value }) => ask(['append', key, value]);
+      exports.members = async ({ key }) => (await ask(['r', key]))[0][2];
+      exports.dequeue = async ({ key }) => (await ask(['take', key]))[0][2];`;
+    const text = formatCluster('', `network: { reads: whole }\nbaseline: false\n${POWER_FAILURE}`)
+      .replace('hosts: 3', 'hosts: 1')
+      .replace('once:', `kind: ${kind}, once:`);
+    t.regex(
+      await tell(t, text, { 'store.js': store, 'client.js': client }),
+      /db1 writes it to lists, without a sync\ndb1 acknowledges it.*\npower fails.*which held it/,
+    );
+  });

@@ -1,6 +1,10 @@
 import test from 'ava';
 import { must } from '../../../../src/base/lib/assert.ts';
-import { createPattern, PieceSearch } from '../../../../src/runner/explain/trail/value-search.ts';
+import {
+  createElementPattern,
+  createPattern,
+  PieceSearch,
+} from '../../../../src/runner/explain/trail/value-search.ts';
 
 const VALUE = 'qzwoxnecrvtbyo';
 const search = (value: string) => new PieceSearch(must(createPattern(value), 'a pattern'));
@@ -24,4 +28,11 @@ test('two halves that are apart in a file are no value', (t) => {
 test('a numbered value is not found in a longer one, and a common value is not followed', (t) => {
   t.deepEqual(search('c1.5').add('c1.52 c1.5.1 c1x5 "c1.5"'), { start: 19, end: 23 });
   t.is(createPattern('17'), undefined);
+});
+
+test('an element is found only as a whole number after its key', (t) => {
+  const isFound = (text: string) => createElementPattern('k0', '1').test(text);
+  const found = ['k0\r\n$1\r\n1\r\n', '{"key":"k0","value":1}', 'k0=[7, 1]'];
+  const others = ['k0\r\n$1\r\n7\r\n', 'GET /k0 HTTP/1.1', 'k0=[17,21]', 'k01', 'k0.1 5', 'k0 5\nk2 1'];
+  t.deepEqual([...found, ...others].filter(isFound), found);
 });

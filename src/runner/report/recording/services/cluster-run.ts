@@ -13,7 +13,7 @@ import {
   listPeriods,
 } from '../../../explain/trail/periods.ts';
 import type { Sighting, WatchedRun } from '../../../explain/trail/sighting.ts';
-import { findTrail } from '../../../explain/trail/trail.ts';
+import { findElementTrail, findTrail } from '../../../explain/trail/trail.ts';
 import { createWording } from '../../../run/create-wording.ts';
 import { type LogLine, listDroppedLines, toLogLines } from '../../../run/host-log.ts';
 
@@ -76,7 +76,7 @@ export function describeCluster(run: WatchedRun, witness: TraceWitness | undefin
     })),
     operations,
     finalReadsFrom: events.find(({ kind }) => kind === 'recovery-began')?.tick,
-    trail: (witness && findTrail(run, witness)?.sightings) ?? [],
+    trail: (witness && (findTrail(run, witness) ?? findElementTrail(run, witness))?.sightings) ?? [],
     logs: logs
       .slice(firstLine, firstLine + MAX_LOG_LINES)
       .map((line) => ({ ...line, text: shorten(line.text, MAX_LINE_LENGTH) })),

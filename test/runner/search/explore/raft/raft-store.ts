@@ -29,12 +29,12 @@ export const HELD_OUT_BUGS: readonly RaftBug[] = [
 ];
 
 /** Compiles the store into a folder as `raft`, unless it is there already. */
-export function compileRaft(folder: string): void {
+export function compileRaft(folder: string, sourceFolder = RAFT_FOLDER): void {
   const program = resolve(folder, 'raft');
   if (existsSync(program)) return;
-  const sources = readdirSync(RAFT_FOLDER).filter((name) => name.endsWith('.c'));
+  const sources = readdirSync(sourceFolder).filter((name) => name.endsWith('.c'));
   const flags = ['-D_GNU_SOURCE', '-O1', '-Wall', '-Wextra', '-static'];
-  execFileSync('cc', [...flags, '-o', program, ...sources], { cwd: RAFT_FOLDER });
+  execFileSync('cc', [...flags, '-o', program, ...sources], { cwd: sourceFolder });
 }
 
 /** Compiles the store into a folder, writes the scenario that its owner would write, and returns that file's path. */

@@ -1,0 +1,70 @@
+import { formatCount } from '../../base/lib/words.ts';
+import { maskText } from '../../base/os/secrets.ts';
+import { groupBy } from '../../check/collections.ts';
+import type { Stop } from '../../runner/explain/steps/line.ts';
+import type { Story } from '../../runner/explain/story.ts';
+import { readStacks, type Stack } from '../../runner/inspect/read-stacks.ts';
+import type { Paint } from '../../runner/report/terminal/paint.ts';
+import { createWording } from '../../runner/run/create-wording.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
+import { out } from '../output.ts';
+
+const MAX_FRAMES = 10;
+const MAX_FRAME_LENGTH = 150;
+/** The frames of the standard libraries of C, C++, Go and Rust, which would push out those of the program. */
+const LIBRARY_FRAME =
+  /^(?:void )?(?:_|(?:runtime|syscall|internal|os|net|bufio|io|sync|time)[./]|<?(?:std|core|alloc)::)|\((?:\.\.\/sysdeps|\.\/nptl|\/rustc|library|\/usr\/include)\//;
+
+/** Prints the stacks at the decisive steps of a story. Each takes another run up to its step. */
+export function printStacks(scenario: Scenario, { lines }: Story, paint: Paint): void {
+  const { name } = createWording(scenario);
+  let hasPrinted = false;
+  for (const [index, { stops = [] }] of lines.entries())
+    for (const stop of stops.filter(({ role }) => role !== undefined)) {
+      const stacks = readStacks(scenario, stop);
+      if (stacks === 'needs gdb')
+        return out.lines(['', paint.faint('  to see the stacks at these steps, install gdb')]);
+      const frames = formatStacks(stacks, stop);
+      if (frames.length === 0) continue;
+      const title =
+        stop.role === 'hang'
+          ? `the stacks of ${name(stop.host)}, which does not respond`
+          : `the stack of ${name(stop.host)} at the ${stop.role}`;
+      out.lines(['', `  ${paint.strong(`step ${index + 1}`)}: ${title}`, ...frames]);
+      hasPrinted = true;
+    }
+  if (hasPrinted)
+    out.lines([
+      '',
+      paint.faint('  A stack shows where a step happened. The bug may lie in code that ran earlier.'),
+    ]);
+}
+
+/** Threads with the same stack share an entry. Those without a frame of the program are left out, if others have one. */
+function formatStacks(stacks: readonly Stack[], { call }: Stop): readonly string[] {
+  const own = stacks.flatMap((frames) => {
+    const first = frames.findIndex(isOwn);
+    // The call into the library says what the thread does.
+    return first < 0 ? [] : [frames.filter((frame, index) => index === first - 1 || isOwn(frame))];
+  });
+  const shown = own.length > 0 ? own : stacks.filter(({ length }) => length > 0);
+  return [...groupBy(shown, String).values()].flatMap((alike) => [
+    ...(call === undefined ? [`    ${formatCount(alike.length, 'thread')}:`] : []),
+    ...(alike[0] ?? []).slice(0, MAX_FRAMES).map((frame) => `      ${formatFrame(frame)}`),
+  ]);
+}
+
+function isOwn(frame: string): boolean {
+  return !LIBRARY_FRAME.test(frame) || /^\S+:\d+$/.test(frame);
+}
+
+/** A long name loses its middle, so that the source line stays. */
+function formatFrame(frame: string): string {
+  const text = maskText(frame.replace(`(${process.cwd()}/`, '('));
+  return sanitize(
+    text.length <= MAX_FRAME_LENGTH
+      ? text
+      : `${text.slice(0, MAX_FRAME_LENGTH / 2)}…${text.slice(-MAX_FRAME_LENGTH / 2)}`,
+  );
+}

@@ -1,0 +1,31 @@
+/** Connects the numbered steps of a story to `replay --step`. */
+
+import { badUsage } from '../../base/os/user-error.ts';
+import { chooseRowToExplain, recordRun } from '../../runner/explain/recording.ts';
+import type { StoryLine } from '../../runner/explain/steps/line.ts';
+import { explainFailure, type Story } from '../../runner/explain/story.ts';
+import { formatRunCommand } from '../../runner/open/run-command.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+
+/** Returns the command that saves a host at the last decisive step, if the story has one. */
+export function formatSaveCommand(file: string, seed: number, { lines }: Story): string | undefined {
+  const number = 1 + lines.findLastIndex(({ stops }) => stops?.some(({ role }) => role !== undefined));
+  return number === 0
+    ? undefined
+    : `${formatRunCommand(file, seed, 'replay')} --step ${number} --save step-${number}`;
+}
+
+/** Runs the scenario, and returns a step of the story of its failure. */
+export function findStep(scenario: Scenario, number: number, checker: string | undefined): StoryLine {
+  const recording = recordRun(scenario);
+  const rows = recording.judged.rows.filter((row) => row.checker === (checker ?? row.checker));
+  const row = chooseRowToExplain({ ...recording.judged, rows });
+  const story = row?.witness && explainFailure(recording, row, row.witness);
+  if (story === undefined || story.traffic !== undefined)
+    throw badUsage(
+      `this run has no failure${checker ? ` of ${checker}` : ''} with numbered steps; give a time with --until`,
+    );
+  const step = story.lines[number - 1];
+  if (step === undefined) throw badUsage(`--step is ${number}; allowed: 1 to ${story.lines.length}`);
+  return step;
+}

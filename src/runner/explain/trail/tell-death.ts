@@ -1,0 +1,134 @@
+/** Tells the first exit of a process that dies or does not start again, and what had happened to its files. */
+
+import { toPlainText } from '../../../base/lib/terminal-codes.ts';
+import { formatCount } from '../../../base/lib/words.ts';
+import { chooseLastLines } from '../../../check/trace/process-failure.ts';
+import { isRuntimeFile } from '../../../sim/trace/disk-event.ts';
+import type { RareEvent } from '../../../sim/trace/event.ts';
+import { sanitize, shorten } from '../../../sim/trace/format/name.ts';
+import { formatLogLine } from '../../../sim/trace/process-note.ts';
+import { hostNumber } from '../../../sim/world/node-ids.ts';
+import { STEADY_MS } from '../../../systems/services/restart-timer.ts';
+import { createWording } from '../../run/create-wording.ts';
+import { describeEvent } from '../../run/trace.ts';
+import type { Stop } from '../steps/line.ts';
+import { locateEvent } from './accesses.ts';
+import { findCall } from './follow-files.ts';
+import { listPeriods, type Period } from './periods.ts';
+import type { Place, WatchedRun } from './sighting.ts';
+import type { RankedStep } from './tell-trail.ts';
+
+export interface Death {
+  readonly steps: readonly RankedStep[];
+  /** The faults that have stopped the host before, or have damaged its files. */
+  readonly causes: readonly Period[];
+  /** The span in which other faults may matter. */
+  readonly fromTick: number;
+  readonly to: Place;
+}
+
+const MAX_LINE_LENGTH = 200;
+const CHANGE_WORDS = {
+  write: 'writes to',
+  resize: 'sets the size of',
+  rename: 'renames a file to',
+  unlink: 'deletes',
+};
+
+/** @param panic an event at the exit to tell. Without it, that is the first of the starts that fail until the end. */
+export function tellDeath(run: WatchedRun, host: number, panic: RareEvent | undefined): Death {
+  const { events, scenario } = run;
+  const wording = createWording(scenario);
+  const outages = listPeriods(run).filter(
+    ({ condition, hosts }) => (condition === 'crashed' || condition === 'stopped') && hosts.includes(host),
+  );
+  const exits = panic
+    ? outages.filter((one) => isOwnExit(run, one) && one.from.tick >= panic.tick).slice(0, 1)
+    : listLastExits(run, outages);
+  const [exit] = exits;
+  const to = exit?.from ?? { tick: events.at(-1)?.tick ?? 0, eventIndex: events.length - 1 };
+  const earlier = outages.filter(({ from }) => from.eventIndex < to.eventIndex);
+  const last = earlier.at(-1);
+  // A process that has run for long did not die of its start.
+  const isAtStart = !panic || to.tick - (last?.to?.tick ?? to.tick) < STEADY_MS;
+  const damage = earlier.findLast(({ from }) => listDamagedPaths(run, host, from).length > 0);
+  const causes = isAtStart ? [...new Set([damage, last])].filter((period) => period !== undefined) : [];
+
+  const log = events
+    .slice((last?.from.eventIndex ?? -1) + 1, to.eventIndex + 1)
+    .filter((event) => event.kind === 'noted')
+    .filter(
+      ({ node, note }) =>
+        hostNumber(node, scenario.hosts.length) === host && formatLogLine(note) !== undefined,
+    );
+  const steps = chooseLastLines(log).map((event): RankedStep => {
+    const place = locateEvent(run, event);
+    const text = sanitize(
+      shorten(toPlainText(describeEvent(event, wording)).replaceAll('\n', ' '), MAX_LINE_LENGTH),
+    );
+    const stop: Stop = {
+      host,
+      tick: event.tick,
+      ...(event.tick === exit?.from.tick && { call: { kind: 'exit' } }),
+    };
+    if (place.eventIndex !== exit?.from.eventIndex) return { ...place, text, rank: 0, stops: [stop] };
+    const more =
+      exits.length > 1 ? `; after that, it ends by itself ${formatCount(exits.length - 1, 'more time')}` : '';
+    return { ...place, text: text + more, rank: 0, stops: [{ ...stop, role: 'exit' }] };
+  });
+  if (exit === undefined)
+    steps.push({
+      ...to,
+      text: `${wording.name(host)} still does not listen on its port`,
+      rank: 0,
+      stops: [{ host, tick: to.tick, role: 'hang' }],
+    });
+  return {
+    steps: [...causes.slice(0, 1).flatMap(({ from }) => tellLastChange(run, host, from)), ...steps],
+    causes,
+    fromTick: causes.at(-1)?.from.tick ?? to.tick,
+    to: exit?.from ?? last?.to ?? to,
+  };
+}
+
+function isOwnExit({ events }: WatchedRun, { from }: Period): boolean {
+  const event = events[from.eventIndex];
+  return event?.kind === 'noted' && (event.note.kind !== 'process-killed' || event.note.panic !== undefined);
+}
+
+/** Returns the exits since the process last stayed up. If it then ended by itself, that exit is the first. */
+function listLastExits(run: WatchedRun, outages: readonly Period[]): readonly Period[] {
+  const endTick = run.events.at(-1)?.tick ?? 0;
+  const steady = outages.findLastIndex(
+    ({ to }, index) => to !== undefined && (outages[index + 1]?.from.tick ?? endTick) - to.tick >= STEADY_MS,
+  );
+  // A process that fails only after a while is restarted too.
+  const exits = outages.slice(steady + 1).filter((period) => isOwnExit(run, period));
+  return exits.length > 0 ? exits : outages.slice(-1).filter((period) => isOwnExit(run, period));
+}
+
+function listDamagedPaths({ disks = [] }: WatchedRun, host: number, { tick }: Place): readonly string[] {
+  return disks
+    .flatMap((event) =>
+      event.kind === 'power-failure' && event.host === host && event.tick === tick ? event.dropped : [],
+    )
+    .flatMap(({ path }) => (isRuntimeFile(path) ? [] : [path]));
+}
+
+/** Tells the last change of a file before a fault, and prefers a file that the fault has damaged. */
+function tellLastChange(run: WatchedRun, host: number, fault: Place): readonly RankedStep[] {
+  const damaged = listDamagedPaths(run, host, fault);
+  const change = run.disks
+    ?.filter((event) => 'change' in event)
+    .findLast(
+      (event) =>
+        event.host === host &&
+        event.eventIndex < fault.eventIndex &&
+        (damaged.length > 0 ? damaged.includes(event.path) : !isRuntimeFile(event.path)),
+    );
+  if (change === undefined) return [];
+  const { tick, eventIndex, kind, path } = change;
+  const call = findCall(change);
+  const text = `${createWording(run.scenario).name(host)} ${CHANGE_WORDS[kind]} ${sanitize(path)}`;
+  return [{ tick, eventIndex, text, rank: 0, stops: [{ host, tick, call, role: call && 'last change' }] }];
+}

@@ -1,0 +1,64 @@
+import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
+import { groupBy } from '../../../check/collections.ts';
+import { formatDroppedFile } from '../../../sim/trace/disk-event.ts';
+import { sanitize } from '../../../sim/trace/format/name.ts';
+import { createWording } from '../../run/create-wording.ts';
+import { formatPeriod, type Period } from './periods.ts';
+import type { Sighting, WatchedRun } from './sighting.ts';
+import type { RankedStep } from './tell-trail.ts';
+
+const MAX_NAMED_FILES = 3;
+
+/**
+ * Tells one period of a fault.
+ * @param dropped where its power failure has dropped the value that the story is about
+ */
+export function tellFault(
+  run: WatchedRun,
+  period: Period,
+  rank: number,
+  dropped: readonly Sighting[] = [],
+): RankedStep {
+  const wording = createWording(run.scenario);
+  const { condition, hosts, from, to } = period;
+  const until = to === undefined || condition === 'leading' ? '' : ` until ${wording.time(to.tick)}`;
+  const losses = condition === 'crashed' ? `; ${describeLosses(run, period, dropped)}` : '';
+  // After these, there is nothing left to look into.
+  const tick = condition === 'crashed' || condition === 'stopped' ? Math.max(0, from.tick - 1) : from.tick;
+  return {
+    ...from,
+    rank,
+    text: `${formatPeriod(period, wording)}${until}${losses}`,
+    stops: hosts.map((host) => ({ host, tick })),
+  };
+}
+
+/** Lists the files that have held the value first. Hosts that lose the same share one list. */
+function describeLosses(
+  { disks = [], scenario }: WatchedRun,
+  { hosts, from }: Period,
+  dropped: readonly Sighting[],
+): string {
+  const { names } = createWording(scenario);
+  const describe = (host: number): string => {
+    const failure = disks.find(
+      (event) => event.kind === 'power-failure' && event.host === host && event.tick === from.tick,
+    );
+    const files =
+      failure?.kind === 'power-failure' ? failure.dropped.toSorted((a, b) => b.byteCount - a.byteCount) : [];
+    const holding = files.filter(({ path }) =>
+      dropped.some((one) => one.host === host && 'path' in one && one.path === path),
+    );
+    const named = holding.length > 0 ? holding : files.slice(0, hosts.length === 1 ? MAX_NAMED_FILES : 1);
+    const others = files.length - named.length;
+    const list = `${joinWithAnd(named.map(formatDroppedFile))}${holding.length > 0 ? ', which held it' : ''}`;
+    return files.length === 0
+      ? 'no written data'
+      : `${list}${others > 0 ? `, and changes to ${formatCount(others, 'more file')}` : ''}`;
+  };
+  const parts = [...groupBy(hosts, describe)].map(([list, alike]) => {
+    const subject = alike.length > 1 && alike.length === hosts.length ? 'each' : names(alike);
+    return `${subject} ${subject === 'each' || alike.length === 1 ? 'loses' : 'lose'} ${list}`;
+  });
+  return sanitize(parts.join('; '));
+}

@@ -1,0 +1,67 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { must } from '../../base/lib/assert.ts';
+import { unlessSystemError } from '../../base/os/system-error.ts';
+import type { CoreFile } from '../../sim/kernel/program.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { isTraced } from '../../sim/scenario/services.ts';
+import { hasGdb, readBacktraces } from '../../systems/native/inspect/gdb.ts';
+import type { Stop } from '../explain/steps/line.ts';
+import { runUntilFailure } from '../run/run-until-failure.ts';
+import { type StoppedProgram, visitStop } from './stopped-run.ts';
+
+/** Frames, from the inside out. */
+export type Stack = readonly string[];
+
+/** The native stack of these programs says nothing about the code that they run. */
+const SCRIPT_RUNTIME = /^(?:node(?:js)?|python|ruby|php(?:-fpm)?)[-.\d]*$/;
+const WITHOUT_STACKS = /^(?:java|beam\.smp|dotnet|(?:ba|da)?sh)$/;
+
+/** Returns the stack at the call of a stop. Without a call, it returns those of all threads of the host. */
+export function readStacks(scenario: Scenario, stop: Stop): readonly Stack[] | 'needs gdb' {
+  if (!isTraced(must(scenario.hosts[stop.host - 1]?.process, 'a service')))
+    return stop.call ? readScriptStacks(scenario, stop) : [];
+  const folder = mkdtempSync(join(tmpdir(), 'orrery-cores-'));
+  try {
+    let cores: readonly CoreFile[] = [];
+    visitStop(scenario, stop, {
+      atStop: (program) => {
+        // A program may forbid others to read its memory.
+        if (hasReached(program, stop))
+          cores = unlessSystemError(() => program.inspector?.saveCores?.(folder)) ?? [];
+      },
+    });
+    const shown = cores
+      .slice(0, stop.call && 1)
+      .filter(({ executable }) => !WITHOUT_STACKS.test(basename(executable)));
+    // The server of a cluster is often called `node` too; see `is_nodejs` in the tracer.
+    const native = shown.filter(
+      ({ executable }) =>
+        !SCRIPT_RUNTIME.test(basename(executable)) ||
+        (basename(executable) === 'node' && !readFileSync(executable).includes('_ZN4node5StartEiPPc')),
+    );
+    if (native.length > 0 && !hasGdb()) return 'needs gdb';
+    return [
+      ...native.flatMap((core) => readBacktraces(core, stop.call ? 'first' : 'all')),
+      ...(native.length < shown.length ? readScriptStacks(scenario, stop) : []),
+    ];
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+function readScriptStacks(scenario: Scenario, stop: Stop): readonly Stack[] {
+  // A script has left its own code when its runtime exits, and has printed its stack if that was an error.
+  if (stop.call?.kind === 'exit') return [];
+  let stacks: readonly Stack[] = [];
+  const atStop = (program: StoppedProgram): void => {
+    if (hasReached(program, stop)) stacks = program.inspector?.readScriptStacks?.() ?? [program.stack ?? []];
+  };
+  runUntilFailure(() => visitStop(scenario, stop, { findsOrigins: true, atStop }));
+  return stacks;
+}
+
+function hasReached({ isRunning, isAtCall }: StoppedProgram, { call }: Stop): boolean {
+  return call === undefined ? isRunning : isAtCall;
+}

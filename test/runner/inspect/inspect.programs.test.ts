@@ -1,0 +1,124 @@
+import { execSync } from 'node:child_process';
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import test, { type ExecutionContext } from 'ava';
+import { runApplication } from '../../cli/application.ts';
+import { needs, TRACER } from '../../needs.ts';
+import { writeProject } from '../../systems/services/run-project.ts';
+import { CLUSTER_FILES, formatCluster } from '../../systems/services/small-cluster.ts';
+import { FORGETFUL_STORES } from './forgetful-stores.ts';
+
+type Source = keyof typeof FORGETFUL_STORES;
+
+const GO = 'CGO_ENABLED=0 go build -o store store.go';
+const CC = 'cc -g -w -pthread -o store store.c';
+
+function createProject(t: ExecutionContext, program: string, build = 'true') {
+  const format = (env: string, faults = '') => `services: { db: { ${program}, port: 80, env: { ${env} } } }
+timeFrom: ready
+network: { reads: whole }
+workload: { adapter: client.js, clients: 1, once: 1, reads: 1/4, every: 100 }
+faults: [${faults}]
+heal: 800
+recovery: 600
+baseline: { answering: 1, reading: 1, writing: 1, overwrites: false, lags: false, denying: 0 }`;
+  const folder = dirname(
+    writeProject(t, format(''), {
+      ...CLUSTER_FILES,
+      ...FORGETFUL_STORES,
+      'hangs.yaml': format('HANGS: 1'),
+      'crashes.yaml': format('CRASHES: 1', '{ at: 300, kill: db1, until: 400 }'),
+      'down.yaml': format('', '{ at: 300, crash: db1, until: 400 }'),
+    }),
+  );
+  execSync(build, { cwd: folder });
+  return {
+    folder,
+    run: (words: string, ...more: readonly string[]) =>
+      runApplication([...words.split(' '), ...more], folder),
+  };
+}
+
+/** Matches the stack under a title, if it has the line on which that function is defined. */
+function matchStack(title: string, source: Source, name: string): RegExp {
+  const line = 1 + FORGETFUL_STORES[source].split('\n').findIndex((text) => text.includes(`${name}(`));
+  return new RegExp(`${title}\n(?: {4}.*\n)* {6}.*${source}:${line}\\b`);
+}
+
+for (const [source, program, tools, build] of [
+  ['store.c', 'command: ./store', ['gdb', 'cc'], CC],
+  ['store.rs', 'command: ./store', ['gdb', 'rustc'], 'rustc -g store.rs'],
+  ['store.go', 'command: ./store', ['gdb', 'go'], GO],
+  ['store.py', 'command: /usr/bin/python3 store.py', ['python3']],
+  ['store.js', 'command: node store.js', []],
+  ['store.js', 'file: store.js', []],
+] as const)
+  needs(TRACER, ...tools).test(`explain shows the source lines of ${source} with ${program}`, (t) => {
+    const { run } = createProject(t, program, build);
+    const { stdout } = run('explain orrery.yaml --time 0');
+    t.regex(stdout, matchStack('at the acknowledgement', source, 'acknowledge'));
+    t.regex(stdout, matchStack('at the loss', source, 'compact'));
+    if (source === 'store.js') return;
+    const hang = run('explain hangs.yaml --time 0').stdout;
+    t.regex(hang, /1\. .* the last success: .*2\. .* the first error: .*3\. .* the last of \d+ errors/s);
+    t.regex(hang, matchStack('does not respond', source, 'deadlock'));
+  });
+
+needs(TRACER, 'gdb', 'cc').test(
+  'the printed commands save a step, and open a core with all threads and variables',
+  (t) => {
+    const { folder, run } = createProject(
+      t,
+      `command: ./store, prepare: cp built store`,
+      `${CC} && mv store built`,
+    );
+    const [command = '', saved = ''] = /replay .* --save (\S+)/.exec(run('orrery.yaml').stdout) ?? [];
+    const { stdout, stderr } = run(command);
+    t.regex(stderr, /secrets are not masked/);
+    t.is(statSync(join(folder, saved)).mode & 0o777, 0o700);
+    t.regex(
+      readFileSync(join(folder, saved, 'files/srv/data'), 'utf8'),
+      /^\{"key":"k\d+","value":"\w+"\}\n$/,
+    );
+    t.false(existsSync(join(folder, saved, 'after-power-failure/srv/data')));
+    const debug = `${/gdb .*/.exec(stdout)} -batch -ex 'thread apply all -ascending bt' -ex 'print count'`;
+    t.regex(
+      `${execSync(debug, { cwd: folder, stdio: 'pipe' })}`,
+      /compact \(file=\d+\) at store\.c:8.* idle .*\$1 = [1-9]/s,
+    );
+    t.regex(run(command).stderr, /is not empty/);
+  },
+);
+
+needs(TRACER, 'gdb', 'cc').test('a start that fails by a signal shows the line of that signal', (t) => {
+  const { stdout } = createProject(t, 'command: ./store', CC).run('explain crashes.yaml --time 0');
+  t.regex(stdout, /at the exit\n +main \(store\.c:13\)/);
+});
+
+needs(TRACER, 'cc').test(
+  'a command runs on the host at its moment, while clients and later faults wait',
+  (t) => {
+    const { run } = createProject(t, 'command: ./store', CC);
+    const exec = (tick: number, line: string) =>
+      run(`replay down.yaml --node db1 --until ${tick} --exec`, line);
+    t.like(exec(250, "echo 'my own' >data; date +%1N; sleep 1; cat data; hostname"), {
+      status: 0,
+      stdout: '2\nmy own\ndb1\n',
+    });
+    t.like(exec(250, 'echo so far; exit 7'), { status: 1, stdout: 'so far\n' });
+    t.regex(exec(250, 'sleep 99').stderr, /did not end within 30 simulated seconds/);
+    t.regex(exec(350, 'true').stderr, /db1 has no power at 350 ms/);
+  },
+);
+
+test('a service inside the simulator has files to save, and no shell', (t) => {
+  const folder = dirname(writeProject(t, `${formatCluster('NO_SYNC: db1')}\nbaseline: false`, CLUSTER_FILES));
+  const replay = (words: string) => runApplication(['replay', 'orrery.yaml', ...words.split(' ')], folder);
+  t.is(replay('--until 900 --node db1 --save moment').status, 0);
+  const read = (view: string) => readFileSync(join(folder, 'moment', view, 'srv/data.log'), 'utf8');
+  t.regex(read('files'), /"k\d+"/);
+  t.is(read('after-power-failure'), '');
+  t.regex(replay('--node db1 --exec ls').stderr, /needs a host with real programs/);
+  t.regex(replay('--save other').stderr, /name a host with --node/);
+  t.regex(replay('--step 99').stderr, /--step is 99; allowed: 1 to \d+/);
+});

@@ -1,0 +1,107 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import test, { type ExecutionContext } from 'ava';
+import { must } from '../../../../src/base/lib/assert.ts';
+import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
+import { findFailures } from '../../../../src/runner/explain/identity/failures.ts';
+import { formatShrinking } from '../../../../src/runner/report/terminal/finding.ts';
+import { shrink } from '../../../../src/runner/shrink/shrink.ts';
+import { runApplication } from '../../../cli/application.ts';
+import { writeProject } from '../../../systems/services/run-project.ts';
+import { CLUSTER_FILES, formatCluster, loadCluster } from '../../../systems/services/small-cluster.ts';
+
+const countLines = (text: string) => text.trimEnd().split('\n').length;
+
+test('a finding is small, and after an edit its pass leads to a search that tells a fix from none', (t) => {
+  const text = `services: { db: { file: store.js, port: 80, env: { NO_SYNC: db1 } } }
+workload: { adapter: client.js, clients: 2 }
+swarm: { rounds: 1, failover: 300, faults: [crash, pause] }`;
+  const folder = dirname(writeProject(t, text, CLUSTER_FILES));
+  const run = (words: string) => runApplication(words.split(' '), folder);
+  const search = run('explore orrery.yaml --runs 2 --workers 1').stdout;
+  t.regex(search, /failure 1 is shrunk from \d\d faults and \d+ operations to 1 fault /);
+  const [, file = ''] = /explain (\S+)/.exec(search) ?? [];
+  const saved = readFileSync(join(folder, file), 'utf8');
+  t.true(countLines(saved) <= 30, saved);
+  t.notRegex(saved, /profile|retries|converge|number:/);
+  t.true(run(file).stdout.includes(`digest     ${/digest: "?(\w+)/.exec(saved)?.[1]}`));
+
+  const { stdout: long } = run(file.replace('orrery/', 'orrery.unshrunk/'));
+  t.is(countLines(long), 60);
+  t.is(long.match(/was acknowledged/g)?.length, 1);
+  t.true(countLines(readFileSync(join(folder, /more lines are in (.*)/.exec(long)?.[1] ?? ''), 'utf8')) > 60);
+
+  const edit = (condition: string) =>
+    writeFileSync(
+      join(folder, 'store.js'),
+      CLUSTER_FILES['store.js'].replace("!(env.NO_SYNC ?? '').includes(me)", condition),
+    );
+  edit('!isRestarted');
+  const pass = run(file);
+  t.is(pass.status, 0);
+  const command = `${/does not show a fix.* (explore .*)\n/s.exec(pass.stdout)?.[1]} --runs 10 --workers 1 --out again`;
+  const again = run(command);
+  t.is(again.status, 1);
+  t.regex(again.stdout, /showed in 1 of 2 runs; before, it showed in 1 of 2/);
+  edit('true');
+  const fixed = run(command);
+  t.is(fixed.status, 0, fixed.stdout);
+  t.regex(fixed.stdout, /showed in 0 of 10 runs/);
+  t.regex(run('explore orrery.yaml --near orrery.yaml').stderr, /has no field finding/);
+});
+
+function shrinkCluster(t: ExecutionContext, text: string, files: object, runs: number) {
+  const scenario = loadCluster(t, `${text}\nbaseline: false`, files).build(1);
+  return runInMacrotask(() =>
+    must(shrink(scenario, must(findFailures(scenario)[0], 'a failure').fingerprint, { runs }), 'a result'),
+  );
+}
+
+test('a few runs remove the actions and operations that a failure does not need', async (t) => {
+  const noise = Array.from(
+    { length: 30 },
+    (_, at) =>
+      `{ at: ${at}, action: tidy, host: db1 }, { at: ${at}, operation: { read: x, workload: true } }`,
+  );
+  const text = formatCluster(
+    'NO_SYNC: db1',
+    `faults: [${noise}, { at: 900, crash: db1, unsynced: lost, until: 950 }]`,
+  ).replace('hosts: 3', 'actions: { tidy: { call: tidy } }');
+  const { scenario } = await shrinkCluster(
+    t,
+    text,
+    { 'client.js': `${CLUSTER_FILES['client.js']} exports.tidy = () => {};` },
+    11,
+  );
+  t.deepEqual(
+    scenario.acts.map(({ kind }) => kind),
+    ['crash', 'restart', 'heal'],
+  );
+});
+
+test('a fault that fails only a short recovery does not replace the cause', async (t) => {
+  const store = `${CLUSTER_FILES['store.js']}
+    fs.appendFileSync('starts', '.');
+    if (fs.statSync('starts').size < 3) setTimeout(() => delete env.REFUSES, 15000);`;
+  const text = formatCluster(
+    'REFUSES: writes',
+    'faults: [{ at: 500, kill: db1, until: 550 }, { at: 900, kill: db1, until: 950 }]',
+  )
+    .replace('hosts: 3', 'hosts: 1')
+    .replace('12000', '30000');
+  t.like(await shrinkCluster(t, text, { 'store.js': store }, 30), {
+    after: { faults: 2 },
+    scenario: { recoveryTicks: 30_000 },
+  });
+});
+
+test('a finding is called shrunk only as far as it is', (t) => {
+  const format = (faults: number, isMinimal: boolean) =>
+    formatShrinking(
+      { before: { faults: 90, operations: 0 }, after: { faults }, isMinimal } as never,
+      'COMMAND',
+    );
+  t.is(format(90, false), 'is not shrunk; to shrink it: COMMAND');
+  t.is(format(80, false), 'is partly shrunk, from 90 faults to 80 faults; to go on: COMMAND');
+  t.is(format(1, true), 'is shrunk from 90 faults to 1 fault');
+});
