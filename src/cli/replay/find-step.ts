@@ -2,14 +2,16 @@
 
 import { badUsage } from '../../base/os/user-error.ts';
 import { chooseRowToExplain, recordRun } from '../../runner/explain/recording.ts';
-import type { StoryLine } from '../../runner/explain/steps/line.ts';
+import type { Stop, StoryLine } from '../../runner/explain/steps/line.ts';
 import { explainFailure, type Story } from '../../runner/explain/story.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
-/** Returns the command that saves a host at the last decisive step, if the story has one. */
+/** Returns the command that saves a host at the most decisive step, if the story has one. */
 export function formatSaveCommand(file: string, seed: number, { lines }: Story): string | undefined {
-  const number = 1 + lines.findLastIndex(({ stops }) => stops?.some(({ role }) => role !== undefined));
+  const findNumber = (roles: readonly Stop['role'][]): number =>
+    1 + lines.findIndex(({ stops }) => stops?.some(({ role }) => roles.includes(role)));
+  const number = findNumber(['loss', 'exit', 'hang']) || findNumber(['acknowledgement']);
   return number === 0
     ? undefined
     : `${formatRunCommand(file, seed, 'replay')} --step ${number} --save step-${number}`;

@@ -135,7 +135,8 @@ function createLimits(
   const budget = new Budget(timeLimitMs);
   return {
     runs: maxRuns,
-    shouldStop: () => budget.isSpent,
+    // One more candidate, and the run that confirms the result.
+    shouldStop: budget.reserveSteps(2),
     onProgress: (_, size) => {
       progress.step(
         `runs, up to ${formatDuration(budget.leftMs)} left; smallest so far: ${formatSize(size, wording)}`,

@@ -78,7 +78,11 @@ function keepRounds(scenario: Scenario, all: readonly Round[], kept: readonly Ro
 }
 
 /** Replaces the acts. The heal keeps its distance from the last one, and the load lasts until then. */
-function withFaults(scenario: Scenario, acts: readonly Act[], restTicks = getRest(scenario)): Scenario {
+export function withFaults(
+  scenario: Scenario,
+  acts: readonly Act[],
+  restTicks = getRest(scenario),
+): Scenario {
   const { heal, workload } = scenario;
   assert(
     heal !== undefined && workload !== undefined,
@@ -133,7 +137,7 @@ function listFaults({ acts }: Scenario): readonly Act[] {
   return acts.filter(({ kind }) => kind !== 'heal');
 }
 
-function getInterval({ workload }: Scenario): number {
+export function getInterval({ workload }: Scenario): number {
   return getRequestInterval(must(workload, 'a workload'));
 }
 

@@ -7,6 +7,7 @@ import { parseFingerprint } from '../explain/identity/identity.ts';
 import { runsServices } from '../run/scenario-kind.ts';
 import { removeActGroups, removeActsByKind, removeHostsFromFaults } from './act-groups.ts';
 import { removeHosts } from './fewer-hosts.ts';
+import { moveLastFaults } from './last-faults.ts';
 import {
   keepWritesWhole,
   removeStalls,
@@ -80,6 +81,7 @@ const SERVICE_PASSES: typeof PASSES = [
 /** The passes for a run with a time for recovery, which keeps its hosts, its heal and its final reads. */
 const ROUND_PASSES: typeof PASSES = [
   removeRounds,
+  moveLastFaults,
   removeOtherKeys,
   removeActsByKind,
   resetActNumbers,
@@ -140,17 +142,16 @@ function reduceWithShortRecovery(
   reduce: Reduce,
 ): ShrinkResult | undefined {
   const { recoveryTicks = 0 } = scenario;
-  const { knownFailure: _, onKept, ...limits } = options;
+  const { knownFailure, onKept, ...limits } = options;
   const shortTicks = Math.max(MIN_SHORT_RECOVERY_TICKS, Math.ceil(recoveryTicks / SHORT_RECOVERY_DIVISOR));
-  const short = reduce(
-    { ...scenario, recoveryTicks: shortTicks },
-    {
-      ...limits,
-      runs: options.runs - MAX_CONFIRMING_RUNS,
-      onKept: (kept, failure) => onKept?.({ ...kept, recoveryTicks }, failure),
-    },
-  );
+  const start = { ...scenario, recoveryTicks: shortTicks };
+  const short = reduce(start, {
+    ...limits,
+    runs: options.runs - MAX_CONFIRMING_RUNS,
+    onKept: (kept, failure) => onKept?.({ ...kept, recoveryTicks }, failure),
+  });
   let runs = short?.runs ?? 1;
+  if (short?.scenario === start && knownFailure) return { ...short, scenario, failure: knownFailure };
   if (short !== undefined)
     // A search that has run out of time has not renumbered its acts.
     for (const result of [...(short.isMinimal ? [] : [renumberActs(short.scenario)]), short.scenario]) {

@@ -35,7 +35,11 @@ export function tellSightings(
     !told.has(parts.join()) && told.add(parts.join()).size > 0;
 
   const shown = withoutRewrites(sightings);
-  const loss = shown.findLast((one) => isRemoval(one) && one.call !== undefined);
+  // A host that compacts its log into a snapshot has lost nothing.
+  const keepers = listKeepers(sightings);
+  const loss = shown.findLast(
+    (one) => isRemoval(one) && one.call !== undefined && !keepers.includes(one.host),
+  );
   const drafts = shown.flatMap((sighting): readonly Draft[] => {
     const { host, tick, call } = sighting;
     const stop: Stop = { host, tick, call, role: sighting === loss ? 'loss' : undefined };
@@ -87,6 +91,19 @@ export function tellSightings(
       };
     },
   );
+}
+
+/** Returns the hosts that have the value in some file in the end. */
+function listKeepers(sightings: readonly Sighting[]): readonly number[] {
+  const copies = groupBy(
+    sightings.filter((one) => one.kind !== 'sent'),
+    ({ host, copy }) => `${host} ${copy}`,
+  );
+  const ends = [...copies.values()]
+    .flatMap((fates) => fates.slice(-1))
+    .sort((a, b) => a.eventIndex - b.eventIndex);
+  const endsByPath = new Map(ends.map((one) => [`${one.host} ${one.path}`, one]));
+  return [...endsByPath.values()].flatMap((one) => (isRemoval(one) ? [] : [one.host]));
 }
 
 interface JoinedDraft {

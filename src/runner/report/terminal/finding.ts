@@ -14,7 +14,7 @@ export function formatShrinking(shrunk: ShrunkFinding | undefined, command: stri
   const format = ({ faults, operations }: Size): string =>
     `${formatCount(faults, 'fault')}${before.operations === 0 ? '' : ` and ${formatCount(operations, 'operation')}`}`;
   if (format(before) === format(after))
-    return isMinimal ? `is shrunk, and needs ${format(after)}` : formatShrinking(undefined, command);
+    return isMinimal ? 'is shrunk, so its saved faults may be milder' : formatShrinking(undefined, command);
   const change = `from ${format(before)} to ${format(after)}`;
   return isMinimal ? `is shrunk ${change}` : `is partly shrunk, ${change}; to go on: ${command}`;
 }

@@ -105,3 +105,19 @@ test('a finding is called shrunk only as far as it is', (t) => {
   t.is(format(80, false), 'is partly shrunk, from 90 faults to 80 faults; to go on: COMMAND');
   t.is(format(1, true), 'is shrunk from 90 faults to 1 fault');
 });
+
+test('the last faults move to another host, if the early ones have only given a host its role', async (t) => {
+  const store = `${CLUSTER_FILES['store.js']}
+    fs.appendFileSync('starts', '.');
+    const isPromoted = me === 'db1' || (me === 'db2' && fs.statSync('starts').size > 8);
+    process.on('SIGHUP', () => { if (isPromoted) require('orrery-sim').always('a leader reloads', false); });`;
+  const kills = Array.from(
+    { length: 8 },
+    (_, index) => `{ at: ${100 + 50 * index}, kill: db2, until: ${110 + 50 * index} }`,
+  );
+  const text = formatCluster('', `faults: [${kills}, { at: 600, signal: db2, name: SIGHUP }]`);
+  t.like(await shrinkCluster(t, text, { 'store.js': store }, 60), {
+    before: { faults: 9 },
+    after: { faults: 1 },
+  });
+});
