@@ -11,6 +11,7 @@ import { sanitize } from '../../sim/trace/format/name.ts';
 import { out } from '../output.ts';
 
 const MAX_FRAMES = 10;
+const OUTER_FRAMES = 4;
 const MAX_FRAME_LENGTH = 150;
 /** The frames of the standard libraries of C, C++, Go and Rust, which would push out those of the program. */
 const LIBRARY_FRAME =
@@ -48,7 +49,12 @@ function formatStacks(stacks: readonly Stack[], { call }: Stop): readonly string
     // The call into the library says what the thread does.
     return first < 0 ? [] : [frames.filter((frame, index) => index === first - 1 || isOwn(frame))];
   });
-  const shown = own.length > 0 ? own : stacks.filter(({ length }) => length > 0);
+  const shown =
+    own.length > 0
+      ? own
+      : stacks
+          .filter(({ length }) => length > 0)
+          .map((frames) => ['only code of libraries, from:', ...frames.slice(-OUTER_FRAMES)]);
   return [...groupBy(shown, String).values()].flatMap((alike) => [
     ...(call === undefined ? [`    ${formatCount(alike.length, 'thread')}:`] : []),
     ...(alike[0] ?? []).slice(0, MAX_FRAMES).map((frame) => `      ${formatFrame(frame)}`),

@@ -98,11 +98,18 @@ function isOwnExit({ events }: WatchedRun, { from }: Period): boolean {
 
 /** Returns the exits since the process last stayed up. If it then ended by itself, that exit is the first. */
 function listLastExits(run: WatchedRun, outages: readonly Period[]): readonly Period[] {
-  const endTick = run.events.at(-1)?.tick ?? 0;
-  const steady = outages.findLastIndex(
-    ({ to }, index) => to !== undefined && (outages[index + 1]?.from.tick ?? endTick) - to.tick >= STEADY_MS,
-  );
-  // A process that fails only after a while is restarted too.
+  const steady = outages.findLastIndex(({ to, hosts }, index) => {
+    if (to === undefined) return false;
+    const events = run.events.slice(to.eventIndex, (outages[index + 1]?.from.eventIndex ?? Infinity) + 1);
+    // The heal ends a period, although the process may still wait for its restart.
+    const start = events.find(
+      (event) =>
+        event.kind === 'noted' &&
+        event.note.kind === 'process-restarted' &&
+        hosts.includes(hostNumber(event.node, run.scenario.hosts.length)),
+    );
+    return (events.at(-1)?.tick ?? 0) - (start ?? to).tick >= STEADY_MS;
+  });
   const exits = outages.slice(steady + 1).filter((period) => isOwnExit(run, period));
   return exits.length > 0 ? exits : outages.slice(-1).filter((period) => isOwnExit(run, period));
 }

@@ -227,7 +227,9 @@ test('the story of a failed start has the power failure before the first exit, a
     setTimeout(() => { fs.writeFileSync('term', '2'); fs.fsyncSync(fs.openSync('.', 'r')); }, 700);`;
   const faults = `baseline: false
 faults: [{ at: 50, kill: db2, until: 60 }, { at: 900, crash: db2, unsynced: lost, until: 950 }, { at: 1500, crash: db2, until: 1600 }]`;
-  const story = await tell(t, formatCluster('', faults), { 'store.js': store });
+  const story = await tell(t, formatCluster('', faults).replace('heal: 2000', 'heal: 9500'), {
+    'store.js': store,
+  });
   t.regex(story, /the last success: .* to db2/);
   t.regex(
     story,
