@@ -81,6 +81,8 @@ soak-raft: $(soaking)
 	@$(call soak-tests,60m,runner/search/explore/raft/raft)
 soak-grade: $(soaking)
 	@$(bin)/ava --timeout=30m dist/test/runner/search/grade/known-bugs.soak.js
+soak-raft-findings: $(soaking)
+	@$(bin)/ava --timeout=120m dist/test/runner/search/explore/raft/findings.soak.js
 soak-computing: $(soaking)
 	@SOAK=1 AVA="$$AVA --timeout=20m" $(call run-tests,computing services mutants)
 soak-commands: $(soaking)

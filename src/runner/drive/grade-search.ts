@@ -19,6 +19,7 @@ import { toGrader } from './grade-tasks.ts';
 import { formatJson, OUT_ADVICE } from './result-files.ts';
 import type { SearchSettings } from './settings.ts';
 import { createWorkers } from './task-workers.ts';
+import { measureBaselines } from './measure-baselines.ts';
 
 export interface GradeSearch extends SearchSettings {
   readonly outFolder: string;
@@ -66,6 +67,7 @@ export async function gradeStores(
     try {
       await gradeStore(entry, search, onRun);
     } catch (error) {
+      if (search.signal?.aborted) break;
       // One store of a class that cannot run must not cost the others their tables.
       if (stores.length === 1 || !isUserError(error)) throw error;
       entry.error = error.message;
@@ -80,9 +82,10 @@ async function gradeStore(store: GradedStore, search: GradeSearch, onRun: (row: 
   const budget = new Budget(timeLimitMs ?? DEFAULT_TIME_MS, signal);
   const { testcase, swarm } = loadStore(file);
   const firstSeed = search.firstSeed ?? testcase.seed;
+  const predecessor = await measureBaselines([testcase], { signal });
   const scenario = testcase.build(firstSeed);
   search.onStart(name, scenario);
-  const workers = createWorkers('grade', testcase, firstSeed, search);
+  const workers = createWorkers('grade', testcase, firstSeed, search, predecessor);
   try {
     store.swarm = swarm;
     store.grading = new StoreGrading(scenario, {

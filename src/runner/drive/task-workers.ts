@@ -6,6 +6,7 @@ import { createLocalExecutor } from '../search/race/executors.ts';
 import { createExploreExecutor } from './explore-tasks.ts';
 import { createGradeExecutor } from './grade-tasks.ts';
 import type { SearchSettings } from './settings.ts';
+import type { PoolOptions } from '../search/pool/worker-pool.ts';
 
 export const EXECUTORS = {
   race: createLocalExecutor,
@@ -28,11 +29,12 @@ export function createWorkers<Name extends SearchName>(
   testcase: Testcase,
   seed: number,
   { workers: size, signal, executors }: SearchSettings,
+  predecessor?: PoolOptions['predecessor'],
 ): readonly ExecutorOf<Name>[] {
   const job: TrialJob = { search, source: testcase.source, name: testcase.name, seed };
   const isInProcess = size === 1 && signal === undefined;
   return (executors ??
     (isInProcess
       ? [EXECUTORS[search](testcase, seed)]
-      : createPool(() => job, { size, signal }))) as ExecutorOf<Name>[];
+      : createPool(() => job, { size, signal, predecessor }))) as ExecutorOf<Name>[];
 }

@@ -43,7 +43,7 @@ export function watchRun(
   const observer = { record, findsOrigins: false, disks: scenario.workload && disks };
   const onEvent = (event: TraceEvent): void => {
     if (keeps?.(event) ?? true) events.push(event);
-    disks.followsChanges ||= event.kind === 'requested';
+    disks.followsChanges ||= event.kind === 'requested' || event.kind === 'called';
   };
   const outcome = catchError(CustomProtocolError, () => runAndJudge(scenario, onEvent, observer, improviser));
   return { scenario, events, sockets, disks: disks.events, outcome };

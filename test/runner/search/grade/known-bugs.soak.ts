@@ -34,7 +34,7 @@ for (const seed of ['1', '2001', '3002'])
 for (const bug of ['deposed-leader-reads', 'stale-append-cuts-log', 'read-before-first-commit'])
   test.serial(`missing syncs do not hide the bug ${bug}`, (t) => {
     const folder = temporaryFolder(t);
-    compileRaft(folder, ['-Dfsync=isatty']);
+    compileRaft(folder, undefined, ['-Dfsync=isatty']);
     const { failures, rows } = grade(folder, writeRaftScenario(folder, bug), '--time', '5m', '--workers', '1');
     const withoutPowerFailure = rows.filter(({ name, mixes = [name], promised }) => promised && !/crash/.test(mixes.join()));
     t.true(failures.some(({ cause }) => cause === 'never synced'));
