@@ -36,6 +36,8 @@ inBrowser(
     ] = JSON.parse(readFileSync(join(folder, 'out/grade/grade.json'), 'utf8')).stores;
     t.is(cause, 'never synced');
     t.is((await follow([file], folder)).status, 1);
+    writeFileSync(join(folder, '<img src=x>/store.js'), LOG_STORE.replace('process.env.SYNC', 'true'));
+    t.regex((await follow([file], folder)).stdout, /does not show a fix.* grade '<img src=x>\/orrery.yaml'/s);
 
     const { page, complaints } = await openAt(`file://${folder}/out/grade/index.html`, {
       width: 1280,

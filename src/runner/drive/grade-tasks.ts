@@ -1,6 +1,7 @@
 /** What a worker of `grade` does: it runs the rows of a table and aimed trials, and saves what fails. */
 
-import { join } from 'node:path';
+import { shortenKey } from '../search/accepted/failure-key.ts';
+import { basename, join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { must } from '../../base/lib/assert.ts';
 import { catchError } from '../../base/lib/attempt.ts';
@@ -77,12 +78,17 @@ function runRow(
     };
   const failures = result.failures.filter((failure) => !known.some((mark) => isSameFailure(mark, failure)));
   const file = join(folder, `${name}-${seed}${trial?.rounds?.kind === 'plain' ? '-plain' : ''}.yaml`);
-  if (failures[0] !== undefined)
-    writeFile(file, formatMovedScenario(failures[0].run.scenario, testcase.file, file), OUT_ADVICE);
+  if (failures[0] !== undefined) saveFinding(failures[0], name, testcase, file);
   return {
     grade: result.grade,
     failures: failures.map((failure) => describeForPage(failure, testcase, file)),
   };
+}
+
+function saveFinding({ run: { scenario, outcome }, key }: RecordedFailure, row: string, testcase: Testcase, file: string): void {
+  const digest = outcome instanceof Error ? undefined : outcome.digest;
+  const finding = { search: basename(testcase.file), row, key: shortenKey(key), digest };
+  writeFile(file, formatMovedScenario({ ...scenario, finding }, testcase.file, file), OUT_ADVICE);
 }
 
 function describeForPage(

@@ -2,6 +2,8 @@
 export interface FindingRecord {
   /** The scenario that was searched. */
   readonly search: string;
+  /** Set if `grade` has found it: the name of its row. */
+  readonly row?: string | undefined;
   /** The short key of the failure. */
   readonly key: string;
   /** Of the run that failed. */

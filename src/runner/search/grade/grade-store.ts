@@ -110,7 +110,7 @@ export class StoreGrading {
     const choice = chooseSurvived(this.rows, this.#limits, 'all');
     if (choice === undefined || budget.isStopped || (budget.isSpent && !fillsTable)) return;
     const isPromised = choice.kinds.every((kind) => this.#limits.kinds.includes(kind));
-    const row = this.#addRow({ name: SURVIVED, title: 'all survived faults, mixed', isPromised, choice });
+    const row = this.#addRow({ name: SURVIVED, title: 'all survived faults, mixed', isPromised, isExtra: true, choice });
     await this.#runEach(Array.from({ length: seedCount ?? graders.length }, () => row));
   }
 
@@ -120,10 +120,10 @@ export class StoreGrading {
     const choice = promised ?? chooseSurvived(this.rows, this.#limits, 'all');
     if (choice === undefined || budget.isSpent) return;
     const expectations = chooseExpectations(listRowsWithin(this.rows, choice), this.scenario);
-    const situation = {
+    const situation: Situation = {
       name: AIMED,
       title: 'survived faults, aimed',
-      isPromised: promised !== undefined,
+      isPromised: promised !== undefined, isExtra: true,
       choice,
     };
     let row: Row | undefined;
@@ -209,7 +209,7 @@ export class StoreGrading {
   }
 
   #addResult(row: Row, { grade, failures }: RowResult): void {
-    row.runs.push(grade);
+    row.addRun(grade);
     for (const failure of failures) row.addFailure(failure, this.#options.accepted);
     this.#options.onRun(row);
   }

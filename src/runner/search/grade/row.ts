@@ -45,6 +45,7 @@ export class Row {
   readonly situation: Situation;
   readonly runs: RunGrade[] = [];
   readonly failures: RowFailure[] = [];
+  tested: Coverage | undefined;
   /** How many of its runs have been handed to a worker. */
   begunCount = 0;
   readonly #scenario: Scenario;
@@ -55,10 +56,6 @@ export class Row {
     this.situation = situation;
     this.#scenario = scenario;
     this.#calm = calm;
-  }
-
-  get tested(): Coverage | undefined {
-    return this.runs.reduce<Coverage | undefined>((sum, { tested }) => addCoverage(sum, tested), undefined);
   }
 
   /** The models that the reads of all runs have met, beginning with the strongest. */
@@ -74,10 +71,11 @@ export class Row {
 
   /** Whether another run may decide a cell. */
   get needsRun(): boolean {
-    const isFinal =
-      this.situation.obstacle !== undefined ||
-      this.runs.some(({ reasons }) => Object.keys(reasons).length > 0);
-    return !isFinal && this.cells.some(({ reason }) => reason !== undefined);
+    return !this.#hasUndecidedRun && this.cells.some(({ reason }) => reason !== undefined);
+  }
+
+  get #hasUndecidedRun(): boolean {
+    return this.runs.some(({ reasons }) => Object.keys(reasons).length > 0);
   }
 
   /**
@@ -98,6 +96,11 @@ export class Row {
     });
   }
 
+  addRun(grade: RunGrade): void {
+    this.runs.push(grade);
+    this.tested = addCoverage(this.tested, grade.tested);
+  }
+
   addFailure(failure: SavedFailure, accepted: AcceptedKeys): void {
     if (this.listKnown().some((known) => isSameFailure(known, failure))) return;
     const isAccepted = accepted.acceptsFailure(failure.key, [failure.releasedKey]);
@@ -109,7 +112,7 @@ export class Row {
   }
 
   getCell(column: Column): RowCell {
-    const { obstacle, isPromised: isRowPromised } = this.situation;
+    const { obstacle, isExtra, isPromised: isRowPromised } = this.situation;
     if (obstacle !== undefined) return { verdict: 'unchecked', isPromised: false, failures: [] };
     const isPromised = isRowPromised && this.#isPromised(column);
     const failures =
@@ -117,11 +120,12 @@ export class Row {
     const isOwn = (checker: string): boolean => findColumn(this.#scenario, checker) === column;
     const passed = this.runs.flatMap((run) => run.passed.filter(isOwn));
     const reason = this.#findReason(isOwn, [...passed, ...failures.map(({ checker }) => checker)]);
+    const mustDecide = isPromised && (!isExtra || this.#hasUndecidedRun);
     if (failures.length > 0) {
-      const isOpen = isPromised && failures.every(({ breaksPromise }) => !breaksPromise);
+      const isOpen = mustDecide && failures.every(({ breaksPromise }) => !breaksPromise);
       return { verdict: 'failed', isPromised, failures, reason: isOpen ? reason : undefined };
     }
-    if (reason !== undefined) return { verdict: 'undecided', isPromised, failures, reason };
+    if (reason !== undefined) return { verdict: 'undecided', isPromised: mustDecide, failures, reason };
     const hasLostWrite = this.listKnown().some((failure) => failure.column === 'writes');
     const isHidden = passed.length === 0 || (column === 'reads' && hasLostWrite);
     return { verdict: isHidden ? 'unchecked' : 'passed', isPromised, failures };

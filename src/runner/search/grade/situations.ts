@@ -17,6 +17,8 @@ export interface Situation {
   readonly obstacle?: string | undefined;
   /** What a scenario must allow, so that its rounds bring it about. Absent for the scenario's own rounds. */
   readonly choice?: RoundChoice;
+  /** Such a row only uses spare time, so it may test too little. */
+  readonly isExtra?: true;
   readonly hitsAllHosts?: boolean;
   /** Returns the rounds of its first, second or later run. Absent if the faults are mixed. */
   readonly plan?: (attempt: number) => readonly PlannedRound[];

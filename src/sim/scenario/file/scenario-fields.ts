@@ -115,7 +115,7 @@ export function createScenarioSchema(
     swarm: optional(swarmField, 'randomize omitted fields from the seed, and add random faults', false),
     expect: optional(expectField, 'checkers, and the verdict that each must reach', {}),
     grading: optional(oneOf(CLASSIC_GRADINGS), 'classic testcase whose grader scores the run'),
-    finding: optional(findingField, 'origin of a saved failure; written by explore and shrink'),
+    finding: optional(findingField, 'origin of a saved failure; written by grade, explore and shrink'),
     remarks: optional(listOf(text(0, 1000), 'a list of texts'), 'notes for the reader', []),
   });
 }
