@@ -28,7 +28,7 @@ import { narrowScenario, toFileName } from '../../runner/search/race/finding-sce
 import { shrinkSchedule } from '../../runner/search/race/shrink-schedule.ts';
 import { type ShrunkTestcase, shrinkFailure } from '../../runner/search/sweep/shrink-run.ts';
 import { formatRegressionName } from '../../runner/shrink/regression.ts';
-import type { ShrinkOptions } from '../../runner/shrink/shrink.ts';
+import { MAX_CONFIRMING_RUNS, type ShrinkOptions } from '../../runner/shrink/shrink.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
 import { err, out, warn } from '../output.ts';
@@ -120,7 +120,7 @@ function saveShrunk(
   out.lines(['', `  file       ${file}`, `  reproduce  ${applicationCommand()} ${quotePath(file)}`]);
   if (!shrunk.isMinimal)
     err.line(
-      shrunk.runs < options.maxRuns
+      shrunk.runs < options.maxRuns - MAX_CONFIRMING_RUNS
         ? `not minimal: stopped after ${formatDuration(options.timeLimitMs)}; --time allows more`
         : `not minimal: stopped after ${options.maxRuns} runs; --runs allows more`,
     );

@@ -37,7 +37,9 @@ export function moveLastFaults(search: ShrinkSearch): void {
 /** Keeps what begins from this tick on. Each attempt has other roles, and other ticks and so other latencies. */
 function moveToStart(scenario: Scenario, fromTick: number, attempt: number): Scenario {
   const interval = getInterval(scenario);
-  const spareTicks = Math.max(0, fromTick - (scenario.workload?.startTick ?? 0) - (interval >> 2));
+  // Some clusters need longer to elect their first leader, or need more data.
+  const leadTicks = (attempt % 2 === 0 ? 2 * interval : 0) + (interval >> 2);
+  const spareTicks = Math.max(0, fromTick - (scenario.workload?.startTick ?? 0) - leadTicks);
   const cutTicks = Math.max(0, spareTicks - (spareTicks % interval) - attempt);
   const kept = new Set(
     groupActs(scenario)

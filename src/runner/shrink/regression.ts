@@ -31,7 +31,9 @@ export function describeRegression(
     checkerResult?.witness === undefined
       ? formatFingerprint(identity)
       : `${checkerResult.checker}, ${checkerResult.witness.why}`;
-  const purpose = scenario.why === '' ? '' : `${scenario.why}. `;
+  // A scenario that is shrunk again has its earlier violation.
+  const why = scenario.why.replace(/(?:^|\. )Violation: .*/s, '');
+  const purpose = why === '' ? '' : `${why}. `;
   const { failover } = scenario.baseline ?? {};
   return {
     ...scenario,

@@ -128,7 +128,8 @@ type Reduce = (scenario: Scenario, options: ShrinkOptions) => ShrinkResult | und
 const SHORT_RECOVERY_DIVISOR = 10;
 /** A process that was restarted needs most of this time to count as up. */
 const MIN_SHORT_RECOVERY_TICKS = 6000;
-const MAX_CONFIRMING_RUNS = 2;
+/** So many of the allowed runs are kept for confirming, and may stay unused. */
+export const MAX_CONFIRMING_RUNS = 2;
 /** With fewer runs, too many of them would only confirm. */
 const MIN_RUNS_FOR_SHORT_RECOVERY = 12;
 
