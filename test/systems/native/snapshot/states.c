@@ -232,6 +232,23 @@ static void daemons(void) {
   printf("daemons: %s %d %s\n", members, result, take(ends[0]));
 }
 
+/** What the runtime of Erlang has: memory that is mapped twice, and an item of an epoll that has fired its only shot. */
+static void erlang(void) {
+  const int file = memfd_create("code", 0), epoll = epoll_create1(0);
+  int ends[2];
+  struct epoll_event shot = { EPOLLIN | EPOLLONESHOT }, event;
+  ftruncate(file, PAGE);
+  volatile char *written = mmap(NULL, PAGE, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0), *seen = mmap(NULL, PAGE, PROT_READ, MAP_SHARED, file, 0);
+  close(file), *written = 5;
+  socketpair(AF_UNIX, SOCK_STREAM, 0, ends), epoll_ctl(epoll, EPOLL_CTL_ADD, ends[0], &shot);
+  write(ends[1], "x", 1), epoll_wait(epoll, &event, 1, 0), take(ends[0]);
+  await_snapshot();
+  *written += 1, close(ends[1]);
+  const int count = epoll_wait(epoll, &event, 1, 0);
+  epoll_ctl(epoll, EPOLL_CTL_MOD, ends[0], &shot);
+  printf("erlang: %d %d %d\n", *seen, count, epoll_wait(epoll, &event, 1, 0));
+}
+
 static __thread int own_number;
 static void *work(void *pipe_end) {
   static char stack[65536];
@@ -315,7 +332,7 @@ static void randomness(void) {
 }
 
 int main(int argc, char **argv) {
-  void (*const cases[])(void) = { pipes, sockets, epolls, memory, files, locks, signals, threads, children, watches, interruptions, randomness, holes, daemons };
+  void (*const cases[])(void) = { pipes, sockets, epolls, memory, files, locks, signals, threads, children, watches, interruptions, randomness, holes, daemons, erlang };
   const char *obstacle = argc > 1 ? argv[1] : "";
   setvbuf(stdout, NULL, _IOLBF, 0);
   if (strcmp(obstacle, "fifo") == 0) mkfifo("/tmp/fifo", 0600), open("/tmp/fifo", O_RDWR);

@@ -17,6 +17,7 @@ const EXPECTED = [
   'watches: nothing 2 new 3 5',
   'holes: 0 7',
   'daemons: 11 0 end',
+  'erlang: 6 0 1',
   'interruptions: Interrupted system call Success',
   'children: 3 0 1 15 4 none',
 ];

@@ -1,6 +1,7 @@
 /** What an epoll(7) instance watches, and which of that it is about to report, in order. */
 #include "saved.h"
 
+#include <poll.h>
 #include <stdlib.h>
 #include <sys/epoll.h>
 
@@ -67,7 +68,10 @@ void save_epoll(struct open_file *epoll) {
     if (item->file == NULL) give_up(DO_WITHOUT, "one of its epolls watches a file whose descriptor it has closed");
     if (item->file->kind == EPOLL) give_up(DO_WITHOUT, "one of its epolls watches another");
     // The kernel adds this event to every item, and takes it away from one that has fired its only shot.
-    if (!(events & EPOLLERR)) give_up(DO_WITHOUT, "one of its epolls has a disabled item (EPOLLONESHOT)");
+    if (events & EPOLLERR) continue;
+    // No call disables an item, so `fill_epoll` has to make it fire again.
+    if (!is_ready(item->file->fd, POLLIN | POLLOUT)) give_up(DO_WITHOUT, "one of its epolls has a disabled item (EPOLLONESHOT)");
+    item->event.events |= EPOLLIN | EPOLLOUT;
   }
   if (count > 0) find_ready_items(epoll, count);
 }
@@ -89,7 +93,7 @@ void fill_epoll(const struct open_file *epoll) {
     if (item->ready_position == 0) add_item(epoll, item), count++;
     else ready_count++;
   }
-  // An edge-triggered item is reported when it is added, but the program has had that event.
+  // An edge-triggered or one-shot item is reported when it is added, but the program has had that event.
   if (count > 0) epoll_wait(epoll->fd, calloc(count, sizeof(struct epoll_event)), count, 0);
   for (int position = 1; position <= ready_count; position++)
     for_each(item, epoll->items)

@@ -23,13 +23,20 @@ static void add_mapping(struct process *process, struct mapping mapping, const c
   if (entry != NULL && mapping.is_shared) mapping.entry = entry;
   // Without the flag `mw` nothing can be written through it.
   else mapping.is_shared &= strstr(flags, " mw") != NULL && mapping.start != CLOCK_ADDRESS;
-  if (mapping.is_shared && mapping.entry == NULL && !(mapping.protection & PROT_WRITE))
-    give_up(DO_WITHOUT, "it has write-protected its shared memory");
   // MADV_REMOVE refuses locked memory, and may skip parts of huge pages.
   mapping.has_holes &= is_plain_memory(path) && strstr(flags, " lo") == NULL && strstr(flags, " ht") == NULL;
   mapping.is_left_out_of_forks = strstr(flags, " dc") != NULL;
   mapping.is_wiped_in_forks = strstr(flags, " wf") != NULL;
   if (mapping.is_shared || mapping.is_left_out_of_forks || mapping.is_wiped_in_forks) *append(process->mappings) = mapping;
+}
+
+/** A compiler such as Erlang's maps its code twice, to write it and to run it. Rolling back the one changes the other. */
+static bool has_writable_twin(const struct process *process, const struct mapping *mapping) {
+  for_each(other, process->mappings)
+    if (other->is_shared && other->entry == NULL && other->protection & PROT_WRITE && other->inode == mapping->inode &&
+        other->offset == mapping->offset && other->size == mapping->size)
+      return true;
+  return false;
 }
 
 void inspect_mappings(struct process *process) {
@@ -48,6 +55,11 @@ void inspect_mappings(struct process *process) {
       mapping = (struct mapping){ NULL, start, end - start, offset, inode, protection, .is_shared = rights[3] == 's' };
       path = line + path_offset;
     }
+  }
+  for_each(found, process->mappings) {
+    if (!found->is_shared || found->entry != NULL || found->protection & PROT_WRITE) continue;
+    if (!has_writable_twin(process, found)) give_up(DO_WITHOUT, "it has write-protected its shared memory");
+    found->is_shared = false;
   }
 }
 
