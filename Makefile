@@ -203,7 +203,7 @@ dist/.bundles: $(sources) package.json
 Application: $(own-tracer) dist/report.js dist/.bundles | $(old-paths)
 	@chmod +x dist/application.cjs && install src/cli/launcher.sh dist/launcher.cjs && ln -sf dist/launcher.cjs $@
 	@rm -rf dist/*.cache && mkdir -p dist/warm-up
-	@cd dist/warm-up && ORRERY_WRITE_CODE_CACHE=live ../../$@ run ../../testcases/read.conf >read.log && \
+	@cd dist/warm-up && ORRERY_WRITE_CODE_CACHE=live ../../$@ run $(addprefix ../../testcases/,read.conf quorum/an-acknowledged-write-survives-one-crash.yaml) >read.log && \
 	  ORRERY_WRITE_CODE_CACHE=1 ../../$@ ../../testcases/read.conf >read.log
 	@rm -r dist/warm-up
 
