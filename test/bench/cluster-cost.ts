@@ -33,8 +33,11 @@ export async function* benchClusterCost(): AsyncIterable<Figure> {
     for (const [name, { getFile, bar }] of Object.entries(CLUSTERS)) {
       if (!isChosen(name)) continue;
       const file = getFile(folder);
-      const before = await measureSweep(released, file);
-      const now = await measureSweep(repositoryRoot, file);
+      // Side by side, since the speed of a virtual machine can change by a third within a minute.
+      const [before, now] = await Promise.all([
+        measureSweep(released, file),
+        measureSweep(repositoryRoot, file),
+      ]);
       yield { what: `${name}: CPU time of a sweep of four seeds`, value: now, unit: 's' };
       yield { what: `${name}: that time over the time of 0.5.0`, value: now / before, unit: '×', bar };
     }
