@@ -1,8 +1,10 @@
+import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { must } from '../../../../src/base/lib/assert.ts';
-import { createPool, LostWorkerError } from '../../../../src/runner/search/pool/worker-pool.ts';
+import { createPool, LostWorkerError, PoolWorker } from '../../../../src/runner/search/pool/worker-pool.ts';
+import { createBatchWorkers } from '../../../../src/runner/search/sweep/batch-feeder.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
 import { seedsOf, sweepScripted, upTo } from './scripted-sweep.ts';
 import { scriptedTestcase, spawnScriptedWorker, type WorkerScript } from './scripted-worker.ts';
@@ -42,6 +44,34 @@ test('the unreported seeds of a killed worker are run again, each once', async (
   t.deepEqual(summary, undisturbed.summary);
   t.deepEqual(seedsOf(results), upTo(60));
 });
+
+for (const [title, expectedSpawns] of [
+  ['gives a retired process its own job', 0],
+  ['replaces a retired process that has died', 1],
+] as const)
+  test(`a pool ${title}`, async (t) => {
+    const job = { testcases: [scriptedTestcase({ crashAt: [2] })] };
+    const first = new PoolWorker(job, { size: 1, spawn: spawnScriptedWorker }, new Set());
+    await first.run({ testcase: 0, from: 1, to: 1 });
+    const predecessor = must(first.retire(), 'a process');
+    if (expectedSpawns > 0) {
+      predecessor.child.ref();
+      predecessor.child.kill('SIGKILL');
+      await once(predecessor.child, 'close');
+    }
+    let spawnCount = 0;
+    const spawn = (): ReturnType<typeof spawnScriptedWorker> => {
+      spawnCount += 1;
+      return spawnScriptedWorker();
+    };
+    const worker = must(
+      createBatchWorkers([scriptedTestcase({})], { size: 1, spawn, predecessor })[0],
+      'a worker',
+    );
+    t.teardown(() => worker.close());
+    await worker.run({ testcase: 0, from: 2, to: 2 });
+    t.is(spawnCount, expectedSpawns);
+  });
 
 test('a seed that crashes every worker is reported as crashed, and no other seed is affected', async (t) => {
   const { summary, results } = await sweepScripted([{ failAt: [4], crashAt: [5] }], { workers: 1 });
