@@ -45,7 +45,7 @@ export class ClusterWatch implements SocketObserver {
   }
 
   readonly record = (event: SocketEvent): void => {
-    if (!this.#isStopped) this.#sockets.push({ ...event, eventIndex: 0 });
+    if (!this.#isStopped) this.#sockets.push({ eventIndex: 0, ...event });
   };
 
   readonly addEvent = (event: TraceEvent): void => {

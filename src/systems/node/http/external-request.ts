@@ -197,7 +197,7 @@ export class ExternalRequests {
     const port = Number(
       ('host' in request.headers && URL.parse(`http://${headers.host}`)?.port) || servicePort,
     );
-    return { ...request, headers, hostname: kernel.names.getAddress(host), port };
+    return { hostname: kernel.names.getAddress(host), port, ...request, headers };
   }
 
   /** Sends one request. It calls `callback` once, or never if it is cancelled first. */
@@ -221,7 +221,7 @@ export class ExternalRequests {
       // Node would keep it open after a request with `Connection: keep-alive`.
       return socket.on('free', () => socket.destroy());
     };
-    const outgoing = this.#getRequestFunction()({ ...options, createConnection }, (head) => {
+    const outgoing = this.#getRequestFunction()({ createConnection, ...options }, (head) => {
       const chunks: Buffer[] = [];
       head.on('error', fail);
       head.on('data', (chunk: Buffer) => chunks.push(chunk));

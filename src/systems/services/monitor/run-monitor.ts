@@ -151,7 +151,7 @@ export class RunMonitor implements Monitor, Supervisor {
   }
 
   #createPoint(point: Omit<FaultPoint, 'tick'>): FaultPoint {
-    return { ...point, tick: this.#hosts.now - this.#origin };
+    return { tick: this.#hosts.now - this.#origin, ...point };
   }
 
   #count(point: FaultPoint): readonly Hit[] {
