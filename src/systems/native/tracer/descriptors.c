@@ -179,14 +179,12 @@ static int find_sender(struct thread *thread, struct detour *detour, bool *is_te
   return owner->sender = high;
 }
 
-/** Returns NO_FD if the kernel refuses. For any thread but the first it needs Linux 6.9; see pidfd_open(2). */
-static int take_descriptor(const struct thread *thread, int descriptor) {
+/** Needs no stop. Returns NO_FD if the kernel refuses. For any thread but the first it needs Linux 6.9; see pidfd_open(2). */
+int duplicate_by_pidfd(struct thread *thread, int descriptor) {
   enum { CALL_PIDFD_OPEN = 434, CALL_PIDFD_GETFD = 438, OF_THREAD = O_EXCL };
-  const int pidfd = (int)syscall(CALL_PIDFD_OPEN, thread->tid, thread->tid == thread->pid ? 0 : OF_THREAD);
-  if (pidfd < 0) return NO_FD;
-  const int fd = (int)syscall(CALL_PIDFD_GETFD, pidfd, descriptor, 0);
-  close(pidfd);
-  activity_count++;
+  if (thread->pidfd == NO_FD) thread->pidfd = (int)syscall(CALL_PIDFD_OPEN, thread->tid, thread->tid == thread->pid ? 0 : OF_THREAD);
+  if (thread->pidfd < 0) return NO_FD;
+  const int fd = (int)syscall(CALL_PIDFD_GETFD, thread->pidfd, descriptor, 0);
   return fd < 0 ? NO_FD : fd;
 }
 
@@ -196,7 +194,8 @@ static int take_descriptor(const struct thread *thread, int descriptor) {
  */
 int duplicate_descriptor(struct thread *thread, int descriptor) {
   // A program can see its sender, so it gets one on every machine.
-  const int taken = has_sender(thread) && descriptor != get_sender_owner(thread)->sender ? take_descriptor(thread, descriptor) : NO_FD;
+  const int taken = has_sender(thread) && descriptor != get_sender_owner(thread)->sender ? duplicate_by_pidfd(thread, descriptor) : NO_FD;
+  activity_count++;
   if (taken != NO_FD) return taken;
   if (inbox == NO_FD) open_inbox();
   bool is_temporary = false;

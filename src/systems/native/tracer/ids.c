@@ -3,6 +3,7 @@
  * seed, and the program never sees the real ones.
  */
 #include "proc_processes.h"
+#include "retries.h"
 #include "signals.h"
 #include "snapshot/snapshot.h"
 
@@ -129,5 +130,6 @@ enum action after_wait(struct thread *thread, int64_t result) {
 
 /** Replaces the real id that a call returns with the virtual id. */
 enum action return_virtual_id(struct thread *thread, int64_t result) {
+  process_change_count++;
   return finish_call(thread, result > 0 ? to_virtual_id((pid_t)result) : result);
 }

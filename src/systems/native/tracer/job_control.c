@@ -2,6 +2,7 @@
  * SIGSTOP and SIGCONT. The kernel never sees a SIGSTOP: the scheduler leaves out the threads of a stopped
  * process, and the tracer tells a waiting parent.
  */
+#include "retries.h"
 #include "signals.h"
 
 #include <sys/syscall.h>
@@ -13,6 +14,7 @@ enum { STOPPED_STATUS = SIGSTOP << 8 | 0x7f, CONTINUED_STATUS = 0xffff };
 
 /** Call this for each signal that a process is sent. Ignores all but SIGSTOP and SIGCONT. */
 void apply_job_signal(pid_t pid, int signal) {
+  process_change_count++;
   if (signal != SIGSTOP && signal != SIGCONT) return;
   const bool stops = signal == SIGSTOP;
   for_each_thread(thread) {

@@ -18,6 +18,7 @@ after_handler after_bind;
 /* descriptors.c */
 void close_descriptor(struct thread *thread, int descriptor);
 bool is_nonblocking(struct thread *thread);
+int duplicate_by_pidfd(struct thread *thread, int descriptor);
 int borrow_epoll(struct thread *thread);
 void drop_stale_epoll_items(void);
 void close_inbox(void);

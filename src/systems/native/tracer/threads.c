@@ -6,6 +6,7 @@
 #include "call_instruction.h"
 #include "go.h"
 #include "hand_offs.h"
+#include "retries.h"
 
 #include <unistd.h>
 
@@ -51,8 +52,16 @@ static void close_awaited_file(struct thread *thread) {
   thread->wait.fd = NO_FD;
 }
 
-void remove_thread(struct thread *thread) {
+/** These are opened again when they are needed. */
+void close_thread_files(struct thread *thread) {
   if (thread->stat_fd > 0) close(thread->stat_fd);
+  if (thread->pidfd > 0) close(thread->pidfd);
+  thread->stat_fd = thread->pidfd = NO_FD;
+}
+
+void remove_thread(struct thread *thread) {
+  close_thread_files(thread);
+  process_change_count++;
   close_awaited_file(thread);
   thread->tid = FREE_SLOT_TID;
   activity_count++;
@@ -91,6 +100,7 @@ enum action park_until(struct thread *thread, nanoseconds deadline, int64_t time
   thread->wait.futex = 0;
   thread->wait.should_retry = thread->wait.is_for_stdin = thread->wait.is_for_disk = false;
   thread->wait.seen_progress = progress_count;
+  thread->wait.seen_process_changes = process_change_count;
   thread->wait.sequence = next_sequence++;
   return STAY_STOPPED;
 }
@@ -200,6 +210,7 @@ nanoseconds run_until_idle(void) {
   while (virtual_clock->now <= virtual_clock->limit) {
     struct thread *thread = choose_thread();
     if (thread != NULL) {
+      if (thread->state == PARKED && skip_futile_retry(thread)) continue;
       if (thread->state == PARKED) prepare_to_resume(thread);
       run_thread(thread);
       continue;

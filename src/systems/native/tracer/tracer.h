@@ -73,8 +73,8 @@ struct thread {
   pid_t vfork_child;
   /** Where to write the virtual id before the thread first runs (CLONE_CHILD_SETTID), or 0. */
   uint64_t id_address;
-  /** Cached descriptor of `/proc/…/stat`; NO_FD until opened. */
-  int stat_fd;
+  /** Cached descriptor of `/proc/…/stat`, and that of pidfd_open(2); NO_FD until opened, and negative if that has failed. */
+  int stat_fd, pidfd;
   /** In a main thread: the socket through which its process sends descriptors (descriptors.c), and its inode. */
   int sender;
   uint64_t sender_inode;
@@ -96,6 +96,8 @@ struct thread {
     uint32_t mask;
     /** Whether other processes may wake it (no FUTEX_PRIVATE_FLAG). */
     bool is_shared;
+    /** The value of `process_change_count` (see retries.h) when the thread was parked. */
+    uint64_t seen_process_changes;
     /** Whether `fd` is from `borrow_epoll`, and so stays open after the wait. */
     bool is_fd_borrowed;
     /** The tracer's duplicate of the awaited descriptor, or NO_FD, and the poll(2) events to wait for. */
@@ -144,6 +146,7 @@ typedef enum action after_handler(struct thread *, int64_t result);
 /* threads.c */
 struct thread *find_thread(pid_t tid);
 struct thread *add_thread(pid_t tid);
+void close_thread_files(struct thread *thread);
 void remove_thread(struct thread *thread);
 enum action finish_call(struct thread *thread, int64_t result);
 enum action run_modified_call(struct thread *thread, const struct registers *call);

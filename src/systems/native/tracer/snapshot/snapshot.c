@@ -107,10 +107,7 @@ void kill_run(void) {
 /** These are opened again when they are needed. */
 static void close_cached_descriptors(void) {
   close_inbox();
-  for_each_thread(thread) {
-    if (thread->stat_fd > 0) close(thread->stat_fd);
-    thread->stat_fd = NO_FD;
-  }
+  for_each_thread(thread) close_thread_files(thread);
 }
 
 static void inspect(struct snapshot *snapshot) {
