@@ -27,7 +27,7 @@ inBrowser(
     const { status, stdout } = await follow(['grade', '.', '--seeds', '1', '--workers', '1'], folder);
     t.is(status, 1, stdout);
     t.regex(stdout, /all hosts lose power +lost writes +\? +yes\n/);
-    t.regex(stdout, /all hosts are killed \* +yes +yes +linearizable +0 % +0\.\d s /);
+    t.regex(stdout, /all hosts are killed \* +yes +– +linearizable +0 % +0\.\d s /);
     t.regex(stdout, /undecided: misspelled\/orrery.yaml:5:1: .*expekt/);
     const [
       {

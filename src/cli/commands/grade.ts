@@ -11,6 +11,7 @@ import {
   textFlag,
   textFlagWithDefault,
 } from '../flags.ts';
+import { warn } from '../output.ts';
 import { parseSeed, parseWorkerCount } from '../parse-number.ts';
 
 const DEFAULT_SEEDS = '100';
@@ -65,7 +66,7 @@ export const gradeCommand = defineCommand({
   }) => {
     const seedOptions = parseSeedFlags(seeds ?? DEFAULT_SEEDS, from);
     const { findStores } = await import('../../runner/open/stores.ts');
-    const stores = log === undefined ? findStores(testcases) : [];
+    const stores = log === undefined ? findStores(testcases, warn) : [];
     if (stores.length > 0) {
       rejectFlags({ as, nodes, strict }, '--log');
       const { printStoreGrades } = await import('../grade/grade-stores.ts');

@@ -10,7 +10,7 @@ import { readYaml } from '../../sim/scenario/file/yaml-text.ts';
 import { ScenarioError } from '../../sim/scenario/scenario-error.ts';
 import { findTestcases } from './find.ts';
 import { prepareTestcase } from './load.ts';
-import { readScenarioFile } from './parse/scenario-file.ts';
+import { parseScenario, readScenarioFile } from './parse/scenario-file.ts';
 import { FOLDER_SCAN_EXTENSIONS, isScenarioFile } from './parse/testcase.ts';
 import type { Testcase } from './testcase.ts';
 import { testcaseName } from './testcase-name.ts';
@@ -25,15 +25,20 @@ type Sections = Readonly<Record<string, unknown>>;
 
 const DEFAULT_SWARM = { rounds: 6 };
 /** A scenario with one of these chooses its faults or its length itself. */
-const OWN_SCHEDULE = ['swarm', 'heal', 'end'];
+const OWN_SCHEDULE = ['swarm', 'heal', 'end', 'finding'];
 
 /** Returns no stores if all paths have classic testcases. In a folder, other YAML files are left out. */
-export function findStores(paths: readonly string[]): readonly NamedStore[] {
+export function findStores(paths: readonly string[], warn: (line: string) => void): readonly NamedStore[] {
   const found = paths.map((path) => ({ path, files: findTestcases([path], FOLDER_SCAN_EXTENSIONS) }));
   const scenarios = found.filter(({ files }) => files.every(isScenarioFile));
   const stores = scenarios.flatMap(({ path, files }) => {
     const own = files.filter(mayBeStore);
-    if (own.length > 0 && scenarios.length === found.length) return own;
+    if (own.length > 0 && scenarios.length === found.length) {
+      const others = files.filter((file) => !own.includes(file) && !file.split(sep).includes('out'));
+      for (const file of others)
+        warn(`${file} is left out, since it has no services with a workload and rounds`);
+      return own;
+    }
     // A misspelled section gets its own error.
     if (own.length === 0 && files[0] === path) readScenarioFile(readTestcaseText(path), path);
     throw badInput(
@@ -56,15 +61,16 @@ export function loadStore(file: string): { readonly testcase: Testcase; readonly
   return { testcase: prepareTestcase({ file, text: completed }), swarm: DEFAULT_SWARM };
 }
 
-/** A file that cannot be parsed counts if it names a workload, so that its error is reported. */
+/** An invalid file counts if it looks like a scenario of services, so that its error is reported. */
 function mayBeStore(file: string): boolean {
   const text = readTestcaseText(file);
-  const yaml = catchError(ScenarioError, () => readYaml(text, file));
-  if (yaml instanceof Error) return /^workload:/m.test(text);
-  const { value } = yaml;
-  if (!isMap(value) || !('services' in value && 'workload' in value)) return false;
-  const { swarm } = value as Sections;
-  return isMap(swarm) ? 'rounds' in swarm : OWN_SCHEDULE.every((field) => !(field in value));
+  const parsed = catchError(ScenarioError, () => parseScenario(text, file));
+  if (parsed instanceof Error)
+    return /^(?:workload:|swarm:|\s*\{)/m.test(text) && /\b(?:workload|swarm)"?:/.test(text);
+  const { services, workload, swarm, fieldsInFile } = parsed;
+  const hasRounds =
+    swarm?.rounds !== undefined || !OWN_SCHEDULE.some((field) => fieldsInFile.includes(field));
+  return services !== undefined && workload !== undefined && hasRounds;
 }
 
 /** Leaves out the parts that all paths share, so that `a/orrery.yaml` and `b/orrery.yaml` are `a` and `b`. */

@@ -142,7 +142,7 @@ export class SimulatedHostControls<Node extends HostedNode> implements HostContr
       this.resume(host);
       // A host that runs from a copy of another's disk must not go on. A crash brings back its own disk.
       if (host.copyOf !== undefined) this.crash(host);
-      if (host.state === 'crashed' && !host.isDead) this.#world.start(host);
+      if (host.state === 'crashed') this.#world.start(host);
       else if (host.state === 'up') this.#world.hosting.processes?.heal(host);
     }
   }

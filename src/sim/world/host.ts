@@ -27,7 +27,7 @@ export interface Host<Node extends HostedNode = HostedNode> {
   nodeId: NodeId;
   /** If the host booted from a copy of another host's disk, the ID of the node that it duplicates. */
   copyOf: NodeId | undefined;
-  /** Whether its last crash outlasts a heal. */
+  /** Whether it has crashed for ever, so that nothing starts it again. */
   isDead: boolean;
   /** The cluster name that the host is configured with. Undefined means the default from the settings. */
   readonly cluster: string | undefined;

@@ -97,6 +97,7 @@ export class World<Node extends HostedNode> {
 
   /** Boots a host, for the first time or after a crash. */
   start(host: Host<Node>, diskAtRestart: DiskAtRestart = { kind: 'kept' }): void {
+    if (host.isDead) return;
     assert(host.state === 'waiting' || host.state === 'crashed', 'a host is running:', host.number);
     const { salvageEntry } = this.hosting;
     const recovered = prepareAndRecoverDisk(host, diskAtRestart, this.hosts, this.now, salvageEntry);
@@ -114,12 +115,13 @@ export class World<Node extends HostedNode> {
 
   /** Crashes a host. It loses everything that is not durable, and sends and receives nothing until restarted. */
   crash(host: Host<Node>, unsynced?: 'lost', isForever?: true): void {
-    if (host.state === 'crashed' || host.state === 'waiting') return;
+    const isDown = host.state === 'crashed' || host.state === 'waiting';
+    if (isDown && !isForever) return;
+    host.isDead ||= isForever === true;
     host.state = 'crashed';
-    host.isDead = isForever === true;
     host.timers.clear();
     host.deferredEvents.length = 0;
-    host.disk.crash(this.now, host.node?.losePower?.(this.now, unsynced));
+    if (!isDown) host.disk.crash(this.now, host.node?.losePower?.(this.now, unsynced));
     this.#recorder.recordRare({
       kind: 'host-crashed',
       tick: this.now,

@@ -104,6 +104,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     this.#hasAdapter = hasAdapter(scenario);
     this.targets = listPossibleTargets(scenario);
     this.members = new Members(scenario);
+    recorder.listen((event) => event.kind === 'host-crashed' && this.members.add(event));
     this.#ownHosts = hosts.filter(isWorkloadHost).map(({ number }) => number);
     this.#sender = new WorkloadSender(world, this.#plan, this, this.#ownHosts);
     this.#watches = new AdapterWatches(this.#sender, this, this.#plan.valueSize);

@@ -2,7 +2,9 @@
 // Root component of `report.html` for a run of services. It cannot run anything, so it offers commands.
 
 import type { ServicesRun } from '../../runner/report/recording/services/services-run.ts';
-import { type RunMetadata } from './run-metadata.ts';
+import ServicesPage from '../services/services-page.vue';
+import OddsPanel from './odds-panel.vue';
+import { appendChangeFlag, type RunMetadata } from './run-metadata.ts';
 import './header.css';
 
 defineProps<{ metadata: RunMetadata; run: ServicesRun; hasTable?: boolean }>();

@@ -17,7 +17,7 @@ export function formatAdvice(
   if (choice === undefined) return [];
   const { kinds, actions } = choice;
   const swarm = { ...stated, faults: kinds, ...(actions.length < limits.actions.length && { actions }) };
-  const expectations = chooseExpectations(listRowsWithin(rows, choice), scenario);
+  const expectations = chooseExpectations(listRowsWithin(rows, choice, limits), scenario, 'strongest');
   const expect =
     expectations.length === 0
       ? { 'acknowledged-writes': 'holds' }

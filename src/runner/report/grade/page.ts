@@ -31,7 +31,7 @@ const MEANINGS = {
   '*': 'The scenario promises that the store survives this row. Only promises decide the verdict.',
   yes: 'No failure was seen in the runs of the row, which read back so many acknowledged writes. That is no proof.',
   '?': 'The row has tested too little.',
-  '–': 'This was not checked. Reads are not judged where a write is lost.',
+  '–': 'This was not checked. Reads are not judged where a write is lost, and neither is agreement if only one host serves a key.',
   'a host':
     'One host at a time has the fault, the leader among them. The cluster gets time to recover in between.',
   'writes kept': 'At the end, some host still has each acknowledged write.',
@@ -50,8 +50,7 @@ export function formatGradePage(
   timelines: readonly string[],
   parts: PageParts,
 ): string {
-  const title =
-    stores.length === 1 ? `What ${stores[0]?.name} survives` : `What ${stores.length} stores survive`;
+  const title = stores.length === 1 ? 'What the store survives' : `What ${stores.length} stores survive`;
   const runs = stores.flatMap(({ name, failures }) =>
     failures.map(({ situation, command }) => ({
       name: `${name}: ${situation}`,
@@ -91,7 +90,7 @@ function formatStore(table: StoreTable): readonly string[] {
   const formatList = (texts: readonly string[]): string =>
     `<ul class="faint">${texts.map((text) => `<li>${escapeText(text)}</li>`).join('')}</ul>`;
   return [
-    `<section><h2>${escapeText(name)}</h2>`,
+    `<section><h2>${escapeText(table.file)}</h2>`,
     `<p><span class="badge ${badge}">${verdict}</span> <strong>${escapeText(describeVerdict(table))}</strong></p>`,
     ...formatPageGrid(createGrid(table), `The table of ${name}`),
     formatList(listTableNotes(table)),

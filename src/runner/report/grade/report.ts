@@ -25,6 +25,9 @@ export interface StoreTable extends NamedStore {
   readonly verdict: StoreVerdict;
   /** Why the store could not be run. */
   readonly error?: string | undefined;
+  /** The `sometimes` assertions that no run has reached. They prevent a pass. */
+  readonly unreached: readonly string[];
+  readonly remarks: readonly string[];
   readonly baseline: readonly string[];
   readonly rows: readonly TableRow[];
   readonly failures: readonly TableFailure[];
@@ -107,7 +110,7 @@ function createTable(
   { name, file, grading, swarm, error, isFinished }: GradedStore,
   getNumber: (failure: RowFailure) => number,
 ): StoreTable {
-  const { rows = [], scenario } = grading ?? {};
+  const { rows = [], scenario, unreachedGoals: unreached = [], remarks = [] } = grading ?? {};
   const failures = rows.flatMap((row) =>
     sortFailures(row).map((failure): TableFailure => {
       const { column, checker, key, text, cause, command, steps, breaksPromise, isAccepted } = failure;
@@ -131,9 +134,11 @@ function createTable(
     file,
     verdict: chooseVerdict(
       failures.some(({ promised, accepted }) => promised && !accepted),
-      isOpen || !isFinished,
+      isOpen || unreached.length > 0 || !isFinished,
     ),
     error,
+    unreached,
+    remarks,
     baseline: scenario?.baseline?.lines ?? [],
     rows: rows.map((row) => createRow(row, must(grading, 'a grading'), getNumber)),
     failures,

@@ -25,9 +25,9 @@ export function describeVerdict(table: StoreTable): string {
     return `the store breaks a promise of its scenario; begin with ${formatFailureTitle(first)}`;
   if (table.verdict === 'passed')
     return `no promise of the scenario was broken${table.failures.some(({ promised }) => promised) ? ', apart from accepted failures' : ''}`;
-  const isOpen = table.rows.some(({ cells }) =>
-    Object.values(cells).some(({ promised, reason }) => promised && reason),
-  );
+  const isOpen =
+    table.unreached.length > 0 ||
+    table.rows.some(({ cells }) => Object.values(cells).some(({ promised, reason }) => promised && reason));
   return (
     table.error ??
     (isOpen ? 'a promise of the scenario could not be tested' : 'the grading has not come to its end')
@@ -49,7 +49,7 @@ export function describeFailure(
 }
 
 /** Says why cells are undecided, and which faults the mixed rows had. */
-export function listTableNotes({ rows }: StoreTable): readonly string[] {
+export function listTableNotes({ rows, unreached, remarks }: StoreTable): readonly string[] {
   const open = rows.flatMap(({ title, cells }) =>
     [...new Set(Object.values(cells).flatMap(({ reason }) => reason ?? []))].map((reason) => ({
       title,
@@ -61,6 +61,8 @@ export function listTableNotes({ rows }: StoreTable): readonly string[] {
       ([reason, alike]) =>
         `? ${alike.length > 2 ? `${alike.length} rows` : joinWithAnd(alike.map(({ title }) => title))}: ${reason}`,
     ),
+    ...unreached.map((goal) => `? no run reached ${goal}`),
+    ...remarks,
     ...rows.flatMap(({ title, mixes = [], runs }) =>
       mixes.length > 0 && runs > 0 ? [`${title}: ${mixes.join(', ')}`] : [],
     ),

@@ -12,7 +12,7 @@ export function formatGradeMarkdown({ stores, version }: GradeReport): string {
   const blocks = [
     stores.length > 1 ? formatMarkdownGrid(createComparison(stores)) : [],
     ...stores.flatMap((table) => [
-      [`## What ${escapeMarkdown(table.name)} survives`],
+      [`## ${escapeMarkdown(table.file)}`],
       formatMarkdownGrid(createGrid(table)),
       [
         ...table.failures.map(

@@ -12,7 +12,7 @@ import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { isChecked } from '../../run/recovery/judge-recovery.ts';
 import type { AcceptedKeys } from '../accepted/accepted-keys.ts';
-import { exploreRounds } from '../explore/rounds/explore-rounds.ts';
+import { exploreRounds, NO_MOMENT } from '../explore/rounds/explore-rounds.ts';
 import type { Trial, TrialResult } from '../explore/trial.ts';
 import { getReadChecker, listModels } from './checks.ts';
 import type { RunGrade } from './graded-run.ts';
@@ -58,14 +58,13 @@ export interface GradingOptions {
 
 export const AIMED = 'aimed';
 export const SURVIVED = 'survived';
-/** A row that has tested too little gets up to so many runs, whatever the time. */
-const MAX_ATTEMPTS = 3;
 /** The share of the remaining time that goes to more seeds. The rest goes to aimed runs. */
 const SEED_SHARE = 1 / 4;
 
 export class StoreGrading {
   readonly scenario: Scenario;
   readonly rows: Row[] = [];
+  readonly remarks: string[] = [];
   readonly #options: GradingOptions;
   readonly #limits: RoundLimits;
 
@@ -76,16 +75,26 @@ export class StoreGrading {
     for (const situation of listSituations(scenario)) this.#addRow(situation);
   }
 
+  /** The `sometimes` assertions that no run has reached. */
+  get unreachedGoals(): readonly string[] {
+    const lists = this.rows.flatMap(({ runs }) =>
+      runs.flatMap(({ unreached }) => (unreached ? [unreached] : [])),
+    );
+    return (lists[0] ?? []).filter((goal) => lists.every((list) => list.includes(goal)));
+  }
+
   async run(): Promise<void> {
     const { budget, seedCount, fillsTable } = this.#options;
-    const isDue = (row: Row): boolean => row.situation.isPromised || fillsTable || !budget.isSpent;
+    const isDue = (row: Row): boolean =>
+      seedCount === undefined
+        ? row.needsRun && (row.situation.isPromised || fillsTable || !budget.isSpent)
+        : row.begunCount < seedCount;
     const rows = this.rows.filter(({ situation }) => situation.obstacle === undefined);
     const { obstacle, norm } = this.scenario.baseline ?? {};
     // Faults would test nothing in a store that cannot be started, written or read.
     if (obstacle !== undefined || (this.scenario.baseline?.reasons?.length && norm === undefined))
       return this.#runEach(rows.slice(0, 1));
-    for (let count = 0; count < (seedCount ?? MAX_ATTEMPTS); count += 1)
-      await this.#runEach(rows, (row) => seedCount !== undefined || (row.needsRun && isDue(row)));
+    while (!budget.isStopped && rows.some(isDue)) await this.#runEach(rows, isDue);
     if (seedCount === undefined)
       await this.#addSeeds(new Budget(SEED_SHARE * budget.leftMs, this.#options.signal));
     await this.#mixSurvived();
@@ -110,7 +119,13 @@ export class StoreGrading {
     const choice = chooseSurvived(this.rows, this.#limits, 'all');
     if (choice === undefined || budget.isStopped || (budget.isSpent && !fillsTable)) return;
     const isPromised = choice.kinds.every((kind) => this.#limits.kinds.includes(kind));
-    const row = this.#addRow({ name: SURVIVED, title: 'all survived faults, mixed', isPromised, isExtra: true, choice });
+    const row = this.#addRow({
+      name: SURVIVED,
+      title: 'all survived faults, mixed',
+      isPromised,
+      isExtra: true,
+      choice,
+    });
     await this.#runEach(Array.from({ length: seedCount ?? graders.length }, () => row));
   }
 
@@ -119,11 +134,16 @@ export class StoreGrading {
     const promised = chooseSurvived(this.rows, this.#limits, 'promised');
     const choice = promised ?? chooseSurvived(this.rows, this.#limits, 'all');
     if (choice === undefined || budget.isSpent) return;
-    const expectations = chooseExpectations(listRowsWithin(this.rows, choice), this.scenario);
+    const expectations = chooseExpectations(
+      listRowsWithin(this.rows, choice, this.#limits),
+      this.scenario,
+      'promised',
+    );
     const situation: Situation = {
       name: AIMED,
       title: 'survived faults, aimed',
-      isPromised: promised !== undefined, isExtra: true,
+      isPromised: promised !== undefined,
+      isExtra: true,
       choice,
     };
     let row: Row | undefined;
@@ -146,14 +166,14 @@ export class StoreGrading {
         ? await grader.runRow(task)
         : {};
       row ??= this.#addRow(situation);
-      const isRepeated = result.failures.every(({ checker }) => !grade.passed.includes(checker));
+      const isRepeated = result.failures.every(({ checker }) => grade.failed?.includes(checker));
       this.#addResult(row, {
         failures,
         grade: isRepeated ? grade : { ...grade, reasons: { tracer: `a failure did not repeat: ${keys}` } },
       });
       return result;
     };
-    await exploreRounds(
+    const { rounds, points } = await exploreRounds(
       {
         seed: firstSeed,
         runners: graders.map((grader) => (trial) => runTrial(grader, trial)),
@@ -163,6 +183,7 @@ export class StoreGrading {
       },
       { ...this.#limits, kinds: choice.kinds },
     );
+    if (rounds?.aimedRuns && points.planned === 0) this.remarks.push(NO_MOMENT);
   }
 
   #gradeTrial(
@@ -175,11 +196,14 @@ export class StoreGrading {
       ...RECOVERY_CHECKERS.filter((checker) => isChecked({ ...this.scenario, expectations }, checker)),
       ...(reads ? [reads.checker] : []),
     ];
-    const open = [...failures.map(({ checker }) => checker), ...Object.keys(undecided), ...unreached];
+    const failed = failures.map(({ checker }) => checker);
+    const open = [...failed, ...Object.keys(undecided), ...unreached];
     return {
       passed: checkers.filter((checker) => !open.includes(checker)),
       idle: checkers.filter((checker) => unreached.includes(checker)),
       reasons: undecided,
+      failed,
+      unreached,
       models: reads?.wanted === models[0] ? models : models.filter((model) => model === reads?.wanted),
       tested,
     };

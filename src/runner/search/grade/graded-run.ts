@@ -27,6 +27,9 @@ export interface RunGrade {
   readonly passed: readonly string[];
   readonly idle: readonly string[];
   readonly reasons: Readonly<Record<string, string>>;
+  readonly failed?: readonly string[];
+  /** The `sometimes` assertions that it has not reached. Absent if an error has ended it. */
+  readonly unreached?: readonly string[];
   /** The models that the reads have met. */
   readonly models: readonly string[];
   readonly tested: Coverage | undefined;
@@ -77,7 +80,7 @@ export function runGraded(
       run: { ...watched, scenario },
     };
     return {
-      grade: { passed: [], idle: [], reasons: {}, models: [], tested: undefined },
+      grade: { passed: [], failed: [failure.checker], idle: [], reasons: {}, models: [], tested: undefined },
       failures: [failure],
     };
   }
@@ -100,6 +103,8 @@ export function runGraded(
   return {
     grade: {
       passed: listCheckers(({ verdict }) => verdict === 'holds'),
+      failed: listCheckers(({ witness }) => witness),
+      unreached: outcome.unreachedGoals,
       idle: listCheckers(({ vacuous }) => vacuous),
       reasons: Object.fromEntries(undecided.map((row) => [row.checker, row.seen])),
       models,
@@ -149,12 +154,16 @@ function describeFailure(stated: Scenario, run: Observation, row: JudgedRow): Re
   const { checker, wanted, witness } = row;
   if (witness === undefined) return undefined;
   const { identity } = identifyRow(run.scenario, row, run);
+  // How far a write had come says little unless a host has lost its memory.
+  const isCauseTelling =
+    checker !== 'acknowledged-writes' ||
+    run.scenario.acts.some(({ kind }) => kind === 'crash' || kind === 'kill');
   return {
     checker,
     key: formatKey(identity),
     releasedKey: formatReleasedSweepKey(row),
     text: witness.why,
-    cause: identity.cause?.join('; '),
+    cause: isCauseTelling ? identity.cause?.join('; ') : undefined,
     breaksPromise: findPromise(stated, checker) === wanted,
     run,
   };

@@ -38,6 +38,8 @@ export interface RowCell {
 
 /** A row that has read back fewer acknowledged writes has tested too little. */
 const MIN_WRITES = 10;
+/** Such a row gets up to so many runs. */
+const MAX_ATTEMPTS = 3;
 /** If one of these is undecided, no other verdict of the run means anything. */
 const PRECONDITIONS: readonly string[] = ['workload', 'fully-simulated', 'exercised', 'tracer'];
 
@@ -71,7 +73,12 @@ export class Row {
 
   /** Whether another run may decide a cell. */
   get needsRun(): boolean {
-    return !this.#hasUndecidedRun && this.cells.some(({ reason }) => reason !== undefined);
+    if (this.failures.length === 0 && this.runs.length < (this.situation.minRuns ?? 1)) return true;
+    return (
+      this.runs.length < MAX_ATTEMPTS &&
+      !this.#hasUndecidedRun &&
+      this.cells.some(({ reason }) => reason !== undefined)
+    );
   }
 
   get #hasUndecidedRun(): boolean {
@@ -127,7 +134,8 @@ export class Row {
     }
     if (reason !== undefined) return { verdict: 'undecided', isPromised: mustDecide, failures, reason };
     const hasLostWrite = this.listKnown().some((failure) => failure.column === 'writes');
-    const isHidden = passed.length === 0 || (column === 'reads' && hasLostWrite);
+    const hasOneOpinion = column === 'agreement' && this.#scenario.baseline?.norm?.reading === 1;
+    const isHidden = passed.length === 0 || hasOneOpinion || (column === 'reads' && hasLostWrite);
     return { verdict: isHidden ? 'unchecked' : 'passed', isPromised, failures };
   }
 

@@ -2,7 +2,7 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import { rotate } from '../../../base/lib/order.ts';
-import { JOIN, LEAVE } from '../../../sim/scenario/actions.ts';
+import { isStandby, JOIN, LEAVE } from '../../../sim/scenario/actions.ts';
 import type { RoundChoice } from '../../../sim/scenario/rounds/choice.ts';
 import type { PlannedRound, RoundTarget } from '../../../sim/scenario/rounds/round.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
@@ -19,6 +19,8 @@ export interface Situation {
   readonly choice?: RoundChoice;
   /** Such a row only uses spare time, so it may test too little. */
   readonly isExtra?: true;
+  /** How many runs it takes to hit every host that may lead. */
+  readonly minRuns?: number;
   readonly hitsAllHosts?: boolean;
   /** Returns the rounds of its first, second or later run. Absent if the faults are mixed. */
   readonly plan?: (attempt: number) => readonly PlannedRound[];
@@ -37,7 +39,7 @@ interface FaultRow {
   readonly kind: SwarmKind;
   readonly title: string;
   readonly steps: readonly Step[];
-  readonly needs?: 'peers' | 'files';
+  readonly needs?: readonly ('peers' | 'files')[];
 }
 
 const OUTAGES: readonly Step[] = [
@@ -50,7 +52,7 @@ const RESTARTS: readonly Step[] = [['leader', BRIEF], ...OUTAGES];
 const FAULT_ROWS: readonly FaultRow[] = [
   { kind: 'loss', title: 'the network loses packets', steps: [['all', LONG]] },
   { kind: 'pause', title: 'a host is paused', steps: OUTAGES },
-  { kind: 'kill', title: 'a host is killed', steps: RESTARTS, needs: 'peers' },
+  { kind: 'kill', title: 'a host is killed', steps: RESTARTS, needs: ['peers'] },
   {
     kind: 'partition',
     title: 'a host is cut off',
@@ -58,9 +60,9 @@ const FAULT_ROWS: readonly FaultRow[] = [
       ['follower', LONG],
       ['leader', LONG],
     ],
-    needs: 'peers',
+    needs: ['peers'],
   },
-  { kind: 'crash', title: 'a host loses power', steps: RESTARTS, needs: 'peers' },
+  { kind: 'crash', title: 'a host loses power', steps: RESTARTS, needs: ['peers'] },
   { kind: 'kill', title: 'all hosts are killed', steps: [['all', 1]] },
   {
     kind: 'crash',
@@ -71,8 +73,8 @@ const FAULT_ROWS: readonly FaultRow[] = [
     ],
   },
   { kind: 'skew', title: 'a clock is wrong by hours', steps: [['leader', LONG]] },
-  { kind: 'full', title: 'a disk is full', steps: [['leader', LONG]], needs: 'files' },
-  { kind: 'lost', title: 'a disk is lost', steps: [['leader', BRIEF]], needs: 'peers' },
+  { kind: 'full', title: 'a disk is full', steps: [['leader', LONG]], needs: ['files'] },
+  { kind: 'lost', title: 'a disk is lost', steps: [['leader', BRIEF]], needs: ['peers', 'files'] },
 ];
 
 export function listSituations(scenario: Scenario): readonly Situation[] {
@@ -111,11 +113,14 @@ export function listSituations(scenario: Scenario): readonly Situation[] {
 }
 
 function describeFaultRow({ kind, title, needs, ...row }: FaultRow, scenario: Scenario): Situation {
-  const { kinds, keepsMajority, servers, groups } = must(scenario.roundLimits, 'rounds');
+  const { kinds, keepsMajority, servers, groups, canHitLeader } = must(scenario.roundLimits, 'rounds');
   const hitsAllHosts = kind !== 'loss' && row.steps.some(([target]) => target === 'all');
   const isPromised = kinds.includes(kind) && !(hitsAllHosts && keepsMajority);
   // A promised row must not fail by a fault that nobody has promised to survive.
   const steps = row.steps.filter(([, , own = kind]) => !isPromised || kinds.includes(own));
+  // Behind a proxy, nobody knows which host leads, so the runs take the hosts in turn.
+  const unknown = steps.some(([target]) => target === 'leader') ? groups.slice(Number(canHitLeader)) : [];
+  const minRuns = Math.max(1, ...unknown.map(({ hosts }) => hosts.length));
   const obstacles = {
     peers: servers.length === 1 && 'there is only one host',
     files: scenario.baseline?.writesFiles === false && !isPromised && 'the store writes no file',
@@ -125,7 +130,8 @@ function describeFaultRow({ kind, title, needs, ...row }: FaultRow, scenario: Sc
     title,
     isPromised,
     hitsAllHosts,
-    obstacle: (needs && obstacles[needs]) || undefined,
+    minRuns,
+    obstacle: needs?.map((need) => obstacles[need]).find((text) => text !== false),
     choice: {
       kinds: [...new Set(steps.map(([, , own = kind]) => own))],
       actions: [],
@@ -133,23 +139,38 @@ function describeFaultRow({ kind, title, needs, ...row }: FaultRow, scenario: Sc
     },
     plan: (attempt) =>
       steps.flatMap(([role, failovers, own = kind]) => {
+        const leaders = groups.flatMap(({ hosts }, index): readonly RoundTarget[] =>
+          index === 0 && canHitLeader ? ['leader'] : takeTurn(scenario, hosts, attempt),
+        );
         const followers = listFollowers(scenario, attempt);
-        // Behind a proxy, the data is on other hosts than the targets.
-        const lone = steps.length === 1 && (groups.length > 1 || attempt % 2 === 1) ? followers : undefined;
         const targets: Record<typeof role, readonly RoundTarget[]> = {
           all: ['all'],
-          leader: lone ?? ['leader'],
-          follower: followers,
+          leader: steps.length === 1 && minRuns === 1 && attempt % 2 === 1 ? followers : leaders,
+          // The only host of a service has its turn as the leader.
+          follower: followers.filter((host) => !leaders.includes(host)),
         };
         return targets[role].map(
-          (target): PlannedRound => ({ kind: own, target, ...(attempt < 2 && { failovers }) }),
+          (target): PlannedRound => ({
+            kind: own,
+            target,
+            ...(attempt < Math.max(2, minRuns) && { failovers }),
+          }),
         );
       }),
   };
 }
 
-function listFollowers({ roundLimits }: Scenario, attempt: number): readonly number[] {
-  return must(roundLimits, 'rounds').groups.flatMap(({ hosts }) => rotate(hosts, attempt + 1).slice(0, 1));
+function listFollowers(scenario: Scenario, attempt: number): readonly number[] {
+  return must(scenario.roundLimits, 'rounds').groups.flatMap(({ hosts }) =>
+    takeTurn(scenario, hosts, attempt + 1),
+  );
+}
+
+function takeTurn(scenario: Scenario, hosts: readonly number[], turn: number): readonly number[] {
+  return rotate(
+    hosts.filter((host) => !isStandby(scenario.hosts, host)),
+    turn,
+  ).slice(0, 1);
 }
 
 /** All replicas of one key die, one after the other. Between two deaths, the store has half of its time for recovery. */

@@ -40,12 +40,21 @@ export function chooseSurvived(
     : undefined;
 }
 
-/** Returns the expectations that these rows have met. A few runs meet a weak model by chance, so only a promise names one. */
-export function chooseExpectations(rows: readonly Row[], scenario: Scenario): readonly Expectation[] {
+/**
+ * Returns the expectations that these rows have met. A few runs meet a weak model by chance, so only a promise names one.
+ * @param preferred which model to choose if the strongest and the promised one have both held
+ */
+export function chooseExpectations(
+  rows: readonly Row[],
+  scenario: Scenario,
+  preferred: 'strongest' | 'promised',
+): readonly Expectation[] {
   const checker = getReadChecker(scenario);
   const [strongest, ...weaker] = listModels(scenario);
+  const promise = findPromise(scenario, checker);
+  const first = preferred === 'strongest' ? [strongest, promise] : [promise, strongest];
   // The checker of transactions always runs, so it needs some level.
-  const wanted = [strongest, findPromise(scenario, checker), ...(checker === 'register' ? [] : weaker)].find(
+  const wanted = [...first, ...(checker === 'register' ? [] : weaker)].find(
     (model) => model !== undefined && rows.every((row) => row.models.includes(model)),
   );
   const others = scenario.expectations.filter(
@@ -55,13 +64,18 @@ export function chooseExpectations(rows: readonly Row[], scenario: Scenario): re
 }
 
 /** Returns the rows that have had no faults or actions beyond these, and that the store has survived. */
-export function listRowsWithin(rows: readonly Row[], { kinds, actions }: RoundChoice): readonly Row[] {
+export function listRowsWithin(
+  rows: readonly Row[],
+  { kinds, actions }: RoundChoice,
+  limits: RoundLimits,
+): readonly Row[] {
+  const own = { kinds: limits.kinds, actions: limits.actions.map(({ name }) => name) };
   return rows.filter(
-    ({ situation: { name, choice, obstacle }, isSurvived }) =>
+    ({ situation: { name, choice = own, obstacle }, isSurvived }) =>
       name === NO_FAULT ||
       (!obstacle &&
         isSurvived &&
-        choice?.kinds.every((kind) => kinds.includes(kind)) &&
+        choice.kinds.every((kind) => kinds.includes(kind)) &&
         choice.actions.every((action) => actions.includes(action))),
   );
 }

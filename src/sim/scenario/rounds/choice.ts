@@ -35,6 +35,7 @@ export function withChoice(
       rounds: count ?? plan?.length ?? must(swarm.rounds, 'rounds'),
     },
     fieldsInFile: [...file.fieldsInFile, 'swarm.faults', 'swarm.majority'],
-    ...(plan && { plannedRounds: plan, faults: file.faults.filter(isSetUp) }),
+    faults: file.faults.filter(isSetUp),
+    ...(plan && { plannedRounds: plan }),
   };
 }

@@ -32,7 +32,7 @@ const parse = ({ swarm = '', rest = '', service = 'hosts: 3' }) =>
   );
 
 /** @param results what differs from a pass, by the name of a row */
-async function grade(results, { accepted = [], options = {}, ...file } = {}) {
+async function grade(results, { accepted = [], options = {}, runTrial, ...file } = {}) {
   const scenario = parse(file).build(1, {});
   const runRow = async ({ name }) => {
     const { failures = [], ...rest } = results[name] ?? {};
@@ -45,7 +45,7 @@ async function grade(results, { accepted = [], options = {}, ...file } = {}) {
     };
   };
   const grading = new StoreGrading(scenario, {
-    graders: [{ runRow }],
+    graders: [{ runRow, runTrial }],
     firstSeed: 1,
     budget: new Budget(0),
     fillsTable: true,
@@ -78,6 +78,7 @@ const VERDICTS = [
   ],
   ['a listed fault without a usual row fails', { eio: LOST }, { swarm: 'faults: [eio]' }, 'failed'],
   ['reads are stale that nobody has promised', { kill: STALE }, {}, 'passed'],
+  ['no run reaches an assertion', { kill: { unreached: ['a snapshot'] } }, {}, 'undecided'],
   ['a server panics', { kill: { failures: [failure('no-panic')] } }, {}, 'failed'],
   [
     'a promised row has too few writes',
@@ -167,4 +168,33 @@ test('every run of every row can be saved with its follow-up requests', (t) => {
         name,
       );
     }
+});
+
+test('behind a proxy, each host that may lead loses its disk in some run', (t) => {
+  const text =
+    'services: { proxy: { command: a, port: 80, spared: true }, db: { command: b, hosts: 3 } }\nworkload: { target: proxy }\nswarm: { rounds: 1 }';
+  const { plan, minRuns } = listSituations(readScenarioFile(text, 'a.yaml').build(1, {})).find(
+    ({ name }) => name === 'lost',
+  );
+  t.deepEqual(
+    Array.from({ length: minRuns }, (_, attempt) => plan(attempt).map(({ target }) => target)),
+    [[2], [3], [4]],
+  );
+});
+
+test('a model that only the mixed rounds have broken is not recommended', async (t) => {
+  t.is((await grade({ 'own-rounds': STALE })).advice[1], 'expect: { acknowledged-writes: holds }');
+});
+
+test('an aimed failure that does not repeat prevents a pass, and aimed runs check the promised model', async (t) => {
+  const budget = { leftMs: 0, isSpent: false };
+  const runTrial = async ({ rounds }, _, expectations) => {
+    t.deepEqual(expectations, [{ checker: 'register', wanted: 'regular' }]);
+    budget.isSpent = rounds.kind !== 'calm';
+    return { failures: budget.isSpent ? [failure('no-panic')] : [], features: [], doubts: [], unreached: [] };
+  };
+  t.is(
+    (await grade({}, { rest: 'expect: { register: regular }', runTrial, options: { budget } })).verdict,
+    'undecided',
+  );
 });

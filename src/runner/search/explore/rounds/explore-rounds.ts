@@ -23,6 +23,9 @@ const AIM_COUNTS = [1, 2, 4, 8];
 const SITUATION_COUNTS = [0, 8, 24];
 const EFFECT_COUNTS = [1, 2, 3, 6];
 
+export const NO_MOMENT =
+  'no rare moment was seen, so no fault could be aimed; let the system log to its standard output';
+
 /** For each kind of moment, how many faults have answered it. */
 type FaultCounts = Map<string, number>;
 
@@ -81,10 +84,7 @@ export async function exploreRounds(
   }
   if (near && search.conclude().verdict === 'failed') return search.conclude();
   const { rounds, points } = search.coverage;
-  if (rounds?.aimedRuns && points.planned === 0)
-    search.doubts.add(
-      'no rare moment was seen, so no fault could be aimed; let the system log to its standard output',
-    );
+  if (rounds?.aimedRuns && points.planned === 0) search.doubts.add(NO_MOMENT);
   else if (!rounds?.plainRuns || (effects.length > 0 && points.done === 0))
     search.doubts.add(
       'the search ended before it had tried both aimed faults and plain rounds; let it run longer',

@@ -24,7 +24,7 @@ export const crash = defineHostFault({
     ),
     forever: kit.optional(
       kit.trueFlag,
-      'for services: the hosts stay down after heal, and nothing is demanded of them',
+      'for services: the hosts never start again, and nothing is demanded of them',
     ),
   }),
   getHosts: (entry) => entry.crash,
