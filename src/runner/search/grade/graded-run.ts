@@ -154,10 +154,10 @@ function describeFailure(stated: Scenario, run: Observation, row: JudgedRow): Re
   const { checker, wanted, witness } = row;
   if (witness === undefined) return undefined;
   const { identity } = identifyRow(run.scenario, row, run);
-  // How far a write had come says little unless a host has lost its memory.
+  // How far a write had come says little unless a host has lost its memory, and kept its disk.
   const isCauseTelling =
     checker !== 'acknowledged-writes' ||
-    run.scenario.acts.some(({ kind }) => kind === 'crash' || kind === 'kill');
+    run.scenario.acts.some((act) => act.kind === 'restart' && act.disk.kind === 'kept');
   return {
     checker,
     key: formatKey(identity),
