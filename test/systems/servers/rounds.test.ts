@@ -141,6 +141,7 @@ const VARIANTS: Readonly<Record<string, Variant>> = {
   },
   'our server passes an upgrade from 0.5.0, with joins and leaves': {
     ...OPERATED,
+    soakSeeds: 3,
     edits: {
       [PROGRAM]: 'current',
       'port: 5001': `port: 5001\n    prepare: ln -s ${RELEASED} current`,

@@ -13,7 +13,8 @@ services:
     files:
       has-left.sh: |
         for other in ${others:{host} }; do ring=$(curl -fsm 1 $other:5001/ring) && break; done
-        [ -n "$ring" ] && ! echo "$ring" | grep -q ${host}:5001
+        # A node that has just started may know no ring, or not all addresses.
+        case $ring in *${host}:5001* | *'"address":null'*) exit 1 ;; *'"owner"'*) ;; *) exit 1 ;; esac
     actions:
       join: { ready: curl -fsS localhost:5001/ready }
       replace: { stopped: rm -rf data, ready: curl -fsS localhost:5001/ready }
