@@ -96,9 +96,12 @@ export function drawRounds(
       requestTick + (kind === 'disk' ? 0 : random.integer('offset', { min: 0, max: MAX_OFFSET_TICKS }));
 
     let length = drawTicks('length', isPlain ? [0.2] : [0.1, 1, 2, 2]);
-    if (kind === 'partition' && isPlain)
-      length = Math.max(LONG_PARTITION * failoverTicks, index === 0 ? firstPartitionTicks : 0);
     if (planned?.failovers !== undefined) length = Math.ceil(planned.failovers * failoverTicks);
+    if (kind === 'partition' && isPlain) {
+      // A plan cuts the leader off last.
+      const isLongest = index === (plan ? faultCount - 1 : 0);
+      length = Math.max(LONG_PARTITION * failoverTicks, isLongest ? firstPartitionTicks : 0);
+    }
     // Some writes must meet the disk or the clock.
     if (['disk', 'full', 'eio', 'skew'].includes(kind)) length = Math.max(length, 4 * intervalTicks);
 

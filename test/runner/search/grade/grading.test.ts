@@ -198,3 +198,10 @@ test('an aimed failure that does not repeat prevents a pass, and aimed runs chec
     'undecided',
   );
 });
+
+test('a store without a failover is cut off for 30 s in its first run, as in its own rounds', (t) => {
+  const { build } = parse({ swarm: 'failover: none' });
+  const { plan, choice } = listSituations(build(1, {})).find(({ name }) => name === 'partition');
+  const [cut, end] = build(1, {}, { ...choice, plan: plan(0) }).acts.slice(-3);
+  t.is(end.at - cut.at, 30_000);
+});
