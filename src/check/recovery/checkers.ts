@@ -83,10 +83,11 @@ export function checkNoLostWrite(run: RecoveredRun): Judgement {
   return { verdict: count === 0 ? vacuous('no write was acknowledged whose loss could show') : holds, seen };
 }
 
-/** Whether the oldest keys that were written once are gone and the newest is there, although no process has ended. */
+/** Whether the oldest keys that were written once are gone and the newest is there, without any restart or action. */
 function seemsToEvict({ keys, trace }: RecoveredRun): boolean {
   const hasLostMemory =
-    trace.lastEnds.size > 0 || trace.faultAndMemberEvents.some(({ event }) => event.kind === 'host-crashed');
+    trace.lastEnds.size + trace.actions.length > 0 ||
+    trace.faultAndMemberEvents.some(({ event }) => event.kind === 'host-crashed');
   const gone = keys
     .filter(({ acknowledged }) => acknowledged.length === 1)
     .map(({ lost, reads }) => lost.length > 0 && !reads.some(hasFoundValue));

@@ -7,11 +7,11 @@ import type { Grid, GridCell } from './grid.ts';
 import { createComparison, createGrid } from './grid.ts';
 import type { GradeReport, StoreTable, TableFailure } from './report.ts';
 import {
-  ADVICE_INTRO,
   describeFailure,
   describeVerdict,
   findFirstToFix,
   formatFailureTitle,
+  introduceAdvice,
   listTableNotes,
 } from './sentences.ts';
 
@@ -37,7 +37,7 @@ const MEANINGS = {
   'writes kept': 'At the end, some host still has each acknowledged write.',
   'hosts agree': 'At the end, all hosts that serve a key return the same value.',
   reads:
-    'This is the strongest consistency model that held. STALE means that a read missed an acknowledged write.',
+    'This is the strongest consistency model that held. STALE means that a read missed an acknowledged write, and k-atomic that it still returned one of the last three values.',
   serves:
     'The operations that succeeded while the fault lasted, as a share of those without a fault. Each client keeps its host.',
   recovers:
@@ -98,7 +98,7 @@ function formatStore(table: StoreTable): readonly string[] {
     ...(advice.length === 0
       ? []
       : [
-          `<h3>For CI</h3><p>${ADVICE_INTRO}</p><p>${advice.map((line) => `<code>${escapeText(line)}</code>`).join('<br>')}</p>`,
+          `<h3>For CI</h3><p>${introduceAdvice(table)}</p><p>${advice.map((line) => `<code>${escapeText(line)}</code>`).join('<br>')}</p>`,
         ]),
     ...(baseline.length === 0 ? [] : ['<h3>Without faults</h3>', formatList(baseline)]),
     '</section>',
@@ -114,7 +114,7 @@ function formatFailure(failure: TableFailure, table: StoreTable): readonly strin
     `<p>${formatLink(number, 'Open the timeline')}, or run <code>${escapeText(command)}</code></p>`,
     `<details${isFirst ? ' open' : ''}><summary>What happened</summary><ol class="story">`,
     ...steps.map(({ tick, text }) => `<li><span class="faint">${tick} ms</span> ${escapeText(text)}</li>`),
-    `</ol><p class="faint">Its key is <code>${escapeText(key)}</code></p></details></article>`,
+    `</ol><p class="faint">To accept this failure, add this line to orrery-accepted.txt: <code>${escapeText(key)}</code></p></details></article>`,
   ];
 }
 

@@ -178,7 +178,10 @@ function createRow(
     model: ['passed', 'failed'].includes(cells.reads.verdict)
       ? row.models.find((model) => model !== 'holds')
       : undefined,
-    servedPercent: Number.isFinite(share) ? Math.min(100, Math.round(100 * share)) : undefined,
+    servedPercent:
+      Number.isFinite(share) && calm.tested?.writesReadBack
+        ? Math.min(100, Math.round(100 * share))
+        : undefined,
     recoveryMs: cells.recovery.verdict === 'passed' && waits.length > 0 ? Math.max(...waits) : undefined,
   };
 }

@@ -3,6 +3,7 @@
 import { joinWithAnd } from '../../../base/lib/words.ts';
 import { groupBy } from '../../../check/collections.ts';
 import { shorten } from '../../../sim/trace/format/name.ts';
+import { AIMED, SURVIVED } from '../../search/grade/grade-store.ts';
 import { nameFailure } from './grid.ts';
 import type { StoreTable, TableFailure } from './report.ts';
 
@@ -11,8 +12,15 @@ const MAX_CAUSE_LENGTH = 300;
 export const LEGEND =
   'A star marks what the scenario promises. "Yes" means that no failure was seen in so many runs and writes. "Serves" compares the successes during the fault with those without it. Times are simulated.';
 
-export const ADVICE_INTRO =
-  'To hold the store in CI to the faults that it has survived one by one, write this in its scenario:';
+export function introduceAdvice({ rows, failures }: StoreTable): string {
+  const mixed = rows.filter(({ name }) => name === SURVIVED || name === AIMED).map(({ title }) => title);
+  const open = failures.find(
+    ({ situation, column, promised }) => mixed.includes(situation) && (promised || column !== 'reads'),
+  );
+  return open === undefined
+    ? 'To hold the store in CI to what it has survived, write this in its scenario:'
+    : `The store has survived these faults only one by one, so these lines for CI may fail until (${open.number}) is fixed:`;
+}
 
 /** Rows go from mild to severe, so this is the failure that takes the least bad luck. */
 export function findFirstToFix({ failures }: StoreTable): TableFailure | undefined {
@@ -30,7 +38,9 @@ export function describeVerdict(table: StoreTable): string {
     table.rows.some(({ cells }) => Object.values(cells).some(({ promised, reason }) => promised && reason));
   return (
     table.error ??
-    (isOpen ? 'a promise of the scenario could not be tested' : 'the grading has not come to its end')
+    (isOpen
+      ? 'a promise of the scenario could not be tested'
+      : 'the grading was stopped, or is still running')
   );
 }
 

@@ -10,10 +10,10 @@ import type { Grid, GridCell } from './grid.ts';
 import { createComparison, createGrid, formatGridCell } from './grid.ts';
 import type { GradeReport, StoreTable } from './report.ts';
 import {
-  ADVICE_INTRO,
   describeFailure,
   describeVerdict,
   formatFailureTitle,
+  introduceAdvice,
   LEGEND,
   listTableNotes,
 } from './sentences.ts';
@@ -75,7 +75,7 @@ function formatStore(table: StoreTable, files: readonly string[], paint: Paint):
       : [LEGEND, ...listTableNotes(table)].flatMap((text) => wrap(text).map((line) => paint.faint(line))),
     notes,
     [...wrap(`${verdict}: ${describeVerdict(table)}`).map((line) => paintVerdict(line)), ...files],
-    advice.length === 0 ? [] : [...wrap(ADVICE_INTRO), ...advice.map((line) => `    ${line}`)],
+    advice.length === 0 ? [] : [...wrap(introduceAdvice(table)), ...advice.map((line) => `    ${line}`)],
   ];
   return blocks.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines]));
 }

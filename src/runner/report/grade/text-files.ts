@@ -43,7 +43,13 @@ function escapeMarkdown(text: string): string {
 /** Has one line for each store and situation. */
 export function formatGradeCsv({ stores }: GradeReport): string {
   const header = [
-    ...['store', 'verdict', 'situation', 'promised', ...COLUMNS.map((column) => COLUMN_TITLES[column])],
+    ...[
+      'store',
+      'verdict of the store',
+      'situation',
+      'promised',
+      ...COLUMNS.map((column) => COLUMN_TITLES[column]),
+    ],
     ...['model', 'served percent', 'recovery ms', 'runs', 'writes', 'remark'],
   ];
   const lines = stores.flatMap(({ name, verdict, rows, failures, error = '' }) => {

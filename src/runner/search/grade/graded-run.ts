@@ -1,9 +1,11 @@
 /** One run for a row of the table. It is recorded, so that a failure needs no second run for its story. */
 
+import { maskText } from '../../../base/os/secrets.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { extendLoad, FIRST_PROBE_ID } from '../../../sim/scenario/workload.ts';
+import { extendLoad, FIRST_PROBE_ID, isAtomicKind } from '../../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
+import { shorten } from '../../../sim/trace/format/name.ts';
 import { identifyRow } from '../../explain/identity/failures.ts';
 import type { Observation } from '../../explain/observe-run.ts';
 import { watchRun } from '../../explain/observe-run.ts';
@@ -54,6 +56,7 @@ export interface RecordedFailure extends RunFailure {
 
 /** The load has so many turns between two deaths. */
 const TURNS_PER_DEATH = 4;
+const MAX_ERROR_LENGTH = 600;
 
 /** @param options `isSharp` adds follow-up requests to the load */
 export function runGraded(
@@ -76,6 +79,7 @@ export function runGraded(
   if (outcome instanceof Error) {
     const failure = {
       ...describeError(outcome, scenario),
+      text: shorten(maskText(outcome.message).replaceAll(/\s*\n\s*/g, '; '), MAX_ERROR_LENGTH),
       breaksPromise: true,
       run: { ...watched, scenario },
     };
@@ -111,7 +115,10 @@ export function runGraded(
       tested: outcome.tested,
       service: isSharp ? measureService(run, trace, isCalm) : undefined,
     },
-    failures: withoutConsequences(rows.flatMap((row) => describeFailure(stated, run, row) ?? [])),
+    failures: withoutConsequences(
+      checker,
+      rows.flatMap((row) => describeFailure(stated, run, row) ?? []),
+    ),
   };
 }
 
@@ -157,7 +164,8 @@ function describeFailure(stated: Scenario, run: Observation, row: JudgedRow): Re
   // How far a write had come says little unless a host has lost its memory, and kept its disk.
   const isCauseTelling =
     checker !== 'acknowledged-writes' ||
-    run.scenario.acts.some((act) => act.kind === 'restart' && act.disk.kind === 'kept');
+    (!isAtomicKind(stated.workload?.kind) &&
+      run.scenario.acts.some((act) => act.kind === 'restart' && act.disk.kind === 'kept'));
   return {
     checker,
     key: formatKey(identity),
@@ -170,9 +178,13 @@ function describeFailure(stated: Scenario, run: Observation, row: JudgedRow): Re
 }
 
 /** A read that misses a lost write is no second failure, unless only the reads are promised. */
-function withoutConsequences(failures: readonly RecordedFailure[]): readonly RecordedFailure[] {
+function withoutConsequences(
+  readChecker: string,
+  failures: readonly RecordedFailure[],
+): readonly RecordedFailure[] {
   const loss = failures.find(({ checker }) => checker === 'acknowledged-writes');
   return failures.filter(
-    ({ checker, breaksPromise }) => checker !== 'register' || !loss || (breaksPromise && !loss.breaksPromise),
+    ({ checker, breaksPromise }) =>
+      checker !== readChecker || !loss || (breaksPromise && !loss.breaksPromise),
   );
 }

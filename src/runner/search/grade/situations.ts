@@ -73,7 +73,17 @@ const FAULT_ROWS: readonly FaultRow[] = [
     ],
   },
   { kind: 'skew', title: 'a clock is wrong by hours', steps: [['leader', LONG]] },
-  { kind: 'full', title: 'a disk is full', steps: [['leader', LONG]], needs: ['files'] },
+  // A quorum hides one host that never writes again.
+  {
+    kind: 'full',
+    title: 'a disk is full',
+    steps: [
+      ['leader', LONG],
+      ['follower', 1],
+      ['leader', 1],
+    ],
+    needs: ['files'],
+  },
   { kind: 'lost', title: 'a disk is lost', steps: [['leader', BRIEF]], needs: ['peers', 'files'] },
 ];
 
@@ -123,7 +133,7 @@ function describeFaultRow({ kind, title, needs, ...row }: FaultRow, scenario: Sc
   const minRuns = Math.max(1, ...unknown.map(({ hosts }) => hosts.length));
   const obstacles = {
     peers: servers.length === 1 && 'there is only one host',
-    files: scenario.baseline?.writesFiles === false && !isPromised && 'the store writes no file',
+    files: scenario.baseline?.writesFiles === false && !isPromised && 'no file was written in the baseline',
   };
   return {
     name: hitsAllHosts ? `${kind}-all` : kind,
