@@ -12,7 +12,7 @@ export type Harm = 'disk-error' | 'damaged-data' | 'torn-write' | 'wrong-clock';
 
 const REPORTS: Readonly<Record<Harm, RegExp>> = {
   'disk-error':
-    /\bE(?:IO|NOSPC)\b|no space left|disk (?:is )?full|input\/output error|\bI\/O error|\b(?:disk|f?sync)\b.*\b(?:stall|timed out|too long)/i,
+    /\bE(?:IO|NOSPC)\b|no space left|disk (?:is )?full|input\/output error|\bI\/O error|\b(?:unable to|failed to|cannot|can't) write\b.*\bdisk\b|\b(?:disk|f?sync)\b.*\b(?:stall|timed out|too long)/i,
   'damaged-data':
     /corrupt|checksum|\bcrc|damaged|truncated|\btorn\b|data loss|already been bootstrapped|bad magic/i,
   'torn-write': /checksum|\bcrc|\btorn\b/i,

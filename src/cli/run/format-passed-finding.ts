@@ -9,7 +9,8 @@ export function formatPassedFinding(file: string, { finding }: Scenario, digest:
   if (finding.digest === digest)
     return ['', '  This is the very run that failed, so the checks have changed and the behaviour has not.'];
   const search = quotePath(join(dirname(file), finding.search));
-  const command = finding.row === undefined ? `explore ${search} --near ${quotePath(file)}` : `grade ${search}`;
+  const command =
+    finding.row === undefined ? `explore ${search} --near ${quotePath(file)}` : `grade ${search}`;
   return [
     '',
     '  This run took another course than the one that failed, so it does not show a fix: any edit can shift',

@@ -4,14 +4,14 @@ import { groupBy } from '../../check/collections.ts';
 import type { RecoveredRun } from '../../check/recovery/checkers.ts';
 import type { Baseline } from '../../sim/scenario/baseline.ts';
 import { listServerHosts } from '../../sim/scenario/scenario.ts';
-import type { WatchedRun } from '../explain/trail/sighting.ts';
+import type { Sighting, WatchedRun } from '../explain/trail/sighting.ts';
 import { followValue } from '../explain/trail/trail.ts';
 
 const FOLLOWED_KEYS = 6;
 
 /**
- * A host that only passes a value on looks like a replica unless the replicas write files. So this follows keys
- * that nobody has read yet, and returns the one that was seen on the fewest hosts.
+ * Files tell best, although a late or compressed write is missed, so the key with the most writers wins. Without
+ * files, a host that only passes a value on looks like a replica. Then the unread key with the fewest receivers wins.
  */
 export function findReplicas({ accesses, began }: RecoveredRun, watched: WatchedRun): Baseline['replicas'] {
   const servers = listServerHosts(watched.scenario);
@@ -21,13 +21,19 @@ export function findReplicas({ accesses, began }: RecoveredRun, watched: Watched
       ? [{ key: first.key, value: first.value }]
       : [],
   );
-  const keys = writes.slice(0, FOLLOWED_KEYS).map(({ key, value }) => {
-    const trail = (followValue(watched, value) ?? []).filter(({ tick }) => tick < began.event.tick);
-    const writers = servers.filter((host) =>
-      trail.some((one) => one.kind === 'written' && one.host === host),
-    );
-    const receivers = servers.filter((host) => trail.some((one) => one.kind === 'sent' && one.to === host));
-    return { key, hosts: writers.length > 1 ? writers : receivers };
-  });
-  return keys.filter(({ hosts }) => hosts.length > 1).sort((a, b) => a.hosts.length - b.hosts.length)[0];
+  const trails = writes
+    .slice(0, FOLLOWED_KEYS)
+    .map(({ key, value }) => ({ key, trail: followValue(watched, value) ?? [] }));
+  const rank = (isCopy: (sighting: Sighting, host: number) => boolean): readonly Baseline['replicas'][] =>
+    trails
+      .map(({ key, trail }) => ({
+        key,
+        hosts: servers.filter((host) => trail.some((one) => isCopy(one, host))),
+      }))
+      .filter(({ hosts }) => hosts.length > 1)
+      .sort((a, b) => a.hosts.length - b.hosts.length);
+  return (
+    rank((one, host) => one.kind === 'written' && one.host === host).at(-1) ??
+    rank((one, host) => one.kind === 'sent' && one.to === host && one.tick < began.event.tick)[0]
+  );
 }

@@ -16,10 +16,10 @@ import { pageParts } from '../report/pages/page-parts.ts';
 import { StoreGrading } from '../search/grade/grade-store.ts';
 import type { Row } from '../search/grade/row.ts';
 import { toGrader } from './grade-tasks.ts';
+import { measureBaselines } from './measure-baselines.ts';
 import { formatJson, OUT_ADVICE } from './result-files.ts';
 import type { SearchSettings } from './settings.ts';
 import { createWorkers } from './task-workers.ts';
-import { measureBaselines } from './measure-baselines.ts';
 
 export interface GradeSearch extends SearchSettings {
   readonly outFolder: string;

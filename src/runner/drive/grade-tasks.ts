@@ -1,6 +1,5 @@
 /** What a worker of `grade` does: it runs the rows of a table and aimed trials, and saves what fails. */
 
-import { shortenKey } from '../search/accepted/failure-key.ts';
 import { basename, join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { must } from '../../base/lib/assert.ts';
@@ -18,6 +17,7 @@ import { formatMovedScenario } from '../open/moved-scenario.ts';
 import type { Testcase } from '../open/testcase.ts';
 import { describeServicesRun, toShownRun } from '../report/pages/describe-services-run.ts';
 import { dropSnapshots } from '../run/snapshots.ts';
+import { shortenKey } from '../search/accepted/failure-key.ts';
 import { runRounds } from '../search/explore/rounds/run-rounds.ts';
 import type { Trial, TrialResult } from '../search/explore/trial.ts';
 import { withTrial } from '../search/explore/trial.ts';
@@ -85,7 +85,12 @@ function runRow(
   };
 }
 
-function saveFinding({ run: { scenario, outcome }, key }: RecordedFailure, row: string, testcase: Testcase, file: string): void {
+function saveFinding(
+  { run: { scenario, outcome }, key }: RecordedFailure,
+  row: string,
+  testcase: Testcase,
+  file: string,
+): void {
   const digest = outcome instanceof Error ? undefined : outcome.digest;
   const finding = { search: basename(testcase.file), row, key: shortenKey(key), digest };
   writeFile(file, formatMovedScenario({ ...scenario, finding }, testcase.file, file), OUT_ADVICE);

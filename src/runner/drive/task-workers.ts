@@ -1,12 +1,12 @@
 /** The workers of `race`, `explore` and `grade`. */
 
 import type { Testcase, TestcaseText } from '../open/testcase.ts';
+import type { PoolOptions } from '../search/pool/worker-pool.ts';
 import { createPool } from '../search/pool/worker-pool.ts';
 import { createLocalExecutor } from '../search/race/executors.ts';
 import { createExploreExecutor } from './explore-tasks.ts';
 import { createGradeExecutor } from './grade-tasks.ts';
 import type { SearchSettings } from './settings.ts';
-import type { PoolOptions } from '../search/pool/worker-pool.ts';
 
 export const EXECUTORS = {
   race: createLocalExecutor,

@@ -48,7 +48,9 @@ function prepareJob(job: BaselineJob | SweepJob | TrialJob | { readonly search: 
     return createBatchRunner(createSeedRunner(testcases, job));
   }
   const testcase =
-    'file' in job ? loadTestcase(job.file) : { ...(measured.get(job.source.file) ?? prepareTestcase(job.source)), name: job.name };
+    'file' in job
+      ? loadTestcase(job.file)
+      : { ...(measured.get(job.source.file) ?? prepareTestcase(job.source)), name: job.name };
   return EXECUTORS[job.search](testcase, job.seed);
 }
 

@@ -9,34 +9,50 @@ import { compileRaft, writeRaftScenario } from '../explore/raft/raft-store.ts';
 
 function grade(folder, ...args) {
   const [table] = JSON.parse(runApplication(['grade', ...args, '--json'], folder, {}, 900_000).stdout).stores;
-  const listFailed = (column) => table.rows.filter(({ cells }) => cells[column].verdict === 'failed').map(({ name }) => name);
+  const listFailed = (column) =>
+    table.rows.filter(({ cells }) => cells[column].verdict === 'failed').map(({ name }) => name);
   return { ...table, listFailed };
 }
 
-const listBlocks = (language) => [...readPage('docs/guide/your-cluster.md').matchAll(/```(\w*)\n(.*?)```/gs)].flatMap(([, name, text]) => (name === language ? [text] : []));
+const listBlocks = (language) =>
+  [...readPage('docs/guide/your-cluster.md').matchAll(/```(\w*)\n(.*?)```/gs)].flatMap(([, name, text]) =>
+    name === language ? [text] : [],
+  );
 
 for (const seed of ['1', '2001', '3002'])
-  test.serial(`from seed ${seed}, the first table shows each bug of the tutorial's store until it is fixed`, (t) => {
-    const folder = temporaryFolder(t);
-    writeFileSync(join(folder, 'store.mjs'), listBlocks('js')[0]);
-    writeFileSync(join(folder, 'orrery.yaml'), listBlocks('yaml')[0]);
-    for (const [fixCount, input] of ['', ...listBlocks('diff')].entries()) {
-      execFileSync('patch', [], { cwd: folder, input });
-      const { listFailed, verdict } = grade(folder, 'orrery.yaml', '--from', seed, '--seeds', '1');
-      t.true(listFailed('writes').includes('skew'));
-      t.is(listFailed('writes').includes('crash-all'), fixCount < 1);
-      t.is(listFailed('reads').includes('no-fault'), fixCount < 2);
-      t.is(listFailed('agreement').includes('partition'), fixCount < 2);
-      t.is(verdict, fixCount < 2 ? 'failed' : 'passed');
-    }
-  });
+  test.serial(
+    `from seed ${seed}, the first table shows each bug of the tutorial's store until it is fixed`,
+    (t) => {
+      const folder = temporaryFolder(t);
+      writeFileSync(join(folder, 'store.mjs'), listBlocks('js')[0]);
+      writeFileSync(join(folder, 'orrery.yaml'), listBlocks('yaml')[0]);
+      for (const [fixCount, input] of ['', ...listBlocks('diff')].entries()) {
+        execFileSync('patch', [], { cwd: folder, input });
+        const { listFailed, verdict } = grade(folder, 'orrery.yaml', '--from', seed, '--seeds', '1');
+        t.true(listFailed('writes').includes('skew'));
+        t.is(listFailed('writes').includes('crash-all'), fixCount < 1);
+        t.is(listFailed('reads').includes('no-fault'), fixCount < 2);
+        t.is(listFailed('agreement').includes('partition'), fixCount < 2);
+        t.is(verdict, fixCount < 2 ? 'failed' : 'passed');
+      }
+    },
+  );
 
 for (const bug of ['deposed-leader-reads', 'stale-append-cuts-log', 'read-before-first-commit'])
   test.serial(`missing syncs do not hide the bug ${bug}`, (t) => {
     const folder = temporaryFolder(t);
     compileRaft(folder, undefined, ['-Dfsync=isatty']);
-    const { failures, rows } = grade(folder, writeRaftScenario(folder, bug), '--time', '5m', '--workers', '1');
-    const withoutPowerFailure = rows.filter(({ name, mixes = [name], promised }) => promised && !/crash/.test(mixes.join()));
+    const { failures, rows } = grade(
+      folder,
+      writeRaftScenario(folder, bug),
+      '--time',
+      '5m',
+      '--workers',
+      '1',
+    );
+    const withoutPowerFailure = rows.filter(
+      ({ name, mixes = [name], promised }) => promised && !/crash/.test(mixes.join()),
+    );
     t.true(failures.some(({ cause }) => cause === 'never synced'));
     t.true(failures.some(({ situation }) => withoutPowerFailure.some(({ title }) => title === situation)));
   });
