@@ -18,6 +18,8 @@ const REPORTS: Readonly<Record<Harm, RegExp>> = {
   'torn-write': /checksum|\bcrc|\btorn\b/i,
   'wrong-clock': /\bclock\b|time (?:went|moved|has gone) back/i,
 };
+/** A server may log the error of its disk so long before it stops, as MongoDB does. */
+const REPORT_TICKS = 100;
 /** No fault excuses these. */
 const PROGRAMMING_ERROR =
   /runtime error:|\bnil pointer|NullPointer|NoneType|NilClass|`None` value|\b(?:Type|Reference|Index)Error\b|Cannot read propert|out ?of ?bounds|SIGSEGV|signal 11|exit status 139/i;
@@ -46,7 +48,11 @@ export function checkNoPanic(
   );
   const isExcused = (panic: Panic): boolean =>
     !PROGRAMMING_ERROR.test(format(panic)) &&
-    listHarms(panic.node, panic.tick).some((harm) => REPORTS[harm].test(format(panic)));
+    listHarms(panic.node, panic.tick).some(
+      (harm) =>
+        REPORTS[harm].test(format(panic)) ||
+        (harm === 'disk-error' && panic.tick - (panic.diskErrorTick ?? -Infinity) <= REPORT_TICKS),
+    );
   const panics = trace.panics.filter((panic) => !isExcused(panic) && !reported.has(mask(panic)));
   const [first, ...others] = [...groupBy(panics, mask).values()].map((alike): Judgement => {
     const panic = must(alike[0], 'a panic');

@@ -12,6 +12,8 @@ import { isProcessNote } from '../../sim/trace/process-note.ts';
 import { LastOutput } from './last-output.ts';
 import { chooseLastLines } from './process-failure.ts';
 
+const DISK_ERROR = /\bE(?:IO|NOSPC)\b|no space left|input\/output error/i;
+
 export type EventOf<Kind extends RareEvent['kind']> = Extract<RareEvent, { readonly kind: Kind }>;
 
 export type DataEvent = EventOf<'surveyed' | `keys-${'requested' | 'replied'}`>;
@@ -50,6 +52,8 @@ export interface CallEvents {
 
 /** The end of a process by a bug, with its last lines. */
 export interface Panic {
+  /** When the process has last logged an error of its disk. */
+  readonly diskErrorTick: number | undefined;
   readonly node: NodeId;
   readonly tick: number;
   readonly cause: readonly string[];
@@ -65,6 +69,7 @@ export class TraceIndex {
   readonly requests = new Map<RequestId, RequestEvents>();
   /** Host and network events, plus the `member-joined` and `member-removed` notes. */
   readonly faultAndMemberEvents: IndexedEvent[] = [];
+  readonly #diskErrorTicks = new Map<NodeId, number>();
   /** Final decisions reported by custom protocols. */
   readonly protocolDecisions: IndexedNote<'decided'>[] = [];
   /** Names of the `always` assertions that were reached and passed. */
@@ -180,6 +185,8 @@ export class TraceIndex {
   protected addNote(position: number, event: EventOf<'noted'>): void {
     const { note } = event;
     if (note.kind === 'said' || isProcessNote(note)) this.lastOutput.add(event);
+    if (this.diskFaults.length > 0 && note.kind === 'said' && DISK_ERROR.test(note.text))
+      this.#diskErrorTicks.set(event.node, event.tick);
     switch (note.kind) {
       case 'process-remark':
         if (note.failed === undefined) return;
@@ -196,6 +203,7 @@ export class TraceIndex {
             node,
             tick,
             cause: note.panic,
+            diskErrorTick: this.#diskErrorTicks.get(node),
             output: chooseLastLines(this.lastOutput.get(node) ?? []),
           });
         return;
