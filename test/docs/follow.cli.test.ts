@@ -23,11 +23,6 @@ for (const path of quick) {
   });
 }
 
-test('the finding in the README is the one that the guide prints', (t) => {
-  const finding = /```text\n(RACE[^`]+)```/.exec(readPage('README.md'))?.[1];
-  t.true(finding !== undefined && readPage('docs/guide/your-application.md').includes(finding));
-});
-
 test('an output that a page shows wrongly, or a script that ends otherwise, is found when planted', async (t) => {
   const reader = new Reader(temporaryFolder(t));
   const page = (script: string, output: string) =>

@@ -4,7 +4,7 @@ import { REGION } from './tables.ts';
 
 /** The words that a page may have besides its generated tables. If a fact does not fit, raise the budget. */
 const BUDGETS: Readonly<Record<string, number>> = {
-  'README.md': 1300,
+  'README.md': 950,
   'docs/README.md': 500,
   'docs/concepts.md': 1000,
   'docs/guide/classic.md': 900,
