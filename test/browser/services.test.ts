@@ -1,3 +1,4 @@
+import { listSteps } from '../../src/runner/explain/traffic/steps.ts';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
@@ -74,7 +75,8 @@ inBrowser(
 inBrowser(
   'the keyboard reaches each of 10,000 statements, of which only a screenful is rendered',
   async (t) => {
-    const { page, complaints } = await openRun(t, createExampleRun(2000, 0));
+    const run = createExampleRun(2000, 0);
+    const { page, complaints } = await openRun(t, run);
     const waitForSelected = (hasText: string) =>
       page.locator('[aria-selected="true"]', { hasText }).waitFor();
     await waitForSelected('no deposit is lost');
@@ -88,7 +90,9 @@ inBrowser(
     await page.keyboard.press('l');
     await page.locator('[data-lane]', { hasText: 'GET /items/1234' }).waitFor();
     t.is(await page.locator('[data-lane]').count(), 3);
-    await page.waitForURL(/step=/);
+    // The address changes after a delay, and may still name the failure or the first step.
+    const { id } = listSteps(run.traffic).find(({ text }) => text.includes('part3 FROM item1234'));
+    await page.waitForURL(new RegExp(`step=${id}$`));
     await page.reload();
     await waitForSelected('SELECT part3 FROM item1234');
     await page.keyboard.press('f');
