@@ -14,9 +14,9 @@ export function createActDetails(scenario: Scenario): ActDetails {
   const wording = createWording(scenario);
   return {
     hostOf: (node) => hostNumber(node, scenario.hosts.length),
-    detailOf: (event) => {
+    detailOf: (event, readyTick) => {
       if (event.kind === 'host-crashed') return describeCrashTarget(event, scenario);
-      return describeFault(event, scenario, { ...wording, names: wording.labels });
+      return describeFault(event, scenario, { ...wording, names: wording.labels }, readyTick);
     },
   };
 }

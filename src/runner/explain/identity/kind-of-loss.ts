@@ -13,5 +13,5 @@ export function findKindOfLoss(run: WatchedRun, witness: TraceWitness): string {
   if (was('dropped') && !was('synced')) return 'never synced';
   if (holders.length === 1 && targets.length > 1) return 'never replicated';
   if (!was('written')) return 'never written to a file';
-  return was('dropped') ? 'only partly synced' : 'discarded after it was written';
+  return was('dropped') ? 'only partly synced' : 'missing after it was written';
 }

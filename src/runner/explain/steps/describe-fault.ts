@@ -4,7 +4,7 @@ import { formatSelector } from '../../../sim/scenario/faults/format-fault.ts';
 import { getHostFault } from '../../../sim/scenario/faults/host-faults.ts';
 import { getLinkFault } from '../../../sim/scenario/faults/link-faults.ts';
 import type { HostSelector } from '../../../sim/scenario/host-selector.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { hasSharedSetUp, type Scenario } from '../../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
@@ -13,20 +13,28 @@ import { createWording } from '../../run/create-wording.ts';
 /**
  * Describes the fault that a trace event refers to. Events carry few details, so this looks up the act (the
  * scheduled scenario step) that injected the fault.
+ * @param readyTick when the set-up of the services ended, since the ticks of acts may count from then
  * @returns undefined if the event restores normal operation, or if no description is available
  */
 export function describeFault(
   event: TraceEvent,
   scenario: Scenario,
   wording = createWording(scenario),
+  readyTick = 0,
 ): string | undefined {
   if (event.kind === 'fault-installed' || event.kind === 'fault-removed')
     return describeLinkFault(event, scenario, wording);
-  return 'node' in event ? describeHostFault(event, scenario, wording) : undefined;
+  const actTick = event.tick - (hasSharedSetUp(scenario) ? readyTick : 0);
+  return 'node' in event ? describeHostFault(event, actTick, scenario, wording) : undefined;
+}
+
+export function endsSetUp(event: TraceEvent): boolean {
+  return event.kind === 'noted' && event.note.kind === 'set-up-ended';
 }
 
 function describeHostFault(
   event: Extract<TraceEvent, { node: unknown }>,
+  actTick: number,
   scenario: Scenario,
   wording: Wording,
 ): string | undefined {
@@ -35,7 +43,7 @@ function describeHostFault(
   if (faultName === 'sound') return undefined;
   const host = hostNumber(event.node, scenario.hosts.length);
   // The event does not name its act, so find an act of the same tick that would record such an event.
-  for (const act of indexActs(scenario.acts).byTick.get(event.tick) ?? []) {
+  for (const act of indexActs(scenario.acts).byTick.get(actTick) ?? []) {
     // `isolate` names hosts too, but is a link fault.
     if (!('hosts' in act) || act.kind === 'isolate') continue;
     const definition = getHostFault(act);

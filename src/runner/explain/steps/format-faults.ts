@@ -101,7 +101,7 @@ export function formatActiveFaults(
 }
 
 /** A fault of hosts gets a phrase without a verb, which fits one name or several. */
-function describeState({ kind, cause }: Fault, names: string, scenario: Scenario): string {
+function describeState({ kind, cause }: Fault, names: string, scenario: Scenario, readyTick = 0): string {
   switch (kind) {
     case 'link':
       return describeLinkFault(cause, scenario);
@@ -109,7 +109,7 @@ function describeState({ kind, cause }: Fault, names: string, scenario: Scenario
       return 'packets are lost on all links';
     case 'clock':
     case 'disk':
-      return `${kind} of ${names} ${describeFault(cause, scenario) ?? cause.fault}`;
+      return `${kind} of ${names} ${describeFault(cause, scenario, createWording(scenario), readyTick) ?? cause.fault}`;
     case 'slow':
       return [`${names} slow`, describeFault(cause, scenario) ?? []].flat().join(': ');
     default:
@@ -118,7 +118,7 @@ function describeState({ kind, cause }: Fault, names: string, scenario: Scenario
 }
 
 /** Describes the fault that an event starts or ends. Returns undefined for other events. */
-export function formatFault(event: TraceEvent, scenario: Scenario): string | undefined {
+export function formatFault(event: TraceEvent, scenario: Scenario, readyTick = 0): string | undefined {
   switch (event.kind) {
     case 'fault-installed':
       return `from now on: ${describeLinkFault(event, scenario)}`;
@@ -133,7 +133,7 @@ export function formatFault(event: TraceEvent, scenario: Scenario): string | und
       // Skip resets: a heal resets every clock and disk, including those that had no fault.
       const fault = readFaultChange(event)?.begins;
       const name = createWording(scenario).names([event.node]);
-      return fault && `from now on: ${describeState(fault, name, scenario)}`;
+      return fault && `from now on: ${describeState(fault, name, scenario, readyTick)}`;
     }
     case 'node-copied':
     case 'disk-damaged':

@@ -25,7 +25,14 @@ export interface Stop {
   readonly tick: number;
   readonly call?: SystemCall | undefined;
   /** Set if an explanation shows the stack there. */
-  readonly role?: 'acknowledgement' | 'loss' | 'last change' | 'exit' | 'hang' | undefined;
+  readonly role?:
+    | 'acknowledgement'
+    | 'loss'
+    | 'write that is lost'
+    | 'last change'
+    | 'exit'
+    | 'hang'
+    | undefined;
 }
 
 /**

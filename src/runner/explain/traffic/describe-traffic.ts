@@ -7,6 +7,7 @@ import type { AnyNote } from '../../../sim/trace/kinds.ts';
 import { findSignal, formatLogLine } from '../../../sim/trace/process-note.ts';
 import type { SocketEvent } from '../../../sim/trace/socket-event.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
+import { endsSetUp } from '../steps/describe-fault.ts';
 import { formatFault } from '../steps/format-faults.ts';
 import { findClash } from './clash.ts';
 import { ConnectionRecord } from './decode-connections.ts';
@@ -86,6 +87,7 @@ class Timeline {
   readonly #names: readonly string[];
   readonly #startedHosts = new Set<string>();
   #order = 0;
+  #readyTick = 0;
 
   constructor(scenario: Scenario) {
     this.#scenario = scenario;
@@ -100,6 +102,7 @@ class Timeline {
   addEvent(event: TraceEvent, eventIndex: number): Moment {
     const at = this.createMoment(event.tick, eventIndex);
     const host = 'node' in event ? this.#getName(event.node) : '';
+    if (endsSetUp(event)) this.#readyTick = event.tick;
     const signal = findSignal(event);
     if (signal !== undefined) {
       // The end of the process says it all.
@@ -113,7 +116,7 @@ class Timeline {
       this.#startedHosts.add(host);
       return at;
     }
-    const text = formatFault(event, this.#scenario);
+    const text = formatFault(event, this.#scenario, this.#readyTick);
     if (text !== undefined) this.#addFault(at, event.kind === 'host-crashed' ? 'stop' : 'other', host, text);
     return at;
   }

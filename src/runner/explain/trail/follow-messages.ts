@@ -75,7 +75,10 @@ function followDatagrams({ events, scenario }: WatchedRun, pattern: RegExp): rea
 }
 
 /** Returns the call that has sent the last bytes which a client of the workload read before it reported a reply. */
-export function findReplyStop({ sockets = [], scenario }: WatchedRun, reply: Place): Stop | undefined {
+export function findReplyStop(
+  { sockets = [], scenario }: WatchedRun,
+  reply: Place,
+): (Stop & Place) | undefined {
   const earlier = sockets.filter(({ eventIndex }) => eventIndex < reply.eventIndex);
   const read = earlier.findLast(
     ({ kind, host }) => kind === 'read' && scenario.hosts[host - 1]?.process?.use === 'workload',
@@ -89,7 +92,8 @@ export function findReplyStop({ sockets = [], scenario }: WatchedRun, reply: Pla
   );
   for (const event of own) {
     if (event.kind === 'write' && event.side !== read.side) byteCount -= event.bytes.length;
-    if (byteCount <= 0) return { host: event.host, tick: event.tick, call: { kind: 'send', connection } };
+    const { host, tick, eventIndex } = event;
+    if (byteCount <= 0) return { host, tick, eventIndex, call: { kind: 'send', connection } };
   }
   return undefined;
 }

@@ -7,7 +7,7 @@ import { type Fault, listFaultPeriods } from '../../../sim/trace/fault-periods.t
 import type { Wording } from '../../../sim/trace/format/wording.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../../run/create-wording.ts';
-import { describeFault } from '../steps/describe-fault.ts';
+import { describeFault, endsSetUp } from '../steps/describe-fault.ts';
 import type { Place, WatchedRun } from './sighting.ts';
 
 export type HostCondition = 'crashed' | 'stopped' | 'paused' | 'stalled' | 'cut-off' | 'leading' | 'impaired';
@@ -27,9 +27,10 @@ export function listPeriods({ events, scenario }: WatchedRun): readonly Period[]
   const wording = createWording(scenario);
   const hostOf = (node: number): number => hostNumber(node, scenario.hosts.length);
   const faults = listFaultPeriods(events, hostOf);
+  const readyTick = events.find(endsSetUp)?.tick ?? 0;
   const periods = faults.flatMap((fault): readonly Period[] => {
     const { host, from, to } = fault;
-    const fields = describeCondition(fault, scenario, wording);
+    const fields = describeCondition(fault, scenario, wording, readyTick);
     return fields ? [{ hosts: host === undefined ? [] : [host], from, to, ...fields }] : [];
   });
   /** A host that has lost its disk gets a new node ID. */
@@ -62,6 +63,7 @@ function describeCondition(
   fault: Fault,
   scenario: Scenario,
   wording: Wording,
+  readyTick: number,
 ): (Pick<Period, 'condition'> & Partial<Period>) | undefined {
   const { kind, cause } = fault;
   const name = 'node' in cause ? wording.name(hostNumber(cause.node, scenario.hosts.length)) : '';
@@ -78,7 +80,10 @@ function describeCondition(
     case 'clock':
     case 'disk':
       if (cause.fault === 'stall') return { condition: 'stalled' };
-      return { condition: 'impaired', text: `the ${kind} of ${name} has the fault ${cause.fault}` };
+      return {
+        condition: 'impaired',
+        text: `the ${kind} of ${name} is ${describeFault(cause, scenario, wording, readyTick)}`,
+      };
     case 'link':
       return {
         condition: cause.groups ? 'cut-off' : 'impaired',

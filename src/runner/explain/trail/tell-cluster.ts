@@ -28,6 +28,8 @@ import { findElementTrail, findTrail, listHolders, listOperations, type Trail } 
 const MAX_LINES = 16;
 const LINE_LENGTH = 78;
 const MAX_CALL_LENGTH = 200;
+/** A run with no more faults than this has probably been shrunk, so that each of them matters. */
+const FEW_FAULTS = 5;
 
 /** Whether a failure lies in what the clients of a workload saw, and not in an assertion or a hang of a program. */
 export function isOfCluster({ workload }: Scenario, { checker, witness }: JudgedRow): boolean {
@@ -66,9 +68,9 @@ function tellValue(run: WatchedRun, witness: TraceWitness): DraftStory {
   const trail = findTrail(run, witness) ?? findElementTrail(run, witness);
   const from = locate(must(witness.events.find(({ kind }) => kind !== 'noted') ?? run.events[0], 'an event'));
   const to = locate(must(witness.events.at(-1) ?? run.events.at(-1), 'an event'));
-  const ack = trail?.write.reply && locate(trail.write.reply);
+  const ack = trail?.write.reply && locateAcknowledgement(run, trail.write.reply);
   const holders = trail && listHolders(trail, to.eventIndex);
-  const faults = tellFaults(run, trail, from, to);
+  const faults = tellFaults(run, trail, from, (ack ?? from).tick, to);
   const steps = [
     ...tellWitness(run, witness, trail, locate),
     ...(trail === undefined ? [] : tellSightings(trail, run, ack)),
@@ -76,6 +78,15 @@ function tellValue(run: WatchedRun, witness: TraceWitness): DraftStory {
     ...chooseOutput(run, holders ?? new Set(), from, to),
   ];
   return { steps, faults };
+}
+
+/** A server may sync or replicate while its reply is under way, so the moment of sending counts, if that is known. */
+function locateAcknowledgement(run: WatchedRun, reply: RareEvent): Place {
+  const received = locateEvent(run, reply);
+  const sent = findReplyStop(run, received);
+  return sent && sent.host === findServer(reply)
+    ? { tick: sent.tick, eventIndex: sent.eventIndex + 1 }
+    : received;
 }
 
 function tellWitness(
@@ -98,7 +109,8 @@ function tellWitness(
   const tellAcknowledgement = (followed: Trail, reply: RareEvent): RankedStep => {
     const server = findServer(reply);
     const who = server === undefined ? 'it is acknowledged' : `${wording.name(server)} acknowledges it`;
-    return tell(reply, `${who}; ${describeReach(followed, run, locate(reply))}`, 'acknowledgement');
+    const place = locateAcknowledgement(run, reply);
+    return { ...tell(reply, `${who}; ${describeReach(followed, run, place)}`, 'acknowledgement'), ...place };
   };
   const operations = listOperations(events);
   if (operations.length === 0)
@@ -157,14 +169,22 @@ function tellFaults(
   run: WatchedRun,
   trail: Trail | undefined,
   from: Place,
+  writeTick: number,
   to: Place,
 ): readonly RankedStep[] {
-  const writeTick = trail?.write.reply?.tick ?? from.tick;
   const last = trail?.sightings.at(-1);
   const goneTick = last && isRemoval(last) ? last.tick : Infinity;
   const rankLater = (period: Period): number => (period.from.tick > goneTick ? 6 : 2);
-  return joinPeriods(listPeriods(run))
-    .filter((period) => period.from.tick <= to.tick && (period.to?.tick ?? Infinity) > from.tick)
+  const periods = joinPeriods(listPeriods(run));
+  const faults = periods.filter(({ condition }) => condition !== 'leading');
+  // The timestamps of a wrong clock stay in the data after the clock is right again.
+  const wrongClock = faults.findLast(
+    (period) => period.from.tick <= writeTick && run.events[period.from.eventIndex]?.kind === 'clock-changed',
+  );
+  const suspects = faults.length <= FEW_FAULTS ? faults : [wrongClock];
+  return periods
+    .filter((period) => period.from.tick <= to.tick)
+    .filter((period) => suspects.includes(period) || (period.to?.tick ?? Infinity) > from.tick)
     .flatMap((period): readonly RankedStep[] => {
       if (period.condition === 'leading')
         return listTargetHosts(run.scenario).length === 1
@@ -177,7 +197,7 @@ function tellFaults(
           kind === 'dropped' && tick === period.from.tick && period.hosts.includes(host),
       );
       const isDecisive = dropped.length > 0 || isActive(writeTick) || isActive(to.tick);
-      const rank = isDecisive ? 0 : rankLater(period);
+      const rank = isDecisive ? 0 : suspects.includes(period) ? 0.5 : rankLater(period);
       return [tellFault(run, period, rank, dropped)];
     });
 }

@@ -19,6 +19,8 @@ export interface RankedStep extends Place {
   readonly stops?: readonly Stop[];
 }
 
+type FileSighting = Exclude<Sighting, { readonly kind: 'sent' }>;
+
 /** What several hosts do within this time is told in one step. */
 const NEAR_MS = 50;
 
@@ -40,9 +42,15 @@ export function tellSightings(
   const loss = shown.findLast(
     (one) => isRemoval(one) && one.call !== undefined && !keepers.includes(one.host),
   );
+  // A power failure has no stack, but the write that it has undone does.
+  const write = shown.find((one) => one.kind === 'written' && one.call && isDropped(one, sightings));
+  const roles = new Map<Sighting | undefined, Stop['role']>([
+    [loss, 'loss'],
+    [write, 'write that is lost'],
+  ]);
   const drafts = shown.flatMap((sighting): readonly Draft[] => {
     const { host, tick, call } = sighting;
-    const stop: Stop = { host, tick, call, role: sighting === loss ? 'loss' : undefined };
+    const stop: Stop = { host, tick, call, role: roles.get(sighting) };
     if (sighting.kind === 'sent') {
       const { to, received } = sighting;
       if (isClient(to) || told.has(`received,${to}`)) return [];
@@ -91,6 +99,10 @@ export function tellSightings(
       };
     },
   );
+}
+
+function isDropped({ host, copy }: FileSighting, all: readonly Sighting[]): boolean {
+  return all.some((one) => one.kind === 'dropped' && one.host === host && one.copy === copy);
 }
 
 /** Returns the hosts that have the value in some file in the end. */
@@ -165,10 +177,7 @@ interface Draft extends Place {
   readonly format: (who: string, s: string) => string;
 }
 
-function formatFileFate(
-  sighting: Exclude<Sighting, { readonly kind: 'sent' }>,
-  all: readonly Sighting[],
-): Draft['format'] | undefined {
+function formatFileFate(sighting: FileSighting, all: readonly Sighting[]): Draft['format'] | undefined {
   const path = sanitize(sighting.path);
   const next = (): Sighting | undefined =>
     all
@@ -204,12 +213,12 @@ function formatFileFate(
 /** Says how far the value had come when it was acknowledged. */
 export function describeReach(trail: Trail, { scenario }: WatchedRun, { eventIndex }: Place): string {
   const { name, names } = createWording(scenario);
-  const holders = listHolders(trail, eventIndex);
+  const holders = listHolders(trail, eventIndex - 1);
   const unseen = listTargetHosts(scenario).filter((host) => !holders.has(host));
   const listHosts = (...kinds: readonly Sighting['kind'][]): readonly number[] => [
     ...new Set(
       trail.sightings
-        .filter((one) => one.eventIndex <= eventIndex && kinds.includes(one.kind))
+        .filter((one) => one.eventIndex < eventIndex && kinds.includes(one.kind))
         .map(({ host }) => host),
     ),
   ];

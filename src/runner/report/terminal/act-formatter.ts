@@ -12,7 +12,7 @@ import { RingChanges } from './ring-changes.ts';
 /** Lookups for information that the scenario has but the trace events lack. */
 export interface ActDetails {
   /** Returns a description of the event's fault, such as `TERTIARY of k` or `50 ticks ahead`. */
-  readonly detailOf: (event: RareEvent) => string | undefined;
+  readonly detailOf: (event: RareEvent, readyTick?: number) => string | undefined;
   /** Maps a node to its host. They differ after a disk loss, when the host restarts with a new node ID. */
   readonly hostOf: (node: number) => number;
 }
@@ -47,6 +47,7 @@ export class ActFormatter {
   readonly #ringChanges = new RingChanges();
   /** The tick of the most recent `healed` event. */
   #healedAt: number | undefined;
+  #readyTick = 0;
 
   constructor(details: ActDetails, paint: Paint, wording = NODE_WORDING) {
     this.#details = details;
@@ -134,8 +135,10 @@ export class ActFormatter {
     if (note.kind === 'signal-received')
       return this.#addText(tick, `${this.#wording.label(node)} gets ${note.signal}`);
     if (note.kind === 'ready') return this.#addText(tick, `${this.#wording.label(node)} is ready`);
-    if (note.kind === 'set-up-ended')
+    if (note.kind === 'set-up-ended') {
+      this.#readyTick = tick;
       return this.#addText(tick, this.#paint.strong('all services are ready'));
+    }
     if (note.kind === 'exited')
       return this.#addText(tick, `${this.#wording.label(node)} exits with status ${note.status}`);
     if (note.kind === 'warned' && note.cause === 'restart') {
@@ -163,7 +166,7 @@ export class ActFormatter {
   #addNodeAction(event: NodeEvent): void {
     const { tick, node } = event;
     const host = this.#details.hostOf(node);
-    const action = toNodeAction(event, host, this.#details.detailOf(event), this.#wording);
+    const action = toNodeAction(event, host, this.#details.detailOf(event, this.#readyTick), this.#wording);
     // Healing resets every clock and disk, even those without a fault, so do not report each reset.
     if (action === undefined || (action.endsFault && this.#healedAt === tick)) return;
     // A restart is listed under its host; the action's detail names the node ID if that has changed.

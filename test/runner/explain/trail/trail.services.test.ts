@@ -123,6 +123,29 @@ test('a stale read shows the partition that has kept the value from its host', a
   t.regex(story, /at db3 finds no value; the written value was not seen on db3$/);
 });
 
+for (const [title, pauses] of [
+  ['few', []],
+  ['many', [10, 20, 30, 40, 50].map((at) => `{ at: ${at}, pause: db3, until: ${at + 5} },`)],
+] as const)
+  test(`among ${title} faults, a story tells a wrong clock that has ended before the write`, async (t) => {
+    const earlier = `{ at: 1, clock: { host: db2, offset: 9000 }, until: 5 }, { at: 6, pause: db2, until: 9 },`;
+    const text = formatCluster(NO_SYNC, POWER_FAILURE.replace('[', `[${earlier}${pauses.join('')}`));
+    const story = await tell(t, text.replace('every: 200', '$&, start: 100'));
+    t.regex(story, /^the clock of db2 is 9000 ms ahead until/);
+    t.is(story.includes('db2 is paused'), pauses.length === 0);
+  });
+
+test('a sync that completes while the reply is under way comes after the acknowledgement', async (t) => {
+  const store = CLUSTER_FILES['store.js']
+    .replace('{ fs.fsyncSync(log);', '{ setTimeout(fs.fsyncSync, 2, log);')
+    .replace('entries.push(entry);', '');
+  const text = formatCluster('', 'network: { latency: 50 }\nbaseline: false').replace('hosts: 3', 'hosts: 1');
+  t.regex(
+    await tell(t, text, { 'store.js': store }),
+    /writes it to data\.log\n.*acknowledges it; by then no copy of it was seen to be synced\n.*completes a sync/,
+  );
+});
+
 test('a witness names the host that has replied, and none if the traffic does not tell', async (t) => {
   const formatWitness = async (then: string) => {
     const client = `const ask = (message) => require('./ask.js')('db1', message).then(${then});
