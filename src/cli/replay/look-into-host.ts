@@ -1,5 +1,6 @@
 /** Implements `replay --exec` and `replay --save`. */
 
+import { isUtf8 } from 'node:buffer';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { quote } from '../../base/os/quote.ts';
 import { badUsage } from '../../base/os/user-error.ts';
@@ -51,7 +52,11 @@ export function lookIntoHost(
   if (options.exec === undefined) return EXIT.ok;
   const { tick, stdout, stderr, failure } = runOnHost(scenario, stop, options.exec);
   warnIfEarly(tick);
-  out.write(Buffer.from(stdout, 'latin1').toString());
+  if (stop.call) warn('the command has run after that millisecond; only --save stops within the step');
+  const output = Buffer.from(stdout, 'latin1');
+  if (!isUtf8(output))
+    warn('warning: the output is not text, and is printed with changes; use --save to get a file');
+  out.write(output.toString());
   err.write(Buffer.from(stderr, 'latin1').toString());
   if (failure === undefined) return EXIT.ok;
   warn(`the command has failed on ${name}: ${sanitize(failure)}`);

@@ -1,4 +1,4 @@
-import { chmodSync, mkdirSync, readdirSync } from 'node:fs';
+import { chmodSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeFolder } from '../../base/os/make-folder.ts';
 import { explainFailedWrite } from '../../base/os/system-error.ts';
@@ -21,7 +21,7 @@ export interface SavedHost {
 
 const ADVICE = 'choose another folder with --save DIR';
 
-/** Writes the files and cores of a host into a new or empty folder, which only its owner can enter. */
+/** Writes the files and cores of a host into a new or empty folder, which only its owner can enter, and Git ignores. */
 export function saveHost(scenario: Scenario, stop: Stop, folder: string): SavedHost {
   const write = <Result>(work: () => Result): Result => explainFailedWrite(folder, ADVICE, work);
   write(() => makeFolder(folder));
@@ -35,6 +35,7 @@ export function saveHost(scenario: Scenario, stop: Stop, folder: string): SavedH
       if (inspector === undefined)
         throw badUsage('no service has started on that host by then; choose a later time, or another --node');
       for (const path of [files, durable]) write(() => mkdirSync(path, 0o700));
+      write(() => writeFileSync(join(folder, '.gitignore'), '*\n'));
       wasDown = !hasPower;
       if (hasPower) write(() => inspector.saveFiles(files));
       saved = {

@@ -111,6 +111,34 @@ needs(TRACER, 'cc').test(
   },
 );
 
+needs(TRACER).test('a saved host keeps its empty folders and its holes, and Git ignores it', (t) => {
+  const command = 'mkdir empty; truncate -s 9M wal; echo x >>wal; sync; sleep 9';
+  const folder = dirname(
+    writeProject(t, `services: { db: { command: "sh -c '${command}'" } }\nend: 500`, {}),
+  );
+  t.is(
+    runApplication('replay orrery.yaml --until 400 --node db1 --save moment'.split(' '), folder).status,
+    0,
+  );
+  for (const view of ['files', 'after-power-failure']) {
+    const locate = (name: string) => join(folder, 'moment', view, 'srv', name);
+    t.true(existsSync(locate('empty')));
+    t.true(statSync(locate('wal')).blocks < 1000);
+    t.is(`${readFileSync(locate('wal')).subarray(9 << 20)}`, 'x\n');
+  }
+  t.notRegex(`${execSync('git init -q && git status -s', { cwd: folder })}`, /moment/);
+});
+
+test('after a power failure, explain shows the stack of the write that was not synced', (t) => {
+  const text = `${formatCluster('NO_SYNC: db1 db2 db3')}\nbaseline: false`;
+  const folder = dirname(writeProject(t, text, CLUSTER_FILES));
+  const line = 1 + CLUSTER_FILES['store.js'].split('\n').findIndex((code) => code.includes('writeSync(log'));
+  t.regex(
+    runApplication(['explain', 'orrery.yaml', '--time', '0'], folder).stdout,
+    new RegExp(`db1 at the write that is lost\n.*store.js:${line}\\b`),
+  );
+});
+
 test('a service inside the simulator has files to save, and no shell', (t) => {
   const folder = dirname(writeProject(t, `${formatCluster('NO_SYNC: db1')}\nbaseline: false`, CLUSTER_FILES));
   const replay = (words: string) => runApplication(['replay', 'orrery.yaml', ...words.split(' ')], folder);

@@ -1,23 +1,29 @@
 import {
-  chmodSync,
-  copyFileSync,
+  closeSync,
+  ftruncateSync,
   lstatSync,
   mkdirSync,
+  openSync,
   readdirSync,
   readlinkSync,
+  readSync,
   symlinkSync,
+  writeSync,
 } from 'node:fs';
 import { isPlaceholder } from '../host-folder.ts';
 
 /** The simulator fills these folders of a host. */
 const SIMULATOR_FOLDERS = ['/inodes', '/etc', '/run'];
+const CHUNK_SIZE = 1 << 16;
 
-/** Copies the files and links that a host has made or changed. It follows no link. */
+/** Copies the files, links and empty folders that a host has made or changed. It follows no link. */
 export function copyOwnFiles(hostFolder: string, target: string, folder = ''): void {
   // The bytes of a name need not be UTF-8.
   const locate = (root: string, path: string): Buffer =>
     Buffer.concat([Buffer.from(root), Buffer.from(path, 'latin1')]);
-  for (const name of readdirSync(locate(hostFolder, folder), 'latin1')) {
+  const names = readdirSync(locate(hostFolder, folder), 'latin1');
+  if (names.length === 0) mkdirSync(locate(target, folder), { recursive: true, mode: 0o700 });
+  for (const name of names) {
     const path = `${folder}/${name}`;
     const [from, to] = [locate(hostFolder, path), locate(target, path)];
     const status = lstatSync(from);
@@ -25,9 +31,22 @@ export function copyOwnFiles(hostFolder: string, target: string, folder = ''): v
     if (!status.isFile() && !(status.isSymbolicLink() && !isPlaceholder(from))) continue;
     mkdirSync(locate(target, folder), { recursive: true, mode: 0o700 });
     if (status.isSymbolicLink()) symlinkSync(readlinkSync(from, 'buffer'), to);
-    else {
-      copyFileSync(from, to);
-      chmodSync(to, (status.mode & 0o700) | 0o600);
+    else copyWithHoles(from, to, (status.mode & 0o700) | 0o600);
+  }
+}
+
+/** Databases reserve far more space than they use. */
+function copyWithHoles(from: Buffer, to: Buffer, mode: number): void {
+  const [source, copy] = [openSync(from, 'r'), openSync(to, 'wx', mode)];
+  const [chunk, zeros] = [Buffer.alloc(CHUNK_SIZE), Buffer.alloc(CHUNK_SIZE)];
+  try {
+    for (let position = 0; ; ) {
+      const length = readSync(source, chunk, { position });
+      if (length === 0) return ftruncateSync(copy, position);
+      position += chunk.equals(zeros) ? length : writeSync(copy, chunk, 0, length, position);
     }
+  } finally {
+    closeSync(source);
+    closeSync(copy);
   }
 }

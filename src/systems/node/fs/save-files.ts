@@ -23,6 +23,7 @@ export function saveFiles(
 /** Omits the files of the project that the service has not used. */
 function saveNode(node: TreeNode, path: string): void {
   if (node instanceof Folder) {
+    if (typeof node.id === 'number') mkdirSync(path, { recursive: true, mode: 0o700 });
     if (node.load === undefined)
       for (const name of node.names) saveNode(must(node.get(name), 'an entry'), join(path, name));
   } else if (typeof node.id === 'number' || node.load === undefined || node.changedAt !== node.createdAt) {
