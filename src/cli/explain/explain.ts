@@ -187,7 +187,11 @@ function recordSmallestRun(
   if (shrunk === undefined || (!shrunk.isMinimal && isDeepStrictEqual(shrunk.before, shrunk.after)))
     return { recording: recordRun(scenario), original };
   // Shrinking keeps only the expectation that fails.
-  const smaller = { ...shrunk.scenario, expectations: scenario.expectations };
+  const smaller = {
+    ...shrunk.scenario,
+    expectations: scenario.expectations,
+    ...(scenario.finding && { finding: { ...scenario.finding, digest: shrunk.failure.digest } }),
+  };
   const shrunkFile = join(folder, 'shrunk.yaml');
   const text = formatBriefScenario(relocateScenarioPaths(smaller, file, shrunkFile));
   writeFile(shrunkFile, text, 'choose another folder with --report DIR');

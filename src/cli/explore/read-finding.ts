@@ -7,11 +7,12 @@ import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import { parseScenario } from '../../runner/open/parse/scenario-file.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
-import type { NearFinding } from '../../runner/search/explore/rounds/near.ts';
+import type { NearFinding } from '../../runner/search/explore/near.ts';
 import { type FaultEffect, SWARM_KIND_BY_EFFECT } from '../../runner/search/explore/rounds/timed-fault.ts';
 import { buildScenario } from '../../sim/scenario/build.ts';
 import type { FindingRecord } from '../../sim/scenario/finding.ts';
 import { listHostNames } from '../../sim/scenario/host-names.ts';
+import { listPermissions } from '../../sim/scenario/rounds/limits.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { warn } from '../output.ts';
 
@@ -54,7 +55,14 @@ export function readNearFinding(file: string, searched: Testcase): NearFinding {
   const tactics = v.safeParse(tacticsSchema, scenario.finding?.tactics);
   if (!tactics.success)
     throw badInput(`${file}: finding.tactics is damaged in its unshrunk form; remove that field`);
-  return { record, scenario, tactics: tactics.output };
+  const allowed = current.roundLimits && listPermissions(current.roundLimits);
+  const isAllowed = record.allowed?.match(/\S+/g)?.every((word) => allowed?.includes(word)) ?? true;
+  const canRepeat = isAllowed && `${listHostNames(scenario)}` === `${listHostNames(current)}`;
+  if (!canRepeat)
+    warn(
+      `${searched.file} now has other hosts or allows fewer faults, so the faults of the finding are not repeated`,
+    );
+  return { record, scenario: canRepeat ? scenario : undefined, tactics: tactics.output };
 }
 
 function readUnshrunk(file: string, { unshrunk }: FindingRecord): Scenario | undefined {

@@ -1,6 +1,7 @@
 import { dirname, join } from 'node:path';
 import { applicationCommand } from '../../base/os/home.ts';
 import { quotePath } from '../../base/os/quote.ts';
+import type { FindingRecord } from '../../sim/scenario/finding.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /** Says what the pass of a saved finding does not show, and which command does. */
@@ -8,13 +9,26 @@ export function formatPassedFinding(file: string, { finding }: Scenario, digest:
   if (finding === undefined) return [];
   if (finding.digest === digest)
     return ['', '  This is the very run that failed, so the checks have changed and the behaviour has not.'];
-  const search = quotePath(join(dirname(file), finding.search));
-  const command =
-    finding.row === undefined ? `explore ${search} --near ${quotePath(file)}` : `grade ${search}`;
   return [
     '',
-    '  This run took another course than the one that failed, so it does not show a fix: any edit can shift',
+    finding.digest === undefined
+      ? '  This run may have taken another course than the one that failed, so it does not show a fix: any edit can shift'
+      : '  This run took another course than the one that failed, so it does not show a fix: any edit can shift',
     '  the timing. To search for the failure again:',
-    `    ${applicationCommand()} ${command}`,
+    `    ${formatNearCommand(file, finding)}`,
   ];
+}
+
+/** The same for a sweep that has passed. */
+export function adviseOnSweptFinding(file: string, { finding }: Scenario): readonly string[] {
+  return finding
+    ? [
+        `the pass of a finding does not show a fix; to search for it again: ${formatNearCommand(file, finding)}`,
+      ]
+    : [];
+}
+
+function formatNearCommand(file: string, { search, row }: FindingRecord): string {
+  const path = quotePath(join(dirname(file), search));
+  return `${applicationCommand()} ${row === undefined ? `explore ${path} --near ${quotePath(file)}` : `grade ${path}`}`;
 }

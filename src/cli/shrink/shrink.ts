@@ -53,6 +53,7 @@ export async function runShrinkCommand(options: ShrinkCommandOptions): Promise<E
   const { name: testcase, scenario } = run;
   if (scenario.race !== undefined) return shrinkFinding(run, options);
   const command = formatRunCommand({ file: options.target, loss: options.loss }, scenario.seed, 'shrink');
+  const budget = new Budget(options.timeLimitMs);
   const failure = await runGuarded(command, () => chooseFailure(run, options.checker));
   const defaultName = formatRegressionName(failure, { testcase, seed: scenario.seed });
   const file = chooseFile(options, defaultName);
@@ -63,9 +64,12 @@ export async function runShrinkCommand(options: ShrinkCommandOptions): Promise<E
   // Programs take minutes to shrink, and whoever stops that keeps the best result so far.
   const isSlow = runsServices(scenario) || runsMaelstrom(scenario);
   const onText = isSlow ? (text: string) => replaceFile(file, text) : undefined;
-  if (isSlow) out.line(`  each improvement is saved to ${file}`);
+  if (isSlow) out.line(`  the progress is saved to ${file}`);
   const shrunk = await runGuarded(command, () =>
-    shrinkFailure(run, failure, file, { ...createLimits(options, progress, wording), onText }),
+    shrinkFailure(run, failure, file, {
+      ...createLimits(options.maxRuns, budget, progress, wording),
+      onText,
+    }),
   );
   err.clearProgress();
 
@@ -128,11 +132,11 @@ function saveShrunk(
 }
 
 function createLimits(
-  { maxRuns, timeLimitMs }: ShrinkCommandOptions,
+  maxRuns: number,
+  budget: Budget,
   progress: ProgressLine,
   wording: Wording,
 ): ShrinkOptions {
-  const budget = new Budget(timeLimitMs);
   return {
     runs: maxRuns,
     // One more candidate, and the run that confirms the result.

@@ -41,6 +41,7 @@ import { listSettingRemarks } from '../../sim/scenario/setting-remarks.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
 import { err } from '../output.ts';
 import { choosePaint } from '../paint.ts';
+import { adviseOnSweptFinding } from '../run/format-passed-finding.ts';
 import { SearchConsole } from '../search-console.ts';
 import { formatResumeCommand, formatWorkerCommand, type SweepDefaults, type SweepFlags } from './flags.ts';
 import { connectToRedis } from './redis.ts';
@@ -71,7 +72,7 @@ export async function sweepTestcases(flags: SweepFlags, defaults: SweepDefaults)
   const report = reporter.createReport(summary);
   // These include the files left by an earlier sweep.
   const shrunkPaths = shrunk.map(({ outputPath }) => outputPath).filter((path) => existsSync(path));
-  const notes = testcases.flatMap(({ name, seed, build }, index) => {
+  const notes = testcases.flatMap(({ name, file, seed, build }, index) => {
     const { tested, groups = [] } = report.testcases[index] ?? {};
     const failed = groups.flatMap(({ kind, isAccepted, failure }) =>
       kind === 'broken' && !isAccepted ? [parseFingerprint(failure).checker] : [],
@@ -79,7 +80,11 @@ export async function sweepTestcases(flags: SweepFlags, defaults: SweepDefaults)
     const scenario = build(seed);
     const gaps =
       report.verdict === 'holds'
-        ? [...recommendFaults(scenario), ...listGaps(scenario, tested)]
+        ? [
+            ...adviseOnSweptFinding(file, scenario),
+            ...recommendFaults(scenario),
+            ...listGaps(scenario, tested),
+          ]
         : adviseOnFaults(scenario, failed, tested);
     const texts = [...gaps, ...recommendRounds(scenario)];
     return texts.map((text) => (testcases.length === 1 ? text : `${name}: ${text}`));

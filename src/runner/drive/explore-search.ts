@@ -10,8 +10,8 @@ import type { Testcase } from '../open/testcase.ts';
 import { createExploreReport, type ExploreReport, formatExploreJUnit } from '../report/explore-result.ts';
 import { shortenKey } from '../search/accepted/failure-key.ts';
 import { exploreFaults } from '../search/explore/explore-faults.ts';
+import { listNearTrials, type NearFinding } from '../search/explore/near.ts';
 import { exploreRounds } from '../search/explore/rounds/explore-rounds.ts';
-import type { NearFinding } from '../search/explore/rounds/near.ts';
 import type { ExploreFinding, FaultExploration } from '../search/explore/search.ts';
 import type { Trial } from '../search/explore/trial.ts';
 import { ExploreFiles } from './explore-files.ts';
@@ -50,7 +50,11 @@ export async function searchFaults(
   const { signal, near } = search;
   const accepted = search.getAccepted(testcase.file);
   const folder = join(search.outFolder, 'explore', testcase.name);
-  const scenarios = new ExploreFiles(testcase, folder);
+  const ignoresStatus = search.ignoresStatus || near?.record.ignoreStatus === true;
+  const scenarios = new ExploreFiles(testcase, folder, {
+    ignoresStatus,
+    keepsEarlierFiles: near !== undefined,
+  });
   const getCommand = (finding: ExploreFinding): string =>
     formatRunCommand(scenarios.getPath(finding), finding.trial.seed, 'explain');
   const toReport = (exploration: FaultExploration): ExploreReport =>
@@ -63,7 +67,9 @@ export async function searchFaults(
   );
   const { roundLimits } = testcase.build(seed);
   const explore: typeof exploreFaults = (options) =>
-    roundLimits ? exploreRounds(options, roundLimits, near) : exploreFaults(options);
+    roundLimits
+      ? exploreRounds(options, roundLimits, near)
+      : exploreFaults(options, near && listNearTrials(near, testcase.build(seed)));
   const budget = new Budget(search.timeLimitMs, signal);
   const workers = createWorkers('explore', testcase, seed, search);
   const withWorker = shareWorkers(workers);
@@ -97,12 +103,12 @@ export async function searchFaults(
         budget.isSpent ||
         findings.some(({ key }) => shortenKey(key) === near?.record.key),
       patience: RANDOM_PATIENCE,
-      ignores: ({ checker }) => search.ignoresStatus && checker === 'clients',
+      ignores: ({ checker }) => ignoresStatus && checker === 'clients',
       onProgress: (done, planned) =>
         search.onProgress?.(() => (roundLimits ? formatCount(done, 'run') : `${done} of ${planned}  runs`)),
       onFinding: (finding, soFar) => {
         findings.push(finding);
-        scenarios.save(finding, soFar.runs);
+        scenarios.save(finding, soFar.runs, true);
         files.update(toReport(soFar));
         search.onFinding(finding, getCommand(finding));
         // Its error is thrown below, once the results of the search are saved.

@@ -1,6 +1,6 @@
 /** The entry point of shrinking: repeats all passes until none makes the scenario smaller. */
 
-import { CHECKER_NAMES, type Expectation } from '../../sim/scenario/expectation.ts';
+import { CHECKER_NAMES, type Expectation, RECOVERY_CHECKERS } from '../../sim/scenario/expectation.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Failure } from '../explain/identity/failures.ts';
 import { parseFingerprint } from '../explain/identity/identity.ts';
@@ -31,7 +31,7 @@ export interface ShrinkOptions {
   readonly admits?: (candidate: Scenario) => boolean;
   /** How the scenario fails, if the caller has just run it. That saves a run. */
   readonly knownFailure?: Failure;
-  /** Called with each scenario that is the smallest so far. */
+  /** Called with ever smaller scenarios that fail. */
   readonly onKept?: (scenario: Scenario, failure: Failure) => void;
   /** Called after each run with the number of runs and the current size. */
   readonly onProgress?: (runs: number, size: Size) => void;
@@ -146,10 +146,23 @@ function reduceWithShortRecovery(
   const { knownFailure, onKept, ...limits } = options;
   const shortTicks = Math.max(MIN_SHORT_RECOVERY_TICKS, Math.ceil(recoveryTicks / SHORT_RECOVERY_DIVISOR));
   const start = { ...scenario, recoveryTicks: shortTicks };
+  const confirm = (result: Scenario): ShrinkResult | undefined =>
+    reduce({ ...result, recoveryTicks }, { ...limits, runs: 1 });
+  let confirmedActCount = scenario.acts.length;
+  /** Only what really fails is reported. If that takes a run, it is done whenever half of the acts are gone. */
+  const report = (kept: Scenario, failure: Failure): void => {
+    if (!RECOVERY_CHECKERS.some((checker) => checker === failure.identity.checker))
+      return onKept?.({ ...kept, recoveryTicks }, failure);
+    if (2 * kept.acts.length > confirmedActCount) return;
+    confirmedActCount = kept.acts.length;
+    const confirmed = confirm(kept);
+    if (confirmed) onKept?.(confirmed.scenario, confirmed.failure);
+  };
+  if (knownFailure) onKept?.(scenario, knownFailure);
   const short = reduce(start, {
     ...limits,
     runs: options.runs - MAX_CONFIRMING_RUNS,
-    onKept: (kept, failure) => onKept?.({ ...kept, recoveryTicks }, failure),
+    ...(onKept && { onKept: report }),
   });
   let runs = short?.runs ?? 1;
   if (short?.scenario === start && knownFailure) return { ...short, scenario, failure: knownFailure };
@@ -157,7 +170,7 @@ function reduceWithShortRecovery(
     // A search that has run out of time has not renumbered its acts.
     for (const result of [...(short.isMinimal ? [] : [renumberActs(short.scenario)]), short.scenario]) {
       runs += 1;
-      const confirmed = reduce({ ...result, recoveryTicks }, { ...limits, runs: 1 });
+      const confirmed = confirm(result);
       if (confirmed) return { ...short, scenario: confirmed.scenario, failure: confirmed.failure, runs };
     }
   const full = reduce(scenario, { ...options, runs: Math.max(1, options.runs - runs) });

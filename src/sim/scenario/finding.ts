@@ -11,6 +11,10 @@ export interface FindingRecord {
   /** How many runs of the search had this failure, and how many it made. */
   readonly failed?: number | undefined;
   readonly runs?: number | undefined;
+  /** What the search was allowed to do; see `listPermissions`. */
+  readonly allowed?: string | undefined;
+  /** Whether the search had `--ignore-status`. */
+  readonly ignoreStatus?: boolean | undefined;
   /** The same finding before shrinking. */
   readonly unshrunk?: string | undefined;
   /** How an aimed run chose its faults, as JSON. */

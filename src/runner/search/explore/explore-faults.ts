@@ -19,8 +19,12 @@ const SECOND_FAULTS_PER_POINT = 2;
 const BATCH_SIZE = 16;
 const MAX_RANDOM_FAULTS = 3;
 
-export function exploreFaults(options: ExploreOptions): Promise<FaultExploration> {
-  return new PointSearch(options).run();
+/** @param firstTrials the runs near an earlier finding */
+export function exploreFaults(
+  options: ExploreOptions,
+  firstTrials: readonly Trial[] = [],
+): Promise<FaultExploration> {
+  return new PointSearch(options).run(firstTrials);
 }
 
 class PointSearch {
@@ -36,10 +40,11 @@ class PointSearch {
     });
   }
 
-  async run(): Promise<FaultExploration> {
+  async run(firstTrials: readonly Trial[]): Promise<FaultExploration> {
     const search = this.#search;
     const baseline = await search.runBaseline({ seed: search.options.seed, faults: [] });
     if (baseline === undefined) return search.conclude();
+    await search.runTrials(firstTrials);
     const { targets, terrain } = baseline;
     const { points, singleFaults, seconds, longestMs } = await this.#trySingleFaults(targets, terrain);
     search.coverage = { ...search.coverage, points, singleFaults, unreadFaults: this.#missCounts.unread };

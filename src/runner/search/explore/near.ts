@@ -3,29 +3,58 @@
  * finding seldom meet the bug again. The many faults before shrinking often do, and so do faults at the same moments.
  */
 
-import { MAX_SEED } from '../../../../base/lib/random.ts';
-import type { FindingRecord } from '../../../../sim/scenario/finding.ts';
-import type { Scenario } from '../../../../sim/scenario/scenario.ts';
-import type { Trial } from '../trial.ts';
-import type { Tactics } from './plan.ts';
+import { isDeepStrictEqual } from 'node:util';
+import { MAX_SEED } from '../../../base/lib/random.ts';
+import type { FindingRecord } from '../../../sim/scenario/finding.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Tactics } from './rounds/plan.ts';
+import type { Trial } from './trial.ts';
 
 export interface NearFinding {
   readonly record: FindingRecord;
-  /** The finding before shrinking. */
-  readonly scenario: Scenario;
+  /** The finding before shrinking. Undefined if the scenario no longer allows its faults. */
+  readonly scenario: Scenario | undefined;
   /** Set if its faults were aimed. */
   readonly tactics: Tactics | undefined;
 }
 
-/** Returns the run with this index. The first has the seed of the finding, and each other a seed after `firstSeed`. */
-export function planNearTrial({ scenario, tactics }: NearFinding, firstSeed: number, index: number): Trial {
+/** Without rounds, a fault is aimed at a message, and so an edit seldom makes it miss. */
+const SEEDS_WITHOUT_ROUNDS = 8;
+
+/** Returns the run with this index, for a scenario with rounds. */
+export function planNearTrial(
+  scenario: Scenario,
+  tactics: Tactics | undefined,
+  firstSeed: number,
+  index: number,
+): Trial {
   const { acts, workload, network, heal, endTick } = scenario;
   return {
-    seed: index === 0 ? scenario.seed : (scenario.seed + firstSeed + index) % (MAX_SEED + 1),
+    seed: chooseSeed(scenario, firstSeed, index),
     faults: [],
     rounds:
       tactics && index % 2 === 1
         ? { kind: 'aimed', tactics }
         : { kind: 'repeated', schedule: { acts, workload, network, heal, endTick }, tactics },
   };
+}
+
+/** Returns the runs for a scenario without rounds. The faults that it lists itself are in every run anyway. */
+export function listNearTrials({ scenario }: NearFinding, current: Scenario): readonly Trial[] {
+  if (scenario === undefined) return [];
+  const listFaults = ({ acts }: Scenario): Trial['faults'] =>
+    acts.flatMap((act) => (act.kind === 'aim' ? [act.aimed] : []));
+  const faults = listFaults(scenario).filter(
+    ({ aim, effect }) =>
+      !listFaults(current).some((own) => own.effect === effect && isDeepStrictEqual(own.aim, aim)),
+  );
+  return Array.from({ length: SEEDS_WITHOUT_ROUNDS }, (_, index) => ({
+    seed: chooseSeed(scenario, current.seed, index),
+    faults,
+  }));
+}
+
+/** The first run has the seed of the finding. */
+function chooseSeed({ seed }: Scenario, firstSeed: number, index: number): number {
+  return index === 0 ? seed : (seed + firstSeed + index) % (MAX_SEED + 1);
 }

@@ -20,7 +20,7 @@ export interface ShrunkTestcase extends ShrinkResult {
 /**
  * Finds the smallest scenario that fails in the same way as the given run.
  * @param outputPath where the testcase will be saved, so that its relative paths resolve
- * @param onText gets the testcase after each improvement
+ * @param onText gets the testcase as it becomes smaller
  */
 export function shrinkFailure(
   { file, name, scenario }: Pick<OpenedRun, 'file' | 'name' | 'scenario'>,
@@ -28,9 +28,10 @@ export function shrinkFailure(
   outputPath: string,
   { onText, ...options }: ShrinkOptions & { readonly onText?: ((text: string) => void) | undefined },
 ): ShrunkTestcase {
-  const finding =
-    scenario.finding ??
-    (scenario.roundLimits && { search: basename(file), key: shortenKey(formatKey(failure.identity)) });
+  const key = shortenKey(formatKey(failure.identity));
+  const earlier = scenario.finding ?? (scenario.roundLimits && { search: basename(file), key });
+  // How often another failure of the same run has shown is not known.
+  const finding = earlier && { ...earlier, key, ...(earlier.key !== key && { failed: undefined }) };
   const describe = (smaller: Scenario, itsFailure: Failure, isMinimal: boolean): Scenario =>
     describeRegression(
       {
@@ -42,7 +43,7 @@ export function shrinkFailure(
     );
   const onKept: ShrinkOptions['onKept'] = (...kept) => onText?.(formatScenario(describe(...kept, false)));
   const shrunk = must(
-    shrink(scenario, failure.fingerprint, { ...options, knownFailure: failure, onKept }),
+    shrink(scenario, failure.fingerprint, { ...options, knownFailure: failure, ...(onText && { onKept }) }),
     'a result',
   );
   const text = formatBriefScenario(describe(shrunk.scenario, shrunk.failure, shrunk.isMinimal));

@@ -1,4 +1,4 @@
-import { integer, text } from './scalars.ts';
+import { boolean, integer, text } from './scalars.ts';
 import { objectOf, optional, required } from './schema-builders.ts';
 
 const path = text(1, 4000);
@@ -11,6 +11,8 @@ export const findingField = objectOf({
   digest: optional(text(1, 64), 'digest of the run that failed'),
   failed: optional(count, 'number of runs with this failure'),
   runs: optional(count, 'number of runs of the search'),
+  allowed: optional(text(0, 100_000), 'faults, hosts and actions of the search'),
+  ignoreStatus: optional(boolean, 'whether the search had --ignore-status'),
   unshrunk: optional(path, 'same finding before shrinking'),
   tactics: optional(text(1, 100_000), 'how its faults were aimed'),
 });

@@ -32,3 +32,13 @@ export interface RoundLimits extends RoundCluster {
   /** Whether the scenario leaves it open how often the clients send requests. */
   readonly hasDefaultPace: boolean;
 }
+
+/** Returns a word for each thing that the rounds may do: kinds of faults, actions, and the hosts that they may hit. */
+export function listPermissions({ kinds, actions, groups, keepsMajority }: RoundLimits): readonly string[] {
+  return [
+    ...kinds,
+    ...actions.map(({ name }) => `action-${name}`),
+    ...groups.flatMap(({ hosts }) => hosts.map((host) => `host-${host}`)),
+    ...(keepsMajority ? [] : ['all-at-once']),
+  ];
+}

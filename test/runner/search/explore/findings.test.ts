@@ -39,10 +39,16 @@ swarm: { rounds: 1, failover: 300, faults: [crash, pause] }`;
   edit('!isRestarted');
   const pass = run(file);
   t.is(pass.status, 0);
-  const command = `${/does not show a fix.* (explore .*)\n/s.exec(pass.stdout)?.[1]} --runs 10 --workers 1 --out again`;
+  const command = `${/does not show a fix.* (explore .*)\n/s.exec(pass.stdout)?.[1]} --runs 10 --workers 1`;
   const again = run(command);
   t.is(again.status, 1);
   t.regex(again.stdout, /showed in 1 of 2 runs; before, it showed in 1 of 2/);
+  t.is(readFileSync(join(folder, file), 'utf8'), saved);
+  t.regex(run(`sweep ${file} --seeds 1 --workers 1`).stdout, /does not show a fix/);
+  writeFileSync(join(folder, 'mild.yaml'), text.replace('crash, ', ''));
+  const mild = run(`explore mild.yaml --near ${file} --runs 3 --workers 1`);
+  t.is(mild.status, 0, mild.stdout);
+  t.regex(mild.stderr, /allows fewer faults/);
   edit('true');
   const fixed = run(command);
   t.is(fixed.status, 0, fixed.stdout);
@@ -50,10 +56,28 @@ swarm: { rounds: 1, failover: 300, faults: [crash, pause] }`;
   t.regex(run('explore orrery.yaml --near orrery.yaml').stderr, /has no field finding/);
 });
 
-function shrinkCluster(t: ExecutionContext, text: string, files: object, runs: number) {
+test('without rounds, a search near a finding tries its seed and its faults first', (t) => {
+  const text = 'services: { web: { file: web.js, port: 80 } }\nclients: { c: { file: c.js } }\nend: 1000';
+  const folder = dirname(
+    writeProject(t, text, {
+      'web.js': `let count = 0; const isLucky = Math.random() > 0.004;
+        require('http').createServer((_, reply) => { require('orrery-sim').always('once', ++count < 2 || isLucky); reply.end(); }).listen(80);`,
+      'c.js': `const post = () => fetch('http://web/', { method: 'POST' }); post().catch(post).catch(() => {});`,
+    }),
+  );
+  const explore = (flags: string) =>
+    runApplication(`explore orrery.yaml --workers 1 ${flags}`.split(' '), folder).stdout;
+  const [, file] = /explain (\S+always\S+)/.exec(explore('--seed 652 --runs 20')) ?? [];
+  t.regex(explore(`--near ${file} --runs 20`), /showed in 1 of 2 runs/);
+});
+
+function shrinkCluster(t: ExecutionContext, text: string, files: object, runs: number, onKept?) {
   const scenario = loadCluster(t, `${text}\nbaseline: false`, files).build(1);
   return runInMacrotask(() =>
-    must(shrink(scenario, must(findFailures(scenario)[0], 'a failure').fingerprint, { runs }), 'a result'),
+    must(
+      shrink(scenario, must(findFailures(scenario)[0], 'a failure').fingerprint, { runs, onKept }),
+      'a result',
+    ),
   );
 }
 
@@ -89,7 +113,8 @@ test('a fault that fails only a short recovery does not replace the cause', asyn
   )
     .replace('hosts: 3', 'hosts: 1')
     .replace('12000', '30000');
-  t.like(await shrinkCluster(t, text, { 'store.js': store }, 30), {
+  const onKept = ({ acts }) => t.is(acts.filter(({ kind }) => kind === 'kill').length, 2);
+  t.like(await shrinkCluster(t, text, { 'store.js': store }, 30, onKept), {
     after: { faults: 2 },
     scenario: { recoveryTicks: 30_000 },
   });

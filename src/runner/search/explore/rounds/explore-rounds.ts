@@ -3,10 +3,10 @@
 import { Dice, MAX_SEED, openStream } from '../../../../base/lib/random.ts';
 import type { RoundLimits } from '../../../../sim/scenario/rounds/limits.ts';
 import { addCoverage } from '../../../run/recovery/coverage.ts';
+import { type NearFinding, planNearTrial } from '../near.ts';
 import { type ExploreOptions, type FaultExploration, Search } from '../search.ts';
 import type { Trial } from '../trial.ts';
 import type { Moment } from './moments.ts';
-import { type NearFinding, planNearTrial } from './near.ts';
 import type { RoundsPlan, Tactics } from './plan.ts';
 import type { FaultEffect } from './timed-fault.ts';
 import { SWARM_KIND_BY_EFFECT } from './timed-fault.ts';
@@ -66,8 +66,8 @@ export async function exploreRounds(
   let [runCount, plainCount, nearCount] = [0, 0, 0];
   const drawTrial = (): Trial => {
     const index = runCount + nearCount;
-    if (near && index % 4 < (index < NEAR_FIRST_RUNS ? 3 : 1))
-      return planNearTrial(near, options.seed, nearCount++);
+    if (near?.scenario && index % 4 < (index < NEAR_FIRST_RUNS ? 3 : 1))
+      return planNearTrial(near.scenario, near.tactics, options.seed, nearCount++);
     runCount += 1;
     if (effects.length === 0 || runCount % RUNS_PER_PLAIN_RUN === FIRST_BATCH_SIZE)
       return toTrial(plainCount++, { kind: 'plain' });

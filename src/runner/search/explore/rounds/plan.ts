@@ -64,7 +64,7 @@ export function findQuietTick(scenario: Scenario): number {
 /** Returns the scenario with this plan in place of its rounds. The faults that its file lists stay. */
 export function withRoundsPlan(scenario: Scenario, plan: RoundsPlan): Scenario {
   if (plan.kind === 'plain') return scenario;
-  if (plan.kind === 'repeated') return { ...scenario, ...plan.schedule };
+  if (plan.kind === 'repeated') return withSchedule(scenario, plan.schedule);
   const { failoverTicks, hasDefaultPace } = must(scenario.roundLimits, 'rounds');
   const [load, heal] = [must(scenario.workload, 'a workload'), must(scenario.heal, 'a heal')];
   const at = findQuietTick(scenario) + FAILOVERS[plan.kind] * failoverTicks;
@@ -76,5 +76,15 @@ export function withRoundsPlan(scenario: Scenario, plan: RoundsPlan): Scenario {
     acts: sortActs([...listOwnActs(scenario), ...played, { kind: 'heal', at, number: HEAL_ACT_NUMBER }]),
     heal: { ...heal, at },
     endTick: scenario.endTick - heal.at + at,
+  };
+}
+
+/** Only the pace of the earlier load is taken, since the owner may have corrected its other settings. */
+function withSchedule(scenario: Scenario, schedule: Schedule): Scenario {
+  const { loop, startTick, operations } = must(schedule.workload, 'a workload');
+  return {
+    ...scenario,
+    ...schedule,
+    workload: { ...must(scenario.workload, 'a workload'), loop, startTick, operations },
   };
 }

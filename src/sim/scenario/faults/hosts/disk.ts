@@ -23,7 +23,7 @@ export const disk = defineHostFault({
       {
         slow: optional(duration, 'delay until entries are durable'),
         stall: optional(trueFlag, 'no write becomes durable, not even one in progress'),
-        full: optional(trueFlag, 'writes in progress complete; new ones wait for free space'),
+        full: optional(trueFlag, 'new writes wait for free space, or get ENOSPC in a service'),
         torn: optional(trueFlag, 'a crash leaves a half-written entry'),
         rot: optional(share, 'share of durable entries that are corrupt at the next boot'),
         eio: optional(trueFlag, 'for services: a sync fails with EIO, and its writes are never stored'),
