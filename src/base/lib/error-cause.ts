@@ -76,6 +76,12 @@ export function findCause(output: readonly OutputLine[]): readonly string[] {
   return [...new Set(parts.flatMap((part) => part?.trim() ?? []))];
 }
 
+/** Whether a line of a stack trace says little: it is a frame of the runtime, or code that Python quotes below a frame. */
+export function isStackNoise(line: string, previous: string): boolean {
+  if (/^\s/.test(line) && (RUNTIME_FRAME.test(line) || /\bnode:/.test(line))) return true;
+  return /^ +[~^]+$/.test(line) || (line.startsWith('    ') && previous.startsWith('  File "'));
+}
+
 export function reportsTrouble(line: string): boolean {
   return isErrorLine(line) || TROUBLE_WORD.test(line);
 }

@@ -131,7 +131,7 @@ function explainAndWriteReport(opened: OpenedRun, options: ExplainOptions, paint
     const { checker } = options;
     const reason = checker === undefined ? 'no checker has failed' : `${checker} has not failed`;
     out.line(`  nothing to explain: ${reason}`);
-    if (original.judged.met === 'yes') out.lines(formatPassedFinding(opened.file, scenario, original.digest));
+    if (original.judged.met !== 'no') out.lines(formatPassedFinding(opened.file, scenario, original.digest));
   }
   const reportPath = writeReport(folder, {
     testcase: opened,

@@ -29,8 +29,8 @@ export function printStacks(scenario: Scenario, { lines }: Story, paint: Paint):
       const frames = formatStacks(stacks, stop);
       if (frames.length === 0) continue;
       const title =
-        stop.role === 'hang'
-          ? `the stacks of ${name(stop.host)}, which does not respond`
+        stop.role === 'hang' || stop.role === 'refusal'
+          ? `the stacks of ${name(stop.host)}, which does not ${stop.role === 'hang' ? 'respond' : 'serve'}`
           : `the stack of ${name(stop.host)} at the ${stop.role}`;
       out.lines(['', `  ${paint.strong(`step ${index + 1}`)}: ${title}`, ...frames]);
       hasPrinted = true;

@@ -11,7 +11,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 export function formatSaveCommand(file: string, seed: number, { lines }: Story): string | undefined {
   const findNumber = (roles: readonly Stop['role'][]): number =>
     1 + lines.findIndex(({ stops }) => stops?.some(({ role }) => roles.includes(role)));
-  const number = findNumber(['loss', 'exit', 'hang']) || findNumber(['acknowledgement']);
+  const number = findNumber(['loss', 'exit', 'hang', 'refusal', 'read']) || findNumber(['acknowledgement']);
   return number === 0
     ? undefined
     : `${formatRunCommand(file, seed, 'replay')} --step ${number} --save step-${number}`;

@@ -12,6 +12,7 @@ import type { JudgedRow, JudgedRun } from '../../runner/run/judge.ts';
 import { formatKey } from '../../runner/search/accepted/failure-key.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { formatSaveCommand } from '../replay/find-step.ts';
+import { formatChangedFinding } from './format-passed-finding.ts';
 
 export interface FailureText {
   readonly story: readonly string[];
@@ -33,9 +34,17 @@ export function formatFailedRun(
   const recording = recordRun(scenario, ofCluster && createOutputFilter(ofCluster));
   const row = chooseRowToExplain(recording.judged);
   const story = row?.witness && explainFailure(recording, row, row.witness);
-  const keys = recording.judged.rows
+  const failures = recording.judged.rows
     .filter(({ met, witness }) => !met && witness)
-    .map((unmet) => formatKeyLine(identifyRow(scenario, unmet, recording), paint));
+    .map((unmet) => identifyRow(scenario, unmet, recording));
+  const keys = [
+    ...failures.map((failure) => formatKeyLine(failure, paint)),
+    ...formatChangedFinding(
+      file,
+      scenario,
+      failures.map(({ identity }) => formatKey(identity)),
+    ),
+  ];
   if (!row || !story || (story.traffic === undefined && !isOfCluster(scenario, row)))
     return { story: [], footer: keys };
   const command = formatRunCommand(file, recording.scenario.seed, 'explain');

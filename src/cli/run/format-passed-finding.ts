@@ -1,6 +1,7 @@
 import { dirname, join } from 'node:path';
 import { applicationCommand } from '../../base/os/home.ts';
 import { quotePath } from '../../base/os/quote.ts';
+import { shortenKey } from '../../runner/search/accepted/failure-key.ts';
 import type { FindingRecord } from '../../sim/scenario/finding.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
@@ -16,6 +17,19 @@ export function formatPassedFinding(file: string, { finding }: Scenario, digest:
       : '  This run took another course than the one that failed, so it does not show a fix: any edit can shift',
     '  the timing. To search for the failure again:',
     `    ${formatNearCommand(file, finding)}`,
+  ];
+}
+
+/** The same for a run that has other failures, with these keys. */
+export function formatChangedFinding(
+  file: string,
+  { finding, baseline }: Scenario,
+  keys: readonly string[],
+): readonly string[] {
+  if (finding === undefined || keys.some((key) => shortenKey(key) === finding.key)) return [];
+  return [
+    `  The finding had another failure.${baseline?.norm ? ' If your edit changes how hosts respond, its saved baseline is out of date.' : ''}`,
+    `  To search again: ${formatNearCommand(file, finding)}`,
   ];
 }
 

@@ -95,6 +95,6 @@ function runAndPrint(testcase: Testcase, context: RunContext): RunSummary {
   if (hasFailed && !quiet && runsServices(scenario))
     return printer.printFailure(run, () => formatFailedRun(testcase, scenario, result.judged, paint));
   const summary = printer.printResult(run);
-  if (result.verdict === 'holds') print(formatPassedFinding(testcase.file, scenario, `${result.digest}`));
+  if (result.verdict !== 'broken') print(formatPassedFinding(testcase.file, scenario, `${result.digest}`));
   return summary;
 }

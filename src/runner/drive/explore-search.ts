@@ -80,7 +80,7 @@ export async function searchFaults(
       // An endless loop is found by the real clock, so it takes long and need not repeat.
       const own = findings.filter((finding) => finding.trial === trial && !finding.isEndlessLoop);
       const shrink = {
-        findings: own.map(({ key, checker }) => ({ key, checker })),
+        keys: own.map(({ key }) => key),
         maxRuns: Math.max(MIN_SHRINK_RUNS, search.maxRuns),
         timeBudgetMs: Math.min(MAX_SHRINK_MS, budget.leftMs / 2),
       };

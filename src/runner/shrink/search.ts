@@ -8,6 +8,7 @@ import { findFailures } from '../explain/identity/failures.ts';
 export interface ShrinkSearchOptions {
   /** The fingerprint of the failure to keep. */
   readonly targetFingerprint: string;
+  readonly getFingerprint: (failure: Failure) => string;
   /** The name of the failed checker, or `protocol` or `assertion` if an error aborted the run. */
   readonly checker: string;
   /** Maximum number of runs. */
@@ -75,9 +76,9 @@ export class ShrinkSearch {
     const candidateHash = `${hashText(candidateText, 1)}.${hashText(candidateText, 2)}.${candidateText.length}`;
     if (this.#rejectedHashes.has(candidateHash)) return false;
     this.#runs += 1;
-    const { targetFingerprint, admits, onRun } = this.#options;
+    const { targetFingerprint, getFingerprint, admits, onRun } = this.#options;
     const failure = findFailures(candidate, this.checker).find(
-      ({ fingerprint, row }) => fingerprint === targetFingerprint && !row?.witness?.isOfBaseline,
+      (one) => getFingerprint(one) === targetFingerprint && !one.row?.witness?.isOfBaseline,
     );
     const isAccepted = failure !== undefined && (admits?.(candidate) ?? true);
     if (isAccepted) this.keep(candidate, failure);

@@ -29,6 +29,8 @@ export interface ShrinkOptions {
   readonly shouldStop?: () => boolean;
   /** An extra condition that the result must meet, for example that it passes on a build without the bug. */
   readonly admits?: (candidate: Scenario) => boolean;
+  /** Returns what is compared with the target, for a caller that knows only the masked fingerprint. */
+  readonly getFingerprint?: (failure: Failure) => string;
   /** How the scenario fails, if the caller has just run it. That saves a run. */
   readonly knownFailure?: Failure;
   /** Called with ever smaller scenarios that fail. */
@@ -168,7 +170,10 @@ function reduceWithShortRecovery(
   if (short?.scenario === start && knownFailure) return { ...short, scenario, failure: knownFailure };
   if (short !== undefined)
     // A search that has run out of time has not renumbered its acts.
-    for (const result of [...(short.isMinimal ? [] : [renumberActs(short.scenario)]), short.scenario]) {
+    for (const result of [
+      ...(short.isMinimal || short.scenario === start ? [] : [renumberActs(short.scenario)]),
+      short.scenario,
+    ]) {
       runs += 1;
       const confirmed = confirm(result);
       if (confirmed) return { ...short, scenario: confirmed.scenario, failure: confirmed.failure, runs };
@@ -186,6 +191,7 @@ function runPasses(
   const originalSize = measureSize(scenario);
   const search = new ShrinkSearch(scenario, {
     targetFingerprint,
+    getFingerprint: options.getFingerprint ?? (({ fingerprint }) => fingerprint),
     checker,
     runs: options.runs,
     shouldStop: options.shouldStop,

@@ -129,6 +129,39 @@ needs(TRACER).test('a saved host keeps its empty folders and its holes, and Git 
   t.notRegex(`${execSync('git init -q && git status -s', { cwd: folder })}`, /moment/);
 });
 
+needs(TRACER, 'python3').test(
+  'explain shows the code behind a stale read, a refusal and a failed start',
+  (t) => {
+    const store = `import json, os, socket, threading
+def load(): json.loads('')
+def elect(): threading.Event().wait()
+bug = os.path.exists('started') and os.environ['BUG']; open('started', 'w')
+if bug == 'start': load()
+threading.Thread(target=elect).start()
+server = socket.create_server(('', 80))
+while True:
+    client, _ = server.accept(); client.makefile().readline()
+    client.sendall(b'{"error": "no leader"}' if bug == 'refusal' else b'{}'); client.close()`;
+    const explain = (bug: string) => {
+      const text = `services: { db: { command: /usr/bin/python3 store.py, port: 80, env: { BUG: ${bug} } } }
+timeFrom: ready
+workload: { adapter: client.js, clients: 1, once: 1, every: 50 }
+faults: [{ at: 500, kill: db1, until: 550 }]
+recovery: 600
+baseline: false`;
+      const folder = dirname(writeProject(t, text, { ...CLUSTER_FILES, 'store.py': store }));
+      const checker = bug === 'read' ? 'acknowledged-writes' : 'recovery';
+      return runApplication(['explain', 'orrery.yaml', '--time', '0', '--checker', checker], folder).stdout;
+    };
+    t.regex(explain('read'), /at the read\n +store\.py:10\n/);
+    t.regex(
+      explain('refusal'),
+      /the first error.*ECONNREFUSED.*the last of.*no\s+leader.*which does not serve.*store\.py:3\n/s,
+    );
+    t.regex(explain('start'), /line 2, in load\n.*JSONDecodeError/);
+  },
+);
+
 test('after a power failure, explain shows the stack of the write that was not synced', (t) => {
   const text = `${formatCluster('NO_SYNC: db1 db2 db3')}\nbaseline: false`;
   const folder = dirname(writeProject(t, text, CLUSTER_FILES));

@@ -32,6 +32,8 @@ export interface Stop {
     | 'last change'
     | 'exit'
     | 'hang'
+    | 'refusal'
+    | 'read'
     | undefined;
 }
 

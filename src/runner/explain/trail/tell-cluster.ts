@@ -21,7 +21,7 @@ import type { Place, WatchedRun } from './sighting.ts';
 import { isRemoval } from './sighting.ts';
 import { tellFault } from './tell-fault.ts';
 import { type DraftStory, tellOutage } from './tell-outage.ts';
-import { describeReach, type RankedStep, tellSightings } from './tell-trail.ts';
+import { describeReach, isGone, type RankedStep, tellSightings } from './tell-trail.ts';
 import { findElementTrail, findTrail, listHolders, listOperations, type Trail } from './trail.ts';
 
 /** With its heading, a story then fits a screen of 25 lines. */
@@ -159,7 +159,15 @@ function tellWitness(
       unseen.length === 0
         ? ''
         : `; the written value was not seen on ${joinWithOr(unseen.map(wording.name))}`;
-    steps.push(tell(reply ?? call, `a read of ${call.operation.key}${where} ${text}${why}`));
+    // If the value was removed before, the read only shows that.
+    const isSuspect = call === operations.at(-1)?.call && trail !== undefined && !isGone(trail);
+    steps.push(
+      tell(
+        reply ?? call,
+        `a read of ${call.operation.key}${where} ${text}${why}`,
+        isSuspect ? 'read' : undefined,
+      ),
+    );
   }
   return steps;
 }

@@ -1,6 +1,6 @@
 import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
 import { groupBy } from '../../../check/collections.ts';
-import { formatDroppedFile } from '../../../sim/trace/disk-event.ts';
+import { type DroppedFile, formatDroppedFile } from '../../../sim/trace/disk-event.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import { createWording } from '../../run/create-wording.ts';
 import { formatPeriod, type Period } from './periods.ts';
@@ -44,8 +44,7 @@ function describeLosses(
     const failure = disks.find(
       (event) => event.kind === 'power-failure' && event.host === host && event.tick === from.tick,
     );
-    const files =
-      failure?.kind === 'power-failure' ? failure.dropped.toSorted((a, b) => b.byteCount - a.byteCount) : [];
+    const files = failure?.kind === 'power-failure' ? failure.dropped.toSorted(compareDamage) : [];
     const holding = files.filter(({ path }) =>
       dropped.some((one) => one.host === host && 'path' in one && one.path === path),
     );
@@ -61,4 +60,9 @@ function describeLosses(
     return `${subject} ${subject === 'each' || alike.length === 1 ? 'loses' : 'lose'} ${list}`;
   });
   return sanitize(parts.join('; '));
+}
+
+/** A file that has vanished is often a temporary one, so those that remain with damage come first. */
+function compareDamage(a: DroppedFile, b: DroppedFile): number {
+  return Number(a.undone === 'create') - Number(b.undone === 'create') || b.byteCount - a.byteCount;
 }

@@ -1,13 +1,13 @@
 /** Tells how a host has died, or how the cluster has ceased to serve: from the last success to the first error. */
 
 import { formatCount } from '../../../base/lib/words.ts';
-import { groupBy } from '../../../check/collections.ts';
 import { type Access, isWrite } from '../../../check/recovery/accesses.ts';
 import { listAnsweringHosts } from '../../../check/recovery/hosts.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import { listServerHosts } from '../../../sim/scenario/scenario.ts';
+import type { TraceEvent } from '../../../sim/trace/event.ts';
 import { findServer } from '../../../sim/trace/event.ts';
-import { formatProgramBody, sanitize } from '../../../sim/trace/format/name.ts';
+import { formatProgramBody, sanitize, shorten } from '../../../sim/trace/format/name.ts';
 import { formatOperation } from '../../../sim/trace/format/operation.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../../run/create-wording.ts';
@@ -31,6 +31,7 @@ export interface DraftStory {
 const EARLIER_FAULTS = 2;
 /** The stacks of each take another run. */
 const MAX_HANGING_HOSTS = 3;
+const MAX_ERROR_LENGTH = 130;
 
 /** Returns undefined if the run does not show where the trouble began. */
 export function tellOutage(
@@ -67,14 +68,15 @@ function tellRefusals(
   const from = success ? locateEvent(run, success.call.event) : { tick: 0, eventIndex: 0 };
   const to = locateEvent(run, (final.end ?? final.call).event);
   const faults = tellFaults(run, from.tick, locateEvent(run, error.call.event), [], to.tick);
-  const hanging = [...groupBy([error, ...later], ({ call }) => call.event.node)].filter(([, own]) =>
-    own.slice(-1).every(isUnanswered),
-  );
-  const stops = hanging.map(
-    ([node], index): Stop => ({
-      host: hostNumber(node, run.scenario.hosts.length),
+  const lastErrors = [...new Map([error, ...later].map((one) => [one.call.event.node, one])).values()];
+  // A host may still refuse requests while the threads of its consensus are in a deadlock.
+  const isSilent = lastErrors.some(isUnanswered);
+  const role = isSilent ? 'hang' : 'refusal';
+  const stops = (isSilent ? lastErrors.filter(isUnanswered) : lastErrors).map(
+    ({ call }, index): Stop => ({
+      host: hostNumber(call.event.node, run.scenario.hosts.length),
       tick: to.tick,
-      role: index < MAX_HANGING_HOSTS ? 'hang' : undefined,
+      role: index < MAX_HANGING_HOSTS ? role : undefined,
     }),
   );
   const steps = [
@@ -82,7 +84,7 @@ function tellRefusals(
     ...(final === error ? [] : [tellAccess(run, error, 'the first error')]),
     {
       ...tellAccess(run, final, `the last of ${formatCount(1 + later.length, 'error')} in a row`),
-      ...(stops.length > 0 && { stops }),
+      stops,
     },
     ...faults,
     ...chooseOutput(run, new Set(listServerHosts(run.scenario)), from, to),
@@ -125,12 +127,21 @@ function tellAccess(run: WatchedRun, access: Access, title: string): RankedStep 
   const result = isServed(access) ? 'it is served' : isUnanswered(access) ? 'has no reply' : 'gets an error';
   const text = `${title}: a client sends ${request} to ${name(host)}, and ${result}${end ? ` at ${time(end.tick)}` : ''}`;
   const reply = end && !isUnanswered(access) ? findReplyStop(run, locateEvent(run, end)) : undefined;
+  const error = end && !isServed(access) ? findErrorText(run, end) : undefined;
   return {
     ...locateEvent(run, call),
-    text: sanitize(text),
+    text: sanitize(error === undefined ? text : `${text}: ${shorten(error, MAX_ERROR_LENGTH)}`),
     rank: 0,
     stops: [reply?.host === host ? reply : { host, tick: (end ?? call).tick }],
   };
+}
+
+/** A client records its error just before the end of its operation. */
+function findErrorText({ events }: WatchedRun, end: TraceEvent): string | undefined {
+  const event = events[events.indexOf(end) - 1];
+  return event?.kind === 'noted' && event.note.kind === 'process-remark' && event.note.failed
+    ? event.note.text
+    : undefined;
 }
 
 /**

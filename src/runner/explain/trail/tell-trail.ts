@@ -105,6 +105,12 @@ function isDropped({ host, copy }: FileSighting, all: readonly Sighting[]): bool
   return all.some((one) => one.kind === 'dropped' && one.host === host && one.copy === copy);
 }
 
+/** Whether a host has lost the value from its files. */
+export function isGone({ sightings }: Trail): boolean {
+  const keepers = listKeepers(sightings);
+  return sightings.some((one) => isRemoval(one) && !keepers.includes(one.host));
+}
+
 /** Returns the hosts that have the value in some file in the end. */
 function listKeepers(sightings: readonly Sighting[]): readonly number[] {
   const copies = groupBy(

@@ -3,15 +3,13 @@
 import { Budget } from '../../../base/os/budget.ts';
 import { maskSecrets } from '../../../base/os/secrets.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { findFailures } from '../../explain/identity/failures.ts';
 import { describeRegression } from '../../shrink/regression.ts';
 import { type ShrinkResult, shrink } from '../../shrink/shrink.ts';
 import { measureSize } from '../../shrink/size.ts';
 import { formatKey } from '../accepted/failure-key.ts';
-import type { TrialFailure } from './trial.ts';
 
 export interface FindingsToShrink {
-  readonly findings: readonly Pick<TrialFailure, 'key' | 'checker'>[];
+  readonly keys: readonly string[];
   /** For each finding. */
   readonly maxRuns: number;
   /** For all together. */
@@ -32,23 +30,20 @@ const RESERVED_RUNS = 3;
 export function shrinkFindings(
   original: Scenario,
   testcase: string,
-  { findings, maxRuns, timeBudgetMs }: FindingsToShrink,
+  { keys, maxRuns, timeBudgetMs }: FindingsToShrink,
 ): readonly ShrunkFinding[] {
   const budget = new Budget(timeBudgetMs);
   const results: ShrunkFinding[] = [];
   let smallest: Scenario | undefined;
-  for (const [index, { key, checker }] of findings.entries())
+  for (const [index, key] of keys.entries())
     for (const start of [smallest, original]) {
       if (start === undefined || (start === original && budget.isSpent)) continue;
-      const shouldStop = budget.reserveSteps(RESERVED_RUNS + findings.length - 1 - index);
-      const knownFailure = findFailures(start, checker).find(({ identity }) => formatKey(identity) === key);
-      const shrunk =
-        knownFailure &&
-        shrink(start, knownFailure.fingerprint, {
-          knownFailure,
-          shouldStop,
-          runs: shouldStop() ? 0 : maxRuns,
-        });
+      const shouldStop = budget.reserveSteps(RESERVED_RUNS + keys.length - 1 - index);
+      const shrunk = shrink(start, key, {
+        getFingerprint: ({ identity }) => formatKey(identity),
+        shouldStop,
+        runs: shouldStop() ? 1 : maxRuns,
+      });
       if (shrunk === undefined) continue;
       const { after, isMinimal, failure } = shrunk;
       const { protocol: _, ...scenario } = describeRegression(

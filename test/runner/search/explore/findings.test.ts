@@ -49,6 +49,8 @@ swarm: { rounds: 1, failover: 300, faults: [crash, pause] }`;
   const mild = run(`explore mild.yaml --near ${file} --runs 3 --workers 1`);
   t.is(mild.status, 0, mild.stdout);
   t.regex(mild.stderr, /allows fewer faults/);
+  edit('isRestarted ? process.exit(1) : true');
+  t.regex(run(file).stdout, /The finding had another failure.*\n.*--near/);
   edit('true');
   const fixed = run(command);
   t.is(fixed.status, 0, fixed.stdout);
