@@ -21,6 +21,7 @@ const LIBRARY_FRAME =
 export function printStacks(scenario: Scenario, { lines }: Story, paint: Paint): void {
   const { name } = createWording(scenario);
   let hasPrinted = false;
+  let previous = '';
   for (const [index, { stops = [] }] of lines.entries())
     for (const stop of stops.filter(({ role }) => role !== undefined)) {
       const stacks = readStacks(scenario, stop);
@@ -32,13 +33,23 @@ export function printStacks(scenario: Scenario, { lines }: Story, paint: Paint):
         stop.role === 'hang' || stop.role === 'refusal'
           ? `the stacks of ${name(stop.host)}, which does not ${stop.role === 'hang' ? 'respond' : 'serve'}`
           : `the stack of ${name(stop.host)} at the ${stop.role}`;
-      out.lines(['', `  ${paint.strong(`step ${index + 1}`)}: ${title}`, ...frames]);
+      out.lines([
+        '',
+        `  ${paint.strong(`step ${index + 1}`)}: ${title}`,
+        ...(`${frames}` === previous ? ['      the same as above'] : frames),
+      ]);
+      previous = `${frames}`;
       hasPrinted = true;
     }
   if (hasPrinted)
     out.lines([
       '',
       paint.faint('  A stack shows where a step happened. The bug may lie in code that ran earlier.'),
+    ]);
+  else if (lines.some(({ stops }) => stops?.some(({ role }) => role)))
+    out.lines([
+      '',
+      paint.faint('  no stack could be read; docs/reference/failures.md#stacks lists the reasons'),
     ]);
 }
 

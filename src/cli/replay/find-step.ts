@@ -8,10 +8,13 @@ import { formatRunCommand } from '../../runner/open/run-command.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /** Returns the command that saves a host at the most decisive step, if the story has one. */
-export function formatSaveCommand(file: string, seed: number, { lines }: Story): string | undefined {
+export function formatSaveCommand(file: string, seed: number, { lines, checker }: Story): string | undefined {
   const findNumber = (roles: readonly Stop['role'][]): number =>
     1 + lines.findIndex(({ stops }) => stops?.some(({ role }) => roles.includes(role)));
-  const number = findNumber(['loss', 'exit', 'hang', 'refusal', 'read']) || findNumber(['acknowledgement']);
+  const number =
+    findNumber(['loss', 'exit', 'hang', 'refusal']) ||
+    (checker !== 'acknowledged-writes' && findNumber(['read'])) ||
+    findNumber(['acknowledgement']);
   return number === 0
     ? undefined
     : `${formatRunCommand(file, seed, 'replay')} --step ${number} --save step-${number}`;

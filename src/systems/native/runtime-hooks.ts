@@ -26,8 +26,14 @@ globalThis.setTimeout = timers.setTimeout = new Proxy(timers.setTimeout, {
 `,
 };
 
-/** Marks a host whose processes are restarted too often to gain from compiling much of their code. */
-export const RESTARTS_MARKER: Scripts = { '/run/orrery-restarts': '' };
+/** For the hosts in a test of a cluster. */
+export const CLUSTER_HOOKS: Scripts = {
+  // Their processes are restarted too often to gain from compiling much of their code.
+  '/run/orrery-restarts': '',
+  // V8 seeds `Math.random` at its first call, from a generator that other code draws from too. After this early call,
+  // a run with the hook for stacks has the same election timeouts.
+  '/run/orrery.cjs': `Math.random();\n${NODE_HOOK['/run/orrery.cjs']}`,
+};
 
 const ORIGIN_HOOKS = ['origins.cjs', 'origins.rb', 'sitecustomize.py'];
 let originHooks: Scripts | undefined;

@@ -1,6 +1,6 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
-import { RESTARTS_MARKER } from './runtime-hooks.ts';
+import { CLUSTER_HOOKS } from './runtime-hooks.ts';
 import type { ServerOptions } from './server-program.ts';
 
 /**
@@ -19,7 +19,7 @@ export function prepareServer(kernel: Kernel, hostKey: object): ServerOptions {
     address: kernel.names.getAddress(kernel.host),
     hostName: hostname,
     hostsFile: kernel.names.formatHostsFile(kernel.host),
-    runFiles: { ...(kernel.hasBaseline && RESTARTS_MARKER), ...('runFiles' in plan && plan.runFiles) },
+    runFiles: { ...(kernel.hasBaseline && CLUSTER_HOOKS), ...('runFiles' in plan && plan.runFiles) },
     environment: { HOSTNAME: hostname, ...env, ...(port === undefined ? {} : { PORT: `${port}` }) },
     seed: drawSeed(kernel),
     hasSharedSetUp: kernel.hasSharedSetUp,

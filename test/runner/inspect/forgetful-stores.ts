@@ -72,6 +72,6 @@ function acknowledge(client) { client.write('{}'); }
 function compact(file) { fs.ftruncateSync(file, 0); }
 require('node:net').createServer((client) => client.on('data', (line) => {
   fs.writeSync(file, line);
-  setTimeout(() => { acknowledge(client); client.end(); compact(file); }, 3);
+  setTimeout(() => { acknowledge(client); client.end(); compact(file); }, 3 + 60 * Math.random());
 })).listen(80);`,
 };

@@ -68,7 +68,8 @@ function tellRefusals(
   const from = success ? locateEvent(run, success.call.event) : { tick: 0, eventIndex: 0 };
   const to = locateEvent(run, (final.end ?? final.call).event);
   const faults = tellFaults(run, from.tick, locateEvent(run, error.call.event), [], to.tick);
-  const lastErrors = [...new Map([error, ...later].map((one) => [one.call.event.node, one])).values()];
+  // The host that the last step names comes first.
+  const lastErrors = [...new Map([final, error, ...later].map((one) => [one.call.event.node, one])).values()];
   // A host may still refuse requests while the threads of its consensus are in a deadlock.
   const isSilent = lastErrors.some(isUnanswered);
   const role = isSilent ? 'hang' : 'refusal';
@@ -124,7 +125,8 @@ function tellAccess(run: WatchedRun, access: Access, title: string): RankedStep 
   const { name, time } = createWording(run.scenario);
   const host = hostNumber(findServer(end) ?? call.node, run.scenario.hosts.length);
   const request = call.kind === 'requested' ? formatOperation(call.operation) : formatProgramBody(call.text);
-  const result = isServed(access) ? 'it is served' : isUnanswered(access) ? 'has no reply' : 'gets an error';
+  const failure = access.outcome === 'failed' ? 'is refused' : 'gets an error';
+  const result = isServed(access) ? 'it is served' : isUnanswered(access) ? 'has no reply' : failure;
   const text = `${title}: a client sends ${request} to ${name(host)}, and ${result}${end ? ` at ${time(end.tick)}` : ''}`;
   const reply = end && !isUnanswered(access) ? findReplyStop(run, locateEvent(run, end)) : undefined;
   const error = end && !isServed(access) ? findErrorText(run, end) : undefined;

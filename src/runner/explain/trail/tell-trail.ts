@@ -203,7 +203,7 @@ function formatFileFate(sighting: FileSighting, all: readonly Sighting[]): Draft
     case 'stored':
       return (who) => `the kernel of ${who} writes ${path} to the disk by itself`;
     case 'renamed':
-      return (who, s) => `${who} rename${s} that file to ${path}`;
+      return (who, s) => `${who} rename${s} a file that holds it to ${path}`;
     case 'truncated':
       return (who, s) => `${who} truncate${s} ${path}, which held it`;
     case 'replaced':

@@ -51,7 +51,8 @@ function install(): void {
     nameConnection,
   });
   // V8 seeds this at its first use, from the generator that also hashes the keys of the tracker's maps.
-  Math.random();
+  // In a cluster, every run has done that already.
+  if (!REPORTS_ALL_CALLS) Math.random();
   const reportCall = (path: string): unknown =>
     writeSync(REPORT_FILE_ORIGIN, JSON.stringify({ path, origin: tracker.findOrigin() }));
   onTrackingStart(() => {

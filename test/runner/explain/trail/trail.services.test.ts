@@ -235,7 +235,7 @@ test('a rename that is not synced is named as the loss', async (t) => {
   const story = await tellRewrites(t, save, 'faults: [{ at: 100, crash: all, unsynced: lost, until: 150 }]');
   t.regex(
     story,
-    /db1 renames that file to all\n.*\npower fails.* loses the unsynced rename to all, which held it\na read/,
+    /db1 renames a file that holds it to all\n.*\npower fails.* loses the unsynced rename to all, which held it\na read/,
   );
 });
 
