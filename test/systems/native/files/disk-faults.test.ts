@@ -1,3 +1,4 @@
+import { needs, TRACER } from '../../../needs.ts';
 import { runProject, testTraced } from '../../services/run-project.ts';
 
 const run = (t, script: string, faults: string) =>
@@ -30,4 +31,23 @@ testTraced('on a full disk a sync completes, and a file cannot grow', async (t) 
     'echo a >data; sleep 0.2; echo b 1<>data; sync data && echo synced; echo c >>data || echo refused';
   const { tickOf } = await run(t, script, '{ at: 100, disk: { host: db1, full: true }, until: 800 }');
   t.true(tickOf('db1 prints synced') < 300 && tickOf('db1 prints refused') < 300);
+});
+
+needs(TRACER, 'python3').serial('on a full disk a write fills the last block of its file', async (t) => {
+  const script = `[ -f a ] && echo kept $(stat -c %s a b c) || python3 -uSc '
+import os, time
+a, b, c = [os.open(name, os.O_RDWR | os.O_CREAT | flag) for name, flag in zip("abc", [os.O_APPEND, os.O_DSYNC, 0])]
+for file in a, b, c: os.write(file, bytes(4092)); os.fsync(file)
+time.sleep(0.2)
+for file, count in (a, os.write(a, b"123456")), (b, os.writev(b, [b"12", b"", b"345", b"6"])), (c, os.pwrite(c, b"123456", 4091)):
+  print(count, os.lseek(file, 0, os.SEEK_CUR), os.pread(file, 9, 4092).decode())
+try: os.write(a, b"56")
+except OSError as error: print(error.strerror)'`;
+  const faults =
+    '{ at: 150, disk: { host: db1, full: true } }, { at: 500, crash: db1, unsynced: lost, until: 600 }';
+  const { log } = await run(t, script, faults);
+  t.deepEqual(
+    log.flatMap((line) => /^db1 prints (.*)/.exec(line)?.[1] ?? []),
+    ['4 4096 1234', '4 4096 1234', '5 4092 2345', 'No space left on device', 'kept 4092 4096 4092'],
+  );
 });

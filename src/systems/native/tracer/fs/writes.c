@@ -9,6 +9,14 @@ bool is_disk_full;
 
 /** Flags of pwritev2(2). */
 enum { WRITE_SYNCS = 0x2 | 0x4, WRITE_APPENDS = 0x10 };
+enum { BLOCK_BYTES = 4096 };
+
+/** The part of a write that the disk accepts. */
+struct accepted_write {
+  off_t offset, size;
+  /** The file's inode if the write must be durable when it completes, or 0. */
+  ino_t to_sync;
+};
 
 /** Whether a descriptor is that of a regular file on the host's disk, which is then kept for the undo log. */
 static bool find_disk_file(struct thread *thread, int descriptor, struct stat *status) {
@@ -32,6 +40,14 @@ static off_t count_bytes(struct thread *thread, const struct registers *call) {
   return count;
 }
 
+/** Reads the buffers of a write for which `count_bytes` is positive, and returns their number. */
+static uint64_t read_parts(struct thread *thread, struct iovec parts[IOV_MAX]) {
+  const struct registers *call = &thread->call;
+  parts[0] = (struct iovec){ (void *)call->arg2, call->arg3 };
+  if (call->number == SYS_write || call->number == SYS_pwrite64) return 1;
+  return read_memory(thread->tid, call->arg2, parts, call->arg3 * sizeof *parts) ? call->arg3 : 0;
+}
+
 /** What programs write to this file goes to the simulator. Must match `environment.ts`. */
 static bool is_assertion_file(struct thread *thread, int descriptor) {
   char real[PATH_MAX];
@@ -42,36 +58,66 @@ static bool is_assertion_file(struct thread *thread, int descriptor) {
 
 /** Each process of an SDK truncates the file and writes at its own offset, so the file itself would lose lines. */
 static enum action report_assertions(struct thread *thread, off_t size) {
-  const struct registers *call = &thread->call;
-  struct iovec parts[IOV_MAX] = {{(void *)call->arg2, call->arg3}};
-  const bool is_vector = call->number != SYS_write && call->number != SYS_pwrite64;
+  struct iovec parts[IOV_MAX];
+  const uint64_t count = read_parts(thread, parts);
   if ((uint64_t)size > limits.output) end_program("output-limit", limits.output);
-  if (is_vector) read_memory(thread->tid, call->arg2, parts, call->arg3 * sizeof *parts);
   char *bytes = memset(add_record("assertions", 0, 0, size), 0, size);
-  for (uint64_t i = 0; i < (is_vector ? call->arg3 : 1); bytes += parts[i++].iov_len)
+  for (uint64_t i = 0; i < count; bytes += parts[i++].iov_len)
     read_memory(thread->tid, (uint64_t)parts[i].iov_base, bytes, parts[i].iov_len);
   return finish_call(thread, size);
 }
 
-/**
- * Logs a call of the write family on a file of the disk. Returns 0, or the error with which it must fail.
- * @param to_sync set to the file's inode if the write must be durable when it completes
- */
-static int log_write_call(struct thread *thread, const struct registers *call, int call_flags, const struct stat *status, off_t size,
-                          ino_t *to_sync) {
-  off_t offset;
-  int flags;
-  read_position(thread, call->arg1, &offset, &flags);
-  if ((flags & O_ACCMODE) == O_RDONLY) return 0;
-  if (call->number != SYS_write && call->number != SYS_writev && (off_t)call->arg4 >= 0) offset = call->arg4;
-  if (flags & O_APPEND || call_flags & WRITE_APPENDS) offset = status->st_size;
-  if (is_disk_full && offset + size > status->st_size) return -ENOSPC;
-  log_write(status, offset, size);
-  if (flags & O_DSYNC || call_flags & WRITE_SYNCS) *to_sync = status->st_ino;
-  return 0;
+static bool has_own_offset(const struct registers *call) {
+  return call->number != SYS_write && call->number != SYS_writev && (off_t)call->arg4 >= 0;
 }
 
-/** write, writev, pwrite64, pwritev or pwritev2 on a regular file. Such a write is never short. */
+/**
+ * Returns how many bytes of a write fit on a full disk. One that needs a new block fills the file's last block, as on ext4.
+ * A smaller append is refused, as with copy-on-write, since a short fault would otherwise go unnoticed.
+ */
+static off_t count_fitting_bytes(off_t file_size, off_t offset, off_t size, bool may_be_short) {
+  if (size <= file_size - offset) return size;
+  const off_t room = (file_size + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES - offset;
+  return may_be_short && 0 < room && room < size ? room : 0;
+}
+
+/** Logs the accepted part of a call of the write family on a file of the disk. */
+static struct accepted_write log_write_call(struct thread *thread, const struct registers *call, int call_flags, const struct stat *status,
+                                            off_t size, bool may_be_short) {
+  struct accepted_write accepted = { .size = size };
+  int flags;
+  read_position(thread, call->arg1, &accepted.offset, &flags);
+  if ((flags & O_ACCMODE) == O_RDONLY) return accepted;
+  if (has_own_offset(call)) accepted.offset = call->arg4;
+  if (flags & O_APPEND || call_flags & WRITE_APPENDS) accepted.offset = status->st_size;
+  if (is_disk_full) accepted.size = count_fitting_bytes(status->st_size, accepted.offset, size, may_be_short);
+  if (accepted.size == 0) return accepted;
+  log_write(status, accepted.offset, accepted.size);
+  if (flags & O_DSYNC || call_flags & WRITE_SYNCS) accepted.to_sync = status->st_ino;
+  return accepted;
+}
+
+/** Writes the accepted bytes of the thread's call, and returns the call's result. Its vector may be read-only, so each part is a call. */
+static int64_t write_short(struct thread *thread, struct accepted_write accepted) {
+  const struct registers *call = &thread->call;
+  struct iovec parts[IOV_MAX];
+  const uint64_t count = read_parts(thread, parts);
+  off_t done = 0;
+  for (uint64_t i = 0; i < count && done < accepted.size; i++) {
+    const size_t rest = accepted.size - done, size = parts[i].iov_len < rest ? parts[i].iov_len : rest;
+    const int64_t result = make_extra_call(thread, &(struct registers){ .number = SYS_pwrite64, .arg1 = call->arg1,
+                                           .arg2 = (uint64_t)parts[i].iov_base, .arg3 = size, .arg4 = accepted.offset + done });
+    if (result < 0) check_real_error((int)-result);
+    if (result < 0 && done == 0) return result;
+    if (result > 0) done += result;
+    if (result != (int64_t)size) break;
+  }
+  if (!has_own_offset(call))
+    make_extra_call(thread, &(struct registers){ .number = SYS_lseek, .arg1 = call->arg1, .arg2 = accepted.offset + done, .arg3 = SEEK_SET });
+  return done;
+}
+
+/** write, writev, pwrite64, pwritev or pwritev2 on a regular file. Such a write is short only on a full disk. */
 enum action before_file_write(struct thread *thread) {
   const struct registers *call = &thread->call;
   struct stat status;
@@ -80,18 +126,21 @@ enum action before_file_write(struct thread *thread) {
   check_room(size);
   if (!has_network()) return CONTINUE;
   if (!find_disk_file(thread, call->arg1, &status)) return is_assertion_file(thread, call->arg1) ? report_assertions(thread, size) : CONTINUE;
-  ino_t to_sync = 0;
-  const int error = log_write_call(thread, call, call->number == SYS_pwritev2 ? call->arg6 : 0, &status, size, &to_sync);
-  return error != 0 ? finish_call(thread, error) : to_sync != 0 ? STOP_AFTER_CALL : CONTINUE;
+  const struct accepted_write accepted = log_write_call(thread, call, call->number == SYS_pwritev2 ? call->arg6 : 0, &status, size, true);
+  if (accepted.size == size) return accepted.to_sync != 0 ? STOP_AFTER_CALL : CONTINUE;
+  const int64_t result = accepted.size == 0 ? -ENOSPC : write_short(thread, accepted);
+  return accepted.to_sync != 0 ? after_write(thread, result) : finish_call(thread, result);
 }
 
-/** Like `log_write_call`, for the call that stands for an asynchronous write to any regular file. */
+/** Logs the call that stands for an asynchronous write to any regular file. Returns 0, or the error with which all of it must fail. */
 int prepare_async_write(struct thread *thread, const struct registers *call, int call_flags, ino_t *to_sync) {
   struct stat status;
   const off_t size = count_bytes(thread, call);
   if (size <= 0 || !has_network() || !find_disk_file(thread, call->arg1, &status)) return 0;
   check_room(size);
-  return log_write_call(thread, call, call_flags, &status, size, to_sync);
+  const struct accepted_write accepted = log_write_call(thread, call, call_flags, &status, size, false);
+  *to_sync = accepted.to_sync;
+  return accepted.size == 0 ? -ENOSPC : 0;
 }
 
 /** Sends a record about an inode to the simulator's disk, and parks the thread until that has answered. */
