@@ -36,8 +36,8 @@ const withRounds = (swarm = '', load = '') => `services: { db: { file: store.js,
 workload: { adapter: client.js, ${load} }
 swarm: { rounds: 1, failover: 500, ${swarm} }`;
 
-async function improvise(t: ExecutionContext, text: string, tactics = TACTICS) {
-  const base = loadCluster(t, text).build(1);
+async function improvise(t: ExecutionContext, text: string, tactics = TACTICS, files = {}) {
+  const base = loadCluster(t, text, files).build(1);
   const scenario = withRoundsPlan(base, { kind: 'aimed', tactics });
   const nemesis = new Nemesis(scenario, tactics);
   const { digest } = await runInMacrotask(() =>
@@ -174,4 +174,20 @@ test('a checker that sees something only in the run without faults leaves the se
   const options = { seed: 1, runners: [run], patience: 0, isOutOfBudget: (count: number) => count >= 3 };
   const { doubts } = await exploreRounds(options, { kinds: ['stall'] } as never);
   t.deepEqual(doubts, ['no run reached register']);
+});
+
+test('an action waits until its host is up and listens', async (t) => {
+  const text = withRounds().replace('hosts: 3', 'actions: { ask: { call: read } }');
+  const store = CLUSTER_FILES['store.js']
+    .replace('net.createServer', 'setTimeout(() => $&')
+    .replace('.listen(80)', '$&, 50)');
+  const tactics: Tactics = { ...TACTICS, effects: ['crash', 'kill', 'pause'] };
+  const { faults, probes } = await improvise(t, text, tactics, { 'store.js': store });
+  const ticks = probes.filter(({ kind }) => kind === 'action').map(({ at }) => at);
+  for (const { effect, at, until } of faults)
+    t.false(ticks.some((tick) => at <= tick && tick < until + (effect === 'pause' ? 0 : 50)));
+  t.true(
+    faults.some(({ until }) => ticks.includes(until + 50)),
+    'an action that is due starts at once',
+  );
 });

@@ -37,6 +37,7 @@ const FILE_VERBS = { rename: 'renames a file to', resize: 'resizes', unlink: 'de
 export class MomentWatch implements SocketObserver {
   readonly findsOrigins = false;
   readonly disks = { followsChanges: false, record: (event: DiskEvent): void => this.#addDiskEvent(event) };
+  readonly onListen: (host: number, port: number) => void;
   readonly #servers: readonly number[];
   readonly #hostCount: number;
   readonly #peerConnections = new Set<string>();
@@ -52,7 +53,12 @@ export class MomentWatch implements SocketObserver {
   readonly #lastSenders: number[] = [];
   #tick = 0;
 
-  constructor({ servers, failoverTicks }: RoundLimits, hostCount: number) {
+  constructor(
+    { servers, failoverTicks }: RoundLimits,
+    hostCount: number,
+    onListen: (host: number, port: number) => void,
+  ) {
+    this.onListen = onListen;
     this.#quietTicks = QUIET_SHARE * failoverTicks;
     this.#servers = servers;
     this.#hostCount = hostCount;

@@ -41,6 +41,8 @@ export class Nemesis {
   readonly #dice: Dice;
   readonly #firstTick: number;
   readonly #lastTick: number;
+  /** When each host last began to listen on its port. */
+  readonly #listenTicks = new Map<number, number>();
   #tick = -1;
   /** When it starts a fault, unless a moment comes first. */
   #dueTick = 0;
@@ -50,7 +52,9 @@ export class Nemesis {
   constructor(scenario: Scenario, tactics: Tactics) {
     this.#limits = must(scenario.roundLimits, 'rounds');
     this.#tactics = tactics;
-    this.watch = new MomentWatch(this.#limits, scenario.hosts.length);
+    this.watch = new MomentWatch(this.#limits, scenario.hosts.length, (host, port) => {
+      if (port === (scenario.hosts[host - 1]?.process?.port ?? port)) this.#listenTicks.set(host, this.#tick);
+    });
     this.prober = new Prober(scenario);
     this.#dice = new Dice(openStream(scenario.seed, 'explore/nemesis'));
     this.#firstTick = findQuietTick(scenario) + this.#limits.failoverTicks;
@@ -95,11 +99,12 @@ export class Nemesis {
   /** An action that stops a host waits for a gap between the faults, so more of them would only queue up. */
   #startAction(): void {
     const { actions, keepsMajority } = this.#limits;
-    const allowed = actions.filter(
-      ({ isSerial }) => !isSerial || (!keepsMajority && this.#serialCount < MAX_SERIAL_ACTIONS),
-    );
-    this.#actionTick = this.#tick + this.#drawTicks(ACTION_PAUSE_PERCENT);
+    const allowed = actions
+      .filter(({ isSerial }) => !isSerial || (!keepsMajority && this.#serialCount < MAX_SERIAL_ACTIONS))
+      .map((action) => ({ ...action, hosts: action.hosts.filter((host) => this.#isUp(host)) }))
+      .filter(({ hosts }) => hosts.length > 0);
     if (allowed.length === 0) return;
+    this.#actionTick = this.#tick + this.#drawTicks(ACTION_PAUSE_PERCENT);
     const action = this.#dice.pick(allowed);
     this.#serialCount += Number(action.isSerial);
     this.prober.operate(this.#tick, action);
@@ -156,6 +161,16 @@ export class Nemesis {
       (fault) =>
         fault.host === host && fault.until > this.#tick && SWARM_KIND_BY_EFFECT[fault.effect] !== 'partition',
     );
+  }
+
+  /** A server that has restarted is up once it listens. Some never do, and count as up after the failover time. */
+  #isUp(host: number): boolean {
+    const upTick = Math.max(this.#listenTicks.get(host) ?? -1, this.#tick - this.#limits.failoverTicks);
+    const isStarting = this.faults.some(
+      (fault) =>
+        fault.host === host && (fault.effect === 'crash' || fault.effect === 'kill') && fault.until > upTick,
+    );
+    return !isStarting && !this.#isStopped(host);
   }
 
   /** Whether the scenario lets one more host of the group fail. */
