@@ -1,6 +1,7 @@
 import { describeFault } from '../../runner/explain/steps/describe-fault.ts';
 import type { ActDetails } from '../../runner/report/terminal/act-formatter.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
+import { isStandby } from '../../sim/scenario/actions.ts';
 import { formatSelector } from '../../sim/scenario/faults/format-fault.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
@@ -14,6 +15,7 @@ export function createActDetails(scenario: Scenario): ActDetails {
   const wording = createWording(scenario);
   return {
     hostOf: (node) => hostNumber(node, scenario.hosts.length),
+    isStandby: (node) => isStandby(scenario.hosts, hostNumber(node, scenario.hosts.length)),
     detailOf: (event) => {
       if (event.kind === 'host-crashed') return describeCrashTarget(event, scenario);
       return describeFault(event, scenario, { ...wording, names: wording.labels });

@@ -1,8 +1,10 @@
 import test from 'ava';
+import { createActDetails } from '../../../src/cli/run/act-details.ts';
 import { ActFormatter } from '../../../src/runner/report/terminal/act-formatter.ts';
 import { PLAIN } from '../../../src/runner/report/terminal/paint.ts';
 import type { RareEvent } from '../../../src/sim/trace/event.ts';
 import { NODE_WORDING } from '../../../src/sim/trace/format/wording.ts';
+import { formatCluster, loadCluster } from '../../systems/services/small-cluster.ts';
 
 /** Events as plain data: brands are of no interest here. */
 type Plain = { readonly kind: string; readonly tick: number } & Readonly<Record<string, unknown>>;
@@ -157,4 +159,12 @@ test('the end of a fault that was skipped is not printed', (t) => {
   t.deepEqual(format([skipped, { kind: 'fault-removed', tick: 9, fault: 4 }]).all, [
     '  tick 5     skipped: isolate the leader, because no leader is known',
   ]);
+});
+
+test('a standby host is not among those that start', (t) => {
+  const text = formatCluster('', '', 'file: store.js, standby: 1, actions: { join: {} }');
+  const formatter = new ActFormatter(createActDetails(loadCluster(t, text).build(1)), PLAIN);
+  for (const node of [1, 2, 3])
+    formatter.add({ kind: 'host-started', tick: 0, node } as unknown as RareEvent);
+  t.deepEqual(formatter.end(), ['  tick 0     start 2 nodes']);
 });

@@ -15,6 +15,8 @@ export interface ActDetails {
   readonly detailOf: (event: RareEvent) => string | undefined;
   /** Maps a node to its host. They differ after a disk loss, when the host restarts with a new node ID. */
   readonly hostOf: (node: number) => number;
+  /** Whether the node's host boots without its server, which only the action `join` starts. */
+  readonly isStandby?: (node: number) => boolean;
 }
 
 const MAX_NAMED_HOSTS = 10;
@@ -153,6 +155,7 @@ export class ActFormatter {
   /** A host's first start joins the line that counts the starting nodes. Later starts are restarts. */
   #addFirstStart({ tick, node }: NodeEvent): void {
     this.#startedHosts.add(this.#details.hostOf(node));
+    if (this.#details.isStandby?.(node)) return;
     const previousLine = this.#pendingLines.at(-1);
     if (previousLine?.kind === 'starts' && tick - previousLine.lastTick <= 1) {
       previousLine.nodes.push(node);
