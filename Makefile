@@ -45,10 +45,10 @@ arm-image := $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/orrery-arm64
 $(arm-image)/root.img: test/arm64/build-image.sh test/arm64/init package-lock.json
 	@test/arm64/build-image.sh $(@D)
 
-arm-tests := test/arm64 $(patsubst %,test/systems/native/%.test.ts,files/view servers/servers snapshot/servers snapshot/states \
+arm-tests := test/arm64 test/runner/inspect $(patsubst %,test/systems/native/%.test.ts,files/view servers/servers snapshot/servers snapshot/states \
   $(addprefix tracer/,calls go machine processes repeat signals sockets waits))
 # The disk lacks these programs. Any other test that would be skipped fails.
-not-on-arm := Ruby Java MariaDB MongoDB nginx haproxy
+not-on-arm := Ruby Java MariaDB MongoDB nginx haproxy store.rs
 
 test-arm64: Application dist/.tests dist/tracers/aarch64/pace $(arm-image)/root.img ## run tests of real programs on an emulated Arm machine
 	@node dist/test/write-batches.js dist/batches/$@ $(or $(FILE),$(arm-tests))

@@ -3,7 +3,7 @@
  * for a target of make, one for each worker. ava starts them in the order of their names.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { join, relative } from 'node:path';
 import { assert } from '../src/base/lib/assert.ts';
 import { REAL_SUITES, SUITES, type Suite } from './suites.ts';
 
@@ -23,7 +23,8 @@ for (const choice of choices.filter((one) => !allFiles.some((file) => isChosen(f
 
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
-const timesFile = JSON.stringify(resolve(folder, 'times'));
+// The path is relative, since the emulated Arm machine has the checkout elsewhere.
+const timesFile = JSON.stringify(join(folder, 'times'));
 for (const [index, files] of orderBatches().entries()) {
   const [first = ''] = files;
   const [name, code] =

@@ -9,7 +9,7 @@ root=$out/root
 # Debian 13 is the first with Node 20, and with a kernel that can trap the virtual counter.
 packages='linux-image-arm64 linux-image-arm64-16k busybox-static base-files base-passwd bash dash coreutils util-linux mount
   procps grep sed mawk findutils diffutils tar gzip iproute2 strace libc-bin nodejs python3 perl golang-go gcc libc6-dev make
-  musl-tools curl redis-server postgresql etcd-server'
+  musl-tools gdb curl redis-server postgresql etcd-server'
 rm -rf "$root"
 mmdebstrap --quiet --variant=extract --architectures=arm64 --include="$(echo $packages)" trixie "$root"
 
