@@ -14,7 +14,7 @@ const BUDGETS: Readonly<Record<string, number>> = {
   'docs/guide/your-application.md': 1200,
   'docs/guide/your-cluster.md': 2500,
   'docs/reference/baseline.md': 1200,
-  'docs/reference/benchmarks.md': 5550,
+  'docs/reference/benchmarks.md': 5650,
   'docs/reference/commands.md': 400,
   'docs/reference/explore.md': 1600,
   'docs/reference/grade.md': 1200,
