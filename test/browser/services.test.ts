@@ -1,9 +1,9 @@
-import { listSteps } from '../../src/runner/explain/traffic/steps.ts';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import type { ExecutionContext } from 'ava';
 import type { Page } from 'playwright-core';
+import { listSteps } from '../../src/runner/explain/traffic/steps.ts';
 import { formatServicesPage } from '../../src/runner/report/html/services-page.ts';
 import { pageParts } from '../../src/runner/report/pages/page-parts.ts';
 import type { ServicesRun } from '../../src/runner/report/recording/services/services-run.ts';

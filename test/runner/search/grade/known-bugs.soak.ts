@@ -25,7 +25,10 @@ for (const seed of ['1', '2001', '3002'])
     (t) => {
       const folder = temporaryFolder(t);
       writeFileSync(join(folder, 'store.mjs'), listBlocks('js')[0]);
-      writeFileSync(join(folder, 'orrery.yaml'), listBlocks('yaml').find((text) => text.startsWith('# orrery.yaml')));
+      writeFileSync(
+        join(folder, 'orrery.yaml'),
+        listBlocks('yaml').find((text) => text.startsWith('# orrery.yaml')),
+      );
       for (const [fixCount, input] of ['', ...listBlocks('diff')].entries()) {
         execFileSync('patch', [], { cwd: folder, input });
         const { listFailed, verdict } = grade(folder, 'orrery.yaml', '--from', seed, '--seeds', '1');
