@@ -34,11 +34,11 @@ import { sanitize } from '../../sim/trace/format/name.ts';
 import { relocateScenarioPaths } from '../../systems/protocol/load/relocate.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { DEFAULT_OUT } from '../flags.ts';
+import { formatPassedFinding } from '../format-passed-finding.ts';
 import { err, out, warn } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { withFinding } from '../race/with-finding.ts';
 import { formatSaveCommand } from '../replay/find-step.ts';
-import { formatPassedFinding } from '../run/format-passed-finding.ts';
 import { printStacks } from './print-stacks.ts';
 
 /** Number of preceding events to print when a custom protocol throws. */

@@ -11,8 +11,8 @@ import { createWording } from '../../runner/run/create-wording.ts';
 import type { JudgedRow, JudgedRun } from '../../runner/run/judge.ts';
 import { formatKey } from '../../runner/search/accepted/failure-key.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { formatChangedFinding } from '../format-passed-finding.ts';
 import { formatSaveCommand } from '../replay/find-step.ts';
-import { formatChangedFinding } from './format-passed-finding.ts';
 
 export interface FailureText {
   readonly story: readonly string[];

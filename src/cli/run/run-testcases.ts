@@ -13,11 +13,11 @@ import { runsServices } from '../../runner/run/scenario-kind.ts';
 import { dropSnapshots } from '../../runner/run/snapshots.ts';
 import { VERDICT_NAMES } from '../../runner/run/verdict.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
+import { formatPassedFinding } from '../format-passed-finding.ts';
 import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { copyLogs } from './copy-logs.ts';
 import { formatFailedRun, formatKeyLine } from './format-failed-run.ts';
-import { formatPassedFinding } from './format-passed-finding.ts';
 import { RunPrinter } from './run-printer.ts';
 
 export interface RunOptions {

@@ -3,7 +3,7 @@
  * finding seldom meet the bug again. The many faults before shrinking often do, and so do faults at the same moments.
  */
 
-import { isDeepStrictEqual } from 'node:util';
+import { canonicalJson } from '../../../base/lib/json.ts';
 import { MAX_SEED } from '../../../base/lib/random.ts';
 import type { FindingRecord } from '../../../sim/scenario/finding.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
@@ -46,7 +46,9 @@ export function listNearTrials({ scenario }: NearFinding, current: Scenario): re
     acts.flatMap((act) => (act.kind === 'aim' ? [act.aimed] : []));
   const faults = listFaults(scenario).filter(
     ({ aim, effect }) =>
-      !listFaults(current).some((own) => own.effect === effect && isDeepStrictEqual(own.aim, aim)),
+      !listFaults(current).some(
+        (own) => own.effect === effect && canonicalJson({ ...own.aim }) === canonicalJson({ ...aim }),
+      ),
   );
   return Array.from({ length: SEEDS_WITHOUT_ROUNDS }, (_, index) => ({
     seed: chooseSeed(scenario, current.seed, index),
