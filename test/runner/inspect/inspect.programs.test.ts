@@ -153,7 +153,7 @@ baseline: false`;
       const checker = bug === 'read' ? 'acknowledged-writes' : 'recovery';
       return runApplication(['explain', 'orrery.yaml', '--time', '0', '--checker', checker], folder).stdout;
     };
-    t.regex(explain('read'), /at the read\n +store\.py:10\n/);
+    t.regex(explain('read'), /acknowledgement\n +store\.py:10\n\n.*at the read\n +the same as above\n/);
     t.regex(
       explain('refusal'),
       /the first error.*ECONNREFUSED.*the last of.*no\s+leader.*which does not serve.*store\.py:3\n/s,
