@@ -79,20 +79,20 @@ export class HostFolder {
     project: Project,
     namedPaths: readonly string[],
   ): void {
-    for (const folder of [...OWN_FOLDERS, ...SERVER_FOLDERS, '/etc', '/inodes'])
+    for (const folder of [...OWN_FOLDERS, ...SERVER_FOLDERS, '/inodes'])
       mkdirSync(join(this.path, folder), { recursive: true });
     const files = {
-      hosts: hostsFile,
-      hostname: `${hostName}\n`,
-      passwd: `root:x:0:0:root:/root:/bin/sh\nuser:x:1000:1000:user:${HOME}:/bin/sh\nnobody:x:65534:65534:nobody:/:/bin/sh\n`,
-      group: 'root:x:0:\nuser:x:1000:\nnogroup:x:65534:\n',
-      'nsswitch.conf': 'passwd: files\ngroup: files\nhosts: files dns\n',
-      'resolv.conf': 'nameserver 127.0.0.1\n',
+      '/etc/hosts': hostsFile,
+      '/etc/hostname': `${hostName}\n`,
+      '/etc/passwd': `root:x:0:0:root:/root:/bin/sh\nuser:x:1000:1000:user:${HOME}:/bin/sh\nnobody:x:65534:65534:nobody:/:/bin/sh\n`,
+      '/etc/group': 'root:x:0:\nuser:x:1000:\nnogroup:x:65534:\n',
+      '/etc/nsswitch.conf': 'passwd: files\ngroup: files\nhosts: files dns\n',
+      '/etc/resolv.conf': 'nameserver 127.0.0.1\n',
+      ...runFiles,
     };
-    for (const [name, text] of Object.entries(files)) writeFileSync(join(this.path, 'etc', name), text);
-    for (const [path, text] of Object.entries(runFiles)) {
+    for (const [path, text] of Object.entries(files)) {
       const file = join(this.path, path);
-      // A running program may be watching it.
+      // A running program may be watching it, and ext4 writes a file to the disk at once if its content is replaced.
       if (lstatSync(file, { throwIfNoEntry: false })?.isFile() && readFileSync(file, 'utf8') === text)
         continue;
       // A program may have put a link there, which writing would follow.
