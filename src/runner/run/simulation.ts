@@ -5,7 +5,7 @@ import { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { FIRST_PROBE_ID, isAtomicKind } from '../../sim/scenario/workload.ts';
+import { findFirstFreeRequestId, isAtomicKind } from '../../sim/scenario/workload.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Hosting } from '../../sim/world/hosting.ts';
 import { Simulation } from '../../sim/world/simulation.ts';
@@ -165,8 +165,7 @@ function startClients(scenario: Scenario, world: World<ServingNode>, queue: Requ
     ...(queue instanceof WorkloadRequests
       ? { hosts: queue.targets, waitsForHost: recoveryTicks === undefined }
       : { hosts: hosts.map(({ number }) => number) }),
-    // The scenario's scripted requests take the first IDs, except those that a search adds while the run goes on.
-    firstRequestId: acts.filter((act) => act.kind === 'request' && act.request < FIRST_PROBE_ID).length,
+    firstRequestId: findFirstFreeRequestId(acts),
     lastTick: world.now + getLastOperationTick(scenario),
   });
   queue.setClients(clients);

@@ -5,7 +5,7 @@ import { NUMBERS_PER_ENTRY } from '../../sim/scenario/expand/expansion.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { hasOwnRequests } from '../../sim/scenario/scenario.ts';
 import { isWorkloadHost } from '../../sim/scenario/services.ts';
-import type { WorkloadPlan } from '../../sim/scenario/workload.ts';
+import { findFirstFreeRequestId, type WorkloadPlan } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import { runUntilFailure } from '../run/run-until-failure.ts';
@@ -71,14 +71,14 @@ export function replaceWorkload(scenario: Scenario): Scenario | undefined {
   );
   if (requests.length > MAX_REQUESTS) return undefined;
   const firstBlock = findFirstFreeBlock(scenario.acts);
-  const scriptedRequestCount = scenario.acts.filter(({ kind }) => kind === 'request').length;
+  const firstRequestId = findFirstFreeRequestId(scenario.acts);
   const acts = requests.map(({ tick, node, operation, expected }, index): Act => {
     const coordinatorHost = hostNumber(node, scenario.hosts.length);
     return {
       kind: 'request',
       at: tick,
       number: (firstBlock + index) * NUMBERS_PER_ENTRY,
-      request: scriptedRequestCount + index,
+      request: firstRequestId + index,
       operation,
       expected,
       by: coordinatorHost,

@@ -1,6 +1,7 @@
 import type { Ratio } from '../../base/lib/ratio.ts';
 import type { Level } from '../../base/model/operation.ts';
 import type { Selection } from '../../base/model/watch-event.ts';
+import type { Act } from './act.ts';
 import { bank } from './workloads/bank.ts';
 import { listAppend } from './workloads/list-append.ts';
 import { locks } from './workloads/locks.ts';
@@ -102,6 +103,15 @@ export interface WorkloadPlan extends WorkloadSettings {
 export const MAX_OPERATIONS = 10_000_000;
 /** The requests that a search aims at a cluster have IDs that no workload reaches. */
 export const FIRST_PROBE_ID = 10 * MAX_OPERATIONS;
+
+/** Returns the first request ID above those of the scripted requests, among which shrinking leaves gaps. */
+export function findFirstFreeRequestId(acts: readonly Act[]): number {
+  return acts.reduce(
+    (id, act) =>
+      act.kind === 'request' && act.request < FIRST_PROBE_ID ? Math.max(id, act.request + 1) : id,
+    0,
+  );
+}
 
 /** Returns the least time between two requests of a client. */
 export function getRequestInterval({ loop }: WorkloadPlan): number {

@@ -8,7 +8,7 @@ import { type AtomicClientsWorld, startAtomicClients } from '../../sim/clients/a
 import { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { WorkloadPlan } from '../../sim/scenario/workload.ts';
+import { findFirstFreeRequestId, type WorkloadPlan } from '../../sim/scenario/workload.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { World } from '../../sim/world/world.ts';
@@ -41,8 +41,7 @@ export class AtomicRequests extends RequestQueue implements AtomicClientsWorld {
     this.#recorder = recorder;
     this.#settings = resolveSettings(scenario);
     this.#timeoutTicks = workload.timeoutTicks;
-    // The scenario's scripted requests take the first IDs.
-    this.#lastId = scenario.acts.filter((act) => act.kind === 'request').length;
+    this.#lastId = findFirstFreeRequestId(scenario.acts);
     this.clusterClient = startAtomicClients(scenario, this, world.random);
   }
 

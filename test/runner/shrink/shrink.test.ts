@@ -3,6 +3,7 @@ import { must } from '../../../src/base/lib/assert.ts';
 import { findFailures } from '../../../src/runner/explain/identity/failures.ts';
 import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
 import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
+import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import { groupActs } from '../../../src/runner/shrink/act-groups.ts';
 import { describeRegression, formatRegressionName } from '../../../src/runner/shrink/regression.ts';
 import { type ShrinkResult, shrink } from '../../../src/runner/shrink/shrink.ts';
@@ -64,4 +65,15 @@ test('the result satisfies the additional condition', (t) => {
   const admits = (candidate: Scenario) => candidate.hosts.length === 5 && candidate.endTick > 1000;
   const result = must(shrink(storm(BAD_SEED), WANTED, { runs: 200, admits }), 'what is left');
   t.true(result.after.ticks > 1000);
+});
+
+test('the workload takes no ID of a scripted request, after an earlier one was removed', (t) => {
+  const reads = [40, 50, 60].map((at) => `{ at: ${at}, operation: { read: k0, by: n1 } }`);
+  const text = `title: reads\ncluster: { nodes: 3 }\nend: 900\nworkload: { kind: registers, operations: 20, start: 10 }\nfaults: [${reads}]`;
+  const scenario = readScenarioFile(text, 'reads.yaml').build();
+  const ids: number[] = [];
+  runAndJudge({ ...scenario, acts: scenario.acts.filter(({ at }) => at !== 40) }, (event) => {
+    if (event.kind === 'requested') ids.push(event.request);
+  });
+  t.is(new Set(ids).size, 22);
 });
