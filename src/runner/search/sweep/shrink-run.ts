@@ -8,6 +8,7 @@ import { relocateScenarioPaths } from '../../../systems/protocol/load/relocate.t
 import type { Failure } from '../../explain/identity/failures.ts';
 import type { OpenedRun } from '../../open/open-run.ts';
 import { formatBriefScenario, formatScenario } from '../../open/parse/format-scenario.ts';
+import { runsServices } from '../../run/scenario-kind.ts';
 import { describeRegression } from '../../shrink/regression.ts';
 import { type ShrinkOptions, type ShrinkResult, shrink } from '../../shrink/shrink.ts';
 import { formatKey, shortenKey } from '../accepted/failure-key.ts';
@@ -29,7 +30,9 @@ export function shrinkFailure(
   { onText, ...options }: ShrinkOptions & { readonly onText?: ((text: string) => void) | undefined },
 ): ShrunkTestcase {
   const key = shortenKey(formatKey(failure.identity));
-  const earlier = scenario.finding ?? (scenario.roundLimits && { search: basename(file), key });
+  const isOfCluster =
+    scenario.roundLimits || (runsServices(scenario) && scenario.recoveryTicks !== undefined);
+  const earlier = scenario.finding ?? (isOfCluster ? { search: basename(file), key } : undefined);
   // How often another failure of the same run has shown is not known.
   const finding = earlier && { ...earlier, key, ...(earlier.key !== key && { failed: undefined }) };
   const describe = (smaller: Scenario, itsFailure: Failure, isMinimal: boolean): Scenario =>

@@ -148,3 +148,12 @@ test('the last faults move to another host, if the early ones have only given a 
     after: { faults: 1 },
   });
 });
+
+test('the pass of a finding that was shrunk from listed faults shows no fix either', (t) => {
+  const text = `${formatCluster('NO_SYNC: db1').replace('hosts: 3', 'hosts: 1')}\nbaseline: false`;
+  const folder = dirname(writeProject(t, text, CLUSTER_FILES));
+  const run = (words: string) => runApplication(words.split(' '), folder).stdout;
+  run('shrink orrery.yaml --runs 3 --out small.yaml');
+  writeFileSync(join(folder, 'store.js'), CLUSTER_FILES['store.js'].replace('env.NO_SYNC', 'undefined'));
+  t.regex(run('small.yaml'), /does not show a fix.* explore orrery\.yaml --near small\.yaml/s);
+});
