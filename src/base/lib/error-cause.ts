@@ -39,6 +39,10 @@ const PANIC =
 const FRAME = /([^\s("]+\.[a-z]+)(?::|", line )(\d+)/;
 /** These frames are the same for different bugs. */
 const RUNTIME_FRAME = /\bruntime\/|\blog\/log\.go|\/zap@|\bjava\.base\/|\/lib\/python|node_modules/;
+/** A frame of Go has two lines: its function, and this. */
+const GO_PLACE = /^\t\S+\.(?:go|s):\d+/;
+/** So many frames are quoted of a stack that begins with the innermost, as those of Go, Node and Java do. */
+const INNER_FRAMES = 2;
 
 /** Digests depend on this pattern, since it chooses the lines that the error of an ended program quotes. */
 const ERROR_WORD = /(?:error|exception)\b|\b(?:fatal|panic|panicked|emerg|assertion)\b/i;
@@ -76,10 +80,24 @@ export function findCause(output: readonly OutputLine[]): readonly string[] {
   return [...new Set(parts.flatMap((part) => part?.trim() ?? []))];
 }
 
-/** Whether a line of a stack trace says little: it is a frame of the runtime, or code that Python quotes below a frame. */
-export function isStackNoise(line: string, previous: string): boolean {
-  if (/^\s/.test(line) && (RUNTIME_FRAME.test(line) || /\bnode:/.test(line))) return true;
-  return /^ +[~^]+$/.test(line) || (line.startsWith('    ') && previous.startsWith('  File "'));
+/**
+ * Tells for each line whether it is a part of a stack trace that says little: a frame of the runtime, an outer frame, or
+ * code that Python quotes below a frame.
+ */
+export function markStackNoise(lines: readonly string[]): readonly boolean[] {
+  let depth = 0;
+  return lines.map((line, index) => {
+    const [previous = '', next = ''] = [lines[index - 1], lines[index + 1]];
+    const place = GO_PLACE.test(next) ? next : line;
+    if (/^\s/.test(place) && (RUNTIME_FRAME.test(place) || /\bnode:/.test(place))) return true;
+    if (GO_PLACE.test(line)) return depth > INNER_FRAMES;
+    if (GO_PLACE.test(place) || /^\s+at /.test(line)) return ++depth > INNER_FRAMES;
+    if (isErrorLine(line)) depth = 0;
+    return (
+      /^(?: +[~^]+|goroutine \d+ .*:|)$/.test(line) ||
+      (line.startsWith('    ') && previous.startsWith('  File "'))
+    );
+  });
 }
 
 export function reportsTrouble(line: string): boolean {

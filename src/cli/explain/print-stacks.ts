@@ -20,15 +20,14 @@ const LIBRARY_FRAME =
 /** Prints the stacks at the decisive steps of a story. Each takes another run up to its step. */
 export function printStacks(scenario: Scenario, { lines }: Story, paint: Paint): void {
   const { name } = createWording(scenario);
-  let hasPrinted = false;
-  let previous = '';
+  const printed = new Set<string>();
   for (const [index, { stops = [] }] of lines.entries())
     for (const stop of stops.filter(({ role }) => role !== undefined)) {
       const stacks = readStacks(scenario, stop);
       if (stacks === 'needs gdb')
         return out.lines(['', paint.faint('  to see the stacks at these steps, install gdb')]);
-      const frames = formatStacks(stacks, stop);
-      if (frames.length === 0) continue;
+      const shown = chooseFrames(stacks, stop);
+      if (shown.length === 0) continue;
       const title =
         stop.role === 'hang' || stop.role === 'refusal'
           ? `the stacks of ${name(stop.host)}, which does not ${stop.role === 'hang' ? 'respond' : 'serve'}`
@@ -36,12 +35,11 @@ export function printStacks(scenario: Scenario, { lines }: Story, paint: Paint):
       out.lines([
         '',
         `  ${paint.strong(`step ${index + 1}`)}: ${title}`,
-        ...(`${frames}` === previous ? ['      the same as above'] : frames),
+        ...formatStacks(shown, stop, printed),
       ]);
-      previous = `${frames}`;
-      hasPrinted = true;
+      for (const frames of shown) printed.add(`${frames}`);
     }
-  if (hasPrinted)
+  if (printed.size > 0)
     out.lines([
       '',
       paint.faint('  A stack shows where a step happened. The bug may lie in code that ran earlier.'),
@@ -53,23 +51,36 @@ export function printStacks(scenario: Scenario, { lines }: Story, paint: Paint):
     ]);
 }
 
-/** Threads with the same stack share an entry. Those without a frame of the program are left out, if others have one. */
-function formatStacks(stacks: readonly Stack[], { call }: Stop): readonly string[] {
+/** Threads without a frame of the program are left out, if others have one. */
+function chooseFrames(stacks: readonly Stack[], { call }: Stop): readonly Stack[] {
   const own = stacks.flatMap((frames) => {
     const first = frames.findIndex(isOwn);
     // The call into the library says what the thread does.
     return first < 0 ? [] : [frames.filter((frame, index) => index === first - 1 || isOwn(frame))];
   });
-  const shown =
-    own.length > 0
-      ? own
-      : stacks
-          .filter(({ length }) => length > 0)
-          .map((frames) => ['only code of libraries, from:', ...frames.slice(-OUTER_FRAMES)]);
-  return [...groupBy(shown, String).values()].flatMap((alike) => [
-    ...(call === undefined ? [`    ${formatCount(alike.length, 'thread')}:`] : []),
-    ...(alike[0] ?? []).slice(0, MAX_FRAMES).map((frame) => `      ${formatFrame(frame)}`),
-  ]);
+  // A runtime that exits on a stack of its own, as Go does after a panic, has printed that of the program.
+  if (own.length > 0 || call?.kind === 'exit') return own;
+  return stacks
+    .filter(({ length }) => length > 0)
+    .map((frames) => ['only code of libraries, from:', ...frames.slice(-OUTER_FRAMES)]);
+}
+
+/** Threads with the same stack share an entry. Without those of other hosts, the few that differ stand out. */
+function formatStacks(
+  stacks: readonly Stack[],
+  { call }: Stop,
+  printed: ReadonlySet<string>,
+): readonly string[] {
+  const fresh = stacks.filter((frames) => !printed.has(`${frames}`));
+  if (fresh.length === 0) return ['      the same as above'];
+  const knownCount = stacks.length - fresh.length;
+  return [
+    ...[...groupBy(fresh, String).values()].flatMap((alike) => [
+      ...(call === undefined ? [`    ${formatCount(alike.length, 'thread')}:`] : []),
+      ...(alike[0] ?? []).slice(0, MAX_FRAMES).map((frame) => `      ${formatFrame(frame)}`),
+    ]),
+    ...(knownCount > 0 ? [`    ${formatCount(knownCount, 'more thread')}, the same as above`] : []),
+  ];
 }
 
 function isOwn(frame: string): boolean {

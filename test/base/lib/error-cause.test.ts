@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { findCause } from '../../../src/base/lib/error-cause.ts';
+import { findCause, markStackNoise } from '../../../src/base/lib/error-cause.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 
 /** By the files in `crashes/`, each of which is the real output of a small program. */
@@ -61,5 +61,23 @@ test('a panic is not hidden by the panic that it causes, nor a fatal error by an
 test('the indented causes of an error of Rust belong to it', (t) => {
   t.deepEqual(causeOf('Error: no store\n\nCaused by:\n    torn page'), [
     'Error: no store Caused by: torn page',
+  ]);
+});
+
+test('of a stack of Go or Node, only the two innermost frames of the program are worth quoting', (t) => {
+  const quote = (lines: string[]) => lines.filter((_, index) => !markStackNoise(lines)[index]);
+  const frames = ['load', 'start', 'main'].flatMap((name) => [`main.${name}()`, `\t/app/${name}.go:5 +0x1f`]);
+  const runtime = ['panic({0x1, 0x2})', '\t/usr/lib/go/src/runtime/panic.go:884 +0x212'];
+  t.deepEqual(quote(['panic: EOF', '', 'goroutine 1 [running]:', ...runtime, ...frames, 'exit status 2']), [
+    'panic: EOF',
+    ...frames.slice(0, 4),
+    'exit status 2',
+  ]);
+  const calls = ['load', 'start', 'main'].map((name) => `    at ${name} (/app/db.js:1:2)`);
+  t.deepEqual(quote(['Error: a', '    at open (node:fs:1:2)', ...calls, 'Error: b', ...calls]), [
+    'Error: a',
+    ...calls.slice(0, 2),
+    'Error: b',
+    ...calls.slice(0, 2),
   ]);
 });

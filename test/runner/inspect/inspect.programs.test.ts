@@ -1,5 +1,5 @@
 import { execSync } from 'node:child_process';
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
 import { runApplication } from '../../cli/application.ts';
@@ -93,6 +93,15 @@ needs(TRACER, 'gdb', 'cc').test(
 needs(TRACER, 'gdb', 'cc').test('a start that fails by a signal shows the line of that signal', (t) => {
   const { stdout } = createProject(t, 'command: ./store', CC).run('explain crashes.yaml --time 0');
   t.regex(stdout, /at the exit\n +main \(store\.c:13\)/);
+});
+
+needs(TRACER, 'gdb', 'cc').test('the stacks of a hanging host leave out those of earlier hosts', (t) => {
+  const { folder, run } = createProject(t, 'command: ./store, hosts: 2', CC);
+  const file = join(folder, 'hangs.yaml');
+  writeFileSync(file, readFileSync(file, 'utf8').replace('clients: 1', 'clients: 2'));
+  const { stdout } = run('explain hangs.yaml --time 0 --checker recovery');
+  t.regex(stdout, /the stacks of db\d.* deadlock .*the stacks of db\d.*\n +the same as above/s);
+  t.is(stdout.match(/ idle /g)?.length, 1);
 });
 
 needs(TRACER, 'cc').test(

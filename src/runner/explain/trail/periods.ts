@@ -18,6 +18,8 @@ export interface Period {
   readonly hosts: readonly number[];
   /** Set for faults of the network, and for those that `impaired` stands for. */
   readonly text?: string;
+  /** Set if the text is the state of this part of each host. */
+  readonly part?: 'clock' | 'disk';
   readonly from: Place;
   /** Undefined if it lasts to the end. */
   readonly to?: Place | undefined;
@@ -82,7 +84,8 @@ function describeCondition(
       if (cause.fault === 'stall') return { condition: 'stalled' };
       return {
         condition: 'impaired',
-        text: `the ${kind} of ${name} is ${describeFault(cause, scenario, wording, readyTick)}`,
+        part: kind,
+        text: `${describeFault(cause, scenario, wording, readyTick)}`,
       };
     case 'link':
       return {
@@ -107,7 +110,7 @@ function listCutHosts(groups: readonly (readonly number[])[]): readonly number[]
 }
 
 /** Says how a period of one or several hosts begins. */
-export function formatPeriod({ condition, hosts, text = '' }: Period, { names }: Wording): string {
+export function formatPeriod({ condition, hosts, text = '', part }: Period, { names }: Wording): string {
   const isOne = hosts.length === 1;
   switch (condition) {
     case 'crashed':
@@ -123,7 +126,10 @@ export function formatPeriod({ condition, hosts, text = '' }: Period, { names }:
     case 'cut-off':
       return `partition: ${text}`;
     case 'impaired':
-      return text;
+      if (part === undefined) return text;
+      return isOne
+        ? `the ${part} of ${names(hosts)} is ${text}`
+        : `the ${part}s of ${names(hosts)} are ${text}`;
   }
 }
 
@@ -131,7 +137,7 @@ export function formatPeriod({ condition, hosts, text = '' }: Period, { names }:
 export function joinPeriods(periods: readonly Period[]): readonly Period[] {
   const groups = groupBy(
     periods,
-    ({ condition, text, from, to }) => `${condition} ${from.tick} ${to?.tick} ${text}`,
+    ({ condition, part, text, from, to }) => `${condition} ${from.tick} ${to?.tick} ${part} ${text}`,
   );
   return [...groups.values()].map((alike) => ({
     ...must(alike.at(-1), 'a period'),

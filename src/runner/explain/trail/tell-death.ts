@@ -1,6 +1,6 @@
 /** Tells the first exit of a process that dies or does not start again, and what had happened to its files. */
 
-import { isStackNoise } from '../../../base/lib/error-cause.ts';
+import { markStackNoise } from '../../../base/lib/error-cause.ts';
 import { toPlainText } from '../../../base/lib/terminal-codes.ts';
 import { formatCount } from '../../../base/lib/words.ts';
 import { chooseLastLines } from '../../../check/trace/process-failure.ts';
@@ -62,8 +62,8 @@ export function tellDeath(run: WatchedRun, host: number, panic: RareEvent | unde
       ({ node, note }) =>
         hostNumber(node, scenario.hosts.length) === host && formatLogLine(note) !== undefined,
     );
-  const texts = log.map(({ note }) => (note.kind === 'said' ? note.text : ''));
-  const telling = log.filter((_, index) => !isStackNoise(texts[index] ?? '', texts[index - 1] ?? ''));
+  const isNoise = markStackNoise(log.map(({ note }) => (note.kind === 'said' ? note.text : note.kind)));
+  const telling = log.filter((_, index) => !isNoise[index]);
   const steps = chooseLastLines(telling).map((event): RankedStep => {
     const place = locateEvent(run, event);
     const text = sanitize(

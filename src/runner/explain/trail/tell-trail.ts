@@ -217,20 +217,21 @@ function formatFileFate(sighting: FileSighting, all: readonly Sighting[]): Draft
 }
 
 /** Says how far the value had come when it was acknowledged. */
-export function describeReach(trail: Trail, { scenario }: WatchedRun, { eventIndex }: Place): string {
+export function describeReach(trail: Trail, { scenario }: WatchedRun, { eventIndex, tick }: Place): string {
   const { name, names } = createWording(scenario);
   const holders = listHolders(trail, eventIndex - 1);
   const unseen = listTargetHosts(scenario).filter((host) => !holders.has(host));
+  const earlier = trail.sightings.filter((one) => one.eventIndex < eventIndex);
   const listHosts = (...kinds: readonly Sighting['kind'][]): readonly number[] => [
-    ...new Set(
-      trail.sightings
-        .filter((one) => one.eventIndex < eventIndex && kinds.includes(one.kind))
-        .map(({ host }) => host),
-    ),
+    ...new Set(earlier.filter(({ kind }) => kinds.includes(kind)).map(({ host }) => host)),
   ];
-  const durable = listHosts('synced', 'stored').toSorted((a, b) => a - b);
-  const unsynced =
-    listHosts('written').length > 0 ? 'no copy of it was seen to be synced' : 'it was not seen in any file';
+  // A removal in the same millisecond may have followed the reply.
+  const keepers = listKeepers(earlier.filter((one) => !isRemoval(one) || one.tick < tick));
+  const durable = listHosts('synced', 'stored')
+    .filter((host) => keepers.includes(host))
+    .toSorted((a, b) => a - b);
+  const absent = `it was ${listHosts('written').length > 0 ? 'no longer' : 'not'} seen in any file`;
+  const unsynced = keepers.length > 0 ? 'no copy of it was seen to be synced' : absent;
   const elsewhere = unseen.length === 0 ? '' : `, and it was not seen on ${joinWithOr(unseen.map(name))}`;
   return `by then ${durable.length > 0 ? `it had reached the disk of ${names(durable)}` : unsynced}${elsewhere}`;
 }

@@ -295,3 +295,18 @@ for (const kind of ['set', 'queue', 'list-append'])
       /db1 writes it to lists, without a sync\ndb1 acknowledges it.*\npower fails.*which held it/,
     );
   });
+
+test('the same fault of several disks is one step', async (t) => {
+  const faults = POWER_FAILURE.replace('[', '[{ at: 1, disk: { host: all, slow: 5 }, until: 900 }, ');
+  t.regex(await tell(t, formatCluster(NO_SYNC, faults)), /^the disks of db1, db2 and db3 are slow /);
+});
+
+test('a value that was removed before its acknowledgement is not said to be on a disk', async (t) => {
+  const store = CLUSTER_FILES['store.js']
+    .replace('entries.push(entry);', '$& fs.ftruncateSync(log, 0); fs.fsyncSync(log);')
+    .replace('socket.end(JSON', 'setTimeout((reply) => socket.end(reply), 9, JSON');
+  t.regex(
+    await tell(t, formatCluster('').replace('hosts: 3', 'hosts: 1'), { 'store.js': store }),
+    /db1 truncates data\.log.*\ndb1 acknowledges it; by then it was no longer seen in any file/,
+  );
+});

@@ -87,7 +87,7 @@ export async function exploreRounds(
   if (rounds?.aimedRuns && points.planned === 0) search.doubts.add(NO_MOMENT);
   else if (!rounds?.plainRuns || (effects.length > 0 && points.done === 0))
     search.doubts.add(
-      'the search ended before it had tried both aimed faults and plain rounds; let it run longer',
+      'the search ended before it had tried both a fault at a rare moment and plain rounds; let it run longer',
     );
   search.doubtUnreached();
   return search.conclude();
