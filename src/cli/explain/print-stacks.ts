@@ -21,11 +21,16 @@ const LIBRARY_FRAME =
 export function printStacks(scenario: Scenario, { lines }: Story, paint: Paint): void {
   const { name } = createWording(scenario);
   const printed = new Set<string>();
+  let reason = 'docs/reference/failures.md#stacks lists the reasons';
   for (const [index, { stops = [] }] of lines.entries())
     for (const stop of stops.filter(({ role }) => role !== undefined)) {
       const stacks = readStacks(scenario, stop);
       if (stacks === 'needs gdb')
         return out.lines(['', paint.faint('  to see the stacks at these steps, install gdb')]);
+      if (stacks === 'other course') {
+        reason = 'the hook that reads the stacks of scripts changes the timing of this run';
+        continue;
+      }
       const shown = chooseFrames(stacks, stop);
       if (shown.length === 0) continue;
       const title =
@@ -45,10 +50,7 @@ export function printStacks(scenario: Scenario, { lines }: Story, paint: Paint):
       paint.faint('  A stack shows where a step happened. The bug may lie in code that ran earlier.'),
     ]);
   else if (lines.some(({ stops }) => stops?.some(({ role }) => role)))
-    out.lines([
-      '',
-      paint.faint('  no stack could be read; docs/reference/failures.md#stacks lists the reasons'),
-    ]);
+    out.lines(['', paint.faint(`  no stack could be read; ${reason}`)]);
 }
 
 /** Threads without a frame of the program are left out, if others have one. */

@@ -18,8 +18,11 @@ export type Stack = readonly string[];
 const SCRIPT_RUNTIME = /^(?:node(?:js)?|python|ruby|php(?:-fpm)?)[-.\d]*$/;
 const WITHOUT_STACKS = /^(?:java|beam\.smp|dotnet|(?:ba|da)?sh)$/;
 
+/** `other course`: with the hook for scripts, the run does not come to the call. */
+type StackObstacle = 'needs gdb' | 'other course';
+
 /** Returns the stack at the call of a stop. Without a call, it returns those of all threads of the host. */
-export function readStacks(scenario: Scenario, stop: Stop): readonly Stack[] | 'needs gdb' {
+export function readStacks(scenario: Scenario, stop: Stop): readonly Stack[] | StackObstacle {
   if (!isTraced(must(scenario.hosts[stop.host - 1]?.process, 'a service')))
     return stop.call ? readScriptStacks(scenario, stop) : [];
   const folder = mkdtempSync(join(tmpdir(), 'orrery-cores-'));
@@ -42,24 +45,23 @@ export function readStacks(scenario: Scenario, stop: Stop): readonly Stack[] | '
         (basename(executable) === 'node' && !readFileSync(executable).includes('_ZN4node5StartEiPPc')),
     );
     if (native.length > 0 && !hasGdb()) return 'needs gdb';
-    return [
-      ...native.flatMap((core) => readBacktraces(core, stop.call ? 'first' : 'all')),
-      ...(native.length < shown.length ? readScriptStacks(scenario, stop) : []),
-    ];
+    const scripts = native.length < shown.length ? readScriptStacks(scenario, stop) : [];
+    if (scripts === 'other course') return scripts;
+    return [...native.flatMap((core) => readBacktraces(core, stop.call ? 'first' : 'all')), ...scripts];
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
-function readScriptStacks(scenario: Scenario, stop: Stop): readonly Stack[] {
+function readScriptStacks(scenario: Scenario, stop: Stop): readonly Stack[] | 'other course' {
   // A script has left its own code when its runtime exits, and has printed its stack if that was an error.
   if (stop.call?.kind === 'exit') return [];
-  let stacks: readonly Stack[] = [];
+  let stacks: readonly Stack[] | undefined;
   const atStop = (program: StoppedProgram): void => {
     if (hasReached(program, stop)) stacks = program.inspector?.readScriptStacks?.() ?? [program.stack ?? []];
   };
   runUntilFailure(() => visitStop(scenario, stop, { findsOrigins: true, atStop }));
-  return stacks;
+  return stacks ?? (stop.call ? 'other course' : []);
 }
 
 function hasReached({ isRunning, isAtCall }: StoppedProgram, { call }: Stop): boolean {

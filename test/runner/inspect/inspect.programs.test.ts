@@ -192,3 +192,16 @@ test('a service inside the simulator has files to save, and no shell', (t) => {
   t.regex(replay('--save other').stderr, /name a host with --node/);
   t.regex(replay('--step 99').stderr, /--step is 99; allowed: 1 to \d+/);
 });
+
+needs(TRACER, 'python3').test('explain says so if the hook for stacks changes the run', (t) => {
+  const { folder, run } = createProject(t, 'command: /usr/bin/python3 store.py');
+  const delay = "import sys, time; time.sleep(0.05 * ('ctypes' in sys.modules))";
+  writeFileSync(
+    join(folder, 'store.py'),
+    FORGETFUL_STORES['store.py'].replace('        client, _ =', `        ${delay}\n$&`),
+  );
+  t.regex(
+    run('explain orrery.yaml --time 0').stdout,
+    /no stack could be read; the hook .* changes the timing/,
+  );
+});

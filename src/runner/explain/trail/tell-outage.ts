@@ -29,6 +29,8 @@ export interface DraftStory {
 
 /** So many faults that had ended before the last success are told, since a bug may show late. */
 const EARLIER_FAULTS = 2;
+/** If no more faults than this follow the first error, they tell more than the hosts' output. */
+const FEW_LATER_FAULTS = 5;
 /** The stacks of each take another run. */
 const MAX_HANGING_HOSTS = 3;
 const MAX_ERROR_LENGTH = 130;
@@ -174,6 +176,6 @@ function tellFaults(
     ...causes.map((period) => tellFault(run, period, 0)),
     ...(causes.length > 0 ? [] : ended.slice(-EARLIER_FAULTS)).map((period) => tellFault(run, period, 5)),
     ...near.map((period, index) => tellFault(run, period, 2 - index / near.length)),
-    ...after.map((period) => tellFault(run, period, 6)),
+    ...after.map((period) => tellFault(run, period, after.length <= FEW_LATER_FAULTS ? 2 : 6)),
   ];
 }

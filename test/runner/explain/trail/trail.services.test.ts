@@ -272,6 +272,16 @@ test('the story of refused writes leads from the last accepted one to the first 
   );
 });
 
+test('the few faults after the first error are told before the output of hosts', async (t) => {
+  const noise = `for (const word of ['disk', 'peer', 'term']) setTimeout(() => isRestarted && console.log('error: ' + word + ' failed '.repeat(20)), 30);`;
+  const pauses = [510, 520, 530, 1100, 1200, 1300, 1400, 1500].map(
+    (at) => `{ at: ${at}, pause: db3, until: ${at + 5} }`,
+  );
+  const text = formatCluster('REFUSES: writes', `faults: [{ at: 500, kill: db1, until: 550 }, ${pauses}]`);
+  const story = await tell(t, text, { 'store.js': CLUSTER_FILES['store.js'] + noise });
+  t.is(story.match(/db3 is paused/g)?.length, pauses.length, story);
+});
+
 for (const kind of ['set', 'queue', 'list-append'])
   test(`a lost element of the workload ${kind} has a trail`, async (t) => {
     const store = `const lists = {};
