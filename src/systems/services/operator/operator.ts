@@ -50,8 +50,8 @@ export class Operator {
   #quickCount = 0;
   /** By host. */
   readonly #stopCounts = new Map<number, number>();
-  /** The host whose data is gone, without a command that has shown it to be copied again. */
-  #emptiedHost: number | undefined;
+  /** The job that has destroyed the data of its host, without a command that has shown it to be copied again. */
+  #destructiveJob: Job | undefined;
   /** The actions that have left the data of a host as it was. */
   readonly #harmlessNames = new Set<string>();
   /** Why no further server is stopped. */
@@ -128,8 +128,10 @@ export class Operator {
     // The rest of such a cluster may be unable to agree on a replacement.
     if (isSmallest && (name === LEAVE || (states.includes('left') && !this.#harmlessNames.has(name))))
       return 'too few members would remain';
-    if ((this.#emptiedHost ?? host) === host || this.#harmlessNames.has(name)) return this.#haltReason;
-    return `the data of ${this.#names.getName(this.#emptiedHost ?? host)} is gone, and its action has no ready command`;
+    const earlier = this.#destructiveJob;
+    if (earlier === undefined || earlier.host === host || this.#harmlessNames.has(name))
+      return this.#haltReason;
+    return `the data of ${this.#names.getName(earlier.host)} is gone after the action ${earlier.name}, which has no ready command`;
   }
 
   *#restart(job: Job): Script<void> {
@@ -141,7 +143,7 @@ export class Operator {
     const stoppedFailure = yield* steps.insist(() => steps.workStopped());
     const kept = new Set(listFiles());
     const isHarmless = files.length > 0 && files.every((file) => kept.has(file));
-    if (!isHarmless && plan.ready === undefined) this.#emptiedHost = host;
+    if (!isHarmless && plan.ready === undefined) this.#destructiveJob = job;
     if (isHarmless && stoppedFailure === undefined) this.#harmlessNames.add(name);
     yield* sleep(this.#place.requests, this.#drawDowntime(host));
     yield* steps.start();
@@ -176,12 +178,12 @@ export class Operator {
   }
 
   *#leave(job: Job): Script<void> {
-    const { host, plan, steps } = job;
+    const { plan, steps } = job;
     this.#record(job, 'began', undefined, 'unknown');
     let failure = (yield* steps.insist(() => steps.work())) ?? (yield* steps.awaitReady());
     if (failure === undefined) yield* steps.stop();
     failure ??= yield* steps.insist(() => steps.workStopped());
-    if (plan.ready === undefined) this.#emptiedHost = host;
+    if (plan.ready === undefined) this.#destructiveJob = job;
     if (failure !== undefined) {
       this.#halt(job);
       yield* steps.start();

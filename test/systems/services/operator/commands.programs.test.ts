@@ -18,7 +18,7 @@ expect: { convergence: unchecked }`,
 testWith(['redis-server'], 'without a ready command, only one host loses its data', async (t) => {
   const blind = await run(t, '{ stopped: rm -r appendonlydir }');
   t.like(blind.tested.actions.chore, { begun: 1, succeeded: 1 });
-  t.regex(blind.tested.actions.chore.reason, /the data of db1 is gone/);
+  t.regex(blind.tested.actions.chore.reason, /the data of db1 is gone after the action chore/);
   t.regex(blind.unmet, /^acknowledged-writes broken/);
   t.is(
     (await run(t, '{ stopped: rm -r appendonlydir, ready: redis-cli ping }')).tested.actions.chore.succeeded,
