@@ -151,6 +151,10 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
     return host !== undefined && host.state !== 'crashed' && host.bootCount === bootCountAtOpen;
   }
 
+  protected getWatchHost(watchId: number): Host {
+    return must(this.#watchLocations.get(watchId), 'watch', watchId).host;
+  }
+
   /** Lets the node send `eventCount` more events. */
   addCredit(watchId: number, eventCount: number): void {
     const host = this.#watchLocations.get(watchId)?.host;

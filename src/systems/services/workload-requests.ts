@@ -227,8 +227,13 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     this.#watches.open(this.#world.host(host), watch, request);
   }
 
+  /** A watcher leaves a host that may be no member, since nothing is demanded of that. */
   override isWatchOpen(watch: number): boolean {
-    return super.isWatchOpen(watch) && this.#watches.isOpen(watch);
+    return (
+      super.isWatchOpen(watch) &&
+      this.#watches.isOpen(watch) &&
+      this.members.get(this.getWatchHost(watch).number) === 'member'
+    );
   }
 
   override closeWatch(watch: number): void {

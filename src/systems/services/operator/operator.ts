@@ -11,6 +11,7 @@ import {
   LEAVE,
 } from '../../../sim/scenario/actions.ts';
 import type { HostNames } from '../../../sim/scenario/addresses.ts';
+import { UNCHECKED } from '../../../sim/scenario/expectation.ts';
 import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { ActionPlan } from '../../../sim/scenario/services.ts';
@@ -144,7 +145,10 @@ export class Operator {
     const kept = new Set(listFiles());
     const isHarmless = files.length > 0 && files.every((file) => kept.has(file));
     if (!isHarmless && plan.ready === undefined) this.#destructiveJob = job;
-    if (isHarmless && stoppedFailure === undefined) this.#harmlessNames.add(name);
+    // A command that found nothing to delete on one host may empty the next.
+    if (!isHarmless) this.#harmlessNames.delete(name);
+    else if (stoppedFailure === undefined && this.#destructiveJob?.name !== name)
+      this.#harmlessNames.add(name);
     yield* sleep(this.#place.requests, this.#drawDowntime(host));
     yield* steps.start();
     const failure = stoppedFailure ?? (yield* steps.insist(() => steps.work()));
@@ -195,9 +199,17 @@ export class Operator {
     this.#haltReason ??= `${name} has failed on ${this.#names.getName(host)}`;
   }
 
-  *#awaitService({ plan }: Job): Script<Failure> {
+  /** The final reads have a time for recovery of their own, so they may miss an outage that this has seen. */
+  *#awaitService({ host, plan }: Job): Script<Failure> {
     if (plan.careful === false) return undefined;
     const failure = yield* poll(this.#place, () => this.#checkService());
+    const isExcused = this.#scenario.expectations.some(
+      ({ checker, wanted }) => checker === 'recovery' && wanted === UNCHECKED,
+    );
+    if (failure !== undefined && !isExcused) {
+      const text = `the operator gave up after ${this.#place.maxWaitTicks} ms without a fault, since ${failure}; raise recovery if the cluster may take longer`;
+      this.#recordNote(host, { kind: 'untested', text });
+    }
     this.#haltReason ??= failure;
     return failure;
   }
@@ -224,14 +236,18 @@ export class Operator {
   #recordEnd(job: Job, failure: Failure, member?: Membership): void {
     this.#record(job, failure === undefined ? 'succeeded' : 'failed', failure, member);
     if (member !== 'unknown') return;
-    const { world } = this.#place;
     const text = `${this.#names.getName(job.host)} may be no member after its action ${job.name} has failed, and is not judged`;
-    this.#recorder.recordRare({
-      kind: 'noted',
-      tick: world.now,
-      node: world.host(job.host).nodeId,
-      note: { kind: job.name === JOIN || job.name === LEAVE ? 'warned' : 'untested', text },
+    this.#recordNote(job.host, {
+      kind: job.name === JOIN || job.name === LEAVE ? 'warned' : 'untested',
+      text,
     });
+  }
+
+  #recordNote(host: number, note: CommonNote): void {
+    const { world } = this.#place;
+    const event = { kind: 'noted', tick: world.now, node: world.host(host).nodeId, note } as const;
+    this.#members.add(event);
+    this.#recorder.recordRare(event);
   }
 
   #record(
@@ -240,16 +256,12 @@ export class Operator {
     reason?: string,
     member?: Membership,
   ): void {
-    const { world } = this.#place;
-    const note: ActionNote = {
+    this.#recordNote(host, {
       kind: 'action',
       name,
       phase,
       ...(reason && { reason }),
       ...(member && { membership: member }),
-    };
-    const event = { kind: 'noted', tick: world.now, node: world.host(host).nodeId, note } as const;
-    this.#members.add(event);
-    this.#recorder.recordRare(event);
+    });
   }
 }

@@ -36,3 +36,9 @@ testWith(
     t.like(tested.actions.chore, { begun: 2, succeeded: 2 });
   },
 );
+
+testWith(['redis-server'], 'an action that has spared one host still empties only one other', async (t) => {
+  const action = `{ stopped: "sh -c '[ \${index} = 1 ] || rm -r appendonlydir'" }`;
+  const { tested } = await run(t, action, '{ at: 950, action: chore, host: db1 }');
+  t.like(tested.actions.chore, { begun: 2, succeeded: 2 });
+});

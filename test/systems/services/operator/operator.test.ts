@@ -58,6 +58,12 @@ test('a host that never serves after its restart fails the run, and no other is 
   t.regex(rolled.unmet, /recovery broken: .*db1 does not serve/);
 });
 
+test('an outage after a restart that outlasts the time for recovery prevents a pass', async (t) => {
+  const isSlow = 'if (isRestarted && Date.now() < (globalThis.first ??= Date.now()) + 2500) return send(503)';
+  const { unmet } = await run(t, ROLL, '{ at: 500, action: roll, host: db1 }', isSlow);
+  t.regex(unmet, /^exercised undecided: .*gave up after 1500 ms without a fault, since only 2 of 3 hosts/);
+});
+
 test('a function of the adapter can be an action, and its error is counted', async (t) => {
   const faults = '{ at: 500, action: wipe, host: db1 }, { at: 600, action: ask, host: db1 }';
   const { unmet, tested } = await run(t, 'actions: { wipe: { call: wipe }, ask: { call: refuse } }', faults);
@@ -95,6 +101,29 @@ test('after a join that has failed, nothing is demanded of its host', async (t) 
   );
   t.is(listSteps(joined), 'began 3, failed 3');
   t.is(joined.unmet, '');
+});
+
+test('a watcher moves away from a host that may have left', async (t) => {
+  const adapter = `${ADAPTER}
+    const log = []; let gone;
+    const { put } = exports;
+    exports.put = async (write) => { const response = await put(write); log.push({ key: write.key, value: write.value }); return response; };
+    exports.detach = ({ host }) => { gone = host; throw new Error('timeout'); };
+    exports.watch = async ({ host, after = 0, signal, onChange }) => {
+      for (; !signal.aborted; await new Promise((done) => setTimeout(done, 100)))
+        while (host !== gone && after < log.length) onChange({ ...log[after], position: ++after });
+    };`;
+  const text = format(
+    'actions: { leave: { call: detach } }',
+    'faults: [{ at: 500, action: leave, host: db3 }]\nheal: 1500',
+  );
+  const files = { ...formatFiles(), 'client.js': adapter };
+  const { unmet } = await runCluster(
+    t,
+    text.replace('once: 1', '$&, clients: 1, watch: { watchers: 6 }'),
+    files,
+  );
+  t.is(unmet, '');
 });
 
 const build = (t, fields: string, rest: string) =>
@@ -159,5 +188,5 @@ test('a step that fails because the server does not serve again prevents a pass'
       )
     ).unmet;
   t.regex(await upgrade('if (isRestarted) process.exit(1)'), /recovery broken/);
-  t.regex(await upgrade('if (isRestarted) return send(503)'), /^exercised undecided: db1 may be no member/);
+  t.regex(await upgrade('if (isRestarted) return send(503)'), /^exercised undecided: .*; db1 may be no member/);
 });
