@@ -42,7 +42,8 @@ export function adviseOnSweptFinding(file: string, { finding }: Scenario): reado
     : [];
 }
 
-function formatNearCommand(file: string, { search, row }: FindingRecord): string {
+function formatNearCommand(file: string, { search, row, sweep }: FindingRecord): string {
   const path = quotePath(join(dirname(file), search));
+  if (sweep) return `${applicationCommand()} sweep ${path}`;
   return `${applicationCommand()} ${row === undefined ? `explore ${path} --near ${quotePath(file)}` : `grade ${path}`}`;
 }

@@ -2,12 +2,14 @@
 
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import { parseScenario } from '../../runner/open/parse/scenario-file.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import type { NearFinding } from '../../runner/search/explore/near.ts';
+import { listOwnActs } from '../../runner/search/explore/rounds/plan.ts';
 import { type FaultEffect, SWARM_KIND_BY_EFFECT } from '../../runner/search/explore/rounds/timed-fault.ts';
 import { buildScenario } from '../../sim/scenario/build.ts';
 import type { FindingRecord } from '../../sim/scenario/finding.ts';
@@ -43,9 +45,14 @@ export function readNearFinding(file: string, searched: Testcase): NearFinding {
     throw badInput(
       `${file}: has no field finding; give --near a scenario that explore or shrink has saved, or leave --near out`,
     );
+  if (record.sweep)
+    throw badInput(
+      `${file}: was shrunk from a scenario without rounds, whose faults --near cannot repeat; use sweep on that scenario`,
+    );
   const current = searched.build(saved.seed);
   // Without the counts of `explore`, it was shrunk from the rounds of its seed.
-  const scenario = record.runs === undefined ? current : (readUnshrunk(file, record) ?? saved);
+  const unshrunk = record.runs === undefined ? current : readUnshrunk(file, record);
+  const scenario = unshrunk ?? saved;
   const describe = (one: Scenario): string =>
     `${listHostNames(one)} ${one.workload?.kind} ${one.recoveryTicks === undefined}`;
   if (current.roundLimits && describe(saved) !== describe(current))
@@ -57,12 +64,21 @@ export function readNearFinding(file: string, searched: Testcase): NearFinding {
     throw badInput(`${file}: finding.tactics is damaged in its unshrunk form; remove that field`);
   const allowed = current.roundLimits && listPermissions(current.roundLimits);
   const isAllowed = record.allowed?.match(/\S+/g)?.every((word) => allowed?.includes(word)) ?? true;
-  const canRepeat = isAllowed && `${listHostNames(scenario)}` === `${listHostNames(current)}`;
+  const isListed = !current.roundLimits || !unshrunk || listsActsOf(current, unshrunk);
+  const canRepeat = isAllowed && isListed && `${listHostNames(scenario)}` === `${listHostNames(current)}`;
   if (!canRepeat)
     warn(
       `${searched.file} now has other hosts or allows fewer faults, so the faults of the finding are not repeated`,
     );
   return { record, scenario: canRepeat ? scenario : undefined, tactics: tactics.output };
+}
+
+/** Whether a scenario still has all the faults that an earlier one listed beside its rounds, at whichever times. */
+function listsActsOf(current: Scenario, earlier: Scenario): boolean {
+  const listActions = (scenario: Scenario): readonly object[] =>
+    listOwnActs(scenario).map((act) => ({ ...act, at: 0, number: 0, fault: 0, request: 0 }));
+  const actions = listActions(current);
+  return listActions(earlier).every((action) => actions.some((one) => isDeepStrictEqual(one, action)));
 }
 
 function readUnshrunk(file: string, { unshrunk }: FindingRecord): Scenario | undefined {

@@ -4,6 +4,8 @@ export interface FindingRecord {
   readonly search: string;
   /** Set if `grade` has found it: the name of its row. */
   readonly row?: string | undefined;
+  /** Set if it was shrunk from a scenario without rounds, whose faults only a sweep repeats. */
+  readonly sweep?: boolean | undefined;
   /** The short key of the failure. */
   readonly key: string;
   /** Of the run that failed. */

@@ -116,8 +116,8 @@ export class Search {
   }
 
   /** Call this after the last run. */
-  doubtUnreached(): void {
-    for (const goal of this.#unreached ?? []) this.doubts.add(`no run reached ${goal}`);
+  doubtUnreached(otherGoals: readonly string[] = []): void {
+    for (const goal of [...(this.#unreached ?? []), ...otherGoals]) this.doubts.add(`no run reached ${goal}`);
   }
 
   async runTrials<T extends Trial>(

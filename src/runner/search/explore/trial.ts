@@ -17,8 +17,8 @@ import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-er
 import { identifyError, identifyRow } from '../../explain/identity/failures.ts';
 import { toFileAndLine } from '../../run/error-source.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
-import { type JudgedRow, judge } from '../../run/judge.ts';
-import type { Coverage } from '../../run/recovery/coverage.ts';
+import { Judge, type JudgedRow } from '../../run/judge.ts';
+import { type Coverage, listIdleActions } from '../../run/recovery/coverage.ts';
 import { simulate } from '../../run/simulate.ts';
 import { formatKey } from '../accepted/failure-key.ts';
 import { formatReleasedExploreKey } from '../accepted/released-keys.ts';
@@ -119,7 +119,10 @@ export function runTrial(base: Scenario, planned: Trial): TrialResult {
     if (!(error instanceof CustomProtocolError)) throw error;
     return { ...summarize(scenario, trial, survey, events, []), failures: [describeError(error, scenario)] };
   }
-  return summarize(scenario, trial, survey, events, judge(scenario, events).rows);
+  const judge = new Judge(scenario);
+  for (const event of events) judge.add(event);
+  const result = summarize(scenario, trial, survey, events, judge.end().rows);
+  return { ...result, unreached: [...result.unreached, ...listIdleActions(judge.measureCoverage())] };
 }
 
 /** @param trial the very one that `withTrial` has put into the scenario */

@@ -3,6 +3,7 @@
 import { basename } from 'node:path';
 import { must } from '../../../base/lib/assert.ts';
 import { maskSecrets } from '../../../base/os/secrets.ts';
+import type { FindingRecord } from '../../../sim/scenario/finding.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { relocateScenarioPaths } from '../../../systems/protocol/load/relocate.ts';
 import type { Failure } from '../../explain/identity/failures.ts';
@@ -30,9 +31,7 @@ export function shrinkFailure(
   { onText, ...options }: ShrinkOptions & { readonly onText?: ((text: string) => void) | undefined },
 ): ShrunkTestcase {
   const key = shortenKey(formatKey(failure.identity));
-  const isOfCluster =
-    scenario.roundLimits || (runsServices(scenario) && scenario.recoveryTicks !== undefined);
-  const earlier = scenario.finding ?? (isOfCluster ? { search: basename(file), key } : undefined);
+  const earlier = scenario.finding ?? describeOrigin(scenario, basename(file), key);
   // How often another failure of the same run has shown is not known.
   const finding = earlier && { ...earlier, key, ...(earlier.key !== key && { failed: undefined }) };
   const describe = (smaller: Scenario, itsFailure: Failure, isMinimal: boolean): Scenario =>
@@ -52,4 +51,12 @@ export function shrinkFailure(
   const text = formatBriefScenario(describe(shrunk.scenario, shrunk.failure, shrunk.isMinimal));
   onText?.(text);
   return { ...shrunk, text };
+}
+
+/** Only the failures of clusters are recorded as findings. */
+function describeOrigin(scenario: Scenario, search: string, key: string): FindingRecord | undefined {
+  if (scenario.roundLimits) return { search, key };
+  return runsServices(scenario) && scenario.recoveryTicks !== undefined
+    ? { search, sweep: true, key }
+    : undefined;
 }

@@ -7,6 +7,7 @@ const count = integer(1, 1_000_000_000);
 export const findingField = objectOf({
   search: required(path, 'scenario that was searched'),
   row: optional(text(1, 200), 'row of grade in which it failed'),
+  sweep: optional(boolean, 'whether it needs a sweep to be found again'),
   key: required(text(1, 200), 'short key of the failure'),
   digest: optional(text(1, 64), 'digest of the run that failed'),
   failed: optional(count, 'number of runs with this failure'),

@@ -155,5 +155,37 @@ test('the pass of a finding that was shrunk from listed faults shows no fix eith
   const run = (words: string) => runApplication(words.split(' '), folder).stdout;
   run('shrink orrery.yaml --runs 3 --out small.yaml');
   writeFileSync(join(folder, 'store.js'), CLUSTER_FILES['store.js'].replace('env.NO_SYNC', 'undefined'));
-  t.regex(run('small.yaml'), /does not show a fix.* explore orrery\.yaml --near small\.yaml/s);
+  t.regex(run('small.yaml'), /does not show a fix.* sweep orrery\.yaml\n/s);
+  t.regex(runApplication(['explore', 'orrery.yaml', '--near', 'small.yaml'], folder).stderr, /use sweep/);
+});
+
+const LONE_HOST = `services: { db: { file: store.js, port: 80, actions: { compact: { call: refuse } } } }
+timeFrom: ready
+workload: { adapter: client.js, clients: 1, every: 200 }
+recovery: 1200`;
+const LONE_FILES = {
+  ...CLUSTER_FILES,
+  'client.js': `${CLUSTER_FILES['client.js']} exports.refuse = () => false;`,
+};
+
+test('a search near a finding does not repeat a listed fault that the scenario has lost', (t) => {
+  const text = `${LONE_HOST}\nswarm: { rounds: 1, failover: 300, faults: [pause], actions: [] }`;
+  const folder = dirname(
+    writeProject(t, `${text}\nfaults: [{ at: 600, crash: db1, disk: lost, until: 700 }]`, LONE_FILES),
+  );
+  const explore = (words: string) =>
+    runApplication(`explore ${words} --workers 1 --runs 3`.split(' '), folder);
+  const [, file] = /explain (\S+)/.exec(explore('orrery.yaml').stdout) ?? [];
+  t.notRegex(explore(`orrery.yaml --near ${file}`).stderr, /allows fewer faults/);
+  writeFileSync(join(folder, 'fair.yaml'), text);
+  const fair = explore(`fair.yaml --near ${file}`);
+  t.regex(fair.stderr, /allows fewer faults/);
+  t.regex(fair.stdout, /showed in 0 of 3 runs/);
+});
+
+test('without rounds too, a search doubts an action that never succeeds', (t) => {
+  const text = `${LONE_HOST}\nfaults: [{ at: 300, action: compact, host: db1 }]`;
+  const folder = dirname(writeProject(t, text, LONE_FILES));
+  const { stdout } = runApplication('explore orrery.yaml --workers 1 --runs 2'.split(' '), folder);
+  t.regex(stdout, /no run reached a success of the action compact/);
 });

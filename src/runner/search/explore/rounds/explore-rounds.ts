@@ -2,7 +2,7 @@
 
 import { Dice, MAX_SEED, openStream } from '../../../../base/lib/random.ts';
 import type { RoundLimits } from '../../../../sim/scenario/rounds/limits.ts';
-import { addCoverage } from '../../../run/recovery/coverage.ts';
+import { addCoverage, listIdleActions } from '../../../run/recovery/coverage.ts';
 import { type NearFinding, planNearTrial } from '../near.ts';
 import { type ExploreOptions, type FaultExploration, Search } from '../search.ts';
 import type { Trial } from '../trial.ts';
@@ -89,7 +89,8 @@ export async function exploreRounds(
     search.doubts.add(
       'the search ended before it had tried both a fault at a rare moment and plain rounds; let it run longer',
     );
-  search.doubtUnreached();
+  // Runs with accepted failures count too, since a search may have no others.
+  search.doubtUnreached(listIdleActions(rounds?.tested));
   return search.conclude();
 }
 

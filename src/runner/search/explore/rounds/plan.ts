@@ -49,7 +49,7 @@ export type Schedule = Pick<Scenario, 'acts' | 'workload' | 'network' | 'heal' |
 /** The lengths of the load, in failover times. The first and the last of them have no faults. */
 const FAILOVERS = { calm: 3, aimed: 14, played: 14 };
 
-function listOwnActs({ acts }: Scenario): readonly Act[] {
+export function listOwnActs({ acts }: Scenario): readonly Act[] {
   return acts.filter(({ number }) => number < FIRST_SWARM_ACT_NUMBER && number !== HEAL_ACT_NUMBER);
 }
 
