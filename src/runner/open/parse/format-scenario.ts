@@ -5,12 +5,16 @@ import { assert } from '../../../base/lib/assert.ts';
 import { canonicalJson } from '../../../base/lib/json.ts';
 import { toBaselineField } from '../../../sim/scenario/baseline.ts';
 import { buildScenario } from '../../../sim/scenario/build.ts';
+import { convertYamlTree } from '../../../sim/scenario/file/convert-yaml-tree.ts';
+import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
 import { type FileStyle, toFileFields } from '../../../sim/scenario/format/scenario.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { ScenarioError } from '../../../sim/scenario/scenario-error.ts';
+import { type Place, ScenarioError } from '../../../sim/scenario/scenario-error.ts';
 import { SERVICES_PLACEHOLDER } from '../../../sim/scenario/services.ts';
-import { parseScenario } from './scenario-file.ts';
+import { parseScenario, validateScenario } from './scenario-file.ts';
 
+/** No error in a written scenario is shown, so one position serves for all. */
+const START: Place = { file: 'the written scenario', line: 1, column: 1 };
 const LINE_WIDTH = 120;
 /** A collection is written on one line if its JSON is at most this long. */
 const MAX_INLINE_LENGTH = 100;
@@ -23,7 +27,8 @@ const FOLDABLE_TEXT = /^\S\P{Cc}{100,}\S$/u;
  */
 export function formatScenario(loadedScenario: Scenario): string {
   const scenario = withoutLoadedCode(loadedScenario);
-  const roundTrips = (text: string) => tryCanonicalize(text, scenario.seed) === canonicalize(scenario);
+  const roundTrips = (text: string) =>
+    tryCanonicalize(() => parseScenario(text, START.file), scenario.seed) === canonicalize(scenario);
   const readableText = formatInStyle(scenario, 'readable');
   if (roundTrips(readableText)) return readableText;
   const exactText = formatInStyle(scenario, 'exact');
@@ -73,7 +78,7 @@ function canonicalize({ hasDefaultHeal: _, roundLimits: _limits, baseline, ...sc
 /** Both sides of a comparison use the same seed, so its value does not matter. */
 const ANY_SEED = 1;
 
-/** Each field costs a parse of the whole file, and a few lines less would not help the reader of a longer one. */
+/** Each field costs a validation of the whole file, and a few lines less would not help the reader of a longer one. */
 const MAX_BRIEF_ACTS = 100;
 
 /** Like `formatScenario`, but a scenario of services omits its defaults, and has its short collections on one line. */
@@ -99,33 +104,34 @@ export function formatBriefScenario(scenario: Scenario): string {
   return stringifyYaml(document);
 }
 
-/** Removes every field of a scenario file that makes no difference, by deleting each in turn and reparsing. */
+/** Removes every field of a scenario file that makes no difference, by deleting each in turn and validating the rest. */
 export function withoutDefaults(text: string, keptNames: readonly string[] = []): string {
   const document = parseDocument(text);
-  const canonicalOriginal = tryCanonicalize(text, ANY_SEED);
-  if (canonicalOriginal === undefined || !isMap(document.contents)) return text;
+  const { contents } = document;
+  const canonicalOriginal = tryCanonicalize(() => parseScenario(text, START.file), ANY_SEED);
+  if (canonicalOriginal === undefined || !isMap(contents)) return text;
+  // Writing the tree as YAML and parsing that would take most of the time. A written scenario has no aliases.
+  const validateRest = (): ScenarioFile =>
+    validateScenario(convertYamlTree(new Map(), contents, () => START));
   const removeDefaults = ({ items }: YAMLMap): void => {
     for (const pair of [...items]) {
       // Remove the field, and put it back if the scenario changes.
       const index = items.indexOf(pair);
       items.splice(index, 1);
-      if (
-        !keptNames.includes(`${pair.key}`) &&
-        tryCanonicalize(stringifyYaml(document), ANY_SEED) === canonicalOriginal
-      )
+      if (!keptNames.includes(`${pair.key}`) && tryCanonicalize(validateRest, ANY_SEED) === canonicalOriginal)
         continue;
       items.splice(index, 0, pair);
       if (isMap(pair.value)) removeDefaults(pair.value);
     }
   };
-  removeDefaults(document.contents);
+  removeDefaults(contents);
   return stringifyYaml(document);
 }
 
-/** Returns the canonical form of the scenario in `text`, or undefined if the text is invalid. */
-function tryCanonicalize(text: string, seed: number): string | undefined {
+/** Returns the canonical form of the scenario that `read` returns, or undefined if it is invalid. */
+function tryCanonicalize(read: () => ScenarioFile, seed: number): string | undefined {
   try {
-    return canonicalize(buildScenario(parseScenario(text, 'the written scenario'), seed));
+    return canonicalize(buildScenario(read(), seed));
   } catch (error) {
     if (error instanceof ScenarioError) return undefined;
     throw error;

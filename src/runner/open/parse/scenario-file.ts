@@ -1,7 +1,8 @@
 import { buildScenario } from '../../../sim/scenario/build.ts';
 import { findBaselineNeeds } from '../../../sim/scenario/expand/baseline.ts';
 import { planServices } from '../../../sim/scenario/expand/services.ts';
-import { parseScenarioFile } from '../../../sim/scenario/file/parse.ts';
+import { parseScenarioFile, validateScenarioFile } from '../../../sim/scenario/file/parse.ts';
+import type { LocatedContent } from '../../../sim/scenario/file/positions.ts';
 import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
 import { createScenarioSchema } from '../../../sim/scenario/file/scenario-fields.ts';
 import { withChoice } from '../../../sim/scenario/rounds/choice.ts';
@@ -34,6 +35,11 @@ export function readScenarioFile(text: string, fileName: string): ParsedTestcase
 /** Parses and validates a scenario file, with the settings of the store. Throws a `ScenarioError`. */
 export function parseScenario(text: string, fileName: string): ScenarioFile {
   return parseScenarioFile(text, fileName, settingsField);
+}
+
+/** Like `parseScenario`, for content that has been read. */
+export function validateScenario(content: LocatedContent): ScenarioFile {
+  return validateScenarioFile({ ...content, diagnostics: [] }, settingsField);
 }
 
 /** Returns the schema of a scenario file with this many hosts, with the settings of the store. */

@@ -11,7 +11,7 @@ import type { SettingsField } from './scenario-fields.ts';
 import { createScenarioSchema, type ScenarioFile } from './scenario-fields.ts';
 import { findHostNames } from './service-fields.ts';
 import { DEFAULT_NODE_RANGE } from './swarm-fields.ts';
-import { readYaml } from './yaml-text.ts';
+import { readYaml, type YamlFile } from './yaml-text.ts';
 
 /**
  * Parses and validates a scenario file in YAML or JSON. Cross-field checks run only if every field is valid.
@@ -23,7 +23,14 @@ export function parseScenarioFile(
   fileName: string,
   settingsField: SettingsField,
 ): ScenarioFile {
-  const { value: content, positions, diagnostics } = readYaml(text, fileName);
+  return validateScenarioFile(readYaml(text, fileName), settingsField);
+}
+
+/** Like `parseScenarioFile`, for a file whose YAML has been read. */
+export function validateScenarioFile(
+  { value: content, positions, diagnostics }: YamlFile,
+  settingsField: SettingsField,
+): ScenarioFile {
   const result = v.safeParse(getSchema(content, settingsField), content);
   if (!result.success)
     throwIfErrors([
