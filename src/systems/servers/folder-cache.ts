@@ -50,7 +50,7 @@ export class FolderCache {
     attempt(() => {
       // The archives hold the user's data.
       mkdirSync(this.#folder, { recursive: true, mode: 0o700 });
-      runTar(['-czf', unfinished, '-C', source, '.']);
+      pack(source, unfinished);
       renameSync(unfinished, archive);
     });
     attempt(() => rmSync(unfinished, { force: true }));
@@ -71,6 +71,17 @@ export class FolderCache {
       if (keptBytes + size <= this.#maxBytes) keptBytes += size;
       else rmSync(path, { force: true });
     }
+  }
+}
+
+function pack(folder: string, archive: string): void {
+  const args = ['-cf', archive, '-C', folder, '.'];
+  try {
+    // The default level takes twice as long, and saves an eighth of the size.
+    runTar(['--use-compress-program=gzip -1', ...args]);
+  } catch {
+    // BusyBox lacks that option.
+    runTar(['-z', ...args]);
   }
 }
 
