@@ -1,6 +1,7 @@
 /** The rules of the judge, on recorded observations. No process is started. */
 import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
+import { getOrAdd } from '../../../src/check/collections.ts';
 import type { RuleName } from '../../../src/check/races/rules.ts';
 import { APPS, type App } from '../../runner/search/race/apps.ts';
 import { readRecording, remember, search, searchRecording } from '../../runner/search/race/recordings.ts';
@@ -97,8 +98,8 @@ const OTHER_NAMES = new Map(
 /** These fields have Orrery's own words. */
 const FIXED_FIELDS = ['kind', 'fileVerb', 'aggregate', 'verb'];
 
-/** Gives other methods to the routes, and other names to them and to the tables and folders of the findings. */
-function rename<Data>({ flow, keys }: App, data: Data): Data {
+/** Returns a function that gives other methods to the routes, and other names to them and to the tables and folders of the findings. */
+function createRenamer({ flow, keys }: App): <Data>(data: Data) => Data {
   const words = new Set(
     [...flow.map((request) => request.split(' ')[1]), ...keys.map((key) => key.split(' ').at(-1))]
       .join()
@@ -106,9 +107,17 @@ function rename<Data>({ flow, keys }: App, data: Data): Data {
   );
   const replace = (word: string) =>
     OTHER_NAMES.get(word) ?? (words.has(word) ? `logout_${[...word].reverse().join('')}` : word);
-  return JSON.parse(JSON.stringify(data), (field, value) =>
-    typeof value === 'string' && !FIXED_FIELDS.includes(field) ? value.replace(/\w+/g, replace) : value,
-  );
+  const texts = new Map<string, string>();
+  const rename = (value: unknown, field = ''): unknown => {
+    if (typeof value === 'string' && !FIXED_FIELDS.includes(field))
+      return getOrAdd(texts, value, () => value.replace(/\w+/g, replace));
+    if (typeof value !== 'object' || value === null) return value;
+    if (Array.isArray(value)) return value.map((item) => rename(item));
+    const copy: Record<string, unknown> = { ...value };
+    for (const name in copy) copy[name] = rename(copy[name], name);
+    return copy;
+  };
+  return <Data>(data: Data) => rename(data) as Data;
 }
 
 /** The ID of a job is a hash of its statements, so renaming changes it. A run does not depend on it. */
@@ -132,12 +141,13 @@ for (const app of APPS)
       coverage?.rules,
       coverage?.tried.map(({ result }) => result),
     ];
+    const rename = createRenamer(app);
     for (const isFixed of [false, true]) {
       const calls = readRecording(app, isFixed).map(
-        ([call, result]) => [JSON.stringify(rename(app, JSON.parse(call))), rename(app, result)] as const,
+        ([call, result]) => [JSON.stringify(rename(JSON.parse(call))), rename(result)] as const,
       );
       const renamed = await search(remember(new CallsOfAnyJob(calls)), {
-        settings: rename(app, app.settings ?? {}),
+        settings: rename(app.settings ?? {}),
       });
       t.deepEqual(summarize(renamed), summarize(await searchOnce(app.file, isFixed)));
       t.false(renamed.keys.some((key) => app.keys.includes(key)));

@@ -95,8 +95,16 @@ export async function searchForReal(app: App, isFixed: boolean, depth?: Options[
   return result;
 }
 
-export function readRecording(app: App, isFixed: boolean): readonly [call: string, result: unknown][] {
-  return JSON.parse(`${brotliDecompressSync(readFileSync(getPath(app, isFixed)))}`);
+type Recording = readonly [call: string, result: unknown][];
+
+/** Tests search one recording many times in a row. All of them together would take too much memory. */
+let latest: { readonly path: string; readonly calls: Recording } | undefined;
+
+export function readRecording(app: App, isFixed: boolean): Recording {
+  const path = getPath(app, isFixed);
+  if (latest?.path !== path)
+    latest = { path, calls: JSON.parse(`${brotliDecompressSync(readFileSync(path))}`) };
+  return latest.calls;
 }
 
 const plainSearches = new Map<string, ReturnType<typeof search>>();
