@@ -68,6 +68,11 @@ export class EventQueue {
     return (this.#buffer.length - HORIZON) / EVENT_WORDS;
   }
 
+  /** Whether the current tick has an event left. */
+  get hasDueEvent(): boolean {
+    return this.#readPosition !== this.#buffer[this.now & BUCKET_MASK];
+  }
+
   /** Adds an event for this tick or a later one. `kind` must be below 32. */
   push(tick: number, kind: number, target: number, arg1: number, arg2: number, reference: unknown): void {
     // Testing first spares the hot path a call, which V8 does not inline in short runs.

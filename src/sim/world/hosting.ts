@@ -48,12 +48,16 @@ export interface HostStarter {
   readonly hasTimedOut: boolean;
   /** Whether a set-up client has failed, so that the test cannot begin. */
   readonly hasFailed: boolean;
+  /** Returns the first tick, from now on, at which it may act or its fields may change without any event. */
+  findDueTick(): number;
 }
 
 /** Applies the faults that wait for something other than a tick, and looks for hangs. */
 export interface Supervisor {
   /** Called once in each tick, between steps. */
   playTick(): void;
+  /** Returns the first tick, from now on, at which it may act or change an answer without any event. */
+  findDueTick(): number;
   heal(): void;
   readonly hasFoundHang: boolean;
   /**

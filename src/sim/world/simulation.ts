@@ -85,6 +85,36 @@ export class Simulation<Node extends HostedNode> {
     world.advance();
   }
 
+  /**
+   * Has the same effect as one or more calls of `playTick`, between which `isOver` would not change. Services that wait
+   * for a timeout have minutes of ticks in which nothing happens, and these are passed at once.
+   * @param lastTick a later tick, beyond which it does not move
+   */
+  playOrSkipTicks(lastTick = Infinity): void {
+    const { world } = this;
+    const dueTick = world.hasDueEvent ? world.now : this.#findDueTick();
+    if (dueTick > world.now) world.advanceToEvent(Math.min(dueTick, lastTick));
+    else this.playTick();
+  }
+
+  /** Returns the first tick at which something other than an event may happen, or the run may end. */
+  #findDueTick(): number {
+    const { now, hosting } = this.world;
+    const { startup, supervisor, requests } = hosting;
+    const { improvise, snapshotTicks, stopTick = Infinity } = this.#options;
+    const { origin } = this;
+    if (supervisor === undefined || origin === undefined || improvise || snapshotTicks) return now;
+    if (requests.finalReads !== undefined && this.#isPlanOver) return now;
+    const endTick = origin + this.#scenario.endTick;
+    return Math.min(
+      stopTick,
+      endTick > now ? endTick : Infinity,
+      origin + (this.#scenario.acts[this.#nextActIndex]?.at ?? Infinity),
+      startup?.findDueTick() ?? this.#hostsByStartTick[this.#nextHostIndex]?.startTick ?? Infinity,
+      supervisor.findDueTick(),
+    );
+  }
+
   #startHosts(): void {
     const { world } = this;
     if (world.hosting.startup !== undefined) return world.hosting.startup.startHosts();

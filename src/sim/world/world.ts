@@ -95,6 +95,16 @@ export class World<Node extends HostedNode> {
     this.random.beginTick(this.now);
   }
 
+  get hasDueEvent(): boolean {
+    return this.#queue.hasDueEvent;
+  }
+
+  /** Moves to the first tick that has an event, but not beyond `lastTick`. */
+  advanceToEvent(lastTick: number): void {
+    const queue = this.#queue;
+    while (queue.now < lastTick && !queue.hasDueEvent) this.advance();
+  }
+
   /** Boots a host, for the first time or after a crash. */
   start(host: Host<Node>, diskAtRestart: DiskAtRestart = { kind: 'kept' }): void {
     if (host.isDead) return;

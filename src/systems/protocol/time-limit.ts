@@ -59,7 +59,7 @@ export function simulateWithTimeLimit(
   recorder: Recorder,
 ): Simulation<ServingNode> {
   const simulation = openSimulation(recorder);
-  const timedRun = { simulation, program, seed, playTick: () => simulation.playTick() };
+  const timedRun = { simulation, program, seed, playTick: () => simulation.playOrSkipTicks() };
   const hungTick = playUntilOverOrHung(timedRun, () => simulation.isOver);
   if (hungTick === undefined) return simulation;
   const error =

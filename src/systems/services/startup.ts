@@ -33,6 +33,8 @@ interface PendingHost {
   readonly startTick: number;
   /** The services and clients that it waits for. */
   readonly after: readonly string[];
+  /** Whether it is a host of the workload or a standby host, which need not become ready. */
+  readonly isExempt: boolean;
   startedAt: number | undefined;
 }
 
@@ -74,6 +76,7 @@ export class Startup implements HostStarter {
         plan,
         startTick,
         after: getAfter(plan, plans),
+        isExempt: plan.use === 'workload' || isStandby(names.plans, number),
         startedAt: undefined,
       };
     });
@@ -85,16 +88,39 @@ export class Startup implements HostStarter {
   }
 
   get hasTimedOut(): boolean {
-    if (this.readyTick === undefined || this.#world.now - this.#lastProgressTick <= MAX_CLIENT_MS)
-      return false;
+    const isLate = this.readyTick !== undefined && this.#world.now - this.#lastProgressTick > MAX_CLIENT_MS;
+    return isLate && !this.#isClientDueLater();
+  }
+
+  #isClientDueLater(): boolean {
     const isWaiting = this.#pending.some(({ startedAt }) => startedAt === undefined);
-    const isDueLater =
-      isWaiting && this.#pending.some((pending) => this.#world.now <= this.#getStartTick(pending));
-    return !isDueLater;
+    return isWaiting && this.#pending.some((pending) => this.#world.now <= this.#getStartTick(pending));
   }
 
   startHosts(): void {
-    if (this.#pending.length === 0 && this.readyTick !== undefined) return;
+    if (this.readyTick === undefined || this.#isAnyHostDue()) this.#updateHosts();
+  }
+
+  findDueTick(): number {
+    const { now } = this.#world;
+    if (this.readyTick === undefined || this.#isAnyHostDue()) return now;
+    const timeoutTick = this.#lastProgressTick + MAX_CLIENT_MS + 1;
+    let dueTick = timeoutTick > now ? timeoutTick : Infinity;
+    for (const pending of this.#pending) {
+      const startTick = this.#getStartTick(pending);
+      if (startTick >= now) dueTick = Math.min(dueTick, startTick);
+    }
+    return dueTick;
+  }
+
+  /** It is asked in each tick while a client runs, so it creates no closure or list. */
+  #isAnyHostDue(): boolean {
+    for (const pending of this.#pending)
+      if (pending.startedAt === undefined ? this.#mayStart(pending) : this.#isFinished(pending)) return true;
+    return false;
+  }
+
+  #updateHosts(): void {
     const { now } = this.#world;
     const finished = this.#pending.filter((pending) => this.#isFinished(pending));
     if (finished.length > 0) {
@@ -117,10 +143,10 @@ export class Startup implements HostStarter {
     if (this.readyTick === undefined && !this.hasFailed) throw this.#createWaitError('at the end of the run');
   }
 
-  #isFinished({ host, plan, startedAt }: PendingHost): boolean {
+  #isFinished({ host, plan, isExempt, startedAt }: PendingHost): boolean {
     const { node } = host;
     if (startedAt === undefined || node === undefined) return false;
-    if (plan.use === 'workload' || isStandby(this.#names.plans, host.number)) return true;
+    if (isExempt) return true;
     if (plan.role !== undefined) return node.hasEnded || host.state === 'crashed';
     const mayBeWorker =
       plan.port === undefined && plan.ready === undefined && !this.#awaited.has(plan.service);
@@ -129,9 +155,9 @@ export class Startup implements HostStarter {
     return this.traffic?.hasSettled(host.number, this.#world.now) ?? true;
   }
 
-  #finish({ host, plan }: PendingHost): void {
+  #finish({ host, plan, isExempt }: PendingHost): void {
     this.#lastProgressTick = this.#world.now;
-    if (plan.use === 'workload' || isStandby(this.#names.plans, host.number)) return;
+    if (isExempt) return;
     if (plan.role === undefined) this.#world.callNode(host, (node) => node.record({ kind: 'ready' }));
     else if (host.node?.exitStatus !== 0) this.#failed.add(plan.service);
   }

@@ -154,6 +154,11 @@ export class AimedFaults {
     return undefined;
   }
 
+  /** The first tick at which `playDue` has something to do. */
+  get dueTick(): number {
+    return this.#scheduled.reduce((tick, { at }) => Math.min(tick, at), Infinity);
+  }
+
   /** Called between the steps of each tick. */
   playDue(now: number): void {
     for (;;) {

@@ -57,6 +57,13 @@ export class HangJudge {
     return this.#hung.length > 0;
   }
 
+  /** The first tick at which the time alone can make a difference to `checkEarly` or `needsOvertime`. */
+  get dueTick(): number {
+    const { now } = this.#hosts;
+    // Without suspects, overtime polls the conditions of `eventually`, and a user's code can notice that.
+    return this.#leftOver?.length === 0 ? now : Math.ceil(now / CHECK_INTERVAL_MS) * CHECK_INTERVAL_MS;
+  }
+
   /** A run that waits for its clients may wait for a hang, and so ends as soon as that is certain. */
   checkEarly(): void {
     const { now } = this.#hosts;

@@ -114,6 +114,10 @@ export class RunMonitor implements Monitor, Supervisor {
     this.#judge?.checkEarly();
   }
 
+  findDueTick(): number {
+    return Math.min(this.#faults.dueTick, this.#judge?.dueTick ?? Infinity);
+  }
+
   heal(): void {
     this.#faults.heal(this.#hosts.now - this.#origin);
   }

@@ -115,11 +115,24 @@ export class Session {
 
   /** Plays ticks until `isDone`, for at most `maxMs`. Returns whether it is done. */
   playUntil(isDone: () => boolean, maxMs = Infinity): boolean {
-    const deadline = this.now + maxMs;
+    this.#playUntil(isDone, this.now + maxMs, () => this.#simulation.playTick());
+    return isDone();
+  }
+
+  play(ms: number): void {
+    const deadline = this.now + ms;
+    this.#playUntil(
+      () => false,
+      deadline,
+      () => this.#simulation.playOrSkipTicks(deadline),
+    );
+  }
+
+  #playUntil(isDone: () => boolean, deadline: number, advance: () => void): void {
     const { protocol, seed } = this.scenario;
     const playTick = (): void => {
-      for (const action of this.#actions.splice(0)) action();
-      this.#simulation.playTick();
+      if (this.#actions.length > 0) for (const action of this.#actions.splice(0)) action();
+      advance();
     };
     const run = { simulation: this.#simulation, program: must(protocol?.program, 'code'), seed, playTick };
     const isOver = (): boolean => this.now >= deadline || isDone();
@@ -128,11 +141,6 @@ export class Session {
       throw new CustomProtocolError(
         `tick ${this.now}: a service is in an endless loop, or the machine is too busy`,
       );
-    return isDone();
-  }
-
-  play(ms: number): void {
-    this.playUntil(() => false, ms);
   }
 
   /** Saves the programs now, so that later sessions which come this way start here. */
