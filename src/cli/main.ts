@@ -12,6 +12,12 @@ export function startCommand(args: readonly string[]): void {
   exitWith(status, args);
 }
 
+/** Runs a worker process. Its command line needs no parser, and a search may start many workers. */
+export function startWorker(args: readonly string[]): void {
+  const status = import('../runner/drive/worker-main.ts').then(({ runSweepWorker }) => runSweepWorker());
+  exitWith(status, args);
+}
+
 /** Runs testcases of any kind with the default flags. */
 export function startRun(plainRun: PlainRun, args: readonly string[]): void {
   const flags = { ...plainRun, outFolder: DEFAULT_OUT, color: undefined };

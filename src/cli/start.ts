@@ -10,7 +10,8 @@ import { runBundle } from './run-bundle.ts';
 
 const args = process.argv.slice(2);
 const plainRun = matchPlainRun(args);
-if (plainRun === undefined) load<typeof Main>('orrery.cjs').startCommand(args);
+if (args.length === 1 && args[0] === 'sweep-worker') load<typeof Main>('orrery.cjs').startWorker(args);
+else if (plainRun === undefined) load<typeof Main>('orrery.cjs').startCommand(args);
 else if (plainRun.paths.every(isClassicFile))
   load<typeof Classic>('classic.cjs').startClassic(plainRun, args);
 else load<typeof Main>('orrery.cjs').startRun(plainRun, args);
