@@ -5,10 +5,6 @@ shift
 # Each start of Node would read these certificates, which takes three times as long as the rest. Only npm needs them.
 export REGISTRY_CA_CERTS="$NODE_EXTRA_CA_CERTS"
 unset NODE_EXTRA_CA_CERTS
-# A version manager's shim, such as pyenv's, starts a dozen processes before each Python.
-if python=$(python3 -c 'import os, sys; print(os.path.dirname(sys.executable))' 2>/dev/null); then
-  case :$PATH: in *:"$python":*) ;; *) PATH=$python:$PATH ;; esac
-fi
 node dist/test/write-batches.js "$folder" "$@" || exit
 eval "node_modules/.bin/ava $AVA $folder/*.js"
 status=$?
