@@ -19,7 +19,7 @@ import { replayCommand } from './replay.ts';
 import { runCommand } from './run.ts';
 import { shrinkCommand } from './shrink.ts';
 import { STORE_GROUP, storeCommand } from './store.ts';
-import { sweepCommand, sweepWorkerCommand } from './sweep.ts';
+import { sweepCommand } from './sweep.ts';
 import { observeRunCommand, verifyCommand } from './verify.ts';
 import { workerCommand } from './worker.ts';
 
@@ -59,7 +59,6 @@ function listUsableGroups(): readonly CommandGroup[] {
 
 /** Commands that the program starts for itself. No help lists them. */
 export const INTERNAL_COMMANDS: readonly Command[] = [
-  sweepWorkerCommand,
   printIncidentCommand,
   observeRunCommand,
 ];

@@ -76,13 +76,3 @@ export const sweepCommand = defineCommand({
     return sweepTestcases(options, { outFolder: DEFAULT_OUT, runTimeoutMs });
   },
 });
-
-/** Hidden command that `sweep` spawns for each of its worker processes. */
-export const sweepWorkerCommand = defineCommand({
-  command: 'sweep-worker',
-  describe: false,
-  run: async () => {
-    const { runSweepWorker } = await import('../../runner/drive/worker-main.ts');
-    return runSweepWorker();
-  },
-});
