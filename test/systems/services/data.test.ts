@@ -1,4 +1,6 @@
 import test from 'ava';
+import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
+import { findFailures } from '../../../src/runner/explain/identity/failures.ts';
 import { formatStore } from '../../runner/baseline/hooked-store.ts';
 import { loadCluster, runCluster } from './small-cluster.ts';
 
@@ -21,10 +23,10 @@ test('rounds delete if the store can, and find a key that comes back', async (t)
       .unmet,
     '',
   );
-  t.regex(
-    (await run(t, ROUTES, revives)).unmet,
-    /^acknowledged-writes broken: the deletion of k\d+d was acknowledged/,
-  );
+  const testcase = loadCluster(t, format(ROUTES), { 'store.js': formatStore(revives) });
+  const [failure] = await runInMacrotask(() => findFailures(testcase.build(1)));
+  t.regex(failure.row.witness.why, /^the deletion of k\d+d was acknowledged/);
+  t.like(failure.identity, { checker: 'acknowledged-writes', cause: ['a deleted key is back'] });
   t.is((await run(t, `deletes: false, ${ROUTES}`, revives)).unmet, '');
 });
 

@@ -5,6 +5,8 @@ import { findTrail, listHolders } from '../trail/trail.ts';
 
 /** Says how the write of a witness was lost, as far as its trail shows. */
 export function findKindOfLoss(run: WatchedRun, witness: TraceWitness): string {
+  if (witness.events.some((event) => event.kind === 'requested' && event.operation.kind === 'delete'))
+    return 'a deleted key is back';
   const trail = findTrail(run, witness);
   const targets = listTargetHosts(run.scenario);
   const holders = targets.filter((host) => trail && listHolders(trail, Infinity).has(host));
