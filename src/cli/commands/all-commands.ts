@@ -58,7 +58,4 @@ function listUsableGroups(): readonly CommandGroup[] {
 }
 
 /** Commands that the program starts for itself. No help lists them. */
-export const INTERNAL_COMMANDS: readonly Command[] = [
-  printIncidentCommand,
-  observeRunCommand,
-];
+export const INTERNAL_COMMANDS: readonly Command[] = [printIncidentCommand, observeRunCommand];

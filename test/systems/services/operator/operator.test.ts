@@ -188,5 +188,8 @@ test('a step that fails because the server does not serve again prevents a pass'
       )
     ).unmet;
   t.regex(await upgrade('if (isRestarted) process.exit(1)'), /recovery broken/);
-  t.regex(await upgrade('if (isRestarted) return send(503)'), /^exercised undecided: .*; db1 may be no member/);
+  t.regex(
+    await upgrade('if (isRestarted) return send(503)'),
+    /^exercised undecided: .*; db1 may be no member/,
+  );
 });
