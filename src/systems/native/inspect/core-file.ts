@@ -40,6 +40,9 @@ interface Mapping {
 
 const [ET_CORE, EM_X86_64, EM_AARCH64, PT_LOAD, PT_NOTE] = [4, 62, 183, 1, 4];
 const [NT_PRSTATUS, NT_AUXV, NT_FILE] = [1, 6, 0x46494c45];
+const [AT_HWCAP, AT_HWCAP2] = [16n, 26n];
+/** The bit of AT_HWCAP on arm64. The tracer hides it and all higher ones from a program. */
+const POINTER_AUTHENTICATION = 1n << 30n;
 const [HEADER_BYTES, SEGMENT_BYTES, PAGE_BYTES] = [64, 56, 4096];
 /** Of `pr_pid` and `pr_reg` in `struct elf_prstatus`. */
 const [ID_OFFSET, REGISTERS_OFFSET] = [32, 112];
@@ -62,7 +65,7 @@ export function writeCore(threads: readonly StoppedThread[], folder: string, hos
   const executable = locate(readlinkSync(`${proc}/exe`));
   const notes = Buffer.concat([
     ...threads.map(formatThreadNote),
-    formatNote(NT_AUXV, readFileSync(`${proc}/auxv`)),
+    formatNote(NT_AUXV, readAuxiliaryVector(proc)),
     formatFileNote(
       mappings.flatMap(({ file, ...rest }) =>
         file && existsSync(locate(file)) ? [{ ...rest, file: locate(file) }] : [],
@@ -81,6 +84,18 @@ export function writeCore(threads: readonly StoppedThread[], folder: string, hos
     .map(locate)
     .filter((file) => file !== executable && !/^\/(?:usr|lib\w*)\//.test(file));
   return { path, executable, libraryFolders: [...new Set(libraries.map((file) => dirname(file)))] };
+}
+
+/** If it names pointer authentication, gdb needs more registers, and cannot unwind the C library without them. */
+function readAuxiliaryVector(proc: string): Buffer {
+  const vector = readFileSync(`${proc}/auxv`);
+  if (process.arch !== 'arm64') return vector;
+  for (let offset = 0; offset < vector.length; offset += 16) {
+    const [type, value] = [vector.readBigUInt64LE(offset), vector.readBigUInt64LE(offset + 8)];
+    if (type === AT_HWCAP) vector.writeBigUInt64LE(value & (POINTER_AUTHENTICATION - 1n), offset + 8);
+    else if (type === AT_HWCAP2) vector.writeBigUInt64LE(0n, offset + 8);
+  }
+  return vector;
 }
 
 function readMappings(proc: string, hostFolder: string): readonly Mapping[] {
