@@ -71,7 +71,7 @@ needs(TRACER, 'cc').serial(
       return chosen.map(([bug, file]) => ({ edit, bug, status: search(bug, file) }));
     });
     t.log(trials);
-    t.true(trials.filter(({ status }) => status === 1).length >= 13);
     for (const [bug, file] of chosen) t.is(search(undefined, file), 0, bug);
+    t.true(trials.filter(({ status }) => status === 1).length >= 13);
   },
 );
