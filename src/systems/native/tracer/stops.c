@@ -11,6 +11,7 @@
 #include <sys/wait.h>
 
 #include "crash.h"
+#include "fs/early_readers.h"
 #include "fs/watch.h"
 #include "origins.h"
 #include "shortages.h"
@@ -66,6 +67,7 @@ static bool is_clone(uint64_t number) {
 static enum action handle_call_entry(struct thread *thread) {
   read_registers(thread->tid, &thread->call);
   record_handled_call(thread->call.number);
+  follow_copies(thread);
   // A clone only stops so that its failure is seen, and takes no virtual time.
   if (is_clone(thread->call.number)) return STOP_AFTER_CALL;
   if (notice_flag_change(thread)) return CONTINUE;

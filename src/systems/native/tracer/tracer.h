@@ -78,6 +78,8 @@ struct thread {
   /** In a main thread: the socket through which its process sends descriptors (descriptors.c), and its inode. */
   int sender;
   uint64_t sender_inode;
+  /** The newest copy of a file that it has looked for among its descriptors; see fs/early_readers.c. */
+  const struct copy *followed_copy;
   /** How the stack of its script is found; see origins.c. */
   struct stack_access {
     enum { STACK_UNKNOWN, NO_STACK, PHP_STACK, HOOK_OF_THREAD, HOOK_OF_PROCESS } kind;

@@ -49,6 +49,12 @@ int main(int argc, char **argv) {
   getcwd(start, sizeof start);
   umask(022);
   CASE(overwrite, write(W("a"), "X", 1), cat("a"))
+  CASE(read_first, int fd = open("a", O_RDONLY | O_CLOEXEC), other = open("d/b", O_RDONLY); struct stat s; read(fd, text, 1), write(W("a"), "WXYZ", 4);
+       printf(" %.*s", (int)read(fd, text, 9), text), fstat(fd, &s), N(s.st_size), N(fcntl(fd, F_GETFD)), N(W("n") - other), N(read(other, text, 9)))
+  CASE(read_first_in_child, int fd = open("a", O_RDONLY), p[2], status; pipe(p); if (fork() == 0) read(p[0], text, 1), pread(fd, text, 1, 0), _exit(*text);
+       usleep(1000), write(W("a"), "X", 1), write(p[1], "", 1), wait(&status), N(WEXITSTATUS(status)))
+  CASE(read_first_then_replaced, int fd = open("a", O_RDONLY), p[2], status; pipe(p); if (fork() == 0) read(p[0], text, 1), read(fd, text, 1), _exit(*text);
+       usleep(1000), chmod("a", 0600), write(W("n"), "X", 1), rename("n", "a"), write(p[1], "", 1), wait(&status), N(WEXITSTATUS(status)))
   CASE(path_only, int fd = R(open("d", O_PATH | O_NOFOLLOW)); R(openat(fd, "b", O_RDWR)), R(open("a", O_PATH | O_WRONLY | O_TRUNC)), cat("a"))
   CASE(append, int fd = open("a", O_WRONLY | O_APPEND); write(fd, "d", 1), pwrite(fd, "e", 1, 0), cat("a"))
   CASE(truncate_on_open, R(open("a", O_WRONLY | O_TRUNC)), N(S("a").st_size))

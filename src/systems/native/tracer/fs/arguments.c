@@ -48,16 +48,23 @@ struct arguments get_arguments(const struct thread *thread) {
 /** Paths are passed in the unused part of the clock's page. Some stacks, such as Go's, have no room for them. */
 enum { PATH_OFFSET = 256 };
 
-/** Has the kernel make the call with an absolute path, which slashes in front extend to `min_size`. */
-enum action run_with_path(struct thread *thread, const char *real, size_t min_size) {
+/** Returns where the program finds an absolute path, which slashes in front extend to `min_size`, or 0 if it is too long. */
+uint64_t pass_path(const char *real, size_t min_size) {
   const size_t size = strlen(real), padding = size < min_size ? min_size - size : 0;
-  if (PATH_OFFSET + size + padding >= CLOCK_SIZE) return finish_call(thread, -ENAMETOOLONG);
+  if (PATH_OFFSET + size + padding >= CLOCK_SIZE) return 0;
   char *path = (char *)virtual_clock + PATH_OFFSET;
   memset(path, '/', padding);
   strcpy(path + padding, real);
+  return CLOCK_ADDRESS + PATH_OFFSET;
+}
+
+/** Has the kernel make the call with such a path. */
+enum action run_with_path(struct thread *thread, const char *real, size_t min_size) {
+  const uint64_t address = pass_path(real, min_size);
+  if (address == 0) return finish_call(thread, -ENAMETOOLONG);
   struct registers call = thread->call;
   const bool is_second = call.number == SYS_openat || call.number == SYS_execveat || call.number == SYS_inotify_add_watch;
-  *(is_second ? &call.arg2 : &call.arg1) = CLOCK_ADDRESS + PATH_OFFSET;
+  *(is_second ? &call.arg2 : &call.arg1) = address;
   return run_modified_call(thread, &call);
 }
 

@@ -1,5 +1,5 @@
 /** Replaces placeholders by private copies. The program cannot tell the difference. */
-#include "fs.h"
+#include "early_readers.h"
 
 #include <dirent.h>
 #include <sys/sendfile.h>
@@ -52,6 +52,7 @@ static void copy_up(const char *real) {
   // The view is writable even if the project is not.
   require(chmod(real, (status.st_mode & 0777) | S_IWUSR) == 0 && stat(real, &copy) == 0);
   renumber_inode(&copy, get_inode_number(&status));
+  note_copy(&status, real);
 }
 
 /**

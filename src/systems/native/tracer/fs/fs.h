@@ -82,6 +82,7 @@ void forbid_writes_elsewhere(void);
 
 /* arguments.c */
 struct arguments get_arguments(const struct thread *thread);
+uint64_t pass_path(const char *real, size_t min_size);
 enum action run_with_path(struct thread *thread, const char *real, size_t min_size);
 enum action finish_lookup(struct thread *thread, int64_t result);
 
@@ -95,6 +96,8 @@ void hide_real_name(pid_t tid, uint64_t address);
 uint64_t get_inode_number(const struct stat *status);
 uint64_t find_inode_number(const struct stat *status);
 void renumber_inode(const struct stat *status, uint64_t number);
+void note_opening_for_reading(const struct stat *status);
+bool was_opened_for_reading(const struct stat *status);
 before_handler emulate_stat, emulate_statx, emulate_statfs, before_getdents;
 after_handler after_getdents;
 

@@ -47,9 +47,11 @@ enum action before_open(struct thread *thread) {
   int error = (flags & O_CREAT ? resolve : resolve_existing)(thread, call.a1, call.a2, follows_link ? 0 : AT_SYMLINK_NOFOLLOW, &place);
   if (error == 0 && !(flags & O_PATH)) error = prepare_write(thread, &place, flags);
   if (error != 0) return finish_lookup(thread, error);
-  // Opening a named pipe waits for its other end.
   struct stat status;
-  thread->may_block = place.exists && !is_installed(place.path) && stat(place.real, &status) == 0 && S_ISFIFO(status.st_mode);
+  const bool has_status = place.exists && !is_installed(place.path) && stat(place.real, &status) == 0;
+  // Opening a named pipe waits for its other end.
+  thread->may_block = has_status && S_ISFIFO(status.st_mode);
+  if (has_status && S_ISREG(status.st_mode) && (flags & O_ACCMODE) == O_RDONLY) note_opening_for_reading(&status);
   return place.is_translated ? run_with_path(thread, place.real, 0) : CONTINUE;
 }
 

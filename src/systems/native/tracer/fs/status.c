@@ -17,6 +17,7 @@ struct inode {
   dev_t device;
   ino_t real_number;
   uint64_t number;
+  bool was_opened_for_reading;
 };
 
 static int compare_inodes(const void *a, const void *b) {
@@ -25,7 +26,7 @@ static int compare_inodes(const void *a, const void *b) {
 
 static struct inode *find_inode(const struct stat *status) {
   static void *inodes;
-  struct inode key = { status->st_dev, status->st_ino, 0 }, **found = tfind(&key, &inodes, compare_inodes);
+  struct inode key = { status->st_dev, status->st_ino, 0, false }, **found = tfind(&key, &inodes, compare_inodes);
   if (found == NULL) found = tsearch(memcpy(malloc(sizeof key), &key, sizeof key), &inodes, compare_inodes);
   return *found;
 }
@@ -46,6 +47,15 @@ uint64_t find_inode_number(const struct stat *status) {
 /** For a new file, which may have the real number of a deleted one. With 0 it gets the next number. */
 void renumber_inode(const struct stat *status, uint64_t number) {
   find_inode(status)->number = number;
+}
+
+/** Only such a file can have descriptors that must follow its copy; see early_readers.c. */
+void note_opening_for_reading(const struct stat *status) {
+  find_inode(status)->was_opened_for_reading = true;
+}
+
+bool was_opened_for_reading(const struct stat *status) {
+  return find_inode(status)->was_opened_for_reading;
 }
 
 /** Whether a file's real modification time is one that the program may see. */
