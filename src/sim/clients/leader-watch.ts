@@ -10,6 +10,8 @@ export interface LeaderWorld {
   readonly now: Tick;
   listRunningHosts(): readonly number[];
   schedule(delayTicks: number, callback: () => void): void;
+  /** The host that has acknowledged the last write, if only one host accepts the writes of a key. */
+  readonly soleWriter?: number | undefined;
   /** Asks the adapter's `leads`. An error or a timeout means no. */
   askLeads?(host: number, onAnswer: (leads: boolean) => void): void;
 }
@@ -24,7 +26,8 @@ const COUNTED_POLLS = 3;
 
 /**
  * The leader is the host that has last begun to say so, since a deposed one may not know it yet. If no host says so,
- * it is the one that has lately received the most packets: all followers talk to their leader.
+ * it is the one that alone accepts writes. If there is none either, it is the one that has lately received the most
+ * packets, since all followers talk to their leader.
  */
 export class LeaderWatch {
   readonly #world: World<ServingNode>;
@@ -59,6 +62,7 @@ export class LeaderWatch {
       this.#world.host(host).receivedCount - (this.#packetCounts[0]?.[host - 1] ?? 0);
     return (
       [...this.#claimants].findLast((host) => running.includes(host)) ??
+      running.find((host) => host === this.#clients.soleWriter) ??
       running.toSorted((a, b) => countPackets(b) - countPackets(a) || a - b)[0]
     );
   }

@@ -77,6 +77,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   /** The hosts of the services that the workload goes to. */
   readonly targets: readonly number[];
   readonly members: Members;
+  soleWriter: number | undefined;
   learned: LearnedResponses | undefined;
   readonly #world: World<KernelNode>;
   readonly #ownHosts: readonly number[];
@@ -155,19 +156,22 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
         this.#toOwnRoute({ client, host: target.number }),
         this.#toStart(operation, this.#trackResends(target, operation, client)),
         ({ answer, exchange }) => {
-          if (answer.kind === 'ok' && writtenValue(operation) !== null && !DELETED_KEY.test(operation.key))
-            this.#lastKey = operation.key;
+          const served = this.#findServer(target.number, exchange);
+          if (answer.kind === 'ok' && writtenValue(operation) !== null)
+            this.#noteWrite(operation.key, served.servedBy ?? target.number);
           if (this.#aborts.delete(request) && isServed(operation, answer))
             this.#lastSuccessTick = Math.max(this.#lastSuccessTick, sentAt);
           const silence = exchange && exchange.response === undefined && this.#silence;
-          this.reply(target, requestId(request), answer, {
-            ...this.#findServer(target.number, exchange),
-            ...silence,
-          });
+          this.reply(target, requestId(request), answer, { ...served, ...silence });
         },
       );
       this.#aborts.set(request, abort);
     }
+  }
+
+  #noteWrite(key: Key, server: number): void {
+    if (!DELETED_KEY.test(key)) this.#lastKey = key;
+    if (this.#scenario.baseline?.norm?.writing === 1) this.soleWriter = server;
   }
 
   override isIdle(): boolean {

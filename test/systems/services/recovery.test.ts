@@ -1,6 +1,7 @@
 import test, { type ExecutionContext } from 'ava';
 import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
 import { listGaps, recommendFaults, recommendRounds } from '../../../src/runner/report/terminal/coverage.ts';
+import { formatHooked, formatStore } from '../../runner/baseline/hooked-store.ts';
 import { runProject } from './run-project.ts';
 import { CLUSTER_FILES, formatCluster, loadCluster, POWER_FAILURE, runCluster } from './small-cluster.ts';
 
@@ -141,6 +142,14 @@ test('leader is the host that the adapter names, or else the one that gets the m
     (await runProject(t, scenario, CLUSTER_FILES)).log.filter((line) => line.endsWith('host-crashed'));
   t.deepEqual(await findCrashes(text), ['db1 host-crashed']);
   t.deepEqual(await findCrashes(text.replace('once:', 'env: { LEADER: db3 }, once:')), ['db3 host-crashed']);
+});
+
+test('the only host that accepts writes is the leader, although the others get more packets', async (t) => {
+  const text = formatHooked({ hosts: 3, rest: 'faults: [{ at: 400, kill: leader, until: 450 }]' });
+  const store = formatStore(`if (isWrite && me !== 'db2') return send(503);
+    if (isWrite) for (let count = 0; count < 20; count += 1) share([]);
+    if (isRestarted) throw new Error('restarted');`);
+  t.regex((await runCluster(t, text, { 'store.js': store })).unmet, /^recovery broken: db2 /m);
 });
 
 test('an operation is aborted at its timeout, and is no hang', async (t) => {
