@@ -53,7 +53,11 @@ export function tellDeath(run: WatchedRun, host: number, panic: RareEvent | unde
   // A process that has run for long did not die of its start.
   const isAtStart = !panic || to.tick - (last?.to?.tick ?? to.tick) < STEADY_MS;
   const damage = earlier.findLast(({ from }) => listDamagedPaths(run, host, from).length > 0);
-  const causes = isAtStart ? [...new Set([damage, last])].filter((period) => period !== undefined) : [];
+  // A start may take so long to fail that it counts as steady, which must not hide the fault before it.
+  const fault = panic ? undefined : earlier.findLast((period) => !isOwnExit(run, period));
+  const causes = isAtStart
+    ? [...new Set([damage, fault, last])].filter((period) => period !== undefined)
+    : [];
 
   const log = events
     .slice((last?.from.eventIndex ?? -1) + 1, to.eventIndex + 1)

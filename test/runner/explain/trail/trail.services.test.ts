@@ -261,6 +261,13 @@ faults: [{ at: 50, kill: db2, until: 60 }, { at: 900, crash: db2, unsynced: lost
   t.notRegex(story, /process of db2/);
 });
 
+test('the story of starts that take long to fail has the kill before them', async (t) => {
+  const store = `if (require('node:fs').existsSync('started')) setTimeout(() => process.exit(1), 5500);
+    else { ${CLUSTER_FILES['store.js']} }`;
+  const text = formatCluster('', 'baseline: false\nfaults: [{ at: 500, kill: db3, until: 600 }]');
+  t.regex(await tell(t, text, { 'store.js': store }), /the process of db3 ends until 6\d\d ms/);
+});
+
 test('the story of refused writes leads from the last accepted one to the first error', async (t) => {
   const story = await tell(
     t,
