@@ -10,7 +10,7 @@ import type { StoreTable, TableFailure } from './report.ts';
 const MAX_CAUSE_LENGTH = 300;
 
 export const LEGEND =
-  'A star marks what the scenario promises. "Yes" means that no failure was seen in so many runs and writes. "Serves" compares the successes during the fault with those without it. Times are simulated.';
+  'A star marks what the scenario promises. "Yes" means that no failure was seen in so many runs and writes; a first run hits only the leader and one other host. "Serves" compares the successes during the fault with those without it. Times are simulated.';
 
 export function introduceAdvice({ rows, failures }: StoreTable): string {
   const mixed = rows.filter(({ name }) => name === SURVIVED || name === AIMED).map(({ title }) => title);
@@ -55,7 +55,13 @@ export function describeFailure(
 ): string {
   const { model } = rows.find(({ title }) => title === situation) ?? {};
   if (column === 'reads' && model !== undefined) return `${text}; the reads were ${model} at best`;
-  return column === 'recovery' && cause ? `${text}: ${shorten(cause, MAX_CAUSE_LENGTH)}` : text;
+  return column === 'recovery' && cause ? `${text}: ${shortenCause(cause)}` : text;
+}
+
+/** The fatal error may be the first line of a stack, or the last of several errors. */
+function shortenCause(cause: string): string {
+  const half = MAX_CAUSE_LENGTH / 2;
+  return cause.length <= MAX_CAUSE_LENGTH ? cause : `${shorten(cause, half)} ${cause.slice(-half)}`;
 }
 
 /** Says why cells are undecided, and which faults the mixed rows had. */

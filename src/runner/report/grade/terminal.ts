@@ -60,13 +60,15 @@ function formatStore(table: StoreTable, files: readonly string[], paint: Paint):
   const { failures, verdict, advice, rows } = table;
   const wrap = (text: string, indent = '  '): readonly string[] => wrapText(sanitize(text), indent, indent);
   // A failure that an earlier row has had too is not told again.
-  const notes = failures.flatMap((failure) => [
-    `  ${paint.strong(sanitize(formatFailureTitle(failure)))}`,
-    ...(failures.find(({ key }) => key === failure.key) === failure
-      ? wrap(describeFailure(failure, table), '      ')
-      : []),
-    `      ${paint.faint(failure.command)}`,
-  ]);
+  const notes = failures.flatMap((failure) => {
+    const first = failures.find(({ key }) => key === failure.key) ?? failure;
+    const title = `  ${paint.strong(sanitize(formatFailureTitle(failure)))}`;
+    const told =
+      first === failure
+        ? [title, ...wrap(describeFailure(failure, table), '      ')]
+        : [`${title}, like (${first.number})`];
+    return [...told, `      ${paint.faint(failure.command)}`];
+  });
   const paintVerdict = { passed: paint.good, failed: paint.bad, undecided: paint.strong }[verdict];
   const blocks = [
     formatGrid(createGrid(table), paint),

@@ -8,6 +8,7 @@ import { runInOrder } from '../../../base/os/run-in-order.ts';
 import type { Expectation } from '../../../sim/scenario/expectation.ts';
 import { RECOVERY_CHECKERS } from '../../../sim/scenario/expectation.ts';
 import type { RoundChoice } from '../../../sim/scenario/rounds/choice.ts';
+import { NO_FAILOVER } from '../../../sim/scenario/rounds/failover.ts';
 import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { isChecked } from '../../run/recovery/judge-recovery.ts';
@@ -72,6 +73,8 @@ export class StoreGrading {
     this.scenario = scenario;
     this.#options = options;
     this.#limits = must(scenario.roundLimits, 'rounds');
+    if (scenario.baseline?.failover === 'none')
+      this.remarks.push(`the store has no failover: ${NO_FAILOVER}`);
     for (const situation of listSituations(scenario)) this.#addRow(situation);
   }
 

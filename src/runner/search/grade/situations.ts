@@ -131,6 +131,8 @@ function describeFaultRow({ kind, title, needs, ...row }: FaultRow, scenario: Sc
   // Behind a proxy, nobody knows which host leads, so the runs take the hosts in turn.
   const unknown = steps.some(([target]) => target === 'leader') ? groups.slice(Number(canHitLeader)) : [];
   const minRuns = Math.max(1, ...unknown.map(({ hosts }) => hosts.length));
+  // A kill hits another follower than a power failure, so that a table of first runs restarts each of three hosts.
+  const followerShift = Number(kind === 'kill' && groups.every(({ hosts }) => hosts.length !== 2));
   const obstacles = {
     peers: servers.length === 1 && 'there is only one host',
     files: scenario.baseline?.writesFiles === false && !isPromised && 'no file was written in the baseline',
@@ -152,7 +154,7 @@ function describeFaultRow({ kind, title, needs, ...row }: FaultRow, scenario: Sc
         const leaders = groups.flatMap(({ hosts }, index): readonly RoundTarget[] =>
           index === 0 && canHitLeader ? ['leader'] : takeTurn(scenario, hosts, attempt),
         );
-        const followers = listFollowers(scenario, attempt);
+        const followers = listFollowers(scenario, attempt + followerShift);
         const targets: Record<typeof role, readonly RoundTarget[]> = {
           all: ['all'],
           leader: steps.length === 1 && minRuns === 1 && attempt % 2 === 1 ? followers : leaders,

@@ -12,11 +12,13 @@ export const MIN_FAILOVER_TICKS = 1000;
 /** The time for recovery, unless the scenario gives one or the failover is slow. */
 export const DEFAULT_RECOVERY_TICKS = 60_000;
 
+export const NO_FAILOVER = `no write succeeded for ${MAX_FAILOVER_TICKS / 1000} s while one host was cut off`;
+
 export function describeFailover(failover: Failover): string {
   const bound = failover === MIN_FAILOVER_TICKS ? 'at most' : 'about';
   const finding =
     failover === 'none'
-      ? `no write succeeded for ${MAX_FAILOVER_TICKS / 1000} s while one host was cut off, so some runs keep a partition for that long`
+      ? `${NO_FAILOVER}, so some runs keep a partition for that long`
       : `a failover takes ${bound} ${failover} ms`;
   return `${finding}; to skip this measurement, add failover: ${failover} to swarm`;
 }

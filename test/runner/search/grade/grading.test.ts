@@ -5,7 +5,9 @@ import { Budget } from '../../../../src/base/os/budget.ts';
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
 import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { createGradeReport } from '../../../../src/runner/report/grade/report.ts';
+import { formatGradeReport } from '../../../../src/runner/report/grade/terminal.ts';
 import { formatGradeCsv, formatGradeMarkdown } from '../../../../src/runner/report/grade/text-files.ts';
+import { PLAIN } from '../../../../src/runner/report/terminal/paint.ts';
 import { AcceptedKeys } from '../../../../src/runner/search/accepted/accepted-keys.ts';
 import { Prober } from '../../../../src/runner/search/explore/rounds/prober.ts';
 import { listModels } from '../../../../src/runner/search/grade/checks.ts';
@@ -32,8 +34,8 @@ const parse = ({ swarm = '', rest = '', service = 'hosts: 3' }) =>
   );
 
 /** @param results what differs from a pass, by the name of a row */
-async function grade(results, { accepted = [], options = {}, runTrial, ...file } = {}) {
-  const scenario = parse(file).build(1, {});
+async function grade(results, { accepted = [], options = {}, baseline = {}, runTrial, ...file } = {}) {
+  const scenario = parse(file).build(1, baseline);
   const runRow = async ({ name }) => {
     const { failures = [], ...rest } = results[name] ?? {};
     const passed = ['acknowledged-writes', 'convergence', 'recovery', 'register'].filter(
@@ -204,4 +206,23 @@ test('a store without a failover is cut off for 30 s in its first run, as in its
   const { plan, choice } = listSituations(build(1, {})).find(({ name }) => name === 'partition');
   const [cut, end] = build(1, {}, { ...choice, plan: plan(0) }).acts.slice(-3);
   t.is(end.at - cut.at, 30_000);
+});
+
+test('the first runs of kills and power failures restart both followers', (t) => {
+  const listTargets = (service, name) =>
+    listSituations(parse({ service }).build(1, {}))
+      .find((row) => row.name === name)
+      .plan(0)
+      .flatMap(({ target }) => (target === 'leader' ? [] : target));
+  t.deepEqual([listTargets('hosts: 3', 'crash'), listTargets('hosts: 3', 'kill')], [[2], [3]]);
+  t.deepEqual(listTargets('hosts: 2', 'kill'), [2]);
+});
+
+test('the notes name a missing failover, both ends of a long cause, and the first of equal failures', async (t) => {
+  const down = { failures: [{ ...failure('recovery'), cause: `first; ${'routine; '.repeat(99)}fatal` }] };
+  const { report } = await grade({ kill: down, crash: down }, { baseline: { failover: 'none' } });
+  t.regex(
+    formatGradeReport(report, '', PLAIN).join('\n'),
+    /has no failover.*first; .{200,400}fatal\n.*\(2\) a host loses power: no recovery, like \(1\)/s,
+  );
 });
