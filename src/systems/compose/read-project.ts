@@ -71,7 +71,8 @@ function readStockCluster(project: Folder, model: ComposeModel): Draft {
   throw new NothingToStartError(
     [
       'found nothing to start; run init in a folder with a compose file, a Dockerfile, a Procfile, package.json,',
-      'requirements.txt, pyproject.toml, Gemfile or go.mod that says how its application is started',
+      'requirements.txt, pyproject.toml, Gemfile or go.mod that says how its application is started,',
+      'or write orrery.yaml by hand, as "Test your own store" in the README of Orrery shows',
       ...[...draft.leftOut]
         .filter(([name]) => !findServerKind(model.services[name]?.image ?? ''))
         .map(([name, reason]) => `  ${name}: ${reason}`),

@@ -264,7 +264,10 @@ export const serviceWorkloadFields = {
   ),
   http: optional(httpField, 'requests and responses of an HTTP store; by default GET and PUT of /{key}'),
   tcp: optional(tcpField, 'requests of a store that speaks lines, RESP or the text of memcached'),
-  command: optional(commandField, "requests through a store's own command-line client"),
+  command: optional(
+    commandField,
+    "requests through a store's own client, such as './cli {host}:{port} get {key}'",
+  ),
   grpc: optional(grpcField, 'requests of a gRPC store'),
   adapter: optional(
     pathOrCommand,
