@@ -74,11 +74,12 @@ withRedis('a value of some megabytes reaches a real Redis and comes back', async
 });
 
 withRedis('no process of a real server is left when its run is over', async (t) => {
-  const port = '26379';
-  await runRedis(t, '', { end: 500 }, `--tcp-backlog ${port}`);
-  for (let looks = 0; looks < 50 && processesWith(port).length > 0; looks += 1)
+  // No other test's process may have this word in its command line.
+  const backlog = '4826379';
+  await runRedis(t, '', { end: 500 }, `--tcp-backlog ${backlog}`);
+  for (let looks = 0; looks < 50 && processesWith(backlog).length > 0; looks += 1)
     await new Promise((resolve) => setTimeout(resolve, 50));
-  t.deepEqual(processesWith(port), []);
+  t.deepEqual(processesWith(backlog), []);
 });
 
 withRedis('a server that ends says why, with what it wrote last', async (t) => {
