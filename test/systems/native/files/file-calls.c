@@ -55,6 +55,9 @@ int main(int argc, char **argv) {
        usleep(1000), write(W("a"), "X", 1), write(p[1], "", 1), wait(&status), N(WEXITSTATUS(status)))
   CASE(read_first_then_replaced, int fd = open("a", O_RDONLY), p[2], status; pipe(p); if (fork() == 0) read(p[0], text, 1), read(fd, text, 1), _exit(*text);
        usleep(1000), chmod("a", 0600), write(W("n"), "X", 1), rename("n", "a"), write(p[1], "", 1), wait(&status), N(WEXITSTATUS(status)))
+  CASE(locked_first, int fd = open("a", O_RDONLY); R(flock(fd, LOCK_EX)), R(flock(W("a"), LOCK_EX | LOCK_NB)))
+  CASE(range_locked_first, int status; R(fcntl(open("a", O_RDONLY), F_SETLK, &(struct flock){ F_RDLCK }));
+       if (fork() == 0) _exit(-fcntl(open("a", O_RDWR), F_SETLK, &(struct flock){ F_WRLCK })); wait(&status), N(WEXITSTATUS(status)))
   CASE(path_only, int fd = R(open("d", O_PATH | O_NOFOLLOW)); R(openat(fd, "b", O_RDWR)), R(open("a", O_PATH | O_WRONLY | O_TRUNC)), cat("a"))
   CASE(append, int fd = open("a", O_WRONLY | O_APPEND); write(fd, "d", 1), pwrite(fd, "e", 1, 0), cat("a"))
   CASE(truncate_on_open, R(open("a", O_WRONLY | O_TRUNC)), N(S("a").st_size))

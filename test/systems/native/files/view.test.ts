@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { linkSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 import { traced } from '../tracer/traced.ts';
@@ -28,6 +28,15 @@ traced(
     t.deepEqual(lines, run('run'));
   },
 );
+
+traced('a write reaches its own name of a file that has two, also after a read', 'sh -c true', async (t) => {
+  const folder = createFiles(t, { a: 'old\n' });
+  linkSync(join(folder, 'a'), join(folder, 'b'));
+  const { lines } = await runIn(folder, {
+    services: shell('read x <a; exec 3<>a 4<>b; echo new >&3; cat a'),
+  });
+  t.deepEqual(lines, ['new']);
+});
 
 traced(
   'a program that tries 26 ways to write outside of its host changes no real file',

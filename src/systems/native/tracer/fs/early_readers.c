@@ -7,9 +7,11 @@
 #include <dirent.h>
 #include <stdlib.h>
 
-/** A copy has the inode number of its original, as the program sees them. */
+#include "watch.h"
+
 static struct copy {
-  uint64_t inode_number;
+  dev_t original_device;
+  ino_t original_inode;
   const struct copy *older;
   char real[];
 } *newest_copy;
@@ -18,20 +20,30 @@ void note_copy(const struct stat *original, const char *real) {
   if (!was_opened_for_reading(original)) return;
   struct copy *copy = malloc(sizeof *copy + strlen(real) + 1);
   if (copy == NULL) end_program("copy-failed", errno);
-  *copy = (struct copy){ get_inode_number(original), newest_copy };
+  *copy = (struct copy){ original->st_dev, original->st_ino, newest_copy };
   strcpy(copy->real, real);
   newest_copy = copy;
 }
 
 /** Returns the path of a file's copy, if that is new to the thread and still has its name. */
 static const char *find_new_copy(const struct thread *thread, const struct stat *file) {
-  const uint64_t number = find_inode_number(file);
   struct stat status;
   for (const struct copy *copy = newest_copy; copy != thread->followed_copy; copy = copy->older) {
-    if (copy->inode_number != number || lstat(copy->real, &status) != 0 || find_inode_number(&status) != number) continue;
-    return status.st_dev == file->st_dev && status.st_ino == file->st_ino ? NULL : copy->real;
+    if (copy->original_device != file->st_dev || copy->original_inode != file->st_ino) continue;
+    // The program sees the inode number of the original in its copy.
+    if (lstat(copy->real, &status) == 0 && find_inode_number(&status) == find_inode_number(file)) return copy->real;
   }
   return NULL;
+}
+
+/** A lock would not move with its descriptor, so the file is copied before it is locked. */
+static void copy_file_to_lock(struct thread *thread) {
+  const int descriptor = (int)thread->call.arg1;
+  struct place place;
+  struct stat status;
+  if (!read_descriptor_path(thread, descriptor, place.real) || skip_folder(place.real, host_folder) != NULL) return;
+  if (!stat_descriptor(thread, descriptor, &status) || !S_ISREG(status.st_mode)) return;
+  if (resolve_name(thread, descriptor, "", AT_EMPTY_PATH, &place) == 0 && !place.is_descriptor && is_writable(place.path)) make_private(&place);
 }
 
 static int64_t call(struct thread *thread, uint64_t number, int64_t arg1, int64_t arg2, int64_t arg3) {
@@ -51,6 +63,7 @@ static void reopen(struct thread *thread, int descriptor, const char *real) {
 }
 
 void follow_copies(struct thread *thread) {
+  if (has_network() && (thread->call.number == SYS_flock || is_range_lock(thread))) copy_file_to_lock(thread);
   if (thread->followed_copy == newest_copy) return;
   char folder[32];
   struct stat status;
