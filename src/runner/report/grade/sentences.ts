@@ -10,7 +10,7 @@ import type { StoreTable, TableFailure } from './report.ts';
 const MAX_CAUSE_LENGTH = 300;
 
 export const LEGEND =
-  'A star marks what the scenario promises. "Yes" means that no failure was seen in so many runs and writes; a first run hits only the leader and one other host. "Serves" compares the successes during the fault with those without it. Times are simulated.';
+  'A star marks what the scenario promises. "Yes" means that no failure was seen in so many runs and writes. One run may not hit every host. "Serves" compares the successes during the fault with those without it. Times are simulated.';
 
 export function introduceAdvice({ rows, failures }: StoreTable): string {
   const mixed = rows.filter(({ name }) => name === SURVIVED || name === AIMED).map(({ title }) => title);

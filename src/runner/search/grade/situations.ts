@@ -132,7 +132,9 @@ function describeFaultRow({ kind, title, needs, ...row }: FaultRow, scenario: Sc
   const unknown = steps.some(([target]) => target === 'leader') ? groups.slice(Number(canHitLeader)) : [];
   const minRuns = Math.max(1, ...unknown.map(({ hosts }) => hosts.length));
   // A kill hits another follower than a power failure, so that a table of first runs restarts each of three hosts.
-  const followerShift = Number(kind === 'kill' && groups.every(({ hosts }) => hosts.length !== 2));
+  const followerShift = Number(
+    kind === 'kill' && groups.every(({ hosts }) => listMembers(scenario, hosts).length !== 2),
+  );
   const obstacles = {
     peers: servers.length === 1 && 'there is only one host',
     files: scenario.baseline?.writesFiles === false && !isPromised && 'no file was written in the baseline',
@@ -179,10 +181,11 @@ function listFollowers(scenario: Scenario, attempt: number): readonly number[] {
 }
 
 function takeTurn(scenario: Scenario, hosts: readonly number[], turn: number): readonly number[] {
-  return rotate(
-    hosts.filter((host) => !isStandby(scenario.hosts, host)),
-    turn,
-  ).slice(0, 1);
+  return rotate(listMembers(scenario, hosts), turn).slice(0, 1);
+}
+
+function listMembers(scenario: Scenario, hosts: readonly number[]): readonly number[] {
+  return hosts.filter((host) => !isStandby(scenario.hosts, host));
 }
 
 /** All replicas of one key die, one after the other. Between two deaths, the store has half of its time for recovery. */

@@ -216,6 +216,7 @@ test('the first runs of kills and power failures restart both followers', (t) =>
       .flatMap(({ target }) => (target === 'leader' ? [] : target));
   t.deepEqual([listTargets('hosts: 3', 'crash'), listTargets('hosts: 3', 'kill')], [[2], [3]]);
   t.deepEqual(listTargets('hosts: 2', 'kill'), [2]);
+  t.deepEqual(listTargets('hosts: 3, standby: 1, actions: { join: ls }', 'kill'), [2]);
 });
 
 test('the notes name a missing failover, both ends of a long cause, and the first of equal failures', async (t) => {
