@@ -159,8 +159,14 @@ static void locks(void) {
     printf("locks: granted, %ld+%ld\n", other.l_start, other.l_len);
     exit(0);
   }
+  // As in the JVM, only a mapping holds this lock.
+  const int mapped = open("mapped-lock", O_RDWR | O_CREAT, 0644), rival = open("mapped-lock", O_RDWR);
+  void *holder = mmap(NULL, 1, PROT_READ | PROT_WRITE, MAP_SHARED, mapped, 0);
+  flock(mapped, LOCK_EX), close(mapped);
   await_snapshot();
-  puts("locks: releasing");
+  const int while_mapped = flock(rival, LOCK_SH | LOCK_NB);
+  munmap(holder, 1);
+  printf("locks: releasing, of a mapping %d %d\n", while_mapped, flock(rival, LOCK_EX | LOCK_NB));
   close(whole), wait(NULL);
 }
 

@@ -10,7 +10,7 @@ const EXPECTED = [
   'epoll: 5, ready 2 0 9',
   'memory: 101 101 10 10 10 10 10 10, file 2, wiped 0',
   'files: cdef gone 640 2 -1 1 1',
-  'locks: releasing',
+  'locks: releasing, of a mapping -1 0',
   'locks: granted, 10+5',
   'signals: 14 10 from itself 7 8 12',
   'threads: woken 7 worker 1 joined, rounds up',

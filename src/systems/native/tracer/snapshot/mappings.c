@@ -2,6 +2,7 @@
 #include "saved.h"
 
 #include <stdlib.h>
+#include <sys/file.h>
 #include <sys/mman.h>
 
 static bool starts_with(const char *text, const char *start) {
@@ -116,6 +117,37 @@ void freeze_mappings(struct process *process) {
   }
 }
 
+/** Maps a file anew, in a process that has no descriptor but its channel, so the next one is 0. */
+static void add_remapping_calls(const struct mapping *mapping, int lock) {
+  const struct entry *entry = mapping->entry;
+  const bool is_writable = entry->status.st_mode & S_IWUSR || mapping->protection & PROT_WRITE;
+  add_call(SYS_openat, AT_FDCWD, add_data(entry->path, strlen(entry->path) + 1), is_writable ? O_RDWR : O_RDONLY);
+  add_call(SYS_mmap, mapping->start, mapping->size, mapping->protection, MAP_SHARED | MAP_FIXED, 0, mapping->offset);
+  // Of several mappings of one file, the first gets an exclusive lock.
+  if (lock != 0) add_optional_call(SYS_flock, 0, lock | LOCK_NB);
+  add_call(SYS_close, 0);
+}
+
+static int find_lock(const char *path) {
+  const int fd = open(path, O_RDONLY | O_CLOEXEC);
+  if (fd < 0) return 0;
+  const int lock = flock(fd, LOCK_EX | LOCK_NB) == 0 ? 0 : flock(fd, LOCK_SH | LOCK_NB) == 0 ? LOCK_SH : LOCK_EX;
+  close(fd);
+  return lock;
+}
+
+/** A template would keep such a lock after its fork is killed. Call this once the locks of all descriptors are released. */
+void release_mapped_locks(void) {
+  for_each(process, get_snapshot()->processes)
+    for_each(mapping, process->mappings) mapping->lock = mapping->entry == NULL ? 0 : find_lock(mapping->entry->path);
+  for_each(process, get_snapshot()->processes)
+    for_each(mapping, process->mappings) {
+      if (mapping->lock == 0) continue;
+      add_remapping_calls(mapping, 0);
+      run_calls(process->pid);
+    }
+}
+
 /** For a template: rolls its shared memory back in place, which works because one run lives at a time. */
 void add_rollback_calls(const struct process *process) {
   for_each(mapping, process->mappings)
@@ -125,16 +157,10 @@ void add_rollback_calls(const struct process *process) {
     }
 }
 
-/** For a fork that has no descriptor but its channel, so the next one is 0. */
+/** For a fork. */
 void add_mapping_calls(const struct process *process) {
   for_each(mapping, process->mappings) {
-    const struct entry *entry = mapping->entry;
-    if (entry != NULL && entry->was_replaced) {
-      const bool is_writable = entry->status.st_mode & S_IWUSR || mapping->protection & PROT_WRITE;
-      add_call(SYS_openat, AT_FDCWD, add_data(entry->path, strlen(entry->path) + 1), is_writable ? O_RDWR : O_RDONLY);
-      add_call(SYS_mmap, mapping->start, mapping->size, mapping->protection, MAP_SHARED | MAP_FIXED, 0, mapping->offset);
-      add_call(SYS_close, 0);
-    }
+    if (mapping->entry != NULL && (mapping->entry->was_replaced || mapping->lock != 0)) add_remapping_calls(mapping, mapping->lock);
     if (mapping->is_left_out_of_forks) add_call(SYS_madvise, mapping->start, mapping->size, MADV_DONTFORK);
     if (mapping->is_wiped_in_forks) add_call(SYS_madvise, mapping->start, mapping->size, MADV_WIPEONFORK);
   }

@@ -131,6 +131,8 @@ struct mapping {
   bool has_holes;
   /** For a shared mapping of a file in the host's folder. */
   struct entry *entry;
+  /** LOCK_SH or LOCK_EX if that file has a lock of flock(2) whose descriptors are all closed, so that a mapping holds it. */
+  int lock;
   /** For other shared memory, in the first process that has it: its parts. */
   struct memory_part *parts;
 };
@@ -231,6 +233,7 @@ void start_threads(struct process *process);
 /* mappings.c */
 void inspect_mappings(struct process *process);
 void freeze_mappings(struct process *process);
+void release_mapped_locks(void);
 void add_rollback_calls(const struct process *process);
 void add_mapping_calls(const struct process *process);
 

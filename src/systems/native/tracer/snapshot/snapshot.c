@@ -136,6 +136,7 @@ static void save(int number) {
   registry->can_go_on = false;
   save_descriptors(getpid(), snapshot->own_descriptors);
   freeze_processes();
+  release_mapped_locks();
   drain_open_files();
   forget_run();
   snapshot->number = number;
