@@ -1,5 +1,6 @@
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { Verdict } from '../verdict.ts';
+import type { Caveat } from './caveat.ts';
 
 /** The evidence that a simulated run failed a check. */
 export interface TraceWitness {
@@ -23,4 +24,5 @@ export interface Judgement {
   readonly seen: string;
   /** Violations with other causes. Each is reported, and can be accepted, by itself. */
   readonly others?: readonly Judgement[];
+  readonly caveats?: readonly Caveat[];
 }

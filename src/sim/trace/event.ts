@@ -143,6 +143,25 @@ export interface Served {
   readonly servedBy?: number;
   /** In a test with a baseline: the operation has ended without a response. */
   readonly isSilent?: true;
+  /** The store's response to a write, shortened. Neither this nor `guess` is in the digest or the trace's file. */
+  readonly response?: string;
+  readonly guess?: Guess;
+}
+
+/** The fields that the table of events leaves out. */
+export type UncodedField = 'kind' | 'tick' | 'node' | 'response' | 'guess';
+
+/** A response whose meaning is not known. The outcome of its event is only the likelier of its two readings. */
+export interface Guess {
+  /** The outcome unless the response is an error. Absent if the event's own outcome is the only one to be judged. */
+  readonly result?: OperationResult;
+  /** Set if it differs from a learned response only in these members, which may be a term or the name of a leader. */
+  readonly drifts?: readonly string[];
+  /** The fields of an item of `responses` that matches it, in YAML, and what that item could say. */
+  readonly pattern: string;
+  readonly meanings: readonly string[];
+  /** The request and the response, for people. */
+  readonly text: string;
 }
 
 /** Returns the node that has replied, if that is known. */

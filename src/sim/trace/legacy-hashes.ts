@@ -2,16 +2,17 @@
  * How the events that predate the default layout are hashed. Do not change this file: recorded digests depend
  * on it. New kinds need no entry. All numbers here are arbitrary seeds.
  */
+
 import type { LegacyHashLayouts } from '../../base/codec/table.ts';
 import { hashText, mixHash } from '../../base/lib/hash.ts';
 import type { Operation, OperationResult } from '../../base/model/operation.ts';
 import type { WatchEvent } from '../../base/model/watch-event.ts';
-import type { SimulatorEvent } from './event.ts';
+import type { SimulatorEvent, UncodedField } from './event.ts';
 import { hashListing, selection, watchPosition } from './fields/listing.ts';
 import { hashRecord, hashVersion } from './fields/record.ts';
 
 /** Custom hash layouts for rare (non-packet) events. The recorder hashes their kind, tick and node separately. */
-export const LEGACY_EVENT_HASHES: LegacyHashLayouts<SimulatorEvent, 'kind' | 'tick' | 'node'> = {
+export const LEGACY_EVENT_HASHES: LegacyHashLayouts<SimulatorEvent, UncodedField> = {
   'host-created': 0,
   'host-started': 0,
   'host-crashed': 0,

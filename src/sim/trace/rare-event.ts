@@ -3,7 +3,7 @@ import { list, optional } from '../../base/codec/compound.ts';
 import { object } from '../../base/codec/object.ts';
 import { createUnionHasher, unionFromTable, type VariantTable } from '../../base/codec/table.ts';
 import type { Ratio } from '../../base/lib/ratio.ts';
-import type { PlacedRecord, SimulatorEvent } from './event.ts';
+import type { PlacedRecord, SimulatorEvent, UncodedField } from './event.ts';
 import { node, request } from './fields/ids.ts';
 import { listing, selection, watchPosition } from './fields/listing.ts';
 import { keyPage, operation, outcome, watchEvent } from './fields/operation.ts';
@@ -27,7 +27,7 @@ const surveyedRecord = object<PlacedRecord>({ ...RECORD_FIELDS, replicas: list(n
  * `tick` and `node` are handled separately. Digests depend on the codes, so a new kind takes one above the
  * highest.
  */
-export const RARE_EVENTS: VariantTable<SimulatorEvent, 'kind' | 'tick' | 'node', [Wording]> = {
+export const RARE_EVENTS: VariantTable<SimulatorEvent, UncodedField, [Wording]> = {
   'host-created': { code: 1, fields: {}, format: ({ node }, wording) => `${wording.name(node)} is set up` },
   'host-started': { code: 2, fields: {}, format: ({ node }, wording) => `${wording.name(node)} starts` },
   'node-copied': {

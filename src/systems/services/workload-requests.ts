@@ -162,7 +162,11 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
           if (this.#aborts.delete(request) && isServed(operation, answer))
             this.#lastSuccessTick = Math.max(this.#lastSuccessTick, sentAt);
           const silence = exchange && exchange.response === undefined && this.#silence;
-          this.reply(target, requestId(request), answer, { ...served, ...silence });
+          this.reply(target, requestId(request), answer, {
+            ...served,
+            ...silence,
+            ...quote(operation, exchange),
+          });
         },
       );
       this.#aborts.set(request, abort);
@@ -194,7 +198,10 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
       TIMED_OUT,
       ({ answer, exchange }) => {
         this.#sender.releaseClient(client);
-        this.reply(target, requestId(request), answer, this.#findServer(target.number, exchange));
+        this.reply(target, requestId(request), answer, {
+          ...this.#findServer(target.number, exchange),
+          ...quote(operation, exchange),
+        });
       },
     );
   }
@@ -415,4 +422,8 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
         `no operation succeeded after the last fault, so a loss of data would not show; ${this.#plan.finalReads ? 'add heal' : 'remove end, or set finalReads: true,'} to get final reads`,
       );
   }
+}
+
+function quote({ kind }: Operation, exchange: StoreExchange | undefined): Served {
+  return kind !== 'read' && exchange?.received ? { response: exchange.received } : {};
 }

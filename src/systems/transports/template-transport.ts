@@ -60,13 +60,18 @@ export function createTemplateTransport<Route extends ResponseRules>(
       route && toStoreAnswer(route, operation, response, learned);
     let wasResent = false;
     const finish = (delivery: Delivery): void => {
-      const text = formatDelivery(delivery);
+      const received = 'error' in delivery ? delivery.error : formatResponse(delivery.response);
+      const text = `${quoteText(delivery.sent)} gets ${received}`;
       const answer =
         'error' in delivery ? (delivery.isUnsent ? NO_EFFECT : undefined) : interpret(delivery.response);
       if (!isServed(operation, answer))
         kernel.record({ kind: 'process-remark', text, failed: operation.kind });
       // The refusal of a second attempt says nothing about the first.
-      reply(wasResent && answer?.kind !== 'ok' ? UNKNOWN : (answer ?? UNKNOWN), { ...delivery, text });
+      reply(wasResent && answer?.kind !== 'ok' ? UNKNOWN : (answer ?? UNKNOWN), {
+        ...delivery,
+        text,
+        received,
+      });
     };
     if (route === undefined) {
       const sent = `a ${operation.kind} of ${operation.key}`;
@@ -108,10 +113,6 @@ export function createTemplateTransport<Route extends ResponseRules>(
     return deliver(request, replyOnce(finish));
   };
   return { send };
-}
-
-function formatDelivery(delivery: Delivery): string {
-  return `${quoteText(delivery.sent)} gets ${'error' in delivery ? delivery.error : formatResponse(delivery.response)}`;
 }
 
 export function formatResponse({ code, body }: StoreResponse): string {

@@ -25,6 +25,8 @@ export interface StoreResponse {
 export interface StoreExchange {
   readonly text: string;
   readonly response?: StoreResponse | undefined;
+  /** The response alone, for people. */
+  readonly received?: string;
   readonly framing?: Framing;
   /** The host that has responded, if the store's own client has chosen it. */
   readonly servedBy?: number;

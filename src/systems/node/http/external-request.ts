@@ -179,6 +179,7 @@ export class ExternalRequests {
           request.body.length === 0 ? '' : ` with ${shorten(request.body.toString(), MAX_BODY_LENGTH)}`;
         reply(answer === undefined || isDoubtful ? OUTCOME_UNKNOWN : answer, {
           text: `${sent}${body} gets ${received}`,
+          received,
           response,
         });
       });
