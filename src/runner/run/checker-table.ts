@@ -70,6 +70,7 @@ import { createWording } from './create-wording.ts';
 import { checkSuccessfulCalls, collectCalls, createWorkloadCheckers } from './judge-calls.ts';
 import { listClientHosts } from './judge-clients.ts';
 import { checkRegister, toTraceVerdict } from './judge-register.ts';
+import { judgeFutileActions } from './recovery/count-actions.ts';
 import { judgePanics } from './recovery/judge-panics.ts';
 import { byFinalReads, checkQueue, listAccesses } from './recovery/judge-recovery.ts';
 import { judgeLoad } from './recovery/judge-workload.ts';
@@ -96,7 +97,8 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
   clients: ({ trace, scenario }) => checkClients(trace, listClientHosts(scenario)),
   races: () => ({ verdict: undecided(RACES_NEED_A_SEARCH), seen: RACES_NEED_A_SEARCH }),
   'no-hang': ({ trace }) => checkNoHang(trace),
-  exercised: ({ trace }) => checkExercised(trace),
+  exercised: ({ trace, scenario }) =>
+    (trace.untested.length === 0 && judgeFutileActions(trace, scenario)) || checkExercised(trace),
   'fully-simulated': ({ trace }) => checkFullySimulated(trace),
   workload: ({ trace, scenario }) => judgeLoad(trace, scenario),
   'no-panic': ({ trace, scenario }) => judgePanics(trace, scenario),

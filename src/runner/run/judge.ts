@@ -20,6 +20,7 @@ import { StoreTrace } from '../../store/checks/store-trace.ts';
 import { CHECKER_FUNCTIONS, expectedReads } from './checker-table.ts';
 import { ClientHistory, chooseHistoryModel } from './client-history.ts';
 import { collectCalls } from './judge-calls.ts';
+import { judgeFutileActions } from './recovery/count-actions.ts';
 import type { Coverage } from './recovery/coverage.ts';
 import { CoverageCounter } from './recovery/coverage-counter.ts';
 import { judgePanics } from './recovery/judge-panics.ts';
@@ -197,7 +198,7 @@ function listExpectations(scenario: Scenario, trace: StoreTrace): readonly Expec
     ...(trace.unsimulatedCalls.length > 0 ? ['fully-simulated' as const] : []),
     ...(hasPanic || failures.some(({ checker }) => checker === 'no-panic') ? ['no-panic' as const] : []),
     ...(trace.hangs.length > 0 ? ['no-hang' as const] : []),
-    ...(trace.untested.length > 0 ? ['exercised' as const] : []),
+    ...(trace.untested.length > 0 || judgeFutileActions(trace, scenario) ? ['exercised' as const] : []),
     ...(hasIdleWorkload ? ['workload' as const] : []),
   ].filter((checker) => !expectations.some((named) => named.checker === checker));
   return [

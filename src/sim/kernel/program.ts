@@ -69,6 +69,8 @@ export interface RunningProgram {
   readonly folderPath?: string;
   /** Returns a text for each file that programs have filled on its host, which changes with the file. */
   listOwnFiles?(): readonly string[];
+  /** Returns a text that changes with any file, link or folder of its host. */
+  describeFiles?(): string;
   /** Set on the host of the observer's breakpoint. */
   readonly inspector?: ProgramInspector | undefined;
   readonly refusals?: readonly RefusedCall[];

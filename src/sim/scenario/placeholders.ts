@@ -13,7 +13,7 @@ const LISTS = ['peers', 'others'];
 const TEMPLATE_FIELD = /(\$?)\{([a-z]\w*)(?: ?([+-]) ?(\d{1,9}))?\}/g;
 const FILLED_FIELDS = ['command', 'prepare', 'cwd', 'env', 'args', 'files', 'volumes', 'ready', 'actions'];
 /** A file that starts with `#!`, or a command line such as `sh -c …`. */
-const SCRIPT = /^#!|\b(?:ba|da|z)?sh(?: -\w+)* -\w*c /;
+export const SCRIPT = /^#!|\b(?:ba|da|z)?sh(?: -\w+)* -\w*c /;
 
 /** Returns the hosts with the placeholders in their commands, variables, arguments and files filled in. */
 export function fillPlaceholders(hosts: readonly ServiceHost[]): readonly ServiceHost[] {

@@ -2,12 +2,14 @@ import { majorityOf } from '../../base/lib/numbers.ts';
 import { DEFAULT_REPLICAS } from './file/cluster-fields.ts';
 import { listUnfilled } from './placeholders.ts';
 import type { Scenario } from './scenario.ts';
+import { listShellRemarks } from './shell-syntax.ts';
 
-/** Returns remarks on settings that a scenario gives, but that the nodes of the built-in store do not use, and on unfilled placeholders. */
+/** Returns remarks on settings that a scenario gives, but that the nodes of the built-in store do not use, and on placeholders and shell syntax that nothing expands. */
 export function listSettingRemarks(
   scenario: Pick<Scenario, 'profile' | 'settings' | 'protocol' | 'hosts'>,
 ): readonly string[] {
-  if (scenario.protocol !== undefined) return listUnfilled(scenario.hosts);
+  if (scenario.protocol !== undefined)
+    return [...listUnfilled(scenario.hosts), ...listShellRemarks(scenario.hosts)];
   const {
     quorum,
     replicas = DEFAULT_REPLICAS,

@@ -57,6 +57,7 @@ export type CommonNote =
       readonly kind: 'action';
       readonly name: string;
       readonly phase: 'began' | 'succeeded' | 'failed' | 'skipped';
+      /** A success has one only if its `stopped` command has changed no file. */
       readonly reason?: string;
       readonly membership?: Membership;
     }

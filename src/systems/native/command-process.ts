@@ -16,7 +16,7 @@ import { reportOutput } from './command-listener.ts';
 import { FileCalls } from './file-calls.ts';
 import { CommandInspector } from './inspect/command-inspector.ts';
 import { parseStack } from './origins/origin-reports.ts';
-import { listOwnFiles } from './own-files.ts';
+import { describeFiles, listOwnFiles } from './own-files.ts';
 import type { ProgramEnd } from './program-end.ts';
 import { ProgramLog } from './program-log.ts';
 import { ProgramUdpPorts } from './program-udp-ports.ts';
@@ -123,6 +123,10 @@ export class CommandProcess implements RunningProgram {
 
   listOwnFiles(): readonly string[] {
     return listOwnFiles(this.folderPath);
+  }
+
+  describeFiles(): string {
+    return describeFiles(this.folderPath);
   }
 
   get refusals(): readonly RefusedCall[] {

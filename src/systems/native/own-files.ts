@@ -7,6 +7,7 @@ import {
   openSync,
   readdirSync,
   readFileSync,
+  readlinkSync,
   type Stats,
   writeSync,
 } from 'node:fs';
@@ -37,6 +38,15 @@ function walk(hostFolder: string, folder = ''): readonly (readonly [path: string
 /** Returns a text for each, which changes when the file does. */
 export function listOwnFiles(hostFolder: string): readonly string[] {
   return walk(hostFolder).map(([path, { size, mtimeMs }]) => `${path} ${size} ${mtimeMs}`);
+}
+
+/** Unlike `listOwnFiles`, this also sees links, empty files, folders, permissions and `/etc`. */
+export function describeFiles(path: string): string {
+  const status = unlessSystemError(() => lstatSync(path));
+  if (status?.isSymbolicLink()) return `${path} ${readlinkSync(path)}`;
+  if (!status?.isDirectory()) return `${path} ${status?.mode} ${status?.size} ${status?.mtimeMs}`;
+  const names = (unlessSystemError(() => readdirSync(path)) ?? []).sort();
+  return [`${path} ${status.mode}`, ...names.map((name) => describeFiles(join(path, name)))].join('\n');
 }
 
 export interface Rot {

@@ -1,7 +1,9 @@
 import { devNull } from 'node:os';
 import { isAbsolute, relative, resolve } from 'node:path';
+import { catchError } from '../../base/lib/attempt.ts';
 import { listCommands } from '../../sim/scenario/actions.ts';
 import type { CommandPlan } from '../../sim/scenario/services.ts';
+import { adviseOnShell } from '../../sim/scenario/shell-syntax.ts';
 import { splitCommand } from './command-words.ts';
 import { lookUpTracer } from './find-tracer.ts';
 import type { HostFolder } from './host-folder.ts';
@@ -72,7 +74,9 @@ export class ServerRunner {
 
   /** @throws ProgramError if there is no such program */
   checkCommand(command: string): void {
-    this.#createCommand(splitCommand(command));
+    const error = catchError(ProgramError, () => this.#createCommand(splitCommand(command)));
+    if (error instanceof ProgramError)
+      throw new ProgramError([error.message, adviseOnShell(command) ?? []].flat().join('; '));
   }
 
   #openHost(options: ServerOptions): ServerHost {

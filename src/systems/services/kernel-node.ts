@@ -280,6 +280,10 @@ export class KernelNode implements ServingNode {
     return this.#anyProgram?.listOwnFiles?.() ?? (this.#kernel.disk.isBlank ? [] : ['disk']);
   }
 
+  describeFiles(): string | undefined {
+    return this.#anyProgram?.describeFiles?.();
+  }
+
   heal(now: Tick): void {
     if (this.#hasFailed || (this.wasKilled && this.#options.isSupervised())) this.restart(now);
   }

@@ -61,7 +61,9 @@ export function fillCommandWords(
   { fillTarget, operation }: TemplateRequest<unknown>,
 ): readonly string[] {
   return splitCommand(fillTarget(template)).map((word, index, words) => {
-    const isScript = /^-\w*c$/.test(words[index - 1] ?? '') && /\b(?:ba|da|z)?sh$/.test(words[0] ?? '');
+    const isScript =
+      /^-\w*c$/.test(words[index - 1] ?? '') &&
+      words.slice(0, index).some((earlier) => /(?:^|\/)(?:ba|da|z)?sh$/.test(earlier));
     return isScript ? fillScript(word, operation) : fillTemplate(word, operation);
   });
 }

@@ -6,7 +6,8 @@ import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.t
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { type Fault, readFaultChange } from '../../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
-import type { ActionCoverage, Coverage } from './coverage.ts';
+import { countAction } from './count-actions.ts';
+import type { Coverage } from './coverage.ts';
 import { readRecovery } from './judge-recovery.ts';
 
 /** Counts the faults that took effect. It reads events and not the plan, whose acts may have been skipped. */
@@ -50,7 +51,7 @@ export class CoverageCounter {
       restarts: this.#restartCount,
       writesReadBack: run === undefined ? 0 : listWritesReadBack(run).length,
       ...(actions.length > 0 && {
-        actions: Object.fromEntries(actions.map((name) => [name, countAction(trace, name)])),
+        actions: Object.fromEntries(actions.map((name) => [name, countAction(trace, this.#scenario, name)])),
       }),
     };
   }
@@ -63,18 +64,6 @@ export class CoverageCounter {
     if (count === 1) return ' of one host';
     return count >= majorityOf(targets.length) ? ' of a majority' : ' of a minority';
   }
-}
-
-function countAction({ actions }: TraceIndex, name: string): ActionCoverage {
-  const byPhase = groupBy(
-    actions.filter(({ note }) => note.name === name),
-    ({ note }) => note.phase,
-  );
-  return {
-    begun: byPhase.get('began')?.length ?? 0,
-    succeeded: byPhase.get('succeeded')?.length ?? 0,
-    reason: (byPhase.get('failed') ?? byPhase.get('skipped'))?.[0]?.note.reason,
-  };
 }
 
 function nameFault(fault: Fault): string | undefined {

@@ -14,6 +14,8 @@ export interface Coverage {
 export interface ActionCoverage {
   readonly begun: number;
   readonly succeeded: number;
+  /** How often its `stopped` command has changed no file, if ever. */
+  readonly unchanged?: number;
   /** Why it has once failed, or else why it was skipped. */
   readonly reason?: string | undefined;
 }
@@ -33,12 +35,18 @@ function addActions(
 ): Record<string, ActionCoverage> {
   const add = (name: string): ActionCoverage => {
     const both = [sum[name] ?? [], next[name] ?? []].flat();
-    const count = (field: 'begun' | 'succeeded'): number =>
-      both.reduce((total, one) => total + one[field], 0);
+    const count = (field: 'begun' | 'succeeded' | 'unchanged'): number =>
+      both.reduce((total, one) => total + (one[field] ?? 0), 0);
     const failed = both.filter(({ begun, succeeded }) => begun > succeeded);
     // The order in which workers report must not matter.
     const [reason] = (failed.length > 0 ? failed : both).flatMap((one) => one.reason ?? []).sort();
-    return { begun: count('begun'), succeeded: count('succeeded'), reason };
+    const unchanged = count('unchanged');
+    return {
+      begun: count('begun'),
+      succeeded: count('succeeded'),
+      ...(unchanged > 0 && { unchanged }),
+      reason,
+    };
   };
   return Object.fromEntries(Object.keys({ ...sum, ...next }).map((name) => [name, add(name)]));
 }

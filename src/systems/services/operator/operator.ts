@@ -234,7 +234,13 @@ export class Operator {
   }
 
   #recordEnd(job: Job, failure: Failure, member?: Membership): void {
-    this.#record(job, failure === undefined ? 'succeeded' : 'failed', failure, member);
+    const remark = job.steps.hasChangedFiles === false ? 'its stopped command changed no file' : undefined;
+    this.#record(job, failure === undefined ? 'succeeded' : 'failed', failure ?? remark, member);
+    if (remark && failure === undefined)
+      this.#recordNote(job.host, {
+        kind: 'warned',
+        text: `the stopped command of the action ${job.name} changed no file`,
+      });
     if (member !== 'unknown') return;
     const text = `${this.#names.getName(job.host)} may be no member after its action ${job.name} has failed, and is not judged`;
     this.#recordNote(job.host, {

@@ -30,6 +30,8 @@ const GRACE_TICKS = 30_000;
 const RETRY_TICKS = [2000, 10_000];
 
 export class Procedure {
+  /** Whether the `stopped` command has changed a file. Undefined if that is not known. */
+  hasChangedFiles: boolean | undefined;
   readonly #place: Workplace;
   readonly #host: Host<KernelNode>;
   readonly #plan: ActionPlan;
@@ -59,7 +61,12 @@ export class Procedure {
     if (typeof stopped !== 'string') return undefined;
     // A fault may have begun while the server was shutting down.
     if (careful !== false) yield* this.#waitUntil(() => !hasFault(this.#place), Infinity);
+    const { node } = this.#host;
+    const before = node?.describeFiles();
     const failure = yield* this.#runCommand(stopped);
+    // A power failure changes files too, and a standby host has none before its first program.
+    if (before !== undefined && isRunning(this.#host) && this.#host.node === node)
+      this.hasChangedFiles ||= node?.describeFiles() !== before;
     const syncFailure = yield* this.#runCommand('sync');
     return failure ?? syncFailure;
   }
