@@ -34,7 +34,7 @@ inBrowser(
         failures: [{ file, cause }],
       },
     ] = JSON.parse(readFileSync(join(folder, 'out/grade/grade.json'), 'utf8')).stores;
-    t.is(cause, 'never synced');
+    t.is(cause, 'not synced before a power failure');
     t.is((await follow([file], folder)).status, 1);
     writeFileSync(join(folder, '<img src=x>/store.js'), LOG_STORE.replace('process.env.SYNC', 'true'));
     t.regex((await follow([file], folder)).stdout, /does not show a fix.* grade '<img src=x>\/orrery.yaml'/s);

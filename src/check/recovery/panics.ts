@@ -3,6 +3,8 @@
 import { must } from '../../base/lib/assert.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
 import { groupBy } from '../collections.ts';
+import { type Caveat, mergeCaveats } from '../trace/caveat.ts';
+import { type Crash, parseCrash } from '../trace/crash.ts';
 import type { Panic, TraceIndex } from '../trace/trace-index.ts';
 import type { Judgement } from '../trace/witness.ts';
 import { broken, holds } from '../verdict.ts';
@@ -10,23 +12,57 @@ import { broken, holds } from '../verdict.ts';
 /** What a fault can do to a host that a server need not survive. */
 export type Harm = 'disk-error' | 'damaged-data' | 'torn-write' | 'wrong-clock';
 
-const REPORTS: Readonly<Record<Harm, RegExp>> = {
-  'disk-error':
-    /\bE(?:IO|NOSPC)\b|no space left|disk (?:is )?full|input\/output error|\bI\/O error|\b(?:unable to|failed to|cannot|can't) write\b.*\bdisk\b|\b(?:disk|f?sync)\b.*\b(?:stall|timed out|too long)/i,
-  'damaged-data':
-    /corrupt|checksum|\bcrc|damaged|truncated|\btorn\b|data loss|already been bootstrapped|bad magic/i,
-  'torn-write': /checksum|\bcrc|\btorn\b/i,
-  'wrong-clock': /\bclock\b|time (?:went|moved|has gone) back/i,
-};
+/** All that an excuse may see. The position of the crash is left out on purpose. */
+interface Evidence extends Crash {
+  readonly followsDiskError: boolean;
+}
+
+interface Excuse {
+  readonly name: string;
+  /** The excuse applies only while this lasts. */
+  readonly harm: Harm;
+  readonly applies: (evidence: Evidence) => boolean;
+}
+
+const says =
+  (words: RegExp): Excuse['applies'] =>
+  ({ message }) =>
+    words.test(message);
+
+const EXCUSES: readonly Excuse[] = [
+  {
+    name: 'reports-disk-error',
+    harm: 'disk-error',
+    applies: says(
+      /\bE(?:IO|NOSPC)\b|no space left|disk (?:is )?full|input\/output error|\bI\/O error|\b(?:unable to|failed to|cannot|can't) write\b.*\bdisk\b|\b(?:disk|f?sync)\b.*\b(?:stall|timed out|too long)/is,
+    ),
+  },
+  { name: 'follows-disk-error', harm: 'disk-error', applies: ({ followsDiskError }) => followsDiskError },
+  {
+    name: 'reports-damaged-data',
+    harm: 'damaged-data',
+    applies: says(
+      /corrupt|checksum|\bcrc|damaged|truncated|\btorn\b|data loss|already been bootstrapped|bad magic/i,
+    ),
+  },
+  { name: 'reports-torn-write', harm: 'torn-write', applies: says(/checksum|\bcrc|\btorn\b/i) },
+  {
+    name: 'reports-wrong-clock',
+    harm: 'wrong-clock',
+    applies: says(/\bclock\b|time (?:went|moved|has gone) back/i),
+  },
+];
 /** A server may log the error of its disk so long before it stops, as MongoDB does. */
 const REPORT_TICKS = 100;
 /** No fault excuses these. */
 const PROGRAMMING_ERROR =
-  /runtime error:|\bnil pointer|NullPointer|NoneType|NilClass|`None` value|\b(?:Type|Reference|Index)Error\b|Cannot read propert|out ?of ?bounds|SIGSEGV|signal 11|exit status 139/i;
+  /runtime error:|\bnil pointer|NullPointer|NoneType|NilClass|`None` value|\b(?:Type|Reference|Index)Error\b|Cannot (?:read|set) propert|is not (?:a function|defined)|out ?of ?bounds|SIGSEGV|signal 11/i;
 
 export interface PanicContext {
-  /** Returns what faults have done to the node's host up to this tick. */
-  readonly listHarms: (node: number, tick: number) => readonly Harm[];
+  /** Returns the effects of faults that the process could notice when it died. */
+  readonly listHarms: (panic: Panic) => readonly Harm[];
+  /** Returns the same text for panics that are the same failure. */
+  readonly identify: (panic: Panic) => string;
   /** Whether `recovery` reports a host that does not start again. */
   readonly checksRecovery: boolean;
   readonly wording: Wording;
@@ -34,34 +70,51 @@ export interface PanicContext {
 
 export function checkNoPanic(
   trace: TraceIndex,
-  { listHarms, checksRecovery, wording }: PanicContext,
+  { listHarms, identify, checksRecovery, wording }: PanicContext,
 ): Judgement {
-  const format = ({ cause }: Panic): string => cause.join('; ');
-  const mask = (panic: Panic): string => format(panic).replace(/\w*\d\w*/g, '#');
+  const format = ({ node, tick, cause }: Panic): string =>
+    `${wording.name(node)} died at ${wording.time(tick)}: ${cause.join('; ')}`;
   const down = checksRecovery ? (trace.recoveryEnded?.event.down ?? []) : [];
   const reported = new Set(
     down.flatMap((node) =>
       trace.panics
         .filter((panic) => panic.node === node && trace.lastEnds.get(node) === panic.tick)
-        .map(mask),
+        .map(identify),
     ),
   );
-  const isExcused = (panic: Panic): boolean =>
-    !PROGRAMMING_ERROR.test(format(panic)) &&
-    listHarms(panic.node, panic.tick).some(
-      (harm) =>
-        REPORTS[harm].test(format(panic)) ||
-        (harm === 'disk-error' && panic.tick - (panic.diskErrorTick ?? -Infinity) <= REPORT_TICKS),
-    );
-  const panics = trace.panics.filter((panic) => !isExcused(panic) && !reported.has(mask(panic)));
-  const [first, ...others] = [...groupBy(panics, mask).values()].map((alike): Judgement => {
+  const unreported = trace.panics.filter((panic) => !reported.has(identify(panic)));
+  const byExcuse = groupBy(unreported, (panic) => findExcuse(panic, listHarms(panic)));
+  const panics = byExcuse.get(undefined) ?? [];
+  const [first, ...others] = [...groupBy(panics, identify).values()].map((alike): Judgement => {
     const panic = must(alike[0], 'a panic');
-    const { cause, node, tick, output: events } = panic;
-    const why = `${wording.name(node)} died at ${wording.time(tick)}: ${format(panic)}`;
+    const { cause, node, output: events } = panic;
     return {
-      verdict: broken({ kind: 'a server dies', cause, node, why, events }),
+      verdict: broken({ kind: 'a server dies', cause, node, why: format(panic), events }),
       seen: `a server died ${alike.length === 1 ? 'once' : `${alike.length} times`}`,
     };
   });
-  return first === undefined ? { verdict: holds, seen: 'no server has died of a bug' } : { ...first, others };
+  const caveats = mergeCaveats(
+    [...byExcuse].flatMap(([rule, excused]) =>
+      rule ? excused.map((panic) => toCaveat(rule, format(panic))) : [],
+    ),
+    trace.deliberateExits.flatMap(({ event, note }) =>
+      down.includes(event.node) ? [] : toCaveat('exits-on-purpose', note.text),
+    ),
+  );
+  return first === undefined
+    ? { verdict: holds, seen: 'no server has died of a bug', caveats }
+    : { ...first, others, caveats };
+}
+
+function toCaveat(rule: string, example: string): Caveat {
+  return { kind: 'excused', subject: `a server ended, and the rule ${rule} excuses that`, count: 1, example };
+}
+
+function findExcuse(
+  { cause, tick, diskErrorTick = -Infinity }: Panic,
+  harms: readonly Harm[],
+): string | undefined {
+  const evidence = { ...parseCrash(cause), followsDiskError: tick - diskErrorTick <= REPORT_TICKS };
+  if (evidence.signal === 'SIGSEGV' || PROGRAMMING_ERROR.test(evidence.message)) return undefined;
+  return EXCUSES.find(({ harm, applies }) => harms.includes(harm) && applies(evidence))?.name;
 }

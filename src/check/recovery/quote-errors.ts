@@ -1,3 +1,4 @@
+import { maskVaryingWords } from '../../base/lib/varying-words.ts';
 import type { Access } from './accesses.ts';
 import type { RecoveredRun } from './checkers.ts';
 import { describeTimeouts } from './workload.ts';
@@ -16,9 +17,9 @@ export function quoteErrors(run: RecoveredRun, tried: readonly Access[]): string
   const others = new Map<string, string>();
   for (const [host, access] of new Map(tried.map((one) => [one.call.event.node, one]))) {
     const error = findError(run, access);
-    if (error !== undefined) others.set(toShape(error, access), `; at ${run.wording.name(host)}: ${error}`);
+    if (error !== undefined) others.set(maskVaryingWords(error), `; at ${run.wording.name(host)}: ${error}`);
   }
-  others.delete(toShape(lastError, last));
+  others.delete(maskVaryingWords(lastError));
   return `${[...others.values()].slice(0, MAX_OTHER_HOSTS).join('')}; last: ${lastError}`;
 }
 
@@ -27,11 +28,4 @@ function findError({ trace }: RecoveredRun, { call, end }: Access): string | und
   return end?.event.kind === 'gave-up'
     ? `a request got no response within ${end.event.tick - call.event.tick} ms`
     : trace.errorsByPosition.get((end?.position ?? 0) - 1);
-}
-
-function toShape(error: string, { key, value }: Access): string {
-  return error
-    .replaceAll(key, '')
-    .replaceAll(value ?? '', '')
-    .replace(/\d+/g, '');
 }

@@ -9,6 +9,7 @@ import type { Tick } from '../../base/model/time.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { AnyNote } from '../../sim/trace/kinds.ts';
 import { isProcessNote } from '../../sim/trace/process-note.ts';
+import { removePositions } from './crash.ts';
 import { LastOutput } from './last-output.ts';
 import { chooseLastLines } from './process-failure.ts';
 
@@ -87,6 +88,8 @@ export class TraceIndex {
   readonly exits: (IndexedNote<'exited'> & { readonly output: readonly RareEvent[] })[] = [];
   readonly lastOutput = new LastOutput();
   readonly panics: Panic[] = [];
+  /** The warnings on servers that have ended without a panic, and are restarted. */
+  readonly deliberateExits: IndexedNote<'warned'>[] = [];
   /** When a process of each node has last ended. */
   readonly lastEnds = new Map<NodeId, number>();
   /** The errors of a workload on services: the last of each function, and all by their positions. */
@@ -185,7 +188,12 @@ export class TraceIndex {
   protected addNote(position: number, event: EventOf<'noted'>): void {
     const { note } = event;
     if (note.kind === 'said' || isProcessNote(note)) this.lastOutput.add(event);
-    if (this.diskFaults.length > 0 && note.kind === 'said' && DISK_ERROR.test(note.text))
+    if (
+      this.diskFaults.length > 0 &&
+      note.kind === 'said' &&
+      DISK_ERROR.test(note.text) &&
+      DISK_ERROR.test(removePositions(note.text))
+    )
       this.#diskErrorTicks.set(event.node, event.tick);
     switch (note.kind) {
       case 'process-remark':
@@ -206,6 +214,13 @@ export class TraceIndex {
             diskErrorTick: this.#diskErrorTicks.get(node),
             output: chooseLastLines(this.lastOutput.get(node) ?? []),
           });
+        this.#diskErrorTicks.delete(node);
+        return;
+      }
+      case 'warned': {
+        const panic = this.panics.findLast(({ node }) => node === event.node);
+        const hasPanicked = panic !== undefined && panic.tick === this.lastEnds.get(event.node);
+        if (note.cause === 'restart' && !hasPanicked) this.deliberateExits.push({ position, event, note });
         return;
       }
       case 'decided':

@@ -2,6 +2,7 @@
 
 import { reportsTrouble } from '../../base/lib/error-cause.ts';
 import type { NodeId } from '../../base/lib/numbers.ts';
+import { maskVaryingWords } from '../../base/lib/varying-words.ts';
 import type { Access } from '../../check/recovery/accesses.ts';
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import type { PacketMessage } from '../../sim/kernel/kernel.ts';
@@ -142,7 +143,7 @@ export class ClusterWatch implements SocketObserver {
       (unknown) => `a program looks up ${unknown}, but no host has that name`,
     );
     return [names, errors, lines].flatMap((texts) =>
-      [...new Map(texts.toReversed().map((text) => [text.replace(/\d+|\b[a-z]{14}\b/g, ''), text])).values()]
+      [...new Map(texts.toReversed().map((text) => [maskVaryingWords(text), text])).values()]
         .slice(0, MAX_QUOTES)
         .map((text) => shorten(text.replace(/\s+/g, ' ').trim(), MAX_QUOTE_LENGTH)),
     );

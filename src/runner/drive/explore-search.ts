@@ -8,7 +8,7 @@ import { getOrAdd } from '../../check/collections.ts';
 import { formatRunCommand } from '../open/run-command.ts';
 import type { Testcase } from '../open/testcase.ts';
 import { createExploreReport, type ExploreReport, formatExploreJUnit } from '../report/explore-result.ts';
-import { shortenKey } from '../search/accepted/failure-key.ts';
+import { hasShortKey } from '../search/accepted/failure-key.ts';
 import { exploreFaults } from '../search/explore/explore-faults.ts';
 import { listNearTrials, type NearFinding } from '../search/explore/near.ts';
 import { exploreRounds } from '../search/explore/rounds/explore-rounds.ts';
@@ -101,7 +101,7 @@ export async function searchFaults(
       isOutOfBudget: (runCount) =>
         runCount >= search.maxRuns ||
         budget.isSpent ||
-        findings.some(({ key }) => shortenKey(key) === near?.record.key),
+        findings.some((finding) => hasShortKey(finding, near?.record.key)),
       patience: RANDOM_PATIENCE,
       ignores: ({ checker }) => ignoresStatus && checker === 'clients',
       onProgress: (done, planned) =>

@@ -75,7 +75,7 @@ function createSweepReport(
       file,
       ...counts,
       groups: counts.groups.map(({ releasedKeys = [], ...group }) =>
-        group.kind === 'broken' && accepted[index]?.acceptsFailure(group.failure, [...releasedKeys])
+        group.kind === 'broken' && accepted[index]?.acceptsFailure(group.failure, [...releasedKeys.values()])
           ? { ...group, isAccepted: true as const }
           : group,
       ),

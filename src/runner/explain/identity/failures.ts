@@ -3,14 +3,14 @@
 import type { InvariantError } from '../../../base/lib/assert.ts';
 import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
-import { hostNumber } from '../../../sim/world/node-ids.ts';
+import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import { type RunVerdicts, runAndJudge } from '../../run/judge-run.ts';
 import { runUntilFailure } from '../../run/run-until-failure.ts';
 import { watchRun } from '../observe-run.ts';
 import type { WatchedRun } from '../trail/sighting.ts';
-import { type FailureIdentity, formatFingerprint } from './identity.ts';
+import { describeProcess, type FailureIdentity, formatFingerprint } from './identity.ts';
 import { findKindOfLoss } from './kind-of-loss.ts';
 
 /** One way in which a run failed. */
@@ -56,14 +56,15 @@ export function runToIdentify(
 /** @param watched the run of the row. Without it, a lost write costs a second run, which follows its value. */
 export function identifyRow(scenario: Scenario, row: JudgedRow, watched?: WatchedRun): Failure {
   const { checker, verdict, witness } = row;
-  const details =
-    witness && needsTrail(scenario, checker)
-      ? {
-          service: findService(scenario, listTargetHosts(scenario)[0]),
-          cause: [findKindOfLoss(watched ?? watchRun(scenario, isOfTrail), witness)],
-        }
-      : { service: findService(scenario, witness?.node), cause: witness?.cause };
-  return createFailure({ checker, kind: witness?.kind ?? verdict, ...details }, row);
+  const kind = witness?.kind ?? verdict;
+  if (witness === undefined || !needsTrail(scenario, checker))
+    return createFailure(
+      { checker, kind, ...describeProcess(scenario, witness?.node), cause: witness?.cause },
+      row,
+    );
+  const [cause, releasedCause] = findKindOfLoss(watched ?? watchRun(scenario, isOfTrail), witness);
+  const { service } = describeProcess(scenario, listTargetHosts(scenario)[0]);
+  return createFailure({ checker, kind, service, cause: [cause], releasedCause }, row);
 }
 
 export function identifyError(scenario: Scenario, error: InvariantError | CustomProtocolError): Failure {
@@ -71,13 +72,9 @@ export function identifyError(scenario: Scenario, error: InvariantError | Custom
     return createFailure({ checker: 'assertion', cause: [error.message] });
   const { kind, origin, end, cause = [error.problem] } = error.facts;
   return {
-    ...createFailure({ checker: 'protocol', kind: end, service: findService(scenario, origin?.host), cause }),
+    ...createFailure({ checker: 'protocol', kind: end, ...describeProcess(scenario, origin?.host), cause }),
     ...(kind === 'liveness' && { isLiveness: true }),
   };
-}
-
-function findService({ hosts }: Scenario, node: number | undefined): string | undefined {
-  return node === undefined ? undefined : hosts[hostNumber(node, hosts.length) - 1]?.process?.service;
 }
 
 function createFailure(identity: FailureIdentity, row?: JudgedRow): Failure {
@@ -88,7 +85,7 @@ function needsTrail({ workload }: Scenario, checker: string | undefined): boolea
   return checker === 'acknowledged-writes' && workload?.target !== undefined;
 }
 
-/** A log may exceed memory, and a trail does not need it. */
-function isOfTrail({ kind }: TraceEvent): boolean {
-  return kind !== 'noted';
+/** A log may exceed memory, and a trail needs only the ends of processes from it. */
+function isOfTrail(event: TraceEvent): boolean {
+  return event.kind !== 'noted' || readFaultChange(event)?.begins?.kind === 'stopped';
 }

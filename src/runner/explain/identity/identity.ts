@@ -1,6 +1,9 @@
 /** When two runs fail in the same way. Searches group and accept failures by this, and shrinking preserves it. */
 
 import { hashText } from '../../../base/lib/hash.ts';
+import { maskVaryingWords } from '../../../base/lib/varying-words.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { hostNumber } from '../../../sim/world/node-ids.ts';
 
 export interface FailureIdentity {
   /** The name of a checker, or one of `points`, `assertion`, `protocol`, `tracer` and `crash`. */
@@ -10,22 +13,28 @@ export interface FailureIdentity {
   readonly service?: string | undefined;
   /** As the program has printed it, with its numbers and secrets. */
   readonly cause?: readonly string[] | undefined;
+  /** Whether the cause may quote the values of a workload. */
+  readonly hasWorkload?: boolean;
+  /** The cause that 0.6.0 gave, if that was another. */
+  readonly releasedCause?: string | undefined;
 }
 
 const MAX_CAUSE_LENGTH = 300;
 /** An uncaught error of these kinds comes up at every line that uses the network, and has one cause. */
 const CONNECTION_ERROR =
   /\bE(?:CONNRESET|CONNREFUSED|PIPE|TIMEDOUT|NOTFOUND)\b|fetch failed|(?:^|TypeError: )terminated\b|terminating connection|socket hang up|(?:connection|socket) (?:is )?(?:closed|lost|reset|refused|terminated)/i;
-/** A word or several that punctuation joins, such as a number, time, address, ID or source position. */
-const TOKEN = /\w+(?:[-.:\u00b5]\w+)*/g;
-/** Two panics with the same message are told apart by their lines. */
-const SOURCE_LINE = /^.+\.(?:[cm]?[jt]sx?|go|rs|py|rb|php|java|kt|scala|cs|c|cc|cpp|h|erl|exs?|zig):\d+/;
 
 /** Formats an identity as one line, such as `recovery: a host does not start again (db): panic: no entry # (log.go:7)`. */
-export function formatFingerprint({ checker, kind, service, cause = [] }: FailureIdentity): string {
+export function formatFingerprint({
+  checker,
+  kind,
+  service,
+  cause = [],
+  hasWorkload = false,
+}: FailureIdentity): string {
   const subject = kind && service ? `${kind} (${service})` : (kind ?? service);
   const parts = cause.map((line) =>
-    service && CONNECTION_ERROR.test(line) ? 'a broken connection' : maskValues(line),
+    service && CONNECTION_ERROR.test(line) ? 'a broken connection' : maskVaryingWords(line, { hasWorkload }),
   );
   const text = [...new Set(parts)].join('; ').replaceAll(/\s+/g, ' ').trim();
   const short =
@@ -46,14 +55,11 @@ export function formatHash(text: string): string {
   return (hashText(text, 0) >>> 0).toString(16).padStart(8, '0');
 }
 
-function maskValues(line: string): string {
-  return line
-    .replaceAll(/\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b|\b[a-f]{8,}\b/gi, '0')
-    .replaceAll(
-      TOKEN,
-      (token) =>
-        SOURCE_LINE.exec(token)?.[0] ??
-        token.replaceAll(/[\w\u00b5]+/g, (word) => (/\d/.test(word) ? '#' : word)),
-    )
-    .replaceAll(/(?:(?<!\w)-)?#(?:[-.:,/ ]+#)*/g, '#');
+/** Returns the part of an identity that says whose failure it is. */
+export function describeProcess(
+  { hosts, workload }: Scenario,
+  node: number | undefined,
+): Pick<FailureIdentity, 'service' | 'hasWorkload'> {
+  const host = node === undefined ? undefined : hosts[hostNumber(node, hosts.length) - 1];
+  return { service: host?.process?.service, ...(workload?.target !== undefined && { hasWorkload: true }) };
 }

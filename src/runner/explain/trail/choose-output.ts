@@ -2,6 +2,7 @@
 
 import { readLogRecord } from '../../../base/lib/error-cause.ts';
 import { toPlainText } from '../../../base/lib/terminal-codes.ts';
+import { maskVaryingWords } from '../../../base/lib/varying-words.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
@@ -75,7 +76,7 @@ function createHintFinder(): (event: TraceEvent) => Hint | undefined {
     const message = toPlainText(readLogRecord(event.note.text));
     const level = TELLING_WORDS.findIndex((words) => words.test(message));
     if (level < 0) return undefined;
-    const shape = `${event.node} ${message.replace(/\w*\d\w*/g, '#')}`;
+    const shape = `${event.node} ${maskVaryingWords(message)}`;
     if (shapes.has(shape)) return undefined;
     shapes.add(shape);
     return { node: event.node, message, level };

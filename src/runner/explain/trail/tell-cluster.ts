@@ -22,7 +22,14 @@ import { isRemoval } from './sighting.ts';
 import { tellFault } from './tell-fault.ts';
 import { type DraftStory, tellOutage } from './tell-outage.ts';
 import { describeReach, isGone, type RankedStep, tellSightings } from './tell-trail.ts';
-import { findElementTrail, findTrail, listHolders, listOperations, type Trail } from './trail.ts';
+import {
+  findElementTrail,
+  findTrail,
+  listHolders,
+  listOperations,
+  locateAcknowledgement,
+  type Trail,
+} from './trail.ts';
 
 /** With its heading, a story then fits a screen of 25 lines. */
 const MAX_LINES = 16;
@@ -80,15 +87,6 @@ function tellValue(run: WatchedRun, witness: TraceWitness): DraftStory {
   return { steps, faults };
 }
 
-/** A server may sync or replicate while its reply is under way, so the moment of sending counts, if that is known. */
-function locateAcknowledgement(run: WatchedRun, reply: RareEvent): Place {
-  const received = locateEvent(run, reply);
-  const sent = findReplyStop(run, received);
-  return sent && sent.host === findServer(reply)
-    ? { tick: sent.tick, eventIndex: sent.eventIndex + 1 }
-    : received;
-}
-
 function tellWitness(
   run: WatchedRun,
   { events }: TraceWitness,
@@ -109,8 +107,12 @@ function tellWitness(
   const tellAcknowledgement = (followed: Trail, reply: RareEvent): RankedStep => {
     const server = findServer(reply);
     const who = server === undefined ? 'it is acknowledged' : `${wording.name(server)} acknowledges it`;
+    const quote = reply.kind === 'replied' && reply.response ? ` with “${reply.response}”` : '';
     const place = locateAcknowledgement(run, reply);
-    return { ...tell(reply, `${who}; ${describeReach(followed, run, place)}`, 'acknowledgement'), ...place };
+    return {
+      ...tell(reply, `${who}${quote}; ${describeReach(followed, run, place)}`, 'acknowledgement'),
+      ...place,
+    };
   };
   const operations = listOperations(events);
   if (operations.length === 0)

@@ -3,11 +3,11 @@ import { writtenValue } from '../../../base/model/operation.ts';
 import type { Access } from '../../../check/recovery/accesses.ts';
 import { getReadValue } from '../../../check/trace/trace-index.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
-import type { RareEvent } from '../../../sim/trace/event.ts';
-import { listRunAccesses } from './accesses.ts';
+import { findServer, type RareEvent } from '../../../sim/trace/event.ts';
+import { listRunAccesses, locateEvent } from './accesses.ts';
 import { followFiles } from './follow-files.ts';
-import { followMessages } from './follow-messages.ts';
-import type { Sighting, WatchedRun } from './sighting.ts';
+import { findReplyStop, followMessages } from './follow-messages.ts';
+import type { Place, Sighting, WatchedRun } from './sighting.ts';
 import { createElementPattern, createPattern } from './value-search.ts';
 
 /** An operation that helps to prove a failure. */
@@ -89,4 +89,13 @@ export function listHolders({ sightings }: Trail, eventIndex: number): ReadonlyS
         : []),
     ]),
   );
+}
+
+/** A server may sync or replicate while its reply is under way, so the moment of sending counts, if that is known. */
+export function locateAcknowledgement(run: WatchedRun, reply: RareEvent): Place {
+  const received = locateEvent(run, reply);
+  const sent = findReplyStop(run, received);
+  return sent && sent.host === findServer(reply)
+    ? { tick: sent.tick, eventIndex: sent.eventIndex + 1 }
+    : received;
 }

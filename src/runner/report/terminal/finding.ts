@@ -2,7 +2,7 @@
 
 import { formatCount } from '../../../base/lib/words.ts';
 import type { FindingRecord } from '../../../sim/scenario/finding.ts';
-import { shortenKey } from '../../search/accepted/failure-key.ts';
+import { hasShortKey } from '../../search/accepted/failure-key.ts';
 import type { FaultExploration } from '../../search/explore/search.ts';
 import type { ShrunkFinding } from '../../search/explore/shrink-findings.ts';
 import type { Size } from '../../shrink/size.ts';
@@ -27,7 +27,7 @@ export function formatComparison(
   { key, failed, runs: earlierRuns }: FindingRecord,
   { findings, runs }: FaultExploration,
 ): readonly string[] {
-  const count = findings.find((finding) => shortenKey(finding.key) === key)?.runCount ?? 0;
+  const count = findings.find((finding) => hasShortKey(finding, key))?.runCount ?? 0;
   const now = `  the failure of the finding showed in ${count} of ${formatCount(runs, 'run')}`;
   if (failed === undefined || earlierRuns === undefined) return [now];
   const missPercent = Math.round(100 * (1 - failed / earlierRuns) ** (runs - 1));

@@ -1,14 +1,14 @@
 import { getKeyTag, hasKeyTag, toLegacyKey } from '../../../base/os/secrets.ts';
 import { getOrAdd, groupBy } from '../../../check/collections.ts';
 import { toLegacyRoute } from '../../../sim/traffic/http.ts';
-import { shortenKey } from './failure-key.ts';
+import { type ReleasedKeys, shortenKey } from './failure-key.ts';
 
 /**
  * A set that remembers which of its keys were asked for. A masked key is compared by its tag, since different keys
  * can have the same masked text.
  */
 export class AcceptedKeys extends Set<string> {
-  /** For each key of 0.5.0 or earlier: the keys of the failures that it has accepted. */
+  /** For each key of an earlier release: the keys of the failures that it has accepted. */
   readonly coveredKeys = new Map<string, Set<string>>();
   readonly #byTag = groupBy([...this], getKeyTag);
   readonly #used = new Set<string>();
@@ -25,12 +25,14 @@ export class AcceptedKeys extends Set<string> {
     return matches.length > 0;
   }
 
-  /** @param releasedKeys those that the runs with this failure had up to 0.5.0. Each accepts only its own runs. */
-  acceptsFailure(key: string, releasedKeys: readonly string[]): boolean {
+  /** @param runs the released keys of the runs with this failure. Each accepts only its own runs. */
+  acceptsFailure(key: string, runs: readonly ReleasedKeys[]): boolean {
     if (this.has(key.trim()) || this.has(shortenKey(key))) return true;
-    const known = releasedKeys.filter((released) => this.has(released.trim()));
-    for (const released of known) getOrAdd(this.coveredKeys, released, () => new Set()).add(key);
-    return known.length > 0 && known.length === releasedKeys.length;
+    const known = runs.map(([oldest, previous]) =>
+      [oldest, previous, shortenKey(previous)].filter((released) => this.has(released.trim())),
+    );
+    for (const released of known.flat()) getOrAdd(this.coveredKeys, released, () => new Set()).add(key);
+    return known.length > 0 && known.every((keys) => keys.length > 0);
   }
 
   isUsed(key: string): boolean {

@@ -15,3 +15,19 @@ export function formatKey(identity: FailureIdentity): string {
 export function shortenKey(key: string): string {
   return `${parseFingerprint(key).checker}-${formatHash(key)}`;
 }
+
+/** Returns the key that 0.6.0 printed. It did not mask the values of a workload. */
+export function formatPreviousKey({ releasedCause, cause, ...identity }: FailureIdentity): string {
+  return formatKey({ ...identity, cause: releasedCause ? [releasedCause] : cause, hasWorkload: false });
+}
+
+/** The keys that earlier releases gave to the failure of one run. */
+export type ReleasedKeys = readonly [upTo050: string, of060: string];
+
+/** Whether this is the failure that a saved finding names by its short key. */
+export function hasShortKey(
+  { key, releasedKeys: [, previous] }: { readonly key: string; readonly releasedKeys: ReleasedKeys },
+  shortKey: string | undefined,
+): boolean {
+  return shortKey === shortenKey(key) || shortKey === shortenKey(previous);
+}

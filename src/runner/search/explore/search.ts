@@ -154,9 +154,9 @@ export class Search {
     if (result.failures.length === 0 && trial.rounds?.kind !== 'calm')
       this.#unreached = (this.#unreached ?? unreached).filter((goal) => unreached.includes(goal));
     for (const failure of failures) {
-      const isAccepted = accepted?.acceptsFailure(failure.key, [failure.releasedKey]) === true;
+      const isAccepted = accepted?.acceptsFailure(failure.key, [failure.releasedKeys]) === true;
       const known = this.findings.get(failure.key);
-      // A key of 0.5.0 may accept only some runs with this failure. Then the first other run takes their place.
+      // A released key may accept only some runs with this failure. Then the first other run takes their place.
       const finding: ExploreFinding =
         known && (isAccepted || !known.isAccepted)
           ? known

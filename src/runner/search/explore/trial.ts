@@ -1,5 +1,6 @@
 /** One run of an exploration, reduced to what the search needs. */
 
+import { maskVaryingWords } from '../../../base/lib/varying-words.ts';
 import type { Act } from '../../../sim/scenario/act.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../../sim/scenario/expand/expansion.ts';
 import {
@@ -20,7 +21,7 @@ import { withoutIdleRows } from '../../run/idle-rows.ts';
 import { Judge, type JudgedRow } from '../../run/judge.ts';
 import { type Coverage, listIdleActions } from '../../run/recovery/coverage.ts';
 import { simulate } from '../../run/simulate.ts';
-import { formatKey } from '../accepted/failure-key.ts';
+import { formatKey, formatPreviousKey, type ReleasedKeys } from '../accepted/failure-key.ts';
 import { formatReleasedExploreKey } from '../accepted/released-keys.ts';
 import type { Terrain } from './fault-menu.ts';
 import type { Moment } from './rounds/moments.ts';
@@ -38,8 +39,7 @@ export interface Trial {
 export interface TrialFailure {
   /** The same for failures that are alike. */
   readonly key: string;
-  /** The key that it had up to 0.5.0. */
-  readonly releasedKey: string;
+  readonly releasedKeys: ReleasedKeys;
   /** `protocol` for an error that has ended the run. */
   readonly checker: string;
   readonly text: string;
@@ -146,7 +146,7 @@ export function summarize(
   const lines = new Set(
     notes.flatMap((note) => (note.kind === 'goal-reached' ? [] : (formatLogLine(note) ?? []))),
   );
-  const lineFeatures = [...lines].map((line) => withoutValues(line).slice(0, MAX_FEATURE_LENGTH));
+  const lineFeatures = [...lines].map((line) => maskVaryingWords(line).slice(0, MAX_FEATURE_LENGTH));
   return {
     failures: rows.flatMap((row) => describeViolation(row, scenario) ?? []),
     doubts: [
@@ -227,10 +227,10 @@ function describeViolation(row: JudgedRow, scenario: Scenario): TrialFailure | u
   if (witness === undefined) return undefined;
   const [event] = witness.events;
   const place = event?.kind === 'noted' && event.note.kind === 'claim-failed' ? event.note.place : undefined;
-  const key = formatKey(identifyRow(scenario, row).identity);
+  const { identity } = identifyRow(scenario, row);
   return {
-    key,
-    releasedKey: formatReleasedExploreKey(row),
+    key: formatKey(identity),
+    releasedKeys: [formatReleasedExploreKey(row), formatPreviousKey(identity)],
     checker,
     text: witness.why,
     place: toFileAndLine(place),
@@ -242,19 +242,13 @@ export function describeError(error: CustomProtocolError, scenario: Scenario): T
   const { identity } = identifyError(scenario, error);
   return {
     key: formatKey(identity),
-    releasedKey: formatReleasedExploreKey(error, identity.service),
+    releasedKeys: [formatReleasedExploreKey(error, identity.service), formatPreviousKey(identity)],
     checker: 'protocol',
     // The first line on a command only has its exit status.
     text: [...message.split('\n', 1), ...((facts.end && facts.cause) || [])].join(': '),
     place: toFileAndLine(facts.place),
     isEndlessLoop: facts.kind === 'endless-loop',
   };
-}
-
-/** Replaces each word with a digit, but keeps the position that ends a line. */
-function withoutValues(text: string): string {
-  const [position = ''] = /\([^()]+:\d+\)$/.exec(text) ?? [];
-  return text.slice(0, text.length - position.length).replaceAll(/\w*\d\w*/g, '#') + position;
 }
 
 function findTerrain(scenario: Scenario, survey: Survey): Terrain {

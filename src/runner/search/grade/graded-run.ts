@@ -14,7 +14,7 @@ import type { JudgedRow } from '../../run/judge.ts';
 import { judge } from '../../run/judge.ts';
 import type { Coverage } from '../../run/recovery/coverage.ts';
 import { sortActs } from '../../shrink/act-groups.ts';
-import { formatKey } from '../accepted/failure-key.ts';
+import { formatKey, formatPreviousKey, type ReleasedKeys } from '../accepted/failure-key.ts';
 import { formatReleasedSweepKey } from '../accepted/released-keys.ts';
 import { allowsProbes } from '../explore/rounds/prober.ts';
 import { describeError } from '../explore/trial.ts';
@@ -41,7 +41,7 @@ export interface RunGrade {
 export interface RunFailure {
   readonly checker: string;
   readonly key: string;
-  readonly releasedKey: string;
+  readonly releasedKeys: ReleasedKeys;
   readonly text: string;
   /** How a write was lost, as far as its trail shows. */
   readonly cause?: string | undefined;
@@ -169,7 +169,7 @@ function describeFailure(stated: Scenario, run: Observation, row: JudgedRow): Re
   return {
     checker,
     key: formatKey(identity),
-    releasedKey: formatReleasedSweepKey(row),
+    releasedKeys: [formatReleasedSweepKey(row), formatPreviousKey(identity)],
     text: witness.why,
     cause: isCauseTelling ? identity.cause?.join('; ') : undefined,
     breaksPromise: findPromise(stated, checker) === wanted,

@@ -110,7 +110,7 @@ export class Row {
 
   addFailure(failure: SavedFailure, accepted: AcceptedKeys): void {
     if (this.listKnown().some((known) => isSameFailure(known, failure))) return;
-    const isAccepted = accepted.acceptsFailure(failure.key, [failure.releasedKey]);
+    const isAccepted = accepted.acceptsFailure(failure.key, [failure.releasedKeys]);
     this.failures.push({ ...failure, isAccepted, column: findColumn(this.#scenario, failure.checker) });
   }
 

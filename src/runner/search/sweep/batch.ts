@@ -3,6 +3,7 @@
 import { getOrAdd } from '../../../check/collections.ts';
 import { formatFingerprint } from '../../explain/identity/identity.ts';
 import { addCoverage, type Coverage, intersectFaults } from '../../run/recovery/coverage.ts';
+import type { ReleasedKeys } from '../accepted/failure-key.ts';
 import { DigestSum } from './digest-sum.ts';
 import type { SeedRange } from './seed-range.ts';
 
@@ -23,8 +24,8 @@ export interface SeedOutcome {
   readonly isUnrepeatable?: true;
 }
 
-/** The key of a failure, and the key that it had up to 0.5.0. */
-export type KeyPair = readonly [key: string, releasedKey: string];
+/** The key of a failure, and the keys that it had in earlier releases. */
+export type KeyPair = readonly [key: string, releasedKeys: ReleasedKeys];
 
 /** Why a checker is undecided, under the first seed that has this key. */
 type KeyReason = readonly [key: string, reason: string];

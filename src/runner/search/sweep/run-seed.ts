@@ -4,20 +4,21 @@
  */
 
 import { must } from '../../../base/lib/assert.ts';
+import { maskVaryingWords } from '../../../base/lib/varying-words.ts';
 import { maskSecrets } from '../../../base/os/secrets.ts';
 import { isMissed, type PointsRow } from '../../../check/points-table.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { toShortage } from '../../../systems/native/shortage.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { ShortageError, TracerError } from '../../../systems/sandbox/tracer-error.ts';
-import { identifyError, identifyRow, runToIdentify } from '../../explain/identity/failures.ts';
+import { type Failure, identifyError, identifyRow, runToIdentify } from '../../explain/identity/failures.ts';
 import { formatFingerprint } from '../../explain/identity/identity.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import { gradeRun } from '../../run/judge-run.ts';
 import { listIdleActions } from '../../run/recovery/coverage.ts';
 import { runsServices } from '../../run/scenario-kind.ts';
-import { formatKey } from '../accepted/failure-key.ts';
+import { formatKey, formatPreviousKey } from '../accepted/failure-key.ts';
 import { formatReleasedSweepKey } from '../accepted/released-keys.ts';
 import { type KeyPair, NO_DIGEST, type SeedOutcome } from './batch.ts';
 
@@ -54,17 +55,20 @@ export function runSeed(
     if (error instanceof ShortageError) throw error;
     // A bug in the user's protocol is an ordinary failure, not a simulator crash.
     if (error instanceof CustomProtocolError && scenario !== undefined) {
-      const key = formatKey(identifyError(scenario, error).identity);
-      const releasedKeys = [[key, formatReleasedSweepKey(error)] as const];
-      return { verdict: 'broken', failures: [key], releasedKeys, vacuous: [], digest: NO_DIGEST };
+      const pair = toKeyPair(identifyError(scenario, error), error);
+      return { verdict: 'broken', failures: [pair[0]], releasedKeys: [pair], vacuous: [], digest: NO_DIGEST };
     }
     if (error instanceof TracerError) {
-      const failures = [formatKey({ checker: 'tracer', kind: error.message.replaceAll(/\d+/g, '#') })];
+      const failures = [formatKey({ checker: 'tracer', kind: maskVaryingWords(maskSecrets(error.message)) })];
       return { verdict: 'undecided', failures, vacuous: [], digest: NO_DIGEST };
     }
     const failures = [formatKey({ checker: 'crash', cause: [String(error)] })];
     return { verdict: 'crashed', failures, vacuous: [], digest: NO_DIGEST };
   }
+}
+
+function toKeyPair({ identity }: Failure, source: JudgedRow | CustomProtocolError): KeyPair {
+  return [formatKey(identity), [formatReleasedSweepKey(source), formatPreviousKey(identity)]];
 }
 
 /** Runs a classic testcase, which passes unless its log misses points. */
@@ -106,7 +110,7 @@ function runScenario(
   const repeated = newCheckers.length > 0 ? repeatFor?.(newCheckers) : undefined;
   if (repeated?.digest === digest && repeated.verdict === 'broken') return repeated;
   const toKey = (check: JudgedRow): string => formatKey(identifyRow(scenario, check, watched).identity);
-  const releasedKeys = unmetChecks.map((check): KeyPair => [toKey(check), formatReleasedSweepKey(check)]);
+  const releasedKeys = unmetChecks.map((check) => toKeyPair(identifyRow(scenario, check, watched), check));
   const failures = [...releasedKeys.map(([key]) => key), ...missedPoints.map(identifyPointsRow)];
   const outcome = { vacuous, digest, ...(tested && { tested: maskSecrets(tested) }) };
   if (failures.length > 0) return { verdict: 'broken', failures, releasedKeys, ...outcome };

@@ -2,6 +2,7 @@
 
 import { compareText } from '../../../base/lib/order.ts';
 import { addCoverage, type Coverage, intersectFaults } from '../../run/recovery/coverage.ts';
+import type { ReleasedKeys } from '../accepted/failure-key.ts';
 import { type BatchResult, FAILURE_KINDS, type FailureKind } from './batch.ts';
 import { DigestSum } from './digest-sum.ts';
 
@@ -17,8 +18,8 @@ export interface FailureGroup {
   readonly kind: FailureKind;
   /** The shared fingerprint, which names the checker and the kind of violation. */
   readonly failure: string;
-  /** The keys that its runs had up to 0.5.0. Reports omit them. */
-  readonly releasedKeys?: ReadonlySet<string>;
+  /** The keys that its runs had in earlier releases, without duplicates. Reports omit them. */
+  readonly releasedKeys?: ReadonlyMap<string, ReleasedKeys>;
   /** Why the first of these seeds is undecided. */
   readonly reason?: string;
   readonly count: number;
@@ -82,9 +83,9 @@ export class TestcaseTally {
       const key = `${kind} ${failure}`;
       const earlier = this.#groups.get(key) ?? { count: 0, seeds: [] };
       const firstSeeds = mergeSeeds(earlier.seeds, seeds);
-      const releasedKeys = new Set(this.#groups.get(key)?.releasedKeys);
+      const releasedKeys = new Map(this.#groups.get(key)?.releasedKeys);
       for (const [own, released] of result.releasedKeys ?? [])
-        if (own === failure) releasedKeys.add(released);
+        if (own === failure) releasedKeys.set(released.join('\n'), released);
       const reason =
         firstSeeds[0] === seeds[0] ? new Map(result.reasons).get(failure) : this.#groups.get(key)?.reason;
       this.#groups.set(key, {

@@ -8,11 +8,11 @@ const LOST = 'acknowledged-writes: an acknowledged write is lost (db)';
 const DOWN = 'recovery: a host does not start again (db)';
 
 for (const [env, faults, key] of [
-  ['NO_SYNC: db1 db2 db3', POWER_FAILURE, `${LOST}: never synced`],
+  ['NO_SYNC: db1 db2 db3', POWER_FAILURE, `${LOST}: not synced before a power failure`],
   [
     'LAG: 1500',
     'faults: [{ at: 1000, crash: db1 }, { at: 1100, restart: db1, disk: lost }]',
-    `${LOST}: never replicated`,
+    `${LOST}: not replicated before a restart`,
   ],
   ['CANNOT_START: 1', KILL, `${DOWN}: the manifest is corrupt`],
   ['PANICS: 1', KILL, `${DOWN}: panic: EOF`],

@@ -19,7 +19,7 @@ const TESTED = { faults: { any: 1 }, leaderChanges: null, restarts: 0, writesRea
 const failure = (checker, breaksPromise = true) => ({
   checker,
   key: `${checker}: x`,
-  releasedKey: '',
+  releasedKeys: ['', ''],
   text: '<b>|',
   breaksPromise,
   steps: [],

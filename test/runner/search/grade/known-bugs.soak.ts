@@ -56,6 +56,6 @@ for (const bug of ['deposed-leader-reads', 'stale-append-cuts-log', 'read-before
     const withoutPowerFailure = rows.filter(
       ({ name, mixes = [name], promised }) => promised && !/crash/.test(mixes.join()),
     );
-    t.true(failures.some(({ cause }) => cause === 'never synced'));
+    t.true(failures.some(({ cause }) => cause === 'not synced before a power failure'));
     t.true(failures.some(({ situation }) => withoutPowerFailure.some(({ title }) => title === situation)));
   });

@@ -132,7 +132,10 @@ export class MomentWatch implements SocketObserver {
   }
 }
 
-/** Replaces numbers, IDs and the random values of the workload. A secret is masked first, while it is whole. */
+/**
+ * Replaces numbers, IDs and the random values of the workload. A secret is masked first, while it is whole. Saved
+ * findings name their moments by these shapes, so `maskVaryingWords` cannot take the place of this.
+ */
 function toShape(text: string): string {
   return maskText(toPlainText(text))
     .replaceAll(/\w+/g, (word) => (/\d/.test(word) || word.length === RANDOM_VALUE_LENGTH ? '#' : word))
