@@ -103,6 +103,8 @@ soak-race: $(soaking)
 	@$(call soak-tests,30m,runner/search/race/apps runner/search/race/spellings/spellings runner/search/race/stores/postgres)
 soak-explore: $(soaking)
 	@$(call soak-tests,30m,runner/search/explore/explore)
+soak-rewordings: $(soaking)
+	@$(call soak-tests,20m --serial,systems/transports/rewordings.programs)
 soak-traffic: $(soaking)
 	@$(call soak-tests,20m,sim/traffic/decoder systems/servers/traffic systems/servers/story)
 

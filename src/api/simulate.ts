@@ -30,6 +30,7 @@ export interface SimulateOptions
     | 'race'
     | 'recovery'
     | 'baseline'
+    | 'responses'
     | 'finding'
   > {
   /** Number of nodes. Default: 3. */

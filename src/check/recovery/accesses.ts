@@ -52,7 +52,9 @@ export function listOperationAccesses({ requests }: TraceIndex): readonly Access
       ];
     }
     const outcome = operation.sloppy ? 'unknown' : (result?.kind ?? 'unknown');
-    const isDeclined = result?.kind === 'failed' && operation.kind !== 'put' && isDefiniteAnswer(result);
+    const isDeclined =
+      reply?.event.isDeclined ??
+      (result?.kind === 'failed' && operation.kind !== 'put' && isDefiniteAnswer(result));
     return [
       {
         key,

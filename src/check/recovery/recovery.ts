@@ -83,7 +83,8 @@ function findRefusedWrite(run: RecoveredRun, attempts: readonly Access[]): Findi
     );
   const { refusedKeys = [] } = run.ended.event;
   const refused = writes.filter(({ key }) => refusedKeys.includes(key));
-  if (refused.length === 0) return undefined;
+  // The clients may have taken an unfamiliar acknowledgement for a refusal, and then have not tried all keys.
+  if (refused.length === 0 || refused.some(isGuessedAcceptance)) return undefined;
   const why = `${nameTime(run)}, no host accepts a write of ${refused.at(-1)?.key}, although other keys can be written${quoteErrors(run, refused)}`;
   return failWith('some keys cannot be written', why, refused.slice(-2));
 }
@@ -135,4 +136,10 @@ function compareHosts(run: RecoveredRun, attempts: readonly Access[]): Finding {
 /** The baseline itself is judged too, and has no faults to heal. */
 function nameTime({ norm, trace }: RecoveredRun): string {
   return norm !== undefined && trace.healed === undefined ? 'in the end' : 'after the faults';
+}
+
+function isGuessedAcceptance(write: Access): boolean {
+  return (
+    isAccepted(write) && write.end?.event.kind === 'replied' && write.end.event.guess?.result !== undefined
+  );
 }

@@ -3,6 +3,7 @@ import { type ExploreSearch, searchFaults } from '../../runner/drive/explore-sea
 import { formatJson } from '../../runner/drive/result-files.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
+import { formatCaveats } from '../../runner/report/caveats.ts';
 import { adviseOnMemory, formatBaseline } from '../../runner/report/terminal/baseline.ts';
 import { formatLabeled, listGaps } from '../../runner/report/terminal/coverage.ts';
 import {
@@ -75,6 +76,7 @@ export async function exploreServices(
     ...(near ? formatComparison(near.record, exploration) : []),
     ...notes.flatMap((note) => formatLabeled('note', note)),
     ...(hasFailedClient ? [`  ${STATUS_HINT}`] : []),
+    ...formatCaveats(exploration.caveats),
   ];
   terminal.warnOfAcceptedKeys('explore');
   terminal.printResult(lines, formatJson(report));

@@ -5,6 +5,7 @@ import type { Script } from '../../base/lib/script.ts';
 import { listAttempts } from '../../check/recovery/checkers.ts';
 import { isAccepted, listOfferedHosts } from '../../check/recovery/hosts.ts';
 import { TraceIndex } from '../../check/trace/trace-index.ts';
+import { learnDrifts } from '../../sim/clients/responses/learn-changes.ts';
 import type { Baseline, BaselineFailure, Norm, Obstacle } from '../../sim/scenario/baseline.ts';
 import type { BaselineNeeds } from '../../sim/scenario/expand/baseline.ts';
 import { lengthenTimeout } from '../../sim/scenario/expand/baseline.ts';
@@ -131,11 +132,12 @@ function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: Basel
   const run = must(readRecovery(trace, scenario), 'final reads');
   const counts = countHosts(run);
   const failures = findFailures(scenario, events, counts);
+  const drifts = events.flatMap((event) => (event.kind === 'replied' && event.guess?.drifts) || []);
   const norm = {
     ...counts,
     writing: yield* countWritingHosts(cluster),
     overwrites: yield* canOverwrite(cluster, run),
-    ...(responses && { responses }),
+    ...(responses && { responses: learnDrifts(responses, drifts) }),
   };
   const ownerCount =
     norm.writing > 1 ? 1 : Math.max(1, listOfferedHosts(listAttempts(run).filter(isAccepted)).length);

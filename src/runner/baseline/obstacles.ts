@@ -7,12 +7,13 @@ import { isRead, isWrite } from '../../check/recovery/accesses.ts';
 import { formatAccessValue } from '../../check/recovery/checkers.ts';
 import { describeTimeouts, quoteLastError } from '../../check/recovery/workload.ts';
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
-import { toStoreAnswer } from '../../sim/clients/responses/interpret.ts';
+import { readResponse } from '../../sim/clients/responses/interpret.ts';
 import type { ProbedKey, ProbedWrite } from '../../sim/clients/responses/learn.ts';
 import { isReadBack, learnPlaces, showsValue } from '../../sim/clients/responses/learn.ts';
 import type { StoreExchange } from '../../sim/clients/responses/response-kind.ts';
 import { getTone, isFreeText } from '../../sim/clients/responses/response-kind.ts';
 import { generalizeText } from '../../sim/clients/responses/templates.ts';
+import { WrittenValues } from '../../sim/clients/responses/written-values.ts';
 import type { LearnedResponses, Obstacle } from '../../sim/scenario/baseline.ts';
 import { findRoute } from '../../sim/scenario/http-api.ts';
 import type { ClientRequest } from '../../sim/scenario/protocol.ts';
@@ -55,8 +56,10 @@ export function explainMisreading(
   if (example === undefined) return explainNoValue(must(keys[0], 'a key'), api);
   const yields = (operation: ClientRequest, { response }: StoreExchange, value: string): boolean => {
     const route = api === undefined ? findRoute(operation, api, learned) : api[nameRoute(operation)];
-    const answer = route && response && toStoreAnswer(route, operation, response, learned);
-    return answer?.kind === 'ok' && answer.value === value;
+    const written = new WrittenValues();
+    written.add(operation.key, value);
+    const reading = route && response && readResponse(route, operation, response, { learned, written });
+    return reading?.basis !== 'guessed' && reading?.answer?.kind === 'ok' && reading.answer.value === value;
   };
   const evidence = [
     example.write.text,

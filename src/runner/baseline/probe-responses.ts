@@ -1,15 +1,17 @@
 /** Sends the requests from which the meaning of responses is learned. They are in no history, and have keys of their own. */
 
-import { assert, must } from '../../base/lib/assert.ts';
+import { assert } from '../../base/lib/assert.ts';
 import { rotate } from '../../base/lib/order.ts';
 import { openStream } from '../../base/lib/random.ts';
 import type { Script } from '../../base/lib/script.ts';
 import { mapTogether, sleep } from '../../base/lib/script.ts';
 import { key as toKey } from '../../base/model/ids.ts';
 import type { Operation } from '../../base/model/operation.ts';
+import { writtenValue } from '../../base/model/operation.ts';
 import { createFirstWrite, drawRandomValue } from '../../sim/clients/draw-operation.ts';
 import type { ProbedKey, ProbedWrite } from '../../sim/clients/responses/learn.ts';
 import { isReadBack, learnResponses, showsValue } from '../../sim/clients/responses/learn.ts';
+import { learnChanges, type ProbedChange } from '../../sim/clients/responses/learn-changes.ts';
 import type { StoreExchange } from '../../sim/clients/responses/response-kind.ts';
 import { getKind, getTone } from '../../sim/clients/responses/response-kind.ts';
 import type { LearnedResponses, Obstacle } from '../../sim/scenario/baseline.ts';
@@ -83,8 +85,7 @@ export class ResponseProbe {
     if ('problem' in changes) return { obstacle: changes };
     return {
       responses: {
-        ...responses,
-        ...changes,
+        ...learnChanges(responses, changes, this.#api),
         ...(framing && { framing: learnFraming(framing, this.#exchanges) }),
       },
       readyTick: readyTick - wastedTicks,
@@ -111,35 +112,55 @@ export class ResponseProbe {
     return { framing: use(yield* probeRequests(readAll, first)), wastedTicks: cluster.now - startTick };
   }
 
-  /** Learns the acknowledgements of the operations that change a stored key under a condition, or delete it. */
-  *#probeChanges(keys: readonly ProbedKey[]): Script<Pick<LearnedResponses, 'cas' | 'delete'> | Obstacle> {
-    const writes = listWrites(this.#cluster.plan.kind);
-    const api = this.#api;
-    const learned: { cas?: readonly string[]; delete?: readonly string[] } = {};
-    const toKind = ({ response, operation }: Change): string =>
-      getKind(must(response, 'a response'), operation);
+  /** Sends the operations that change a stored key under a condition, or delete it, also for a key that is missing. */
+  *#probeChanges(keys: readonly ProbedKey[]): Script<readonly ProbedChange[] | Obstacle> {
+    const { plan } = this.#cluster;
+    const [writes, api] = [listWrites(plan.kind), this.#api];
+    const deletes = api === undefined ? writes.includes('delete') || plan.deletes : api.delete;
+    const names = [
+      ...(api && writes.includes('cas') ? (['cas'] as const) : []),
+      ...(api && writes.includes('update') ? (['update'] as const) : []),
+      ...(deletes ? (['delete'] as const) : []),
+    ];
+    const changes: ProbedChange[] = [];
+    const toKind = ({ response, operation }: Change): string | undefined =>
+      response && getKind(response, operation);
     for (const [index, probed] of keys.entries()) {
       const key = toKey(probed.key);
       let value = probed.writes.findLast((write) => isReadBack(probed, write))?.value;
-      if (value === undefined || api === undefined) continue;
-      if (writes.includes('cas')) {
-        const next = this.#drawValue();
-        const swap = yield* this.#change({ kind: 'cas', key, expected: value, value: next }, index, next);
-        if (swap === undefined) continue;
-        const wrong = { kind: 'cas', key, expected: value, value: this.#drawValue() } as const;
-        const refusal = { ...(yield* this.#probe(swap.host, wrong)), operation: wrong, host: swap.host };
-        const isAlike =
-          refusal.response !== undefined && toKind(refusal) === toKind(swap) && api.cas?.ok === undefined;
-        // A store that writes in spite of the condition has a bug, which the checkers will show.
-        if (isAlike && !(yield* this.#shows(key, wrong.value)))
-          return explainAmbiguousSwap([swap, refusal], api);
-        learned.cas = [...new Set([...(learned.cas ?? []), toKind(swap)])];
-        value = next;
+      for (const kind of names) {
+        if (value === undefined) break;
+        const create = (expected: string): Operation =>
+          kind === 'delete'
+            ? { kind, key }
+            : ({ kind, key, value: this.#drawValue(), ...(kind === 'cas' && { expected }) } as Operation);
+        const operation = create(value);
+        const done = yield* this.#change(operation, index, writtenValue(operation) ?? value);
+        if (done === undefined) break;
+        changes.push({ ...done, outcome: 'done' });
+        if (api && kind === 'cas') {
+          const refusal = yield* this.#send(done.host, create(value));
+          // A store that writes in spite of the condition has a bug, which the checkers will show.
+          const hasWritten = yield* this.#shows(key, writtenValue(refusal.operation) ?? '');
+          if (!hasWritten && toKind(refusal) === toKind(done) && api.cas?.ok === undefined)
+            return explainAmbiguousSwap([done, refusal], api);
+          if (!hasWritten) changes.push({ ...refusal, outcome: 'mismatch' });
+        }
+        const onMissing = yield* this.#send(done.host, {
+          ...create(value),
+          key: toKey(`${key}${names.indexOf(kind)}m`),
+        });
+        changes.push({ ...onMissing, outcome: kind === 'cas' ? 'mismatch' : 'missing' });
+        if (kind === 'delete')
+          changes.push({ ...(yield* this.#send(done.host, { kind: 'read', key })), outcome: 'missing' });
+        value = writtenValue(operation) ?? undefined;
       }
-      const deletion = api.delete && (yield* this.#change({ kind: 'delete', key }, index, value));
-      if (deletion) learned.delete = [...new Set([...(learned.delete ?? []), toKind(deletion)])];
     }
-    return learned;
+    return changes;
+  }
+
+  *#send(host: number, operation: Operation): Script<Change> {
+    return { ...(yield* this.#probe(host, operation)), operation, host };
   }
 
   /** Sends an operation to one host after the other, until it has stored `value`, or has deleted it. */

@@ -92,6 +92,7 @@ function runInFolder(plan: RunPlan, folder: RunFolder | undefined, judge: Judge 
     points,
     requestCounts,
     tested: judge?.measureCoverage(),
+    caveats: judgement?.caveats,
     ...(callDurations === undefined ? {} : { calls: callDurations }),
     ...simulatedRun,
   };

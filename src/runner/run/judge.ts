@@ -3,6 +3,7 @@
 import { type CallMeasures, measureCalls } from '../../check/calls/measure-calls.ts';
 import type { HistoryEvent } from '../../check/history/event.ts';
 import type { History } from '../../check/history/history.ts';
+import type { Caveat } from '../../check/trace/caveat.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import type { CheckerName, Expectation } from '../../sim/scenario/expectation.ts';
 import {
@@ -20,13 +21,15 @@ import { StoreTrace } from '../../store/checks/store-trace.ts';
 import { CHECKER_FUNCTIONS, expectedReads } from './checker-table.ts';
 import { ClientHistory, chooseHistoryModel } from './client-history.ts';
 import { collectCalls } from './judge-calls.ts';
+import { listCaveats } from './list-caveats.ts';
+import { judgeBothReadings, listGuessedReplies } from './readings.ts';
 import { judgeFutileActions } from './recovery/count-actions.ts';
 import type { Coverage } from './recovery/coverage.ts';
 import { CoverageCounter } from './recovery/coverage-counter.ts';
 import { judgePanics } from './recovery/judge-panics.ts';
 import { findNorm, isChecked } from './recovery/judge-recovery.ts';
 import { judgeLoad } from './recovery/judge-workload.ts';
-import { runsMaelstrom } from './scenario-kind.ts';
+import { runsMaelstrom, runsServices } from './scenario-kind.ts';
 
 /** One row of the verdict table: a checker's result, and whether the scenario expected it. */
 export interface JudgedRow {
@@ -41,6 +44,8 @@ export interface JudgedRow {
    * a checker of every run that the scenario does not name.
    */
   readonly vacuous?: true;
+  /** Set if the verdict is `undecided` because it depends on how an unfamiliar response is read. */
+  readonly restsOnGuess?: true;
   /** Summary of the checked events, such as `3 acknowledged writes`. */
   readonly seen: string;
   /** The events that prove the violation. Only set if the verdict is `broken`. */
@@ -51,6 +56,8 @@ export interface JudgedRun {
   readonly rows: readonly JudgedRow[];
   /** Whether all expectations are met. `undecided` if none is violated, but a checker was inconclusive. */
   readonly met: 'yes' | 'no' | 'undecided';
+  /** Absent if there are none. */
+  readonly caveats?: readonly Caveat[];
 }
 
 /**
@@ -62,9 +69,13 @@ export class Judge {
   readonly #clients: ClientHistory;
   readonly #trace = new StoreTrace();
   readonly #coverage: CoverageCounter | undefined;
+  /** Kept only for services, whose run may have to be judged under two readings of their responses. */
+  readonly #events: RareEvent[] | undefined;
+  #hasGuess = false;
 
   constructor(scenario: Scenario) {
     this.#scenario = scenario;
+    this.#events = runsServices(scenario) ? [] : undefined;
     this.#coverage = scenario.recoveryTicks === undefined ? undefined : new CoverageCounter(scenario);
     this.#clients = new ClientHistory(chooseHistoryModel(scenario));
     this.#clients.trustsMissing = !findNorm(scenario)?.denying;
@@ -73,6 +84,8 @@ export class Judge {
   /** Records an event. Returns the resulting history event, or undefined if clients do not see it. */
   add(event: RareEvent): HistoryEvent | undefined {
     this.#trace.add(event);
+    this.#events?.push(event);
+    if (event.kind === 'replied' && event.guess) this.#hasGuess = true;
     this.#coverage?.add(event);
     return this.#clients.add(event);
   }
@@ -96,10 +109,27 @@ export class Judge {
 
   /** Runs the checkers: first those that the scenario names, in order, and then the required ones. */
   end(): JudgedRun {
-    const rows = listExpectations(this.#scenario, this.#trace)
+    const [scenario, events] = [this.#scenario, this.#events];
+    const guessed = this.#hasGuess ? listGuessedReplies(this.#trace) : [];
+    const open = guessed.filter(({ guess }) => guess?.result);
+    const checkReading = (reread: readonly RareEvent[]): readonly JudgedRow[] => {
+      const other = new Judge(scenario);
+      for (const event of reread) other.add(event);
+      return other.#check();
+    };
+    const rows = events && open.length > 0 ? judgeBothReadings(events, open, checkReading) : this.#check();
+    const crashes =
+      judgesPanics(scenario) && isChecked(scenario, 'no-panic')
+        ? (judgePanics(this.#trace, scenario).caveats ?? [])
+        : undefined;
+    const caveats = events ? listCaveats(scenario, events, guessed, crashes) : [];
+    return { rows, met: combineMet(rows), ...(caveats.length > 0 && { caveats }) };
+  }
+
+  #check(): readonly JudgedRow[] {
+    return listExpectations(this.#scenario, this.#trace)
       .flatMap((expectation) => this.#runChecker(expectation))
       .map((row) => this.#doubtIfUnsimulated(this.#addBaselineFailure(row)));
-    return { rows, met: combineMet(rows) };
   }
 
   /** A store that has failed without any fault does not pass just because this seed has missed the failure. */
@@ -188,11 +218,8 @@ function listExpectations(scenario: Scenario, trace: StoreTrace): readonly Expec
   ];
   const hasIdleWorkload =
     scenario.workload?.target !== undefined && judgeLoad(trace, scenario).verdict.kind !== 'holds';
-  const { norm, obstacle, failures = [] } = scenario.baseline ?? {};
-  const hasPanic =
-    norm !== undefined &&
-    scenario.protocol?.onError === undefined &&
-    judgePanics(trace, scenario).verdict.kind === 'broken';
+  const { obstacle, failures = [] } = scenario.baseline ?? {};
+  const hasPanic = judgesPanics(scenario) && judgePanics(trace, scenario).verdict.kind === 'broken';
   const unnamedCheckers = [
     ...listRequiredCheckers(scenario, trace),
     ...(trace.unsimulatedCalls.length > 0 ? ['fully-simulated' as const] : []),
@@ -235,6 +262,10 @@ function listRequiredCheckers(scenario: Scenario, trace: StoreTrace): readonly C
       (checker) => protocol === undefined || PROTOCOL_CHECKERS.includes(checker),
     ),
   ];
+}
+
+function judgesPanics({ baseline, protocol }: Scenario): boolean {
+  return baseline?.norm !== undefined && protocol?.onError === undefined;
 }
 
 function usesStore({ workload, acts }: Scenario): boolean {

@@ -1,5 +1,6 @@
 import type { CallMeasures } from '../../check/calls/measure-calls.ts';
 import type { PointsTable } from '../../check/points-table.ts';
+import type { Caveat } from '../../check/trace/caveat.ts';
 import type { Digest } from '../../sim/trace/digest.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { JudgedRow } from './judge.ts';
@@ -62,6 +63,7 @@ export interface ScenarioResult extends CommonResult {
   readonly calls?: CallMeasures | undefined;
   /** Undefined unless the scenario has rounds, or a time for recovery. */
   readonly tested?: Coverage | undefined;
+  readonly caveats?: readonly Caveat[] | undefined;
   /** Undefined unless the scenario is graded. */
   readonly points: PointsTable | undefined;
 }
@@ -106,6 +108,7 @@ export function formatScenarioJson(
       witness: witness && { ...witness, events: witness.events.map(formatEvent) },
     })),
     tested: result.tested,
+    caveats: result.caveats,
     points: points && getPointsFields(points),
     counts: {
       events: digest.events,

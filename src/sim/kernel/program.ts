@@ -1,6 +1,6 @@
 import type { Route } from '../clients/cluster-client.ts';
+import type { ResponseKnowledge } from '../clients/responses/response-case.ts';
 import type { StoreExchange } from '../clients/responses/response-kind.ts';
-import type { LearnedResponses } from '../scenario/baseline.ts';
 import type { SignalName } from '../scenario/faults/hosts/host-controls.ts';
 import type { Answer, ClientRequest } from '../scenario/protocol.ts';
 import type { AdapterFunction } from '../scenario/workloads/adapter-function.ts';
@@ -15,6 +15,13 @@ export interface AdapterCall<Outcome> extends AdapterFunction<Outcome> {
   readonly ifMissing?: Outcome;
 }
 
+export interface RequestContext extends ResponseKnowledge {
+  /** The tick at which the client gives up. */
+  readonly deadline?: number;
+  /** Called each time that the store's own client sends a write again. */
+  readonly onResend?: (() => void) | undefined;
+}
+
 /**
  * How operations travel from a workload's host to a service. It knows no kind of workload. Call it in a task of that
  * host's process. Each method returns what aborts its work, and only its first `reply` counts.
@@ -25,9 +32,7 @@ export interface Transport {
     operation: ClientRequest,
     route: Route,
     reply: (answer: Answer, exchange?: StoreExchange) => void,
-    learned?: LearnedResponses,
-    /** Called each time that the store's own client sends a write again. */
-    onResend?: () => void,
+    context?: RequestContext,
   ): () => void;
   /** Only an adapter has functions other than the operations on keys. */
   call?<Outcome>(

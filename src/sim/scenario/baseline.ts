@@ -49,8 +49,18 @@ export interface LearnedResponses {
   /** The acknowledgements of these operations, if the workload has them. */
   readonly cas?: readonly string[];
   readonly delete?: readonly string[];
+  readonly update?: readonly string[];
+  /** The responses to the deletion or update of a missing key. */
+  readonly missingForWrites?: readonly string[];
+  /** Absent in a finding of 0.6.0. */
+  readonly details?: LearnedDetails;
   readonly framing?: Framing;
 }
+
+/** The numbers, flags and texts that the kinds leave out, as `name=value`. Those of errors tell them from acknowledgements. */
+export type LearnedDetails = Readonly<
+  Record<'acknowledgements' | 'writeErrors' | 'values' | 'missing', readonly string[]>
+>;
 
 export const NOTHING_LEARNED: LearnedResponses = {
   values: [],

@@ -68,6 +68,7 @@ export function buildScenario(parsedFile: ScenarioFile, seed: number, measured?:
     ...(file.services && file.roundLimits && { roundLimits: file.roundLimits }),
     endTick,
     ...(file.recovery !== undefined && { recoveryTicks: file.recovery }),
+    ...(file.responses && { responses: file.responses }),
     expectations: file.expect,
     ...(file.finding && { finding: file.finding }),
     remarks: file.remarks,

@@ -12,7 +12,7 @@ import type { CustomProtocol } from './protocol-program.ts';
 import type { RoundLimits } from './rounds/limits.ts';
 import type { ProcessPlan, RacePlan, RaceSettings, StartupPlan, WorkloadHostPlan } from './services.ts';
 import { isWorkloadHost, runsApplication } from './services.ts';
-import type { StoreApi } from './store-api.ts';
+import type { StatedResponse, StoreApi } from './store-api.ts';
 import { listApis } from './store-api.ts';
 import type { WorkloadPlan } from './workload.ts';
 
@@ -61,6 +61,7 @@ export interface Scenario {
   readonly recoveryTicks?: number;
   /** What the cluster does without faults. Only its `norm` is part of a scenario file. */
   readonly baseline?: Baseline;
+  readonly responses?: readonly StatedResponse[];
   readonly expectations: readonly Expectation[];
   readonly finding?: FindingRecord;
   /** Notes for the user, such as settings of a classic testcase that were ignored. */

@@ -15,6 +15,12 @@ export interface ResponsePattern {
   readonly lacks?: string;
 }
 
+/** An item of `responses`. Unlike the patterns of a route, it adds to what a baseline learns. */
+export interface StatedResponse extends ResponsePattern {
+  readonly to: keyof Routes;
+  readonly means: 'ok' | 'missing' | 'error';
+}
+
 export interface ResponseRules {
   /** Where a read finds the value: a path into JSON, or a text with `{value}`. Without it, the value is the exact body. */
   readonly value?: string;
@@ -118,4 +124,8 @@ export function listApis(
 /** A template has no way to expect a missing key, so such a compare-and-set is a `create`. */
 export function nameRoute(operation: ClientRequest): keyof Routes {
   return operation.kind === 'cas' && operation.expected === null ? 'create' : operation.kind;
+}
+
+export function canMissKey(route: keyof Routes): boolean {
+  return route === 'read' || route === 'update' || route === 'delete';
 }

@@ -143,13 +143,15 @@ export interface Served {
   readonly servedBy?: number;
   /** In a test with a baseline: the operation has ended without a response. */
   readonly isSilent?: true;
-  /** The store's response to a write, shortened. Neither this nor `guess` is in the digest or the trace's file. */
+  /** The store's response to a write, shortened. This and the next two are not in the digest or the trace's file. */
   readonly response?: string;
   readonly guess?: Guess;
+  /** A deletion has found no key. Its outcome is unknown, since a replica that lacks the key may still leave a tombstone. */
+  readonly isDeclined?: true;
 }
 
 /** The fields that the table of events leaves out. */
-export type UncodedField = 'kind' | 'tick' | 'node' | 'response' | 'guess';
+export type UncodedField = 'kind' | 'tick' | 'node' | 'response' | 'guess' | 'isDeclined';
 
 /** A response whose meaning is not known. The outcome of its event is only the likelier of its two readings. */
 export interface Guess {

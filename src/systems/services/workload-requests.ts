@@ -11,16 +11,16 @@ import type { Route } from '../../sim/clients/cluster-client.ts';
 import { numberSession } from '../../sim/clients/cluster-client.ts';
 import type { LeaderWorld } from '../../sim/clients/leader-watch.ts';
 import { Members } from '../../sim/clients/members.ts';
-import { padOperation, unpadValue } from '../../sim/clients/padding.ts';
+import { padOperation } from '../../sim/clients/padding.ts';
 import { RequestQueue } from '../../sim/clients/request-queue.ts';
 import { isServed } from '../../sim/clients/responses/interpret.ts';
 import type { StoreExchange } from '../../sim/clients/responses/response-kind.ts';
+import { WrittenValues } from '../../sim/clients/responses/written-values.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { WatchRequest } from '../../sim/clients/watchers.ts';
 import type { AdapterCall } from '../../sim/kernel/program.ts';
 import type { Act } from '../../sim/scenario/act.ts';
 import type { LearnedResponses } from '../../sim/scenario/baseline.ts';
-import type { Answer } from '../../sim/scenario/protocol.ts';
 import {
   hasAdapter,
   hasOwnClient,
@@ -30,7 +30,7 @@ import {
 } from '../../sim/scenario/scenario.ts';
 import { isWorkloadHost, nameServiceHosts } from '../../sim/scenario/services.ts';
 import type { WorkloadPlan } from '../../sim/scenario/workload.ts';
-import { DELETED_KEY, isDeletedKey } from '../../sim/scenario/workload.ts';
+import { DELETED_KEY } from '../../sim/scenario/workload.ts';
 import type { AdapterFunction } from '../../sim/scenario/workloads/adapter-function.ts';
 import type { CallOutcome } from '../../sim/scenario/workloads/workload.ts';
 import type { Served } from '../../sim/trace/event.ts';
@@ -40,17 +40,11 @@ import { firstNodeId } from '../../sim/world/node-ids.ts';
 import type { World } from '../../sim/world/world.ts';
 import type { KernelNode } from './kernel-node.ts';
 import { AdapterWatches } from './workload/adapter-watches.ts';
+import { completeReply, type Reply, TIMED_OUT } from './workload/replies.ts';
 import type { Start } from './workload/sender.ts';
 import { toCallStart, WorkloadSender } from './workload/sender.ts';
 
 export type HostService = 'serves' | 'refuses' | 'silent';
-
-interface Reply {
-  readonly answer: Answer;
-  readonly exchange?: StoreExchange | undefined;
-}
-
-const TIMED_OUT: Reply = { answer: { kind: 'unknown', reason: 'timeout' } };
 
 /** Each recorded repetition slows the checkers, and more than these would have to take effect between other writes. */
 const MAX_RESENDS = 3;
@@ -91,7 +85,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   /** When the latest operation that succeeded was sent. */
   #lastSuccessTick = -1;
   #lastKey: Key | undefined;
-  readonly #deletedValues = new Set<string>();
+  readonly #written = new WrittenValues();
   /** Whether the call that is ending has had no response. */
   #isCallSilent = false;
 
@@ -138,7 +132,9 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     const timeoutTicks =
       this.#plan.timeoutTicks + (this.learned?.framing?.end === 'unknown' ? FRAMING_PAUSE_TICKS : 0);
     const start: Start<Reply> = (transport, route, reply) =>
-      transport.send(operation, route, (answer, exchange) => reply({ answer, exchange }), this.learned);
+      transport.send(operation, route, (answer, exchange) => reply({ answer, exchange }), {
+        learned: this.learned,
+      });
     const { exchange } = (yield (resume) =>
       this.#sender.startWithTimeout({ client: 1, host }, start, TIMED_OUT, resume, timeoutTicks)) as Reply;
     const name = nameServiceHosts(this.#scenario.hosts)[host - 1];
@@ -155,7 +151,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
       const abort = this.#sender.start(
         this.#toOwnRoute({ client, host: target.number }),
         this.#toStart(operation, this.#trackResends(target, operation, client)),
-        ({ answer, exchange }) => {
+        ({ answer, exchange, evidence }) => {
           const served = this.#findServer(target.number, exchange);
           if (answer.kind === 'ok' && writtenValue(operation) !== null)
             this.#noteWrite(operation.key, served.servedBy ?? target.number);
@@ -165,7 +161,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
           this.reply(target, requestId(request), answer, {
             ...served,
             ...silence,
-            ...quote(operation, exchange),
+            ...evidence,
           });
         },
       );
@@ -183,6 +179,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   }
 
   override sendScripted(act: Extract<Act, { kind: 'request' }>, target: Host<ServingNode>): void {
+    this.#written.add(act.operation.key, writtenValue(act.operation));
     if (!act.viaWorkload) return super.sendScripted(act, target);
     const { request, operation, expected } = act;
     if (this.members.get(target.number) !== 'member') return;
@@ -196,11 +193,11 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
       { client, host: target.number },
       this.#toStart(operation, this.#trackResends(target, operation, lastSession + client)),
       TIMED_OUT,
-      ({ answer, exchange }) => {
+      ({ answer, exchange, evidence }) => {
         this.#sender.releaseClient(client);
         this.reply(target, requestId(request), answer, {
           ...this.#findServer(target.number, exchange),
-          ...quote(operation, exchange),
+          ...evidence,
         });
       },
     );
@@ -297,32 +294,15 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   }
 
   #toStart(operation: Operation, onResend?: () => void): Start<Reply> {
-    const { valueSize } = this.#plan;
-    const isDeleted = isDeletedKey(this.#plan, operation.key);
-    if (isDeleted && operation.kind === 'put') this.#deletedValues.add(operation.value);
-    const convert = (answer: Answer): Answer => {
-      // A store may show a tombstone in any way, so only the old value counts as the key's return.
-      if (
-        isDeleted &&
-        operation.kind === 'read' &&
-        answer.kind === 'ok' &&
-        !this.#deletedValues.has(unpadValue(answer.value ?? '', valueSize))
-      )
-        return { kind: 'failed', reason: 'not-found' };
-      if (answer.kind === 'ok')
-        return { ...answer, value: answer.value && unpadValue(answer.value, valueSize) };
-      // A replica that lacks the key may still leave a tombstone.
-      return isDeleted && operation.kind === 'delete' && answer.reason === 'not-found'
-        ? TIMED_OUT.answer
-        : answer;
-    };
+    const [plan, written] = [this.#plan, this.#written];
+    written.add(operation.key, writtenValue(operation));
+    const deadline = this.now + plan.timeoutTicks;
     return (transport, route, reply) =>
       transport.send(
-        padOperation(operation, valueSize),
+        padOperation(operation, plan.valueSize),
         route,
-        (answer, exchange) => reply({ answer: convert(answer), exchange }),
-        this.learned,
-        onResend,
+        (answer, exchange) => reply(completeReply({ answer, exchange }, operation, plan, written)),
+        { learned: this.learned, stated: this.#scenario.responses, written, deadline, onResend },
       );
   }
 
@@ -422,8 +402,4 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
         `no operation succeeded after the last fault, so a loss of data would not show; ${this.#plan.finalReads ? 'add heal' : 'remove end, or set finalReads: true,'} to get final reads`,
       );
   }
-}
-
-function quote({ kind }: Operation, exchange: StoreExchange | undefined): Served {
-  return kind !== 'read' && exchange?.received ? { response: exchange.received } : {};
 }

@@ -18,6 +18,7 @@ export interface Question {
   send(): void;
   decode?(bytes: string): Decoded;
   isFamiliar(response: StoreResponse): boolean;
+  getRemainingMs(): number;
   /** @param seen the framing of this response */
   onResponse(response: StoreResponse, seen: Framing): void;
 }
@@ -124,10 +125,13 @@ export class Dialogue {
     if (end === 'line')
       return lines.length > 1 ? finish({ ...response, body: lines[0]?.trim() ?? '' }, end) : undefined;
     if (response.body === '' && !isOneLine && !isPrompted) return;
-    const complete = (): void => finish(response, isPrompted ? 'prompt' : isOneLine ? 'line' : 'pause');
+    const soFar = { ...response, mayBeCut: !isPrompted };
+    const complete = (): void => finish(soFar, isPrompted ? 'prompt' : isOneLine ? 'line' : 'pause');
     if (isClosed) return complete();
-    const pause = choosePause(question, response, prompt === undefined || prompts.count > 0);
-    this.#stopTimer = this.#process.startTimer(PAUSE_MS[pause], complete);
+    const pause = choosePause(question, soFar, prompt === undefined || prompts.count > 0);
+    // A timeout would turn an unfamiliar response into an error without a word.
+    const pauseMs = Math.min(PAUSE_MS[pause], Math.max(1, question.getRemainingMs() - PAUSE_MS.short));
+    this.#stopTimer = this.#process.startTimer(pauseMs, complete);
   }
 }
 

@@ -83,6 +83,7 @@ export function deliverByShell(
       framing: { ...request.framing, ...api },
       lines,
       isFamiliar: request.isFamiliar,
+      getRemainingMs: request.getRemainingMs,
       send: () => client.type(`${lines.join('\n')}\n`),
       onResponse: (response, framing) => {
         const delivery = traffic.toDelivery(sent, response);

@@ -16,7 +16,7 @@ const GREETING_PAUSE_MS = 100;
 /** Each request has a connection of its own, since many servers serve only one request, or one client at a time. */
 export function deliverOverTcp(kernel: Kernel, process: KernelProcess, api: TcpApi): Deliver<TextRoute> {
   return (request, onEnd) => {
-    const { host, port, isFamiliar } = request;
+    const { host, port, isFamiliar, getRemainingMs } = request;
     const lines = fillLines(request);
     if (lines === undefined) return refuseLineBreak(request, onEnd);
     const framing: Framing = { ...request.framing, ...api };
@@ -36,6 +36,7 @@ export function deliverOverTcp(kernel: Kernel, process: KernelProcess, api: TcpA
       framing,
       lines,
       isFamiliar,
+      getRemainingMs,
       send: () => socket.write(Buffer.from(encode(request, lines, framing)).toString('latin1'), () => {}),
       decode: (bytes) => decodeCacheResponse(bytes, lines[0]?.startsWith('*') ? 1 : lines.length),
       onResponse: (response, seen) => {

@@ -1,6 +1,6 @@
-import { isServed, toStoreAnswer } from '../../sim/clients/responses/interpret.ts';
+import { isServed, type Reading, readResponse } from '../../sim/clients/responses/interpret.ts';
 import type { StoreExchange, StoreResponse } from '../../sim/clients/responses/response-kind.ts';
-import { getKind, hasKind, listLines } from '../../sim/clients/responses/response-kind.ts';
+import { listLines } from '../../sim/clients/responses/response-kind.ts';
 import type { Encode } from '../../sim/clients/responses/templates.ts';
 import { escapeJson, fillTemplate } from '../../sim/clients/responses/templates.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
@@ -25,6 +25,8 @@ export interface TemplateRequest<Route> {
   fill(template: string, encode?: Encode): string;
   /** Whether a response is a result, or an error that the baseline has seen. */
   isFamiliar(response: StoreResponse): boolean;
+  /** Returns how long the client will still wait. */
+  getRemainingMs(): number;
   /** Call this each time that a write is sent again. */
   onResend(): void;
   /** Logs what has come instead of a whole response, when the request is aborted. */
@@ -54,21 +56,23 @@ export function createTemplateTransport<Route extends ResponseRules>(
   routes: Routes<Route>,
   deliver: Deliver<Route>,
 ): Transport {
-  const send: Transport['send'] = (operation, { host }, reply, learned, onResend) => {
+  const send: Transport['send'] = (operation, { host }, reply, context = {}) => {
+    const { learned, onResend, deadline = Infinity } = context;
     const route = routes[nameRoute(operation)];
-    const interpret = (response: StoreResponse): Answer | undefined =>
-      route && toStoreAnswer(route, operation, response, learned);
+    const interpret = (response: StoreResponse): Reading | undefined =>
+      route && readResponse(route, operation, response, context);
     let wasResent = false;
     const finish = (delivery: Delivery): void => {
       const received = 'error' in delivery ? delivery.error : formatResponse(delivery.response);
       const text = `${quoteText(delivery.sent)} gets ${received}`;
-      const answer =
-        'error' in delivery ? (delivery.isUnsent ? NO_EFFECT : undefined) : interpret(delivery.response);
+      const reading = 'error' in delivery ? undefined : interpret(delivery.response);
+      const answer = 'error' in delivery && delivery.isUnsent ? NO_EFFECT : reading?.answer;
       if (!isServed(operation, answer))
         kernel.record({ kind: 'process-remark', text, failed: operation.kind });
       // The refusal of a second attempt says nothing about the first.
       reply(wasResent && answer?.kind !== 'ok' ? UNKNOWN : (answer ?? UNKNOWN), {
         ...delivery,
+        guess: reading?.guess,
         text,
         received,
       });
@@ -84,7 +88,6 @@ export function createTemplateTransport<Route extends ResponseRules>(
     }
     const { names } = kernel;
     const port = names.plans[host - 1]?.process?.port ?? DEFAULT_PORT;
-    const errorKinds = (operation.kind === 'read' ? learned?.readErrors : learned?.writeErrors) ?? [];
     const request: TemplateRequest<Route> = {
       route,
       operation,
@@ -94,8 +97,11 @@ export function createTemplateTransport<Route extends ResponseRules>(
       framing: learned?.framing,
       fillTarget: (template) => fillForTarget(template, names, host, port),
       fill: (template, encode) => fillTemplate(request.fillTarget(template), operation, encode),
-      isFamiliar: (response) =>
-        interpret(response) !== undefined || hasKind(errorKinds, getKind(response, operation)),
+      isFamiliar: (response) => {
+        const { answer, basis } = interpret(response) ?? {};
+        return answer !== undefined || basis === 'learned' || basis === 'stated';
+      },
+      getRemainingMs: () => deadline - kernel.now,
       recordUnfinished: (sent, received) => {
         if (received.trim() !== '')
           kernel.record({

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { toStoreAnswer } from '../../../src/sim/clients/responses/interpret.ts';
+import { readResponse } from '../../../src/sim/clients/responses/interpret.ts';
 import { learnResponses } from '../../../src/sim/clients/responses/learn.ts';
 import { findRoute } from '../../../src/sim/scenario/http-api.ts';
 
@@ -37,7 +37,7 @@ function learn({
   });
   const learned = learnResponses(keys, api);
   const interpret = (operation, text: string) => {
-    const answer = toStoreAnswer(findRoute(operation, api, learned), operation, parse(text), learned);
+    const { answer } = readResponse(findRoute(operation, api, learned), operation, parse(text), { learned });
     if (answer?.kind !== 'ok') return answer?.reason ?? 'unknown';
     return operation.kind === 'read' ? answer.value : 'ok';
   };

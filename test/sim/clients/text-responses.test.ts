@@ -1,5 +1,5 @@
 import test from 'ava';
-import { toStoreAnswer } from '../../../src/sim/clients/responses/interpret.ts';
+import { readResponse } from '../../../src/sim/clients/responses/interpret.ts';
 import { getKind } from '../../../src/sim/clients/responses/response-kind.ts';
 import { NOTHING_LEARNED } from '../../../src/sim/scenario/baseline.ts';
 
@@ -20,8 +20,8 @@ for (const [learned, accepted, refused] of [
     const put = { kind: 'put', key: 'k1', value: VALUE };
     const responses = { ...NOTHING_LEARNED, acknowledgements: [getKind(toResponse(learned), put)] };
     t.deepEqual(
-      [learned, ...accepted, ...refused].filter((body) =>
-        toStoreAnswer({}, put, toResponse(body), responses),
+      [learned, ...accepted, ...refused].filter(
+        (body) => readResponse({}, put, toResponse(body), { learned: responses }).answer,
       ),
       [learned, ...accepted],
     );
@@ -37,6 +37,8 @@ for (const [place, missing, body, result] of [
 ])
   test(`with values at ${place}, ${JSON.stringify(body)} reads as ${JSON.stringify(result)}`, (t) => {
     const responses = { ...NOTHING_LEARNED, values: [place], missing: [missing], acknowledgements: ['OK'] };
-    const answer = toStoreAnswer({}, { kind: 'read', key: 'k1' }, toResponse(body), responses);
+    const { answer } = readResponse({}, { kind: 'read', key: 'k1' }, toResponse(body), {
+      learned: responses,
+    });
     t.is(answer?.value ?? answer?.reason, result);
   });

@@ -3,7 +3,7 @@ import { must } from '../../../src/base/lib/assert.ts';
 import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
 import { parseScenario } from '../../../src/runner/open/parse/scenario-file.ts';
 import { replaceWorkload } from '../../../src/runner/shrink/workload.ts';
-import { toStoreAnswer } from '../../../src/sim/clients/responses/interpret.ts';
+import { readResponse } from '../../../src/sim/clients/responses/interpret.ts';
 import { buildScenario } from '../../../src/sim/scenario/build.ts';
 import type { HttpRoute } from '../../../src/sim/scenario/http-api.ts';
 import { findRoute } from '../../../src/sim/scenario/http-api.ts';
@@ -39,7 +39,7 @@ test('keys and values are encoded for their place in a request', (t) => {
 });
 
 function interpret(http: string, operation: ClientRequest, status: number, body: string): string | null {
-  const answer = toStoreAnswer(getRoute(http, operation), operation, { status, body });
+  const { answer } = readResponse(getRoute(http, operation), operation, { status, body });
   return answer?.kind === 'ok' ? answer.value : (answer?.reason ?? 'error');
 }
 

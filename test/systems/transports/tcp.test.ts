@@ -67,9 +67,64 @@ test('the text of memcached has lengths', async (t) => {
 const run = (t, workload: string, serve: string) =>
   runCluster(t, formatScenario(workload, { hosts: 1 }), { 'store.js': formatServer(serve) });
 
-test('a response that the baseline has not seen is neither an acknowledgement nor a value', async (t) => {
-  const serve = `if (isRestarted && Date.now() < (globalThis.first ??= Date.now()) + 300) return onLine(() => say('Warming up\\n')); ${PLAIN}`;
-  t.is((await run(t, `tcp: { ${REQUESTS} }`, serve)).unmet, '');
+const formatEarly = (text: string) =>
+  `if (isRestarted && Date.now() < (globalThis.first ??= Date.now()) + 300) return onLine(() => say('${text}\\n'));`;
+
+test('a response that the baseline has not seen leaves the run undecided, until the scenario says what it means', async (t) => {
+  const files = { 'store.js': formatServer(formatEarly('Warming up') + PLAIN) };
+  const runWith = (rest: string) =>
+    runCluster(t, formatScenario(`tcp: { ${REQUESTS} }`, { hosts: 1, rest }), files);
+  const { unmet, judged, digest } = await runWith('');
+  t.is(judged.met, 'undecided');
+  t.regex(unmet, /^acknowledged-writes undecided: .* SET .* gets Warming up/);
+  const settled = await runWith(`responses: [${judged.caveats.map(({ choices }) => choices.at(-1))}]`);
+  t.like(settled, { unmet: '', digest, judged: { caveats: undefined } });
+});
+
+test('a failure counts if both readings show it', async (t) => {
+  const files = { 'store.js': formatServer(formatEarly('Warming up') + PLAIN) };
+  const { unmet } = await runCluster(
+    t,
+    formatScenario(`tcp: { ${REQUESTS} }`, { hosts: 1, forgets: true }),
+    files,
+  );
+  t.regex(unmet, /^acknowledged-writes broken/);
+});
+
+test('a number that has changed for good is no guess, unless it has become zero', async (t) => {
+  const runWith = (after: number) =>
+    run(t, `tcp: { ${REQUESTS} }`, PLAIN.replace("'OK", `'n=' + (isRestarted ? ${after} : 1) + '`));
+  t.like(await runWith(2), { unmet: '', judged: { caveats: undefined } });
+  t.regex(
+    (await runWith(0)).unmet,
+    /^recovery undecided: it fails if an unfamiliar response is an error: .* n=0$/,
+  );
+});
+
+test('an acknowledgement that sounds like an error does not fail recovery', async (t) => {
+  const serve = PLAIN.replace("'OK", "(isRestarted ? 'kept, 1 copy failed' : 'OK') + '");
+  t.regex((await run(t, `tcp: { ${REQUESTS} }`, serve)).unmet, /^recovery undecided: .* copy failed$/);
+});
+
+test('an unfamiliar response that only a pause ends is read before the timeout', async (t) => {
+  const { unmet } = await run(
+    t,
+    `timeout: 300, tcp: { ${REQUESTS}, end: pause }`,
+    formatEarly('noted') + PLAIN,
+  );
+  t.regex(unmet, /undecided: .* gets noted/);
+});
+
+test('the baseline learns the deletion of a missing key, and the read of a deleted one', async (t) => {
+  const serve = `onLine((verb, key, value = '-') => { const old = values.get(key);
+    say((verb === 'GET' ? old === '-' ? 'GONE' : old ?? 'NONE' : set(key, value) ?? (verb === 'SET' ? 'OK' : old ? 1 : 0)) + '\\n') })`;
+  const { scenario, ...result } = await run(
+    t,
+    `deletes: true, tcp: { ${REQUESTS}, delete: 'DEL {key}' }`,
+    serve,
+  );
+  t.like(scenario.baseline.norm.responses, { missingForWrites: ['0'], missing: ['NONE', 'GONE'] });
+  t.like(result, { unmet: '', judged: { caveats: undefined } });
 });
 
 test('the success of a compare-and-set is learned', async (t) => {

@@ -3,7 +3,7 @@
  * and read back (or the store refuses to overwrite), and if no node then contradicts it: a wrong description would report lost writes in every run.
  */
 
-import { toStoreAnswer } from '../../../sim/clients/responses/interpret.ts';
+import { readResponse } from '../../../sim/clients/responses/interpret.ts';
 import type { StoreResponse } from '../../../sim/clients/responses/response-kind.ts';
 import type { HttpApi, HttpRoute } from '../../../sim/scenario/http-api.ts';
 import type { Answer, ClientRequest } from '../../../sim/scenario/protocol.ts';
@@ -78,7 +78,9 @@ function sendToAll(cluster: Cluster, route: HttpRoute, operation: ClientRequest)
 
 function readAtAll(cluster: Cluster, read: HttpRoute, key: string): readonly (Answer | undefined)[] {
   const operation = { kind: 'read', key } as const;
-  return sendToAll(cluster, read, operation).map((response) => toStoreAnswer(read, operation, response));
+  return sendToAll(cluster, read, operation).map(
+    (response) => readResponse(read, operation, response).answer,
+  );
 }
 
 function hasValue(answer: Answer | undefined, value: string): boolean {
@@ -143,7 +145,7 @@ function findContradiction(cluster: Cluster, { put, read }: HttpApi, keyPrefix: 
   const writes = cluster.hosts.flatMap((host, index) =>
     [`${keyPrefix}${index}`, keyPrefix].flatMap((key) => {
       const operation = { kind: 'put', key, value: FIRST_VALUE } as const;
-      return toStoreAnswer(put, operation, send(cluster, host, put, operation))?.kind === 'ok'
+      return readResponse(put, operation, send(cluster, host, put, operation)).answer?.kind === 'ok'
         ? [{ host, key }]
         : [];
     }),

@@ -1,5 +1,7 @@
 /** Searches the services, ports and transports of a cluster for the way in which clients write and read. */
+
 import { prepareTestcase } from '../../../runner/open/load.ts';
+import type { HttpApi } from '../../../sim/scenario/http-api.ts';
 import type { DraftedScenario, RequestGuess } from '../../../systems/compose/entry.ts';
 import type { EqualServices } from '../../../systems/compose/equal-services.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
@@ -101,7 +103,7 @@ function surveyHttp(
         );
         const result = findRoutes(cluster.select(ports), routes);
         if (result.kind === 'none') continue;
-        const found = { ...result, ports, requests: { http: result.http } };
+        const found = { ...result, ports, requests: { http: leaveToBaseline(result.http) } };
         if (found.kind === 'found' && !found.writesOnce) return { ...survey, found };
         if (survey.found === undefined || (survey.found.kind !== 'found' && found.kind === 'found'))
           survey.found = found;
@@ -137,4 +139,16 @@ function describeGuess(guess: RequestGuess): string {
   if ('grpc' in guess) return `${guess.grpc.put.method} of ${guess.grpc.proto}`;
   if ('tcp' in guess) return `the line ${JSON.stringify(guess.tcp.put)}`;
   return [guess.command.put, guess.command.shell ?? []].flat().join(' in ');
+}
+
+/** A stated pattern counts as a fact, but these were derived from a few responses, and a baseline learns them better. */
+function leaveToBaseline({
+  put: { ok: _, ...put },
+  read: { missing = [], ...read },
+  ...others
+}: HttpApi): HttpApi {
+  const hasErrorStatus = missing.some(({ status }) =>
+    status?.some((code) => Number(code) >= 300 && code !== 404),
+  );
+  return { ...others, read: { ...read, ...(hasErrorStatus && { missing }) }, put };
 }

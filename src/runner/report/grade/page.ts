@@ -1,5 +1,6 @@
 /** The page of `grade`. It holds the run of each failure, which its script shows as a timeline. */
 
+import { describeCaveats } from '../caveats.ts';
 import type { PageParts } from '../html/document.ts';
 import { formatDocument } from '../html/document.ts';
 import { escapeJson, escapeText } from '../html/escape.ts';
@@ -30,7 +31,7 @@ const STYLE = `
 const MEANINGS = {
   '*': 'The scenario promises that the store survives this row. Only promises decide the verdict.',
   yes: 'No failure was seen in the runs of the row, which read back so many acknowledged writes. That is no proof.',
-  '?': 'The row has tested too little.',
+  '?': 'The row has tested too little, or its verdict depends on a guessed response.',
   '–': 'This was not checked. Reads are not judged where a write is lost, and neither is agreement if only one host serves a key.',
   'a host':
     'One host at a time has the fault, the leader among them. The cluster gets time to recover in between.',
@@ -95,6 +96,7 @@ function formatStore(table: StoreTable): readonly string[] {
     ...formatPageGrid(createGrid(table), `The table of ${name}`),
     formatList(listTableNotes(table)),
     ...failures.flatMap((failure) => formatFailure(failure, table)),
+    ...(table.caveats.length === 0 ? [] : ['<h3>Caveats</h3>', formatList(describeCaveats(table.caveats))]),
     ...(advice.length === 0
       ? []
       : [

@@ -5,6 +5,7 @@ import { mapTexts } from '../../../base/lib/json.ts';
 import { escapeDirection } from '../../../base/lib/terminal-codes.ts';
 import { version } from '../../../base/os/home.ts';
 import { maskSecrets } from '../../../base/os/secrets.ts';
+import { type Caveat, mergeCaveats } from '../../../check/trace/caveat.ts';
 import type { NamedStore } from '../../open/stores.ts';
 import type { Column } from '../../search/grade/checks.ts';
 import { COLUMNS } from '../../search/grade/checks.ts';
@@ -28,6 +29,7 @@ export interface StoreTable extends NamedStore {
   /** The `sometimes` assertions that no run has reached. They prevent a pass. */
   readonly unreached: readonly string[];
   readonly remarks: readonly string[];
+  readonly caveats: readonly Caveat[];
   readonly baseline: readonly string[];
   readonly rows: readonly TableRow[];
   readonly failures: readonly TableFailure[];
@@ -139,6 +141,7 @@ function createTable(
     error,
     unreached,
     remarks,
+    caveats: mergeCaveats(...rows.flatMap(({ runs }) => runs.map(({ caveats }) => caveats))),
     baseline: scenario?.baseline?.lines ?? [],
     rows: rows.map((row) => createRow(row, must(grading, 'a grading'), getNumber)),
     failures,

@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../../check/collections.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
+import { formatCaveats } from '../caveats.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { wrapText } from '../terminal/story.ts';
 import type { Cell } from '../terminal/table.ts';
@@ -76,6 +77,7 @@ function formatStore(table: StoreTable, files: readonly string[], paint: Paint):
       ? []
       : [LEGEND, ...listTableNotes(table)].flatMap((text) => wrap(text).map((line) => paint.faint(line))),
     notes,
+    formatCaveats(table.caveats).slice(1),
     [...wrap(`${verdict}: ${describeVerdict(table)}`).map((line) => paintVerdict(line)), ...files],
     advice.length === 0 ? [] : [...wrap(introduceAdvice(table)), ...advice.map((line) => `    ${line}`)],
   ];

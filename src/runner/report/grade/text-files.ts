@@ -2,6 +2,7 @@
 
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import { COLUMNS } from '../../search/grade/checks.ts';
+import { describeCaveats } from '../caveats.ts';
 import { formatCsv } from '../csv.ts';
 import type { Grid, GridCell } from './grid.ts';
 import { COLUMN_TITLES, createComparison, createGrid, formatGridCell } from './grid.ts';
@@ -19,6 +20,7 @@ export function formatGradeMarkdown({ stores, version }: GradeReport): string {
           (failure) => `${formatFailureTitle(failure)}: ${describeFailure(failure, table)}`,
         ),
         ...listTableNotes(table),
+        ...describeCaveats(table.caveats),
         `${table.verdict}: ${describeVerdict(table)}`,
       ].map((text) => `- ${escapeMarkdown(text)}`),
     ]),

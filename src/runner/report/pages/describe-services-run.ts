@@ -15,6 +15,7 @@ import { noteLostOrigins } from '../../explain/traffic/traffic-story.ts';
 import { findErrorSource } from '../../run/error-source.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import { getScenarioVerdict } from '../../run/verdict.ts';
+import { describeCaveats } from '../caveats.ts';
 import { listFaultActs } from '../recording/change-scenario.ts';
 import { describeCluster } from '../recording/services/cluster-run.ts';
 import type { ServicesRun } from '../recording/services/services-run.ts';
@@ -76,7 +77,12 @@ export function describeServicesRun(recording: Recording, file: string, shown: S
     checks: withoutIdleRows(judged.rows).map(({ checker, wanted, verdict, met, seen, witness }) => {
       return { checker, wanted, verdict, met, seen, why: witness?.why ?? '' };
     }),
-    remarks: [...listBaselineRemarks(scenario), ...scenario.remarks, ...noteLostOrigins(traffic)],
+    remarks: [
+      ...listBaselineRemarks(scenario),
+      ...scenario.remarks,
+      ...noteLostOrigins(traffic),
+      ...describeCaveats(judged.caveats),
+    ],
     endMs: events.at(-1)?.tick ?? 0,
     traffic,
     cluster,

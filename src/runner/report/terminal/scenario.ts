@@ -4,6 +4,7 @@ import type { Wording } from '../../../sim/trace/format/wording.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import type { RequestCounts, ScenarioResult } from '../../run/result.ts';
+import { formatCaveats } from '../caveats.ts';
 import { formatCallStatistics } from './calls.ts';
 import { formatCoverage, formatLabeled } from './coverage.ts';
 import { type Paint, paintVerdict } from './paint.ts';
@@ -67,6 +68,7 @@ export function formatScenarioResult(
       : formatWitnesses(checkerResults, paint, wording)),
     ...(result.tested === undefined ? [] : ['', ...formatCoverage(result.tested)]),
     ...(output.notes ?? []).flatMap((note) => formatLabeled('note', note)),
+    ...formatCaveats(result.caveats),
     '',
     `  ${paintVerdict(result.verdict, paint)}: ${formatScore(result)}`,
     ...formatRunFooter(result, output.files, output.command, paint),

@@ -1,11 +1,13 @@
 import { MAX_SEED } from '../../../base/lib/random.ts';
 import { formatCount } from '../../../base/lib/words.ts';
+import { mergeCaveats } from '../../../check/trace/caveat.ts';
 import { isGoal } from '../../../sim/scenario/goal.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import { ACTION_CLAIM, addCoverage } from '../../run/recovery/coverage.ts';
 import { VERDICT_NAMES } from '../../run/verdict.ts';
 import { type FailureGroup, formatRepeatWarning } from '../../search/sweep/summary.ts';
 import type { SweepProgress } from '../../search/sweep/sweep.ts';
+import { formatCaveats } from '../caveats.ts';
 import type { SweepReport, SweptTestcaseReport } from '../sweep-result.ts';
 import { formatCoverage, formatLabeled } from './coverage.ts';
 import type { Paint } from './paint.ts';
@@ -101,6 +103,7 @@ export function formatSweep(
     ...formatTable(sweep.testcases.map((testcase) => createRow(testcase, paint))),
     ...(failureLines.length + remarkLines.length === 0 ? [] : ['', ...failureLines, ...remarkLines]),
     ...(coverageLines.length === 0 ? [] : ['', ...coverageLines]),
+    ...formatCaveats(mergeCaveats(...sweep.testcases.map(({ caveats }) => caveats))),
     '',
     `  ${formatVerdict(sweep, runCount, paint)}`,
     ...formatLabeledRows(rows, paint),

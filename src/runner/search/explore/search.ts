@@ -1,6 +1,7 @@
 /** What the searches of `orrery explore` share: running trials, grouping their failures, and the verdict. */
 
 import { runInOrder } from '../../../base/os/run-in-order.ts';
+import { type Caveat, mergeCaveats } from '../../../check/trace/caveat.ts';
 import type { Coverage as ClusterCoverage } from '../../run/recovery/coverage.ts';
 import type { AcceptedKeys } from '../accepted/accepted-keys.ts';
 import type { Trial, TrialFailure, TrialResult } from './trial.ts';
@@ -54,6 +55,7 @@ export interface FaultExploration {
   readonly runs: number;
   /** Why the search cannot pass. */
   readonly doubts: readonly string[];
+  readonly caveats?: readonly Caveat[] | undefined;
   /** The timeouts that no fault could outlast. */
   readonly untriedTimeouts: readonly number[];
   /** Only for a scenario with rounds, whose `points` are the kinds of rare moments. */
@@ -94,6 +96,7 @@ export class Search {
   readonly #features = new Set<string>();
   /** What no run has reached so far. */
   #unreached: readonly string[] | undefined;
+  #caveats: readonly Caveat[] | undefined;
   #doneCount = 0;
   #begunCount = 0;
   #plannedCount = 0;
@@ -147,6 +150,7 @@ export class Search {
     const { ignores, accepted, onFinding } = this.options;
     const { features, doubts, unreached } = result;
     const failures = result.failures.filter((failure) => isCalm(trial) || ignores?.(failure) !== true);
+    if (result.caveats) this.#caveats = mergeCaveats(this.#caveats, result.caveats);
     const knownCount = this.#features.size + this.findings.size;
     for (const feature of features) this.#features.add(feature);
     for (const doubt of doubts) if (this.doubts.size < MAX_DOUBTS) this.doubts.add(doubt);
@@ -182,6 +186,7 @@ export class Search {
       ...this.coverage,
       runs: this.#doneCount,
       doubts,
+      ...(this.#caveats && { caveats: this.#caveats }),
     };
   }
 }

@@ -1,6 +1,7 @@
 /** One run of an exploration, reduced to what the search needs. */
 
 import { maskVaryingWords } from '../../../base/lib/varying-words.ts';
+import type { Caveat } from '../../../check/trace/caveat.ts';
 import type { Act } from '../../../sim/scenario/act.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../../sim/scenario/expand/expansion.ts';
 import {
@@ -68,6 +69,7 @@ export interface TrialResult {
   readonly played?: Trial;
   readonly moments?: readonly Moment[];
   readonly tested?: Coverage | undefined;
+  readonly caveats?: readonly Caveat[] | undefined;
 }
 
 /** How many points after a fault count as the recovery from it. */
@@ -121,8 +123,13 @@ export function runTrial(base: Scenario, planned: Trial): TrialResult {
   }
   const judge = new Judge(scenario);
   for (const event of events) judge.add(event);
-  const result = summarize(scenario, trial, survey, events, judge.end().rows);
-  return { ...result, unreached: [...result.unreached, ...listIdleActions(judge.measureCoverage())] };
+  const { rows, caveats } = judge.end();
+  const result = summarize(scenario, trial, survey, events, rows);
+  return {
+    ...result,
+    caveats,
+    unreached: [...result.unreached, ...listIdleActions(judge.measureCoverage())],
+  };
 }
 
 /** @param trial the very one that `withTrial` has put into the scenario */
@@ -179,8 +186,11 @@ function listDoubts(
   const isFirstRun = faults.length === 0;
   const hasEndlessFault = notes.some((note) => note.kind === 'untested' && note.cause === 'endless-fault');
   // A fault may keep a client from ending in time, or the scenario's own fault from happening.
-  const counts = ({ checker }: JudgedRow): boolean =>
-    isFirstRun || checker === 'fully-simulated' || (checker === 'exercised' && hasEndlessFault);
+  const counts = ({ checker, restsOnGuess }: JudgedRow): boolean =>
+    isFirstRun ||
+    restsOnGuess ||
+    checker === 'fully-simulated' ||
+    (checker === 'exercised' && hasEndlessFault);
   const unmet = rows.filter((row) => !row.met && row.witness === undefined && !row.vacuous && counts(row));
   return [
     ...unmet.map(({ checker, seen }) => `${checker}: ${seen}`),

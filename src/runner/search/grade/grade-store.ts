@@ -190,7 +190,7 @@ export class StoreGrading {
   }
 
   #gradeTrial(
-    { failures, undecided = {}, unreached, tested }: TrialResult,
+    { failures, undecided = {}, unreached, tested, caveats }: TrialResult,
     expectations: readonly Expectation[],
   ): RunGrade {
     const models = listModels(this.scenario);
@@ -209,6 +209,7 @@ export class StoreGrading {
       unreached,
       models: reads?.wanted === models[0] ? models : models.filter((model) => model === reads?.wanted),
       tested,
+      caveats,
     };
   }
 

@@ -1,6 +1,7 @@
 /** One run for a row of the table. It is recorded, so that a failure needs no second run for its story. */
 
 import { maskText } from '../../../base/os/secrets.ts';
+import type { Caveat } from '../../../check/trace/caveat.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { extendLoad, FIRST_PROBE_ID, isAtomicKind } from '../../../sim/scenario/workload.ts';
@@ -35,6 +36,7 @@ export interface RunGrade {
   /** The models that the reads have met. */
   readonly models: readonly string[];
   readonly tested: Coverage | undefined;
+  readonly caveats?: readonly Caveat[] | undefined;
   readonly service?: Service | undefined;
 }
 
@@ -113,6 +115,7 @@ export function runGraded(
       reasons: Object.fromEntries(undecided.map((row) => [row.checker, row.seen])),
       models,
       tested: outcome.tested,
+      caveats: outcome.judged.caveats,
       service: isSharp ? measureService(run, trace, isCalm) : undefined,
     },
     failures: withoutConsequences(

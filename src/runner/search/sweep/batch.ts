@@ -1,6 +1,7 @@
 /** Per-seed outcomes, and their aggregation per batch. A batch is a range of seeds that one worker runs. */
 
 import { getOrAdd } from '../../../check/collections.ts';
+import { type Caveat, mergeCaveats } from '../../../check/trace/caveat.ts';
 import { formatFingerprint } from '../../explain/identity/identity.ts';
 import { addCoverage, type Coverage, intersectFaults } from '../../run/recovery/coverage.ts';
 import type { ReleasedKeys } from '../accepted/failure-key.ts';
@@ -20,6 +21,7 @@ export interface SeedOutcome {
   /** The digest of all events of the run, as 16 hex digits. */
   readonly digest: string;
   readonly tested?: Coverage;
+  readonly caveats?: readonly Caveat[] | undefined;
   /** Set if a second run of the seed had another outcome. */
   readonly isUnrepeatable?: true;
 }
@@ -81,6 +83,7 @@ export interface BatchResult extends Batch {
   /** The seeds that were run twice with different outcomes, if there are any. */
   readonly unrepeatable?: readonly number[];
   readonly tested?: Coverage;
+  readonly caveats?: readonly Caveat[] | undefined;
   /** With rounds: for each kind of fault, the number of passing runs that had it. */
   readonly passedFaults?: readonly (readonly [fault: string, runs: number])[];
 }
@@ -90,6 +93,7 @@ export class BatchTally {
   readonly #testcaseIndex: number;
   readonly #firstSeed: number;
   #nextSeed: number;
+  #caveats: readonly Caveat[] | undefined;
   #tested: Coverage | undefined;
   readonly #counts = { passed: 0, broken: 0, undecided: 0, crashed: 0 };
   readonly #digestSum = new DigestSum();
@@ -119,11 +123,13 @@ export class BatchTally {
     digest,
     isUnrepeatable,
     tested,
+    caveats,
   }: SeedOutcome): void {
     const seed = this.#nextSeed;
     this.#nextSeed += 1;
     this.#counts[verdict] += 1;
     this.#digestSum.add(seed, digest);
+    if (caveats) this.#caveats = mergeCaveats(this.#caveats, caveats);
     this.#tested = addCoverage(this.#tested, tested);
     if (isUnrepeatable) this.#unrepeatable.push(seed);
     for (const claim of vacuous) this.#vacuousCounts.set(claim, (this.#vacuousCounts.get(claim) ?? 0) + 1);
@@ -159,6 +165,7 @@ export class BatchTally {
       ...(this.#releasedKeys.size > 0 && { releasedKeys: [...this.#releasedKeys.values()] }),
       ...(this.#reasons.size > 0 && { reasons: [...this.#reasons] }),
       vacuous: [...this.#vacuousCounts],
+      ...(this.#caveats && { caveats: this.#caveats }),
       ...(this.#tested && { tested: this.#tested, passedFaults: [...this.#passedFaultCounts] }),
       ...(this.#unrepeatable.length === 0 ? {} : { unrepeatable: [...this.#unrepeatable] }),
     };

@@ -112,7 +112,12 @@ function runScenario(
   const toKey = (check: JudgedRow): string => formatKey(identifyRow(scenario, check, watched).identity);
   const releasedKeys = unmetChecks.map((check) => toKeyPair(identifyRow(scenario, check, watched), check));
   const failures = [...releasedKeys.map(([key]) => key), ...missedPoints.map(identifyPointsRow)];
-  const outcome = { vacuous, digest, ...(tested && { tested: maskSecrets(tested) }) };
+  const outcome = {
+    vacuous,
+    digest,
+    ...(tested && { tested: maskSecrets(tested) }),
+    ...(judged.caveats && { caveats: maskSecrets(judged.caveats) }),
+  };
   if (failures.length > 0) return { verdict: 'broken', failures, releasedKeys, ...outcome };
   // A check that could not decide counts as a milder kind of failure.
   const undecided = checks.filter((check) => check.verdict === 'undecided' && !check.vacuous);

@@ -1,6 +1,7 @@
 /** Aggregates a sweep's batch results per testcase, grouping the seeds that fail in the same way. */
 
 import { compareText } from '../../../base/lib/order.ts';
+import { type Caveat, mergeCaveats } from '../../../check/trace/caveat.ts';
 import { addCoverage, type Coverage, intersectFaults } from '../../run/recovery/coverage.ts';
 import type { ReleasedKeys } from '../accepted/failure-key.ts';
 import { type BatchResult, FAILURE_KINDS, type FailureKind } from './batch.ts';
@@ -56,6 +57,7 @@ export interface TestcaseSummary {
   readonly unrepeatable?: readonly number[];
   /** With rounds: what all runs together have tested. */
   readonly tested?: Coverage;
+  readonly caveats?: readonly Caveat[] | undefined;
 }
 
 const MAX_SEEDS_PER_GROUP = 10;
@@ -67,12 +69,14 @@ export class TestcaseTally {
   readonly #groups = new Map<string, FailureGroup>();
   readonly #vacuousCounts = new Map<string, number>();
   readonly #passedFaultCounts = new Map<string, number>();
+  #caveats: readonly Caveat[] | undefined;
   #tested: Coverage | undefined;
   #unrepeatable: readonly number[] = [];
 
   add(result: BatchResult): void {
     for (const verdict of ['held', ...FAILURE_KINDS] as const) this.#counts[verdict] += result[verdict];
     this.#digestSum.merge(result.sum);
+    if (result.caveats) this.#caveats = mergeCaveats(this.#caveats, result.caveats);
     this.#tested = addCoverage(this.#tested, result.tested);
     this.#unrepeatable = mergeSeeds(this.#unrepeatable, result.unrepeatable ?? []);
     for (const [claim, count] of result.vacuous)
@@ -124,6 +128,7 @@ export class TestcaseTally {
       groups: [...this.#groups.values()].map((group) => this.#addSuspects(group)).sort(compareGroups),
       vacuous,
       unjudged: vacuous.filter(({ count }) => count === runs).map(({ claim }) => claim),
+      ...(this.#caveats && { caveats: this.#caveats }),
       ...(this.#tested && { tested: this.#tested }),
       ...(this.#unrepeatable.length === 0 ? {} : { unrepeatable: this.#unrepeatable }),
     };

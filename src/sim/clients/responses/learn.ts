@@ -1,16 +1,19 @@
 /** Derives the meaning of a store's responses from keys whose whole story is known. Nothing is learned as a certain failure. */
 
 import { must } from '../../../base/lib/assert.ts';
-import type { LearnedResponses } from '../../scenario/baseline.ts';
+import type { LearnedDetails, LearnedResponses } from '../../scenario/baseline.ts';
 import type { ClientRequest } from '../../scenario/protocol.ts';
 import type { Routes } from '../../scenario/store-api.ts';
-import { isSuccessStatus } from './interpret.ts';
+import { formatDetail, learnDetails, listChanges } from './details.ts';
 import type { StoreExchange, StoreResponse } from './response-kind.ts';
 import {
   ACCEPTED,
   getKind,
   getTone,
+  hasTrueFlag,
   isFreeText,
+  isPlainError,
+  isSuccessStatus,
   listLines,
   NOT_FOUND,
   saysMissing,
@@ -48,12 +51,17 @@ export function isReadBack({ after }: ProbedKey, { value }: ProbedWrite): boolea
 export function learnResponses(keys: readonly ProbedKey[], api: Routes | undefined): LearnedResponses {
   const stated = api?.read.value;
   const values = stated === undefined ? learnPlaces(keys) : [];
-  return {
-    values,
-    ...learnReads(keys, stated === undefined ? values : [stated]),
-    ...learnWrites(keys, api === undefined),
-  };
+  const { details: ofReads, ...reads } = learnReads(keys, stated === undefined ? values : [stated]);
+  const { details: ofWrites, ...writes } = learnWrites(keys, api === undefined);
+  return { values, ...reads, ...writes, details: { ...ofReads, ...ofWrites } };
 }
+
+type Learned<Kinds extends keyof LearnedResponses, Details extends keyof LearnedDetails> = Pick<
+  LearnedResponses,
+  Kinds
+> & {
+  readonly details: Pick<LearnedDetails, Details>;
+};
 
 export function learnPlaces(keys: readonly ProbedKey[]): readonly string[] {
   const found = keys.flatMap(({ key, writes, after }) =>
@@ -104,10 +112,12 @@ function mergeTexts(texts: readonly string[]): string {
 function learnReads(
   keys: readonly ProbedKey[],
   places: readonly string[],
-): Pick<LearnedResponses, 'missing' | 'readErrors'> {
+): Learned<'missing' | 'readErrors', 'missing' | 'values'> {
   const kindsByHost: string[][] = [];
   const withoutValue = new Map<string, { readonly response: StoreResponse; readonly key: string }>();
   const withValue = new Set<string>();
+  const found: StoreResponse[] = [];
+  const absent: (readonly [kind: string, response: StoreResponse])[] = [];
   for (const probed of keys) {
     const { key, before, writes, after } = probed;
     const toKind = (response: StoreResponse): string => getKind(response, { kind: 'read', key }, places);
@@ -120,6 +130,8 @@ function learnReads(
         withoutValue.set(toKind(response), { response, key });
       else {
         withValue.add(toKind(response));
+        found.push(response);
+        if (first) absent.push([toKind(first), first]);
         if (first && mayMeanMissing(first)) kindsByHost[host] = [...(kindsByHost[host] ?? []), toKind(first)];
       }
     }
@@ -132,6 +144,7 @@ function learnReads(
   );
   const readErrors: string[] = [];
   for (const [kind, { response, key }] of withoutValue) {
+    if (saysMissing(response) || !missing.has(kind)) absent.push([kind, response]);
     if (missing.has(kind)) continue;
     // A replica that lags must not be taken for one that refuses, and a wrong value must stay a value.
     const fields = places.map((place) => findJsonField(response.body, place, { kind: 'read', key }));
@@ -141,10 +154,17 @@ function learnReads(
     else if (saysRefusal(response) || (response.status !== NOT_FOUND && !mayBeValue)) readErrors.push(kind);
   }
   const isTelling = (kind: string): boolean => !withValue.has(kind);
-  return { missing: [...missing].filter(isTelling), readErrors: readErrors.filter(isTelling) };
+  return {
+    missing: [...missing].filter(isTelling),
+    readErrors: readErrors.filter(isTelling),
+    details: {
+      values: learnDetails(found),
+      missing: learnDetails(absent.flatMap(([kind, response]) => (missing.has(kind) ? [response] : []))),
+    },
+  };
 }
 
-function mayMeanMissing(response: StoreResponse): boolean {
+export function mayMeanMissing(response: StoreResponse): boolean {
   const { status } = response;
   if (saysRefusal(response)) return false;
   return (
@@ -155,18 +175,24 @@ function mayMeanMissing(response: StoreResponse): boolean {
   );
 }
 
-/** A response that claims success stays an acknowledgement even if its writes are gone, since that is the store's bug. */
+/** A response whose words and whose writes disagree is not learned, and so stays unfamiliar. */
 function learnWrites(
   keys: readonly ProbedKey[],
   hasDefaultRoutes: boolean,
-): Pick<LearnedResponses, 'acknowledgements' | 'writeErrors'> {
+): Learned<'acknowledgements' | 'writeErrors', 'acknowledgements' | 'writeErrors'> {
   const writes = keys.flatMap((probed) =>
     probed.writes.flatMap((write) => {
       const { response, operation } = write;
       if (response === undefined) return [];
       const kind = getKind(response, operation);
       return [
-        { kind, status: response.status, tone: getTone(response), isStored: isReadBack(probed, write) },
+        {
+          kind,
+          response,
+          status: response.status,
+          tone: getTone(response),
+          isStored: isReadBack(probed, write),
+        },
       ];
     }),
   );
@@ -174,10 +200,27 @@ function learnWrites(
     ({ isStored, tone, status }) => isStored && tone !== 'error' && (status !== ACCEPTED || hasDefaultRoutes),
   );
   const plain = stored.filter(({ tone }) => tone === 'success' || tone === 'neutral');
-  const acknowledgements = new Set((plain.length > 0 ? plain : stored).map(({ kind }) => kind));
-  const errors = writes.filter(({ kind, tone }) => tone !== 'success' && !acknowledgements.has(kind));
+  // A flag or a bare status that claims success counts even if its writes are gone, since that is the store's bug.
+  const claimed = writes.filter(
+    ({ tone, response }) =>
+      tone === 'success' && (hasTrueFlag(response) || (response.code === undefined && response.body === '')),
+  );
+  const accepted = [...(plain.length > 0 ? plain : stored), ...claimed];
+  const acknowledgements = new Set(accepted.map(({ kind }) => kind));
+  const details = learnDetails(accepted.map(({ response }) => response));
+  const errors = writes.filter(
+    ({ tone, kind, status, response }) =>
+      !isSuccessStatus(status) ||
+      isPlainError(response) ||
+      (tone !== 'success' &&
+        (acknowledgements.has(kind) || !writes.some((other) => other.isStored && other.kind === kind))),
+  );
+  const signs = errors
+    .flatMap(({ kind, response }) => (acknowledgements.has(kind) ? listChanges(response, details) : []))
+    .filter(({ isDrift }) => !isDrift);
   return {
     acknowledgements: [...acknowledgements],
-    writeErrors: [...new Set(errors.map(({ kind }) => kind))],
+    writeErrors: [...new Set(errors.map(({ kind }) => kind))].filter((kind) => !acknowledgements.has(kind)),
+    details: { acknowledgements: details, writeErrors: [...new Set(signs.map(formatDetail))] },
   };
 }

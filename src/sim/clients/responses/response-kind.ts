@@ -1,14 +1,15 @@
 /**
- * Reduces a store's response to what it says about the outcome. A baseline sees few of the errors that faults cause, so
- * the words that stores commonly use decide on a kind of response that it has not seen.
+ * Reduces a store's response to its kind, which is the same at other keys and times, and to its tone, which is what its
+ * words suggest. A tone steers the clients and the baseline's probes. The checkers do not rely on it.
  */
 
 import { hashText } from '../../../base/lib/hash.ts';
 import type { Json } from '../../../base/lib/json.ts';
 import { tryParseJson } from '../../../base/lib/json.ts';
 import { writtenValue } from '../../../base/model/operation.ts';
-import type { ClientRequest } from '../../scenario/protocol.ts';
+import type { Answer, ClientRequest } from '../../scenario/protocol.ts';
 import type { Framing } from '../../scenario/store-api.ts';
+import type { Guess } from '../../trace/event.ts';
 import { RANDOM_VALUE_LENGTH } from '../draw-operation.ts';
 
 export interface StoreResponse {
@@ -19,7 +20,11 @@ export interface StoreResponse {
   readonly code?: number | string;
   /** Whether its protocol marks the body as a value. */
   readonly isValue?: boolean;
+  /** Whether only a pause or the end of the connection has ended it. */
+  readonly mayBeCut?: boolean;
 }
+
+export type ResponseGuess = Omit<Guess, 'text' | 'result'> & { readonly result?: Answer };
 
 /** A request with what came back, for people, and the response if there was one. */
 export interface StoreExchange {
@@ -27,6 +32,7 @@ export interface StoreExchange {
   readonly response?: StoreResponse | undefined;
   /** The response alone, for people. */
   readonly received?: string;
+  readonly guess?: ResponseGuess | undefined;
   readonly framing?: Framing;
   /** The host that has responded, if the store's own client has chosen it. */
   readonly servedBy?: number;
@@ -73,6 +79,10 @@ const NO_SUCCESS =
 const OUTCOME_NUMBER =
   /(^(?:[2-5]\d\d(?= [a-z])|0$|-1$)|\b(?:status|code|rc|success|result|returned|response|reply)\W{1,4}(?:[01]|[2-5]\d\d)\b(?![.:]\d)|\(integer\) 0$|\b0(?= of \d|\/\d))/i;
 
+export function isSuccessStatus(status: number): boolean {
+  return status >= 200 && status < 300 && status !== ACCEPTED;
+}
+
 export function isJsonDocument(body: string): boolean {
   return /^\s*[[{]/.test(body) && tryParseJson(body) !== undefined;
 }
@@ -117,8 +127,15 @@ export function getLineTone(line: string): Tone {
 
 /** Returns the scalars of a JSON body by their paths, or undefined for another body. */
 export function listJsonFields(body: string): ReadonlyMap<string, Json> | undefined {
+  const members = listJsonMembers(body);
+  return members && new Map([...members].filter(([, value]) => typeof value !== 'object' || value === null));
+}
+
+/** Returns the scalars, and also the empty lists and objects. */
+export function listJsonMembers(body: string): ReadonlyMap<string, Json> | undefined {
   const walk = (json: Json, path: readonly string[]): readonly (readonly [string, Json])[] => {
-    if (typeof json !== 'object' || json === null) return [[path.join('.') || '.', json]];
+    if (typeof json !== 'object' || json === null || Object.keys(json).length === 0)
+      return [[path.join('.') || '.', json]];
     return path.length < MAX_DEPTH
       ? Object.entries(json).flatMap(([name, item]) => walk(item, [...path, name]))
       : [];
@@ -152,7 +169,7 @@ export function getKind(
         ? '{value}'
         : code !== undefined && operation.kind !== 'read'
           ? word.replace(/^.*\d.*|^[a-z.]{14,}$/, '#')
-          : word.replace(/^.*\d.*/, '#'),
+          : word.replace(operation.kind === 'read' ? /^.*\d.*/ : /^.*\d.*|^[a-z]{14}(?:\.[a-z]{14,})?$/, '#'),
     );
   const paths = places.map((place) => place.match(/[^.[\]]+/g)?.join('.'));
   const format = ([path, value]: readonly [string, Json]): string => {
@@ -185,6 +202,23 @@ export function hasKind(kinds: readonly string[], kind: string): boolean {
     const [start = '', ...rest] = known.split('***');
     return rest.length === 0 ? known === kind : kind.startsWith(start) && kind.endsWith(rest.at(-1) ?? '');
   });
+}
+
+function listNamedFields({ body }: StoreResponse, name: RegExp): readonly Json[] {
+  return [...(listJsonFields(body) ?? [])].flatMap(([path, value]) =>
+    name.test(path.replace(ENVELOPE, '')) ? [value] : [],
+  );
+}
+
+export function hasTrueFlag(response: StoreResponse): boolean {
+  return listNamedFields(response, FLAG_FIELD).some(Boolean);
+}
+
+/** Whether a flag of success says false, or a field for errors is filled although no flag says true. */
+export function isPlainError(response: StoreResponse): boolean {
+  const flags = listNamedFields(response, FLAG_FIELD);
+  if (flags.length > 0) return flags.every((flag) => flag === false || flag === 0);
+  return listNamedFields(response, ERROR_FIELD).some((error) => error && !SUCCESS_WORDS.test(`${error}`));
 }
 
 export function getTone(response: StoreResponse): Tone {

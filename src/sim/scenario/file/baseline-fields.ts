@@ -26,6 +26,17 @@ export const baselineField = valueOrObject(
         writeErrors: optional(kinds, 'errors of writes', []),
         cas: optional(kinds, 'acknowledgements of a compare-and-set'),
         delete: optional(kinds, 'acknowledgements of a deletion'),
+        update: optional(kinds, 'acknowledgements of an update'),
+        missingForWrites: optional(kinds, 'responses to the deletion or update of a missing key'),
+        details: optional(
+          objectOf({
+            acknowledgements: optional(kinds, 'those of acknowledgements', []),
+            writeErrors: optional(kinds, 'those that mark errors of writes', []),
+            values: optional(kinds, 'those of responses with a value', []),
+            missing: optional(kinds, 'those of responses for a missing key', []),
+          }),
+          'numbers, flags and texts that were seen',
+        ),
         framing: optional(objectOf({ ...lineFields, ...framingFields }), 'ends of requests and responses'),
       }),
       'learned responses',

@@ -42,6 +42,12 @@ export function checkRecovery(file: ScenarioFile, reportError: ReportError): voi
       'only the test of a cluster has a baseline',
       'services, with rounds or recovery',
     );
+  if (file.responses && (services === undefined || workload === undefined || workload.adapter !== undefined))
+    reportError(
+      ['responses'],
+      'this scenario reads no responses',
+      'services, and a workload without an adapter',
+    );
   const isLearned = testsCluster(file) && file.baseline !== false;
   const [api] = listApis(workload ?? {});
   if (api !== undefined && api.read.value === undefined && !isLearned)

@@ -6,13 +6,13 @@ import { mapTexts } from '../../../base/lib/json.ts';
 import { joinWithAnd, joinWithOr } from '../../../base/lib/words.ts';
 import { removePlaceholders } from '../placeholders.ts';
 import type { Routes } from '../store-api.ts';
-import { listApis } from '../store-api.ts';
+import { canMissKey, GRPC_STATUSES, listApis, ROUTE_NAMES } from '../store-api.ts';
 import type { WorkloadKind } from '../workload.ts';
 import { isAtomicKind, listWrites } from '../workload.ts';
 import { KEY_WORKLOADS } from '../workloads/single-keys.ts';
-import { matching, text } from './scalars.ts';
+import { matching, oneOf, text } from './scalars.ts';
 import type { Schema } from './schema-builders.ts';
-import { choice, isMap, listOf, objectOf, optional, recordOf, scalar } from './schema-builders.ts';
+import { choice, isMap, listOf, objectOf, optional, recordOf, required, scalar } from './schema-builders.ts';
 import type { ReportError } from './with-check.ts';
 import { withCheck } from './with-check.ts';
 
@@ -54,13 +54,42 @@ export const valuePlace = optional(
   'place of the value in the response; a baseline learns it',
 );
 
+const conditions = {
+  body: optional(text(0, 10_000), 'its whole body, in which * stands for any text'),
+  json: optional(recordOf(jsonScalar, 'paths and their values'), 'fields of its JSON body'),
+  lacks: optional(text(1, 1000), 'field that its JSON body does not have'),
+};
+
+const anyStatus = scalar<number | string>(
+  (input) => (typeof input === 'number' ? input : GRPC_STATUSES.find((name) => name === input)),
+  {
+    allowed: 'a number, or the name of a status of gRPC',
+    json: { anyOf: [{ type: 'integer' }, { type: 'string' }] },
+  },
+);
+
+export const responsesField = listOf(
+  withCheck(
+    objectOf({
+      to: required(oneOf(ROUTE_NAMES), 'route whose response this is'),
+      status: optional(alternatives(anyStatus, 'a status'), 'status of the response; by default any success'),
+      ...conditions,
+      means: required(
+        oneOf(['ok', 'missing', 'error']),
+        'a success, a key without a value, or an unknown outcome',
+      ),
+    }),
+    ({ to, means, json = {}, ...others }, reportError) => {
+      if (Object.keys({ ...json, ...others }).length === 0)
+        reportError([], 'this would match every response', 'at least one of status, body, json and lacks');
+      if (means === 'missing' && !canMissKey(to))
+        reportError(['means'], `a ${to} does not fail by a missing key`, 'ok or error');
+    },
+  ),
+  'a list of { to, body, means }',
+);
+
 export function responsesOf(status: v.GenericSchema<unknown, number | string> | undefined) {
-  const body = text(0, 10_000);
-  const conditions = {
-    body: optional(body, 'its whole body, in which * stands for any text'),
-    json: optional(recordOf(jsonScalar, 'paths and their values'), 'fields of its JSON body'),
-    lacks: optional(text(1, 1000), 'field that its JSON body does not have'),
-  };
   const fields: typeof conditions = {
     ...(status && { status: optional(alternatives(status, 'a status'), 'status of the response') }),
     ...conditions,

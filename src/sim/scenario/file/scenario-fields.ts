@@ -13,6 +13,7 @@ import { createHostSchemas } from './hosts.ts';
 import { maelstromField } from './maelstrom-fields.ts';
 import { networkField } from './network-fields.ts';
 import { raceField } from './race-fields.ts';
+import { responsesField } from './route-fields.ts';
 import { boolean, duration, durationOrZero, integer, oneOf, text, tick } from './scalars.ts';
 import { listOf, objectOf, optional, required, valueOrObject } from './schema-builders.ts';
 import { clientsField, envField, pathOrCommand, servicesField } from './service-fields.ts';
@@ -112,6 +113,7 @@ export function createScenarioSchema(
       baselineField,
       'whether a test of services with rounds or recovery first learns the cluster without faults; it does by default',
     ),
+    responses: optional(responsesField, 'meanings of responses that the baseline has not seen'),
     swarm: optional(swarmField, 'randomize omitted fields from the seed, and add random faults', false),
     expect: optional(expectField, 'checkers, and the verdict that each must reach', {}),
     grading: optional(oneOf(CLASSIC_GRADINGS), 'classic testcase whose grader scores the run'),

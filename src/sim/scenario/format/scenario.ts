@@ -69,6 +69,7 @@ export function toFileFields(scenario: Scenario, style: FileStyle): Fields {
     ...toHealFields(scenario, healAct),
     end: scenario.startup?.endsWithClients === true ? undefined : scenario.endTick,
     recovery: scenario.recoveryTicks,
+    responses: scenario.workload && scenario.responses,
     baseline:
       hasServices && scenario.recoveryTicks !== undefined ? toBaselineField(scenario.baseline) : undefined,
     expect: expectations.length === 0 ? undefined : wantedByChecker,

@@ -3,13 +3,14 @@
  * HTTP. The simulator's clients know only key-value operations, so an operation either maps to a request
  * by a route of `store-routes.ts`, or carries a whole HTTP request in its key.
  */
+
 import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage, OutgoingMessage, request as requestOverHttp } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { mapTexts } from '../../../base/lib/json.ts';
-import { isServed, toStoreAnswer } from '../../../sim/clients/responses/interpret.ts';
+import { isServed, readResponse } from '../../../sim/clients/responses/interpret.ts';
+import type { ResponseKnowledge } from '../../../sim/clients/responses/response-case.ts';
 import type { StoreExchange, StoreResponse } from '../../../sim/clients/responses/response-kind.ts';
-import type { LearnedResponses } from '../../../sim/scenario/baseline.ts';
 import { findRoute } from '../../../sim/scenario/http-api.ts';
 import { fillForTarget } from '../../../sim/scenario/placeholders.ts';
 import type { Answer, ClientRequest } from '../../../sim/scenario/protocol.ts';
@@ -112,11 +113,11 @@ export class ExternalRequests {
     operation: ClientRequest,
     reply: (answer: Answer, exchange?: StoreExchange) => void,
     host = this.#process.kernel.host,
-    learned?: LearnedResponses,
+    knowledge: ResponseKnowledge = {},
   ): () => void {
     const cancellation: Cancellation = { isCancelled: false };
     const decoded = decodeHttpRequest(operation);
-    if (decoded === undefined) this.#sendByRoute(operation, reply, host, cancellation, learned);
+    if (decoded === undefined) this.#sendByRoute(operation, reply, host, cancellation, knowledge);
     else this.#sendWhole(this.#address(decoded, host), reply, cancellation);
     return () => {
       cancellation.isCancelled = true;
@@ -145,7 +146,7 @@ export class ExternalRequests {
     reply: (answer: Answer, exchange?: StoreExchange) => void,
     host: number,
     cancellation: Cancellation,
-    learned: LearnedResponses | undefined,
+    knowledge: ResponseKnowledge,
   ): void {
     const { plan } = this.#process;
     const recordFailure = (text: string): void => {
@@ -153,6 +154,7 @@ export class ExternalRequests {
         this.#process.record({ kind: 'process-remark', text, failed: operation.kind });
     };
     const api = plan.use === 'workload' ? plan.http : undefined;
+    const { learned } = knowledge;
     const route = findRoute(operation, api, learned);
     if (route === undefined) {
       const text = `no HTTP route describes ${api?.cas ? nameRoute(operation) : operation.kind}; state it in workload.http, or choose another workload.kind`;
@@ -162,10 +164,8 @@ export class ExternalRequests {
     const send = (request: AddressedRequest, redirectCount: number): void =>
       this.#exchange(request, cancellation, (exchange) => {
         const response = decodeResponse(exchange);
-        const answer =
-          exchange.kind === 'error'
-            ? toErrorAnswer(exchange.code)
-            : response && toStoreAnswer(route, operation, response, learned);
+        const reading = response && readResponse(route, operation, response, knowledge);
+        const answer = exchange.kind === 'error' ? toErrorAnswer(exchange.code) : reading?.answer;
         const next = answer === undefined ? followRedirect(request, exchange, operation) : undefined;
         if (next !== undefined && redirectCount < MAX_REDIRECTS) return send(next, redirectCount + 1);
         const [sent, received] = [this.#formatRequest(request), formatExchange(exchange, response)];
@@ -181,6 +181,7 @@ export class ExternalRequests {
           text: `${sent}${body} gets ${received}`,
           received,
           response,
+          guess: reading?.guess,
         });
       });
     const { names } = this.#process.kernel;
@@ -267,7 +268,10 @@ function toErrorAnswer(code: string | undefined): Answer {
 function decodeResponse(exchange: Exchange): StoreResponse | undefined {
   if (exchange.kind === 'error') return undefined;
   const body = decodeBody(exchange.body, exchange.head.headers['content-encoding']);
-  return body === undefined ? undefined : { status: exchange.status, body };
+  const mayBeCut = !(
+    'content-length' in exchange.head.headers || 'transfer-encoding' in exchange.head.headers
+  );
+  return body === undefined ? undefined : { status: exchange.status, body, mayBeCut };
 }
 
 function formatExchange(exchange: Exchange, response: StoreResponse | undefined): string {

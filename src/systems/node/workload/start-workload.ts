@@ -35,7 +35,7 @@ function createHttpTransport(process: ServiceProcess): Transport {
   const { requireBuiltin } = createModules(process);
   const requests = new ExternalRequests(process, () => (requireBuiltin('http') as typeof Http).request);
   return {
-    send: (operation, { host }, reply, learned) => requests.send(operation, reply, host, learned),
+    send: (operation, { host }, reply, context) => requests.send(operation, reply, host, context),
   };
 }
 

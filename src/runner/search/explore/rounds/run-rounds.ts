@@ -43,8 +43,9 @@ export function runRounds(base: Scenario, trial: Trial): TrialResult {
     if (!(error instanceof CustomProtocolError)) throw error;
     return { ...summarizeRows([]), failures: [describeError(error, scenario)] };
   }
-  const [result, tested] = [summarizeRows(judge.end().rows), judge.measureCoverage()];
-  return { ...result, tested, unreached: [...result.unreached, ...listIdleActions(tested)] };
+  const { rows, caveats } = judge.end();
+  const [result, tested] = [summarizeRows(rows), judge.measureCoverage()];
+  return { ...result, tested, caveats, unreached: [...result.unreached, ...listIdleActions(tested)] };
 }
 
 function listDoubts(

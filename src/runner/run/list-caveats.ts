@@ -1,0 +1,39 @@
+import { maskVaryingWords } from '../../base/lib/varying-words.ts';
+import type { Caveat } from '../../check/trace/caveat.ts';
+import { mergeCaveats } from '../../check/trace/caveat.ts';
+import type { EventOf } from '../../check/trace/trace-index.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { listShellRemarks } from '../../sim/scenario/shell-syntax.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
+
+/**
+ * Lists what the verdicts of a run leave open.
+ * @param crashes undefined if no checker has looked at the ends of processes
+ */
+export function listCaveats(
+  { hosts }: Scenario,
+  events: readonly RareEvent[],
+  guessed: readonly EventOf<'replied'>[],
+  crashes: readonly Caveat[] | undefined,
+): readonly Caveat[] {
+  const notes = events.flatMap((event): readonly Caveat[] => {
+    const note = event.kind === 'noted' ? event.note : undefined;
+    if (note?.kind !== 'warned' && note?.kind !== 'not-simulated') return [];
+    if (note.kind === 'warned' && note.cause === 'restart' && crashes !== undefined) return [];
+    const kind = note.kind === 'warned' ? 'warning' : 'unsimulated';
+    return [{ kind, subject: maskVaryingWords(note.text), count: 1, example: note.text }];
+  });
+  const commands = listShellRemarks(hosts).map(
+    (text): Caveat => ({ kind: 'warning', subject: text, count: 1, example: text }),
+  );
+  return mergeCaveats(guessed.flatMap(describeGuess), crashes, notes, commands);
+}
+
+function describeGuess({ guess, outcome }: EventOf<'replied'>): readonly Caveat[] {
+  if (guess === undefined) return [];
+  const { pattern, meanings, text, result } = guess;
+  const taken = { ok: 'a success', failed: 'a missing key', unknown: 'an error' }[outcome.kind];
+  const example = result === undefined ? `${text}, which is taken for ${taken}` : text;
+  const choices = meanings.map((meaning) => `{ ${pattern}, means: ${meaning} }`);
+  return [{ kind: 'guessed', subject: pattern, count: 1, example, choices }];
+}

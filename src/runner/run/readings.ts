@@ -1,0 +1,104 @@
+/**
+ * A run with unfamiliar responses has two histories: in one all of them are errors, and in the other all are results.
+ * A result only adds to what the checkers of safety demand, and an error only takes from what `recovery` is given. So
+ * a verdict that both histories share also holds for any mixture of the two.
+ */
+
+import type { OperationResult } from '../../base/model/operation.ts';
+import { writtenValue } from '../../base/model/operation.ts';
+import type { EventOf, TraceIndex } from '../../check/trace/trace-index.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
+import type { JudgedRow } from './judge.ts';
+
+type Reply = EventOf<'replied'>;
+
+const UNKNOWN: OperationResult = { kind: 'unknown', reason: 'timeout' };
+/** These fail by errors. The others fail by results. */
+const CHECKERS_OF_PROGRESS: readonly string[] = ['recovery', 'availability'];
+
+/** Returns the replies with a guess that the run itself has not confirmed. */
+export function listGuessedReplies({ requests, recoveryBegan }: TraceIndex): readonly Reply[] {
+  const all = [...requests.values()].flatMap(({ requested: [call], replied: [end], gaveUp }) => {
+    if (call === undefined || end === undefined || gaveUp.length > 0) return [];
+    const { outcome } = end.event;
+    const [isRead, isFinal] = [
+      call.event.operation.kind === 'read',
+      call.position > (recoveryBegan?.position ?? Infinity),
+    ];
+    return [{ reply: end.event, isRead, isFinal, value: outcome.kind === 'ok' ? outcome.value : null }];
+  });
+  const final = all.filter(({ isFinal, value }) => isFinal && value !== null);
+  const finalWrites = final.filter(({ isRead }) => !isRead);
+  const readValues = new Set(final.flatMap(({ isRead, value }) => (isRead ? [value] : [])));
+  const written = new Set(
+    [...requests.values()].flatMap(
+      ({ requested: [call] }) => (call && writtenValue(call.event.operation)) ?? [],
+    ),
+  );
+  const listDrifts = (some: typeof all): readonly string[] =>
+    some.flatMap(({ reply }) => reply.guess?.drifts ?? []);
+  // The healed cluster is a second baseline. A member that has changed for good, in responses to writes that are read
+  // back, is state such as a term, and no outcome.
+  const lasting = listDrifts([...new Map(finalWrites.map((write) => [write.reply.node, write])).values()]);
+  const stored = listDrifts(finalWrites.filter(({ value }) => readValues.has(value)));
+  const isState = (name: string): boolean => lasting.includes(name) && stored.includes(name);
+  return all.flatMap(({ reply, isRead, isFinal, value }) => {
+    // A host that returns a written value in the end serves its key, whatever it adds.
+    const isServed = isRead && isFinal && value !== null && written.has(value);
+    return reply.guess === undefined || isServed || reply.guess.drifts?.every(isState) ? [] : [reply];
+  });
+}
+
+/**
+ * @param guessed replies that have two readings
+ * @param check runs the checkers on a history
+ */
+export function judgeBothReadings(
+  events: readonly RareEvent[],
+  guessed: readonly Reply[],
+  check: (events: readonly RareEvent[]) => readonly JudgedRow[],
+): readonly JudgedRow[] {
+  const checkWith = (read: (reply: Reply) => OperationResult): readonly JudgedRow[] => {
+    const reread = new Map<RareEvent, RareEvent>(
+      guessed.map((reply) => [reply, { ...reply, outcome: read(reply) }]),
+    );
+    // Explanations look up the events of a witness in the run.
+    const recorded = new Map([...reread].map(([reply, copy]) => [copy, reply]));
+    return check(events.map((event) => reread.get(event) ?? event)).map((row) =>
+      row.witness
+        ? {
+            ...row,
+            witness: {
+              ...row.witness,
+              events: row.witness.events.map((event) => recorded.get(event) ?? event),
+            },
+          }
+        : row,
+    );
+  };
+  const asErrors = checkWith(() => UNKNOWN);
+  const asResults = checkWith(({ guess }) => guess?.result ?? UNKNOWN);
+  return [...new Set([...asErrors, ...asResults].map(({ checker }) => checker))].flatMap((checker) => {
+    const isOwn = (row: JudgedRow): boolean => row.checker === checker;
+    return compareRows(asErrors.filter(isOwn), asResults.filter(isOwn), guessed);
+  });
+}
+
+/** A checker that only reports trouble has no row if it passes. */
+function compareRows(
+  asErrors: readonly JudgedRow[],
+  asResults: readonly JudgedRow[],
+  guessed: readonly Reply[],
+): readonly JudgedRow[] {
+  const rank = ([row]: readonly JudgedRow[]): number =>
+    row?.vacuous ? 1 : { holds: 0, undecided: 2, broken: 3 }[row?.verdict ?? 'holds'];
+  const worse = rank(asResults) > rank(asErrors) ? asResults : asErrors;
+  const [row] = worse;
+  if (row === undefined || row.vacuous) return worse;
+  const { checker, wanted, witness } = row;
+  if (rank(asErrors) === rank(asResults))
+    return CHECKERS_OF_PROGRESS.includes(checker) ? asResults : asErrors;
+  const { guess } = guessed.find((reply) => witness?.events.includes(reply)) ?? guessed.at(-1) ?? {};
+  const seen = `${witness ? 'it fails' : row.seen} if an unfamiliar response is ${worse === asErrors ? 'an' : 'no'} error: ${guess?.text}`;
+  return [{ checker, wanted, verdict: 'undecided', met: false, seen, restsOnGuess: true }];
+}

@@ -1,0 +1,93 @@
+import test from 'ava';
+import { parse } from 'yaml';
+import { readResponse } from '../../../src/sim/clients/responses/interpret.ts';
+import { learnResponses } from '../../../src/sim/clients/responses/learn.ts';
+import { WrittenValues } from '../../../src/sim/clients/responses/written-values.ts';
+
+const VALUE = 'qzkaxdasathzqr';
+const written = new WrittenValues();
+written.add('k7', VALUE);
+
+/** A text that begins with a status is of HTTP, and any other is of TCP. `%n` is a number that grows. */
+function toResponse(text: string, number = 50) {
+  const body = text.replace('%v', VALUE).replace('%n', `${number}`);
+  return /^\d{3}\b/.test(body)
+    ? { status: Number(body.slice(0, 3)), body: body.slice(4) }
+    : { status: 200, code: '', body: body.replace('…', ''), mayBeCut: body.endsWith('…') };
+}
+
+function learn(ok: string, found: string, missing: string, refusal?: string) {
+  const keys = [1, 2, 3].map((number) => {
+    const exchange = (text: string) => ({ text, response: toResponse(text, number) });
+    const write = (text: string, value: string) => ({
+      ...exchange(text),
+      value,
+      operation: { kind: 'put', key: 'k1', value },
+    });
+    const writes = [...(refusal ? [write(refusal, 'dropped')] : []), write(ok, VALUE)];
+    return { key: 'k1', before: [exchange(missing)], writes, after: [exchange(found)] };
+  });
+  return learnResponses(keys, undefined);
+}
+
+function check(t, operation, text: string, learned, rule: string) {
+  const read = (stated = []) => readResponse({}, operation, toResponse(text), { learned, written, stated });
+  const { guess, ...reading } = read();
+  t.is(reading.rule, rule);
+  for (const means of guess?.meanings ?? []) {
+    const { status, ...item } = parse(`{ ${guess.pattern}, means: ${means} }`);
+    const { basis, answer } = read([{ ...item, status: status && [status] }]);
+    t.deepEqual([basis, answer?.kind], ['stated', { ok: 'ok', missing: 'failed' }[means]], guess.pattern);
+  }
+}
+
+for (const [ok, text, rule, refusal] of [
+  ['OK version %n', 'OK version %n', 'learned result'],
+  ['OK version %n', 'OK version 0', 'unfamiliar'],
+  ['OK', 'OK stored locally', 'unfamiliar'],
+  ['OK', 'ERR no quorum at 10.0.0.2:80 after 1.5s, with 1 of 3 in term 7 (id 3fa9c1)', 'unfamiliar'],
+  ['OK', `ERR ${'a long story '.repeat(30)}`, 'unfamiliar'],
+  ['OK', 'ask db2', 'learned error', 'ask db1'],
+  ['acks=2', 'acks=1', 'unfamiliar'],
+  ['acks:2/3', 'acks:1/3', 'unfamiliar'],
+  ['OK\nSTORED', 'OK…', 'incomplete'],
+  ['OK\nSTORED', 'OK', 'unfamiliar'],
+  ['200 {"retcode":0}', '200 {"retcode":-1}', 'unfamiliar'],
+  ['200 {"retcode":0}', '200 {"retcode":-1}', 'learned error', '200 {"retcode":-1}'],
+  ['200 {"fine":true}', '200 {"fine":false}', 'unfamiliar'],
+  ['200 {"r":"saved"}', '200 {"r":"later"}', 'unfamiliar'],
+  ['200 {"r":"saved on 3 nodes"}', '200 {"r":"saved on 1 nodes"}', 'unfamiliar'],
+  ['200 {"id":%n}', '200 {"id":%n,"error":{}}', 'unfamiliar'],
+  ['200 {"id":%n}', '200 {"error":"no quorum"}', 'error by a field'],
+  ['200 {"id":%n}', '200 {"success":false}', 'error by a field'],
+  ['200 {"ok":true}', '200 {"ok":true,"error":"db2 is down"}', 'unfamiliar'],
+  ['200 OK', '503 OK', 'error by status'],
+])
+  test(`beside ${JSON.stringify([ok, refusal])}, a write's ${JSON.stringify(text.slice(0, 60))} is read as: ${rule}`, (t) =>
+    check(t, { kind: 'put', key: 'k7', value: VALUE }, text, learn(ok, '%v', 'NONE', refusal), rule));
+
+for (const [found, missing, text, rule] of [
+  ['%v', 'NONE', '%v', 'learned result'],
+  ['%v', 'NONE', VALUE.slice(0, 7), 'damaged value'],
+  ['%v', 'NONE', `${VALUE.slice(0, 7)}…`, 'unfamiliar'],
+  ['%v', 'NONE', `?${VALUE.slice(1)}`, 'damaged value'],
+  ['%v', 'NONE', '%v (from a backup)', 'unfamiliar'],
+  ['%v', 'NONE', 'reinitializing', 'unfamiliar'],
+  ['%v', 'NONE', '', 'unfamiliar'],
+  ['200 %v', '404', '200 Leader unknown', 'unfamiliar'],
+  ['200 {"v":"%v"}', '404', '200 {"v":null}', 'unfamiliar'],
+  ['200 {"v":"%v","term":1}', '404', '200 {"v":"%v","term":2}', 'learned result'],
+  ['200 {"v":"%v","fresh":true}', '404', '200 {"v":"%v","fresh":false}', 'unfamiliar'],
+  ['200 {"v":"%v"}', '200 {"retcode":2}', '200 {"retcode":3}', 'unfamiliar'],
+  ['200 {"v":"%v"}', '404 {"error":"no such key"}', '404 {"error":"read quorum not reached"}', 'unfamiliar'],
+])
+  test(`beside ${found} and ${missing}, a read's ${JSON.stringify(text)} is read as: ${rule}`, (t) =>
+    check(t, { kind: 'read', key: 'k7' }, text, learn('OK', found, missing), rule));
+
+test('a finding of 0.6.0 keeps its one reading of an unfamiliar acknowledgement', (t) => {
+  const { details: _, ...learned } = learn('200 OK', '200 %v', '404');
+  const reading = readResponse({}, { kind: 'put', key: 'k7', value: VALUE }, toResponse('200 kept'), {
+    learned,
+  });
+  t.like(reading, { basis: 'assumed', answer: { kind: 'ok' } });
+});
