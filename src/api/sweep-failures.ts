@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { catchError } from '../base/lib/attempt.ts';
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
-import { parseFingerprint } from '../runner/explain/identity/identity.ts';
 import { recordRun } from '../runner/explain/recording.ts';
 import { formatLeadUp } from '../runner/report/lead-up.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
+import { parseFingerprint } from '../runner/run/failure-identity.ts';
 import { simulate } from '../runner/run/simulate.ts';
 import { STUCK_WORKER } from '../runner/search/pool/worker-pool.ts';
 import type { ShrinkPolicy, ShrunkFailure } from '../runner/search/sweep/shrink-failures.ts';

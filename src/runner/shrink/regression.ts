@@ -6,7 +6,7 @@
 import { describeFailover } from '../../sim/scenario/rounds/failover.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Failure } from '../explain/identity/failures.ts';
-import { formatFingerprint } from '../explain/identity/identity.ts';
+import { formatFingerprint } from '../run/failure-identity.ts';
 import type { ShrinkResult } from './shrink.ts';
 
 /** The testcase and seed that a scenario was shrunk from. */

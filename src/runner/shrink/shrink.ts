@@ -3,7 +3,7 @@
 import { CHECKER_NAMES, type Expectation, RECOVERY_CHECKERS } from '../../sim/scenario/expectation.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Failure } from '../explain/identity/failures.ts';
-import { parseFingerprint } from '../explain/identity/identity.ts';
+import { parseFingerprint } from '../run/failure-identity.ts';
 import { runsServices } from '../run/scenario-kind.ts';
 import { removeActGroups, removeActsByKind, removeHostsFromFaults } from './act-groups.ts';
 import { removeHosts } from './fewer-hosts.ts';

@@ -5,12 +5,12 @@ import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.t
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
+import { describeProcess, type FailureIdentity, formatFingerprint } from '../../run/failure-identity.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import { type RunVerdicts, runAndJudge } from '../../run/judge-run.ts';
 import { runUntilFailure } from '../../run/run-until-failure.ts';
 import { watchRun } from '../observe-run.ts';
 import type { WatchedRun } from '../trail/sighting.ts';
-import { describeProcess, type FailureIdentity, formatFingerprint } from './identity.ts';
 import { findKindOfLoss } from './kind-of-loss.ts';
 
 /** One way in which a run failed. */

@@ -8,8 +8,8 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { findServer } from '../../../sim/trace/event.ts';
 import { type FaultPeriod, listFaultPeriods } from '../../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
-import { describeProcess, formatFingerprint } from '../../explain/identity/identity.ts';
 import { createWording } from '../create-wording.ts';
+import { describeProcess, formatFingerprint } from '../failure-identity.ts';
 import { isChecked, listAccesses } from './judge-recovery.ts';
 
 /** A server may take this long to notice the effect of a fault and to shut down. */

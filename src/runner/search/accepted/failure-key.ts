@@ -4,7 +4,7 @@ import {
   formatFingerprint,
   formatHash,
   parseFingerprint,
-} from '../../explain/identity/identity.ts';
+} from '../../run/failure-identity.ts';
 
 /** Returns the line that accepts a failure. Secrets are masked before numbers, or one with a digit would not be found. */
 export function formatKey(identity: FailureIdentity): string {

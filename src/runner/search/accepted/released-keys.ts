@@ -2,7 +2,7 @@
 
 import { maskKey, maskStart, maskText } from '../../../base/os/secrets.ts';
 import type { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
-import { formatHash } from '../../explain/identity/identity.ts';
+import { formatHash } from '../../run/failure-identity.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 
 const MAX_ERROR_LENGTH = 200;

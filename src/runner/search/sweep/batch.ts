@@ -1,7 +1,7 @@
 /** Per-seed outcomes, and their aggregation per batch. A batch is a range of seeds that one worker runs. */
 
 import { getOrAdd } from '../../../check/collections.ts';
-import { formatFingerprint } from '../../explain/identity/identity.ts';
+import { formatFingerprint } from '../../run/failure-identity.ts';
 import { addCoverage, type Coverage, intersectFaults } from '../../run/recovery/coverage.ts';
 import type { ReleasedKeys } from '../accepted/failure-key.ts';
 import { DigestSum } from './digest-sum.ts';

@@ -12,7 +12,7 @@ import { toShortage } from '../../../systems/native/shortage.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { ShortageError, TracerError } from '../../../systems/sandbox/tracer-error.ts';
 import { type Failure, identifyError, identifyRow, runToIdentify } from '../../explain/identity/failures.ts';
-import { formatFingerprint } from '../../explain/identity/identity.ts';
+import { formatFingerprint } from '../../run/failure-identity.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import { gradeRun } from '../../run/judge-run.ts';

@@ -42,3 +42,20 @@ testWith(['redis-server'], 'an action that has spared one host still empties onl
   const { tested } = await run(t, action, '{ at: 950, action: chore, host: db1 }');
   t.like(tested.actions.chore, { begun: 2, succeeded: 2 });
 });
+
+testWith(
+  ['redis-server'],
+  'a stopped command with shell syntax is undecided unless it changes a file',
+  async (t) => {
+    const futile = await run(t, '{ stopped: rm -rf append* }');
+    t.regex(futile.unmet, /^exercised undecided: .*changed no file.*"sh -c 'rm -rf append\*'"/);
+    t.like(futile.tested.actions.chore, { begun: 2, succeeded: 0, unchanged: 2 });
+    for (const [command, unchanged] of [
+      ['ln -s a* b', undefined],
+      ["rm -f 'a*'", 2],
+    ]) {
+      const { unmet, tested } = await run(t, `{ stopped: "${command}" }`);
+      t.like({ unmet, ...tested.actions.chore }, { unmet: '', succeeded: 2, unchanged });
+    }
+  },
+);

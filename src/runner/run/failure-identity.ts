@@ -1,9 +1,9 @@
 /** When two runs fail in the same way. Searches group and accept failures by this, and shrinking preserves it. */
 
-import { hashText } from '../../../base/lib/hash.ts';
-import { maskVaryingWords } from '../../../base/lib/varying-words.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { hostNumber } from '../../../sim/world/node-ids.ts';
+import { hashText } from '../../base/lib/hash.ts';
+import { maskVaryingWords } from '../../base/lib/varying-words.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
 
 export interface FailureIdentity {
   /** The name of a checker, or one of `points`, `assertion`, `protocol`, `tracer` and `crash`. */

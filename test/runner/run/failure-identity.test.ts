@@ -1,5 +1,8 @@
 import test from 'ava';
-import { formatFingerprint } from '../../../../src/runner/explain/identity/identity.ts';
+import { openStream } from '../../../src/base/lib/random.ts';
+import { maskVaryingWords } from '../../../src/base/lib/varying-words.ts';
+import { formatFingerprint } from '../../../src/runner/run/failure-identity.ts';
+import { drawRandomValue } from '../../../src/sim/clients/draw-operation.ts';
 
 const format = (...cause: string[]) =>
   formatFingerprint({ checker: 'protocol', kind: 'signal 6', service: 'db', cause });
@@ -22,4 +25,13 @@ test('all broken connections are one cause, which hides no other', (t) => {
   t.is(format('read ECONNRESET (a.js:1)'), format('socket hang up (b.js:2)'));
   t.not(format('connection refused', 'no term'), format('connection refused', 'no log'));
   t.regex(format('terminating due to uncaught exception'), /uncaught exception$/);
+});
+
+test('the values of a workload are masked, and English words of their length are not', (t) => {
+  const stream = openStream(1, 'values');
+  const values = Array.from({ length: 20_000 }, (_, turn) => drawRandomValue(stream, 1, turn, 0));
+  t.true(values.filter((value) => maskVaryingWords(`k1="${value}"`) !== '#="#"').length < 20);
+  const words = 'authentication initialization acknowledgment reconstruction unsynchronized asynchronously';
+  t.is(maskVaryingWords(words), words);
+  t.regex(format('no table productreviews'), /productreviews$/);
 });

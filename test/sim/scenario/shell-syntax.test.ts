@@ -1,0 +1,50 @@
+import test from 'ava';
+import { adviseOnShell, listShellRemarks } from '../../../src/sim/scenario/shell-syntax.ts';
+import { splitCommand } from '../../../src/systems/native/command-words.ts';
+import { fillCommandWords } from '../../../src/systems/transports/command.ts';
+
+const suggest = (command: string): string => JSON.parse(/write (".*"), or/.exec(adviseOnShell(command))[1]);
+
+test('an operator, glob or variable gets a line that passes the command to a shell', (t) => {
+  for (const command of [
+    'rm -f lo*',
+    'echo wiping && rm -f log',
+    'rm -f $PWD/log',
+    `rm "\${DATA}/log"`,
+    'rm log.[0-9]',
+    'rm log.?',
+    'rm ~/log',
+    "echo 'a b'>log",
+    'kill $(cat pid)',
+    "sh -c 'a'; b",
+  ]) {
+    t.deepEqual(splitCommand(suggest(command)), ['sh', '-c', command]);
+    t.is(adviseOnShell(suggest(command)), undefined);
+  }
+  t.is(suggest('curl http://a/?b=1&c=2 | jq .'), `sh -c 'curl "http://a/?b=1&c=2" | jq .'`);
+});
+
+test('quoted words, URLs and placeholders need no shell', (t) => {
+  for (const command of [
+    "redis-cli keys '*'",
+    'find . -exec rm {} \\;',
+    'sh -c "rm $PWD/*"',
+    'mongosh --eval "f({ $set: 1 })"',
+    'curl {host}:80/put?key={key}&value={value}',
+    `join \${host} \${peers:{host};}`,
+  ])
+    t.is(adviseOnShell(command), undefined, command);
+});
+
+test("a workload's commands are checked, but not what is typed into a REPL", (t) => {
+  const list = (cli: object) => listShellRemarks([{ process: { use: 'workload', cli } }]);
+  const read = { send: 'get {key} | tail -1' };
+  t.regex(list({ read }).join(), /^in workload\.command\.read, \| needs a shell/);
+  t.deepEqual(list({ read, shell: 'repl' }), []);
+});
+
+test('a value is quoted in the suggested line, also behind a launcher', (t) => {
+  const request = { fillTarget: String, operation: { kind: 'put', key: 'k', value: 'a; $b' } };
+  for (const launcher of ['', 'env A=1 '])
+    t.is(fillCommandWords(launcher + suggest('echo {value} | put'), request).at(-1), "echo 'a; $b' | put");
+});
