@@ -56,7 +56,7 @@ const DOCUMENTS = {
   denials: ['{"value":null}', '{}', '{"note":"unknown"}'],
 };
 
-const PROTO = `syntax = "proto2";
+const PROTO = `syntax = "proto3";
 service Store { rpc Call(Request) returns (Response); }
 message Request { optional string line = 1; }
 message Response { ${['bool ok', 'bool fine', 'bool found', 'int32 retcode', 'int32 index', 'int32 term', 'string note', 'string value', 'string error', 'string message', 'Request cause'].map((field, index) => `optional ${field} = ${index + 1};`).join(' ')} }`;

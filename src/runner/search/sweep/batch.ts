@@ -2,7 +2,7 @@
 
 import { getOrAdd } from '../../../check/collections.ts';
 import { type Caveat, mergeCaveats } from '../../../check/trace/caveat.ts';
-import { formatFingerprint } from '../../explain/identity/identity.ts';
+import { formatFingerprint } from '../../run/failure-identity.ts';
 import { addCoverage, type Coverage, intersectFaults } from '../../run/recovery/coverage.ts';
 import type { ReleasedKeys } from '../accepted/failure-key.ts';
 import { DigestSum } from './digest-sum.ts';
