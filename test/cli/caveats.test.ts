@@ -1,0 +1,32 @@
+import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import test from 'ava';
+import { writeProject } from '../systems/services/run-project.ts';
+import { formatServer, PLAIN, REQUESTS } from '../systems/transports/line-store.ts';
+import { runApplication } from './application.ts';
+
+const SCENARIO = `services: { db: { file: store.js, port: 80 } }
+workload: { tcp: { ${REQUESTS} } }
+swarm: { rounds: 2, faults: [kill] }`;
+/** Its first write after a restart is stored too, so it passes under both readings. */
+const STORE = formatServer(
+  PLAIN.replace("'OK", "(isRestarted && (values.first ??= value) === value ? '<kept>' : 'OK') + '"),
+);
+
+for (const [command, json, page] of [
+  ['run --report run.html', 'out/orrery/1/result.json', 'run.html'],
+  ['sweep --seeds 2', 'out/sweep/orrery/summary.json'],
+  ['explore --runs 3', 'out/explore/orrery.json'],
+  ['grade --seeds 1', 'out/grade/grade.json', 'out/grade/index.html'],
+])
+  test(`${command} lists a guessed response once, although it passes`, (t) => {
+    const folder = dirname(writeProject(t, SCENARIO, { 'store.js': STORE }));
+    const { status, stdout, stderr } = runApplication(
+      command.split(' ').toSpliced(1, 0, 'orrery.yaml'),
+      folder,
+    );
+    t.is(status, 0, stdout + stderr);
+    t.is(stdout.match(/^ +- \{ to: put, body: "<kept>", means: ok \}$/gm)?.length, 1, stdout);
+    t.regex(readFileSync(join(folder, json), 'utf8'), /"caveats": \[\s*\{\s*"kind": "guessed"/);
+    if (page) t.regex(readFileSync(join(folder, page), 'utf8'), /guessed response, .* gets &\S+;kept/);
+  });
