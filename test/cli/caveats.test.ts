@@ -14,10 +14,10 @@ const STORE = formatServer(
 );
 
 for (const [command, json, page] of [
-  ['run --report run.html', 'out/orrery/1/result.json', 'run.html'],
+  ['run --report', 'out/orrery/1/result.json', 'out/orrery/1/report.html'],
   ['sweep --seeds 2', 'out/sweep/orrery/summary.json'],
-  ['explore --runs 3', 'out/explore/orrery.json'],
-  ['grade --seeds 1', 'out/grade/grade.json', 'out/grade/index.html'],
+  ['explore --runs 6', 'out/explore/orrery.json'],
+  ['grade --seeds 1', 'out/grade/orrery/grade.json', 'out/grade/orrery/index.html'],
 ])
   test(`${command} lists a guessed response once, although it passes`, (t) => {
     const folder = dirname(writeProject(t, SCENARIO, { 'store.js': STORE }));
