@@ -105,6 +105,8 @@ soak-explore: $(soaking)
 	@$(call soak-tests,30m,runner/search/explore/explore)
 soak-rewordings: $(soaking)
 	@$(call soak-tests,20m --serial,systems/transports/rewordings.programs)
+soak-samples: $(soaking)
+	@$(call soak-tests,20m,runner/run/read-sample.services)
 soak-traffic: $(soaking)
 	@$(call soak-tests,20m,sim/traffic/decoder systems/servers/traffic systems/servers/story)
 

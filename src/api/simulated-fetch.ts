@@ -2,12 +2,14 @@
  * The `fetch` that a test function uses to call simulated services. Each request is recorded as an operation
  * of the scenario, so the run can be reproduced without the test.
  */
+
 import type { Operation, OperationResult } from '../base/model/operation.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../sim/scenario/services.ts';
 import type { ExternalResponse } from '../systems/node/http/external-request.ts';
-import { DEFAULT_PORT, encodeHttpRequest } from '../systems/node/http/external-request.ts';
+import { encodeHttpRequest } from '../systems/node/http/external-request.ts';
 import { DECOMPRESSORS } from '../systems/node/http/fetch.ts';
+import { DEFAULT_PORT } from '../systems/node/http/store-routes.ts';
 
 /** Connects `fetch` to the simulated hosts, which are identified by number. */
 export interface HostConnector {

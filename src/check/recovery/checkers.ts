@@ -38,6 +38,12 @@ export function listAttempts({ accesses, began }: RecoveredRun): readonly Access
   return accesses.filter(({ call }) => call.position > began.position);
 }
 
+/** Returns the keys that every host was asked for. */
+export function listFullyRead({ keys, ended }: RecoveredRun): readonly KeyReadBack[] {
+  const sampled = new Set(ended.event.sampledKeys);
+  return keys.filter(({ key }) => !sampled.has(key));
+}
+
 /** Returns the acknowledged writes of the load whose keys were read at the end. */
 export function listWritesReadBack({ keys, began }: RecoveredRun): readonly Access[] {
   return keys

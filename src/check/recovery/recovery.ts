@@ -10,7 +10,7 @@ import { broken, holds, undecided } from '../verdict.ts';
 import type { Access } from './accesses.ts';
 import { isRead, isWrite } from './accesses.ts';
 import type { RecoveredRun } from './checkers.ts';
-import { failWith, listAttempts } from './checkers.ts';
+import { failWith, listAttempts, listFullyRead } from './checkers.ts';
 import { isAccepted, listAnsweringHosts, listOfferedHosts } from './hosts.ts';
 import { quoteErrors } from './quote-errors.ts';
 import { isDemanded } from './read-back.ts';
@@ -90,7 +90,7 @@ function findRefusedWrite(run: RecoveredRun, attempts: readonly Access[]): Findi
 }
 
 function compareHosts(run: RecoveredRun, attempts: readonly Access[]): Finding {
-  const { norm, targets, keys, wording } = run;
+  const { norm, targets, wording } = run;
   if (norm === undefined) return undefined;
   const compare = (
     kind: string,
@@ -107,7 +107,9 @@ function compareHosts(run: RecoveredRun, attempts: readonly Access[]): Finding {
   };
   const answering = listAnsweringHosts(attempts);
   const silent = targets.filter((host) => !answering.includes(host));
-  const rare = keys.find(({ isStored, latestReads }) => isStored && latestReads.length < norm.reading);
+  const rare = listFullyRead(run).find(
+    ({ isStored, latestReads }) => isStored && latestReads.length < norm.reading,
+  );
   return (
     compare('a host does not respond again', 'respond', answering, norm.answering, attempts) ??
     (rare &&

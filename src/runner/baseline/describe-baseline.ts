@@ -5,6 +5,7 @@ import { getLineTone, listLines, saysMissing } from '../../sim/clients/responses
 import type { Baseline, LearnedResponses, Norm } from '../../sim/scenario/baseline.ts';
 import { MIN_FAILOVER_TICKS } from '../../sim/scenario/rounds/failover.ts';
 import type { StoreApi } from '../../sim/scenario/store-api.ts';
+import { isAtomicKind, suggestSample, type WorkloadPlan } from '../../sim/scenario/workload.ts';
 import { shorten } from '../../sim/trace/format/name.ts';
 import type { Spread } from './cluster-watch.ts';
 
@@ -69,4 +70,13 @@ export function describeTimes({ operationTicks, startTicks = 0 }: Baseline, time
 
 export function describeSharedHost(ports: readonly number[]): string {
   return `equal servers share the only host, on the ports ${joinWithAnd(ports.map(String))}, so no fault can come between them; give each its own service, or use hosts and \${index}`;
+}
+
+export function describeSample({ sample, kind }: WorkloadPlan, hostCount: number): readonly string[] {
+  if (sample !== undefined)
+    return sample < hostCount ? [`the final reads fetch most keys at a sample of ${sample} hosts`] : [];
+  const size = isAtomicKind(kind) ? undefined : suggestSample(hostCount);
+  return size
+    ? [`each key is read at all ${hostCount} hosts; for faster runs, add sample: ${size} to workload`]
+    : [];
 }

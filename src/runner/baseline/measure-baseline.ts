@@ -26,6 +26,7 @@ import { ClusterWatch } from './cluster-watch.ts';
 import {
   describeHosts,
   describeResponses,
+  describeSample,
   describeSharedHost,
   describeStorage,
   describeTimes,
@@ -151,6 +152,7 @@ function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: Basel
     ...(responses ? describeResponses(responses, findStoreApi(scenario)) : []),
     describeStorage(watch.measureSpread(run.accesses), writesFiles),
     describeTimes(times, plan.timeoutTicks),
+    ...describeSample(plan, targets.length),
     ...(leadsError === undefined ? [] : [`the leader must be guessed, since ${leadsError}`]),
   ];
   const reasons = [

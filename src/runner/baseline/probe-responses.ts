@@ -1,6 +1,6 @@
 /** Sends the requests from which the meaning of responses is learned. They are in no history, and have keys of their own. */
 
-import { assert } from '../../base/lib/assert.ts';
+import { assert, must } from '../../base/lib/assert.ts';
 import { rotate } from '../../base/lib/order.ts';
 import { openStream } from '../../base/lib/random.ts';
 import type { Script } from '../../base/lib/script.ts';
@@ -66,7 +66,7 @@ export class ResponseProbe {
     // A host that is still starting may greet late.
     this.#exchanges.length = 0;
     const { clients, kind, once } = cluster.plan;
-    const [loneKey = '', ...otherKeys] = keys;
+    const [loneKey = '', ...otherKeys] = cluster.plan.sample ? keys.slice(0, MIN_KEYS) : keys;
     const created = [
       yield* this.#probeKey(loneKey, 0, true),
       ...(yield* mapTogether(otherKeys, clients, (key, _, index) => this.#probeKey(key, index + 1, true))),
@@ -78,7 +78,11 @@ export class ResponseProbe {
       this.#probeKey(key, index, false),
     );
     const probed = [...created, ...overwritten];
-    const responses = learnResponses(probed, this.#api);
+    // These only show how each further host acknowledges.
+    const sampled = yield* mapTogether(keys.slice(created.length), clients, (key, _, index) =>
+      this.#probeHost(key, created.length + index),
+    );
+    const responses = learnResponses([...probed, ...sampled], this.#api);
     const obstacle = explainMisreading(probed, this.#api, responses);
     if (obstacle !== undefined) return { obstacle };
     const changes = yield* this.#probeChanges(created.slice(oldKeys.length));
@@ -221,6 +225,20 @@ export class ResponseProbe {
     );
     const isPromised = story.writes.some(({ response }) => response && getTone(response) === 'success');
     yield* cluster.retry(() => this.#isAnywhere(story), isPromised ? cluster.maxWaitTicks : LAG_TICKS);
+    return story;
+  }
+
+  *#probeHost(key: string, index: number): Script<ProbedKey> {
+    const host = must(this.#cluster.targets[index], 'a host');
+    const write = yield* this.#write(host, key);
+    const story: Story = {
+      key,
+      before: [],
+      writes: [write],
+      after: [yield* this.#probe(host, { kind: 'read', key: toKey(key) })],
+    };
+    if (!isReadBack(story, write) && write.response && getTone(write.response) !== 'error')
+      yield* this.#cluster.retry(() => this.#isAnywhere(story), LAG_TICKS);
     return story;
   }
 

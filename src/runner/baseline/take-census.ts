@@ -6,6 +6,7 @@ import { mapTogether, sleep } from '../../base/lib/script.ts';
 import type { Access } from '../../check/recovery/accesses.ts';
 import { isRead, isWrite } from '../../check/recovery/accesses.ts';
 import type { RecoveredRun } from '../../check/recovery/checkers.ts';
+import { listFullyRead } from '../../check/recovery/checkers.ts';
 import { listAnsweringHosts, listDenyingHosts } from '../../check/recovery/hosts.ts';
 import { type KeyReadBack, readBack } from '../../check/recovery/read-back.ts';
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
@@ -67,7 +68,7 @@ export function measureOperations(accesses: readonly Access[]): number {
 
 export function countHosts(run: RecoveredRun): Norm {
   // Only one pass counts, since a leader that has moved would count twice.
-  const counts = run.keys.flatMap(({ isStored, reads }) =>
+  const counts = listFullyRead(run).flatMap(({ isStored, reads }) =>
     isStored && reads.length > 0 ? [reads.length] : [],
   );
   return {
@@ -80,8 +81,9 @@ export function countHosts(run: RecoveredRun): Norm {
   };
 }
 
-function hasLateWrites({ trace, accesses, keys }: RecoveredRun): boolean {
-  const firstPassEnd = trace.readPasses[1]?.position ?? Infinity;
+function hasLateWrites({ trace, accesses, keys, ended }: RecoveredRun): boolean {
+  // With samples, it takes two passes to read every key once.
+  const firstPassEnd = trace.readPasses[ended.event.sampledKeys ? 2 : 1]?.position ?? Infinity;
   const countLost = (some: readonly KeyReadBack[]): number => some.flatMap(({ lost }) => lost).length;
   return (
     countLost(

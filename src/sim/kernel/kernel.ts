@@ -70,6 +70,8 @@ export interface SharedState {
   readonly monitor?: Monitor;
   readonly omitsPacketText?: boolean | undefined;
   stalls?: Stalls;
+  /** Set if a workload keeps connections. It is told of a host whose program leaves a new connection waiting. */
+  readonly onCrowded?: ((host: number) => void) | undefined;
 }
 
 export interface PendingTimer {
@@ -154,6 +156,10 @@ export class Kernel implements Machine {
 
   get monitor(): Monitor | undefined {
     return this.#options.shared.monitor;
+  }
+
+  get onCrowded(): SharedState['onCrowded'] {
+    return this.#options.shared.onCrowded;
   }
 
   get stalls(): Stalls | undefined {

@@ -16,6 +16,8 @@ export interface AdapterCall<Outcome> extends AdapterFunction<Outcome> {
 }
 
 export interface RequestContext extends ResponseKnowledge {
+  /** Connections that were opened from this tick on may serve further requests. Absent if none may. */
+  readonly keepsSince?: number | undefined;
   /** The tick at which the client gives up. */
   readonly deadline?: number;
   /** Called each time that the store's own client sends a write again. */
@@ -34,6 +36,8 @@ export interface Transport {
     reply: (answer: Answer, exchange?: StoreExchange) => void,
     context?: RequestContext,
   ): () => void;
+  /** The kept connections, which must make way at a host that lets others wait. */
+  readonly connections?: { pause(host: number): void };
   /** Only an adapter has functions other than the operations on keys. */
   call?<Outcome>(
     call: AdapterCall<Outcome>,

@@ -94,6 +94,9 @@ export interface WorkloadPlan extends WorkloadSettings {
   readonly deletes?: boolean;
   /** The length to which values are padded. */
   readonly valueSize?: number;
+  /** Absent if the store's own client makes the connections. */
+  readonly connections?: 'kept' | 'new';
+  readonly sample?: number;
   /** How many keys are written during the set-up. */
   readonly preload?: number;
   /** The services that it goes to. Set if, and only if, the scenario has services. */
@@ -129,4 +132,9 @@ export const DELETED_KEY = /^k\d+d$/;
 /** Such a key is written once and deleted once. Only the final reads judge it, and so it hides no lost write. */
 export function isDeletedKey(plan: WorkloadPlan | undefined, key: string): boolean {
   return plan?.deletes === true && DELETED_KEY.test(key);
+}
+
+/** Returns the value of `sample` that suits a cluster, or undefined if reads at all its hosts are cheap. */
+export function suggestSample(hostCount: number): number | undefined {
+  return hostCount > 7 ? 4 : undefined;
 }

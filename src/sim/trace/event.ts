@@ -49,6 +49,8 @@ type RunEvent =
       readonly down: readonly NodeId[];
       /** The keys that no host has accepted. */
       readonly refusedKeys?: readonly string[];
+      /** The keys that were read at only a few hosts. */
+      readonly sampledKeys?: readonly string[];
     }
   /** Each packet is lost with this probability from now on. */
   | { readonly kind: 'loss-changed'; readonly loss: Ratio }
@@ -151,7 +153,7 @@ export interface Served {
 }
 
 /** The fields that the table of events leaves out. */
-export type UncodedField = 'kind' | 'tick' | 'node' | 'response' | 'guess' | 'isDeclined';
+export type UncodedField = 'kind' | 'tick' | 'node' | 'response' | 'guess' | 'isDeclined' | 'sampledKeys';
 
 /** A response whose meaning is not known. The outcome of its event is only the likelier of its two readings. */
 export interface Guess {

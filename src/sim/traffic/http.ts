@@ -105,21 +105,24 @@ function* readResponses(conversation: Conversation, pending: Queue<OpenExchange>
   }
 }
 
-function* readHeaders(stream: ByteStream): Parsing<readonly Header[]> {
+export function* readHeaders(
+  stream: ByteStream,
+  create: typeof toHeader = toHeader,
+): Parsing<readonly Header[]> {
   const headers: Header[] = [];
   for (let line = yield* stream.takeLine(); line !== ''; line = yield* stream.takeLine()) {
     const colon = line.indexOf(':');
     expectThat(colon > 0 && headers.length < MAX_HEADERS);
-    headers.push(toHeader(line.slice(0, colon), line.slice(colon + 1)));
+    headers.push(create(line.slice(0, colon), line.slice(colon + 1)));
   }
   return headers;
 }
 
-function findHeader(headers: readonly Header[], name: string): string | undefined {
+export function findHeader(headers: readonly Header[], name: string): string | undefined {
   return headers.find(([other]) => other.toLowerCase() === name)?.[1];
 }
 
-function getLength(headers: readonly Header[]): number | 'chunked' | undefined {
+export function getLength(headers: readonly Header[]): number | 'chunked' | undefined {
   if (/chunked$/i.test(findHeader(headers, 'transfer-encoding') ?? '')) return 'chunked';
   const length = findHeader(headers, 'content-length');
   expectThat(length === undefined || /^\d+$/.test(length));
@@ -134,19 +137,30 @@ function* readBody(
 ): Parsing {
   let kept = '';
   let body = '';
+  yield* readBodyParts(stream, length, (bytes) => {
+    if (kept.length <= MAX_TEXT_LENGTH) {
+      kept += bytes.slice(0, MAX_TEXT_LENGTH + 1 - kept.length);
+      // The limit may fall inside a character, which must not make the body look binary.
+      const isCut = kept.length > MAX_TEXT_LENGTH;
+      body = formatBytes(isCut ? kept.replace(/[\xc2-\xf4][\x80-\xbf]{0,3}$/, '') : kept, MAX_TEXT_LENGTH);
+      if (isCut && !body.endsWith('…')) body += '…';
+    }
+    onProgress(body);
+  });
+  if (length === 'chunked') onProgress(body);
+}
+
+export function* readBodyParts(
+  stream: ByteStream,
+  length: number | 'chunked',
+  onBytes: (bytes: string) => void,
+): Parsing {
   function* readPart(size: number): Parsing {
     for (let left = size; left > 0; ) {
       yield* stream.peek(1);
       const bytes = stream.takeUpTo(left);
       left -= bytes.length;
-      if (kept.length <= MAX_TEXT_LENGTH) {
-        kept += bytes.slice(0, MAX_TEXT_LENGTH + 1 - kept.length);
-        // The limit may fall inside a character, which must not make the body look binary.
-        const isCut = kept.length > MAX_TEXT_LENGTH;
-        body = formatBytes(isCut ? kept.replace(/[\xc2-\xf4][\x80-\xbf]{0,3}$/, '') : kept, MAX_TEXT_LENGTH);
-        if (isCut && !body.endsWith('…')) body += '…';
-      }
-      onProgress(body);
+      onBytes(bytes);
     }
   }
   if (length !== 'chunked') return yield* readPart(length);
@@ -159,5 +173,4 @@ function* readBody(
   }
   // The trailer.
   yield* readHeaders(stream);
-  onProgress(body);
 }

@@ -15,6 +15,7 @@ import type { CommandListener } from './command-listener.ts';
 import { reportOutput } from './command-listener.ts';
 import { FileCalls } from './file-calls.ts';
 import { CommandInspector } from './inspect/command-inspector.ts';
+import { NewConnections } from './new-connections.ts';
 import { parseStack } from './origins/origin-reports.ts';
 import { describeFiles, listOwnFiles } from './own-files.ts';
 import type { ProgramEnd } from './program-end.ts';
@@ -60,6 +61,7 @@ export class CommandProcess implements RunningProgram {
   #isDiskFull = false;
   #tracksOrigins = false;
   readonly #sockets = new Map<number, ProgramSocket>();
+  readonly #newConnections: NewConnections;
   /** By address and port, as in `0.0.0.0:80`. */
   readonly #listeners = new Map<string, Listener>();
   readonly #udpPorts: ProgramUdpPorts;
@@ -91,6 +93,7 @@ export class CommandProcess implements RunningProgram {
     this.#programTimeNs =
       kernel.now * NANOSECONDS_PER_TICK + kernel.startOffsetNs + (listener?.startOffsetNs ?? 0);
     this.#log = new ProgramLog(kernel, { isQuiet: listener !== undefined });
+    this.#newConnections = new NewConnections(kernel, (id) => this.#sendInput('check-unread', id));
     this.#udpPorts = new ProgramUdpPorts(
       kernel,
       process,
@@ -255,6 +258,7 @@ export class CommandProcess implements RunningProgram {
     if (kind === 'listen') this.#listen(number, toText(bytes));
     else if (kind === 'unlisten') this.#unlisten(`${toText(bytes)}:${number}`);
     else if (kind === 'accepted') this.#sockets.get(id)?.backlog?.delete(id);
+    else if (kind === 'unread') this.#kernel.onCrowded?.(this.#kernel.host);
     else if (kind === 'connect') this.#connect(id, toText(bytes), /* port */ number);
     else if (kind === 'timeouts') this.#setTimeouts(id, number, toText(bytes));
     else if (kind === 'bind') this.#udpPorts.bind(number, toText(bytes));
@@ -319,6 +323,7 @@ export class CommandProcess implements RunningProgram {
   #write(id: number, bytes: Uint8Array): void {
     const socket = this.#sockets.get(id);
     if (socket === undefined) return;
+    this.#newConnections.remove(id);
     this.#disk.mappingWatch?.look();
     socket.unsentBytes += bytes.length;
     socket.connection.write(toText(bytes), () => this.#handleSent(id, socket, bytes.length));
@@ -335,6 +340,7 @@ export class CommandProcess implements RunningProgram {
   #removeSocket(id: number): TcpSocket | undefined {
     const socket = this.#sockets.get(id);
     this.#sockets.delete(id);
+    this.#newConnections.remove(id);
     socket?.backlog?.delete(id);
     return socket?.connection;
   }
@@ -356,6 +362,7 @@ export class CommandProcess implements RunningProgram {
     const id = this.#nextAcceptedId;
     this.#nextAcceptedId += 2;
     backlog.add(id);
+    this.#newConnections.add(id);
     this.#register(id, connection, backlog);
     const peer = `${this.#getPeerAddress(connection)} ${connection.remotePort} ${connection.localAddress}\n`;
     this.#sendInput('accept', id, connection.localPort, Buffer.from(peer));
@@ -392,6 +399,7 @@ export class CommandProcess implements RunningProgram {
       onOpen: () => this.#sendInput('open', id, connection.localPort),
       onData: (text) => {
         if (connection.remoteHost !== this.#kernel.host) this.#listener?.onRead?.(connection.remoteHost);
+        this.#newConnections.addInput(id);
         this.#sendInput('data', id, 0, Buffer.from(text, 'latin1'));
         return !socket.isPaused;
       },

@@ -28,6 +28,7 @@ export interface NetworkRecord<Kind extends string> {
  * | `data`, `end` | the peer has written, or stopped writing | | the data |
  * | `reset` | the connection has failed | an errno(3) | |
  * | `sent` | the network has taken written data | its byte count | |
+ * | `check-unread` | asks for `unread`, if the program has not read all of the connection's input | | |
  * | `datagram` | a datagram has arrived | the sender's port | a line with its address, and the data |
  * | `unreachable` | nobody listens where a datagram went | that port | a line with that address |
  * | `signal` | a signal for the first process | its number | |
@@ -49,6 +50,7 @@ export type ProgramInput = NetworkRecord<
   | 'end'
   | 'reset'
   | 'sent'
+  | 'check-unread'
   | 'datagram'
   | 'unreachable'
   | 'signal'
@@ -74,6 +76,7 @@ export type LogKind = 'output' | 'assertions' | 'origin' | 'refused' | 'not-simu
  * | --- | --- | --- | --- |
  * | `listen`, `unlisten` | a server starts or stops | the port | its address as text; for `listen` also the backlog, as in `0.0.0.0 511` |
  * | `accepted` | a connection has left the backlog | | |
+ * | `unread` | the reply to `check-unread` | | |
  * | `connect` | open a connection | the port | the address as text |
  * | `data` | a write to a socket | | the data |
  * | `output` | a write to standard output or error | its descriptor, 1 or 2 | the data |
@@ -100,6 +103,7 @@ export type ProgramOutput = NetworkRecord<
   | 'listen'
   | 'unlisten'
   | 'accepted'
+  | 'unread'
   | 'connect'
   | 'data'
   | 'end'

@@ -1,13 +1,15 @@
 /** The entry of this folder: starts simulated Node processes on a kernel. */
+
 import type Http from 'node:http';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../sim/kernel/process.ts';
 import type { RunningProgram } from '../../sim/kernel/program.ts';
 import type { Answer, ClientRequest } from '../../sim/scenario/protocol.ts';
 import type { Globals } from '../sandbox/globals/create-globals.ts';
+import { createHttpTransport } from '../transports/http.ts';
 import { saveFiles } from './fs/save-files.ts';
 import type { ServiceFolder } from './fs/service-folder.ts';
-import { ExternalRequests } from './http/external-request.ts';
+import { decodeHttpRequest, ExternalRequests } from './http/external-request.ts';
 import type { SourceLocator } from './load/source-locator.ts';
 import { createModules } from './modules/create-modules.ts';
 import type { SimulatedSocket } from './net/socket.ts';
@@ -78,9 +80,14 @@ export function startGateway(kernel: Kernel, kernelProcess: KernelProcess) {
   });
   const { requireBuiltin } = createModules(process);
   const requests = new ExternalRequests(process, () => (requireBuiltin('http') as typeof Http).request);
+  const routes = createHttpTransport(kernel, kernelProcess);
   return {
     send: (operation: ClientRequest, reply: (answer: Answer) => void): void =>
-      kernelProcess.post(() => requests.send(operation, reply)),
+      kernelProcess.post(() => {
+        const whole = decodeHttpRequest(operation);
+        if (whole) requests.send(whole, reply);
+        else routes.send(operation, { client: 1, host: kernel.host }, (answer) => reply(answer));
+      }),
     discard: (): void => process.onDiscard(),
   };
 }

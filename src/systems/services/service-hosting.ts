@@ -101,6 +101,10 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
       observer: recorder.sockets && this.#withStartupTraffic(recorder.sockets),
       omitsPacketText: options.omitsPacketText,
       monitor,
+      onCrowded:
+        requests instanceof WorkloadRequests && scenario.workload?.connections === 'kept'
+          ? (host) => requests.makeWay(host)
+          : undefined,
     };
     if (!hasSharedSetUp(scenario)) this.#startStalls();
     this.startup =

@@ -84,6 +84,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   readonly #watches: AdapterWatches;
   /** When the latest operation that succeeded was sent. */
   #lastSuccessTick = -1;
+  #keepsSince: number | undefined;
   #lastKey: Key | undefined;
   readonly #written = new WrittenValues();
   /** Whether the call that is ending has had no response. */
@@ -99,7 +100,12 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     this.#hasAdapter = hasAdapter(scenario);
     this.targets = listPossibleTargets(scenario);
     this.members = new Members(scenario);
-    recorder.listen((event) => event.kind === 'host-crashed' && this.members.add(event));
+    if (this.#plan.connections === 'kept') this.#keepsSince = 0;
+    recorder.listen((event) => {
+      if (event.kind === 'host-crashed') this.members.add(event);
+      // An older connection may be dead, or may hide that its host accepts no new ones.
+      if (event.kind === 'recovery-began' && this.#keepsSince !== undefined) this.#keepsSince = event.tick;
+    });
     this.#ownHosts = hosts.filter(isWorkloadHost).map(({ number }) => number);
     this.#sender = new WorkloadSender(world, this.#plan, this, this.#ownHosts);
     this.#watches = new AdapterWatches(this.#sender, this, this.#plan.valueSize);
@@ -172,6 +178,10 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   #noteWrite(key: Key, server: number): void {
     if (!DELETED_KEY.test(key)) this.#lastKey = key;
     if (this.#scenario.baseline?.norm?.writing === 1) this.soleWriter = server;
+  }
+
+  makeWay(host: number): void {
+    this.#sender.useTransports(({ connections }) => connections?.pause(host));
   }
 
   override isIdle(): boolean {
@@ -302,7 +312,14 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
         padOperation(operation, plan.valueSize),
         route,
         (answer, exchange) => reply(completeReply({ answer, exchange }, operation, plan, written)),
-        { learned: this.learned, stated: this.#scenario.responses, written, deadline, onResend },
+        {
+          learned: this.learned,
+          stated: this.#scenario.responses,
+          written,
+          deadline,
+          keepsSince: this.#keepsSince,
+          onResend,
+        },
       );
   }
 

@@ -23,6 +23,13 @@ export function decodeCacheResponse(bytes: string, replyCount: number): Decoded 
   return bytes.includes('END\r\n', end) ? toValue(bytes.slice(head.length, end)) : 'incomplete';
 }
 
+/** Whether the bytes are one simple or bulk string of RESP, or one number, with nothing after it. */
+export function isOneRespValue(bytes: string): boolean {
+  const [head] = /^(?:\+.*|[:$]-?\d+)\r\n/.exec(bytes) ?? [];
+  const length = head?.startsWith('$') ? Number(head.slice(1)) : -1;
+  return head !== undefined && bytes.length === head.length + (length < 0 ? 0 : length + 2);
+}
+
 function decodeResp(bytes: string, replyCount: number): Decoded {
   const stream = new ByteStream();
   stream.add(bytes);

@@ -47,6 +47,10 @@ export class Dialogue {
     return this.#greeting !== undefined;
   }
 
+  get bytes(): string {
+    return this.#bytes;
+  }
+
   /** What has come since the request, as a terminal would show it. */
   get text(): string {
     return decodeOutput(this.#bytes);

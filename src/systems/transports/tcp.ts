@@ -1,9 +1,11 @@
-import { listLines } from '../../sim/clients/responses/response-kind.ts';
+import { listLines, SERVER_ERROR } from '../../sim/clients/responses/response-kind.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../sim/kernel/process.ts';
 import type { Framing, TcpApi, TextRoute } from '../../sim/scenario/store-api.ts';
+import { ROUTE_NAMES } from '../../sim/scenario/store-api.ts';
 import { splitCommand } from '../native/command-words.ts';
-import { decodeCacheResponse, encodeRespArray } from './cache-protocols.ts';
+import { decodeCacheResponse, encodeRespArray, isOneRespValue } from './cache-protocols.ts';
+import { type ConnectionPool, type Lease, SocketLink } from './connection-pool.ts';
 import type { Question } from './dialogue.ts';
 import { Dialogue } from './dialogue.ts';
 import type { Deliver, TemplateRequest } from './template-transport.ts';
@@ -13,49 +15,71 @@ const NEWLINES = { lf: '\n', crlf: '\r\n', none: '' } as const;
 /** In a baseline, a server that has been silent for this long has no greeting, or has ended it. */
 const GREETING_PAUSE_MS = 100;
 
-/** Each request has a connection of its own, since many servers serve only one request, or one client at a time. */
-export function deliverOverTcp(kernel: Kernel, process: KernelProcess, api: TcpApi): Deliver<TextRoute> {
+/**
+ * A connection is kept only after a response that states its own length, and only if no route has a second line, which
+ * might select a database or begin a transaction.
+ */
+export function deliverOverTcp(
+  kernel: Kernel,
+  process: KernelProcess,
+  api: TcpApi,
+  connections: ConnectionPool<SocketLink>,
+): Deliver<TextRoute> {
+  const isStateless = ROUTE_NAMES.every((name) => listLines(api[name]?.send ?? '').length <= 1);
   return (request, onEnd) => {
-    const { host, port, isFamiliar, getRemainingMs } = request;
+    const { host, port, context, isFamiliar, getRemainingMs } = request;
     const lines = fillLines(request);
     if (lines === undefined) return refuseLineBreak(request, onEnd);
     const framing: Framing = { ...request.framing, ...api };
     const sent = `${lines.join('\n')} to ${kernel.names.getName(host)}:${port}`;
-    const socket = kernel.tcp.connect(process, { host }, port);
-    const dialogue = new Dialogue(process, GREETING_PAUSE_MS);
-    const close = (): void => {
-      dialogue.cancel();
-      socket.close();
+    let latest: Dialogue | undefined;
+    const send = (lease: Lease<SocketLink>): (() => void) => {
+      const [{ socket }, dialogue] = [lease.link, new Dialogue(process, GREETING_PAUSE_MS)];
+      latest = dialogue;
+      let hasResponse = false;
+      const fail = (error: string): void => {
+        dialogue.end();
+        if (!hasResponse && !lease.retry()) onEnd({ sent, error, isUnsent: !dialogue.hasGreeted });
+      };
+      const question: Question = {
+        framing,
+        lines,
+        isFamiliar,
+        getRemainingMs,
+        send: () => socket.write(Buffer.from(encode(request, lines, framing)).toString('latin1'), () => {}),
+        decode: (bytes) => decodeCacheResponse(bytes, lines[0]?.startsWith('*') ? 1 : lines.length),
+        onResponse: (response, seen) => {
+          hasResponse = true;
+          const isPlain = isStateless && !seen.greeting && framing.end !== 'unknown';
+          if (isPlain && response.status !== SERVER_ERROR && isOneRespValue(dialogue.bytes)) lease.keep();
+          else lease.close();
+          onEnd({ sent, response, framing: seen });
+        },
+      };
+      socket.handler = {
+        onOpen: () => dialogue.ask(question),
+        onData: (bytes) => {
+          dialogue.add(bytes);
+          return true;
+        },
+        onEnd: () => fail('a closed connection'),
+        onError: fail,
+      };
+      if (lease.isReused) dialogue.ask(question);
+      return () => dialogue.cancel();
     };
-    const fail = (error: string): void => {
-      dialogue.end();
-      close();
-      onEnd({ sent, error, isUnsent: !dialogue.hasGreeted });
-    };
-    const question: Question = {
-      framing,
-      lines,
-      isFamiliar,
-      getRemainingMs,
-      send: () => socket.write(Buffer.from(encode(request, lines, framing)).toString('latin1'), () => {}),
-      decode: (bytes) => decodeCacheResponse(bytes, lines[0]?.startsWith('*') ? 1 : lines.length),
-      onResponse: (response, seen) => {
-        close();
-        onEnd({ sent, response, framing: seen });
-      },
-    };
-    socket.handler = {
-      onOpen: () => dialogue.ask(question),
-      onData: (bytes) => {
-        dialogue.add(bytes);
-        return true;
-      },
-      onEnd: () => fail('a closed connection'),
-      onError: fail,
-    };
+    const open = (): SocketLink => new SocketLink(kernel.tcp.connect(process, { host }, port));
+    const abort = connections.send({
+      host,
+      port,
+      isRead: request.operation.kind === 'read',
+      context,
+      open,
+      send,
+    });
     return () => {
-      request.recordUnfinished(sent, dialogue.text);
-      close();
+      request.recordUnfinished(sent, latest?.text ?? '');
+      abort();
     };
   };
 }

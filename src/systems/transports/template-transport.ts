@@ -4,13 +4,13 @@ import { listLines } from '../../sim/clients/responses/response-kind.ts';
 import type { Encode } from '../../sim/clients/responses/templates.ts';
 import { escapeJson, fillTemplate } from '../../sim/clients/responses/templates.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
-import type { Transport } from '../../sim/kernel/program.ts';
+import type { RequestContext, Transport } from '../../sim/kernel/program.ts';
 import { replyOnce } from '../../sim/kernel/program.ts';
 import { fillForTarget } from '../../sim/scenario/placeholders.ts';
-import type { Answer, ClientRequest } from '../../sim/scenario/protocol.ts';
+import type { ClientRequest } from '../../sim/scenario/protocol.ts';
 import type { Framing, ResponseRules, Routes, TextRoute } from '../../sim/scenario/store-api.ts';
 import { nameRoute } from '../../sim/scenario/store-api.ts';
-import { DEFAULT_PORT } from '../node/http/external-request.ts';
+import { DEFAULT_PORT, NO_EFFECT, UNKNOWN } from '../node/http/store-routes.ts';
 
 /** One operation on its way to a host. */
 export interface TemplateRequest<Route> {
@@ -18,6 +18,7 @@ export interface TemplateRequest<Route> {
   readonly operation: ClientRequest;
   readonly host: number;
   readonly port: number;
+  readonly context: RequestContext;
   readonly clock: Pick<Kernel, 'now'>;
   readonly framing: Framing | undefined;
   fillTarget(template: string): string;
@@ -48,8 +49,6 @@ export type Deliver<Route> = (
 const MAX_QUOTED_LENGTH = 200;
 const RESEND_WARNING =
   'the client sends some writes more than once, so a stale read of their values cannot be told from a late repetition';
-const UNKNOWN: Answer = { kind: 'unknown', reason: 'timeout' };
-const NO_EFFECT: Answer = { kind: 'failed', reason: 'unavailable' };
 
 export function createTemplateTransport<Route extends ResponseRules>(
   kernel: Kernel,
@@ -93,6 +92,7 @@ export function createTemplateTransport<Route extends ResponseRules>(
       operation,
       host,
       port,
+      context,
       clock: kernel,
       framing: learned?.framing,
       fillTarget: (template) => fillForTarget(template, names, host, port),

@@ -1,5 +1,7 @@
 /** Turns the draft of a cluster into the test of a replicated store. */
+
 import { Document, isCollection, isMap, isScalar, isSeq, parseDocument, visit } from 'yaml';
+import { suggestSample } from '../../../sim/scenario/workload.ts';
 import type { DraftedScenario } from '../../../systems/compose/entry.ts';
 
 /** The services that get the operations, with their ports if these are known. */
@@ -13,7 +15,7 @@ export interface Workload {
   readonly arePortsGuessed?: boolean;
 }
 
-export const ROUNDS = `# Each round is a fault and a recovery. At the end, all keys are read at all nodes.
+export const ROUNDS = `# Each round is a fault and a recovery. At the end, all keys are read back.
 swarm: { rounds: 6 }
 # If the store promises that no read is stale, add:
 # expect: { register: linearizable }
@@ -33,8 +35,14 @@ export function formatStore(
     if (isScalar(port)) port.comment = ' TODO: the port for clients';
   }
   const once = writesOnce ? '  once: 1 # The store does not overwrite, so each write has a new key.\n' : '';
+  const countHosts = (name: string): number => Number(document.getIn(['services', name, 'hosts']) ?? 1);
+  const size = suggestSample([...ports.keys()].reduce((sum, name) => sum + countHosts(name), 0));
+  const sample = size ? `  sample: ${size} # The final reads fetch most keys at only so many nodes.\n` : '';
   return (
-    document.toString({ lineWidth: 0 }) + formatWorkload({ target: [...ports.keys()], ...requests }) + once
+    document.toString({ lineWidth: 0 }) +
+    formatWorkload({ target: [...ports.keys()], ...requests }) +
+    once +
+    sample
   );
 }
 

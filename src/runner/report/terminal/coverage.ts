@@ -25,11 +25,13 @@ export function formatCoverage({
   leaderChanges,
   restarts,
   writesReadBack,
+  sampledKeys,
   actions = {},
 }: Coverage): readonly string[] {
   const counts = Object.entries(faults).map(([name, count]) => (count === 1 ? name : `${name} (${count})`));
   const facts = [
     `${formatCount(writesReadBack, 'acknowledged write')} read back`,
+    ...(sampledKeys ? [`${formatCount(sampledKeys, 'key')} read at only a sample of the hosts`] : []),
     ...(leaderChanges === null ? [] : [`${formatCount(leaderChanges, 'change')} of leader`]),
     ...(restarts === 0 ? [] : [`${formatCount(restarts, 'restart')} of a process that had ended by itself`]),
   ];

@@ -50,6 +50,7 @@ export class CoverageCounter {
       leaderChanges: this.#leaderCount === 0 ? null : this.#leaderCount - 1,
       restarts: this.#restartCount,
       writesReadBack: run === undefined ? 0 : listWritesReadBack(run).length,
+      ...(run?.ended.event.sampledKeys && { sampledKeys: run.ended.event.sampledKeys.length }),
       ...(actions.length > 0 && {
         actions: Object.fromEntries(actions.map((name) => [name, countAction(trace, this.#scenario, name)])),
       }),

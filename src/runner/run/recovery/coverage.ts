@@ -7,6 +7,8 @@ export interface Coverage {
   /** How often a process has ended by itself. */
   readonly restarts: number;
   readonly writesReadBack: number;
+  /** How many keys the final reads have fetched at only a few hosts. Absent if none. */
+  readonly sampledKeys?: number;
   /** By name, for a scenario that has actions. */
   readonly actions?: Readonly<Record<string, ActionCoverage>>;
 }
@@ -62,6 +64,9 @@ export function addCoverage(sum: Coverage | undefined, next: Coverage | undefine
       sum.leaderChanges === null ? next.leaderChanges : sum.leaderChanges + (next.leaderChanges ?? 0),
     restarts: sum.restarts + next.restarts,
     writesReadBack: sum.writesReadBack + next.writesReadBack,
+    ...((sum.sampledKeys ?? next.sampledKeys) && {
+      sampledKeys: (sum.sampledKeys ?? 0) + (next.sampledKeys ?? 0),
+    }),
     ...((sum.actions ?? next.actions) && { actions: addActions(sum, next) }),
   };
 }

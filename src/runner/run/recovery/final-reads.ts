@@ -11,7 +11,7 @@ import { rotate } from '../../../base/lib/order.ts';
 import { runScript, runTogether, type Script, sleep } from '../../../base/lib/script.ts';
 import type { NodeId } from '../../../base/model/ids.ts';
 import { addToList } from '../../../check/collections.ts';
-import { listAnsweringHosts, listDenyingHosts } from '../../../check/recovery/hosts.ts';
+import { listAnsweringHosts, listDenyingHosts, listOfferedHosts } from '../../../check/recovery/hosts.ts';
 import { disagree, isDemanded, type KeyReadBack, readBack } from '../../../check/recovery/read-back.ts';
 import { hasLaggingWatcher } from '../../../check/recovery/watch-order.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
@@ -24,14 +24,18 @@ import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts
 import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
 import { runsApplication } from '../../../sim/scenario/services.ts';
 import { findAtomicWorkload, getRequestInterval, type WorkloadPlan } from '../../../sim/scenario/workload.ts';
+import type { RareEvent } from '../../../sim/trace/event.ts';
+import { listFaultPeriods, readFaultChange } from '../../../sim/trace/fault-periods.ts';
 import type { Recorder } from '../../../sim/trace/recorder.ts';
 import type { Host } from '../../../sim/world/host.ts';
 import { hasLastingFault } from '../../../sim/world/host-controls.ts';
+import { hostNumber } from '../../../sim/world/node-ids.ts';
 import type { World } from '../../../sim/world/world.ts';
 import { KernelNode } from '../../../systems/services/kernel-node.ts';
 import { STEADY_MS } from '../../../systems/services/restart-timer.ts';
 import { CoveringWrites, chooseOldKeys } from './covering-writes.ts';
 import { findMembers, findNorm, isChecked, listAccesses } from './judge-recovery.ts';
+import { chooseFullKeys, chooseSamples, isCleared } from './read-sample.ts';
 
 /** `partial`: some host has not served the key. */
 type Doubt = 'unserved' | 'diverged' | 'lost' | 'partial';
@@ -59,6 +63,10 @@ export class FinalReads {
   #targets: readonly number[];
   #norm: Norm | undefined;
   readonly #trace = new TraceIndex();
+  /** Kept only if the reads are sampled. */
+  readonly #events: RareEvent[] = [];
+  /** The keys that a sample has cleared. */
+  readonly #sampledKeys = new Set<string>();
   #state: 'waiting' | 'running' | 'over' = 'waiting';
 
   constructor(scenario: Scenario, world: World<ServingNode>, queue: RequestQueue, recorder: Recorder) {
@@ -71,6 +79,7 @@ export class FinalReads {
     this.#members = new Members(scenario);
     this.#targets = listTargetHosts(scenario);
     recorder.listen((event) => this.#trace.add(event));
+    if (this.#plan.sample) recorder.listen((event) => readFaultChange(event) && this.#events.push(event));
   }
 
   get hasBegun(): boolean {
@@ -122,7 +131,7 @@ export class FinalReads {
     yield* this.#readUntilSettled(extendDeadline(), graceTicks);
     // This comes after the reads, since it would hide a loss.
     if (this.#norm?.overwrites && refusedKeys.length === 0) {
-      const keys = readBack(listAccesses(this.#trace, this.#scenario), this.#trace);
+      const keys = this.#readBack();
       refusedKeys = yield* this.#writeUntil(extendDeadline(), chooseOldKeys(keys));
     }
     while (
@@ -139,6 +148,7 @@ export class FinalReads {
       tick: world.now,
       down: this.#listDownNodes(),
       ...(refusedKeys.length > 0 && { refusedKeys }),
+      ...(this.#sampledKeys.size > 0 && { sampledKeys: [...this.#sampledKeys] }),
     });
     this.#state = 'over';
   }
@@ -177,7 +187,7 @@ export class FinalReads {
   *#readUntilSettled(deadline: number, graceTicks: number): Script<void> {
     const world = this.#world;
     const listKeys = (all: Doubts): readonly string[] => [...all.values()].flat();
-    let doubts = yield* this.#readPass(listKeys(this.#findDoubts()));
+    let doubts = yield* this.#readPass(yield* this.#readSamples(listKeys(this.#findDoubts())));
     let graceEnd = world.now + graceTicks;
     let pauseTicks = FIRST_PAUSE_TICKS;
     for (;;) {
@@ -199,13 +209,41 @@ export class FinalReads {
     yield* this.#readPass([...doubts].flatMap(([doubt, keys]) => (doubt === 'partial' ? [] : keys)));
   }
 
+  #readBack(): readonly KeyReadBack[] {
+    return readBack(listAccesses(this.#trace, this.#scenario), this.#trace);
+  }
+
+  /** Returns the keys that must still be read at every host. */
+  *#readSamples(unread: readonly string[]): Script<readonly string[]> {
+    const [{ sample: size = Infinity }, hosts] = [this.#plan, this.#listRunningTargets()];
+    // A host that returns later would be in no sample.
+    if (size >= hosts.length || hosts.length < this.#targets.length) return unread;
+    const fullKeys = chooseFullKeys(this.#readBack());
+    yield* this.#readPass(fullKeys);
+    const keys = this.#readBack();
+    const full = keys.filter(({ key }) => fullKeys.includes(key));
+    const servers = hosts.filter((host) => full.every(({ reads }) => listOfferedHosts(reads).includes(host)));
+    const periods = listFaultPeriods(this.#events, (node) => hostNumber(node, this.#scenario.hosts.length));
+    const samples = chooseSamples(
+      keys.filter((key) => !full.includes(key)),
+      { size, seed: this.#scenario.seed, hosts, servers, periods },
+    );
+    yield* this.#readPass([...samples.keys()], samples);
+    const demanded = (this.#norm?.reading ?? Infinity) >= hosts.length ? hosts : servers;
+    for (const key of this.#readBack()) {
+      const count = samples.get(key.key)?.filter((host) => demanded.includes(host)).length;
+      if (count !== undefined && isCleared(key, Math.max(1, count))) this.#sampledKeys.add(key.key);
+    }
+    return [...samples.keys()].filter((key) => !this.#sampledKeys.has(key));
+  }
+
   /** Returns other keys for each pass. */
   #sample(keys: readonly string[]): readonly string[] {
     return rotate(keys, this.#trace.readPasses.length * SAMPLED_KEYS).slice(0, SAMPLED_KEYS);
   }
 
   /** The workload's clients share the keys. Each has one read in flight, as during the load. */
-  *#readPass(keys: readonly string[]): Script<Doubts> {
+  *#readPass(keys: readonly string[], samples?: ReadonlyMap<string, readonly number[]>): Script<Doubts> {
     if (keys.length === 0) return this.#findDoubts();
     const [world, client] = [this.#world, this.#client];
     this.#recorder.recordRare({
@@ -213,6 +251,7 @@ export class FinalReads {
       tick: world.now,
       pass: this.#trace.readPasses.length + 1,
     });
+    for (const key of keys) this.#sampledKeys.delete(key);
     const maxSilentTicks = MAX_SILENT_TIMEOUTS * this.#plan.timeoutTicks;
     // A host that may have left is only asked for the keys that no member serves.
     const doubtful = this.#members.listTargets('unknown');
@@ -229,6 +268,7 @@ export class FinalReads {
         for (const state of hosts) {
           if ((!state.hasServed && state.refusals >= MAX_REFUSALS) || state.silentTicks > maxSilentTicks)
             continue;
+          if (samples?.get(key)?.includes(state.host) === false) continue;
           if (doubtful.includes(state.host) && servedKeys.has(key)) continue;
           const sentAt = world.now;
           const isServed = yield* client.read({ client: number, host: state.host }, key);
@@ -251,7 +291,7 @@ export class FinalReads {
     const keys = readBack(accesses, this.#trace);
     const denying = this.#norm?.denying ? listDenyingHosts(keys, attempts) : [];
     for (const key of keys) {
-      const doubt = this.#findDoubt(key, denying);
+      const doubt = this.#sampledKeys.has(key.key) ? undefined : this.#findDoubt(key, denying);
       if (doubt !== undefined) addToList(doubts, doubt, key.key);
     }
     const lacksHost =

@@ -2,7 +2,7 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import { formatCount } from '../../../base/lib/words.ts';
-import { listOperationAccesses } from '../../../check/recovery/accesses.ts';
+import type { Access } from '../../../check/recovery/accesses.ts';
 import { checkWorkload } from '../../../check/recovery/workload.ts';
 import type { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Judgement } from '../../../check/trace/witness.ts';
@@ -21,9 +21,10 @@ export function judgeLoad(trace: TraceIndex, scenario: Scenario): Judgement {
   const fail = (reason: string): Judgement => ({ verdict: undecided(reason), seen: reason });
   if (obstacle !== undefined) return fail(obstacle.problem);
   if (reasons.length > 0) return fail(reasons.join('; '));
-  const judgement = checkWorkload(trace, listAccesses(trace, scenario), scenario.hosts);
+  const accesses = listAccesses(trace, scenario);
+  const judgement = checkWorkload(trace, accesses, scenario.hosts);
   if (judgement.verdict.kind !== 'holds') return judgement;
-  const idle = listIdleFunctions(trace, scenario);
+  const idle = listIdleFunctions(trace, scenario, accesses);
   // What has worked in the baseline can only have been kept out by this seed's faults, and another seed can make up for it.
   if (lines !== undefined && idle[0] !== undefined)
     return { verdict: vacuous(idle[0].reason), seen: idle[0].reason };
@@ -35,6 +36,7 @@ export function judgeLoad(trace: TraceIndex, scenario: Scenario): Judgement {
 export function listIdleFunctions(
   trace: TraceIndex,
   scenario: Scenario,
+  accesses: readonly Access[] = listAccesses(trace, scenario),
 ): readonly { readonly attempts: number; readonly reason: string }[] {
   const plan = must(scenario.workload, 'a workload');
   const uses = isAtomicKind(plan.kind)
@@ -43,7 +45,7 @@ export function listIdleFunctions(
         outcome,
         isDeclined: outcome === 'failed',
       }))
-    : listOperationAccesses(trace).map(({ call: { event }, outcome, isDeclined }) => ({
+    : accesses.map(({ call: { event }, outcome, isDeclined }) => ({
         name: event.kind === 'requested' ? event.operation.kind : '',
         outcome,
         isDeclined,

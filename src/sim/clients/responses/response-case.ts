@@ -58,7 +58,8 @@ export function createResponseCase(
     writtenText ??
     (isRead && isByLine ? findTextValue(response, operation, { ...learned, values: places }) : texts[0]);
 
-  const kind = getKind(response, operation, isRead ? places : []);
+  // Without a baseline, there is no kind to compare with.
+  const kind = known === undefined ? '' : getKind(response, operation, isRead ? places : []);
   const needsKey = name === 'update' || name === 'delete';
   const acknowledgements = isRead
     ? []
@@ -83,8 +84,22 @@ export function createResponseCase(
   ].sort((a, b) => a.changes.length - b.changes.length);
   const errors = isRead ? learned.readErrors : learned.writeErrors;
   return {
-    ...{ route, name, operation, response, isSuccess, kind, texts, value, like, changes },
-    ...{ learned: known, stated, written, acknowledgements, missing, errors },
+    route,
+    name,
+    operation,
+    response,
+    isSuccess,
+    kind,
+    texts,
+    value,
+    like,
+    changes,
+    learned: known,
+    stated,
+    written,
+    acknowledgements,
+    missing,
+    errors,
   };
 }
 

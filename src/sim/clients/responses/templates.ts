@@ -47,6 +47,7 @@ export function findJsonField(body: string, path: string, operation: ClientReque
 
 /** @param place a path into JSON, or a text with `{value}` */
 export function readValueAt(body: string, place: string, operation: ClientRequest): string | undefined {
+  if (place === '{value}' && operation.kind === 'read') return body.trim();
   const value = place.includes('{value}')
     ? compileTemplate(place.trim(), operation).exec(body.trim())?.[1]
     : findJsonField(body, place, operation);

@@ -1,17 +1,10 @@
+import { isSavedFinding } from './saved-finding.ts';
 import type { Baseline } from '../baseline.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import { needsFailover } from '../rounds/expand.ts';
 import type { Scenario } from '../scenario.ts';
 import { HEAL_ACT_NUMBER } from './acts.ts';
 
-/** Up to 0.5.0, a saved finding stated all of these, which nobody does by hand. It keeps its verdict. */
-const FIELDS_OF_FINDING = [
-  'profile',
-  'converge',
-  'workload.retries',
-  'workload.singleWriter',
-  'workload.target',
-];
 /** An operation may take so many times as long as in the baseline. */
 const TIMEOUT_FACTOR = 3;
 
@@ -27,10 +20,7 @@ export function testsCluster({ services, recovery, swarm }: ScenarioFile): boole
 }
 
 export function findBaselineNeeds(file: ScenarioFile): BaselineNeeds | undefined {
-  const {
-    baseline = file.swarm !== undefined ||
-      !FIELDS_OF_FINDING.every((field) => file.fieldsInFile.includes(field)),
-  } = file;
+  const { baseline = !(isSavedFinding(file) && file.fieldsInFile.includes('converge')) } = file;
   const [norm, failover] = [baseline === true && testsCluster(file), needsFailover(file)];
   return norm || failover
     ? { norm, failover, timeout: norm && file.workload?.timeout === undefined }

@@ -4,6 +4,7 @@ import { RECOVERY_CHECKERS } from '../expectation.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import type { WatchPlan, WorkloadPlan } from '../workload.ts';
 import { isAtomicKind } from '../workload.ts';
+import { isSavedFinding } from './saved-finding.ts';
 import { planStartup } from './services.ts';
 import { listTargets } from './workload-hosts.ts';
 
@@ -52,6 +53,8 @@ export function planWorkload(file: ScenarioFile): WorkloadPlan | undefined {
   const isOldFinding = isAtomicKind(fields.kind) && file.fieldsInFile.includes('workload.singleWriter');
   return {
     ...(hasFinalReads && { finalReads: true }),
+    ...(file.services &&
+      !(fields.adapter ?? fields.command) && { connections: isSavedFinding(file) ? 'new' : 'kept' }),
     ...passthroughFields,
     ...(isOldFinding && fields.coordinator === 'one' && { coordinator: 'running' }),
     ...(watch === undefined ? {} : { watch: planWatch(watch) }),

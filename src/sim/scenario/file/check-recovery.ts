@@ -1,4 +1,5 @@
 /** Checks across the fields that concern rounds, final reads and the workloads of adapters. */
+
 import { joinWithAnd } from '../../../base/lib/words.ts';
 import { testsCluster } from '../expand/baseline.ts';
 import { planStartup } from '../expand/services.ts';
@@ -7,7 +8,7 @@ import { RECOVERY_CHECKERS } from '../expectation.ts';
 import { describeCluster } from '../rounds/cluster.ts';
 import { listRoundKinds } from '../rounds/faults.ts';
 import { listApis } from '../store-api.ts';
-import { findAtomicWorkload, listWrites } from '../workload.ts';
+import { findAtomicWorkload, isAtomicKind, listWrites } from '../workload.ts';
 import { checkActions } from './check-actions.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
 import type { SwarmRanges } from './swarm-fields.ts';
@@ -122,6 +123,16 @@ function checkData(file: ScenarioFile, reportError: ReportError): void {
   const [api] = listApis(workload);
   if (workload.deletes && api && !api.delete)
     reject('deletes', 'no request deletes a key', `${api.field} with delete`);
+  if (workload.connections && (workload.adapter ?? workload.command))
+    reject(
+      'connections',
+      "the store's own client makes the connections",
+      'connections with http, tcp or grpc',
+    );
+  if (workload.sample && !testsCluster(file))
+    reject('sample', 'only the test of a cluster has sample', 'sample with rounds or recovery');
+  if (workload.sample && isAtomicKind(workload.kind))
+    reject('sample', `sample does not apply to the workload ${workload.kind}`, 'a workload on single keys');
   if (workload.watch && workload.adapter === undefined)
     reject('watch', 'watches need an adapter', 'an adapter with the function watch');
   if (workload.preload && planStartup(file)?.timeFrom !== 'ready')

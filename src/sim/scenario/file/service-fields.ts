@@ -277,6 +277,14 @@ export const serviceWorkloadFields = {
     boolean,
     'also delete keys, and check that they stay deleted; the default with rounds, if the store can',
   ),
+  connections: optional(
+    oneOf(['kept', 'new']),
+    'whether clients keep their connections, as by default, or open one for each request',
+  ),
+  sample: optional(
+    integer(3, MAX_HOSTS),
+    'number of hosts at which the final reads fetch most keys; all by default',
+  ),
   valueSize: optional(integer(64, 1_000_000), 'length of each value, in bytes; about 14 by default'),
   preload: optional(
     integer(1, 1_000_000),

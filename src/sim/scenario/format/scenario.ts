@@ -198,6 +198,8 @@ function toWorkloadSection(plan: WorkloadPlan): Fields {
     conditions: plan.conditions,
     ttl: plan.ttl,
     deletes: plan.deletes,
+    connections: plan.connections,
+    sample: plan.sample,
     valueSize: plan.valueSize,
     preload: plan.preload,
     watch: plan.watch === undefined ? undefined : toWatchSection(plan.watch),

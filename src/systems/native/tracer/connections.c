@@ -130,6 +130,7 @@ static void apply_record(const char *kind, int id, int64_t number, char *bytes, 
   else if (strcmp(kind, "end") == 0) socket->is_eof_pending = true;
   else if (strcmp(kind, "reset") == 0) reset_connection(socket, (int)number);
   else if (strcmp(kind, "sent") == 0) socket->send_window += number;
+  else if (strcmp(kind, "check-unread") == 0 && (socket->stage == PENDING || has_unread_data(socket))) add_record("unread", id, 0, 0);
 }
 
 /** Applies the records in the payload of a request. */

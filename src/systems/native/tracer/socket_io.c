@@ -207,14 +207,14 @@ bool notice_flag_change(struct thread *thread) {
   struct stat status;
   const bool is_socket = stat_descriptor(thread, (int)thread->call.arg1, &status) && S_ISSOCK(status.st_mode);
   struct socket *socket = is_socket ? find_socket_by_inode(status.st_ino) : NULL;
-  if (socket != NULL) socket->is_known_nonblocking = false;
+  if (socket != NULL) socket->mode = MODE_UNKNOWN;
   return true;
 }
 
 static bool is_socket_nonblocking(struct thread *thread, struct socket *socket) {
   if (socket == NULL) return is_nonblocking(thread);
-  if (!socket->is_known_nonblocking) socket->is_known_nonblocking = is_nonblocking(thread);
-  return socket->is_known_nonblocking;
+  if (socket->mode == MODE_UNKNOWN) socket->mode = is_nonblocking(thread) ? MODE_NONBLOCKING : MODE_BLOCKING;
+  return socket->mode == MODE_NONBLOCKING;
 }
 
 /** Reads the thread's call. Returns 0, or a negated errno. */

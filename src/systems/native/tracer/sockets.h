@@ -68,8 +68,8 @@ struct socket {
   bool has_output_ended;
   /** How many more bytes may be sent before the simulator acknowledges some. */
   int64_t send_window;
-  /** Whether it was found to have O_NONBLOCK, and no call has set its flags since. */
-  bool is_known_nonblocking;
+  /** Whether it has O_NONBLOCK. That is unknown again after each call that sets its flags. */
+  enum { MODE_UNKNOWN, MODE_BLOCKING, MODE_NONBLOCKING } mode;
 };
 extern struct socket sockets[];
 extern int socket_slot_count;

@@ -1,9 +1,11 @@
 /** Turns a key-value operation into an HTTP request by its route, and decodes the body of the response. */
+
 import { brotliDecompressSync, gunzipSync, inflateRawSync, inflateSync } from 'node:zlib';
 import type { Encode } from '../../../sim/clients/responses/templates.ts';
 import { escapeJson, fillTemplate } from '../../../sim/clients/responses/templates.ts';
+import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import type { HttpRoute } from '../../../sim/scenario/http-api.ts';
-import type { ClientRequest } from '../../../sim/scenario/protocol.ts';
+import type { Answer, ClientRequest } from '../../../sim/scenario/protocol.ts';
 
 export interface HttpRequest {
   readonly method: string;
@@ -11,6 +13,42 @@ export interface HttpRequest {
   /** The names are in lower case. `host` may name a port other than the service's default. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Buffer;
+}
+
+/** A request, and where it goes. */
+export interface AddressedRequest extends HttpRequest {
+  /** An address, or a name to look up. */
+  readonly hostname: string;
+  readonly port: number;
+}
+
+/** The port of a service that does not configure one. */
+export const DEFAULT_PORT = 80;
+/** The request may or may not have taken effect. */
+export const UNKNOWN: Answer = { kind: 'unknown', reason: 'timeout' };
+export const NO_EFFECT: Answer = { kind: 'failed', reason: 'unavailable' };
+
+/** A refused connection means that the request had no effect. After other errors, that is unknown. */
+export function toErrorAnswer(code: string | undefined): Answer {
+  return code === 'ECONNREFUSED' ? NO_EFFECT : UNKNOWN;
+}
+
+export function addressRequest(kernel: Kernel, request: HttpRequest, host: number): AddressedRequest {
+  const { service, port: servicePort = DEFAULT_PORT } = kernel.names.plans[host - 1]?.process ?? kernel.plan;
+  // Node's client would not add a length to the body of a DELETE.
+  const lengthHeader = request.body.length > 0 && { 'content-length': `${request.body.length}` };
+  const headers = { host: `${service}:${servicePort}`, ...lengthHeader, ...request.headers };
+  const port = Number(
+    ('host' in request.headers && URL.parse(`http://${headers.host}`)?.port) || servicePort,
+  );
+  return {
+    hostname: kernel.names.getAddress(host),
+    port,
+    method: request.method,
+    path: request.path,
+    body: request.body,
+    headers,
+  };
 }
 
 export function toStoreRequest(route: HttpRoute, operation: ClientRequest): HttpRequest {

@@ -1,41 +1,31 @@
-import type Http from 'node:http';
 import { must } from '../../../base/lib/assert.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../../sim/kernel/process.ts';
 import type { RunningProgram, Transport } from '../../../sim/kernel/program.ts';
 import { Handle } from '../../sandbox/globals/timers.ts';
-import { ExternalRequests } from '../http/external-request.ts';
 import { createModules } from '../modules/create-modules.ts';
 import { ServiceProcess } from '../process/service-process.ts';
 import type { ServiceBundle } from '../start-process.ts';
 import { ADAPTER_HOOK, AdapterCalls, fromOperation } from './adapter-calls.ts';
 
-/** Starts the process of a workload's host. It sends operations through the adapter or, without one, over HTTP. */
+/** Starts the process of a workload's host that sends operations through an adapter. */
 export function startWorkloadProcess(
   kernel: Kernel,
   kernelProcess: KernelProcess,
-  adapter: ServiceBundle | undefined,
+  adapter: ServiceBundle,
   locateError: (error: Error) => string,
 ): RunningProgram {
   const process = new ServiceProcess(kernel, kernelProcess, {
-    serviceFolder: adapter?.serviceFolder,
+    serviceFolder: adapter.serviceFolder,
     locateError,
   });
   // It must not exit between two operations.
   process.handles.add(new Handle());
   return {
-    transport: adapter ? createAdapterTransport(process, kernel, adapter) : createHttpTransport(process),
+    transport: createAdapterTransport(process, kernel, adapter),
     signal: (name) => process.signal(name),
     pollEventually: () => process.assertions.pollEventually(),
     discard: () => process.onDiscard(),
-  };
-}
-
-function createHttpTransport(process: ServiceProcess): Transport {
-  const { requireBuiltin } = createModules(process);
-  const requests = new ExternalRequests(process, () => (requireBuiltin('http') as typeof Http).request);
-  return {
-    send: (operation, { host }, reply, context) => requests.send(operation, reply, host, context),
   };
 }
 

@@ -121,7 +121,8 @@ export function loadServices(bundleJson: string): ServicesCode {
       const locate = (error: Error): string => locator.locateCaller(error);
       if (plan.use === 'workload')
         return (
-          startWorkload?.(kernel, process, hostKey) ?? startWorkloadProcess(kernel, process, program, locate)
+          startWorkload?.(kernel, process, hostKey) ??
+          startWorkloadProcess(kernel, process, must(program, 'an adapter'), locate)
         );
       return startNodeProcess(kernel, process, must(program, 'code of', kernel.hostName), locator);
     },

@@ -1,4 +1,4 @@
-/** Prepares and starts the process of a workload's host, for requests by `tcp`, `command` or `grpc`. */
+/** Prepares and starts the process of a workload's host, for requests by `http`, `tcp`, `command` or `grpc`. */
 
 import type * as Http2 from 'node:http2';
 import { resolve } from 'node:path';
@@ -22,7 +22,9 @@ import { getMessage } from '../../sandbox/error-context.ts';
 import { Handle } from '../../sandbox/globals/timers.ts';
 import type { StartClient } from '../../transports/command.ts';
 import { deliverByCommand } from '../../transports/command.ts';
-import { deliverOverGrpc } from '../../transports/grpc.ts';
+import { ConnectionPool, type SocketLink } from '../../transports/connection-pool.ts';
+import { deliverOverGrpc, type SessionLink } from '../../transports/grpc.ts';
+import { createHttpTransport } from '../../transports/http.ts';
 import { deliverByShell } from '../../transports/shell.ts';
 import { deliverOverTcp } from '../../transports/tcp.ts';
 import { createTemplateTransport } from '../../transports/template-transport.ts';
@@ -72,7 +74,7 @@ function blame<Result>(field: string, work: () => Result): Result {
 }
 
 /**
- * Returns undefined for HTTP and adapters.
+ * Returns undefined for an adapter.
  * @throws UserError if a program does not exist
  */
 export function loadWorkloadProgram(
@@ -85,10 +87,14 @@ export function loadWorkloadProgram(
   if (tcp !== undefined) {
     for (const name of tcp.resp ? ROUTE_NAMES : [])
       blame(`tcp.${name}`, () => listLines(tcp[name]?.send ?? '').map(splitCommand));
-    return (kernel, process) =>
-      toProgram(createTemplateTransport(kernel, tcp, deliverOverTcp(kernel, process, tcp)));
+    return (kernel, process) => {
+      const connections = new ConnectionPool<SocketLink>(kernel, process);
+      const deliver = deliverOverTcp(kernel, process, tcp, connections);
+      return toProgram({ ...createTemplateTransport(kernel, tcp, deliver), connections });
+    };
   }
-  if (grpc === undefined) return undefined;
+  if (plan.adapter !== undefined) return undefined;
+  if (grpc === undefined) return (kernel, process) => toProgram(createHttpTransport(kernel, process));
   const methods = openMethods(grpc, must(definitions, 'the proto file'));
   return (kernel, kernelProcess) => {
     const process = new ServiceProcess(kernel, kernelProcess, {
@@ -98,7 +104,9 @@ export function loadWorkloadProgram(
     // It must not exit between two operations.
     process.handles.add(new Handle());
     const http2 = createModules(process).requireBuiltin('http2') as typeof Http2;
-    return toProgram(createTemplateTransport(kernel, grpc, deliverOverGrpc(kernel, http2, grpc, methods)));
+    const connections = new ConnectionPool<SessionLink>(kernel, kernelProcess);
+    const deliver = deliverOverGrpc(kernel, http2, grpc, methods, connections);
+    return toProgram({ ...createTemplateTransport(kernel, grpc, deliver), connections });
   };
 }
 

@@ -97,6 +97,11 @@ export class WorkloadSender {
     });
   }
 
+  useTransports(task: (transport: Transport) => void): void {
+    for (const host of this.#ownHosts)
+      this.#world.queueRequest(this.#world.host(host), (node, now) => node.useWorkload(now, task));
+  }
+
   /** Starts work in the process of the client's host, and returns what aborts it. Only its first reply counts. */
   start<Outcome>(route: Route, start: Start<Outcome>, reply: (outcome: Outcome) => void): () => void {
     const { client } = route;

@@ -1,0 +1,170 @@
+/** Sends the operations of a workload by their HTTP routes, and follows redirects. */
+
+import { isIP } from 'node:net';
+import { mapTexts } from '../../base/lib/json.ts';
+import { isServed, readResponse } from '../../sim/clients/responses/interpret.ts';
+import type { StoreResponse } from '../../sim/clients/responses/response-kind.ts';
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { KernelProcess } from '../../sim/kernel/process.ts';
+import type { Transport } from '../../sim/kernel/program.ts';
+import { LOOPBACK_ADDRESS } from '../../sim/scenario/addresses.ts';
+import { findRoute, type HttpRoute } from '../../sim/scenario/http-api.ts';
+import { fillForTarget } from '../../sim/scenario/placeholders.ts';
+import type { ClientRequest } from '../../sim/scenario/protocol.ts';
+import { nameRoute } from '../../sim/scenario/store-api.ts';
+import { shorten } from '../../sim/trace/format/name.ts';
+import { findHeader } from '../../sim/traffic/http.ts';
+import type { AddressedRequest } from '../node/http/store-routes.ts';
+import {
+  addressRequest,
+  DEFAULT_PORT,
+  decodeBody,
+  NO_EFFECT,
+  toErrorAnswer,
+  toStoreRequest,
+  UNKNOWN,
+} from '../node/http/store-routes.ts';
+import { ConnectionPool, SocketLink } from './connection-pool.ts';
+import type { HttpOutcome } from './http-client.ts';
+import { sendHttpRequest } from './http-client.ts';
+
+/** Longer paths and bodies are cut in the trace. */
+const MAX_PATH_LENGTH = 80;
+const MAX_BODY_LENGTH = 160;
+/** During an election, two nodes may each take the other for the leader. */
+const MAX_REDIRECTS = 5;
+const REDIRECTS = [301, 302, 307, 308];
+/** The server may have carried out the request, so a write must not be sent again (RFC 9110, section 15.4.4). */
+const SEE_OTHER = 303;
+
+export function createHttpTransport(kernel: Kernel, process: KernelProcess): Transport {
+  const { plan, names } = kernel;
+  const api = plan.use === 'workload' ? plan.http : undefined;
+  const connections = new ConnectionPool<SocketLink>(kernel, process);
+  /** Each route as it is stated, and with the placeholders of a host filled in. */
+  const routes = new Map<string, readonly HttpRoute[]>();
+  const send: Transport['send'] = (operation, { host }, reply, context = {}) => {
+    const isRead = operation.kind === 'read';
+    const recordFailure = (text: string): void => {
+      if (plan.use === 'workload') kernel.record({ kind: 'process-remark', text, failed: operation.kind });
+    };
+    const id = `${operation.kind} ${nameRoute(operation)} ${host} ${!context.learned}`;
+    if (!routes.has(id)) {
+      const stated = findRoute(operation, api, context.learned);
+      const port = names.plans[host - 1]?.process?.port ?? DEFAULT_PORT;
+      routes.set(
+        id,
+        stated ? [stated, mapTexts(stated, (text) => fillForTarget(text, names, host, port))] : [],
+      );
+    }
+    const [route, filled] = routes.get(id) ?? [];
+    if (route === undefined || filled === undefined) {
+      const text = `no HTTP route describes ${api?.cas ? nameRoute(operation) : operation.kind}; state it in workload.http, or choose another workload.kind`;
+      recordFailure(text);
+      reply(NO_EFFECT, { text });
+      return () => {};
+    }
+    let redirectCount = 0;
+    let abort: (() => void) | undefined;
+    const start = (request: AddressedRequest): void => {
+      const { port } = request;
+      const address = lookUp(kernel, request.hostname);
+      if (address === undefined) return finish(request, { error: 'ENOTFOUND' });
+      const to = kernel.findTcpRoute(address, port);
+      // If no host has this address, the request times out.
+      if (to === undefined) return;
+      const open = (): SocketLink => new SocketLink(kernel.tcp.connect(process, to, port));
+      abort = connections.send({
+        host: to.host,
+        port,
+        isRead,
+        context,
+        open,
+        send: (lease) => {
+          sendHttpRequest(request, lease, (outcome) => finish(request, outcome));
+          return () => {};
+        },
+      });
+    };
+    const finish = (request: AddressedRequest, outcome: HttpOutcome): void => {
+      const response = decodeResponse(outcome);
+      const reading = response && readResponse(route, operation, response, context);
+      const answer = 'error' in outcome ? toErrorAnswer(outcome.error) : reading?.answer;
+      const next = answer === undefined ? followRedirect(request, outcome, operation) : undefined;
+      if (next !== undefined && redirectCount++ < MAX_REDIRECTS) return start(next);
+      const [sent, received] = [formatRequest(kernel, request), formatOutcome(outcome, response)];
+      const looksSuccessful = answer === undefined && response !== undefined && response.status < 300;
+      const hint =
+        looksSuccessful && !context.learned ? ' (workload.http does not describe this response)' : '';
+      if (!isServed(operation, answer)) recordFailure(`${sent} gets ${received}${hint}`);
+      // A leader that steps down may redirect a write that it has already passed on to others.
+      const isDoubtful = redirectCount > 0 && !isRead && !isServed(operation, answer);
+      const body =
+        request.body.length === 0 ? '' : ` with ${shorten(request.body.toString(), MAX_BODY_LENGTH)}`;
+      const text = `${sent}${body} gets ${received}`;
+      reply(answer === undefined || isDoubtful ? UNKNOWN : answer, {
+        text,
+        received,
+        response,
+        guess: reading?.guess,
+      });
+    };
+    start(addressRequest(kernel, toStoreRequest(filled, operation), host));
+    return () => abort?.();
+  };
+  return { send, connections };
+}
+
+function lookUp(kernel: Kernel, hostname: string): string | undefined {
+  if (isIP(hostname) !== 0) return hostname;
+  return hostname === 'localhost' ? LOOPBACK_ADDRESS : kernel.lookUp(hostname)[0];
+}
+
+function formatRequest({ names }: Kernel, { method, path, hostname, port }: AddressedRequest): string {
+  const [host] = names.findHosts(hostname);
+  return `${method} ${shorten(path, MAX_PATH_LENGTH)} to ${host === undefined ? hostname : names.getName(host)}:${port}`;
+}
+
+function decodeResponse(outcome: HttpOutcome): StoreResponse | undefined {
+  if ('error' in outcome) return undefined;
+  const body = decodeBody(
+    Buffer.from(outcome.body, 'latin1'),
+    findHeader(outcome.headers, 'content-encoding'),
+  );
+  return body === undefined ? undefined : { status: outcome.status, body, mayBeCut: outcome.mayBeCut };
+}
+
+function formatOutcome(outcome: HttpOutcome, response: StoreResponse | undefined): string {
+  if ('error' in outcome) return outcome.error;
+  const { status, headers } = outcome;
+  if (response === undefined)
+    return `${status} with a body that cannot be decoded as ${findHeader(headers, 'content-encoding')}`;
+  const location = findHeader(headers, 'location');
+  const body = shorten(response.body.replace(/\s+/g, ' ').trim(), MAX_BODY_LENGTH);
+  return `${status}${location === undefined ? '' : ` to ${shorten(location, MAX_PATH_LENGTH)}`}${body && `: ${body}`}`;
+}
+
+/** Returns the request for the place to which a response redirects it, with the same method and body. */
+function followRedirect(
+  request: AddressedRequest,
+  outcome: HttpOutcome,
+  { kind }: ClientRequest,
+): AddressedRequest | undefined {
+  if ('error' in outcome) return undefined;
+  const location = findHeader(outcome.headers, 'location');
+  const isRedirect = REDIRECTS.includes(outcome.status) || (outcome.status === SEE_OTHER && kind === 'read');
+  const from = URL.parse(`http://${request.headers['host']}${request.path}`);
+  if (!isRedirect || location === undefined || from === null) return undefined;
+  const to = URL.parse(location, from.href);
+  if (to?.protocol !== 'http:') return undefined;
+  // The 200 or 404 of another page, such as a login form, would say nothing about the key.
+  const getLastName = ({ pathname }: URL): string | undefined => pathname.match(/[^/]+/g)?.at(-1);
+  const isOriginOnly = to.host !== from.host && to.pathname === '/';
+  if (!isOriginOnly && getLastName(to) !== getLastName(from)) return undefined;
+  // Many stores leave out the query, which may hold the key or the consistency level.
+  const path = (isOriginOnly ? from : to).pathname + (to.search || from.search);
+  // The `host` header names the service, and so all of its hosts.
+  if (to.host === from.host) return { ...request, path };
+  const headers = { ...request.headers, host: to.host };
+  return { ...request, path, headers, hostname: to.hostname, port: Number(to.port || DEFAULT_PORT) };
+}
