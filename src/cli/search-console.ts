@@ -77,9 +77,10 @@ export class SearchConsole {
     if (!this.#isJson) out.lines(lines);
   }
 
-  warnOfAcceptedKeys(search: SearchName): void {
+  /** @param search if given, its unused keys are named too */
+  warnOfAcceptedKeys(search?: SearchName): void {
     for (const file of this.#acceptedFiles.values())
-      err.lines([...file.formatUnused(search), ...file.formatTooBroad()]);
+      err.lines([...(search ? file.formatUnused(search) : []), ...file.formatTooBroad()]);
   }
 
   printResult(lines: readonly string[], json: string): void {

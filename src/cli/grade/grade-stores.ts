@@ -40,5 +40,6 @@ export async function printStoreGrades(
     formatGradeReport(report, page, paint),
     format === 'csv' ? formatGradeCsv(report) : formatJson(report),
   );
+  terminal.warnOfAcceptedKeys();
   return EXIT_BY_SEARCH_VERDICT[report.verdict];
 }
