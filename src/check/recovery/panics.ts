@@ -107,7 +107,7 @@ export function checkNoPanic(
 }
 
 function toCaveat(rule: string, example: string): Caveat {
-  return { kind: 'excused', subject: `a server ended, and the rule ${rule} excuses that`, count: 1, example };
+  return { kind: 'excused', subject: rule, count: 1, example: `${example} (rule ${rule})` };
 }
 
 function findExcuse(
