@@ -1,8 +1,10 @@
 /** The CPU time of a whole sweep of a cluster, with all its processes, as a share of what 0.5.0 needs. */
+
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { suggestSample } from '../../src/sim/scenario/workload.ts';
 import { writeRaftScenario } from '../runner/search/explore/raft/raft-store.ts';
 import { buildReleased } from '../store/server/build-released.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
@@ -12,7 +14,7 @@ import type { Figure } from './measure.ts';
 const shipped = (name: string) => () => join(repositoryRoot, 'testcases/databases/rounds', `${name}.yaml`);
 
 /** A version manager's `python3` is a script that costs more than the interpreter. */
-const PYTHON_STORE = '/usr/bin/python3 store.py';
+export const PYTHON_STORE = '/usr/bin/python3 store.py';
 
 const CLUSTERS = {
   etcd: { getFile: shipped('etcd-keeps-writes'), bar: 0.5 },
@@ -23,7 +25,7 @@ const CLUSTERS = {
   jvm: { getFile: writeJavaStore, bar: 0.7 },
 };
 
-const isChosen = (name: string): boolean => process.env['CLUSTERS']?.includes(name) !== false;
+export const isChosen = (name: string): boolean => process.env['CLUSTERS']?.includes(name) !== false;
 
 export async function* benchClusterCost(): AsyncIterable<Figure> {
   const released = join(buildReleased('0.5.0', true), '../..');
@@ -41,15 +43,6 @@ export async function* benchClusterCost(): AsyncIterable<Figure> {
       yield { what: `${name}: CPU time of a sweep of four seeds`, value: now, unit: 's' };
       yield { what: `${name}: that time over the time of 0.5.0`, value: now / before, unit: '×', bar };
     }
-    if (!isChosen('growth')) return;
-    const few = await measureSweep(repositoryRoot, writeStore(folder, PYTHON_STORE), 1);
-    const many = await measureSweep(repositoryRoot, writeStore(folder, PYTHON_STORE, 30), 1);
-    yield {
-      what: 'growth: CPU time of one seed with 30 hosts over that with three',
-      value: many / few,
-      unit: '×',
-      bar: 12,
-    };
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
@@ -61,10 +54,11 @@ function writeJavaStore(folder: string): string {
 }
 
 /** Writes the scenario for a program of `stores/`, and returns its path. */
-function writeStore(folder: string, program: string, hosts = 3): string {
+export function writeStore(folder: string, program: string, hosts = 3): string {
   const scenario = {
     services: { store: { hosts, port: 8000, command: `${program} \${host} \${peers:{host}}` } },
     workload: {
+      sample: suggestSample(hosts),
       http: { read: { path: '/{key}', value: '{value}' }, put: { path: '/{key}', body: '{value}' } },
     },
     // Stated, so that both versions plan rounds of the same length.
@@ -77,15 +71,23 @@ function writeStore(folder: string, program: string, hosts = 3): string {
 }
 
 /** @param root the checkout whose build runs the sweep */
-async function measureSweep(root: string, file: string, seedCount = 4): Promise<number> {
+export function measureSweep(root: string, file: string, seedCount = 4): Promise<number> {
+  const summary = new RegExp(`(?:passed|failed): .*${seedCount} runs?$`);
+  return measureCommand(root, ['sweep', file, '--seeds', `1..${seedCount}`, '--workers', '1'], summary);
+}
+
+export async function measureCommand(
+  root: string,
+  words: readonly string[],
+  summary: RegExp,
+): Promise<number> {
   const lines: string[] = [];
-  const command = [join(root, 'Application'), 'sweep', file, '--seeds', `1..${seedCount}`, '--workers', '1'];
+  const command = [join(root, 'Application'), ...words];
   // The scenario's folder is visible to its programs, so nothing may change there.
   const cwd = mkdtempSync(join(tmpdir(), 'orrery-bench-'));
   try {
     const { ended, readSeconds } = startCounted(cwd, command, (line) => lines.push(line));
     await ended;
-    const summary = new RegExp(`(?:passed|failed): .*${seedCount} runs?$`);
     if (!lines.some((line) => summary.test(line))) throw new Error(lines.join('\n'));
     return readSeconds();
   } finally {

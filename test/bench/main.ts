@@ -25,6 +25,7 @@ import { benchPackages } from './packages.ts';
 import { benchPage } from './page.ts';
 import { benchQueue } from './queue.ts';
 import { benchRace } from './race.ts';
+import { benchRequestCost } from './request-cost.ts';
 import { benchRing } from './ring.ts';
 import { benchRingChanges } from './ring-changes.ts';
 import { benchServices, benchServicesMemory } from './services.ts';
@@ -67,6 +68,7 @@ const BENCHMARKS: Readonly<
   clusters: benchClusters,
   'first-finding': benchFirstFinding,
   'cluster-cost': benchClusterCost,
+  'request-cost': benchRequestCost,
   'etcd-cost': benchEtcdCost,
   workloads: benchWorkloads,
 };
