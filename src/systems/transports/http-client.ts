@@ -31,7 +31,10 @@ export function sendHttpRequest(
   const finish = (response: HttpResponse): void => {
     // A handler that refuses may leave the body unread, and its server would take that for the next request.
     const isClean =
-      reader.isAtEnd && socket.waitingBytes === 0 && (response.status < 300 || request.body.length === 0);
+      !response.mayBeCut &&
+      reader.isAtEnd &&
+      socket.waitingBytes === 0 &&
+      (response.status < 300 || request.body.length === 0);
     if (
       lease.mayKeep &&
       reader.isPersistent &&
@@ -49,6 +52,8 @@ export function sendHttpRequest(
       const response = reader.add(bytes);
       if (response === 'invalid') fail('a response that is not HTTP');
       else if (response !== undefined) finish(response);
+      // A server that states no length, and was not asked to close, waits for a request until its client has ended.
+      else if (lease.mayKeep && reader.isPersistent && reader.end()) socket.end();
       return true;
     },
     onEnd: () => {
@@ -111,9 +116,7 @@ class ResponseReader {
       if (status < 200) continue;
       const length = status === 204 || status === 304 ? 0 : getLength(headers);
       const connection = findHeader(headers, 'connection') ?? '';
-      this.isPersistent =
-        length !== undefined &&
-        (version === '1.1' ? !/close/i.test(connection) : /keep-alive/i.test(connection));
+      this.isPersistent = version === '1.1' ? !/close/i.test(connection) : /keep-alive/i.test(connection);
       const response = { status, headers, body: '', mayBeCut: length === undefined };
       this.#response = response;
       return yield* readBodyParts(stream, length ?? Infinity, (bytes) => {

@@ -61,6 +61,7 @@ for (const [ok, text, rule, refusal] of [
   ['200 {"id":%n}', '200 {"error":"no quorum"}', 'error by a field'],
   ['200 {"id":%n}', '200 {"success":false}', 'error by a field'],
   ['200 {"ok":true}', '200 {"ok":true,"error":"db2 is down"}', 'unfamiliar'],
+  ['200 {"status":"ok","errors":[]}', '200 {"status":"ok","errors":["replica down"]}', 'unfamiliar'],
   ['200 OK', '503 OK', 'error by status'],
 ])
   test(`beside ${JSON.stringify([ok, refusal])}, a write's ${JSON.stringify(text.slice(0, 60))} is read as: ${rule}`, (t) =>
@@ -72,6 +73,8 @@ for (const [found, missing, text, rule] of [
   ['%v', 'NONE', `${VALUE.slice(0, 7)}…`, 'unfamiliar'],
   ['%v', 'NONE', `?${VALUE.slice(1)}`, 'damaged value'],
   ['%v', 'NONE', '%v (from a backup)', 'unfamiliar'],
+  ['%v', 'NONE', '%v\ufffd', 'damaged value'],
+  ['200 {"v":"%v"}', '404', '200 {"success":false,"msg":"not found"}', 'unfamiliar'],
   ['%v', 'NONE', 'reinitializing', 'unfamiliar'],
   ['%v', 'NONE', '', 'unfamiliar'],
   ['200 %v', '404', '200 Leader unknown', 'unfamiliar'],
@@ -90,4 +93,34 @@ test('a finding of 0.6.0 keeps its one reading of an unfamiliar acknowledgement'
     learned,
   });
   t.like(reading, { basis: 'assumed', answer: { kind: 'ok' } });
+});
+
+test('a deletion that speaks of something missing is also judged as acknowledged', (t) => {
+  const learned = { ...learn('OK', '%v', 'NONE'), delete: ['OK'] };
+  const { guess } = readResponse(
+    {},
+    { kind: 'delete', key: 'k7' },
+    toResponse('key deleted, 1 replica missing'),
+    { learned },
+  );
+  t.is(guess.result.kind, 'ok');
+});
+
+test('a printed pattern keeps a number that was constant, and a wide one hides no damaged value', (t) => {
+  const known = {
+    learned: learn('{"retcode":0}', '%v', 'NONE'),
+    written,
+    stated: [{ to: 'read', body: '*', means: 'error' }],
+  };
+  const { guess } = readResponse(
+    {},
+    { kind: 'put', key: 'k7', value: VALUE },
+    toResponse('{"retcode":7,"node":"db1"}'),
+    known,
+  );
+  t.regex(guess.pattern, /retcode: 7/);
+  t.is(
+    readResponse({}, { kind: 'read', key: 'k7' }, toResponse(VALUE.slice(0, 7)), known).rule,
+    'damaged value',
+  );
 });

@@ -55,10 +55,15 @@ for (const [name, respond] of Object.entries({
   'ends its body by closing': String.raw`socket.end('HTTP/1.0 ' + status + ' X\r\n\r\n' + body)`,
   'closes a moment later without saying so':
     'if (count === 1) socket.write(format()), setTimeout(() => socket.destroy(), 3)',
+  'states no length and waits for its client to close': String.raw`socket.write('HTTP/1.1 ' + status + ' X\r\n\r\n' + body)`,
   'ignores a second request': 'if (count === 1) socket.write(format())',
   'sends more than its length says': "socket.write(format() + 'rest')",
 }))
   test(`a server that ${name} loses no request`, async (t) => checkAllServed(t, await run(t, respond)));
+
+test('no connection is kept to a server that limits their number', async (t) => {
+  t.true((await run(t, 'socket.server.maxConnections = 9, socket.write(format())')).connections > 70);
+});
 
 test('a late response answers no other request, and a broken connection repeats no write', async (t) => {
   const scenario = formatTest('file: store.js', 'timeout: 100');

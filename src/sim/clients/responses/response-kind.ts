@@ -214,11 +214,14 @@ export function hasTrueFlag(response: StoreResponse): boolean {
   return listNamedFields(response, FLAG_FIELD).some(Boolean);
 }
 
-/** Whether a flag of success says false, or a field for errors is filled although no flag says true. */
+/** Whether a flag of success says false, or a field for errors is filled although nothing else claims success. */
 export function isPlainError(response: StoreResponse): boolean {
   const flags = listNamedFields(response, FLAG_FIELD);
   if (flags.length > 0) return flags.every((flag) => flag === false || flag === 0);
-  return listNamedFields(response, ERROR_FIELD).some((error) => error && !SUCCESS_WORDS.test(`${error}`));
+  return (
+    getTone(response) !== 'success' &&
+    listNamedFields(response, ERROR_FIELD).some((error) => error && !SUCCESS_WORDS.test(`${error}`))
+  );
 }
 
 export function getTone(response: StoreResponse): Tone {

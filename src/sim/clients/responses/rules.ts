@@ -8,7 +8,7 @@ import { formatDetail } from './details.ts';
 import { guessResult, MISSING } from './likely-reading.ts';
 import type { ResponseCase } from './response-case.ts';
 import { matchesPattern } from './response-case.ts';
-import { hasKind, isPlainError, NOT_FOUND } from './response-kind.ts';
+import { hasKind, isPlainError, NOT_FOUND, saysMissing } from './response-kind.ts';
 
 /**
  * `guessed`: the run is judged under both readings of the response. `assumed`: it is judged under one, since the
@@ -61,6 +61,14 @@ export const RULES = [
     basis: 'stated',
     read: (given) => matches(given.route.ok, given, given.isSuccess) && toSuccess(given),
   },
+  {
+    name: 'damaged value',
+    basis: 'learned',
+    read: ({ texts, written, operation, isSuccess, route, response }) => {
+      const value = texts.findLast((text) => written?.isDamaged(operation.key, text));
+      return value !== undefined && isSuccess && !route.ok && !response.mayBeCut && { kind: 'ok', value };
+    },
+  },
   { name: 'item of responses', basis: 'stated', read: readStatedItem },
   {
     name: 'error by status',
@@ -72,14 +80,6 @@ export const RULES = [
     name: 'success by status',
     basis: 'protocol',
     read: (given) => given.isSuccess && !given.route.ok && isSuccessByProtocol(given) && toSuccess(given),
-  },
-  {
-    name: 'damaged value',
-    basis: 'learned',
-    read: ({ texts, written, operation, isSuccess, route, response }) => {
-      const value = texts.findLast((text) => written?.isDamaged(operation.key, text));
-      return value !== undefined && isSuccess && !route.ok && !response.mayBeCut && { kind: 'ok', value };
-    },
   },
   {
     name: 'learned error',
@@ -94,7 +94,12 @@ export const RULES = [
     name: 'error by a field',
     basis: 'protocol',
     // The response for a missing key may have such a field too.
-    read: (given) => !given.like && !mayBeMissing(given) && isPlainError(given.response) && ERROR,
+    read: (given) =>
+      !given.like &&
+      !mayBeMissing(given) &&
+      !(canMissKey(given.name) && saysMissing(given.response)) &&
+      isPlainError(given.response) &&
+      ERROR,
   },
   {
     name: 'incomplete',
@@ -122,7 +127,9 @@ export type RuleName = (typeof RULES)[number]['name'];
 
 /** Returns what a response means unless it is an error. */
 export function findResult(given: ResponseCase): Answer {
-  return toLikeAnswer(given) ?? guessResult(given).result;
+  // Words about a missing key must not keep a write from being judged as acknowledged.
+  const asWrite = given.name !== 'read' && given.isSuccess ? toSuccess(given) : undefined;
+  return toLikeAnswer(given) ?? asWrite ?? guessResult(given).result;
 }
 
 function matches(
@@ -161,7 +168,9 @@ function readCondition(given: ResponseCase): Answer | undefined {
 
 function readStatedItem(given: ResponseCase): ReturnType<Rule['read']> {
   const { stated, name, written, response, texts } = given;
-  const item = stated?.find((one) => one.to === name && matchesPattern(one, given, given.isSuccess));
+  const item = stated?.find(
+    (one) => one.to === name && matchesPattern(one, given, given.isSuccess || response.code === ''),
+  );
   if (item?.means !== 'ok') return item && (item.means === 'missing' ? MISSING : ERROR);
   return toSuccess({
     ...given,
@@ -191,7 +200,7 @@ function isSuccessByProtocol({ response: { isValue, code, body }, name, learned 
 function isRuledOut(given: ResponseCase): boolean {
   const { route, learned, response } = given;
   if (learned === undefined && response.code === undefined) return true;
-  if (findResult(given).kind === 'ok') return route.ok !== undefined;
+  if ((toLikeAnswer(given) ?? guessResult(given).result).kind === 'ok') return route.ok !== undefined;
   return route.missing !== undefined && (!given.isSuccess || !isLearned(given));
 }
 

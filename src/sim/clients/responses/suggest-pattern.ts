@@ -3,7 +3,7 @@
 import type { Json } from '../../../base/lib/json.ts';
 import type { StatedResponse } from '../../scenario/store-api.ts';
 import { canMissKey } from '../../scenario/store-api.ts';
-import { isInteger, nameMember, TOKEN } from './details.ts';
+import { isInteger, listChanges, nameMember, TOKEN } from './details.ts';
 import type { ResponseCase } from './response-case.ts';
 import { isFreeText, isJsonDocument, listJsonMembers, listLines, maskLine } from './response-kind.ts';
 import { findJsonField } from './templates.ts';
@@ -21,7 +21,8 @@ export function listMeanings({ name, isSuccess, like }: ResponseCase): readonly 
 
 export function suggestPattern(given: ResponseCase): string {
   const { name, response, isSuccess } = given;
-  const status = isSuccess ? '' : `, status: ${JSON.stringify(response.code ?? response.status)}`;
+  const status =
+    isSuccess || response.code === '' ? '' : `, status: ${JSON.stringify(response.code ?? response.status)}`;
   const fields = listTellingFields(given).map(
     ([path, value]) =>
       `${/^[a-z][\w.]*$/i.test(path) ? path : JSON.stringify(path)}: ${JSON.stringify(value)}`,
@@ -72,10 +73,15 @@ function chooseText({ response, acknowledgements, missing, errors, changes }: Re
   return `${index > 0 ? '*' : ''}${lines[index]}${index < lines.length - 1 ? '*' : ''}`;
 }
 
-function isTelling(number: string, { changes, kind, response }: ResponseCase): boolean {
+function isTelling(number: string, { changes, kind, response, learned }: ResponseCase): boolean {
   if (changes.length > 0) return changes.some(({ value }) => value === number);
+  const usual = Object.values(learned?.details ?? {}).flat();
+  const wasConstant = (name: string): boolean => usual.some((entry) => entry.startsWith(`${name}=`));
   return (
-    Number(number) <= 0 || number === response.body.trim() || kind.match(TOKEN)?.includes(number) === true
+    listChanges(response, usual).some(({ name, value }) => value === number && wasConstant(name)) ||
+    Number(number) <= 0 ||
+    number === response.body.trim() ||
+    kind.match(TOKEN)?.includes(number) === true
   );
 }
 
@@ -83,7 +89,7 @@ function generalize(text: string, given: ResponseCase): string {
   const mask = (token: string): string => {
     if (token === given.operation.key) return '{key}';
     if (isInteger(token)) return isTelling(token, given) ? token : '*';
-    if (given.written?.has(token)) return '*';
+    if (given.written?.has(token)) return given.name === 'read' ? '{value}' : '*';
     // A longer word may be a secret, which could not be masked any more once a part of it is gone.
     return /^\D{1,4}\d+$/.test(token) ? token.replace(/\d+/, '*') : token.replace(/.*\d.*/, '*');
   };

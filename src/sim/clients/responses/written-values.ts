@@ -27,13 +27,16 @@ export class WrittenValues {
     return text.match(/\b[a-z]\w*(?:\.\w+)*/g)?.find((word) => this.has(word));
   }
 
-  /** Whether the text has a part of a value of this key, but no whole value. */
+  /** Whether the text has a part of a value of this key, but no whole value among readable words. */
   isDamaged(key: string, text: string): boolean {
     const sharesPart = (value: string): boolean =>
       (text.length >= MIN_PREFIX_LENGTH && value.startsWith(text)) ||
       [...value.slice(MIN_PART_LENGTH - 1)].some((_, at) =>
         text.includes(value.slice(at, at + MIN_PART_LENGTH)),
       );
-    return this.findIn(text) === undefined && [...(this.#randomByKey.get(key) ?? [])].some(sharesPart);
+    return (
+      (this.findIn(text) === undefined || /(?!\s)[\p{Cc}\ufffd]/u.test(text)) &&
+      [...(this.#randomByKey.get(key) ?? [])].some(sharesPart)
+    );
   }
 }

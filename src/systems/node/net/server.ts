@@ -99,6 +99,9 @@ export class SimulatedServer extends EventEmitter {
   /** Handles an established connection. */
   accept(connection: TcpSocket): void {
     const { allowHalfOpen, highWaterMark, keepAlive, maxConnections } = this;
+    // Such a server may have no place for another client while an idle connection of the workload is open.
+    const { kernel } = currentNetwork().process;
+    if (maxConnections || this.pauseOnConnect) kernel.onCrowded?.(kernel.host);
     if (maxConnections && this.countConnections() >= maxConnections) {
       const { localAddress, localPort, remoteAddress, remotePort } = connection;
       connection.close();
