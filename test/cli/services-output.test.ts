@@ -7,7 +7,8 @@ import { runApplication } from './application.ts';
 /** Writes a store that runs `code` for each request of the load, and answers its reads with a value that nobody wrote. */
 function writeStore(t: ExecutionContext, code: string): string {
   const scenario = `services: { db: { file: db.js, port: 80 } }
-workload: { operations: 20 }\nrecovery: 1000\nexpect: { register: linearizable }`;
+workload: { operations: 20 }\nrecovery: 1000\nexpect: { register: linearizable }
+responses: [{ to: put, body: x*, means: ok }, { to: read, body: x*, means: ok }]`;
   const store = `const value = 'x\\nFORGED', values = {};
     require('node:http').createServer(async (request, response) => {
       if (request.url.length === 3) { ${code}; return response.end(value); }

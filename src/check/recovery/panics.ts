@@ -1,9 +1,9 @@
 /** The checker `no-panic`. A server may stop over an error or damage that a fault has caused, if it says so. */
 
 import { must } from '../../base/lib/assert.ts';
+import { type Caveat, mergeCaveats } from '../../base/model/caveat.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
 import { groupBy } from '../collections.ts';
-import { type Caveat, mergeCaveats } from '../trace/caveat.ts';
 import { type Crash, parseCrash } from '../trace/crash.ts';
 import type { Panic, TraceIndex } from '../trace/trace-index.ts';
 import type { Judgement } from '../trace/witness.ts';

@@ -3,6 +3,7 @@
  * events, meaning everything except the high-volume packet, timer and disk-write events.
  */
 
+import { must } from '../../base/lib/assert.ts';
 import type { NodeId, RequestId } from '../../base/model/ids.ts';
 import type { OperationResult } from '../../base/model/operation.ts';
 import type { Tick } from '../../base/model/time.ts';
@@ -175,6 +176,12 @@ export class TraceIndex {
         if (event.kind === 'host-crashed') this.#originalNodes.delete(event.node);
         this.faultAndMemberEvents.push({ position, event });
     }
+  }
+
+  /** Puts another reading of a response in the place of its request's first reply. */
+  replaceReply(event: EventOf<'replied'>): void {
+    const { replied } = must(this.requests.get(event.request), 'request', event.request);
+    replied[0] = { position: must(replied[0], 'a reply').position, event };
   }
 
   #attributeToOriginal(event: EventOf<'noted'>): EventOf<'noted'> {

@@ -1,6 +1,6 @@
+import type { Caveat } from '../../base/model/caveat.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { Verdict } from '../verdict.ts';
-import type { Caveat } from './caveat.ts';
 
 /** The evidence that a simulated run failed a check. */
 export interface TraceWitness {

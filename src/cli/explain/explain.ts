@@ -14,6 +14,7 @@ import { InternalError } from '../../runner/open/internal-error.ts';
 import { type OpenedRun, openRun, type RunTarget, warnIfRunDiffers } from '../../runner/open/open-run.ts';
 import { formatBriefScenario } from '../../runner/open/parse/format-scenario.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
+import { formatCaveats } from '../../runner/report/caveats.ts';
 import { formatLeadUp } from '../../runner/report/lead-up.ts';
 import { type OddsEstimate, runAndWriteReport, writeReport } from '../../runner/report/pages/write-report.ts';
 import { formatRaceFinding } from '../../runner/report/race.ts';
@@ -131,6 +132,7 @@ function explainAndWriteReport(opened: OpenedRun, options: ExplainOptions, paint
     const { checker } = options;
     const reason = checker === undefined ? 'no checker has failed' : `${checker} has not failed`;
     out.line(`  nothing to explain: ${reason}`);
+    out.lines(formatCaveats(original.judged.caveats));
     if (original.judged.met !== 'no') out.lines(formatPassedFinding(opened.file, scenario, original.digest));
   }
   const reportPath = writeReport(folder, {

@@ -18,7 +18,7 @@ import type { RareEvent } from '../../sim/trace/event.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { WorkloadRequests } from '../../systems/services/workload-requests.ts';
 import { createWording } from '../run/create-wording.ts';
-import { judge } from '../run/judge.ts';
+import { type JudgedRun, judge } from '../run/judge.ts';
 import { listAccesses, readRecovery } from '../run/recovery/judge-recovery.ts';
 import { listIdleFunctions } from '../run/recovery/judge-workload.ts';
 import { closeSimulation } from '../run/simulation.ts';
@@ -91,16 +91,23 @@ export function measureBaseline(scenario: Scenario, needs: BaselineNeeds): Basel
 function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: BaselineNeeds): Script<Baseline> {
   const { scenario, plan, queue, targets } = cluster;
   const [trace, events] = [new TraceIndex(), [] as RareEvent[]];
+  const drifts: string[] = [];
   cluster.recorder.listen((event) => {
     trace.add(event);
-    if (event.kind !== 'noted' || event.note.kind !== 'said') events.push(event);
+    // Without any fault, a number or name that changes is no outcome.
+    if (event.kind === 'replied' && event.guess?.drifts) {
+      const { guess: _, ...reply } = event;
+      drifts.push(...event.guess.drifts);
+      events.push(reply);
+    } else if (event.kind !== 'noted' || event.note.kind !== 'said') events.push(event);
   });
   const finalReads = createCensusReads(cluster);
   const quotePeers = (): readonly string[] => watch.quotePeerErrors(trace, createWording(scenario));
+  const judgeSoFar = (norm: Norm): JudgedRun => judge({ ...scenario, baseline: { norm } }, events);
   const stop = (obstacle: Obstacle): Baseline => ({
     norm: OPEN_NORM,
     obstacle: { ...obstacle, evidence: [...obstacle.evidence, ...quotePeers()] },
-    failures: findFailures(scenario, events, OPEN_NORM).filter(({ checker }) => checker === 'no-panic'),
+    failures: findFailures(scenario, judgeSoFar(OPEN_NORM)).filter(({ checker }) => checker === 'no-panic'),
   });
   const { timeoutTicks } = plan;
   if (needs.timeout) plan.timeoutTicks = FIRST_TIMEOUT_TICKS;
@@ -127,13 +134,14 @@ function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: Basel
   // The probes have shown that the requests are right, so a store that has since stopped serving is to blame itself.
   const hasBrokenDown = (): boolean =>
     probed !== undefined &&
-    findFailures(scenario, events, OPEN_NORM).some(({ checker }) => checker === 'recovery');
+    findFailures(scenario, judgeSoFar(OPEN_NORM)).some(({ checker }) => checker === 'recovery');
   if (obstacle !== undefined && !hasBrokenDown()) return stop(obstacle);
 
   const run = must(readRecovery(trace, scenario), 'final reads');
   const counts = countHosts(run);
-  const failures = findFailures(scenario, events, counts);
-  const drifts = events.flatMap((event) => (event.kind === 'replied' && event.guess?.drifts) || []);
+  const judged = judgeSoFar(counts);
+  const failures = findFailures(scenario, judged);
+  const open = judged.rows.find(({ checker, restsOnGuess }) => restsOnGuess && CHECKERS.includes(checker));
   const norm = {
     ...counts,
     writing: yield* countWritingHosts(cluster),
@@ -157,6 +165,7 @@ function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: Basel
   ];
   const reasons = [
     ...listIdleFunctions(trace, scenario).map(({ reason }) => `in the baseline, ${reason}`),
+    ...(open ? [`in the baseline, ${open.checker} is undecided: ${open.seen}`] : []),
     ...(ports.length === 0 ? [] : [describeSharedHost(ports)]),
   ];
   const canDelete = yield* findsDelete(cluster);
@@ -170,16 +179,13 @@ function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: Basel
     lines,
     failures,
     reasons,
+    guesses: open && judged.caveats?.filter(({ kind }) => kind === 'guessed'),
   };
 }
 
-function findFailures(
-  scenario: Scenario,
-  events: readonly RareEvent[],
-  norm: Norm,
-): readonly BaselineFailure[] {
+function findFailures(scenario: Scenario, { rows }: JudgedRun): readonly BaselineFailure[] {
   const ownChecker = findAtomicWorkload(scenario.workload?.kind)?.checker;
-  return judge({ ...scenario, baseline: { norm } }, events).rows.flatMap(({ checker, met, witness }) => {
+  return rows.flatMap(({ checker, met, witness }) => {
     if (met || witness === undefined || !(checker === ownChecker || CHECKERS.includes(checker))) return [];
     const { events: _, ...failure } = witness;
     return [{ checker, ...failure }];

@@ -1,7 +1,7 @@
 /** The list with which `run`, `sweep`, `explore` and `grade` end, for the terminal and for pages. */
 
 import { formatCount } from '../../base/lib/words.ts';
-import type { Caveat } from '../../check/trace/caveat.ts';
+import type { Caveat } from '../../base/model/caveat.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
 import { wrapText } from './terminal/story.ts';
 

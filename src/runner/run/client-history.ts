@@ -84,6 +84,14 @@ export class ClientHistory {
     return this.#traceEvents.flatMap((event) => (event.kind === 'requested' ? [event.operation] : []));
   }
 
+  /** Returns a copy in which some events are replaced. */
+  withEvents(replacements: ReadonlyMap<RareEvent, RareEvent>): ClientHistory {
+    const copy = new ClientHistory(this.#model);
+    copy.trustsMissing = this.trustsMissing;
+    for (const event of this.#traceEvents) copy.add(replacements.get(event) ?? event);
+    return copy;
+  }
+
   /** Returns a copy that contains only the operations matching `predicate`. */
   filter(predicate: (operation: Operation) => boolean): ClientHistory {
     const filtered = new ClientHistory(this.#model);

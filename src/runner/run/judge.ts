@@ -1,9 +1,9 @@
 /** Runs the checkers on a run: those that its scenario names, and those that apply to every run. */
 
+import type { Caveat } from '../../base/model/caveat.ts';
 import { type CallMeasures, measureCalls } from '../../check/calls/measure-calls.ts';
 import type { HistoryEvent } from '../../check/history/event.ts';
 import type { History } from '../../check/history/history.ts';
-import type { Caveat } from '../../check/trace/caveat.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import type { CheckerName, Expectation } from '../../sim/scenario/expectation.ts';
 import {
@@ -21,8 +21,8 @@ import { StoreTrace } from '../../store/checks/store-trace.ts';
 import { CHECKER_FUNCTIONS, expectedReads } from './checker-table.ts';
 import { ClientHistory, chooseHistoryModel } from './client-history.ts';
 import { collectCalls } from './judge-calls.ts';
-import { listCaveats } from './list-caveats.ts';
-import { judgeBothReadings, listGuessedReplies } from './readings.ts';
+import { listCaveats, type Warning } from './list-caveats.ts';
+import { judgeBothReadings, listGuessedReplies, type Reply } from './readings.ts';
 import { judgeFutileActions } from './recovery/count-actions.ts';
 import type { Coverage } from './recovery/coverage.ts';
 import { CoverageCounter } from './recovery/coverage-counter.ts';
@@ -69,13 +69,11 @@ export class Judge {
   readonly #clients: ClientHistory;
   readonly #trace = new StoreTrace();
   readonly #coverage: CoverageCounter | undefined;
-  /** Kept only for services, whose run may have to be judged under two readings of their responses. */
-  readonly #events: RareEvent[] | undefined;
+  readonly #warnings: Warning[] = [];
   #hasGuess = false;
 
   constructor(scenario: Scenario) {
     this.#scenario = scenario;
-    this.#events = runsServices(scenario) ? [] : undefined;
     this.#coverage = scenario.recoveryTicks === undefined ? undefined : new CoverageCounter(scenario);
     this.#clients = new ClientHistory(chooseHistoryModel(scenario));
     this.#clients.trustsMissing = !findNorm(scenario)?.denying;
@@ -84,7 +82,8 @@ export class Judge {
   /** Records an event. Returns the resulting history event, or undefined if clients do not see it. */
   add(event: RareEvent): HistoryEvent | undefined {
     this.#trace.add(event);
-    this.#events?.push(event);
+    if (event.kind === 'noted' && (event.note.kind === 'warned' || event.note.kind === 'not-simulated'))
+      this.#warnings.push(event.note);
     if (event.kind === 'replied' && event.guess) this.#hasGuess = true;
     this.#coverage?.add(event);
     return this.#clients.add(event);
@@ -109,26 +108,32 @@ export class Judge {
 
   /** Runs the checkers: first those that the scenario names, in order, and then the required ones. */
   end(): JudgedRun {
-    const [scenario, events] = [this.#scenario, this.#events];
+    const scenario = this.#scenario;
     const guessed = this.#hasGuess ? listGuessedReplies(this.#trace) : [];
     const open = guessed.filter(({ guess }) => guess?.result);
-    const checkReading = (reread: readonly RareEvent[]): readonly JudgedRow[] => {
-      const other = new Judge(scenario);
-      for (const event of reread) other.add(event);
-      return other.#check();
-    };
-    const rows = events && open.length > 0 ? judgeBothReadings(events, open, checkReading) : this.#check();
+    const rows =
+      open.length > 0
+        ? judgeBothReadings(open, (reread) => this.#checkReading(reread))
+        : this.#check(this.#clients);
     const crashes =
       judgesPanics(scenario) && isChecked(scenario, 'no-panic')
         ? (judgePanics(this.#trace, scenario).caveats ?? [])
         : undefined;
-    const caveats = events ? listCaveats(scenario, events, guessed, crashes) : [];
+    const caveats = runsServices(scenario) ? listCaveats(scenario, this.#warnings, guessed, crashes) : [];
     return { rows, met: combineMet(rows), ...(caveats.length > 0 && { caveats }) };
   }
 
-  #check(): readonly JudgedRow[] {
+  /** A second trace would need all lines of the hosts again, so the replies are exchanged within this one. */
+  #checkReading(reread: ReadonlyMap<Reply, Reply>): readonly JudgedRow[] {
+    for (const copy of reread.values()) this.#trace.replaceReply(copy);
+    const rows = this.#check(this.#clients.withEvents(reread));
+    for (const reply of reread.keys()) this.#trace.replaceReply(reply);
+    return rows;
+  }
+
+  #check(clients: ClientHistory): readonly JudgedRow[] {
     return listExpectations(this.#scenario, this.#trace)
-      .flatMap((expectation) => this.#runChecker(expectation))
+      .flatMap((expectation) => this.#runChecker(expectation, clients))
       .map((row) => this.#doubtIfUnsimulated(this.#addBaselineFailure(row)));
   }
 
@@ -171,8 +176,8 @@ export class Judge {
     };
   }
 
-  #runChecker({ checker, wanted }: Expectation): readonly JudgedRow[] {
-    const run = { trace: this.#trace, clients: this.#clients, scenario: this.#scenario, wanted };
+  #runChecker({ checker, wanted }: Expectation, clients: ClientHistory): readonly JudgedRow[] {
+    const run = { trace: this.#trace, clients, scenario: this.#scenario, wanted };
     const first = CHECKER_FUNCTIONS[checker](run);
     return [first, ...(first.others ?? [])].map((judgement) => this.#toRow({ checker, wanted }, judgement));
   }

@@ -1,24 +1,24 @@
 import { maskVaryingWords } from '../../base/lib/varying-words.ts';
-import type { Caveat } from '../../check/trace/caveat.ts';
-import { mergeCaveats } from '../../check/trace/caveat.ts';
+import type { Caveat } from '../../base/model/caveat.ts';
+import { mergeCaveats } from '../../base/model/caveat.ts';
 import type { EventOf } from '../../check/trace/trace-index.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { listShellRemarks } from '../../sim/scenario/shell-syntax.ts';
-import type { RareEvent } from '../../sim/trace/event.ts';
+import type { CommonNote } from '../../sim/trace/kinds.ts';
+
+export type Warning = Extract<CommonNote, { readonly kind: 'warned' | 'not-simulated' }>;
 
 /**
  * Lists what the verdicts of a run leave open.
  * @param crashes undefined if no checker has looked at the ends of processes
  */
 export function listCaveats(
-  { hosts }: Scenario,
-  events: readonly RareEvent[],
+  { hosts, baseline }: Scenario,
+  warnings: readonly Warning[],
   guessed: readonly EventOf<'replied'>[],
   crashes: readonly Caveat[] | undefined,
 ): readonly Caveat[] {
-  const notes = events.flatMap((event): readonly Caveat[] => {
-    const note = event.kind === 'noted' ? event.note : undefined;
-    if (note?.kind !== 'warned' && note?.kind !== 'not-simulated') return [];
+  const notes = warnings.flatMap((note): readonly Caveat[] => {
     if (note.kind === 'warned' && note.cause === 'restart' && crashes !== undefined) return [];
     const kind = note.kind === 'warned' ? 'warning' : 'unsimulated';
     return [{ kind, subject: maskVaryingWords(note.text), count: 1, example: note.text }];
@@ -26,7 +26,7 @@ export function listCaveats(
   const commands = listShellRemarks(hosts).map(
     (text): Caveat => ({ kind: 'warning', subject: text, count: 1, example: text }),
   );
-  return mergeCaveats(guessed.flatMap(describeGuess), crashes, notes, commands);
+  return mergeCaveats(guessed.flatMap(describeGuess), baseline?.guesses, crashes, notes, commands);
 }
 
 function describeGuess({ guess, outcome }: EventOf<'replied'>): readonly Caveat[] {

@@ -10,7 +10,7 @@ import type { EventOf, TraceIndex } from '../../check/trace/trace-index.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { JudgedRow } from './judge.ts';
 
-type Reply = EventOf<'replied'>;
+export type Reply = EventOf<'replied'>;
 
 const UNKNOWN: OperationResult = { kind: 'unknown', reason: 'timeout' };
 /** These fail by errors. The others fail by results. */
@@ -51,20 +51,17 @@ export function listGuessedReplies({ requests, recoveryBegan }: TraceIndex): rea
 
 /**
  * @param guessed replies that have two readings
- * @param check runs the checkers on a history
+ * @param check runs the checkers with other replies in place of these
  */
 export function judgeBothReadings(
-  events: readonly RareEvent[],
   guessed: readonly Reply[],
-  check: (events: readonly RareEvent[]) => readonly JudgedRow[],
+  check: (reread: ReadonlyMap<Reply, Reply>) => readonly JudgedRow[],
 ): readonly JudgedRow[] {
   const checkWith = (read: (reply: Reply) => OperationResult): readonly JudgedRow[] => {
-    const reread = new Map<RareEvent, RareEvent>(
-      guessed.map((reply) => [reply, { ...reply, outcome: read(reply) }]),
-    );
+    const reread = new Map<Reply, Reply>(guessed.map((reply) => [reply, { ...reply, outcome: read(reply) }]));
     // Explanations look up the events of a witness in the run.
-    const recorded = new Map([...reread].map(([reply, copy]) => [copy, reply]));
-    return check(events.map((event) => reread.get(event) ?? event)).map((row) =>
+    const recorded = new Map<RareEvent, RareEvent>([...reread].map(([reply, copy]) => [copy, reply]));
+    return check(reread).map((row) =>
       row.witness
         ? {
             ...row,

@@ -1,6 +1,6 @@
+import type { Caveat } from '../../base/model/caveat.ts';
 import type { CallMeasures } from '../../check/calls/measure-calls.ts';
 import type { PointsTable } from '../../check/points-table.ts';
-import type { Caveat } from '../../check/trace/caveat.ts';
 import type { Digest } from '../../sim/trace/digest.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { JudgedRow } from './judge.ts';

@@ -1,5 +1,6 @@
 /** What a run without faults has shown of a cluster. All seeds share it, and `runner/baseline` measures it. */
 
+import type { Caveat } from '../../base/model/caveat.ts';
 import type { HostCounts } from '../../base/model/host-counts.ts';
 import type { CheckerName } from './expectation.ts';
 import type { Failover } from './rounds/failover.ts';
@@ -25,6 +26,8 @@ export interface Baseline {
   readonly failures?: readonly BaselineFailure[];
   /** Why no run can pass, although one can fail. */
   readonly reasons?: readonly string[];
+  /** The unfamiliar responses behind one of these reasons. */
+  readonly guesses?: readonly Caveat[] | undefined;
   /** Set if no written value came back, so that faults would test nothing. */
   readonly obstacle?: Obstacle;
 }

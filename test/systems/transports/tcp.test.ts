@@ -37,6 +37,7 @@ const DIALECTS = {
       if (words.length <= 2 * words[0][1]) return;
       const value = values.get(words[4]);
       say((isFollower ? '-READONLY replica' : words[6] ? set(words[4], words[6]) ?? '+OK' : value ? '$' + value.length + '\\r\\n' + value : '$-1') + '\\r\\n');
+      words.length = 0;
     }, '\\r\\n')`,
     { resp: true },
   ],
@@ -79,6 +80,13 @@ test('a response that the baseline has not seen leaves the run undecided, until 
   t.regex(unmet, /^acknowledged-writes undecided: .* SET .* gets Warming up/);
   const settled = await runWith(`responses: [${judged.caveats.map(({ choices }) => choices.at(-1))}]`);
   t.like(settled, { unmet: '', digest, judged: { caveats: undefined } });
+});
+
+test('an unfamiliar response in the load of the baseline prevents a pass', async (t) => {
+  const serve = PLAIN.replace("'NONE'", "(key.length === 2 ? 'junk' : 'NONE')");
+  const { baseline } = (await run(t, `tcp: { ${REQUESTS} }`, serve)).scenario;
+  t.regex(baseline.reasons.join(), /in the baseline, register is undecided: .* gets junk/);
+  t.like(baseline.guesses, [{ subject: 'to: read, body: "junk"' }]);
 });
 
 test('a failure counts if both readings show it', async (t) => {

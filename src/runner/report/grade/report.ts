@@ -3,9 +3,9 @@
 import { must } from '../../../base/lib/assert.ts';
 import { mapTexts } from '../../../base/lib/json.ts';
 import { escapeDirection } from '../../../base/lib/terminal-codes.ts';
+import { type Caveat, mergeCaveats } from '../../../base/model/caveat.ts';
 import { version } from '../../../base/os/home.ts';
 import { maskSecrets } from '../../../base/os/secrets.ts';
-import { type Caveat, mergeCaveats } from '../../../check/trace/caveat.ts';
 import type { NamedStore } from '../../open/stores.ts';
 import type { Column } from '../../search/grade/checks.ts';
 import { COLUMNS } from '../../search/grade/checks.ts';

@@ -1,6 +1,6 @@
 import { MAX_SEED } from '../../../base/lib/random.ts';
 import { formatCount } from '../../../base/lib/words.ts';
-import { mergeCaveats } from '../../../check/trace/caveat.ts';
+import { mergeCaveats } from '../../../base/model/caveat.ts';
 import { isGoal } from '../../../sim/scenario/goal.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import { ACTION_CLAIM, addCoverage } from '../../run/recovery/coverage.ts';

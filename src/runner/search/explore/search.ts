@@ -1,7 +1,7 @@
 /** What the searches of `orrery explore` share: running trials, grouping their failures, and the verdict. */
 
+import { type Caveat, mergeCaveats } from '../../../base/model/caveat.ts';
 import { runInOrder } from '../../../base/os/run-in-order.ts';
-import { type Caveat, mergeCaveats } from '../../../check/trace/caveat.ts';
 import type { Coverage as ClusterCoverage } from '../../run/recovery/coverage.ts';
 import type { AcceptedKeys } from '../accepted/accepted-keys.ts';
 import type { Trial, TrialFailure, TrialResult } from './trial.ts';

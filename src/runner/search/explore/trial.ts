@@ -1,7 +1,7 @@
 /** One run of an exploration, reduced to what the search needs. */
 
 import { maskVaryingWords } from '../../../base/lib/varying-words.ts';
-import type { Caveat } from '../../../check/trace/caveat.ts';
+import type { Caveat } from '../../../base/model/caveat.ts';
 import type { Act } from '../../../sim/scenario/act.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../../sim/scenario/expand/expansion.ts';
 import {

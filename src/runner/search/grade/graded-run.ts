@@ -1,7 +1,7 @@
 /** One run for a row of the table. It is recorded, so that a failure needs no second run for its story. */
 
+import type { Caveat } from '../../../base/model/caveat.ts';
 import { maskText } from '../../../base/os/secrets.ts';
-import type { Caveat } from '../../../check/trace/caveat.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { extendLoad, FIRST_PROBE_ID, isAtomicKind } from '../../../sim/scenario/workload.ts';

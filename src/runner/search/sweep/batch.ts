@@ -1,7 +1,7 @@
 /** Per-seed outcomes, and their aggregation per batch. A batch is a range of seeds that one worker runs. */
 
+import { type Caveat, mergeCaveats } from '../../../base/model/caveat.ts';
 import { getOrAdd } from '../../../check/collections.ts';
-import { type Caveat, mergeCaveats } from '../../../check/trace/caveat.ts';
 import { formatFingerprint } from '../../run/failure-identity.ts';
 import { addCoverage, type Coverage, intersectFaults } from '../../run/recovery/coverage.ts';
 import type { ReleasedKeys } from '../accepted/failure-key.ts';

@@ -1,7 +1,7 @@
 /** Aggregates a sweep's batch results per testcase, grouping the seeds that fail in the same way. */
 
 import { compareText } from '../../../base/lib/order.ts';
-import { type Caveat, mergeCaveats } from '../../../check/trace/caveat.ts';
+import { type Caveat, mergeCaveats } from '../../../base/model/caveat.ts';
 import { addCoverage, type Coverage, intersectFaults } from '../../run/recovery/coverage.ts';
 import type { ReleasedKeys } from '../accepted/failure-key.ts';
 import { type BatchResult, FAILURE_KINDS, type FailureKind } from './batch.ts';

@@ -1,4 +1,4 @@
-import { compareText } from '../../base/lib/order.ts';
+import { compareText } from '../lib/order.ts';
 
 const CAVEAT_KINDS = ['guessed', 'excused', 'unsimulated', 'warning'] as const;
 
