@@ -4,7 +4,6 @@
  */
 
 import { must } from '../../../base/lib/assert.ts';
-import { maskVaryingWords } from '../../../base/lib/varying-words.ts';
 import { maskSecrets } from '../../../base/os/secrets.ts';
 import { isMissed, type PointsRow } from '../../../check/points-table.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
@@ -59,7 +58,7 @@ export function runSeed(
       return { verdict: 'broken', failures: [pair[0]], releasedKeys: [pair], vacuous: [], digest: NO_DIGEST };
     }
     if (error instanceof TracerError) {
-      const failures = [formatKey({ checker: 'tracer', kind: maskVaryingWords(maskSecrets(error.message)) })];
+      const failures = [formatKey({ checker: 'tracer', kind: error.message.replaceAll(/\d+/g, '#') })];
       return { verdict: 'undecided', failures, vacuous: [], digest: NO_DIGEST };
     }
     const failures = [formatKey({ checker: 'crash', cause: [String(error)] })];
