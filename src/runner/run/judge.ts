@@ -4,7 +4,7 @@ import type { Caveat } from '../../base/model/caveat.ts';
 import { type CallMeasures, measureCalls } from '../../check/calls/measure-calls.ts';
 import type { HistoryEvent } from '../../check/history/event.ts';
 import type { History } from '../../check/history/history.ts';
-import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
+import type { Judgement } from '../../check/trace/witness.ts';
 import type { CheckerName, Expectation } from '../../sim/scenario/expectation.ts';
 import {
   PROTOCOL_CHECKERS,
@@ -21,6 +21,7 @@ import { StoreTrace } from '../../store/checks/store-trace.ts';
 import { CHECKER_FUNCTIONS, expectedReads } from './checker-table.ts';
 import { ClientHistory, chooseHistoryModel } from './client-history.ts';
 import { collectCalls } from './judge-calls.ts';
+import type { JudgedRow } from './judged-row.ts';
 import { listCaveats, type Warning } from './list-caveats.ts';
 import { judgeBothReadings, listGuessedReplies, type Reply } from './readings.ts';
 import { judgeFutileActions } from './recovery/count-actions.ts';
@@ -31,26 +32,7 @@ import { findNorm, isChecked } from './recovery/judge-recovery.ts';
 import { judgeLoad } from './recovery/judge-workload.ts';
 import { runsMaelstrom, runsServices } from './scenario-kind.ts';
 
-/** One row of the verdict table: a checker's result, and whether the scenario expected it. */
-export interface JudgedRow {
-  readonly checker: CheckerName;
-  /** The expected result: `holds`, `broken`, or a checker-specific value such as a consistency model. */
-  readonly wanted: string;
-  readonly verdict: 'holds' | 'broken' | 'undecided';
-  /** Whether the verdict is the expected one. */
-  readonly met: boolean;
-  /**
-   * Set if the run contained nothing to check. The verdict is then `undecided`, except that it stays `holds` for
-   * a checker of every run that the scenario does not name.
-   */
-  readonly vacuous?: true;
-  /** Set if the verdict is `undecided` because it depends on how an unfamiliar response is read. */
-  readonly restsOnGuess?: true;
-  /** Summary of the checked events, such as `3 acknowledged writes`. */
-  readonly seen: string;
-  /** The events that prove the violation. Only set if the verdict is `broken`. */
-  readonly witness?: TraceWitness;
-}
+export type { JudgedRow };
 
 export interface JudgedRun {
   readonly rows: readonly JudgedRow[];

@@ -8,7 +8,7 @@ import type { OperationResult } from '../../base/model/operation.ts';
 import { writtenValue } from '../../base/model/operation.ts';
 import type { EventOf, TraceIndex } from '../../check/trace/trace-index.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
-import type { JudgedRow } from './judge.ts';
+import type { JudgedRow } from './judged-row.ts';
 
 export type Reply = EventOf<'replied'>;
 
@@ -96,6 +96,6 @@ function compareRows(
   if (rank(asErrors) === rank(asResults))
     return CHECKERS_OF_PROGRESS.includes(checker) ? asResults : asErrors;
   const { guess } = guessed.find((reply) => witness?.events.includes(reply)) ?? guessed.at(-1) ?? {};
-  const seen = `${witness ? 'it fails' : row.seen} if an unfamiliar response is ${worse === asErrors ? 'an' : 'no'} error: ${guess?.text}`;
+  const seen = `${witness ? 'it fails' : row.seen} ${worse === asErrors ? 'if' : 'unless'} an unfamiliar response is an error: ${guess?.text}`;
   return [{ checker, wanted, verdict: 'undecided', met: false, seen, restsOnGuess: true }];
 }

@@ -3,10 +3,9 @@
 import type Http from 'node:http';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../sim/kernel/process.ts';
-import type { RunningProgram } from '../../sim/kernel/program.ts';
+import type { RunningProgram, Transport } from '../../sim/kernel/program.ts';
 import type { Answer, ClientRequest } from '../../sim/scenario/protocol.ts';
 import type { Globals } from '../sandbox/globals/create-globals.ts';
-import { createHttpTransport } from '../transports/http.ts';
 import { saveFiles } from './fs/save-files.ts';
 import type { ServiceFolder } from './fs/service-folder.ts';
 import { decodeHttpRequest, ExternalRequests } from './http/external-request.ts';
@@ -73,14 +72,13 @@ export function startNodeProcess(
 }
 
 /** Starts a process without code of the user, which sends operations to the host's service as HTTP requests. */
-export function startGateway(kernel: Kernel, kernelProcess: KernelProcess) {
+export function startGateway(kernel: Kernel, kernelProcess: KernelProcess, routes: Transport) {
   const process = new ServiceProcess(kernel, kernelProcess, {
     serviceFolder: undefined,
     locateError: () => '',
   });
   const { requireBuiltin } = createModules(process);
   const requests = new ExternalRequests(process, () => (requireBuiltin('http') as typeof Http).request);
-  const routes = createHttpTransport(kernel, kernelProcess);
   return {
     send: (operation: ClientRequest, reply: (answer: Answer) => void): void =>
       kernelProcess.post(() => {

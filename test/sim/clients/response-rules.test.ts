@@ -62,6 +62,7 @@ for (const [ok, text, rule, refusal] of [
   ['200 {"id":%n}', '200 {"success":false}', 'error by a field'],
   ['200 {"ok":true}', '200 {"ok":true,"error":"db2 is down"}', 'unfamiliar'],
   ['200 {"status":"ok","errors":[]}', '200 {"status":"ok","errors":["replica down"]}', 'unfamiliar'],
+  ['+OK', '-ERR disk', 'error by its sign'],
   ['200 OK', '503 OK', 'error by status'],
 ])
   test(`beside ${JSON.stringify([ok, refusal])}, a write's ${JSON.stringify(text.slice(0, 60))} is read as: ${rule}`, (t) =>

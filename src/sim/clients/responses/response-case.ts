@@ -53,7 +53,7 @@ export function createResponseCase(
   const isSuccess = isSuccessStatus(response.status);
   const isByLine = isFreeText(response) && !route.value?.includes('\n');
   const texts = isRead ? listTexts(response, operation, places, isByLine) : [];
-  const writtenText = texts.findLast((text) => written?.has(text));
+  const writtenText = (isByLine ? texts : texts.slice(0, 1)).findLast((text) => written?.has(text));
   const value =
     writtenText ??
     (isRead && isByLine ? findTextValue(response, operation, { ...learned, values: places }) : texts[0]);

@@ -102,6 +102,16 @@ export const RULES = [
       ERROR,
   },
   {
+    name: 'error by its sign',
+    basis: 'protocol',
+    // Many small stores follow RESP, but end their lines without a CR.
+    read: ({ learned, response }) =>
+      learned?.acknowledgements.includes('+OK') &&
+      /^-[A-Z]/.test(response.body) &&
+      !saysMissing(response) &&
+      ERROR,
+  },
+  {
     name: 'incomplete',
     basis: 'assumed',
     read: ({ response, kind, acknowledgements, missing, errors, like }) =>

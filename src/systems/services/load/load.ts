@@ -27,6 +27,7 @@ import { findAssertions } from '../../sandbox/load/find-assertions.ts';
 import { findStuckLine, runWithTimeLimit } from '../../sandbox/load/watchdog.ts';
 import { type InitFiles, readAllInitFiles, resolveDatabases } from '../../servers/databases.ts';
 import { offerTls } from '../../servers/tls/offer.ts';
+import { createHttpTransport } from '../../transports/http.ts';
 import type { ServicesCode } from '../services-code.ts';
 import { CommandRunners } from './command-runners.ts';
 import { listFileVariables, withEnvFiles } from './env-files.ts';
@@ -136,7 +137,7 @@ export function loadServices(bundleJson: string): ServicesCode {
       process.hold(() => program.discard({ isRunOver: false }));
       return program;
     },
-    startGateway,
+    startGateway: (kernel, process) => startGateway(kernel, process, createHttpTransport(kernel, process)),
     dropSnapshots: () => commands.dropSnapshots(),
     ...createWatchdog(locator, commands.extraTimeMs),
     locateError: (error) => locator.locateError(error),
