@@ -16,19 +16,22 @@ import { err, out } from '../output.ts';
 
 /** Implements `snapshot --data`: writes a snapshot from the data folders of stopped nodes. */
 export async function snapshotDataFolder(dataFolder: string, file: string): Promise<ExitStatus> {
-  const { records, nodeCount, missingNodes, corruptCount } = await withUserErrors(dataFolder, () =>
-    readStoppedNodes(dataFolder),
+  const { records, nodeCount, missingNodes, corruptCount, clockOffset } = await withUserErrors(
+    dataFolder,
+    () => readStoppedNodes(dataFolder),
   );
   // Sorted by key, like a snapshot of a running cluster, so that the same data gives the same file.
   const sortedRecords = records.toSorted((a, b) => (a.key < b.key ? -1 : 1));
+  const inUnixTime = (saved: SavedKey): SavedKey =>
+    saved.expires === undefined ? saved : { ...saved, expires: saved.expires - clockOffset };
   // A generator, so that only one parsed value is in memory at a time.
   function* parseRecords(): Iterable<SavedKey> {
     for (const { key, value, expires } of sortedRecords) {
       const isTombstone = value === null;
-      if (!isTombstone && !isReserved(key)) yield { key, value: JSON.parse(value), expires };
+      if (!isTombstone && !isReserved(key)) yield inUnixTime({ key, value: JSON.parse(value), expires });
     }
   }
-  const transactionKeys = findTransactionKeys(sortedRecords);
+  const transactionKeys = findTransactionKeys(sortedRecords).map(inUnixTime);
   const format = transactionKeys.length > 0 ? 2 : 1;
   const keyCount = await writeSnapshot(file, [parseRecords(), transactionKeys], undefined, format);
   printSnapshotLine(

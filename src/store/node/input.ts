@@ -24,7 +24,7 @@ export type Input =
   | { readonly kind: 'ring-action-requested'; readonly now: Tick; readonly action: RingAction }
   /** The driver has learned a new value of `NodeOptions.replaces`. */
   | { readonly kind: 'predecessors-found'; readonly now: Tick; readonly nodes: readonly NodeId[] }
-  /** The machine's date has been corrected, and is `now + offset` from here on. */
+  /** The system clock has been set, and shows `now + offset` from here on. */
   | { readonly kind: 'clock-set'; readonly now: Tick; readonly offset: number }
   /** All log entries up to and including `index` are durable. */
   | { readonly kind: 'appended'; readonly now: Tick; readonly index: number }

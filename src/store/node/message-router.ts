@@ -119,16 +119,27 @@ export class MessageRouter {
         return parts.retirement?.onRetired(from, message, effects);
       // The comparison of clocks.
       case 'date-wanted':
-        return effects.send(from, {
-          kind: 'date',
-          askedAt: message.askedAt,
-          date: parts.clock.wall.readUnconfirmed(now),
-        });
+        return this.#sendDate(from, message.askedAt, now, effects);
+      case 'cluster-date':
       case 'date':
-        return parts.clockComparison?.onDate(from, message, now);
+        return parts.clockComparison?.onDate(from, message, now, effects);
       default:
         return this.#handleCacheMessage(from, message, now, effects);
     }
+  }
+
+  #sendDate(to: NodeId, askedAt: Tick, now: Tick, effects: Effects): void {
+    const { clock, clockComparison, relearning } = this.#parts;
+    const date = clock.wall.readUnconfirmed(now);
+    if (clockComparison?.hidesGuess(askedAt - date, now)) return;
+    const isKnown = clockComparison?.time?.isKnown;
+    // An empty disk under an owner's ID has no offset, and must not outvote the disks that have one.
+    if (isKnown === false && !relearning.knowsRing) return;
+    effects.send(to, {
+      kind: isKnown && clock.wall.status !== 'wrong' ? 'cluster-date' : 'date',
+      askedAt,
+      date,
+    });
   }
 
   #handleScan(
@@ -140,6 +151,7 @@ export class MessageRouter {
     const { relearning, store, clock } = this.#parts;
     // A listing covers all keys, so a replica that may have lost any of them must stay silent.
     if (!relearning.canAnswerForAll) return;
+    if (this.#parts.ownership?.isForming) return;
     const listing = message.kind === 'scan' ? message.listing : { ...message.listing, range: message.range };
     effects.send(from, {
       kind: 'scanned',
@@ -206,6 +218,7 @@ export class MessageRouter {
    */
   #mayReply(request: TargetIncarnations, key: Key, now: Tick): boolean {
     const { relearningSource, relearning, caching } = this.#parts;
+    if (this.#parts.ownership?.isForming) return false;
     if (caching?.directory.mayReply(now) === false) return false;
     return relearningSource.acceptsTargets(request) && relearning.canAnswerFor(key);
   }

@@ -1,5 +1,6 @@
 import type { RandomStream } from '../../base/lib/random.ts';
 import type { NodeId } from '../../base/model/ids.ts';
+import type { TimeAtStart } from './clock/cluster-time.ts';
 import type { IndexedState } from './durability/indexed-state.ts';
 import type { RecoveredLog } from './log-entry.ts';
 import type { Seat } from './membership/seat.ts';
@@ -23,6 +24,13 @@ export interface NodeOptions {
   readonly introducers: readonly NodeId[];
   /** The initial ring owners, used with `agreedRing`. Must be the same on all nodes of a cluster. */
   readonly founders?: readonly Pick<Owner, 'id' | 'seat'>[];
+  /**
+   * The `Epoch.cluster` that `ClusterEntry` has chosen. Flight records up to 0.6.0 and most scenarios have none: it then
+   * follows from the founders, and only writes wait for `expectedOwners`, until the first node joins.
+   */
+  readonly ring?: string | undefined;
+  /** Set if the node keeps the cluster's time. Otherwise its date follows its own clock. */
+  readonly time?: TimeAtStart | undefined;
   /** The nodes that were last known at this node's address. When it joins, it replaces those that are down. */
   readonly replaces?: readonly NodeId[];
   readonly settings: Settings;

@@ -156,6 +156,7 @@ function createClusterParts(
     identity,
     log,
     founders: options.founders ?? [],
+    ring: options.ring,
     replaces: options.replaces ?? [],
     random: openStream('ring'),
     isUp: (member) => view.isUp(member),
@@ -170,7 +171,7 @@ function createClusterParts(
 }
 
 function createCoordinatorParts(
-  { id, incarnation, settings, openStream }: NodeOptions,
+  { id, incarnation, settings, openStream, time }: NodeOptions,
   { log, store }: StorageParts,
   { view }: ClusterParts,
   { effects, now }: NodeCallbacks,
@@ -183,7 +184,7 @@ function createCoordinatorParts(
   clock.observeCounter(log.state.maxVersionCounter);
   const wallClock = clock.wall;
   const clockComparison =
-    settings.maxClockSkewTicks > 0 ? new ClockComparison(settings, view, wallClock) : undefined;
+    settings.maxClockSkewTicks > 0 ? new ClockComparison(settings, view, wallClock, time, now()) : undefined;
   const openRandom = () => openStream('register');
   const dispatcher = new RequestDispatcher({ id, incarnation, settings, view, clock, openRandom }, store);
   const readUncached = dispatcher.start.bind(dispatcher);

@@ -6,6 +6,7 @@ import type { StoredRecord } from '../../base/model/record.ts';
 import type { Tick, Ticks } from '../../base/model/time.ts';
 import type { Cache } from './cache/cache.ts';
 import type { ClockComparison } from './clock/clock-comparison.ts';
+import type { StoredTime } from './clock/cluster-time.ts';
 import type { WallClock } from './clock/wall-clock.ts';
 import type { Effects } from './effect.ts';
 import type { Identity } from './identity/identity.ts';
@@ -108,6 +109,10 @@ export class Node {
     return this.#parts.ownership?.hasUnsyncedRequest === true;
   }
 
+  get isForming(): boolean {
+    return this.#parts.ownership?.isForming === true;
+  }
+
   get isAbstaining(): boolean {
     return this.#parts.ownership?.isAbstaining === true;
   }
@@ -201,6 +206,11 @@ export class Node {
     return this.#parts.clockComparison?.listSkews() ?? [];
   }
 
+  /** Undefined until the node has had the cluster's time. */
+  get timeToStore(): StoredTime | undefined {
+    return this.#parts.clockComparison?.time?.toStore;
+  }
+
   get storageSize(): StorageSize {
     return this.#parts.store;
   }
@@ -235,7 +245,8 @@ export class Node {
         return this.#handleRequest(input, input.now);
       case 'requested-keys':
         // After disk damage, the node may not know who owns which keys.
-        if (!parts.relearning.knowsRing) return effects.replyKeys(input.request, UNAVAILABLE);
+        if (!parts.relearning.knowsRing || this.isForming)
+          return effects.replyKeys(input.request, UNAVAILABLE);
         return parts.lister.start(input.request, input.listing, input.timeout, effects);
       case 'requested-many':
         this.#beginBatch();
@@ -269,7 +280,7 @@ export class Node {
   #handleRequest({ request, operation, timeouts }: BatchedRequest, now: Tick): void {
     const { relearning, caching, dispatcher } = this.#parts;
     const effects = this.#effects;
-    if (!relearning.knowsRing || this.#lacksOwners(operation, now))
+    if (!relearning.knowsRing || this.isForming || this.#lacksOwners(operation, now))
       return effects.reply(request, UNAVAILABLE);
     if (!dispatcher.isAllowedByClock(operation)) return effects.reply(request, UNAVAILABLE);
     if (operation.kind !== 'read') caching?.cache.onWriteStarted(operation.key);

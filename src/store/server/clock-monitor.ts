@@ -1,29 +1,32 @@
-import type { Node } from '../node/node.ts';
+import { findMedianOffset } from '../node/clock/cluster-time.ts';
+import { findOwner } from '../node/ownership/epoch.ts';
+import type { Configuration } from './configuration.ts';
 import type { LiveNode } from './live-node.ts';
 import type { Log } from './log.ts';
 import { findClockProblem, formatSkews } from './readiness.ts';
 import { Problem } from './rest/problem.ts';
-import { createClock } from './runtime/clock.ts';
+import { readSystemOffset } from './runtime/clock.ts';
+import { StorageError } from './storage/storage-error.ts';
 
 const CHECK_INTERVAL_MS = 250;
-/** A smaller difference from the system clock is not worth a new comparison. */
-const MIN_STEP_MS = 500;
+/** A smaller step of the system clock is not passed on. */
+const MIN_STEP_MS = 50;
 
-/**
- * Tells operators and clients what the comparison of clocks has found, and passes a corrected system clock on to the
- * node. It does that only while some node disagrees, so a system clock that is set wrongly does not reach a healthy
- * cluster.
- */
+/** Passes the system clock on to the node, stores the node's offset, and reports what the comparison of clocks has found. */
 export class ClockMonitor {
   readonly #node: LiveNode;
   readonly #log: Log;
-  readonly #monotonicClock = createClock();
+  readonly #maxSkewMs: number;
   readonly #timer = setInterval(() => this.#check(), CHECK_INTERVAL_MS).unref();
   #hadProblem = false;
+  #systemOffset = 0;
+  #saveError: string | undefined;
 
-  constructor(node: LiveNode, log: Log) {
+  constructor(node: LiveNode, { maxClockSkewSeconds }: Configuration, log: Log) {
+    this.#maxSkewMs = 1_000 * maxClockSkewSeconds;
     this.#node = node;
     this.#log = log;
+    node.requestQueue.toUnixTime = (date) => Math.max(1, date - this.#medianOffset);
     const { checkOperation } = node.requestQueue;
     node.requestQueue.checkOperation = (operation) => {
       const { core } = node;
@@ -39,15 +42,18 @@ export class ClockMonitor {
 
   get warning(): string | undefined {
     const { core } = this.#node;
-    if (core?.wallClock.status !== 'unconfirmed' || core.clockSkews.length === 0) return undefined;
-    return `${formatSkews(core)}, and no majority says which is right, so it expires nothing and refuses times to live, transactions and locks: set the system clocks`;
+    if (core?.wallClock.status !== 'unconfirmed' || core.clockSkews.length === 0)
+      return this.#saveError ?? this.#formatOffset();
+    return `${formatSkews(core)}, and no majority says which is right, so it expires nothing and refuses times to live, transactions and locks: set the system clocks. If they are right, restart the node whose date is wrong, without its clock.json`;
   }
 
   close(): void {
     clearInterval(this.#timer);
+    this.#storeOffset();
   }
 
   #check(): void {
+    this.#storeOffset();
     const { core } = this.#node;
     if (core === undefined || core.wallClock.status === 'comparing') return;
     const why = findClockProblem(core) ?? this.warning;
@@ -55,14 +61,37 @@ export class ClockMonitor {
     if (why === undefined && this.#hadProblem)
       this.#log.info({}, 'the clock agrees with the other nodes again');
     this.#hadProblem = why !== undefined;
-    if (core.clockSkews.length > 0) this.#followSystemClock(core);
   }
 
-  #followSystemClock(core: Node): void {
-    const offset = Math.round(Date.now() - this.#monotonicClock.now());
-    const stepMs = offset - core.wallClock.offset;
-    if (Math.abs(stepMs) < MIN_STEP_MS) return;
-    this.#log.info({ stepMs }, 'the node takes its date from the system clock again');
-    this.#node.runtime?.setClockOffset(offset);
+  /** The cluster's time minus Unix time. */
+  get #medianOffset(): number {
+    const { core, mesh } = this.#node;
+    const owners = mesh.listHellos().filter(({ self }) => findOwner(core?.epoch, self.node) !== undefined);
+    // A node of an earlier version takes the cluster's time for Unix time.
+    const offsets = owners.flatMap(({ idsAndTime, clockOffset }) => (idsAndTime ? (clockOffset ?? []) : 0));
+    return findMedianOffset(offsets.concat(core?.timeToStore?.offset ?? []));
+  }
+
+  #formatOffset(): string | undefined {
+    const offset = this.#node.core?.timeToStore?.offset ?? 0;
+    if (Math.abs(offset) <= this.#maxSkewMs) return undefined;
+    return `its system clock is ${Math.round(Math.abs(offset) / 1_000)} s ${offset < 0 ? 'ahead of' : 'behind'} the cluster's time, by which values expire: set the system clock while the node runs. If that clock is right, see Clocks in docs/store/operations.md, and do not go back to an earlier version before`;
+  }
+
+  #storeOffset(): void {
+    const { runtime, folder } = this.#node;
+    const systemOffset = readSystemOffset();
+    if (Math.abs(systemOffset - this.#systemOffset) >= MIN_STEP_MS) {
+      this.#systemOffset = systemOffset;
+      runtime?.setClockOffset(systemOffset);
+    }
+    const time = runtime?.core?.timeToStore;
+    try {
+      if (time !== undefined && time !== folder.time) folder.saveTime(time);
+      this.#saveError = undefined;
+    } catch (error) {
+      if (!(error instanceof StorageError)) throw error;
+      this.#saveError = `it cannot store the cluster's time: ${error.message}`;
+    }
   }
 }

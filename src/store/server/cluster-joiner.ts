@@ -1,30 +1,25 @@
-import type { NodeId } from '../../base/model/ids.ts';
+import { randomBytes } from 'node:crypto';
+import { ClusterEntry, type EntryDriver } from '../node/cluster/cluster-entry.ts';
+import type { ClusterFacts } from '../node/cluster/cluster-facts.ts';
+import type { Handshake, Refusal } from '../node/cluster/handshake.ts';
 import type { Configuration } from './configuration.ts';
-import { type Hello, NOT_ADMITTING } from './grpc/frame.ts';
 import type { Mesh } from './grpc/mesh.ts';
 import type { HttpClient } from './http-client.ts';
 import type { Log } from './log.ts';
-import { formatRejoinInstructions, getRingIdentity, isOtherCluster } from './other-cluster.ts';
+import { formatRejoinInstructions } from './other-cluster.ts';
 import type { Runtime } from './runtime/runtime.ts';
 import { scanForNodes, type WantedNodes } from './scan.ts';
 import type { DataFolder } from './storage/folder.ts';
 import { StorageError } from './storage/storage-error.ts';
 
-/** Delay between attempts to found a cluster while the data folder is not writable. */
-const FOUNDING_RETRY_MS = 1_000;
-/** Replication factor of a new cluster if none is given. */
-export const DEFAULT_REPLICAS = 3;
-/** A node that is first in its own `--join` waits this long for other seeds before it founds the cluster. */
-const FIRST_SEED_WAIT_MS = 1_500;
-/** It waits up to this many times as long while a seed has neither answered nor failed, and so may be a busy owner. */
-const MAX_SEED_WAITS = 8;
-/** A node that scans must find itself the founder twice, this far apart. That is longer than a round of the scan. */
-const ELECTION_INTERVAL_MS = 4_000;
-const EPOCH_POLL_MS = 20;
+const UPDATE_INTERVAL_MS = 250;
+const CLUSTER_ID_BYTES = 12;
+/** A node of another cluster is reported for this long after a handshake. Refused nodes retry within 3 s. */
+const STRANGER_MEMORY_MS = 10_000;
 
 export interface ClusterJoinerOptions {
   readonly configuration: Configuration;
-  readonly folder: Pick<DataFolder, 'isFounder' | 'nodeId' | 'updateIdentity' | 'replicationFactor'>;
+  readonly folder: Pick<DataFolder, 'nodeId' | 'facts' | 'saveFacts'>;
   /** The node's advertised `host:port`. */
   readonly address: string;
   readonly log: Log;
@@ -32,156 +27,127 @@ export interface ClusterJoinerOptions {
 }
 
 /** The part of `LiveNode` that the joiner controls. */
-interface JoiningNode {
-  readonly mesh: Pick<Mesh, 'dial' | 'reconnect' | 'connected' | 'getLatestHello'>;
+interface JoiningNode extends Pick<EntryDriver, 'boot' | 'reset' | 'getState'> {
+  readonly mesh: Pick<Mesh, 'dial' | 'reconnect' | 'listHellos' | 'announce'>;
   /** Undefined until the node has booted. */
-  readonly runtime: Pick<Runtime, 'epoch' | 'core'> | undefined;
+  readonly runtime: Pick<Runtime, 'gatedNode' | 'receive'> | undefined;
   readonly isClosing: boolean;
-  readonly unreachableOwners: readonly NodeId[];
-  /** Starts the node unless it is already running. `introducers` are the peers to ask for the member list. */
-  boot(introducers: readonly NodeId[]): void;
+  readonly unreachableOwners: WantedNodes;
   stopServing(): void;
-  /** Discards the runtime and its data, as if the node had never been in a cluster. */
-  reset(): void;
 }
 
-/**
- * Decides how a starting node gets into a cluster, and then boots it. The node either rejoins the members in
- * its log, joins through the first seed (an address from `--join` or `--scan`) that answers, or founds a new
- * cluster.
- *
- * If the node founds a cluster and then discovers an existing one, it abandons its own, unless that would
- * lose keys.
- */
+/** Connects `ClusterEntry` to the network and the data folder, and puts its decisions into words. */
 export class ClusterJoiner {
-  readonly #options: ClusterJoinerOptions;
-  readonly #node: JoiningNode;
-  #foundingTimer: NodeJS.Timeout | undefined;
-  readonly #failedAddresses = new Set<string>();
-  #stopScan: () => void = () => {};
+  readonly entry: ClusterEntry;
   /** Why the latest connection to each peer address failed. */
   readonly lastFailureByAddress = new Map<string, string>();
   /** Instructions for the operator, if this node stored keys in its own cluster and then found another. */
   conflict: string | undefined;
+  readonly #options: ClusterJoinerOptions;
+  readonly #node: JoiningNode;
+  /** When a node of another cluster was last met at each address, as `#age`. */
+  readonly #strangers = new Map<string, number>();
+  /** Counts intervals, so that a pause of the process does not count as waiting for seeds. */
+  #age = 0;
+  #saveError = '';
+  #timer: NodeJS.Timeout | undefined;
+  #stopScan: () => void = () => {};
 
   constructor(options: ClusterJoinerOptions, node: JoiningNode) {
+    const { configuration, folder, address } = options;
     this.#options = options;
     this.#node = node;
+    const start = { ...configuration, scan: configuration.scan ?? [], id: folder.nodeId, address };
+    this.entry = new ClusterEntry(start, folder.facts, {
+      getProcess: () => node.runtime?.gatedNode,
+      getState: () => node.getState(),
+      listPeers: () => node.mesh.listHellos(),
+      drawId: () => randomBytes(CLUSTER_ID_BYTES).toString('hex'),
+      save: (facts) => this.#save(facts),
+      boot: (plan) => node.boot(plan),
+      reset: () => node.reset(),
+      report: (event, peer) => this.#report(event, peer),
+    });
   }
 
-  /** Starts looking for a cluster. `remembersMembers`: whether the log lists members of an earlier run. */
-  start(remembersMembers: boolean): void {
-    const { configuration, folder, log, address, httpClient } = this.#options;
+  start(): void {
+    const { configuration, log, address, httpClient } = this.#options;
     const { join, scan = [] } = configuration;
-    for (const seed of join) this.#node.mesh.dial(seed);
+    const node = this.#node;
+    this.update();
+    this.#timer = setInterval(() => {
+      this.#age += UPDATE_INTERVAL_MS;
+      this.update();
+      for (const { self, epoch: number = 0 } of this.entry.listPeersAhead())
+        node.runtime?.receive(self.node, { kind: 'epoch', number });
+    }, UPDATE_INTERVAL_MS);
+    for (const seed of join) node.mesh.dial(seed);
     const scanAddresses = scan.filter((seed) => seed !== address);
     if (scanAddresses.length > 0)
       this.#stopScan = scanForNodes(
         scanAddresses,
         httpClient,
         () => this.#wantedNodes,
-        (seed) => this.#node.mesh.dial(seed),
+        (seed) => node.mesh.dial(seed),
       );
-    // A founder without a replication factor was restored from a backup, and has not founded its cluster yet.
-    if (folder.isFounder && folder.replicationFactor === undefined) return this.#foundCluster();
-    // A restarted founder introduces itself; any other restarted node finds the members in its log.
-    if (folder.isFounder) return this.#node.boot([folder.nodeId]);
-    if (remembersMembers) return this.#node.boot([]);
-    const [firstSeed] = this.#seeds;
-    if (firstSeed === undefined) return this.#foundCluster();
-    log.info({ join, scan: scan.length }, 'waiting to join a cluster');
-    if (firstSeed === address) this.#foundAfterSeeds(1);
-    else if (join.length === 0 && configuration.expectNodes > 1) this.#foundIfElected(0);
+    if (node.runtime === undefined) log.info({ join, scan: scan.length }, 'waiting to join a cluster');
+  }
+
+  stop(): void {
+    clearInterval(this.#timer);
+    this.#stopScan();
+  }
+
+  /** Must not be called during a step of the core. */
+  update(): void {
+    if (this.#node.isClosing) return;
+    this.entry.update(this.#age);
+    this.#node.mesh.announce();
   }
 
   get foundingAdvice(): string | undefined {
-    const { join, scan: [first] = [], expectNodes } = this.#options.configuration;
+    const { join, scan: [first] = [], expectNodes, joinOnly } = this.#options.configuration;
+    if (joinOnly)
+      return 'to found a new cluster, or one from a restored folder, start its first node without --join-only';
     if (join.length > 0 || first === undefined) return undefined;
     return expectNodes > 1
       ? `a new cluster is founded once ${expectNodes} nodes have found each other`
       : `to found a new cluster, start a node at ${first}, or give all nodes their number with --expect-nodes`;
   }
 
-  #foundAfterSeeds(waitCount: number): void {
-    const { configuration, address } = this.#options;
-    this.#foundingTimer = setTimeout(() => {
-      const seeds = configuration.join.filter((seed) => seed !== address && !this.#failedAddresses.has(seed));
-      // Peers are only counted, since one may advertise another address than the one that was dialed.
-      const isAnySilent = seeds.length > this.#node.mesh.connected().length;
-      if (isAnySilent && waitCount < MAX_SEED_WAITS) this.#foundAfterSeeds(waitCount + 1);
-      else this.#foundCluster();
-    }, FIRST_SEED_WAIT_MS);
+  get warning(): string | undefined {
+    const addresses = [...this.#strangers].flatMap(([address, metAt]) =>
+      this.#age - metAt < STRANGER_MEMORY_MS ? [address] : [],
+    );
+    if (addresses.length === 0) return undefined;
+    return `another cluster runs at ${addresses.join(' and ')}, and its keys are not served here: check --join, and that each node has its data folder`;
   }
 
-  /** @param winCount how many checks in a row have found this node to be the founder */
-  #foundIfElected(winCount: number): void {
-    if (winCount === 2) return this.#foundCluster();
-    const check = () => this.#foundIfElected(this.#isElected() ? winCount + 1 : 0);
-    this.#foundingTimer = setTimeout(check, ELECTION_INTERVAL_MS);
-  }
-
-  /**
-   * Without a node at the first address, the founder is the one with the lowest ID. It must see all expected
-   * nodes waiting, since it cannot tell a node that is missing from one that it cannot reach.
-   */
-  #isElected(): boolean {
-    const { configuration, folder } = this.#options;
-    const { mesh } = this.#node;
-    const peers = mesh.connected().flatMap((id) => mesh.getLatestHello(id) ?? []);
-    const givesWay = ({ self, ring }: Hello) =>
-      self.node > folder.nodeId && self.address !== this.#seeds[0] && !ring;
-    return peers.length + 1 >= configuration.expectNodes && peers.every(givesWay);
-  }
-
-  /** A node that knows its ring looks only for owners that may have moved, and so leaves other clusters alone. */
+  /** A node whose cluster serves looks only for owners that may have moved, and so leaves other clusters alone. */
   get #wantedNodes(): WantedNodes {
     const { runtime, unreachableOwners } = this.#node;
-    const hasRing = runtime !== undefined && (runtime.epoch !== undefined || this.#options.folder.isFounder);
-    return hasRing ? unreachableOwners : 'any';
+    return runtime === undefined || runtime.gatedNode.node?.isForming ? 'any' : unreachableOwners;
   }
 
-  cancelFounding(): void {
-    clearTimeout(this.#foundingTimer);
-  }
-
-  /** Stops looking for a cluster and for its owners. */
-  stop(): void {
-    this.cancelFounding();
-    this.#stopScan();
-  }
-
-  /**
-   * Validates a peer's handshake. If this node has no cluster yet, it adopts the peer's and boots.
-   * @returns the reason to refuse the peer, or undefined to accept it
-   */
-  handleHello(hello: Hello): string | undefined {
-    const { replicas } = hello;
-    const { node: peerId, address } = hello.self;
-    const { folder, log } = this.#options;
-    const { runtime, isClosing } = this.#node;
-    if (isOtherCluster(getRingIdentity(runtime?.epoch), hello)) return this.#resolveClusterConflict(hello);
-    if (folder.isFounder && runtime !== undefined && runtime.epoch === undefined && hello.ring)
-      this.#compareClustersLater(hello);
-    const ownReplicas = folder.replicationFactor;
-    if (replicas !== NOT_ADMITTING && ownReplicas !== undefined && ownReplicas !== replicas)
-      return `its cluster has replication factor ${replicas}, and this one ${ownReplicas}: leave --replicas out`;
-    // The first accepted peer ends the search for a cluster, so failures at the other seeds no longer matter.
-    if (runtime === undefined) this.lastFailureByAddress.clear();
-    else this.lastFailureByAddress.delete(address);
-    if (replicas === NOT_ADMITTING || isClosing || runtime !== undefined) return undefined;
-    this.cancelFounding();
-    // If saving fails, refuse the peer. The connection is retried later.
-    const saveError = this.#saveIdentity({ replicas, founder: false });
-    if (saveError !== undefined) return saveError;
-    log.info({ through: peerId, address, replicas }, 'joining');
+  /** Returns the reason to refuse the peer, or undefined to accept it. */
+  handleHello(hello: Handshake): string | undefined {
+    const { address } = hello.self;
+    if (this.#node.isClosing) return undefined;
+    const refusal = this.entry.judge(hello);
     // Deferred, because the stream to the peer is only usable after this method has accepted it.
-    setImmediate(() => this.#node.boot([peerId]));
-    return undefined;
+    setImmediate(() => this.update());
+    if (refusal === undefined) return void this.#strangers.delete(address);
+    const reason = this.#formatRefusal(refusal, hello);
+    if (refusal === 'other-name' || refusal === 'other-cluster') {
+      this.#strangers.set(address, this.#age);
+      this.recordFailure(address, reason);
+    }
+    return reason;
   }
 
   /** Records a failed connection to a peer, and logs it unless the reason is the same as last time. */
   recordFailure(address: string, reason: string): void {
-    this.#failedAddresses.add(address);
+    this.entry.founding.failedAddresses.add(address);
     if (this.lastFailureByAddress.get(address) === reason) return;
     this.lastFailureByAddress.set(address, reason);
     const problem =
@@ -189,84 +155,62 @@ export class ClusterJoiner {
     this.#options.log.warn({ address, why: reason }, `${problem}; retrying`);
   }
 
-  /** A new cluster has no ID until its first epoch is durable. If a peer's differs then, the handshake is repeated. */
-  #compareClustersLater(hello: Hello): void {
-    const { runtime, isClosing, mesh } = this.#node;
-    if (runtime === undefined || isClosing) return;
-    if (runtime.epoch === undefined)
-      setTimeout(() => this.#compareClustersLater(hello), EPOCH_POLL_MS).unref();
-    else if (isOtherCluster(getRingIdentity(runtime.epoch), hello)) mesh.reconnect();
-  }
-
-  get #seeds(): readonly string[] {
-    const { join, scan = [] } = this.#options.configuration;
-    return [...join, ...scan];
-  }
-
-  /**
-   * Handles a peer from a separately founded cluster, and returns the reason to refuse it. Clusters are never
-   * merged. If this node's cluster is still in its first epoch, the node switches to the other cluster, or
-   * stops serving if switching would lose keys.
-   */
-  #resolveClusterConflict({ self: { address }, epoch: peerEpoch = 0 }: Hello): string {
-    const { configuration, log, address: ownAddress } = this.#options;
-    const { runtime } = this.#node;
-    const reason = `it belongs to another cluster named '${configuration.cluster}': the two were founded separately`;
-    this.recordFailure(address, reason);
-    const isInFirstEpoch = runtime?.epoch?.number === 1;
-    const [firstSeed = ownAddress] = this.#seeds;
-    const wasToldToJoin = firstSeed !== ownAddress;
-    // If both clusters are new, the node that is its own first seed (or has no seeds) keeps its cluster.
-    const keepsOwnCluster = !isInFirstEpoch || (peerEpoch === 1 && !wasToldToJoin);
-    if (this.conflict !== undefined || keepsOwnCluster) return reason;
-    this.#node.stopServing();
-    // Undefined while the core node has not started. It may then have keys, so they are not discarded.
-    const keyCount = runtime.core?.storageSize.keyCount;
-    if (keyCount === 0) this.#leaveOwnCluster(address);
-    else {
-      this.conflict = formatRejoinInstructions(address, keyCount ?? 0, configuration.data);
-      log.error({ why: this.conflict }, 'the node refuses all requests');
+  #formatRefusal(refusal: Refusal, { cluster, replicas, self }: Handshake): string {
+    const { configuration, folder } = this.#options;
+    switch (refusal) {
+      case 'other-name':
+        return `it belongs to the cluster '${cluster}', and this node to '${configuration.cluster}': give the same --cluster`;
+      case 'other-cluster':
+        return `it belongs to another cluster named '${cluster}': the two were founded separately, or split by a forced removal`;
+      case 'other-replicas':
+        return `its cluster has replication factor ${replicas}, and this one ${folder.facts.replicas}: leave --replicas out`;
+      case 'address-taken':
+        return `node ${self.node} advertises ${self.address}, the address of a running owner: give it its own with --advertise`;
+      case 'unsaved':
+        return this.#saveError;
     }
-    return reason;
   }
 
-  #leaveOwnCluster(address: string): void {
-    const { configuration, log } = this.#options;
-    log.warn({ address }, 'leaving the empty cluster that this node founded, to join an existing one');
-    this.#node.reset();
-    // A failed save is harmless: after a restart, the node simply leaves its cluster again.
-    this.#saveIdentity({ founder: false, replicas: configuration.replicas });
-    this.#node.mesh.dial(address);
-  }
-
-  #foundCluster(): void {
-    const { folder, log } = this.#options;
-    const replicas = folder.replicationFactor ?? DEFAULT_REPLICAS;
-    const saveError = this.#saveIdentity({ replicas, founder: true });
-    if (saveError !== undefined) {
-      this.#foundingTimer = setTimeout(() => this.#foundCluster(), FOUNDING_RETRY_MS);
-      return;
+  #report(...[event, peer]: Parameters<EntryDriver['report']>): void {
+    const { configuration, folder, log } = this.#options;
+    const { node: through, address = '' } = peer?.self ?? {};
+    const { replicas } = folder.facts;
+    switch (event) {
+      case 'founding':
+        // Waiting peers of an earlier version need a new connection to learn that they can now join.
+        this.#node.mesh.reconnect();
+        return log.info({ replicas }, 'founding a cluster');
+      case 'joining':
+        this.lastFailureByAddress.clear();
+        return log.info({ through, address, replicas }, 'joining');
+      case 'leaving':
+        this.#node.mesh.dial(address);
+        return log.warn(
+          { address },
+          'leaving the empty cluster that this node founded or waited for, to join an existing one',
+        );
+      case 'conflict':
+        this.#node.stopServing();
+        this.conflict = formatRejoinInstructions(
+          address,
+          this.#node.getState().records.size,
+          configuration.data,
+        );
+        return log.error({ why: this.conflict }, 'the node refuses all requests');
     }
-    log.info({ replicas }, 'founding a cluster');
-    this.#node.boot([folder.nodeId]);
-    // Peers that are already connected need a new handshake to learn that they can now join.
-    this.#node.mesh.reconnect();
   }
 
-  /**
-   * Saves the node's cluster identity to the data folder.
-   * @returns an error message on a temporary failure, such as a full disk; undefined on success
-   * @throws StorageError on a permanent failure
-   */
-  #saveIdentity(identity: Parameters<DataFolder['updateIdentity']>[0]): string | undefined {
-    const { folder, log } = this.#options;
+  /** Returns false after a temporary failure, such as a full disk. Throws `StorageError` after any other. */
+  #save(facts: ClusterFacts): boolean {
     try {
-      folder.updateIdentity(identity);
-      return undefined;
+      this.#options.folder.saveFacts(facts);
+      return true;
     } catch (error) {
       if (!(error instanceof StorageError && error.isTemporary)) throw error;
-      log.warn({ why: error.message }, 'cannot save the cluster of this node; retrying');
-      return error.message;
+      if (error.message !== this.#saveError)
+        this.#options.log.warn({ why: error.message }, 'cannot save the cluster of this node; retrying');
+      this.#saveError = error.message;
+      return false;
     }
   }
 }

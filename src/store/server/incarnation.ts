@@ -1,19 +1,18 @@
 import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { NodeId } from '../../base/model/ids.ts';
 import type { Tick } from '../../base/model/time.ts';
+import { type BootPlan, DEFAULT_REPLICAS } from '../node/cluster/cluster-entry.ts';
 import type { RecoveredLog } from '../node/log-entry.ts';
 import { DEFAULT_SEAT } from '../node/membership/seat.ts';
 import type { NodeOptions } from '../node/node-options.ts';
 import type { Note } from '../node/note.ts';
-import { DEFAULT_REPLICAS } from './cluster-joiner.ts';
 import type { Configuration } from './configuration.ts';
 import type { FaultInjection } from './fault-injection/fault-injection.ts';
 import type { FlightHeader } from './flight/flight-file.ts';
 import { type FlightRecorder, startFlightRecorder } from './flight/flight-recorder.ts';
 import { createNodeOptions } from './flight/replay-flight.ts';
 import type { Log } from './log.ts';
-import { nowMicros } from './runtime/clock.ts';
+import { nowMicros, readSystemOffset } from './runtime/clock.ts';
 import { Runtime, type RuntimeEnvironment } from './runtime/runtime.ts';
 import { createCoreSettings } from './settings.ts';
 import type { DataFolder } from './storage/folder.ts';
@@ -35,11 +34,9 @@ export interface IncarnationOptions {
 }
 
 /** The inputs to one boot of a node. */
-interface BootParameters extends Pick<NodeOptions, 'replayed'> {
+interface BootParameters extends BootPlan, Pick<NodeOptions, 'replayed'> {
   /** A random number that lets peers tell this process from one that runs on a copy of its data folder. */
   readonly processNonce: number;
-  /** The peers to ask for the member list. */
-  readonly introducers: readonly NodeId[];
   readonly recovered: RecoveredLog;
 }
 
@@ -105,10 +102,13 @@ function createHeader(
     incarnation: folder.incarnation,
     nonce: boot.processNonce,
     introducers: boot.introducers,
+    ring: boot.ring,
+    time: { systemOffset: readSystemOffset(), stored: folder.time },
     // Real nodes all have the default seat: no zone, and weight 1.
     founders: folder.isFounder ? [{ id: folder.nodeId, seat: DEFAULT_SEAT }] : [],
     settings: {
       ...createCoreSettings(folder.replicationFactor ?? DEFAULT_REPLICAS, configuration),
+      expectedOwners: boot.expectedOwners,
       ...faultInjection?.settings,
     },
     seed: randomInt(MAX_RANDOM),

@@ -2,7 +2,8 @@ import { randomInt } from 'node:crypto';
 import type { NodeId } from '../../base/model/ids.ts';
 import type { StoredRecord } from '../../base/model/record.ts';
 import { isReserved } from '../../base/model/reserved-keys.ts';
-import type { IndexedState } from '../node/durability/indexed-state.ts';
+import type { BootPlan } from '../node/cluster/cluster-entry.ts';
+import { IndexedState } from '../node/durability/indexed-state.ts';
 import type { LogEntry, RecoveredLog } from '../node/log-entry.ts';
 import type { Node } from '../node/node.ts';
 import type { Note } from '../node/note.ts';
@@ -18,7 +19,6 @@ import { Mesh } from './grpc/mesh.ts';
 import { Incarnation, type IncarnationOptions, MAX_RANDOM } from './incarnation.ts';
 import { MemberHealth } from './member-health.ts';
 import { handleClaimNote, logNote } from './notes.ts';
-import { getRingIdentity } from './other-cluster.ts';
 import { findUnreadyReason } from './readiness.ts';
 import { Problem } from './rest/problem.ts';
 import { RingMembership } from './ring-membership.ts';
@@ -67,6 +67,8 @@ export class LiveNode {
   readonly memberHealth: MemberHealth;
   readonly addressBook: AddressBook;
   readonly mesh: Mesh;
+  readonly joiner: ClusterJoiner;
+  readonly folder: DataFolder;
   readonly ringMembership: RingMembership;
   readonly diskStall: StallDetector;
   /** The advertised `host:port` for peers and clients. */
@@ -82,7 +84,6 @@ export class LiveNode {
   onCellStored: (record: StoredRecord) => void = () => {};
   #usesShortKeys = false;
   readonly #options: LiveNodeOptions;
-  readonly #joiner: ClusterJoiner;
   readonly #claimBackoff = new ClaimBackoff((owner) => this.mesh.disconnect(owner));
   readonly #groupCommit: GroupCommit;
   readonly #clock: Clock;
@@ -93,8 +94,8 @@ export class LiveNode {
   #servingRuntime: Runtime | undefined;
   /** The log to replay at boot. Its entries are released afterward. */
   #recoveredLog: { -readonly [Name in keyof RecoveredLog]: RecoveredLog[Name] };
-  /** Serves only the first boot. */
-  #replayed: IndexedState | undefined;
+  /** The content of the log, which the core keeps up to date after its boot. */
+  #replayed: IndexedState;
   /** Set while disk writes are stalled, for example because the disk is full or too many files are open. */
   #writeDelayReason: string | undefined;
   #stopOwnerChecks: () => void = () => {};
@@ -106,7 +107,7 @@ export class LiveNode {
     this.#options = { ...options, recovery: { ...recovery, entries: [] } };
     this.#recoveredLog = { ...recovery };
     this.#replayed = options.replayed;
-    this.#joiner = new ClusterJoiner(this.#options, this);
+    this.folder = folder;
     this.#clock = faultInjection?.wrapClock(createClock()) ?? createClock();
     this.address = address;
     this.requestQueue = new RequestQueue(
@@ -120,6 +121,7 @@ export class LiveNode {
     this.ringMembership = new RingMembership(this, folder.removalMarker, options.log);
     this.diskStall = new StallDetector(options.log);
     this.#groupCommit = this.#createGroupCommit();
+    this.joiner = new ClusterJoiner(this.#options, this);
   }
 
   /** Connects to peers and looks for a cluster. The core runs only after `boot`. */
@@ -129,6 +131,7 @@ export class LiveNode {
     folder.watchLock((error) => this.fail(error));
     if (tornCount + corruptCount > 0)
       log.warn({ torn: tornCount, corrupt: corruptCount }, 'part of the log is unreadable');
+    this.joiner.start();
     this.mesh.start();
     this.#stopOwnerChecks = warnOfAbsentOwners(this, log);
     this.#checkTimer = setInterval(() => {
@@ -136,12 +139,10 @@ export class LiveNode {
       this.ringMembership.check();
       this.#claimBackoff.check(this.runtime?.gatedNode.listSplitGrants(this.#clock.now()) ?? []);
     }, 1_000);
-    const remembersMembers = this.#recoveredLog.entries.some(({ kind }) => kind === 'member');
-    this.#joiner.start(remembersMembers);
   }
 
   get id(): NodeId {
-    return this.#options.folder.nodeId;
+    return this.folder.nodeId;
   }
 
   /** The node's clock, in Unix milliseconds. It never runs backward. */
@@ -164,11 +165,11 @@ export class LiveNode {
   }
 
   get replicationFactor(): number | undefined {
-    return this.#options.folder.replicationFactor;
+    return this.folder.replicationFactor;
   }
 
   get storage(): DataFolder['storage'] {
-    return this.#options.folder.storage;
+    return this.folder.storage;
   }
 
   /** Why the node is not ready, with advice for the operator; undefined if it is ready. */
@@ -178,17 +179,19 @@ export class LiveNode {
     return (
       this.#writeDelayReason ??
       this.diskStall.unreadyReason ??
-      this.#joiner.conflict ??
+      this.joiner.conflict ??
       this.ringMembership.unreadyReason ??
       findUnreadyReason({
         node: this.id,
         runtime: this.runtime,
+        addressOf: (node) => this.addressOf(node),
+        isEpochConfirmed: this.joiner.entry.isEpochConfirmed,
         expectedNodes: this.#options.configuration.expectNodes,
         unreachableOwners: this.unreachableOwners,
         lastDisconnectAt: this.mesh.lastDisconnectAt,
         duplicateAddress: this.mesh.duplicateAddress,
-        foundingAdvice: this.#joiner.foundingAdvice,
-        lastFailureByAddress: this.#joiner.lastFailureByAddress,
+        foundingAdvice: this.joiner.foundingAdvice,
+        lastFailureByAddress: this.joiner.lastFailureByAddress,
       })
     );
   }
@@ -230,18 +233,17 @@ export class LiveNode {
     this.runtime?.requestRingChange(request);
   }
 
-  /**
-   * For `ClusterJoiner`: starts the core from the recovered log, unless it is running or the node is closing.
-   * @param introducers the peers to ask for the member list
-   */
-  boot(introducers: readonly NodeId[]): void {
-    if (this.runtime !== undefined || this.isClosing) return;
-    this.#joiner.cancelFounding();
+  getState(): IndexedState {
+    return this.#replayed;
+  }
+
+  /** For `ClusterJoiner`: starts the core from the recovered log. */
+  boot(plan: BootPlan): void {
     this.#incarnation = new Incarnation(
       this.#options,
       {
         processNonce: this.#processNonce,
-        introducers,
+        ...plan,
         recovered: this.#recoveredLog,
         replayed: this.#replayed,
       },
@@ -256,10 +258,9 @@ export class LiveNode {
     );
     // The core holds on to this object, so overwritten values would otherwise stay in memory forever.
     this.#recoveredLog.entries = [];
-    this.#replayed = undefined;
     this.#servingRuntime = this.#incarnation.runtime;
     this.#servingRuntime.start();
-    this.ringMembership.onBoot(introducers);
+    this.ringMembership.onBoot();
   }
 
   /** Refuses clients and joining nodes from now on: after a failure, or a conflict with another cluster. */
@@ -270,6 +271,9 @@ export class LiveNode {
 
   /** For `ClusterJoiner`: discards the runtime and its data, as if the node had never been in a cluster. */
   reset(): void {
+    this.stopServing();
+    this.#replayed = new IndexedState();
+    this.folder.time = undefined;
     this.#incarnation?.close();
     this.#incarnation = undefined;
     this.#recoveredLog = { entries: [], nextIndex: this.#groupCommit.nextIndex };
@@ -287,7 +291,7 @@ export class LiveNode {
   /** Drains requests in flight, flushes the log and unlocks the data folder. */
   async close(): Promise<void> {
     this.isClosing = true;
-    this.#joiner.stop();
+    this.joiner.stop();
     this.#stopOwnerChecks();
     clearInterval(this.#checkTimer);
     this.watchers.close();
@@ -296,7 +300,7 @@ export class LiveNode {
     this.#incarnation?.close();
     this.mesh.stop();
     await this.#groupCommit.close();
-    this.#options.folder.release();
+    this.folder.release();
   }
 
   #append(index: number, entry: LogEntry): void {
@@ -306,7 +310,7 @@ export class LiveNode {
     // Only now, so that an upgrade can be rolled back until it is complete, and always without transactions.
     if (this.#usesShortKeys || !this.isClusterUpgraded) return;
     this.#usesShortKeys = true;
-    this.#options.folder.engine.useShortKeys?.();
+    this.folder.engine.useShortKeys?.();
   }
 
   #createMesh(): Mesh {
@@ -325,10 +329,11 @@ export class LiveNode {
       addressBook: this.addressBook,
       // A node that has not entered a cluster cannot admit others, even if its replication factor is known.
       replicasIfAdmitting: () => (this.#servingRuntime === undefined ? undefined : folder.replicationFactor),
-      ringIdentity: () => getRingIdentity(this.runtime?.epoch),
+      standing: () => ({ ...this.joiner.entry.standing, clockOffset: this.core?.timeToStore?.offset }),
       receive: (from, message) => this.runtime?.receive(from, message),
-      onHello: (hello) => this.#claimBackoff.findRefusal(hello.self.node) ?? this.#joiner.handleHello(hello),
-      onRefused: (peerAddress, reason) => this.#joiner.recordFailure(peerAddress, reason),
+      onHello: (hello) => this.#claimBackoff.findRefusal(hello.self.node) ?? this.joiner.handleHello(hello),
+      onRefused: (peerAddress, reason) => this.joiner.recordFailure(peerAddress, reason),
+      onAccepted: (peerAddress) => this.joiner.lastFailureByAddress.delete(peerAddress),
       onAddressesChanged: () => {
         this.#saveAddresses();
         this.ringMembership.reportPredecessors();
@@ -365,7 +370,7 @@ export class LiveNode {
   /** Persists the address book. A failure is only logged, because addresses can be relearned. */
   #saveAddresses(): void {
     try {
-      this.#options.folder.updateIdentity({ peers: this.addressBook.all() });
+      this.folder.updateIdentity({ peers: this.addressBook.all() });
     } catch (error) {
       if (!(error instanceof StorageError)) throw error;
       this.#options.log.warn({ why: error.message }, 'cannot save the addresses of peers');
@@ -374,10 +379,12 @@ export class LiveNode {
 
   /** Handles a note, a diagnostic event of the core. */
   #handleNote(note: Note): void {
-    handleClaimNote(note, this, this.#options.folder.incarnation);
+    handleClaimNote(note, this, this.folder.incarnation);
     this.noteCounts[note.kind] = (this.noteCounts[note.kind] ?? 0) + 1;
     this.memberHealth.apply(note);
     this.ringMembership.onNote(note);
+    if (note.kind === 'epoch-adopted' || note.kind === 'claim-granted')
+      queueMicrotask(() => this.joiner.update());
     logNote(note, this.#options.log, this.id, this.mesh.duplicateAddress);
   }
 }

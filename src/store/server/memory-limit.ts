@@ -80,7 +80,7 @@ export class MemoryLimit {
   /** A warning for the operator while writes are being refused; otherwise undefined. */
   get warning(): string | undefined {
     if (this.#isNearLimit)
-      return `the data takes ${formatMegabytes(this.#usedBytes)} of the ${formatMegabytes(this.limitBytes)} allowed by --max-memory, so writes that add data are refused: delete keys, add nodes, or restart it with a higher limit`;
+      return `the data takes ${formatMegabytes(this.#usedBytes)} of the ${formatMegabytes(this.limitBytes)} allowed by --max-memory, so writes that add data are refused: delete keys, add nodes, or restart it with a higher limit${this.#formatAbsentOwners()}`;
     if (this.#isBacklogFull)
       return 'too many writes wait for the disk, so further ones are refused: check that disk';
     return undefined;
@@ -133,8 +133,18 @@ export class MemoryLimit {
     throw new Problem(
       507,
       'No memory left',
-      `node ${fullReplica}, a replica of ${operation.key}, has no memory left; nothing was changed: delete keys, add nodes, or restart that node with a higher --max-memory. A deleted key still takes some memory for ${TOMBSTONE_HOURS} hours, so deleting small values frees little`,
+      `node ${fullReplica}, a replica of ${operation.key}, has no memory left; nothing was changed: delete keys, add nodes, or restart that node with a higher --max-memory. A deleted key still takes some memory for ${TOMBSTONE_HOURS} hours, so deleting small values frees little${this.#formatAbsentOwners()}`,
     );
+  }
+
+  #formatAbsentOwners(): string {
+    const { unreachableOwners, address } = this.#node;
+    return unreachableOwners
+      .map(
+        (id) =>
+          `. Deleted keys stay in memory while node ${id} is absent: start it, or run orrery store remove-node ${id} --dead --at ${address}`,
+      )
+      .join('');
   }
 
   /** Returns the message without the writes for which there is no room; undefined if nothing is left. */

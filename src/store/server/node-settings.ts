@@ -54,7 +54,7 @@ export const NODE_SETTINGS = {
   expectNodes: {
     type: integerType(1, 10_000),
     defaultValue: 1,
-    help: 'nodes that a new cluster waits for before it accepts writes',
+    help: 'nodes that a new cluster waits for before it serves',
     scope: 'serve',
   },
   /** Authenticates both client requests and connections between nodes. */
@@ -191,6 +191,12 @@ export const NODE_SETTINGS = {
     type: ADDRESS_LIST_TYPE,
     defaultValue: [],
     help: 'nodes of the cluster to join, host:port, separated by commas',
+    scope: 'serve',
+  },
+  joinOnly: {
+    type: BOOLEAN_TYPE,
+    defaultValue: false,
+    help: 'never found a cluster; wait until an existing one is reachable',
     scope: 'serve',
   },
   scan: {

@@ -1,7 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import type { NodeId } from '../../base/model/ids.ts';
 import type { Node } from '../node/node.ts';
-import { lacksExpectedOwners } from '../node/ownership/owner-count.ts';
 import type { Runtime } from './runtime/runtime.ts';
 
 /** A node that loses its majority still counts as ready for this long, in case the peers reconnect. */
@@ -11,7 +10,9 @@ const RECONNECT_GRACE_MS = 3_000;
 export interface ReadinessState {
   readonly node: NodeId;
   readonly runtime: Runtime | undefined;
-  /** How many nodes a new cluster needs before it accepts writes. */
+  readonly addressOf: (node: NodeId) => string | null;
+  readonly isEpochConfirmed: boolean;
+  /** How many nodes a new cluster needs before it serves. */
   readonly expectedNodes: number;
   /** The owners (nodes that hold part of the ring) that this node has no connection to. */
   readonly unreachableOwners: readonly NodeId[];
@@ -33,25 +34,40 @@ export function findUnreadyReason(state: ReadinessState): string | undefined {
   if (runtime === undefined)
     return `it is waiting to join${failureSuffix}${state.foundingAdvice === undefined ? '' : `; ${state.foundingAdvice}`}`;
   if (runtime.isIdTaken) return formatDuplicateNode(node, duplicateAddress);
+  const advice = formatMissingOwners(state);
   // The core node only exists once the other owners have granted this process its node ID.
   if (runtime.core === undefined)
-    return `it is waiting for replies of most other owners of the ring${failureSuffix}`;
-  if (runtime.gatedNode.isRecoveringOutdatedDisk) return formatOutdatedDisk(node);
-  if (runtime.gatedNode.hasLostEntries) return formatDataLoss(runtime.core.epoch?.owners.length === 1);
+    return `it is waiting for replies of most other owners of the ring${failureSuffix}${advice}`;
+  if (runtime.gatedNode.isRecoveringOutdatedDisk) return formatOutdatedDisk(node) + advice;
+  if (runtime.gatedNode.hasLostEntries)
+    return formatDataLoss(runtime.core.epoch?.owners.length === 1) + advice;
+  if (runtime.core.isForming)
+    return `it serves no reads and no writes before the cluster has ${expectedNodes} nodes${failureSuffix}: start the others with --join. If the cluster has existed before, start its nodes with their data folders`;
   if (!runtime.core.isOwner)
     return (
-      findWrongClock(runtime.core) ?? 'it is waiting for a part of the ring, on which the owners must agree'
+      findWrongClock(runtime.core) ??
+      `it is waiting for a part of the ring, on which the owners must agree${advice}`
     );
-  const { epoch } = runtime.core;
-  const ownerCount = epoch?.owners.length ?? 0;
-  if (epoch !== undefined && lacksExpectedOwners(epoch, expectedNodes))
-    return `it accepts no writes before the cluster has ${expectedNodes} nodes: start the others with --join`;
+  if (!state.isEpochConfirmed) return 'it is asking the other nodes whether its ring is the newest';
+  const ownerCount = runtime.epoch?.owners.length ?? 0;
   const reachableCount = ownerCount - unreachableOwners.length;
   const hasMajority = reachableCount > ownerCount / 2;
   if (hasMajority || performance.now() - lastDisconnectAt < RECONNECT_GRACE_MS)
     return findClockProblem(runtime.core);
   // The message counts only the other owners, so subtract this node.
-  return `it can reach only ${reachableCount - 1} of the ${ownerCount - 1} other owners of the ring${failureSuffix}`;
+  return `it can reach only ${reachableCount - 1} of the ${ownerCount - 1} other owners of the ring${failureSuffix}${advice}`;
+}
+
+/** Returns the end of a message that names the unreachable owners and the command that helps, or '' if there are none. */
+function formatMissingOwners({ node, runtime, unreachableOwners, addressOf }: ReadinessState): string {
+  if (unreachableOwners.length === 0) return '';
+  const names = unreachableOwners.map((id) => `node ${id} (${addressOf(id) ?? 'no address'})`);
+  const commands = unreachableOwners.map(
+    (id) => `orrery store remove-node ${id} --dead --force --at ${addressOf(node)}`,
+  );
+  const start = `; missing owners: ${names.join(', ')}. Start them with their data folders`;
+  if (unreachableOwners.length === runtime?.epoch?.owners.length) return start;
+  return `${start}. Only if they are lost for good, give up the writes that no other node has: ${commands.join(' & ')}`;
 }
 
 /** Returns why the node's clock keeps it from serving, if it does. */
@@ -62,7 +78,7 @@ export function findClockProblem(core: Node): string | undefined {
 
 function findWrongClock(core: Node): string | undefined {
   if (core.wallClock.status !== 'wrong') return undefined;
-  return `${formatSkews(core)}: set the system clock of this machine, and the node serves again by itself`;
+  return `${formatSkews(core)}: set the system clocks, and the node serves again once most owners agree`;
 }
 
 export function formatSkews(core: Node): string {

@@ -3,7 +3,6 @@ import type { Note } from '../node/note.ts';
 import { findOwner } from '../node/ownership/epoch.ts';
 import { isResolved, type RingChangeRequest } from '../node/ownership/ring-change-request.ts';
 import type { AddressBook } from './grpc/address-book.ts';
-import type { Mesh } from './grpc/mesh.ts';
 import type { Log } from './log.ts';
 import type { Runtime } from './runtime/runtime.ts';
 import type { RemovalMarker } from './storage/removal-marker.ts';
@@ -20,18 +19,16 @@ interface Member {
   readonly address: string;
   readonly runtime: Runtime | undefined;
   readonly addressBook: AddressBook;
-  readonly mesh: Pick<Mesh, 'connected' | 'getLatestHello'>;
 }
 
 /**
  * A running node's place in the ring, as far as it depends on what the core cannot see: who had its address before,
- * which peers know a later epoch, and whether it was removed permanently.
+ * and whether it was removed permanently.
  */
 export class RingMembership {
   readonly #node: Member;
   readonly #removal: RemovalMarker;
   readonly #log: Log;
-  #introducer: NodeId | undefined;
   #predecessors: readonly NodeId[] = [];
   #abstainedSeconds = 0;
 
@@ -60,8 +57,7 @@ export class RingMembership {
     this.#removal.save(epoch);
   }
 
-  onBoot([introducer]: readonly NodeId[]): void {
-    this.#introducer = introducer;
+  onBoot(): void {
     this.#predecessors = [];
     this.reportPredecessors();
   }
@@ -93,7 +89,6 @@ export class RingMembership {
     this.#abstainedSeconds = warning === undefined ? 0 : this.#abstainedSeconds + 1;
     if (this.#abstainedSeconds === ABSTENTION_WAIT_SECONDS)
       this.#log.warn({ why: warning }, 'the node abstains');
-    this.#reportLaterEpochs();
   }
 
   /** Repeats the request of a permanent removal, which the core forgets once it has left and restarted. */
@@ -110,19 +105,6 @@ export class RingMembership {
       this.#removal.save(undefined);
     } catch (error) {
       this.#log.warn({ err: error }, 'cannot delete the marker of a cancelled removal');
-    }
-  }
-
-  /** The core gossips only with nodes that it knows. All of those may have been replaced, so handshakes count too. */
-  #reportLaterEpochs(): void {
-    const { runtime, mesh } = this.#node;
-    const introducer = this.#introducer;
-    const ring = runtime?.epoch?.cluster ?? (introducer && mesh.getLatestHello(introducer)?.ring);
-    if (runtime === undefined || !ring) return;
-    for (const peer of mesh.connected()) {
-      const { ring: peerRing, epoch: number = 0 } = mesh.getLatestHello(peer) ?? {};
-      if (peerRing === ring && number > (runtime.epoch?.number ?? 0))
-        runtime.receive(peer, { kind: 'epoch', number });
     }
   }
 }

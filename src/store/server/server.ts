@@ -22,7 +22,6 @@ import type { Log } from './log.ts';
 import { getMemoryLimit, MemoryLimit } from './memory-limit.ts';
 import { Metrics } from './metrics.ts';
 import { importOptional } from './optional-package.ts';
-import { withoutFoundingEpoch } from './other-cluster.ts';
 import { type ConnectionHandlers, Port } from './port.ts';
 import { replayLog } from './replay-log.ts';
 import { AccessControl } from './rest/access-control.ts';
@@ -82,11 +81,7 @@ export async function openServer(configuration: Configuration, log: Log): Promis
   // Set as soon as the node exists, because from then on it owns the folder.
   let nodeToClose: LiveNode | undefined;
   try {
-    const stored = await folder.engine.recover();
-    // A node that has abandoned the cluster it founded still has that cluster's first epoch in its log.
-    const recovery = folder.isFounder
-      ? stored
-      : { ...stored, ...withoutFoundingEpoch(stored, folder.nodeId) };
+    const recovery = await folder.engine.recover();
     const replayed = await replayLog(recovery);
     const boundPort = await port.listen(host, requestedPort);
     const address = configuration.advertise ?? getAdvertisedAddress(host, boundPort, networkInterfaces());
@@ -230,7 +225,7 @@ function createNodeContext(
   const { configuration, tls, httpClient } = services;
   const { requestQueue, watchers } = node;
   const atomics = new AtomicService(node, configuration, services.log);
-  const clockMonitor = new ClockMonitor(node, services.log);
+  const clockMonitor = new ClockMonitor(node, configuration, services.log);
   const addressCheck = new AdvertisedAddressCheck(
     node,
     new HttpClient({ tokens: { own: undefined }, tls }),
@@ -251,6 +246,7 @@ function createNodeContext(
     warningSources: [
       clockMonitor,
       node,
+      node.joiner,
       node.ringMembership,
       addressCheck,
       memoryLimit,

@@ -23,7 +23,7 @@ const RETIRE_INTERVAL_TIMEOUTS = 5;
  * profile, where one tick is one millisecond, and use majority quorums (R + W > N).
  */
 export function createCoreSettings(replicas: number, configuration: Configuration): Settings {
-  const { operationTimeoutMs, cache, prefetch, cacheTtlMs, capacity, expectNodes } = configuration;
+  const { operationTimeoutMs, cache, prefetch, cacheTtlMs, capacity } = configuration;
   const operationTimeoutTicks = ticks(operationTimeoutMs);
   const quorum = majorityOf(replicas);
   // On a LAN replicas answer quickly, so a read asks only a quorum at first, and the next replica after this.
@@ -41,7 +41,6 @@ export function createCoreSettings(replicas: number, configuration: Configuratio
       nextReplicaTicks,
       retireIntervalTicks: ticks(RETIRE_INTERVAL_TIMEOUTS * operationTimeoutMs),
       maxClockSkewTicks: ticks(1_000 * configuration.maxClockSkewSeconds),
-      expectedOwners: expectNodes,
       evictAfterTicks: ticks(configuration.evictAfterMs),
       cacheCoherence: cache,
       cellPrefix: RESERVED_PREFIX,

@@ -1,8 +1,8 @@
 import { mock } from 'node:test';
-import test from 'ava';
+import test, { type ExecutionContext } from 'ava';
 import { type NodeId, nodeId } from '../../../src/base/model/ids.ts';
-import { DEFAULT_SEAT } from '../../../src/store/node/membership/seat.ts';
-import { createFirstEpoch, type Epoch } from '../../../src/store/node/ownership/epoch.ts';
+import { DurableState } from '../../../src/store/node/durability/durable-state.ts';
+import type { GatedNode } from '../../../src/store/node/identity/gated-node.ts';
 import { ClusterJoiner } from '../../../src/store/server/cluster-joiner.ts';
 import { readConfiguration } from '../../../src/store/server/configuration.ts';
 import { MESSAGE_FORMAT } from '../../../src/store/server/grpc/frame.ts';
@@ -19,85 +19,74 @@ const PEER = {
   replicas: 3,
 };
 
-type FounderRuntime = { epoch: Epoch | undefined; readonly core: undefined };
-
-/** A node in no cluster, or its founder, whose folder cannot be written at first, since too many files are open. */
-function openJoiner(founderRuntime?: FounderRuntime, join: string[] = []) {
-  const calls: string[] = [];
+/** A node in no cluster, whose folder cannot be written at first, since too many files are open. */
+function openJoiner(t: ExecutionContext, join: string[] = []) {
   const saved: object[] = [];
   const booted: (readonly NodeId[])[] = [];
-  const updateIdentity = (identity: object): void => {
-    saved.push(identity);
+  const saveFacts = (facts: object): void => {
+    saved.push(facts);
     if (saved.length > 1) return;
     throw toStorageError(Object.assign(new Error('too many open files'), { code: 'EMFILE' }), 'here');
   };
   const joiner = new ClusterJoiner(
     {
-      configuration: { ...readConfiguration([]), join },
-      folder: {
-        isFounder: founderRuntime !== undefined,
-        nodeId: nodeId(1),
-        replicationFactor: undefined,
-        updateIdentity,
-      },
+      configuration: { ...readConfiguration([]), cluster: 'ours', join },
+      folder: { nodeId: nodeId(1), facts: { isFounder: false, replicas: undefined }, saveFacts },
       address: '127.0.0.1:1',
       log: createLogger('silent'),
       httpClient: new HttpClient({ tokens: new Tokens({}), tls: undefined }),
     },
     {
-      mesh: {
-        dial: () => {},
-        reconnect: () => calls.push('reconnect'),
-        connected: () => [],
-        getLatestHello: () => undefined,
+      mesh: { dial: () => {}, reconnect: () => {}, announce: () => {}, listHellos: () => [] },
+      get runtime() {
+        return booted.length === 0 ? undefined : { gatedNode: {} as GatedNode, receive: () => {} };
       },
-      runtime: founderRuntime,
       isClosing: false,
       unreachableOwners: [],
-      boot: (introducers) => booted.push(introducers),
+      getState: () => new DurableState(),
+      boot: ({ introducers }) => booted.push(introducers),
       stopServing: () => {},
       reset: () => {},
     },
   );
-  return { joiner, saved, booted, calls };
+  t.teardown(() => joiner.stop());
+  return { joiner, saved, booted };
 }
 
 test('a node that cannot save its new cluster, since too many files are open, founds it later', async (t) => {
-  const { joiner, saved, booted } = openJoiner();
-  joiner.start(false);
+  const { joiner, saved, booted } = openJoiner(t);
+  joiner.start();
   t.deepEqual(booted, []);
   await until('the start of the node', async () => booted[0]);
   t.deepEqual([saved.length, booted], [2, [[nodeId(1)]]]);
 });
 
 test('a node that cannot save which cluster it joins refuses the peer, and joins when that one is back', async (t) => {
-  const { joiner, saved, booted } = openJoiner();
+  const { joiner, saved, booted } = openJoiner(t);
   t.regex(joiner.handleHello(PEER) ?? '', /^here cannot be written, because too many connections and files/);
   t.is(joiner.handleHello(PEER), undefined);
   await until('the start of the node', async () => booted[0]);
-  t.deepEqual(saved.at(-1), { replicas: 3, founder: false });
+  t.like(saved.at(-1), { replicas: 3, isFounder: false });
   t.deepEqual(booted, [[nodeId(2)]]);
 });
 
 test('a founder notices another cluster whose node has connected before the first epoch was durable', async (t) => {
-  const runtime: FounderRuntime = { epoch: undefined, core: undefined };
-  const { joiner, calls } = openJoiner(runtime);
-  const hello = { ...PEER, ring: 'theirs', epoch: 3 };
-  t.is(joiner.handleHello(hello), undefined);
-  runtime.epoch = createFirstEpoch([{ id: nodeId(1), seat: DEFAULT_SEAT }], 'ours');
-  t.is(await until('a new handshake', async () => calls[0]), 'reconnect');
-  t.regex(joiner.handleHello(hello) ?? '', /founded separately/);
+  const { joiner, booted } = openJoiner(t);
+  joiner.start();
+  await until('the start of the node', async () => booted[0]);
+  t.regex(joiner.handleHello({ ...PEER, ring: 'theirs', epoch: 3 }) ?? '', /founded separately/);
+  t.regex(joiner.warning ?? '', /another cluster runs at 127.0.0.1:2/);
 });
 
 test.serial('the first seed waits longer for a silent seed than for one that is down', (t) => {
-  mock.timers.enable({ apis: ['setTimeout'] });
+  mock.timers.enable({ apis: ['setInterval'] });
   try {
     const foundedAfterMs = [true, false].map((isDown) => {
-      const { joiner, saved } = openJoiner(undefined, ['127.0.0.1:1', PEER.self.address]);
-      joiner.start(false);
+      const { joiner, saved } = openJoiner(t, ['127.0.0.1:1', PEER.self.address]);
+      joiner.start();
       if (isDown) joiner.recordFailure(PEER.self.address, 'refused');
       let elapsedMs = 0;
-      for (; saved.length === 0 && elapsedMs < 60_000; elapsedMs += 500) mock.timers.tick(500);
+      for (; saved.length === 0 && elapsedMs < 60_000; elapsedMs += 250) mock.timers.tick(250);
       joiner.stop();
       return elapsedMs;
     });

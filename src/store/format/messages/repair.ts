@@ -117,4 +117,9 @@ export const REPAIR_MESSAGES = {
     fields: { askedAt: tick, date: tick },
     format: ({ askedAt, date }) => `date ${date}, wanted at ${askedAt}`,
   },
+  'cluster-date': {
+    code: 60,
+    fields: { askedAt: tick, date: tick },
+    format: ({ askedAt, date }) => `cluster's date ${date}, wanted at ${askedAt}`,
+  },
 } satisfies Partial<VariantTable<SingleMessage>>;

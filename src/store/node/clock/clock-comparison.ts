@@ -6,6 +6,8 @@ import type { Message } from '../message.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { TIMERS } from '../timer.ts';
+import type { DateReply } from './clock-message.ts';
+import { ClusterTime, type TimeAtStart } from './cluster-time.ts';
 import type { ClockStatus, WallClock } from './wall-clock.ts';
 
 /** How often clocks are compared in `maxClockSkewTicks`. So that long without any input is a leap or a pause. */
@@ -25,6 +27,8 @@ interface Sample {
  * peer stays valid until this node's own clock leaps.
  */
 export class ClockComparison {
+  /** Undefined if the date follows the node's own clock. */
+  readonly time: ClusterTime | undefined;
   readonly #settings: Settings;
   readonly #view: RingView;
   readonly #clock: WallClock;
@@ -33,7 +37,14 @@ export class ClockComparison {
   #lastInputAt = Number.NEGATIVE_INFINITY;
   #comparingUntil = 0;
 
-  constructor(settings: Settings, view: RingView, clock: WallClock) {
+  constructor(
+    settings: Settings,
+    view: RingView,
+    clock: WallClock,
+    time: TimeAtStart | undefined,
+    now: Tick,
+  ) {
+    this.time = time && new ClusterTime(time, clock, settings.maxClockSkewTicks, now);
     this.#settings = settings;
     this.#view = view;
     this.#clock = clock;
@@ -62,14 +73,32 @@ export class ClockComparison {
 
   /** Must be called before each input, so that no part of the node acts on a date that has leaped. */
   beforeInput(now: Tick, effects: Effects): void {
-    if (now - this.#lastInputAt > this.#settings.maxClockSkewTicks) this.#startOver(now, effects);
+    if (now - this.#lastInputAt > this.#settings.maxClockSkewTicks) {
+      if (this.time !== undefined) this.time.isKnown = false;
+      this.#startOver(now, effects);
+    }
     this.#lastInputAt = now;
     if (this.#clock.status === 'confirmed') this.#clock.lastConfirmedDate = this.#clock.read(now);
   }
 
   setOffset(offset: number, now: Tick, effects: Effects): void {
-    this.#clock.offset = offset;
+    if (this.time === undefined) this.#clock.offset = offset;
+    else if (!this.time.setSystemOffset(offset, now)) return;
     this.#startOver(now, effects);
+  }
+
+  /** Whether to leave a request unanswered, so that a guess which is about to be corrected moves no other clock. */
+  hidesGuess(skew: number, now: Tick): boolean {
+    return this.#awaitsTime(now) && Math.abs(skew) > this.#settings.maxClockSkewTicks;
+  }
+
+  #awaitsTime(now: Tick): boolean {
+    return this.time?.isKnown === false && now < this.#comparingUntil;
+  }
+
+  get #owners(): readonly NodeId[] {
+    const { epoch, members } = this.#view;
+    return epoch?.owners.map(({ id }) => id) ?? Array.from(members, (id) => id as NodeId);
   }
 
   /** Asks all members for their dates. Called by the timer, and when the owners have changed. */
@@ -86,11 +115,13 @@ export class ClockComparison {
     effects.setTimer(TIMERS.clocks, ticks(isUrgent ? Math.min(interval, offerRetryTicks) : interval));
   }
 
-  onDate(from: NodeId, { askedAt, date }: Extract<Message, { kind: 'date' }>, now: Tick): void {
+  onDate(from: NodeId, reply: DateReply, now: Tick, effects: Effects): void {
+    const { askedAt, date } = reply;
     const limit = this.#settings.maxClockSkewTicks;
     const [leastSkew, mostSkew] = [askedAt - date, this.#clock.readUnconfirmed(now) - date];
     // The date has been set back since the request.
     if (leastSkew > mostSkew) return;
+    if (this.time?.onReply(from, reply, this.#owners, now)) return this.#startOver(now, effects);
     if (leastSkew > limit) this.#samples.set(from, { skew: leastSkew, takenAt: now });
     else if (mostSkew < -limit) this.#samples.set(from, { skew: mostSkew, takenAt: now });
     else if (leastSkew >= -limit && mostSkew <= limit) this.#samples.set(from, { skew: 0, takenAt: now });
@@ -106,15 +137,18 @@ export class ClockComparison {
   }
 
   #updateStatus(now: Tick): void {
-    const { self, epoch, members } = this.#view;
-    const owners = epoch?.owners.map(({ id }) => id) ?? Array.from(members, (id) => id as NodeId);
+    const { self } = this.#view;
+    const owners = this.#owners;
     this.#samples.set(self, { skew: 0, takenAt: now });
     const samples = owners.flatMap((owner) => this.#samples.get(owner) ?? []);
     const majority = majorityOf(owners.length);
     const agreedAt = samples.filter(({ skew }) => skew === 0).map(({ takenAt }) => takenAt);
-    const confirmedAt = agreedAt.sort((a, b) => b - a)[majority - 1];
+    // An owner that has not replied yet may have kept the cluster's time.
+    const isEarly = this.#awaitsTime(now) && samples.length < owners.length;
+    const confirmedAt = isEarly ? undefined : agreedAt.sort((a, b) => b - a)[majority - 1];
     if (confirmedAt !== undefined) this.#clock.freshUntil = confirmedAt + this.#settings.maxClockSkewTicks;
     this.#clock.status = confirmedAt === undefined ? this.#judgeDoubt(samples, majority, now) : 'confirmed';
+    if (confirmedAt !== undefined) this.time?.confirm(now);
   }
 
   #judgeDoubt(samples: readonly Sample[], majority: number, now: Tick): ClockStatus {

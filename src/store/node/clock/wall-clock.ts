@@ -14,7 +14,7 @@ export type ClockStatus = 'comparing' | 'confirmed' | 'wrong' | 'unconfirmed';
  */
 export class WallClock {
   status: ClockStatus = 'confirmed';
-  /** The date minus `now`. It is 0 until the driver corrects the date. */
+  /** The date minus `now`. */
   offset = 0;
   /** The last date at which the status was `confirmed`, or 0. */
   lastConfirmedDate = 0;

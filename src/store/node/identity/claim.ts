@@ -6,6 +6,7 @@ import type { Effects } from '../effect.ts';
 import type { NodeOptions } from '../node-options.ts';
 import type { Epoch, Owner } from '../ownership/epoch.ts';
 import { createFirstEpoch, isSameCluster, presentAndFutureOwners } from '../ownership/epoch.ts';
+import { isLossReport, isResolved, type RingChangeRequest } from '../ownership/ring-change-request.ts';
 import type { ClaimVerdict, IdentityMessage, ProcessIdentity } from './identity-message.ts';
 import { isSameProcess } from './identity-message.ts';
 import { toProcessEntry } from './process-entry.ts';
@@ -37,12 +38,14 @@ export class Claim {
   #process: ProcessIdentity;
   #isDiskOutdated = false;
   #epoch: Epoch | undefined;
+  /** The latest forced removal of each owner. */
+  readonly #losses = new Map<NodeId, RingChangeRequest>();
   /** The latest reply from each owner. */
   readonly #verdicts = new Map<NodeId, { readonly verdict: ClaimVerdict; readonly receivedAt: Tick }>();
 
   /** @param processNonce a random number that tells this process from others with a copy of the same disk */
   constructor(options: NodeOptions, processNonce: number, log: WriteAheadLog, now: Tick) {
-    const { id, incarnation, founders = [], settings } = options;
+    const { id, incarnation, founders = [], settings, ring } = options;
     this.#options = options;
     this.#log = log;
     this.#predecessors = log.state.processes.listPredecessors(id, log.durableLength);
@@ -53,7 +56,9 @@ export class Claim {
       nonce: processNonce,
     };
     const isFounder = founders.some((founder) => founder.id === id);
-    this.#epoch = log.state.epoch ?? (isFounder ? createFirstEpoch(founders, settings.cluster) : undefined);
+    this.#epoch =
+      log.state.epoch ?? (isFounder ? createFirstEpoch(founders, settings.cluster, ring) : undefined);
+    for (const request of log.state.changeRequests.values()) this.addLoss(request);
   }
 
   /** The newest epoch that the process has heard of. */
@@ -78,6 +83,11 @@ export class Claim {
   /** Returns the owners that have granted the claim. */
   listGrantors(): readonly NodeId[] {
     return this.#registrars.filter((id) => this.#verdicts.get(id)?.verdict === 'granted');
+  }
+
+  /** Takes note of a forced removal, and ignores any other request. */
+  addLoss(request: RingChangeRequest): void {
+    if (isLossReport(request)) this.#losses.set(request.node, request);
   }
 
   /** Logs this process's identity, so that the next one on this disk can prove to be its successor. */
@@ -142,6 +152,7 @@ export class Claim {
   /** Records an owner's reply. Returns whether it differs from that owner's previous verdict. */
   receive(from: NodeId, { claimant, verdict }: ClaimedMessage, now: Tick): boolean {
     if (!isSameProcess(this.#process, claimant)) return false;
+    this.#losses.delete(from);
     const previousVerdict = this.#verdicts.get(from)?.verdict;
     this.#verdicts.set(from, { verdict, receivedAt: now });
     return previousVerdict !== verdict;
@@ -182,11 +193,19 @@ export class Claim {
     // 1 if this node is one of `owners`, and otherwise 0.
     const ownVotes = owners.length - otherOwners.length;
     const hasWaited = now - this.#startedAt >= this.#options.settings.suspectAfterTicks;
+    const remainingCount = otherOwners.filter((id) => !this.#isLost(id)).length;
+    const hasAllRemaining = grantCount === remainingCount && grantCount + ownVotes > 0;
     return (
       hasWaited &&
-      2 * (grantCount + ownVotes) > owners.length &&
+      (2 * (grantCount + ownVotes) > owners.length || hasAllRemaining) &&
       !otherOwners.some((id) => this.#isRefusedBy(id, now) || this.#awaitsSecondVerdict(id, now))
     );
+  }
+
+  #isLost(id: NodeId): boolean {
+    const request = this.#losses.get(id);
+    if (request === undefined || this.#epoch === undefined) return false;
+    return this.#verdicts.get(id)?.verdict !== 'granted' && !isResolved(request, this.#epoch);
   }
 
   /** The wait is longer than the time for which `namePredecessor` ignores refusals. It ends, since the owner may die. */

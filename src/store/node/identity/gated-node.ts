@@ -7,6 +7,7 @@ import { Node } from '../node.ts';
 import type { NodeOptions } from '../node-options.ts';
 import type { Epoch } from '../ownership/epoch.ts';
 import { handleEpochGossip } from '../ownership/epoch-fence.ts';
+import { isLossReport, type RingChangeRequest } from '../ownership/ring-change-request.ts';
 import { createTimerId } from '../timer.ts';
 import { Identity } from './identity.ts';
 
@@ -29,6 +30,8 @@ export class GatedNode {
   #options: NodeOptions;
   readonly #identity: Identity | undefined;
   #node: Node | undefined;
+  /** The forced removals that an operator has requested before the grant. */
+  readonly #losses = new Map<NodeId, RingChangeRequest>();
 
   constructor(options: NodeOptions, now: Tick) {
     this.#options = options;
@@ -106,8 +109,16 @@ export class GatedNode {
       case 'predecessors-found':
         this.#options = { ...this.#options, replaces: input.nodes };
         return;
+      case 'clock-set': {
+        const { time } = this.#options;
+        this.#options = { ...this.#options, time: time && { ...time, systemOffset: input.offset } };
+        return;
+      }
+      case 'ring-change-requested':
+        if (isLossReport(input.change)) this.#losses.set(input.change.node, input.change);
+        return identity.claim.addLoss(input.change);
       default:
-      // Watches and ring changes are ignored until the claim is granted.
+      // Watches and other ring changes are ignored until the claim is granted.
     }
   }
 
@@ -116,10 +127,13 @@ export class GatedNode {
     switch (message.kind) {
       case 'claim':
       case 'claimed': {
+        this.#losses.delete(from);
         // The failure detector does not run before the grant, so no node is known to be up.
         const isSenderUp = false;
         return identity.receive(from, message, isSenderUp, now, effects);
       }
+      case 'wish':
+        return claim.addLoss(message.wish);
       case 'ring':
         return claim.updateEpoch(message.epoch);
       case 'epoch':
@@ -133,6 +147,8 @@ export class GatedNode {
   /** Sends the claim and schedules a retry. Starts the node if no more replies are needed. */
   #claimOrStart(identity: Identity, now: Tick, effects: Effects): void {
     identity.claim.sendClaim(effects);
+    if (this.epoch !== undefined)
+      identity.spreadLosses([...this.#losses.values()], this.epoch, () => false, effects);
     // Claims have no retry setting of their own, so they borrow that of rebalancing.
     effects.setTimer(CLAIM_RETRY_TIMER, this.#options.settings.offerRetryTicks);
     this.#startIfGranted(identity, now, effects);
@@ -143,5 +159,7 @@ export class GatedNode {
     effects.note({ kind: 'claim-granted', incarnation: this.incarnation });
     this.#node = new Node({ ...this.#options, incarnation: this.incarnation }, now, identity);
     this.#node.step({ kind: 'started', now }, effects);
+    for (const change of this.#losses.values())
+      this.#node.step({ kind: 'ring-change-requested', now, change }, effects);
   }
 }

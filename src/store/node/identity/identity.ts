@@ -3,7 +3,8 @@ import type { Tick } from '../../../base/model/time.ts';
 import { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import type { NodeOptions } from '../node-options.ts';
-import type { Epoch } from '../ownership/epoch.ts';
+import { type Epoch, presentAndFutureOwners } from '../ownership/epoch.ts';
+import { isLossReport, type RingChangeRequest } from '../ownership/ring-change-request.ts';
 import { Claim } from './claim.ts';
 import type { IdentityMessage } from './identity-message.ts';
 import { Registrar } from './registrar.ts';
@@ -17,11 +18,13 @@ export class Identity {
   readonly log: WriteAheadLog;
   readonly claim: Claim;
   readonly #registrar: Registrar;
+  readonly #id: NodeId;
   #isGranted = false;
   #hasNotedSuperseded = false;
 
   /** @param processNonce a random number that tells this process from others with a copy of the same disk */
   constructor(options: NodeOptions, processNonce: number, now: Tick) {
+    this.#id = options.id;
     this.log = new WriteAheadLog(options.recovered, options.settings, options.replayed);
     this.claim = new Claim(options, processNonce, this.log, now);
     this.#registrar = new Registrar(this.log);
@@ -43,6 +46,20 @@ export class Identity {
     effects.note({ kind: 'claim-refused', by: from, because: verdict });
     // After the grant, `outdated` means that a later process has taken over, which `onTimer` checks for.
     if (verdict === 'outdated' && !this.#isGranted) this.claim.reclaimAsOutdated(newestIncarnation, effects);
+  }
+
+  /** Sends forced removals to the remaining owners that are not up, since those may be waiting for the lost ones. */
+  spreadLosses(
+    requests: readonly RingChangeRequest[],
+    epoch: Epoch,
+    isUp: (node: NodeId) => boolean,
+    effects: Effects,
+  ): void {
+    const losses = requests.filter(isLossReport);
+    for (const wish of losses)
+      for (const { id } of presentAndFutureOwners(epoch))
+        if (id !== this.#id && !isUp(id) && !losses.some(({ node }) => node === id))
+          effects.send(id, { kind: 'wish', wish });
   }
 
   /**

@@ -29,8 +29,8 @@ export interface Owner {
  */
 export interface Epoch {
   /**
-   * `<name>/<hash of the founders>`. The hash keeps clusters with the same name but different founders from
-   * adopting each other's epochs.
+   * `<name>/<random ID>`, or `<name>/<hash of the founders>` without `NodeOptions.ring`. It keeps clusters with the
+   * same name from adopting each other's epochs.
    */
   readonly cluster: string;
   /** Starts at 1 and increases by one with each epoch. */
@@ -47,11 +47,12 @@ export interface Epoch {
 export function createFirstEpoch(
   founders: readonly Pick<Owner, 'id' | 'seat'>[],
   clusterName: string,
+  ring?: string,
 ): Epoch {
   assert(founders.length > 0, 'a cluster needs at least one founder');
   const foundersHash = founders.map(({ id }) => id).reduce(mixHash, founders.length);
   return {
-    cluster: `${clusterName}/${finishHash(foundersHash)}`,
+    cluster: ring ?? `${clusterName}/${finishHash(foundersHash)}`,
     number: 1,
     owners: sortOwners(founders.map(({ id, seat }) => ({ id, seat, since: 1 }))),
   };

@@ -26,6 +26,7 @@ import {
 } from './ring-action.ts';
 import { isInPendingChange, type RingChangeRequest } from './ring-change-request.ts';
 import { RingLeader } from './ring-leader.ts';
+import { canFollow, hasBeenOwnerSince } from './tenure.ts';
 
 /** The configuration of `Ownership`, and its callbacks into other components of the node. */
 interface OwnershipOptions extends EpochGossipOptions, JoinRequestOptions {
@@ -34,6 +35,7 @@ interface OwnershipOptions extends EpochGossipOptions, JoinRequestOptions {
   readonly identity: Identity | undefined;
   /** The owners in the first epoch. */
   readonly founders: readonly Pick<Owner, 'id' | 'seat'>[];
+  readonly ring?: string | undefined;
   readonly log: WriteAheadLog;
   /** Returns the ring of the current owners, ignoring any pending change. */
   readonly getCurrentRing: () => Ring;
@@ -111,6 +113,13 @@ export class Ownership {
     return isOwner && !log.state.hasUnidentifiedLoss && !this.#consensus.mayVote(this.epochNumber + 1);
   }
 
+  /** Whether the cluster has never had its expected nodes, and so must give no definite answer. */
+  get isForming(): boolean {
+    const { ring, settings } = this.#options;
+    const { epoch } = this;
+    return ring !== undefined && epoch !== undefined && lacksExpectedOwners(epoch, settings.expectedOwners);
+  }
+
   get hasUnsyncedRequest(): boolean {
     return this.#operatorRequests.hasUnsynced;
   }
@@ -134,11 +143,11 @@ export class Ownership {
 
   /** Starts the periodic timer. A founder with a fresh disk also creates the first epoch. */
   start(now: Tick, effects: Effects): void {
-    const { founders, id, log, settings } = this.#options;
+    const { founders, id, log, settings, ring } = this.#options;
     const isFounder = founders.some((founder) => founder.id === id);
     // After disk damage, a missing epoch may just have been lost, so the node must learn it from the others.
     if (this.epoch === undefined && isFounder && log.state.lostKeys.size === 0)
-      this.#adopt(createFirstEpoch(founders, settings.cluster), now, effects);
+      this.#adopt(createFirstEpoch(founders, settings.cluster, ring), now, effects);
     effects.setTimer(TIMERS.ring, settings.ringIntervalTicks);
   }
 
@@ -286,6 +295,7 @@ export class Ownership {
     const previousEpoch = this.epoch;
     if (!isSameCluster(epoch, settings.cluster, previousEpoch)) return;
     if (epoch.number <= (this.#epochBeingAdopted?.number ?? this.epochNumber)) return;
+    if (this.#options.ring !== undefined && !canFollow(epoch, previousEpoch)) return;
     const mustDiscardData =
       previousEpoch !== undefined && settings.discardWhenOut && !hasBeenOwnerSince(previousEpoch, epoch, id);
     this.#epochBeingAdopted = epoch;
@@ -309,6 +319,7 @@ export class Ownership {
     this.#updateWasAskedToLeave();
     const join = this.#wantsToJoin(epoch, now) ? this.#joinRequest.create(epoch, now) : undefined;
     if (join !== undefined) requests.push(join);
+    this.#options.identity?.spreadLosses(requests, epoch, this.#options.isUp, effects);
     const leader = this.#leader.findLeader(epoch);
     for (const request of requests) {
       if (isInPendingChange(request, epoch) || leader === undefined) continue;
@@ -367,6 +378,7 @@ export class Ownership {
     if (!this.#canPropose(now)) return;
     const ring = this.#options.getCurrentRing();
     const nextEpoch = this.#leader.planNextEpoch(epoch, ring, now);
+    if (this.isForming && !this.#leader.hasExpectedOwners(nextEpoch)) return;
     if (nextEpoch !== undefined) {
       const lostOwners = this.#leader.lostOwners(epoch);
       const endangeredArcCount = this.#leader.countEndangeredArcs(epoch, ring);
@@ -383,12 +395,4 @@ export class Ownership {
     for (const node of this.#leader.ownersHandingOver(epoch))
       effects.send(node, { kind: 'report', epoch: epoch.number });
   }
-}
-
-/** Returns whether a node was continuously an owner, or a joining owner, from `previousEpoch` to `epoch`. */
-function hasBeenOwnerSince(previousEpoch: Epoch, epoch: Epoch, id: NodeId): boolean {
-  const owner = findOwner(epoch, id);
-  const previousOwner = findOwner(previousEpoch, id);
-  // `since` is the epoch in which the node began to join, so it changes if the node left and came back.
-  return owner !== undefined && previousOwner !== undefined && owner.since === previousOwner.since;
 }

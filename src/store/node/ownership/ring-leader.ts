@@ -23,7 +23,12 @@ import {
 
 type RingLeaderSettings = Pick<
   Settings,
-  'replicas' | 'ringIntervalTicks' | 'evictAfterTicks' | 'joinPatienceTicks' | 'countOldOwners'
+  | 'replicas'
+  | 'ringIntervalTicks'
+  | 'evictAfterTicks'
+  | 'joinPatienceTicks'
+  | 'countOldOwners'
+  | 'expectedOwners'
 >;
 
 /** Senders repeat their requests every ring interval. One expires after this many without a repeat. */
@@ -76,6 +81,11 @@ export class RingLeader {
   /** Returns whether there is an open join request from a node that is not an owner yet. */
   hasOpenJoinRequest(epoch: Epoch): boolean {
     return this.#openRequests.some((request) => request.kind === 'join' && !isResolved(request, epoch));
+  }
+
+  /** Returns whether a change would give the ring all the live owners that a new cluster waits for. */
+  hasExpectedOwners(next: Epoch | undefined): boolean {
+    return (next?.target ?? []).filter(({ id }) => this.#isUp(id)).length >= this.#settings.expectedOwners;
   }
 
   get #openRequests(): readonly RingChangeRequest[] {

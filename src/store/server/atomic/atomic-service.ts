@@ -73,6 +73,10 @@ export class AtomicService {
     return this.#node.now + (this.#node.core?.wallClock.offset ?? 0);
   }
 
+  toUnixTime(date: number | undefined): number | undefined {
+    return date === undefined ? undefined : this.#node.requestQueue.toUnixTime(date);
+  }
+
   /** Whether a time to live has ended, by a clock that the other nodes have confirmed. */
   hasPassed(date: number): boolean {
     return this.#node.core?.wallClock.status === 'confirmed' && date <= this.#date;

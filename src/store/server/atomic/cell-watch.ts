@@ -106,6 +106,7 @@ function createTranslator(
     reported.delete(key);
     reported.set(key, state);
     if (reported.size > REMEMBERED_KEYS) reported.delete(reported.keys().next().value ?? key);
-    return [{ kind: 'changed', key, content, lock: lease && toHeldLock(key, lease) }];
+    const shown = content && { ...content, expires: atomics.toUnixTime(content.expires) };
+    return [{ kind: 'changed', key, content: shown, lock: lease && toHeldLock(key, lease) }];
   };
 }

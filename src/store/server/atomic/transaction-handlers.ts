@@ -60,11 +60,14 @@ function describeFailure(check: TransactionCheck | undefined): string {
   return `the key ${check.key} ${problem}, ${result}: read it, and retry with its current rev`;
 }
 
-function describeValue({ value, rev, expires }: RevisedValue): object {
-  return { value: JSON.parse(value) as unknown, rev, expires };
+function describeValue(call: AtomicCall, { value, rev, expires }: RevisedValue): object {
+  return { value: JSON.parse(value) as unknown, rev, expires: call.atomics.toUnixTime(expires) };
 }
 
-const describeEntry = (entry: KeyedValue) => ({ key: entry.key, ...describeValue(entry) });
+const describeEntry = (call: AtomicCall, entry: KeyedValue) => ({
+  key: entry.key,
+  ...describeValue(call, entry),
+});
 const toEtagHeader = (rev: string | null) => ['etag', `"${rev}"`];
 
 export const handleTransaction: AtomicHandler = async (call) => {
@@ -75,7 +78,7 @@ export const handleTransaction: AtomicHandler = async (call) => {
   if (reads === undefined) return jsonReply({ rev, repeated: true });
   const read = transaction.reads.map((key, index) => [
     key,
-    reads[index] ? describeValue(reads[index]) : null,
+    reads[index] ? describeValue(call, reads[index]) : null,
   ]);
   return jsonReply({ read: Object.fromEntries(read), rev });
 };
@@ -85,7 +88,10 @@ export const handleGet: AtomicHandler = async (call) => {
   const reads = [parseKeyInPath(call.pathParameter)];
   const [content] = (await commit(call, parameters, { checks: [], reads, writes: [] }, 412)).reads ?? [];
   if (!content) return NOT_FOUND;
-  return { ...jsonReply({ found: true, ...describeValue(content) }), headers: toEtagHeader(content.rev) };
+  return {
+    ...jsonReply({ found: true, ...describeValue(call, content) }),
+    headers: toEtagHeader(content.rev),
+  };
 };
 
 export const handlePut: AtomicHandler = async (call) => {
@@ -129,7 +135,7 @@ function rejectConditions({ headers }: AtomicCall, advice: string): void {
 export const handleList: AtomicHandler = async (call) => {
   const parameters = new QueryParameters(call.query, PAGE_PARAMETERS);
   const { entries, next } = await run(call, parameters, 'list', toPageRequest(parameters));
-  return jsonReply({ entries: entries.map(describeEntry), cursor: toCursor(next) });
+  return jsonReply({ entries: entries.map((entry) => describeEntry(call, entry)), cursor: toCursor(next) });
 };
 
 /** Lets a backup find out with the read-only token that there is nothing. */
@@ -154,7 +160,7 @@ export const handleBackupPage: AtomicHandler = async (call) => {
     );
   return jsonReply({
     backup: page.backup,
-    entries: page.entries.map(describeEntry),
+    entries: page.entries.map((entry) => describeEntry(call, entry)),
     cursor: toCursor(page.next),
   });
 };

@@ -8,6 +8,7 @@ import { logEntryField } from '../../format/log-entry.ts';
 import { messageField } from '../../format/message.ts';
 import type { Input } from '../../node/input.ts';
 import type { LogEntry } from '../../node/log-entry.ts';
+import type { NodeOptions } from '../../node/node-options.ts';
 import type { Owner } from '../../node/ownership/epoch.ts';
 import type { RingChangeRequest } from '../../node/ownership/ring-change-request.ts';
 import type { Settings } from '../../node/settings.ts';
@@ -32,7 +33,7 @@ const DIGEST_FRAME = 4;
 const entriesField = list(logEntryField);
 
 /** The fields that have the same name in `FlightHeader` and in `StoredHeader`. */
-interface SharedHeaderFields {
+interface SharedHeaderFields extends Pick<NodeOptions, 'ring' | 'time'> {
   readonly id: NodeId;
   readonly incarnation: number;
   /** The peers to ask for the member list. */

@@ -101,7 +101,6 @@ export class Dialer {
     const { listener, tls } = this.#options;
     const refusalReason = listener.onHello(stream, hello);
     if (refusalReason !== undefined) return refusalReason;
-    this.#failureCount = 0;
     const { pipeSecret } = hello;
     if (pipeSecret)
       stream.attachPipe(Pipe.open(this.address, pipeSecret, tls(), (frame) => stream.receiveMessages(frame)));
@@ -111,7 +110,8 @@ export class Dialer {
   #handleClosed(stream: PeerStream, reason: string | undefined): void {
     const { listener, tls, onRefused } = this.#options;
     listener.onClosed(stream, reason);
-    const hadHandshake = stream.receivedHello !== undefined;
+    const hadHandshake = stream.isAccepted || (stream.receivedHello !== undefined && reason === undefined);
+    if (hadHandshake) this.#failureCount = 0;
     if (!this.#isStopped && !hadHandshake) {
       const isCertificateRefused = tls() !== undefined && NO_PEER_API.test(reason ?? '');
       onRefused(isCertificateRefused ? CERTIFICATE_REFUSED : (reason ?? 'it hung up'));

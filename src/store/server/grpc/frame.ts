@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import type { MethodDefinition } from '@grpc/grpc-js';
 import { loadSync } from '@grpc/proto-loader';
+import type { Handshake } from '../../node/cluster/handshake.ts';
 import { Reader } from '../codec/reader.ts';
 import { Writer } from '../codec/writer.ts';
 import type { TraceContext } from '../tracing/tracing.ts';
@@ -15,6 +16,15 @@ export const MESSAGE_FORMAT = 3;
  */
 export const CELL_FORMAT = 2;
 
+/** The fields of a `Hello` that depend only on the version. */
+export const CAPABILITIES = {
+  format: MESSAGE_FORMAT,
+  scansRanges: true,
+  transactions: true,
+  cellFormat: CELL_FORMAT,
+  datesAndFloors: true,
+};
+
 export function knowsCellFormat(hello: Hello | undefined): boolean {
   return (hello?.cellFormat ?? 1) >= CELL_FORMAT;
 }
@@ -23,15 +33,11 @@ export function knowsCellFormat(hello: Hello | undefined): boolean {
  * The handshake: the first frame that each side sends on a peer stream. Mirrors `Hello` in `peers.proto`; see
  * `toProtoFrame` for the names that differ.
  */
-export interface Hello extends RingIdentity {
+export interface Hello extends Handshake {
   /** The sender's `MESSAGE_FORMAT`. */
   readonly format: number;
-  /** The name of the sender's cluster (`--cluster`). */
-  readonly cluster: string;
   /** The sender's own node ID, incarnation and address. */
   readonly self: Address;
-  /** The replication factor, or `NOT_ADMITTING`. */
-  readonly replicas: number;
   /** Offers a pipe, a faster plain socket for this stream's messages. The dialing node presents it there. */
   readonly pipeSecret?: Buffer | null | undefined;
   /** A random nonce that identifies the sending process. Older versions do not send it. */
@@ -44,17 +50,8 @@ export interface Hello extends RingIdentity {
   readonly cellFormat?: number;
   /** Whether the sender understands `date-wanted` and `retire`. Versions up to 0.5.0 would close the stream. */
   readonly datesAndFloors?: boolean;
-}
-
-/** The value of `Hello.replicas` while the sender is in no cluster yet, and so cannot admit other nodes. */
-export const NOT_ADMITTING = 0;
-
-/** Identifies the ring that a node belongs to. Both fields are absent until the node has joined one. */
-export interface RingIdentity {
-  /** The ring's unique ID. Clusters that were founded separately differ in it, even if they share a name. */
-  readonly ring?: string;
-  /** The number of the ring's current version. */
-  readonly epoch?: number;
+  /** The sender's `StoredTime.offset`. */
+  readonly clockOffset?: number | undefined;
 }
 
 /** One frame of a peer stream. Mirrors `Frame` in `peers.proto`; exactly one field is set. */

@@ -3,6 +3,7 @@ import type { Socket } from 'node:net';
 import { type MethodDefinition, type ServerDuplexStream, status } from '@grpc/grpc-js';
 import type { NodeId } from '../../../base/model/ids.ts';
 import { messageField } from '../../format/message.ts';
+import { NOT_ADMITTING, type Standing } from '../../node/cluster/handshake.ts';
 import type { Message } from '../../node/message.ts';
 import { ShortKeyWriter } from '../codec/short-key-writer.ts';
 import { Writer } from '../codec/writer.ts';
@@ -14,16 +15,8 @@ import type { Tracing } from '../tracing/tracing.ts';
 import type { Address, AddressBook } from './address-book.ts';
 import { Dialer } from './dialer.ts';
 import { DuplicateNodes, type IsKnownProcess } from './duplicate-nodes.ts';
-import {
-  CELL_FORMAT,
-  type Frame,
-  type Hello,
-  knowsCellFormat,
-  MESSAGE_FORMAT,
-  NOT_ADMITTING,
-  type RingIdentity,
-} from './frame.ts';
-import { createReplyOnBehalf, isUnderstood } from './older-peers.ts';
+import { CAPABILITIES, type Frame, type Hello, knowsCellFormat } from './frame.ts';
+import { createReplyOnBehalf, isUnderstood, translateDate } from './older-peers.ts';
 import { Pipe, SECRET_BYTES } from './pipe.ts';
 import { PeerStream, type StreamListener } from './stream.ts';
 
@@ -47,13 +40,13 @@ export interface MeshOptions {
   readonly route: (address: string) => string;
   /** Returns the replication factor if this node can admit joining nodes; undefined until then. */
   readonly replicasIfAdmitting: () => number | undefined;
-  /** Returns the ID and the epoch of this node's ring, which the handshake announces. */
-  readonly ringIdentity: () => RingIdentity;
+  readonly standing: () => Standing & Pick<Hello, 'clockOffset'>;
   readonly receive: (from: NodeId, message: Message) => void;
-  /** Judges a peer with the same cluster name. Returns the reason to refuse it, or undefined to accept it. */
+  /** Judges a peer. Returns the reason to refuse it, or undefined to accept it. */
   readonly onHello: (hello: Hello) => string | undefined;
   /** Called when a connection to a dialed address ends before the handshake completes. */
   readonly onRefused: (address: string, reason: string) => void;
+  readonly onAccepted: (address: string) => void;
   /** Called when the address book has changed. */
   readonly onAddressesChanged: () => void;
   /** Undefined if tracing is off. */
@@ -72,6 +65,9 @@ export interface MeshOptions {
 export class Mesh {
   readonly #options: MeshOptions;
   readonly #streams = new Map<NodeId, PeerStream>();
+  /** Also those that are redundant, or still wait for the peer's Hello. */
+  readonly #openStreams = new Set<PeerStream>();
+  #announcedJson = '';
   /** One dialer per peer address. */
   readonly #dialers = new Map<string, Dialer>();
   /** Addresses that turned out to lead to this node. */
@@ -113,9 +109,25 @@ export class Mesh {
     return [...this.#streams.keys()].sort((a, b) => a - b);
   }
 
-  send(to: NodeId, message: Message): void {
+  listHellos(): readonly Hello[] {
+    return [...this.#streams.values()].flatMap(({ receivedHello }) => receivedHello ?? []);
+  }
+
+  /** If this node's Hello has changed, sends it to all peers, and judges them again. */
+  announce(): void {
+    const hello = this.#createHello();
+    if (JSON.stringify(hello) === this.#announcedJson) return;
+    this.#announcedJson = JSON.stringify(hello);
+    for (const stream of this.#openStreams) {
+      stream.sendHello(hello);
+      if (stream.receivedHello !== undefined) stream.updateHello(stream.receivedHello);
+    }
+  }
+
+  send(to: NodeId, original: Message): void {
     const stream = this.#streams.get(to);
-    if (stream === undefined) return;
+    const message = stream?.receivedHello?.idsAndTime ? original : translateDate(original);
+    if (stream === undefined || message === undefined) return;
     if (!isUnderstood(message, stream.receivedHello)) return this.#replyOnBehalf(to, message);
     const { tracing } = this.#options;
     if (tracing !== undefined)
@@ -163,7 +175,7 @@ export class Mesh {
       talkMethod,
       tls,
       tokens,
-      onOpened: (stream) => stream.sendHello(this.#createHello()),
+      onOpened: (stream) => this.#greet(stream),
       onRefused: (reason) => onRefused(address, reason),
       listener: this.#createListener(address),
     });
@@ -186,6 +198,11 @@ export class Mesh {
     const pipeSecret = randomBytes(SECRET_BYTES);
     this.#pipeOffers.set(pipeSecret.toString('hex'), stream);
     call.once('close', () => this.#pipeOffers.delete(pipeSecret.toString('hex')));
+    this.#greet(stream, pipeSecret);
+  }
+
+  #greet(stream: PeerStream, pipeSecret?: Buffer): void {
+    this.#openStreams.add(stream);
     stream.sendHello({ ...this.#createHello(), pipeSecret });
   }
 
@@ -223,18 +240,14 @@ export class Mesh {
   }
 
   #createHello(): Hello {
-    const { cluster, self, incarnation, replicasIfAdmitting, ringIdentity, nonce } = this.#options;
+    const { cluster, self, incarnation, replicasIfAdmitting, standing, nonce } = this.#options;
     return {
-      format: MESSAGE_FORMAT,
+      ...CAPABILITIES,
       cluster,
       self: { ...self, incarnation: incarnation() },
       replicas: replicasIfAdmitting() ?? NOT_ADMITTING,
-      ...ringIdentity(),
+      ...standing(),
       nonce,
-      scansRanges: true,
-      transactions: true,
-      cellFormat: CELL_FORMAT,
-      datesAndFloors: true,
     };
   }
 
@@ -243,7 +256,9 @@ export class Mesh {
     const { tracing, receive } = this.#options;
     return {
       onHello: (stream, hello) => this.#handleHello(stream, hello, dialedAddress),
+      onHelloChanged: (hello) => this.#options.onHello(hello),
       onAddresses: (stream, addresses) => {
+        this.#options.onAccepted(stream.receivedHello?.self.address ?? '');
         this.#learnAddresses(addresses);
         this.#endRedundantStream(stream);
       },
@@ -264,11 +279,9 @@ export class Mesh {
 
   /** Registers the sender of a Hello as a peer, or returns the reason to refuse it. */
   #handleHello(stream: PeerStream, hello: Hello, dialedAddress: string | undefined): string | undefined {
-    const { cluster, self, addressBook, onHello } = this.#options;
+    const { self, addressBook, onHello } = this.#options;
     const { node: peerId, incarnation } = hello.self;
-    if (hello.cluster !== cluster)
-      return `it belongs to the cluster '${hello.cluster}', and this node to '${cluster}': give the same --cluster`;
-    if (peerId === self.node) return this.#handleOwnNodeId(hello, dialedAddress);
+    if (peerId === self.node) return onHello(hello) ?? this.#handleOwnNodeId(hello, dialedAddress);
     // Older versions send no nonce, so only the incarnation number can reveal a stale process.
     const isStale = hello.nonce === undefined && incarnation < (addressBook.get(peerId)?.incarnation ?? 0);
     if (isStale) return `node ${peerId} has restarted since: this is an earlier incarnation of it`;
@@ -360,6 +373,7 @@ export class Mesh {
 
   #handleClosed(stream: PeerStream, reason: string | undefined, dialedAddress: string | undefined): void {
     const { peerId } = stream;
+    this.#openStreams.delete(stream);
     this.#duplicates.forget(stream);
     if (peerId !== undefined && this.#streams.get(peerId) === stream) {
       this.#streams.delete(peerId);

@@ -36,3 +36,14 @@ export function createReplyOnBehalf(message: Message): Message | undefined {
       return undefined;
   }
 }
+
+/** The least difference that a node can be set to tolerate. */
+const MIN_SKEW_MS = 1_000;
+
+/** Returns what a peer up to 0.6.0 gets instead. It would leap to its system clock if it saw a guess that differs. */
+export function translateDate(message: Message): Message | undefined {
+  if (message.kind === 'cluster-date') return { ...message, kind: 'date' };
+  return message.kind === 'date' && Math.abs(message.date - message.askedAt) > MIN_SKEW_MS
+    ? undefined
+    : message;
+}

@@ -26,6 +26,8 @@ export interface Call {
 export interface StreamListener {
   /** Called with the peer's handshake. Returns the reason to refuse the peer, or undefined to accept it. */
   readonly onHello: (stream: PeerStream, hello: Hello) => string | undefined;
+  /** Called with each later handshake. Returns the same as `onHello`. */
+  readonly onHelloChanged: (hello: Hello) => string | undefined;
   readonly onAddresses: (stream: PeerStream, addresses: readonly Address[]) => void;
   /** Called with the trace context of the messages that follow, if the peer has tracing on. */
   readonly onTraceContext: (stream: PeerStream, context: TraceContext) => void;
@@ -65,8 +67,11 @@ export class PeerStream {
   #wasAborted = false;
   /** The peer's handshake; undefined until it arrives. */
   receivedHello: Hello | undefined;
+  /** The first one, since older versions read no other. */
   sentHello: Hello | undefined;
   isPeerOutOfMemory = false;
+  /** Whether the peer has accepted this node's handshake, which it shows by sending its addresses. */
+  isAccepted = false;
 
   constructor(call: Call, { isOutbound, abortCall, listener }: PeerStreamOptions) {
     this.#call = call;
@@ -88,7 +93,7 @@ export class PeerStream {
   }
 
   sendHello(hello: Hello): void {
-    this.sentHello = hello;
+    this.sentHello ??= hello;
     this.#write({ hello });
   }
 
@@ -162,6 +167,8 @@ export class PeerStream {
   #receiveFrame({ hello, addresses, messages, mark: traceContext, room: memoryState }: Frame): void {
     if (this.#isClosed) return;
     if (this.receivedHello === undefined) return this.#receiveHello(hello ?? undefined);
+    if (hello) this.updateHello({ ...hello, self: this.receivedHello.self });
+    if (addresses) this.isAccepted = true;
     if (addresses?.known) this.#listener.onAddresses(this, addresses.known);
     if (traceContext) this.#listener.onTraceContext(this, traceContext);
     if (memoryState) this.isPeerOutOfMemory = memoryState.isFull === true;
@@ -178,6 +185,13 @@ export class PeerStream {
     if (reason === undefined) return;
     this.receivedHello = undefined;
     this.abort(reason);
+  }
+
+  /** Has the listener judge the peer again. */
+  updateHello(hello: Hello): void {
+    const reason = this.#listener.onHelloChanged(hello);
+    if (reason === undefined) this.receivedHello = hello;
+    else this.abort(reason);
   }
 
   /** Decodes and delivers a batch of messages. The pipe's last ones may arrive after the call has ended. */

@@ -39,7 +39,7 @@ export interface RingDescription {
 
 /** Describes the ring as this node sees it: the owners, their shares, and any pending change. */
 export function describeRing(node: LiveNode): RingDescription {
-  const epoch = node.core?.epoch;
+  const epoch = node.runtime?.epoch;
   if (epoch === undefined) return { epoch: null, pending: null, members: [] };
   const shares = computeShares(node);
   return {
@@ -60,7 +60,7 @@ function roundShare(share: number): number {
 
 /** Returns the ring's tokens in ascending order, as parallel arrays of their owners and positions. */
 function computeTokens(node: LiveNode) {
-  const ringOwners = node.core?.epoch?.owners ?? [];
+  const ringOwners = node.runtime?.epoch?.owners ?? [];
   const ids = Int32Array.from(ringOwners, ({ id }) => id);
   // A seat is an owner's zone and weight, which decide where its tokens are.
   const seats = Int32Array.from(ringOwners, ({ seat }) => seat);
@@ -92,7 +92,7 @@ export function describeArcs(node: LiveNode) {
   const { owners, positions } = computeTokens(node);
   const ids = [...new Set(owners)].sort((a, b) => a - b).map(nodeId);
   return {
-    epoch: node.core?.epoch?.number ?? null,
+    epoch: node.runtime?.epoch?.number ?? null,
     hash_seed: KEY_HIGH_SEED,
     addresses: ids.map((id) => node.addressOf(id)),
     away: ids.flatMap((id, index) => (node.memberHealth.byNode.get(id) === 'alive' ? [] : [index])),

@@ -96,7 +96,8 @@ export class KvRoutes {
         const version = decision?.version;
         const headers = ['etag', computeEtag(value)];
         if (version !== undefined) headers.push('record-version', formatVersion(version));
-        if (expires !== undefined) headers.push('record-expires', String(expires));
+        if (expires !== undefined)
+          headers.push('record-expires', String(this.#options.requestQueue.toUnixTime(expires)));
         if (ifNoneMatch !== undefined && matchesIfNoneMatch(ifNoneMatch, value))
           return sendNotModified(response, headers);
         const body = `{"found":true,"value":${value},"node_id":${this.#options.getNodeId()}}`;

@@ -40,7 +40,7 @@ export function handleMultiKeyRead(
   if (keys.length > LIMITS.keysPerRequest)
     throw badRequest(`${keys.length} keys at once; allowed: up to ${LIMITS.keysPerRequest}`);
   readKeys(requestQueue, keys, parameters, (results) =>
-    sendBody(response, 200, `{"results":${formatResults(results, parameters)}}`),
+    sendBody(response, 200, `{"results":${formatResults(results, parameters, requestQueue)}}`),
   );
 }
 
@@ -73,7 +73,10 @@ function listKeys(requestQueue: RequestQueue, response: ResponseWriter, paramete
     const contents = fillPage(page.keys, canUseLocalValues ? getLocalNewest : () => undefined);
     const sendValues = (remoteResults: readonly KeyResult[]): void => {
       const results = [...contents.localResults, ...remoteResults].sort(([a], [b]) => compareKeys(a, b));
-      sendPage(`"results":${formatResults(results, parameters)}`, contents.cursorKey ?? page.next);
+      sendPage(
+        `"results":${formatResults(results, parameters, requestQueue)}`,
+        contents.cursorKey ?? page.next,
+      );
     };
     if (contents.remoteKeys.length === 0) return sendValues([]);
     const readOptions = { level, timeoutMs: Math.max(0, deadline - performance.now()) };
@@ -127,19 +130,23 @@ function readKeys(
   );
 }
 
-function formatResults(results: readonly KeyResult[], { includesExpiry }: QueryParameters): string {
+function formatResults(
+  results: readonly KeyResult[],
+  { includesExpiry }: QueryParameters,
+  queue: RequestQueue,
+): string {
   const parts = results.map(
-    ([key, result]) => `${JSON.stringify(key)}:${formatResult(result, includesExpiry)}`,
+    ([key, result]) => `${JSON.stringify(key)}:${formatResult(result, includesExpiry, queue)}`,
   );
   return `{${parts.join(',')}}`;
 }
 
 /** Builds the JSON by hand, because stored values are already JSON text. */
-function formatResult(result: OperationResult, includesExpiry: boolean): string {
+function formatResult(result: OperationResult, includesExpiry: boolean, queue: RequestQueue): string {
   if (result.kind === 'failed' && result.reason === 'not-found') return '{"found":false}';
   if (result.kind !== 'ok') return '{"outcome":"failed"}';
   const expires =
-    includesExpiry && result.expires !== undefined ? `,"expires":${String(result.expires)}` : '';
+    includesExpiry && result.expires !== undefined ? `,"expires":${queue.toUnixTime(result.expires)}` : '';
   return `{"found":true,"value":${result.value ?? 'null'}${expires}}`;
 }
 

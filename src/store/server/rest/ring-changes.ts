@@ -61,10 +61,7 @@ export class RingChanges {
     const { epoch, address } = this.#node;
     // Nodes that are still joining (`target`) can be removed too.
     const id = [...epoch.owners, ...(epoch.target ?? [])].find((owner) => owner.id === requestedId)?.id;
-    if (id === undefined) {
-      const detail = `node ${requestedId} owns no part of the ring; GET /ring lists the owners`;
-      throw new Problem(404, 'No such node', detail);
-    }
+    if (id === undefined) return this.#confirmRemoved(requestedId as NodeId, mode);
     const handsOver = mode === 'graceful' || mode === 'permanent';
     if (handsOver && id === this.#node.id) return this.#requestRemoval(id, mode);
     checkNotLastOwner(epoch, id);
@@ -77,6 +74,25 @@ export class RingChanges {
       'Unreachable',
       `${address} cannot reach node ${id} at ${nodeAddress ?? 'any address'}: if it is lost for good, add --dead (in HTTP, ?dead=true)`,
     );
+  }
+
+  /** Answers a request to remove a node that is no owner, such as one that is repeated. */
+  async #confirmRemoved(id: NodeId, mode: RemovalMode): Promise<HttpReply> {
+    const node = this.#node;
+    // Only a running node itself knows whether it has left, or waits to join.
+    const address = node.mesh.connected().includes(id) ? node.addressOf(id) : null;
+    const path = `/cluster/nodes/${id}${mode === 'permanent' ? '?permanent=true' : ''}`;
+    const reply =
+      address && (await this.#httpClient.request('DELETE', address, path, { timeoutMs: REMOVAL_TIMEOUT_MS }));
+    if (reply) return reply;
+    if (id === node.id ? node.core?.hasLeft !== true : !node.getState().processes.latest.has(id))
+      throw new Problem(
+        404,
+        'No such node',
+        `node ${id} owns no part of the ring; GET /ring lists the owners`,
+      );
+    if (findOwner(await this.#confirmEpoch(mode), id) !== undefined) return this.remove(id, mode);
+    return jsonReply({ status: 'removed', node_id: id }, 202);
   }
 
   async #forwardRemoval(id: NodeId, address: string, mode: RemovalMode): Promise<HttpReply | undefined> {
@@ -132,6 +148,8 @@ export class RingChanges {
     // With `lost`, the change waits neither for the node's vote nor for its records.
     const lost = mode === 'forced' ? ({ lost: true } as const) : {};
     node.requestRingChange({ kind: 'leave', node: id, epoch: epoch.number, ...lost });
+    // A process that waits for the lost owners stores nothing, and keeps the request in memory until it runs.
+    if (node.core === undefined) return accepted;
     if (await this.#waitUntil(() => node.core?.hasUnsyncedRingRequest === false, SYNC_TIMEOUT_MS))
       return accepted;
     throw new Problem(
@@ -144,6 +162,9 @@ export class RingChanges {
   /** Returns the newest epoch. A removal that names an older one is void if the node has since rejoined, or been kept by `cancel`. */
   async #confirmEpoch(mode: RemovalMode): Promise<Epoch> {
     const isForced = mode === 'forced';
+    const { core, runtime, isClosing, failure } = this.#node;
+    const awaitsOwners = core === undefined && !runtime?.isIdTaken && !isClosing && failure === undefined;
+    if (isForced && awaitsOwners) return this.#node.epoch;
     const outcome = await this.#runAction(
       'confirm',
       isForced ? FORCED_CONFIRM_TIMEOUT_MS : CONFIRM_TIMEOUT_MS,

@@ -63,7 +63,7 @@ export function describeStatus(node: LiveNode, { cluster }: Configuration): obje
 
 /** Builds the body of `GET /nodes`: all members and ring owners, with their addresses and health. */
 export function describeNodes(node: LiveNode) {
-  const epoch = node.core?.epoch;
+  const epoch = node.runtime?.epoch;
   const owners = new Set(epoch?.owners.map(({ id }) => id));
   const health = node.memberHealth.byNode;
   const ids = [...new Set([...health.keys(), ...owners])].sort((a, b) => a - b);

@@ -71,6 +71,8 @@ export class RequestQueue {
   #isClosed = false;
   /** Admission hook, set by `MemoryLimit`. Throws to reject an operation. */
   checkOperation: (operation: Operation) => void = () => {};
+  /** Converts an expiry time for a response. Set by `ClockMonitor`. */
+  toUnixTime: (date: number) => number = (date) => date;
 
   /**
    * @param getRuntime returns undefined while the node is not serving

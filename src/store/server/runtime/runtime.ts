@@ -196,7 +196,7 @@ export class Runtime implements Effects {
     this.#step({ kind: 'predecessors-found', now: this.#now, nodes });
   }
 
-  /** Sets the node's date to its monotonic clock plus `offset`. */
+  /** Tells the node that the system clock shows the monotonic clock plus `offset`. */
   setClockOffset(offset: number): void {
     this.#step({ kind: 'clock-set', now: this.#now, offset });
   }

@@ -2,6 +2,8 @@ import { randomInt } from 'node:crypto';
 import { existsSync, mkdirSync } from 'node:fs';
 import { type NodeId, nodeId } from '../../../base/model/ids.ts';
 import { PRIVATE_FOLDER_MODE } from '../../../base/os/make-folder.ts';
+import type { StoredTime } from '../../node/clock/cluster-time.ts';
+import type { ClusterFacts } from '../../node/cluster/cluster-facts.ts';
 import { getErrorCode } from '../error-details.ts';
 import type { Address } from '../grpc/address-book.ts';
 import { DEFAULT_STORAGE, type Engine, type StorageName } from './engine.ts';
@@ -10,6 +12,7 @@ import { type Identity, readIdentity, writeIdentity } from './identity.ts';
 import { type FolderLock, LockedEngine, lockFolder } from './lock.ts';
 import { RemovalMarker } from './removal-marker.ts';
 import { checkRestoreComplete } from './restore-marker.ts';
+import { readSideFile, readStoredTime, type SideFile, writeSideFile } from './side-files.ts';
 import { StorageError, toStorageError } from './storage-error.ts';
 
 /** Node IDs must fit in a signed 32-bit integer. */
@@ -40,6 +43,8 @@ export class DataFolder {
   readonly #path: string | undefined;
   readonly #lock: FolderLock | undefined;
   #identity: Identity;
+  #ring: SideFile<'ring.json'> | undefined;
+  time: StoredTime | undefined;
   #ownershipTimer: NodeJS.Timeout | undefined;
 
   private constructor(
@@ -82,9 +87,17 @@ export class DataFolder {
         storedIdentity === undefined
           ? createIdentity(options, storage)
           : advanceIdentity(storedIdentity, options);
+      const ring = storedIdentity && readSideFile(path, 'ring.json');
+      const time = storedIdentity && readStoredTime(path, storedIdentity.incarnation);
+      // Before the identity, so that a crash in between does not look like the run of an earlier version.
+      if (time !== undefined)
+        writeSideFile(path, 'clock.json', { ...time, incarnation: identity.incarnation });
       const engine = new LockedEngine(await openEngine(storage, path), lock);
       writeIdentity(path, identity);
-      return new DataFolder(path, identity, engine, lock);
+      const folder = new DataFolder(path, identity, engine, lock);
+      folder.#ring = ring;
+      folder.time = time;
+      return folder;
     } catch (error) {
       lock.release();
       throw toStorageError(error, path);
@@ -123,19 +136,40 @@ export class DataFolder {
    * @throws StorageError if the write fails. The change stays in memory, and is saved by the next successful
    * update.
    */
-  updateIdentity(changes: {
-    readonly replicas?: number | undefined;
-    readonly peers?: readonly Address[];
-    readonly founder?: boolean;
-  }): void {
+  updateIdentity(changes: { readonly peers?: readonly Address[]; readonly founder?: boolean }): void {
     const { peers = this.#identity.peers, ...rest } = changes;
     this.#identity = { ...this.#identity, ...rest, peers: [...peers] };
+    this.#write((path) => writeIdentity(path, this.#identity));
+  }
+
+  get facts(): ClusterFacts {
+    return { ...this.#ring, isFounder: this.isFounder, replicas: this.replicationFactor };
+  }
+
+  /** @throws StorageError */
+  saveFacts({ isFounder: founder, replicas, ...ring }: ClusterFacts): void {
+    const identity = { ...this.#identity, founder, replicas };
+    this.#write((path) => {
+      writeSideFile(path, 'ring.json', ring);
+      writeIdentity(path, identity);
+    });
+    this.#ring = ring;
+    this.#identity = identity;
+  }
+
+  /** @throws StorageError */
+  saveTime(time: StoredTime): void {
+    this.#write((path) => writeSideFile(path, 'clock.json', { ...time, incarnation: this.incarnation }));
+    this.time = time;
+  }
+
+  #write(writeTo: (path: string) => void): void {
     if (this.#path === undefined) return;
     try {
       // A process that was paused may have lost the folder. Overwriting its successor's identity would cause
       // an incarnation number to be reused.
       this.#lock?.checkSync();
-      writeIdentity(this.#path, this.#identity);
+      writeTo(this.#path);
     } catch (error) {
       throw toStorageError(error, this.#path);
     }

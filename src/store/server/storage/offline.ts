@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { key } from '../../../base/model/ids.ts';
 import { isNewer, type StoredRecord } from '../../../base/model/record.ts';
 import type { Tick } from '../../../base/model/time.ts';
+import { findMedianOffset } from '../../node/clock/cluster-time.ts';
 import { DurableState } from '../../node/durability/durable-state.ts';
 import type { LogEntry } from '../../node/log-entry.ts';
 import { type Epoch, presentAndFutureOwners } from '../../node/ownership/epoch.ts';
@@ -12,6 +13,7 @@ import { DataFolder } from './folder.ts';
 import { readIdentity } from './identity.ts';
 import { lockFolder } from './lock.ts';
 import { beginRestore, checkRestoreComplete, endRestore } from './restore-marker.ts';
+import { readStoredTime } from './side-files.ts';
 import { StorageError, toStorageError } from './storage-error.ts';
 
 /** The merged data of stopped nodes. */
@@ -24,6 +26,8 @@ export interface OfflineData {
   readonly missingNodes: readonly number[];
   /** The number of unreadable log entries. */
   readonly corruptCount: number;
+  /** The time of the records minus Unix time. */
+  readonly clockOffset: number;
 }
 
 /**
@@ -54,7 +58,16 @@ export async function readStoppedNodes(path: string): Promise<OfflineData> {
   const missingNodes = (epoch === undefined ? [] : presentAndFutureOwners(epoch))
     .map(({ id }) => id)
     .filter((id) => !nodes.includes(id));
-  return { records: [...newestRecords.values()], nodeCount: folders.length, missingNodes, corruptCount };
+  const clockOffset = findMedianOffset(
+    folders.map((folder) => readStoredTime(folder, readIdentity(folder)?.incarnation ?? 0)?.offset ?? 0),
+  );
+  return {
+    records: [...newestRecords.values()],
+    nodeCount: folders.length,
+    missingNodes,
+    corruptCount,
+    clockOffset,
+  };
 }
 
 async function readNode(folder: string): Promise<DurableState> {
@@ -112,7 +125,7 @@ export async function restoreFolder(
     for await (const { key: name, value, expires } of values) {
       versionCounter += 1;
       const version = { counter: versionCounter, writer: folder.nodeId, incarnation: folder.incarnation };
-      // On a live node, a tick is a Unix millisecond, so the time needs no conversion.
+      // A new cluster's time begins as Unix time.
       const expiry = expires === undefined ? {} : { expires: expires as Tick };
       batch.push({ kind: 'put', record: { key: key(name), version, value, ...expiry } });
       if (batch.length >= ENTRIES_PER_WRITE) await flushBatch();
