@@ -80,5 +80,11 @@ export type OperationResult =
   | { readonly kind: 'failed'; readonly reason: 'token-reused' }
   | { readonly kind: 'unknown'; readonly reason: 'timeout' | 'partial-write' };
 
+/**
+ * The result of a retried write if its key no longer remembers whether an earlier attempt happened. It is
+ * recognized by identity, because the reasons are part of released types and traces.
+ */
+export const FORGOTTEN: OperationResult = { kind: 'unknown', reason: 'timeout' };
+
 /** The definite failure that is returned when too few replicas are reachable. */
 export const UNAVAILABLE = { kind: 'failed', reason: 'unavailable' } as const satisfies OperationResult;

@@ -7,7 +7,7 @@ const OPTION_NAMES = {
   delete: ['level', 'etag'],
   deletePrefix: ['level'],
   list: ['prefix', 'start', 'end', 'reverse', 'values', 'limit', 'level'],
-  watch: ['after', 'onReached'],
+  watch: ['after', 'onReached', 'wait'],
   transact: ['timeoutMs'],
   lock: ['holder', 'ttlMs', 'waitMs', 'signal'],
   campaign: ['holder', 'ttlMs', 'waitMs', 'signal'],

@@ -208,7 +208,7 @@ export class Client {
    * a node goes away or is cut off, the watch resumes on another. A slow consumer skips intermediate versions but always
    * gets the latest.
    * @throws WatchRefusedError if a node rejects the watch
-   * @throws UnreachableError if no node accepts the watch within the timeout
+   * @throws UnreachableError if no node accepts the watch within the timeout, unless `wait` is set
    */
   watch<Value = unknown>(target: Watched, options: WatchOptions = {}): AsyncGenerator<Change<Value>> {
     return this.#watch('/watch', target, options);
@@ -287,12 +287,13 @@ export class Client {
     target: Watched | { readonly lock: string },
     options: WatchOptions,
   ): AsyncGenerator<Change<Value>> {
-    const { after, onReached } = this.#check('watch', Object.values(target)[0] ?? '', options);
+    const { after, onReached, wait } = this.#check('watch', Object.values(target)[0] ?? '', options);
     return watchKeys<Value>({
       target,
       route,
       after,
       onReached,
+      wait,
       timeoutMs: this.#timeoutMs,
       firstNodeIndex: this.#watchCount++,
       addresses: () => {

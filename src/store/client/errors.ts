@@ -1,5 +1,5 @@
 /** What a user can do about a failed request. */
-const ADVICE_TEXTS = {
+export const ADVICE_TEXTS = {
   noNode: 'start a node there, or list other addresses in the option nodes',
   needsTls: 'if the nodes use TLS, pass the CA that signs their certificates in the option ca',
   noTls: 'leave out the option ca, or start the nodes with --tls-cert and --tls-key',
@@ -48,6 +48,11 @@ export class UnansweredError extends RequestError {
 
 export function isUnansweredWrite(error: unknown): boolean {
   return error instanceof UnansweredError && error.isWrite;
+}
+
+/** Whether waiting can help, which it cannot if the TLS settings do not match. */
+export function mayEndByItself({ advice }: UnreachableError): boolean {
+  return advice === undefined || advice === 'noNode';
 }
 
 /** Thrown for invalid client options. The message lists what is allowed. */

@@ -12,8 +12,9 @@ export type RequestKind = 'read' | 'idempotent-write' | 'plain-write';
  * - `refused`: the node answered 503, and the operation did not happen.
  * - `unanswered`: the node may have received the request, but did not respond.
  * - `unknown`: the node answered 503, and the operation may have happened.
+ * - `forgotten`: the same, but the store no longer remembers whether it did, so no retry can find out.
  */
-export type Failure = 'not-sent' | 'refused' | 'unanswered' | 'unknown';
+export type Failure = 'not-sent' | 'refused' | 'unanswered' | 'unknown' | 'forgotten';
 
 interface RetryRule {
   readonly mayRepeat: boolean;
@@ -32,18 +33,21 @@ export const RETRY_RULES: Readonly<Record<RequestKind, Readonly<Record<Failure, 
     unanswered: { mayRepeat: true, rank: 1 },
     refused: { mayRepeat: true, rank: 2 },
     unknown: { mayRepeat: true, rank: 2 },
+    forgotten: { mayRepeat: false, rank: 2 },
   },
   'idempotent-write': {
     'not-sent': { mayRepeat: true, rank: 0 },
     refused: { mayRepeat: true, rank: 1 },
     unanswered: { mayRepeat: true, rank: 2 },
     unknown: { mayRepeat: true, rank: 3 },
+    forgotten: { mayRepeat: false, rank: 3 },
   },
   'plain-write': {
     'not-sent': { mayRepeat: true, rank: 0 },
     refused: { mayRepeat: true, rank: 1 },
     unanswered: { mayRepeat: false, rank: 2 },
     unknown: { mayRepeat: false, rank: 3 },
+    forgotten: { mayRepeat: false, rank: 3 },
   },
 };
 
@@ -52,9 +56,19 @@ export function findFailure(result: AttemptResult): Failure | undefined {
   if (result.kind !== 'answered') return result.kind;
   const { status, body } = result.answer;
   if (status !== 503) return undefined;
-  const isUnknown =
-    typeof body === 'object' && body !== null && 'outcome' in body && body.outcome === 'unknown';
-  return isUnknown ? 'unknown' : 'refused';
+  const { outcome, forgotten } = (body ?? {}) as UnavailableBody;
+  if (outcome !== 'unknown') return 'refused';
+  return forgotten === true ? 'forgotten' : 'unknown';
+}
+
+/** A node's 503 has an `outcome`, or the `title` of a refusal. A proxy's has neither. */
+type UnavailableBody = Readonly<Partial<Record<'outcome' | 'forgotten' | 'title', unknown>>>;
+
+/** Whether a failed attempt may have taken effect. A proxy can send its 503 after it has passed the request on. */
+export function mayHaveTakenEffect(result: AttemptResult): boolean {
+  if (result.kind !== 'answered') return result.kind === 'unanswered';
+  const { outcome, title } = (result.answer.body ?? {}) as UnavailableBody;
+  return outcome === undefined ? title === undefined : outcome !== 'failed';
 }
 
 /** The statuses of a write whose conditions a node has tested, after looking for earlier attempts. */

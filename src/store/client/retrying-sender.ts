@@ -1,7 +1,15 @@
 import type { Answer } from './answer.ts';
 import type { Attempt, AttemptResult, Connections } from './connections.ts';
 import { createUnansweredError, createUnreachableError, mayBeTlsMismatch } from './errors.ts';
-import { backOff, findFailure, maxBackoffMs, RETRY_RULES, type RequestKind, tellsOutcome } from './retry.ts';
+import {
+  backOff,
+  findFailure,
+  maxBackoffMs,
+  mayHaveTakenEffect,
+  RETRY_RULES,
+  type RequestKind,
+  tellsOutcome,
+} from './retry.ts';
 import type { RingMap } from './ring-map.ts';
 import { PROBE_AFTER_MS, SilenceDetector } from './silence-detector.ts';
 
@@ -79,7 +87,7 @@ export class RetryingSender {
       if (result.kind === 'answered') this.#ring.markOutdated();
       else this.#ring.markUnresponsive(address);
       // From now on, the node must check whether an earlier attempt has already taken effect.
-      if (result.kind !== 'not-sent' && 'idempotency-key' in headers)
+      if (mayHaveTakenEffect(result) && 'idempotency-key' in headers)
         headers = { ...headers, 'idempotency-repeated': 'true' };
 
       const isRoundOver = (attempt + 1) % addresses.length === 0;

@@ -2,7 +2,7 @@ import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { tryParseJson } from '../../base/lib/json.ts';
 import type { StreamResult } from './connections.ts';
-import { createUnreachableError, mayBeTlsMismatch, UnreachableError } from './errors.ts';
+import { createUnreachableError, mayBeTlsMismatch, mayEndByItself, UnreachableError } from './errors.ts';
 import { type Change, parseChange, parseEvents } from './events.ts';
 import { backOff } from './retry.ts';
 
@@ -20,6 +20,8 @@ export interface WatchOptions {
    * values, also if there are none.
    */
   readonly onReached?: ((position: string) => void) | undefined;
+  /** Waits for as long as no node accepts the watch, and then resumes. By default it fails after `timeoutMs`. */
+  readonly wait?: boolean | undefined;
 }
 
 /** Statuses that are worth retrying: the node is not ready (503), or a proxy cannot reach it (502, 504). */
@@ -43,9 +45,10 @@ export async function* watchKeys<Value>(options: {
   /** The position to resume from, if any: the ID of the last server-sent event that was handled. */
   readonly after: string | undefined;
   readonly onReached: WatchOptions['onReached'];
+  readonly wait: WatchOptions['wait'];
   /** The index of the address to start with. */
   readonly firstNodeIndex: number;
-  /** The watch fails once all nodes have been unreachable for this long. */
+  /** Without `wait`, the watch fails once all nodes have been unreachable for this long. */
   readonly timeoutMs: number;
   /** Returns the nodes that are known now. */
   readonly addresses: () => readonly string[];
@@ -88,11 +91,16 @@ export async function* watchKeys<Value>(options: {
     failureCount += 1;
     const wereAllTried = failureCount >= addresses.length;
     if (wereAllTried && performance.now() - failingSince > options.timeoutMs) {
-      if (refusal !== undefined)
-        throw new UnreachableError(`${addresses.join(', ')} accepted no watch: ${refusal.message}`, {
-          cause: refusal,
-        });
-      throw createUnreachableError(addresses, connectionError, options.mayNeedTls());
+      const error =
+        refusal === undefined
+          ? createUnreachableError(addresses, connectionError, options.mayNeedTls())
+          : new UnreachableError(`${addresses.join(', ')} accepted no watch: ${refusal.message}`, {
+              cause: refusal,
+            });
+      // `observe`, which watches a lock, has no option `wait`.
+      if (!mayEndByItself(error) || 'lock' in options.target) throw error;
+      error.message += '; with the option wait, a watch waits for the nodes';
+      if (options.wait !== true) throw error;
     }
     await backOff(failureCount - 1);
   }

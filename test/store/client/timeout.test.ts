@@ -11,7 +11,7 @@ import { UnansweredError, UnreachableError } from '../../../src/store/client/err
 import { temporaryFolder } from '../../cli/application.ts';
 import { measureWaiting } from '../../waiting-time.ts';
 import { writeCertificate } from '../server/certificate.ts';
-import { listen } from '../server/clients.ts';
+import { listen, send } from '../server/clients.ts';
 import { openLoneServer } from '../server/lone-server.ts';
 
 /** An unresponsive node: it accepts connections, but never replies. */
@@ -188,4 +188,44 @@ test('a read with a short timeout also gets its reply from the next node', async
     found.map(({ status }) => status),
     [200, 200, 200, 200],
   );
+});
+
+test('a write is marked as repeated only after an attempt that may have taken effect', async (t) => {
+  const json = { 'content-type': 'application/json' };
+  const tell: Reply = (response) =>
+    void response.writeHead(200, json).end(response.req.headers['idempotency-repeated']);
+  const isMarkedAfter = async (...failures: readonly Reply[]) =>
+    (await openClient(t, [await openNode(t, ...failures, tell)], 60_000).create('key', 1)).body;
+  t.false(
+    await isMarkedAfter(refuse('failed'), (response) =>
+      response.writeHead(503, json).end('{"title":"Not ready"}'),
+    ),
+  );
+  t.true(await isMarkedAfter(refuse('unknown'), refuse('failed')));
+  t.true(await isMarkedAfter(hangUp));
+  t.true(await isMarkedAfter((response) => response.writeHead(503).end('a proxy has lost its connection')));
+});
+
+test.serial('a write is not retried once the store has forgotten whether it happened', async (t) => {
+  const { address } = await openLoneServer(t);
+  // A plain write erases what the key remembers.
+  await openClient(t, [address], 60_000).put('key', 'old');
+  let forwardedCount = 0;
+  const forward: Reply = async (response) => {
+    forwardedCount += 1;
+    const { url, headers } = response.req;
+    const { status, body } = await send(
+      'PUT',
+      `http://${address}${url}`,
+      '{"value":1}',
+      headers as Record<string, string>,
+    );
+    response.writeHead(status, { 'content-type': 'application/json' }).end(body);
+  };
+  const client = openClient(t, [await openNode(t, hangUp, forward)], 60_000);
+  t.like(await client.put('key', 1, { level: 'cas' }), {
+    status: 503,
+    body: { outcome: 'unknown', forgotten: true },
+  });
+  t.is(forwardedCount, 1);
 });

@@ -82,3 +82,24 @@ test('a watch without changes does not take its node for unresponsive', async (t
   t.is((await client.put('k', 1)).status, 200);
   t.like(await next, { value: { value: 1 } });
 });
+
+test('a watch outlasts an outage only with the option wait, which its error names', async (t) => {
+  let state: 'before' | 'down' | 'after' = 'before';
+  const address = await listen(t, ({ url = '' }, response) => {
+    if (!url.startsWith('/watch')) return void response.writeHead(404).end();
+    if (state === 'down') return void response.destroy();
+    response.end(url.includes('after=here') ? formatChange(2) : `id: here\n${formatChange(1)}`);
+  });
+  const [client, slower] = [
+    new Client({ nodes: [address], timeoutMs: 1, strict: true }),
+    new Client({ nodes: [address], timeoutMs: 500 }),
+  ];
+  t.teardown(() => Promise.all([client.close(), slower.close()]));
+  const [waiting, ending] = [client.watch({ key: 'k' }, { wait: true }), slower.watch({ key: 'k' })];
+  await Promise.all([waiting.next(), ending.next()]);
+  state = 'down';
+  const resumed = waiting.next();
+  await t.throwsAsync(ending.next(), { instanceOf: UnreachableError, message: /the option wait/ });
+  state = 'after';
+  t.like(await resumed, { value: { value: 2 } });
+});

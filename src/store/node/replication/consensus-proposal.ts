@@ -1,6 +1,7 @@
 import { must } from '../../../base/lib/assert.ts';
 import { NO_NODES, type NodeId, type RequestId } from '../../../base/model/ids.ts';
 import {
+  FORGOTTEN,
   type Operation,
   type OperationResult,
   UNAVAILABLE,
@@ -209,7 +210,7 @@ export function planProposal(
 
   // The lineage no longer shows whether this write was applied, and applying it twice would be wrong.
   if (maxLineageWrites > 0 && mayHaveBeenApplied(proposal, newest))
-    return planWithoutWrite(/* record */ undefined, OUTCOME_UNKNOWN);
+    return planWithoutWrite(/* record */ undefined, FORGOTTEN);
 
   const reason = checkPrecondition(operation, newest?.value ?? null);
   if (reason !== undefined) {

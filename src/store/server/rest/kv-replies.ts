@@ -1,11 +1,17 @@
 /** The responses of `/kv/{key}` other than a value. Their statuses and bodies are part of the released API. */
 
 import type { Key } from '../../../base/model/ids.ts';
-import type { OperationResult } from '../../../base/model/operation.ts';
+import { FORGOTTEN, type OperationResult } from '../../../base/model/operation.ts';
 import { formatVersion } from '../../../base/model/version.ts';
 import type { DecisionNote } from '../runtime/runtime.ts';
 import { Problem } from './problem.ts';
 import { type ResponseWriter, sendBody } from './reply.ts';
+
+const FORGOTTEN_FIELDS = {
+  forgotten: true,
+  detail:
+    'the result is unknown, since the key no longer remembers whether an earlier attempt happened: read the key instead of retrying',
+};
 
 export function sendNotFound(response: ResponseWriter): void {
   sendBody(response, 404, '{"found":false}');
@@ -38,7 +44,13 @@ export function sendUnavailable(response: ResponseWriter, result: OperationResul
     outcome === 'failed'
       ? 'it was not done in time, and nothing was changed: too few replicas replied, or other clients wrote the same key; retry'
       : 'the result is unknown, since too few replicas replied in time, or other clients wrote the same key: read the key to see whether it happened';
-  const body = JSON.stringify({ status: 'partial_failure', replicas: storedCount, outcome, detail });
+  const body = JSON.stringify({
+    status: 'partial_failure',
+    replicas: storedCount,
+    outcome,
+    detail,
+    ...(result === FORGOTTEN && FORGOTTEN_FIELDS),
+  });
   sendBody(response, 503, body, ['retry-after', '1']);
 }
 
