@@ -12,6 +12,7 @@ import type { Answer } from '../../store/client/answer.ts';
 import type { Client } from '../../store/client/client.ts';
 import { UnansweredError, UnreachableError } from '../../store/client/errors.ts';
 import { err, out } from '../output.ts';
+import { ProgressLine } from '../progress-line.ts';
 import { findProblemMessage, formatResponse, withRequestErrors } from './request.ts';
 
 const VERBS = ['read', 'write', 'delete', 'cas', 'txn'] as const;
@@ -116,12 +117,15 @@ class Bench {
   /** The keys that may have been written, in the two key spaces. */
   readonly #keys = new Set<string>();
   readonly #transactionKeys = new Set<string>();
+  /** How many keys the measurement uses. */
+  #keyCount: number;
   #writeCount = 0;
   #isStopped = false;
 
   constructor(client: Client, plan: BenchPlan) {
     this.#client = client;
     this.#plan = plan;
+    this.#keyCount = plan.keyCount;
     this.#padding = 'x'.repeat(plan.valueBytes);
     this.#casPrefix = plan.mix.has('write') ? `${this.prefix}cas-` : this.prefix;
   }
@@ -130,9 +134,12 @@ class Bench {
     this.#isStopped = true;
   }
 
-  /** Writes each key once. Throws `UserError` if the cluster refuses what is to be measured. */
+  /**
+   * Writes each key once, but for no longer than the measurement will take.
+   * @throws UserError if the cluster refuses what is to be measured
+   */
   async fill(): Promise<void> {
-    const { mix, keyCount } = this.#plan;
+    const { mix, keyCount, keysPerTransaction, durationMs } = this.#plan;
     const check = ({ status, body }: Answer) => {
       if (status !== 200) throw badInput(findProblemMessage(body) ?? formatResponse(body));
     };
@@ -140,18 +147,23 @@ class Bench {
     check(await this.#client.ask('GET', '/ring'));
     if (mix.has('txn')) check(await this.#send('txn'));
     const plainVerbs = [...mix.keys()].filter((verb) => verb !== 'txn' && verb !== 'delete');
-    const keys = [...new Set(plainVerbs.map((verb) => this.#getPrefix(verb)))].flatMap((prefix) =>
-      Array.from({ length: keyCount }, (_, index) => prefix + index),
-    );
-    await this.#forEach(keys, async (key) => {
-      if (this.#isStopped) return;
-      this.#keys.add(key);
-      check(await this.#client.put(key, this.#createValue()));
+    const prefixes = new Set(plainVerbs.map((verb) => this.#getPrefix(verb)));
+    if (prefixes.size === 0) return;
+    const deadline = performance.now() + durationMs;
+    const isOver = (index: number) =>
+      this.#isStopped || (index >= keysPerTransaction && performance.now() > deadline);
+    this.#keyCount = await this.#forEach('keys written', keyCount, isOver, async (index) => {
+      for (const prefix of prefixes) {
+        this.#keys.add(prefix + index);
+        check(await this.#client.put(prefix + index, this.#createValue()));
+      }
     });
+    if (this.#keyCount < keyCount && !this.#isStopped)
+      err.line(`measuring with the ${this.#keyCount} of ${keyCount} keys that were written within --time`);
   }
 
   async measure() {
-    const { mix, clientCount, durationMs, level, keyCount, valueBytes } = this.#plan;
+    const { mix, clientCount, durationMs, level, valueBytes } = this.#plan;
     const tallies = [...mix].map(([verb, weight]) => ({
       verb,
       weight,
@@ -184,7 +196,10 @@ class Bench {
         }
       }
     };
-    await Promise.all(Array.from({ length: clientCount }, runClient));
+    const progress = new ProgressLine(Math.ceil(durationMs / 1_000));
+    const timer = setInterval(() => progress.step('seconds measured'), 1_000);
+    await Promise.all(Array.from({ length: clientCount }, runClient)).finally(() => clearInterval(timer));
+    err.clearProgress();
     const seconds = (performance.now() - startedAt) / 1_000;
     const results = tallies.map(({ verb, micros, conflicts, failed }) => {
       const toMillis = (value: number) => (micros.count === 0 ? null : value / 1_000);
@@ -200,7 +215,7 @@ class Bench {
         latency_ms: latencies,
       };
     });
-    return { clients: clientCount, seconds, level, keys: keyCount, value_bytes: valueBytes, results };
+    return { clients: clientCount, seconds, level, keys: this.#keyCount, value_bytes: valueBytes, results };
   }
 
   /** Returns whether all keys are gone. Gives up at the first one that cannot be deleted. */
@@ -212,12 +227,18 @@ class Bench {
         this.#client.txn({ delete: transactionKeys.slice(start, start + KEYS_PER_DELETION) }),
       );
     let isComplete = true;
-    await this.#forEach(deletions, async (deleteKeys) => {
-      for (let attempt = 0; attempt < DELETION_ATTEMPTS && isComplete; attempt += 1)
-        // 501: the cluster has no transactions, so nothing was written.
-        if ([200, 404, 501].includes((await deleteKeys().catch(toFailure)).status)) return;
-      isComplete = false;
-    });
+    await this.#forEach(
+      'deletions',
+      deletions.length,
+      () => !isComplete,
+      async (index) => {
+        const deleteKeys = must(deletions[index], 'a deletion');
+        for (let attempt = 0; attempt < DELETION_ATTEMPTS && isComplete; attempt += 1)
+          // 501: the cluster has no transactions, so nothing was written.
+          if ([200, 404, 501].includes((await deleteKeys().catch(toFailure)).status)) return;
+        isComplete = false;
+      },
+    );
     return isComplete;
   }
 
@@ -231,8 +252,8 @@ class Bench {
   }
 
   async #send(verb: Exclude<Verb, 'delete'>): Promise<Answer> {
-    const { level, keyCount, keysPerTransaction } = this.#plan;
-    const drawKey = () => this.#getPrefix(verb) + randomInt(keyCount);
+    const { level, keysPerTransaction } = this.#plan;
+    const drawKey = () => this.#getPrefix(verb) + randomInt(this.#keyCount);
     const key = drawKey();
     if (verb === 'read') return this.#client.get(key, { level });
     if (verb === 'write') return this.#client.put(key, this.#createValue(), { level });
@@ -257,14 +278,28 @@ class Bench {
     return `${++this.#writeCount}${this.#padding}`.slice(0, this.#plan.valueBytes);
   }
 
-  /** Works on all items with as many requests at once as there are clients. Rejects when all of them have ended. */
-  async #forEach<Item>(items: readonly Item[], work: (item: Item) => Promise<void>): Promise<void> {
-    const remaining = items.values();
+  /**
+   * Works on the indexes below `count`, with as many at once as there are clients, and shows the progress.
+   * Returns how many it has begun before `isOver`. Rejects only when all clients have ended.
+   */
+  async #forEach(
+    label: string,
+    count: number,
+    isOver: (index: number) => boolean,
+    work: (index: number) => Promise<void>,
+  ): Promise<number> {
+    const progress = new ProgressLine(count);
+    let next = 0;
     const workers = Array.from({ length: this.#plan.clientCount }, async () => {
-      for (const item of remaining) await work(item);
+      while (next < count && !isOver(next)) {
+        await work(next++);
+        progress.step(label);
+      }
     });
-    for (const worker of await Promise.allSettled(workers))
-      if (worker.status === 'rejected') throw worker.reason;
+    const results = await Promise.allSettled(workers);
+    err.clearProgress();
+    for (const result of results) if (result.status === 'rejected') throw result.reason;
+    return next;
   }
 }
 

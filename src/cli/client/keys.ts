@@ -45,9 +45,9 @@ export async function put(flags: PutFlags): Promise<ExitStatus> {
   const ttlMs = flags.ttl === undefined ? undefined : parseDuration(flags.ttl, '--ttl', LIMITS.ttlMs);
   const client = createClient(flags);
   const value = parse(flags.value === PIPED_VALUE ? await readStandardInput() : flags.value);
-  if (flags.ifAbsent === true) return sendAndPrint(() => client.create(key, value, { ttlMs }));
+  if (flags.ifAbsent === true) return sendAndPrint(client, () => client.create(key, value, { ttlMs }));
   const etag = flags.ifPresent === true ? '*' : findEtag(ifValue, parse);
-  return sendAndPrint(() => client.put(key, value, { level, ttlMs, keepTtl, etag }));
+  return sendAndPrint(client, () => client.put(key, value, { level, ttlMs, keepTtl, etag }));
 }
 
 export function deleteKeys(
@@ -55,10 +55,11 @@ export function deleteKeys(
 ): Promise<ExitStatus> {
   const { key, prefix, level, ifValue } = flags;
   checkFlagLength('--prefix', prefix);
-  if (prefix !== undefined) return sendAndPrint(() => createClient(flags).deletePrefix(prefix, { level }));
+  const client = createClient(flags);
+  if (prefix !== undefined) return sendAndPrint(client, () => client.deletePrefix(prefix, { level }));
   if (key === undefined) throw badUsage('delete needs a key, or --prefix');
   const etag = findEtag(ifValue, parseValueArgument);
-  return sendAndPrint(() => createClient(flags).delete(key, { level, etag }));
+  return sendAndPrint(client, () => client.delete(key, { level, etag }));
 }
 
 /** Prints one line per key, until there are no more or stdout is closed. */
@@ -76,9 +77,10 @@ export async function list(
   const limit =
     flags.limit === undefined ? undefined : parseInteger(flags.limit, '--limit', 1, Number.MAX_SAFE_INTEGER);
   const options = { prefix, start, end, reverse, values, level, limit };
+  const client = createClient(flags);
   try {
     await withRequestErrors(async () => {
-      for await (const entry of createClient(flags).list(options)) {
+      for await (const entry of client.list(options)) {
         out.lines([flags.json === true ? JSON.stringify(entry) : formatEntry(entry)]);
         if (!out.isOpen) break;
       }
@@ -86,6 +88,7 @@ export async function list(
   } catch (error) {
     if (!(error instanceof ListRefusedError)) throw error;
     err.line(formatProblem(error.status, error.message));
+    if (error.status >= 500) await client.printAdvice(undefined, error.message);
     return exitStatusFor(error.status);
   }
   return EXIT.ok;

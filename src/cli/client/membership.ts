@@ -2,19 +2,21 @@
 
 import { formatCount } from '../../base/lib/words.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
-import type { Client } from '../../store/client/client.ts';
 import { err, out } from '../output.ts';
+import type { CommandClient } from './command-client.ts';
 import { formatRing, hasField, type RingResponse } from './format-responses.ts';
 import { type ClientFlags, createClient, printResponse, withRequestErrors } from './request.ts';
 
 const POLL_INTERVAL_MS = 200;
+/** A change that takes this many polls may be stuck, for example until another lost node is removed too. */
+const POLLS_PER_ADVICE = 15;
 const OWNER_STATE = 'owner';
 
 /** Asks the cluster's controller to start another node, and waits until it owns part of the ring. */
 export async function addNode(flags: ClientFlags): Promise<ExitStatus> {
   const client = createClient(flags);
   const answer = await withRequestErrors(() => client.ask('POST', '/cluster/nodes'));
-  if (answer.status !== 202) return printResponse(answer);
+  if (answer.status !== 202) return printResponse(client, answer);
   const { address } = answer.body as { readonly address: string };
   return waitForChange(client, (ring) =>
     ring.members.some((member) => member.address === address && member.state === OWNER_STATE),
@@ -31,13 +33,16 @@ export async function removeNode(flags: ClientFlags, nodeId: number, query: stri
   // Ask first: once the node has left, it may no longer answer.
   const warning = await findTooFewNodesWarning(client, nodeId);
   const answer = await withRequestErrors(() => client.ask('DELETE', `/cluster/nodes/${nodeId}${query}`));
-  if (answer.status !== 202) return printResponse(answer);
+  if (answer.status !== 202) return printResponse(client, answer);
   if (warning !== undefined) err.line(warning);
   return waitForChange(client, (ring) => !ring.members.some((member) => member.node_id === nodeId));
 }
 
 /** Returns a warning if removing a node would leave fewer nodes than the replication factor. */
-async function findTooFewNodesWarning(client: Client, leavingNode: number): Promise<string | undefined> {
+async function findTooFewNodesWarning(
+  client: CommandClient,
+  leavingNode: number,
+): Promise<string | undefined> {
   const ring = await withRequestErrors(() => client.ask('GET', '/ring'));
   const status = await withRequestErrors(() => client.ask('GET', '/status'));
   if (!isRing(ring.body) || !hasField(status.body, 'replica_count')) return undefined;
@@ -55,10 +60,13 @@ async function findTooFewNodesWarning(client: Client, leavingNode: number): Prom
 }
 
 /** Polls `/ring` and prints its progress until no change is pending and `isDone` returns true. */
-async function waitForChange(client: Client, isDone: (ring: RingResponse) => boolean): Promise<ExitStatus> {
+async function waitForChange(
+  client: CommandClient,
+  isDone: (ring: RingResponse) => boolean,
+): Promise<ExitStatus> {
   let lastPrinted = '';
-  for (;;) {
-    const { status, body } = await withRequestErrors(() => client.ask('GET', '/ring'));
+  for (let poll = 1; ; poll += 1) {
+    const { status, body, address } = await withRequestErrors(() => client.ask('GET', '/ring'));
     const [progressLine = '', ...table] = status === 200 ? formatRing(body) : [];
     if (progressLine !== '' && progressLine !== lastPrinted) out.line(progressLine);
     lastPrinted = progressLine;
@@ -66,6 +74,7 @@ async function waitForChange(client: Client, isDone: (ring: RingResponse) => boo
       out.lines(table);
       return EXIT.ok;
     }
+    if (poll % POLLS_PER_ADVICE === 0) await client.printAdvice(address);
     await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
   }
 }

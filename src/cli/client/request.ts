@@ -8,10 +8,11 @@ import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { explainFileError } from '../../base/os/system-error.ts';
 import { badInput, badUsage, UserError, withinLimits } from '../../base/os/user-error.ts';
 import type { Answer } from '../../store/client/answer.ts';
-import { Client } from '../../store/client/client.ts';
 import {
+  ADVICE_TEXTS,
   type Advice,
   isUnansweredWrite,
+  mayEndByItself,
   OptionsError,
   UnansweredError,
   UnreachableError,
@@ -19,6 +20,7 @@ import {
 import { LIMITS } from '../../store/server/limits.ts';
 import { findLossyNumber } from '../../store/server/rest/lossy-number.ts';
 import { readEnvironmentVariable } from '../environment.ts';
+import { CommandClient } from './command-client.ts';
 import { err, out } from './escaped-output.ts';
 import { hasField } from './format-responses.ts';
 
@@ -38,7 +40,7 @@ export function createClient(
     tlsCa = readEnvironmentVariable('ORRERY_TLS_CA'),
   }: ClientFlags,
   options: { readonly connections?: number } = {},
-): Client {
+): CommandClient {
   if (at.includes('@'))
     throw badUsage('--at contains an @; allowed: host:port, with the token in --token or ORRERY_TOKEN');
   const nodes = at.split(',').map((address) => address.trim());
@@ -49,25 +51,39 @@ export function createClient(
         : explainFileError(`--tls-ca ${tlsCa}`, () => readFileSync(tlsCa, 'utf8'));
     // V8 would optimize undici's parser at the first response, which takes as long as the rest of the command.
     setFlagsFromString('--wasm-tiering-budget=1000000000');
-    return new Client({ nodes, token, ca, ...options });
+    return new CommandClient({ nodes, token, ca, ...options });
   } catch (error) {
     throw error instanceof OptionsError ? badUsage(`--at: ${error.message}`) : error;
   }
 }
 
 /** Sends a request, and prints the response. Throws a `UserError` if no node can be reached. */
-export async function sendAndPrint(
-  send: () => Promise<Answer>,
+export async function sendAndPrint(client: CommandClient, send: () => Promise<Answer>): Promise<ExitStatus> {
+  return printResponse(client, await withRequestErrors(send));
+}
+
+/** Implements `status`, `nodes` and `ring`. A stuck node answers them too, so its advice follows any response. */
+export async function printState(
+  client: CommandClient,
+  path: string,
   formatBody?: FormatBody,
 ): Promise<ExitStatus> {
-  return printResponse(await withRequestErrors(send), formatBody);
+  const answer = await withRequestErrors(() => client.ask('GET', path));
+  const status = await printResponse(client, answer, formatBody);
+  if (status === EXIT.ok) await client.printAdvice(answer.address);
+  return status;
 }
 
 /** Prints a response to stdout, or its error to stderr, and returns the matching exit status. */
-export function printResponse({ status, body }: Answer, formatBody?: FormatBody): ExitStatus {
+export async function printResponse(
+  client: CommandClient,
+  { status, body, address }: Answer,
+  formatBody?: FormatBody,
+): Promise<ExitStatus> {
   const problem = findProblemMessage(body);
   if (problem === undefined) out.line(formatResponse(body, formatBody));
   else err.line(problem);
+  if (status >= 500) await client.printAdvice(address, problem);
   return hasUnknownOutcome(body) ? EXIT.undecided : exitStatusFor(status);
 }
 
@@ -76,20 +92,25 @@ export function hasUnknownOutcome(body: unknown): boolean {
   return hasField(body, 'outcome') && body.outcome === 'unknown';
 }
 
-/** Calls `send`, converting connection failures and missing replies to a `UserError`. */
-export async function withRequestErrors<T>(send: () => Promise<T>): Promise<T> {
+/**
+ * Calls `send`, converting connection failures and missing replies to a `UserError`.
+ * @param outageAdvice ends the message if waiting can help
+ */
+export async function withRequestErrors<T>(send: () => Promise<T>, outageAdvice = ''): Promise<T> {
   try {
     return await send();
   } catch (error) {
     if (!(error instanceof UnreachableError || error instanceof UnansweredError)) throw error;
     const flagAdvice = error.advice && FLAG_ADVICE[error.advice];
-    const message = flagAdvice === undefined ? error.message : `${error.problem}: ${flagAdvice}`;
+    let message = flagAdvice === undefined ? error.problem : `${error.problem}: ${flagAdvice}`;
+    if (error instanceof UnreachableError && mayEndByItself(error)) message += outageAdvice;
     throw new UserError(isUnansweredWrite(error) ? EXIT.undecided : EXIT.badInput, message);
   }
 }
 
 /** The client's advice names its options. On the command line, it has to name flags instead. */
-const FLAG_ADVICE: Partial<Record<Advice, string>> = {
+const FLAG_ADVICE: Record<Advice, string> = {
+  ...ADVICE_TEXTS,
   noNode: 'start a node there, or choose other addresses with --at',
   needsTls: 'if the nodes use TLS, give the CA that signs their certificates with --tls-ca',
   noTls: 'leave out --tls-ca and ORRERY_TLS_CA, or start the nodes with --tls-cert and --tls-key',

@@ -2,7 +2,7 @@ import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import type { Client } from '../../store/client/client.ts';
 import type { Change } from '../../store/client/events.ts';
-import { type Watched, WatchRefusedError } from '../../store/client/watch.ts';
+import { type Watched, type WatchOptions, WatchRefusedError } from '../../store/client/watch.ts';
 import { err, out } from './escaped-output.ts';
 import { formatProblem, withRequestErrors } from './request.ts';
 
@@ -14,16 +14,16 @@ import { formatProblem, withRequestErrors } from './request.ts';
 export async function watch(
   client: Client,
   target: Watched,
-  { after, json }: { readonly after: string | undefined; readonly json: boolean },
+  { after, wait, json }: Pick<WatchOptions, 'after' | 'wait'> & { readonly json: boolean },
 ): Promise<ExitStatus> {
   err.line(`watching ${formatTarget(target)}, until Ctrl-C`);
   try {
     await withRequestErrors(async () => {
-      for await (const change of client.watch(target, { after })) {
+      for await (const change of client.watch(target, { after, wait })) {
         out.lines([json ? JSON.stringify(change) : formatChange(change)]);
         if (!out.isOpen) break;
       }
-    });
+    }, '; with --wait, a watch waits for the nodes');
   } catch (error) {
     throw error instanceof WatchRefusedError ? badInput(formatProblem(error.status, error.message)) : error;
   }

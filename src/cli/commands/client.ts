@@ -1,7 +1,7 @@
 /** Declares the commands that send requests to a running cluster. They are implemented in `cli/client`. */
 import type { Argv } from 'yargs';
 import { readEnvironmentVariable } from '../environment.ts';
-import { defineCommand, type GlobalFlags, textFlag } from '../flags.ts';
+import { defineCommand, type GlobalFlags, switchFlag, textFlag } from '../flags.ts';
 
 /** Default addresses of the first three nodes of a local cluster. Only one of them has to be reachable. */
 const LOCAL_NODES = '127.0.0.1:5001,127.0.0.1:5002,127.0.0.1:5003';
@@ -50,7 +50,8 @@ export const getCommand = defineCommand({
   builder: declareKeyCommandFlags,
   run: async ({ key, level, ...flags }) => {
     const { sendAndPrint, createClient } = await import('../client/request.ts');
-    return sendAndPrint(() => createClient(flags).get(key, { level }));
+    const client = createClient(flags);
+    return sendAndPrint(client, () => client.get(key, { level }));
   },
 });
 
@@ -117,10 +118,9 @@ export const createStatusCommand = (route: 'status' | 'nodes' | 'ring', describe
     describe,
     builder: declareJsonCommandFlags,
     run: async ({ json = false, ...flags }) => {
-      const { sendAndPrint, createClient } = await import('../client/request.ts');
+      const { printState, createClient } = await import('../client/request.ts');
       const { RESPONSE_FORMATS } = await import('../client/format-responses.ts');
-      const send = () => createClient(flags).ask('GET', `/${route}`);
-      return sendAndPrint(send, json ? undefined : RESPONSE_FORMATS[route]);
+      return printState(createClient(flags), `/${route}`, json ? undefined : RESPONSE_FORMATS[route]);
     },
   });
 
@@ -135,12 +135,13 @@ export const watchCommand = defineCommand({
       })
       .option('prefix', textFlag('prefix of the keys to watch'))
       .option('after', textFlag('position printed by --json to resume from, or "now" to skip current values'))
+      .option('wait', switchFlag('wait while no node serves, and then resume'))
       .conflicts('key', 'prefix'),
-  run: async ({ key, prefix = '', after, json = false, ...flags }) => {
+  run: async ({ key, prefix = '', after, wait, json = false, ...flags }) => {
     const { createClient } = await import('../client/request.ts');
     const { watch } = await import('../client/watch.ts');
     const target = key === undefined ? { prefix } : { key };
-    return watch(createClient(flags), target, { after, json });
+    return watch(createClient(flags), target, { after, wait, json });
   },
 });
 
