@@ -59,6 +59,10 @@ export class ClusterFile {
     return nextNode;
   }
 
+  hasAllocated(nodeId: number): boolean {
+    return Number.isInteger(nodeId) && nodeId >= 1 && nodeId < this.#state.nextNode;
+  }
+
   /** The numbers of the current workers. */
   get workers(): readonly number[] {
     return this.#state.workers;

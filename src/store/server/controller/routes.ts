@@ -197,8 +197,9 @@ export function createControllerHandler(
   };
 }
 
-function removeNode(pool: WorkerPool, nodeId: number, query: string): Promise<HttpReply> | HttpReply {
+async function removeNode(pool: WorkerPool, nodeId: number, query: string): Promise<HttpReply> {
   const mode = parseRemovalMode(query);
+  if (await pool.isRemoved(nodeId)) return jsonReply({ status: 'removed', node_id: nodeId }, 202);
   if (mode === 'dead' || mode === 'forced') return pool.removeDead(nodeId, query);
   // The controller never restarts a node that has left, so each removal is permanent.
   pool.remove(nodeId);

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { majorityOf } from '../../../base/lib/numbers.ts';
 import { HttpClient, type HttpResponse } from '../http-client.ts';
+import type { RingDescription } from '../rest/describe-ring.ts';
 import { Problem } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';
 import { REMOVAL_TIMEOUT_MS } from '../rest/ring-changes.ts';
@@ -13,6 +14,7 @@ import type { Tokens } from '../tokens.ts';
 import { ClusterFile } from './cluster-file.ts';
 import { FaultLog } from './fault-log.ts';
 import type { Incident } from './incident.ts';
+import { MemoryRecovery } from './memory-recovery.ts';
 import { Worker } from './worker.ts';
 
 export interface ControllerOptions {
@@ -66,6 +68,7 @@ export class WorkerPool {
   readonly #clusterFile: ClusterFile;
   readonly httpClient: HttpClient;
   readonly #onChange: () => void;
+  readonly #recovery: MemoryRecovery;
   readonly faults = new FaultLog();
   #isStopped = false;
 
@@ -74,6 +77,12 @@ export class WorkerPool {
     this.#options = options;
     this.#onChange = onChange;
     this.httpClient = new HttpClient(options);
+    this.#recovery = new MemoryRecovery({
+      ...options,
+      httpClient: this.httpClient,
+      getWorkers: () => this.#workers,
+      isStopped: () => this.#isStopped,
+    });
     const clusterFile = new ClusterFile(options.dataFolder);
     while (!clusterFile.hasFounded && clusterFile.workers.length < options.initialNodeCount)
       clusterFile.addWorker();
@@ -164,6 +173,15 @@ export class WorkerPool {
     return response;
   }
 
+  /** Whether this ID was given to a node that no process runs any more, and that has left the ring. */
+  async isRemoved(nodeId: number): Promise<boolean> {
+    if (!this.#clusterFile.hasAllocated(nodeId) || this.#workers.some((worker) => worker.nodeId === nodeId))
+      return false;
+    const response = await this.requestFromAny('/ring');
+    const { members = [] } = JSON.parse(response?.body ?? '{}') as Partial<RingDescription>;
+    return members.length > 0 && members.every(({ node_id: id }) => id !== nodeId);
+  }
+
   /** Tries the running nodes one at a time and returns the first response, or undefined if none responds. */
   async requestFromAny(path: string, method = 'GET', timeoutMs?: number): Promise<HttpResponse | undefined> {
     for (const { state, address } of this.#workers) {
@@ -211,7 +229,7 @@ export class WorkerPool {
     return new Worker({
       number,
       address,
-      launch: () => this.#launch(number, address),
+      launch: (worker) => this.#launch(worker),
       onChange: (worker, event) => {
         // The first node to come up is the founder.
         if (worker.state === 'up') this.#clusterFile.markFounded();
@@ -258,23 +276,33 @@ export class WorkerPool {
     return epoch?.pending === false && liveOwners.length >= this.#workers.length;
   }
 
-  /** Spawns a worker's process. Worker 1 founds a new cluster; all others join through any node. */
-  #launch(workerNumber: number, address: string): ChildProcess {
-    const { replicas, launch } = this.#options;
-    const flags = ['--listen', address];
-    const folder =
-      this.#options.dataFolder === undefined ? undefined : join(this.#options.dataFolder, `n${workerNumber}`);
+  /** Spawns a worker's process, which founds a new cluster or joins through any node. */
+  #launch(worker: Worker): ChildProcess {
+    const { replicas, launch, dataFolder, reportEvent } = this.#options;
+    const flags = ['--listen', worker.address];
+    const folder = dataFolder === undefined ? undefined : join(dataFolder, `n${worker.number}`);
     if (folder !== undefined) flags.push('--data', folder);
     const hasNodeId = folder !== undefined && existsSync(join(folder, 'node.json'));
-    if (!hasNodeId) flags.push('--node', String(this.#clusterFile.allocateNodeId()));
-    const otherWorkers = this.#workers.filter(({ number }) => number !== workerNumber);
-    if (!this.#clusterFile.hasFounded && workerNumber === 1) {
+    const newId = hasNodeId ? undefined : this.#clusterFile.allocateNodeId();
+    if (newId !== undefined) flags.push('--node', String(newId));
+    const otherWorkers = this.#workers.filter((other) => other !== worker);
+    const { hasFounded } = this.#clusterFile;
+    const isAllLost =
+      hasFounded && folder === undefined && otherWorkers.every(({ pid }) => pid === undefined);
+    if (isAllLost) reportEvent(worker, 'founds a new cluster: all keys were in memory, and are gone');
+    const isFounder = isAllLost || (!hasFounded && worker.number === 1);
+    if (isFounder) {
       // A new cluster accepts writes once it has a full quorum of nodes, or all of them if they are fewer.
       const expectedCount = Math.min(majorityOf(replicas), this.#workers.length);
       flags.push('--replicas', String(replicas), '--expect-nodes', String(expectedCount));
     } else if (otherWorkers.length > 0)
       flags.push('--join', otherWorkers.map((other) => other.address).join(','));
-    return launch(flags, workerNumber);
+    const child = launch(flags, worker.number);
+    if (folder === undefined && newId !== undefined) {
+      if (isFounder) this.#recovery.founderId = newId;
+      child.once('exit', () => void this.#recovery.handleExit(newId, worker));
+    }
+    return child;
   }
 }
 

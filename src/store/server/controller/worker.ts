@@ -22,7 +22,7 @@ export interface WorkerOptions {
   readonly number: number;
   readonly address: string;
   /** Spawns the node process with an IPC channel, on which it sends a `ChildMessage`. */
-  readonly launch: () => ChildProcess;
+  readonly launch: (worker: Worker) => ChildProcess;
   /** Called on each state change, with a human-readable description such as `is up`. */
   readonly onChange: (worker: Worker, event: string) => void;
 }
@@ -69,7 +69,7 @@ export class Worker {
     this.#upSince = undefined;
     this.startCount += 1;
     this.state = 'starting';
-    const child = this.#options.launch();
+    const child = this.#options.launch(this);
     this.#child = child;
     child.on('message', (message: ChildMessage) => this.#handleMessage(message));
     child.once('error', (error) => this.#handleExit(child, error.message));
