@@ -10,7 +10,7 @@ x-node: &node
     ORRERY_TOKEN: ${ORRERY_TOKEN:?a word that clients and nodes must know}
     ORRERY_READ_TOKEN: ${ORRERY_READ_TOKEN:?a word for who may only read}
     ORRERY_REPLICAS: "3"
-    ORRERY_EXPECT_NODES: "2"
+    ORRERY_EXPECT_NODES: "5"
     ORRERY_JOIN: n1:5001,n2:5001,n3:5001,n4:5001,n5:5001
   networks:
     - orrery

@@ -45,7 +45,7 @@ metadata:
 spec:
   serviceName: orrery
   replicas: 3
-  # The first node is ready only when a second one has joined. Updates still go one by one.
+  # A new cluster is ready only when all its nodes have joined. Updates still go one by one.
   podManagementPolicy: Parallel
   minReadySeconds: 10
   selector:
@@ -82,7 +82,7 @@ spec:
             - name: ORRERY_REPLICAS
               value: "3"
             - name: ORRERY_EXPECT_NODES
-              value: "2"
+              value: "3"
             - name: ORRERY_TOKEN
               valueFrom: { secretKeyRef: { name: orrery, key: token } }
             - name: ORRERY_READ_TOKEN

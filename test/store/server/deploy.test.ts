@@ -44,11 +44,20 @@ test('the pods of the Kubernetes example join each other by names that exist bef
   const settings = new Map(node?.env.map(({ name, value }) => [name, value]));
   const pods = Array.from({ length: replicas }, (_, index) => `orrery-${index}.${serviceName}:5001`);
   t.is(pods.length, 3);
+  t.is(settings.get('ORRERY_EXPECT_NODES'), `${replicas}`);
   t.is(settings.get('ORRERY_JOIN'), pods.join());
   t.is(settings.get('ORRERY_ADVERTISE'), `$(POD).${serviceName}:5001`);
   t.deepEqual(
     node?.volumeMounts.map(({ name }) => name),
     volumeClaimTemplates.map(({ metadata }) => metadata.name),
+  );
+});
+
+test('the systemd example expects all the nodes that it lists', (t) => {
+  const unit = read('docs/store/deploy/orrery.service');
+  t.is(
+    /ORRERY_JOIN=(.*)/.exec(unit)?.[1]?.split(',').length,
+    Number(/ORRERY_EXPECT_NODES=(.*)/.exec(unit)?.[1]),
   );
 });
 

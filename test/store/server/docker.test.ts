@@ -49,6 +49,7 @@ test('the five nodes of the compose file form a cluster and are scraped', (t) =>
   t.is(nodes.filter(([, { build }]) => build !== undefined).length, 1);
   for (const [name, { environment, image, restart }] of nodes) {
     t.is(image, 'orrery');
+    t.is(environment['ORRERY_EXPECT_NODES'], `${nodes.length}`);
     t.is(restart, 'on-failure');
     t.is(environment['ORRERY_JOIN'], homes.join());
     t.is(environment['ORRERY_ADVERTISE'], `${name}:5001`);
