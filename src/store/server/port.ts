@@ -1,7 +1,9 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { createServer as createSecureServer } from 'node:tls';
+import { ConnectionLimit, formatRemote, readMaxConnections } from './connection-limit.ts';
 import { getErrorCode } from './error-details.ts';
 import { SECRET_BYTES } from './grpc/pipe.ts';
+import type { Log } from './log.ts';
 import { ServeError } from './serve-error.ts';
 import type { Tls, TlsFiles } from './tls.ts';
 
@@ -29,22 +31,29 @@ export interface ConnectionHandlers {
  */
 export class Port {
   readonly #server: Server;
-  readonly #sockets = new Set<Socket>();
+  readonly #connections: ConnectionLimit;
   readonly #tls: TlsFiles | undefined;
 
   /**
    * @param tls undefined if TLS is off. If it has a CA, peers must present a certificate signed by that CA.
    * @param firstByteTimeoutMs a new connection that stays silent this long is closed
    */
-  constructor(handlers: ConnectionHandlers, tls: TlsFiles | undefined, firstByteTimeoutMs: number) {
+  constructor(
+    handlers: ConnectionHandlers,
+    tls: TlsFiles | undefined,
+    firstByteTimeoutMs: number,
+    log?: Log,
+  ) {
+    this.#connections = new ConnectionLimit(readMaxConnections(), log);
     const socketOptions = { noDelay: true, keepAlive: true, keepAliveInitialDelay: KEEP_ALIVE_MS };
     const accept = (socket: Socket, { isTrusted }: { readonly isTrusted: boolean }): void =>
       detectProtocol(socket, firstByteTimeoutMs, (prefix) => {
         if (prefix === HTTP2_PREFACE)
           return isTrusted ? handlers.grpcPeers(socket) : handlers.grpcClients(socket);
         // A pipe starts with the length of its secret, a byte that no HTTP request starts with.
-        if (prefix.charCodeAt(0) === SECRET_BYTES) handlers.pipes(socket);
-        else handlers.http(socket);
+        if (prefix.charCodeAt(0) !== SECRET_BYTES) return handlers.http(socket);
+        this.keepPeer(formatRemote(socket));
+        handlers.pipes(socket);
       });
     this.#tls = tls;
     // Without TLS there are no certificates, so any connection may act as a peer.
@@ -62,8 +71,7 @@ export class Port {
       this.#server = server;
     }
     this.#server.on('connection', (socket: Socket) => {
-      this.#sockets.add(socket);
-      socket.once('close', () => this.#sockets.delete(socket));
+      this.#connections.add(socket);
       socket.on('error', () => socket.destroy());
     });
   }
@@ -79,6 +87,11 @@ export class Port {
     });
   }
 
+  /** Marks the connection from this `ip:port` as a peer's, which no client displaces. */
+  keepPeer(remote: string): void {
+    this.#connections.keepPeer(remote);
+  }
+
   /** Stops accepting connections. Existing ones stay open until `destroyConnections`. */
   close(): void {
     this.#server.close();
@@ -86,7 +99,7 @@ export class Port {
   }
 
   destroyConnections(): void {
-    for (const socket of this.#sockets) socket.destroy();
+    this.#connections.destroyAll();
   }
 }
 

@@ -20,7 +20,10 @@ export function createHttpServer(requestTimeoutMs: number): Server {
     connectionsCheckingInterval: Math.ceil(requestTimeoutMs / 2),
   });
   http.on('clientError', (error, socket) => {
-    if (socket.writable) socket.end(formatClosingReply(toProblem(error)));
+    if (!socket.writable) return;
+    socket.end(formatClosingReply(toProblem(error)));
+    // The client may never close its side. Closing at once could reset the connection before it has read the reply.
+    setTimeout(() => socket.destroy(), requestTimeoutMs).unref();
   });
   // node:http only starts enforcing its request timeouts after this event.
   http.emit('listening');
