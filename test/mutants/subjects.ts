@@ -1,5 +1,6 @@
 import { must } from '../../src/base/lib/assert.ts';
 import { CACHE_MUTANTS } from './cache-mutants.ts';
+import { CLUSTER_ID_MUTANTS, CLUSTER_TIME_MUTANTS, FULL_STOP_MUTANTS } from './cluster-mutants.ts';
 import { CONSISTENCY_MUTANTS } from './consistency-mutants.ts';
 import { DURABILITY_MUTANTS } from './durability-mutants.ts';
 import { HINT_MUTANTS } from './hint-mutants.ts';
@@ -108,6 +109,9 @@ export const SUBJECTS: readonly Subject[] = [
   },
   { mutants: RETIREMENT_MUTANTS, hunts: [readSwarmHunt('retired-promises')] },
   { mutants: CLOCK_MUTANTS, hunts: [readSwarmHunt('one-wrong-clock')] },
+  { mutants: CLUSTER_ID_MUTANTS, hunts: [readSwarmHunt('two-clusters-stay-two')] },
+  { mutants: FULL_STOP_MUTANTS, hunts: [readSwarmHunt('empty-nodes-deny-no-key')] },
+  { mutants: CLUSTER_TIME_MUTANTS, hunts: [readSwarmHunt('corrected-clocks-end-no-value')] },
   { mutants: HINT_MUTANTS, hunts: [HINTS_ONLY] },
   {
     mutants: MEMBERSHIP_MUTANTS,

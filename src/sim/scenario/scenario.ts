@@ -129,6 +129,7 @@ export interface HostPlan {
  * set. The store adds the others with `declare module`, and hands the parser the schema of them all.
  */
 export interface SettingsOverrides {
+  readonly runLikeServer?: boolean;
   readonly replicas?: number;
   readonly quorum?: number;
   readonly tokensPerNode?: number;

@@ -9,7 +9,7 @@ import type { Node } from '../node/node.ts';
 import type { Note } from '../node/note.ts';
 import type { Epoch } from '../node/ownership/epoch.ts';
 import type { RingChangeRequest } from '../node/ownership/ring-change-request.ts';
-import { warnOfAbsentOwners } from './absent-owners.ts';
+import { formatMissingOwners, warnOfAbsentOwners } from './absent-owners.ts';
 import { ClaimBackoff } from './claim-backoff.ts';
 import { ClusterJoiner, type ClusterJoinerOptions } from './cluster-joiner.ts';
 import type { FaultInjection } from './fault-injection/fault-injection.ts';
@@ -184,7 +184,7 @@ export class LiveNode {
       findUnreadyReason({
         node: this.id,
         runtime: this.runtime,
-        addressOf: (node) => this.addressOf(node),
+        missingOwners: formatMissingOwners(this),
         isEpochConfirmed: this.joiner.entry.isEpochConfirmed,
         expectedNodes: this.#options.configuration.expectNodes,
         unreachableOwners: this.unreachableOwners,

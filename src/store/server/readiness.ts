@@ -10,7 +10,8 @@ const RECONNECT_GRACE_MS = 3_000;
 export interface ReadinessState {
   readonly node: NodeId;
   readonly runtime: Runtime | undefined;
-  readonly addressOf: (node: NodeId) => string | null;
+  /** Names the unreachable owners, and the command that helps. */
+  readonly missingOwners: string | undefined;
   readonly isEpochConfirmed: boolean;
   /** How many nodes a new cluster needs before it serves. */
   readonly expectedNodes: number;
@@ -34,7 +35,7 @@ export function findUnreadyReason(state: ReadinessState): string | undefined {
   if (runtime === undefined)
     return `it is waiting to join${failureSuffix}${state.foundingAdvice === undefined ? '' : `; ${state.foundingAdvice}`}`;
   if (runtime.isIdTaken) return formatDuplicateNode(node, duplicateAddress);
-  const advice = formatMissingOwners(state);
+  const advice = state.missingOwners === undefined ? '' : `; ${state.missingOwners}`;
   // The core node only exists once the other owners have granted this process its node ID.
   if (runtime.core === undefined)
     return `it is waiting for replies of most other owners of the ring${failureSuffix}${advice}`;
@@ -56,18 +57,6 @@ export function findUnreadyReason(state: ReadinessState): string | undefined {
     return findClockProblem(runtime.core);
   // The message counts only the other owners, so subtract this node.
   return `it can reach only ${reachableCount - 1} of the ${ownerCount - 1} other owners of the ring${failureSuffix}${advice}`;
-}
-
-/** Returns the end of a message that names the unreachable owners and the command that helps, or '' if there are none. */
-function formatMissingOwners({ node, runtime, unreachableOwners, addressOf }: ReadinessState): string {
-  if (unreachableOwners.length === 0) return '';
-  const names = unreachableOwners.map((id) => `node ${id} (${addressOf(id) ?? 'no address'})`);
-  const commands = unreachableOwners.map(
-    (id) => `orrery store remove-node ${id} --dead --force --at ${addressOf(node)}`,
-  );
-  const start = `; missing owners: ${names.join(', ')}. Start them with their data folders`;
-  if (unreachableOwners.length === runtime?.epoch?.owners.length) return start;
-  return `${start}. Only if they are lost for good, give up the writes that no other node has: ${commands.join(' & ')}`;
 }
 
 /** Returns why the node's clock keeps it from serving, if it does. */

@@ -15,7 +15,7 @@ import type { World } from '../../sim/world/world.ts';
 import { resolveSettings } from '../node/profiles.ts';
 import type { Settings } from '../node/settings.ts';
 import { AtomicCoordinator, type AtomicDriver } from '../node/transactions/coordinator.ts';
-import { StoreNode } from './store-node.ts';
+import { getStore } from './store-node.ts';
 
 /** The client number in the trace of the listings that a coordinator makes. */
 const COORDINATOR_CLIENT = 0;
@@ -113,8 +113,8 @@ export class AtomicRequests extends RequestQueue implements AtomicClientsWorld {
     };
     return {
       now: () => host.clock.read(this.now),
-      guess: (name) =>
-        host.node instanceof StoreNode ? host.node.store?.guessValue(toKey(name)) : undefined,
+      date: () => host.clock.read(this.now) + (getStore(host.node)?.wallClock.offset ?? 0),
+      guess: (name) => getStore(host.node)?.guessValue(toKey(name)),
       operate: (operation, _timeoutTicks, onResult) => {
         const request = requestId(this.#register(onResult));
         const expected = writtenValue(operation);

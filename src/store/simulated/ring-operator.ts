@@ -58,6 +58,15 @@ export class RingOperator {
     });
   }
 
+  /** Follows the advice of `/ready` at an owner, if the disks of half of the owners or more are lost. */
+  forceOutLostOwners(host: StoreHost, node: StoreNode, now: Tick): void {
+    const { owners = [], number: epoch = 0 } = node.epoch ?? {};
+    const lost = owners.filter(({ id }) => this.#world.getHostOfNode(id).nodeId !== id);
+    const survivor = owners.find((owner) => !lost.includes(owner));
+    if (epoch === 1 || 2 * lost.length < owners.length || survivor?.id !== host.nodeId) return;
+    for (const { id } of lost) node.requestRingChange({ kind: 'leave', node: id, epoch, lost: true }, now);
+  }
+
   #readResponse(): void {
     if (this.#receiver === undefined) return;
     const { host, node } = this.#receiver;

@@ -136,6 +136,9 @@ const FIELDS = {
   // The agreed ring, whose owners change by consensus.
   agreedRing: onOff('agree on the owners of the ring by consensus, epoch by epoch'),
   bootLikeServer: onOff('each process claims its node ID, and a damaged entry never names its key'),
+  runLikeServer: onOff(
+    'as bootLikeServer, and processes also found or join their cluster, and keep its time',
+  ),
   ringIntervalTicks: ticks(1, 'interval at which a node announces its epoch of the ring'),
   evictAfterTicks: ticks(
     0,
@@ -233,7 +236,9 @@ const FIELDS = {
   // Transactions.
   intentsOnReads: onOff('a transaction also holds the keys that it only reads or checks'),
   finishPrimaryLast: onOff('the decision of a transaction is kept until all its keys have their values'),
-} satisfies Readonly<Record<Exclude<keyof Settings, 'cellPrefix'> | 'bootLikeServer', unknown>>;
+} satisfies Readonly<
+  Record<Exclude<keyof Settings, 'cellPrefix'> | 'bootLikeServer' | 'runLikeServer', unknown>
+>;
 
 /** Overrides for individual settings of the scenario's profile. See `Settings` for details on each. */
 export const settingsField = v.pipe(

@@ -20,6 +20,8 @@ export type NotedEpochs = Map<Host, number>;
  * simulated host, and replies to clients go to the `RequestQueue`.
  */
 export class StoreEffects implements Effects {
+  /** Undefined until the process has appended an entry. */
+  nextIndex: number | undefined;
   readonly #host: Host;
   readonly #effects: HostEffects;
   readonly #requests: RequestQueue;
@@ -49,6 +51,7 @@ export class StoreEffects implements Effects {
   }
 
   append(index: number, entry: LogEntry): void {
+    this.nextIndex = index + 1;
     this.#effects.append(index, entry);
   }
 

@@ -3,6 +3,7 @@ import type { NodeId, Tick } from '../../base/lib/numbers.ts';
 import { draw } from '../../base/lib/random.ts';
 import { type Key, nodeId } from '../../base/model/ids.ts';
 import type { RequestQueue } from '../../sim/clients/request-queue.ts';
+import type { ClockFault } from '../../sim/scenario/faults/hosts/host-controls.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { AnyLogEntry } from '../../sim/trace/kinds.ts';
 import type { Recovery } from '../../sim/world/disk/disk-content.ts';
@@ -24,6 +25,7 @@ import { AtomicRequests } from './atomic-requests.ts';
 import { DuplicateArbiter, type StoreProcess } from './duplicate-arbiter.ts';
 import { DuplicateAwareEffects, DuplicateAwareNode } from './duplicate-aware-node.ts';
 import { RingOperator } from './ring-operator.ts';
+import { type Machine, ServerProcess } from './server-process.ts';
 import { type NotedEpochs, StoreEffects } from './store-effects.ts';
 import { StoreNode } from './store-node.ts';
 
@@ -49,12 +51,16 @@ export class StoreHosting implements Hosting<StoreNode> {
   readonly #arbiter: DuplicateArbiter | undefined;
   readonly #notedEpochs: NotedEpochs = new Map();
   readonly #bootsLikeServer: boolean;
+  /** One for each host with `runLikeServer`, and otherwise none. */
+  readonly #machines: readonly Machine[];
   readonly #operator: RingOperator;
 
   constructor(scenario: Scenario, world: World<StoreNode>, requests: RequestQueue) {
     this.#world = world;
     this.requests = requests;
-    this.#bootsLikeServer = scenario.settings.bootLikeServer === true;
+    const { bootLikeServer = false, runLikeServer = false } = scenario.settings;
+    this.#bootsLikeServer = bootLikeServer || runLikeServer;
+    this.#machines = runLikeServer ? world.hosts.map(() => ({ clockError: 0, folders: new Map() })) : [];
     this.#operator = new RingOperator(world);
     // In a workload of transactions or locks, every key is a cell.
     this.#settings = {
@@ -91,6 +97,8 @@ export class StoreHosting implements Hosting<StoreNode> {
       settings: cluster === undefined ? settings : { ...settings, cluster },
       openStream: (name: string) => this.#world.random.openStream(`node/n${nodeId}/${incarnation}/${name}`),
     };
+    const machine = this.#machines[host.number - 1];
+    if (machine !== undefined) return this.#createServerProcess(host, options, machine);
     // The gate keeps the node from serving until its peers have confirmed its identity.
     const gatedNode = new GatedNode(options, now);
     const node =
@@ -102,6 +110,24 @@ export class StoreHosting implements Hosting<StoreNode> {
         : this.#createDuplicateAwareNode(host, gatedNode, options, this.#arbiter);
     node.onRingTimer = (tick) => this.#operator.visit(host, node, tick);
     return node;
+  }
+
+  #createServerProcess(host: StoreHost, options: NodeOptions, machine: Machine): StoreNode {
+    const effects = new StoreEffects(host, this.#world.effects, this.requests, this.#notedEpochs);
+    const node = new ServerProcess(options, effects, host, this.#world, machine);
+    node.onRingTimer = (now) => {
+      this.#operator.visit(host, node, now);
+      this.#operator.forceOutLostOwners(host, node, now);
+    };
+    return node;
+  }
+
+  setSystemClock(host: StoreHost, fault: ClockFault): boolean {
+    const machine = this.#machines[host.number - 1];
+    if (machine === undefined) return false;
+    if (fault.kind === 'sound' || fault.kind === 'offset') machine.clockError = 0;
+    if ('ticks' in fault) machine.clockError += fault.ticks;
+    return 'ticks' in fault;
   }
 
   /** Returns the owners of a cluster's initial ring: all of its hosts except those that join later. */

@@ -2,7 +2,7 @@ import type { NodeId, Tick } from '../../base/lib/numbers.ts';
 import type { ClientInput } from '../../base/model/client-input.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { HostedNode, HostInput, NodeView } from '../../sim/world/hosted-node.ts';
-import type { GatedNode } from '../node/identity/gated-node.ts';
+import { type GatedNode, refuseRequest } from '../node/identity/gated-node.ts';
 import type { Message } from '../node/message.ts';
 import type { Node } from '../node/node.ts';
 import type { Epoch } from '../node/ownership/epoch.ts';
@@ -14,50 +14,51 @@ import type { StoreEffects } from './store-effects.ts';
 /** Adapts a node of the built-in store (`store/node`) to the simulator, passing it each input and the effects. */
 export class StoreNode implements ServingNode {
   /** The store node behind a gate, which opens once the peers have confirmed the process's identity. */
-  readonly #gatedNode: GatedNode;
+  protected gatedNode: GatedNode | undefined;
   readonly #effects: StoreEffects;
   /** Hook of `RingOperator`, which has no clock of its own. */
   onRingTimer: (now: Tick) => void = () => {};
 
-  constructor(gatedNode: GatedNode, effects: StoreEffects) {
-    this.#gatedNode = gatedNode;
+  constructor(gatedNode: GatedNode | undefined, effects: StoreEffects) {
+    this.gatedNode = gatedNode;
     this.#effects = effects;
   }
 
   /** The underlying store node, for inspection. Undefined until the gate has opened. */
   get store(): Node | undefined {
-    return this.#gatedNode.node;
+    return this.gatedNode?.node;
   }
 
   /** The latest agreed version of the ring that this process knows. */
   get epoch(): Epoch | undefined {
-    return this.#gatedNode.epoch;
+    return this.gatedNode?.epoch;
   }
 
   step(input: HostInput): void {
     if (input.kind === 'started' && this.epoch !== undefined) this.#effects.noteRecoveredEpoch(this.epoch);
-    this.#gatedNode.step(input, this.#effects);
+    this.gatedNode?.step(input, this.#effects);
     if (input.kind === 'elapsed' && input.timer === TIMERS.ring) this.onRingTimer(input.now);
   }
 
   receive(from: NodeId, message: Message, now: Tick): void {
-    const { node } = this.#gatedNode;
+    const node = this.gatedNode?.node;
     // Once the gate is open, call the node directly, which saves an input object for each packet.
     if (node !== undefined) node.receive(from, message, now, this.#effects);
-    else this.#gatedNode.step({ kind: 'received', now, from, message }, this.#effects);
+    else this.gatedNode?.step({ kind: 'received', now, from, message }, this.#effects);
   }
 
   request(request: ClientInput, now: Tick): void {
-    this.#gatedNode.step({ now, ...request }, this.#effects);
+    if (this.gatedNode === undefined) refuseRequest(request, this.#effects);
+    else this.gatedNode.step({ now, ...request }, this.#effects);
   }
 
   /** Handles an operator's request to change the ring. */
   requestRingChange(ringChangeRequest: RingChangeRequest, now: Tick): void {
-    this.#gatedNode.step({ kind: 'ring-change-requested', now, change: ringChangeRequest }, this.#effects);
+    this.gatedNode?.step({ kind: 'ring-change-requested', now, change: ringChangeRequest }, this.#effects);
   }
 
   requestRingAction(action: RingAction, now: Tick): void {
-    this.#gatedNode.step({ kind: 'ring-action-requested', now, action }, this.#effects);
+    this.gatedNode?.step({ kind: 'ring-action-requested', now, action }, this.#effects);
   }
 
   view(): NodeView {

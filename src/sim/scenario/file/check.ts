@@ -82,12 +82,22 @@ const SHORTHANDS = [
 
 /** Checks that no setting is given twice, and that the profile supports the consistency level. */
 function checkSettings(
-  { profile, cluster, settings, workload }: ScenarioFile,
+  { profile, cluster, settings, workload, faults, swarm }: ScenarioFile,
   reportError: ReportError,
 ): void {
   for (const [shorthand, setting] of SHORTHANDS)
     if (cluster[shorthand] !== undefined && settings[setting] !== undefined)
       reportError(['settings', setting], `${setting} is given twice`, 'once, in cluster or in settings');
+  const copiesDisk = faults.some(
+    (entry) => 'disk' in entry && typeof entry.disk === 'object' && 'copied' in entry.disk,
+  );
+  const isRingAgreed = settings.agreedRing ?? profile !== 'classic';
+  if (settings.runLikeServer && (!isRingAgreed || copiesDisk || swarm?.faults.includes('copied')))
+    reportError(
+      ['settings', 'runLikeServer'],
+      'runLikeServer needs agreedRing, and cannot run copied disks',
+      'bootLikeServer',
+    );
   const level = workload?.level ?? settings.level ?? cluster.consistency ?? 'quorum';
   if (profile === 'classic' && level !== 'quorum')
     reportError(

@@ -1,3 +1,4 @@
+import type { ClientInput } from '../../../base/model/client-input.ts';
 import type { NodeId } from '../../../base/model/ids.ts';
 import { UNAVAILABLE } from '../../../base/model/operation.ts';
 import type { Tick } from '../../../base/model/time.ts';
@@ -100,12 +101,9 @@ export class GatedNode {
       case 'snapshotted':
         return identity.log.markSnapshotDurable(input.upTo, effects);
       case 'requested':
-        return effects.reply(input.request, UNAVAILABLE);
       case 'requested-many':
-        for (const { request } of input.requests) effects.reply(request, UNAVAILABLE);
-        return;
       case 'requested-keys':
-        return effects.replyKeys(input.request, UNAVAILABLE);
+        return refuseRequest(input, effects);
       case 'predecessors-found':
         this.#options = { ...this.#options, replaces: input.nodes };
         return;
@@ -162,4 +160,12 @@ export class GatedNode {
     for (const change of this.#losses.values())
       this.#node.step({ kind: 'ring-change-requested', now, change }, effects);
   }
+}
+
+/** Answers a client for a process whose node does not run. */
+export function refuseRequest(input: ClientInput, effects: Effects): void {
+  if (input.kind === 'requested') effects.reply(input.request, UNAVAILABLE);
+  if (input.kind === 'requested-many')
+    for (const { request } of input.requests) effects.reply(request, UNAVAILABLE);
+  if (input.kind === 'requested-keys') effects.replyKeys(input.request, UNAVAILABLE);
 }

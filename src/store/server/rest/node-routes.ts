@@ -139,7 +139,7 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
     responses: {
       ...CHANGE_RESPONSES,
       400: problemResponse('Bad request'),
-      404: problemResponse('No such node'),
+      404: problemResponse('The node is neither an owner nor known to be removed'),
       503: problemResponse('The node is unreachable'),
     },
     handle: ({ ringChanges }, { pathParameter, query }) =>

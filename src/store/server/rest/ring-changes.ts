@@ -28,7 +28,13 @@ export const REMOVAL_TIMEOUT_MS = HTTP_TIMEOUT_MS + CONFIRM_TIMEOUT_MS + SYNC_TI
  * - `dead`: the node is gone. It is removed once the other owners have all its records.
  * - `forced`: the node is gone. It is removed right away, and records that only it had are lost.
  */
-type RemovalMode = 'graceful' | 'permanent' | 'dead' | 'forced';
+type RemovalMode = keyof typeof REMOVAL_QUERIES;
+const REMOVAL_QUERIES = {
+  graceful: '',
+  permanent: 'permanent=true',
+  dead: 'dead=true',
+  forced: 'dead=true&force=true',
+};
 
 /**
  * Handles the admin routes that change the ring's owners: leave, remove, cancel, halt and resume. A removal gets
@@ -81,7 +87,7 @@ export class RingChanges {
     const node = this.#node;
     // Only a running node itself knows whether it has left, or waits to join.
     const address = node.mesh.connected().includes(id) ? node.addressOf(id) : null;
-    const path = `/cluster/nodes/${id}${mode === 'permanent' ? '?permanent=true' : ''}`;
+    const path = `/cluster/nodes/${id}?${REMOVAL_QUERIES[mode]}`;
     const reply =
       address && (await this.#httpClient.request('DELETE', address, path, { timeoutMs: REMOVAL_TIMEOUT_MS }));
     if (reply) return reply;
@@ -244,9 +250,7 @@ function checkNotLastOwner({ owners, target = owners }: Epoch, id: NodeId): void
 export function parseRemovalMode(query: string): RemovalMode {
   // Sorted, so that their order in the URL does not matter.
   const parameters = [...new URLSearchParams(query)].map((pair) => pair.join('=')).sort();
-  if (parameters.length === 0) return 'graceful';
-  if (parameters.join('&') === 'permanent=true') return 'permanent';
-  if (parameters.join('&') === 'dead=true') return 'dead';
-  if (parameters.join('&') === 'dead=true&force=true') return 'forced';
+  for (const [mode, modeQuery] of Object.entries(REMOVAL_QUERIES))
+    if (parameters.join('&') === modeQuery) return mode as RemovalMode;
   throw badRequest(`unknown parameters ?${query}; allowed: dead=true, dead=true&force=true, permanent=true`);
 }

@@ -1,6 +1,8 @@
 /** The routes that report a node's state. `handle…` returns a whole reply, the others only a JSON body. */
+
 import { isReserved } from '../../../base/model/reserved-keys.ts';
 import { formatVersion } from '../../../base/model/version.ts';
+import { findStuckWarning } from '../absent-owners.ts';
 import type { Configuration } from '../configuration.ts';
 import type { HttpClient } from '../http-client.ts';
 import type { LiveNode } from '../live-node.ts';
@@ -36,7 +38,11 @@ export function handleReady(
   warningSources: readonly Pick<MemoryLimit, 'warning'>[],
 ): HttpReply {
   const { unreadyReason } = node;
-  const warning = warningSources.flatMap((source) => source.warning ?? []).join('; ') || undefined;
+  const warning =
+    warningSources
+      .flatMap((source) => source.warning ?? [])
+      .concat(findStuckWarning(node) ?? [])
+      .join('; ') || undefined;
   return unreadyReason === undefined
     ? jsonReply({ status: 'ready', node_id: node.id, warning })
     : jsonReply({ status: 'not_ready', node_id: node.id, detail: unreadyReason, warning }, 503);

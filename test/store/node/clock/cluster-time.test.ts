@@ -1,0 +1,60 @@
+import test from 'ava';
+import { nodeId } from '../../../../src/base/model/ids.ts';
+import { tick } from '../../../../src/base/model/time.ts';
+import type { DateReply } from '../../../../src/store/node/clock/clock-message.ts';
+import {
+  ClusterTime,
+  findMedianOffset,
+  type StoredTime,
+} from '../../../../src/store/node/clock/cluster-time.ts';
+import { WallClock } from '../../../../src/store/node/clock/wall-clock.ts';
+
+const HOUR = 3_600_000;
+const NOW = tick(100 * HOUR);
+
+/** Starts one of the owners 1 to 3, whose system clock shows `NOW`. */
+function start(stored?: StoredTime) {
+  const clock = new WallClock();
+  const time = new ClusterTime({ systemOffset: 0, stored }, clock, 10_000, NOW);
+  const hear = (from: number, kind: DateReply['kind'], ahead: number, roundTrip = 0): number => {
+    const reply = { kind, askedAt: tick(NOW + clock.offset - roundTrip), date: tick(NOW + ahead) };
+    time.onReply(nodeId(from), reply, [1, 2, 3].map(nodeId), NOW);
+    return clock.offset;
+  };
+  return { clock, time, hear };
+}
+
+test('a guess adds the stored offset, is not before the stored date, and counts no error twice', (t) => {
+  t.is(start({ offset: -HOUR, date: 0 }).clock.offset, -HOUR);
+  t.is(start({ offset: -900 * HOUR, date: NOW - 5 }).clock.offset, -5);
+  t.is(start({ offset: HOUR, date: NOW + 5 }).clock.offset, HOUR);
+  t.is(start({ offset: HOUR, date: NOW - 5 }).clock.offset, 0);
+});
+
+test('the system clock moves a guess, and afterward only the stored offset', (t) => {
+  const { clock, time } = start();
+  time.setSystemOffset(HOUR, NOW);
+  time.confirm(NOW);
+  time.setSystemOffset(3 * HOUR, NOW);
+  t.deepEqual([clock.offset, time.toStore?.offset], [HOUR, -2 * HOUR]);
+});
+
+test("a starting node takes the time from an owner's prompt reply, also within the tolerated skew", (t) => {
+  const { hear } = start();
+  t.is(hear(4, 'cluster-date', HOUR), 0);
+  t.is(hear(2, 'cluster-date', HOUR, 8_000), 0);
+  t.is(hear(2, 'cluster-date', -9_000), -9_000);
+  t.is(hear(3, 'cluster-date', HOUR), -9_000);
+});
+
+test('a majority moves a date only if it agrees, in replies to one request', (t) => {
+  const { hear } = start();
+  t.is(hear(2, 'date', HOUR, 900), 0);
+  t.is(hear(3, 'date', HOUR), 0);
+  t.is(hear(2, 'date', 2 * HOUR), 0);
+  t.is(hear(2, 'date', HOUR + 7), HOUR);
+});
+
+test('one wrong system clock does not change the conversion to Unix time', (t) => {
+  t.deepEqual([[], [5], [-9, 0], [0, 9], [5, -9, 5]].map(findMedianOffset), [0, 5, 0, 0, 5]);
+});
