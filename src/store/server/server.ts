@@ -154,7 +154,7 @@ interface Servers {
   readonly clientServer: GrpcServer;
 }
 
-function createServers({ configuration: { requestTimeoutMs, maxValueBytes }, tls }: Services): Servers {
+function createServers({ configuration: { requestTimeoutMs, maxValueBytes }, tls, log }: Services): Servers {
   const httpServer = createHttpServer(requestTimeoutMs);
   const peerServer = new GrpcServer(CHANNEL_OPTIONS);
   const clientServer = new GrpcServer({
@@ -166,12 +166,21 @@ function createServers({ configuration: { requestTimeoutMs, maxValueBytes }, tls
     http: (socket) => httpServer.emit('connection', socket),
     pipes: (socket) => socket.destroy(),
   };
-  return { port: new Port(handlers, tls, requestTimeoutMs), handlers, httpServer, peerServer, clientServer };
+  return {
+    port: new Port(handlers, tls, requestTimeoutMs, log),
+    handlers,
+    httpServer,
+    peerServer,
+    clientServer,
+  };
 }
 
 /** Hands the connections of other nodes to the mesh: streams of the RPC `Talk`, and their pipes. */
-function routePeers({ peerServer, handlers }: Servers, { mesh }: LiveNode): void {
-  const acceptStream = (call: ServerDuplexStream<Frame, Frame>) => mesh.accept(call);
+function routePeers({ peerServer, handlers, port }: Servers, { mesh }: LiveNode): void {
+  const acceptStream = (call: ServerDuplexStream<Frame, Frame>) => {
+    port.keepPeer(call.getPeer());
+    mesh.accept(call);
+  };
   peerServer.addService({ Talk: loadTalkMethod() }, { Talk: acceptStream });
   handlers.pipes = (socket) => mesh.acceptPipe(socket);
 }
