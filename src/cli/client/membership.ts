@@ -2,6 +2,7 @@
 
 import { formatCount } from '../../base/lib/words.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import type { Answer } from '../../store/client/answer.ts';
 import { err, out } from '../output.ts';
 import type { CommandClient } from './command-client.ts';
 import { formatRing, hasField, type RingResponse } from './format-responses.ts';
@@ -32,10 +33,13 @@ export async function removeNode(flags: ClientFlags, nodeId: number, query: stri
   const client = createClient(flags);
   // Ask first: once the node has left, it may no longer answer.
   const warning = await findTooFewNodesWarning(client, nodeId);
-  const answer = await withRequestErrors(() => client.ask('DELETE', `/cluster/nodes/${nodeId}${query}`));
+  const request = () => withRequestErrors(() => client.ask('DELETE', `/cluster/nodes/${nodeId}${query}`));
+  const answer = await request();
   if (answer.status !== 202) return printResponse(client, answer);
   if (warning !== undefined) err.line(warning);
-  return waitForChange(client, (ring) => !ring.members.some((member) => member.node_id === nodeId));
+  // A node without a majority keeps a forced removal only in memory, and so can forget it.
+  const repeat = new URLSearchParams(query).has('force') ? request : undefined;
+  return waitForChange(client, (ring) => !ring.members.some((member) => member.node_id === nodeId), repeat);
 }
 
 /** Returns a warning if removing a node would leave fewer nodes than the replication factor. */
@@ -59,22 +63,33 @@ async function findTooFewNodesWarning(
   return `${formatCount(remainingCount, 'node')} will be left for ${replicationFactor} copies of each key: start another one with ${command}`;
 }
 
-/** Polls `/ring` and prints its progress until no change is pending and `isDone` returns true. */
+/**
+ * Polls `/ring` and prints its progress until no change is pending and `isDone` returns true.
+ * @param repeat sends the request again, as long as no change has begun
+ */
 async function waitForChange(
   client: CommandClient,
   isDone: (ring: RingResponse) => boolean,
+  repeat?: () => Promise<Answer>,
 ): Promise<ExitStatus> {
   let lastPrinted = '';
+  let hasBegun = false;
   for (let poll = 1; ; poll += 1) {
     const { status, body, address } = await withRequestErrors(() => client.ask('GET', '/ring'));
     const [progressLine = '', ...table] = status === 200 ? formatRing(body) : [];
     if (progressLine !== '' && progressLine !== lastPrinted) out.line(progressLine);
     lastPrinted = progressLine;
-    if (status === 200 && isRing(body) && body.pending === null && isDone(body)) {
+    if (status === 200 && isRing(body) && body.epoch !== null && body.pending === null && isDone(body)) {
       out.lines(table);
       return EXIT.ok;
     }
-    if (poll % POLLS_PER_ADVICE === 0) await client.printAdvice(address);
+    hasBegun ||= isRing(body) && body.pending !== null;
+    if (poll % POLLS_PER_ADVICE === 0) {
+      await client.printAdvice(address);
+      const answer = hasBegun ? undefined : await repeat?.();
+      // The node has come back.
+      if (answer?.status === 409) return printResponse(client, answer);
+    }
     await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
   }
 }

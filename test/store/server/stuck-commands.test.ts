@@ -69,3 +69,15 @@ test('bench measures with the keys that it could write within --time, and remove
   t.true(read.size > 0 && [...read].every((key) => written.has(key)));
   t.deepEqual([...deleted].sort(), [...written].sort());
 });
+
+test('remove-node --force repeats its request, and takes no node without a ring for a success', async (t) => {
+  const removals = [202, 409];
+  const address = await listen(t, ({ method }, response) => {
+    if (method === 'DELETE')
+      response.writeHead(removals.shift() ?? 500, JSON_TYPE).end('{"title":"","detail":"it is back"}');
+    else response.writeHead(200, JSON_TYPE).end('{"epoch":null,"pending":null,"members":[]}');
+  });
+  const command = new Running(['remove-node', '2', '--dead', '--force', '--at', address]);
+  t.is(await command.ended, 1);
+  t.regex(command.output, /it is back/);
+});
