@@ -10,8 +10,6 @@ import { openManualCluster } from './manual-cluster.ts';
 import { Running, until } from './running.ts';
 
 const THREE = [0, 1, 2];
-/** A node that wants a change of the ring has asked for it several times by then. */
-const QUIET_MS = 2_000;
 
 /** Starts three nodes that all have the same `--join`, as in the deployment files. */
 async function startCluster(t: ExecutionContext, getFlags: (index: number) => readonly string[] = () => []) {
@@ -34,9 +32,39 @@ async function startCluster(t: ExecutionContext, getFlags: (index: number) => re
     JSON.parse((await get(index, '/ring')).body);
   const listOwners = async (index: number) => (await getRing(index)).members.map(({ node_id: id }) => id);
   const listRunning = async () => (await Promise.all(THREE.map(getId))).sort((a, b) => a - b);
+  const waitForStatus = (index: number, id: number, status: string) =>
+    until(`node ${id} to be ${status}`, async () => {
+      const members: { node_id: number; status: string }[] = JSON.parse(
+        (await get(index, '/nodes')).body,
+      ).nodes;
+      return members.some((member) => member.node_id === id && member.status === status) || undefined;
+    });
+  /** Adds a fourth node. The ring leader combines all open requests, so any other would show in that change. */
+  const checkNoOtherChange = async ({ epoch, members }: RingDescription) => {
+    await startReady(3);
+    t.is((await getRing(3)).epoch, Number(epoch) + 2);
+    const expected = [...members.map(({ node_id: id }) => id), await getId(3)];
+    t.deepEqual(
+      await listOwners(3),
+      expected.sort((a, b) => a - b),
+    );
+  };
   await Promise.all(THREE.map(startReady));
   for (const index of THREE) await waitForOwners(index, 3);
-  return { ...cluster, start, startReady, stop, waitUntil, getId, getRing, listOwners, listRunning };
+  return {
+    ...cluster,
+    nodes,
+    waitForStatus,
+    checkNoOtherChange,
+    start,
+    startReady,
+    stop,
+    waitUntil,
+    getId,
+    getRing,
+    listOwners,
+    listRunning,
+  };
 }
 
 const MEMORY = ['--storage', 'memory'];
@@ -115,22 +143,22 @@ test('an old disk replaces its own replacement, although all its peers are new, 
 });
 
 test('neither swapped addresses nor another cluster at an old address change the ring', async (t) => {
-  const { data, getRing, serve, startReady, stop } = await startCluster(t, () => [
-    '--evict-after-ms',
-    '1000',
-  ]);
-  const { epoch } = await getRing(0);
+  const cluster = await startCluster(t, () => ['--evict-after-ms', '1000']);
+  const { data, getId, getRing, serve, startReady, stop } = cluster;
+  const [ring, absentId] = [await getRing(0), await getId(1)];
   await Promise.all([1, 2].map(stop));
   renameSync(data(1), data(3));
   renameSync(data(2), data(1));
   await startReady(1);
+  for (const index of [0, 1]) await cluster.waitForStatus(index, absentId, 'down');
   const stranger = await serve(2, '--cluster', 'other');
-  await sleep(2 * QUIET_MS);
+  await cluster.nodes[0]?.says("'other'");
   await stranger.stop();
   rmSync(data(2), { recursive: true });
   renameSync(data(3), data(2));
   await startReady(2);
-  t.is((await getRing(0)).epoch, epoch);
+  for (const index of [0, 1]) await cluster.waitForStatus(index, absentId, 'alive');
+  await cluster.checkNoOtherChange(ring);
 });
 
 test('after two restarts in memory at once, the ring changes only when an operator forces it', async (t) => {
@@ -140,7 +168,10 @@ test('after two restarts in memory at once, the ring changes only when an operat
   await Promise.all([1, 2].map(cluster.stop));
   await Promise.all([1, 2].map(cluster.start));
   await cluster.waitUntil(0, 'can reach only 0');
-  await sleep(QUIET_MS);
+  // This is refused only after its ballots have found no majority.
+  t.like(await send('DELETE', `http://${cluster.address(0)}/cluster/nodes/${lostIds[0]}?dead=true`), {
+    status: 503,
+  });
   t.is((await cluster.getRing(0)).epoch, epoch);
   t.is((await cluster.get(1, '/ready')).status, 503);
   for (const id of lostIds)
@@ -150,15 +181,16 @@ test('after two restarts in memory at once, the ring changes only when an operat
 });
 
 test('a node that was removed permanently stays out after a restart, until its marker is deleted', async (t) => {
-  const { address, data, getId, getRing, start, startReady, stop, waitUntil } = await startCluster(t);
+  const cluster = await startCluster(t);
+  const { address, data, getId, getRing, start, startReady, stop, waitUntil } = cluster;
   const command = new Running(['remove-node', `${await getId(2)}`, '--permanent', '--at', address(0)]);
   t.is(await command.ended, 0, command.output);
   await waitUntil(2, 'permanently');
-  const { epoch } = await getRing(0);
+  const ring = await getRing(0);
   await stop(2);
   await start(2);
-  await sleep(QUIET_MS);
-  t.is((await getRing(0)).epoch, epoch);
+  await cluster.nodes[2]?.says('the node is up');
+  await cluster.checkNoOtherChange(ring);
   await waitUntil(2, 'permanently');
   await stop(2);
   rmSync(join(data(2), 'removed'));
