@@ -1,0 +1,118 @@
+/** Run by `make soak`, since it needs the history of the repository and some minutes. */
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import test, { type ExecutionContext } from 'ava';
+import { STORAGES } from '../../../src/store/server/storage/engine.ts';
+import { application, temporaryFolder } from '../../cli/application.ts';
+import { buildReleased } from './build-released.ts';
+import { send } from './clients.ts';
+import { HOUR_MS, waitForClockWarnings, writeExpiringState } from './expiring-state.ts';
+import { until } from './running.ts';
+import { openShippedCluster, type ShippedCluster, THREE } from './shipped-cluster.ts';
+
+const released = buildReleased('0.6.0');
+const QUERIES = ['level=quorum', 'level=linearizable', 'level=cas', `ttl_ms=${HOUR_MS}`];
+
+/** Writes at each node. Each key is written once, so that no later write hides a loss, and every fifth is deleted. */
+function startLoad(t: ExecutionContext, { address }: ShippedCluster) {
+  const expected = new Map<string, number | undefined>();
+  const committed: string[] = [];
+  const counts = THREE.map(() => 0);
+  let isOver = false;
+  const writers = THREE.map(async (index) => {
+    const succeeds = async (method: string, path: string, body?: object) =>
+      (await send(method, `http://${address(index)}${path}`, JSON.stringify(body))).status === 200;
+    for (let value = 0; !isOver; value += 1) {
+      await sleep(10);
+      const key = `${index}-${value}`;
+      if (!(await succeeds('PUT', `/kv/${key}?${QUERIES[value % QUERIES.length]}`, { value }))) continue;
+      if (value % 5 > 0) expected.set(key, value);
+      else if (await succeeds('DELETE', `/kv/${key}`)) expected.set(key, undefined);
+      if (value % 7 === 0 && (await succeeds('POST', '/txn', { put: [{ key, value }] }))) committed.push(key);
+      counts[index] = (counts[index] ?? 0) + 1;
+    }
+  });
+  const stop = () => {
+    isOver = true;
+    return Promise.all(writers);
+  };
+  t.teardown(stop);
+  const waitForWrites = () => {
+    counts.fill(0);
+    return until('writes at each node', async () => counts.every((count) => count >= 30) || undefined);
+  };
+  return { expected, committed, stop, waitForWrites };
+}
+
+for (const storage of STORAGES)
+  test.serial(
+    `${storage}: an upgrade from 0.6.0 under load, its rollback and a second upgrade lose nothing`,
+    async (t) => {
+      const cluster = await openShippedCluster(t, ['--storage', storage]);
+      await cluster.startAll(released);
+      const { members } = await cluster.getJson(0, '/ring');
+      const state = await writeExpiringState(t, cluster, 'old');
+      const load = startLoad(t, cluster);
+      const checkWrites = async () => {
+        const [expected, committed] = [[...load.expected], [...load.committed]];
+        for (const index of THREE) {
+          const found = await cluster.listValues(index);
+          t.deepEqual(
+            expected.filter(([key, value]) => found.get(key) !== value),
+            [],
+          );
+        }
+        for (const key of committed) t.like(await cluster.call(0, 'GET', `/txn/kv/${key}`), { status: 200 });
+        await state.checkAll();
+      };
+      await load.waitForWrites();
+      for (const program of [application, released, application]) {
+        for (const index of THREE) {
+          await cluster.restart(index, program);
+          await load.waitForWrites();
+        }
+        await checkWrites();
+      }
+      await load.stop();
+      await cluster.stopAll();
+      await cluster.startAll();
+      await checkWrites();
+      t.like(await cluster.getJson(0, '/ring'), { members });
+      t.log(`${load.expected.size} acknowledged writes, ${load.committed.length} transactions`);
+    },
+  );
+
+test.serial(
+  "after corrected clocks, an upgrade from 0.6.0 and the manual's rollback keep all values",
+  async (t) => {
+    const cluster = await openShippedCluster(t);
+    const { address, data, run } = cluster;
+    cluster.setClocks(-2 * HOUR_MS);
+    await cluster.startAll(released);
+    const state = await writeExpiringState(t, cluster, 'old');
+    cluster.setClocks(0);
+    for (const index of THREE) await cluster.restart(index);
+    await waitForClockWarnings(cluster);
+    await state.checkAll();
+
+    // A node that is rolled back too early never gets ready, and harms nothing.
+    await cluster.stop(0);
+    await cluster.start(0, released);
+    await until(
+      'its refusal',
+      async () => /its clock is/.test((await cluster.getJson(0, '/ready')).detail) || undefined,
+    );
+    await cluster.restart(0);
+    await state.checkAll();
+
+    const backup = join(temporaryFolder(t), 'backup');
+    await run('snapshot', backup, '--at', address(0));
+    await cluster.stopAll();
+    for (const index of THREE) rmSync(join(data(index), 'clock.json'));
+    await cluster.startAll();
+    await run('restore', backup, '--at', address(0));
+    for (const index of THREE) await cluster.restart(index, released);
+    await state.checkValues();
+  },
+);
