@@ -10,7 +10,7 @@ const COMBINATIONS = FATES.flatMap((first) =>
   FATES.flatMap((second) => FATES.map((third) => [first, second, third])),
 ).filter((fates) => fates.includes('disk'));
 const ALWAYS_TESTED = ['empty,empty,disk', 'empty,disk,disk'];
-const VALUES = new Map(Array.from({ length: 20 }, (_, nth) => [`k${nth}`, nth]));
+const VALUES = new Map(Array.from({ length: 20 }, (_, nth) => [`k${nth.toString(36)}`, nth]));
 const READS = [
   '/kv?',
   '/kv/k0?level=linearizable&',
