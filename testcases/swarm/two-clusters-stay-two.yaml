@@ -8,8 +8,10 @@ settings:
     gossipIntervalTicks: 100, suspectAfterTicks: 500, removeAfterTicks: 1500, antiEntropyIntervalTicks: 1000 }
 workload: { kind: registers, clients: 2, operations: 20, start: 3000, think: 100 }
 faults:
-  - { at: 4500, restart: n2, disk: lost }
-  - { at: 6000, crash: all, until: 6100 }
-heal: 7000
-converge: 5000
+  # Once all their first owners are replaced, their ring could stem from ours, and only the ID tells the two apart.
+  - { at: 3500, restart: n4, disk: lost }
+  - { at: 5500, restart: n6, disk: lost }
+  - { at: 7500, restart: n2, disk: lost }
+heal: 8000
+converge: 4000
 expect: { ring-agreement: holds }

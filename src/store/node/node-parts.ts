@@ -171,7 +171,7 @@ function createClusterParts(
 }
 
 function createCoordinatorParts(
-  { id, incarnation, settings, openStream, time }: NodeOptions,
+  { id, incarnation, settings, openStream, time, ring }: NodeOptions,
   { log, store }: StorageParts,
   { view }: ClusterParts,
   { effects, now }: NodeCallbacks,
@@ -186,7 +186,10 @@ function createCoordinatorParts(
   const clockComparison =
     settings.maxClockSkewTicks > 0 ? new ClockComparison(settings, view, wallClock, time, now()) : undefined;
   const openRandom = () => openStream('register');
-  const dispatcher = new RequestDispatcher({ id, incarnation, settings, view, clock, openRandom }, store);
+  const dispatcher = new RequestDispatcher(
+    { id, incarnation, settings, view, clock, openRandom, ring },
+    store,
+  );
   const readUncached = dispatcher.start.bind(dispatcher);
   const caching =
     settings.cacheCoherence === 'off'

@@ -25,9 +25,12 @@ export class SingleReads {
   readonly #id: NodeId;
   readonly #settings: Settings;
   readonly #view: RingView;
+  readonly #asksJoiningNodes: boolean;
   readonly #pending = new Map<RequestId, PendingRead>();
 
-  constructor(id: NodeId, settings: Settings, view: RingView) {
+  /** @param asksJoiningNodes whether to read from replicas that may have no records yet, as versions up to 0.6.0 do */
+  constructor(id: NodeId, settings: Settings, view: RingView, asksJoiningNodes: boolean) {
+    this.#asksJoiningNodes = asksJoiningNodes;
     this.#id = id;
     this.#settings = settings;
     this.#view = view;
@@ -53,7 +56,10 @@ export class SingleReads {
   }
 
   #sortReplicas({ key }: Operation): readonly NodeId[] {
-    return sortForReading(this.#view.getReplicas(key), this.#id, (node) => this.#view.isSuspected(node));
+    const replicas = this.#asksJoiningNodes
+      ? this.#view.getReplicas(key)
+      : (this.#view.getReplicaSets(key)[0]?.replicas ?? []);
+    return sortForReading(replicas, this.#id, (node) => this.#view.isSuspected(node));
   }
 
   /** Asks the next replica, or fails the read at its deadline. Called at the start and on each timer. */
