@@ -3,6 +3,7 @@ import type { Socket } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { Server as GrpcServer, ServerCredentials, type ServerDuplexStream } from '@grpc/grpc-js';
 import type { NodeId } from '../../base/model/ids.ts';
+import { withoutAbandonedCluster } from '../node/cluster/cluster-facts.ts';
 import { getAdvertisedAddress, isLoopback, splitAddress } from './address.ts';
 import { AdvertisedAddressCheck } from './advertised-address.ts';
 import { AtomicService } from './atomic/atomic-service.ts';
@@ -81,7 +82,8 @@ export async function openServer(configuration: Configuration, log: Log): Promis
   // Set as soon as the node exists, because from then on it owns the folder.
   let nodeToClose: LiveNode | undefined;
   try {
-    const recovery = await folder.engine.recover();
+    const stored = await folder.engine.recover();
+    const recovery = { ...stored, entries: withoutAbandonedCluster(stored.entries, folder.facts) };
     const replayed = await replayLog(recovery);
     const boundPort = await port.listen(host, requestedPort);
     const address = configuration.advertise ?? getAdvertisedAddress(host, boundPort, networkInterfaces());

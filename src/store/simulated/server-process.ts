@@ -7,7 +7,7 @@ import type { HostInput } from '../../sim/world/hosted-node.ts';
 import type { World } from '../../sim/world/world.ts';
 import type { StoredTime } from '../node/clock/cluster-time.ts';
 import { type BootPlan, ClusterEntry } from '../node/cluster/cluster-entry.ts';
-import type { ClusterFacts } from '../node/cluster/cluster-facts.ts';
+import { type ClusterFacts, withoutAbandonedCluster } from '../node/cluster/cluster-facts.ts';
 import { type Handshake, NOT_ADMITTING } from '../node/cluster/handshake.ts';
 import { IndexedState } from '../node/durability/indexed-state.ts';
 import { GatedNode } from '../node/identity/gated-node.ts';
@@ -74,7 +74,8 @@ export class ServerProcess extends StoreNode {
     this.#folder = machine.folders.get(id) ?? { facts: { isFounder: false, replicas } };
     machine.folders.set(id, this.#folder);
     this.#state = new IndexedState(settings.cellPrefix);
-    for (const entry of recovered.entries) this.#state.apply(entry);
+    for (const entry of withoutAbandonedCluster(recovered.entries, this.#folder.facts))
+      this.#state.apply(entry);
     this.#seeds = world.hosts
       .filter((other) => other.cluster === host.cluster)
       .map(({ number }) => `n${number}`);
@@ -167,7 +168,8 @@ export class ServerProcess extends StoreNode {
     const nextIndex = this.#effects.nextIndex ?? recovered.nextIndex;
     for (const [timer] of this.#host.timers.inOrder())
       if (timer !== HANDSHAKE_TIMER) this.#effects.cancelTimer(timer);
-    this.#options = { ...this.#options, recovered: { entries: [], nextIndex } };
+    const incarnation = this.gatedNode?.incarnation ?? 1;
+    this.#options = { ...this.#options, incarnation, recovered: { entries: [], nextIndex } };
     this.#state = new IndexedState(settings.cellPrefix);
     this.#folder.time = undefined;
     this.gatedNode = undefined;

@@ -37,7 +37,7 @@ export interface EntryDriver {
   /** Returns whether the facts are durable. */
   save(facts: ClusterFacts): boolean;
   boot(plan: BootPlan): void;
-  /** Ends the node and forgets its log, which holds no data. */
+  /** Ends the node and forgets its log, which holds no data. After a restart, `withoutAbandonedCluster` does that. */
   reset(): void;
   /** After `conflict`, the node must refuse all requests: it has records, and should be in the peer's cluster. */
   report(event: 'founding' | 'joining' | 'leaving' | 'conflict', peer?: Handshake): void;
@@ -58,10 +58,6 @@ export class ClusterEntry {
     this.#options = options;
     this.#driver = driver;
     this.founding = new Founding(options);
-    const state = driver.getState();
-    // A founder that has given its cluster up still has the first epoch in its log.
-    const hasFounded = state.epoch?.number === 1 && findOwner(state.epoch, options.id) !== undefined;
-    if (hasFounded && !facts.isFounder && state.records.size === 0) driver.reset();
     this.#facts = reconcileFacts(facts, driver.getState());
   }
 

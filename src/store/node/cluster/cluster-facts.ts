@@ -1,4 +1,5 @@
 import type { DurableState } from '../durability/durable-state.ts';
+import type { LogEntry } from '../log-entry.ts';
 
 /** What a node stores about its cluster beside the log. */
 export interface ClusterFacts {
@@ -22,4 +23,19 @@ export function reconcileFacts(facts: ClusterFacts, state: DurableState): Cluste
   const { isFounder, replicas } = facts;
   const ring = state.epoch?.cluster ?? (isFounder || holdsData(state) ? facts.ring : undefined);
   return ring === facts.ring ? facts : { isFounder, replicas, ring, hasServed: holdsData(state) };
+}
+
+/**
+ * Returns the entries to boot from. If the log still ends in a cluster that the node has given up, only claims and
+ * losses remain, since the owners of its next cluster may already remember those.
+ */
+export function withoutAbandonedCluster(
+  entries: readonly LogEntry[],
+  facts: ClusterFacts,
+): readonly LogEntry[] {
+  if (facts.isFounder || entries.some(({ kind }) => kind === 'put')) return entries;
+  const epoch = entries.flatMap((entry) => (entry.kind === 'epoch' ? [entry.epoch] : [])).at(-1);
+  if (epoch?.number !== 1 || epoch.cluster === facts.ring) return entries;
+  // See `toProcessEntry`.
+  return entries.filter(({ kind }) => kind === 'hint-over' || kind === 'lost');
 }
