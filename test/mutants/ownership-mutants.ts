@@ -249,7 +249,7 @@ const HANDING_OVER: readonly Mutant[] = [
   },
   {
     name: 'absence-not-remembered',
-    file: `${OWNERSHIP}/ownership.ts`,
+    file: 'src/store/node/ownership/tenure.ts',
     find: ' && owner.since === previousOwner.since',
     replace: '',
     breaks: 'a node that was removed and added again without noticing keeps its data',
