@@ -3,6 +3,7 @@ import type { Socket } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { Server as GrpcServer, ServerCredentials, type ServerDuplexStream } from '@grpc/grpc-js';
 import type { NodeId } from '../../base/model/ids.ts';
+import { withoutAbandonedCluster } from '../node/cluster/cluster-facts.ts';
 import { getAdvertisedAddress, isLoopback, splitAddress } from './address.ts';
 import { AdvertisedAddressCheck } from './advertised-address.ts';
 import { AtomicService } from './atomic/atomic-service.ts';
@@ -22,7 +23,6 @@ import type { Log } from './log.ts';
 import { getMemoryLimit, MemoryLimit } from './memory-limit.ts';
 import { Metrics } from './metrics.ts';
 import { importOptional } from './optional-package.ts';
-import { withoutFoundingEpoch } from './other-cluster.ts';
 import { type ConnectionHandlers, Port } from './port.ts';
 import { replayLog } from './replay-log.ts';
 import { AccessControl } from './rest/access-control.ts';
@@ -83,10 +83,7 @@ export async function openServer(configuration: Configuration, log: Log): Promis
   let nodeToClose: LiveNode | undefined;
   try {
     const stored = await folder.engine.recover();
-    // A node that has abandoned the cluster it founded still has that cluster's first epoch in its log.
-    const recovery = folder.isFounder
-      ? stored
-      : { ...stored, ...withoutFoundingEpoch(stored, folder.nodeId) };
+    const recovery = { ...stored, entries: withoutAbandonedCluster(stored.entries, folder.facts) };
     const replayed = await replayLog(recovery);
     const boundPort = await port.listen(host, requestedPort);
     const address = configuration.advertise ?? getAdvertisedAddress(host, boundPort, networkInterfaces());
@@ -154,7 +151,7 @@ interface Servers {
   readonly clientServer: GrpcServer;
 }
 
-function createServers({ configuration: { requestTimeoutMs, maxValueBytes }, tls }: Services): Servers {
+function createServers({ configuration: { requestTimeoutMs, maxValueBytes }, tls, log }: Services): Servers {
   const httpServer = createHttpServer(requestTimeoutMs);
   const peerServer = new GrpcServer(CHANNEL_OPTIONS);
   const clientServer = new GrpcServer({
@@ -166,12 +163,21 @@ function createServers({ configuration: { requestTimeoutMs, maxValueBytes }, tls
     http: (socket) => httpServer.emit('connection', socket),
     pipes: (socket) => socket.destroy(),
   };
-  return { port: new Port(handlers, tls, requestTimeoutMs), handlers, httpServer, peerServer, clientServer };
+  return {
+    port: new Port(handlers, tls, requestTimeoutMs, log),
+    handlers,
+    httpServer,
+    peerServer,
+    clientServer,
+  };
 }
 
 /** Hands the connections of other nodes to the mesh: streams of the RPC `Talk`, and their pipes. */
-function routePeers({ peerServer, handlers }: Servers, { mesh }: LiveNode): void {
-  const acceptStream = (call: ServerDuplexStream<Frame, Frame>) => mesh.accept(call);
+function routePeers({ peerServer, handlers, port }: Servers, { mesh }: LiveNode): void {
+  const acceptStream = (call: ServerDuplexStream<Frame, Frame>) => {
+    port.keepPeer(call.getPeer());
+    mesh.accept(call);
+  };
   peerServer.addService({ Talk: loadTalkMethod() }, { Talk: acceptStream });
   handlers.pipes = (socket) => mesh.acceptPipe(socket);
 }
@@ -230,7 +236,7 @@ function createNodeContext(
   const { configuration, tls, httpClient } = services;
   const { requestQueue, watchers } = node;
   const atomics = new AtomicService(node, configuration, services.log);
-  const clockMonitor = new ClockMonitor(node, services.log);
+  const clockMonitor = new ClockMonitor(node, configuration, services.log);
   const addressCheck = new AdvertisedAddressCheck(
     node,
     new HttpClient({ tokens: { own: undefined }, tls }),
@@ -251,6 +257,7 @@ function createNodeContext(
     warningSources: [
       clockMonitor,
       node,
+      node.joiner,
       node.ringMembership,
       addressCheck,
       memoryLimit,

@@ -1,3 +1,4 @@
+import type { ClientInput } from '../../../base/model/client-input.ts';
 import type { NodeId } from '../../../base/model/ids.ts';
 import { UNAVAILABLE } from '../../../base/model/operation.ts';
 import type { Tick } from '../../../base/model/time.ts';
@@ -7,6 +8,7 @@ import { Node } from '../node.ts';
 import type { NodeOptions } from '../node-options.ts';
 import type { Epoch } from '../ownership/epoch.ts';
 import { handleEpochGossip } from '../ownership/epoch-fence.ts';
+import { isLossReport, type RingChangeRequest } from '../ownership/ring-change-request.ts';
 import { createTimerId } from '../timer.ts';
 import { Identity } from './identity.ts';
 
@@ -29,6 +31,8 @@ export class GatedNode {
   #options: NodeOptions;
   readonly #identity: Identity | undefined;
   #node: Node | undefined;
+  /** The forced removals that an operator has requested before the grant. */
+  readonly #losses = new Map<NodeId, RingChangeRequest>();
 
   constructor(options: NodeOptions, now: Tick) {
     this.#options = options;
@@ -97,17 +101,22 @@ export class GatedNode {
       case 'snapshotted':
         return identity.log.markSnapshotDurable(input.upTo, effects);
       case 'requested':
-        return effects.reply(input.request, UNAVAILABLE);
       case 'requested-many':
-        for (const { request } of input.requests) effects.reply(request, UNAVAILABLE);
-        return;
       case 'requested-keys':
-        return effects.replyKeys(input.request, UNAVAILABLE);
+        return refuseRequest(input, effects);
       case 'predecessors-found':
         this.#options = { ...this.#options, replaces: input.nodes };
         return;
+      case 'clock-set': {
+        const { time } = this.#options;
+        this.#options = { ...this.#options, time: time && { ...time, systemOffset: input.offset } };
+        return;
+      }
+      case 'ring-change-requested':
+        if (isLossReport(input.change)) this.#losses.set(input.change.node, input.change);
+        return identity.claim.addLoss(input.change);
       default:
-      // Watches and ring changes are ignored until the claim is granted.
+      // Watches and other ring changes are ignored until the claim is granted.
     }
   }
 
@@ -116,10 +125,13 @@ export class GatedNode {
     switch (message.kind) {
       case 'claim':
       case 'claimed': {
+        this.#losses.delete(from);
         // The failure detector does not run before the grant, so no node is known to be up.
         const isSenderUp = false;
         return identity.receive(from, message, isSenderUp, now, effects);
       }
+      case 'wish':
+        return claim.addLoss(message.wish);
       case 'ring':
         return claim.updateEpoch(message.epoch);
       case 'epoch':
@@ -133,6 +145,8 @@ export class GatedNode {
   /** Sends the claim and schedules a retry. Starts the node if no more replies are needed. */
   #claimOrStart(identity: Identity, now: Tick, effects: Effects): void {
     identity.claim.sendClaim(effects);
+    if (this.epoch !== undefined)
+      identity.spreadLosses([...this.#losses.values()], this.epoch, () => false, effects);
     // Claims have no retry setting of their own, so they borrow that of rebalancing.
     effects.setTimer(CLAIM_RETRY_TIMER, this.#options.settings.offerRetryTicks);
     this.#startIfGranted(identity, now, effects);
@@ -143,5 +157,15 @@ export class GatedNode {
     effects.note({ kind: 'claim-granted', incarnation: this.incarnation });
     this.#node = new Node({ ...this.#options, incarnation: this.incarnation }, now, identity);
     this.#node.step({ kind: 'started', now }, effects);
+    for (const change of this.#losses.values())
+      this.#node.step({ kind: 'ring-change-requested', now, change }, effects);
   }
+}
+
+/** Answers a client for a process whose node does not run. */
+export function refuseRequest(input: ClientInput, effects: Effects): void {
+  if (input.kind === 'requested') effects.reply(input.request, UNAVAILABLE);
+  if (input.kind === 'requested-many')
+    for (const { request } of input.requests) effects.reply(request, UNAVAILABLE);
+  if (input.kind === 'requested-keys') effects.replyKeys(input.request, UNAVAILABLE);
 }
