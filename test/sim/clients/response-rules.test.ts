@@ -125,3 +125,11 @@ test('a printed pattern keeps a number that was constant, and a wide one hides n
     'damaged value',
   );
 });
+
+test('a printed pattern keeps the result that follows a changed line', (t) => {
+  const learned = learn('to node 1\nOK', '%v', 'NONE');
+  const { guess } = readResponse({}, { kind: 'put', key: 'k7', value: VALUE }, toResponse('to node 2\nOK'), {
+    learned,
+  });
+  t.is(guess.pattern, 'to: put, body: "to node 2*OK"');
+});

@@ -60,7 +60,7 @@ function listTellingFields(given: ResponseCase): readonly (readonly [string, Jso
     .slice(0, MAX_FIELDS);
 }
 
-/** A client prints its progress too, so of several lines only the last new one is described. */
+/** A client prints its progress too, so the lines before the last new one are left out. A later one may be the result. */
 function chooseText({ response, acknowledgements, missing, errors, changes }: ResponseCase): string {
   const lines = isFreeText(response) ? listLines(response.body) : [];
   const usual = [...acknowledgements, ...missing, ...errors].flatMap(listLines);
@@ -70,7 +70,7 @@ function chooseText({ response, acknowledgements, missing, errors, changes }: Re
       : changes.some(({ value }) => line.match(TOKEN)?.includes(value));
   const index = lines.findLastIndex(isNew);
   if (index === -1) return response.body.trim();
-  return `${index > 0 ? '*' : ''}${lines[index]}${index < lines.length - 1 ? '*' : ''}`;
+  return `${index > 0 ? '*' : ''}${lines.slice(index).join('*')}`;
 }
 
 function isTelling(number: string, { changes, kind, response, learned }: ResponseCase): boolean {

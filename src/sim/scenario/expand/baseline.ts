@@ -1,9 +1,9 @@
-import { isSavedFinding } from './saved-finding.ts';
 import type { Baseline } from '../baseline.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import { needsFailover } from '../rounds/expand.ts';
 import type { Scenario } from '../scenario.ts';
 import { HEAL_ACT_NUMBER } from './acts.ts';
+import { isSavedFinding } from './saved-finding.ts';
 
 /** An operation may take so many times as long as in the baseline. */
 const TIMEOUT_FACTOR = 3;

@@ -6,4 +6,3 @@ const FIELDS_OF_FINDING = ['profile', 'workload.retries', 'workload.singleWriter
 export function isSavedFinding({ swarm, fieldsInFile }: ScenarioFile): boolean {
   return swarm === undefined && FIELDS_OF_FINDING.every((field) => fieldsInFile.includes(field));
 }
-
