@@ -9,9 +9,10 @@ settings:
 workload: { kind: registers, clients: 2, operations: 20, start: 3000, think: 100 }
 faults:
   # Once all their first owners are replaced, their ring could stem from ours, and only the ID tells the two apart.
-  - { at: 3500, restart: n4, disk: lost }
-  - { at: 5500, restart: n6, disk: lost }
-  - { at: 7500, restart: n2, disk: lost }
+  - { at: 3400, restart: n4, disk: lost }
+  - { at: 3900, restart: n6, disk: lost }
+  # The last disk must outlast the recovery from the first two losses.
+  - { at: 7900, restart: n2, disk: lost }
 heal: 8000
 converge: 4000
 expect: { ring-agreement: holds }

@@ -113,6 +113,7 @@ const SCHEMAS = {
         enum: ['failed', 'unknown'],
         description: 'failed: it did not happen and never will; unknown: it may have happened, or may yet',
       },
+      forgotten: { const: true, description: 'no retry can learn the outcome' },
       detail: { type: 'string' },
     },
   },
