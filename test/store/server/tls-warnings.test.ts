@@ -176,7 +176,12 @@ test.serial('the library and the CLI each name their own setting when TLS does n
     [secure, issue(t, 'other'), /trusted .*: pass the CA .* option ca$/, /: give the CA .* with --tls-ca$/],
     [await serve({ ip: '127.0.0.2' }), root, /: use an address that/, /: give --at an address that/],
     [await serve({ validUntil: YESTERDAY }), root, /: renew .* machine$/, /: renew .* machine$/],
-    [down, root, /addresses in the option nodes$/, /other addresses with --at$/],
+    [
+      down,
+      root,
+      /addresses in the option nodes(; with the option wait, a watch waits for the nodes)?$/,
+      /other addresses with --at$/,
+    ],
   ] as const) {
     // The node that is down fails last, and must not hide the reason.
     const nodes = [...new Set([address, down])];
