@@ -4,7 +4,7 @@ why: >-
   the forced removal of the lost owners. Values are written at the start only, so that the survivor has them all
 source: etcd, disaster recovery
 # Under this seed, a node restarts after it has given up its cluster, and must remember the claim that it has made since.
-seed: 12
+seed: 1525
 cluster: { nodes: 3, tokens: 16 }
 swarm: { faults: [duplicate, reorder, latency], majority: false, loss: 0%, latency: { min: 1, max: 8 } }
 settings:

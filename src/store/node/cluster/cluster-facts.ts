@@ -36,6 +36,10 @@ export function withoutAbandonedCluster(
   if (facts.isFounder || entries.some(({ kind }) => kind === 'put')) return entries;
   const epoch = entries.flatMap((entry) => (entry.kind === 'epoch' ? [entry.epoch] : [])).at(-1);
   if (epoch?.number !== 1 || epoch.cluster === facts.ring) return entries;
-  // See `toProcessEntry`.
-  return entries.filter(({ kind }) => kind === 'hint-over' || kind === 'lost');
+  const kept = entries.filter(({ kind }) => kind === 'hint-over' || kind === 'lost');
+  // A process logs itself in each cluster (`toProcessEntry`). Its first entry would make the log look too short.
+  const texts = kept.map((entry) => JSON.stringify(entry));
+  return kept.filter(
+    (entry, index) => entry.kind === 'lost' || texts.lastIndexOf(JSON.stringify(entry)) === index,
+  );
 }
