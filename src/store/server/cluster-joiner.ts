@@ -108,7 +108,7 @@ export class ClusterJoiner {
   get foundingAdvice(): string | undefined {
     const { join, scan: [first] = [], expectNodes, joinOnly } = this.#options.configuration;
     if (joinOnly)
-      return 'to found a new cluster, or one from a restored folder, start its first node without --join-only';
+      return 'start a node that has its data folder; only for a new cluster or a restored backup, start the first node without --join-only';
     if (join.length > 0 || first === undefined) return undefined;
     return expectNodes > 1
       ? `a new cluster is founded once ${expectNodes} nodes have found each other`

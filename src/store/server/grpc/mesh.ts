@@ -319,7 +319,7 @@ export class Mesh {
         ? sender.incarnation === this.#options.incarnation()
         : nonce === this.#options.nonce;
     if (!isThisProcess || dialedAddress === undefined)
-      return `two nodes have the number ${sender.node}: one of them uses a copy of the other's data folder`;
+      return `two nodes have the number ${sender.node}: one of them uses a copy of the other's data folder, or was given its number; start that one with an empty folder and without --node`;
     this.#ownAddresses.add(dialedAddress);
     this.#stopDialing(dialedAddress);
     return undefined;
