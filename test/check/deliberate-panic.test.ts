@@ -8,7 +8,7 @@ function judge(panic: object, ...harms: string[]): string {
     { panics: [{ node: 1, tick: 5, ...panic }], deliberateExits: [] },
     { listHarms: () => harms, identify: String, wording: { name: String, time: String } },
   );
-  return verdict.kind === 'holds' ? /rule (\S+)/.exec(caveats[0].subject)[1] : verdict.kind;
+  return verdict.kind === 'holds' ? caveats[0].subject : verdict.kind;
 }
 
 test('a replica of Redis may stop over a write that fails, but only if its disk has had a fault', (t) => {

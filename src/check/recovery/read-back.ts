@@ -38,7 +38,9 @@ export function readBack(accesses: readonly Access[], { readPasses }: TraceIndex
     );
     const latestReads = [...new Map(served.map((read) => [read.call.event.node, read])).values()];
     const lastPass = Math.max(...latestReads.map(getPass));
-    const reads = latestReads.filter((read) => getPass(read) === lastPass);
+    const reads = latestReads
+      .filter((read) => getPass(read) === lastPass)
+      .sort((a, b) => a.call.position - b.call.position);
     const acknowledged = all.filter(
       ({ kind, outcome }) => (kind === 'put' || kind === 'add') && outcome === 'ok',
     );

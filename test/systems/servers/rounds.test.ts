@@ -128,6 +128,10 @@ const VARIANTS: Readonly<Record<string, Variant>> = {
     soakSeeds: 10,
   },
   'our server passes with joins, leaves, replaced disks and restarts': OPERATED,
+  'our server passes with full stops, a lost disk and wrong clocks': {
+    ...OPERATED,
+    file: 'orrery-survives-its-worst-day',
+  },
   'the server of 0.5.0 stops serving when its disks are replaced': {
     ...OPERATED,
     edits: { [PROGRAM]: RELEASED },
