@@ -13,13 +13,16 @@ export type Warning = Extract<CommonNote, { readonly kind: 'warned' | 'not-simul
  * @param crashes undefined if no checker has looked at the ends of processes
  */
 export function listCaveats(
-  { hosts, baseline }: Scenario,
+  { hosts, baseline, acts }: Scenario,
   warnings: readonly Warning[],
   guessed: readonly EventOf<'replied'>[],
   crashes: readonly Caveat[] | undefined,
 ): readonly Caveat[] {
   const notes = warnings.flatMap((note): readonly Caveat[] => {
     if (note.kind === 'warned' && note.cause === 'restart' && crashes !== undefined) return [];
+    // An aimed fault cuts a client off on purpose. The search's run without faults has the other causes.
+    if (note.kind === 'warned' && note.cause === 'no-peer' && acts.some(({ kind }) => kind === 'aim'))
+      return [];
     const kind = note.kind === 'warned' ? 'warning' : 'unsimulated';
     return [{ kind, subject: maskVaryingWords(note.text), count: 1, example: note.text }];
   });
