@@ -14,7 +14,7 @@ import type { FaultPeriod } from '../../../sim/trace/fault-periods.ts';
 
 /** So many keys are read at every host, and show how many hosts serve a key. */
 const FULL_KEYS = 8;
-/** A write may still be on its way to a host that a fault hits this soon after it. */
+/** A host may miss a write that is acknowledged so long before a fault hits it, or after the fault has ended. */
 const SPREAD_TICKS = 500;
 
 export function chooseFullKeys(keys: readonly KeyReadBack[]): readonly string[] {
@@ -52,7 +52,7 @@ export function chooseSamples(
     };
     const reply: RareEvent | undefined = acknowledged.at(-1)?.end?.event;
     const tick = reply?.tick ?? 0;
-    const since = periods.filter(({ to }) => (to?.tick ?? Infinity) >= tick);
+    const since = periods.filter(({ to }) => (to?.tick ?? Infinity) + SPREAD_TICKS >= tick);
     const listHosts = (some: readonly FaultPeriod[]): readonly number[] =>
       hosts.filter((host) => some.some((period) => period.host === host));
     const holders = servers.length > 0 ? servers : hosts;
