@@ -1,7 +1,7 @@
 import { formatCount } from '../../base/lib/words.ts';
 import { maskText } from '../../base/os/secrets.ts';
 import { groupBy } from '../../check/collections.ts';
-import type { Stop } from '../../runner/explain/steps/line.ts';
+import { isOfOneThread, type Stop } from '../../runner/explain/steps/line.ts';
 import type { Story } from '../../runner/explain/story.ts';
 import { readStacks, type Stack } from '../../runner/inspect/read-stacks.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
@@ -13,9 +13,9 @@ import { out } from '../output.ts';
 const MAX_FRAMES = 10;
 const OUTER_FRAMES = 4;
 const MAX_FRAME_LENGTH = 150;
-/** The frames of the standard libraries of C, C++, Go and Rust, which would push out those of the program. */
+/** The frames of the standard libraries of C, C++, Go, Rust and Java, which would push out those of the program. */
 const LIBRARY_FRAME =
-  /^(?:void )?(?:_|(?:runtime|syscall|internal|os|net|bufio|io|sync|time)[./]|<?(?:std|core|alloc)::)|\((?:\.\.\/sysdeps|\.\/nptl|\/rustc|library|\/usr\/include)\//;
+  /^(?:void )?(?:_|(?:runtime|syscall|internal|os|net|bufio|io|sync|time|fmt|log|java|jdk|sun)[./]|<?(?:std|core|alloc)::)|\((?:\.\.\/sysdeps|\.\/(?:nptl|libio|stdio-common)|\/rustc|library|\/usr\/include)\//;
 
 /** Prints the stacks at the decisive steps of a story. Each takes another run up to its step. */
 export function printStacks(scenario: Scenario, { lines }: Story, paint: Paint): void {
@@ -68,17 +68,13 @@ function chooseFrames(stacks: readonly Stack[], { call }: Stop): readonly Stack[
 }
 
 /** Threads with the same stack share an entry. Without those of other hosts, the few that differ stand out. */
-function formatStacks(
-  stacks: readonly Stack[],
-  { call }: Stop,
-  printed: ReadonlySet<string>,
-): readonly string[] {
+function formatStacks(stacks: readonly Stack[], stop: Stop, printed: ReadonlySet<string>): readonly string[] {
   const fresh = stacks.filter((frames) => !printed.has(`${frames}`));
   if (fresh.length === 0) return ['      the same as above'];
   const knownCount = stacks.length - fresh.length;
   return [
     ...[...groupBy(fresh, String).values()].flatMap((alike) => [
-      ...(call === undefined ? [`    ${formatCount(alike.length, 'thread')}:`] : []),
+      ...(!isOfOneThread(stop) ? [`    ${formatCount(alike.length, 'thread')}:`] : []),
       ...(alike[0] ?? []).slice(0, MAX_FRAMES).map((frame) => `      ${formatFrame(frame)}`),
     ]),
     ...(knownCount > 0 ? [`    ${formatCount(knownCount, 'more thread')}, the same as above`] : []),

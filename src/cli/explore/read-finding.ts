@@ -34,6 +34,7 @@ const tacticsSchema = v.optional(
       waitPercent: percent,
       reads: percent,
       writes: percent,
+      isBusy: v.exactOptional(v.boolean()),
     }),
   ),
 );

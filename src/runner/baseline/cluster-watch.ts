@@ -13,10 +13,10 @@ import type { TraceEvent } from '../../sim/trace/event.ts';
 import { shorten } from '../../sim/trace/format/name.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
 import type { ListeningProcess, SocketEvent, SocketObserver } from '../../sim/trace/socket-event.ts';
+import { createPattern } from '../../sim/traffic/value-pattern.ts';
 import { DiskRecorder } from '../explain/trail/disk-recorder.ts';
 import type { Place, Sighting, WatchedRun } from '../explain/trail/sighting.ts';
 import { followValue } from '../explain/trail/trail.ts';
-import { createPattern } from '../explain/trail/value-search.ts';
 
 const FOLLOWED_VALUES = 3;
 const MAX_QUOTES = 3;

@@ -73,7 +73,7 @@ export function measureBaseline(scenario: Scenario, needs: BaselineNeeds): Basel
       if (cluster.play(cluster.awaitWrite()) === undefined) return {};
     }
     return needs.failover && !baseline.obstacle
-      ? { ...baseline, failover: cluster.play(measureFailover(cluster)) }
+      ? { ...baseline, ...cluster.play(measureFailover(cluster)) }
       : baseline;
   } catch (error) {
     if (!(error instanceof CustomProtocolError)) throw error;

@@ -6,8 +6,8 @@
 import { rotate } from '../../base/lib/order.ts';
 import type { Script } from '../../base/lib/script.ts';
 import { runScript, sleep } from '../../base/lib/script.ts';
+import type { Baseline } from '../../sim/scenario/baseline.ts';
 import { NETWORK_FAULTS } from '../../sim/scenario/expand/acts.ts';
-import type { Failover } from '../../sim/scenario/rounds/failover.ts';
 import { MAX_FAILOVER_TICKS, MIN_FAILOVER_TICKS } from '../../sim/scenario/rounds/failover.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { listServerHosts, listTargetHosts } from '../../sim/scenario/scenario.ts';
@@ -23,7 +23,9 @@ const MAX_SHARDED_HOSTS = 6;
 /** Above the IDs of the network's constant faults. */
 const FAULT_ID = NETWORK_FAULTS.length;
 
-export function* measureFailover(cluster: DrivenCluster): Script<Failover> {
+export function* measureFailover(
+  cluster: DrivenCluster,
+): Script<Pick<Baseline, 'failover' | 'takeoverTicks'>> {
   const {
     simulation: { world },
     scenario,
@@ -33,7 +35,7 @@ export function* measureFailover(cluster: DrivenCluster): Script<Failover> {
   const controls = new SimulatedHostControls(world, cluster.recorder);
   yield* sleep(queue, REST_TICKS);
   const leader = targets.length > 1 ? cluster.leader : undefined;
-  let slowest = MIN_FAILOVER_TICKS;
+  let slowest = 0;
   let isSharded = false;
   let hasStuckKey = false;
   const candidates = listCandidates(scenario).toSorted((a, b) => Number(b === leader) - Number(a === leader));
@@ -50,9 +52,11 @@ export function* measureFailover(cluster: DrivenCluster): Script<Failover> {
     isSharded ||= last - first > MIN_FAILOVER_TICKS && first <= MIN_FAILOVER_TICKS;
     if (isSharded ? index + 1 >= MAX_SHARDED_HOSTS : last > MIN_FAILOVER_TICKS || host === leader) break;
     controls.removeFault(FAULT_ID);
-    if (index + 1 < candidates.length) yield* sleep(queue, last > MIN_FAILOVER_TICKS ? slowest : REST_TICKS);
+    if (index + 1 < candidates.length)
+      yield* sleep(queue, last > MIN_FAILOVER_TICKS ? Math.max(slowest, REST_TICKS) : REST_TICKS);
   }
-  return hasStuckKey && slowest === MIN_FAILOVER_TICKS ? 'none' : slowest;
+  const floor = hasStuckKey ? 'none' : MIN_FAILOVER_TICKS;
+  return { failover: slowest > MIN_FAILOVER_TICKS ? slowest : floor, takeoverTicks: slowest };
 }
 
 /** Returns for each key how long it takes until one of the hosts has accepted it. */

@@ -14,7 +14,10 @@ export class CallWatch implements SocketObserver {
   readonly findsOrigins: boolean;
   readonly breakpoint: Breakpoint;
   readonly disks = { followsChanges: false, record: (event: DiskEvent): void => this.#addDiskEvent(event) };
+  /** Scripts that report the line of each write would stall at other places. */
+  readonly defersOrigins = (): boolean => this.#stop.thread !== undefined;
   isHit = false;
+  hasStalled = false;
   /** The lines of the latest call of a simulated Node. */
   stack: readonly string[] | undefined;
   readonly #stop: Stop;
@@ -40,7 +43,10 @@ export class CallWatch implements SocketObserver {
   }
 
   /** Changes are numbered from the first operation on, as in the run that has given the trail. */
-  addEvent({ kind }: RareEvent): void {
+  addEvent(event: RareEvent): void {
+    const { kind, tick } = event;
+    if (kind === 'noted' && event.note.kind === 'preempted' && this.#stop.thread)
+      this.hasStalled ||= tick === this.#stop.tick && event.note.thread === this.#stop.thread;
     this.disks.followsChanges ||= kind === 'requested' || kind === 'called';
   }
 

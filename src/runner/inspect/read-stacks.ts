@@ -7,7 +7,7 @@ import type { CoreFile } from '../../sim/kernel/program.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { isTraced } from '../../sim/scenario/services.ts';
 import { hasGdb, readBacktraces } from '../../systems/native/inspect/gdb.ts';
-import type { Stop } from '../explain/steps/line.ts';
+import { isOfOneThread, type Stop } from '../explain/steps/line.ts';
 import { runUntilFailure } from '../run/run-until-failure.ts';
 import { type StoppedProgram, visitStop } from './stopped-run.ts';
 
@@ -32,11 +32,13 @@ export function readStacks(scenario: Scenario, stop: Stop): readonly Stack[] | S
       atStop: (program) => {
         // A program may forbid others to read its memory.
         if (hasReached(program, stop))
-          cores = unlessSystemError(() => program.inspector?.saveCores?.(folder)) ?? [];
+          cores = unlessSystemError(() => program.inspector?.saveCores?.(folder, stop.thread)) ?? [];
       },
     });
+    if (stop.thread && basename(cores[0]?.executable ?? '') === 'java')
+      return [readJavaStack(scenario, stop, stop.thread)];
     const shown = cores
-      .slice(0, stop.call && 1)
+      .slice(0, isOfOneThread(stop) ? 1 : undefined)
       .filter(({ executable }) => !WITHOUT_STACKS.test(basename(executable)));
     // The server of a cluster is often called `node` too; see `is_nodejs` in the tracer.
     const native = shown.filter(
@@ -47,10 +49,22 @@ export function readStacks(scenario: Scenario, stop: Stop): readonly Stack[] | S
     if (native.length > 0 && !hasGdb()) return 'needs gdb';
     const scripts = native.length < shown.length ? readScriptStacks(scenario, stop) : [];
     if (scripts === 'other course') return scripts;
-    return [...native.flatMap((core) => readBacktraces(core, stop.call ? 'first' : 'all')), ...scripts];
+    return [
+      ...native.flatMap((core) => readBacktraces(core, isOfOneThread(stop) ? 'first' : 'all')),
+      ...scripts,
+    ];
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
+}
+
+function readJavaStack(scenario: Scenario, stop: Stop, thread: number): Stack {
+  let stack: Stack = [];
+  const atStop = ({ inspector }: StoppedProgram): void => {
+    stack = inspector?.readJavaStack?.(thread) ?? [];
+  };
+  visitStop(scenario, stop, { atStop });
+  return stack;
 }
 
 function readScriptStacks(scenario: Scenario, stop: Stop): readonly Stack[] | 'other course' {
@@ -58,12 +72,13 @@ function readScriptStacks(scenario: Scenario, stop: Stop): readonly Stack[] | 'o
   if (stop.call?.kind === 'exit') return [];
   let stacks: readonly Stack[] | undefined;
   const atStop = (program: StoppedProgram): void => {
-    if (hasReached(program, stop)) stacks = program.inspector?.readScriptStacks?.() ?? [program.stack ?? []];
+    if (hasReached(program, stop))
+      stacks = program.inspector?.readScriptStacks?.(stop.thread) ?? [program.stack ?? []];
   };
   runUntilFailure(() => visitStop(scenario, stop, { findsOrigins: true, atStop }));
-  return stacks ?? (stop.call ? 'other course' : []);
+  return stacks ?? (isOfOneThread(stop) ? 'other course' : []);
 }
 
-function hasReached({ isRunning, isAtCall }: StoppedProgram, { call }: Stop): boolean {
-  return call === undefined ? isRunning : isAtCall;
+function hasReached({ isRunning, isAtCall }: StoppedProgram, stop: Stop): boolean {
+  return isOfOneThread(stop) ? isAtCall : isRunning;
 }

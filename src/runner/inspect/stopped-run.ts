@@ -20,7 +20,7 @@ export interface StoppedProgram {
   readonly inspector: ProgramInspector | undefined;
   readonly hasPower: boolean;
   readonly isRunning: boolean;
-  /** False if the stop is the end of its tick. */
+  /** False if the stop is the end of its tick, unless its thread has stalled in that tick. */
   readonly isAtCall: boolean;
   /** The lines at that call, if a simulated Node tracks them. */
   readonly stack: readonly string[] | undefined;
@@ -68,7 +68,7 @@ export function visitStop(
       inspector: host.node?.inspector,
       hasPower: isRunning(host),
       isRunning: isRunning(host) && host.node?.isUp === true,
-      isAtCall: watch.isHit,
+      isAtCall: watch.isHit || watch.hasStalled,
       stack: watch.stack,
     });
   const play: StoppedRun['play'] = (playTick, isOver) => {

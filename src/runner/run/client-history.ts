@@ -93,11 +93,11 @@ export class ClientHistory {
   }
 
   /** Returns a copy that contains only the operations matching `predicate`. */
-  filter(predicate: (operation: Operation) => boolean): ClientHistory {
+  filter(predicate: (operation: Operation, request: number) => boolean): ClientHistory {
     const filtered = new ClientHistory(this.#model);
     filtered.trustsMissing = this.trustsMissing;
     for (const event of this.#traceEvents)
-      if (event.kind !== 'requested' || predicate(event.operation)) filtered.add(event);
+      if (event.kind !== 'requested' || predicate(event.operation, event.request)) filtered.add(event);
     return filtered;
   }
 

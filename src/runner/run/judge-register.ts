@@ -12,6 +12,7 @@ import type { Budget } from '../../check/linearizable/round-robin.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import type { HistoryWitness, Verdict } from '../../check/verdict.ts';
 import { broken, mergeVerdicts, undecided, vacuous } from '../../check/verdict.ts';
+import { FIRST_PROBE_ID } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { CheckerInput } from './checker-input.ts';
 import type { ClientHistory } from './client-history.ts';
@@ -43,7 +44,12 @@ export function checkRegister(run: CheckerInput): Judgement {
   if (run.wanted === 'promised') return checkByLevels(run);
   const models = parseModels(run.wanted);
   if (models === undefined) return { verdict: undecided(`no model is called ${run.wanted}`), seen: '' };
-  return checkAllowingExpiry(run, run.clients, models);
+  // `convergent` takes the last read of each client for final, but those of bursts and probes are never repeated.
+  const history =
+    run.wanted === 'convergent'
+      ? run.clients.filter(({ kind }, request) => kind !== 'read' || request < FIRST_PROBE_ID)
+      : run.clients;
+  return checkAllowingExpiry(run, history, models);
 }
 
 /** Checks each key against the guarantee of the weakest consistency level that was used on it. */

@@ -6,7 +6,7 @@
 
 import { must } from '../../base/lib/assert.ts';
 import { rotate } from '../../base/lib/order.ts';
-import type { Act } from '../../sim/scenario/act.ts';
+import { type Act, isBusyAct } from '../../sim/scenario/act.ts';
 import { isStandby } from '../../sim/scenario/actions.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { groupActs, isHealing } from './act-groups.ts';
@@ -20,7 +20,9 @@ const TRIES_PER_COUNT = 12;
 
 export function moveLastFaults(search: ShrinkSearch): void {
   const scenario = search.best;
-  const faults = groupActs(scenario).filter((group) => !isHealing(group) && group[0]?.kind !== 'request');
+  const faults = groupActs(scenario).filter(
+    (group) => !isHealing(group) && !group.some(isBusyAct) && group[0]?.kind !== 'request',
+  );
   for (let attempt = 0; attempt < TRIES_PER_COUNT; attempt += 1)
     for (const count of FAULT_COUNTS) {
       const fromTick = faults.at(-count)?.[0]?.at ?? 0;

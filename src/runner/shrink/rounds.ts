@@ -4,7 +4,7 @@
  */
 
 import { assert, must } from '../../base/lib/assert.ts';
-import type { Act } from '../../sim/scenario/act.ts';
+import { type Act, isBusyAct } from '../../sim/scenario/act.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { extendLoad, getRequestInterval } from '../../sim/scenario/workload.ts';
 import { groupActs, isHealing, sortActs } from './act-groups.ts';
@@ -37,7 +37,8 @@ const getEnd = (round: Round): number => Math.max(0, ...round.map(({ at }) => at
 export function removeRounds(search: ShrinkSearch): void {
   const scenario = search.best;
   const rounds = listRounds(scenario);
-  if (groupActs(scenario).length > MAX_SEPARATE_GROUPS) return removeLastFaults(search);
+  if (groupActs(scenario).filter((group) => !group.some(isBusyAct)).length > MAX_SEPARATE_GROUPS)
+    return removeLastFaults(search);
   const fails = (kept: readonly Round[]): boolean => search.keepIfFails(keepRounds(scenario, rounds, kept));
   if (rounds.length < 2 || rounds.some((round) => fails([round]))) return;
   // Up to its heal, a run of the first rounds is the very run that has failed.

@@ -6,6 +6,7 @@ import type { Failure } from '../explain/identity/failures.ts';
 import { parseFingerprint } from '../run/failure-identity.ts';
 import { runsServices } from '../run/scenario-kind.ts';
 import { removeActGroups, removeActsByKind, removeHostsFromFaults } from './act-groups.ts';
+import { isolateStall, removeBusyActs } from './busy.ts';
 import { removeHosts } from './fewer-hosts.ts';
 import { moveLastFaults } from './last-faults.ts';
 import {
@@ -82,7 +83,9 @@ const SERVICE_PASSES: typeof PASSES = [
 
 /** The passes for a run with a time for recovery, which keeps its hosts, its heal and its final reads. */
 const ROUND_PASSES: typeof PASSES = [
+  removeBusyActs,
   removeRounds,
+  isolateStall,
   moveLastFaults,
   removeOtherKeys,
   removeActsByKind,

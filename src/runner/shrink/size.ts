@@ -16,12 +16,14 @@ export interface Size {
 export function measureSize(scenario: Scenario): Size {
   const { hosts, workload, acts, endTick } = scenario;
   const requestCount = acts.filter(({ kind }) => kind === 'request' || kind === 'call').length;
+  const bursts = acts.filter((act) => act.kind === 'burst');
   const groupCount = groupActs(scenario).filter((group) => !isHealing(group)).length;
   return {
     hosts: hosts.filter(({ service }) => service === undefined).length,
-    // Each group is either a fault or a single request.
-    faults: groupCount - requestCount,
-    operations: (workload?.operations ?? 0) + requestCount,
+    // Each group is a fault, a burst or a single request.
+    faults: groupCount - requestCount - bursts.length,
+    operations:
+      (workload?.operations ?? 0) + bursts.reduce((sum, { operations }) => sum + operations, requestCount),
     clients: workload?.clients ?? 0,
     ticks: endTick,
   };

@@ -3,7 +3,7 @@ import { Dice } from '../../base/lib/random.ts';
 import { runScript, type Script, sleep } from '../../base/lib/script.ts';
 import type { AtomicKind, AtomicRequest, AtomicResult } from '../../base/model/transaction.ts';
 import { listPossibleTargets, type Scenario } from '../scenario/scenario.ts';
-import { findAtomicWorkload } from '../scenario/workload.ts';
+import { FIRST_BURST_ID, findAtomicWorkload } from '../scenario/workload.ts';
 import type { AdapterFunction } from '../scenario/workloads/adapter-function.ts';
 import type { CallOutcome, Turn } from '../scenario/workloads/workload.ts';
 import type { RandomStreams } from '../world/random-streams.ts';
@@ -16,6 +16,8 @@ export interface AtomicClientsWorld {
   readonly now: number;
   /** While this is set, the clients begin no turn. */
   readonly holdsLoad?: boolean;
+  /** The clients that wait for a reply in a burst. */
+  readonly lentClients?: ReadonlySet<number>;
   listRunningHosts(): readonly number[];
   /** Sends a request of transactions or locks to the store. `onResult` is called at most once. */
   sendAtomic?<Kind extends AtomicKind>(
@@ -116,9 +118,15 @@ export function startAtomicClients(
   const lastTick = origin + getLastOperationTick(scenario);
   let turnCount = 0;
   let callCount = 0;
-  let busyCount = 0;
+  let burstTurnCount = 0;
+  const busyClients = new Set<number>();
   const beginTurn = (client: number, dice: Dice, nextHost: () => number | undefined): Turn =>
-    createTurn(world, { plan, dice, number: ++turnCount, client }, () => ++callCount, nextHost);
+    createTurn(
+      world,
+      { plan, dice, number: ++turnCount, client },
+      () => ++callCount + (world.lentClients?.has(client) ? FIRST_BURST_ID : 0),
+      nextHost,
+    );
   function* playTurn(client: number, dice: Dice): Script<void> {
     const running = world.listRunningHosts();
     const ownHost = findFixedHost(plan, hosts, world, client);
@@ -133,11 +141,16 @@ export function startAtomicClients(
     if (!turn.hasAdapter || running.length > 0) yield* workload.play(turn);
   }
   function* play(client: number): Script<void> {
-    for (let ownTurn = 1; turnCount < plan.operations && world.now <= lastTick; ownTurn += 1) {
+    for (
+      let ownTurn = 1;
+      turnCount - burstTurnCount < plan.operations && world.now <= lastTick;
+      ownTurn += 1
+    ) {
       const startTick = world.now;
-      busyCount += 1;
-      if (!world.holdsLoad) yield* playTurn(client, new Dice(stream, client, ownTurn));
-      busyCount -= 1;
+      busyClients.add(client);
+      if (!world.holdsLoad && !world.lentClients?.has(client))
+        yield* playTurn(client, new Dice(stream, client, ownTurn));
+      busyClients.delete(client);
       yield* sleep(
         world,
         loop.kind === 'closed'
@@ -154,7 +167,11 @@ export function startAtomicClients(
   for (let client = 1; client <= plan.clients; client += 1)
     world.schedule(plan.startTick + client - 1, () => runScript(play(client)));
   return {
-    isIdle: () => busyCount === 0,
+    isIdle: (client) => (client ? !busyClients.has(client) : busyClients.size === 0),
+    playTurn: (client, dice) => {
+      burstTurnCount += 1;
+      return playTurn(client, dice);
+    },
     read: (route, key) => playAt(route, (turn) => workload.read(turn, key)),
     write: (route) => playAt(route, workload.write),
     nameNewKeys: () => [undefined],

@@ -20,6 +20,8 @@ import { Watchers, type WatchersWorld } from './watchers.ts';
 export interface ClientsWorld extends WatchersWorld {
   /** While this is set, the clients begin no turn. */
   readonly holdsLoad?: boolean;
+  /** The clients that wait for a reply in a burst. */
+  readonly lentClients?: ReadonlySet<number>;
   /** Sends a batch of operations to a host. Each operation gets its own reply. */
   send(host: number, operations: readonly ClientOperation[]): void;
   sendListing(host: number, client: number, requestId: number, listing: Listing): void;
@@ -161,8 +163,13 @@ export class Clients implements ClusterClient {
     const client = this.#getClient(clientNumber);
     const { loop } = this.#plan;
     // In an open loop, a client that is still busy skips the turn, which then does not count.
-    const isBusy = client.pendingOperations.length > 0 || client.pendingListingId !== undefined;
-    if (this.#world.holdsLoad || (this.#waitsForHost && !isBusy && this.#lacksHost(client)))
+    const isLent = this.#world.lentClients?.has(clientNumber) === true;
+    const isBusy = isLent || client.pendingOperations.length > 0 || client.pendingListingId !== undefined;
+    if (
+      this.#world.holdsLoad ||
+      (isLent && loop.kind === 'closed') ||
+      (this.#waitsForHost && !isBusy && this.#lacksHost(client))
+    )
       return this.#world.scheduleWake(clientNumber, HOST_POLL_TICKS);
     const remainingAfterTurn = client.plannedCount - client.startedCount - (isBusy ? 0 : this.#batchSize);
     if (loop.kind === 'open' && remainingAfterTurn > 0)
@@ -183,12 +190,14 @@ export class Clients implements ClusterClient {
     );
   }
 
-  isIdle(): boolean {
-    return this.#clients.every(({ pendingOperations }) => pendingOperations.length === 0);
+  isIdle(client?: number): boolean {
+    return (client ? [this.#getClient(client)] : this.#clients).every(
+      ({ pendingOperations }) => pendingOperations.length === 0,
+    );
   }
 
   *read(route: Route, key: string): Script<boolean> {
-    const result = yield* this.#sendSingle(route, { kind: 'read', key: toKey(key) });
+    const result = yield* this.sendSingle(route, { kind: 'read', key: toKey(key) });
     return result?.kind === 'ok' || result?.reason === 'not-found';
   }
 
@@ -196,7 +205,7 @@ export class Clients implements ClusterClient {
     const id = this.#nextRequestId;
     // A value like those of the load can be followed, and so has a trail if it is lost.
     const value = key === undefined ? `recovered.${id}` : drawRandomValue(this.#stream, 0, id, 1);
-    const result = yield* this.#sendSingle(
+    const result = yield* this.sendSingle(
       route,
       createFirstWrite(this.#plan, toKey(key ?? `k${id}r`), value),
     );
@@ -212,9 +221,12 @@ export class Clients implements ClusterClient {
   }
 
   /** Returns undefined after a timeout. */
-  *#sendSingle(route: Route, operation: Operation): Script<OperationResult | undefined> {
+  *sendSingle(
+    route: Route,
+    operation: Operation,
+    request = this.allocateRequestId(),
+  ): Script<OperationResult | undefined> {
     const client = numberSession(this.#plan, route);
-    const request = this.allocateRequestId();
     const result = (yield (resume) => {
       this.#waiting.set(request, resume);
       this.#world.scheduleTimeout(client, request, this.#plan.timeoutTicks);

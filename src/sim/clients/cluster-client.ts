@@ -1,5 +1,6 @@
 /** Single reads and writes of a workload's own kind, for the code that examines a cluster apart from the load. */
 
+import type { Dice } from '../../base/lib/random.ts';
 import type { Script } from '../../base/lib/script.ts';
 import type { WorkloadPlan } from '../scenario/workload.ts';
 
@@ -10,8 +11,10 @@ export interface Route {
 }
 
 export interface ClusterClient {
-  /** Whether no operation of the load is in flight. */
-  isIdle(): boolean;
+  /** Whether no operation of the load is in flight, or none of this client. */
+  isIdle(client?: number): boolean;
+  /** For a workload of calls: plays one more turn of the load. */
+  playTurn?(client: number, dice: Dice): Script<void>;
   /** Returns whether the host has served the key, with a value or without one. */
   read(route: Route, key: string): Script<boolean>;
   /** Writes something new, and returns whether that was acknowledged. */

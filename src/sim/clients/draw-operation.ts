@@ -96,13 +96,15 @@ export function drawRandomValue(
   return Array.from({ length: RANDOM_VALUE_LENGTH }, drawLetter).join('');
 }
 
-function drawOperation(
+/** @param sharedKey takes the place of the workload's own keys */
+export function drawOperation(
   plan: WorkloadPlan,
   stream: RandomStream,
   client: number,
   turn: number,
   batchIndex: number,
   knownValues: KnownValues,
+  sharedKey?: Key,
 ): Operation {
   const { writes, increments, chooseKey = drawAnyKey } = getKeyWorkload(plan);
   if (increments && knownValues.latestKey !== undefined)
@@ -125,7 +127,7 @@ function drawOperation(
   }
   const writableIndex =
     plan.singleWriter && !isRead ? findWritableKeyIndex(plan, client, keyIndex) : keyIndex;
-  const key = toKey(`k${writableIndex ?? keyIndex}`);
+  const key = sharedKey ?? toKey(`k${writableIndex ?? keyIndex}`);
   // A client that may write no key reads instead. A counter is read first, and incremented in the next turn.
   if (isRead || writableIndex === undefined || increments) return { kind: 'read', key };
   const value = drawValue(plan, stream, client, turn, batchIndex);

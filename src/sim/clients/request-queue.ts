@@ -32,6 +32,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
   /** Set once the workload has started. */
   clusterClient: ClusterClient | undefined;
   holdsLoad = false;
+  readonly lentClients = new Set<number>();
   leaderWatch: ExternalRequests<ServingNode>['leaderWatch'];
   finalReads: ExternalRequests<ServingNode>['finalReads'];
   readonly #world: World<ServingNode>;
@@ -70,7 +71,7 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
 
   /** Whether no client of the workload waits for a reply. */
   isIdle(): boolean {
-    return this.clusterClient?.isIdle() ?? true;
+    return this.lentClients.size === 0 && (this.clusterClient?.isIdle() ?? true);
   }
 
   listRunningHosts(): readonly number[] {

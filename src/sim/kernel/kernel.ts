@@ -5,6 +5,7 @@
  * The world hands the kernel one event at a time: a packet, a timer or a finished disk write. The kernel handles
  * it, which may post tasks to processes, and `settle` then runs those and sends what they have written.
  */
+
 import { must } from '../../base/lib/assert.ts';
 import type { NodeId, Ticks, Timer } from '../../base/lib/numbers.ts';
 import { Queue } from '../../base/lib/queue.ts';
@@ -19,6 +20,7 @@ import type { DiskLog } from './disk/disk-log.ts';
 import { EPHEMERAL_PORT_COUNT, EphemeralPorts, type Machine } from './machine.ts';
 import type { Monitor } from './monitor.ts';
 import { answerQuery } from './name-server.ts';
+import type { Preemption } from './preemption.ts';
 import { KernelProcess } from './process.ts';
 import type { ReadGates } from './read-gates.ts';
 import type { Packet } from './segment.ts';
@@ -70,6 +72,8 @@ export interface SharedState {
   readonly monitor?: Monitor;
   readonly omitsPacketText?: boolean | undefined;
   stalls?: Stalls;
+  /** Returns how many milliseconds later a packet with this data arrives. */
+  delayPacket?: (kernel: Kernel, sender: number, data: string) => number;
   /** Set if a workload keeps connections. It is told of a host whose program leaves a new connection waiting. */
   readonly onCrowded?: ((host: number) => void) | undefined;
 }
@@ -99,6 +103,8 @@ export class Kernel implements Machine {
   /** Set by the host before each step. */
   now = 0;
   onRead: Machine['onRead'];
+  /** Set while the threads of the service's process stall. */
+  preemption: Preemption | undefined;
   readonly #options: KernelOptions;
   #processes: readonly KernelProcess[] = [];
   readonly #loopback = new Queue<Packet>();
@@ -334,6 +340,13 @@ export class Kernel implements Machine {
   // The events of the world.
 
   receive(from: number, packet: Packet): void {
+    const ms =
+      from !== this.host && packet.data && this.#options.shared.delayPacket?.(this, from, packet.data);
+    if (ms) this.startTimer(ms, () => this.#deliver(from, packet));
+    else this.#deliver(from, packet);
+  }
+
+  #deliver(from: number, packet: Packet): void {
     if ('id' in packet) this.tcp.receive(from, packet);
     else this.udp.receive(from, packet);
   }

@@ -66,10 +66,12 @@ export interface ProgramInspector {
    * @param entries what the disk's log holds, if the power has failed
    */
   saveFiles(folder: string, entries?: readonly unknown[]): void;
-  /** Stops a command for good, and writes a core of each process. That of the call at which it has paused comes first. */
-  saveCores?(folder: string): readonly CoreFile[];
-  /** Returns the lines of a script, from the inside out: at the call at which it has paused, or else for each thread. */
-  readScriptStacks?(): readonly (readonly string[])[];
+  /** Stops a command for good, and writes a core of each process. That of the thread, or of the call at which it has paused, comes first. */
+  saveCores?(folder: string, thread?: number): readonly CoreFile[];
+  /** Returns the lines of a script, from the inside out: at the call at which it has paused, or else for one thread or all. */
+  readScriptStacks?(thread?: number): readonly (readonly string[])[];
+  /** Returns the frames of a stalled thread of a JVM. */
+  readJavaStack?(thread: number): readonly string[];
 }
 
 /** A program that runs as a process on a kernel: a Node service, or a real program under the tracer. */

@@ -51,8 +51,20 @@ export type Action =
       /** For services: an additional client of the workload sends it, by the adapter or the routes. */
       readonly viaWorkload?: true;
     }
+  | ({ readonly kind: 'burst' } & Burst)
   /** A client calls a program that speaks the Maelstrom protocol. */
   | ({ readonly kind: 'call' } & ProgramCall);
+
+/** The fields are those of the entry `burst`. */
+export interface Burst {
+  readonly operations: number;
+  readonly reads?: Ratio;
+  readonly waves?: number;
+}
+
+export function isBusyAct({ kind }: Act): boolean {
+  return kind === 'burst' || kind === 'preempt' || kind === 'withhold';
+}
 
 /** A client request to a program that speaks the Maelstrom protocol (Jepsen's JSON workbench). */
 export interface ProgramCall {

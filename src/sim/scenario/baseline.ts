@@ -10,6 +10,8 @@ export interface Baseline {
   /** Absent for a custom protocol, and if an error has ended the run. A saved finding has nothing else. */
   readonly norm?: Norm;
   readonly failover?: Failover | undefined;
+  /** The failover time before it was raised to its floor. */
+  readonly takeoverTicks?: number;
   /** How long after the planned start of the load the cluster began to accept writes. */
   readonly startTicks?: number;
   /** How long a slow operation takes. */

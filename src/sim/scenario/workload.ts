@@ -106,6 +106,7 @@ export interface WorkloadPlan extends WorkloadSettings {
 export const MAX_OPERATIONS = 10_000_000;
 /** The requests that a search aims at a cluster have IDs that no workload reaches. */
 export const FIRST_PROBE_ID = 10 * MAX_OPERATIONS;
+export const FIRST_BURST_ID = 2 * FIRST_PROBE_ID;
 
 /** Returns the first request ID above those of the scripted requests, among which shrinking leaves gaps. */
 export function findFirstFreeRequestId(acts: readonly Act[]): number {

@@ -33,12 +33,24 @@ export type ProcessNote =
   /** The process has reached a `sometimes` assertion. */
   | { readonly kind: 'goal-reached'; readonly goal: string };
 
+/** What a busy machine does to this host. A simulated Node has no `thread`, and a log counts as a file. */
+export type DelayNote =
+  | {
+      readonly kind: 'preempted';
+      readonly ms: number;
+      readonly place: string;
+      readonly thread?: number;
+      readonly isAtFile: boolean;
+    }
+  | { readonly kind: 'withheld'; readonly ms: number; readonly what: string };
+
 /** `unknown`: a join or a leave is under way, or has failed, and so may have taken effect. */
 export type Membership = 'member' | 'unknown' | 'left';
 
 /** What any system can add to the trace: free text, members, decisions and assertion results. */
 export type CommonNote =
   | ProcessNote
+  | DelayNote
   /** A line that the user's code has printed. */
   | { readonly kind: 'said'; readonly text: string }
   | { readonly kind: 'member-joined'; readonly member: NodeId }

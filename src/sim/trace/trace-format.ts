@@ -1,4 +1,4 @@
-import { oneOf, text, uint } from '../../base/codec/basic.ts';
+import { flag, oneOf, text, uint } from '../../base/codec/basic.ts';
 import { optional } from '../../base/codec/compound.ts';
 import type { VariantTable } from '../../base/codec/table.ts';
 import { hashText } from '../../base/lib/hash.ts';
@@ -73,6 +73,16 @@ export const COMMON_NOTES: VariantTable<CommonNote> = {
       membership: optional(oneOf(['member', 'unknown', 'left'])),
     },
     format: (note) => formatAction(note),
+  },
+  preempted: {
+    code: 0x6c,
+    fields: { ms: uint, place: text, thread: optional(uint), isAtFile: flag },
+    format: ({ ms, place }) => `stalls a thread for ${ms} ms ${place}`,
+  },
+  withheld: {
+    code: 0x6d,
+    fields: { ms: uint, what: text },
+    format: ({ ms, what }) => `waits ${ms} ms for packets ${what}`,
   },
   'fault-hit': { code: 0x76, fields: { text }, format: (note) => `fault: ${note.text}` },
   hung: { code: 0x77, fields: { what: text, text }, format: (note) => `hang: ${note.text}` },

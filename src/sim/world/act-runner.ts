@@ -54,6 +54,8 @@ export class ActRunner<Node extends HostedNode> {
         return this.#resumeRingChange(act.number);
       case 'request':
         return this.#request(act);
+      case 'burst':
+        return world.hosting.busy?.startBurst(act);
       case 'call':
         return world.hosting.requests.call?.(act, world.host(act.by));
       case 'steer':

@@ -5,7 +5,9 @@ import type {
   DiskAtRestart,
   DiskFault,
   HostControls,
+  Preempt,
   SignalName,
+  Withhold,
 } from '../scenario/faults/hosts/host-controls.ts';
 import type { LinkFault } from '../scenario/faults/link-faults.ts';
 import type { Recorder } from '../trace/recorder.ts';
@@ -81,6 +83,10 @@ export class SimulatedHostControls<Node extends HostedNode> implements HostContr
 
   operate(host: Host<Node>, action: string): void {
     this.#world.hosting.operator?.start(host.number, action);
+  }
+
+  delay(host: Host<Node>, action: Preempt | Withhold): void {
+    this.#world.hosting.busy?.delay(host, action);
   }
 
   /** A pause ends with its process. */

@@ -1,6 +1,6 @@
 import type { NodeId, Tick } from '../../base/lib/numbers.ts';
-import type { Act, ProgramCall, RingChangeCommand } from '../scenario/act.ts';
-import type { ClockFault, SignalName } from '../scenario/faults/hosts/host-controls.ts';
+import type { Act, Burst, ProgramCall, RingChangeCommand } from '../scenario/act.ts';
+import type { ClockFault, Preempt, SignalName, Withhold } from '../scenario/faults/hosts/host-controls.ts';
 import type { AnyLogEntry } from '../trace/kinds.ts';
 import type { Recovery } from './disk/disk-content.ts';
 import type { Host } from './host.ts';
@@ -91,6 +91,11 @@ export interface Hosting<Node extends HostedNode> {
   /** Set if the scenario has a `startup`. */
   readonly startup?: HostStarter | undefined;
   readonly supervisor?: Supervisor;
+  /** Set for services. */
+  readonly busy?: {
+    startBurst(burst: Burst): void;
+    delay(host: Host<Node>, action: Preempt | Withhold): void;
+  };
   /** Set if a service has actions. */
   readonly operator?: { readonly isBusy: boolean; start(host: number, action: string): void } | undefined;
   /** Has an operator remove a node from the ring. `isLost` declares its data permanently lost. */

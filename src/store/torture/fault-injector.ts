@@ -61,6 +61,7 @@ export class RealFaultInjector {
       await this.#cluster.call(host, 'POST', '/cluster/leave', REPLY_TIMEOUT_MS);
     },
     kill: () => missing('a way to kill a node but not its host'),
+    delay: () => missing('delays of a busy machine'),
     operate: () => missing('actions of a node'),
     signal: () => missing("a way to send a program's signal to a node"),
     dismiss: () => missing('a way to remove a dead node'),
@@ -90,6 +91,7 @@ export class RealFaultInjector {
         this.#addInjected(act);
         return this.#heal();
       case 'aim':
+      case 'burst':
       case 'call':
         return this.#skip(act.kind, 'programs run in the simulator only');
       case 'steer':

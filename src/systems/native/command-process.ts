@@ -59,6 +59,7 @@ export class CommandProcess implements RunningProgram {
   readonly #disk: CommandDisk;
   readonly #fileCalls: FileCalls;
   #isDiskFull = false;
+  #preemption: Kernel['preemption'];
   #tracksOrigins = false;
   readonly #sockets = new Map<number, ProgramSocket>();
   readonly #newConnections: NewConnections;
@@ -161,16 +162,16 @@ export class CommandProcess implements RunningProgram {
 
   reseed(): void {
     // It is not woken for this, so a program that the run never needs is never restored.
-    this.#pendingInputs.push({
-      kind: 'seed',
-      connection: 0,
-      number: drawSeed(this.#kernel),
-      bytes: NO_BYTES,
-    });
+    this.#addSetting('seed', drawSeed(this.#kernel));
   }
 
   slowHandOffs(): void {
-    this.#pendingInputs.push({ kind: 'slow-hand-offs', connection: 0, number: 0, bytes: NO_BYTES });
+    this.#addSetting('slow-hand-offs');
+  }
+
+  /** Queues a record without waking the program. */
+  #addSetting(kind: ProgramInput['kind'], number = 0, bytes: Uint8Array = NO_BYTES): void {
+    this.#pendingInputs.push({ kind, connection: 0, number, bytes });
   }
 
   #runSoon(): void {
@@ -198,12 +199,11 @@ export class CommandProcess implements RunningProgram {
     }
     if (this.#kernel.disk.isFull !== this.#isDiskFull) {
       this.#isDiskFull = !this.#isDiskFull;
-      this.#pendingInputs.push({
-        kind: 'disk-full',
-        connection: 0,
-        number: Number(this.#isDiskFull),
-        bytes: NO_BYTES,
-      });
+      this.#addSetting('disk-full', Number(this.#isDiskFull));
+    }
+    if (this.#kernel.preemption !== this.#preemption && this.#listener === undefined) {
+      this.#preemption = this.#kernel.preemption;
+      this.#addSetting('preempt', 0, Buffer.from(this.#preemption?.text ?? ''));
     }
     if (this.#log.origins && !this.#tracksOrigins && !this.#kernel.observer?.defersOrigins?.()) {
       this.#tracksOrigins = true;
@@ -264,6 +264,14 @@ export class CommandProcess implements RunningProgram {
     else if (kind === 'bind') this.#udpPorts.bind(number, toText(bytes));
     else if (kind === 'unbind') this.#udpPorts.unbind(number);
     else if (kind === 'datagram') this.#udpPorts.send(id, number, toText(bytes));
+    else if (kind === 'preempted' || kind === 'preempted-at-file')
+      this.#kernel.record({
+        kind: 'preempted',
+        ms: number,
+        place: toText(bytes),
+        thread: id,
+        isAtFile: kind === 'preempted-at-file',
+      });
     else if (kind === 'warning')
       this.#kernel.recordOnce({ kind: 'warned', text: `${this.#kernel.hostName} ${toText(bytes)}` });
     else if (change !== undefined) this.#disk.add(change);

@@ -39,6 +39,8 @@ export interface NetworkRecord<Kind extends string> {
  * | `track-origins` | its hooks are to report from now on | | |
  * | `watch-files` | its calls on files are to be reported | 1 to hold their threads | patterns, each ended by NUL |
  * | `slow-hand-offs` | its thread pools and child processes are to be slow for a while | | |
+ * | `preempt` | its threads are to stall | | `Preemption.text`, or nothing for the end |
+ * | `dump-threads` | the JVM of the stalled thread `connection` is to print its stacks | | |
  * | `step-calls`, `pause`, `report-stacks` | see `tracer/stepping.c` | | |
  * | `keep-holding`, `release` | the thread `connection` is held for longer, or may go on | | |
  */
@@ -61,6 +63,8 @@ export type ProgramInput = NetworkRecord<
   | 'track-origins'
   | 'watch-files'
   | 'slow-hand-offs'
+  | 'preempt'
+  | 'dump-threads'
   | 'keep-holding'
   | 'release'
   | 'step-calls'
@@ -88,6 +92,7 @@ export type LogKind = 'output' | 'assertions' | 'origin' | 'refused' | 'not-simu
  * | `refused`, `not-simulated` | a system call has failed, as it may on Linux, or as it would not | an errno(3) | its name |
  * | `thread`, `pause` | see `tracer/stepping.c` | | |
  * | `spin`, `hang` | a thread waits in a busy loop, or has used up the real time | | the thread and its place |
+ * | `preempted`, `preempted-at-file` | the thread `connection` stalls | for how many ms | the place |
  * | `end`, `reset` | stop writing, or abort | for `end`, 1 to stop reading too | |
  * | `full` | the receive buffer is full, or no longer | 1 if it is full | |
  * | `change` | a file or name is changed | | see `undo-log.ts` |
@@ -122,6 +127,8 @@ export type ProgramOutput = NetworkRecord<
   | 'file'
   | 'file-stack'
   | 'file-origin'
+  | 'preempted'
+  | 'preempted-at-file'
   | 'thread'
   | 'pause'
   | LogKind

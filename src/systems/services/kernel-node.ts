@@ -321,6 +321,7 @@ export class KernelNode implements ServingNode {
     if (isHeld()) return;
     this.#hasFailed = false;
     this.#wasSignalled = false;
+    this.#kernel.preemption = undefined;
     this.#kernel.tcp.listenedPorts.clear();
     const spawned = this.#kernel.spawn((error) => this.#handleError(error));
     spawned.isPaused = host.state === 'paused';

@@ -19,6 +19,7 @@ import type { Hosting, ProcessControls } from '../../sim/world/hosting.ts';
 import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import type { World } from '../../sim/world/world.ts';
 import type { Progress, WatchedHosting } from '../protocol/time-limit.ts';
+import { BusyMachine } from './busy/busy-machine.ts';
 import { KernelNode } from './kernel-node.ts';
 import { MonitoredHosts } from './monitor/hosts.ts';
 import { RunMonitor } from './monitor/run-monitor.ts';
@@ -57,6 +58,8 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
   readonly #names: HostNames;
   readonly #wallClocks: WallClock[] = [];
   readonly #shared: SharedState;
+  readonly #recorder: Recorder;
+  #busy: BusyMachine | undefined;
 
   /** @param onReady called once all is ready, if the scenario has a `startup` */
   constructor(
@@ -71,6 +74,7 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
     this.#scenario = scenario;
     this.#options = options;
     this.#code = code;
+    this.#recorder = recorder;
     this.#world = world;
     this.requests = requests;
     const hosts = fillPlaceholders(
@@ -126,6 +130,16 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
     const { hostsByPort } = this.#shared;
     for (const { number, process: { port } = {} } of hosts)
       if (port !== undefined) hostsByPort.set(port, (hostsByPort.get(port) ?? new Set()).add(number));
+  }
+
+  /** It costs nothing until an act needs it. */
+  get busy(): BusyMachine {
+    if (this.#busy !== undefined) return this.#busy;
+    const busy = new BusyMachine(this.#scenario, this.#world, this.requests);
+    this.#recorder.listen((event) => busy.addEvent(event));
+    this.#shared.delayPacket = (kernel, sender, data) => busy.delayPacket(kernel, sender, data);
+    this.#busy = busy;
+    return busy;
   }
 
   /** @throws CustomProtocolError if the run is over before all was ready */

@@ -25,6 +25,7 @@ export const CONDITIONS: Readonly<Record<HostCondition, { readonly word: string;
     paused: { word: 'paused', color: 'node-7' },
     stalled: { word: 'disk stalled', color: 'warning' },
     'cut-off': { word: 'cut off', color: 'node-5' },
+    delayed: { word: 'stall or hold', color: 'node-2' },
     impaired: { word: 'other fault', color: 'node-1' },
   };
 export const OUTCOME_COLORS = { ok: 'node-0', failed: 'bad', unknown: 'warning' } as const;

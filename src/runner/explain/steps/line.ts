@@ -24,6 +24,8 @@ export interface Stop {
   readonly host: number;
   readonly tick: number;
   readonly call?: SystemCall | undefined;
+  /** A thread that stalls in this tick. */
+  readonly thread?: number;
   /** Set if an explanation shows the stack there. */
   readonly role?:
     | 'acknowledgement'
@@ -34,7 +36,12 @@ export interface Stop {
     | 'hang'
     | 'refusal'
     | 'read'
+    | 'stall'
     | undefined;
+}
+
+export function isOfOneThread({ call, thread }: Stop): boolean {
+  return (call ?? thread) !== undefined;
 }
 
 /**

@@ -10,7 +10,15 @@ import { createWording } from '../../run/create-wording.ts';
 import { describeFault, endsSetUp } from '../steps/describe-fault.ts';
 import type { Place, WatchedRun } from './sighting.ts';
 
-export type HostCondition = 'crashed' | 'stopped' | 'paused' | 'stalled' | 'cut-off' | 'leading' | 'impaired';
+export type HostCondition =
+  | 'crashed'
+  | 'stopped'
+  | 'paused'
+  | 'stalled'
+  | 'cut-off'
+  | 'leading'
+  | 'impaired'
+  | 'delayed';
 
 export interface Period {
   readonly condition: HostCondition;
@@ -125,6 +133,7 @@ export function formatPeriod({ condition, hosts, text = '', part }: Period, { na
       return `${names(hosts)} leads`;
     case 'cut-off':
       return `partition: ${text}`;
+    case 'delayed':
     case 'impaired':
       if (part === undefined) return text;
       return isOne

@@ -15,6 +15,7 @@ import { describeEvent } from '../../run/trace.ts';
 import type { Stop, StoryLine } from '../steps/line.ts';
 import { locateEvent } from './accesses.ts';
 import { chooseOutput } from './choose-output.ts';
+import { tellDelays } from './delays.ts';
 import { findReplyStop } from './follow-messages.ts';
 import { joinPeriods, listPeriods, type Period } from './periods.ts';
 import type { Place, WatchedRun } from './sighting.ts';
@@ -49,7 +50,8 @@ export function isOfCluster({ workload }: Scenario, { checker, witness }: Judged
 
 export function tellCluster(run: WatchedRun, checker: string, witness: TraceWitness): readonly StoryLine[] {
   const isOutage = checker === 'recovery' || checker === 'no-panic';
-  const { steps, faults } = (isOutage && tellOutage(run, checker, witness)) || tellValue(run, witness);
+  const { faults, ...draft } = (isOutage && tellOutage(run, checker, witness)) || tellValue(run, witness);
+  const steps = [...draft.steps, ...tellDelays(run, witness.events)];
   let room = MAX_LINES;
   const kept = new Set(
     steps

@@ -1,14 +1,16 @@
 /** Chooses the write that a failure is about, and follows its value. */
+
 import { writtenValue } from '../../../base/model/operation.ts';
 import type { Access } from '../../../check/recovery/accesses.ts';
 import { getReadValue } from '../../../check/trace/trace-index.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import { findServer, type RareEvent } from '../../../sim/trace/event.ts';
+import { createPattern } from '../../../sim/traffic/value-pattern.ts';
 import { listRunAccesses, locateEvent } from './accesses.ts';
 import { followFiles } from './follow-files.ts';
 import { findReplyStop, followMessages } from './follow-messages.ts';
 import type { Place, Sighting, WatchedRun } from './sighting.ts';
-import { createElementPattern, createPattern } from './value-search.ts';
+import { createElementPattern } from './value-search.ts';
 
 /** An operation that helps to prove a failure. */
 export interface WitnessOperation {

@@ -15,8 +15,13 @@ export function formatAdvice(
   const isMixable = rows.some(({ situation, isSurvived }) => situation.name === SURVIVED && isSurvived);
   const choice = chooseSurvived(rows, limits, isMixable ? 'all' : 'promised');
   if (choice === undefined) return [];
-  const { kinds, actions } = choice;
-  const swarm = { ...stated, faults: kinds, ...(actions.length < limits.actions.length && { actions }) };
+  const { kinds, actions, isQuiet } = choice;
+  const swarm = {
+    ...stated,
+    faults: kinds,
+    ...(actions.length < limits.actions.length && { actions }),
+    ...(isQuiet && { busy: false }),
+  };
   const expectations = chooseExpectations(listRowsWithin(rows, choice, limits), scenario, 'strongest');
   const expect =
     expectations.length === 0

@@ -26,6 +26,7 @@ export function formatCoverage({
   restarts,
   writesReadBack,
   sampledKeys,
+  busy,
   actions = {},
 }: Coverage): readonly string[] {
   const counts = Object.entries(faults).map(([name, count]) => (count === 1 ? name : `${name} (${count})`));
@@ -37,6 +38,12 @@ export function formatCoverage({
   ];
   return [
     ...formatLabeled('faults', counts.join(', ') || 'none took effect'),
+    ...(busy
+      ? formatLabeled(
+          'busy',
+          `${formatCount(busy.burstOperations, 'operation')} in bursts, ${formatCount(busy.stalledThreads, 'stalled thread')}, ${formatCount(busy.withheldValues, 'withheld value')}`,
+        )
+      : []),
     ...Object.entries(actions).flatMap(([name, { begun, succeeded, reason }]) =>
       formatLabeled(
         'action',
@@ -60,6 +67,7 @@ export function listGaps(scenario: Scenario, tested: Coverage | undefined): read
   const { reading = Infinity, denying = 0 } = baseline?.norm ?? {};
   const gaps = [
     ...USUAL_FAULTS.filter((name) => !hadFault(tested, name)).map((name) => `${name}s`),
+    ...(tested?.busy?.burstOperations || !scenario.roundLimits ? [] : ['bursts']),
     ...listIdleActions(tested),
     ...expectations.flatMap(({ checker, wanted }) => (wanted === UNCHECKED ? [checker] : [])),
     ...(reading - denying < listTargetHosts(scenario).length

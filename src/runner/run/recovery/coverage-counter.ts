@@ -3,11 +3,12 @@ import { getOrAdd, groupBy } from '../../../check/collections.ts';
 import { listWritesReadBack } from '../../../check/recovery/checkers.ts';
 import type { TraceIndex } from '../../../check/trace/trace-index.ts';
 import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
+import { FIRST_BURST_ID } from '../../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { type Fault, readFaultChange } from '../../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { countAction } from './count-actions.ts';
-import type { Coverage } from './coverage.ts';
+import type { BusyCoverage, Coverage } from './coverage.ts';
 import { readRecovery } from './judge-recovery.ts';
 
 /** Counts the faults that took effect. It reads events and not the plan, whose acts may have been skipped. */
@@ -15,6 +16,7 @@ export class CoverageCounter {
   readonly #scenario: Scenario;
   /** By kind and tick, so that hosts which fail together count as one fault. A fault of links has no hosts. */
   readonly #faults = new Map<string, { readonly kind: string; readonly hosts: number[] }>();
+  readonly #busy: BusyCoverage = { burstOperations: 0, stalledThreads: 0, withheldValues: 0 };
   #leaderCount = 0;
   #restartCount = 0;
 
@@ -26,6 +28,10 @@ export class CoverageCounter {
     if (event.kind === 'leader-changed') this.#leaderCount += 1;
     if (event.kind === 'noted' && event.note.kind === 'warned' && event.note.cause === 'restart')
       this.#restartCount += 1;
+    if (event.kind === 'requested' && event.request >= FIRST_BURST_ID) this.#busy.burstOperations += 1;
+    if (event.kind === 'called' && event.call >= FIRST_BURST_ID) this.#busy.burstOperations += 1;
+    if (event.kind === 'noted' && event.note.kind === 'preempted') this.#busy.stalledThreads += 1;
+    if (event.kind === 'noted' && event.note.kind === 'withheld') this.#busy.withheldValues += 1;
     const fault = readFaultChange(event)?.begins;
     const kind = fault && nameFault(fault);
     if (kind === undefined) return;
@@ -51,6 +57,7 @@ export class CoverageCounter {
       restarts: this.#restartCount,
       writesReadBack: run === undefined ? 0 : listWritesReadBack(run).length,
       ...(run?.ended.event.sampledKeys && { sampledKeys: run.ended.event.sampledKeys.length }),
+      ...(Object.values(this.#busy).some(Boolean) && { busy: this.#busy }),
       ...(actions.length > 0 && {
         actions: Object.fromEntries(actions.map((name) => [name, countAction(trace, this.#scenario, name)])),
       }),

@@ -9,9 +9,13 @@ export interface Coverage {
   readonly writesReadBack: number;
   /** How many keys the final reads have fetched at only a few hosts. Absent if none. */
   readonly sampledKeys?: number;
+  /** What a busy machine has done. Absent if nothing. */
+  readonly busy?: BusyCoverage;
   /** By name, for a scenario that has actions. */
   readonly actions?: Readonly<Record<string, ActionCoverage>>;
 }
+
+export type BusyCoverage = Record<'burstOperations' | 'stalledThreads' | 'withheldValues', number>;
 
 export interface ActionCoverage {
   readonly begun: number;
@@ -56,6 +60,7 @@ function addActions(
 export function addCoverage(sum: Coverage | undefined, next: Coverage | undefined): Coverage | undefined {
   if (sum === undefined || next === undefined) return sum ?? next;
   const names = Object.keys({ ...sum.faults, ...next.faults }).sort();
+  const addBusy = (name: keyof BusyCoverage): number => (sum.busy?.[name] ?? 0) + (next.busy?.[name] ?? 0);
   return {
     faults: Object.fromEntries(
       names.map((name) => [name, (sum.faults[name] ?? 0) + (next.faults[name] ?? 0)]),
@@ -66,6 +71,13 @@ export function addCoverage(sum: Coverage | undefined, next: Coverage | undefine
     writesReadBack: sum.writesReadBack + next.writesReadBack,
     ...((sum.sampledKeys ?? next.sampledKeys) && {
       sampledKeys: (sum.sampledKeys ?? 0) + (next.sampledKeys ?? 0),
+    }),
+    ...((sum.busy ?? next.busy) && {
+      busy: {
+        burstOperations: addBusy('burstOperations'),
+        stalledThreads: addBusy('stalledThreads'),
+        withheldValues: addBusy('withheldValues'),
+      },
     }),
     ...((sum.actions ?? next.actions) && { actions: addActions(sum, next) }),
   };

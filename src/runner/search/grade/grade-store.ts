@@ -75,6 +75,10 @@ export class StoreGrading {
     this.#limits = must(scenario.roundLimits, 'rounds');
     if (scenario.baseline?.failover === 'none')
       this.remarks.push(`the store has no failover: ${NO_FAILOVER}`);
+    if (this.#limits.busy?.hasBursts === false)
+      this.remarks.push(
+        'the busy machine has no bursts, because workload.every or workload.think sets the pace',
+      );
     for (const situation of listSituations(scenario)) this.#addRow(situation);
   }
 

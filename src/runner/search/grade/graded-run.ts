@@ -4,7 +4,7 @@ import type { Caveat } from '../../../base/model/caveat.ts';
 import { maskText } from '../../../base/os/secrets.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { extendLoad, FIRST_PROBE_ID, isAtomicKind } from '../../../sim/scenario/workload.ts';
+import { extendLoad, isAtomicKind } from '../../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { shorten } from '../../../sim/trace/format/name.ts';
 import { identifyRow } from '../../explain/identity/failures.ts';
@@ -144,15 +144,13 @@ function judgeReads(
   const promise = findPromise(stated, checker);
   const all = [...new Set([...listModels(stated), promise ?? strongest.wanted])];
   if (verdict === 'holds' || vacuous) return { models: all, shown: strongest };
-  // `convergent` takes the last read of each client for final, and a follow-up is never repeated.
-  const isFollowUp = (event: RareEvent): boolean =>
-    event.kind === 'requested' && event.request >= FIRST_PROBE_ID && event.operation.kind === 'read';
-  const rows = all.slice(1).flatMap((wanted) => {
-    const judged = wanted === 'convergent' ? events.filter((event) => !isFollowUp(event)) : events;
-    return judge({ ...stated, expectations: [{ checker, wanted }] }, judged).rows.filter(
-      (row) => row.checker === checker,
+  const rows = all
+    .slice(1)
+    .flatMap((wanted) =>
+      judge({ ...stated, expectations: [{ checker, wanted }] }, events).rows.filter(
+        (row) => row.checker === checker,
+      ),
     );
-  });
   return {
     models: rows.flatMap(({ met, wanted }) => (met ? [wanted] : [])),
     shown:

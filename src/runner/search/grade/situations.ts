@@ -27,6 +27,7 @@ export interface Situation {
 }
 
 export const NO_FAULT = 'no-fault';
+export const BUSY = 'busy';
 export const OWN_ROUNDS = 'own-rounds';
 
 /** A fault with this length, in failover times, ends before the others notice it, or after they have taken over. */
@@ -88,7 +89,7 @@ const FAULT_ROWS: readonly FaultRow[] = [
 ];
 
 export function listSituations(scenario: Scenario): readonly Situation[] {
-  const { kinds, actions, keepsMajority } = must(scenario.roundLimits, 'rounds');
+  const { kinds, actions, keepsMajority, busy } = must(scenario.roundLimits, 'rounds');
   const others = kinds
     .filter((kind) => kind !== 'disk' && FAULT_ROWS.every((row) => row.kind !== kind))
     .map((kind): FaultRow => ({ kind, title: `the fault ${kind}`, steps: OUTAGES }));
@@ -104,6 +105,14 @@ export function listSituations(scenario: Scenario): readonly Situation[] {
         listFollowers(scenario, attempt)
           .slice(-1)
           .map((target) => ({ kind: 'distance', target, failovers: 2 })),
+    },
+    {
+      name: BUSY,
+      title: 'the machine is busy',
+      isPromised: busy !== undefined,
+      obstacle: busy ? undefined : 'the scenario has busy: false',
+      choice: calm,
+      plan: () => [{ kind: 'busy', target: 'all', failovers: 2 * LONG }],
     },
     ...[...FAULT_ROWS, ...others].map((row) => describeFaultRow(row, scenario)),
     describeDeaths(scenario),

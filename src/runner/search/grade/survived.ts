@@ -6,7 +6,7 @@ import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { findPromise, getReadChecker, listModels } from './checks.ts';
 import type { Row } from './row.ts';
-import { NO_FAULT } from './situations.ts';
+import { BUSY, NO_FAULT } from './situations.ts';
 
 /**
  * Returns the rounds of only those faults and actions whose rows the store has all survived, or undefined if there
@@ -36,7 +36,12 @@ export function chooseSurvived(
   );
   const actions = keep((choice) => choice.actions);
   return rows[0]?.isSurvived && kinds.length + actions.length > 0
-    ? { kinds, actions, keepsMajority }
+    ? {
+        kinds,
+        actions,
+        keepsMajority,
+        ...(failed.some(({ situation }) => situation.name === BUSY) && { isQuiet: true }),
+      }
     : undefined;
 }
 

@@ -19,6 +19,7 @@ export function endsFaultOf(endAct: Act, startAct: Act): boolean {
     case 'steer':
     case 'heal':
     case 'request':
+    case 'burst':
     case 'call':
       return false;
     default:

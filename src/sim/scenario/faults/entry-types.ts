@@ -2,6 +2,7 @@
  * All types of entries that a scenario file's `faults` list can have. Adapts host faults and link faults to
  * the interface of compound faults: an entry's fields, and how it expands into acts (single scheduled steps).
  */
+
 import { must } from '../../../base/lib/assert.ts';
 import type { UnnumberedAct } from '../act.ts';
 import { chooseHosts, createSelector } from '../expand/choose-hosts.ts';
@@ -9,6 +10,7 @@ import { createFaultActs, type ExpansionContext } from '../expand/expansion.ts';
 import type { FieldKit, FieldValues } from '../file/field-kit.ts';
 import type { FieldSchemas } from '../file/schema-builders.ts';
 import { aim } from './aimed/entry.ts';
+import { burst } from './compound/burst.ts';
 import { call } from './compound/call.ts';
 import { ringChangeControl } from './compound/change.ts';
 import type { CommonEntryFields, CompoundFault } from './compound/compound-fault.ts';
@@ -43,6 +45,7 @@ const OTHER_ENTRIES = {
   remove,
   heal,
   operation,
+  burst,
   call,
 };
 

@@ -1,6 +1,7 @@
 import { must } from '../../../base/lib/assert.ts';
 import type { FieldSchemas } from '../file/schema-builders.ts';
 import { action } from './hosts/action.ts';
+import { preempt, withhold } from './hosts/busy.ts';
 import { clock } from './hosts/clock.ts';
 import { crash } from './hosts/crash.ts';
 import { disk } from './hosts/disk.ts';
@@ -27,6 +28,8 @@ export const HOST_FAULTS = {
   leave,
   dismiss,
   action,
+  preempt,
+  withhold,
 };
 
 /** What a host fault does, such as `{ kind: 'pause' }`, without its tick and target hosts. */

@@ -39,6 +39,12 @@ export function findRefusal(file: ScenarioFile, entry: FaultEntry): Refusal | un
       return services
         ? undefined
         : { problem: 'only services have a process apart from their host', allowed: 'crash' };
+    case 'burst':
+    case 'preempt':
+    case 'withhold':
+      return services && file.workload
+        ? undefined
+        : { problem: `${entryKind} needs services and a workload`, allowed: 'pause, slow or hold' };
     case 'action':
       return findHostWithoutAction(file, entry.action, entry.host);
     case 'aim':

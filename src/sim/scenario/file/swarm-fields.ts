@@ -45,6 +45,10 @@ const ranges = objectOf({
     failover,
     'with rounds: time until other hosts take over from one that has failed; measured by default',
   ),
+  busy: optional(
+    boolean,
+    'with rounds on services: add bursts, stalled threads and withheld values; true by default',
+  ),
   nodes: optional(range(1, MAX_HOST_COUNT), 'number of hosts', DEFAULT_NODE_RANGE),
   replicas: optional(range(1, 100), 'replication factor; at most the number of hosts', 3),
   tokens: optional(range(1, 4096), 'virtual nodes (tokens) of each node on the ring', { min: 1, max: 64 }),

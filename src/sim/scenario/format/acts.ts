@@ -85,6 +85,13 @@ export function toEntry(act: Act): Fields {
       return { at, heal: true };
     case 'request':
       return { at, operation: toOperationFields(act) };
+    case 'burst':
+      return {
+        at,
+        burst: act.operations,
+        ...(act.reads && { reads: formatRatio(act.reads) }),
+        ...(act.waves && { waves: act.waves }),
+      };
     case 'call':
       return { at, ...toCallFields(act) };
     default:

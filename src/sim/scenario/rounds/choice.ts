@@ -10,6 +10,8 @@ export interface RoundChoice {
   readonly kinds: readonly SwarmKind[];
   readonly actions: readonly string[];
   readonly keepsMajority: boolean;
+  /** Turns the busy machine off. */
+  readonly isQuiet?: boolean;
   /** By default, as many as in the file. */
   readonly count?: number;
   /** These are then the only faults, and the cluster gets time to recover from each. */
@@ -18,7 +20,7 @@ export interface RoundChoice {
 
 export function withChoice(
   file: ScenarioFile,
-  { kinds, actions, keepsMajority, count, plan }: RoundChoice,
+  { kinds, actions, keepsMajority, isQuiet, count, plan }: RoundChoice,
 ): ScenarioFile {
   const swarm = must(file.swarm, 'a swarm');
   // A store may need its scripted requests, such as one that creates a table.
@@ -32,6 +34,7 @@ export function withChoice(
       faults: [...kinds],
       actions: [...actions],
       majority: keepsMajority,
+      ...(isQuiet && { busy: false }),
       rounds: count ?? plan?.length ?? must(swarm.rounds, 'rounds'),
     },
     fieldsInFile: [...file.fieldsInFile, 'swarm.faults', 'swarm.majority'],

@@ -21,7 +21,8 @@ export function describeCluster(file: ScenarioFile, swarm: SwarmRanges): RoundCl
     .map((hosts) => ({ hosts, minority: Math.min((countFirst(hosts) - 1) >> 1, countSpareReplicas(file)) }))
     .filter(({ minority }) => minority >= (keepsMajority ? 1 : 0));
   const canHitLeader = targets.length > 1 && targets.every((host) => groups[0]?.hosts.includes(host));
-  return { targets, servers, groups, canHitLeader, keepsMajority, actions };
+  const exposed = victims.flat().sort((a, b) => a - b);
+  return { targets, servers, exposed, groups, canHitLeader, keepsMajority, actions };
 }
 
 function sortHosts(

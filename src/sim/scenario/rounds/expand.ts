@@ -14,6 +14,7 @@ import type { ScenarioFile } from '../file/scenario-fields.ts';
 import type { SwarmRanges } from '../file/swarm-fields.ts';
 import { workloadField } from '../file/workload-fields.ts';
 import { SwarmRandom } from '../swarm/swarm-random.ts';
+import { planBusyLimits } from './busy.ts';
 import { describeCluster } from './cluster.ts';
 import {
   DEFAULT_RECOVERY_TICKS,
@@ -74,10 +75,17 @@ export function expandRounds(
     intervalTicks: Math.max(1, load.every ?? load.think ?? 0),
   };
   const kinds = listRoundKinds(file, swarm, cluster);
+  // A stated time at the floor may stand for any shorter one.
+  const busy = planBusyLimits(
+    file,
+    cluster,
+    failoverTicks > MIN_FAILOVER_TICKS ? failoverTicks : (baseline.takeoverTicks ?? 0),
+  );
   const { entries, lastTick } = drawRounds({ seed, count: must(swarm.rounds, 'rounds') }, timing, {
     file,
     cluster,
     kinds,
+    busy,
     random: new SwarmRandom(seed),
   });
   const ownEntries = expandEntries(file, { seed, hostCount: file.cluster.nodes });
@@ -97,6 +105,7 @@ export function expandRounds(
       ...cluster,
       kinds,
       failoverTicks,
+      busy,
       hasDefaultPace: !isStated('workload.every') && !isStated('workload.think'),
     },
     faults: [...file.faults, ...entries],

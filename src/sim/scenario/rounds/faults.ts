@@ -13,14 +13,16 @@ import type { SwarmRanges } from '../file/swarm-fields.ts';
 import type { DrawnEntry } from '../swarm/fault-generator.ts';
 import { FAULT_GENERATORS, type SwarmKind } from '../swarm/kinds.ts';
 import { SwarmRandom } from '../swarm/swarm-random.ts';
+import { createLongDelay, drawBusyRound } from './busy.ts';
 import { MIN_FAILOVER_TICKS } from './failover.ts';
-import type { RoundCluster } from './limits.ts';
+import type { BusyLimits, RoundCluster } from './limits.ts';
 import type { Round } from './round.ts';
 
 export interface RoundContext {
   readonly file: ScenarioFile;
   readonly cluster: RoundCluster;
   readonly kinds: readonly SwarmKind[];
+  readonly busy?: BusyLimits | undefined;
   readonly random: SwarmRandom;
 }
 
@@ -30,6 +32,7 @@ const DEFAULT_KINDS: readonly SwarmKind[] = ['crash', 'kill', 'pause', 'partitio
 export const ENTRIES_PER_ROUND = 100;
 /** With fewer hosts, a ring of majorities cuts no link. */
 const MIN_RING_HOSTS = 4;
+const ROUNDS_PER_LONG_DELAY = 5;
 const PLAIN_LOSS: Ratio = { numerator: 1, denominator: 10 };
 const PLAIN_SKEW_TICKS = 7_200_000;
 
@@ -54,19 +57,24 @@ export function listRoundKinds(
 
 /** Returns no entries if the round could not affect its hosts. */
 export function createEntries(round: Round, context: RoundContext): readonly FaultEntry[] {
-  // The entries are loosely typed, like those of other swarms. A test checks that all are valid.
-  const entries = drawEntries(round, context).map((entry, index) => ({
-    ...entry,
-    number: round.number + index * NUMBERS_PER_ENTRY,
-  })) as readonly object[] as readonly FaultEntry[];
+  const entries = numberEntries(drawEntries(round, context), round.number);
   return entries.every((entry) => findRefusal(context.file, entry) === undefined) ? entries : [];
+}
+
+export function numberEntries(entries: readonly DrawnEntry[], firstNumber: number): readonly FaultEntry[] {
+  // The entries are loosely typed, like those of other swarms. A test checks that all are valid.
+  return entries.map((entry, index) => ({
+    ...entry,
+    number: firstNumber + index * NUMBERS_PER_ENTRY,
+  })) as readonly object[] as readonly FaultEntry[];
 }
 
 type Victims = readonly number[] | 'leader';
 
 function drawEntries(round: Round, context: RoundContext): readonly DrawnEntry[] {
   const { kind, target, at, until, number } = round;
-  const { cluster, random, file } = context;
+  const { cluster, random, file, busy } = context;
+  if (kind === 'busy') return drawBusyRound(round, file, must(busy, 'a busy machine'), random);
   const group = random.pick('group', cluster.groups);
   const order = random.shuffle('hosts', group.hosts);
   const counts = {
@@ -81,6 +89,10 @@ function drawEntries(round: Round, context: RoundContext): readonly DrawnEntry[]
   const victims = target === 'leader' && cluster.canHitLeader ? target : hosts;
   const plain = round.isPlain ? createPlainEntry(round, victims) : undefined;
   if (plain !== undefined) return [plain];
+  const mayDelay =
+    busy && !round.isPlain && !file.plannedRounds && (kind === 'pause' || kind === 'partition');
+  if (mayDelay && random.dice('busy/long').below(ROUNDS_PER_LONG_DELAY) === 0)
+    return [createLongDelay(round, victims)];
   switch (kind) {
     case 'distance':
       return createDistance(round, hosts, context);

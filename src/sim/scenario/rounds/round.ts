@@ -5,7 +5,7 @@ export type RoundTarget = 'one' | 'minority' | 'majority' | 'all' | 'leader' | n
 
 export interface Round {
   /** `distance` is no fault: one host is as far from its peers as the swarm allows, and all other links are as short. */
-  readonly kind: SwarmKind | 'distance';
+  readonly kind: SwarmKind | 'distance' | 'busy';
   readonly target: RoundTarget;
   /** Whether it takes its simplest and harshest form: a clean cut, or the loss of all unsynced data. */
   readonly isPlain: boolean;

@@ -3,10 +3,13 @@
 import { must } from '../../../base/lib/assert.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
 import type { FaultEntry } from '../faults/entry-types.ts';
+import type { DrawnEntry } from '../swarm/fault-generator.ts';
 import type { SwarmKind } from '../swarm/kinds.ts';
+import type { SwarmRandom } from '../swarm/swarm-random.ts';
 import type { DrawnAction } from './actions.ts';
 import { drawQuickActions, drawSerialActions, placeActions, toActionEntries } from './actions.ts';
-import { createEntries, ENTRIES_PER_ROUND, type RoundContext } from './faults.ts';
+import { drawBusyFault } from './busy.ts';
+import { createEntries, ENTRIES_PER_ROUND, numberEntries, type RoundContext } from './faults.ts';
 import { RECOVERY_FAILOVERS } from './limits.ts';
 import type { Round, RoundTarget } from './round.ts';
 
@@ -34,6 +37,8 @@ const TARGETS: readonly RoundTarget[] = [...MINORITY_TARGETS, 'majority', 'all']
 const DESTRUCTIVE_KINDS: readonly SwarmKind[] = ['lost', 'rot', 'older', 'copied', 'swapped'];
 /** A fault comes at most this long after the clients have sent requests, so that it often meets some in flight. */
 const MAX_OFFSET_TICKS = 30;
+/** Above the numbers of the faults and the actions. */
+const FIRST_BUSY_NUMBER = FIRST_SWARM_ACT_NUMBER + 500 * ENTRIES_PER_ROUND * NUMBERS_PER_ENTRY;
 
 /** Returns the entries of all rounds, and the tick at which the last one ends. */
 export function drawRounds(
@@ -57,6 +62,13 @@ export function drawRounds(
   );
   let previous: Round | undefined;
   let lastTick = startTick;
+  const busyEntries: DrawnEntry[] = [];
+  const addBusy = (round: Pick<Round, 'at' | 'until'>, random: SwarmRandom): void => {
+    // Hosts that the last round has restarted get time to start.
+    const from = lastTick + Math.ceil((round.at - lastTick) / 3);
+    if (context.busy && !plan && from < round.until)
+      busyEntries.push(...drawBusyFault(from, round, context.busy, random));
+  };
   const faultCount = plan?.length ?? (kinds.length > 0 ? count : 0);
   for (let index = 0; index < faultCount; index += 1) {
     const random = context.random.forPart(`rounds/${index}`);
@@ -107,7 +119,11 @@ export function drawRounds(
 
     const number = FIRST_SWARM_ACT_NUMBER + index * ENTRIES_PER_ROUND * NUMBERS_PER_ENTRY;
     previous = { ...planned, kind, target, isPlain, at, until: at + length, number };
-    entries.push(...createEntries(previous, { ...context, random }));
+    const own = createEntries(previous, { ...context, random });
+    entries.push(...own);
+    // A long delay must not be ended by the short ones.
+    const isDelay = own.some(({ entryKind }) => entryKind === 'preempt' || entryKind === 'withhold');
+    addBusy(isDelay ? { at: at - 1, until: at - 1 } : previous, random);
     actions.push(...drawQuickActions(seed + index, { ...previous, from: lastTick }, { ...context, random }));
     lastTick = previous.until;
   }
@@ -122,7 +138,11 @@ export function drawRounds(
       ...placeActions(serial, at),
       ...drawQuickActions(seed + index, { from: lastTick, at, until }, own),
     );
+    addBusy({ at, until }, own.random);
     lastTick = until;
   }
-  return { entries: [...entries, ...toActionEntries(actions)], lastTick };
+  return {
+    entries: [...entries, ...toActionEntries(actions), ...numberEntries(busyEntries, FIRST_BUSY_NUMBER)],
+    lastTick,
+  };
 }

@@ -20,6 +20,8 @@ interface RecordHandler {
 }
 
 const IDLE: ServerStep = { records: [], wakeAt: undefined };
+const END_OF_STALLS: ProgramInput = { kind: 'preempt', connection: 0, number: 0, bytes: new Uint8Array() };
+const THREAD_DUMP_MS = 50;
 
 /** Runs a command in place of its `ServerProgram`, and pauses it for a breakpoint. */
 export class CommandInspector implements ProgramInspector {
@@ -59,9 +61,9 @@ export class CommandInspector implements ProgramInspector {
     copyOwnFiles(this.#program.getFolderPath(), folder);
   }
 
-  saveCores(folder: string): readonly CoreFile[] {
+  saveCores(folder: string, thread?: number): readonly CoreFile[] {
     this.#threads ??= listThreads(this.#send('pause'));
-    const threads = this.#threads;
+    const threads = this.#threads.toSorted((a, b) => Number(b.id === thread) - Number(a.id === thread));
     return [...new Set(threads.map(({ process }) => process))].map((id) =>
       writeCore(
         threads.filter(({ process }) => process === id),
@@ -71,13 +73,32 @@ export class CommandInspector implements ProgramInspector {
     );
   }
 
-  readScriptStacks(): readonly (readonly string[])[] {
+  readScriptStacks(thread?: number): readonly (readonly string[])[] {
     const [caller] = this.#threads ?? [];
     if (caller !== undefined) return [listLines(this.#origins.get(caller.id))];
     // The program may have used up the time of its last step.
     this.#now += NANOSECONDS_PER_TICK;
-    for (const record of this.#send('report-stacks').records) this.#takeOrigin(record);
-    return [...this.#origins.values()].map(listLines);
+    for (const record of this.#send('report-stacks', [END_OF_STALLS]).records) this.#takeOrigin(record);
+    return (thread ? [this.#origins.get(thread)] : [...this.#origins.values()]).map(listLines);
+  }
+
+  readJavaStack(thread: number): readonly string[] {
+    let inputs: readonly ProgramInput[] = [
+      END_OF_STALLS,
+      { ...END_OF_STALLS, kind: 'dump-threads', connection: thread },
+    ];
+    let output = '';
+    for (let ms = 0; ms < THREAD_DUMP_MS; ms += 1) {
+      this.#now += NANOSECONDS_PER_TICK;
+      const { records, ended } = this.#program.run(this.#now, inputs);
+      for (const { kind, bytes } of records) if (kind === 'output') output += Buffer.from(bytes);
+      if (ended) break;
+      inputs = [];
+    }
+    // Newer versions print the ID as a decimal number.
+    const header = new RegExp(` nid=(?:0x${thread.toString(16)}|${thread}) `);
+    const entry = output.split('\n\n').find((text) => header.test(text)) ?? '';
+    return [...entry.matchAll(/^\tat (.+)\((.+)\)$/gm)].map(([, name, place]) => `${name} (${place})`);
   }
 
   #send(kind: ProgramInput['kind'], inputs: readonly ProgramInput[] = []): ServerStep {

@@ -6,6 +6,7 @@
 #include "fs/watch.h"
 #include "hand_offs.h"
 #include "origins.h"
+#include "preemption.h"
 #include "sockets.h"
 #include "stepping.h"
 
@@ -115,6 +116,8 @@ static void apply_record(const char *kind, int id, int64_t number, char *bytes, 
   if (strcmp(kind, "clock") == 0) return shift_wall_clock(number * MILLISECOND);
   if (strcmp(kind, "track-origins") == 0) return start_tracking_origins();
   if (strcmp(kind, "slow-hand-offs") == 0) return slow_hand_offs();
+  if (strcmp(kind, "preempt") == 0) return plan_preemptions(bytes, size);
+  if (strcmp(kind, "dump-threads") == 0) return ask_for_thread_dump(id);
   if (strcmp(kind, "keep-holding") == 0) return keep_holding(id);
   if (strcmp(kind, "release") == 0) return release_thread(id);
   if (strcmp(kind, "synced") == 0) return finish_sync(id, (int)number);

@@ -14,7 +14,7 @@
 /** The runtime makes its own calls in one short file of assembly, so they lie within this many bytes of each other. */
 enum { RUNTIME_CALLS_SIZE = 4096 };
 
-static const struct thread *find_monitor(pid_t pid) {
+const struct thread *find_monitor(pid_t pid) {
   for_each_thread(thread)
     if (thread->pid == pid && thread->monitor == GO_MONITOR) return thread;
   return NULL;

@@ -6,6 +6,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -120,8 +121,20 @@ bool ask_for_stack(struct thread *thread) {
 void ask_for_all_stacks(void) {
   for_each_thread(thread) {
     thread->stack.connection = OF_FILE;
+    thread->delay_end = 0;
     if (thread->stack.kind == STACK_UNKNOWN || thread->stack.kind == PHP_STACK) report_php_stack(thread);
     else if (will_catch_signal(thread, STACK_SIGNAL) && syscall(SYS_tgkill, thread->pid, thread->tid, STACK_SIGNAL) == 0)
       wake_thread_for_signal(thread->tid, STACK_SIGNAL);
   }
+}
+
+/** A JVM prints the stacks of all its threads when it gets SIGQUIT. The given thread stays where it has stalled. */
+void ask_for_thread_dump(int thread_id) {
+  struct thread *stalled = find_thread(to_real_id(thread_id));
+  if (stalled == NULL) return;
+  stalled->delay_end = NEVER;
+  for_each_thread(thread)
+    if (thread->pid == stalled->pid && thread != stalled && will_catch_signal(thread, SIGQUIT) &&
+        syscall(SYS_tgkill, thread->pid, thread->tid, SIGQUIT) == 0)
+      return wake_thread_for_signal(thread->tid, SIGQUIT);
 }

@@ -14,6 +14,7 @@
 #include "fs/early_readers.h"
 #include "fs/watch.h"
 #include "origins.h"
+#include "preemption.h"
 #include "shortages.h"
 #include "signals.h"
 #include "spins.h"
@@ -77,7 +78,7 @@ static enum action handle_call_entry(struct thread *thread) {
   // Retries take no virtual time, since their number is an artifact of the tracer.
   if (!thread->is_retry) virtual_clock->now += CALL_TIME;
   // The program may not run further ahead of the simulator. It makes the call again once time has caught up.
-  if (virtual_clock->now > virtual_clock->limit || is_turn_over(thread)) {
+  if (virtual_clock->now > virtual_clock->limit || is_turn_over(thread) || preempt_before_call(thread)) {
     repeat_call(thread);
     thread->state = READY;
     return STAY_STOPPED;
@@ -88,7 +89,7 @@ static enum action handle_call_entry(struct thread *thread) {
   const bool is_watched = is_watched_call(thread);
   enum action action = handler != NULL ? handler(thread) : CONTINUE;
   if (action == CONTINUE) thread->is_retry = false;
-  return is_watched ? follow_call(thread, action) : action;
+  return is_watched ? follow_call(thread, action) : await_return(thread, action);
 }
 
 /** Runs the `after` handler of a system call that has returned, unless the kernel will restart the call. */
@@ -98,12 +99,13 @@ static enum action handle_call_return(struct thread *thread, bool was_interrupte
   int64_t result = registers.result;
   uint64_t number = thread->call.number;
   record_handled_call(number);
+  if (take_extra_stop(thread) && !is_restart(result)) return preempt_after_call(thread, CONTINUE);
   if (result == -EAGAIN && is_clone(number)) end_program("shortage", EAGAIN);
   // Programs try how much they can map, and inotify_add_watch(2) has its own meaning for ENOSPC.
   if (result < 0 && number != SYS_mmap && number != SYS_inotify_add_watch) check_real_error(-result);
   if (end_watched_call(thread, result)) return CONTINUE;
   after_handler *handler = number < CALL_TABLE_SIZE ? calls[number].after : NULL;
-  if (!is_restart(result)) return handler != NULL ? handler(thread, result) : CONTINUE;
+  if (!is_restart(result)) return preempt_after_call(thread, handler != NULL ? handler(thread, result) : CONTINUE);
   // Restores the original arguments, which a handler may have replaced.
   registers = thread->call;
   registers.result = result;

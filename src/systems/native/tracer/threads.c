@@ -6,6 +6,7 @@
 #include "call_instruction.h"
 #include "go.h"
 #include "hand_offs.h"
+#include "preemption.h"
 #include "retries.h"
 
 #include <unistd.h>
@@ -130,7 +131,7 @@ enum action park_blocked_thread(struct thread *thread) {
 /** Makes a parked thread runnable, with `result` as the return value of its call. */
 void wake_thread(struct thread *thread, int64_t result) {
   close_awaited_file(thread);
-  finish_call(thread, result);
+  preempt_after_call(thread, finish_call(thread, result));
   thread->state = READY;
 }
 

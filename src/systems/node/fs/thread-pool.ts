@@ -32,7 +32,10 @@ export class ThreadPool {
     const start = keepContext(() => {
       if (!process.hasExited) this.#execute(call);
     }, RESOURCE_TYPE);
-    const delayMs = process.kernel.disk.drawCallLatency(process.kernel.programDice);
+    const { kernel } = process;
+    const spike = kernel.preemption?.drawSpike(kernel.now, kernel.dice);
+    if (spike) kernel.record(spike);
+    const delayMs = spike?.ms ?? kernel.disk.drawCallLatency(kernel.programDice);
     // A timer takes at least 1 ms.
     if (delayMs === 0) process.addImmediate(start);
     else process.startTimer(delayMs, start);

@@ -1,10 +1,7 @@
 import test from 'ava';
 import { must } from '../../../../src/base/lib/assert.ts';
-import {
-  createElementPattern,
-  createPattern,
-  PieceSearch,
-} from '../../../../src/runner/explain/trail/value-search.ts';
+import { createElementPattern, PieceSearch } from '../../../../src/runner/explain/trail/value-search.ts';
+import { createPattern } from '../../../../src/sim/traffic/value-pattern.ts';
 
 const VALUE = 'qzwoxnecrvtbyo';
 const search = (value: string) => new PieceSearch(must(createPattern(value), 'a pattern'));

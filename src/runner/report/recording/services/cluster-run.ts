@@ -1,4 +1,5 @@
 /** What the page of a cluster shows, as plain data. Hosts count from 1, and times are in milliseconds. */
+
 import { formatCount } from '../../../../base/lib/words.ts';
 import { toOutcome } from '../../../../check/calls/call-history.ts';
 import { isDefiniteAnswer } from '../../../../check/trace/trace-index.ts';
@@ -6,6 +7,7 @@ import type { TraceWitness } from '../../../../check/trace/witness.ts';
 import { isWorkloadHost, nameServiceHosts, runsApplication } from '../../../../sim/scenario/services.ts';
 import type { TraceEvent } from '../../../../sim/trace/event.ts';
 import { shorten } from '../../../../sim/trace/format/name.ts';
+import { listDelays } from '../../../explain/trail/delays.ts';
 import {
   formatPeriod,
   type HostCondition,
@@ -68,12 +70,21 @@ export function describeCluster(run: WatchedRun, witness: TraceWitness | undefin
     servers: hosts
       .filter((host) => runsApplication(host) && !isWorkloadHost(host))
       .map(({ number }) => number),
-    periods: joinPeriods(listPeriods(run)).map((period) => ({
-      ...period,
-      from: period.from.tick,
-      to: period.to?.tick ?? endTick,
-      text: formatPeriod(period, wording),
-    })),
+    periods: [
+      ...joinPeriods(listPeriods(run)).map((period) => ({
+        ...period,
+        from: period.from.tick,
+        to: period.to?.tick ?? endTick,
+        text: formatPeriod(period, wording),
+      })),
+      ...listDelays(run).map(({ host, tick, ms, text }) => ({
+        condition: 'delayed' as const,
+        hosts: [host],
+        from: tick,
+        to: tick + ms,
+        text,
+      })),
+    ],
     operations,
     finalReadsFrom: events.find(({ kind }) => kind === 'recovery-began')?.tick,
     trail: (witness && (findTrail(run, witness) ?? findElementTrail(run, witness))?.sightings) ?? [],

@@ -16,6 +16,7 @@ const FIRST_BATCH_SIZE = 2;
 const MAX_BATCH_SIZE = 32;
 /** One run in so many has plain rounds, which also stall disks, and have the other faults that the scenario names. */
 const RUNS_PER_PLAIN_RUN = 8;
+const RUNS_PER_BUSY_RUN = 3;
 /** Of so many first runs, three in four are near an earlier finding. Of the later ones, one in four is. */
 const NEAR_FIRST_RUNS = 100;
 const AIM_COUNTS = [1, 2, 4, 8];
@@ -72,7 +73,11 @@ export async function exploreRounds(
     if (effects.length === 0 || runCount % RUNS_PER_PLAIN_RUN === FIRST_BATCH_SIZE)
       return toTrial(plainCount++, { kind: 'plain' });
     const aims = [...drawAims(dice, labels, AIM_COUNTS), ...drawAims(dice, situations, SITUATION_COUNTS)];
-    return toTrial(runCount, { kind: 'aimed', tactics: drawTactics(dice, aims, effects) });
+    const isBusy = runCount % RUNS_PER_BUSY_RUN === 0;
+    return toTrial(runCount, {
+      kind: 'aimed',
+      tactics: { ...drawTactics(dice, aims, effects), ...(isBusy && { isBusy }) },
+    });
   };
 
   const baseline = await search.runBaseline(toTrial(0, { kind: 'calm' }));

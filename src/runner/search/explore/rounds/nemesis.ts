@@ -48,6 +48,7 @@ export class Nemesis {
   #dueTick = 0;
   #actionTick: number;
   #serialCount = 0;
+  #busyTick = 0;
 
   constructor(scenario: Scenario, tactics: Tactics) {
     this.#limits = must(scenario.roundLimits, 'rounds');
@@ -93,7 +94,15 @@ export class Nemesis {
     const isAim = ({ label, situation }: Moment): boolean =>
       aims.length === 0 || aims.includes(label) || aims.includes(situation);
     const cause = moments.find((moment) => isAim(moment) && this.#drawPercent(answerPercent));
+    if (this.#tactics.isBusy && moments.some(isAim)) this.#startBusySpell();
     if (cause !== undefined || this.#tick >= this.#dueTick) this.#changeFaults(cause);
+  }
+
+  #startBusySpell(): void {
+    const { busy, failoverTicks } = this.#limits;
+    if (busy === undefined || this.#tick <= this.#busyTick) return;
+    this.#busyTick = this.#tick + failoverTicks;
+    this.prober.beBusy(this.#tick, this.#tick + (failoverTicks >> 1), busy);
   }
 
   /** An action that stops a host waits for a gap between the faults, so more of them would only queue up. */

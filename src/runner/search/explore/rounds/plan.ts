@@ -28,6 +28,8 @@ export interface Tactics {
   /** In percent: how often a host gets a read at a rare moment, and how often a write. */
   readonly reads: number;
   readonly writes: number;
+  /** Whether it also starts bursts, stalls and holds at rare moments, if the scenario allows them. */
+  readonly isBusy?: boolean;
 }
 
 export type RoundsPlan =

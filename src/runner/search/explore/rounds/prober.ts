@@ -12,7 +12,16 @@ import { writtenValue } from '../../../../base/model/operation.ts';
 import { createFirstWrite, drawValue } from '../../../../sim/clients/draw-operation.ts';
 import type { Act } from '../../../../sim/scenario/act.ts';
 import type { NamedAction } from '../../../../sim/scenario/actions.ts';
-import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../../../sim/scenario/expand/expansion.ts';
+import {
+  type ExpansionContext,
+  FIRST_SWARM_ACT_NUMBER,
+  NUMBERS_PER_ENTRY,
+  numberActs,
+} from '../../../../sim/scenario/expand/expansion.ts';
+import { expandEntry } from '../../../../sim/scenario/faults/entry-types.ts';
+import { BURST_SIZES, createDelays } from '../../../../sim/scenario/rounds/busy.ts';
+import { numberEntries } from '../../../../sim/scenario/rounds/faults.ts';
+import type { BusyLimits } from '../../../../sim/scenario/rounds/limits.ts';
 import { listTargetHosts, type Scenario } from '../../../../sim/scenario/scenario.ts';
 import type { WorkloadPlan } from '../../../../sim/scenario/workload.ts';
 import { FIRST_PROBE_ID, isAtomicKind } from '../../../../sim/scenario/workload.ts';
@@ -35,6 +44,7 @@ export class Prober {
   readonly #targets: readonly number[];
   readonly #stream: RandomStream;
   readonly #dice: Dice;
+  readonly #context: ExpansionContext;
   readonly #firstNumber: number;
   readonly #openWrites = new Map<number, Key>();
   readonly #writtenKeys: Key[] = [];
@@ -45,6 +55,7 @@ export class Prober {
       (first, { number }) => Math.max(first, number + NUMBERS_PER_ENTRY),
       FIRST_SWARM_ACT_NUMBER + MAX_FAULTS * NUMBERS_PER_ENTRY,
     );
+    this.#context = { seed, hostCount: scenario.hosts.length };
     this.#plan = must(workload, 'a workload');
     this.#targets = allowsProbes(this.#plan) ? listTargetHosts(scenario) : [];
     this.#stream = openStream(seed, 'explore/values');
@@ -86,6 +97,13 @@ export class Prober {
         number: this.#nextNumber,
         hosts: { kind: 'numbers', numbers },
       });
+  }
+
+  beBusy(at: number, until: number, limits: BusyLimits): void {
+    for (const entry of numberEntries(createDelays({ at, until }, limits), 0))
+      this.acts.push(...numberActs(expandEntry(entry, this.#nextNumber, this.#context), this.#nextNumber));
+    if (limits.hasBursts)
+      this.acts.push({ kind: 'burst', at, number: this.#nextNumber, operations: BURST_SIZES.mixed });
   }
 
   /** These numbers follow those of all faults, as the acts do within a tick. */

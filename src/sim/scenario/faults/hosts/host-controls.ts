@@ -21,10 +21,26 @@ export interface HostControls<Host, Result> {
   kill(host: Host): Result;
   /** Starts an action of the host's service. */
   operate(host: Host, action: string): Result;
+  /** Begins or ends the short delays of a busy machine. */
+  delay(host: Host, action: Preempt | Withhold): Result;
   /** Asks the host to leave the ring. */
   leave(host: Host): Result;
   /** Asks another host to remove this one from the ring. `isLost` declares its records permanently lost. */
   dismiss(host: Host, isLost: boolean): Result;
+}
+
+/** The fields are those of the entry. `ticks` is its `for`. */
+export interface Preempt {
+  readonly kind: 'preempt';
+  readonly ticks: number;
+  readonly most?: number | undefined;
+  readonly times?: number | undefined;
+  readonly place?: string | undefined;
+}
+
+export interface Withhold {
+  readonly kind: 'withhold';
+  readonly ticks: number;
 }
 
 export const SIGNAL_NAMES = ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGUSR2', 'SIGKILL'] as const;

@@ -1,0 +1,112 @@
+/** Adds bursts, stalled threads and withheld values to rounds. */
+
+import { must } from '../../../base/lib/assert.ts';
+import type { Ratio } from '../../../base/lib/ratio.ts';
+import type { ScenarioFile } from '../file/scenario-fields.ts';
+import type { DrawnEntry } from '../swarm/fault-generator.ts';
+import type { SwarmRandom } from '../swarm/swarm-random.ts';
+import type { BusyLimits, RoundCluster } from './limits.ts';
+import type { Round } from './round.ts';
+
+/**
+ * A heartbeat can wait at its sender, on its way and at its receiver. The measured failover is often twice the shortest
+ * timeout, so together these take less than a third of that timeout.
+ */
+const DELAYS_PER_FAILOVER = 20;
+/** Below the first, no request fits into a delay. Above the second, a delay only costs more requests. */
+const [MIN_DELAY_TICKS, MAX_DELAY_TICKS] = [16, 64];
+/** Enough for a request and a sync on a fast network. */
+const STALL_TICKS = 8;
+/** The operations of a burst in the row of `grade`, beside a fault, and at work in the background. */
+export const BURST_SIZES = { alone: 96, mixed: 24, wave: 8 };
+const BURSTS_ALONE = 8;
+const READ_SHARES: readonly Ratio[] = [1, 2, 3].map((numerator) => ({ numerator, denominator: 4 }));
+
+/** @param failoverTicks as measured, without its floor */
+export function planBusyLimits(
+  file: ScenarioFile,
+  { exposed, servers }: RoundCluster,
+  failoverTicks: number,
+): BusyLimits | undefined {
+  if (file.services === undefined || file.swarm?.busy === false) return undefined;
+  const isStated = (field: string): boolean => file.fieldsInFile.includes(`workload.${field}`);
+  const ticks = servers.length === 1 ? Infinity : Math.floor(failoverTicks / DELAYS_PER_FAILOVER);
+  return {
+    hosts: exposed,
+    delayTicks: Math.min(MAX_DELAY_TICKS, Math.max(MIN_DELAY_TICKS, ticks)),
+    hasPeers: servers.length > 1,
+    hasBursts: !isStated('every') && !isStated('think'),
+    variesReads: !isStated('reads'),
+  };
+}
+
+/** Returns the stalls and holds that are too short to cause a failover. */
+export function createDelays(
+  period: Pick<Round, 'at' | 'until'>,
+  { hosts, delayTicks, hasPeers }: BusyLimits,
+  stallTicks = delayTicks >> 1,
+): readonly DrawnEntry[] {
+  if (hosts.length === 0) return [];
+  return [
+    { entryKind: 'preempt', ...period, preempt: hosts, for: stallTicks, most: delayTicks },
+    ...(hasPeers ? [{ entryKind: 'withhold', ...period, withhold: hosts, for: delayTicks }] : []),
+  ];
+}
+
+function drawBurst(
+  at: number,
+  burst: number,
+  limits: BusyLimits,
+  random: SwarmRandom,
+  waves?: number,
+): readonly DrawnEntry[] {
+  const reads = limits.variesReads && !waves && { reads: random.pick(`reads/${at}`, READ_SHARES) };
+  return limits.hasBursts ? [{ entryKind: 'burst', at, burst, ...reads, ...(waves && { waves }) }] : [];
+}
+
+/** A round without a fault. Its network is as fast as the swarm allows, so that whole requests fit into short delays. */
+export function drawBusyRound(
+  { at, until }: Round,
+  file: ScenarioFile,
+  limits: BusyLimits,
+  random: SwarmRandom,
+): readonly DrawnEntry[] {
+  const { min } = must(file.swarm, 'a swarm').latency;
+  const latency = { kind: 'uniform', min, max: min };
+  return [
+    { entryKind: 'latency', at, until, latency },
+    ...createDelays({ at, until }, limits, STALL_TICKS),
+    ...drawBurst(at, BURST_SIZES.wave, limits, random, 2 * BURSTS_ALONE),
+    ...Array.from({ length: BURSTS_ALONE }, (_, index) =>
+      drawBurst(at + Math.floor((index * (until - at)) / BURSTS_ALONE), BURST_SIZES.alone, limits, random),
+    ).flat(),
+  ];
+}
+
+/** Keeps the machine busy from the tick `from` to the end of a fault. One burst comes before it, as it begins, or as it ends. */
+export function drawBusyFault(
+  from: number,
+  { at, until }: Pick<Round, 'at' | 'until'>,
+  limits: BusyLimits,
+  random: SwarmRandom,
+): readonly DrawnEntry[] {
+  const lead = random.integer('busy/lead', { min: 1, max: MAX_DELAY_TICKS });
+  const burstTick = Math.max(from, random.pick('busy/moment', [(from + at) >> 1, at, until]) - lead);
+  return [
+    ...createDelays({ at: from, until }, limits),
+    ...drawBurst(from, BURST_SIZES.wave, limits, random, 2),
+    ...drawBurst(burstTick, BURST_SIZES.mixed, limits, random),
+  ];
+}
+
+/** Takes the place of a pause or a partition, so it has the same victims, and is over when that would be. */
+export function createLongDelay(
+  { kind, at, until }: Round,
+  victims: readonly number[] | 'leader',
+): DrawnEntry {
+  const ticks = Math.max(1, Math.floor(((until - at) * 2) / 3));
+  const entry = { at, until: Math.max(at + 1, until - ticks), for: ticks };
+  return kind === 'pause'
+    ? { entryKind: 'preempt', ...entry, preempt: victims, times: 1 }
+    : { entryKind: 'withhold', ...entry, withhold: victims };
+}

@@ -1,0 +1,88 @@
+/**
+ * Keeps one fresh value at a time half replicated. From the moment at which it first travels between two servers, each
+ * packet that carries it arrives late. TCP keeps the order of its connection, and other connections go on.
+ */
+
+import type { Dice } from '../../../base/lib/random.ts';
+import type { Key } from '../../../base/model/ids.ts';
+import type { Kernel } from '../../../sim/kernel/kernel.ts';
+import { createPattern } from '../../../sim/traffic/value-pattern.ts';
+
+/** If so many writes have passed and no value was ever seen between servers, their traffic counts as opaque. */
+const FRESH_WRITES = 12;
+
+interface Write {
+  readonly key: Key | undefined;
+  readonly value: string | undefined;
+  readonly pattern: RegExp | undefined;
+}
+
+interface Hold extends Write {
+  readonly sender: number;
+  readonly from: number;
+  readonly ticks: number;
+  /** The hosts that get the value at once, and those that have been made to wait. */
+  readonly free: readonly number[];
+  readonly waiting: Set<number>;
+}
+
+export class ValueHolds {
+  /** For how long each host is to wait for a value. */
+  readonly ticksByHost = new Map<number, number>();
+  readonly #dice: Dice;
+  readonly #onHold: (key: Key, until: number) => void;
+  #fresh: readonly Write[] = [];
+  #hasSeenValue = false;
+  #hold: Hold | undefined;
+
+  constructor(dice: Dice, onHold: (key: Key, until: number) => void) {
+    this.#dice = dice;
+    this.#onHold = onHold;
+  }
+
+  addWrite(key?: Key, value?: string): void {
+    if (this.ticksByHost.size === 0) return;
+    const pattern = value === undefined ? undefined : createPattern(value);
+    this.#fresh = [{ key, value, pattern }, ...this.#fresh].slice(0, FRESH_WRITES);
+  }
+
+  /** Returns how many ticks a packet from another server has to wait. */
+  delay(kernel: Kernel, sender: number, data: string, endTick: number): number {
+    if (this.ticksByHost.has(kernel.host)) this.#beginHold(kernel, sender, data, endTick);
+    const [hold, { host, now }] = [this.#hold, kernel];
+    const ms = hold ? hold.from + hold.ticks - now : 0;
+    if (!hold || ms <= 0 || hold.free.includes(host)) return 0;
+    if (!hold.waiting.has(host) && this.ticksByHost.get(host) !== hold.ticks) return 0;
+    if (hold.pattern ? data.search(hold.pattern) < 0 : sender !== hold.sender) return 0;
+    const what = hold.pattern ? `with ${hold.value}` : `from ${kernel.names.getName(sender)}`;
+    if (!hold.waiting.has(host)) kernel.record({ kind: 'withheld', ms, what });
+    hold.waiting.add(host);
+    return ms;
+  }
+
+  #beginHold({ host, now }: Kernel, sender: number, data: string, endTick: number): void {
+    const carried = this.#fresh.filter(({ pattern }) => pattern && data.search(pattern) >= 0);
+    this.#hasSeenValue ||= carried.length > 0;
+    const isOpaque = !this.#hasSeenValue && this.#fresh.length === FRESH_WRITES;
+    const writes = isOpaque ? this.#fresh.slice(0, 1) : carried;
+    const [write] = writes;
+    if (write === undefined) return;
+    this.#fresh = this.#fresh.filter((other) => !writes.includes(other));
+    const ticks = this.ticksByHost.get(host) ?? 0;
+    // The rest between two holds lets all that has waited behind the first one pass.
+    if ((this.#hold && now < this.#hold.from + 2 * this.#hold.ticks) || now + ticks > endTick) return;
+    // The sender may only be a coordinator, which keeps no copy.
+    const free = this.ticksByHost.size > 1 ? this.#dice.pick([[sender], [sender, host]]) : [];
+    this.#hold = {
+      ...write,
+      ...(isOpaque && { pattern: undefined }),
+      sender,
+      from: now,
+      ticks,
+      free,
+      waiting: new Set(),
+    };
+    // Otherwise the writes go on, and can overtake this one.
+    if (write.key && this.#dice.below(3) > 0) this.#onHold(write.key, now + ticks);
+  }
+}
