@@ -26,7 +26,7 @@ import type { RecordedFailure } from '../search/grade/graded-run.ts';
 import { runGraded } from '../search/grade/graded-run.ts';
 import type { SavedFailure } from '../search/grade/row.ts';
 import { isSameFailure } from '../search/grade/row.ts';
-import { BUSY, NO_FAULT } from '../search/grade/situations.ts';
+import { NO_FAULT } from '../search/grade/situations.ts';
 import type { Executor } from '../search/pool/serve-tasks.ts';
 import { OUT_ADVICE } from './result-files.ts';
 
@@ -67,7 +67,10 @@ function runRow(
   folder: string,
 ): RowResult {
   const scenario = build(testcase, seed, choice);
-  const options = { isSharp: choice?.plan !== undefined && name !== BUSY, isCalm: name === NO_FAULT };
+  const options = {
+    isSharp: choice?.plan?.every(({ bursts }) => !bursts) === true,
+    isCalm: name === NO_FAULT,
+  };
   const result = catchError(TracerError, () =>
     runGraded(trial ? withTrial(scenario, trial) : scenario, options),
   );

@@ -21,7 +21,6 @@ import { createFirstWrite, drawOperation, drawValue } from './draw-operation.ts'
 import { findFixedHost } from './fixed-host.ts';
 import { KnownValues } from './known-values.ts';
 import type { RequestQueue } from './request-queue.ts';
-import { isServed } from './responses/interpret.ts';
 
 const MAX_CLIENTS = 6;
 const OPERATIONS_PER_KEY = 20;
@@ -83,8 +82,8 @@ export class Bursts {
 
   /** @param endTick no operation begins from then on */
   start({ operations, reads = this.#plan.reads, waves }: Burst, endTick: number): void {
-    const [{ now }, hosts] = [this.#queue, this.#hosts];
-    const dice = new Dice(this.#stream, now);
+    const hosts = this.#hosts;
+    const dice = new Dice(this.#stream, this.#count);
     const clients = Array.from({ length: this.#plan.clients }, (_, index) => index + 1);
     const first = dice.below(hosts.length);
     const routes = rotate(hosts, first)
@@ -94,7 +93,7 @@ export class Bursts {
           .map((client) => ({ client, host })),
       )
       .slice(0, MAX_CLIENTS);
-    const crowded = dice.pick([undefined, hosts[first]]);
+    const crowded = dice.below(2) === 0 && hosts[first];
     const plan = { ...this.#plan, reads, deletes: false, ...(this.#plan.once && { once: NEVER }) };
     for (const [index, { client, host }] of routes.entries()) {
       const mayMove = index % 2 === 1;
@@ -102,7 +101,7 @@ export class Bursts {
         client,
         host: (mayMove && crowded) || host,
         mayMove,
-        dice: new Dice(this.#stream, now, client),
+        dice: new Dice(this.#stream, this.#count, client),
         plan,
         otherKeyOdds: waves ? 2 : 8,
         known: new KnownValues(),
@@ -157,7 +156,11 @@ export class Bursts {
     member.followUp = undefined;
     if (!running.includes(route.host)) return false;
     const result = yield* clients.sendSingle(route, operation, FIRST_BURST_ID + this.#count);
-    if (result === undefined || !isServed(operation, result)) {
+    if (
+      result === undefined ||
+      result.kind === 'unknown' ||
+      (result.kind === 'failed' && result.reason === 'unavailable')
+    ) {
       known.forget(key);
       if (mayMove && !followUp)
         member.host = (this.#lastWriter !== route.host && this.#lastWriter) || otherHost;

@@ -1,3 +1,4 @@
+import { isBusyAct } from '../../../src/sim/scenario/act.ts';
 import { join } from 'node:path';
 import test from 'ava';
 import { prepareTestcase } from '../../../src/runner/open/load.ts';
@@ -11,10 +12,43 @@ import { repositoryRoot } from '../../tidy/repository.ts';
 const cluster = (swarm: string, hosts = 5, more = '') =>
   `services: { db: { command: db, hosts: ${hosts}, port: 80 }${more} }\nworkload: { target: db }\nswarm: { ${swarm} }`;
 
-function buildSeeds(text: string, count: number, first = 1) {
+function buildBusySeeds(text: string, count: number, first = 1) {
   const file = parseScenario(text, 'x.yaml');
   return Array.from({ length: count }, (_, index) => buildScenario(file, first + index));
 }
+
+function buildSeeds(text: string, count: number, first = 1) {
+  return buildBusySeeds(text, count, first).map((one) => ({
+    ...one,
+    acts: one.acts.filter((act) => !isBusyAct(act)),
+  }));
+}
+
+const listBusyActs = (text: string) => buildBusySeeds(text, 20).flatMap(({ acts }) => acts.filter(isBusyAct));
+
+test('rounds are busy, unless the scenario says otherwise or sets the pace', (t) => {
+  const listKinds = (text: string) => [...new Set(listBusyActs(text).map(({ kind }) => kind))].sort();
+  t.deepEqual(listKinds(cluster('rounds: 6')), ['burst', 'preempt', 'withhold']);
+  t.deepEqual(listKinds(cluster('rounds: 6').replace('target: db', 'every: 50')), ['preempt', 'withhold']);
+  t.deepEqual(listKinds(cluster('rounds: 6, busy: false')), []);
+  t.deepEqual(listKinds(cluster('most: 3')), []);
+});
+
+test('a long stall needs pause, a long hold needs partition, and both keep to majority and spared', (t) => {
+  for (const [fault, kinds] of Object.entries({ kill: [], pause: ['preempt'], partition: ['withhold'] })) {
+    const swarm = `rounds: 6, failover: 2000, majority: true, faults: [${fault}]`;
+    const acts = listBusyActs(cluster(swarm, 3, ', dns: { command: dns, spared: true }'));
+    const long = acts.filter(({ ticks, most = ticks }) => most > 64);
+    t.deepEqual([...new Set(long.map(({ kind }) => kind))], kinds);
+    t.true(long.every(({ hosts }) => hosts.kind === 'leader' || hosts.numbers.length === 1));
+    t.false(acts.some(({ hosts }) => hosts?.numbers?.includes(4)));
+  }
+});
+
+test('short delays follow the measured failover, and not its floor', (t) => {
+  const file = parseScenario(cluster('rounds: 1'), 'x.yaml');
+  t.is(buildScenario(file, 1, { failover: 1000, takeoverTicks: 400 }).roundLimits.busy.delayTicks, 20);
+});
 
 test('any three seeds in a row begin with a power failure of all, a stalled disk and a long partition', (t) => {
   for (const first of [0, 1, 2, 777]) {
@@ -43,7 +77,7 @@ test('rounds are written down as ordinary faults, and read back unchanged', (t) 
     cluster(`rounds: 12, ${all}`),
     'title: x\nswarm: { rounds: 8 }',
   ])
-    for (const scenario of buildSeeds(text, 4)) t.notRegex(formatScenario(scenario), /swarm/);
+    for (const scenario of buildBusySeeds(text, 4)) t.notRegex(formatScenario(scenario), /swarm/);
 });
 
 test('by default no round loses a disk or moves a clock, and faults narrows the kinds', (t) => {

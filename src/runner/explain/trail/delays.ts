@@ -17,7 +17,8 @@ export function listDelays({ events, scenario }: WatchedRun): readonly Delay[] {
   return events.flatMap((event, eventIndex): readonly Delay[] => {
     if (event.kind !== 'noted' || (event.note.kind !== 'preempted' && event.note.kind !== 'withheld'))
       return [];
-    const [{ note, tick }, host] = [event, hostNumber(event.node, scenario.hosts.length)];
+    const { note, tick } = event;
+    const host = hostNumber(event.node, scenario.hosts.length);
     const text =
       note.kind === 'withheld'
         ? `packets ${note.what} are held for ${note.ms} ms before ${name(host)} gets them`

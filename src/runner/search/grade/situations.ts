@@ -28,7 +28,9 @@ export interface Situation {
 
 export const NO_FAULT = 'no-fault';
 export const BUSY = 'busy';
+export const BUSY_KILL = 'busy-kill';
 export const OWN_ROUNDS = 'own-rounds';
+const NO_FILES = 'no file was written in the baseline';
 
 /** A fault with this length, in failover times, ends before the others notice it, or after they have taken over. */
 const [BRIEF, LONG] = [0.2, 3];
@@ -94,6 +96,7 @@ export function listSituations(scenario: Scenario): readonly Situation[] {
     .filter((kind) => kind !== 'disk' && FAULT_ROWS.every((row) => row.kind !== kind))
     .map((kind): FaultRow => ({ kind, title: `the fault ${kind}`, steps: OUTAGES }));
   const calm = { kinds: [], actions: [], keepsMajority };
+  const notBusy = busy ? undefined : 'the scenario has busy: false';
   const names = actions.map(({ name }) => name);
   return [
     {
@@ -110,11 +113,20 @@ export function listSituations(scenario: Scenario): readonly Situation[] {
       name: BUSY,
       title: 'the machine is busy',
       isPromised: busy !== undefined,
-      obstacle: busy ? undefined : 'the scenario has busy: false',
+      obstacle: notBusy,
       choice: calm,
-      plan: () => [{ kind: 'busy', target: 'all', failovers: 2 * LONG }],
+      plan: () => [{ kind: 'busy', target: 'all', failovers: 2 * LONG, bursts: 8 }],
     },
     ...[...FAULT_ROWS, ...others].map((row) => describeFaultRow(row, scenario)),
+    {
+      name: BUSY_KILL,
+      title: 'busy hosts are killed',
+      isPromised: busy !== undefined && kinds.includes('kill') && !keepsMajority,
+      hitsAllHosts: true,
+      obstacle: notBusy ?? (scenario.baseline?.writesFiles === false ? NO_FILES : undefined),
+      choice: { kinds: ['kill'], actions: [], keepsMajority: false },
+      plan: () => new Array(3).fill({ kind: 'kill', target: 'all', failovers: BRIEF, bursts: 1 }),
+    },
     describeDeaths(scenario),
     ...actions.map(({ name, isSerial }): Situation => {
       // A cluster may refuse to become smaller than it began.
@@ -146,7 +158,7 @@ function describeFaultRow({ kind, title, needs, ...row }: FaultRow, scenario: Sc
   );
   const obstacles = {
     peers: servers.length === 1 && 'there is only one host',
-    files: scenario.baseline?.writesFiles === false && !isPromised && 'no file was written in the baseline',
+    files: scenario.baseline?.writesFiles === false && !isPromised && NO_FILES,
   };
   return {
     name: hitsAllHosts ? `${kind}-all` : kind,

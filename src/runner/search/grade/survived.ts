@@ -6,7 +6,7 @@ import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { findPromise, getReadChecker, listModels } from './checks.ts';
 import type { Row } from './row.ts';
-import { BUSY, NO_FAULT } from './situations.ts';
+import { BUSY, BUSY_KILL, NO_FAULT } from './situations.ts';
 
 /**
  * Returns the rounds of only those faults and actions whose rows the store has all survived, or undefined if there
@@ -25,7 +25,9 @@ export function chooseSurvived(
     getNames: (choice: RoundChoice) => readonly Name[],
     some: readonly Row[],
   ): readonly Name[] => some.flatMap(({ situation: { choice } }) => (choice ? getNames(choice) : []));
-  const failed = single.filter((row) => !row.isSurvived);
+  const hasFailed = (name: string): boolean =>
+    single.some((row) => row.situation.name === name && !row.isSurvived);
+  const failed = single.filter((row) => !row.isSurvived && row.situation.name !== BUSY_KILL);
   const keep = <Name extends string>(getNames: (choice: RoundChoice) => readonly Name[]): readonly Name[] =>
     [...new Set(list(getNames, single))].filter((name) => !list(getNames, failed).includes(name));
   const survived = keep(({ kinds }) => kinds);
@@ -35,12 +37,13 @@ export function chooseSurvived(
     (kind) => promised.includes(kind) || (scope === 'all' && kind !== 'lost'),
   );
   const actions = keep((choice) => choice.actions);
+  const isQuiet = hasFailed(BUSY) || (kinds.includes('kill') && hasFailed(BUSY_KILL));
   return rows[0]?.isSurvived && kinds.length + actions.length > 0
     ? {
         kinds,
         actions,
         keepsMajority,
-        ...(failed.some(({ situation }) => situation.name === BUSY) && { isQuiet: true }),
+        ...(isQuiet && { isQuiet }),
       }
     : undefined;
 }

@@ -19,7 +19,7 @@ const [MIN_DELAY_TICKS, MAX_DELAY_TICKS] = [16, 64];
 const STALL_TICKS = 8;
 /** The operations of a burst in the row of `grade`, beside a fault, and at work in the background. */
 export const BURST_SIZES = { alone: 96, mixed: 24, wave: 8 };
-const BURSTS_ALONE = 8;
+const WAVES_PER_SPELL = 12;
 const READ_SHARES: readonly Ratio[] = [1, 2, 3].map((numerator) => ({ numerator, denominator: 4 }));
 
 /** @param failoverTicks as measured, without its floor */
@@ -34,6 +34,7 @@ export function planBusyLimits(
   return {
     hosts: exposed,
     delayTicks: Math.min(MAX_DELAY_TICKS, Math.max(MIN_DELAY_TICKS, ticks)),
+    minLatency: must(file.swarm, 'a swarm').latency.min,
     hasPeers: servers.length > 1,
     hasBursts: !isStated('every') && !isStated('think'),
     variesReads: !isStated('reads'),
@@ -64,21 +65,27 @@ function drawBurst(
   return limits.hasBursts ? [{ entryKind: 'burst', at, burst, ...reads, ...(waves && { waves }) }] : [];
 }
 
-/** A round without a fault. Its network is as fast as the swarm allows, so that whole requests fit into short delays. */
-export function drawBusyRound(
-  { at, until }: Round,
-  file: ScenarioFile,
+/** For a row of `grade`. The network is as fast as the swarm allows, so that whole requests fit into short delays. */
+export function drawBusySpell(
+  { at, until }: Pick<Round, 'at' | 'until'>,
+  burstCount: number,
   limits: BusyLimits,
   random: SwarmRandom,
 ): readonly DrawnEntry[] {
-  const { min } = must(file.swarm, 'a swarm').latency;
-  const latency = { kind: 'uniform', min, max: min };
+  const latency = { kind: 'uniform', min: limits.minLatency, max: limits.minLatency };
+  // The last burst is under way when a fault follows.
+  const lastTick = Math.max(at, until - 2 * MAX_DELAY_TICKS);
   return [
     { entryKind: 'latency', at, until, latency },
     ...createDelays({ at, until }, limits, STALL_TICKS),
-    ...drawBurst(at, BURST_SIZES.wave, limits, random, 2 * BURSTS_ALONE),
-    ...Array.from({ length: BURSTS_ALONE }, (_, index) =>
-      drawBurst(at + Math.floor((index * (until - at)) / BURSTS_ALONE), BURST_SIZES.alone, limits, random),
+    ...drawBurst(at, BURST_SIZES.wave, limits, random, WAVES_PER_SPELL),
+    ...Array.from({ length: burstCount }, (_, index) =>
+      drawBurst(
+        at + Math.floor(((index + 1) * (lastTick - at)) / burstCount),
+        BURST_SIZES.alone,
+        limits,
+        random,
+      ),
     ).flat(),
   ];
 }

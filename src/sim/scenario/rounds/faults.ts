@@ -13,7 +13,7 @@ import type { SwarmRanges } from '../file/swarm-fields.ts';
 import type { DrawnEntry } from '../swarm/fault-generator.ts';
 import { FAULT_GENERATORS, type SwarmKind } from '../swarm/kinds.ts';
 import { SwarmRandom } from '../swarm/swarm-random.ts';
-import { createLongDelay, drawBusyRound } from './busy.ts';
+import { createLongDelay } from './busy.ts';
 import { MIN_FAILOVER_TICKS } from './failover.ts';
 import type { BusyLimits, RoundCluster } from './limits.ts';
 import type { Round } from './round.ts';
@@ -74,7 +74,7 @@ type Victims = readonly number[] | 'leader';
 function drawEntries(round: Round, context: RoundContext): readonly DrawnEntry[] {
   const { kind, target, at, until, number } = round;
   const { cluster, random, file, busy } = context;
-  if (kind === 'busy') return drawBusyRound(round, file, must(busy, 'a busy machine'), random);
+  if (kind === 'busy') return [];
   const group = random.pick('group', cluster.groups);
   const order = random.shuffle('hosts', group.hosts);
   const counts = {

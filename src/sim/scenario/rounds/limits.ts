@@ -32,6 +32,7 @@ export interface BusyLimits {
   readonly hosts: readonly number[];
   /** The longest hold, and the longest sum of stalls in a row. */
   readonly delayTicks: number;
+  readonly minLatency: number;
   readonly hasPeers: boolean;
   /** These are false if the scenario states the pace of the load, or its share of reads. */
   readonly hasBursts: boolean;

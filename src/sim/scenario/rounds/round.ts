@@ -21,4 +21,6 @@ export interface Round {
 export interface PlannedRound extends Pick<Round, 'kind' | 'target' | 'isForever'> {
   /** Its length in failover times, which also makes it plain. By default, the seed chooses its length and its form. */
   readonly failovers?: number;
+  /** Makes the machine busy, with so many bursts: during a round of the kind `busy`, or before any other. */
+  readonly bursts?: number;
 }

@@ -8,7 +8,7 @@ import type { SwarmKind } from '../swarm/kinds.ts';
 import type { SwarmRandom } from '../swarm/swarm-random.ts';
 import type { DrawnAction } from './actions.ts';
 import { drawQuickActions, drawSerialActions, placeActions, toActionEntries } from './actions.ts';
-import { drawBusyFault } from './busy.ts';
+import { drawBusyFault, drawBusySpell } from './busy.ts';
 import { createEntries, ENTRIES_PER_ROUND, numberEntries, type RoundContext } from './faults.ts';
 import { RECOVERY_FAILOVERS } from './limits.ts';
 import type { Round, RoundTarget } from './round.ts';
@@ -121,6 +121,10 @@ export function drawRounds(
     previous = { ...planned, kind, target, isPlain, at, until: at + length, number };
     const own = createEntries(previous, { ...context, random });
     entries.push(...own);
+    if (planned?.bursts && context.busy) {
+      const period = kind === 'busy' ? previous : { at: lastTick + (failoverTicks >> 1), until: at };
+      busyEntries.push(...drawBusySpell(period, planned.bursts, context.busy, random));
+    }
     // A long delay must not be ended by the short ones.
     const isDelay = own.some(({ entryKind }) => entryKind === 'preempt' || entryKind === 'withhold');
     addBusy(isDelay ? { at: at - 1, until: at - 1 } : previous, random);

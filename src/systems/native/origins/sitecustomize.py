@@ -22,7 +22,8 @@ def install():
     @ctypes.CFUNCTYPE(None, ctypes.c_int)
     def report_stack(_signal):
         lines, frame = [], sys._getframe().f_back
-        while frame is not None and not frame.f_code.co_filename.endswith(LOOPS):
+        # The `write` of socketserver is called by a handler, and is no part of the loop.
+        while frame is not None and (frame.f_code.co_name == "write" or not frame.f_code.co_filename.endswith(LOOPS)):
             lines.append("%s:%s\n" % (frame.f_code.co_filename, frame.f_lineno))
             frame = frame.f_back
         text = "".join(lines).encode("utf-8", "replace")

@@ -6,6 +6,7 @@
  */
 #include "preemption.h"
 
+#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -65,11 +66,14 @@ static enum call_kind classify_call(struct thread *thread, const char **object) 
       return classify_transfer(thread, true, object);
     case SYS_read: case SYS_readv: case SYS_pread64: case SYS_preadv: case SYS_preadv2: case SYS_recvfrom: case SYS_recvmsg:
       return classify_transfer(thread, false, object);
-    case SYS_open: case SYS_openat: case SYS_creat: case SYS_stat: case SYS_lstat: case SYS_fstat: case SYS_newfstatat: case SYS_statx:
+    case SYS_open: case SYS_openat: case SYS_creat: case SYS_stat: case SYS_lstat:
     case SYS_access: case SYS_faccessat: case SYS_faccessat2: case SYS_getdents64: case SYS_mkdir: case SYS_mkdirat:
     case SYS_rename: case SYS_renameat: case SYS_renameat2: case SYS_link: case SYS_linkat: case SYS_unlink: case SYS_unlinkat:
     case SYS_truncate: case SYS_ftruncate: case SYS_fallocate: case SYS_fsync: case SYS_fdatasync: case SYS_msync: case SYS_flock:
       return STORING;
+    // Libraries ask about an open file before many other calls, which would all get the same previous call.
+    case SYS_newfstatat: case SYS_statx:
+      return (thread->call.number == SYS_statx ? thread->call.arg3 : thread->call.arg4) & AT_EMPTY_PATH ? IGNORED : STORING;
     case SYS_connect: case SYS_getrandom:
       return SENDING;
     // In Go only the runtime makes these calls, and its other threads would spin on its locks.

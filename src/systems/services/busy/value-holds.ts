@@ -82,7 +82,7 @@ export class ValueHolds {
       free,
       waiting: new Set(),
     };
-    // Otherwise the writes go on, and can overtake this one.
-    if (write.key && this.#dice.below(3) > 0) this.#onHold(write.key, now + ticks);
+    // Otherwise the writes go on, and can overtake this one or meet the held link.
+    if (write.key && !isOpaque && this.#dice.below(3) > 0) this.#onHold(write.key, now + ticks);
   }
 }
