@@ -27,6 +27,7 @@ const OPERATIONS_PER_KEY = 20;
 const PAUSE_TICKS = [1, 1, 2, 4];
 /** A client leaves a burst after so many failures in a row, since its host is down, follows, or sheds load. */
 const MAX_FAILURES = 3;
+const MIN_OVERTAKERS = 4;
 const RECENT_KEYS = 4;
 /** Above the keys of the load and of the final writes. */
 const FIRST_KEY = 4 * MAX_OPERATIONS;
@@ -56,6 +57,9 @@ export class Bursts {
   readonly #openWrites = new Map<number, Operation>();
   #recentKeys: readonly Key[] = [];
   #count = 0;
+  /** The counts at which the shared key was chosen, and at which its newest acknowledged write was sent. */
+  #sharedSince = 0;
+  #newestWrite = 0;
   #memberCount = 0;
   #lastWriter: number | undefined;
 
@@ -155,7 +159,8 @@ export class Bursts {
       )[0] ?? route.host;
     member.followUp = undefined;
     if (!running.includes(route.host)) return false;
-    const result = yield* clients.sendSingle(route, operation, FIRST_BURST_ID + this.#count);
+    const number = this.#count;
+    const result = yield* clients.sendSingle(route, operation, FIRST_BURST_ID + number);
     if (
       result === undefined ||
       result.kind === 'unknown' ||
@@ -170,7 +175,12 @@ export class Bursts {
     if (result.kind !== 'ok') return true;
     if (operation.kind !== 'read') {
       this.#lastWriter = route.host;
-      if (this.#hasReads && dice.below(3) === 0)
+      const isShared = key === nameKey(this.#sharedSince);
+      // A write that was overtaken may have another place in memory than in a log, or on another host. So it stays the last.
+      const isOvertaken = isShared && number < this.#newestWrite && this.#count - number >= MIN_OVERTAKERS;
+      if (isShared) this.#newestWrite = Math.max(this.#newestWrite, number);
+      if (isOvertaken) this.#sharedSince = ++this.#count;
+      if (this.#hasReads && (isOvertaken || dice.below(3) === 0))
         member.followUp = { key, host: mayMove ? dice.pick([route.host, otherHost]) : route.host };
     } else if ([...this.#openWrites.values()].some((write) => writtenValue(write) === result.value))
       member.followUp = { key, host: otherHost };
@@ -194,12 +204,16 @@ export class Bursts {
     const turn = MAX_OPERATIONS + this.#count;
     if (plan.singleWriter || !this.#plan.once?.numerator)
       return drawOperation({ ...plan, keys: Math.min(plan.keys, 2) }, this.#stream, client, turn, 0, known);
-    const nameKey = (number: number): Key => toKey(`k${FIRST_KEY + number}`);
-    const sharedKey = nameKey(this.#count - (this.#count % OPERATIONS_PER_KEY));
+    if (this.#count >= this.#sharedSince + OPERATIONS_PER_KEY) this.#sharedSince = this.#count;
+    const sharedKey = nameKey(this.#sharedSince);
     const operation = drawOperation(plan, this.#stream, client, turn, 0, known, sharedKey);
     if (dice.below(otherKeyOdds) > 0) return operation;
     return operation.kind === 'read'
       ? { kind: 'read', key: dice.pick([sharedKey, ...this.#recentKeys]) }
       : createFirstWrite(plan, nameKey(this.#count), drawValue(plan, this.#stream, client, turn, 0));
   }
+}
+
+function nameKey(number: number): Key {
+  return toKey(`k${FIRST_KEY + number}`);
 }

@@ -97,7 +97,7 @@ static bool draw_stall(const struct history *history, const char *side) {
   char place[PLACE_SIZE];
   const uint64_t count = *find_place(history, side, place);
   if (plan.place[0] != 0) return strcmp(place, plan.place) == 0;
-  return next_random(SCHEDULE_STREAM) % ((2 + count + count * count / 4) * (history->kind == WAITING ? 8 : 1)) == 0;
+  return next_random(SCHEDULE_STREAM) % ((2 + 3 * count + count * count / 4) * (history->kind == WAITING ? 8 : 1)) == 0;
 }
 
 /** Returns false if the plan allows no stall now. */

@@ -24,7 +24,7 @@ function writeEarlyReply(t, command: string, build: string): string {
 timeFrom: ready
 network: { latency: 1, stalls: false }
 workload: { clients: 4, once: 2/3, every: 300, tcp: { put: '{key} {value}', read: '{key}' } }
-faults: [{ at: 20, preempt: db1, for: 16, until: 600 }, { at: 20, burst: 160 }]
+faults: [{ at: 20, preempt: db1, for: 16, until: 600 }, { at: 20, burst: 240 }]
 recovery: 600
 expect: { register: linearizable, acknowledged-writes: unchecked }`;
   const file = writeProject(t, text, EARLY_REPLIES);
