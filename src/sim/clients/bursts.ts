@@ -187,9 +187,10 @@ export class Bursts {
     return true;
   }
 
-  /** Whether the workload says who may write a key, or through which host. */
+  /** Whether the workload says who may write a key or through which host, or leaves some hosts alone. */
   get #keepsRoutes(): boolean {
-    return this.#plan.singleWriter || this.#plan.coordinator === 'owner';
+    const { singleWriter, coordinator, clients } = this.#plan;
+    return singleWriter || coordinator === 'owner' || clients < this.#hosts.length;
   }
 
   get #hasReads(): boolean {
@@ -202,12 +203,17 @@ export class Bursts {
     if (halfKey && this.#queue.now < until && this.#hasReads) return { kind: 'read', key: halfKey };
     // No turn of the load has this number, so the value is unique.
     const turn = MAX_OPERATIONS + this.#count;
-    if (plan.singleWriter || !this.#plan.once?.numerator)
-      return drawOperation({ ...plan, keys: Math.min(plan.keys, 2) }, this.#stream, client, turn, 0, known);
+    const { numerator, denominator } = this.#plan.once ?? NEVER;
+    const overwrites = numerator < denominator;
+    if (numerator === 0 || (plan.singleWriter && overwrites)) {
+      const keys = plan.singleWriter ? plan.keys : Math.min(plan.keys, 2);
+      return drawOperation({ ...plan, keys }, this.#stream, client, turn, 0, known);
+    }
     if (this.#count >= this.#sharedSince + OPERATIONS_PER_KEY) this.#sharedSince = this.#count;
     const sharedKey = nameKey(this.#sharedSince);
     const operation = drawOperation(plan, this.#stream, client, turn, 0, known, sharedKey);
-    if (dice.below(otherKeyOdds) > 0) return operation;
+    if (operation.kind !== 'read' && !overwrites) this.#sharedSince = this.#count;
+    else if (dice.below(otherKeyOdds) > 0) return operation;
     return operation.kind === 'read'
       ? { kind: 'read', key: dice.pick([sharedKey, ...this.#recentKeys]) }
       : createFirstWrite(plan, nameKey(this.#count), drawValue(plan, this.#stream, client, turn, 0));

@@ -106,13 +106,9 @@ export function drawBusyFault(
   ];
 }
 
-/** Takes the place of a pause or a partition, so it has the same victims, and is over when that would be. */
-export function createLongDelay(
-  { kind, at, until }: Round,
-  victims: readonly number[] | 'leader',
-): DrawnEntry {
-  const ticks = Math.max(1, Math.floor(((until - at) * 2) / 3));
-  const entry = { at, until: Math.max(at + 1, until - ticks), for: ticks };
+/** Returns a stall or a hold that begins early enough to be over within `length`. */
+export function createLongDelay({ kind, at }: Round, length: number, victims: readonly number[]): DrawnEntry {
+  const entry = { at, until: at + (length >> 2), for: length - (length >> 2) };
   return kind === 'pause'
     ? { entryKind: 'preempt', ...entry, preempt: victims, times: 1 }
     : { entryKind: 'withhold', ...entry, withhold: victims };

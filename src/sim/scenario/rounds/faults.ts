@@ -32,7 +32,6 @@ const DEFAULT_KINDS: readonly SwarmKind[] = ['crash', 'kill', 'pause', 'partitio
 export const ENTRIES_PER_ROUND = 100;
 /** With fewer hosts, a ring of majorities cuts no link. */
 const MIN_RING_HOSTS = 4;
-const ROUNDS_PER_LONG_DELAY = 5;
 const PLAIN_LOSS: Ratio = { numerator: 1, denominator: 10 };
 const PLAIN_SKEW_TICKS = 7_200_000;
 
@@ -73,7 +72,7 @@ type Victims = readonly number[] | 'leader';
 
 function drawEntries(round: Round, context: RoundContext): readonly DrawnEntry[] {
   const { kind, target, at, until, number } = round;
-  const { cluster, random, file, busy } = context;
+  const { cluster, random, file } = context;
   if (kind === 'busy') return [];
   const group = random.pick('group', cluster.groups);
   const order = random.shuffle('hosts', group.hosts);
@@ -89,10 +88,11 @@ function drawEntries(round: Round, context: RoundContext): readonly DrawnEntry[]
   const victims = target === 'leader' && cluster.canHitLeader ? target : hosts;
   const plain = round.isPlain ? createPlainEntry(round, victims) : undefined;
   if (plain !== undefined) return [plain];
-  const mayDelay =
-    busy && !round.isPlain && !file.plannedRounds && (kind === 'pause' || kind === 'partition');
-  if (mayDelay && random.dice('busy/long').below(ROUNDS_PER_LONG_DELAY) === 0)
-    return [createLongDelay(round, victims)];
+  if (round.delayTicks)
+    return [
+      createLongDelay(round, round.delayTicks, hosts),
+      ...drawEntries({ ...round, at: at + round.delayTicks, delayTicks: 0 }, context),
+    ];
   switch (kind) {
     case 'distance':
       return createDistance(round, hosts, context);

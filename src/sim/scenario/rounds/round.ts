@@ -11,6 +11,8 @@ export interface Round {
   readonly isPlain: boolean;
   /** For `crash`: the host does not come back. */
   readonly isForever?: boolean;
+  /** For `pause` and `partition`: it begins with a stall or a hold of its victims, for so long. */
+  readonly delayTicks?: number;
   readonly at: number;
   readonly until: number;
   /** The act number of its first entry. */

@@ -118,16 +118,18 @@ export function drawRounds(
     if (['disk', 'full', 'eio', 'skew'].includes(kind)) length = Math.max(length, 4 * intervalTicks);
 
     const number = FIRST_SWARM_ACT_NUMBER + index * ENTRIES_PER_ROUND * NUMBERS_PER_ENTRY;
-    previous = { ...planned, kind, target, isPlain, at, until: at + length, number };
-    const own = createEntries(previous, { ...context, random });
-    entries.push(...own);
+    // After a long delay another host may lead, and would be a second victim.
+    const mayDelay =
+      context.busy && !plan && !isPlain && target !== 'leader' && (kind === 'pause' || kind === 'partition');
+    const delayTicks = mayDelay && random.dice('busy/long').below(3) === 0 ? 2 * failoverTicks : 0;
+    previous = { ...planned, kind, target, isPlain, delayTicks, at, until: at + delayTicks + length, number };
+    entries.push(...createEntries(previous, { ...context, random }));
     if (planned?.bursts && context.busy) {
       const period = kind === 'busy' ? previous : { at: lastTick + (failoverTicks >> 1), until: at };
       busyEntries.push(...drawBusySpell(period, planned.bursts, context.busy, random));
     }
     // A long delay must not be ended by the short ones.
-    const isDelay = own.some(({ entryKind }) => entryKind === 'preempt' || entryKind === 'withhold');
-    addBusy(isDelay ? { at: at - 1, until: at - 1 } : previous, random);
+    addBusy(delayTicks > 0 ? { at: at - 1, until: at - 1 } : previous, random);
     actions.push(...drawQuickActions(seed + index, { ...previous, from: lastTick }, { ...context, random }));
     lastTick = previous.until;
   }

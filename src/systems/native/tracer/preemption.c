@@ -46,6 +46,7 @@ static struct history *get_history(const struct thread *thread) {
 void plan_preemptions(const char *text, size_t size) {
   char line[2 * PLACE_SIZE];
   snprintf(line, sizeof line, "%.*s", (int)size, text);
+  for_each_thread(thread) get_history(thread)->stalls_after = false;
   memset(&plan, 0, sizeof plan);
   sscanf(line, "%ld %ld %ld %ld %95[^\n]", &plan.least, &plan.most, &plan.times, &plan.end, plan.place);
 }
@@ -123,7 +124,8 @@ static bool begin_stall(struct thread *thread, const char *side) {
 /** Call this when a thread enters a call. If it returns true, the thread must make the call again later. */
 bool preempt_before_call(struct thread *thread) {
   struct history *history = get_history(thread);
-  const bool is_repeated = history->repeats_call || thread->is_retry;
+  if (thread->is_retry) return false;
+  const bool is_repeated = history->repeats_call;
   history->repeats_call = history->stalls_after = false;
   const char *object = "";
   const enum call_kind kind = plan.times == 0 || is_repeated ? IGNORED : classify_call(thread, &object);

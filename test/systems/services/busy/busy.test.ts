@@ -104,3 +104,14 @@ test('a store that sheds the load of a burst passes', async (t) => {
   const { unmet, tested } = await runHooked(t, hook, { hosts: 1, rest: 'faults: [{ at: 10, burst: 300 }]' });
   t.deepEqual([unmet, tested.busy.burstOperations > 20, tested.busy.burstOperations < 50], ['', true, true]);
 });
+
+test('with once: 1, a burst overwrites no key', async (t) => {
+  const store = `${SERVE}
+serve((key, value) => value ? (values.has(key) || values.set(key, value)) && 'OK' : values.get(key));`;
+  t.is((await runBusy(t, store, { hosts: 1, fault: '', workload: 'clients: 4, once: 1' })).unmet, '');
+});
+
+test('a burst leaves alone a host that has no client', async (t) => {
+  const store = formatQuorum(`if (me === 'db3') ${LOCAL_READ} ${formatRead('await')}`);
+  t.is((await runBusy(t, store, { workload: 'clients: 2, coordinator: one, once: 2/3' })).unmet, '');
+});
