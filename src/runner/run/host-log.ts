@@ -1,6 +1,6 @@
 /** The log of a host: what its programs print, between lines on what happens to the host. */
 import { toPlainText } from '../../base/lib/terminal-codes.ts';
-import { type DiskEvent, formatDroppedFile } from '../../sim/trace/disk-event.ts';
+import { type DiskEvent, formatDroppedFile, formatLossCause } from '../../sim/trace/disk-event.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { formatAction } from '../../sim/trace/format/action.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
@@ -37,7 +37,7 @@ export function listDroppedLines(event: DiskEvent): readonly LogLine[] {
   return dropped.map((file) => ({
     tick,
     host,
-    text: `the power failure drops ${formatDroppedFile(file)}`,
+    text: `the power failure drops ${formatDroppedFile(file)}${formatLossCause(file)}`,
     isOwn: true,
   }));
 }

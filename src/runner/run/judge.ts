@@ -143,7 +143,7 @@ export class Judge {
   /** A violation that follows a call that is not simulated may be caused by it, and then is no failure. */
   #doubtIfUnsimulated(row: JudgedRow): JudgedRow {
     const { witness, ...rest } = row;
-    const [call] = this.#trace.unsimulatedCalls;
+    const call = this.#trace.unsimulatedCalls.find(({ note }) => !note.isLenient);
     if (
       call === undefined ||
       witness === undefined ||

@@ -42,6 +42,22 @@ export interface DroppedFile {
   readonly byteCount: number;
   /** The last change of its name or size, if that is undone. */
   readonly undone: keyof typeof UNDONE_WORDS | undefined;
+  readonly cause?: LossCause | undefined;
+}
+
+/** The losses that a reader may take for a fault of the model. */
+const LOSS_CAUSES = {
+  zeros: 'keeps a new size with zeros at its end, as observed on ext4 after an unsynced append',
+  'outside-range':
+    'was synced only in another range, which leaves the rest unsynced, as observed on ext4 and XFS',
+  'data-only': 'had only its data synced, which leaves a change of its name unsynced, as observed on ext4',
+  'failed-sync': 'had a sync that failed, and Linux does not retry such writes',
+} as const;
+export type LossCause = keyof typeof LOSS_CAUSES;
+
+/** Returns a clause to append, or an empty string for an ordinary loss. */
+export function formatLossCause({ path, cause }: DroppedFile): string {
+  return cause === undefined ? '' : `; ${path} ${LOSS_CAUSES[cause]}`;
 }
 
 export interface DiskObserver {

@@ -45,8 +45,11 @@ export type CommonNote =
   | { readonly kind: 'member-removed'; readonly member: NodeId }
   /** The node has decided a question, such as who leads. A checker requires all nodes to agree. */
   | { readonly kind: 'decided'; readonly matter: string; readonly outcome: string }
-  /** A program has made a call that is not simulated. `text` names it, and says what to do. */
-  | { readonly kind: 'not-simulated'; readonly text: string }
+  /**
+   * A program has made a call that is not simulated. `text` names it, and says what to do. `isLenient`: what happened
+   * instead is possible too, so a failure stands.
+   */
+  | { readonly kind: 'not-simulated'; readonly text: string; readonly isLenient?: true }
   /**
    * Something that the user should know, although it changes no verdict. `no-peer`: the host reached nobody.
    * `restart`: its process has ended by itself, and is started again.

@@ -1,4 +1,4 @@
-import { oneOf, text, uint } from '../../base/codec/basic.ts';
+import { oneOf, text, trueIfPresent, uint } from '../../base/codec/basic.ts';
 import { optional } from '../../base/codec/compound.ts';
 import type { VariantTable } from '../../base/codec/table.ts';
 import { hashText } from '../../base/lib/hash.ts';
@@ -58,7 +58,7 @@ export const COMMON_NOTES: VariantTable<CommonNote> = {
     fields: { matter: text, outcome: { ...text, toJson: JSON.parse } },
     format: ({ matter, outcome }) => `decides ${matter}: ${outcome}`,
   },
-  'not-simulated': { code: 0x70, fields: { text }, format: (note) => note.text },
+  'not-simulated': { code: 0x70, fields: { text, isLenient: optional(trueIfPresent) }, format: (note) => note.text },
   warned: {
     code: 0x71,
     fields: { text, cause: optional(oneOf(['no-peer', 'restart'])) },

@@ -1,4 +1,4 @@
-import type { ByteRange, InodeId } from '../../sim/kernel/disk/change.ts';
+import type { ByteRange, InodeId, SyncScope } from '../../sim/kernel/disk/change.ts';
 import { DiskReporter } from '../../sim/kernel/disk/disk-reporter.ts';
 import { type ByteHolder, PageCache } from '../../sim/kernel/disk/page-cache.ts';
 import { getList, type Survivor } from '../../sim/kernel/disk/survivors.ts';
@@ -10,6 +10,8 @@ import { type ContentChange, changesContent, type FileChange, type NameChange } 
 
 /** How often writes through mappings are looked for, so that they are written back without a sync too. */
 const MAPPING_SCAN_MS = 5000;
+/** The entry in the disk's log by which the next boot learns that the model had given up a mapping. */
+const SPARED_MAPPING = 'spared a mapping';
 
 const disks = new WeakMap<Kernel, CommandDisk>();
 
@@ -37,6 +39,7 @@ export class CommandDisk implements ByteHolder<FileChange> {
   readonly #contents = new Map<InodeId, ContentChange[]>();
   /** The files that have had a writable shared mapping in this boot. */
   readonly #mapped = new Map<number, MappedFile>();
+  readonly #tooLarge = new Set<number>();
 
   constructor(kernel: Kernel, program: ServerProgram) {
     this.#kernel = kernel;
@@ -51,21 +54,24 @@ export class CommandDisk implements ByteHolder<FileChange> {
       this,
       observer && new DiskReporter(kernel, observer, inspector),
     );
+    if (kernel.disk.saved.includes(SPARED_MAPPING))
+      kernel.recordOnce({
+        kind: 'not-simulated',
+        isLenient: true,
+        text: `a power failure loses no write through the mapping of a file with more than ${MAX_MAPPED_BYTES / 2 ** 20} MiB of data; test with less data`,
+      });
   }
 
   add(change: FileChange): void {
-    const inode = Number(change.inode);
-    if (changesContent(change) && this.#mapped.get(inode)?.follow(change) === false)
-      this.#giveUpMapping(inode);
+    if (changesContent(change)) this.#mapped.get(Number(change.inode))?.follow(change);
     this.#log(change);
   }
 
   /** Call this when a file has got a writable shared mapping, before the program can use it. */
   addMapping(inode: number): void {
-    if (this.#mapped.has(inode)) return;
-    const size = this.#files.getFileSize(inode);
-    if (size > MAX_MAPPED_BYTES) return this.#giveUpMapping(inode);
-    this.#mapped.set(inode, new MappedFile(inode, size, this.#files));
+    if (this.#mapped.has(inode) || this.#tooLarge.has(inode)) return;
+    this.#mapped.set(inode, new MappedFile(inode, this.#files));
+    this.#findMappedWrites(inode);
     const scan = (): void => {
       this.#logMappedWrites(inode);
       if (this.#mapped.has(inode)) this.#kernel.startTimer(MAPPING_SCAN_MS, scan);
@@ -73,18 +79,16 @@ export class CommandDisk implements ByteHolder<FileChange> {
     this.#kernel.startTimer(MAPPING_SCAN_MS, scan);
   }
 
-  #giveUpMapping(inode: number): void {
-    this.#mapped.delete(inode);
-    this.#kernel.recordOnce({
-      kind: 'warned',
-      text: `${this.#kernel.hostName} maps a file of more than ${MAX_MAPPED_BYTES / 2 ** 20} MiB, so a power failure loses no write through that mapping`,
-    });
+  #findMappedWrites(inode: number): readonly ContentChange[] {
+    const writes = this.#mapped.get(inode)?.findWrites();
+    if (writes === undefined && this.#mapped.delete(inode)) this.#tooLarge.add(inode);
+    return writes ?? [];
   }
 
   /** @param inode 0 for all files */
   #logMappedWrites(inode: number): void {
-    for (const file of inode === 0 ? this.#mapped.values() : [this.#mapped.get(inode)])
-      for (const write of file?.findWrites() ?? []) this.#log(write);
+    for (const id of inode === 0 ? this.#mapped.keys() : [inode])
+      for (const write of this.#findMappedWrites(id)) this.#log(write);
   }
 
   #log(change: FileChange): void {
@@ -95,14 +99,14 @@ export class CommandDisk implements ByteHolder<FileChange> {
   }
 
   /** Makes the changes to a file or folder durable, or all changes if `inode` is 0. With none it ends at once. */
-  sync(inode: number, onDone: (error: 'EIO' | undefined) => void): void {
+  sync(inode: number, scope: SyncScope, onDone: (error: 'EIO' | undefined) => void): void {
     this.#logMappedWrites(inode);
     const inodes =
       inode === 0 ? [...this.#pendingCounts.keys()] : [inode].filter((id) => this.#pendingCounts.has(id));
     if (inodes.length === 0) return onDone(undefined);
     let remaining = inodes.length;
     for (const id of inodes) {
-      const error = this.#cache.sync(id, () => {
+      const error = this.#cache.sync(id, scope, () => {
         remaining -= 1;
         if (remaining === 0) onDone(error);
       });
@@ -145,7 +149,7 @@ export class CommandDisk implements ByteHolder<FileChange> {
         (change): change is NameChange => !changesContent(change) && !survived.has(change),
       ),
     });
-    return [];
+    return this.#tooLarge.size > 0 ? [SPARED_MAPPING] : [];
   }
 
   #count(change: FileChange, step: 1 | -1): void {

@@ -30,6 +30,7 @@ import {
   type ServerProgram,
   type StartServer,
 } from './server-program.ts';
+import { parseSyncScope } from './undo-log.ts';
 
 /** A program that needs more steps than this within one tick is assumed to be in an endless loop. */
 const MAX_STEPS_PER_TICK = 10_000;
@@ -268,7 +269,9 @@ export class CommandProcess implements RunningProgram {
       this.#kernel.recordOnce({ kind: 'warned', text: `${this.#kernel.hostName} ${toText(bytes)}` });
     else if (change !== undefined) this.#disk.add(change);
     else if (kind === 'sync')
-      this.#disk.sync(number, (error) => this.#sendInput('synced', id, error ? constants.errno[error] : 0));
+      this.#disk.sync(number, parseSyncScope(toText(bytes)), (error) =>
+        this.#sendInput('synced', id, error ? constants.errno[error] : 0),
+      );
     else if (kind === 'map') {
       this.#disk.addMapping(number);
       this.#sendInput('synced', id);

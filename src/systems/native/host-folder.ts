@@ -13,6 +13,7 @@ import {
   readlinkSync,
   realpathSync,
   rmSync,
+  type Stats,
   statSync,
   symlinkSync,
   writeFileSync,
@@ -25,6 +26,8 @@ import { isWithin, PROJECT_MOUNT, type Project, toMountedPath } from './project.
 
 /** Starts the target of a link that stands for a real file or folder. Must match `tracer/fs/fs.h`. */
 const PLACEHOLDER = '/./././.';
+/** Must match `tracer/fs/inodes.c`. */
+export const INODE_TABLE = '/etc/.inodes';
 export const HOME = '/home/user';
 const IN_MEMORY = ['/run', '/dev/shm'];
 const OWN_FOLDERS = [HOME, '/tmp', '/var/tmp', ...IN_MEMORY];
@@ -68,6 +71,8 @@ export class HostFolder {
   resetTo(original: HostFolder): void {
     this.#empty();
     execFileSync('cp', ['-a', `${original.path}/.`, this.path]);
+    // The copies have other inodes.
+    removeTree(join(this.path, INODE_TABLE));
   }
 
   /**
@@ -202,6 +207,12 @@ export class HostFolder {
       else this.#addPlaceholder(join(path, entry.name), join(original, entry.name));
     }
   }
+}
+
+/** Whether a file or folder stands for a real one that no program has changed; see `tracer/fs/copy_up.c`. */
+export function isUnchanged(path: string | Buffer, status: Stats): boolean {
+  if (status.isSymbolicLink()) return isPlaceholder(path);
+  return (status.mode & (status.isDirectory() ? 0o4000 : 0o1000)) !== 0;
 }
 
 export function isPlaceholder(link: string | Buffer): boolean {

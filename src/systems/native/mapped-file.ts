@@ -1,9 +1,10 @@
+import { BLOCK_BYTES } from '../../sim/kernel/disk/change.ts';
 import type { ServerFiles } from './server-program.ts';
 import type { ContentChange } from './undo-log.ts';
 
-const PAGE_BYTES = 4096;
-/** A larger file is not followed, since each sync compares all of it. */
+/** A file with more data is not followed, since a sync compares all of it. Pages of zeros do not count. */
 export const MAX_MAPPED_BYTES = 256 * 1024 * 1024;
+export const EMPTY_PAGE = Buffer.alloc(BLOCK_BYTES);
 
 /**
  * A file that a program can change through a shared mapping, without a system call. Those writes are found by
@@ -12,51 +13,55 @@ export const MAX_MAPPED_BYTES = 256 * 1024 * 1024;
 export class MappedFile {
   readonly #inode: number;
   readonly #files: ServerFiles;
-  /** The content after the changes that are logged. Beyond `#size` it holds zeros. */
-  #copy: Buffer;
+  /** The pages after the changes that are logged, by offset. Missing ones hold zeros. */
+  readonly #pages = new Map<number, Buffer>();
   #size: number;
 
-  constructor(inode: number, size: number, files: ServerFiles) {
+  /** The copy starts as zeros, so the first call of `findWrites` returns what the file holds already. */
+  constructor(inode: number, files: ServerFiles) {
     this.#inode = inode;
     this.#files = files;
-    this.#copy = Buffer.from(files.readFile(inode, 0, size));
-    this.#size = this.#copy.length;
+    this.#size = files.getFileSize(inode);
   }
 
   get size(): number {
     return this.#size;
   }
 
-  /** Applies a change that the tracer has logged to the copy. Returns false if the file has become too large. */
-  follow(change: ContentChange): boolean {
-    const size = change.kind === 'resize' ? change.size : Math.max(this.#size, change.offset + change.length);
-    if (size > MAX_MAPPED_BYTES) return false;
-    if (size > this.#copy.length) this.#copy = Buffer.concat([this.#copy], 2 * size);
-    if (size < this.#size) this.#copy.fill(0, size, this.#size);
-    this.#size = size;
-    if (change.kind === 'write')
-      this.#files.readFile(this.#inode, change.offset, change.length).copy(this.#copy, change.offset);
-    return true;
+  /** Applies a change that the tracer has logged to the copy. */
+  follow(change: ContentChange): void {
+    if (change.kind === 'resize') {
+      this.#size = change.size;
+      for (const [start, page] of this.#pages)
+        if (start + BLOCK_BYTES > change.size) page.fill(0, Math.max(0, change.size - start));
+      return;
+    }
+    const { offset, length } = change;
+    const bytes = this.#files.readFile(this.#inode, offset, length);
+    this.#size = Math.max(this.#size, offset + length);
+    for (let start = offset - (offset % BLOCK_BYTES); start < offset + bytes.length; start += BLOCK_BYTES) {
+      const page = this.#pages.get(start) ?? Buffer.alloc(BLOCK_BYTES);
+      bytes.copy(page, Math.max(0, offset - start), Math.max(0, start - offset));
+      this.#pages.set(start, page);
+    }
   }
 
-  /** Returns a write for each page that has changed through a mapping since the last call. */
-  findWrites(): readonly ContentChange[] {
-    const content = this.#files.readFile(this.#inode, 0, this.#size);
-    const writes: ContentChange[] = [];
-    for (let offset = 0; offset < content.length; offset += PAGE_BYTES) {
-      const end = Math.min(offset + PAGE_BYTES, content.length);
-      if (content.compare(this.#copy, offset, end, offset, end) === 0) continue;
-      const oldBytes = Buffer.from(this.#copy.subarray(offset, end));
-      writes.push({
-        kind: 'write',
-        inode: this.#inode,
-        offset,
-        length: end - offset,
-        oldSize: this.#size,
-        oldBytes,
+  /** Returns a write for each page that has changed through a mapping, or undefined if the file has too much data. */
+  findWrites(): readonly ContentChange[] | undefined {
+    const [inode, oldSize] = [this.#inode, this.#size];
+    const pages = this.#files.readPages(inode);
+    if (pages === undefined) return undefined;
+    // The program may have gone on, and cut the file short by a change that is not followed yet.
+    const size = Math.min(oldSize, this.#files.getFileSize(inode));
+    return [...new Set([...pages.keys(), ...this.#pages.keys()])]
+      .sort((a, b) => a - b)
+      .flatMap((offset): readonly ContentChange[] => {
+        const [page = EMPTY_PAGE, old = EMPTY_PAGE] = [pages.get(offset), this.#pages.get(offset)];
+        const length = Math.min(BLOCK_BYTES, size - offset);
+        if (length <= 0 || page.compare(old, 0, length, 0, length) === 0) return [];
+        this.#pages.set(offset, Buffer.concat([page.subarray(0, length)], BLOCK_BYTES));
+        const oldBytes = old.subarray(0, length);
+        return [{ kind: 'write', inode, offset, length, oldSize, oldBytes, fillsHole: old === EMPTY_PAGE }];
       });
-      content.copy(this.#copy, offset, offset, end);
-    }
-    return writes;
   }
 }

@@ -17,6 +17,7 @@ import { Dice, openStream, sampleBelow } from '../../base/lib/random.ts';
 import type { Ratio } from '../../base/lib/ratio.ts';
 import { unlessSystemError } from '../../base/os/system-error.ts';
 import { isRuntimeFile } from '../../sim/trace/disk-event.ts';
+import { INODE_TABLE, isUnchanged } from './host-folder.ts';
 
 /** These hold the simulator's files, and what lives in memory. */
 const OTHER_FOLDERS = ['etc', 'inodes', 'run', 'dev'];
@@ -30,6 +31,7 @@ function walk(hostFolder: string, folder = ''): readonly (readonly [path: string
   return (unlessSystemError(() => readdirSync(join(hostFolder, folder))) ?? []).sort().flatMap((name) => {
     const path = join(folder, name);
     const status = lstatSync(join(hostFolder, path));
+    if (isUnchanged(join(hostFolder, path), status)) return [];
     if (status.isDirectory()) return OTHER_FOLDERS.includes(path) ? [] : walk(hostFolder, path);
     return status.isFile() && status.size > 0 && !isRuntimeFile(path) ? [[path, status] as const] : [];
   });
@@ -43,6 +45,7 @@ export function listOwnFiles(hostFolder: string): readonly string[] {
 /** Unlike `listOwnFiles`, this also sees links, empty files, folders, permissions and `/etc`. */
 export function describeFiles(path: string): string {
   const status = unlessSystemError(() => lstatSync(path));
+  if (path.endsWith(INODE_TABLE) || (status && isUnchanged(path, status))) return path;
   if (status?.isSymbolicLink()) return `${path} ${readlinkSync(path)}`;
   if (!status?.isDirectory()) return `${path} ${status?.mode} ${status?.size} ${status?.mtimeMs}`;
   const names = (unlessSystemError(() => readdirSync(path)) ?? []).sort();

@@ -79,6 +79,11 @@ export class ProgramLog {
           `the system call ${readText()} is not simulated; configure the program to do without it`,
         );
         return true;
+      case 'early-reader':
+        kernel.refuseCall(
+          `locking or changing ${readText()} while it is open for reading is not simulated, since it is a dependency or very large; touch it in prepare`,
+        );
+        return true;
       case 'spin':
         kernel.recordOnce({
           kind: 'warned',

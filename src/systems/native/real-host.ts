@@ -1,10 +1,15 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { must } from '../../base/lib/assert.ts';
+import { BLOCK_BYTES, roundUpToBlock } from '../../sim/kernel/disk/change.ts';
 import type { HostFolder } from './host-folder.ts';
 import { InodeIds } from './inode-ids.ts';
+import { EMPTY_PAGE, MAX_MAPPED_BYTES } from './mapped-file.ts';
 import type { ProgramInput, ProgramOutput, ServerFiles, ServerOutput, ServerStep } from './server-program.ts';
+import { listExtents } from './start-tracer.ts';
 import type { TracedProgram } from './traced-program.ts';
 import { applyLoss, getKeptPath, type PowerLoss, parseChange } from './undo-log.ts';
+
+const CHUNK_BYTES = 256 * BLOCK_BYTES;
 
 /** What a host with commands has on the real machine during one run: a folder, and the programs that are alive in it. */
 export class RealHost implements ServerFiles {
@@ -51,6 +56,21 @@ export class RealHost implements ServerFiles {
     } finally {
       closeSync(file);
     }
+  }
+
+  readPages(inode: number): ReadonlyMap<number, Buffer> | undefined {
+    const pages = new Map<number, Buffer>();
+    for (const [start, end] of listExtents(getKeptPath(this.folder.path, this.#ids, inode)))
+      for (let offset = start - (start % BLOCK_BYTES); offset < end; offset += CHUNK_BYTES) {
+        const chunk = this.readFile(inode, offset, Math.min(CHUNK_BYTES, roundUpToBlock(end) - offset));
+        for (let at = 0; at < chunk.length; at += BLOCK_BYTES) {
+          const page = chunk.subarray(at, at + BLOCK_BYTES);
+          // Which zeros are holes depends on the real file system, and on snapshots.
+          if (page.compare(EMPTY_PAGE, 0, page.length) !== 0) pages.set(offset + at, page);
+        }
+        if (pages.size * BLOCK_BYTES > MAX_MAPPED_BYTES) return undefined;
+      }
+    return pages;
   }
 
   losePower(loss: PowerLoss): void {

@@ -79,6 +79,10 @@ export class ServerHost implements ServerFiles {
     );
   }
 
+  readPages(inode: number): ReadonlyMap<number, Buffer> | undefined {
+    return this.#replay.call({ kind: 'files', details: ['pages', inode] }, (host) => host.readPages(inode));
+  }
+
   losePower(loss: PowerLoss): void {
     this.#replay.call({ kind: 'files', details: ['lose power', loss] }, (host) => host.losePower(loss));
   }

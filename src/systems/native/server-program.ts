@@ -68,7 +68,15 @@ export type ProgramInput = NetworkRecord<
   | 'report-stacks'
 >;
 /** The kinds of records that are about the program itself, and not about its sockets. */
-export type LogKind = 'output' | 'assertions' | 'origin' | 'refused' | 'not-simulated' | 'spin' | 'hang';
+export type LogKind =
+  | 'output'
+  | 'assertions'
+  | 'origin'
+  | 'refused'
+  | 'not-simulated'
+  | 'early-reader'
+  | 'spin'
+  | 'hang';
 /**
  * Sent by the program.
  *
@@ -86,12 +94,13 @@ export type LogKind = 'output' | 'assertions' | 'origin' | 'refused' | 'not-simu
  * | `file` | the thread `connection` has made a watched call | its result | see `file-calls.ts` |
  * | `file-stack`, `file-origin` | like `stack` for that thread, and like `origin` for the process `connection` | | |
  * | `refused`, `not-simulated` | a system call has failed, as it may on Linux, or as it would not | an errno(3) | its name |
+ * | `early-reader` | see `tracer/fs/lazy_files.c` | | the path |
  * | `thread`, `pause` | see `tracer/stepping.c` | | |
  * | `spin`, `hang` | a thread waits in a busy loop, or has used up the real time | | the thread and its place |
  * | `end`, `reset` | stop writing, or abort | for `end`, 1 to stop reading too | |
  * | `full` | the receive buffer is full, or no longer | 1 if it is full | |
  * | `change` | a file or name is changed | | see `undo-log.ts` |
- * | `sync` | the thread `connection` waits for a sync | the inode, or 0 for all | |
+ * | `sync` | the thread `connection` waits for a sync | the inode, or 0 for all | see `undo-log.ts` |
  * | `map` | the thread `connection` has a new writable shared mapping, and waits for `synced` | the inode | |
  * | `read-only` | a change outside of the host's folders was refused | | the path |
  * | `timeouts` | how to find a dead peer | TCP_USER_TIMEOUT | keep-alive's idle time (0 for off), interval and probes, as in `60 10 3` |
@@ -146,6 +155,8 @@ export interface ServerFiles {
   getFileSize(inode: number): number;
   /** Returns fewer bytes at the end of the file. They must not be changed. */
   readFile(inode: number, offset: number, length: number): Buffer;
+  /** Returns the pages that are not all zeros, by offset, or undefined if they exceed `MAX_MAPPED_BYTES`. */
+  readPages(inode: number): ReadonlyMap<number, Buffer> | undefined;
   losePower(loss: PowerLoss): void;
 }
 

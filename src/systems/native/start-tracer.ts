@@ -1,5 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { readlinkSync } from 'node:fs';
+import { must } from '../../base/lib/assert.ts';
 import type { NetworkedPlan, ProgramPlan } from './program-plan.ts';
 import { TracerPipes } from './tracer-pipes.ts';
 
@@ -7,6 +8,10 @@ import { TracerPipes } from './tracer-pipes.ts';
 const START_TIME_NS = '1577836800000000000';
 /** Every request to a tracer process carries a virtual time, which the fork server ignores. */
 const NO_TIME = 0;
+/** Sent in place of that time. Must match `tracer/main.c`. */
+const LIST_EXTENTS = 1;
+
+type Extent = readonly [start: number, end: number];
 
 /** Client of the fork server (`tracer/main.c`), which starts the tracers and dies with this thread. */
 class TracerSpawner {
@@ -57,6 +62,16 @@ class TracerSpawner {
     this.#pipes.sendRequest(NO_TIME, []);
     return pipes;
   }
+
+  listExtents(path: string): readonly Extent[] {
+    this.#pipes.sendRequest(LIST_EXTENTS, [Buffer.from(`${path}\0`)]);
+    const extents: Extent[] = [];
+    for (let reply = this.#pipes.read(); reply.kind !== 'ready'; reply = this.#pipes.read()) {
+      if (reply.kind !== 'data') throw new Error(`the tracer cannot read ${path}`);
+      extents.push([reply.detail, this.#pipes.read().detail]);
+    }
+    return extents;
+  }
 }
 
 let spawner: TracerSpawner | undefined;
@@ -75,4 +90,9 @@ export function startTracer(tracerPath: string, plan: ProgramPlan | NetworkedPla
     spawner = undefined;
     throw error;
   }
+}
+
+/** Lists the parts of a file that are no holes. Node lacks SEEK_DATA, and the file's own tracer may have ended. */
+export function listExtents(path: string): readonly Extent[] {
+  return must(spawner, 'the fork server').listExtents(path);
 }

@@ -1,5 +1,6 @@
 /** The changes to a host's files that `tracer/fs/undo_log.c` reports, and how to take them back on the real files. */
 import {
+  appendFileSync,
   chmodSync,
   closeSync,
   constants,
@@ -14,14 +15,16 @@ import {
   renameSync,
   writeSync,
 } from 'node:fs';
-import type { ByteRange, Change } from '../../sim/kernel/disk/change.ts';
-import { removeTree } from './host-folder.ts';
+import type { ByteRange, Change, SyncScope } from '../../sim/kernel/disk/change.ts';
+import { INODE_TABLE, removeTree } from './host-folder.ts';
 import type { InodeIds } from './inode-ids.ts';
 
 /** What a name led to. */
 interface Entry {
   readonly inode: number;
   readonly mode: number;
+  /** The inode number that programs have seen, or 0. */
+  readonly shownNumber?: number;
 }
 
 export type ContentChange = Extract<Change, { kind: 'write' | 'resize' }> & {
@@ -68,8 +71,8 @@ export function parseChange(record: Uint8Array, ids: InodeIds): FileChange {
   const take = (): number => Number(takeText());
   const kind = takeText() as FileChange['kind'];
   const takeId = (): number => ids.get(take());
-  const takeRemoved = (real: number, mode: number): Entry => {
-    const entry = { inode: ids.get(real), mode };
+  const takeRemoved = (real: number, mode: number, shownNumber: number): Entry => {
+    const entry = { inode: ids.get(real), mode, shownNumber };
     // No link keeps a folder, so a new file may get its number.
     if (isFolder(mode)) ids.forget(real);
     return entry;
@@ -77,16 +80,24 @@ export function parseChange(record: Uint8Array, ids: InodeIds): FileChange {
   const realInode = take();
   const inode = ids.get(realInode);
   if (kind === 'write' || kind === 'resize') {
-    const [oldSize, offset, length] = [take(), take(), take()];
+    const [oldSize, offset, length, fillsHole] = [take(), take(), take(), take() === 1];
     const undo = { inode, oldSize, oldBytes: rest };
-    return kind === 'write' ? { kind, offset, length, ...undo } : { kind, size: offset, ...undo };
+    return kind === 'write' ? { kind, offset, length, fillsHole, ...undo } : { kind, size: offset, ...undo };
   }
   const folder = takeId();
-  if (kind === 'unlink') return { kind, folder, ...takeRemoved(realInode, take()), path: takeText() };
-  if (kind !== 'rename') return { kind, inode, folder, mode: take(), path: takeText() };
-  const [toFolder, replacedInode, replacedMode] = [takeId(), take(), take()];
-  const replaced = replacedInode === 0 ? undefined : takeRemoved(replacedInode, replacedMode);
+  const [mode, shownNumber] = [take(), take()];
+  if (kind === 'unlink')
+    return { kind, folder, ...takeRemoved(realInode, mode, shownNumber), path: takeText() };
+  if (kind !== 'rename') return { kind, inode, folder, mode, path: takeText() };
+  const [toFolder, replacedInode] = [takeId(), take()];
+  const replaced = replacedInode === 0 ? undefined : takeRemoved(replacedInode, mode, shownNumber);
   return { kind, inode, folder, toFolder, replaced, path: takeText(), toPath: takeText() };
+}
+
+/** Parses the bytes of a `sync` record: 1 for data only, the offset, and the length, which is 0 for the whole file. */
+export function parseSyncScope(text: string): SyncScope {
+  const [dataOnly, offset = 0, length = 0] = text.split(' ').map(Number);
+  return { isDataOnly: dataOnly === 1, range: length === 0 ? undefined : { offset, length } };
 }
 
 function isFolder(mode: number): boolean {
@@ -102,9 +113,14 @@ export function applyLoss(hostFolder: string, ids: InodeIds, { files, names }: P
 function undoName(hostFolder: string, ids: InodeIds, change: NameChange): void {
   const locate = (path: string): Buffer =>
     Buffer.concat([Buffer.from(hostFolder), Buffer.from(path, 'latin1')]);
-  const restore = (path: string, { inode, mode }: Entry): void => {
-    if (isFolder(mode)) mkdirSync(locate(path), mode & 0o7777);
-    else linkSync(getKeptPath(hostFolder, ids, inode), locate(path));
+  const restore = (path: string, { inode, mode, shownNumber = 0 }: Entry): void => {
+    if (!isFolder(mode)) return linkSync(getKeptPath(hostFolder, ids, inode), locate(path));
+    mkdirSync(locate(path));
+    chmodSync(locate(path), mode);
+    const { dev, ino } = lstatSync(locate(path), { bigint: true });
+    // A `struct fact` of the kind NUMBERED; see `tracer/fs/inodes.c`.
+    const fact = BigUint64Array.of(dev, ino, 0n, BigInt(shownNumber), 0n);
+    appendFileSync(locate(INODE_TABLE), new Uint8Array(fact.buffer));
   };
   // A name that was freed may have got a placeholder since, which is not in the log; see `tracer/fs/outside.c`.
   removeTree(locate(change.path));
@@ -124,7 +140,7 @@ function rewriteFile(path: string, changes: readonly JudgedChange[]): void {
   const redos = changes.toReversed().map(({ change, surviving: ranges }) => {
     const parts = (ranges ?? []).map(({ offset, length }) => {
       const bytes = Buffer.alloc(length);
-      return { offset, bytes: bytes.subarray(0, readSync(file, bytes, 0, length, offset)) };
+      return { offset, length, bytes: bytes.subarray(0, readSync(file, bytes, 0, length, offset)) };
     });
     ftruncateSync(file, change.oldSize);
     writeSync(
@@ -136,7 +152,9 @@ function rewriteFile(path: string, changes: readonly JudgedChange[]): void {
     );
     return () => {
       if (change.kind === 'resize' && ranges !== undefined) ftruncateSync(file, change.size);
-      for (const { offset, bytes } of parts) writeSync(file, bytes, 0, bytes.length, offset);
+      for (const { offset, length, bytes } of parts)
+        if (length > 0) writeSync(file, bytes, 0, bytes.length, offset);
+        else ftruncateSync(file, Math.max(offset, fstatSync(file).size));
     };
   });
   for (const redo of redos.toReversed()) redo();

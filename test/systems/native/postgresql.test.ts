@@ -1,5 +1,6 @@
 import type { ExecutionContext } from 'ava';
 import { needs, TRACER } from '../../needs.ts';
+import { IS_SOAK } from '../../soak.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { runPrograms } from '../node/run-programs.ts';
 import { SERVER_FILES } from './servers/servers.ts';
@@ -88,3 +89,17 @@ withPostgresql('a real PostgreSQL checks passwords by SCRAM', async (t) => {
   const { printed } = await runClient(t, client, {}, prepare);
   t.deepEqual(printed, ['client1: connected', 'client1: password authentication failed for user "postgres"']);
 });
+
+if (IS_SOAK)
+  withPostgresql('a real PostgreSQL serves 5000 connections in turn', async (t) => {
+    const client = `
+    let count = 0;
+    while (count < 5000) {
+      const client = new pg.Client(settings);
+      await client.connect();
+      count += (await client.query('SELECT 1 AS one')).rows[0].one;
+      await client.end();
+    }
+    console.log(count);`;
+    t.deepEqual((await runClient(t, client, { end: 200_000 })).printed, ['client1: 5000']);
+  });

@@ -1,6 +1,6 @@
 import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
 import { groupBy } from '../../../check/collections.ts';
-import { type DroppedFile, formatDroppedFile } from '../../../sim/trace/disk-event.ts';
+import { type DroppedFile, formatDroppedFile, formatLossCause } from '../../../sim/trace/disk-event.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import { createWording } from '../../run/create-wording.ts';
 import { formatPeriod, type Period } from './periods.ts';
@@ -51,9 +51,10 @@ function describeLosses(
     const named = holding.length > 0 ? holding : files.slice(0, hosts.length === 1 ? MAX_NAMED_FILES : 1);
     const others = files.length - named.length;
     const list = `${joinWithAnd(named.map(formatDroppedFile))}${holding.length > 0 ? ', which held it' : ''}`;
+    const cause = (holding.length > 0 ? holding : files).map(formatLossCause).find(Boolean) ?? '';
     return files.length === 0
       ? 'no written data'
-      : `${list}${others > 0 ? `, and changes to ${formatCount(others, 'more file')}` : ''}`;
+      : `${list}${others > 0 ? `, and changes to ${formatCount(others, 'more file')}` : ''}${cause}`;
   };
   const parts = [...groupBy(hosts, describe)].map(([list, alike]) => {
     const subject = alike.length > 1 && alike.length === hosts.length ? 'each' : names(alike);

@@ -11,6 +11,25 @@ export interface ByteRange {
 export interface Write extends ByteRange {
   readonly kind: 'write';
   readonly inode: InodeId;
+  /** The size of the file before the write. */
+  readonly oldSize?: number;
+  /** Whether it is the first write to some block below that size. */
+  readonly fillsHole?: boolean;
+}
+
+/** The size of a block, and of a page of the cache. */
+export const BLOCK_BYTES = 4096;
+
+export function roundUpToBlock(offset: number): number {
+  return Math.ceil(offset / BLOCK_BYTES) * BLOCK_BYTES;
+}
+
+/** What a sync covers, if that is less than with fsync(2). */
+export interface SyncScope {
+  /** Only the pages that hold these bytes, as with msync(2) and O_SYNC. */
+  readonly range?: ByteRange | undefined;
+  /** Metadata only if the data cannot be read without it, as with fdatasync(2). */
+  readonly isDataOnly?: boolean;
 }
 
 /**
@@ -38,4 +57,32 @@ export function alters(change: Change, inode: InodeId): boolean {
     ('folder' in change && change.folder === inode) ||
     ('toFolder' in change && change.toFolder === inode)
   );
+}
+
+export function isAppend({ offset, length, oldSize = 0 }: Write): boolean {
+  return offset + length > oldSize;
+}
+
+/** Whether a change alters the size or the blocks of its file. Source: Linux, `i_datasync_tid` in fs/ext4/fsync.c. */
+export function altersLayout(change: Change): boolean {
+  if (change.kind === 'write') return isAppend(change) || change.fillsHole === true;
+  return change.kind === 'create' || change.kind === 'resize';
+}
+
+/** Returns the part of a write that shares its pages with a range. Its length may be 0. */
+export function clipToPages(write: ByteRange, range: ByteRange): ByteRange {
+  const offset = Math.max(write.offset, range.offset - (range.offset % BLOCK_BYTES));
+  const end = Math.min(write.offset + write.length, roundUpToBlock(range.offset + range.length));
+  return { offset, length: Math.max(0, end - offset) };
+}
+
+/** Sorts ranges, and joins those that touch. */
+export function mergeRanges(ranges: readonly ByteRange[]): readonly ByteRange[] {
+  const merged: { offset: number; length: number }[] = [];
+  for (const { offset, length } of ranges.toSorted((a, b) => a.offset - b.offset)) {
+    const last = merged.at(-1);
+    if (last === undefined || last.offset + last.length < offset) merged.push({ offset, length });
+    else last.length = Math.max(last.length, offset + length - last.offset);
+  }
+  return merged;
 }

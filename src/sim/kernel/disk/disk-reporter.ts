@@ -1,8 +1,8 @@
 /** Tells the observer of a run what the page cache does. It changes nothing in the run. */
 
-import type { DiskFact, DiskObserver } from '../../trace/disk-event.ts';
+import type { DiskFact, DiskObserver, LossCause } from '../../trace/disk-event.ts';
 import type { Machine } from '../machine.ts';
-import type { ByteRange, Change, InodeId, Write } from './change.ts';
+import { type ByteRange, type Change, type InodeId, mergeRanges, type Write } from './change.ts';
 import { getList, type Survivor } from './survivors.ts';
 
 /** Shows what the disk model itself never sees: names and bytes. */
@@ -40,7 +40,9 @@ export class DiskReporter<C extends Change> {
     if (changes.length > 0) this.#record({ kind, changes });
   }
 
-  reportPowerFailure(unsynced: readonly C[], survivors: readonly Survivor<C>[]): void {
+  /** @param causes has each change that is not durable, in order */
+  reportPowerFailure(causes: ReadonlyMap<C, LossCause | undefined>, survivors: readonly Survivor<C>[]): void {
+    const unsynced = [...causes.keys()];
     const survived = new Map<Change, readonly ByteRange[]>(
       survivors.map(({ change, ranges = [] }) => [change, ranges]),
     );
@@ -57,6 +59,9 @@ export class DiskReporter<C extends Change> {
       undone: changes
         .flatMap((change: Change) => (change.kind === 'write' || survived.has(change) ? [] : [change.kind]))
         .at(-1),
+      cause: changes.some((change) => survived.get(change)?.at(-1)?.length === 0)
+        ? ('zeros' as const)
+        : changes.map((change) => causes.get(change)).find(Boolean),
     }));
     this.#record({
       kind: 'power-failure',
@@ -107,10 +112,5 @@ function subtract(whole: ByteRange, parts: readonly ByteRange[]): readonly ByteR
 }
 
 function countBytes(ranges: readonly ByteRange[]): number {
-  let [count, end] = [0, 0];
-  for (const { offset, length } of ranges.toSorted((a, b) => a.offset - b.offset)) {
-    count += Math.max(0, offset + length - Math.max(offset, end));
-    end = Math.max(end, offset + length);
-  }
-  return count;
+  return mergeRanges(ranges).reduce((count, { length }) => count + length, 0);
 }

@@ -1,7 +1,9 @@
 import { Queue } from '../../../base/lib/queue.ts';
+import type { LossCause } from '../../trace/disk-event.ts';
 import type { Machine } from '../machine.ts';
 import type { KernelProcess } from '../process.ts';
-import { alters, type Change, type InodeId } from './change.ts';
+import type { ByteRange, Change, InodeId, SyncScope } from './change.ts';
+import { alters, altersLayout, clipToPages, mergeRanges } from './change.ts';
 import type { DiskLog } from './disk-log.ts';
 import type { DiskReporter } from './disk-reporter.ts';
 import { chooseSurvivors, getList, type Survivor } from './survivors.ts';
@@ -25,12 +27,17 @@ export interface ByteHolder<C extends Change> {
 const METADATA_DELAY_MS = 5000;
 const CONTENTS_DELAY_MS = 30_000;
 
-type CacheMachine = Pick<Machine, 'dice' | 'startTimer' | 'host' | 'monitor'>;
+type CacheMachine = Pick<Machine, 'now' | 'dice' | 'startTimer' | 'host' | 'monitor'>;
 
 /** A change with its position among all changes of this boot. */
 interface Numbered<C> {
   readonly number: number;
   readonly change: C;
+  readonly tick: number;
+  /** The parts of a write that syncs of ranges have made durable. */
+  stored?: readonly ByteRange[];
+  /** Why a sync of its file has not made it durable. */
+  cause?: LossCause;
 }
 
 /**
@@ -45,6 +52,10 @@ export class PageCache<C extends Change> {
   #changeCount = 0;
   readonly #metadata: Numbered<C>[] = [];
   readonly #writes = new Map<InodeId, Numbered<C>[]>();
+  /** The writes whose sync has failed. */
+  readonly #dropped: (readonly Numbered<C>[])[] = [];
+  /** How many changes were made before the last write-back that has committed the journal. */
+  #committedCount = 0;
   /** The batches that are on their way to the disk. */
   readonly #inFlight = new Set<readonly Numbered<C>[]>();
   readonly #pendingTimers = new Set<'metadata' | 'contents'>();
@@ -61,12 +72,32 @@ export class PageCache<C extends Change> {
       // A host without power can start no timer, and writes nothing back.
       this.#pendingTimers.add('metadata').add('contents');
       holder.reportChanges?.();
-      const changes = inOrder([...this.#inFlight, this.#metadata, ...this.#writes.values()].flat());
-      const survivors =
-        unsynced === 'lost' || disk.isStalled ? [] : chooseSurvivors(changes, machine.dice, disk);
-      reporter?.reportPowerFailure(changes, survivors);
-      return holder.keep(survivors);
+      return holder.keep(this.#losePower(unsynced));
     };
+  }
+
+  #losePower(unsynced: 'lost' | undefined): readonly Survivor<C>[] {
+    const { now, dice } = this.#machine;
+    const cached = [...this.#writes.values()].flat();
+    const pending = [...this.#inFlight, this.#metadata, cached].flat();
+    // The periodic commit needs no timer here, since only a power failure shows what it has done to sizes.
+    const committed = cached.filter(
+      ({ number, tick }) => number <= this.#committedCount || tick < now - (now % METADATA_DELAY_MS),
+    );
+    const chosen =
+      unsynced === 'lost' || this.#disk.isStalled
+        ? []
+        : chooseSurvivors(inOrder(pending), dice, this.#disk, new Set(inOrder(committed)));
+    const byChange = new Map(chosen.map((survivor) => [survivor.change, survivor]));
+    const all = [pending, ...this.#dropped].flat().sort((a, b) => a.number - b.number);
+    const survivors = all.flatMap(({ change, stored }) => {
+      const survivor = byChange.get(change);
+      return stored
+        ? { change, ranges: mergeRanges([...stored, ...(survivor?.ranges ?? [])]) }
+        : (survivor ?? []);
+    });
+    this.#reporter?.reportPowerFailure(new Map(all.map(({ change, cause }) => [change, cause])), survivors);
+    return survivors;
   }
 
   add(change: C): void {
@@ -79,6 +110,7 @@ export class PageCache<C extends Change> {
       (isWrite ? getList(this.#writes, change.inode) : this.#metadata).push({
         number: this.#changeCount,
         change,
+        tick: this.#machine.now,
       });
       this.#scheduleWriteBack(isWrite ? 'contents' : 'metadata');
     });
@@ -88,13 +120,14 @@ export class PageCache<C extends Change> {
    * Implements fsync(2): makes the writes to a file durable, and all metadata up to the last change of this
    * file or folder. `onDone` is called when the disk has answered, outside of any process.
    *
-   * A sync that fails drops the writes: they stay readable, but no later sync stores them. Source: Rebello et
-   * al., "Can applications recover from fsync failures?", USENIX ATC 2020.
+   * A sync that fails drops the writes: they stay readable, but no later sync stores them. Linux leaves their pages
+   * clean (`ext4_finish_bio`), so a later write to such a page stores all of it, unless the page was evicted in between.
+   * The model assumes that it was. Source: Rebello et al., "Can applications recover from fsync failures?", ATC 2020.
    * @returns the error that the call ends with, which is known in advance
    */
-  sync(inode: InodeId, onDone: () => void): 'EIO' | undefined {
+  sync(inode: InodeId, scope: SyncScope, onDone: () => void): 'EIO' | undefined {
     const error = this.#disk.syncError;
-    this.#inTurn(() => this.#startSync(inode, error, onDone));
+    this.#inTurn(() => this.#startSync(inode, scope, error, onDone));
     return error;
   }
 
@@ -102,12 +135,12 @@ export class PageCache<C extends Change> {
    * Like `sync`, for code that cannot wait and runs on at once. Its process is blocked, and its later changes
    * cannot reach the disk, until the sync has completed.
    */
-  syncAndBlock(inode: InodeId, process: KernelProcess): 'EIO' | undefined {
+  syncAndBlock(inode: InodeId, scope: SyncScope, process: KernelProcess): 'EIO' | undefined {
     const error = this.#disk.syncError;
     const unblock = process.block();
     this.#inTurn(() => {
       this.#isBlocked = true;
-      this.#startSync(inode, error, () => {
+      this.#startSync(inode, scope, error, () => {
         this.#isBlocked = false;
         while (!this.#isBlocked && this.#postponed.first !== undefined) this.#postponed.shift()?.();
         unblock();
@@ -126,13 +159,38 @@ export class PageCache<C extends Change> {
     else action();
   }
 
-  #startSync(inode: InodeId, error: 'EIO' | undefined, onDone: () => void): void {
-    const writes = this.#writes.get(inode) ?? [];
-    this.#writes.delete(inode);
-    this.#reporter?.report('sync', inOrder(writes));
-    if (error !== undefined) return this.#writeBack([], onDone);
-    const metadataCount = this.#metadata.findLastIndex(({ change }) => alters(change, inode)) + 1;
-    this.#writeBack([...this.#metadata.splice(0, metadataCount), ...writes], onDone);
+  #startSync(inode: InodeId, scope: SyncScope, error: 'EIO' | undefined, onDone: () => void): void {
+    const whole: Numbered<C>[] = [];
+    const left: Numbered<C>[] = [];
+    const parts = new Map<Numbered<C>, ByteRange>();
+    for (const entry of this.#writes.get(inode) ?? []) {
+      const write = entry.change as Change & ByteRange;
+      const part = scope.range ? clipToPages(write, scope.range) : write;
+      (part.length === write.length ? whole : left).push(entry);
+      if (part.length > 0 && part.length < write.length) parts.set(entry, part);
+    }
+    if (left.length > 0) this.#writes.set(inode, left);
+    else this.#writes.delete(inode);
+    for (const entry of left) entry.cause = 'outside-range';
+    this.#reporter?.report('sync', inOrder(whole));
+    if (error !== undefined) {
+      for (const entry of whole) entry.cause = 'failed-sync';
+      this.#dropped.push(whole);
+      return this.#writeBack([], onDone);
+    }
+    const metadata = this.#metadata.filter(({ change }) => alters(change, inode));
+    const commits =
+      !scope.isDataOnly ||
+      [...metadata, ...whole, ...parts.keys()].some(({ change }) => altersLayout(change));
+    if (!commits) for (const entry of metadata) entry.cause = 'data-only';
+    const last = commits ? metadata.at(-1) : undefined;
+    this.#writeBack(
+      [...this.#metadata.splice(0, last ? this.#metadata.indexOf(last) + 1 : 0), ...whole],
+      () => {
+        for (const [entry, part] of parts) entry.stored = mergeRanges([...(entry.stored ?? []), part]);
+        onDone();
+      },
+    );
   }
 
   #scheduleWriteBack(what: 'metadata' | 'contents'): void {
@@ -165,11 +223,14 @@ export class PageCache<C extends Change> {
     const batch = [...due, ...due.toReversed().flatMap((entry) => this.#takeTruncatedWrites(entry))];
     const changes = inOrder(batch);
     const reportDone = this.#machine.monitor?.onSync(this.#machine.host);
+    const changeCount = this.#changeCount;
     this.#inFlight.add(batch);
     for (const entry of this.#holder.writeBack(changes)) this.#disk.save(entry);
     // Entries become durable in order, so this empty one completes after the above and all earlier batches.
     this.#disk.save(null, () => {
       this.#inFlight.delete(batch);
+      if (changes.some((change) => change.kind !== 'write' || altersLayout(change)))
+        this.#committedCount = changeCount;
       this.#holder.onDurable?.(changes);
       this.#reporter?.report('durable', changes);
       reportDone?.();

@@ -5,20 +5,21 @@
  * - Contents are written back apart from metadata, and block by block in any order. A block holds the writes
  *   to it up to some moment. A lost block before a surviving one keeps its old bytes, or reads as zeros.
  * - A write is lost if an earlier creation or resize of its file is.
+ * - A lost append may leave its new size, if the journal has been committed since.
  *
  * Source: Pillai et al., "All file systems are not created equal", OSDI 2014, table 1.
  */
 import type { Dice } from '../../../base/lib/random.ts';
 import type { ByteRange, Change, InodeId, Write } from './change.ts';
+import { BLOCK_BYTES, isAppend, mergeRanges, roundUpToBlock } from './change.ts';
 
 /** A change that has reached the disk. */
 export interface Survivor<C extends Change> {
   readonly change: C;
-  /** For a write, the parts that have, in ascending order. */
+  /** For a write, the parts that have, in ascending order. An empty one extends the file up to its offset. */
   readonly ranges?: readonly ByteRange[];
 }
 
-const BLOCK_BYTES = 4096;
 const SECTOR_BYTES = 512;
 
 /** How much of a file's unsynced contents survives. Linux is in no hurry to write them, so mostly nothing. */
@@ -45,31 +46,35 @@ interface Piece extends ByteRange {
  * the survivors applied to it.
  * @param changes all changes that are not known to be durable, in the order in which they were made
  * @param tearsWrites whether the disk stops in the middle of each file's writes, even within a block
+ * @param committed the writes that were still in the cache at a commit of the journal
  */
 export function chooseSurvivors<C extends Change>(
   changes: readonly C[],
   dice: Dice,
   { tearsWrites }: { readonly tearsWrites: boolean },
+  committed: ReadonlySet<Change> = new Set(),
 ): readonly Survivor<C>[] {
   const metadata = changes.filter(({ kind }) => kind !== 'write');
   const kept = new Set<Change>(metadata.slice(0, tearsWrites ? undefined : drawCount(metadata.length, dice)));
   const ranges = new Map<Change, ByteRange[]>();
-  for (const writes of groupPossibleWrites(changes, kept)) {
+  const files = [...groupPossibleWrites(changes, kept)];
+  for (const writes of files) {
     const pieces = writes.flatMap((write) => split(write, tearsWrites ? SECTOR_BYTES : BLOCK_BYTES));
-    for (const { write, offset, length } of choosePieces(
-      pieces,
-      tearsWrites ? 'torn' : dice.pick(FATES),
-      dice,
-    )) {
-      const parts = getList(ranges, write);
-      const last = parts.at(-1);
-      if (last === undefined || last.offset + last.length < offset) parts.push({ offset, length });
-      else parts[parts.length - 1] = { offset: last.offset, length: last.length + length };
-    }
+    for (const piece of choosePieces(pieces, tearsWrites ? 'torn' : dice.pick(FATES), dice))
+      getList(ranges, piece.write).push(piece);
+  }
+  const firstLost = metadata[kept.size];
+  const journaled = new Set<Change>(changes.slice(0, firstLost && changes.indexOf(firstLost)));
+  for (const appends of files.map((writes) => writes.filter(isAppend))) {
+    // ext4 journals the size at once only within a block that it has allocated. Source: Linux, ext4_da_write_end.
+    const blockEnd = roundUpToBlock(appends[0]?.oldSize ?? 0);
+    const last = appends.findLast((one) => one.offset < blockEnd && committed.has(one) && journaled.has(one));
+    if (last !== undefined && !ranges.has(last) && blockEnd !== appends[0]?.oldSize && dice.below(2) === 0)
+      ranges.set(last, [{ offset: Math.min(blockEnd, last.offset + last.length), length: 0 }]);
   }
   return changes.flatMap((change): Survivor<C>[] => {
     const parts = ranges.get(change);
-    if (parts !== undefined) return [{ change, ranges: parts }];
+    if (parts !== undefined) return [{ change, ranges: mergeRanges(parts) }];
     return kept.has(change) ? [{ change }] : [];
   });
 }

@@ -10,7 +10,7 @@ import {
   symlinkSync,
   writeSync,
 } from 'node:fs';
-import { isPlaceholder } from '../host-folder.ts';
+import { isUnchanged } from '../host-folder.ts';
 
 /** The simulator fills these folders of a host. */
 const SIMULATOR_FOLDERS = ['/inodes', '/etc', '/run'];
@@ -27,8 +27,9 @@ export function copyOwnFiles(hostFolder: string, target: string, folder = ''): v
     const path = `${folder}/${name}`;
     const [from, to] = [locate(hostFolder, path), locate(target, path)];
     const status = lstatSync(from);
+    if (isUnchanged(from, status)) continue;
     if (status.isDirectory() && !SIMULATOR_FOLDERS.includes(path)) copyOwnFiles(hostFolder, target, path);
-    if (!status.isFile() && !(status.isSymbolicLink() && !isPlaceholder(from))) continue;
+    if (!status.isFile() && !status.isSymbolicLink()) continue;
     mkdirSync(locate(target, folder), { recursive: true, mode: 0o700 });
     if (status.isSymbolicLink()) symlinkSync(readlinkSync(from, 'buffer'), to);
     else copyWithHoles(from, to, (status.mode & 0o700) | 0o600);

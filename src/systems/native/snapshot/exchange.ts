@@ -1,5 +1,6 @@
 /** What the simulator has asked of a real host, and what it has got. */
 import { isDeepStrictEqual } from 'node:util';
+import { BLOCK_BYTES } from '../../../sim/kernel/disk/change.ts';
 import {
   NANOSECONDS_PER_TICK,
   type ProgramInput,
@@ -62,6 +63,7 @@ function isSameRecord(a: AnyRecord, b: AnyRecord | undefined): boolean {
 
 /** Estimates the memory that an exchange takes, in bytes. */
 export function measureExchange(request: HostRequest, result: unknown): number {
+  if (result instanceof Map) return result.size * (OBJECT_BYTES + BLOCK_BYTES);
   if (request.kind !== 'step') return OBJECT_BYTES + (result instanceof Uint8Array ? result.length : 0);
   let size = OBJECT_BYTES;
   for (const { bytes } of request.inputs) size += OBJECT_BYTES + bytes.length;

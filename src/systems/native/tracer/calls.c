@@ -120,7 +120,7 @@ const struct call_handlers calls[CALL_TABLE_SIZE + ABSENT_CALL_COUNT] = {
   [SYS_sendmmsg] = { before_socket_send, after_socket_send },
   [SYS_accept] = { before_accept, after_accept },
   [SYS_accept4] = { before_accept, after_accept },
-  [SYS_flock] = { before_blocking_call },
+  [SYS_flock] = { before_flock },
   [SYS_pause] = { before_blocking_call },
   [SYS_rt_sigsuspend] = { before_blocking_call },
   // Sockets
@@ -188,16 +188,18 @@ const struct call_handlers calls[CALL_TABLE_SIZE + ABSENT_CALL_COUNT] = {
   [SYS_pwrite64] = { before_file_write, after_write, SERVERS_ONLY },
   [SYS_pwritev] = { before_file_write, after_write, SERVERS_ONLY },
   [SYS_pwritev2] = { before_file_write, after_write, SERVERS_ONLY },
-  [SYS_sendfile] = { before_splice, SERVERS_ONLY },
-  [SYS_splice] = { before_splice, SERVERS_ONLY },
+  [SYS_sendfile] = { before_transfer, SERVERS_ONLY },
+  [SYS_splice] = { before_transfer, SERVERS_ONLY },
+  [SYS_copy_file_range] = { before_transfer, SERVERS_ONLY },
   [SYS_truncate] = { emulate_truncate, SERVERS_ONLY },
   [SYS_ftruncate] = { emulate_truncate, SERVERS_ONLY },
   [SYS_fallocate] = { before_fallocate, SERVERS_ONLY },
-  // Only for the mappings that `add_mapping_rule` selects.
+  // These two only with the flags that `install_filter` selects.
   [SYS_mmap] = { stop_after_call, after_mmap, SERVERS_ONLY },
+  [SYS_mprotect] = { before_mprotect, after_mprotect, SERVERS_ONLY },
   [SYS_fsync] = { emulate_sync, SERVERS_ONLY },
   [SYS_fdatasync] = { emulate_sync, SERVERS_ONLY },
-  [SYS_msync] = { emulate_sync, SERVERS_ONLY },
+  [SYS_msync] = { emulate_msync, SERVERS_ONLY },
   [SYS_sync] = { emulate_sync, SERVERS_ONLY },
   [SYS_syncfs] = { emulate_sync, SERVERS_ONLY },
   [SYS_getxattr] = { refuse_as_unsupported, SERVERS_ONLY },
@@ -213,7 +215,6 @@ const struct call_handlers calls[CALL_TABLE_SIZE + ABSENT_CALL_COUNT] = {
   [SYS_lremovexattr] = { refuse_as_unsupported, SERVERS_ONLY },
   [SYS_fremovexattr] = { refuse_as_unsupported, SERVERS_ONLY },
   [SYS_getdents] = { refuse_as_missing, SERVERS_ONLY },
-  [SYS_copy_file_range] = { refuse_as_missing, SERVERS_ONLY },
   // Asynchronous I/O
   [SYS_io_setup] = { before_io_setup, after_io_setup },
   [SYS_io_destroy] = { before_io_destroy, restore_arguments },
@@ -325,15 +326,13 @@ static void add_output_rule(void) {
   emit(BPF_RET | BPF_K, SECCOMP_RET_TRACE, 0, 0);
 }
 
-/** Intercepts mmap(2) only for a mapping through which a file can be changed. */
-static void add_mapping_rule(void) {
-  const uint8_t instructions_below = 7;
-  emit(BPF_JMP | BPF_JEQ | BPF_K, SYS_mmap, 0, instructions_below);
-  emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[2]), 0, 0);
-  emit(BPF_JMP | BPF_JSET | BPF_K, PROT_WRITE, 0, instructions_below - 3);
-  emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[3]), 0, 0);
-  emit(BPF_ALU | BPF_AND | BPF_K, MAP_SHARED | MAP_ANONYMOUS, 0, 0);
-  return_if_equal(MAP_SHARED, SECCOMP_RET_TRACE);
+/** Intercepts a call only if, of the bits in `mask`, an argument has just those in `value`. */
+static void add_flag_rule(uint32_t call, int argument, uint32_t mask, uint32_t value) {
+  const uint8_t instructions_below = 5;
+  emit(BPF_JMP | BPF_JEQ | BPF_K, call, 0, instructions_below);
+  emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args) + argument * sizeof(uint64_t), 0, 0);
+  emit(BPF_ALU | BPF_AND | BPF_K, mask, 0, 0);
+  return_if_equal(value, SECCOMP_RET_TRACE);
   emit(BPF_RET | BPF_K, SECCOMP_RET_ALLOW, 0, 0);
 }
 
@@ -378,7 +377,8 @@ void install_filter(void) {
   emit(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS, 0, 0);
   // A shell may have made a server's standard output a file on its disk, or its standard error.
   if (!has_network()) add_output_rule();
-  if (has_network()) add_mapping_rule();
+  if (has_network()) add_flag_rule(SYS_mmap, 3, MAP_SHARED | MAP_ANONYMOUS, MAP_SHARED);
+  if (has_network()) add_flag_rule(SYS_mprotect, 2, PROT_WRITE | PROT_EXEC, PROT_WRITE);
   if (has_network()) add_go_poll_rule();
   add_socket_rule();
   add_command_rules();

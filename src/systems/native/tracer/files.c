@@ -45,6 +45,17 @@ enum action open_for_program(struct thread *thread, int fd, int flags) {
   return run_modified_call(thread, &call);
 }
 
+/** Closes a pipe that was given to the program in that way, if the program has closed it too. Returns whether it has. */
+bool close_abandoned_pipe(int ends[2]) {
+  char path[64];
+  snprintf(path, sizeof path, "/proc/self/fd/%d", ends[1]);
+  // Only a pipe without any reader polls as an error.
+  close(ends[0]);
+  if (is_ready(ends[1], 0)) return close(ends[1]), true;
+  if ((ends[0] = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC)) < 0) end_program("tracer-failed", errno);
+  return false;
+}
+
 /** Creates a file in memory that holds `offset` zeros, followed by `bytes`. Ends the program on failure. */
 int create_memory_file(const char *name, size_t offset, const char *bytes, size_t size) {
   int fd = memfd_create(name, MFD_CLOEXEC);
@@ -62,6 +73,7 @@ int create_memory_file(const char *name, size_t offset, const char *bytes, size_
 static enum action wait_if_blocking(struct thread *thread, const struct stat *status, short events) {
   const mode_t mode = status->st_mode;
   if (S_ISSOCK(mode)) return events == POLLIN ? before_socket_receive(thread) : before_socket_send(thread);
+  if (S_ISREG(mode)) report_early_readers();
   if (S_ISREG(mode) && events == POLLOUT) return before_file_write(thread);
   return S_ISREG(mode) || S_ISDIR(mode) || S_ISBLK(mode) ? CONTINUE : wait_for_file(thread, events);
 }
@@ -95,6 +107,7 @@ enum action before_pread(struct thread *thread) {
   struct stat status;
   if (!stat_descriptor(thread, (int)thread->call.arg1, &status)) return CONTINUE;
   if (is_random_device(&status)) return read_random_device(thread);
+  report_early_readers();
   return thread->call.number == SYS_pread64 && is_machine_file(&status) ? read_machine_file(thread) : CONTINUE;
 }
 

@@ -71,6 +71,8 @@ enum action handle_exec(struct thread *thread) {
   thread->state = RUNNING;
   thread->is_retry = thread->may_block = false;
   release_parent(thread->tid);
+  // An alarm goes on, unlike these; see execve(2).
+  remove_timers(is_posix_timer_of, thread->pid);
   thread->stack = (struct stack_access){ 0 };
   prepare_program(thread);
   if (has_network()) configure_runtime(thread);
@@ -106,13 +108,20 @@ enum action before_exit_group(struct thread *thread) {
   return CONTINUE;
 }
 
+/** Frees all that a process owns. README.md lists the owner of each table. */
+static void end_process(struct thread *main_thread, int status) {
+  add_zombie(main_thread, status);
+  end_adopted_child(main_thread, status);
+  remove_timers(is_timer_of, main_thread->pid);
+  disown_signal_files(main_thread->pid);
+}
+
 /** Removes a thread that has exited with the wait(2) `status`, and wakes the threads that wait for that. */
 void end_thread(pid_t tid, int status) {
   struct thread *thread = find_thread(tid);
   if (thread == NULL) return;
   pid_t pid = thread->pid, parent_pid = thread->parent_pid;
-  if (tid == pid) add_zombie(thread, status);
-  if (tid == pid) end_adopted_child(thread, status);
+  if (tid == pid) end_process(thread, status);
   remove_thread(thread);
   if (WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL && count_new_oom_kills() > 0) end_program("shortage", ENOMEM);
   recheck_parked_threads();

@@ -7,6 +7,8 @@
  * Each request from the simulator describes a program (see `enum field` in program.c). This server answers by
  * publishing the new tracer's pipes: it moves them to fixed descriptors, which the simulator opens through
  * /proc. The simulator then sends an empty request, so that this process closes its copies.
+ *
+ * With LIST_EXTENTS in place of its time, a request names a file of which the simulator wants to skip the holes.
  */
 #include "tracer.h"
 
@@ -67,6 +69,18 @@ static void send_ready(void) {
   write_reply(reply, strlen(reply));
 }
 
+enum { LIST_EXTENTS = 1 };
+
+/** Sends two replies for each extent, with its start and its end; see SEEK_DATA in lseek(2). */
+static void send_extents(const char *path) {
+  char text[128];
+  const int fd = open(path, O_RDONLY | O_CLOEXEC);
+  for (off_t start, end = 0; (start = lseek(fd, end, SEEK_DATA)) >= 0 && (end = lseek(fd, start, SEEK_HOLE)) >= 0;)
+    write_reply(text, sprintf(text, "data %ld 0\nhole %ld 0\n", start, end));
+  write_reply(text, sprintf(text, "%s 0 0\n", errno == ENXIO ? "ready" : "failed"));
+  close(fd);
+}
+
 int main(int argc, char **argv) {
   if (argc != 2) {
     fprintf(stderr, "usage: pace PID/task/TID\nOrrery runs programs in virtual time with it.\n");
@@ -86,15 +100,12 @@ int main(int argc, char **argv) {
   if (pipe2(requests, O_CLOEXEC) != 0 || pipe2(replies, O_CLOEXEC) != 0) return 1;
   use_pipes(requests[0], replies[1]);
   publish_pipes(requests[1], replies[0]);
-  nanoseconds ignored_time;
+  nanoseconds command;
   struct buffer request = { 0 };
-  while (read_request(&ignored_time, &request)) {
-    if (request.size == 0) {
-      close_published_pipes();
-      continue;
-    }
-    start_tracer(request.bytes, request.size);
-    send_ready();
+  while (read_request(&command, &request)) {
+    if (request.size == 0) close_published_pipes();
+    else if (command == LIST_EXTENTS) send_extents(request.bytes);
+    else start_tracer(request.bytes, request.size), send_ready();
   }
   return 0;
 }

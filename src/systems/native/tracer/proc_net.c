@@ -53,7 +53,7 @@ static int format_table(const struct table *table, char *text, size_t capacity) 
     char row[SOCKET_ROW_BYTES];
     snprintf(row, sizeof row, "%4d: %08X:%04X %08X:%04X %02X 00000000:00000000 00:00000000 00000000 %5d        0 %lu %s", row_count++,
              socket->local.sin_addr.s_addr, ntohs(socket->local.sin_port), socket->remote.sin_addr.s_addr,
-             ntohs(socket->remote.sin_port), state, VIRTUAL_USER_ID, get_inode_number(&status), table->tail);
+             ntohs(socket->remote.sin_port), state, VIRTUAL_USER_ID, get_inode_number(&status, TRANSIENT), table->tail);
     size += snprintf(text + size, capacity - (size_t)size, "%-*s\n", table->width, row);
   }
   return size;

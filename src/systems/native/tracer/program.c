@@ -198,6 +198,7 @@ _Noreturn void trace_program(char *request, size_t size) {
   static struct buffer records;
   setjmp(next_request);
   while (read_request(&now, &records)) {
+    expire_inode_table();
     if (now < 0) {
       *extend_buffer(&records, 1) = 0;
       serve_snapshot_request((int)now, atoi(records.bytes));

@@ -23,14 +23,16 @@ static struct {
 } files[MAX_SIGNAL_FILES];
 static int slot_count;
 
-/** Returns a free slot, reusing those of exited processes, or -1 if there is none. */
+/** A child may still have them open, so their pipes stay. */
+void disown_signal_files(pid_t pid) {
+  for (int i = 0; i < slot_count; i++)
+    if (files[i].pid == pid) files[i].pid = 0;
+}
+
+/** Returns a free slot, reusing those of closed files, or -1 if there is none. */
 static int allocate_slot(void) {
-  for (int i = 0; i < slot_count; i++) {
-    if (find_thread(files[i].pid) != NULL) continue;
-    close(files[i].pipe[0]);
-    close(files[i].pipe[1]);
-    return i;
-  }
+  for (int i = 0; i < slot_count; i++)
+    if (close_abandoned_pipe(files[i].pipe)) return i;
   return slot_count < MAX_SIGNAL_FILES ? slot_count++ : -1;
 }
 
@@ -48,8 +50,7 @@ enum action emulate_signalfd(struct thread *thread) {
   }
   int slot = allocate_slot();
   if (slot < 0) return finish_call(thread, -EMFILE);
-  if (pipe2(files[slot].pipe, O_CLOEXEC | O_NONBLOCK) != 0 || fstat(files[slot].pipe[0], &status) != 0)
-    return finish_call(thread, -EMFILE);
+  if (pipe2(files[slot].pipe, O_CLOEXEC | O_NONBLOCK) != 0 || fstat(files[slot].pipe[0], &status) != 0) end_program("shortage", errno);
   files[slot].pid = thread->pid;
   files[slot].mask = mask;
   files[slot].inode = status.st_ino;

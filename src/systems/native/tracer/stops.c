@@ -11,7 +11,7 @@
 #include <sys/wait.h>
 
 #include "crash.h"
-#include "fs/early_readers.h"
+#include "fs/fs.h"
 #include "fs/watch.h"
 #include "origins.h"
 #include "shortages.h"
@@ -67,9 +67,9 @@ static bool is_clone(uint64_t number) {
 static enum action handle_call_entry(struct thread *thread) {
   read_registers(thread->tid, &thread->call);
   record_handled_call(thread->call.number);
-  follow_copies(thread);
   // A clone only stops so that its failure is seen, and takes no virtual time.
   if (is_clone(thread->call.number)) return STOP_AFTER_CALL;
+  if (is_protection_call(thread)) return find_handler(thread->call.number)(thread);
   if (notice_flag_change(thread)) return CONTINUE;
   if (is_hook_call(thread)) return answer_hook(thread);
   if (ask_for_stack(thread)) return CONTINUE;

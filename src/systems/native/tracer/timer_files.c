@@ -21,9 +21,15 @@ static void add_expirations(struct timer *timer, uint64_t expirations) {
   if (write(timer->pipe[1], &expirations, sizeof expirations) < 0) end_program("tracer-failed", errno);
 }
 
+static bool close_if_abandoned(struct timer *timer, pid_t pid) {
+  (void)pid;
+  return timer->on_expiry == add_expirations && close_abandoned_pipe(timer->pipe);
+}
+
 /** timerfd_create(clock, flags): gives the program the read end of a new pipe. */
 enum action emulate_timerfd_create(struct thread *thread) {
   struct stat status;
+  remove_timers(close_if_abandoned, 0);
   struct timer *timer = add_timer(add_expirations);
   if (timer == NULL) return finish_call(thread, -EMFILE);
   if (pipe2(timer->pipe, O_CLOEXEC | O_NONBLOCK) != 0 || fstat(timer->pipe[0], &status) != 0) {

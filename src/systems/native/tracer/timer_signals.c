@@ -35,6 +35,14 @@ static bool is_alarm_of(const struct timer *timer, uint64_t pid) {
   return timer->on_expiry == send_alarm && timer->pid == (pid_t)pid;
 }
 
+bool is_timer_of(struct timer *timer, pid_t pid) {
+  return timer->pid == pid;
+}
+
+bool is_posix_timer_of(struct timer *timer, pid_t pid) {
+  return timer->pid == pid && timer->on_expiry == send_signal;
+}
+
 /** Returns the process's ITIMER_REAL timer, creating it on first use. */
 static struct timer *get_alarm_timer(struct thread *thread) {
   struct timer *timer = find_timer(is_alarm_of, thread->pid);

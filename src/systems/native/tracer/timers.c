@@ -15,6 +15,11 @@ void remove_timer(struct timer *timer) {
   timer->on_expiry = NULL;
 }
 
+void remove_timers(bool (*has_ended)(struct timer *timer, pid_t pid), pid_t pid) {
+  for (int i = 0; i < timer_slot_count; i++)
+    if (!is_free(&timers[i]) && has_ended(&timers[i], pid)) remove_timer(&timers[i]);
+}
+
 /** Returns a new timer that is not armed, or NULL if the table is full. */
 struct timer *add_timer(void (*on_expiry)(struct timer *timer, uint64_t expirations)) {
   for (int i = 0; i < MAX_TIMERS; i++) {

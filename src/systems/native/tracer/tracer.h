@@ -78,8 +78,6 @@ struct thread {
   /** In a main thread: the socket through which its process sends descriptors (descriptors.c), and its inode. */
   int sender;
   uint64_t sender_inode;
-  /** The newest copy of a file that it has looked for among its descriptors; see fs/early_readers.c. */
-  const struct copy *followed_copy;
   /** How the stack of its script is found; see origins.c. */
   struct stack_access {
     enum { STACK_UNKNOWN, NO_STACK, PHP_STACK, HOOK_OF_THREAD, HOOK_OF_PROCESS } kind;
@@ -111,6 +109,8 @@ struct thread {
     bool is_for_stdin;
     /** Whether the call waits for a sync, which no signal interrupts. */
     bool is_for_disk;
+    /** How many answers of the disk are missing. */
+    int answer_count;
     /** The value of `progress_count` at the latest attempt. */
     uint64_t seen_progress;
     /** Increases with each wait, so that futex waiters wake in FIFO order. */
@@ -230,6 +230,7 @@ int64_t make_extra_call(struct thread *thread, const struct registers *call);
 /* files.c */
 bool stat_descriptor(struct thread *thread, int descriptor, struct stat *status);
 enum action open_for_program(struct thread *thread, int fd, int flags);
+bool close_abandoned_pipe(int ends[2]);
 void expect_full_pipe(struct thread *thread);
 int create_memory_file(const char *name, size_t offset, const char *bytes, size_t size);
 before_handler before_read, before_write, before_writev, before_readv, before_pread, before_blocking_call;
@@ -286,6 +287,7 @@ struct timer {
 enum { MAX_TIMERS = 1024 };
 struct timer *add_timer(void (*on_expiry)(struct timer *timer, uint64_t expirations));
 void remove_timer(struct timer *timer);
+void remove_timers(bool (*has_ended)(struct timer *timer, pid_t pid), pid_t pid);
 struct timer *find_timer(bool (*matches)(const struct timer *timer, uint64_t key), uint64_t key);
 void set_timer(struct timer *timer, nanoseconds delay, nanoseconds interval);
 nanoseconds time_left(const struct timer *timer);
@@ -298,6 +300,7 @@ void fire_timers(void);
 before_handler emulate_timerfd_create, emulate_timerfd_settime, emulate_timerfd_gettime;
 before_handler emulate_alarm, emulate_setitimer, emulate_getitimer;
 before_handler emulate_timer_create, emulate_timer_settime, emulate_timer_gettime, emulate_timer_getoverrun, emulate_timer_delete;
+bool is_timer_of(struct timer *timer, pid_t pid), is_posix_timer_of(struct timer *timer, pid_t pid);
 
 /* image.c */
 void create_clock(nanoseconds epoch);
@@ -365,6 +368,7 @@ before_handler emulate_setuid, emulate_setreuid, emulate_setresuid, emulate_setg
 
 /* signal_files.c */
 before_handler emulate_signalfd;
+void disown_signal_files(pid_t pid);
 bool queue_to_signalfd(pid_t pid, int signal, int sender_id);
 
 /* socket_table.c and connections.c; sockets.h has the rest */

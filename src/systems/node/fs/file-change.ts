@@ -1,5 +1,5 @@
 /** The changes to a simulated file system, and how they are saved in the log of the host's disk. */
-import type { InodeId } from '../../../sim/kernel/disk/change.ts';
+import type { InodeId, Write } from '../../../sim/kernel/disk/change.ts';
 import type { Survivor } from '../../../sim/kernel/disk/survivors.ts';
 import type { Attributes } from './inode.ts';
 
@@ -16,9 +16,7 @@ type MetadataEdit =
   | { readonly kind: 'resize'; readonly size: number }
   | { readonly kind: 'attributes'; readonly attributes: Partial<Attributes> };
 
-export type Edit =
-  | MetadataEdit
-  | { readonly kind: 'write'; readonly offset: number; readonly length: number; readonly bytes: Buffer };
+export type Edit = MetadataEdit | (Omit<Write, 'inode'> & { readonly bytes: Buffer });
 
 interface Stamp {
   /** Orders the changes of a disk, across boots. */

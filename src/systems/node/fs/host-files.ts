@@ -97,6 +97,7 @@ export class HostFiles {
 
   add(path: string, type: 'file' | 'folder', mode: number): TreeNode {
     if (this.tree.findIfPresent(path) !== undefined) throw new FileSystemError('EEXIST');
+    if (type === 'folder' && this.#kernel.disk.isFull) throw new FileSystemError('ENOSPC');
     this.#change(this.#nextNumber, {
       kind: 'create',
       type,
@@ -150,8 +151,17 @@ export class HostFiles {
     if (length === 0) return;
     if (this.#kernel.disk.isFull) throw new FileSystemError('ENOSPC');
     this.#checkLimits(offset + length, length);
+    // These files do not know their holes, so zeros count as one.
+    const fillsHole = !file.read(offset, offset + length).some(Boolean);
     // A copy, since the caller may reuse its buffer.
-    this.#change(file.id, { kind: 'write', offset, length, bytes: Buffer.from(bytes) });
+    this.#change(file.id, {
+      kind: 'write',
+      offset,
+      length,
+      oldSize: file.size,
+      fillsHole,
+      bytes: Buffer.from(bytes),
+    });
   }
 
   /** These limits are the simulator's own, so a run that meets one says nothing about the program. */

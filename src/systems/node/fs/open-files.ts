@@ -13,7 +13,7 @@ const OUTPUT_DESCRIPTORS = new Map([
   ['/dev/stdout', STDOUT_FD],
   ['/dev/stderr', 2],
 ]);
-const { O_APPEND, O_CREAT, O_DIRECTORY, O_DSYNC, O_EXCL, O_RDONLY, O_TRUNC, O_WRONLY, R_OK, W_OK } =
+const { O_APPEND, O_CREAT, O_DIRECTORY, O_DSYNC, O_EXCL, O_RDONLY, O_SYNC, O_TRUNC, O_WRONLY, R_OK, W_OK } =
   constants;
 /** The bits of the flags that hold the access mode. Node does not export it. Source: open(2). */
 const O_ACCMODE = 3;
@@ -23,7 +23,8 @@ interface OpenFile {
   readonly canRead: boolean;
   readonly canWrite: boolean;
   readonly appends: boolean;
-  readonly syncsWrites: boolean;
+  /** O_SYNC, O_DSYNC, which is one of its bits, or 0. */
+  readonly syncFlags: number;
   /** Position of the next read or write. */
   position: number;
 }
@@ -59,8 +60,7 @@ export class OpenFiles {
       canRead: access !== O_WRONLY,
       canWrite: access !== O_RDONLY,
       appends: (flags & O_APPEND) !== 0,
-      // O_SYNC includes this bit.
-      syncsWrites: (flags & O_DSYNC) !== 0,
+      syncFlags: flags & (O_SYNC | O_DSYNC),
       position: 0,
     });
     return descriptor;
@@ -104,16 +104,18 @@ export class OpenFiles {
       const offset = file.appends ? file.inode.size : (position ?? file.position);
       this.#files.write(file.inode, offset, bytes);
       if (position === null) file.position = offset + bytes.length;
-      if (file.syncsWrites) this.#pool.sync(file.inode);
+      const range = { offset, length: bytes.length };
+      if (file.syncFlags !== 0)
+        this.#pool.sync(file.inode, { range, isDataOnly: file.syncFlags === O_DSYNC });
     });
   }
 
-  /** `fdatasync` stores times and modes too, which Linux may do. */
   sync(descriptor: number, syscall: 'fsync' | 'fdatasync'): void {
     runSystemCall(syscall, {}, () => {
       // Standard output and standard error are pipes.
       if (isOutput(descriptor)) throw new FileSystemError('EINVAL');
-      this.#pool.sync(this.get(descriptor, syscall).inode);
+      const { inode } = this.get(descriptor, syscall);
+      this.#pool.sync(inode, { isDataOnly: syscall === 'fdatasync' && !(inode instanceof Folder) });
     });
   }
 

@@ -1,3 +1,4 @@
+import type { SyncScope } from '../../../sim/kernel/disk/change.ts';
 import type { PageCache } from '../../../sim/kernel/disk/page-cache.ts';
 import { Handle } from '../../sandbox/globals/timers.ts';
 import { keepContext } from '../process/drain-jobs.ts';
@@ -38,11 +39,11 @@ export class ThreadPool {
     else process.startTimer(delayMs, start);
   };
 
-  sync({ id }: Inode): void {
+  sync({ id }: Inode, scope: SyncScope): void {
     const error =
       this.#postponeResult === undefined
-        ? this.#cache.syncAndBlock(id, this.#process.kernelProcess)
-        : this.#cache.sync(id, this.#postponeResult());
+        ? this.#cache.syncAndBlock(id, scope, this.#process.kernelProcess)
+        : this.#cache.sync(id, scope, this.#postponeResult());
     if (error !== undefined) throw new FileSystemError(error);
   }
 

@@ -51,3 +51,39 @@ except OSError as error: print(error.strerror)'`;
     ['4 4096 1234', '4 4096 1234', '5 4092 2345', 'No space left on device', 'kept 4092 4096 4092'],
   );
 });
+
+testTraced(
+  'on a full disk holes and folders need space, and reserved ranges do not, also after a restart',
+  async (t) => {
+    const script = `put() { printf x | dd of=$1 bs=1 seek=$2 conv=notrunc 2>/dev/null && echo fits || echo fails; }
+    if [ -f sparse ]; then
+      echo $(put sparse 9000; put sparse 10; put reserved 9000; put ahead 0; put ahead 1; put freed 0; mkdir d 2>/dev/null || echo fails)
+    else
+      truncate -s 1M sparse; head -c 4096 /dev/zero 1<>sparse; fallocate -l 1M reserved
+      touch ahead; fallocate -nl 1M ahead; fallocate -l 1M freed; truncate -s 0 freed; sync
+    fi`;
+    const { log } = await run(
+      t,
+      script,
+      '{ at: 100, disk: { host: db1, full: true } }, { at: 200, crash: db1, until: 300 }',
+    );
+    t.deepEqual(
+      log.filter((line) => line.includes('prints')),
+      ['db1 prints fails fits fits fits fits fails fails'],
+    );
+  },
+);
+
+needs(TRACER, 'python3').serial(
+  'a power failure with too much mapped data makes the run undecided',
+  async (t) => {
+    const script = `[ -f a ] || python3 -Sc '
+import mmap, os
+file = os.open("a", os.O_RDWR | os.O_CREAT)
+for _ in range(257): os.write(file, b"x" * 2**20)
+os.fsync(file); mmap.mmap(file, 0)'`;
+    const { judged, seen } = await run(t, script, '{ at: 500, crash: db1, until: 600 }');
+    t.is(judged.rows.find(({ checker }) => checker === 'fully-simulated')?.verdict, 'undecided');
+    t.regex(seen, /a file with more than 256 MiB of data/);
+  },
+);

@@ -97,6 +97,8 @@ int main(int argc, char **argv) {
   CASE(lock, R(flock(W("a"), LOCK_EX)), R(flock(W("a"), LOCK_EX | LOCK_NB)))
   CASE(named_pipe, R(mkfifo("p", 0666)), N(S("p").st_mode); int fd = open("p", O_RDWR); write(fd, "x", 1), N(read(fd, text, 9)))
   CASE(watch, int fd = inotify_init(); R(inotify_add_watch(fd, "d", IN_CREATE)), W("d/n"), read(fd, text, 999), printf(" %s", ((struct inotify_event *)text)->name))
+  CASE(watch_and_read, int fd = inotify_init1(IN_NONBLOCK); R(inotify_add_watch(fd, ".", IN_CREATE | IN_MODIFY | IN_ATTRIB)), cat("a"), cat("d/b"), R(read(fd, text, 999)))
+  CASE(renamed_working_folder, chdir("d"), R(rename("../d", "../e")), cat("b"))
   CASE(socket_file, struct sockaddr_un a = { AF_UNIX, "s" }; int s = socket(AF_UNIX, SOCK_STREAM, 0), c = socket(AF_UNIX, SOCK_STREAM, 0);
        R(bind(s, (void *)&a, sizeof a)), R(bind(c, (void *)&a, sizeof a)), listen(s, 1), N(S("s").st_mode), R(connect(c, (void *)&a, sizeof a)), R(unlink("s")))
   return 0;

@@ -19,9 +19,9 @@ export function createFiles(t: ExecutionContext, files: Readonly<Record<string, 
 }
 
 /** Compiles a C file beside this one into a folder. */
-export function compileInto(folder: string, name: string): void {
+export function compileInto(folder: string, name: string, flags: readonly string[] = []): void {
   const source = join(repositoryRoot, 'test/systems/native/files', `${name}.c`);
-  execFileSync('cc', ['-D_GNU_SOURCE', '-w', '-o', join(folder, name), source]);
+  execFileSync('cc', ['-D_GNU_SOURCE', '-w', '-o', join(folder, name), source, ...flags]);
 }
 
 /** Runs a scenario as if its file were in `folder`. `lines` are what `app1` prints. */

@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { linkSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { chmodSync, linkSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { repositoryRoot } from '../../../tidy/repository.ts';
+import { runProject } from '../../services/run-project.ts';
 import { traced } from '../tracer/traced.ts';
 import { compileInto, createFiles, describeFiles, runIn } from './run-command.ts';
 
@@ -145,3 +146,51 @@ traced(
     t.true(first.lines.some((line) => /user user +0 2020-01-01 00:00:00\.000\d+ \+0000 e$/.test(line)));
   },
 );
+
+traced('each host can lock its own copy of a folder of the project', 'flock -V', async (t) => {
+  const services = shell('exec 9<data; flock -n 9 && echo locked; sleep 9', { hosts: 3 });
+  const { printed } = await runIn(createFiles(t, { 'data/a': '' }), { services });
+  t.is(printed.filter((line) => line.endsWith('locked')).length, 3);
+});
+
+traced('reading a file changes neither its status nor that of its folder', 'sh -c true', async (t) => {
+  const folder = createFiles(t, { 'a.py': '', b: '' });
+  chmodSync(join(folder, 'b'), 0o400);
+  const show = 'echo $(stat -c "%i %a %y" . a.py b)';
+  const { lines } = await runIn(folder, {
+    services: shell(`sleep 0.1; touch c; ${show}; cat a.py b; ${show}`),
+  });
+  t.is(lines.length, 2);
+  t.is(lines[0], lines[1]);
+});
+
+traced('a folder whose removal is lost comes back with its number and mode', 'sh -c true', async (t) => {
+  const services = shell('[ -d d ] || mkdir -m 777 d; sync; stat -c "%i %a" d; rmdir d; sleep 9');
+  const faults = [{ at: 100, until: 200, crash: 'app1', unsynced: 'lost' }];
+  const { lines } = await runIn(createFiles(t, {}), { services, faults });
+  t.is(lines.length, 2);
+  t.is(lines[0], lines[1]);
+});
+
+for (const [title, script, isDecided, ready] of [
+  ['changed after it was read', 'cat vendor/a; echo >vendor/a', true],
+  ['locked by a reader, shared', 'exec 3<vendor/a; flock -s 3', true],
+  ['locked by a reader, exclusively', 'exec 3<vendor/a; flock 3', false],
+  ['renamed and changed under a reader', 'exec 3<vendor/a; mv vendor/a b; echo >b', false],
+  [
+    'changed by another command under a reader',
+    'exec 3<vendor/a; touch b; sleep 0.5; cat <&3',
+    false,
+    'cp b vendor/a',
+  ],
+] as const)
+  traced(
+    `a run is ${isDecided ? 'decided' : 'undecided'} if a dependency is ${title}`,
+    'flock -V',
+    async (t) => {
+      const services = shell(`${script}; sleep 9`, ready && { ready: { command: ready } });
+      const { judged, seen } = await runProject(t, JSON.stringify({ services, end: 1000 }), { 'vendor/a': '' });
+      t.is(judged.rows.find(({ checker }) => checker === 'fully-simulated')?.verdict, isDecided ? undefined : 'undecided');
+      t.is(seen.includes('/srv/vendor/a while it is open'), !isDecided);
+    },
+  );

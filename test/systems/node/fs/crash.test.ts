@@ -172,3 +172,18 @@ console.log(longest > 100 ? 'long' : longest);`;
   t.deepEqual(await listOutputs(t, { client }, { end: 1000 }, 3), ['2']);
   t.deepEqual(await listOutputs(t, { client }, { faults, end: 30_000 }, 3), ['long']);
 });
+
+test('an unsynced append may leave zeros once the journal is committed', async (t) => {
+  const first = `fs.writeFileSync('/data/a', 'old', { flush: true }); fs.appendFileSync('/data/a', '++');`;
+  t.deepEqual(await listAfterCrash(t, first, { crashAt: 6000 }), ['a=old', 'a=old\0\0', 'a=old++']);
+});
+
+test('fdatasync after an overwrite does not make a rename safe', async (t) => {
+  const first = `${SYNC_AND_REPLACE} const file = await open('/data/a', 'r+'); await file.write('n'); await file.datasync();`;
+  t.deepEqual(await listAfterCrash(t, first), ['a=next', 'new=next']);
+});
+
+test('a write with O_SYNC leaves the other pages unsynced', async (t) => {
+  const first = `fs.writeFileSync('/data/a', 'x'.repeat(5000)); fs.writeFileSync('/data/a', 'y', { flag: 'rs+' });`;
+  t.deepEqual(await listAfterCrash(t, first), ['a=4096', 'a=5000']);
+});

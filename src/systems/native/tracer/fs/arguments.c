@@ -45,6 +45,11 @@ struct arguments get_arguments(const struct thread *thread) {
   }
 }
 
+/** Returns the descriptor that a call works on. Of two, that is the one to which it writes. */
+int get_target_descriptor(const struct thread *thread) {
+  return thread->call.number == SYS_splice || thread->call.number == SYS_copy_file_range ? thread->call.arg3 : thread->call.arg1;
+}
+
 /** Paths are passed in the unused part of the clock's page. Some stacks, such as Go's, have no room for them. */
 enum { PATH_OFFSET = 256 };
 

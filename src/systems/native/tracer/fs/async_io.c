@@ -144,7 +144,7 @@ static void complete_request(const struct request *request) {
   close(request->counter);
 }
 
-static void complete_when_durable(const struct request *request, ino_t inode) {
+static void complete_when_durable(const struct request *request, struct file_range range) {
   // Other syncs have the virtual id of their thread, which is larger.
   enum { MAX_SYNC_ID = 1 << 22 };
   static int last_id;
@@ -154,7 +154,7 @@ static void complete_when_durable(const struct request *request, ino_t inode) {
   kept->sync_id = last_id = last_id % MAX_SYNC_ID + 1;
   kept->next = syncing_requests;
   syncing_requests = kept;
-  add_record("sync", kept->sync_id, (int64_t)inode, 0);
+  ask_disk("sync", kept->sync_id, range);
 }
 
 /** Handles an answer of the simulator's disk. Returns false if it is not for an asynchronous request. */
@@ -213,14 +213,14 @@ static int check_request(struct thread *thread, const struct iocb *block, struct
   return block->aio_rw_flags & ~KNOWN_FLAGS ? -EOPNOTSUPP : 0;
 }
 
-/** Moves the bytes of a valid request, and returns its result. Sets `*to_sync` if a file must be durable before it completes. */
-static int64_t execute_request(struct thread *thread, const struct iocb *block, const struct stat *status, ino_t *to_sync) {
+/** Moves the bytes of a valid request, and returns its result. Sets in `*range` what must be durable before it completes. */
+static int64_t execute_request(struct thread *thread, const struct iocb *block, const struct stat *status, struct file_range *range) {
   const struct operation operation = operations[block->aio_lio_opcode];
-  if (operation.kind == SYNCS) return has_network() ? find_synced_inode(thread, (int)block->aio_fildes, to_sync) : 0;
+  if (operation.kind == SYNCS) return has_network() ? find_synced_file(thread, operation.call, (int)block->aio_fildes, range) : 0;
   const bool appends = operation.kind == WRITES && block->aio_rw_flags & RWF_APPEND;
   const struct registers call = { .number = operation.call, .arg1 = block->aio_fildes, .arg2 = block->aio_buf, .arg3 = block->aio_nbytes,
                                   .arg4 = (uint64_t)(appends ? status->st_size : block->aio_offset) };
-  const int error = operation.kind == WRITES ? prepare_async_write(thread, &call, block->aio_rw_flags, to_sync) : 0;
+  const int error = operation.kind == WRITES ? prepare_async_write(thread, &call, block->aio_rw_flags, range) : 0;
   if (error != 0) return error;
   const int64_t result = make_extra_call(thread, &call);
   if (result < 0) check_real_error((int)-result);
@@ -241,9 +241,9 @@ static int submit_request(struct thread *thread, uint64_t context, uint64_t entr
   if (error != 0) return error;
   struct request request = { .owner = ring.owner, .context = context, .event = { .data = block.aio_data, .obj = address } };
   if (block.aio_flags & IOCB_FLAG_RESFD) request.counter = duplicate_descriptor(thread, (int)block.aio_resfd);
-  ino_t to_sync = 0;
-  request.event.res = execute_request(thread, &block, &status, &to_sync);
-  if (to_sync != 0 && request.event.res >= 0) complete_when_durable(&request, to_sync);
+  struct file_range range = { 0 };
+  request.event.res = execute_request(thread, &block, &status, &range);
+  if (range.to_sync != 0 && request.event.res >= 0) complete_when_durable(&request, range);
   else complete_request(&request);
   return 0;
 }

@@ -4,10 +4,15 @@
 #include <sys/time.h>
 #include <time.h>
 
-/** Resolves a file whose attributes are to change. Those of an open file without a path stay as they are. */
+/** Resolves a file whose attributes are to change. Those of a pipe, or the like, stay as they are. */
 static int resolve_private(struct thread *thread, int folder, uint64_t address, int flags, struct place *place) {
+  struct stat status;
   int error = resolve_existing(thread, folder, address, flags, place);
-  return error != 0 || place->is_descriptor ? error : make_private(place);
+  if (error != 0 || !place->is_descriptor) return error ?: make_private(place);
+  // The undo log has kept a file whose name is gone.
+  if (skip_folder(place->path, host_folder) != NULL && stat(place->real, &status) == 0 && is_kept(&status))
+    format_kept_path(&status, place->real), place->is_descriptor = false;
+  return 0;
 }
 
 /** fchmodat(folder, path, mode) */
@@ -19,7 +24,7 @@ enum action emulate_chmod(struct thread *thread) {
   if (error != 0 || place.is_descriptor) return finish_call(thread, error);
   if (lstat(place.real, &status) == 0 && S_ISLNK(status.st_mode)) return finish_call(thread, -EOPNOTSUPP);
   // The real owner may be root, so no file gets the bits that would lend out its rights.
-  return finish_call(thread, to_result(chmod(place.real, call.a3 & ~(S_ISUID | S_ISGID))));
+  return finish_call(thread, to_result(chmod(place.real, call.a3 & ~(S_ISUID | S_ISGID | get_unchanged_bit(status.st_mode)))));
 }
 
 static bool keeps_owner(uint32_t id) {

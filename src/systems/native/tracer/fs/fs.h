@@ -2,6 +2,7 @@
 #pragma once
 #include "../tracer.h"
 #include "../shortages.h"
+#include "inodes.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -17,6 +18,17 @@
 
 /** The user that a server sees itself as. Must match /etc/passwd in ../../host-folder.ts. */
 enum { VIRTUAL_USER_ID = 1000 };
+
+/** The time of a file that no program has changed: 2020-01-01, when each run starts. */
+enum { START_SECONDS = 1577836800 };
+
+/** The part of a file that a call writes or syncs. A sync with the size 0 covers all of it. */
+struct file_range {
+  off_t offset, size;
+  /** The file's inode if the range must be durable when the call completes, or 0. */
+  ino_t to_sync;
+  bool is_data_only;
+};
 
 /** A resolved path. */
 struct place {
@@ -73,15 +85,25 @@ void read_position(struct thread *thread, int descriptor, off_t *position, int *
 
 /* copy_up.c */
 void add_placeholder(const char *original, const char *name, const char *folder);
+mode_t get_unchanged_bit(mode_t mode);
+void copy_to_open(struct place *place);
+void copy_entries(const char *real);
+int make_writable(struct place *place);
 int make_private(struct place *place);
 int make_folder_private(struct place *place);
 void make_tree_private(const char *real);
+
+/* lazy_files.c */
+bool is_lazy(const char *path, const struct stat *status);
+void report_early_readers(void);
+before_handler before_flock;
 
 /* landlock.c */
 void forbid_writes_elsewhere(void);
 
 /* arguments.c */
 struct arguments get_arguments(const struct thread *thread);
+int get_target_descriptor(const struct thread *thread);
 uint64_t pass_path(const char *real, size_t min_size);
 enum action run_with_path(struct thread *thread, const char *real, size_t min_size);
 enum action finish_lookup(struct thread *thread, int64_t result);
@@ -93,11 +115,9 @@ before_handler before_exec;
 void hide_real_name(pid_t tid, uint64_t address);
 
 /* status.c, listing.c */
-uint64_t get_inode_number(const struct stat *status);
-uint64_t find_inode_number(const struct stat *status);
-void renumber_inode(const struct stat *status, uint64_t number);
-void note_opening_for_reading(const struct stat *status);
-bool was_opened_for_reading(const struct stat *status);
+enum lifetime get_lifetime(const char *real);
+bool has_virtual_time(const struct stat *status);
+bool shows_original_time(const char *path);
 before_handler emulate_stat, emulate_statx, emulate_statfs, before_getdents;
 after_handler after_getdents;
 
@@ -107,12 +127,22 @@ int64_t create_socket_file(struct thread *thread, const char *name);
 int64_t find_socket_file(struct thread *thread, const char *name);
 before_handler emulate_chmod, emulate_chown, emulate_utimes, refuse_as_unsupported, refuse_as_missing;
 
-/* writes.c */
+/* writes.c, transfers.c */
 extern bool is_disk_full;
-before_handler before_file_write, before_splice, emulate_truncate, before_fallocate, emulate_sync;
-after_handler after_write, after_mmap;
-int prepare_async_write(struct thread *thread, const struct registers *call, int call_flags, ino_t *to_sync);
-int find_synced_inode(struct thread *thread, int descriptor, ino_t *inode);
+before_handler before_file_write, before_transfer, emulate_truncate, before_fallocate;
+after_handler after_write;
+bool find_disk_file(struct thread *thread, int descriptor, struct stat *status);
+bool find_written_file(struct thread *thread, int descriptor, struct stat *status);
+struct file_range accept_write(const struct stat *status, off_t offset, off_t size, int flags, bool may_be_short);
+int prepare_async_write(struct thread *thread, const struct registers *call, int call_flags, struct file_range *accepted);
+
+/* syncs.c */
+before_handler emulate_sync, emulate_msync, before_mprotect;
+after_handler after_mmap, after_mprotect;
+bool is_protection_call(const struct thread *thread);
+void ask_disk(const char *kind, int id, struct file_range range);
+enum action finish_when_durable(struct thread *thread, struct file_range range, int64_t result);
+int find_synced_file(struct thread *thread, uint64_t call, int descriptor, struct file_range *range);
 void finish_sync(int thread_id, int error);
 
 /* undo_log.c */

@@ -58,13 +58,13 @@ static size_t get_record_size(const struct entry *entry) {
 
 static void append_record(struct thread *thread, const struct place *folder, const struct entry *entry, struct buffer *output) {
   struct place place;
-  place.is_translated = false;
+  place.is_translated = false, place.real[0] = 0;
   struct stat status = { 0 };
   char target[PATH_MAX];
   if (join_path(place.path, folder->path, folder->path[1] == 0 ? "" : "/") && join_path(place.path, place.path, entry->name) &&
       read_link(thread, &place, target) >= 0)
     lstat(place.real, &status);
-  const struct record record = { get_inode_number(&status), entry->hash, get_record_size(entry), IFTODT(status.st_mode) };
+  const struct record record = { get_inode_number(&status, get_lifetime(place.real)), entry->hash, get_record_size(entry), IFTODT(status.st_mode) };
   char *bytes = memset(extend_buffer(output, record.size), 0, record.size);
   memcpy(bytes, &record, sizeof record);
   strcpy(bytes + sizeof record, entry->name);

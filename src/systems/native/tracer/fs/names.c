@@ -29,8 +29,9 @@ enum action emulate_mkdir(struct thread *thread) {
   const struct arguments call = get_arguments(thread);
   struct place place;
   int result = resolve_new(thread, call.a1, call.a2, &place);
+  if (result == 0 && is_disk_full && is_on_disk(place.path)) result = -ENOSPC;
   if (result == 0) result = to_result(mkdir(place.real, 0700));
-  if (result == 0) chmod(place.real, apply_umask(thread, call.a3));
+  if (result == 0) chmod(place.real, apply_umask(thread, call.a3 & ~S_ISUID));
   return finish_creation(thread, &place, result);
 }
 

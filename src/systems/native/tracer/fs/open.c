@@ -29,7 +29,7 @@ static int prepare_write(struct thread *thread, struct place *place, int flags) 
   if (is_harmless_device(&status)) return 0;
   // A server has no terminal.
   if (strcmp(place->path, "/dev/tty") == 0) return -ENXIO;
-  int error = make_private(place);
+  int error = make_writable(place);
   if (error == 0 && flags & O_TRUNC && is_on_disk(place->path) && S_ISREG(status.st_mode) && status.st_size > 0 &&
       access(place->real, W_OK) == 0 && keep_inode(place->real, &status))
     log_resize(&status, 0);
@@ -51,7 +51,7 @@ enum action before_open(struct thread *thread) {
   const bool has_status = place.exists && !is_installed(place.path) && stat(place.real, &status) == 0;
   // Opening a named pipe waits for its other end.
   thread->may_block = has_status && S_ISFIFO(status.st_mode);
-  if (has_status && S_ISREG(status.st_mode) && (flags & O_ACCMODE) == O_RDONLY) note_opening_for_reading(&status);
+  if (has_status) copy_to_open(&place);
   return place.is_translated ? run_with_path(thread, place.real, 0) : CONTINUE;
 }
 
@@ -64,6 +64,7 @@ enum action after_open(struct thread *thread, int64_t result) {
 static enum action run_with_existing(struct thread *thread, int folder, uint64_t address) {
   struct place place;
   int error = resolve_existing(thread, folder, address, 0, &place);
+  if (error == 0) copy_to_open(&place);
   return error != 0 ? finish_call(thread, error) : run_with_path(thread, place.real, 0);
 }
 
@@ -77,7 +78,7 @@ enum action before_inotify_add_watch(struct thread *thread) {
   struct place place;
   const int error = resolve_existing(thread, AT_FDCWD, thread->call.arg2, 0, &place);
   if (error != 0) return finish_call(thread, error);
-  if (is_writable(place.path)) make_private(&place);
+  if (is_writable(place.path) && make_private(&place) == 0) copy_entries(place.real);
   remember_watched_path(place.real);
   return run_with_existing(thread, AT_FDCWD, thread->call.arg2);
 }
@@ -106,7 +107,7 @@ enum action emulate_readlink(struct thread *thread) {
   // Such as `pipe:[123]`, with an inode number.
   char *bracket = place.is_descriptor && target[0] != '/' ? strchr(target, '[') : NULL;
   if (bracket != NULL && bracket[1] <= '9' && stat(place.real, &status) == 0)
-    size = bracket - target + sprintf(bracket, "[%lu]", get_inode_number(&status));
+    size = bracket - target + sprintf(bracket, "[%lu]", get_inode_number(&status, TRANSIENT));
   return return_bytes(thread, call.a3, target, size < (int)call.a4 ? size : (int)call.a4);
 }
 
@@ -120,6 +121,6 @@ enum action emulate_access(struct thread *thread) {
   if (stat(place.real, &status) != 0) return finish_call(thread, call.a4 & AT_SYMLINK_NOFOLLOW ? 0 : -errno);
   if (call.a3 & W_OK && !is_writable(place.path) && !place.is_descriptor && !is_harmless_device(&status))
     return finish_call(thread, -EROFS);
-  const bool is_private = skip_folder(place.real, host_folder) != NULL;
+  const bool is_private = skip_folder(place.real, host_folder) != NULL && !(status.st_mode & get_unchanged_bit(status.st_mode));
   return finish_call(thread, to_result(access(place.real, is_private ? call.a3 : call.a3 & ~W_OK)));
 }

@@ -2,70 +2,36 @@
 #include "fs.h"
 
 #include <linux/magic.h>
-#include <search.h>
-#include <stdlib.h>
 #include <sys/statfs.h>
 #include <sys/sysmacros.h>
 #include <time.h>
 
-enum { BLOCK_BYTES = 4096, DISK_BLOCKS = 1 << 24, DAY_SECONDS = 86400 };
+enum { DISK_BLOCKS = 1 << 24, DAY_SECONDS = 86400 };
 enum { DISK_DEVICE = 1, MEMORY_DEVICE = 3 };
-/** The time of a file that no program has changed: 2020-01-01, when each run starts. */
-enum { START_SECONDS = 1577836800 };
 
-struct inode {
-  dev_t device;
-  ino_t real_number;
-  uint64_t number;
-  bool was_opened_for_reading;
-};
-
-static int compare_inodes(const void *a, const void *b) {
-  return memcmp(a, b, offsetof(struct inode, number));
+/** @param real where the file is on the machine, or a text such as `pipe:[1]` */
+enum lifetime get_lifetime(const char *real) {
+  const char *path = skip_folder(real, host_folder);
+  if (path != NULL) return is_on_disk(path) ? LASTING : TRANSIENT;
+  return real[0] == '/' && skip_folder(real, "/proc") == NULL && strstr(real, " (deleted)") == NULL ? LASTING : TRANSIENT;
 }
 
-static struct inode *find_inode(const struct stat *status) {
-  static void *inodes;
-  struct inode key = { status->st_dev, status->st_ino, 0, false }, **found = tfind(&key, &inodes, compare_inodes);
-  if (found == NULL) found = tsearch(memcpy(malloc(sizeof key), &key, sizeof key), &inodes, compare_inodes);
-  return *found;
+/** The tracer gives a private file a virtual time, unless the change was its own or went through a mapping. */
+bool has_virtual_time(const struct stat *status) {
+  return status->st_mtime < time(NULL) - DAY_SECONDS;
 }
 
-/** Files are numbered in the order in which the program meets them. */
-uint64_t get_inode_number(const struct stat *status) {
-  static uint64_t last_number = 100;
-  struct inode *inode = find_inode(status);
-  if (inode->number == 0) inode->number = ++last_number;
-  return inode->number;
-}
-
-/** Returns 0 for a file that the program has not met. */
-uint64_t find_inode_number(const struct stat *status) {
-  return find_inode(status)->number;
-}
-
-/** For a new file, which may have the real number of a deleted one. With 0 it gets the next number. */
-void renumber_inode(const struct stat *status, uint64_t number) {
-  find_inode(status)->number = number;
-}
-
-/** Only such a file can have descriptors that must follow its copy; see early_readers.c. */
-void note_opening_for_reading(const struct stat *status) {
-  find_inode(status)->was_opened_for_reading = true;
-}
-
-bool was_opened_for_reading(const struct stat *status) {
-  return find_inode(status)->was_opened_for_reading;
+/** Python would compile every module anew if the time differed from that in its cache. */
+bool shows_original_time(const char *path) {
+  const char *extension = strrchr(path, '.');
+  return extension != NULL && strcmp(extension, ".py") == 0;
 }
 
 /** Whether a file's real modification time is one that the program may see. */
 static bool keeps_time(const struct place *place, const struct stat *status) {
   if (!S_ISREG(status->st_mode) && !S_ISDIR(status->st_mode) && !S_ISLNK(status->st_mode)) return false;
-  // The tracer has set a virtual time, unless the change was its own or went through a mapping.
-  if (skip_folder(place->path, host_folder) != NULL) return status->st_mtime < time(NULL) - DAY_SECONDS;
-  // Python would compile every module anew if the time differed from that in its cache.
-  const char *extension = strrchr(place->path, '.');
-  return extension != NULL && strcmp(extension, ".py") == 0;
+  const bool is_own = skip_folder(place->path, host_folder) != NULL && !(status->st_mode & get_unchanged_bit(status->st_mode));
+  return is_own ? has_virtual_time(status) : shows_original_time(place->path);
 }
 
 /** Sets `path` to where the file is on the machine. `real` may pass through a placeholder, and then the file is not private. */
@@ -98,7 +64,8 @@ static int get_status(struct thread *thread, int folder, uint64_t address, int f
   if (S_ISDIR(status->st_mode)) status->st_size = BLOCK_BYTES, status->st_nlink = 1;
   else if (status->st_nlink > 0 && skip_folder(place.path, host_folder) != NULL && is_kept(status)) status->st_nlink -= 1;
   show_as_terminal(status);
-  status->st_ino = get_inode_number(status);
+  status->st_mode &= ~get_unchanged_bit(status->st_mode);
+  status->st_ino = get_inode_number(status, get_lifetime(place.path));
   status->st_blksize = BLOCK_BYTES;
   status->st_blocks = (status->st_size + BLOCK_BYTES - 1) / BLOCK_BYTES * (BLOCK_BYTES / 512);
   to_view(place.path);

@@ -65,18 +65,24 @@ static __attribute__((format(printf, 2, 3))) char *add_change(size_t size, const
   return bytes + length;
 }
 
+/** A folder is created anew if its removal is undone, and then needs its number back. */
+static uint64_t find_folder_number(const struct stat *status) {
+  return S_ISDIR(status->st_mode) ? find_inode_number(status) : 0;
+}
+
 /** After a name was added or removed. `kind` is `create`, `link` or `unlink`. */
 void log_name(const char *kind, const struct place *place, const struct stat *status) {
   const ino_t folder = touch_folder(place);
   if (!is_on_disk(place->path)) return;
   const size_t size = strlen(place->path);
-  memcpy(add_change(size, "%s|%lu|%lu|%u|", kind, status->st_ino, folder, status->st_mode), place->path, size);
+  memcpy(add_change(size, "%s|%lu|%lu|%u|%lu|", kind, status->st_ino, folder, status->st_mode, find_folder_number(status)), place->path, size);
 }
 
 void log_creation(const struct place *place) {
   struct stat status;
   if (lstat(place->real, &status) != 0) return;
   renumber_inode(&status, 0);
+  if (S_ISREG(status.st_mode) && status.st_mode & S_ISVTX) chmod(place->real, status.st_mode & 0777);
   set_time(place->real, read_clock(CLOCK_REALTIME));
   log_name("create", place, &status);
 }
@@ -86,16 +92,17 @@ void log_rename(const struct place *from, const struct place *to, const struct s
   const ino_t folder = touch_folder(from), to_folder = touch_folder(to);
   if (!is_on_disk(to->path)) return;
   const size_t from_size = strlen(from->path) + 1, to_size = strlen(to->path);
-  char *paths = add_change(from_size + to_size, "rename|%lu|%lu|%lu|%lu|%u|", moved->st_ino, folder, to_folder,
-                           replaced == NULL ? 0 : replaced->st_ino, replaced == NULL ? 0 : replaced->st_mode);
+  const struct stat old = replaced == NULL ? (struct stat){ 0 } : *replaced;
+  char *paths = add_change(from_size + to_size, "rename|%lu|%lu|%u|%lu|%lu|%lu|", moved->st_ino, folder, old.st_mode, find_folder_number(&old),
+                           to_folder, old.st_ino);
   memcpy(paths, from->path, from_size);
   memcpy(paths + from_size, to->path, to_size);
 }
 
 /** Logs a change of contents, with the bytes that the file has between `start` and `end`. */
-static void log_contents(const char *kind, const struct stat *status, off_t start, off_t end, off_t number) {
+static void log_contents(const char *kind, const struct stat *status, off_t start, off_t end, off_t number, bool fills_hole) {
   const off_t old_end = end < status->st_size ? end : status->st_size, size = old_end > start ? old_end - start : 0;
-  char *old_bytes = add_change(size, "%s|%lu|%ld|%ld|%ld|", kind, status->st_ino, status->st_size, start, number), path[PATH_MAX];
+  char *old_bytes = add_change(size, "%s|%lu|%ld|%ld|%ld|%d|", kind, status->st_ino, status->st_size, start, number, fills_hole), path[PATH_MAX];
   format_kept_path(status, path);
   if (strcmp(path, pending_path) != 0) set_pending_time();
   strcpy(pending_path, path);
@@ -108,7 +115,12 @@ static void log_contents(const char *kind, const struct stat *status, off_t star
 
 /** Before a write to a kept file. */
 void log_write(const struct stat *status, off_t offset, off_t length) {
-  log_contents("write", status, offset, offset + length, length);
+  bool fills_hole = false;
+  for (off_t at = offset - offset % BLOCK_BYTES; at - offset < length && !fills_hole; at += BLOCK_BYTES)
+    fills_hole = (get_block_marks(status, at) & (SKIPPED | WRITTEN)) == SKIPPED;
+  mark_blocks(status, SKIPPED, status->st_size, offset - offset % BLOCK_BYTES);
+  if (fills_hole) mark_blocks(status, WRITTEN, offset, offset + length);
+  log_contents("write", status, offset, offset + length, length, fills_hole);
 }
 
 /** Returns where the hole at the end of a kept file begins, but at least `start`. */
@@ -125,5 +137,7 @@ static off_t find_end_of_data(const struct stat *status, off_t start) {
 
 /** Before the size of a kept file is set. The old size brings back a hole at the end, such as reserved space. */
 void log_resize(const struct stat *status, off_t size) {
-  log_contents("resize", status, size, size < status->st_size ? find_end_of_data(status, size) : size, 0);
+  if (size > status->st_size) mark_blocks(status, SKIPPED, status->st_size, size);
+  else mark_blocks(status, FREED, size, INT64_MAX);
+  log_contents("resize", status, size, size < status->st_size ? find_end_of_data(status, size) : size, 0, false);
 }

@@ -70,8 +70,8 @@ static const char *on_two_names(struct thread *thread, const char *verb) {
 
 static const char *on_descriptor(struct thread *thread, const char *verb) {
   struct stat status;
-  if (!stat_descriptor(thread, (int)thread->call.arg1, &status) || !(S_ISREG(status.st_mode) || S_ISDIR(status.st_mode))) return NULL;
-  if (is_stderr(&status) || !read_descriptor_path(thread, (int)thread->call.arg1, call.path) || strstr(call.path, " (deleted)") != NULL) return NULL;
+  if (!stat_descriptor(thread, get_target_descriptor(thread), &status) || !(S_ISREG(status.st_mode) || S_ISDIR(status.st_mode))) return NULL;
+  if (is_stderr(&status) || !read_descriptor_path(thread, get_target_descriptor(thread), call.path) || strstr(call.path, " (deleted)") != NULL) return NULL;
   to_view(call.path);
   call.size = S_ISREG(status.st_mode) ? status.st_size : 0;
   return verb;
@@ -80,7 +80,7 @@ static const char *on_descriptor(struct thread *thread, const char *verb) {
 static const char *on_contents(struct thread *thread, bool writes, bool has_offset) {
   int flags;
   if (on_descriptor(thread, "") == NULL || !matches(call.path, writes)) return NULL;
-  read_position(thread, (int)thread->call.arg1, &call.offset, &flags);
+  read_position(thread, get_target_descriptor(thread), &call.offset, &flags);
   if (has_offset && (off_t)thread->call.arg4 >= 0) call.offset = (off_t)thread->call.arg4;
   return !writes ? "read" : flags & O_APPEND ? "append" : "write";
 }
@@ -107,6 +107,7 @@ static const char *describe_call(struct thread *thread) {
     case SYS_open: case SYS_openat: case SYS_creat: return on_open(thread);
     case SYS_read: case SYS_readv: return on_contents(thread, false, false);
     case SYS_pread64: case SYS_preadv: case SYS_preadv2: return on_contents(thread, false, true);
+    case SYS_sendfile: case SYS_splice: case SYS_copy_file_range:
     case SYS_write: case SYS_writev: return on_contents(thread, true, false);
     case SYS_pwrite64: case SYS_pwritev: case SYS_pwritev2: return on_contents(thread, true, true);
     case SYS_truncate: return on_name(thread, "resize", 0);

@@ -229,8 +229,6 @@ static void rebuild(struct entry *entry) {
     return;
   }
   if (entry->is_missing) create(entry);
-  if (entry->inode != entry->status.st_ino)
-    renumber_inode(&(struct stat){ .st_dev = entry->status.st_dev, .st_ino = entry->inode }, entry->virtual_inode);
   for_each(child, entry->children) rebuild(child);
   if (!entry->may_differ) return;
   if (S_ISREG(entry->status.st_mode)) restore_file(entry);
@@ -240,4 +238,8 @@ static void rebuild(struct entry *entry) {
 void restore_folder(void) {
   prune(AT_FDCWD, get_snapshot()->folder);
   rebuild(get_snapshot()->folder);
+  // This comes last, since the table of inodes is one of the files.
+  for (const struct entry *entry = get_snapshot()->owners; entry != NULL; entry = entry->next_owner)
+    if (entry->inode != entry->status.st_ino)
+      renumber_inode(&(struct stat){ .st_dev = entry->status.st_dev, .st_ino = entry->inode }, entry->virtual_inode);
 }

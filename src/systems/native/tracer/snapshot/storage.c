@@ -8,7 +8,7 @@ struct storage_chunk {
   struct storage_chunk *next;
   size_t size, used;
 };
-enum { FIRST_CHUNK_BYTES = 1 << 20, CHUNK_BYTES = 16 << 20, ALIGNMENT = 32, BLOCK_BYTES = 64 << 10, MIN_HOLE_BYTES = 32 << 10 };
+enum { FIRST_CHUNK_BYTES = 1 << 20, CHUNK_BYTES = 16 << 20, ALIGNMENT = 32, READ_BYTES = 64 << 10, MIN_HOLE_BYTES = 32 << 10 };
 /** A larger snapshot would cost more than it saves. */
 static const uint64_t MAX_SNAPSHOT_BYTES = 2ull << 30;
 
@@ -71,8 +71,8 @@ char *read_text(const char *path_format, ...) {
   const int fd = open(path, O_RDONLY | O_CLOEXEC);
   require(fd >= 0, "read /proc");
   text.size = 0;
-  for (ssize_t size = 1; size > 0; text.size -= BLOCK_BYTES - (size > 0 ? size : 0))
-    size = read(fd, extend_buffer(&text, BLOCK_BYTES), BLOCK_BYTES);
+  for (ssize_t size = 1; size > 0; text.size -= READ_BYTES - (size > 0 ? size : 0))
+    size = read(fd, extend_buffer(&text, READ_BYTES), READ_BYTES);
   close(fd);
   *extend_buffer(&text, 1) = 0;
   return text.bytes;
@@ -110,9 +110,9 @@ void save_memory(struct memory_part **parts, uint64_t start, const char *bytes, 
   }
 }
 
-/** Reads up to BLOCK_BYTES of a file that has `size` bytes, and fills the last page with zeros. */
+/** Reads up to READ_BYTES of a file that has `size` bytes, and fills the last page with zeros. */
 static size_t read_block(int fd, char *block, size_t offset, size_t size) {
-  const size_t length = size - offset < BLOCK_BYTES ? size - offset : BLOCK_BYTES;
+  const size_t length = size - offset < READ_BYTES ? size - offset : READ_BYTES;
   require(pread(fd, block, length, offset) == (ssize_t)length, "read one of its files");
   memset(block + length, 0, -length % PAGE_BYTES);
   return length;
@@ -122,21 +122,21 @@ static size_t read_block(int fd, char *block, size_t offset, size_t size) {
 static size_t skip_holes(int fd, size_t offset, size_t size) {
   const off_t data = lseek(fd, offset, SEEK_DATA);
   if (data < 0) return errno == ENXIO ? size : offset;
-  return data - data % BLOCK_BYTES;
+  return data - data % READ_BYTES;
 }
 
 /** Returns the first block from `offset` on in which the file or the saved contents have data. */
 static size_t skip_shared_holes(int fd, size_t offset, struct contents contents) {
   const size_t end = skip_holes(fd, offset, contents.size);
   while (offset < end && contents.pages[offset / PAGE_BYTES] == NULL) offset += PAGE_BYTES;
-  return offset < end ? offset - offset % BLOCK_BYTES : end;
+  return offset < end ? offset - offset % READ_BYTES : end;
 }
 
 struct contents save_contents(int fd) {
-  _Alignas(ALIGNMENT) char block[BLOCK_BYTES];
+  _Alignas(ALIGNMENT) char block[READ_BYTES];
   const size_t size = lseek(fd, 0, SEEK_END);
   const struct contents contents = { size, keep((size / PAGE_BYTES + 1) * sizeof(char *)) };
-  for (size_t offset = 0; (offset = skip_holes(fd, offset, size)) < size; offset += BLOCK_BYTES)
+  for (size_t offset = 0; (offset = skip_holes(fd, offset, size)) < size; offset += READ_BYTES)
     for (size_t at = 0, length = read_block(fd, block, offset, size); at < length; at += PAGE_BYTES)
       if (!are_pages_equal(block + at, zeros)) contents.pages[(offset + at) / PAGE_BYTES] = keep_copy(block + at, PAGE_BYTES);
   return contents;
@@ -144,10 +144,10 @@ struct contents save_contents(int fd) {
 
 /** Writes the pages that differ. Returns whether anything did. */
 bool restore_contents(int fd, struct contents contents) {
-  _Alignas(ALIGNMENT) char block[BLOCK_BYTES];
+  _Alignas(ALIGNMENT) char block[READ_BYTES];
   bool has_differed = (size_t)lseek(fd, 0, SEEK_END) != contents.size;
   if (has_differed) require(ftruncate(fd, contents.size) == 0, "restore the size of a file");
-  for (size_t offset = 0; (offset = skip_shared_holes(fd, offset, contents)) < contents.size; offset += BLOCK_BYTES)
+  for (size_t offset = 0; (offset = skip_shared_holes(fd, offset, contents)) < contents.size; offset += READ_BYTES)
     for (size_t at = 0, length = read_block(fd, block, offset, contents.size); at < length; at += PAGE_BYTES) {
       const char *page = contents.pages[(offset + at) / PAGE_BYTES] ?: zeros;
       if (are_pages_equal(block + at, page)) continue;
