@@ -81,7 +81,7 @@ export class ProgramLog {
         return true;
       case 'early-reader':
         kernel.refuseCall(
-          `locking or changing ${readText()} while it is open for reading is not simulated, since it is a dependency or very large; touch it in prepare`,
+          `locking or changing ${readText()} while it is open for reading is not simulated, since it is a dependency, a module or very large; touch it in prepare`,
         );
         return true;
       case 'spin':

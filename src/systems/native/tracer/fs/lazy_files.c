@@ -1,5 +1,5 @@
 /**
- * Dependencies and very large files are copied only when they change, since a copy at each first open would cost too much.
+ * Dependencies, modules and very large files are copied only when they change, since a copy at each first open would cost too much.
  * Whoever has the original open by then would miss the change, so the run becomes undecided.
  */
 #include "fs.h"
@@ -11,12 +11,13 @@
 /** @param path of the view */
 bool is_lazy(const char *path, const struct stat *status) {
   static const char *const folders[] = { "/node_modules/", "/site-packages/", "/vendor/", "/venv/", "/.venv/", "/home/user/." };
-  static const char *const libraries[] = { "*.so", "*.so.[0-9]*", "*.node", "*.jar" };
+  // Scripts of other languages are missing here, since some lock their own file.
+  static const char *const modules[] = { "*.so", "*.so.[0-9]*", "*.node", "*.jar", "*.class", "*.pyc", "*.[jt]s", "*.[cm][jt]s" };
   const off_t max_copied_size = 64 << 20;
   for (size_t i = 0; i < sizeof folders / sizeof *folders; i++)
     if (strstr(path, folders[i]) != NULL) return true;
-  for (size_t i = 0; i < sizeof libraries / sizeof *libraries; i++)
-    if (fnmatch(libraries[i], path, 0) == 0) return true;
+  for (size_t i = 0; i < sizeof modules / sizeof *modules; i++)
+    if (S_ISREG(status->st_mode) && fnmatch(modules[i], path, 0) == 0) return true;
   return status->st_size > max_copied_size;
 }
 
