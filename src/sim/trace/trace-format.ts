@@ -58,7 +58,11 @@ export const COMMON_NOTES: VariantTable<CommonNote> = {
     fields: { matter: text, outcome: { ...text, toJson: JSON.parse } },
     format: ({ matter, outcome }) => `decides ${matter}: ${outcome}`,
   },
-  'not-simulated': { code: 0x70, fields: { text, isLenient: optional(trueIfPresent) }, format: (note) => note.text },
+  'not-simulated': {
+    code: 0x70,
+    fields: { text, isLenient: optional(trueIfPresent) },
+    format: (note) => note.text,
+  },
   warned: {
     code: 0x71,
     fields: { text, cause: optional(oneOf(['no-peer', 'restart'])) },

@@ -26,6 +26,8 @@ export interface ByteHolder<C extends Change> {
  */
 const METADATA_DELAY_MS = 5000;
 const CONTENTS_DELAY_MS = 30_000;
+/** A periodic commit is not placed right after a write, where it would come between any append and its sync. */
+const MIN_COMMITTED_AGE_MS = 100;
 
 type CacheMachine = Pick<Machine, 'now' | 'dice' | 'startTimer' | 'host' | 'monitor'>;
 
@@ -80,9 +82,10 @@ export class PageCache<C extends Change> {
     const { now, dice } = this.#machine;
     const cached = [...this.#writes.values()].flat();
     const pending = [...this.#inFlight, this.#metadata, cached].flat();
-    // The periodic commit needs no timer here, since only a power failure shows what it has done to sizes.
+    // Once the periodic commits have begun, the last one may have been at any moment.
+    const commitTick = now < METADATA_DELAY_MS ? 0 : now - MIN_COMMITTED_AGE_MS;
     const committed = cached.filter(
-      ({ number, tick }) => number <= this.#committedCount || tick < now - (now % METADATA_DELAY_MS),
+      ({ number, tick }) => number <= this.#committedCount || tick < commitTick,
     );
     const chosen =
       unsynced === 'lost' || this.#disk.isStalled

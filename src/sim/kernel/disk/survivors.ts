@@ -67,10 +67,13 @@ export function chooseSurvivors<C extends Change>(
   const journaled = new Set<Change>(changes.slice(0, firstLost && changes.indexOf(firstLost)));
   for (const appends of files.map((writes) => writes.filter(isAppend))) {
     // ext4 journals the size at once only within a block that it has allocated. Source: Linux, ext4_da_write_end.
-    const blockEnd = roundUpToBlock(appends[0]?.oldSize ?? 0);
+    const size = appends
+      .flatMap((one) => ranges.get(one) ?? [])
+      .reduce((end, { offset, length }) => Math.max(end, offset + length), appends[0]?.oldSize ?? 0);
+    const blockEnd = roundUpToBlock(size);
     const last = appends.findLast((one) => one.offset < blockEnd && committed.has(one) && journaled.has(one));
-    if (last !== undefined && !ranges.has(last) && blockEnd !== appends[0]?.oldSize && dice.below(2) === 0)
-      ranges.set(last, [{ offset: Math.min(blockEnd, last.offset + last.length), length: 0 }]);
+    const offset = last === undefined ? 0 : Math.min(blockEnd, last.offset + last.length);
+    if (last && offset > size && dice.below(2) === 0) getList(ranges, last).push({ offset, length: 0 });
   }
   return changes.flatMap((change): Survivor<C>[] => {
     const parts = ranges.get(change);

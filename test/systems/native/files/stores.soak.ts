@@ -22,7 +22,8 @@ async function findFailure(t: ExecutionContext, folder: string, db: object, fiel
   for (let seed = 1; seed <= 20; seed += 1) {
     const { judged } = await runInMacrotask(() => runAndJudge(build(seed)));
     const rows = judged.rows.filter(({ met }) => !met);
-    if (rows.length > 0) return rows.map((row) => `seed ${seed}: ${row.checker} ${row.verdict}: ${row.seen}`).join('\n');
+    if (rows.length > 0)
+      return rows.map((row) => `seed ${seed}: ${row.checker} ${row.verdict}: ${row.seen}`).join('\n');
   }
   return '';
 }
@@ -35,20 +36,35 @@ for (const [library, mode, failure] of [
   ['sqlite3', '"WAL"'],
   ['sqlite3', '"DELETE"'],
 ] as const)
-  tracedSerially(`${library} in the mode ${mode} ${failure ? 'fails' : 'passes'}`, `cc -shared -o /dev/null -l${library}`, async (t) => {
-    const folder = createFiles(t, {});
-    compileInto(folder, 'embedded-store', [`-D${library}`, `-DMODE=${mode}`, `-l${library}`]);
-    t.regex(await findFailure(t, folder, { command: './embedded-store' }), failure ?? /^$/);
-  });
+  tracedSerially(
+    `${library} in the mode ${mode} ${failure ? 'fails' : 'passes'}`,
+    `cc -shared -o /dev/null -l${library}`,
+    async (t) => {
+      const folder = createFiles(t, {});
+      compileInto(folder, 'embedded-store', [`-D${library}`, `-DMODE=${mode}`, `-l${library}`]);
+      t.regex(await findFailure(t, folder, { command: './embedded-store' }), failure ?? /^$/);
+    },
+  );
 
-tracedSerially('Redis that never syncs does not start after some power failure', 'redis-server --version', async (t) => {
-  const db = { command: 'redis-server --port 7000 --appendonly yes --appendfsync no' };
-  const fields = { swarm: { rounds: 6, faults: ['crash'] }, expect: { 'acknowledged-writes': 'unchecked' } };
-  t.regex(await findFailure(t, createFiles(t, {}), db, fields), /recovery broken/);
-});
+tracedSerially(
+  'Redis that never syncs does not start after some power failure',
+  'redis-server --version',
+  async (t) => {
+    const db = { command: 'redis-server --port 7000 --appendonly yes --appendfsync no' };
+    const fields = {
+      swarm: { rounds: 6, faults: ['crash'] },
+      expect: { 'acknowledged-writes': 'unchecked' },
+    };
+    t.regex(await findFailure(t, createFiles(t, {}), db, fields), /recovery broken/);
+  },
+);
 
 tracedSerially('three hosts of Tarantool start in its default folder', 'tarantool --version', async (t) => {
-  const folder = createFiles(t, { 'start.lua': "box.cfg{ listen = 3301 } io.stderr:write('has started\\n')" });
-  const { printed } = await runIn(folder, { services: { app: { hosts: 3, command: 'tarantool start.lua' } } });
+  const folder = createFiles(t, {
+    'start.lua': "box.cfg{ listen = 3301 } io.stderr:write('has started\\n')",
+  });
+  const { printed } = await runIn(folder, {
+    services: { app: { hosts: 3, command: 'tarantool start.lua' } },
+  });
   t.is(printed.filter((line) => line.endsWith('has started')).length, 3);
 });

@@ -189,8 +189,13 @@ for (const [title, script, isDecided, ready] of [
     'flock -V',
     async (t) => {
       const services = shell(`${script}; sleep 9`, ready && { ready: { command: ready } });
-      const { judged, seen } = await runProject(t, JSON.stringify({ services, end: 1000 }), { 'vendor/a': '' });
-      t.is(judged.rows.find(({ checker }) => checker === 'fully-simulated')?.verdict, isDecided ? undefined : 'undecided');
+      const { judged, seen } = await runProject(t, JSON.stringify({ services, end: 1000 }), {
+        'vendor/a': '',
+      });
+      t.is(
+        judged.rows.find(({ checker }) => checker === 'fully-simulated')?.verdict,
+        isDecided ? undefined : 'undecided',
+      );
       t.is(seen.includes('/srv/vendor/a while it is open'), !isDecided);
     },
   );
