@@ -1,6 +1,8 @@
 /**
  * Keeps one fresh value at a time half replicated. From the moment at which it first travels between two servers, each
  * packet that carries it arrives late. TCP keeps the order of its connection, and other connections go on.
+ *
+ * A value that returns to its first sender is probably the reply to a read. Holding that lets the next write overtake it.
  */
 
 import type { Dice } from '../../../base/lib/random.ts';
@@ -15,6 +17,9 @@ interface Write {
   readonly key: Key | undefined;
   readonly value: string | undefined;
   readonly pattern: RegExp | undefined;
+  firstSender?: number;
+  /** Whether it has travelled to a host that could have been made to wait. */
+  hasHadTurn?: true;
 }
 
 interface Hold extends Write {
@@ -48,7 +53,7 @@ export class ValueHolds {
 
   /** Returns how many ticks a packet from another server has to wait. */
   delay(kernel: Kernel, sender: number, data: string, endTick: number): number {
-    if (this.ticksByHost.has(kernel.host)) this.#beginHold(kernel, sender, data, endTick);
+    if (this.ticksByHost.size > 0) this.#beginHold(kernel, sender, data, endTick);
     const [hold, { host, now }] = [this.#hold, kernel];
     const ms = hold ? hold.from + hold.ticks - now : 0;
     if (!hold || ms <= 0 || hold.free.includes(host)) return 0;
@@ -64,15 +69,18 @@ export class ValueHolds {
     const carried = this.#fresh.filter(({ pattern }) => pattern && data.search(pattern) >= 0);
     this.#hasSeenValue ||= carried.length > 0;
     const isOpaque = !this.#hasSeenValue && this.#fresh.length === FRESH_WRITES;
-    const writes = isOpaque ? this.#fresh.slice(0, 1) : carried;
-    const [write] = writes;
-    if (write === undefined) return;
-    this.#fresh = this.#fresh.filter((other) => !writes.includes(other));
-    const ticks = this.ticksByHost.get(host) ?? 0;
+    const unsent = (isOpaque ? this.#fresh : carried).filter(({ hasHadTurn }) => !hasHadTurn);
+    for (const one of carried) one.firstSender ??= sender;
+    const [write = carried.find(({ firstSender }) => firstSender === host)] = unsent;
+    const ticks = this.ticksByHost.get(host);
+    if (write === undefined || ticks === undefined) return;
+    for (const one of unsent) one.hasHadTurn = true;
     // The rest between two holds lets all that has waited behind the first one pass.
     if ((this.#hold && now < this.#hold.from + 2 * this.#hold.ticks) || now + ticks > endTick) return;
+    const isReply = write.firstSender === host;
+    if (isReply && this.#dice.below(4) > 0) return;
     // The sender may only be a coordinator, which keeps no copy.
-    const free = this.ticksByHost.size > 1 ? this.#dice.pick([[sender], [sender, host]]) : [];
+    const free = this.ticksByHost.size > 1 && !isReply ? this.#dice.pick([[sender], [sender, host]]) : [];
     this.#hold = {
       ...write,
       ...(isOpaque && { pattern: undefined }),
@@ -83,6 +91,6 @@ export class ValueHolds {
       waiting: new Set(),
     };
     // Otherwise the writes go on, and can overtake this one or meet the held link.
-    if (write.key && !isOpaque && this.#dice.below(3) > 0) this.#onHold(write.key, now + ticks);
+    if (write.key && !isOpaque && !isReply && this.#dice.below(3) > 0) this.#onHold(write.key, now + ticks);
   }
 }

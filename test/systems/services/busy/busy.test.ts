@@ -39,9 +39,9 @@ const HOLDS = '{ at: 10, withhold: all, for: 20, until: 900 }';
 function runBusy(
   t,
   store: string,
-  { hosts = 3, fault = HOLDS, model = 'linearizable', workload = 'clients: 6, once: 2/3' } = {},
+  { hosts = 3, others = '', fault = HOLDS, model = 'linearizable', workload = 'clients: 6, once: 2/3' } = {},
 ) {
-  const text = `services: { db: { file: store.js, hosts: ${hosts}, port: 80, env: { PEERS: '\${others:{host}}' } } }
+  const text = `services: { db: { file: store.js, hosts: ${hosts}, port: 80, env: { PEERS: '\${others:{host}}' } }${others} }
 timeFrom: ready
 network: { latency: 1 }
 workload: { ${workload}, every: 300, tcp: { put: '{key} {value}', read: '{key}' } }
@@ -114,4 +114,27 @@ serve((key, value) => value ? (values.has(key) || values.set(key, value)) && 'OK
 test('a burst leaves alone a host that has no client', async (t) => {
   const store = formatQuorum(`if (me === 'db3') ${LOCAL_READ} ${formatRead('await')}`);
   t.is((await runBusy(t, store, { workload: 'clients: 2, coordinator: one, once: 2/3' })).unmet, '');
+});
+
+test('a write overtakes the held reply to a read, which then fills a cache', async (t) => {
+  const store = `${SERVE}
+const socket = require('node:dgram').createSocket('udp4').bind(81), waiting = [], cache = new Map();
+socket.on('message', (bytes, { address }) => {
+  const [id, key, value] = JSON.parse(bytes);
+  if (key === null) return waiting[id](value);
+  if (value) values.set(key, value);
+  socket.send(JSON.stringify([id, null, value ? 'OK' : values.get(key)]), 81, address);
+});
+const ask = (...request) => new Promise((resolve) => socket.send(JSON.stringify([waiting.push(resolve) - 1, ...request]), 81, 'data'));
+serve((key, value) => (!value && cache.get(key)) || ask(key, value).then((reply) => (cache.set(key, !value && reply), reply)));`;
+  const options = {
+    hosts: 1,
+    others: ', data: { file: store.js }',
+    workload: 'target: db, clients: 4, once: 2/3',
+  };
+  t.is((await runBusy(t, store, { ...options, fault: '' })).unmet, '');
+  t.regex(
+    (await runBusy(t, store, { ...options, fault: HOLDS.replace('all', 'db1') })).unmet,
+    /register broken/,
+  );
 });
