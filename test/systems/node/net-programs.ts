@@ -257,4 +257,30 @@ export const PROGRAMS: Readonly<Record<string, string>> = {
     controller.abort();
     const [{ code }] = await Promise.all([next(request, 'error'), next(stream.resume(), 'close')]);
     return [code, stream.rstCode];`,
+  ...Object.fromEntries(
+    Object.entries({
+      'a large body': 'stream.end(Buffer.alloc(300000))',
+      'trailers at once': `stream.respond({}, { waitForTrailers: true }); stream.on('wantTrailers', () => stream.sendTrailers({ a: 1 })).end('a')`,
+      'late trailers': `stream.respond({}, { waitForTrailers: true }); stream.on('wantTrailers', () => hasData.then(() => stream.sendTrailers({ a: 1 }))).end('a')`,
+      'data before close': `stream.write('a'); stream.end('b'); stream.close()`,
+      'a graceful GOAWAY': `stream.session.close(); session.once('goaway', () => stream.end('a'))`,
+      'a GOAWAY with an error': 'stream.session.goaway(11)',
+      'a refused stream': 'stream.close(7)',
+      'a destroyed session': `stream.write('a'); hasData.then(() => stream.session.destroy())`,
+      'a short body': `stream.respond({ 'content-length': 9 }); stream.write('a'); hasData.then(() => stream.end())`,
+      'a body of its stated length': `stream.respond({ 'content-length': 1 }); stream.end('a')`,
+      'a refused connection': '',
+    }).map(([name, serve]) => [
+      `a client of HTTP/2 sees ${name}`,
+      `const server = http2.createServer().on('stream', (stream) => { stream.on('error', () => {}); ${serve} });
+      const port = await listen(server);
+      if (${serve === ''}) await next(server.close(), 'close');
+      const session = http2.connect('http://' + HOST + ':' + port).on('error', () => {});
+      const request = session.request(), hasData = next(request, 'data'), seen = [0];
+      request.on('data', ({ length }) => seen[0] += length);
+      for (const event of ['response', 'trailers', 'aborted', 'end', 'error']) request.on(event, (detail) => seen.push(detail?.code ?? event));
+      await next(request, 'close');
+      return seen;`,
+    ]),
+  ),
 };

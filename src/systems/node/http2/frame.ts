@@ -77,6 +77,9 @@ function toWord(number: number): Buffer {
   return word;
 }
 
+/** Far more than Node accepts by default. */
+const MAX_HEADER_BYTES = 1 << 20;
+
 /** Reassembles frames from the chunks of a byte stream. */
 export class FrameReader {
   readonly #decodeHeaders = loadCodecs().createHeaderDecoder();
@@ -130,6 +133,7 @@ export class FrameReader {
         };
         return has(FLAG.endHeaders) ? this.#endBlock(stream) : undefined;
       case TYPE.continuation:
+        if (this.#block.bytes.length > MAX_HEADER_BYTES) throw new Error('the headers are too large');
         this.#block.bytes = Buffer.concat([this.#block.bytes, data]);
         return has(FLAG.endHeaders) ? this.#endBlock(stream) : undefined;
       case TYPE.reset:

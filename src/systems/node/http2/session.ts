@@ -58,6 +58,8 @@ export class Session extends EventEmitter {
   /** By stream, with 0 for the connection: the received bytes that have not been returned to the peer's window. */
   readonly #usedWindows = new Map<number, number>();
   #lastPeerStreamId = 0;
+  #hasConnected: boolean;
+  #hasGoaway = false;
   readonly #streams = new Map<number, SessionStream>();
   readonly #pendingPings: { readonly sentAt: number; readonly payload: Buffer; readonly callback: OnPing }[] =
     [];
@@ -77,10 +79,17 @@ export class Session extends EventEmitter {
       for (const frame of this.#read(bytes)) if (!this.destroyed) this.#receive(frame);
     });
     socket.on('end', () => this.destroy());
-    socket.on('error', (error: Error) => this.destroy(error));
+    socket.on('error', (error: NodeJS.ErrnoException) =>
+      this.destroy(error.code === 'ECONNRESET' && this.#hasGoaway ? undefined : error),
+    );
     socket.on('close', () => this.destroy());
     socket.on('timeout', () => this.emit('timeout'));
-    if (socket.connecting) socket.once('connect', () => this.emit('connect', this, socket));
+    this.#hasConnected = !socket.connecting;
+    if (socket.connecting)
+      socket.once('connect', () => {
+        this.#hasConnected = true;
+        this.emit('connect', this, socket);
+      });
     else process.addImmediate(() => this.emit('connect', this, socket));
     if (role === 'client') socket.write(CLIENT_PREFACE);
     const data = getPackedSettings({ enablePush: false, initialWindowSize: RECEIVE_WINDOW_BYTES });
@@ -158,11 +167,25 @@ export class Session extends EventEmitter {
     if (this.#streams.size === 0) this.destroy();
   }
 
-  destroy(error?: Error): void {
+  destroy(reason?: Error | number, code?: number): void {
+    const error = typeof reason === 'number' ? toSessionError(reason) : (reason ?? undefined);
+    const sentCode =
+      typeof reason === 'number' ? reason : (code ?? (error && constants.NGHTTP2_INTERNAL_ERROR));
+    if (sentCode && !this.destroyed) this.goaway(sentCode);
+    this.#end(error, sentCode);
+  }
+
+  /** @param code the one with which its streams are reset */
+  #end(error: Error | undefined, code: number = constants.NGHTTP2_CANCEL): void {
     if (this.destroyed) return;
     this.destroyed = true;
     this.closed = true;
-    for (const stream of [...this.#streams.values()]) stream.abort(constants.NGHTTP2_CANCEL);
+    const streamError = this.#hasConnected
+      ? error
+      : Object.assign(new Error('The pending stream has been canceled', { cause: error }), {
+          code: 'ERR_HTTP2_STREAM_CANCEL',
+        });
+    for (const stream of [...this.#streams.values()]) stream.abort(code, streamError);
     this.socket.destroySoon();
     this.#process.addImmediate(() => {
       if (error !== undefined) this.emit('error', error);
@@ -207,8 +230,10 @@ export class Session extends EventEmitter {
     try {
       return this.#reader.read(bytes);
     } catch (cause) {
-      this.goaway(constants.NGHTTP2_PROTOCOL_ERROR);
-      this.destroy(Object.assign(new Error('Protocol error', { cause }), { code: 'ERR_HTTP2_ERROR' }));
+      this.destroy(
+        Object.assign(new Error('Protocol error', { cause }), { code: 'ERR_HTTP2_ERROR' }),
+        constants.NGHTTP2_PROTOCOL_ERROR,
+      );
       return [];
     }
   }
@@ -224,6 +249,9 @@ export class Session extends EventEmitter {
       }
       case 'goaway':
         this.emit('goaway', frame.code, frame.lastStream, frame.data);
+        this.#hasGoaway = true;
+        if (frame.code !== constants.NGHTTP2_NO_ERROR)
+          return this.#end(toSessionError(frame.code), frame.code);
         for (const [id, stream] of [...this.#streams])
           if (this.#origin !== undefined && id > frame.lastStream)
             stream.abort(constants.NGHTTP2_REFUSED_STREAM);
@@ -262,4 +290,11 @@ export class Session extends EventEmitter {
     if (isDue) this.#write({ kind: 'window', stream, increment });
     this.#usedWindows.set(stream, isDue ? 0 : increment);
   }
+}
+
+function toSessionError(code: number): Error | undefined {
+  if (code === constants.NGHTTP2_NO_ERROR) return undefined;
+  return Object.assign(new Error(`Session closed with error code ${code}`), {
+    code: 'ERR_HTTP2_SESSION_ERROR',
+  });
 }

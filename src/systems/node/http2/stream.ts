@@ -6,7 +6,13 @@ import { ServiceProcess } from '../process/service-process.ts';
 import { NO_BYTES, type StreamFrame } from './frame.ts';
 import type { Headers } from './headers.ts';
 
-const { NGHTTP2_CANCEL, NGHTTP2_FLAG_END_STREAM, NGHTTP2_NO_ERROR } = constants;
+const {
+  NGHTTP2_CANCEL,
+  NGHTTP2_FLAG_END_STREAM,
+  NGHTTP2_NO_ERROR,
+  NGHTTP2_PROTOCOL_ERROR,
+  NGHTTP2_INTERNAL_ERROR,
+} = constants;
 
 interface RespondOptions {
   readonly endStream?: boolean;
@@ -41,6 +47,11 @@ export class SessionStream extends Duplex {
   #stopIdleTimer: (() => void) | undefined;
   /** Whether a frame has already ended this side of the stream. */
   #isEndSignaled = false;
+  /** Completes `_final`, when the trailers have been sent. */
+  #onTrailers: (() => void) | undefined;
+  #isHead = false;
+  /** What the peer's `content-length` still promises. */
+  #missingBytes: number | undefined;
 
   constructor(session: StreamSession, id: number) {
     super({ allowHalfOpen: true, autoDestroy: true });
@@ -58,6 +69,7 @@ export class SessionStream extends Duplex {
 
   sendHeaders(headers: Headers, { endStream = false, waitForTrailers = false }: RespondOptions): void {
     this.headersSent = true;
+    this.#isHead = headers[':method'] === 'HEAD';
     this.#waitsForTrailers = waitForTrailers;
     this.session.send({ kind: 'headers', stream: this.id, headers, isLast: endStream });
     if (!endStream) return;
@@ -68,6 +80,7 @@ export class SessionStream extends Duplex {
   sendTrailers(headers: Headers): void {
     this.#isEndSignaled = true;
     this.session.send({ kind: 'headers', stream: this.id, headers, isLast: true });
+    this.#onTrailers?.();
   }
 
   additionalHeaders(): void {
@@ -105,16 +118,16 @@ export class SessionStream extends Duplex {
       );
   }
 
-  /** Resets the stream, ending both directions immediately. */
+  /** Resets the stream, ending both directions. Without an error, what was written before `end` is sent first. */
   close(code: number = NGHTTP2_NO_ERROR, callback?: () => void): void {
     if (callback !== undefined) this.once('close', callback);
     if (this.destroyed) return;
-    this.rstCode = code;
+    if (code === NGHTTP2_NO_ERROR && this.writableEnded && !this.writableFinished && !this.#onTrailers) {
+      this.#waitsForTrailers = false;
+      return void this.once('finish', () => this.close());
+    }
     this.session.send({ kind: 'reset', stream: this.id, code });
-    this.#isReset = true;
-    this.push(null);
-    this.end();
-    this.destroy();
+    this.#reset(code);
   }
 
   /** Handles a frame from the peer. `onHeaders` gets the headers of the request or the response. */
@@ -124,6 +137,7 @@ export class SessionStream extends Duplex {
   ): void {
     this.#restartIdleTimer();
     if (frame.kind === 'reset') return this.abort(frame.code);
+    if (!this.#countBytes(frame)) return this.close(NGHTTP2_PROTOCOL_ERROR);
     const flags = frame.isLast ? NGHTTP2_FLAG_END_STREAM : 0;
     this.#hasPeerEnded = frame.isLast;
     if (frame.kind === 'data') this.push(frame.data);
@@ -139,20 +153,40 @@ export class SessionStream extends Duplex {
     this.read(0);
   }
 
+  /** Returns false if the body contradicts its `content-length` (RFC 9113, section 8.1.1). */
+  #countBytes(frame: Exclude<StreamFrame, { kind: 'reset' }>): boolean {
+    if (frame.kind === 'headers' && !this.#hasHeaders) {
+      const { 'content-length': length, ':status': status } = frame.headers;
+      const hasBody = !this.#isHead && ![204, 304].includes(Number(status));
+      this.#missingBytes = hasBody && length !== undefined ? Number(length) : undefined;
+    }
+    if (this.#missingBytes === undefined) return true;
+    if (frame.kind === 'data') this.#missingBytes -= frame.data.length;
+    return frame.isLast ? this.#missingBytes === 0 : this.#missingBytes >= 0;
+  }
+
   /** Called when the peer resets the stream or the session is destroyed. */
-  abort(code: number): void {
+  abort(code: number, error?: Error): void {
     if (this.destroyed) return;
     this.#isReset = true;
     // A whole response can still be read, though its sender has lost interest in the request (RFC 9113, section 8.1).
     const isWhole = this.#hasPeerEnded && (code === NGHTTP2_NO_ERROR || this.#isEndSignaled);
     if (isWhole && this.readableFlowing !== null)
       return void (this.readableEnded ? this.destroy() : this.once('end', () => this.destroy()));
+    this.#reset(code, error);
+  }
+
+  #reset(code: number, cause?: Error): void {
+    this.#isReset = true;
     this.rstCode = code;
-    this.aborted = true;
-    this.emit('aborted');
+    this.aborted = !this.writableEnded;
+    if (this.aborted) this.end().emit('aborted');
     const isError = code !== NGHTTP2_NO_ERROR && code !== NGHTTP2_CANCEL;
-    const error = new Error(`Stream closed with error code ${code}`);
-    this.destroy(isError ? Object.assign(error, { code: 'ERR_HTTP2_STREAM_ERROR' }) : undefined);
+    const error = Object.assign(new Error(`Stream closed with error code ${code}`), {
+      code: 'ERR_HTTP2_STREAM_ERROR',
+    });
+    this.push(null);
+    this.destroy(cause ?? (isError ? error : undefined));
   }
 
   /** `receive` pushes data as it arrives. */
@@ -169,8 +203,8 @@ export class SessionStream extends Duplex {
   override _final(done: () => void): void {
     if (this.#isReset) return done();
     if (!this.headersSent) this.respond();
-    // A listener may call `sendTrailers`, which ends the stream, so the flag is checked again afterward.
-    if (this.#waitsForTrailers && !this.#isEndSignaled) this.emit('wantTrailers');
+    this.#onTrailers = this.#waitsForTrailers && !this.#isEndSignaled ? done : undefined;
+    if (this.#onTrailers && this.emit('wantTrailers')) return;
     if (!this.#isEndSignaled)
       this.session.send({ kind: 'data', stream: this.id, data: NO_BYTES, isLast: true });
     this.#isEndSignaled = true;
@@ -182,7 +216,7 @@ export class SessionStream extends Duplex {
     // The peer must learn of a stream that is destroyed halfway, for example by an abort signal.
     if (!this.#isReset && !(this.#hasPeerEnded && this.#isEndSignaled)) {
       const isFailure = error !== null && error.name !== 'AbortError';
-      const code = isFailure ? constants.NGHTTP2_INTERNAL_ERROR : NGHTTP2_CANCEL;
+      const code = isFailure ? NGHTTP2_INTERNAL_ERROR : NGHTTP2_CANCEL;
       this.session.send({ kind: 'reset', stream: this.id, code });
     }
     this.session.removeStream(this.id);
