@@ -10,6 +10,10 @@ const CONTINUED = /(?:[,(]|(?:[=(,]|const|let|var)\s*\{)\s*$/;
 /** The result of any other call, as in `saved = await save({ ...body })`, has fields of its own. */
 const ASSIGNED =
   /^\s*(?:(?:const|let|var) )?(\w+)(?::[^=]+)?\s*=\s*(?:\{|Object\.assign\(|JSON\.parse\(|dict\(|.*\.copy\()/;
+/** The items of a list are copied, and any name may stand for one of them afterwards. */
+const COPIED_ITEMS = /\.(?:map|flatMap|push|append)\(|\bfor \w+ in\b/;
+const ITEM_NAME =
+  /\bfor \(?(?:(?:const|let|var) )?(\w+) (?:of|in)\b|\.reduce\(\(\w+, (\w+)|\.\w+\((?:async )?\(?(\w+)[\w:, ]*\)? =>/g;
 const REST = /\.\.\.(\w+)\s*\}\s*=/;
 const UNPACKED = /^\s*(?:const|let|var) \{([^{}]*)\}\s*=\s*(?:\{|Object\.assign\()/;
 
@@ -24,10 +28,13 @@ export function listCopiedFields({ before, after }: SourceExcerpt): readonly str
     .join(' ');
   if (!COPY.test(statement)) return undefined;
   const variable = (REST.exec(statement) ?? ASSIGNED.exec(statement))?.[1];
-  if (variable === undefined) return listUnpacked(UNPACKED.exec(statement)?.[1] ?? '');
+  const copiesItems = COPIED_ITEMS.test(statement);
+  if (variable === undefined && !copiesItems) return listUnpacked(UNPACKED.exec(statement)?.[1] ?? '');
   const indent = statement.search(/\S/);
   const end = lines.findIndex((line) => line.trim() !== '' && line.search(/\S/) < indent);
-  const names = listReads(variable, lines.slice(0, end < 0 ? undefined : end).join('\n'));
+  const code = lines.slice(0, end < 0 ? undefined : end).join('\n');
+  const items = copiesItems ? [...code.matchAll(ITEM_NAME)].map((match) => match.slice(1).join('')) : [];
+  const names = [...new Set([variable ?? [], items].flat().flatMap((name) => listReads(name, code)))];
   // The handler itself supplies `owner` in `{ ...body, owner: user.id }`.
   return names.filter((name) => !new RegExp(`\\b${name}['"]?:`).test(statement));
 }

@@ -7,6 +7,11 @@ const CASES = [
   ['own fields', 'const x = { ...body, owner: 1 };\nx.at = 0; x.save(x.owner, x.a === 1)', ['a']],
   ['the next handler', '  x = dict(body)\n  use(x["a"])\ndef other(x):\n  x["b"]', ['a']],
   ['the result of a call', 'const saved = await save({ ...body });\nuse(saved.id)', []],
+  [
+    'items',
+    'const all = body.map((x) => ({ ...x, n: 1 }));\nall.reduce((sum, y) => y.n * y.a);\nfor (const z of all) use(z.b)',
+    ['a', 'b'],
+  ],
   ['no copy', 'const text = JSON.stringify(body);\nuse(text.length)', undefined],
 ] as const;
 
