@@ -6,11 +6,15 @@ import type { ProtoDefinitions } from './read-proto.ts';
 export interface GrpcMethod {
   /** Such as `/etcdserverpb.KV/Put`. */
   readonly path: string;
+  readonly hasResponseStream: boolean;
   /** @throws Error if the body does not fit the message */
   encode(body: unknown): Uint8Array;
   /** @throws Error if the bytes are no such message */
   decode(bytes: Uint8Array): string;
 }
+
+/** `JSON.stringify` cannot write an int64 exactly, so it gets a text with a lone surrogate, which no UTF-8 has. */
+const [LONG_MARK, MARKED_LONG] = ['\ud800', /"\\ud800(-?\d+)"/g];
 
 /**
  * @param name the method, with as much of its service and package as makes it unique
@@ -29,12 +33,13 @@ export function openMethod({ root, missingImports }: ProtoDefinitions, name: str
   const [request, response] = resolveTypes(method, missingImports);
   return {
     path: `/${method.parent?.fullName.slice(1)}/${method.name}`,
+    hasResponseStream: method.responseStream === true,
     encode: (body) => request.encode(request.fromObject(toMessage(request, body))).finish(),
     decode: (bytes) =>
       JSON.stringify(
-        response.toObject(response.decode(bytes), { defaults: true, enums: String, longs: Number }),
+        response.toObject(response.decode(bytes), { defaults: true, enums: String }),
         toPlainField,
-      ),
+      ).replace(MARKED_LONG, '$1'),
   };
 }
 
@@ -78,6 +83,11 @@ function toMessage(type: protobuf.Type, body: unknown): Record<string, unknown> 
       ];
     return [field.name, field.repeated ? [input].flat().map(convert) : convert(input)];
   });
+  for (const { name, oneof } of type.oneofsArray) {
+    const members = entries.flatMap(([field]) => (oneof.includes(field) ? field : []));
+    if (members.length > 1)
+      throw new Error(`${members.join(' and ')} belong to the oneof ${name}; allowed: one of them`);
+  }
   return Object.fromEntries(entries);
 }
 
@@ -94,12 +104,29 @@ function toFieldValue({ name, type, resolvedType }: protobuf.Field, input: unkno
   if (type === 'string') return `${demand(true, 'a text')}`;
   if (type === 'bytes') return Buffer.from(`${demand(true, 'a text')}`);
   if (type === 'bool') return demand(typeof input === 'boolean', 'true or false');
-  return demand(/^-?[\d.]+$/.test(`${input}`), 'a number; numeric keys and values need an adapter');
+  demand(
+    /^-?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i.test(`${input}`),
+    'a number; numeric keys and values need an adapter',
+  );
+  if (type === 'double' || type === 'float')
+    return demand(
+      Number.isFinite(type === 'float' ? Math.fround(Number(input)) : Number(input)),
+      `a ${type}`,
+    );
+  const count = 2n ** BigInt(type.slice(-2));
+  const min = /^(?:uint|fixed)/.test(type) ? 0n : -count / 2n;
+  const [whole] = /^-?\d+(?=(?:\.0*)?$)/.exec(`${input}`) ?? [];
+  demand(
+    whole !== undefined && BigInt(whole) >= min && BigInt(whole) < min + count,
+    `a whole number from ${min} to ${min + count - 1n}`,
+  );
+  return whole;
 }
 
 /** Leaves out empty texts and messages, so that a response with an error has other fields than one without. */
 function toPlainField(this: Record<string, unknown>, name: string, value: unknown): unknown {
   const original = this[name];
+  if (original instanceof protobuf.util.Long) return `${LONG_MARK}${original}`;
   const plain = original instanceof Uint8Array ? Buffer.from(original).toString() : value;
   return plain === '' || plain === null ? undefined : plain;
 }

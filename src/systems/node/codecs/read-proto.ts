@@ -9,6 +9,10 @@ export interface ProtoDefinitions {
   readonly missingImports: readonly string[];
 }
 
+const STRING_OR_COMMENT = /"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|\/\/.*|\/\*[\s\S]*?\*\//g;
+/** The group is set where the message of a custom option begins. */
+const TOKEN = new RegExp(String.raw`${STRING_OR_COMMENT.source}|(\)[\w.\s]*=\s*)\{|\w+|\S`, 'g');
+
 /** @throws Error if a file cannot be read or parsed */
 export function readProto(file: string, includes: readonly string[]): ProtoDefinitions {
   const root = new protobuf.Root();
@@ -30,11 +34,31 @@ export function readProto(file: string, includes: readonly string[]): ProtoDefin
 function parseInto(root: protobuf.Root, path: string): readonly string[] {
   const text = new TextDecoder().decode(readFileSync(path));
   try {
-    const { imports = [], weakImports = [] } = protobuf.parse(text, root, { keepCase: true });
+    const { imports = [], weakImports = [] } = parseProto(text, root);
     return [...imports, ...weakImports];
   } catch (error) {
     throw new Error(`${path}: ${(error as Error).message}`);
   }
+}
+
+/**
+ * The library reads neither all values of options nor edition 2024. So a message in a custom option becomes 0, and the
+ * edition becomes 2023, whose messages are encoded alike. Lines keep their numbers.
+ */
+export function parseProto(text: string, root: protobuf.Root): protobuf.IParserResult {
+  const toBlank = (part: string): string => part.replace(/[^\n]+/g, ' ');
+  let depth = 0;
+  const simplified = text
+    .replace(STRING_OR_COMMENT, (part) => (part.startsWith('/') ? toBlank(part) : part))
+    .replace(TOKEN, (token, option: string | undefined) => {
+      if (depth === 0 && option === undefined) return token;
+      const shown = depth === 0 ? `${option}0` : toBlank(token);
+      depth += Number(token.endsWith('{')) - Number(token === '}');
+      return shown;
+    })
+    .replace(/^(\s*edition\s*=\s*["'])2024/, '$12023')
+    .replace(/\b(?:export|local)(?=\s+(?:message|enum)\s+\w+\s*\{)|\bimport\s+option\s*["'][^;]*;/g, toBlank);
+  return protobuf.parse(simplified, root, { keepCase: true });
 }
 
 function findImport(name: string, folders: readonly string[]): string | undefined {
