@@ -10,6 +10,7 @@ import { NO_COMMAND } from './application.ts';
 import { type Guesses, guessRequests } from './cluster/guess-requests.ts';
 import { outlineStore, type StoreOutline } from './cluster/outline.ts';
 import { describesStore, readReadme } from './cluster/readme.ts';
+import { findScriptSecrets } from './cluster/script-secrets.ts';
 import { splitScript } from './cluster/split-script.ts';
 import { listStartScripts } from './cluster/start-scripts.ts';
 import { formatWatchScenario, parseWatchedScript } from './cluster/watch-script.ts';
@@ -99,13 +100,17 @@ export function surveyProject(root: string, shell: ShellVariables = {}): Survey 
       split(printed) {
         const watched = parseWatchedScript(printed);
         const draft = splitScript(script, watched, project);
+        if (draft !== undefined) return { draft: toScenario(draft, project, shell), remarks: [] };
         const skipped = watched.commands.map(({ line }) => line).filter((line) => BUILD_COMMAND.test(line));
         const steps = [...new Set([...script.missingSteps, ...skipped])].map(
           (step) => `init builds nothing; if needed, first run: ${step}`,
         );
+        const { hide } = findScriptSecrets(script, watched, project);
         return {
-          draft: draft && toScenario(draft, project, shell),
-          remarks: [...watched.output.split('\n').filter(Boolean), ...steps],
+          draft,
+          remarks: hide([watched.output, ...steps].join('\n'))
+            .split('\n')
+            .filter(Boolean),
         };
       },
     }),

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
@@ -126,10 +127,39 @@ test('the secrets that a script passes on are not copied', (t) => {
       kv1: {
         command: `./build/kv -t '\${envFile.TOKEN}' --password aaaaaaaaa a.conf`,
         envFile: ['.env', 'prod.env'],
-        files: { 'a.conf': `a=\${envFile.SALT}\n"apiKey": "aaaaaaaaa"` },
+        files: { 'a.conf': `a=\${envFile.SALT}\n"apiKey": "baaaaaaaa"` },
       },
     },
     clients: { join: { envFile: ['.env'] } },
+  });
+});
+
+test('without a repository, a value from a sourced file or a key file is hidden unless it is plain', (t) => {
+  const files = {
+    'cluster.sh': 'kv $(<word) &',
+    'kv.c': 'if (engine == "rocksdb")',
+    'local.sh': 'export MOTTO=sunshine ENGINE_NAME=rocksdb PEERS=localhost:7001,localhost:7002',
+    word: 'moonlight\n',
+  };
+  const plain = '-e rocksdb --peers localhost:7001,localhost:7002 -Xmx512m --heartbeatIntervalMs=150';
+  const text = split(t, files, `kv ${plain} -m sunshine moonlight 9f86d081884c7d65`, '', {
+    trace: '+/p+ . local.sh',
+  });
+  t.is(parse(text).services.kv1.command, `./build/kv ${plain} -m aaaaaaaa baaaaaaaa caaaaaaaaaaaaaaa`);
+});
+
+test('the secrets of a Compose file that Git ignores get stand-ins', (t) => {
+  const folder = writeProject(t, {
+    Dockerfile: 'FROM node\nCOPY . .\nCMD node a.js',
+    '.gitignore': '*.override.yaml',
+    'compose.yaml': { services: { app: { build: '.', environment: { ID: 'Hq7Lw2Zx9Rt4' } } } },
+    'compose.override.yaml': { services: { app: { environment: { RING: 'Pd5Yg8Js3Fa6', LOG: 'debug' } } } },
+  });
+  execFileSync('git', ['init', '-q'], { cwd: folder });
+  t.like(parse(draftScenario(folder).text).services.app.env, {
+    ID: 'Hq7Lw2Zx9Rt4',
+    RING: 'aaaaaaaaaaaa',
+    LOG: 'debug',
   });
 });
 

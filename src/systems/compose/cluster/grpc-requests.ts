@@ -2,6 +2,7 @@
 import protobuf from 'protobufjs';
 import { attempt } from '../../../base/lib/attempt.ts';
 import type { Json } from '../../../base/lib/json.ts';
+import { parseProto } from '../../node/codecs/read-proto.ts';
 import type { Folder } from '../folder.ts';
 
 interface GrpcRequest {
@@ -25,7 +26,7 @@ export function listGrpcRequests(project: Folder): readonly GrpcRequests[] {
   const root = new protobuf.Root();
   const files = new Map<protobuf.Service, string>();
   for (const path of project.listSources(5).filter((file) => file.endsWith('.proto'))) {
-    attempt(() => protobuf.parse(project.peek(path), root, { keepCase: true }));
+    attempt(() => parseProto(project.peek(path), root));
     for (const service of listServices(root)) if (!files.has(service)) files.set(service, path);
   }
   const services = [...files.keys()];
@@ -77,7 +78,11 @@ function toBody(
   for (const { name, type, repeated, map } of message?.fieldsArray ?? []) {
     const open = needed.filter((field) => !JSON.stringify(body).includes(field));
     if (repeated || map) continue;
-    if (type === 'string' || type === 'bytes') {
+    const holdsNumber = /^(string|bytes|[a-z]+(32|64))$/.test(type);
+    if (holdsNumber && /^(client|clerk)_?id$/i.test(name)) body[name] = '{client}';
+    else if (holdsNumber && /^(seq(uence)?_?(id|no|num|number)?|(req(uest)?|command)_?id)$/i.test(name))
+      body[name] = '{sequence}';
+    else if (type === 'string' || type === 'bytes') {
       const field = open.find((one) => (one === '{key}' ? /^(k|key)$/i : /^(v|val|value|data)$/i).test(name));
       if (field !== undefined) body[name] = field;
     } else if (depth > 0) {

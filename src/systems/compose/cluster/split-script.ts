@@ -21,7 +21,7 @@ export function splitScript(script: StartScript, watched: WatchedScript, project
     restoreProgram(restoreTitle(process, watched), watched),
   );
   if (processes.length < 2) return undefined;
-  const secrets = findScriptSecrets(watched, project);
+  const secrets = findScriptSecrets(script, watched, project);
   const programs = processes.map(nameProgram);
   const firstMs = Math.min(...processes.map(({ seenAtMs }) => seenAtMs));
   const applications = processes.map((process, index): Application => {
@@ -48,9 +48,9 @@ export function splitScript(script: StartScript, watched: WatchedScript, project
   });
   const comments = [
     `From ${script.origin}. Each server has its own host, and a port of localhost leads to the host that has it.`,
-    ...secrets.madeUp.map(
-      (name) => `A ${name} is replaced by aaa...; if the real one is needed, put it into .env.`,
-    ),
+    ...(secrets.hasStandIns
+      ? ['Secrets are replaced by stand-ins such as aaa...; if a real one is needed, put it into .env.']
+      : []),
   ];
   const requests = findJoin(processes, watched, secrets);
   const join =

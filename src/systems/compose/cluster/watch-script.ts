@@ -4,6 +4,7 @@
  */
 import { stringify } from 'yaml';
 import { escapePlaceholders } from '../../../sim/scenario/placeholders.ts';
+import { sanitizeOutput } from '../../../sim/trace/format/name.ts';
 import { quoteWord } from '../../native/command-words.ts';
 import type { StartScript } from './start-scripts.ts';
 
@@ -131,7 +132,7 @@ export function parseWatchedScript(printed: readonly string[]): WatchedScript {
     files: new Map(
       records.flatMap(({ kind, fields, content }) => (kind === 'file' ? [[fields.join(' '), content]] : [])),
     ),
-    output: read('output'),
+    output: sanitizeOutput(read('output')),
   };
 }
 

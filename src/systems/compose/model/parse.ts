@@ -4,6 +4,8 @@ import type { InputBudget } from '../../../base/lib/limits.ts';
 import { badInput } from '../../../base/os/user-error.ts';
 import { parseYaml, toValue } from '../../../sim/scenario/file/parse-yaml.ts';
 import type { Folder } from '../folder.ts';
+import { isIgnored } from '../ignored-files.ts';
+import { createStandIns, listLabelled, listRandomWords } from '../stand-ins.ts';
 import { listReferences, type Variables } from '../variables.ts';
 import { type Fields, isFields, mapFields, toFields } from './fields.ts';
 import type { FieldPath } from './merge.ts';
@@ -46,10 +48,18 @@ export function parseComposeFile(
       throw badInput(
         `${file}: ${path.join('.')} has the text \${envFile.${name}}, which a scenario would fill in; move it to an env_file`,
       );
-    return interpolate(value, (other) => scope.get(other)?.[form], onUnset, budget.expansion);
+    return interpolate(
+      form === 'shown' ? hide(value) : value,
+      (other) => scope.get(other)?.[form],
+      onUnset,
+      budget.expansion,
+    );
   };
   if (!project.hasFile(file)) throw badInput(`${file}: no such compose file; correct the path that names it`);
   const text = budget.addFile(project.read(file)).replaceAll('\r\n', '\n');
+  const hide = createStandIns(
+    isIgnored(project, file) ? [...listLabelled(text), ...listRandomWords(text)] : [],
+  );
   const { document, problem } = parseYaml(text, { merge: true, intAsBigInt: true }, budget);
   const refuse = (message: string): Error => badInput(`${file}: ${message}; correct the file`);
   if (problem !== undefined) throw refuse(problem);

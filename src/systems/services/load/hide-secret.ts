@@ -14,12 +14,19 @@ const ACCOUNT_NAME = /(DB|DATABASE|DATASOURCE|SQL|PG|POSTGRES|MONGO|TYPEORM)\w*(
 const HARMLESS_PARAMETER =
   /^((user|(current)?schema|ssl-?mode|charset|replicaSet|authSource|w)=[\w.-]*|[\w.-]+=(true|false|)|)$/i;
 
+/** Whether a word changes between digits, small letters and capitals more often than names such as `node1-eu2-raftLog` do. */
+export function looksRandom(word: string): boolean {
+  const changes = word.match(/\d(?=[a-zA-Z])|[a-z](?=[A-Z](?![a-z]{2}))/g)?.length ?? 0;
+  return /^[\w+/=-]{12,}$/.test(word) && (changes >= 3 || /^(?=.*\d)(?=.*[a-f])[\da-f]{16,}$/i.test(word));
+}
+
 /** Returns what a scenario may have in place of a value. */
 export function hideSecret(name: string, value: string): string {
   const url = parseUrl(value);
   const isHarmless =
     /^(true|false|\d{1,4})$/i.test(value) ||
-    ((HARMLESS_NAME.test(name) || ACCOUNT_NAME.test(name)) && /^[\w./:-]+$/.test(value));
+    (((HARMLESS_NAME.test(name) && !looksRandom(value)) || ACCOUNT_NAME.test(name)) &&
+      /^[\w./:-]+$/.test(value));
   if (value === '' || (isHarmless && url === undefined && !SECRET_NAME.test(name))) return value;
   return (url?.kind && hideUrlSecrets(name, url)) ?? `\${envFile.${name}}`;
 }
