@@ -1,3 +1,4 @@
+import { removeTerminalCodes } from '../base/lib/terminal-codes.ts';
 import { EXIT, type ExitStatus } from '../base/os/exit-status.ts';
 import { applicationCommand } from '../base/os/home.ts';
 import { quote } from '../base/os/quote.ts';
@@ -28,7 +29,8 @@ function printError(error: unknown, args: readonly string[]): ExitStatus {
   if (isUserError(error)) {
     // What a program has thrown is quoted with its line breaks, and indented so that no line passes for ours.
     const isThrown = error instanceof CustomProtocolError && error.cause !== undefined;
-    err.line(isThrown ? maskText(error.message).replace(/\n(?=\S)/g, '\n  ') : error.message);
+    const message = removeTerminalCodes(error.message);
+    err.line(isThrown ? maskText(message).replace(/\n(?=\S)/g, '\n  ') : message);
     if (error instanceof CustomProtocolError)
       err.lines([...quoteStandardOutput(error.facts), ...formatRefusals(error.facts)]);
     return getErrorStatus(error);

@@ -9,6 +9,10 @@ export const LIMITS = {
   jsonObject: 64 * MEGA,
   /** A line of a backup, or standard input. It holds a value of the store, which has at most 64 MiB. */
   storeValue: 65 * MEGA,
+  /** In bytes: a store's response, also after decompression, and the output of its client or of `replay --exec`. */
+  response: 16 * MEGA,
+  /** In bytes: the values that a workload is certain to write. */
+  workloadData: 4096 * MEGA,
   /** A file that people write, and all compose files of a project together. */
   textFile: MEGA,
   envFile: MEGA / 4,

@@ -159,7 +159,8 @@ function listForms(secret: string): ReadonlySet<string> {
     strictPercent.replaceAll('%20', '+'),
     new URLSearchParams({ '': secret }).toString().slice(1),
     encodeURI(bytes.toString()),
-    // Literals of SQL.
+    // Literals of a shell and of SQL.
+    secret.replaceAll("'", `'\\''`),
     secret.replaceAll("'", "''"),
     secret.replace(/['"\\]/g, '\\$&'),
     // Packets, as bytes and in hexadecimal.

@@ -63,3 +63,12 @@ function readSome(fd: number, buffer: Buffer, offset: number): number {
     }
   }
 }
+
+export function readStart(path: string, maxBytes: number): Buffer {
+  const fd = openSync(path, 'r');
+  try {
+    return fillBuffer(fd, Buffer.allocUnsafe(maxBytes));
+  } finally {
+    closeSync(fd);
+  }
+}

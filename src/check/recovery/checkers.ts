@@ -73,7 +73,7 @@ export function checkNoLostWrite(run: RecoveredRun): Judgement {
       : '. No read of this run has found any value, so check how the workload reads';
     const found = isElement ? 'no host has it' : formatReads(reads, wording);
     const more = losses.length === 1 ? '' : `; ${losses.length} writes are lost in all`;
-    const why = `${what} ${write.key} was acknowledged${by} at ${when}, but in the end ${found}${more}${hint}${seemsToEvict(run) ? CACHE_HINT : ''}`;
+    const why = `${what} ${write.key} was acknowledged${by} (received at ${when}), but in the end ${found}${more}${hint}${seemsToEvict(run) ? CACHE_HINT : ''}`;
     return {
       verdict: failWith('an acknowledged write is lost', why, [write, ...reads]),
       seen: `${losses.length} of ${formatCount(count, 'acknowledged write')} lost`,

@@ -39,7 +39,7 @@ export const gradeCommand = defineCommand({
       .option('out', textFlagWithDefault('folder for the files of failing runs', DEFAULT_OUT))
       .option('json', switchFlag('print JSON'))
       .option('log', textFlag('grade this dbg.log, or all logs below a folder, and run nothing'))
-      .option('as', textFlag('with --log: testcase of the log, if its name or folder does not contain it'))
+      .option('as', textFlag('with --log: testcase of the log, if its path and records do not show it'))
       .option('nodes', textFlag('with --log: number of nodes in the assignment; 10 if not given'))
       .option('csv', switchFlag('stores, or with --log: print a table for spreadsheets'))
       .option('strict', switchFlag('with --log: give all or no points for each criterion'))

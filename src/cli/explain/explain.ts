@@ -126,7 +126,7 @@ function explainAndWriteReport(opened: OpenedRun, options: ExplainOptions, paint
     checkerResult === undefined || witness === undefined
       ? undefined
       : InternalError.guard(command, () =>
-          printExplanation(recording, checkerResult, witness, options.futureCount, paint),
+          printExplanation(opened.file, recording, checkerResult, witness, options.futureCount, paint),
         );
   if (explanation === undefined && missedPoints.length === 0) {
     const { checker } = options;
@@ -226,6 +226,7 @@ function printErrors(
 
 /** Prints the story of a failure (the events that led to it) and its odds, and returns both. */
 function printExplanation(
+  file: string,
   recording: Recording,
   checkerResult: JudgedRow,
   witness: TraceWitness,
@@ -235,7 +236,7 @@ function printExplanation(
   const story = explainFailure(recording, checkerResult, witness);
   const wording = createWording(recording.scenario);
   out.lines(formatStory(story, paint, wording));
-  printStacks(recording.scenario, story, paint);
+  printStacks(file, recording.scenario, story, paint);
   const runsExternalPrograms = runsMaelstrom(recording.scenario) || runsServices(recording.scenario);
   const { futureCount, remark } = planFutures(
     requestedFutureCount,

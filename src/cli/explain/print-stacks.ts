@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { dirname, relative, resolve } from 'node:path';
 import { formatCount } from '../../base/lib/words.ts';
 import { maskText } from '../../base/os/secrets.ts';
 import { groupBy } from '../../check/collections.ts';
@@ -18,7 +20,7 @@ const LIBRARY_FRAME =
   /^(?:void )?(?:_|(?:runtime|syscall|internal|os|net|bufio|io|sync|time)[./]|<?(?:std|core|alloc)::)|\((?:\.\.\/sysdeps|\.\/nptl|\/rustc|library|\/usr\/include)\//;
 
 /** Prints the stacks at the decisive steps of a story. Each takes another run up to its step. */
-export function printStacks(scenario: Scenario, { lines }: Story, paint: Paint): void {
+export function printStacks(file: string, scenario: Scenario, { lines }: Story, paint: Paint): void {
   const { name } = createWording(scenario);
   const printed = new Set<string>();
   let reason = 'docs/reference/failures.md#stacks lists the reasons';
@@ -31,7 +33,11 @@ export function printStacks(scenario: Scenario, { lines }: Story, paint: Paint):
         reason = 'the hook that reads the stacks of scripts changes the timing of this run';
         continue;
       }
-      const shown = chooseFrames(stacks, stop);
+      const plan = scenario.hosts[stop.host - 1]?.process;
+      const folder = resolve(dirname(file), (plan?.command !== undefined && plan.cwd) || '.');
+      const shown = chooseFrames(stacks, stop).map((frames) =>
+        frames.map((frame) => relocate(frame, folder)),
+      );
       if (shown.length === 0) continue;
       const title =
         stop.role === 'hang' || stop.role === 'refusal'
@@ -83,6 +89,13 @@ function formatStacks(
     ]),
     ...(knownCount > 0 ? [`    ${formatCount(knownCount, 'more thread')}, the same as above`] : []),
   ];
+}
+
+/** Makes a path that counts from `folder` count from the working folder. */
+function relocate(frame: string, folder: string): string {
+  return frame.replace(/(?<=^|\()[^/(][^(]*?(?=:\d+\)?$)/, (path) =>
+    existsSync(resolve(folder, path)) ? relative('.', resolve(folder, path)) : path,
+  );
 }
 
 function isOwn(frame: string): boolean {

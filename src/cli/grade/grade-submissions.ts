@@ -1,6 +1,6 @@
 /** Implements `grade --log`: grades the log of a student's program (`dbg.log`), or a folder of such logs. */
 
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { parse } from 'node:path';
 import { formatCount } from '../../base/lib/words.ts';
 import { EXIT, EXIT_BY_VERDICT, type ExitStatus } from '../../base/os/exit-status.ts';
@@ -21,6 +21,7 @@ import { gradeAllTestcases } from './grade-all-testcases.ts';
 import { type GradedLog, type GradingRules, gradeLog, type LogResult } from './grade-log.ts';
 import { gradeOneTestcase } from './grade-one-testcase.ts';
 import { findTestcaseInPath } from './log-path.ts';
+import { findRuns, listCandidateTestcases } from './unnamed-runs.ts';
 
 export interface SubmissionOptions extends Pick<GradingRules, 'strict'> {
   /** A log file, or a folder of student logs. */
@@ -58,11 +59,13 @@ export async function gradeSubmissions(options: SubmissionOptions): Promise<Exit
 }
 
 async function gradeSingleLog(options: SubmissionOptions, rules: GradingRules): Promise<ExitStatus> {
-  const { path, testcase = findTestcaseInPath(path), format } = options;
+  const { path, testcase = findTestcaseInPath(path) ?? findTestcaseInLog(path), format } = options;
   if (testcase === undefined && path !== '-' && !existsSync(path))
     throw missingFileError(path, 'a dbg.log, or a folder of logs');
   if (testcase === undefined)
-    throw badUsage(`${path}: no testcase in its name; choose one with --as: ${TESTCASE_NAMES}`);
+    throw badUsage(
+      `${path}: no testcase in its name, and its records fit none or several; choose one with --as: ${TESTCASE_NAMES}`,
+    );
   const log = gradeLog({ path, testcase }, rules);
   const { verdict, unparsedLineCount, remarks, points } = log;
   if (format === 'json')
@@ -71,6 +74,13 @@ async function gradeSingleLog(options: SubmissionOptions, rules: GradingRules): 
     out.write(formatCourseCsv([{ student: parse(path).name, path, results: [createResult(log)] }]));
   else out.lines(formatLog(log, await choosePaint(options.color)));
   return EXIT_BY_VERDICT[verdict];
+}
+
+/** A pipe can be read only once. */
+function findTestcaseInLog(path: string): string | undefined {
+  const [only, other] =
+    existsSync(path) && statSync(path).isFile() ? listCandidateTestcases(findRuns(path, path)) : [];
+  return other === undefined ? only : undefined;
 }
 
 function formatLog(log: GradedLog, paint: Paint): readonly string[] {

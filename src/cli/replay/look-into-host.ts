@@ -1,6 +1,7 @@
 /** Implements `replay --exec` and `replay --save`. */
 
 import { isUtf8 } from 'node:buffer';
+import { removeTerminalCodes } from '../../base/lib/terminal-codes.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { quote } from '../../base/os/quote.ts';
 import { badUsage } from '../../base/os/user-error.ts';
@@ -56,8 +57,8 @@ export function lookIntoHost(
   const output = Buffer.from(stdout, 'latin1');
   if (!isUtf8(output))
     warn('warning: the output is not text, and is printed with changes; use --save to get a file');
-  out.write(output.toString());
-  err.write(Buffer.from(stderr, 'latin1').toString());
+  out.write(removeTerminalCodes(output.toString()));
+  err.write(removeTerminalCodes(Buffer.from(stderr, 'latin1').toString()));
   if (failure === undefined) return EXIT.ok;
   warn(`the command has failed on ${name}: ${sanitize(failure)}`);
   return EXIT.failed;

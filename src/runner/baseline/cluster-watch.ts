@@ -2,6 +2,7 @@
 
 import { reportsTrouble } from '../../base/lib/error-cause.ts';
 import type { NodeId } from '../../base/lib/numbers.ts';
+import { toPlainText } from '../../base/lib/terminal-codes.ts';
 import { maskVaryingWords } from '../../base/lib/varying-words.ts';
 import type { Access } from '../../check/recovery/accesses.ts';
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
@@ -145,7 +146,7 @@ export class ClusterWatch implements SocketObserver {
     return [names, errors, lines].flatMap((texts) =>
       [...new Map(texts.toReversed().map((text) => [maskVaryingWords(text), text])).values()]
         .slice(0, MAX_QUOTES)
-        .map((text) => shorten(text.replace(/\s+/g, ' ').trim(), MAX_QUOTE_LENGTH)),
+        .map((text) => shorten(toPlainText(text).replace(/\s+/g, ' ').trim(), MAX_QUOTE_LENGTH)),
     );
   }
 

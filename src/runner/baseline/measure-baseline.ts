@@ -15,7 +15,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { findStoreApi, hasAdapter } from '../../sim/scenario/scenario.ts';
 import { findAtomicWorkload } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
-import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
+import { CustomProtocolError, ResponseLimitError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { WorkloadRequests } from '../../systems/services/workload-requests.ts';
 import { createWording } from '../run/create-wording.ts';
 import { type JudgedRun, judge } from '../run/judge.ts';
@@ -34,7 +34,7 @@ import {
 import { DrivenCluster } from './driven-cluster.ts';
 import { findReplicas } from './find-replicas.ts';
 import { measureFailover } from './measure-failover.ts';
-import { explainAccesses } from './obstacles.ts';
+import { explainAccesses, explainLongResponses } from './obstacles.ts';
 import { ResponseProbe } from './probe-responses.ts';
 import {
   canOverwrite,
@@ -77,6 +77,8 @@ export function measureBaseline(scenario: Scenario, needs: BaselineNeeds): Basel
       : baseline;
   } catch (error) {
     if (!(error instanceof CustomProtocolError)) throw error;
+    if (error.cause instanceof ResponseLimitError && needs.norm && !baseline.norm)
+      return { norm: OPEN_NORM, obstacle: explainLongResponses(error.cause) };
     // A normal run will probably end in the same way, and show more.
     const reasons = [
       ...(baseline.reasons ?? []),

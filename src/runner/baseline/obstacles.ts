@@ -18,7 +18,7 @@ import type { LearnedResponses, Obstacle } from '../../sim/scenario/baseline.ts'
 import { findRoute } from '../../sim/scenario/http-api.ts';
 import type { ClientRequest } from '../../sim/scenario/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { findStoreApi, hasAdapter } from '../../sim/scenario/scenario.ts';
+import { findStoreApi, hasAdapter, hasOwnClient, listTargetHosts } from '../../sim/scenario/scenario.ts';
 import type { StoreApi } from '../../sim/scenario/store-api.ts';
 import { nameRoute } from '../../sim/scenario/store-api.ts';
 
@@ -26,6 +26,27 @@ const NO_WRITE = 'no host accepts a write, even without faults';
 const NO_VALUE = 'no host returns a value that was written, even without faults';
 const CHECK_CLUSTER = "check in the hosts' logs that the cluster forms";
 const DESCRIBE_ROUTES = "describe the store's requests in workload.http, tcp, command or grpc";
+
+export function explainLongResponses({ message }: Error): Obstacle {
+  const advice = 'check that the store ends its responses, or use a request that returns less';
+  return {
+    problem: 'responses are too long, even without faults',
+    evidence: [message],
+    field: ['workload'],
+    advice,
+  };
+}
+
+/** Blames a missing `port` if nothing has responded. The store's own client may know the port itself. */
+export function explainMissingPort({ writes }: ProbedKey, scenario: Scenario): Obstacle | undefined {
+  const plan = listTargetHosts(scenario)
+    .map((host) => scenario.hosts[host - 1]?.process)
+    .find((one) => one?.port === undefined);
+  if (plan === undefined || hasOwnClient(scenario) || writes.some(({ response }) => response))
+    return undefined;
+  const advice = 'it has no port, so requests go to port 80; state the port on which it serves clients';
+  return { problem: NO_WRITE, evidence: quote(writes), field: ['services', plan.service], advice };
+}
 
 /** For a key whose value was in no response. */
 export function explainNoValue({ writes, after }: ProbedKey, api: StoreApi | undefined): Obstacle {

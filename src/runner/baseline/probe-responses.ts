@@ -21,7 +21,7 @@ import type { Framing, StoreApi } from '../../sim/scenario/store-api.ts';
 import { listWrites } from '../../sim/scenario/workload.ts';
 import { WorkloadRequests } from '../../systems/services/workload-requests.ts';
 import type { DrivenCluster } from './driven-cluster.ts';
-import { explainAmbiguousSwap, explainMisreading, explainNoValue } from './obstacles.ts';
+import { explainAmbiguousSwap, explainMisreading, explainMissingPort, explainNoValue } from './obstacles.ts';
 import { learnFraming, probeRequests } from './probe-framing.ts';
 
 const MIN_KEYS = 8;
@@ -60,7 +60,8 @@ export class ResponseProbe {
     const first: Story = { key: firstKey, before: [], writes: [], after: [] };
     const { framing, wastedTicks = 0 } = yield* this.#probeFraming(firstKey);
     const readyTick = yield* cluster.retry(() => this.#writeEverywhere(first));
-    if (readyTick === undefined) return { obstacle: explainNoValue(first, this.#api) };
+    if (readyTick === undefined)
+      return { obstacle: explainMissingPort(first, cluster.scenario) ?? explainNoValue(first, this.#api) };
     yield* cluster.retry(() => this.#isEverywhere(first), SPREAD_TICKS);
 
     // A host that is still starting may greet late.

@@ -1,4 +1,5 @@
 import { must } from '../../base/lib/assert.ts';
+import { LIMITS } from '../../base/lib/limits.ts';
 import { quote } from '../../base/os/quote.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import { listHostNames } from '../../sim/scenario/host-names.ts';
@@ -40,11 +41,13 @@ export function runOnHost(scenario: Scenario, { host: number, tick }: Stop, line
     result.failure = `it did not end within ${TIMEOUT_MS / 1000} simulated seconds${host.state === 'paused' ? `, and the service of ${name} is paused` : ''}`;
     let deadline = world.now + TIMEOUT_MS;
     const onEnd = (failure: string | undefined): void => {
-      result.failure = failure;
+      if (deadline > 0) result.failure = failure;
       deadline = 0;
     };
     const onOutput = (bytes: string, isError: boolean): void => {
-      result[isError ? 'stderr' : 'stdout'] += bytes;
+      if (result.stdout.length + result.stderr.length + bytes.length > LIMITS.response)
+        onEnd(`more than ${LIMITS.response >> 20} MiB of output`);
+      if (deadline > 0) result[isError ? 'stderr' : 'stdout'] += bytes;
     };
     const start = (): void => {
       for (const client of world.liveHosts()) {

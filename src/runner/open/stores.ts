@@ -41,6 +41,11 @@ export function findStores(paths: readonly string[], warn: (line: string) => voi
     }
     // A misspelled section gets its own error.
     if (own.length === 0 && files[0] === path) readScenarioFile(readTestcaseText(path), path);
+    const { services, workload } = files[0] === path ? parseScenario(readTestcaseText(path), path) : {};
+    if (services !== undefined && workload === undefined)
+      throw badInput(
+        `${path}: grade needs a workload, which says how clients write and read; add one, such as workload: { tcp: { put: 'SET {key} {value}', read: 'GET {key}' } }`,
+      );
     throw badInput(
       `${path}: scenarios have no points; run them without grade, or sweep them over many seeds; allowed: classic testcases, *.conf, or else only scenarios of stores, with services, workload and swarm: { rounds: 6 }`,
     );
@@ -54,10 +59,12 @@ export function loadStore(file: string): { readonly testcase: Testcase; readonly
   const sections = readYaml(text, file).value as Sections;
   const { swarm } = sections;
   if (isMap(swarm)) return { testcase: prepareTestcase({ file, text }), swarm: { ...swarm } };
-  // An appended line keeps the positions in error messages right, but cannot extend JSON.
-  const completed = /^\s*\{/.test(text)
-    ? JSON.stringify({ ...sections, swarm: DEFAULT_SWARM }, undefined, 2)
-    : `${text}\nswarm: ${JSON.stringify(DEFAULT_SWARM)}\n`;
+  // An appended line keeps the positions in error messages right, but cannot extend every document, such as JSON.
+  const appended = `${text.replace(/^\.\.\.(?=\s|$)/m, '')}\nswarm: ${JSON.stringify(DEFAULT_SWARM)}\n`;
+  const completed =
+    catchError(ScenarioError, () => readYaml(appended, file)) instanceof Error
+      ? JSON.stringify({ ...sections, swarm: DEFAULT_SWARM }, undefined, 2)
+      : appended;
   return { testcase: prepareTestcase({ file, text: completed }), swarm: DEFAULT_SWARM };
 }
 

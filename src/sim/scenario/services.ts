@@ -73,6 +73,8 @@ export interface WorkloadHostPlan extends ProcessFields {
   /** `workload.command` */
   readonly cli?: CommandApi;
   readonly grpc?: GrpcApi;
+  /** The value of each `${envFile.NAME}` in its requests. Only a loaded plan has them. */
+  readonly references?: Readonly<Record<string, string>>;
   readonly file?: never;
   readonly command?: never;
 }

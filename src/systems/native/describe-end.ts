@@ -40,7 +40,7 @@ export function describeEnd(reply: TracerReply, { command, limits }: ProgramPlan
       return `a file that it changes could not be copied (error ${detail}): check that it is readable, and that TMPDIR has room`;
     case 'start-failed':
       if (detail === ENOENT)
-        return `there is no program ${command}: give its path, or a name that PATH leads to`;
+        return `there is no program ${command}: give its path, or a name that PATH leads to; if it is a script, check the interpreter in its first line, and that its lines do not end in CRLF`;
       if (detail === EACCES) return `${command} is no executable file: try chmod +x ${command}`;
       return `${command} does not start (error ${detail})`;
     case 'tracer-crashed':

@@ -1,6 +1,8 @@
 /** Finds the executables of external programs, and builds their environment variables. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { attempt } from '../../base/lib/attempt.ts';
+import { readStart } from '../../base/os/read-in-chunks.ts';
 import { HOME } from './host-folder.ts';
 import { ProgramError } from './program-error.ts';
 import { isExecutable, listSearchFolders } from './search-path.ts';
@@ -16,6 +18,18 @@ export function findProgram(program: string, command: string): string {
   const isFile = program.includes('/') && existsSync(program);
   const advice = isFile ? `it is no executable file; try chmod +x ${program}` : 'there is no such program';
   throw new ProgramError(`${command}: ${advice}`);
+}
+
+/** Linux reads only so much of the first line of a script. Source: execve(2). */
+const SHEBANG_BYTES = 256;
+
+/** @throws ProgramError for a script whose interpreter would not be found, since its name ends in a carriage return */
+export function checkLineEnds(path: string, name: string): void {
+  const start = attempt(() => readStart(path, SHEBANG_BYTES).toString()) ?? '';
+  if (/^#! *(?:\S*\/env +)?\S+\r\n/.test(start))
+    throw new ProgramError(
+      `${name} has the line ends of Windows (CRLF), so Linux cannot start it; convert it with dos2unix`,
+    );
 }
 
 export function tryFindProgram(program: string): string | undefined {

@@ -14,7 +14,7 @@ export type ProgramEnd = { readonly text: string } & (
   | { readonly kind: 'limit'; readonly field: 'memoryMb' | 'cpuSeconds' }
   /** The tracer or the real machine has failed, which says nothing about the program. */
   | { readonly kind: 'tracer' | 'shortage' }
-  | { readonly kind: 'other' }
+  | { readonly kind: 'output-limit' | 'other' }
 );
 
 /** The simulator has killed the program. */
@@ -35,6 +35,8 @@ export function toProgramEnd(reply: TracerReply, plan: ProgramPlan): ProgramEnd 
       return { kind: 'limit', field: 'memoryMb', text };
     case 'time-limit':
       return { kind: 'limit', field: 'cpuSeconds', text };
+    case 'output-limit':
+      return { kind: 'output-limit', text };
     case 'tracer-failed':
     case 'tracer-crashed':
     case 'shortage':

@@ -6,8 +6,10 @@ import {
   SEARCHED_LINES,
   selectLastWords,
 } from '../../base/lib/error-cause.ts';
+import { toPlainText } from '../../base/lib/terminal-codes.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { RefusedCall } from '../../sim/kernel/refused-call.ts';
+import { shorten } from '../../sim/trace/format/name.ts';
 import type { ErrorFacts } from '../sandbox/custom-protocol-error.ts';
 import { AssertionLines } from './assertion-lines.ts';
 import { LineSplitter } from './line-splitter.ts';
@@ -17,14 +19,14 @@ import { isFatalSignal } from './program-end.ts';
 import type { ProgramOutput } from './server-program.ts';
 
 const KEPT_LINES = 12;
+const MAX_QUOTED_LENGTH = 2000;
 
 /** Puts into the trace what an external program prints, and what its tracer reports about it. */
 export class ProgramLog {
   readonly assertions: AssertionLines;
   /** Set if the program is to report origins. */
   readonly origins: OriginReports | undefined;
-  /** The last line of output. */
-  lastLine = '';
+  #lastLine = '';
   /** The system calls that it has been refused, each as `chroot (EPERM)`. */
   readonly #refusedCalls = new Set<string>();
   /** The last lines that the program itself has printed. */
@@ -46,6 +48,11 @@ export class ProgramLog {
   /** If the program has used up its real time: the thread that was running, with its call and place. */
   get hangingThread(): string | undefined {
     return this.#hangingThread;
+  }
+
+  /** The last line of output, for quoting. */
+  get lastLine(): string {
+    return shorten(toPlainText(this.#lastLine), MAX_QUOTED_LENGTH);
   }
 
   get refusals(): readonly RefusedCall[] {
@@ -121,7 +128,8 @@ export class ProgramLog {
 
   /** @param bytes none at the end of the stream */
   #printLines(stream: LineSplitter, bytes?: Uint8Array): void {
-    for (const text of bytes === undefined ? [stream.end()] : stream.write(bytes)) {
+    const texts = bytes === undefined ? [stream.end()] : stream.write(bytes);
+    for (const text of this.#isQuiet ? texts.slice(-SEARCHED_LINES) : texts) {
       if (text.trim() === '') continue;
       const line = { text, tick: this.#kernel.now, isRoutine: stream === this.#stdout };
       if (this.#output.push(line) > SEARCHED_LINES) this.#output.shift();
@@ -130,7 +138,7 @@ export class ProgramLog {
   }
 
   #addLine(kind: 'said' | 'process-remark', text: string): void {
-    this.lastLine = text;
+    this.#lastLine = text;
     if (!this.#isQuiet) this.#kernel.record({ kind, text });
   }
 }

@@ -1,7 +1,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { CommandPlan } from '../../sim/scenario/services.ts';
-import { findProgram, serverEnvironment } from './environment.ts';
+import { checkLineEnds, findProgram, serverEnvironment } from './environment.ts';
 import type { HostFolder } from './host-folder.ts';
 import { listLinkedPackages } from './linked-packages.ts';
 import type { ProgramLimits } from './program-plan.ts';
@@ -43,6 +43,7 @@ export class ServerCommand {
     const [name = ''] = words;
     const program = name.includes('/') ? resolve(project.workingFolder, name) : name;
     this.#program = mayBeBuilt && program !== name ? program : findProgram(program, name);
+    if (!mayBeBuilt) checkLineEnds(this.#program, name);
     this.#limits = {
       ...getDefaultLimits(),
       ...(limits?.memoryMb && { memoryBytes: limits.memoryMb * 1024 * 1024 }),
@@ -81,7 +82,7 @@ export class ServerCommand {
       environment,
       errorFile: options.errorFile ?? folder.errorFile,
       seed: options.seed,
-      limits: this.#limits,
+      limits: { ...this.#limits, outputBytes: options.outputBytes ?? this.#limits.outputBytes },
       hasTerminal: options.hasTerminal,
       address: options.address,
       hostFolder: folder.path,

@@ -185,6 +185,8 @@ export interface CommandOptions extends HostIdentity {
   /** Where standard error goes, if not to the file of the host. */
   readonly errorFile?: string;
   readonly hasTerminal?: boolean;
+  /** A lower limit for the output of one step. */
+  readonly outputBytes?: number;
 }
 
 export interface ServerOptions extends CommandOptions {

@@ -56,6 +56,9 @@ export class CustomProtocolError extends Error {
   }
 }
 
+/** A store's responses are past the limit again and again. */
+export class ResponseLimitError extends CustomProtocolError {}
+
 /** The process of a command has failed. Like an error that a program throws, `onError` can allow for it. */
 export class ProcessEndError extends Error {
   readonly facts: ErrorFacts;

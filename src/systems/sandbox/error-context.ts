@@ -1,6 +1,7 @@
 /** Turns what a user's code has thrown into an error that says where and when that happened. */
 
 import { InvariantError } from '../../base/lib/assert.ts';
+import { removeTerminalCodes } from '../../base/lib/terminal-codes.ts';
 import type { LoadedCode } from '../../sim/scenario/protocol-program.ts';
 import { CustomProtocolError, type ErrorOrigin, ProcessEndError } from './custom-protocol-error.ts';
 import { formatValue } from './globals/format-value.ts';
@@ -55,7 +56,7 @@ export function addErrorContext(
     location === undefined ? description : `${description.trim().split('\n', 1)}${locationText}`,
   ];
   return new CustomProtocolError(
-    problem,
+    removeTerminalCodes(problem),
     { cause, ...facts, origin, place: location ?? facts.place },
     { cause: error },
   );

@@ -109,7 +109,7 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
     if (!hasSharedSetUp(scenario)) this.#startStalls();
     this.startup =
       scenario.startup &&
-      new Startup(scenario, world, this.#names, () => {
+      new Startup(scenario, world, this.#names, code, () => {
         if (hasSharedSetUp(scenario)) this.#endSharedSetUp();
         onReady();
       });
@@ -119,7 +119,7 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
       requests instanceof WorkloadRequests &&
       !scenario.baseline?.obstacle
     )
-      this.startup.lastStep = preload(scenario, requests);
+      this.startup.lastStep = preload(scenario, requests, code);
     for (const { number, process } of hosts)
       world.host(number).disk.holds =
         (process?.use === 'workload' ? process.cli : process?.command) === undefined ? 'files' : 'real-files';

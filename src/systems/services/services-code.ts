@@ -18,10 +18,15 @@ export interface Probe {
   readonly onOutput?: (bytes: string, isError: boolean) => void;
 }
 
+/** A long step calls this now and then. It may print a line, and never changes the run. */
+export type NoteProgress = (describe: () => string) => void;
+
 /** The loaded programs of a scenario's services. `load/load.ts` creates it. */
 export interface ServicesCode extends LoadedCode {
   /** Returns what a host really runs: a database as a command, and the variables of `envFile` in `env`. */
   resolvePlan(plan: ProcessPlan): ProcessPlan;
+  /** @param firstMs the real time until the first line */
+  createProgressNotes(firstMs: number): NoteProgress;
   /** Throws a `ShortageError` if the real machine is to blame for a crash with this cause. */
   checkCrashForShortage(cause: readonly string[]): void;
   /** Returns what gives TLS to a connection from the kernel's host, if it goes to a database. */

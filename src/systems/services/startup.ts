@@ -17,6 +17,7 @@ import type { HostStarter } from '../../sim/world/hosting.ts';
 import type { World } from '../../sim/world/world.ts';
 import { CustomProtocolError } from '../sandbox/custom-protocol-error.ts';
 import type { KernelNode } from './kernel-node.ts';
+import { type NoteProgress, type ServicesCode } from './services-code.ts';
 import { StartupTraffic } from './startup-traffic.ts';
 
 /** The set-up fails once no host has started or become ready for this long. */
@@ -25,6 +26,8 @@ const MAX_WAIT_MS = 120_000;
 const MAX_CLIENT_MS = 600_000;
 /** A service without a port that nobody waits for may be a worker, which never listens. It gets this long. */
 const WORKER_START_MS = 1000;
+/** In real time. */
+const PROGRESS_MS = 20_000;
 
 /** A host until it is ready or, for a client, until it has ended. */
 interface PendingHost {
@@ -58,8 +61,16 @@ export class Startup implements HostStarter {
   readonly #failed = new Set<string>();
   #pending: readonly PendingHost[];
   #lastProgressTick = 0;
+  readonly #noteProgress: NoteProgress;
 
-  constructor(scenario: Scenario, world: World<KernelNode>, names: HostNames, onReady: () => void) {
+  constructor(
+    scenario: Scenario,
+    world: World<KernelNode>,
+    names: HostNames,
+    code: ServicesCode,
+    onReady: () => void,
+  ) {
+    this.#noteProgress = code.createProgressNotes(PROGRESS_MS);
     this.#world = world;
     this.#names = names;
     this.#isTimedFromReady = scenario.startup?.timeFrom === 'ready';
@@ -167,6 +178,11 @@ export class Startup implements HostStarter {
     const setUp = this.#pending.filter(({ plan }) => plan.role !== 'client');
     this.hasFailed = this.#failed.size > 0;
     if (this.hasFailed) return;
+    if (setUp.length > 0)
+      this.#noteProgress(
+        () =>
+          `the start waits for ${[...new Set(setUp.map(({ plan }) => plan.service))].join(', ')}; ${now} ms are simulated`,
+      );
     if (setUp.length === 0) {
       if (this.lastStep !== undefined) runScript(this.#runLastStep(this.lastStep));
       if (this.#isInLastStep) return;

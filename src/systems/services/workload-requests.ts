@@ -140,6 +140,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     const start: Start<Reply> = (transport, route, reply) =>
       transport.send(operation, route, (answer, exchange) => reply({ answer, exchange }), {
         learned: this.learned,
+        deadline: this.now + timeoutTicks,
       });
     const { exchange } = (yield (resume) =>
       this.#sender.startWithTimeout({ client: 1, host }, start, TIMED_OUT, resume, timeoutTicks)) as Reply;

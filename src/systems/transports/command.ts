@@ -1,9 +1,11 @@
+import { LIMITS } from '../../base/lib/limits.ts';
 import { isJsonDocument, SERVER_ERROR, SUCCESS } from '../../sim/clients/responses/response-kind.ts';
-import { fillTemplate } from '../../sim/clients/responses/templates.ts';
-import type { ClientRequest } from '../../sim/scenario/protocol.ts';
+import { fillTemplate, type SentOperation } from '../../sim/clients/responses/templates.ts';
+import type { KernelProcess } from '../../sim/kernel/process.ts';
 import type { TextRoute } from '../../sim/scenario/store-api.ts';
 import type { CommandListener } from '../native/command-listener.ts';
 import { quoteWord, splitCommand } from '../native/command-words.ts';
+import { TOO_LONG } from '../node/http/store-routes.ts';
 import { ClientTraffic } from './client-traffic.ts';
 import { decodeOutput } from './dialogue.ts';
 import type { Deliver, TemplateRequest } from './template-transport.ts';
@@ -20,26 +22,31 @@ export type StartClient = (
   hasTerminal?: boolean,
 ) => ClientProcess;
 
-/** Only the end of a long output is read. */
-const MAX_OUTPUT_BYTES = 4 << 20;
 /** A shell reports a program that a signal has ended by this status and above. */
 const KILLED_STATUS = 128;
 
 /** Runs a command for each request. */
-export function deliverByCommand(start: StartClient): Deliver<TextRoute> {
+export function deliverByCommand(process: KernelProcess, start: StartClient): Deliver<TextRoute> {
   return (request, onEnd) => {
     const words = fillCommandWords(request.route.send, request);
     const traffic = new ClientTraffic(request);
     let [output, stdout] = ['', ''];
     const sent = words.map(quoteWord).join(' ');
+    const endAtLimit = (): void => {
+      client.kill();
+      onEnd({ sent, ...TOO_LONG });
+    };
     const client = start(words, {
       onOutput: (bytes, isError) => {
-        output = (output + bytes).slice(-MAX_OUTPUT_BYTES);
-        if (!isError) stdout = (stdout + bytes).slice(-MAX_OUTPUT_BYTES);
+        if (output.length > LIMITS.response) return;
+        output += bytes;
+        if (!isError) stdout += bytes;
+        if (output.length > LIMITS.response) process.post(endAtLimit);
       },
       onRead: (host) => traffic.addRead(host),
       onWrite: (connection, bytes) => traffic.addWrite(connection, bytes),
       onEnd: (end) => {
+        if (end.kind === 'output-limit' || output.length > LIMITS.response) return process.post(endAtLimit);
         const code = end.kind === 'exit' ? end.status : KILLED_STATUS;
         // Many clients print their result through a logger, and so to standard error.
         const printed = decodeOutput(code === 0 && isJsonDocument(stdout) ? stdout : output);
@@ -69,7 +76,7 @@ export function fillCommandWords(
 }
 
 /** Leaves the quotes around a placeholder for the time of its text. */
-function fillScript(script: string, operation: ClientRequest): string {
+function fillScript(script: string, operation: SentOperation): string {
   return script.replace(/'[^']*'|"(?:[^"\\]|\\.)*"|(?:[^'"\\]|\\.)+/gs, (part) => {
     const quote = /^['"]/.test(part) ? part.charAt(0) : '';
     return fillTemplate(part, operation, (text) =>

@@ -3,6 +3,7 @@
  * a baseline finds out by pauses how they end, and the runs then rely on that.
  */
 
+import { LIMITS } from '../../base/lib/limits.ts';
 import { removeTerminalCodes } from '../../base/lib/terminal-codes.ts';
 import type { StoreResponse } from '../../sim/clients/responses/response-kind.ts';
 import { getTone, SUCCESS } from '../../sim/clients/responses/response-kind.ts';
@@ -25,14 +26,15 @@ export interface Question {
 
 /** The silence that ends a response: one that is understood, an error or one of a baseline, and any other. */
 const PAUSE_MS = { short: 10, usual: 200, long: 2000 } as const;
-/** More is no response, and would be searched again with each packet. */
-const MAX_BYTES = 4 << 20;
+/** A longer text is searched only after a pause, and not again with each packet. */
+const LONG_TEXT = { bytes: 1 << 20, lines: 10_000, pauseMs: 50 } as const;
 
 export class Dialogue {
   readonly #process: KernelProcess;
   readonly #greetingPauseMs: number;
   /** One in each character. */
   #bytes = '';
+  #lineCount = 0;
   #greeting: Pick<Framing, 'greeting' | 'prompt'> | undefined;
   #question: Question | undefined;
   #stopTimer: (() => void) | undefined;
@@ -67,10 +69,18 @@ export class Dialogue {
     this.#stopTimer?.();
   }
 
-  add(bytes: string): void {
-    if (this.#bytes.length > MAX_BYTES) return this.cancel();
-    this.#bytes += bytes;
+  /** Returns false if the text is past the limit. The caller must then end its source. */
+  add(bytes: string): boolean {
     this.#stopTimer?.();
+    if (this.#bytes.length + bytes.length > LIMITS.response) return false;
+    this.#bytes += bytes;
+    this.#lineCount += bytes.split('\n', LONG_TEXT.lines + 1).length - 1;
+    if (this.#bytes.length < LONG_TEXT.bytes && this.#lineCount < LONG_TEXT.lines) this.#search();
+    else this.#stopTimer = this.#process.startTimer(LONG_TEXT.pauseMs, () => this.#search());
+    return true;
+  }
+
+  #search(): void {
     if (this.#question === undefined) return;
     if (this.hasGreeted) this.#awaitResponse(this.#question, false);
     else this.#awaitGreeting(this.#question);
@@ -104,6 +114,7 @@ export class Dialogue {
 
   #send(question: Question): void {
     this.#bytes = '';
+    this.#lineCount = 0;
     question.send();
   }
 

@@ -1,10 +1,11 @@
 /** One request of HTTP/1.1 on a simulated socket. Node's client would cost more than a small store does. Source: RFC 9112. */
 
+import { LIMITS } from '../../base/lib/limits.ts';
 import type { Parsing } from '../../sim/traffic/bytes.ts';
 import { ByteStream, expectThat, UndecodableError } from '../../sim/traffic/bytes.ts';
 import type { Header } from '../../sim/traffic/exchange.ts';
 import { findHeader, getLength, readBodyParts, readHeaders } from '../../sim/traffic/http.ts';
-import type { HttpRequest } from '../node/http/store-routes.ts';
+import { type HttpRequest, TOO_LONG } from '../node/http/store-routes.ts';
 import type { Lease, SocketLink } from './connection-pool.ts';
 
 export interface HttpResponse {
@@ -46,11 +47,16 @@ export function sendHttpRequest(
     onEnd(response);
   };
   const write = (): void => socket.write(formatRequest(request, lease), () => {});
+  let byteCount = 0;
   socket.handler = {
     onOpen: write,
     onData: (bytes) => {
+      byteCount += bytes.length;
       const response = reader.add(bytes);
-      if (response === 'invalid') fail('a response that is not HTTP');
+      if (byteCount > LIMITS.response) {
+        lease.close();
+        onEnd(TOO_LONG);
+      } else if (response === 'invalid') fail('a response that is not HTTP');
       else if (response !== undefined) finish(response);
       // A server that states no length, and was not asked to close, waits for a request until its client has ended.
       else if (lease.mayKeep && reader.isPersistent && reader.end()) socket.end();

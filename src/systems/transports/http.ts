@@ -2,31 +2,23 @@
 
 import { isIP } from 'node:net';
 import { mapTexts } from '../../base/lib/json.ts';
-import { isServed, readResponse } from '../../sim/clients/responses/interpret.ts';
+import { removeTerminalCodes } from '../../base/lib/terminal-codes.ts';
 import type { StoreResponse } from '../../sim/clients/responses/response-kind.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../sim/kernel/process.ts';
-import type { Transport } from '../../sim/kernel/program.ts';
+import type { RequestContext, Transport } from '../../sim/kernel/program.ts';
 import { LOOPBACK_ADDRESS } from '../../sim/scenario/addresses.ts';
 import { findRoute, type HttpRoute } from '../../sim/scenario/http-api.ts';
-import { fillForTarget } from '../../sim/scenario/placeholders.ts';
 import type { ClientRequest } from '../../sim/scenario/protocol.ts';
 import { nameRoute } from '../../sim/scenario/store-api.ts';
 import { shorten } from '../../sim/trace/format/name.ts';
 import { findHeader } from '../../sim/traffic/http.ts';
 import type { AddressedRequest } from '../node/http/store-routes.ts';
-import {
-  addressRequest,
-  DEFAULT_PORT,
-  decodeBody,
-  NO_EFFECT,
-  toErrorAnswer,
-  toStoreRequest,
-  UNKNOWN,
-} from '../node/http/store-routes.ts';
+import { addressRequest, DEFAULT_PORT, decodeBody, toStoreRequest } from '../node/http/store-routes.ts';
 import { ConnectionPool, SocketLink } from './connection-pool.ts';
 import type { HttpOutcome } from './http-client.ts';
 import { sendHttpRequest } from './http-client.ts';
+import { createTemplateTransport, type Deliver } from './template-transport.ts';
 
 /** Longer paths and bodies are cut in the trace. */
 const MAX_PATH_LENGTH = 80;
@@ -38,32 +30,15 @@ const REDIRECTS = [301, 302, 307, 308];
 const SEE_OTHER = 303;
 
 export function createHttpTransport(kernel: Kernel, process: KernelProcess): Transport {
-  const { plan, names } = kernel;
-  const api = plan.use === 'workload' ? plan.http : undefined;
+  const api = kernel.plan.use === 'workload' ? kernel.plan.http : undefined;
   const connections = new ConnectionPool<SocketLink>(kernel, process);
-  /** Each route as it is stated, and with the placeholders of a host filled in. */
-  const routes = new Map<string, readonly HttpRoute[]>();
-  const send: Transport['send'] = (operation, { host }, reply, context = {}) => {
+  /** With the placeholders of a host filled in. */
+  const routes = new Map<string, HttpRoute>();
+  const deliver: Deliver<HttpRoute> = ({ route, operation, host, context, fillTarget, interpret }, onEnd) => {
     const isRead = operation.kind === 'read';
-    const recordFailure = (text: string): void => {
-      if (plan.use === 'workload') kernel.record({ kind: 'process-remark', text, failed: operation.kind });
-    };
-    const id = `${operation.kind} ${nameRoute(operation)} ${host} ${!context.learned}`;
-    if (!routes.has(id)) {
-      const stated = findRoute(operation, api, context.learned);
-      const port = names.plans[host - 1]?.process?.port ?? DEFAULT_PORT;
-      routes.set(
-        id,
-        stated ? [stated, mapTexts(stated, (text) => fillForTarget(text, names, host, port))] : [],
-      );
-    }
-    const [route, filled] = routes.get(id) ?? [];
-    if (route === undefined || filled === undefined) {
-      const text = `no HTTP route describes ${api?.cas ? nameRoute(operation) : operation.kind}; state it in workload.http, or choose another workload.kind`;
-      recordFailure(text);
-      reply(NO_EFFECT, { text });
-      return () => {};
-    }
+    const id = `${nameRoute(operation)} ${host}`;
+    const filled = routes.get(id) ?? mapTexts(route, fillTarget);
+    routes.set(id, filled);
     let redirectCount = 0;
     let abort: (() => void) | undefined;
     const start = (request: AddressedRequest): void => {
@@ -87,32 +62,36 @@ export function createHttpTransport(kernel: Kernel, process: KernelProcess): Tra
       });
     };
     const finish = (request: AddressedRequest, outcome: HttpOutcome): void => {
-      const response = decodeResponse(outcome);
-      const reading = response && readResponse(route, operation, response, context);
-      const answer = 'error' in outcome ? toErrorAnswer(outcome.error) : reading?.answer;
-      const next = answer === undefined ? followRedirect(request, outcome, operation) : undefined;
-      if (next !== undefined && redirectCount++ < MAX_REDIRECTS) return start(next);
-      const [sent, received] = [formatRequest(kernel, request), formatOutcome(outcome, response)];
-      const looksSuccessful = answer === undefined && response !== undefined && response.status < 300;
+      const decoded = decodeResponse(outcome);
+      const isUnknown = (): boolean => 'error' in decoded || interpret(decoded.response).answer === undefined;
+      const next = followRedirect(request, outcome, operation);
+      if (next !== undefined && isUnknown() && redirectCount++ < MAX_REDIRECTS) return start(next);
+      const [sent, received] = [
+        formatRequest(kernel, request),
+        'error' in decoded ? decoded.error : decoded.received,
+      ];
+      const looksSuccessful = 'response' in decoded && decoded.response.status < 300;
       const hint =
-        looksSuccessful && !context.learned ? ' (workload.http does not describe this response)' : '';
-      if (!isServed(operation, answer)) recordFailure(`${sent} gets ${received}${hint}`);
-      // A leader that steps down may redirect a write that it has already passed on to others.
-      const isDoubtful = redirectCount > 0 && !isRead && !isServed(operation, answer);
+        looksSuccessful && !context.learned && isUnknown()
+          ? ' (workload.http does not describe this response)'
+          : '';
       const body =
         request.body.length === 0 ? '' : ` with ${shorten(request.body.toString(), MAX_BODY_LENGTH)}`;
-      const text = `${sent}${body} gets ${received}`;
-      reply(answer === undefined || isDoubtful ? UNKNOWN : answer, {
-        text,
+      const wording = {
+        text: `${sent}${body} gets ${received}`,
         received,
-        response,
-        guess: reading?.guess,
-      });
+        remark: `${sent} gets ${received}${hint}`,
+      };
+      // A leader that steps down may redirect a write that it has already passed on to others.
+      onEnd({ ...decoded, sent, wording, wasRedirected: redirectCount > 0 && !isRead });
     };
     start(addressRequest(kernel, toStoreRequest(filled, operation), host));
     return () => abort?.();
   };
-  return { send, connections };
+  const select = (operation: ClientRequest, { learned }: RequestContext): HttpRoute | string =>
+    findRoute(operation, api, learned) ??
+    `no HTTP route describes ${api?.cas ? nameRoute(operation) : operation.kind}; state it in workload.http, or choose another workload.kind`;
+  return { ...createTemplateTransport(kernel, select, deliver), connections };
 }
 
 function lookUp(kernel: Kernel, hostname: string): string | undefined {
@@ -125,23 +104,20 @@ function formatRequest({ names }: Kernel, { method, path, hostname, port }: Addr
   return `${method} ${shorten(path, MAX_PATH_LENGTH)} to ${host === undefined ? hostname : names.getName(host)}:${port}`;
 }
 
-function decodeResponse(outcome: HttpOutcome): StoreResponse | undefined {
-  if ('error' in outcome) return undefined;
-  const body = decodeBody(
-    Buffer.from(outcome.body, 'latin1'),
-    findHeader(outcome.headers, 'content-encoding'),
-  );
-  return body === undefined ? undefined : { status: outcome.status, body, mayBeCut: outcome.mayBeCut };
-}
-
-function formatOutcome(outcome: HttpOutcome, response: StoreResponse | undefined): string {
-  if ('error' in outcome) return outcome.error;
-  const { status, headers } = outcome;
-  if (response === undefined)
-    return `${status} with a body that cannot be decoded as ${findHeader(headers, 'content-encoding')}`;
-  const location = findHeader(headers, 'location');
-  const body = shorten(response.body.replace(/\s+/g, ' ').trim(), MAX_BODY_LENGTH);
-  return `${status}${location === undefined ? '' : ` to ${shorten(location, MAX_PATH_LENGTH)}`}${body && `: ${body}`}`;
+function decodeResponse(
+  outcome: HttpOutcome,
+):
+  | { readonly response: StoreResponse; readonly received: string }
+  | { readonly error: string; readonly isUnsent?: boolean } {
+  if ('error' in outcome) return { ...outcome, isUnsent: outcome.error === 'ECONNREFUSED' };
+  const { status, headers, mayBeCut } = outcome;
+  const [coding, location] = [findHeader(headers, 'content-encoding'), findHeader(headers, 'location')];
+  const body = decodeBody(Buffer.from(outcome.body, 'latin1'), coding);
+  if (typeof body !== 'string')
+    return body ?? { error: `${status} with a body that cannot be decoded as ${coding}` };
+  const quote = shorten(removeTerminalCodes(body).replace(/\s+/g, ' ').trim(), MAX_BODY_LENGTH);
+  const received = `${status}${location === undefined ? '' : ` to ${shorten(location, MAX_PATH_LENGTH)}`}${quote && `: ${quote}`}`;
+  return { response: { status, body, mayBeCut }, received };
 }
 
 /** Returns the request for the place to which a response redirects it, with the same method and body. */
@@ -150,7 +126,7 @@ function followRedirect(
   outcome: HttpOutcome,
   { kind }: ClientRequest,
 ): AddressedRequest | undefined {
-  if ('error' in outcome) return undefined;
+  if ('error' in outcome || outcome.status < 300) return undefined;
   const location = findHeader(outcome.headers, 'location');
   const isRedirect = REDIRECTS.includes(outcome.status) || (outcome.status === SEE_OTHER && kind === 'read');
   const from = URL.parse(`http://${request.headers['host']}${request.path}`);

@@ -5,6 +5,7 @@ import type { CommandApi, TextRoute } from '../../sim/scenario/store-api.ts';
 import type { CommandListener } from '../native/command-listener.ts';
 import { quoteWord } from '../native/command-words.ts';
 import type { ProgramEnd } from '../native/program-end.ts';
+import { TOO_LONG } from '../node/http/store-routes.ts';
 import { ClientTraffic } from './client-traffic.ts';
 import type { ClientProcess, StartClient } from './command.ts';
 import { fillCommandWords } from './command.ts';
@@ -38,13 +39,19 @@ export function deliverByShell(
   const open = (words: readonly string[], commandLine: string): Shell => {
     const dialogue = new Dialogue(process, GREETING_PAUSE_MS);
     const listener: CommandListener = {
-      onOutput: (bytes) => process.post(() => dialogue.add(bytes)),
+      onOutput: (bytes) =>
+        process.post(() => {
+          if (dialogue.add(bytes)) return;
+          shell.client.kill();
+          listener.onEnd({ kind: 'output-limit', text: TOO_LONG.error }, '');
+        }),
       onRead: (host) => dialogue.hasGreeted && shell.user?.traffic.addRead(host),
       onWrite: (connection, bytes) => dialogue.hasGreeted && shell.user?.traffic.addWrite(connection, bytes),
       onEnd: (end) => {
         shells.delete(shell);
         process.post(() => {
-          dialogue.end();
+          if (end.kind === 'output-limit') dialogue.cancel();
+          else dialogue.end();
           shell.user?.onExit(end);
         });
       },
@@ -75,6 +82,7 @@ export function deliverByShell(
       if (!isReusable && shells.delete(shell)) client.kill();
     };
     const onExit = (end: ProgramEnd): void => {
+      if (end.kind === 'output-limit') return onEnd({ sent, ...TOO_LONG });
       const error = `no response, but ${formatResponse({ status: SERVER_ERROR, code: end.text, body: dialogue.text })}`;
       onEnd({ sent, error, isUnsent: !dialogue.hasGreeted });
     };

@@ -4,6 +4,7 @@ import type { KernelProcess } from '../../sim/kernel/process.ts';
 import type { Framing, TcpApi, TextRoute } from '../../sim/scenario/store-api.ts';
 import { ROUTE_NAMES } from '../../sim/scenario/store-api.ts';
 import { splitCommand } from '../native/command-words.ts';
+import { TOO_LONG } from '../node/http/store-routes.ts';
 import { decodeCacheResponse, encodeRespArray, isOneRespValue } from './cache-protocols.ts';
 import { type ConnectionPool, type Lease, SocketLink } from './connection-pool.ts';
 import type { Question } from './dialogue.ts';
@@ -59,7 +60,10 @@ export function deliverOverTcp(
       socket.handler = {
         onOpen: () => dialogue.ask(question),
         onData: (bytes) => {
-          dialogue.add(bytes);
+          if (dialogue.add(bytes)) return true;
+          dialogue.cancel();
+          lease.close();
+          onEnd({ sent, ...TOO_LONG });
           return true;
         },
         onEnd: () => fail('a closed connection'),

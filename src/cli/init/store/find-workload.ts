@@ -45,7 +45,8 @@ export function findWorkload(
   const isCluster = nodes.areNumbered && arePeers;
   if (!isCluster && notHttp.length === 0) return undefined;
   const deadline = performance.now() + BUDGET_MS;
-  const failed: (FoundWorkload & { readonly isAccepted: boolean })[] = [];
+  const failed: (FoundWorkload & { readonly isAccepted: boolean; readonly death?: string | undefined })[] =
+    [];
   for (const requests of guesses)
     for (const ports of [
       ...notHttp,
@@ -59,7 +60,8 @@ export function findWorkload(
       out.line(`Trying ${describeGuess(requests)} at ${describePorts(ports)}.`);
       const trial = tryRequests(file, formatStore(draft, { ports, requests }), deadline);
       if (trial.kind === 'works') return { ...trial, kind: 'found', ports, requests };
-      failed.push({ ...trial, kind: 'guessed', ports, requests });
+      if (trial.death !== undefined) out.lines([`  ${trial.death}`]);
+      failed.push({ ...trial, kind: 'guessed', reason: trial.death ?? trial.reason, ports, requests });
     }
   if (!isCluster) return undefined;
   const [put, read] = [shown.http.writes[0] ?? HTTP_EXAMPLE.put, shown.http.reads[0] ?? HTTP_EXAMPLE.read];
@@ -70,7 +72,7 @@ export function findWorkload(
     ports,
     requests: { http: { put, read } },
   } as const;
-  const likeliest = http.length > 0 ? example : (failed[0] ?? example);
+  const likeliest = http.length > 0 ? example : (failed.find(({ death }) => death) ?? failed[0] ?? example);
   const arePortsGuessed = http.length + notHttp.length + udp.length !== 1;
   return found ?? failed.find(({ isAccepted }) => isAccepted) ?? { ...likeliest, arePortsGuessed };
 }
@@ -111,7 +113,9 @@ function surveyHttp(
   } catch (error) {
     // A program has exceeded a limit. The draft starts, so it is still of use.
     if (!(error instanceof CustomProtocolError)) throw error;
+    out.lines(error.message.split('\n').map((line) => `  ${line}`));
   } finally {
+    if (cluster.death !== undefined) out.lines([`  ${cluster.death}`]);
     cluster.close();
   }
   return survey;

@@ -8,6 +8,7 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../../../sim/scenario/services.ts';
 import { isRunning } from '../../../sim/world/host.ts';
 import type { HttpRequest } from '../../../systems/node/http/store-routes.ts';
+import { describeDeath } from './describe-death.ts';
 import type { Cluster } from './find-routes.ts';
 import type { ClientPorts } from './format-store.ts';
 
@@ -19,6 +20,8 @@ const MAX_REQUESTS_PER_HOST = 1500;
 
 /** A cluster in a running simulation. Requests come from the scenario's client, which must idle. */
 export class SimulatedCluster {
+  /** The first request of which a server has died, with its error. */
+  death: string | undefined;
   readonly #scenario: Scenario;
   #session: Session | undefined;
   #keyCount = 0;
@@ -107,7 +110,11 @@ export class SimulatedCluster {
     const bytes = formatRequest(`${method} ${path}`, url.host, Object.entries(headers), body);
     const reply = fetchInSession(session, url, bytes, host);
     // A node may die of a body that it does not expect.
-    if (session.isOver || session.exits.some((exit) => exit.host === host)) this.#leave();
+    if (session.isOver || session.exits.some((exit) => exit.host === host)) {
+      const death = describeDeath(this.#scenario, session.rareEvents);
+      if (death !== undefined) this.death ??= `After ${method} ${path}, ${death}`;
+      this.#leave();
+    }
     return reply.firstLine.startsWith('HTTP/') ? reply : { status: 0, body: '' };
   }
 

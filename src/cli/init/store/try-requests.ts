@@ -10,16 +10,23 @@ import { closeSimulation } from '../../../runner/run/simulation.ts';
 import { dropSnapshots } from '../../../runner/run/snapshots.ts';
 import { getKind } from '../../../sim/clients/responses/response-kind.ts';
 import { SERVICES_PLACEHOLDER } from '../../../sim/scenario/services.ts';
+import type { RareEvent } from '../../../sim/trace/event.ts';
 import { TracerError } from '../../../systems/sandbox/tracer-error.ts';
 import { bundleServices, loadServices } from '../../../systems/services/load/load.ts';
 import { WorkloadRequests } from '../../../systems/services/workload-requests.ts';
+import { describeDeath } from './describe-death.ts';
 import { ROUNDS } from './format-store.ts';
 import { ELECTION_MS } from './simulated-cluster.ts';
 
 export type Trial =
   | { readonly kind: 'works'; readonly writesOnce: boolean }
   /** `isAccepted`: the store seems to understand the write. */
-  | { readonly kind: 'fails'; readonly reason: string; readonly isAccepted: boolean };
+  | {
+      readonly kind: 'fails';
+      readonly reason: string;
+      readonly isAccepted: boolean;
+      readonly death?: string | undefined;
+    };
 
 /** Any other status of gRPC comes from the method's own handler. */
 const UNSERVED: readonly unknown[] = [undefined, 'UNIMPLEMENTED', 'UNKNOWN', 'INTERNAL'];
@@ -46,7 +53,10 @@ export function tryRequests(file: string, text: string, deadline: number): Trial
     const program = loadServices(bundleServices(file, services));
     cluster = new GuessedCluster({ ...build(1), protocol: { file: SERVICES_PLACEHOLDER, program } });
     cluster.plan.timeoutTicks = TIMEOUT_MS;
-    return cluster.play(probeUntil(cluster, deadline));
+    const events: RareEvent[] = [];
+    cluster.recorder.listen((event) => void events.push(event));
+    const trial = cluster.play(probeUntil(cluster, deadline));
+    return trial.kind === 'works' ? trial : { ...trial, death: describeDeath(cluster.scenario, events) };
   } catch (error) {
     if (!isUserError(error) || error instanceof TracerError) throw error;
     return { kind: 'fails', reason: error.message, isAccepted: false };

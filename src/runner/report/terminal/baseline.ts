@@ -7,7 +7,7 @@ import type { Coverage } from '../../run/recovery/coverage.ts';
 import { hadFault } from '../../run/recovery/coverage.ts';
 
 const PROMISE_ADVICE =
-  'if the system does not promise to survive some of these faults, list the others as faults in swarm, or add majority: true';
+  'if the system does not promise to survive some of these faults, list the others as faults in swarm';
 const LABEL = '  baseline  ';
 
 export function formatBaseline({ baseline }: Scenario): readonly string[] {
@@ -42,6 +42,8 @@ export function adviseOnFaults(
   if (tested === undefined || checkers.every((checker) => checker === 'no-panic')) return [];
   if (scenario.baseline?.failures?.length)
     return ['the store fails even without any fault; begin with the lines of the baseline'];
-  const [advice = PROMISE_ADVICE] = adviseOnMemory(scenario, checkers, tested);
+  // Fewer than three hosts have no minority that could fail.
+  const majority = listServerHosts(scenario).length < 3 ? '' : ', or add majority: true';
+  const [advice = PROMISE_ADVICE + majority] = adviseOnMemory(scenario, checkers, tested);
   return [advice];
 }

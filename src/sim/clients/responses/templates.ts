@@ -2,6 +2,7 @@
 
 import type { Json } from '../../../base/lib/json.ts';
 import { isList, tryParseJson } from '../../../base/lib/json.ts';
+import { hasLongNumber, quoteLongNumbers } from '../../../base/lib/long-numbers.ts';
 import { utf8Length } from '../../../base/lib/utf8-length.ts';
 import { writtenValue } from '../../../base/model/operation.ts';
 import type { ClientRequest } from '../../scenario/protocol.ts';
@@ -10,12 +11,18 @@ import { listJsonFields } from './response-kind.ts';
 export type Encode = (text: string) => string;
 
 const KEPT_PARTS = 3;
+const PLACEHOLDER = /\{(?:(key|value|length|expected)|client|sequence)\}|\$\{envFile\.[^{}]+\}/g;
 
 export const escapeJson: Encode = (text) => JSON.stringify(text).slice(1, -1);
 export const escapeRegExp: Encode = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
-export function fillTemplate(template: string, operation: ClientRequest, encode: Encode = String): string {
-  return template.replace(/\{(key|value|length|expected)\}/g, (_, name) => {
+/** An operation, with the texts for `{client}`, `{sequence}` and each `${envFile.NAME}` of its request. */
+export type SentOperation = ClientRequest & { readonly placeholders?: Readonly<Record<string, string>> };
+
+export function fillTemplate(template: string, operation: SentOperation, encode: Encode = String): string {
+  return template.replace(PLACEHOLDER, (placeholder, name: string | undefined) => {
+    const text = operation.placeholders?.[placeholder];
+    if (name === undefined) return text === undefined ? placeholder : encode(text);
     const value = writtenValue(operation) ?? '';
     if (name === 'length') return `${utf8Length(value)}`;
     if (name === 'expected') return encode(('expected' in operation && operation.expected) || '');
@@ -36,7 +43,7 @@ export function compileTemplate(template: string, operation: ClientRequest): Reg
 
 /** Follows a path such as `items.0.value` or `items[0].value`. The path `.` leads to the whole body. */
 export function findJsonField(body: string, path: string, operation: ClientRequest): Json | undefined {
-  let found = tryParseJson(body) as Json | undefined;
+  let found = tryParseJson(hasLongNumber(body) ? quoteLongNumbers(body) : body) as Json | undefined;
   for (const part of path.match(/[^.[\]]+/g) ?? []) {
     const name = fillTemplate(part, operation);
     if (typeof found !== 'object' || found === null || !Object.hasOwn(found, name)) return undefined;

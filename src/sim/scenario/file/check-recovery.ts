@@ -1,5 +1,6 @@
 /** Checks across the fields that concern rounds, final reads and the workloads of adapters. */
 
+import { LIMITS } from '../../../base/lib/limits.ts';
 import { joinWithAnd } from '../../../base/lib/words.ts';
 import { testsCluster } from '../expand/baseline.ts';
 import { planStartup } from '../expand/services.ts';
@@ -13,6 +14,8 @@ import { checkActions } from './check-actions.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
 import type { SwarmRanges } from './swarm-fields.ts';
 import type { ReportError } from './with-check.ts';
+
+const GIB = 1 << 30;
 
 export function hasFinalReads(file: ScenarioFile): boolean {
   return file.swarm?.rounds !== undefined || planWorkload(file)?.finalReads === true;
@@ -136,5 +139,20 @@ function checkData(file: ScenarioFile, reportError: ReportError): void {
   if (workload.watch && workload.adapter === undefined)
     reject('watch', 'watches need an adapter', 'an adapter with the function watch');
   if (workload.preload && planStartup(file)?.timeFrom !== 'ready')
-    reject('preload', 'it is written during the set-up', 'timeFrom: ready');
+    reject(
+      'preload',
+      'preload needs timeFrom: ready, since its keys are written before the time starts',
+      'timeFrom: ready at the top level of the scenario',
+    );
+  const { valueSize = 0, preload = 0, clients, batch = 1 } = workload;
+  for (const [name, count] of [
+    ['preload', preload],
+    ['clients times batch', clients * batch],
+  ] as const)
+    if (count * valueSize > LIMITS.workloadData)
+      reject(
+        'valueSize',
+        `${name} times valueSize is ${Math.ceil((count * valueSize) / GIB)} GiB`,
+        `at most ${LIMITS.workloadData / GIB} GiB`,
+      );
 }

@@ -121,7 +121,12 @@ export function checkRequestPlaceholders(
   reportError: ReportError,
 ): void {
   const needed = NEEDED_PLACEHOLDERS[route];
-  const allowed = [...needed, ...(needed.includes('{value}') ? ['{length}'] : []), ...TARGET_PLACEHOLDERS];
+  const allowed = [
+    ...needed,
+    ...(needed.includes('{value}') ? ['{length}'] : []),
+    ...TARGET_PLACEHOLDERS,
+    ...(route === 'shell' ? [] : ['{client}', '{sequence}']),
+  ];
   const texts = JSON.stringify(mapTexts(request, removePlaceholders));
   // In the script of a shell, `${NAME}` is a variable.
   const found: readonly string[] =
@@ -131,7 +136,11 @@ export function checkRequestPlaceholders(
   const absent = needed.find((name) => !found.includes(name) && !valuePlace?.includes(name));
   if (stray !== undefined) reportError([], `this request cannot have ${stray}`, joinWithOr(allowed));
   else if (absent !== undefined)
-    reportError([], `the request has no ${absent}`, `a text in quotes with ${absent}`);
+    reportError(
+      [],
+      `the request has no ${absent}`,
+      `a text in quotes with ${absent}${route === 'read' ? ", or value: 'kv.{key}' if the response has all keys in its field kv" : ''}`,
+    );
 }
 
 /** Checks that one transport is stated, and that it describes every operation of the workload. */

@@ -36,7 +36,7 @@ export const users = new Set<{
 }>();
 
 let areSuspended = false;
-let reportNote = (text: string): void => void process.stderr.write(text);
+export let reportNote = (text: string): void => void process.stderr.write(text);
 
 /** Sends the notes of this process to `report`, in place of its standard error. */
 export function redirectNotes(report: (text: string) => void): void {

@@ -1,11 +1,12 @@
 /** Turns a key-value operation into an HTTP request by its route, and decodes the body of the response. */
 
 import { brotliDecompressSync, gunzipSync, inflateRawSync, inflateSync } from 'node:zlib';
-import type { Encode } from '../../../sim/clients/responses/templates.ts';
+import { LIMITS } from '../../../base/lib/limits.ts';
+import type { Encode, SentOperation } from '../../../sim/clients/responses/templates.ts';
 import { escapeJson, fillTemplate } from '../../../sim/clients/responses/templates.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import type { HttpRoute } from '../../../sim/scenario/http-api.ts';
-import type { Answer, ClientRequest } from '../../../sim/scenario/protocol.ts';
+import type { Answer } from '../../../sim/scenario/protocol.ts';
 
 export interface HttpRequest {
   readonly method: string;
@@ -27,6 +28,12 @@ export const DEFAULT_PORT = 80;
 /** The request may or may not have taken effect. */
 export const UNKNOWN: Answer = { kind: 'unknown', reason: 'timeout' };
 export const NO_EFFECT: Answer = { kind: 'failed', reason: 'unavailable' };
+
+/** The outcome of a request whose response is past the limit. */
+export const TOO_LONG = {
+  error: `a response of more than ${LIMITS.response >> 20} MiB`,
+  isTooLong: true,
+} as const;
 
 /** A refused connection means that the request had no effect. After other errors, that is unknown. */
 export function toErrorAnswer(code: string | undefined): Answer {
@@ -51,7 +58,10 @@ export function addressRequest(kernel: Kernel, request: HttpRequest, host: numbe
   };
 }
 
-export function toStoreRequest(route: HttpRoute, operation: ClientRequest): HttpRequest {
+/** YAML needs quotes around these placeholders, but JSON gets a number. */
+const NUMERIC_FIELD = /(?<!\\)"(\{(?:client|sequence)\})"(?!:)/g;
+
+export function toStoreRequest(route: HttpRoute, operation: SentOperation): HttpRequest {
   const { method, path, body = '' } = route;
   const headers: Record<string, string> = {};
   if (body !== '') headers['content-type'] = typeof body === 'string' ? 'text/plain' : 'application/json';
@@ -60,7 +70,7 @@ export function toStoreRequest(route: HttpRoute, operation: ClientRequest): Http
   const text =
     typeof body === 'string'
       ? fillTemplate(body, operation, chooseEncoding(headers['content-type'] ?? ''))
-      : fillTemplate(JSON.stringify(body), operation, escapeJson);
+      : fillTemplate(JSON.stringify(body).replace(NUMERIC_FIELD, '$1'), operation, escapeJson);
   return {
     method,
     path: fillTemplate(path, operation, encodeURIComponent),
@@ -74,11 +84,14 @@ function chooseEncoding(contentType: string): Encode {
   return /x-www-form-urlencoded/i.test(contentType) ? encodeURIComponent : String;
 }
 
-const MAX_DECODED_BYTES = 16 << 20;
+/** Whether zlib has stopped at its `maxOutputLength`. */
+export function isTooLarge(error: unknown): boolean {
+  return (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE';
+}
 
 /** Undoes the codings of `Content-Encoding`, last to first. Returns undefined if one is unknown, or the data corrupted. */
-export function decodeBody(body: Buffer, codings = ''): string | undefined {
-  const options = { maxOutputLength: MAX_DECODED_BYTES };
+export function decodeBody(body: Buffer, codings = ''): string | typeof TOO_LONG | undefined {
+  const options = { maxOutputLength: LIMITS.response };
   let bytes = body;
   try {
     for (const coding of (body.length > 0 &&
@@ -95,7 +108,7 @@ export function decodeBody(body: Buffer, codings = ''): string | undefined {
       else if (coding !== 'identity') return undefined;
     }
     return bytes.toString();
-  } catch {
-    return undefined;
+  } catch (error) {
+    return isTooLarge(error) ? TOO_LONG : undefined;
   }
 }

@@ -1,12 +1,12 @@
-import { closeSync, openSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { detectEncoding } from '../../../base/lib/detect-encoding.ts';
 import { listSkippedLines, parseComposeEnv, parseNodeEnv } from '../../../base/lib/env-file.ts';
+import { mapTexts } from '../../../base/lib/json.ts';
 import { LIMITS, Quota } from '../../../base/lib/limits.ts';
 import { formatCount } from '../../../base/lib/words.ts';
-import { fillBuffer } from '../../../base/os/read-in-chunks.ts';
+import { readStart } from '../../../base/os/read-in-chunks.ts';
 import { badInput, withinLimits } from '../../../base/os/user-error.ts';
-import type { ProcessPlan } from '../../../sim/scenario/services.ts';
+import type { ProcessPlan, WorkloadHostPlan } from '../../../sim/scenario/services.ts';
 import { quoteWord, splitCommand } from '../../native/command-words.ts';
 
 /** `${envFile.NAME}` lets a scenario use a secret without holding it. `${envFile.NAME:key}` is a parameter of a URL. */
@@ -26,18 +26,10 @@ type Texts = Readonly<Record<string, string>>;
  */
 export function withEnvFiles(plan: ProcessPlan, folder: string): ProcessPlan {
   if (plan.envFile === undefined) return plan;
-  const texts = plan.envFile.map((file) => readEnvText(resolve(folder, file)));
-  const own = new Map(Object.entries(plan.env ?? {}).filter(([, text]) => text.search(ENV_REFERENCE) < 0));
-  const values = withinLimits(plan.envFile.join(', '), () =>
-    parseComposeEnv(
-      texts.join('\n'),
-      () => undefined,
-      (name) => own.get(name),
-    ),
-  );
+  const { texts, lookUp } = readVariables(plan, folder);
   const fill = (text: string, isScript = false): string =>
     text.replace(ENV_REFERENCE, (_, name: string, key: string | undefined, at: number) => {
-      const value = key === undefined ? values.get(name) : findParameter(values.get(name) ?? '', key);
+      const value = lookUp(name, key);
       const isQuoted = isScript && text.slice(0, at).replaceAll(CLOSED_QUOTES, '').match(/['"]/)?.[0] === "'";
       if (value !== undefined) return isQuoted ? value.replaceAll("'", `'\\''`) : value;
       throw badInput(
@@ -68,6 +60,53 @@ export function withEnvFiles(plan: ProcessPlan, folder: string): ProcessPlan {
   };
 }
 
+function readVariables(
+  { envFile = [], env = {} }: ProcessPlan,
+  folder: string,
+): { readonly texts: readonly string[]; lookUp(name: string, key?: string): string | undefined } {
+  const texts = envFile.map((file) => readEnvText(resolve(folder, file)));
+  const own = new Map(Object.entries(env).filter(([, text]) => text.search(ENV_REFERENCE) < 0));
+  const values = withinLimits(envFile.join(', '), () =>
+    parseComposeEnv(
+      texts.join('\n'),
+      () => undefined,
+      (name) => own.get(name),
+    ),
+  );
+  return {
+    texts,
+    lookUp: (name, key) =>
+      key === undefined ? values.get(name) : findParameter(values.get(name) ?? '', key),
+  };
+}
+
+/**
+ * A workload refers to the files of all services. Its requests are filled in when they are sent, since each part escapes a
+ * value in its own way.
+ * @throws UserError unless each reference has exactly one value
+ */
+export function withReferences(
+  plan: WorkloadHostPlan,
+  all: readonly ProcessPlan[],
+  folder: string,
+): WorkloadHostPlan {
+  const references: Record<string, string> = {};
+  const { env } = mapTexts(plan, (text) =>
+    text.replace(ENV_REFERENCE, (reference, name: string, key: string | undefined) => {
+      const [value, other] = new Set(
+        all.flatMap((one) => readVariables(one, folder).lookUp(name, key) ?? []),
+      );
+      if (value === undefined)
+        throw badInput(`workload: ${reference} is not set; add it to the envFile of a service`);
+      if (other !== undefined)
+        throw badInput(`workload: ${reference} differs between the services; use a name that has one value`);
+      references[reference] = value;
+      return value;
+    }),
+  );
+  return { ...plan, references, ...(env && { env }) };
+}
+
 /** Lists the variables in the `envFile` of a plan, in both dialects, and also those that are overridden. */
 export function listFileVariables(
   { envFile = [] }: ProcessPlan,
@@ -91,7 +130,7 @@ function findParameter(url: string, key: string): string | undefined {
  * @throws UserError
  */
 export function readEnvText(path: string): string {
-  const bytes = readStart(path, LIMITS.envFile + 1);
+  const bytes = readEnvBytes(path);
   withinLimits(path, () => new Quota(LIMITS.envFile, 'bytes').spend(bytes.length));
   return new TextDecoder(detectEncoding(bytes).replace('utf', 'utf-')).decode(bytes);
 }
@@ -107,14 +146,9 @@ function warnOfSkippedLines(path: string, text: string): void {
   );
 }
 
-function readStart(path: string, maxBytes: number): Buffer {
+function readEnvBytes(path: string): Buffer {
   try {
-    const fd = openSync(path, 'r');
-    try {
-      return fillBuffer(fd, Buffer.allocUnsafe(maxBytes));
-    } finally {
-      closeSync(fd);
-    }
+    return readStart(path, LIMITS.envFile + 1);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     throw badInput(`envFile: cannot read ${path} (${code}); give a file, relative to the scenario`);

@@ -6,6 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { must } from '../../../base/lib/assert.ts';
+import { LIMITS } from '../../../base/lib/limits.ts';
 import { INSTALL_ROOT } from '../../../base/os/home.ts';
 import { addSecrets } from '../../../base/os/secrets.ts';
 import type { LoadedCode } from '../../../sim/scenario/protocol-program.ts';
@@ -30,9 +31,10 @@ import { offerTls } from '../../servers/tls/offer.ts';
 import { createHttpTransport } from '../../transports/http.ts';
 import type { ServicesCode } from '../services-code.ts';
 import { CommandRunners } from './command-runners.ts';
-import { listFileVariables, withEnvFiles } from './env-files.ts';
+import { listFileVariables, withEnvFiles, withReferences } from './env-files.ts';
 import { listCredentials, listSecrets } from './list-secrets.ts';
 import { withMounts } from './mounts.ts';
+import { createProgressNotes } from './progress-notes.ts';
 import { toTestRunnerPlan } from './test-runner.ts';
 import { loadWorkloadProgram, readWorkloadProto, toClientPlan } from './workload-program.ts';
 
@@ -52,7 +54,14 @@ interface ServicesBundle {
 /** Bundles all services into one JSON string, which is stored with the testcase and sent to sweep workers. */
 export function bundleServices(scenarioFile: string, declaredPlans: readonly ProcessPlan[]): string {
   const folder = resolve(dirname(scenarioFile));
-  const plans = declaredPlans.map((plan) => withMounts(withEnvFiles(plan, folder), folder));
+  const plans = declaredPlans.map((plan) =>
+    plan.use === 'workload'
+      ? withReferences(plan, declaredPlans, folder)
+      : withMounts(withEnvFiles(plan, folder), folder),
+  );
+  const secrets = plans.flatMap((plan) => listSecrets(plan, listFileVariables(plan, folder)));
+  // An error in the steps below may quote one.
+  addSecrets(secrets);
   const scripts: Record<string, BundledService> = {};
   for (const plan of plans) {
     const key = getScriptKey(plan);
@@ -66,7 +75,7 @@ export function bundleServices(scenarioFile: string, declaredPlans: readonly Pro
     scripts,
     initFiles: readAllInitFiles(plans, folder),
     proto: workload && readWorkloadProto(workload, folder),
-    secrets: plans.flatMap((plan) => listSecrets(plan, listFileVariables(plan, folder))),
+    secrets,
   };
   return JSON.stringify(bundle);
 }
@@ -113,6 +122,7 @@ export function loadServices(bundleJson: string): ServicesCode {
   return {
     resolvePlan: getPlan,
     checkCrashForShortage,
+    createProgressNotes,
     createFilter: offerTls(declaredPlans),
     startProgram: (kernel, process, hostKey) => {
       const { plan } = kernel;
@@ -128,7 +138,11 @@ export function loadServices(bundleJson: string): ServicesCode {
       return startNodeProcess(kernel, process, must(program, 'code of', kernel.hostName), locator);
     },
     startProbe: (kernel, process, hostKey, probe) => {
-      const start: StartServer = (options) => commands.get(kernel.plan).startBeside(probe.command, options);
+      const start: StartServer = (options) =>
+        commands.get(kernel.plan).startBeside(probe.command, {
+          ...options,
+          ...(probe.onOutput && { outputBytes: LIMITS.response }),
+        });
       const program = new CommandProcess(kernel, process, start, hostKey, {
         ...(probe.onOutput && { onOutput: probe.onOutput }),
         onEnd: (end, lastLine) =>

@@ -4,6 +4,7 @@ import type * as Http2 from 'node:http2';
 import { resolve } from 'node:path';
 import { must } from '../../../base/lib/assert.ts';
 import { mapTexts } from '../../../base/lib/json.ts';
+import { LIMITS } from '../../../base/lib/limits.ts';
 import { badInput } from '../../../base/os/user-error.ts';
 import { listLines } from '../../../sim/clients/responses/response-kind.ts';
 import type { RunningProgram, Transport } from '../../../sim/kernel/program.ts';
@@ -27,7 +28,7 @@ import { deliverOverGrpc, type SessionLink } from '../../transports/grpc.ts';
 import { createHttpTransport } from '../../transports/http.ts';
 import { deliverByShell } from '../../transports/shell.ts';
 import { deliverOverTcp } from '../../transports/tcp.ts';
-import { createTemplateTransport } from '../../transports/template-transport.ts';
+import { createTemplateTransport, selectRoute } from '../../transports/template-transport.ts';
 import type { ServicesCode } from '../services-code.ts';
 import type { CommandRunners } from './command-runners.ts';
 
@@ -40,24 +41,33 @@ const START_OFFSETS = 500;
 const CLIENT_ENVIRONMENT = { TERM: 'dumb', ASAN_OPTIONS: 'detect_leaks=0' };
 
 /** @throws UserError if the file cannot be read, or the requests do not fit it */
-export function readWorkloadProto({ grpc }: WorkloadHostPlan, folder: string): ProtoDefinitions | undefined {
+export function readWorkloadProto(
+  { grpc, references }: WorkloadHostPlan,
+  folder: string,
+): ProtoDefinitions | undefined {
   if (grpc === undefined) return undefined;
   const includes = (grpc.include ?? []).map((path) => resolve(folder, path));
   const definitions = blame('grpc.proto', () =>
     loadCodecs().readProto(resolve(folder, grpc.proto), includes),
   );
-  openMethods(grpc, definitions);
+  openMethods(grpc, definitions, references);
   return definitions;
 }
 
-function openMethods(api: GrpcApi, definitions: ProtoDefinitions): ReadonlyMap<string, GrpcMethod> {
+function openMethods(
+  api: GrpcApi,
+  definitions: ProtoDefinitions,
+  references: WorkloadHostPlan['references'],
+): ReadonlyMap<string, GrpcMethod> {
   const methods = new Map<string, GrpcMethod>();
   for (const name of ROUTE_NAMES) {
     const route = api[name];
     if (route === undefined) continue;
     const method = blame(`grpc.${name}.method`, () => loadCodecs().openMethod(definitions, route.method));
-    const sample = mapTexts(route.body, (text) =>
-      text.replace(/^\$?\{(?:index|port|length)\b[^{}]*\}$/, '1'),
+    const sample = mapTexts(
+      route.body,
+      (text) =>
+        references?.[text] ?? text.replace(/^\$?\{(?:index|port|length|client|sequence)\b[^{}]*\}$/, '1'),
     );
     blame(`grpc.${name}.body`, () => method.encode(sample));
     methods.set(route.method, method);
@@ -90,12 +100,12 @@ export function loadWorkloadProgram(
     return (kernel, process) => {
       const connections = new ConnectionPool<SocketLink>(kernel, process);
       const deliver = deliverOverTcp(kernel, process, tcp, connections);
-      return toProgram({ ...createTemplateTransport(kernel, tcp, deliver), connections });
+      return toProgram({ ...createTemplateTransport(kernel, selectRoute(tcp), deliver), connections });
     };
   }
   if (plan.adapter !== undefined) return undefined;
   if (grpc === undefined) return (kernel, process) => toProgram(createHttpTransport(kernel, process));
-  const methods = openMethods(grpc, must(definitions, 'the proto file'));
+  const methods = openMethods(grpc, must(definitions, 'the proto file'), plan.references);
   return (kernel, kernelProcess) => {
     const process = new ServiceProcess(kernel, kernelProcess, {
       serviceFolder: undefined,
@@ -106,7 +116,7 @@ export function loadWorkloadProgram(
     const http2 = createModules(process).requireBuiltin('http2') as typeof Http2;
     const connections = new ConnectionPool<SessionLink>(kernel, kernelProcess);
     const deliver = deliverOverGrpc(kernel, http2, grpc, methods, connections);
-    return toProgram({ ...createTemplateTransport(kernel, grpc, deliver), connections });
+    return toProgram({ ...createTemplateTransport(kernel, selectRoute(grpc), deliver), connections });
   };
 }
 
@@ -126,7 +136,12 @@ function loadClient(plan: WorkloadHostPlan, api: CommandApi, commands: CommandRu
       process.hold(parent.hold(() => process.end()));
       const startServer: StartServer = (options) => {
         const environment = { ...CLIENT_ENVIRONMENT, ...options.environment };
-        return runner.startClient(words, { ...options, environment, hasTerminal });
+        return runner.startClient(words, {
+          ...options,
+          environment,
+          hasTerminal,
+          outputBytes: LIMITS.response,
+        });
       };
       startCount += 1;
       const program = new CommandProcess(kernel, process, startServer, hostKey, {
@@ -147,9 +162,9 @@ function loadClient(plan: WorkloadHostPlan, api: CommandApi, commands: CommandRu
     const running = new Set<CommandProcess>();
     const deliver =
       shell === undefined
-        ? deliverByCommand(start)
+        ? deliverByCommand(parent, start)
         : deliverByShell(kernel, parent, { ...api, shell }, start);
-    return toProgram(createTemplateTransport(kernel, api, deliver), (options) => {
+    return toProgram(createTemplateTransport(kernel, selectRoute(api), deliver), (options) => {
       for (const program of [...running, latest]) program?.discard(options);
     });
   };

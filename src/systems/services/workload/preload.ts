@@ -12,6 +12,7 @@ import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { listTargetHosts } from '../../../sim/scenario/scenario.ts';
 import { MAX_OPERATIONS } from '../../../sim/scenario/workload.ts';
+import { type ServicesCode } from '../services-code.ts';
 import type { WorkloadRequests } from '../workload-requests.ts';
 
 const FIRST_KEY = 3 * MAX_OPERATIONS;
@@ -19,9 +20,14 @@ const FIRST_REQUEST_ID = 9 * MAX_OPERATIONS;
 /** So many of the keys are in the history, and so are read back. */
 const CHECKED_KEYS = 32;
 const RETRY_TICKS = 200;
+const PROGRESS_MS = 5000;
 
 /** Returns why it has given up, or undefined. */
-export function* preload(scenario: Scenario, requests: WorkloadRequests): Script<string | undefined> {
+export function* preload(
+  scenario: Scenario,
+  requests: WorkloadRequests,
+  code: ServicesCode,
+): Script<string | undefined> {
   const plan = must(scenario.workload, 'a workload');
   const { preload: count = 0 } = plan;
   const { recoveryTicks = DEFAULT_RECOVERY_TICKS } = scenario;
@@ -44,8 +50,10 @@ export function* preload(scenario: Scenario, requests: WorkloadRequests): Script
       }
     return undefined;
   }
+  const noteProgress = code.createProgressNotes(PROGRESS_MS);
   yield* mapTogether(Array.from({ length: count }), plan.clients, function* (_, client, index) {
     if (failure !== undefined) return;
+    noteProgress(() => `workload.preload is at key ${index + 1} of ${count}`);
     const operation = createFirstWrite(
       plan,
       toKey(`k${FIRST_KEY + index}`),

@@ -1,6 +1,10 @@
 /** Sends one HTTP request in a session, from the host of a client. */
+
+import { LIMITS } from '../../../../base/lib/limits.ts';
 import type { Scenario } from '../../../../sim/scenario/scenario.ts';
 import type { Header } from '../../../../sim/traffic/exchange.ts';
+import { TOO_LONG } from '../../../../systems/node/http/store-routes.ts';
+import { CustomProtocolError } from '../../../../systems/sandbox/custom-protocol-error.ts';
 import { type HttpMessage, parseMessage } from './http-message.ts';
 import type { Session } from './session.ts';
 
@@ -62,9 +66,14 @@ export function fetchInSession(
   socket.write(bytes);
   const hasAll = (): boolean =>
     socket.received.length >= (session.connections.get(socket.key ?? '')?.written.server ?? 0);
+  const isTooLong = (): boolean => socket.received.length > LIMITS.response;
   const message = parseMessage(
-    session.playUntil(() => socket.hasEnded || (isWhole() && hasAll()), TIMEOUT_MS) ? socket.received : '',
+    session.playUntil(() => socket.hasEnded || isTooLong() || (isWhole() && hasAll()), TIMEOUT_MS)
+      ? socket.received
+      : '',
     Infinity,
   );
+  if (isTooLong())
+    throw new CustomProtocolError(`${bytes.split(' HTTP/', 1)} to ${url.host} gets ${TOO_LONG.error}`);
   return { ...message, status: Number(message.firstLine.split(' ')[1]) || 0 };
 }
