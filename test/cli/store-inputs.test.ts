@@ -136,6 +136,18 @@ test('the stack of a finding opens from the working folder, and one host gets no
   );
 });
 
+test('a secret that a colour divides is masked in what a program prints and throws', (t) => {
+  const fail = String.raw`setTimeout(() => { const text = process.env.A.replace('-', '-\x1b[31m'); console.log(text); throw new Error(text); }, 900);`;
+  const folder = writeProject(t, {
+    'a.yaml': ROUNDS.replace('port:', 'envFile: .env, port:'),
+    'store.js': STORE + fail,
+    '.env': 'A=hush-7q2Lw9',
+  });
+  const printed = runShell('for c in run replay; do "$APPLICATION" $c a.yaml; done 2>&1', folder);
+  t.regex(printed, /throws \*\*\*.*prints: \*\*\*/s);
+  t.notRegex(printed + Object.values(filesIn(join(folder, 'out'))), /hush|\[31m/);
+});
+
 test('grade recognizes a single log by its records', (t) => {
   const folder = writeProject(t, { 'mine.conf': 'MAX_NNB: 10\nCRUD_TEST: READ\n' });
   runApplication(['mine.conf'], folder);

@@ -4,6 +4,7 @@
  */
 import { hashText } from '../lib/hash.ts';
 import { mapTexts, tryParseJson } from '../lib/json.ts';
+import { removeTerminalCodes } from '../lib/terminal-codes.ts';
 import { KEY_TAG, MASK, Masker, maskLabelled, SECRET_FIELD } from './masker.ts';
 
 /** The group is set for the name of a field. */
@@ -85,7 +86,7 @@ export function maskOutput(text: string): string {
   const isJson = (part: string): boolean => /^[[{]/.test(part) && tryParseJson(part) !== undefined;
   if (!isJson(text) && !text.trimEnd().split('\n').every(isJson)) return maskText(text);
   return mapJsonStrings(text, (value, field) =>
-    value !== '' && SECRET_FIELD.test(field) ? MASK : maskText(value),
+    value !== '' && SECRET_FIELD.test(field) ? MASK : maskText(removeTerminalCodes(value)),
   );
 }
 

@@ -80,5 +80,5 @@ function listInnerErrors(error: unknown): readonly unknown[] {
 /** Avoids `instanceof Error`, which fails for errors from the program's own JavaScript context. */
 export function getMessage(error: unknown): string {
   const { message = String(error) } = (error ?? {}) as Partial<Error>;
-  return message;
+  return removeTerminalCodes(String(message));
 }

@@ -379,7 +379,7 @@ export class KernelNode implements ServingNode {
     const { isSupervised, onError } = this.#options;
     if (!this.hasEnded || this.#wasSignalled || this.#restartTimer.isSet) return;
     if (this.#hasFinishedJob || !isSupervised() || this.#options.acceptsExit()) return;
-    const lastLine = this.#lastLines.at(-1);
+    const lastLine = this.#lastLines.map(sanitizeOutput).at(-1);
     if (this.#options.host.runsWorkload) this.#restartTimer.setForAdapter(lastLine);
     else this.#restartTimer.setForServer(lastLine, typeof onError === 'object' ? onError.restart : undefined);
   }

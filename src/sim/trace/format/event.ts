@@ -1,5 +1,6 @@
 import { formatByTable } from '../../../base/codec/table.ts';
 import type { Timer } from '../../../base/lib/numbers.ts';
+import { removeTerminalCodes } from '../../../base/lib/terminal-codes.ts';
 import type { DropReason, TraceEvent } from '../event.ts';
 import type { AnyNote } from '../kinds.ts';
 import { RARE_EVENTS } from '../rare-event.ts';
@@ -46,7 +47,7 @@ export function formatEvent(event: TraceEvent, format: TraceFormat, wording: Wor
     case 'appended':
       return `${wording.name(event.node)} disk: entry ${event.index} is durable`;
     case 'noted':
-      return `${wording.name(event.node)} ${introduceNote(event.note, wording)}${format.formatNote(event.note)}`;
+      return `${wording.name(event.node)} ${introduceNote(event.note, wording)}${removeTerminalCodes(format.formatNote(event.note))}`;
     default:
       return formatByTable(RARE_EVENTS, event, wording);
   }
