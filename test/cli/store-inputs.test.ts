@@ -165,3 +165,11 @@ testTraced('init quotes the error of a server that dies of its requests', (t) =>
     /no guess of its requests works: kv\d\S* has died: .*panic: no log/,
   );
 });
+
+testTraced('init ends a first response that is endless', (t) => {
+  const folder = writeProject(t, {
+    'package.json': '{ "scripts": { "start": "node a.js" } }',
+    'a.js': `require('http').createServer((_, out) => { const go = () => out.write(Buffer.alloc(1 << 20), go); go(); }).listen(process.env.PORT);`,
+  });
+  t.regex(runApplication(['init'], folder).stderr, /a response of more than 16 MiB/);
+});

@@ -1,11 +1,16 @@
+import { LIMITS } from '../../base/lib/limits.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { SocketEvent, SocketObserver } from '../../sim/trace/socket-event.ts';
 import { ConnectionFollower } from '../../sim/traffic/connection-follower.ts';
 import type { Login, ObservedConnection } from '../../systems/compose/observed-start.ts';
+import { TOO_LONG } from '../../systems/node/http/store-routes.ts';
+import { ResponseLimitError } from '../../systems/sandbox/custom-protocol-error.ts';
 
 interface Connection extends Pick<ObservedConnection, 'client' | 'server' | 'port'> {
   readonly follower: ConnectionFollower<number>;
   isRefused: boolean;
+  /** What the server may still send. Only the response to our own client has a limit. */
+  allowedBytes: number;
 }
 
 /** Collects what the services of a scenario do on the network. */
@@ -43,15 +48,21 @@ export class StartWatch implements SocketObserver {
         port: event.port,
         follower: new ConnectionFollower(event.connection, 'history'),
         isRefused: false,
+        allowedBytes:
+          this.#scenario.hosts[event.host - 1]?.process?.role === 'client' ? LIMITS.response : Infinity,
       });
     const connection = this.#connections.get(event.connection);
     if (connection === undefined) return;
+    if (event.kind === 'write' && event.side === 'server') {
+      connection.allowedBytes -= event.bytes.length;
+      if (connection.allowedBytes < 0) throw new ResponseLimitError(`it sends ${TOO_LONG.error}`);
+    }
     if (event.kind === 'write') connection.follower.add(event.side, event.bytes, event.tick);
     if (event.kind === 'error') connection.isRefused ||= event.code === 'ECONNREFUSED';
   }
 
   listConnections(): readonly ObservedConnection[] {
-    return [...this.#connections.values()].map(({ follower, ...connection }) => {
+    return [...this.#connections.values()].map(({ follower, allowedBytes: _, ...connection }) => {
       follower.decode();
       const { exchanges, protocol } = follower.decoder;
       return {

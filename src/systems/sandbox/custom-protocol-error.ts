@@ -56,7 +56,7 @@ export class CustomProtocolError extends Error {
   }
 }
 
-/** A store's responses are past the limit again and again. */
+/** Responses past the limit have ended the run. */
 export class ResponseLimitError extends CustomProtocolError {}
 
 /** The process of a command has failed. Like an error that a program throws, `onError` can allow for it. */

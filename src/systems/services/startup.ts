@@ -17,7 +17,7 @@ import type { HostStarter } from '../../sim/world/hosting.ts';
 import type { World } from '../../sim/world/world.ts';
 import { CustomProtocolError } from '../sandbox/custom-protocol-error.ts';
 import type { KernelNode } from './kernel-node.ts';
-import { type NoteProgress, type ServicesCode } from './services-code.ts';
+import type { NoteProgress, ServicesCode } from './services-code.ts';
 import { StartupTraffic } from './startup-traffic.ts';
 
 /** The set-up fails once no host has started or become ready for this long. */

@@ -1,5 +1,5 @@
 import { reportNote } from '../../native/snapshot/host-snapshots.ts';
-import { type NoteProgress } from '../services-code.ts';
+import type { NoteProgress } from '../services-code.ts';
 
 /** The intervals between its lines grow. */
 export function createProgressNotes(firstMs: number): NoteProgress {

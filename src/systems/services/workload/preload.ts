@@ -12,7 +12,7 @@ import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { listTargetHosts } from '../../../sim/scenario/scenario.ts';
 import { MAX_OPERATIONS } from '../../../sim/scenario/workload.ts';
-import { type ServicesCode } from '../services-code.ts';
+import type { ServicesCode } from '../services-code.ts';
 import type { WorkloadRequests } from '../workload-requests.ts';
 
 const FIRST_KEY = 3 * MAX_OPERATIONS;
