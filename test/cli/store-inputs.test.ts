@@ -1,6 +1,7 @@
 import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
+import { IS_SOAK } from '../soak.ts';
 import { writeProject } from '../systems/compose/project.ts';
 import { testTraced } from '../systems/services/run-project.ts';
 import { filesIn, runApplication, runShell } from './application.ts';
@@ -154,22 +155,24 @@ test('grade recognizes a single log by its records', (t) => {
   t.regex(runApplication(['grade', '--log', 'dbg.log'], folder).stdout, /graded as read/);
 });
 
-testTraced('init quotes the error of a server that dies of its requests', (t) => {
-  const folder = writeProject(t, {
-    'kv.c': NODE.replace('count++,', 'dprintf(2, "panic: no log\\n"), exit(2),'),
-    'cluster.sh': './kv 7001 & ./kv 7002 &',
+if (IS_SOAK)
+  testTraced('init quotes the error of a server that dies of its requests', (t) => {
+    const folder = writeProject(t, {
+      'kv.c': NODE.replace('count++,', 'dprintf(2, "panic: no log\\n"), exit(2),'),
+      'cluster.sh': './kv 7001 & ./kv 7002 &',
+    });
+    runShell('cc -w -o kv kv.c', folder);
+    t.regex(
+      runApplication(['init'], folder).stdout,
+      /no guess of its requests works: kv\d\S* has died: .*panic: no log/,
+    );
   });
-  runShell('cc -w -o kv kv.c', folder);
-  t.regex(
-    runApplication(['init'], folder).stdout,
-    /no guess of its requests works: kv\d\S* has died: .*panic: no log/,
-  );
-});
 
-testTraced('init ends a first response that is endless', (t) => {
-  const folder = writeProject(t, {
-    'package.json': '{ "scripts": { "start": "node a.js" } }',
-    'a.js': `require('http').createServer((_, out) => { const go = () => out.write(Buffer.alloc(1 << 20), go); go(); }).listen(process.env.PORT);`,
+if (IS_SOAK)
+  testTraced('init ends a first response that is endless', (t) => {
+    const folder = writeProject(t, {
+      'package.json': '{ "scripts": { "start": "node a.js" } }',
+      'a.js': `require('http').createServer((_, out) => { const go = () => out.write(Buffer.alloc(1 << 20), go); go(); }).listen(process.env.PORT);`,
+    });
+    t.regex(runApplication(['init'], folder).stderr, /a response of more than 16 MiB/);
   });
-  t.regex(runApplication(['init'], folder).stderr, /a response of more than 16 MiB/);
-});

@@ -91,8 +91,8 @@ const BOMB = `(globalThis.bomb ??= require('zlib').gzipSync(Buffer.alloc(17 << 2
 for (const [name, workload, server, isQuick] of [
   ['gzip over HTTP', '', toHttp(`out.setHeader('content-encoding', 'gzip').end(${BOMB})`), true],
   ['gzip over gRPC', GRPC, toGrpc(`send(${BOMB}, 1)`), true],
-  ['HTTP', '', toHttp(ENDLESS), true],
-  ['TCP', TCP, toTcp(ENDLESS), true],
+  ['HTTP', '', toHttp(ENDLESS), false],
+  ['TCP', TCP, toTcp(ENDLESS), false],
   ['gRPC', GRPC, toGrpc(ENDLESS), false],
   ['a command', `command: { put: 'yes {key} {value}', read: 'yes {key}' }`, LINES, true],
   ['a REPL', `command: { shell: 'yes', put: '{key} {value}', read: '{key}' }`, LINES, false],
