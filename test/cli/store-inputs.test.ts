@@ -63,6 +63,8 @@ testTraced(
       });
       t.is(status, expected, stdout + stderr);
       t.notRegex(stdout + stderr, /hush|\[31m/);
+      // These nodes never agree, so each run would wait for the whole default recovery.
+      runShell(`sed -i 's/rounds: 6 }/rounds: 1, failover: 300 }\\nrecovery: 2000/' orrery.yaml`, folder);
     }
     const telling = Object.entries(filesIn(folder)).flatMap(([path, text]) =>
       /hush[-A-Dw]/.test(text) ? path : [],
