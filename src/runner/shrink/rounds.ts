@@ -40,7 +40,14 @@ export function removeRounds(search: ShrinkSearch): void {
   if (groupActs(scenario).filter((group) => !group.some(isBusyAct)).length > MAX_SEPARATE_GROUPS)
     return removeLastFaults(search);
   const fails = (kept: readonly Round[]): boolean => search.keepIfFails(keepRounds(scenario, rounds, kept));
-  if (rounds.length < 2 || rounds.some((round) => fails([round]))) return;
+  const failsAlone = (round: Round): boolean => {
+    const alone = keepRounds(scenario, rounds, [round]);
+    return (
+      search.keepIfFails({ ...alone, acts: alone.acts.filter((act) => !isBusyAct(act)) }) ||
+      search.keepIfFails(alone)
+    );
+  };
+  if (rounds.length < 2 || rounds.some(failsAlone)) return;
   // Up to its heal, a run of the first rounds is the very run that has failed.
   const count = minimizeNumber(rounds.length, 2, (length) => fails(rounds.slice(0, length)));
   ddmin(rounds.slice(0, count), fails);

@@ -83,8 +83,8 @@ const SERVICE_PASSES: typeof PASSES = [
 
 /** The passes for a run with a time for recovery, which keeps its hosts, its heal and its final reads. */
 const ROUND_PASSES: typeof PASSES = [
-  removeBusyActs,
   removeRounds,
+  removeBusyActs,
   isolateStall,
   moveLastFaults,
   removeOtherKeys,

@@ -1,3 +1,4 @@
+import { isBusyAct } from '../../../src/sim/scenario/act.ts';
 import test from 'ava';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { findFailures } from '../../../src/runner/explain/identity/failures.ts';
@@ -46,7 +47,10 @@ test('preloaded keys are written before the load, and some are read back', async
 });
 
 test('rounds can fill a disk, fail its syncs, and set a clock far off', (t) => {
-  const draw = (kind: string) => loadCluster(t, `${format('', kind)}\nbaseline: false`).build(1).acts[0];
+  const draw = (kind: string) =>
+    loadCluster(t, `${format('', kind)}\nbaseline: false`)
+      .build(1)
+      .acts.find((act) => !isBusyAct(act));
   t.like([draw('full'), draw('eio')], [{ disk: { kind: 'full' } }, { disk: { kind: 'eio' } }]);
   t.true(Math.abs(draw('skew').clock.ticks) >= 20_000);
 });
@@ -56,7 +60,10 @@ test('a server restarts while its clock is far off, if kills are allowed', (t) =
     t,
     `${format('', 'skew, kill').replace('rounds: 1', 'rounds: 6')}\nbaseline: false`,
   ).build(1);
-  t.regex(acts.map(({ kind }) => kind).join(' '), /set-clock kill restart set-clock/);
+  t.regex(
+    acts.flatMap((act) => (isBusyAct(act) ? [] : act.kind)).join(' '),
+    /set-clock kill restart set-clock/,
+  );
 });
 
 const LOG = `const log = (values.log ??= []); if (isWrite) log.push({ key: key.slice(1), value: body, position: log.length + 1 });

@@ -37,7 +37,10 @@ export function formatCoverage({
     ...(restarts === 0 ? [] : [`${formatCount(restarts, 'restart')} of a process that had ended by itself`]),
   ];
   return [
-    ...formatLabeled('faults', counts.join(', ') || 'none took effect'),
+    ...formatLabeled(
+      'faults',
+      counts.join(', ') || (busy ? 'only those of a busy machine' : 'none took effect'),
+    ),
     ...(busy
       ? formatLabeled(
           'busy',

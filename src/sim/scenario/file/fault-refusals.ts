@@ -42,6 +42,8 @@ export function findRefusal(file: ScenarioFile, entry: FaultEntry): Refusal | un
     case 'burst':
     case 'preempt':
     case 'withhold':
+      if (entry.entryKind === 'preempt' && (entry.most ?? Infinity) < entry.for)
+        return { problem: 'most is less than for', allowed: `at least ${entry.for}` };
       return services && file.workload
         ? undefined
         : { problem: `${entryKind} needs services and a workload`, allowed: 'pause, slow or hold' };

@@ -23,6 +23,8 @@ export class BusyMachine {
   readonly #bursts: Bursts | undefined;
   readonly #holds: ValueHolds;
   readonly #preempted = new Map<number, Kernel>();
+  /** The nodes that have not yet stalled at the place that they were given. */
+  readonly #awaited = new Set<number>();
   #waves: Burst[] = [];
 
   constructor(scenario: Scenario, world: World<KernelNode>, queue: RequestQueue) {
@@ -59,8 +61,23 @@ export class BusyMachine {
         node.useKernel(now, (kernel) => {
           kernel.preemption = ticks > 0 ? new Preemption(action, this.#endTick) : undefined;
           this.#preempted.set(host.number, kernel);
+          if (action.place)
+            this.#awaitStall(
+              host,
+              `no thread of ${kernel.hostName} has stalled ${action.place}; check the place of preempt`,
+            );
         }),
       );
+  }
+
+  /** A misspelt place must not look like a fix. */
+  #awaitStall(host: Host<KernelNode>, text: string): void {
+    const { nodeId } = host;
+    this.#awaited.add(nodeId);
+    this.#queue.schedule(Math.max(1, this.#endTick - this.#queue.now - 1), () => {
+      if (this.#awaited.delete(nodeId) && isRunning(host))
+        this.#world.callNode(host, (node) => node.record({ kind: 'warned', text }));
+    });
   }
 
   delayPacket(kernel: Kernel, sender: number, data: string): number {
@@ -75,9 +92,11 @@ export class BusyMachine {
     else if (event.kind === 'healed') {
       this.#holds.ticksByHost.clear();
       for (const kernel of this.#preempted.values()) kernel.preemption = undefined;
-    } else if (event.kind === 'noted' && event.note.kind === 'preempted' && event.note.isAtFile) {
+    } else if (event.kind === 'noted' && event.note.kind === 'preempted') {
+      this.#awaited.delete(event.node);
       // A server that uses files or logs while no client waits is at a flush, a snapshot or an election.
-      const wave = this.#queue.isIdle() && !this.#bursts?.isRunning && this.#waves.pop();
+      const wave =
+        event.note.isAtFile && this.#queue.isIdle() && !this.#bursts?.isRunning && this.#waves.pop();
       if (wave) this.#bursts?.start(wave, this.#endTick);
     }
   }

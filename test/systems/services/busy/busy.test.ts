@@ -66,7 +66,9 @@ test('a read that waits for its repair passes', async (t) => {
 });
 
 test('a link is held where values cannot be seen', async (t) => {
-  const { unmet, tested } = await runBusy(t, formatQuorum(LOCAL_READ, 0x55), { model: 'regular' });
+  const store = formatQuorum(LOCAL_READ, 0x55);
+  t.is((await runBusy(t, store, { fault: '' })).unmet, '');
+  const { unmet, tested } = await runBusy(t, store);
   t.regex(unmet, /^register broken/);
   t.true(tested.busy.withheldValues > 0);
 });
@@ -100,7 +102,7 @@ serve(async (key, value) => {
 });
 
 test('a store that sheds the load of a burst passes', async (t) => {
-  const hook = `if (/k4\\d{7}/.test(key) && (globalThis.count = (globalThis.count ?? 0) + 1) > 20) return send(429, 'slow down')`;
+  const hook = `if (process.uptime() < 0.4 && /k4\\d{7}/.test(key) && (globalThis.count = (globalThis.count ?? 0) + 1) > 20) return send(429, 'slow down')`;
   const { unmet, tested } = await runHooked(t, hook, { hosts: 1, rest: 'faults: [{ at: 10, burst: 300 }]' });
   t.deepEqual([unmet, tested.busy.burstOperations > 20, tested.busy.burstOperations < 50], ['', true, true]);
 });
@@ -137,4 +139,12 @@ serve((key, value) => (!value && cache.get(key)) || ask(key, value).then((reply)
     (await runBusy(t, store, { ...options, fault: HOLDS.replace('all', 'db1') })).unmet,
     /register broken/,
   );
+});
+
+test('a place at which nothing stalls gets a warning', async (t) => {
+  const { judged } = await runHooked(t, '', {
+    hosts: 1,
+    rest: 'faults: [{ at: 10, preempt: db1, for: 8, place: nowhere }]',
+  });
+  t.regex(JSON.stringify(judged.caveats), /no thread of db1 has stalled nowhere/);
 });
