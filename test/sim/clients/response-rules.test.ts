@@ -54,6 +54,9 @@ for (const [ok, text, rule, refusal] of [
   ['OK\nSTORED', 'OK', 'unfamiliar'],
   ['200 {"retcode":0}', '200 {"retcode":-1}', 'unfamiliar'],
   ['200 {"retcode":0}', '200 {"retcode":-1}', 'learned error', '200 {"retcode":-1}'],
+  ['200 {"s":1}', '200 {"s":2}', 'learned error', '200 {"s":2}'],
+  ['200 {"node":1}', '200 {"node":2}', 'unfamiliar', '200 {"node":2}'],
+  ['200 {"n":1,"s":1}', '200 {"n":2,"s":1}', 'unfamiliar', '200 {"n":2,"s":0}'],
   ['200 {"fine":true}', '200 {"fine":false}', 'unfamiliar'],
   ['200 {"r":"saved"}', '200 {"r":"later"}', 'unfamiliar'],
   ['200 {"r":"saved on 3 nodes"}', '200 {"r":"saved on 1 nodes"}', 'unfamiliar'],
@@ -132,4 +135,13 @@ test('a printed pattern keeps the result that follows a changed line', (t) => {
     learned,
   });
   t.is(guess.pattern, 'to: put, body: "to node 2*OK"');
+});
+
+test('the code of a refused write is no missing key, and another code is no drift', (t) => {
+  const learned = learn('200 {"s":1}', '200 {"s":1,"v":"%v"}', '200 {"s":1,"v":""}', '200 {"s":2}');
+  check(t, { kind: 'read', key: 'k7' }, '200 {"s":2,"v":""}', learned, 'learned error');
+  const reading = readResponse({}, { kind: 'put', key: 'k7', value: VALUE }, toResponse('200 {"s":3}'), {
+    learned,
+  });
+  t.like(reading, { basis: 'guessed', guess: { drifts: undefined } });
 });

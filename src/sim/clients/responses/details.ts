@@ -89,19 +89,48 @@ function listValues(known: readonly string[], name: string): readonly string[] {
   return known.flatMap((entry) => (entry.startsWith(`${name}=`) ? [entry.slice(name.length + 1)] : []));
 }
 
+/** Such a member says who has responded or when, and so is no outcome. */
+const ORIGIN_NAME = /(?:node|host|server|replica|leader|id|port|by|from|term|epoch|view)$/i;
+
+/** Returns the details that tell dropped writes from acknowledged ones. A drift does so only if several have nothing else, and all share it. */
+export function learnSigns(responses: readonly StoreResponse[], known: readonly string[]): readonly string[] {
+  const all = responses.map((response) => listChanges(response, known));
+  const drifted = all.filter((changes) => changes.length > 0 && changes.every(({ isDrift }) => isDrift));
+  const isCode = (change: Change): boolean =>
+    drifted.length > 1 &&
+    !ORIGIN_NAME.test(change.name) &&
+    drifted.every((changes) => changes.map(formatDetail).includes(formatDetail(change)));
+  return [
+    ...new Set(
+      all.flat().flatMap((change) => (!change.isDrift || isCode(change) ? formatDetail(change) : [])),
+    ),
+  ];
+}
+
+/** Unlike a flag or a zero, the code of a refused write means the same for a read. */
+export function hasErrorCode(details: readonly Detail[], signs: readonly string[] = []): boolean {
+  return details.some((detail) => Number(detail.value) > 0 && signs.includes(formatDetail(detail)));
+}
+
 export interface Change extends Detail {
   /** Whether one positive number or name has replaced another, as after an election. */
   readonly isDrift: boolean;
 }
 
-/** Returns the details of a response that are not among the known ones. */
-export function listChanges(response: StoreResponse, known: readonly string[]): readonly Change[] {
+/** Returns the details of a response that are not among the known ones. A member with a code among `signs` never drifts. */
+export function listChanges(
+  response: StoreResponse,
+  known: readonly string[],
+  signs: readonly string[] = [],
+): readonly Change[] {
   return listDetails(response).flatMap(({ name, value }) => {
     const values = listValues(known, name);
     const isPlain = (): boolean => isFilled(value) && (Number(value) > 0 || getLineTone(value) !== 'error');
     // A number after a new word is in a line that the kind has already been judged by.
     if (hasKind(values, value) || (values.length === 0 && name.includes(' '))) return [];
     if (values.includes(ANY) && isPlain()) return [];
-    return [{ name, value, isDrift: isPlain() && values.some(isFilled) }];
+    return [
+      { name, value, isDrift: isPlain() && values.some(isFilled) && !listValues(signs, name).some(isFilled) },
+    ];
   });
 }

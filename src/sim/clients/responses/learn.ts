@@ -4,7 +4,7 @@ import { must } from '../../../base/lib/assert.ts';
 import type { LearnedDetails, LearnedResponses } from '../../scenario/baseline.ts';
 import type { ClientRequest } from '../../scenario/protocol.ts';
 import type { Routes } from '../../scenario/store-api.ts';
-import { formatDetail, learnDetails, listChanges } from './details.ts';
+import { hasErrorCode, learnDetails, learnSigns, listDetails } from './details.ts';
 import type { StoreExchange, StoreResponse } from './response-kind.ts';
 import {
   ACCEPTED,
@@ -51,8 +51,12 @@ export function isReadBack({ after }: ProbedKey, { value }: ProbedWrite): boolea
 export function learnResponses(keys: readonly ProbedKey[], api: Routes | undefined): LearnedResponses {
   const stated = api?.read.value;
   const values = stated === undefined ? learnPlaces(keys) : [];
-  const { details: ofReads, ...reads } = learnReads(keys, stated === undefined ? values : [stated]);
   const { details: ofWrites, ...writes } = learnWrites(keys, api === undefined);
+  const { details: ofReads, ...reads } = learnReads(
+    keys,
+    stated === undefined ? values : [stated],
+    ofWrites.writeErrors,
+  );
   return { values, ...reads, ...writes, details: { ...ofReads, ...ofWrites } };
 }
 
@@ -112,6 +116,7 @@ function mergeTexts(texts: readonly string[]): string {
 function learnReads(
   keys: readonly ProbedKey[],
   places: readonly string[],
+  signs: readonly string[],
 ): Learned<'missing' | 'readErrors', 'missing' | 'values'> {
   const kindsByHost: string[][] = [];
   const withoutValue = new Map<string, { readonly response: StoreResponse; readonly key: string }>();
@@ -144,7 +149,8 @@ function learnReads(
   );
   const readErrors: string[] = [];
   for (const [kind, { response, key }] of withoutValue) {
-    if (saysMissing(response) || !missing.has(kind)) absent.push([kind, response]);
+    if ((saysMissing(response) && !hasErrorCode(listDetails(response), signs)) || !missing.has(kind))
+      absent.push([kind, response]);
     if (missing.has(kind)) continue;
     // A replica that lags must not be taken for one that refuses, and a wrong value must stay a value.
     const fields = places.map((place) => findJsonField(response.body, place, { kind: 'read', key }));
@@ -215,12 +221,10 @@ function learnWrites(
       (tone !== 'success' &&
         (acknowledgements.has(kind) || !writes.some((other) => other.isStored && other.kind === kind))),
   );
-  const signs = errors
-    .flatMap(({ kind, response }) => (acknowledgements.has(kind) ? listChanges(response, details) : []))
-    .filter(({ isDrift }) => !isDrift);
+  const alike = errors.flatMap(({ kind, response }) => (acknowledgements.has(kind) ? response : []));
   return {
     acknowledgements: [...acknowledgements],
     writeErrors: [...new Set(errors.map(({ kind }) => kind))].filter((kind) => !acknowledgements.has(kind)),
-    details: { acknowledgements: details, writeErrors: [...new Set(signs.map(formatDetail))] },
+    details: { acknowledgements: details, writeErrors: learnSigns(alike, details) },
   };
 }

@@ -72,9 +72,10 @@ export function createResponseCase(
   const compare = (like: ResponseCase['like'], usual: readonly string[] | undefined): Likeness => ({
     like,
     // The other members of a response with a value, such as its version, vary too much to be compared.
-    changes: (usual ? listChanges(response, usual) : []).filter(
-      (change) => !(isRead && like === 'ok' && (change.isDrift || change.value.includes(`${value}`))),
-    ),
+    changes: (usual
+      ? listChanges(response, usual, isRead && like === 'ok' ? [] : details?.writeErrors)
+      : []
+    ).filter((change) => !(isRead && like === 'ok' && (change.isDrift || change.value.includes(`${value}`)))),
   });
   const isOk = isRead ? isSuccess && writtenText !== undefined : isOf(acknowledgements, learned.missing);
   const isMissing = writtenText === undefined && isOf(missing, learned.acknowledgements);

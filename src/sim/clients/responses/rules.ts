@@ -4,7 +4,7 @@ import { writtenValue } from '../../../base/model/operation.ts';
 import type { Answer } from '../../scenario/protocol.ts';
 import type { ResponsePattern } from '../../scenario/store-api.ts';
 import { canMissKey } from '../../scenario/store-api.ts';
-import { formatDetail } from './details.ts';
+import { formatDetail, hasErrorCode } from './details.ts';
 import { guessResult, MISSING } from './likely-reading.ts';
 import type { ResponseCase } from './response-case.ts';
 import { matchesPattern } from './response-case.ts';
@@ -87,8 +87,9 @@ export const RULES = [
     read: ({ like, errors, kind, changes, learned, name }) =>
       (like === undefined
         ? hasKind(errors, kind)
-        : name !== 'read' &&
-          changes.some((change) => learned?.details?.writeErrors.includes(formatDetail(change)))) && ERROR,
+        : name === 'read'
+          ? like === 'missing' && hasErrorCode(changes, learned?.details?.writeErrors)
+          : changes.some((change) => learned?.details?.writeErrors.includes(formatDetail(change)))) && ERROR,
   },
   {
     name: 'error by a field',
