@@ -148,6 +148,11 @@ test('without a repository, a value from a sourced file or a key file is hidden 
   t.is(parse(text).services.kv1.command, `./build/kv ${plain} -m aaaaaaaa baaaaaaaa caaaaaaaaaaaaaaa`);
 });
 
+test('a key of short groups is not taken for a plain value', (t) => {
+  const files = { 'cluster.sh': 'kv $(<word) &', word: 'Qx73-Lm92-Zt41' };
+  t.regex(split(t, files, `kv ${files.word}`, ''), /kv a{14}$/m);
+});
+
 test('the secrets of a Compose file that Git ignores get stand-ins', (t) => {
   const folder = writeProject(t, {
     Dockerfile: 'FROM node\nCOPY . .\nCMD node a.js',

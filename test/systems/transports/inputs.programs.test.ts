@@ -81,6 +81,13 @@ test('an unknown variable and too much data are refused before the run', (t) => 
   });
 });
 
+test('a password in a request is masked even if it is a word, and a dollar sign keeps a text literal', async (t) => {
+  const workload = `http: { headers: { a: '\${client}' }, put: ${toRoute('{value}')}, read: ${toRoute('')} }`;
+  const files = { '.env': 'PW=foobared', 'store.js': toHttp('out.writeHead(500).end(request.headers.a)') };
+  const { scenario } = await runCluster(t, format(workload), files);
+  t.regex(`${scenario.baseline?.lines}`, /POST \/\*\*\* .*500: \$\{client\}/);
+});
+
 test('a unary OK without a message is an error', async (t) => {
   const { scenario } = await runCluster(t, format(GRPC), { ...FILES, 'store.js': toGrpc('out.end()') });
   t.regex(`${scenario.baseline?.lines}`, /no host accepts a write.*not exactly one message/);

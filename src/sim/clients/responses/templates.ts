@@ -11,7 +11,7 @@ import { listJsonFields } from './response-kind.ts';
 export type Encode = (text: string) => string;
 
 const KEPT_PARTS = 3;
-const PLACEHOLDER = /\{(?:(key|value|length|expected)|client|sequence)\}|\$\{envFile\.[^{}]+\}/g;
+const PLACEHOLDER = /\{(key|value|length|expected)\}|(?<!\$)\{(?:client|sequence)\}|\$\{envFile\.[^{}]+\}/g;
 
 export const escapeJson: Encode = (text) => JSON.stringify(text).slice(1, -1);
 export const escapeRegExp: Encode = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');

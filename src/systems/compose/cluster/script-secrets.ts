@@ -95,7 +95,7 @@ export function findScriptSecrets(
 
 /** Small and round numbers, and units such as `ms`, tell nothing. */
 function listWords(text: string): readonly string[] {
-  return (text.toLowerCase().match(/\p{L}{3,}|\d{6,}|(?:[a-z]{1,2}[\d!#$%&*]+){3,}/gu) ?? []).filter(
+  return (text.toLowerCase().match(/\p{L}{3,}|\d{6,}|(?:[a-z]{1,2}[\d!#$%&*]+[-_]?){3,}/gu) ?? []).filter(
     (word) => !word.endsWith('000'),
   );
 }

@@ -61,6 +61,17 @@ export function listSecrets(
   ];
 }
 
+/** Requests are quoted, so their passwords are masked even if they are words, unless the scenario has the word too. */
+export function listSentPasswords(plan: ProcessPlan, declared: readonly ProcessPlan[]): readonly string[] {
+  return Object.entries((plan.use === 'workload' && plan.references) || {}).flatMap(([name, value]) =>
+    SECRET_NAME.test(name.replace(/\W/g, '_')) &&
+    value.length > MIN_SECRET_LENGTH &&
+    !JSON.stringify(declared).includes(value)
+      ? value
+      : [],
+  );
+}
+
 /** Lists what `init` would not copy of a variable in a file, except for ordinary words. */
 export function listSecretParts(name: string, value: string): readonly string[] {
   const shown = hideSecret(name, value);

@@ -32,7 +32,7 @@ import { createHttpTransport } from '../../transports/http.ts';
 import type { ServicesCode } from '../services-code.ts';
 import { CommandRunners } from './command-runners.ts';
 import { listFileVariables, withEnvFiles, withReferences } from './env-files.ts';
-import { listCredentials, listSecrets } from './list-secrets.ts';
+import { listCredentials, listSecrets, listSentPasswords } from './list-secrets.ts';
 import { withMounts } from './mounts.ts';
 import { createProgressNotes } from './progress-notes.ts';
 import { toTestRunnerPlan } from './test-runner.ts';
@@ -59,7 +59,10 @@ export function bundleServices(scenarioFile: string, declaredPlans: readonly Pro
       ? withReferences(plan, declaredPlans, folder)
       : withMounts(withEnvFiles(plan, folder), folder),
   );
-  const secrets = plans.flatMap((plan) => listSecrets(plan, listFileVariables(plan, folder)));
+  const secrets = plans.flatMap((plan) => [
+    ...listSecrets(plan, listFileVariables(plan, folder)),
+    ...listSentPasswords(plan, declaredPlans),
+  ]);
   // An error in the steps below may quote one.
   addSecrets(secrets);
   const scripts: Record<string, BundledService> = {};
