@@ -74,10 +74,16 @@ export function maskSecrets<Data>(data: Data): Data {
   if (masker === undefined) return data;
   const known = new Map<string, string>();
   return mapTexts(data, (text) => {
-    const masked = known.get(text) ?? maskText(text);
+    const masked = known.get(text) ?? maskColoured(text);
     known.set(text, masked);
     return masked;
   });
+}
+
+/** The colours stay unless one divides a secret. */
+function maskColoured(text: string): string {
+  const [masked, plain] = [maskText(text), removeTerminalCodes(text)];
+  return plain === text || removeTerminalCodes(masked) === maskText(plain) ? masked : maskText(plain);
 }
 
 /** Masks whole lines of output. JSON and JSON Lines stay valid, and keep their numbers and the names of their fields. */

@@ -1,6 +1,7 @@
 /** The checker `no-panic`. A server may stop over an error or damage that a fault has caused, if it says so. */
 
 import { must } from '../../base/lib/assert.ts';
+import { removeTerminalCodes } from '../../base/lib/terminal-codes.ts';
 import { type Caveat, mergeCaveats } from '../../base/model/caveat.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
 import { groupBy } from '../collections.ts';
@@ -73,7 +74,7 @@ export function checkNoPanic(
   { listHarms, identify, checksRecovery, wording }: PanicContext,
 ): Judgement {
   const format = ({ node, tick, cause }: Panic): string =>
-    `${wording.name(node)} died at ${wording.time(tick)}: ${cause.join('; ')}`;
+    `${wording.name(node)} died at ${wording.time(tick)}: ${removeTerminalCodes(cause.join('; '))}`;
   const down = checksRecovery ? (trace.recoveryEnded?.event.down ?? []) : [];
   const reported = new Set(
     down.flatMap((node) =>

@@ -1,6 +1,7 @@
 /** When two runs fail in the same way. Searches group and accept failures by this, and shrinking preserves it. */
 
 import { hashText } from '../../base/lib/hash.ts';
+import { removeTerminalCodes } from '../../base/lib/terminal-codes.ts';
 import { maskVaryingWords } from '../../base/lib/varying-words.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
@@ -25,17 +26,18 @@ const CONNECTION_ERROR =
   /\bE(?:CONNRESET|CONNREFUSED|PIPE|TIMEDOUT|NOTFOUND)\b|fetch failed|(?:^|TypeError: )terminated\b|terminating connection|socket hang up|(?:connection|socket) (?:is )?(?:closed|lost|reset|refused|terminated)/i;
 
 /** Formats an identity as one line, such as `recovery: a host does not start again (db): panic: no entry # (log.go:7)`. */
-export function formatFingerprint({
-  checker,
-  kind,
-  service,
-  cause = [],
-  hasWorkload = false,
-}: FailureIdentity): string {
+export function formatFingerprint(
+  { checker, kind, service, cause = [], hasWorkload = false }: FailureIdentity,
+  clean = removeTerminalCodes,
+): string {
   const subject = kind && service ? `${kind} (${service})` : (kind ?? service);
-  const parts = cause.map((line) =>
-    service && CONNECTION_ERROR.test(line) ? 'a broken connection' : maskVaryingWords(line, { hasWorkload }),
-  );
+  const parts = cause
+    .map(clean)
+    .map((line) =>
+      service && CONNECTION_ERROR.test(line)
+        ? 'a broken connection'
+        : maskVaryingWords(line, { hasWorkload }),
+    );
   const text = [...new Set(parts)].join('; ').replaceAll(/\s+/g, ' ').trim();
   const short =
     text.length > MAX_CAUSE_LENGTH ? `${text.slice(0, MAX_CAUSE_LENGTH)}… ${formatHash(text)}` : text;

@@ -6,6 +6,7 @@
 import { text, uint } from '../../base/codec/basic.ts';
 import { list, optional } from '../../base/codec/compound.ts';
 import { formatByTable, type VariantTable } from '../../base/codec/table.ts';
+import { removeTerminalCodes } from '../../base/lib/terminal-codes.ts';
 import type { TraceEvent } from './event.ts';
 import type { AnyNote, ProcessNote } from './kinds.ts';
 
@@ -46,7 +47,7 @@ export function toSaidNote(note: ProcessNote): Extract<AnyNote, { readonly kind:
 
 /** Formats a line of a process's log: its output, or what happened to it. Undefined for other notes. */
 export function formatLogLine(note: AnyNote): string | undefined {
-  if (isProcessNote(note)) return formatByTable(PROCESS_NOTES, note);
+  if (isProcessNote(note)) return removeTerminalCodes(formatByTable(PROCESS_NOTES, note));
   return note.kind === 'said' ? note.text : undefined;
 }
 

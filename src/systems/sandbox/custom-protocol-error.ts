@@ -1,3 +1,4 @@
+import { removeTerminalCodes } from '../../base/lib/terminal-codes.ts';
 import type { RefusedCall } from '../../sim/kernel/refused-call.ts';
 
 /** What is known about an error besides its text. */
@@ -38,12 +39,20 @@ export class CustomProtocolError extends Error {
   override readonly name = 'CustomProtocolError';
   // Private, so that test runners do not print them below the message.
   readonly #problem: string;
+  readonly #rawMessage: string;
   readonly #facts: ErrorFacts;
 
   constructor(problem: string, facts: ErrorFacts = {}, options?: ErrorOptions) {
-    super(facts.origin === undefined ? problem : `${facts.origin.hostAndTime}: ${problem}`, options);
+    const message = facts.origin === undefined ? problem : `${facts.origin.hostAndTime}: ${problem}`;
+    super(removeTerminalCodes(message), options);
+    this.#rawMessage = message;
     this.#problem = problem;
     this.#facts = facts;
+  }
+
+  /** The message with its escape codes, on which released keys depend. */
+  get rawMessage(): string {
+    return this.#rawMessage;
   }
 
   /** The message without host and time. */

@@ -1,7 +1,6 @@
 /** Turns what a user's code has thrown into an error that says where and when that happened. */
 
 import { InvariantError } from '../../base/lib/assert.ts';
-import { removeTerminalCodes } from '../../base/lib/terminal-codes.ts';
 import type { LoadedCode } from '../../sim/scenario/protocol-program.ts';
 import { CustomProtocolError, type ErrorOrigin, ProcessEndError } from './custom-protocol-error.ts';
 import { formatValue } from './globals/format-value.ts';
@@ -56,7 +55,7 @@ export function addErrorContext(
     location === undefined ? description : `${description.trim().split('\n', 1)}${locationText}`,
   ];
   return new CustomProtocolError(
-    removeTerminalCodes(problem),
+    problem,
     { cause, ...facts, origin, place: location ?? facts.place },
     { cause: error },
   );
@@ -80,5 +79,5 @@ function listInnerErrors(error: unknown): readonly unknown[] {
 /** Avoids `instanceof Error`, which fails for errors from the program's own JavaScript context. */
 export function getMessage(error: unknown): string {
   const { message = String(error) } = (error ?? {}) as Partial<Error>;
-  return removeTerminalCodes(String(message));
+  return message;
 }

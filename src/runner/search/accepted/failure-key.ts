@@ -7,8 +7,8 @@ import {
 } from '../../run/failure-identity.ts';
 
 /** Returns the line that accepts a failure. Secrets are masked before numbers, or one with a digit would not be found. */
-export function formatKey(identity: FailureIdentity): string {
-  return maskKey(formatFingerprint(identity), formatFingerprint(maskSecrets(identity)));
+export function formatKey(identity: FailureIdentity, clean?: (line: string) => string): string {
+  return maskKey(formatFingerprint(identity, clean), formatFingerprint(maskSecrets(identity), clean));
 }
 
 /** Returns the short form of a key, such as `no-hang-27ca00f5`, which names files and accepts the failure too. */
@@ -16,9 +16,12 @@ export function shortenKey(key: string): string {
   return `${parseFingerprint(key).checker}-${formatHash(key)}`;
 }
 
-/** Returns the key that 0.6.0 printed. It did not mask the values of a workload. */
+/** Returns the key that 0.6.0 printed. It did not mask the values of a workload, or remove colours. */
 export function formatPreviousKey({ releasedCause, cause, ...identity }: FailureIdentity): string {
-  return formatKey({ ...identity, cause: releasedCause ? [releasedCause] : cause, hasWorkload: false });
+  return formatKey(
+    { ...identity, cause: releasedCause ? [releasedCause] : cause, hasWorkload: false },
+    String,
+  );
 }
 
 /** The keys that earlier releases gave to the failure of one run. */

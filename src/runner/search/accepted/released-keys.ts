@@ -14,7 +14,7 @@ const CONNECTION_ERROR =
 export function formatReleasedSweepKey(failure: JudgedRow | CustomProtocolError): string {
   if (!(failure instanceof Error)) return maskKey(formatRow(failure));
   const format = (start: string): string => `protocol: ${start.replaceAll(/\d+/g, '#')}`;
-  const { message } = failure;
+  const { rawMessage: message } = failure;
   return maskKey(
     format(message.slice(0, MAX_ERROR_LENGTH)),
     maskText(format(maskStart(message, MAX_ERROR_LENGTH))),
@@ -24,7 +24,7 @@ export function formatReleasedSweepKey(failure: JudgedRow | CustomProtocolError)
 export function formatReleasedExploreKey(failure: JudgedRow | CustomProtocolError, service = ''): string {
   if (!(failure instanceof Error)) return `${failure.checker}-${formatHash(formatRow(failure))}`;
   const { errorOutput = '' } = failure.facts;
-  const [firstLine = ''] = failure.message.split('\n');
+  const [firstLine = ''] = failure.rawMessage.split('\n');
   const cause = (NAMED_ERROR.exec(errorOutput) ?? ANY_ERROR.exec(errorOutput))?.[0].trim();
   const text = cause === undefined ? firstLine : `${firstLine}: ${cause}`;
   const [position = ''] = /\([^()]+:\d+\)$/.exec(text) ?? [];

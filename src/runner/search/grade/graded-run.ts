@@ -1,5 +1,6 @@
 /** One run for a row of the table. It is recorded, so that a failure needs no second run for its story. */
 
+import { removeTerminalCodes } from '../../../base/lib/terminal-codes.ts';
 import type { Caveat } from '../../../base/model/caveat.ts';
 import { maskText } from '../../../base/os/secrets.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
@@ -174,7 +175,7 @@ function describeFailure(stated: Scenario, run: Observation, row: JudgedRow): Re
     key: formatKey(identity),
     releasedKeys: [formatReleasedSweepKey(row), formatPreviousKey(identity)],
     text: witness.why,
-    cause: isCauseTelling ? identity.cause?.join('; ') : undefined,
+    cause: isCauseTelling ? identity.cause?.map(removeTerminalCodes).join('; ') : undefined,
     breaksPromise: findPromise(stated, checker) === wanted,
     run,
   };

@@ -10,10 +10,17 @@ const panic = (message: string) =>
   `printf "thread 'main' panicked at db.rs:7:1:\\n${message}\\n" >&2; exit 101`;
 const keyOf = (message: string) => `protocol: exit status 101 (db): panicked at db.rs:7: ${message}`;
 
-function search(t: ExecutionContext, command: string, script: string, accepted: string) {
+function search(
+  t: ExecutionContext,
+  command: string,
+  script: string,
+  accepted: string,
+  db = 'command: sh db.sh',
+) {
   const cwd = createFiles(t, {
     'db.sh': script,
-    'run.yaml': 'services: { db: { command: sh db.sh } }\nend: 3000',
+    'db.js': script,
+    'run.yaml': `services: { db: { ${db} } }\nend: 3000`,
     'orrery-accepted.txt': accepted,
   });
   const words = [APPLICATION_FILE, ...command.split(' '), 'run.yaml', '--workers', '1', '--json'];
@@ -56,4 +63,15 @@ test('a released key that accepts several causes does so with a warning', (t) =>
   );
   t.deepEqual(Object.values(accepted), [true, true]);
   t.regex(stderr, /accepts 2 different failures.*\n {2}protocol: exit status 101 \(db\)/);
+});
+
+test('the keys of 0.5.0 and 0.6.0 accept an error that has colours', (t) => {
+  const script = String.raw`setTimeout(() => { throw new Error('\x1b[31mboom\x1b[0m now') }, 9)`;
+  for (const line of [
+    'protocol: db# at # ms: \x1b[#mboom\x1b[#m now (db.js:#:#)',
+    'protocol: db:  [# [# now (db.js:1)',
+  ])
+    t.deepEqual(search(t, 'sweep --seeds 1', script, line, 'file: db.js').accepted, {
+      'protocol: db: boom now (db.js:1)': true,
+    });
 });
