@@ -6,12 +6,14 @@ import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
 import { findFailures } from '../../../../src/runner/explain/identity/failures.ts';
 import { chooseRowToExplain, recordRun } from '../../../../src/runner/explain/recording.ts';
 import { explainFailure } from '../../../../src/runner/explain/story.ts';
+import { DiskRecorder } from '../../../../src/runner/explain/trail/disk-recorder.ts';
 import { followValue } from '../../../../src/runner/explain/trail/trail.ts';
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
 import { runTestcase } from '../../../../src/runner/open/run-testcase.ts';
 import { PLAIN } from '../../../../src/runner/report/terminal/paint.ts';
 import { formatWitnesses } from '../../../../src/runner/report/terminal/verdicts.ts';
 import { createWording } from '../../../../src/runner/run/create-wording.ts';
+import { listDroppedLines } from '../../../../src/runner/run/host-log.ts';
 import { runAndJudge } from '../../../../src/runner/run/judge-run.ts';
 import { shrinkFailure } from '../../../../src/runner/search/sweep/shrink-run.ts';
 import { needs, TRACER } from '../../../needs.ts';
@@ -326,4 +328,18 @@ test('a value that was removed before its acknowledgement is not said to be on a
     await tell(t, formatCluster('').replace('hosts: 3', 'hosts: 1'), { 'store.js': store }),
     /db1 truncates data\.log.*\ndb1 acknowledges it; by then it was no longer seen in any file/,
   );
+});
+
+testTraced('the log of a host says when a power failure has left zeros', async (t) => {
+  const faults = [1, 2, 3, 4, 5, 6, 7, 8].map((n) => ({ at: n * 6000, until: n * 6000 + 10, crash: 'db1' }));
+  const command = "sh -c 'echo a >log; sync; echo b >>log; sleep 99'";
+  const scenario = loadCluster(t, JSON.stringify({ services: { db: { command } }, faults, end: 50_000 }));
+  const disks = new DiskRecorder([]);
+  const observer = { record: () => {}, findsOrigins: false, disks };
+  await runInMacrotask(() => runAndJudge(scenario.build(1), undefined, observer));
+  const lines = disks.events.flatMap(listDroppedLines).map(({ text }) => text);
+  t.deepEqual([...new Set(lines)].sort(), [
+    'the power failure drops 2 bytes of log',
+    'the power failure drops 2 bytes of log; log keeps a new size with zeros at its end, as observed on ext4 after an unsynced append',
+  ]);
 });

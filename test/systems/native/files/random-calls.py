@@ -1,6 +1,7 @@
 """Usage: random-calls.py make|run FIRST COUNT
 
-Makes a seeded sequence of file calls in the folder of each seed, and prints their results. `make` only creates the files.
+Makes a seeded sequence of file calls in the folder of each seed, and prints their results. `make` only creates the files of every
+other seed, which thus come with the project.
 Each start of `run` goes on with the next part of every sequence, and first creates the files if they are missing.
 """
 import ctypes, errno, fcntl, os, random, struct, sys, zlib
@@ -8,6 +9,7 @@ import ctypes, errno, fcntl, os, random, struct, sys, zlib
 libc = ctypes.CDLL(None, use_errno=True)
 libc.mmap.restype = ctypes.c_long
 libc.mmap.argtypes = [ctypes.c_long] * 6
+libc.munmap.argtypes = [ctypes.c_long] * 2
 libc.msync.argtypes = [ctypes.c_long] * 3
 NAMES = ['a', 'a', 'a', 'b', 'c', 'd/a', 'd/a', 'd/b', 'e/a', 'l', 'm/a']
 FOLDERS = ['.', 'd', 'd', 'e', 'm']
@@ -125,15 +127,18 @@ def run(seed, part, last_state, states):
     if part + 1 < len(CALLS_PER_PART): print(identify_all(names), file=states, flush=True)
     else: log += [attempt(lambda: digest(os.read(os.open(name, os.O_RDONLY), 1 << 20))) for name in sorted(set(NAMES))]
     print(seed, part, *log, flush=True)
+    for address, _, _ in opened[2]: libc.munmap(address, 4096)
+    os.closerange(states.fileno() + 1, 200)
+    os.chdir('..')
 
 
 os.umask(0o022)
 seeds = range(int(sys.argv[2]), int(sys.argv[2]) + int(sys.argv[3]))
-if not os.path.exists(str(seeds[0])):
-    for seed in seeds: make(seed)
+for seed in seeds[::2] if sys.argv[1] == 'make' else seeds:
+    if not os.path.exists(str(seed)): make(seed)
 if sys.argv[1] == 'run':
     with open('states', 'a+') as states:
         states.seek(0)
         lines = states.read().splitlines()
         for index, seed in enumerate(seeds):
-            assert run_in_child(lambda: run(seed, len(lines) // len(seeds), lines and lines[index - len(seeds)], states)) == 0
+            run(seed, len(lines) // len(seeds), lines and lines[index - len(seeds)], states)

@@ -6,7 +6,7 @@ import { repositoryRoot } from '../../../tidy/repository.ts';
 import { tracedSerially } from '../tracer/traced.ts';
 import { createFiles, describeFiles, runIn } from './run-command.ts';
 
-const [TOTAL, BATCH] = IS_SOAK ? [10_000, 250] : [60, 60];
+const [TOTAL, BATCH] = IS_SOAK ? [10_000, 250] : [150, 150];
 const script = readFileSync(join(repositoryRoot, 'test/systems/native/files/random-calls.py'), 'utf8');
 const faults = [
   { at: 4000, restart: 'app1' },
@@ -24,17 +24,13 @@ for (let first = 0; first < TOTAL; first += BATCH)
         `${execSync(formatCommand('run'), { cwd })}`.trim().split('\n'),
       );
       t.is(expected.length, 3 * BATCH);
-      for (const files of ['new files', 'files of the project']) {
-        const folder = createFiles(t, { script });
-        if (files !== 'new files') execSync(formatCommand('make'), { cwd: folder });
-        const before = describeFiles(folder);
-        const services = { app: { command: `sh -c '${formatCommand('run')}; sync; sleep 99'` } };
-        const { lines } = await runIn(folder, { services, faults, end: 12_000 });
-        const differences = expected.flatMap((line, index) =>
-          line === lines[index] ? [] : [line, lines[index]],
-        );
-        t.deepEqual(differences, [], files);
-        t.is(describeFiles(folder), before);
-      }
+      const folder = createFiles(t, { script });
+      execSync(formatCommand('make'), { cwd: folder });
+      const before = describeFiles(folder);
+      const services = { app: { command: `sh -c '${formatCommand('run')}; sync; sleep 99'` } };
+      const { lines } = await runIn(folder, { services, faults, end: 12_000 });
+      const differences = expected.flatMap((line, at) => (line === lines[at] ? [] : [line, lines[at]]));
+      t.deepEqual(differences, []);
+      t.is(describeFiles(folder), before);
     },
   );

@@ -8,7 +8,6 @@
 
 #include <dirent.h>
 #include <sys/sendfile.h>
-#include <sys/statvfs.h>
 
 static void require(bool has_succeeded) {
   if (!has_succeeded) end_program("copy-failed", errno);
@@ -96,23 +95,22 @@ static void copy_folders(struct place *place, void (*copy)(const char *real)) {
   }
 }
 
+static bool needs_copy_to_open(const char *path, const char *real) {
+  struct stat status;
+  if (stat(real, &status) != 0 || status.st_mode & get_unchanged_bit(status.st_mode)) return false;
+  return (S_ISREG(status.st_mode) || S_ISDIR(status.st_mode)) && !is_lazy(path, &status) && access(real, R_OK) == 0;
+}
+
 /** Call this before a program gets a descriptor of a place, which must not lead to an original that can change. */
 void copy_to_open(struct place *place) {
-  struct stat status;
-  struct statvfs disk;
-  if (place->is_descriptor || !is_on_disk(place->path) || lstat(place->real, &status) != 0 || is_lazy(place->path, &status)) return;
-  if (!(S_ISREG(status.st_mode) || S_ISDIR(status.st_mode)) || status.st_mode & get_unchanged_bit(status.st_mode)) return;
-  // Some machines forbid programs in their temporary folder.
-  if (S_ISREG(status.st_mode) && status.st_mode & S_IXUSR && statvfs(host_folder, &disk) == 0 && disk.f_flag & ST_NOEXEC) return;
-  if (access(place->real, R_OK) != 0) return;
+  if (place->is_descriptor || !is_on_disk(place->path) || !needs_copy_to_open(place->path, place->real)) return;
   copy_folders(place, copy_up);
   copy_up(place->real);
 }
 
 static void copy_entry_to_open(const char *real, const char *name, const char *context) {
   (void)name, (void)context;
-  struct stat status;
-  if (stat(real, &status) == 0 && !is_lazy(real + strlen(host_folder), &status) && access(real, R_OK) == 0) copy_up(real);
+  if (needs_copy_to_open(real + strlen(host_folder), real)) copy_up(real);
 }
 
 /** Before a private folder is watched. A later copy would look like a change. */

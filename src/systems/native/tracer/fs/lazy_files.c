@@ -7,6 +7,7 @@
 #include <dirent.h>
 #include <fnmatch.h>
 #include <sys/file.h>
+#include <sys/statvfs.h>
 
 /** @param path of the view */
 bool is_lazy(const char *path, const struct stat *status) {
@@ -18,6 +19,9 @@ bool is_lazy(const char *path, const struct stat *status) {
     if (strstr(path, folders[i]) != NULL) return true;
   for (size_t i = 0; i < sizeof modules / sizeof *modules; i++)
     if (S_ISREG(status->st_mode) && fnmatch(modules[i], path, 0) == 0) return true;
+  // Some machines forbid programs in their temporary folder.
+  struct statvfs disk;
+  if (S_ISREG(status->st_mode) && status->st_mode & S_IXUSR && statvfs(host_folder, &disk) == 0 && disk.f_flag & ST_NOEXEC) return true;
   return status->st_size > max_copied_size;
 }
 
