@@ -26,7 +26,7 @@ export class Preemption {
   drawSpike(now: number, dice: Dice): DelayNote | undefined {
     if (this.#leftCount === 0 || now < this.#restedAt || dice.below(CALLS_PER_SPIKE) > 0) return undefined;
     const { ticks, most = 0 } = this.#plan;
-    const ms = Math.min(ticks * 2 ** dice.below(3), Math.max(ticks, most));
+    const ms = Math.min(ticks * dice.pick([1, 2, 4]), Math.max(ticks, most));
     if (now + ms > this.#endTick) return undefined;
     this.#leftCount -= 1;
     this.#restedAt = now + 1.5 * ms;

@@ -128,7 +128,7 @@ test('when the time is over, exactly the promised rows still run', async (t) => 
   const { rows, row } = await grade({}, { swarm: 'faults: [kill]', options: { fillsTable: false } });
   t.deepEqual(
     rows.filter(({ runs }) => runs > 0).map(({ name }) => name),
-    ['no-fault', 'kill', 'kill-all', 'own-rounds'],
+    ['no-fault', 'busy', 'kill', 'kill-all', 'busy-kill', 'own-rounds'],
   );
   t.is(row.crash.cells.writes.verdict, 'undecided');
 });
@@ -146,7 +146,9 @@ test('a promised row has no fault beyond the promised ones, and spares the spare
   for (const { plan, choice, isPromised, name } of listSituations(build(1, {})).slice(1))
     for (let attempt = 0; plan && isPromised && attempt < 5; attempt += 1) {
       const { acts } = build(attempt, {}, { ...choice, plan: plan(attempt) });
-      t.deepEqual([...new Set(acts.map(({ kind }) => kind))], ['crash', 'restart', 'heal'], name);
+      const kinds =
+        name === 'busy' ? 'latency preempt withhold burst remove-fault heal' : 'crash restart heal';
+      t.is([...new Set(acts.map((act) => (act.linkFault ?? act).kind))].join(' '), kinds, name);
       t.false(acts.some(({ hosts }) => hosts?.numbers?.includes(4)));
     }
 });

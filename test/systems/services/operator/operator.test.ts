@@ -139,7 +139,7 @@ test('rounds start every action, also during faults, and a saved scenario has th
   const alone = build(t, ALL, 'swarm: { rounds: 1, failover: 1000, faults: [], actions: [roll] }');
   t.deepEqual(
     alone.acts.map(({ kind, name = kind }) => name),
-    ['roll', 'heal'],
+    ['preempt', 'withhold', 'roll', 'preempt', 'withhold', 'heal'],
   );
 });
 
