@@ -94,7 +94,9 @@ soak-mixed-versions: $(soaking)
 soak-deleted-keys: $(soaking)
 	@$(call soak-tests,60m,store/server/deleted-keys)
 soak-native: $(soaking)
-	@$(call soak-tests,60m,$(addprefix systems/native/,files/power-failure launcher servers/servers tracer/kill tracer/repeat))
+	@$(call soak-tests,60m,$(addprefix systems/native/,files/power-failure files/random-calls files/crash-states postgresql launcher servers/servers tracer/kill tracer/repeat))
+soak-disks: $(soaking)
+	@$(bin)/ava --timeout=20m dist/test/systems/native/files/stores.soak.js
 soak-failover: $(soaking)
 	@$(bin)/ava --timeout=20m dist/test/systems/native/clusters/failover.soak.js
 soak-snapshots: $(soaking)

@@ -115,7 +115,8 @@ export function listSituations(scenario: Scenario): readonly Situation[] {
       isPromised: busy !== undefined,
       obstacle: notBusy,
       choice: calm,
-      plan: () => [{ kind: 'busy', target: 'all', failovers: 2 * LONG, bursts: 8 }],
+      // In a cluster, each request costs more, and meets the stalls of several hosts.
+      plan: () => [{ kind: 'busy', target: 'all', failovers: 2 * LONG, bursts: busy?.hasPeers ? 5 : 8 }],
     },
     ...[...FAULT_ROWS, ...others].map((row) => describeFaultRow(row, scenario)),
     {
