@@ -1,4 +1,3 @@
-import { isBusyAct } from '../../../src/sim/scenario/act.ts';
 import { join } from 'node:path';
 import test from 'ava';
 import { prepareTestcase } from '../../../src/runner/open/load.ts';
@@ -6,6 +5,7 @@ import { formatScenario } from '../../../src/runner/open/parse/format-scenario.t
 import { parseScenario } from '../../../src/runner/open/parse/scenario-file.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import { groupActs } from '../../../src/runner/shrink/act-groups.ts';
+import { isBusyAct } from '../../../src/sim/scenario/act.ts';
 import { buildScenario } from '../../../src/sim/scenario/build.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 

@@ -1,7 +1,7 @@
-import { isBusyAct } from '../../../src/sim/scenario/act.ts';
 import test from 'ava';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { findFailures } from '../../../src/runner/explain/identity/failures.ts';
+import { isBusyAct } from '../../../src/sim/scenario/act.ts';
 import { formatStore } from '../../runner/baseline/hooked-store.ts';
 import { loadCluster, runCluster } from './small-cluster.ts';
 
