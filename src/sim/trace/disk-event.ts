@@ -48,6 +48,7 @@ export interface DroppedFile {
 /** The losses that a reader may take for a fault of the model. */
 const LOSS_CAUSES = {
   zeros: 'keeps a new size with zeros at its end, as observed on ext4 after an unsynced append',
+  hole: 'has zeros before a later append that survived, which Linux allows, but ext4 and XFS were not seen to do',
   'outside-range':
     'was synced only in another range, which leaves the rest unsynced, as observed on ext4 and XFS',
   'data-only': 'had only its data synced, which leaves a change of its name unsynced, as observed on ext4',

@@ -2,7 +2,7 @@
 
 import type { DiskFact, DiskObserver, LossCause } from '../../trace/disk-event.ts';
 import type { Machine } from '../machine.ts';
-import { type ByteRange, type Change, type InodeId, mergeRanges, type Write } from './change.ts';
+import { type ByteRange, type Change, type InodeId, isAppend, mergeRanges, type Write } from './change.ts';
 import { getList, type Survivor } from './survivors.ts';
 
 /** Shows what the disk model itself never sees: names and bytes. */
@@ -59,9 +59,7 @@ export class DiskReporter<C extends Change> {
       undone: changes
         .flatMap((change: Change) => (change.kind === 'write' || survived.has(change) ? [] : [change.kind]))
         .at(-1),
-      cause: changes.some((change) => survived.get(change)?.at(-1)?.length === 0)
-        ? ('zeros' as const)
-        : changes.map((change) => causes.get(change)).find(Boolean),
+      cause: changes.map((change) => causes.get(change)).find(Boolean) ?? findZeros(changes, survived),
     }));
     this.#record({
       kind: 'power-failure',
@@ -100,6 +98,19 @@ export class DiskReporter<C extends Change> {
   #record(fact: DiskFact): void {
     this.#observer.record({ ...fact, tick: this.#machine.now, host: this.#machine.host });
   }
+}
+
+/** Finds where the lost appends to one file read as zeros, since the file reaches beyond them. */
+function findZeros(
+  changes: readonly Change[],
+  survived: ReadonlyMap<Change, readonly ByteRange[]>,
+): LossCause | undefined {
+  const writes = changes.filter((change) => change.kind === 'write');
+  const last = mergeRanges(writes.flatMap((write) => survived.get(write) ?? [])).at(-1);
+  if (last === undefined) return undefined;
+  if (last.length === 0) return 'zeros';
+  const gaps = writes.filter(isAppend).flatMap((write) => subtract(write, survived.get(write) ?? []));
+  return gaps.some(({ offset, length }) => length > 0 && offset < last.offset) ? 'hole' : undefined;
 }
 
 /** Returns the gaps that the ascending `parts` leave in `whole`. */

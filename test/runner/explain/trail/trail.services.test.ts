@@ -331,15 +331,21 @@ test('a value that was removed before its acknowledgement is not said to be on a
 });
 
 testTraced('the log of a host says when a power failure has left zeros', async (t) => {
-  const faults = [1, 2, 3, 4, 5, 6, 7, 8].map((n) => ({ at: n * 6000, until: n * 6000 + 10, crash: 'db1' }));
-  const command = "sh -c 'echo a >log; sync; echo b >>log; sleep 99'";
-  const scenario = loadCluster(t, JSON.stringify({ services: { db: { command } }, faults, end: 50_000 }));
+  const faults = Array.from({ length: 40 }, (_, n) => n + 1).map((n) => ({
+    at: n * 6000,
+    until: n * 6000 + 10,
+    crash: 'db1',
+  }));
+  const command = "sh -c 'echo a >log; sync; seq 5000 >>log; sleep 99'";
+  const scenario = loadCluster(t, JSON.stringify({ services: { db: { command } }, faults, end: 250_000 }));
   const disks = new DiskRecorder([]);
   const observer = { record: () => {}, findsOrigins: false, disks };
   await runInMacrotask(() => runAndJudge(scenario.build(1), undefined, observer));
-  const lines = disks.events.flatMap(listDroppedLines).map(({ text }) => text);
-  t.deepEqual([...new Set(lines)].sort(), [
-    'the power failure drops 2 bytes of log',
-    'the power failure drops 2 bytes of log; log keeps a new size with zeros at its end, as observed on ext4 after an unsynced append',
-  ]);
+  const log = disks.events
+    .flatMap(listDroppedLines)
+    .map(({ text }) => `${text}\n`)
+    .join('');
+  t.regex(log, /drops 24 kB of log\n/);
+  t.regex(log, /log keeps a new size with zeros at its end, as observed on ext4/);
+  t.regex(log, /log has zeros before a later append/);
 });
