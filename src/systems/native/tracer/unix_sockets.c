@@ -68,13 +68,20 @@ void restore_unix_name(struct unix_address *address) {
     if (is_same_address(&name->real, address)) *address = name->seen;
 }
 
+/** Whether a socket has this name. Each type of socket has abstract addresses of its own. */
+static bool is_bound(const struct name *name, int type) {
+  const int fd = socket(AF_UNIX, type | SOCK_CLOEXEC, 0), result = bind(fd, (const struct sockaddr *)&name->real.value, name->real.size);
+  close(fd);
+  return result != 0;
+}
+
 /** Prepares a slot for a new name, which is not linked yet. Returns NULL if all are in use. */
 static struct name *prepare_name(const struct unix_address *address, unsigned serial) {
   static uint64_t secret;
   if (secret == 0 && getrandom(&secret, sizeof secret, 0) != sizeof secret) end_program("network-failed", errno);
   for (unsigned i = 0; i < MAX_NAMES; i++) {
     struct name *name = &names[(serial + i) % MAX_NAMES];
-    if (name->is_linked) continue;
+    if (name->is_linked && (name->inode != 0 || is_bound(name, SOCK_STREAM) || is_bound(name, SOCK_DGRAM) || is_bound(name, SOCK_SEQPACKET))) continue;
     *name = (struct name){ .seen = *address, .real.value.sun_family = AF_UNIX };
     name->real.size = PATH_OFFSET + 1 + sprintf(name->real.value.sun_path + 1, "%016lx%08x", secret, serial);
     return name;

@@ -172,6 +172,13 @@ traced('a folder whose removal is lost comes back with its number and mode', 'sh
   t.is(lines[0], lines[1]);
 });
 
+traced('inode numbers do not show whether the machine has reused a real one', 'sh -c true', async (t) => {
+  const script = 'echo $(stat -c %i /run /run/* /dev/shm); mkdir $(seq -f /tmp/%g 99); ls -i /tmp >/dev/null';
+  const faults = [100, 300, 500].map((at) => ({ at, until: at + 50, crash: 'app1', unsynced: 'lost' }));
+  const { lines } = await runIn(createFiles(t, {}), { services: shell(`${script}; sleep 9`), faults });
+  t.deepEqual(lines, Array(4).fill(lines[0]));
+});
+
 for (const [title, script, isDecided, ready] of [
   ['changed after it was read', 'cat vendor/a; echo >vendor/a', true],
   ['locked by a reader, shared', 'exec 3<vendor/a; flock -s 3', true],

@@ -92,10 +92,12 @@ uint64_t find_inode_number(const struct stat *status) {
 }
 
 static void add_fact(const struct stat *status, uint64_t kind, uint64_t first, uint64_t end) {
-  const struct fact fact = { status->st_dev, status->st_ino, kind, first, end };
+  struct fact fact = { status->st_dev, status->st_ino, kind, first, end };
   const uint64_t old_number = find_inode_number(status);
   apply_fact(&fact);
   if (old_number % 2 == 0 && find_inode_number(status) % 2 == 0) return;
+  // Other tracers learn only that the old number is void. The new one would tell them that the machine has reused an inode.
+  if (kind == NUMBERED && first % 2 == 0) fact.first = 0;
   const int fd = open_table();
   if (write(fd, &fact, sizeof fact) != sizeof fact) end_program("shortage", ENOSPC);
   read_size += (off_t)sizeof fact;
