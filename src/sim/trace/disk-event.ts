@@ -17,6 +17,7 @@ export type DiskFact =
           readonly offset: number;
           /** One Latin-1 character per byte. */
           readonly bytes: string;
+          readonly isShort?: boolean | undefined;
         }
       | { readonly kind: 'resize'; readonly size: number }
       /** `path` is the new name. */

@@ -80,9 +80,16 @@ export function parseChange(record: Uint8Array, ids: InodeIds): FileChange {
   const realInode = take();
   const inode = ids.get(realInode);
   if (kind === 'write' || kind === 'resize') {
-    const [oldSize, offset, length, fillsHole] = [take(), take(), take(), take() === 1];
+    const [oldSize, offset, length, fillsHole, isShort] = [
+      take(),
+      take(),
+      take(),
+      take() === 1,
+      take() === 1,
+    ];
     const undo = { inode, oldSize, oldBytes: rest };
-    return kind === 'write' ? { kind, offset, length, fillsHole, ...undo } : { kind, size: offset, ...undo };
+    if (kind === 'resize') return { kind, size: offset, ...undo };
+    return { kind, offset, length, fillsHole, isShort, ...undo };
   }
   const folder = takeId();
   const [mode, shownNumber] = [take(), take()];

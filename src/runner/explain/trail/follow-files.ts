@@ -19,6 +19,7 @@ export function followFiles({ disks = [] }: WatchedRun, pattern: RegExp): readon
       tick,
       eventIndex,
       call: findCall(event),
+      ...(event.kind === 'write' && event.isShort && { isShort: true as const }),
     }));
   });
 }

@@ -20,7 +20,7 @@ export type Sighting = Place & {
 } /** `received` is absent if the other process has never read this message. */ & (
     | { readonly kind: 'sent'; readonly to: number; readonly received?: Place }
     /** `copy` is the same for the sightings in one file of a host, even if the file is renamed. */
-    | { readonly kind: FileFate; readonly path: string; readonly copy: number }
+    | { readonly kind: FileFate; readonly path: string; readonly copy: number; readonly isShort?: true }
   );
 
 /** `synced`: a sync has completed. `stored`: the kernel has written it back by itself. `dropped`: in a power failure. */

@@ -192,7 +192,8 @@ function formatFileFate(sighting: FileSighting, all: readonly Sighting[]): Draft
   switch (sighting.kind) {
     case 'written': {
       const sync = next()?.kind === 'sync-began' ? '' : ', without a sync';
-      return (who, s) => `${who} write${s} it to ${path}${sync}`;
+      const cut = sighting.isShort ? '; the full disk cuts that write short' : '';
+      return (who, s) => `${who} write${s} it to ${path}${sync}${cut}`;
     }
     case 'sync-began':
       return next()?.kind === 'synced'

@@ -15,6 +15,8 @@ export interface Write extends ByteRange {
   readonly oldSize?: number;
   /** Whether it is the first write to some block below that size. */
   readonly fillsHole?: boolean;
+  /** Whether a full disk has refused the rest of the call. */
+  readonly isShort?: boolean;
 }
 
 /** The size of a block, and of a page of the cache. */

@@ -46,6 +46,11 @@ export class DiskReporter<C extends Change> {
     const survived = new Map<Change, readonly ByteRange[]>(
       survivors.map(({ change, ranges = [] }) => [change, ranges]),
     );
+    const findCause = (change: C): LossCause | undefined => {
+      const kept = survived.get(change);
+      const isLost = !kept || (change.kind === 'write' && countBytes(kept) < change.length);
+      return isLost ? causes.get(change) : undefined;
+    };
     const byPath = new Map<string, C[]>();
     for (const change of unsynced)
       if (change.kind !== 'attributes') getList(byPath, this.#files.getPath(change)).push(change);
@@ -59,7 +64,7 @@ export class DiskReporter<C extends Change> {
       undone: changes
         .flatMap((change: Change) => (change.kind === 'write' || survived.has(change) ? [] : [change.kind]))
         .at(-1),
-      cause: changes.map((change) => causes.get(change)).find(Boolean) ?? findZeros(changes, survived),
+      cause: changes.map(findCause).find(Boolean) ?? findZeros(changes, survived),
     }));
     this.#record({
       kind: 'power-failure',
@@ -83,7 +88,7 @@ export class DiskReporter<C extends Change> {
     switch (change.kind) {
       case 'write': {
         const bytes = this.#files.readBytes(change as C & Write);
-        return { kind: 'write', ...locate(), offset: change.offset, bytes };
+        return { kind: 'write', ...locate(), offset: change.offset, bytes, isShort: change.isShort };
       }
       case 'resize':
         return { kind: 'resize', ...locate(), size: change.size };

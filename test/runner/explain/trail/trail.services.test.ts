@@ -16,6 +16,8 @@ import { createWording } from '../../../../src/runner/run/create-wording.ts';
 import { listDroppedLines } from '../../../../src/runner/run/host-log.ts';
 import { runAndJudge } from '../../../../src/runner/run/judge-run.ts';
 import { shrinkFailure } from '../../../../src/runner/search/sweep/shrink-run.ts';
+import type { Change } from '../../../../src/sim/kernel/disk/change.ts';
+import { DiskReporter } from '../../../../src/sim/kernel/disk/disk-reporter.ts';
 import { needs, TRACER } from '../../../needs.ts';
 import { testTraced } from '../../../systems/services/run-project.ts';
 import {
@@ -348,4 +350,27 @@ testTraced('the log of a host says when a power failure has left zeros', async (
   t.regex(log, /drops 24 kB of log\n/);
   t.regex(log, /log keeps a new size with zeros at its end, as observed on ext4/);
   t.regex(log, /log has zeros before a later append/);
+});
+
+testTraced('a trail says that a full disk has cut a write short', async (t) => {
+  const store = CLUSTER_FILES['store.js'].replace(
+    'fs.writeSync(log, part)',
+    `fs.writeSync(fs.openSync('room', 'r+'), line.padEnd(5000))`,
+  );
+  const faults = POWER_FAILURE.replace('[', '[{ at: 0, disk: { host: db1, full: true } }, ');
+  const text = formatCluster(NO_SYNC, faults, 'command: node store.js').replace('hosts: 3', 'hosts: 1');
+  t.regex(
+    await tell(t, text, { 'store.js': store, room: ' ' }),
+    /writes it to room, without a sync; the full disk cuts that write short/,
+  );
+});
+
+test('a change that has survived is not given as the cause of a loss', (t) => {
+  const disks = new DiskRecorder([]);
+  const rename: Change = { kind: 'rename', inode: 1, folder: 2, toFolder: 2 };
+  const causes = new Map<Change, 'data-only' | undefined>([[rename, 'data-only']]);
+  causes.set({ kind: 'write', inode: 1, offset: 0, length: 2 }, undefined);
+  const reporter = new DiskReporter({ now: 0, host: 1 }, disks, { getPath: () => 'a', readBytes: () => '' });
+  reporter.reportPowerFailure(causes, [{ change: rename }]);
+  t.is(disks.events.flatMap(listDroppedLines)[0]?.text, 'the power failure drops 2 bytes of a');
 });

@@ -152,6 +152,6 @@ bool is_kept(const struct stat *status);
 void log_name(const char *kind, const struct place *place, const struct stat *status);
 void log_creation(const struct place *place);
 void log_rename(const struct place *from, const struct place *to, const struct stat *moved, const struct stat *replaced);
-void log_write(const struct stat *status, off_t offset, off_t length);
+void log_write(const struct stat *status, off_t offset, off_t length, bool is_short);
 void log_resize(const struct stat *status, off_t size);
 void set_pending_time(void);

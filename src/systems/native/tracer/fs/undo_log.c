@@ -100,9 +100,9 @@ void log_rename(const struct place *from, const struct place *to, const struct s
 }
 
 /** Logs a change of contents, with the bytes that the file has between `start` and `end`. */
-static void log_contents(const char *kind, const struct stat *status, off_t start, off_t end, off_t number, bool fills_hole) {
+static void log_contents(const char *kind, const struct stat *status, off_t start, off_t end, off_t number, bool fills_hole, bool is_short) {
   const off_t old_end = end < status->st_size ? end : status->st_size, size = old_end > start ? old_end - start : 0;
-  char *old_bytes = add_change(size, "%s|%lu|%ld|%ld|%ld|%d|", kind, status->st_ino, status->st_size, start, number, fills_hole), path[PATH_MAX];
+  char *old_bytes = add_change(size, "%s|%lu|%ld|%ld|%ld|%d|%d|", kind, status->st_ino, status->st_size, start, number, fills_hole, is_short), path[PATH_MAX];
   format_kept_path(status, path);
   if (strcmp(path, pending_path) != 0) set_pending_time();
   strcpy(pending_path, path);
@@ -114,13 +114,13 @@ static void log_contents(const char *kind, const struct stat *status, off_t star
 }
 
 /** Before a write to a kept file. */
-void log_write(const struct stat *status, off_t offset, off_t length) {
+void log_write(const struct stat *status, off_t offset, off_t length, bool is_short) {
   bool fills_hole = false;
   for (off_t at = offset - offset % BLOCK_BYTES; at - offset < length && !fills_hole; at += BLOCK_BYTES)
     fills_hole = (get_block_marks(status, at) & (SKIPPED | WRITTEN)) == SKIPPED;
   mark_blocks(status, SKIPPED, status->st_size, offset - offset % BLOCK_BYTES);
   if (fills_hole) mark_blocks(status, WRITTEN, offset, offset + length);
-  log_contents("write", status, offset, offset + length, length, fills_hole);
+  log_contents("write", status, offset, offset + length, length, fills_hole, is_short);
 }
 
 /** Returns where the hole at the end of a kept file begins, but at least `start`. */
@@ -139,5 +139,5 @@ static off_t find_end_of_data(const struct stat *status, off_t start) {
 void log_resize(const struct stat *status, off_t size) {
   if (size > status->st_size) mark_blocks(status, SKIPPED, status->st_size, size);
   else mark_blocks(status, FREED, size, INT64_MAX);
-  log_contents("resize", status, size, size < status->st_size ? find_end_of_data(status, size) : size, 0, false);
+  log_contents("resize", status, size, size < status->st_size ? find_end_of_data(status, size) : size, 0, false, false);
 }
