@@ -2,7 +2,7 @@
 
 import type { DiskFact, DiskObserver, LossCause } from '../../trace/disk-event.ts';
 import type { Machine } from '../machine.ts';
-import { type ByteRange, type Change, type InodeId, mergeRanges, type Write } from './change.ts';
+import { type ByteRange, type Change, type InodeId, isAppend, mergeRanges, type Write } from './change.ts';
 import { getList, type Survivor } from './survivors.ts';
 
 /** Shows what the disk model itself never sees: names and bytes. */
@@ -46,6 +46,11 @@ export class DiskReporter<C extends Change> {
     const survived = new Map<Change, readonly ByteRange[]>(
       survivors.map(({ change, ranges = [] }) => [change, ranges]),
     );
+    const findCause = (change: C): LossCause | undefined => {
+      const kept = survived.get(change);
+      const isLost = !kept || (change.kind === 'write' && countBytes(kept) < change.length);
+      return isLost ? causes.get(change) : undefined;
+    };
     const byPath = new Map<string, C[]>();
     for (const change of unsynced)
       if (change.kind !== 'attributes') getList(byPath, this.#files.getPath(change)).push(change);
@@ -59,9 +64,7 @@ export class DiskReporter<C extends Change> {
       undone: changes
         .flatMap((change: Change) => (change.kind === 'write' || survived.has(change) ? [] : [change.kind]))
         .at(-1),
-      cause: changes.some((change) => survived.get(change)?.at(-1)?.length === 0)
-        ? ('zeros' as const)
-        : changes.map((change) => causes.get(change)).find(Boolean),
+      cause: changes.map(findCause).find(Boolean) ?? findZeros(changes, survived),
     }));
     this.#record({
       kind: 'power-failure',
@@ -85,7 +88,7 @@ export class DiskReporter<C extends Change> {
     switch (change.kind) {
       case 'write': {
         const bytes = this.#files.readBytes(change as C & Write);
-        return { kind: 'write', ...locate(), offset: change.offset, bytes };
+        return { kind: 'write', ...locate(), offset: change.offset, bytes, isShort: change.isShort };
       }
       case 'resize':
         return { kind: 'resize', ...locate(), size: change.size };
@@ -100,6 +103,19 @@ export class DiskReporter<C extends Change> {
   #record(fact: DiskFact): void {
     this.#observer.record({ ...fact, tick: this.#machine.now, host: this.#machine.host });
   }
+}
+
+/** Finds where the lost appends to one file read as zeros, since the file reaches beyond them. */
+function findZeros(
+  changes: readonly Change[],
+  survived: ReadonlyMap<Change, readonly ByteRange[]>,
+): LossCause | undefined {
+  const writes = changes.filter((change) => change.kind === 'write');
+  const last = mergeRanges(writes.flatMap((write) => survived.get(write) ?? [])).at(-1);
+  if (last === undefined) return undefined;
+  if (last.length === 0) return 'zeros';
+  const gaps = writes.filter(isAppend).flatMap((write) => subtract(write, survived.get(write) ?? []));
+  return gaps.some(({ offset, length }) => length > 0 && offset < last.offset) ? 'hole' : undefined;
 }
 
 /** Returns the gaps that the ascending `parts` leave in `whole`. */
