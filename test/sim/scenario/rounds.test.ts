@@ -30,7 +30,6 @@ test('rounds are busy, unless the scenario says otherwise or sets the pace', (t)
   const listKinds = (text: string) => [...new Set(listBusyActs(text).map(({ kind }) => kind))].sort();
   t.deepEqual(listKinds(cluster('rounds: 6')), ['burst', 'preempt', 'withhold']);
   t.deepEqual(listKinds(cluster('rounds: 6').replace('target: db', 'every: 50')), ['preempt', 'withhold']);
-  t.deepEqual(listKinds(cluster('rounds: 6, faults: []')), ['burst', 'preempt', 'withhold']);
   t.deepEqual(listKinds(cluster('rounds: 6, busy: false')), []);
   t.deepEqual(listKinds(cluster('most: 3')), []);
 });

@@ -133,8 +133,7 @@ export function drawRounds(
     actions.push(...drawQuickActions(seed + index, { ...previous, from: lastTick }, { ...context, random }));
     lastTick = previous.until;
   }
-  const hasCalmWork = cluster.actions.length > 0 || (context.busy !== undefined && !plan);
-  const maxCalmRounds = kinds.length === 0 && hasCalmWork ? count : 2 * cluster.actions.length;
+  const maxCalmRounds = kinds.length === 0 && cluster.actions.length > 0 ? count : 2 * cluster.actions.length;
   const calmRounds = isCalm ? Math.min(count, maxCalmRounds) : 0;
   for (let index = 0; index < calmRounds; index += 1) {
     const own = { ...context, random: context.random.forPart(`actions/${index}`) };
