@@ -51,6 +51,7 @@ export type {
   ActionFault,
   AimFault,
   BandwidthFault,
+  BurstFault,
   CallFault,
   ChangeFault,
   ClockFault,
@@ -85,6 +86,7 @@ export type {
   PacketFault,
   PartitionFault,
   PauseFault,
+  PreemptFault,
   ProgramCommand,
   RemoveFault,
   ReorderFault,
@@ -99,6 +101,7 @@ export type {
   SlowFault,
   SwarmRange,
   SwizzleFault,
+  WithholdFault,
   Workload,
 } from './scenario-fields.ts';
 export type { SimulateOptions } from './simulate.ts';

@@ -62,6 +62,9 @@ function listFaults([a, b]: readonly string[]): Readonly<
     kill: alone({ kill: a }),
     signal: once({ signal: a }),
     action: once({ action: 'bounce', host: a }),
+    burst: once({ burst: 10 }),
+    preempt: alone({ preempt: a, for: 10 }),
+    withhold: alone({ withhold: a, for: 10 }),
     pause: alone({ pause: a }),
     resume: [[pause, { at: 500, resume: a }], [pause]],
     slow: alone({ slow: a, by: 30 }),
@@ -121,15 +124,16 @@ function listFaults([a, b]: readonly string[]): Readonly<
 const RING = ['leave', 'dismiss', 'change'];
 const FILE_CALLS = ['disk, eio', 'disk, spikes'];
 const DISK = Object.keys(listFaults([])).filter((name) => /^disk|older|copied/.test(name));
-/** None of these hosts has an action, since that needs the test of a cluster. */
+/** These need a workload on services, which none of these hosts has. */
+const OF_CLUSTER = ['action', 'burst', 'preempt', 'withhold'];
 const REFUSED = {
-  store: ['action', 'aim', 'kill', 'signal', ...FILE_CALLS],
-  protocol: ['action', 'aim', 'kill', 'signal', ...RING, ...FILE_CALLS],
-  maelstrom: ['action', 'aim', 'kill', 'signal', ...RING, ...DISK],
-  file: ['action', 'join', ...RING],
-  redis: ['action', 'join', ...RING, ...DISK, 'crash, disk swapped'],
+  store: [...OF_CLUSTER, 'aim', 'kill', 'signal', ...FILE_CALLS],
+  protocol: [...OF_CLUSTER, 'aim', 'kill', 'signal', ...RING, ...FILE_CALLS],
+  maelstrom: [...OF_CLUSTER, 'aim', 'kill', 'signal', ...RING, ...DISK],
+  file: [...OF_CLUSTER, 'join', ...RING],
+  redis: [...OF_CLUSTER, 'join', ...RING, ...DISK, 'crash, disk swapped'],
   command: [
-    'action',
+    ...OF_CLUSTER,
     'join',
     ...RING,
     'disk, spikes',

@@ -81,7 +81,8 @@ export class BusyMachine {
   }
 
   delayPacket(kernel: Kernel, sender: number, data: string): number {
-    return this.#world.host(sender).runsWorkload ? 0 : this.#holds.delay(kernel, sender, data, this.#endTick);
+    const isOfClient = this.#world.host(sender).runsWorkload || this.#world.host(kernel.host).runsWorkload;
+    return isOfClient ? 0 : this.#holds.delay(kernel, sender, data, this.#endTick);
   }
 
   addEvent(event: RareEvent): void {
