@@ -90,6 +90,13 @@ export class StoreGrading {
     return (lists[0] ?? []).filter((goal) => lists.every((list) => list.includes(goal)));
   }
 
+  /** How many runs have been made or are known to be due. Spare time adds more. */
+  get plannedRuns(): number {
+    return this.rows
+      .filter(({ situation }) => situation.obstacle === undefined)
+      .reduce((sum, row) => sum + Math.max(row.begunCount, row.runs.length, this.#options.seedCount ?? 1), 0);
+  }
+
   async run(): Promise<void> {
     const { budget, seedCount, fillsTable } = this.#options;
     const isDue = (row: Row): boolean =>

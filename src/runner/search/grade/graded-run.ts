@@ -1,29 +1,25 @@
 /** One run for a row of the table. It is recorded, so that a failure needs no second run for its story. */
 
-import { removeTerminalCodes } from '../../../base/lib/terminal-codes.ts';
 import type { Caveat } from '../../../base/model/caveat.ts';
 import { maskText } from '../../../base/os/secrets.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { extendLoad, isAtomicKind } from '../../../sim/scenario/workload.ts';
+import { extendLoad } from '../../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { shorten } from '../../../sim/trace/format/name.ts';
-import { identifyRow } from '../../explain/identity/failures.ts';
-import type { Observation } from '../../explain/observe-run.ts';
 import { watchRun } from '../../explain/observe-run.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import { judge } from '../../run/judge.ts';
 import type { Coverage } from '../../run/recovery/coverage.ts';
 import { sortActs } from '../../shrink/act-groups.ts';
-import { formatKey, formatPreviousKey, type ReleasedKeys } from '../accepted/failure-key.ts';
-import { formatReleasedSweepKey } from '../accepted/released-keys.ts';
 import { allowsProbes } from '../explore/rounds/prober.ts';
 import { describeError } from '../explore/trial.ts';
 import { findPromise, getReadChecker, listChecks, listModels } from './checks.ts';
 import { FollowUps, hasDeaths } from './follow-ups.ts';
 import type { Service } from './measure-service.ts';
 import { measureService } from './measure-service.ts';
+import { describeFailure, type RecordedFailure, withoutConsequences } from './run-failure.ts';
 
 /** What a run adds to its row. */
 export interface RunGrade {
@@ -39,22 +35,6 @@ export interface RunGrade {
   readonly tested: Coverage | undefined;
   readonly caveats?: readonly Caveat[] | undefined;
   readonly service?: Service | undefined;
-}
-
-export interface RunFailure {
-  readonly checker: string;
-  readonly key: string;
-  readonly releasedKeys: ReleasedKeys;
-  readonly text: string;
-  /** How a write was lost, as far as its trail shows. */
-  readonly cause?: string | undefined;
-  /** Whether the scenario promises what has failed, at least under some faults. */
-  readonly breaksPromise: boolean;
-}
-
-export interface RecordedFailure extends RunFailure {
-  /** Its scenario has all faults and requests at fixed times. */
-  readonly run: Observation;
 }
 
 /** The load has so many turns between two deaths. */
@@ -157,36 +137,4 @@ function judgeReads(
     shown:
       rows.find(({ met, wanted }) => wanted === promise && (!met || verdict === 'undecided')) ?? strongest,
   };
-}
-
-function describeFailure(stated: Scenario, run: Observation, row: JudgedRow): RecordedFailure | undefined {
-  const { checker, wanted, witness } = row;
-  if (witness === undefined) return undefined;
-  const { identity } = identifyRow(run.scenario, row, run);
-  // How far a write had come says little unless a host has lost its memory, and kept its disk.
-  const isCauseTelling =
-    checker !== 'acknowledged-writes' ||
-    (!isAtomicKind(stated.workload?.kind) &&
-      run.scenario.acts.some((act) => act.kind === 'restart' && act.disk.kind === 'kept'));
-  return {
-    checker,
-    key: formatKey(identity),
-    releasedKeys: [formatReleasedSweepKey(row), formatPreviousKey(identity)],
-    text: witness.why,
-    cause: isCauseTelling ? identity.cause?.map(removeTerminalCodes).join('; ') : undefined,
-    breaksPromise: findPromise(stated, checker) === wanted,
-    run,
-  };
-}
-
-/** A read that misses a lost write is no second failure, unless only the reads are promised. */
-function withoutConsequences(
-  readChecker: string,
-  failures: readonly RecordedFailure[],
-): readonly RecordedFailure[] {
-  const loss = failures.find(({ checker }) => checker === 'acknowledged-writes');
-  return failures.filter(
-    ({ checker, breaksPromise }) =>
-      checker !== readChecker || !loss || (breaksPromise && !loss.breaksPromise),
-  );
 }

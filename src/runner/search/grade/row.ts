@@ -8,7 +8,8 @@ import { addCoverage } from '../../run/recovery/coverage.ts';
 import type { AcceptedKeys } from '../accepted/accepted-keys.ts';
 import type { Column } from './checks.ts';
 import { COLUMNS, findColumn, findPromise, getReadChecker, listModels } from './checks.ts';
-import type { RunFailure, RunGrade } from './graded-run.ts';
+import type { RunGrade } from './graded-run.ts';
+import type { RunFailure } from './run-failure.ts';
 import type { Situation } from './situations.ts';
 
 export interface SavedFailure extends RunFailure {

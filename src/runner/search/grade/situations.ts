@@ -144,6 +144,11 @@ export function listSituations(scenario: Scenario): readonly Situation[] {
   ];
 }
 
+/** Returns the rounds of a row's first, second or later run, or undefined for the scenario's own. */
+export function planRun({ choice, plan }: Situation, attempt: number): RoundChoice | undefined {
+  return choice && plan ? { ...choice, plan: plan(attempt) } : choice;
+}
+
 function describeFaultRow({ kind, title, needs, ...row }: FaultRow, scenario: Scenario): Situation {
   const { kinds, keepsMajority, servers, groups, canHitLeader } = must(scenario.roundLimits, 'rounds');
   const hitsAllHosts = kind !== 'loss' && row.steps.some(([target]) => target === 'all');

@@ -1,0 +1,63 @@
+/** What the table keeps of a failure in one of its runs. */
+
+import { removeTerminalCodes } from '../../../base/lib/terminal-codes.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { isAtomicKind } from '../../../sim/scenario/workload.ts';
+import { identifyRow } from '../../explain/identity/failures.ts';
+import type { Observation } from '../../explain/observe-run.ts';
+import type { JudgedRow } from '../../run/judge.ts';
+import { formatKey, formatPreviousKey, type ReleasedKeys } from '../accepted/failure-key.ts';
+import { formatReleasedSweepKey } from '../accepted/released-keys.ts';
+import { findPromise } from './checks.ts';
+
+export interface RunFailure {
+  readonly checker: string;
+  readonly key: string;
+  readonly releasedKeys: ReleasedKeys;
+  readonly text: string;
+  /** How a write was lost, as far as its trail shows. */
+  readonly cause?: string | undefined;
+  /** Whether the scenario promises what has failed, at least under some faults. */
+  readonly breaksPromise: boolean;
+}
+
+export interface RecordedFailure extends RunFailure {
+  /** Its scenario has all faults and requests at fixed times. */
+  readonly run: Observation;
+}
+
+export function describeFailure(
+  stated: Scenario,
+  run: Observation,
+  row: JudgedRow,
+): RecordedFailure | undefined {
+  const { checker, wanted, witness } = row;
+  if (witness === undefined) return undefined;
+  const { identity } = identifyRow(run.scenario, row, run);
+  // How far a write had come says little unless a host has lost its memory, and kept its disk.
+  const isCauseTelling =
+    checker !== 'acknowledged-writes' ||
+    (!isAtomicKind(stated.workload?.kind) &&
+      run.scenario.acts.some((act) => act.kind === 'restart' && act.disk.kind === 'kept'));
+  return {
+    checker,
+    key: formatKey(identity),
+    releasedKeys: [formatReleasedSweepKey(row), formatPreviousKey(identity)],
+    text: witness.why,
+    cause: isCauseTelling ? identity.cause?.map(removeTerminalCodes).join('; ') : undefined,
+    breaksPromise: findPromise(stated, checker) === wanted,
+    run,
+  };
+}
+
+/** A read that misses a lost write is no second failure, unless only the reads are promised. */
+export function withoutConsequences(
+  readChecker: string,
+  failures: readonly RecordedFailure[],
+): readonly RecordedFailure[] {
+  const loss = failures.find(({ checker }) => checker === 'acknowledged-writes');
+  return failures.filter(
+    ({ checker, breaksPromise }) =>
+      checker !== readChecker || !loss || (breaksPromise && !loss.breaksPromise),
+  );
+}
