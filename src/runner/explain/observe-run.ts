@@ -3,8 +3,9 @@
 import { catchError } from '../../base/lib/attempt.ts';
 import { groupBy } from '../../check/collections.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { DiskObserver } from '../../sim/trace/disk-event.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
-import type { SocketEvent } from '../../sim/trace/socket-event.ts';
+import type { SocketEvent, SocketObserver } from '../../sim/trace/socket-event.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import type { JudgedRun } from '../run/judge.ts';
 import type { Improviser } from '../run/judge-run.ts';
@@ -35,11 +36,15 @@ export function watchRun(
   scenario: Scenario,
   keeps?: (event: TraceEvent) => boolean,
   improviser?: Improviser,
+  listener?: Pick<SocketObserver, 'record'> & Pick<DiskObserver, 'onRefusal'>,
 ): Observation {
   const events: TraceEvent[] = [];
   const sockets: PlacedSocketEvent[] = [];
-  const record = (event: SocketEvent) => void sockets.push({ ...event, eventIndex: events.length - 1 });
-  const disks = new DiskRecorder(events);
+  const record = (event: SocketEvent): void => {
+    sockets.push({ ...event, eventIndex: events.length - 1 });
+    listener?.record(event);
+  };
+  const disks = Object.assign(new DiskRecorder(events), { onRefusal: listener?.onRefusal });
   const observer = { record, findsOrigins: false, disks: scenario.workload && disks };
   const onEvent = (event: TraceEvent): void => {
     if (keeps?.(event) ?? true) events.push(event);

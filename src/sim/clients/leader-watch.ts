@@ -56,8 +56,8 @@ export class LeaderWatch {
     for (const tick of new Set(ticks)) this.#clients.schedule(tick, () => this.#poll());
   }
 
-  findLeader(): number | undefined {
-    const running = this.#clients.listRunningHosts();
+  findLeader(deposed?: number): number | undefined {
+    const running = this.#clients.listRunningHosts().filter((host) => host !== deposed);
     const countPackets = (host: number): number =>
       this.#world.host(host).receivedCount - (this.#packetCounts[0]?.[host - 1] ?? 0);
     return (

@@ -50,3 +50,8 @@ export function countMinMembers(hosts: readonly ServiceHost[]): number {
 export function listCommands({ stopped, run, ready }: ActionPlan): readonly string[] {
   return [stopped, run, ready].filter((step) => typeof step === 'string');
 }
+
+/** Returns those of the hosts that belong to the cluster from its start. */
+export function listMembers(plans: readonly ServiceHost[], hosts: readonly number[]): readonly number[] {
+  return hosts.filter((host) => !isStandby(plans, host));
+}

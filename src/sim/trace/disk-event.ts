@@ -68,6 +68,8 @@ export interface DiskObserver {
   readonly followsChanges: boolean;
   /** Whether it hears of a write through a mapping twice: soon after it, and when the disk model finds it. */
   readonly readsMappings?: boolean;
+  /** Called when a full disk refuses all or part of a write. */
+  readonly onRefusal?: (() => void) | undefined;
 }
 
 /** The `change` of such an early report. */

@@ -5,6 +5,7 @@ import type { AnyLogEntry } from '../trace/kinds.ts';
 import type { Recovery } from './disk/disk-content.ts';
 import type { Host } from './host.ts';
 import type { HostedNode } from './hosted-node.ts';
+import type { LeaderFinder } from './simulation-options.ts';
 
 type RequestAct = Extract<Act, { readonly kind: 'request' }>;
 
@@ -17,7 +18,7 @@ export interface ExternalRequests<Node extends HostedNode> {
   /** Called when a timer from `World.setClientTimer` fires. The implementation defines the kinds. */
   onClientTimer(timerKind: number, client: number, request: number): void;
   /** Set if the run has to know which host leads. */
-  readonly leaderWatch?: { findLeader(): number | undefined } | undefined;
+  readonly leaderWatch?: LeaderFinder | undefined;
   /** Set if the workload has final reads. `needsOvertime` is called for each tick from the planned end on. */
   readonly finalReads?: { readonly hasBegun: boolean; needsOvertime(): boolean } | undefined;
 }

@@ -16,9 +16,13 @@ export interface SimulationOptions {
    * Asked in each tick, counted as the scenario counts, for acts to run after the planned ones. A scenario that has
    * them in its plan runs in the same way.
    */
-  readonly improvise?: (tick: number) => readonly Act[];
+  readonly improvise?: (tick: number, leaders?: LeaderFinder) => readonly Act[];
   /** Whether the tool drives the run, and itself decides on delays and hangs. */
   readonly isDriven?: true;
   /** For a run whose trace and digest nobody reads. Its course is the same. */
   readonly omitsPacketText?: boolean;
+}
+
+export interface LeaderFinder {
+  findLeader(deposed?: number): number | undefined;
 }

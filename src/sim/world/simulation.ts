@@ -136,7 +136,8 @@ export class Simulation<Node extends HostedNode> {
       act = acts[this.#nextActIndex];
     }
     if (this.#options.improvise === undefined) return;
-    for (const improvised of this.#options.improvise(tick)) this.#actRunner.run(improvised);
+    for (const improvised of this.#options.improvise(tick, this.world.hosting.requests.leaderWatch))
+      this.#actRunner.run(improvised);
   }
 
   /** Simulates all remaining ticks. */

@@ -260,6 +260,7 @@ export class CommandProcess implements RunningProgram {
     else if (kind === 'unlisten') this.#unlisten(`${toText(bytes)}:${number}`);
     else if (kind === 'accepted') this.#sockets.get(id)?.backlog?.delete(id);
     else if (kind === 'unread') this.#kernel.onCrowded?.(this.#kernel.host);
+    else if (kind === 'no-space') this.#kernel.observer?.disks?.onRefusal?.();
     else if (kind === 'connect') this.#connect(id, toText(bytes), /* port */ number);
     else if (kind === 'timeouts') this.#setTimeouts(id, number, toText(bytes));
     else if (kind === 'bind') this.#udpPorts.bind(number, toText(bytes));

@@ -88,6 +88,7 @@ export type LogKind =
  * | --- | --- | --- | --- |
  * | `listen`, `unlisten` | a server starts or stops | the port | its address as text; for `listen` also the backlog, as in `0.0.0.0 511` |
  * | `accepted` | a connection has left the backlog | | |
+ * | `no-space` | the full disk has refused all or part of a write | | |
  * | `unread` | the reply to `check-unread` | | |
  * | `connect` | open a connection | the port | the address as text |
  * | `data` | a write to a socket | | the data |
@@ -118,6 +119,7 @@ export type ProgramOutput = NetworkRecord<
   | 'unlisten'
   | 'accepted'
   | 'unread'
+  | 'no-space'
   | 'connect'
   | 'data'
   | 'end'

@@ -1,33 +1,88 @@
-/** The lines `swarm` and `expect` that hold a store to what it has survived. */
+/** The lines `swarm` and `expect` that hold a store to what it has survived, and how far they can be trusted. */
 
 import { stringify } from 'yaml';
 import { must } from '../../../base/lib/assert.ts';
-import { type StoreGrading, SURVIVED } from '../../search/grade/grade-store.ts';
-import { chooseExpectations, chooseSurvived, listRowsWithin } from '../../search/grade/survived.ts';
+import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
+import type { Expectation } from '../../../sim/scenario/expectation.ts';
+import type { RoundChoice } from '../../../sim/scenario/rounds/choice.ts';
+import { listOwnActs } from '../../search/explore/rounds/plan.ts';
+import { findPromise, getReadChecker } from '../../search/grade/checks.ts';
+import { AIMED, CONFIRMING_RUNS, type StoreGrading } from '../../search/grade/grade-store.ts';
+import {
+  chooseExpectations,
+  listDropped,
+  listMixtures,
+  listRowsWithin,
+} from '../../search/grade/survived.ts';
 
 /** @param stated the section `swarm` of its file */
 export function formatAdvice(
-  { rows, scenario }: StoreGrading,
+  grading: StoreGrading,
   stated: Readonly<Record<string, unknown>> = {},
 ): readonly string[] {
-  const limits = must(scenario.roundLimits, 'rounds');
-  // Faults that nobody has promised are left out again if the store does not survive their mixture.
-  const isMixable = rows.some(({ situation, isSurvived }) => situation.name === SURVIVED && isSurvived);
-  const choice = chooseSurvived(rows, limits, isMixable ? 'all' : 'promised');
+  const choice = chooseRounds(grading);
   if (choice === undefined) return [];
-  const { kinds, actions, isQuiet } = choice;
+  const { kinds, actions, keepsMajority, isQuiet } = choice;
   const swarm = {
     ...stated,
     faults: kinds,
-    ...(actions.length < limits.actions.length && { actions }),
+    ...(actions.length < must(grading.scenario.roundLimits, 'rounds').actions.length && { actions }),
+    ...(keepsMajority && { majority: true }),
     ...(isQuiet && { busy: false }),
   };
-  const expectations = chooseExpectations(listRowsWithin(rows, choice, limits), scenario, 'strongest');
+  const expectations = listExpectations(grading, choice);
   const expect =
     expectations.length === 0
       ? { 'acknowledged-writes': 'holds' }
       : Object.fromEntries(expectations.map(({ checker, wanted }) => [checker, wanted]));
   return Object.entries({ swarm, expect }).map(
     ([field, value]) => `${field}: ${stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trim()}`,
+  );
+}
+
+/** Returns the sentences that introduce the lines, or none if there are no lines. */
+export function describeAdvice(grading: StoreGrading): readonly string[] {
+  const { scenario, mixture, rows } = grading;
+  const choice = chooseRounds(grading);
+  if (choice === undefined) return [];
+  const checker = getReadChecker(scenario);
+  const promise = findPromise(scenario, checker);
+  const isKept = listExpectations(grading, choice).some(
+    (one) => one.checker === checker && one.wanted === promise,
+  );
+  const dropped = [
+    ...listDropped(choice, must(scenario.roundLimits, 'rounds')),
+    ...(promise === undefined || isKept ? [] : [`${checker}: ${promise}`]),
+  ];
+  const seedCount = mixture?.runs.length ?? 0;
+  const doubt = [
+    seedCount === 0 && 'They have not been run',
+    rows.some((row) => row.situation.name === AIMED && row.hasFailed) &&
+      'An aimed run with such faults has failed',
+    listOwnActs(scenario).some(({ kind }) => kind !== 'request') &&
+      'They were run without the faults that the scenario lists',
+    seedCount < CONFIRMING_RUNS && `They have passed only ${formatCount(seedCount, 'seed')}`,
+  ].find(Boolean);
+  return [
+    'To hold the store in CI to what it has survived, put the lines below into its scenario.',
+    ...(dropped.length > 0 ? [`They no longer promise ${joinWithAnd(dropped)}.`] : []),
+    doubt ? `${doubt}, so they may still fail; sweep them first.` : `They have passed ${seedCount} seeds.`,
+  ];
+}
+
+/** If the time has ended before a mixture has passed, the next one with only promised faults is offered. */
+function chooseRounds({ mixture, rows, scenario }: StoreGrading): RoundChoice | undefined {
+  const limits = must(scenario.roundLimits, 'rounds');
+  const untried = listMixtures(rows, limits).find(
+    ({ name, isPromised }) => isPromised && rows.every(({ situation }) => situation.name !== name),
+  );
+  return (mixture?.situation ?? untried)?.choice;
+}
+
+function listExpectations({ rows, scenario }: StoreGrading, choice: RoundChoice): readonly Expectation[] {
+  return chooseExpectations(
+    listRowsWithin(rows, choice, must(scenario.roundLimits, 'rounds')),
+    scenario,
+    'promised',
   );
 }

@@ -1,11 +1,11 @@
 /**
  * Reacts to acknowledged writes with requests at other hosts. The steady load sends its next requests a third of a
- * failover time later, when even a store without any guarantee has spread the write.
+ * failover time later, when even a store without any guarantee has spread the write. If only one host accepts writes,
+ * it gets a new write for each that another host refuses.
  */
 
 import { must } from '../../../base/lib/assert.ts';
 import { rotate } from '../../../base/lib/order.ts';
-import type { Key } from '../../../base/model/ids.ts';
 import { key as toKey } from '../../../base/model/ids.ts';
 import type { Act } from '../../../sim/scenario/act.ts';
 import type { Baseline } from '../../../sim/scenario/baseline.ts';
@@ -14,26 +14,31 @@ import { listTargetHosts } from '../../../sim/scenario/scenario.ts';
 import type { WorkloadPlan } from '../../../sim/scenario/workload.ts';
 import { FIRST_PROBE_ID } from '../../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
-import { Prober } from '../explore/rounds/prober.ts';
+import type { LeaderFinder } from '../../../sim/world/simulation-options.ts';
+import { type EndedWrite, Prober } from '../explore/rounds/prober.ts';
+import { Traps } from './traps.ts';
 
 /** While replicas die, the load only reads, so these are all the keys. */
 const KEYS_BEFORE_DEATHS = 20;
+/** The last part is kept for the traps, since the load of a large cluster could use it up. */
+const [MAX_FOLLOW_UPS, MAX_PROBES] = [500, 2000];
 
 export class FollowUps {
+  readonly traps: Traps | undefined;
   readonly #prober: Prober;
   readonly #targets: readonly number[];
   readonly #plan: WorkloadPlan;
   readonly #endTick: number;
   /** A write that is ordered by a wrong clock shows only when its key is written again. */
   readonly #overwrites: boolean;
-  readonly #openWrites = new Map<number, Key>();
-  readonly #acknowledged: { readonly key: Key; readonly host: number }[] = [];
+  readonly #ended: EndedWrite[] = [];
   #count = 0;
   #tick = -1;
 
   constructor(scenario: Scenario) {
     const { acts, baseline, heal, workload } = scenario;
-    this.#prober = new Prober(scenario);
+    this.#prober = new Prober(scenario, MAX_PROBES);
+    this.traps = scenario.roundLimits?.traps && new Traps(scenario, this.#prober);
     this.#targets = listTargetHosts(scenario);
     this.#plan = must(workload, 'a workload');
     this.#endTick = must(heal, 'a heal').at;
@@ -49,32 +54,34 @@ export class FollowUps {
   }
 
   addEvent(event: RareEvent): void {
-    if (event.kind === 'requested' && event.request < FIRST_PROBE_ID && event.client !== undefined) {
-      const { kind, key } = event.operation;
-      // Only the load names its keys in this way.
-      if (kind !== 'read' && /^k\d+$/.test(key)) this.#openWrites.set(event.request, key);
-    }
-    if (event.kind !== 'replied' || event.outcome.kind !== 'ok') return;
-    const key = this.#openWrites.get(event.request);
-    if (key !== undefined) this.#acknowledged.push({ key, host: event.node });
+    this.traps?.watch.addEvent(event);
+    const write = this.#prober.addEvent(event);
+    // Only the load names its keys in this way.
+    if (write && event.kind === 'replied' && event.request < FIRST_PROBE_ID && /^k\d+$/.test(write.key))
+      this.#ended.push(write);
   }
 
   /** Returns the acts of a tick. A replay of the run, which locates an endless loop, gets the same ones. */
-  improvise(tick: number): readonly Act[] {
+  improvise(tick: number, leaders?: LeaderFinder): readonly Act[] {
     if (tick >= this.#endTick) return [];
     if (tick > this.#tick) {
       this.#tick = tick;
-      for (const { key, host } of this.#acknowledged.splice(0)) {
-        this.#count += 1;
-        const [other = host] = rotate(
-          this.#targets.filter((target) => target !== host),
-          this.#count,
-        );
-        if (this.#overwrites) this.#prober.write(tick, other, key);
-        else this.#prober.readKey(tick, other, key);
-      }
+      this.traps?.playTick(tick, leaders);
+      for (const write of this.#ended.splice(0)) if (this.#count < MAX_FOLLOW_UPS) this.#follow(write);
     }
     return this.acts.filter(({ at }) => at === tick);
+  }
+
+  #follow({ key, host, isAcknowledged }: EndedWrite): void {
+    const { soleWriter = host } = this.#prober;
+    if (!isAcknowledged && soleWriter === host) return;
+    const [other = host] = rotate(
+      this.#targets.filter((target) => target !== host),
+      ++this.#count,
+    );
+    if (!isAcknowledged) this.#prober.write(this.#tick, soleWriter);
+    else if (this.#overwrites) this.#prober.write(this.#tick, other, key);
+    else this.#prober.readKey(this.#tick, other, key);
   }
 
   #writeFirst({ key, hosts }: NonNullable<Baseline['replicas']>): void {

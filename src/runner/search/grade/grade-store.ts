@@ -20,8 +20,8 @@ import type { RunGrade } from './graded-run.ts';
 import type { FailureMark, SavedFailure } from './row.ts';
 import { Row } from './row.ts';
 import type { Situation } from './situations.ts';
-import { listSituations } from './situations.ts';
-import { chooseExpectations, chooseSurvived, listRowsWithin } from './survived.ts';
+import { listSituations, planRun } from './situations.ts';
+import { chooseExpectations, chooseSurvived, listMixtures, listRowsWithin } from './survived.ts';
 
 /** A run of a row. `trial` takes the place of its rounds. */
 export interface RowTask {
@@ -47,7 +47,7 @@ export interface Grader {
 export interface GradingOptions {
   readonly graders: readonly Grader[];
   readonly firstSeed: number;
-  /** How many runs each row gets. By default, the budget decides. */
+  /** How many runs each row gets at least. By default, the budget decides. */
   readonly seedCount: number | undefined;
   readonly budget: Budget;
   /** Whether even the rows that nobody has promised get their first run when the time is over. */
@@ -59,13 +59,20 @@ export interface GradingOptions {
 
 export const AIMED = 'aimed';
 export const SURVIVED = 'survived';
+/** Without a limit, these runs are made however slow the machine is. Three seeds begin with each of the likeliest faults. */
+const [MIN_MIXED_RUNS, MIN_AIMED_RUNS] = [3, 5];
+/** So many seeds make a short sweep, which confirms the lines for CI. */
+export const CONFIRMING_RUNS = 8;
 /** The share of the remaining time that goes to more seeds. The rest goes to aimed runs. */
 const SEED_SHARE = 1 / 4;
+const NO_TIME = 'no time was left for aimed runs; raise --time';
 
 export class StoreGrading {
   readonly scenario: Scenario;
   readonly rows: Row[] = [];
   readonly remarks: string[] = [];
+  /** The row of mixed faults that the store has survived. */
+  mixture: Row | undefined;
   readonly #options: GradingOptions;
   readonly #limits: RoundLimits;
 
@@ -92,27 +99,57 @@ export class StoreGrading {
 
   /** How many runs have been made or are known to be due. Spare time adds more. */
   get plannedRuns(): number {
-    return this.rows
-      .filter(({ situation }) => situation.obstacle === undefined)
-      .reduce((sum, row) => sum + Math.max(row.begunCount, row.runs.length, this.#options.seedCount ?? 1), 0);
+    const { seedCount, fillsTable } = this.#options;
+    const sum = (isExtra: true | undefined): number =>
+      this.rows
+        .filter(({ situation }) => situation.obstacle === undefined && situation.isExtra === isExtra)
+        .reduce(
+          (count, row) =>
+            count + Math.max(row.begunCount, row.runs.length, seedCount ?? 1, row.situation.minRuns ?? 1),
+          0,
+        );
+    return (
+      sum(undefined) + Math.max(sum(true), seedCount ?? (fillsTable ? MIN_MIXED_RUNS + MIN_AIMED_RUNS : 0))
+    );
   }
 
   async run(): Promise<void> {
-    const { budget, seedCount, fillsTable } = this.#options;
-    const isDue = (row: Row): boolean =>
-      seedCount === undefined
-        ? row.needsRun && (row.situation.isPromised || fillsTable || !budget.isSpent)
-        : row.begunCount < seedCount;
-    const rows = this.rows.filter(({ situation }) => situation.obstacle === undefined);
-    const { obstacle, norm } = this.scenario.baseline ?? {};
+    const { budget, seedCount, signal } = this.#options;
+    const calm = must(this.rows[0], 'the row without faults');
+    await this.#runEach([calm]);
+    const { obstacle, norm, reasons = [] } = this.scenario.baseline ?? {};
     // Faults would test nothing in a store that cannot be started, written or read.
-    if (obstacle !== undefined || (this.scenario.baseline?.reasons?.length && norm === undefined))
-      return this.#runEach(rows.slice(0, 1));
-    while (!budget.isStopped && rows.some(isDue)) await this.#runEach(rows, isDue);
-    if (seedCount === undefined)
-      await this.#addSeeds(new Budget(SEED_SHARE * budget.leftMs, this.#options.signal));
+    if (
+      obstacle !== undefined ||
+      (reasons.length > 0 && norm === undefined) ||
+      (calm.hasFailed && !calm.tested)
+    )
+      return;
+    await this.#fill(this.rows.filter(({ situation }) => situation.after === undefined));
+    for (const row of this.rows) {
+      const earlier = this.rows.find(({ situation }) => situation.name === row.situation.after);
+      if (earlier?.listKnown().some(({ column }) => column === 'writes' || column === 'recovery'))
+        row.situation = {
+          ...row.situation,
+          obstacle: row.situation.obstacle ?? 'the restarts alone are not survived',
+        };
+    }
+    await this.#fill(this.rows);
+    if (seedCount === undefined) await this.#addSeeds(new Budget(SEED_SHARE * budget.leftMs, signal));
     await this.#mixSurvived();
     if (seedCount === undefined) await this.#aimFaults();
+  }
+
+  /** Runs these rows until they have tested enough. Each pass is planned as a whole, so the number of workers does not matter. */
+  async #fill(rows: readonly Row[]): Promise<void> {
+    const { budget, seedCount = 0, fillsTable } = this.#options;
+    const hasTime = ({ situation: { isPromised, isExtra } }: Row): boolean =>
+      !budget.isStopped && ((isPromised && !isExtra) || fillsTable || !budget.isSpent);
+    const isDue = (row: Row): boolean =>
+      !row.situation.obstacle &&
+      hasTime(row) &&
+      (row.needsRun || (row.begunCount < seedCount && !this.rows[0]?.hasFailed));
+    while (rows.some(isDue)) await this.#runEach(rows.filter(isDue), hasTime);
   }
 
   #addRow(situation: Situation): Row {
@@ -127,31 +164,33 @@ export class StoreGrading {
     while (this.rows.some(isOpen)) await this.#runEach(rotate(this.rows, this.rows.length - 1), isOpen);
   }
 
-  /** Tries the rounds that will be recommended for CI. */
+  /** Sweeps the rounds that will be recommended for CI, and milder ones if those fail. */
   async #mixSurvived(): Promise<void> {
-    const { budget, seedCount, fillsTable, graders } = this.#options;
-    const choice = chooseSurvived(this.rows, this.#limits, 'all');
-    if (choice === undefined || budget.isStopped || (budget.isSpent && !fillsTable)) return;
-    const isPromised = choice.kinds.every((kind) => this.#limits.kinds.includes(kind));
-    const row = this.#addRow({
-      name: SURVIVED,
-      title: 'all survived faults, mixed',
-      isPromised,
-      isExtra: true,
-      choice,
-    });
-    await this.#runEach(Array.from({ length: seedCount ?? graders.length }, () => row));
+    const { budget, seedCount, fillsTable, signal } = this.#options;
+    const minRuns = seedCount ?? (fillsTable ? MIN_MIXED_RUNS : 1);
+    for (const situation of listMixtures(this.rows, this.#limits)) {
+      if (this.mixture || budget.isStopped || (budget.isSpent && !fillsTable)) return;
+      const [row, share] = [this.#addRow(situation), new Budget(budget.leftMs / 2, signal)];
+      await this.#runEach(
+        new Array(seedCount ?? CONFIRMING_RUNS).fill(row),
+        () => seedCount !== undefined || (!row.hasFailed && (row.begunCount < minRuns || !share.isSpent)),
+      );
+      await this.#fill([row]);
+      if (row.isSurvived) this.mixture = row;
+    }
   }
 
   async #aimFaults(): Promise<void> {
-    const { budget, firstSeed, graders, signal } = this.#options;
+    const { budget, firstSeed, graders, signal, fillsTable } = this.#options;
     const promised = chooseSurvived(this.rows, this.#limits, 'promised');
     const choice = promised ?? chooseSurvived(this.rows, this.#limits, 'all');
-    if (choice === undefined || budget.isSpent) return;
+    if (choice === undefined || budget.isStopped) return;
+    // The search begins with a run without faults, which the row does not count.
+    let dueCount = fillsTable ? 1 + MIN_AIMED_RUNS : 0;
     const expectations = chooseExpectations(
       listRowsWithin(this.rows, choice, this.#limits),
       this.scenario,
-      'promised',
+      'all',
     );
     const situation: Situation = {
       name: AIMED,
@@ -163,6 +202,7 @@ export class StoreGrading {
     let row: Row | undefined;
     const examined = new Set<string>();
     const runTrial = async (grader: Grader, trial: Trial): Promise<TrialResult> => {
+      dueCount -= 1;
       const result = await grader.runTrial(trial, choice, expectations);
       const keys = result.failures.map(({ key }) => key).join();
       if (trial.rounds?.kind === 'calm' && keys === '') return result;
@@ -187,16 +227,18 @@ export class StoreGrading {
       });
       return result;
     };
+    if (budget.isSpent && !fillsTable) return void this.remarks.push(NO_TIME);
     const { rounds, points } = await exploreRounds(
       {
         seed: firstSeed,
         runners: graders.map((grader) => (trial) => runTrial(grader, trial)),
-        isOutOfBudget: () => budget.isSpent,
+        isOutOfBudget: () => budget.isStopped || (budget.isSpent && dueCount <= 0),
         patience: Infinity,
         signal,
       },
       { ...this.#limits, kinds: choice.kinds },
     );
+    if (row === undefined && !fillsTable && budget.isSpent) this.remarks.push(NO_TIME);
     if (rounds?.aimedRuns && points.planned === 0) this.remarks.push(NO_MOMENT);
   }
 
@@ -229,13 +271,11 @@ export class StoreGrading {
     const { graders, firstSeed, signal } = this.#options;
     const runRow = async (grader: Grader, row: Row): Promise<RowResult | undefined> => {
       if (!isWanted(row)) return undefined;
-      const { name, choice, plan } = row.situation;
       const attempt = row.begunCount++;
-      const planned = choice && plan ? { ...choice, plan: plan(attempt) } : choice;
       return grader.runRow({
-        name,
+        name: row.situation.name,
         seed: (firstSeed + attempt) % (MAX_SEED + 1),
-        choice: planned,
+        choice: planRun(row.situation, attempt),
         known: listMarks(row),
       });
     };

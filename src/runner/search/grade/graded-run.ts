@@ -5,13 +5,15 @@ import { maskText } from '../../../base/os/secrets.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { extendLoad } from '../../../sim/scenario/workload.ts';
-import type { RareEvent } from '../../../sim/trace/event.ts';
+import { findServer, type RareEvent } from '../../../sim/trace/event.ts';
 import { shorten } from '../../../sim/trace/format/name.ts';
 import { watchRun } from '../../explain/observe-run.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import { judge } from '../../run/judge.ts';
+import type { Improviser } from '../../run/judge-run.ts';
 import type { Coverage } from '../../run/recovery/coverage.ts';
+import { readRecovery } from '../../run/recovery/judge-recovery.ts';
 import { sortActs } from '../../shrink/act-groups.ts';
 import { allowsProbes } from '../explore/rounds/prober.ts';
 import { describeError } from '../explore/trial.ts';
@@ -34,6 +36,10 @@ export interface RunGrade {
   readonly models: readonly string[];
   readonly tested: Coverage | undefined;
   readonly caveats?: readonly Caveat[] | undefined;
+  /** How many writes to files a full disk has refused. */
+  readonly refusedWrites?: number;
+  /** Whether no key was read back from two servers, as when a client always goes to the leader. */
+  readonly hasOneOpinion?: boolean;
   readonly service?: Service | undefined;
 }
 
@@ -49,13 +55,18 @@ export function runGraded(
   const planned = { ...lightenLoad(stated), expectations: listChecks(stated, listModels(stated)[0]) };
   const followUps = isSharp ? new FollowUps(planned) : undefined;
   const [trace, events] = [new TraceIndex(), [] as RareEvent[]];
-  const watched = watchRun(planned, undefined, {
-    improvise: (tick) => followUps?.improvise(tick) ?? [],
+  let refusedWrites = 0;
+  const improviser: Improviser = {
+    improvise: (tick, leaders) => followUps?.improvise(tick, leaders) ?? [],
     onRareEvent: (event) => {
       events.push(event);
       trace.add(event);
       followUps?.addEvent(event);
     },
+  };
+  const watched = watchRun(planned, undefined, improviser, {
+    record: (event) => followUps?.traps?.watch.record(event),
+    onRefusal: () => refusedWrites++,
   });
   const scenario = { ...planned, acts: sortActs([...planned.acts, ...(followUps?.acts ?? [])]) };
   const { outcome } = watched;
@@ -97,6 +108,8 @@ export function runGraded(
       models,
       tested: outcome.tested,
       caveats: outcome.judged.caveats,
+      refusedWrites,
+      hasOneOpinion: isCalm && hasOneOpinion(trace, scenario),
       service: isSharp ? measureService(run, trace, isCalm) : undefined,
     },
     failures: withoutConsequences(
@@ -104,6 +117,13 @@ export function runGraded(
       rows.flatMap((row) => describeFailure(stated, run, row) ?? []),
     ),
   };
+}
+
+function hasOneOpinion(trace: TraceIndex, scenario: Scenario): boolean {
+  const { keys = [] } = readRecovery(trace, scenario) ?? {};
+  return keys.every(
+    ({ reads }) => new Set(reads.flatMap(({ end }) => findServer(end?.event) ?? [])).size < 2,
+  );
 }
 
 /** Deaths take minutes, and a later write could hide the loss of the one key whose replicas are known. */

@@ -10,7 +10,7 @@ import type { Column } from './checks.ts';
 import { COLUMNS, findColumn, findPromise, getReadChecker, listModels } from './checks.ts';
 import type { RunGrade } from './graded-run.ts';
 import type { RunFailure } from './run-failure.ts';
-import type { Situation } from './situations.ts';
+import { BUSY, type Situation } from './situations.ts';
 
 export interface SavedFailure extends RunFailure {
   /** The saved scenario, and the command that explains it. */
@@ -38,14 +38,14 @@ export interface RowCell {
 }
 
 /** A row that has read back fewer acknowledged writes has tested too little. */
-const MIN_WRITES = 10;
+const MIN_WRITES = 20;
 /** Such a row gets up to so many runs. */
-const MAX_ATTEMPTS = 3;
+const MAX_RUNS = { promised: 6, other: 2 };
 /** If one of these is undecided, no other verdict of the run means anything. */
 const PRECONDITIONS: readonly string[] = ['workload', 'fully-simulated', 'exercised', 'tracer'];
 
 export class Row {
-  readonly situation: Situation;
+  situation: Situation;
   readonly runs: RunGrade[] = [];
   readonly failures: RowFailure[] = [];
   tested: Coverage | undefined;
@@ -74,12 +74,26 @@ export class Row {
 
   /** Whether another run may decide a cell. */
   get needsRun(): boolean {
-    if (this.failures.length === 0 && this.runs.length < (this.situation.minRuns ?? 1)) return true;
+    const { minRuns = 1, isPromised } = this.situation;
+    if (this.hasFailed) return this.runs.length === 0;
+    if (this.runs.length < minRuns) return true;
     return (
-      this.runs.length < MAX_ATTEMPTS &&
+      this.runs.length < MAX_RUNS[isPromised ? 'promised' : 'other'] &&
       !this.#hasUndecidedRun &&
       this.cells.some(({ reason }) => reason !== undefined)
     );
+  }
+
+  /** Whether more runs would only show a known failure again. */
+  get hasFailed(): boolean {
+    return this.listKnown().some(
+      (failure) =>
+        this.#counts(failure) && !failure.isAccepted && (failure.breaksPromise || !this.situation.isPromised),
+    );
+  }
+
+  get #wasIdle(): boolean {
+    return this.situation.name === BUSY && this.tested?.busy === undefined;
   }
 
   get #hasUndecidedRun(): boolean {
@@ -91,17 +105,20 @@ export class Row {
    * and neither do reads that it does not promise.
    */
   get isSurvived(): boolean {
-    const counts = ({ checker, column, breaksPromise }: RowFailure): boolean =>
-      column === 'reads'
-        ? breaksPromise &&
-          !(this.#calm ?? this).failures.some((known) => known.column === column && known.breaksPromise)
-        : !this.#scenario.expectations.some(
-            (named) => named.checker === checker && named.wanted === UNCHECKED,
-          );
     return COLUMNS.every((column) => {
       const { failures, reason } = this.getCell(column);
-      return !failures.some(counts) && (reason === undefined || !this.#isPromised(column));
+      return (
+        !failures.some((failure) => this.#counts(failure)) &&
+        (reason === undefined || !this.#isPromised(column))
+      );
     });
+  }
+
+  #counts({ checker, column, breaksPromise }: RowFailure): boolean {
+    return column === 'reads'
+      ? breaksPromise &&
+          !(this.#calm ?? this).failures.some((known) => known.column === column && known.breaksPromise)
+      : !this.#scenario.expectations.some((named) => named.checker === checker && named.wanted === UNCHECKED);
   }
 
   addRun(grade: RunGrade): void {
@@ -135,8 +152,12 @@ export class Row {
     }
     if (reason !== undefined) return { verdict: 'undecided', isPromised: mustDecide, failures, reason };
     const hasLostWrite = this.listKnown().some((failure) => failure.column === 'writes');
-    const hasOneOpinion = column === 'agreement' && this.#scenario.baseline?.norm?.reading === 1;
-    const isHidden = passed.length === 0 || hasOneOpinion || (column === 'reads' && hasLostWrite);
+    const hasOneOpinion =
+      column === 'agreement' &&
+      (this.#scenario.baseline?.norm?.reading === 1 ||
+        (this.#calm ?? this).runs.every((run) => run.hasOneOpinion));
+    const isHidden =
+      passed.length === 0 || this.#wasIdle || hasOneOpinion || (column === 'reads' && hasLostWrite);
     return { verdict: isHidden ? 'unchecked' : 'passed', isPromised, failures };
   }
 
@@ -172,6 +193,12 @@ export class Row {
       Object.entries(actions).find(([, { succeeded }]) => situation.plan && succeeded === 0) ?? [];
     if (name !== undefined) return `the action ${name} has not succeeded: ${reason}`;
     if (this.#calm && Object.keys({ ...faults, ...actions }).length === 0) return 'no fault took effect';
+    if (this.#wasIdle && this.#scenario.roundLimits?.busy?.hasBursts) return 'no burst took effect';
+    const { plan, choice, minRuns = 1 } = situation;
+    if (plan && choice?.kinds.includes('full') && this.runs.every(({ refusedWrites }) => refusedWrites === 0))
+      return 'no full disk has refused a write; a larger workload.valueSize uses up reserved space';
+    if (this.runs.length < minRuns && !this.hasFailed)
+      return `only ${this.runs.length} of ${minRuns} hosts were hit`;
     return writesReadBack < MIN_WRITES
       ? `only ${formatCount(writesReadBack, 'acknowledged write')} could be read back`
       : undefined;

@@ -2,11 +2,12 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import { rotate } from '../../../base/lib/order.ts';
-import { isStandby, JOIN, LEAVE } from '../../../sim/scenario/actions.ts';
+import { JOIN, LEAVE, listMembers } from '../../../sim/scenario/actions.ts';
 import type { RoundChoice } from '../../../sim/scenario/rounds/choice.ts';
 import type { PlannedRound, RoundTarget } from '../../../sim/scenario/rounds/round.ts';
+import { DESTRUCTIVE_KINDS } from '../../../sim/scenario/rounds/schedule.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import type { SwarmKind } from '../../../sim/scenario/swarm/kinds.ts';
+import { BRIEF, FAULT_ROWS, type FaultRow, LONG, type Step } from './fault-rows.ts';
 
 export interface Situation {
   /** For files and scripts. */
@@ -19,9 +20,12 @@ export interface Situation {
   readonly choice?: RoundChoice;
   /** Such a row only uses spare time, so it may test too little. */
   readonly isExtra?: true;
-  /** How many runs it takes to hit every host that may lead. */
+  /** How many runs it takes to hit every host. */
   readonly minRuns?: number;
-  readonly hitsAllHosts?: boolean;
+  /** Whether it leaves no healthy majority. */
+  readonly takesMajority?: boolean;
+  /** The name of a row that the store must survive, for this one to tell anything. */
+  readonly after?: string;
   /** Returns the rounds of its first, second or later run. Absent if the faults are mixed. */
   readonly plan?: (attempt: number) => readonly PlannedRound[];
 }
@@ -32,69 +36,22 @@ export const BUSY_KILL = 'busy-kill';
 export const OWN_ROUNDS = 'own-rounds';
 const NO_FILES = 'no file was written in the baseline';
 
-/** A fault with this length, in failover times, ends before the others notice it, or after they have taken over. */
-const [BRIEF, LONG] = [0.2, 3];
-
-/** `follower` is one host of each service. It is never the first in a first run, since that is often a fixed leader. */
-type Step = readonly [target: 'leader' | 'follower' | 'all', failovers: number, kind?: SwarmKind];
-
-interface FaultRow {
-  readonly kind: SwarmKind;
-  readonly title: string;
-  readonly steps: readonly Step[];
-  readonly needs?: readonly ('peers' | 'files')[];
-}
-
-const OUTAGES: readonly Step[] = [
-  ['follower', 1],
-  ['leader', LONG],
-];
-/** A leader that is back at once still leads, with whatever it has forgotten. */
-const RESTARTS: readonly Step[] = [['leader', BRIEF], ...OUTAGES];
-
-const FAULT_ROWS: readonly FaultRow[] = [
-  { kind: 'loss', title: 'the network loses packets', steps: [['all', LONG]] },
-  { kind: 'pause', title: 'a host is paused', steps: OUTAGES },
-  { kind: 'kill', title: 'a host is killed', steps: RESTARTS, needs: ['peers'] },
-  {
-    kind: 'partition',
-    title: 'a host is cut off',
-    steps: [
-      ['follower', LONG],
-      ['leader', LONG],
-    ],
-    needs: ['peers'],
-  },
-  { kind: 'crash', title: 'a host loses power', steps: RESTARTS, needs: ['peers'] },
-  { kind: 'kill', title: 'all hosts are killed', steps: [['all', 1]] },
-  {
-    kind: 'crash',
-    title: 'all hosts lose power',
-    steps: [
-      ['all', 1],
-      ['all', 1, 'disk'],
-    ],
-  },
-  { kind: 'skew', title: 'a clock is wrong by hours', steps: [['leader', LONG]] },
-  // A quorum hides one host that never writes again.
-  {
-    kind: 'full',
-    title: 'a disk is full',
-    steps: [
-      ['leader', LONG],
-      ['follower', 1],
-      ['leader', 1],
-    ],
-    needs: ['files'],
-  },
-  { kind: 'lost', title: 'a disk is lost', steps: [['leader', BRIEF]], needs: ['peers', 'files'] },
-];
+/** In a larger cluster, the leader and two other hosts stand for all. */
+const MAX_TURNS = 5;
+/** Once every host has had a fault so often, the seed chooses its form and its length. */
+const PLAIN_TURNS = 2;
 
 export function listSituations(scenario: Scenario): readonly Situation[] {
-  const { kinds, actions, keepsMajority, busy } = must(scenario.roundLimits, 'rounds');
+  const { kinds, actions, keepsMajority, busy, groups } = must(scenario.roundLimits, 'rounds');
   const others = kinds
     .filter((kind) => kind !== 'disk' && FAULT_ROWS.every((row) => row.kind !== kind))
-    .map((kind): FaultRow => ({ kind, title: `the fault ${kind}`, steps: OUTAGES }));
+    .map(
+      (kind): FaultRow => ({
+        kind,
+        title: `the fault ${kind}`,
+        steps: [{ target: 'each', failovers: LONG }],
+      }),
+    );
   const calm = { kinds: [], actions: [], keepsMajority };
   const notBusy = busy ? undefined : 'the scenario has busy: false';
   const names = actions.map(({ name }) => name);
@@ -104,9 +61,10 @@ export function listSituations(scenario: Scenario): readonly Situation[] {
       title: 'no fault',
       isPromised: true,
       choice: calm,
+      // The first host is often a fixed leader.
       plan: (attempt) =>
-        listFollowers(scenario, attempt)
-          .slice(-1)
+        rotate(listMembers(scenario.hosts, groups.at(-1)?.hosts ?? []), attempt + 1)
+          .slice(0, 1)
           .map((target) => ({ kind: 'distance', target, failovers: 2 })),
     },
     {
@@ -123,7 +81,7 @@ export function listSituations(scenario: Scenario): readonly Situation[] {
       name: BUSY_KILL,
       title: 'busy hosts are killed',
       isPromised: busy !== undefined && kinds.includes('kill') && !keepsMajority,
-      hitsAllHosts: true,
+      takesMajority: true,
       obstacle: notBusy ?? (scenario.baseline?.writesFiles === false ? NO_FILES : undefined),
       choice: { kinds: ['kill'], actions: [], keepsMajority: false },
       plan: () => new Array(3).fill({ kind: 'kill', target: 'all', failovers: BRIEF, bursts: 1 }),
@@ -149,70 +107,66 @@ export function planRun({ choice, plan }: Situation, attempt: number): RoundChoi
   return choice && plan ? { ...choice, plan: plan(attempt) } : choice;
 }
 
-function describeFaultRow({ kind, title, needs, ...row }: FaultRow, scenario: Scenario): Situation {
-  const { kinds, keepsMajority, servers, groups, canHitLeader } = must(scenario.roundLimits, 'rounds');
-  const hitsAllHosts = kind !== 'loss' && row.steps.some(([target]) => target === 'all');
-  const isPromised = kinds.includes(kind) && !(hitsAllHosts && keepsMajority);
-  // A promised row must not fail by a fault that nobody has promised to survive.
-  const steps = row.steps.filter(([, , own = kind]) => !isPromised || kinds.includes(own));
-  // Behind a proxy, nobody knows which host leads, so the runs take the hosts in turn.
-  const unknown = steps.some(([target]) => target === 'leader') ? groups.slice(Number(canHitLeader)) : [];
-  const minRuns = Math.max(1, ...unknown.map(({ hosts }) => hosts.length));
-  // A kill hits another follower than a power failure, so that a table of first runs restarts each of three hosts.
-  const followerShift = Number(
-    kind === 'kill' && groups.every(({ hosts }) => listMembers(scenario, hosts).length !== 2),
-  );
+function describeFaultRow(
+  { kind, name = kind, title, needs, ...row }: FaultRow,
+  scenario: Scenario,
+): Situation {
+  const { kinds, keepsMajority, servers } = must(scenario.roundLimits, 'rounds');
+  const takesMajority = row.steps.some(({ target, trap }) => target === 'all' || trap === 'chase');
+  const restart = kinds.includes('crash') && !kinds.includes('kill') ? 'crash' : 'kill';
+  const restarts = row.steps.some((step) => step.kind === 'restart');
+  const isPromised =
+    kinds.includes(kind) && !(takesMajority && keepsMajority) && (!restarts || kinds.includes(restart));
+  const steps = row.steps
+    .map((step) => ({ ...step, kind: step.kind === 'restart' ? restart : (step.kind ?? kind) }))
+    // A promised row must not fail by a fault that nobody has promised to survive.
+    .filter((step) => !isPromised || kinds.includes(step.kind));
+  const listRounds = (turn: number): readonly PlannedRound[] =>
+    steps.flatMap((step) => listTargets(step, scenario, turn).map((target) => ({ ...step, target })));
+  // A run damages only one disk.
+  const minRuns = DESTRUCTIVE_KINDS.includes(kind) ? Math.max(1, listRounds(0).length) : 1;
   const obstacles = {
     peers: servers.length === 1 && 'there is only one host',
-    files: scenario.baseline?.writesFiles === false && !isPromised && NO_FILES,
+    files: scenario.baseline?.writesFiles === false && (!isPromised || kind === 'full') && NO_FILES,
   };
   return {
-    name: hitsAllHosts ? `${kind}-all` : kind,
+    name,
     title,
     isPromised,
-    hitsAllHosts,
+    takesMajority,
     minRuns,
+    ...(restarts && { after: `${restart}-all` }),
     obstacle: needs?.map((need) => obstacles[need]).find((text) => text !== false),
     choice: {
-      kinds: [...new Set(steps.map(([, , own = kind]) => own))],
+      kinds: [...new Set(steps.map((step) => step.kind))],
       actions: [],
-      keepsMajority: keepsMajority && !hitsAllHosts,
+      keepsMajority: keepsMajority && !takesMajority,
     },
-    plan: (attempt) =>
-      steps.flatMap(([role, failovers, own = kind]) => {
-        const leaders = groups.flatMap(({ hosts }, index): readonly RoundTarget[] =>
-          index === 0 && canHitLeader ? ['leader'] : takeTurn(scenario, hosts, attempt),
-        );
-        const followers = listFollowers(scenario, attempt + followerShift);
-        const targets: Record<typeof role, readonly RoundTarget[]> = {
-          all: ['all'],
-          leader: steps.length === 1 && minRuns === 1 && attempt % 2 === 1 ? followers : leaders,
-          // The only host of a service has its turn as the leader.
-          follower: followers.filter((host) => !leaders.includes(host)),
-        };
-        return targets[role].map(
-          (target): PlannedRound => ({
-            kind: own,
-            target,
-            ...(attempt < Math.max(2, minRuns) && { failovers }),
-          }),
-        );
-      }),
+    plan: (attempt) => {
+      const turn = Math.floor(attempt / minRuns);
+      const rounds = minRuns === 1 ? listRounds(turn) : rotate(listRounds(turn), attempt).slice(0, 1);
+      return rounds.map((round) =>
+        turn < PLAIN_TURNS || takesMajority ? round : { kind, target: round.target },
+      );
+    },
   };
 }
 
-function listFollowers(scenario: Scenario, attempt: number): readonly number[] {
-  return must(scenario.roundLimits, 'rounds').groups.flatMap(({ hosts }) =>
-    takeTurn(scenario, hosts, attempt + 1),
-  );
-}
-
-function takeTurn(scenario: Scenario, hosts: readonly number[], turn: number): readonly number[] {
-  return rotate(listMembers(scenario, hosts), turn).slice(0, 1);
-}
-
-function listMembers(scenario: Scenario, hosts: readonly number[]): readonly number[] {
-  return hosts.filter((host) => !isStandby(scenario.hosts, host));
+function listTargets(
+  { target }: Step,
+  { roundLimits, hosts }: Scenario,
+  turn: number,
+): readonly RoundTarget[] {
+  if (target !== 'each' && target !== 'leaders' && target !== 'followers') return [target];
+  const { groups, canHitLeader } = must(roundLimits, 'rounds');
+  return groups.flatMap((group, index): readonly RoundTarget[] => {
+    const members = rotate(listMembers(hosts, group.hosts), turn);
+    // Behind a proxy, nobody knows which host leads.
+    if (index > 0 || !canHitLeader) return target === 'followers' ? [] : members;
+    const each = members.length > MAX_TURNS ? (['leader', ...members.slice(-2)] as const) : members;
+    if (target === 'each') return each;
+    return target === 'leaders' ? ['leader'] : each.slice(1).map(() => 'one');
+  });
 }
 
 /** All replicas of one key die, one after the other. Between two deaths, the store has half of its time for recovery. */

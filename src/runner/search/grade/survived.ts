@@ -6,7 +6,7 @@ import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { findPromise, getReadChecker, listModels } from './checks.ts';
 import type { Row } from './row.ts';
-import { BUSY, BUSY_KILL, NO_FAULT } from './situations.ts';
+import { BUSY, BUSY_KILL, NO_FAULT, OWN_ROUNDS, type Situation } from './situations.ts';
 
 /**
  * Returns the rounds of only those faults and actions whose rows the store has all survived, or undefined if there
@@ -18,8 +18,8 @@ export function chooseSurvived(
   scope: 'promised' | 'all',
 ): RoundChoice | undefined {
   const single = rows.filter(
-    ({ situation: { plan, obstacle, hitsAllHosts } }) =>
-      plan && !obstacle && !(hitsAllHosts && keepsMajority),
+    ({ situation: { plan, obstacle, takesMajority } }) =>
+      plan && !obstacle && !(takesMajority && keepsMajority),
   );
   const list = <Name extends string>(
     getNames: (choice: RoundChoice) => readonly Name[],
@@ -30,7 +30,8 @@ export function chooseSurvived(
   const failed = single.filter((row) => !row.isSurvived && row.situation.name !== BUSY_KILL);
   const keep = <Name extends string>(getNames: (choice: RoundChoice) => readonly Name[]): readonly Name[] =>
     [...new Set(list(getNames, single))].filter((name) => !list(getNames, failed).includes(name));
-  const survived = keep(({ kinds }) => kinds);
+  // The other kinds of a row only serve its trap.
+  const survived = keep(({ kinds }) => kinds.slice(0, 1));
   // A stalled disk has no row of its own, and does harm only together with a power failure.
   const hasStall = promised.includes('disk') && (survived.includes('crash') || !promised.includes('crash'));
   const kinds = [...new Set([...survived, ...(hasStall ? (['disk'] as const) : [])])].filter(
@@ -48,19 +49,59 @@ export function chooseSurvived(
     : undefined;
 }
 
+/** Returns the rows that try lines for CI, from the most demanding to the mildest. The first that is survived gives the lines. */
+export function listMixtures(rows: readonly Row[], limits: RoundLimits): readonly Situation[] {
+  const [all, promised] = [chooseSurvived(rows, limits, 'all'), chooseSurvived(rows, limits, 'promised')];
+  const canKeepMajority = !limits.keepsMajority && limits.groups.some(({ minority }) => minority > 0);
+  const mild = promised && canKeepMajority ? { ...promised, keepsMajority: true, isQuiet: true } : undefined;
+  const mixtures = [
+    { name: 'survived', title: 'all survived faults, mixed', choice: all },
+    {
+      name: 'survived-promised',
+      title: 'the promised ones, mixed',
+      choice: promised?.kinds.length !== all?.kinds.length && promised,
+    },
+    { name: 'survived-majority', title: 'mixed, with a majority up', choice: mild },
+  ];
+  const haveOwnFailed = rows.some((row) => row.situation.name === OWN_ROUNDS && row.hasFailed);
+  return mixtures.flatMap(({ choice, ...names }) =>
+    !choice || (haveOwnFailed && listDropped(choice, limits).length === 0)
+      ? []
+      : {
+          ...names,
+          choice,
+          isExtra: true,
+          isPromised: choice.kinds.every((kind) => limits.kinds.includes(kind)),
+        },
+  );
+}
+
+/** Names what the scenario's rounds allow, and these do not. */
+export function listDropped(
+  choice: RoundChoice,
+  { kinds, actions, keepsMajority, busy }: RoundLimits,
+): readonly string[] {
+  return [
+    ...kinds.filter((kind) => !choice.kinds.includes(kind)),
+    ...actions.flatMap(({ name }) => (choice.actions.includes(name) ? [] : `the action ${name}`)),
+    ...(choice.keepsMajority && !keepsMajority ? ['faults of a majority'] : []),
+    ...(choice.isQuiet && busy ? ['the busy machine'] : []),
+  ];
+}
+
 /**
  * Returns the expectations that these rows have met. A few runs meet a weak model by chance, so only a promise names one.
- * @param preferred which model to choose if the strongest and the promised one have both held
+ * @param scope whether the strongest model may stand in for a promise
  */
 export function chooseExpectations(
   rows: readonly Row[],
   scenario: Scenario,
-  preferred: 'strongest' | 'promised',
+  scope: 'promised' | 'all',
 ): readonly Expectation[] {
   const checker = getReadChecker(scenario);
   const [strongest, ...weaker] = listModels(scenario);
   const promise = findPromise(scenario, checker);
-  const first = preferred === 'strongest' ? [strongest, promise] : [promise, strongest];
+  const first = scope === 'all' || checker !== 'register' ? [promise, strongest] : [promise];
   // The checker of transactions always runs, so it needs some level.
   const wanted = [...first, ...(checker === 'register' ? [] : weaker)].find(
     (model) => model !== undefined && rows.every((row) => row.models.includes(model)),

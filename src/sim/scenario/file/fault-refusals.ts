@@ -2,7 +2,7 @@ import { joinWithOr } from '../../../base/lib/words.ts';
 import { listActions } from '../actions.ts';
 import { planServices } from '../expand/services.ts';
 import type { FaultEntry } from '../faults/entry-types.ts';
-import { isTraced, nameServiceHosts, SERVICES_PLACEHOLDER } from '../services.ts';
+import { isTraced, isWorkloadHost, nameServiceHosts, SERVICES_PLACEHOLDER } from '../services.ts';
 import { isAtomicKind } from '../workload.ts';
 import type { AnyHosts } from './hosts.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
@@ -42,10 +42,8 @@ export function findRefusal(file: ScenarioFile, entry: FaultEntry): Refusal | un
     case 'burst':
     case 'preempt':
     case 'withhold':
-      if (entry.entryKind === 'preempt' && (entry.most ?? Infinity) < entry.for)
-        return { problem: 'most is less than for', allowed: `at least ${entry.for}` };
       return services && file.workload
-        ? undefined
+        ? findIdleDelay(file, entry)
         : { problem: `${entryKind} needs services and a workload`, allowed: 'pause, slow or hold' };
     case 'action':
       return findHostWithoutAction(file, entry.action, entry.host);
@@ -99,6 +97,23 @@ export function findRefusal(file: ScenarioFile, entry: FaultEntry): Refusal | un
     default:
       return undefined;
   }
+}
+
+function findIdleDelay(file: ScenarioFile, entry: FaultEntry): Refusal | undefined {
+  if (entry.entryKind !== 'preempt' && entry.entryKind !== 'withhold') return undefined;
+  const hosts = entry.entryKind === 'preempt' ? entry.preempt : entry.withhold;
+  const plans = planServices(file).filter(({ number }) => !Array.isArray(hosts) || hosts.includes(number));
+  if (plans.every(isWorkloadHost))
+    return {
+      problem: `${entry.entryKind} does not affect the hosts of the workload`,
+      allowed: 'the hosts of a service',
+    };
+  if (entry.entryKind === 'withhold') return undefined;
+  if ((entry.most ?? Infinity) < entry.for)
+    return { problem: 'most is less than for', allowed: `at least ${entry.for}` };
+  return entry.place && !plans.some(({ process }) => process && isTraced(process))
+    ? { problem: 'only a service with a command has places', allowed: 'preempt without place' }
+    : undefined;
 }
 
 /** @param needsOwnFiles whether the fault needs files that the simulator holds itself, unlike those of a command */

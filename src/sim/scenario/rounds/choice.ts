@@ -14,7 +14,7 @@ export interface RoundChoice {
   readonly isQuiet?: boolean;
   /** By default, as many as in the file. */
   readonly count?: number;
-  /** These are then the only faults, and the cluster gets time to recover from each. */
+  /** These are then the only faults. */
   readonly plan?: readonly PlannedRound[];
 }
 

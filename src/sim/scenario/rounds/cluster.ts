@@ -1,7 +1,7 @@
 /** Which hosts the rounds of a scenario may hit. */
 
 import { majorityOf } from '../../../base/lib/numbers.ts';
-import { isStandby, listActions } from '../actions.ts';
+import { listActions, listMembers } from '../actions.ts';
 import { listHosts } from '../expand/choose-hosts.ts';
 import { planServices } from '../expand/services.ts';
 import { listTargets } from '../expand/workload-hosts.ts';
@@ -14,11 +14,12 @@ export function describeCluster(file: ScenarioFile, swarm: SwarmRanges): RoundCl
   const keepsMajority = swarm.majority && file.fieldsInFile.includes('swarm.majority');
   const { targets, servers, victims } = sortHosts(file);
   const plans = planServices(file);
-  const countFirst = (hosts: readonly number[]): number =>
-    hosts.filter((host) => !isStandby(plans, host)).length;
   const actions = listActions(plans).filter(({ name }) => swarm.actions?.includes(name) ?? true);
   const groups = victims
-    .map((hosts) => ({ hosts, minority: Math.min((countFirst(hosts) - 1) >> 1, countSpareReplicas(file)) }))
+    .map((hosts) => ({
+      hosts,
+      minority: Math.min((listMembers(plans, hosts).length - 1) >> 1, countSpareReplicas(file)),
+    }))
     .filter(({ minority }) => minority >= (keepsMajority ? 1 : 0));
   const canHitLeader = targets.length > 1 && targets.every((host) => groups[0]?.hosts.includes(host));
   const exposed = victims.flat().sort((a, b) => a - b);

@@ -81,7 +81,7 @@ export function expandRounds(
     cluster,
     failoverTicks > MIN_FAILOVER_TICKS ? failoverTicks : (baseline.takeoverTicks ?? 0),
   );
-  const { entries, lastTick } = drawRounds({ seed, count: must(swarm.rounds, 'rounds') }, timing, {
+  const { entries, traps, lastTick } = drawRounds({ seed, count: must(swarm.rounds, 'rounds') }, timing, {
     file,
     cluster,
     kinds,
@@ -106,6 +106,7 @@ export function expandRounds(
       kinds,
       failoverTicks,
       busy,
+      ...(traps.length > 0 && { traps }),
       hasDefaultPace: !isStated('workload.every') && !isStated('workload.think'),
     },
     faults: [...file.faults, ...entries],

@@ -2,11 +2,11 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import { majorityOf } from '../../../base/lib/numbers.ts';
-import type { Ratio } from '../../../base/lib/ratio.ts';
 import { NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
 import { createPartitionShape } from '../faults/compound/partition-shapes.ts';
 import type { FaultEntry } from '../faults/entry-types.ts';
-import { drawSkewTicks } from '../faults/hosts/clock.ts';
+import { drawSkewTicks, SKEW_TICKS } from '../faults/hosts/clock.ts';
+import { MAX_LOSS_PERCENT } from '../faults/links/loss.ts';
 import { findRefusal } from '../file/fault-refusals.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import type { SwarmRanges } from '../file/swarm-fields.ts';
@@ -32,8 +32,6 @@ const DEFAULT_KINDS: readonly SwarmKind[] = ['crash', 'kill', 'pause', 'partitio
 export const ENTRIES_PER_ROUND = 100;
 /** With fewer hosts, a ring of majorities cuts no link. */
 const MIN_RING_HOSTS = 4;
-const PLAIN_LOSS: Ratio = { numerator: 1, denominator: 10 };
-const PLAIN_SKEW_TICKS = 7_200_000;
 
 /** Returns the allowed kinds of faults that can affect the hosts of this scenario. */
 export function listRoundKinds(
@@ -86,8 +84,8 @@ function drawEntries(round: Round, context: RoundContext): readonly DrawnEntry[]
   const chosen = target === 'all' || typeof target === 'number' ? named : order.slice(0, counts[target]);
   const hosts = chosen.toSorted((a, b) => a - b);
   const victims = target === 'leader' && cluster.canHitLeader ? target : hosts;
-  const plain = round.isPlain ? createPlainEntry(round, victims) : undefined;
-  if (plain !== undefined) return [plain];
+  const plain = round.isPlain ? createPlainEntries(round, victims, hosts) : undefined;
+  if (plain !== undefined) return plain;
   if (round.delayTicks)
     return [
       createLongDelay(round, round.delayTicks, hosts),
@@ -129,13 +127,40 @@ function drawEntries(round: Round, context: RoundContext): readonly DrawnEntry[]
 }
 
 /** Returns the plain form of the kinds whose generators choose their victims and their strength themselves. */
-function createPlainEntry({ kind, at, until, isForever }: Round, victims: Victims): DrawnEntry | undefined {
-  if (isForever) return { entryKind: 'crash', at, crash: victims, disk: 'kept', forever: true };
-  if (kind === 'loss') return { entryKind: kind, at, until, loss: PLAIN_LOSS };
-  if (kind === 'lost') return { entryKind: 'crash', at, until, crash: victims, disk: kind };
+function createPlainEntries(
+  { kind, at, until, isForever }: Round,
+  victims: Victims,
+  hosts: readonly number[],
+): readonly DrawnEntry[] | undefined {
+  if (isForever) return [{ entryKind: 'crash', at, crash: victims, disk: 'kept', forever: true }];
+  if (kind === 'lost') return [{ entryKind: 'crash', at, until, crash: victims, disk: kind }];
+  const middle = (at + until) >> 1;
+  const halve = (entryKind: string, first: object, second: object): readonly DrawnEntry[] => [
+    { entryKind, at, until: middle, ...first },
+    { entryKind, at: middle, until, ...second },
+  ];
+  const [loss, offset] = [{ numerator: MAX_LOSS_PERCENT, denominator: 100 }, Math.max(...SKEW_TICKS)];
+  if (kind === 'loss') return halve(kind, { loss, from: hosts }, { loss, to: hosts });
   return kind === 'skew'
-    ? { entryKind: 'clock', at, until, clock: { host: victims, offset: PLAIN_SKEW_TICKS } }
+    ? halve('clock', { clock: { host: victims, offset: -offset } }, { clock: { host: victims, offset } })
     : undefined;
+}
+
+/** Returns the entry of a trap, once its victims are known. */
+export function createPlainOutage(
+  { kind, at, until }: Round,
+  victims: readonly number[],
+  servers: readonly number[],
+): DrawnEntry {
+  const entry = { entryKind: kind, at, until };
+  if (kind === 'full') return { ...entry, entryKind: 'disk', disk: { host: victims, full: true } };
+  if (kind === 'partition')
+    return {
+      ...entry,
+      oneWay: false,
+      partition: [victims, servers.filter((host) => !victims.includes(host))],
+    };
+  return { ...entry, [kind]: victims, ...(kind === 'crash' && { disk: 'kept', unsynced: 'lost' }) };
 }
 
 /** A client then reaches the far host sooner than the news of its own write does. */

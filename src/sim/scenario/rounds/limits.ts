@@ -1,5 +1,6 @@
 import type { NamedAction } from '../actions.ts';
 import type { SwarmKind } from '../swarm/kinds.ts';
+import type { Round } from './round.ts';
 
 /** A host counts as recovered so many failover times after its fault has ended. */
 export const RECOVERY_FAILOVERS = 3;
@@ -44,6 +45,8 @@ export interface RoundLimits extends RoundCluster {
   readonly kinds: readonly SwarmKind[];
   readonly failoverTicks: number;
   readonly busy?: BusyLimits | undefined;
+  /** The rounds of a row of `grade` that wait for their moment. */
+  readonly traps?: readonly Round[];
   /** Whether the scenario leaves it open how often the clients send requests. */
   readonly hasDefaultPace: boolean;
 }

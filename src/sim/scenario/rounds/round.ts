@@ -13,6 +13,8 @@ export interface Round {
   readonly isForever?: boolean;
   /** For `pause` and `partition`: it begins with a stall or a hold of its victims, for so long. */
   readonly delayTicks?: number;
+  /** Such a round has no entries. `runner/search/grade/traps.ts` plays it while the run goes on. */
+  readonly trap?: 'hit' | 'chase' | 'stagger';
   readonly at: number;
   readonly until: number;
   /** The act number of its first entry. */
@@ -20,9 +22,11 @@ export interface Round {
 }
 
 /** A round whose kind and victims the seed does not choose. */
-export interface PlannedRound extends Pick<Round, 'kind' | 'target' | 'isForever'> {
+export interface PlannedRound extends Pick<Round, 'kind' | 'target' | 'isForever' | 'trap'> {
   /** Its length in failover times, which also makes it plain. By default, the seed chooses its length and its form. */
   readonly failovers?: number;
+  /** The failover times before it, unless a majority must stay healthy. By default, the cluster gets time to recover. */
+  readonly rest?: number;
   /** Makes the machine busy, with so many bursts: during a round of the kind `busy`, or before any other. */
   readonly bursts?: number;
 }

@@ -34,7 +34,7 @@ const LONG_PARTITION = 3;
 const MINORITY_TARGETS: readonly RoundTarget[] = ['one', 'minority', 'leader', 'leader'];
 const TARGETS: readonly RoundTarget[] = [...MINORITY_TARGETS, 'majority', 'all'];
 /** After these a host must copy its data back, before another may fail. */
-const DESTRUCTIVE_KINDS: readonly SwarmKind[] = ['lost', 'rot', 'older', 'copied', 'swapped'];
+export const DESTRUCTIVE_KINDS: readonly SwarmKind[] = ['lost', 'rot', 'older', 'copied', 'swapped'];
 /** A fault comes at most this long after the clients have sent requests, so that it often meets some in flight. */
 const MAX_OFFSET_TICKS = 30;
 /** Above the numbers of the faults and the actions. */
@@ -45,13 +45,14 @@ export function drawRounds(
   { count, seed }: { readonly count: number; readonly seed: number },
   { startTick, failoverTicks, firstPartitionTicks, intervalTicks }: RoundTiming,
   context: RoundContext,
-): { readonly entries: readonly FaultEntry[]; readonly lastTick: number } {
+): { readonly entries: readonly FaultEntry[]; readonly traps: readonly Round[]; readonly lastTick: number } {
   const { kinds, cluster } = context;
   const { plannedRounds: plan } = context.file;
   const likeliest = LIKELIEST.filter(({ kind }) => kinds.includes(kind)).map((round) =>
     cluster.keepsMajority ? { ...round, target: 'leader' as const } : round,
   );
   const entries: FaultEntry[] = [];
+  const traps: Round[] = [];
   const actions: DrawnAction[] = [];
   // A stopped host and a fault together could cost the majority, so such actions then get rounds of their own.
   const isCalm = kinds.length === 0 || cluster.keepsMajority;
@@ -97,8 +98,12 @@ export function drawRounds(
       serial !== undefined ||
       cluster.keepsMajority ||
       DESTRUCTIVE_KINDS.some((name) => name === kind || name === previous?.kind);
+    // A trap may spring a little early.
+    const rest = cluster.keepsMajority
+      ? RECOVERY_FAILOVERS + (planned?.trap ? 0.5 : 0)
+      : (planned?.rest ?? RECOVERY_FAILOVERS);
     const restedTick =
-      lastTick + drawTicks('rest', needsRest ? [index === 0 ? 1 : RECOVERY_FAILOVERS] : [0.1, 0.5, 2, 2, 2]);
+      lastTick + drawTicks('rest', needsRest ? [index === 0 ? 1 : rest] : [0.1, 0.5, 2, 2, 2]);
     actions.push(...placeActions(serial, restedTick));
     // The fault comes while that action is at work.
     const earliest = restedTick + (serial ? random.integer('action/lead', { min: 1, max: serial.ticks }) : 0);
@@ -109,9 +114,9 @@ export function drawRounds(
 
     let length = drawTicks('length', isPlain ? [0.2] : [0.1, 1, 2, 2]);
     if (planned?.failovers !== undefined) length = Math.ceil(planned.failovers * failoverTicks);
-    if (kind === 'partition' && isPlain) {
-      // A plan cuts the leader off last.
-      const isLongest = index === (plan ? faultCount - 1 : 0);
+    if (kind === 'partition' && isPlain && planned?.trap !== 'chase') {
+      // A plan names a host if any may lead.
+      const isLongest = index === 0 || typeof target === 'number';
       length = Math.max(LONG_PARTITION * failoverTicks, isLongest ? firstPartitionTicks : 0);
     }
     // Some writes must meet the disk or the clock.
@@ -123,7 +128,9 @@ export function drawRounds(
       context.busy && !plan && !isPlain && target !== 'leader' && (kind === 'pause' || kind === 'partition');
     const delayTicks = mayDelay && random.dice('busy/long').below(3) === 0 ? 2 * failoverTicks : 0;
     previous = { ...planned, kind, target, isPlain, delayTicks, at, until: at + delayTicks + length, number };
-    entries.push(...createEntries(previous, { ...context, random }));
+    const drawn = createEntries(previous, { ...context, random });
+    if (previous.trap && drawn.length > 0) traps.push(previous);
+    else entries.push(...drawn);
     if (planned?.bursts && context.busy) {
       const period = kind === 'busy' ? previous : { at: lastTick + (failoverTicks >> 1), until: at };
       busyEntries.push(...drawBusySpell(period, planned.bursts, context.busy, random));
@@ -149,6 +156,7 @@ export function drawRounds(
   }
   return {
     entries: [...entries, ...toActionEntries(actions), ...numberEntries(busyEntries, FIRST_BUSY_NUMBER)],
+    traps,
     lastTick,
   };
 }

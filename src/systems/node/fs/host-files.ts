@@ -97,7 +97,7 @@ export class HostFiles {
 
   add(path: string, type: 'file' | 'folder', mode: number): TreeNode {
     if (this.tree.findIfPresent(path) !== undefined) throw new FileSystemError('EEXIST');
-    if (type === 'folder' && this.#kernel.disk.isFull) throw new FileSystemError('ENOSPC');
+    if (type === 'folder') this.#checkRoom();
     this.#change(this.#nextNumber, {
       kind: 'create',
       type,
@@ -149,7 +149,7 @@ export class HostFiles {
   write(file: StoredFile, offset: number, bytes: Uint8Array): void {
     const { length } = bytes;
     if (length === 0) return;
-    if (this.#kernel.disk.isFull) throw new FileSystemError('ENOSPC');
+    this.#checkRoom();
     this.#checkLimits(offset + length, length);
     // These files do not know their holes, so zeros count as one.
     const fillsHole = !file.read(offset, offset + length).some(Boolean);
@@ -162,6 +162,12 @@ export class HostFiles {
       fillsHole,
       bytes: Buffer.from(bytes),
     });
+  }
+
+  #checkRoom(): void {
+    if (!this.#kernel.disk.isFull) return;
+    this.#kernel.observer?.disks?.onRefusal?.();
+    throw new FileSystemError('ENOSPC');
   }
 
   /** These limits are the simulator's own, so a run that meets one says nothing about the program. */

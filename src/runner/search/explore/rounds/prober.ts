@@ -23,9 +23,10 @@ import { BURST_SIZES, createDelays } from '../../../../sim/scenario/rounds/busy.
 import { numberEntries } from '../../../../sim/scenario/rounds/faults.ts';
 import type { BusyLimits } from '../../../../sim/scenario/rounds/limits.ts';
 import { listTargetHosts, type Scenario } from '../../../../sim/scenario/scenario.ts';
+import type { DrawnEntry } from '../../../../sim/scenario/swarm/fault-generator.ts';
 import type { WorkloadPlan } from '../../../../sim/scenario/workload.ts';
 import { FIRST_PROBE_ID, isAtomicKind } from '../../../../sim/scenario/workload.ts';
-import type { RareEvent } from '../../../../sim/trace/event.ts';
+import { findServer, type RareEvent } from '../../../../sim/trace/event.ts';
 import { MAX_FAULTS } from './timed-fault.ts';
 
 /** A read asks for one of so many keys that were written last. A host may lag, or may have lost old data. */
@@ -38,23 +39,39 @@ export function allowsProbes(plan: WorkloadPlan): boolean {
   return !isAtomicKind(plan.kind) && plan.coordinator !== 'owner' && (plan.once?.numerator ?? 0) > 0;
 }
 
+/** A write that has ended. `number` counts the writes in the order in which they were sent. */
+export interface EndedWrite {
+  readonly key: Key;
+  readonly host: number;
+  readonly number: number;
+  readonly isAcknowledged: boolean;
+}
+
 export class Prober {
   readonly acts: Act[] = [];
+  writeCount = 0;
+  /** The last one that was acknowledged. */
+  lastWrite: EndedWrite | undefined;
+  /** Whether the other hosts refuse writes, or redirect them. */
+  #hasSoleWriter: boolean;
   readonly #plan: WorkloadPlan;
   readonly #targets: readonly number[];
   readonly #stream: RandomStream;
   readonly #dice: Dice;
   readonly #context: ExpansionContext;
   readonly #firstNumber: number;
-  readonly #openWrites = new Map<number, Key>();
+  readonly #openWrites = new Map<number, Pick<EndedWrite, 'key' | 'number'>>();
   readonly #writtenKeys: Key[] = [];
+  readonly #maxProbes: number;
 
-  constructor(scenario: Scenario) {
+  constructor(scenario: Scenario, maxProbes = MAX_PROBES) {
+    this.#maxProbes = maxProbes;
     const { seed, workload, acts } = scenario;
     this.#firstNumber = acts.reduce(
       (first, { number }) => Math.max(first, number + NUMBERS_PER_ENTRY),
       FIRST_SWARM_ACT_NUMBER + MAX_FAULTS * NUMBERS_PER_ENTRY,
     );
+    this.#hasSoleWriter = scenario.baseline?.norm?.writing === 1;
     this.#context = { seed, hostCount: scenario.hosts.length };
     this.#plan = must(workload, 'a workload');
     this.#targets = allowsProbes(this.#plan) ? listTargetHosts(scenario) : [];
@@ -62,12 +79,27 @@ export class Prober {
     this.#dice = new Dice(openStream(seed, 'explore/probes'));
   }
 
-  addEvent(event: RareEvent): void {
+  get soleWriter(): number | undefined {
+    return this.#hasSoleWriter ? this.lastWrite?.host : undefined;
+  }
+
+  /** Returns the write that this event ends, if any. */
+  addEvent(event: RareEvent): EndedWrite | undefined {
     if (event.kind === 'requested' && event.operation.kind !== 'read')
-      this.#openWrites.set(event.request, event.operation.key);
-    const key =
-      event.kind === 'replied' && event.outcome.kind === 'ok' && this.#openWrites.get(event.request);
-    if (key) this.#writtenKeys.push(key);
+      this.#openWrites.set(event.request, { key: event.operation.key, number: ++this.writeCount });
+    const open = event.kind === 'replied' && this.#openWrites.get(event.request);
+    if (!open) return undefined;
+    const write = {
+      ...open,
+      host: findServer(event) ?? event.node,
+      isAcknowledged: event.outcome.kind === 'ok',
+    };
+    if (write.isAcknowledged) {
+      this.#hasSoleWriter ||= write.host !== event.node;
+      this.#writtenKeys.push(write.key);
+      this.lastWrite = write;
+    }
+    return write;
   }
 
   write(at: number, host: number, key = toKey(`k${this.acts.length}p`)): void {
@@ -89,7 +121,7 @@ export class Prober {
 
   operate(at: number, { name, hosts }: NamedAction): void {
     const numbers = [this.#dice.pick(hosts)];
-    if (this.acts.length < MAX_PROBES)
+    if (this.acts.length < this.#maxProbes)
       this.acts.push({
         kind: 'action',
         name,
@@ -100,10 +132,17 @@ export class Prober {
   }
 
   beBusy(at: number, until: number, limits: BusyLimits): void {
-    for (const entry of numberEntries(createDelays({ at, until }, limits), 0))
-      this.acts.push(...numberActs(expandEntry(entry, this.#nextNumber, this.#context), this.#nextNumber));
+    for (const entry of createDelays({ at, until }, limits)) this.addFault(entry);
     if (limits.hasBursts)
       this.acts.push({ kind: 'burst', at, number: this.#nextNumber, operations: BURST_SIZES.mixed });
+  }
+
+  /** Returns a function that moves the fault's end. */
+  addFault(fault: DrawnEntry): (tick: number) => void {
+    for (const entry of numberEntries([fault], 0))
+      this.acts.push(...numberActs(expandEntry(entry, this.#nextNumber, this.#context), this.#nextNumber));
+    const index = this.acts.length - 1;
+    return (at) => void this.acts.splice(index, 1, { ...must(this.acts[index], 'an end'), at });
   }
 
   /** These numbers follow those of all faults, as the acts do within a tick. */
@@ -113,7 +152,7 @@ export class Prober {
 
   #send(at: number, host: number, operation: Operation): void {
     const index = this.acts.length;
-    if (index >= MAX_PROBES || this.#targets.length === 0) return;
+    if (index >= this.#maxProbes || this.#targets.length === 0) return;
     // A host behind a proxy is reached through that.
     const by = this.#targets.includes(host) ? host : this.#dice.pick(this.#targets);
     this.acts.push({

@@ -82,7 +82,7 @@ export const drawClock = withRandomVictim(({ period, victim, random }) => {
 });
 
 /** From beyond a lease or an election timeout to a wrong time zone. */
-const SKEW_TICKS = [20_000, 600_000, 7_200_000, 28_800_000];
+export const SKEW_TICKS = [20_000, 600_000, 7_200_000, 28_800_000];
 
 export function drawSkewTicks(random: SwarmRandom): number {
   return random.pick('ticks', SKEW_TICKS) * (random.coin('ahead') ? 1 : -1);

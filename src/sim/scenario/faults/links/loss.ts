@@ -27,9 +27,11 @@ export const loss = defineLinkFault({
   tcpEffect: ({ ratio }) => ({ lost: ratio }),
 });
 
+export const MAX_LOSS_PERCENT = 50;
+
 /** Generator for swarms (random scenarios): drops up to half of one host's outgoing or incoming packets. */
 export const drawLoss = withRandomVictim((context) => {
   const direction = context.random.coin('side') ? { from: [context.victim] } : { to: [context.victim] };
-  const share = drawShare(context, { maxPercent: 50 });
+  const share = drawShare(context, { maxPercent: MAX_LOSS_PERCENT });
   return [{ entryKind: 'loss', ...context.period, loss: share, ...direction }];
 });
