@@ -3,7 +3,6 @@
 import { catchError } from '../../base/lib/attempt.ts';
 import { groupBy } from '../../check/collections.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { DiskObserver } from '../../sim/trace/disk-event.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { SocketEvent, SocketObserver } from '../../sim/trace/socket-event.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
@@ -13,7 +12,7 @@ import { type RunVerdicts, runAndJudge } from '../run/judge-run.ts';
 import { runUntilFailure } from '../run/run-until-failure.ts';
 import { simulate } from '../run/simulate.ts';
 import type { ObservedRun, PlacedSocketEvent } from './traffic/describe-traffic.ts';
-import { DiskRecorder } from './trail/disk-recorder.ts';
+import { type DiskListener, DiskRecorder } from './trail/disk-recorder.ts';
 import type { PlacedDiskEvent } from './trail/sighting.ts';
 import { isOfCluster } from './trail/tell-cluster.ts';
 
@@ -36,7 +35,7 @@ export function watchRun(
   scenario: Scenario,
   keeps?: (event: TraceEvent) => boolean,
   improviser?: Improviser,
-  listener?: Pick<SocketObserver, 'record'> & Pick<DiskObserver, 'onRefusal'>,
+  listener?: Pick<SocketObserver, 'record'> & { readonly disks: DiskListener },
 ): Observation {
   const events: TraceEvent[] = [];
   const sockets: PlacedSocketEvent[] = [];
@@ -44,7 +43,7 @@ export function watchRun(
     sockets.push({ ...event, eventIndex: events.length - 1 });
     listener?.record(event);
   };
-  const disks = Object.assign(new DiskRecorder(events), { onRefusal: listener?.onRefusal });
+  const disks = new DiskRecorder(events, listener?.disks);
   const observer = { record, findsOrigins: false, disks: scenario.workload && disks };
   const onEvent = (event: TraceEvent): void => {
     if (keeps?.(event) ?? true) events.push(event);

@@ -5,6 +5,8 @@ import type { PlacedDiskEvent } from './sighting.ts';
 /** Beyond this, a value in later writes is not seen. */
 const MAX_KEPT_BYTES = 512 << 20;
 
+export type DiskListener = Pick<DiskObserver, 'record' | 'onRefusal'>;
+
 /** Keeps what services do with their files, since only the end of the run tells which value to follow. */
 export class DiskRecorder implements DiskObserver {
   readonly events: PlacedDiskEvent[] = [];
@@ -12,14 +14,21 @@ export class DiskRecorder implements DiskObserver {
   followsChanges = false;
   readonly readsMappings = true;
   readonly #trace: readonly TraceEvent[];
+  readonly #listener: DiskListener | undefined;
   #byteCount = 0;
 
   /** @param trace grows with the run */
-  constructor(trace: readonly TraceEvent[]) {
+  constructor(trace: readonly TraceEvent[], listener?: DiskListener) {
     this.#trace = trace;
+    this.#listener = listener;
+  }
+
+  onRefusal(): void {
+    this.#listener?.onRefusal?.();
   }
 
   record(event: DiskEvent): void {
+    this.#listener?.record(event);
     if (event.kind === 'write') {
       // Logs are often preallocated by writing zeros.
       if (this.#byteCount > MAX_KEPT_BYTES || !/[^\0]/.test(event.bytes)) return;

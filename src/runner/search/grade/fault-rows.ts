@@ -6,7 +6,7 @@ import type { SwarmKind } from '../../../sim/scenario/swarm/kinds.ts';
 /** A fault with this length, in failover times, ends before the others notice it, or after they have taken over. */
 export const [BRIEF, LONG] = [0.2, 3];
 
-export interface Step extends Pick<PlannedRound, 'trap' | 'rest'> {
+export interface Step extends Pick<PlannedRound, 'trap' | 'rest' | 'isAlone'> {
   /**
    * `each` stands for one round for every host. `leaders` does so too where the leader is not known, and `followers` hits
    * the hosts that this leaves. In a trap, `majority` means all hosts but the leader.
@@ -24,6 +24,8 @@ export interface FaultRow {
   readonly title: string;
   readonly steps: readonly Step[];
   readonly needs?: readonly ('peers' | 'files')[];
+  /** A further fault of this row, which the store must first survive alone. */
+  readonly after?: 'restart' | 'crash' | 'lost';
 }
 
 const hit = (target: Step['target'], failovers: number, more?: Partial<Step>): Step => ({
@@ -37,6 +39,17 @@ const stagger = (target: Step['target'], more?: Partial<Step>): Step =>
 
 /** A leader that is back at once still leads, with whatever it has forgotten. */
 const RESTARTS = [hit('leaders', LONG), hit('followers', 1), hit('leaders', BRIEF)];
+const AMBUSH: Step = { trap: 'ambush', target: 'all', failovers: 2 * LONG, rest: 2 };
+
+/** A failed write stays in memory until a restart. A leader with a sound disk does not notice what its followers discard. */
+const failWrites = (kind: 'restart' | 'crash'): readonly Step[] => [
+  hit('all', 1),
+  hit('all', BRIEF, { kind, rest: BRIEF, trap: 'sequel' }),
+  hit('all', 1, { rest: 2 }),
+  hit('all', BRIEF, { kind, rest: BRIEF }),
+  hit('majority', 1, { rest: 2 }),
+  stagger('leader', { kind, rest: BRIEF }),
+];
 
 export const FAULT_ROWS: readonly FaultRow[] = [
   {
@@ -69,13 +82,19 @@ export const FAULT_ROWS: readonly FaultRow[] = [
     name: 'kill-all',
     kind: 'kill',
     title: 'all hosts are killed',
-    steps: [hit('all', 1), stagger('leader')],
+    steps: [hit('all', 1), AMBUSH, stagger('leader')],
   },
   {
     name: 'crash-all',
     kind: 'crash',
     title: 'all hosts lose power',
-    steps: [hit('all', 1), { target: 'all', failovers: 1, kind: 'disk' }, stagger('leader'), stagger('one')],
+    steps: [
+      hit('all', 1),
+      { target: 'all', failovers: 1, kind: 'disk' },
+      AMBUSH,
+      stagger('leader'),
+      stagger('one'),
+    ],
   },
   {
     kind: 'skew',
@@ -89,18 +108,13 @@ export const FAULT_ROWS: readonly FaultRow[] = [
     steps: [hit('leaders', LONG), hit('followers', 1, { rest: 2 })],
     needs: ['files'],
   },
-  // A refused write stays in memory until a restart. A leader with room does not notice what its followers discard.
   {
     name: 'full-all',
     kind: 'full',
     title: 'full disks, then restarts',
-    steps: [
-      hit('all', 1),
-      hit('all', BRIEF, { kind: 'restart', rest: BRIEF }),
-      hit('majority', 1, { rest: 2 }),
-      stagger('leader', { kind: 'restart', rest: BRIEF }),
-    ],
+    steps: failWrites('restart'),
     needs: ['files'],
+    after: 'restart',
   },
   {
     kind: 'lost',
@@ -108,4 +122,30 @@ export const FAULT_ROWS: readonly FaultRow[] = [
     steps: [{ target: 'each', failovers: BRIEF }],
     needs: ['peers', 'files'],
   },
+  {
+    name: 'lost-alone',
+    kind: 'lost',
+    title: 'a lone host loses its disk',
+    steps: [{ target: 'each', failovers: 2 * LONG, isAlone: true }],
+    needs: ['peers', 'files'],
+    after: 'lost',
+  },
 ];
+
+/** Returns the rows of a fault that is tested only if the scenario lists it. */
+export function listOtherRows(kind: SwarmKind): readonly FaultRow[] {
+  if (kind === 'disk' || FAULT_ROWS.some((row) => row.kind === kind)) return [];
+  const row: FaultRow = { kind, title: `the fault ${kind}`, steps: [{ target: 'each', failovers: LONG }] };
+  return kind === 'eio'
+    ? [
+        row,
+        {
+          name: 'eio-all',
+          kind,
+          title: 'failed syncs, then no power',
+          steps: failWrites('crash'),
+          after: 'crash',
+        },
+      ]
+    : [row];
+}

@@ -74,12 +74,13 @@ export class FollowUps {
 
   #follow({ key, host, isAcknowledged }: EndedWrite): void {
     const { soleWriter = host } = this.#prober;
-    if (!isAcknowledged && soleWriter === host) return;
     const [other = host] = rotate(
       this.#targets.filter((target) => target !== host),
       ++this.#count,
     );
-    if (!isAcknowledged) this.#prober.write(this.#tick, soleWriter);
+    if (!isAcknowledged && soleWriter !== host) this.#prober.write(this.#tick, soleWriter);
+    // A failed write that a read has shown must not vanish again.
+    else if (!isAcknowledged) this.#prober.readKey(this.#tick, host, key);
     else if (this.#overwrites) this.#prober.write(this.#tick, other, key);
     else this.#prober.readKey(this.#tick, other, key);
   }

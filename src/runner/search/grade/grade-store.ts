@@ -131,7 +131,7 @@ export class StoreGrading {
       if (earlier?.listKnown().some(({ column }) => column === 'writes' || column === 'recovery'))
         row.situation = {
           ...row.situation,
-          obstacle: row.situation.obstacle ?? 'the restarts alone are not survived',
+          obstacle: row.situation.obstacle ?? `it already fails when ${earlier.situation.title}`,
         };
     }
     await this.#fill(this.rows);

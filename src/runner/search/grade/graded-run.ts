@@ -66,7 +66,7 @@ export function runGraded(
   };
   const watched = watchRun(planned, undefined, improviser, {
     record: (event) => followUps?.traps?.watch.record(event),
-    onRefusal: () => refusedWrites++,
+    disks: { record: (event) => followUps?.traps?.fileWork.add(event), onRefusal: () => refusedWrites++ },
   });
   const scenario = { ...planned, acts: sortActs([...planned.acts, ...(followUps?.acts ?? [])]) };
   const { outcome } = watched;

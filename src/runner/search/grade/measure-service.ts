@@ -31,7 +31,9 @@ export function measureService(run: WatchedRun, trace: TraceIndex, isCalm: boole
   const firstTick = load[0]?.call.event.tick ?? 0;
   const countTurnsBefore = (tick: number): number => Math.ceil((tick - firstTick) / intervalTicks);
   const outages = isCalm ? [] : listOutages(run);
-  const counts = (isCalm ? [{ from: firstTick, to: loadEnd }] : outages).map(({ from, to }) => {
+  // The later traps of a row for all hosts leave some of them up.
+  const measured = scenario.roundLimits?.traps?.[0]?.target === 'all' ? outages.slice(0, 1) : outages;
+  const counts = (isCalm ? [{ from: firstTick, to: loadEnd }] : measured).map(({ from, to }) => {
     // The requests of the last turn may have had no time for their responses.
     const end = Math.max(from, Math.min(to, loadEnd) - intervalTicks);
     const sent = load.filter(({ call: { event } }) => from <= event.tick && event.tick < end);

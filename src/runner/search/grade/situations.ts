@@ -7,7 +7,7 @@ import type { RoundChoice } from '../../../sim/scenario/rounds/choice.ts';
 import type { PlannedRound, RoundTarget } from '../../../sim/scenario/rounds/round.ts';
 import { DESTRUCTIVE_KINDS } from '../../../sim/scenario/rounds/schedule.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { BRIEF, FAULT_ROWS, type FaultRow, LONG, type Step } from './fault-rows.ts';
+import { BRIEF, FAULT_ROWS, type FaultRow, LONG, listOtherRows, type Step } from './fault-rows.ts';
 
 export interface Situation {
   /** For files and scripts. */
@@ -24,6 +24,8 @@ export interface Situation {
   readonly minRuns?: number;
   /** Whether it leaves no healthy majority. */
   readonly takesMajority?: boolean;
+  /** No sweep has it, so it does not bear on the lines for CI. */
+  readonly isBeyondRounds?: true;
   /** The name of a row that the store must survive, for this one to tell anything. */
   readonly after?: string;
   /** Returns the rounds of its first, second or later run. Absent if the faults are mixed. */
@@ -43,15 +45,6 @@ const PLAIN_TURNS = 2;
 
 export function listSituations(scenario: Scenario): readonly Situation[] {
   const { kinds, actions, keepsMajority, busy, groups } = must(scenario.roundLimits, 'rounds');
-  const others = kinds
-    .filter((kind) => kind !== 'disk' && FAULT_ROWS.every((row) => row.kind !== kind))
-    .map(
-      (kind): FaultRow => ({
-        kind,
-        title: `the fault ${kind}`,
-        steps: [{ target: 'each', failovers: LONG }],
-      }),
-    );
   const calm = { kinds: [], actions: [], keepsMajority };
   const notBusy = busy ? undefined : 'the scenario has busy: false';
   const names = actions.map(({ name }) => name);
@@ -76,7 +69,7 @@ export function listSituations(scenario: Scenario): readonly Situation[] {
       // In a cluster, each request costs more, and meets the stalls of several hosts.
       plan: () => [{ kind: 'busy', target: 'all', failovers: 2 * LONG, bursts: busy?.hasPeers ? 5 : 8 }],
     },
-    ...[...FAULT_ROWS, ...others].map((row) => describeFaultRow(row, scenario)),
+    ...[...FAULT_ROWS, ...kinds.flatMap(listOtherRows)].map((row) => describeFaultRow(row, scenario)),
     {
       name: BUSY_KILL,
       title: 'busy hosts are killed',
@@ -114,11 +107,14 @@ function describeFaultRow(
   const { kinds, keepsMajority, servers } = must(scenario.roundLimits, 'rounds');
   const takesMajority = row.steps.some(({ target, trap }) => target === 'all' || trap === 'chase');
   const restart = kinds.includes('crash') && !kinds.includes('kill') ? 'crash' : 'kill';
-  const restarts = row.steps.some((step) => step.kind === 'restart');
+  const after = row.after === 'restart' ? restart : row.after;
+  // Rounds let a cluster rest before and after a lost disk, so no scenario promises more.
+  const isAlone = row.steps.some((step) => step.isAlone);
   const isPromised =
-    kinds.includes(kind) && !(takesMajority && keepsMajority) && (!restarts || kinds.includes(restart));
+    kinds.includes(kind) && !(takesMajority && keepsMajority) && kinds.includes(after ?? kind) && !isAlone;
   const steps = row.steps
     .map((step) => ({ ...step, kind: step.kind === 'restart' ? restart : (step.kind ?? kind) }))
+    .filter(({ trap }) => trap !== 'ambush' || scenario.baseline?.writesFiles !== false)
     // A promised row must not fail by a fault that nobody has promised to survive.
     .filter((step) => !isPromised || kinds.includes(step.kind));
   const listRounds = (turn: number): readonly PlannedRound[] =>
@@ -135,7 +131,8 @@ function describeFaultRow(
     isPromised,
     takesMajority,
     minRuns,
-    ...(restarts && { after: `${restart}-all` }),
+    ...(after && { after: isAlone ? after : `${after}-all` }),
+    ...(isAlone && { isBeyondRounds: true }),
     obstacle: needs?.map((need) => obstacles[need]).find((text) => text !== false),
     choice: {
       kinds: [...new Set(steps.map((step) => step.kind))],
@@ -146,7 +143,7 @@ function describeFaultRow(
       const turn = Math.floor(attempt / minRuns);
       const rounds = minRuns === 1 ? listRounds(turn) : rotate(listRounds(turn), attempt).slice(0, 1);
       return rounds.map((round) =>
-        turn < PLAIN_TURNS || takesMajority ? round : { kind, target: round.target },
+        turn < PLAIN_TURNS || takesMajority || isAlone ? round : { kind, target: round.target },
       );
     },
   };

@@ -18,8 +18,8 @@ export function chooseSurvived(
   scope: 'promised' | 'all',
 ): RoundChoice | undefined {
   const single = rows.filter(
-    ({ situation: { plan, obstacle, takesMajority } }) =>
-      plan && !obstacle && !(takesMajority && keepsMajority),
+    ({ situation: { plan, obstacle, takesMajority, isBeyondRounds } }) =>
+      plan && !obstacle && !isBeyondRounds && !(takesMajority && keepsMajority),
   );
   const list = <Name extends string>(
     getNames: (choice: RoundChoice) => readonly Name[],

@@ -5,6 +5,7 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import { rotate } from '../../../base/lib/order.ts';
+import type { Key } from '../../../base/model/ids.ts';
 import { listMembers } from '../../../sim/scenario/actions.ts';
 import { createPlainOutage } from '../../../sim/scenario/rounds/faults.ts';
 import { RECOVERY_FAILOVERS, type RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
@@ -13,18 +14,34 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { LeaderFinder } from '../../../sim/world/simulation-options.ts';
 import { MomentWatch } from '../explore/rounds/moments.ts';
 import type { Prober } from '../explore/rounds/prober.ts';
+import { FileWork } from './file-work.ts';
 
 /** Yields once in each tick. */
 type Ticks = Generator<void, void, void>;
+
+/** The latest fault. */
+interface Outage {
+  /** How many writes had been sent before it. */
+  readonly since: number;
+  /** Until a later write is acknowledged, hosts get up to so many reads at their rare moments, such as an election. */
+  readCount: number;
+  /** Then these keys are overwritten or deleted, so that the victim has their old values. */
+  readonly oldKeys: Key[];
+  /** The hosts that are cut off. */
+  absent: readonly number[];
+}
 
 /** The extra client acts in steps, of which a failover time has so many. */
 const STEPS_PER_FAILOVER = 8;
 /** A host that is cut off gets so many writes at once, so that its log outgrows the others. */
 const DIVERGING_WRITES = 4;
 const READS_PER_FAULT = 16;
+/** Some stores rename a file at each write, and a start can be costly. */
+const RESTARTS_PER_AMBUSH = 8;
 
 export class Traps {
   readonly watch: MomentWatch;
+  readonly fileWork = new FileWork();
   readonly #limits: RoundLimits;
   readonly #prober: Prober;
   /** The hosts that may lead, beginning with the one whose last fault is longest ago. */
@@ -33,8 +50,9 @@ export class Traps {
   readonly #script: Ticks = this.#playAll();
   #leaders: LeaderFinder | undefined;
   #tick = -1;
-  /** Until a later write is acknowledged, hosts get reads at their rare moments, such as an election. */
-  #outage = { since: 0, readCount: 0, absent: [] as readonly number[] };
+  #oldKeys: Key[] = [];
+  #fileStep: string | undefined;
+  #outage: Outage = { since: 0, readCount: 0, absent: [], oldKeys: [] };
 
   constructor({ roundLimits, hosts, seed }: Scenario, prober: Prober) {
     this.#limits = must(roundLimits, 'rounds');
@@ -48,19 +66,27 @@ export class Traps {
 
   playTick(tick: number, leaders: LeaderFinder | undefined): void {
     [this.#tick, this.#leaders] = [tick, leaders];
+    this.#fileStep = this.fileWork.take();
     const outage = this.#outage;
     for (const { host } of this.watch.take())
       if (!outage.absent.includes(host) && !this.#hasWritten(outage.since) && outage.readCount-- > 0)
         this.#prober.read(tick, host, 1);
+    if (this.#hasWritten(outage.since))
+      for (const key of outage.oldKeys.splice(0)) this.#prober.change(tick, key);
     this.#script.next();
   }
 
   *#playAll(): Ticks {
     for (const round of this.#limits.traps ?? []) {
-      yield* this.#waitUntil(round.at - 2 * this.#stepTicks);
-      yield* this.#awaitWrite(round.at, () => this.#chooseVictims(round));
+      if (round.trap !== 'sequel') {
+        yield* this.#waitUntil(round.at - 3 * this.#stepTicks);
+        this.#oldKeys = this.#prober.writeChangeable(this.#tick);
+        yield* this.#waitUntil(round.at - 2 * this.#stepTicks);
+        yield* this.#awaitWrite(round.at, () => this.#chooseVictims(round));
+      }
       if (round.trap === 'chase') yield* this.#chase(round);
       else if (round.trap === 'stagger') yield* this.#stagger(round);
+      else if (round.trap === 'ambush') yield* this.#ambush(round);
       else yield* this.#hit(round, this.#chooseVictims(round), this.#tick + round.until - round.at);
     }
   }
@@ -111,6 +137,29 @@ export class Traps {
     yield* this.#waitUntil(round.until + 1);
   }
 
+  /**
+   * Keeps writing while a follower falls behind and catches up, and restarts all hosts at rare work on files. Each kind of
+   * step is interrupted once. After that, the hosts restart at the next acknowledgement, before later work can repair it.
+   */
+  *#ambush(round: Round): Ticks {
+    const { failoverTicks } = this.#limits;
+    const interrupted = new Set<string>();
+    let leftCount = RESTARTS_PER_AMBUSH;
+    const lastTick = round.until - 2 * this.#stepTicks;
+    this.#begin(round, this.#listFollowers().slice(0, 1), this.#tick + 2 * failoverTicks);
+    for (const firstTick = this.#tick + 2 * failoverTicks; this.#tick < lastTick && leftCount > 0; yield) {
+      if (this.#tick % Math.ceil(this.#stepTicks / 2) === 0) this.#prober.write(this.#tick);
+      if (this.#fileStep === undefined || this.#tick <= firstTick) continue;
+      const isServing = this.#hasWritten(this.#outage.since);
+      const step = `${isServing} ${this.#fileStep}`;
+      if (interrupted.has(step) && !isServing) continue;
+      if (interrupted.has(step)) yield* this.#awaitWrite(lastTick, () => this.#turns);
+      interrupted.add(step);
+      leftCount -= 1;
+      yield* this.#hit(round, this.#chooseVictims(round), this.#tick + 1);
+    }
+  }
+
   /** Returns a function that ends the fault sooner. */
   #begin(round: Round, victims: readonly number[], until: number): (tick: number) => void {
     const at = this.#tick;
@@ -122,6 +171,7 @@ export class Traps {
     this.#outage = {
       since: this.#prober.writeCount,
       readCount: READS_PER_FAULT,
+      oldKeys: this.#oldKeys,
       absent: round.kind === 'partition' ? victims : [],
     };
     for (const host of this.#outage.absent)

@@ -84,7 +84,7 @@ function drawEntries(round: Round, context: RoundContext): readonly DrawnEntry[]
   const chosen = target === 'all' || typeof target === 'number' ? named : order.slice(0, counts[target]);
   const hosts = chosen.toSorted((a, b) => a - b);
   const victims = target === 'leader' && cluster.canHitLeader ? target : hosts;
-  const plain = round.isPlain ? createPlainEntries(round, victims, hosts) : undefined;
+  const plain = round.isPlain ? createPlainEntries(round, victims, hosts, context) : undefined;
   if (plain !== undefined) return plain;
   if (round.delayTicks)
     return [
@@ -128,10 +128,13 @@ function drawEntries(round: Round, context: RoundContext): readonly DrawnEntry[]
 
 /** Returns the plain form of the kinds whose generators choose their victims and their strength themselves. */
 function createPlainEntries(
-  { kind, at, until, isForever }: Round,
+  round: Round,
   victims: Victims,
   hosts: readonly number[],
+  context: RoundContext,
 ): readonly DrawnEntry[] | undefined {
+  const { kind, at, until, isForever, isAlone } = round;
+  if (isAlone) return createLoneLoss(round, hosts, context.cluster);
   if (isForever) return [{ entryKind: 'crash', at, crash: victims, disk: 'kept', forever: true }];
   if (kind === 'lost') return [{ entryKind: 'crash', at, until, crash: victims, disk: kind }];
   const middle = (at + until) >> 1;
@@ -141,9 +144,37 @@ function createPlainEntries(
   ];
   const [loss, offset] = [{ numerator: MAX_LOSS_PERCENT, denominator: 100 }, Math.max(...SKEW_TICKS)];
   if (kind === 'loss') return halve(kind, { loss, from: hosts }, { loss, to: hosts });
-  return kind === 'skew'
-    ? halve('clock', { clock: { host: victims, offset: -offset } }, { clock: { host: victims, offset } })
-    : undefined;
+  if (kind !== 'skew') return undefined;
+  // A far host overwrites a key before it has seen the last timestamp.
+  return [
+    ...halve('clock', { clock: { host: victims, offset: -offset } }, { clock: { host: victims, offset } }),
+    ...createDistance(round, hosts, context),
+  ];
+}
+
+function createLoneLoss(
+  round: Round,
+  hosts: readonly number[],
+  { groups, servers }: RoundCluster,
+): readonly DrawnEntry[] {
+  const group = groups.find((one) => hosts.every((host) => one.hosts.includes(host)));
+  const peers = group?.hosts.filter((host) => !hosts.includes(host)) ?? [];
+  const getTick = (sixths: number): number => round.at + Math.floor((sixths * (round.until - round.at)) / 6);
+  const cut = (some: readonly number[], from: number, to: number): readonly DrawnEntry[] =>
+    some.length === 0
+      ? []
+      : [
+          createPlainOutage(
+            { ...round, kind: 'partition', at: getTick(from), until: getTick(to) },
+            some,
+            servers,
+          ),
+        ];
+  return [
+    { entryKind: 'crash', at: getTick(4) - 1, until: getTick(4), crash: hosts, disk: 'lost' },
+    ...cut(peers.slice(0, 1), 0, 4),
+    ...cut(peers.slice(1), 2, 6),
+  ];
 }
 
 /** Returns the entry of a trap, once its victims are known. */
@@ -153,7 +184,8 @@ export function createPlainOutage(
   servers: readonly number[],
 ): DrawnEntry {
   const entry = { entryKind: kind, at, until };
-  if (kind === 'full') return { ...entry, entryKind: 'disk', disk: { host: victims, full: true } };
+  if (kind === 'full' || kind === 'eio')
+    return { ...entry, entryKind: 'disk', disk: { host: victims, [kind]: true } };
   if (kind === 'partition')
     return {
       ...entry,

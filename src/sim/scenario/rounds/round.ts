@@ -13,8 +13,10 @@ export interface Round {
   readonly isForever?: boolean;
   /** For `pause` and `partition`: it begins with a stall or a hold of its victims, for so long. */
   readonly delayTicks?: number;
-  /** Such a round has no entries. `runner/search/grade/traps.ts` plays it while the run goes on. */
-  readonly trap?: 'hit' | 'chase' | 'stagger';
+  /** Such a round has no entries. `runner/search/grade/traps.ts` plays it while the run goes on. A `sequel` follows the previous one at once. */
+  readonly trap?: 'hit' | 'sequel' | 'chase' | 'stagger' | 'ambush';
+  /** For `lost`: the host's peers are cut off one after the other, and only the first is back when it starts again. */
+  readonly isAlone?: boolean;
   readonly at: number;
   readonly until: number;
   /** The act number of its first entry. */
@@ -22,7 +24,7 @@ export interface Round {
 }
 
 /** A round whose kind and victims the seed does not choose. */
-export interface PlannedRound extends Pick<Round, 'kind' | 'target' | 'isForever' | 'trap'> {
+export interface PlannedRound extends Pick<Round, 'kind' | 'target' | 'isForever' | 'trap' | 'isAlone'> {
   /** Its length in failover times, which also makes it plain. By default, the seed chooses its length and its form. */
   readonly failovers?: number;
   /** The failover times before it, unless a majority must stay healthy. By default, the cluster gets time to recover. */

@@ -4,6 +4,7 @@ import test from 'ava';
 import { Budget } from '../../../../src/base/os/budget.ts';
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
 import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
+import { describeAdvice } from '../../../../src/runner/report/grade/advice.ts';
 import { createGradeReport } from '../../../../src/runner/report/grade/report.ts';
 import { formatGradeReport } from '../../../../src/runner/report/grade/terminal.ts';
 import { formatGradeCsv, formatGradeMarkdown } from '../../../../src/runner/report/grade/text-files.ts';
@@ -11,11 +12,19 @@ import { PLAIN } from '../../../../src/runner/report/terminal/paint.ts';
 import { AcceptedKeys } from '../../../../src/runner/search/accepted/accepted-keys.ts';
 import { Prober } from '../../../../src/runner/search/explore/rounds/prober.ts';
 import { listModels } from '../../../../src/runner/search/grade/checks.ts';
+import { FollowUps } from '../../../../src/runner/search/grade/follow-ups.ts';
 import { StoreGrading } from '../../../../src/runner/search/grade/grade-store.ts';
-import { listSituations } from '../../../../src/runner/search/grade/situations.ts';
+import { listSituations, planRun } from '../../../../src/runner/search/grade/situations.ts';
 import { sortActs } from '../../../../src/runner/shrink/act-groups.ts';
 
-const TESTED = { faults: { any: 1 }, leaderChanges: null, restarts: 0, writesReadBack: 50 };
+const TESTED = {
+  faults: { any: 1 },
+  leaderChanges: null,
+  restarts: 0,
+  writesReadBack: 50,
+  busy: { burstOperations: 9 },
+};
+const passTrial = async () => ({ failures: [], features: [], doubts: [], unreached: [], tested: TESTED });
 const failure = (checker, breaksPromise = true) => ({
   checker,
   key: `${checker}: x`,
@@ -34,7 +43,10 @@ const parse = ({ swarm = '', rest = '', service = 'hosts: 3' }) =>
   );
 
 /** @param results what differs from a pass, by the name of a row */
-async function grade(results, { accepted = [], options = {}, baseline = {}, runTrial, ...file } = {}) {
+async function grade(
+  results,
+  { accepted = [], options = {}, baseline = {}, runTrial = passTrial, ...file } = {},
+) {
   const scenario = parse(file).build(1, baseline);
   const runRow = async ({ name }) => {
     const { failures = [], ...rest } = results[name] ?? {};
@@ -63,6 +75,7 @@ async function grade(results, { accepted = [], options = {}, baseline = {}, runT
   return {
     ...report.stores[0],
     report,
+    notes: describeAdvice(grading).join(' '),
     row: Object.fromEntries(report.stores[0].rows.map((row) => [row.name, row])),
   };
 }
@@ -88,6 +101,37 @@ const VERDICTS = [
     {},
     'undecided',
   ],
+  [
+    'a promised full disk refuses no write',
+    { full: { refusedWrites: 0 } },
+    { swarm: 'faults: [full]' },
+    'undecided',
+  ],
+  [
+    'full disks lose writes at a promised restart',
+    { 'full-all': LOST },
+    { swarm: 'faults: [full, crash]' },
+    'failed',
+  ],
+  [
+    'full disks lose writes at a restart that is not promised',
+    { 'full-all': LOST },
+    { swarm: 'faults: [full]' },
+    'passed',
+  ],
+  [
+    'a disk is lost while the peers are away',
+    { 'lost-alone': LOST },
+    { swarm: 'faults: [lost, partition]' },
+    'passed',
+  ],
+  [
+    'new leaders fail, but a majority must stay up',
+    { 'new-leaders': LOST },
+    { swarm: 'majority: true' },
+    'passed',
+  ],
+  ['the machine was never busy', { busy: { tested: { ...TESTED, busy: undefined } } }, {}, 'undecided'],
   ['a promised fault never takes effect', { kill: { tested: { ...TESTED, faults: {} } } }, {}, 'undecided'],
   ['a call is not simulated', { kill: { reasons: { 'fully-simulated': 'io_uring' } } }, {}, 'undecided'],
   ['a promised checker has nothing to check', { kill: { idle: ['watches'] } }, {}, 'undecided'],
@@ -106,10 +150,12 @@ for (const [title, results, file, verdict] of VERDICTS)
   });
 
 test('the advice leaves out a kind of fault if any of its rows has failed', async (t) => {
-  t.deepEqual((await grade({ 'crash-all': LOST, skew: LOST })).advice, [
-    'swarm: { rounds: 6, faults: [ loss, pause, kill, partition, full ] }',
-    'expect: { register: linearizable }',
+  const { advice, notes } = await grade({ 'crash-all': LOST, skew: LOST, 'full-all': LOST });
+  t.deepEqual(advice, [
+    'swarm: { rounds: 6, faults: [ loss, pause, kill, partition ] }',
+    'expect: { acknowledged-writes: holds }',
   ]);
+  t.regex(notes, /no longer promise crash and disk\. They have passed only 3 seeds, so they may still fail/);
 });
 
 test('the advice has only promised faults if their mixture with others fails, and no model that has failed', async (t) => {
@@ -138,14 +184,24 @@ test('a row that cannot apply costs no run', async (t) => {
   t.like(row, { partition: { runs: 0, notApplicable: 'there is only one host' }, 'crash-all': { runs: 2 } });
 });
 
+/** Returns the acts of a row's run in which no write is ever acknowledged. */
+function playRow(build, situation, attempt = 0) {
+  const scenario = build(attempt, {}, planRun(situation, attempt));
+  const followUps = new FollowUps(scenario);
+  const played = Array.from({ length: scenario.heal.at }, (_, tick) => followUps.improvise(tick)).flat();
+  return sortActs([...scenario.acts, ...played]).filter(({ kind }) => kind !== 'request');
+}
+
+const findRow = (build, name) => listSituations(build(1, {})).find((row) => row.name === name);
+
 test('a promised row has no fault beyond the promised ones, and spares the spared', (t) => {
   const { build } = parse({
-    swarm: 'faults: [crash]',
+    swarm: 'faults: [crash], failover: 100',
     service: 'hosts: 3 }, proxy: { command: proxy, spared: true',
   });
-  for (const { plan, choice, isPromised, name } of listSituations(build(1, {})).slice(1))
-    for (let attempt = 0; plan && isPromised && attempt < 5; attempt += 1) {
-      const { acts } = build(attempt, {}, { ...choice, plan: plan(attempt) });
+  for (const situation of listSituations(build(1, {})).slice(1))
+    for (let attempt = 0; situation.plan && situation.isPromised && attempt < 5; attempt += 1) {
+      const [acts, { name }] = [playRow(build, situation, attempt), situation];
       const kinds =
         name === 'busy' ? 'latency preempt withhold burst remove-fault heal' : 'crash restart heal';
       t.is([...new Set(acts.map((act) => (act.linkFault ?? act).kind))].join(' '), kinds, name);
@@ -186,8 +242,53 @@ test('behind a proxy, each host that may lead loses its disk in some run', (t) =
   );
 });
 
-test('a model that only the mixed rounds have broken is not recommended', async (t) => {
-  t.is((await grade({ 'own-rounds': STALE })).advice[1], 'expect: { acknowledged-writes: holds }');
+test('the advice keeps a promised model that has held, and names one that it drops', async (t) => {
+  const file = { rest: 'expect: { register: regular }', options: { seedCount: 8 } };
+  const kept = await grade({}, file);
+  t.is(kept.advice[1], 'expect: { register: regular }');
+  t.regex(kept.notes, /scenario\. They have passed 8 seeds\.$/);
+  const dropped = await grade({ 'no-fault': { ...STALE, failures: [failure('register')] } }, file);
+  t.is(dropped.advice[1], 'expect: { acknowledged-writes: holds }');
+  t.regex(dropped.notes, /no longer promise register: regular/);
+});
+
+test('rounds that have failed are not recommended', async (t) => {
+  const { advice, notes } = await grade({ 'own-rounds': LOST });
+  t.regex(advice[0], /majority: true, busy: false/);
+  t.regex(notes, /no longer promise faults of a majority and the busy machine/);
+  t.deepEqual((await grade({ 'own-rounds': LOST, 'survived-majority': LOST })).advice, []);
+});
+
+test('a row runs until it has hit every host and has 20 writes, also with one seed', async (t) => {
+  const { row } = await grade(
+    { kill: { tested: { ...TESTED, writesReadBack: 6 } }, lost: STALE },
+    { options: { seedCount: 1 } },
+  );
+  t.like(row, {
+    kill: { runs: 4, cells: { writes: { verdict: 'passed' } } },
+    lost: { runs: 3 },
+    pause: { runs: 1 },
+  });
+});
+
+test('a failure without faults gets no further seeds', async (t) => {
+  const { rows } = await grade({ 'no-fault': LOST }, { options: { seedCount: 30 } });
+  t.is(Math.max(...rows.map(({ runs }) => runs)), 1);
+});
+
+test('full disks are not blamed for what restarts alone lose', async (t) => {
+  t.like((await grade({ 'kill-all': LOST })).row['full-all'], {
+    runs: 0,
+    notApplicable: 'it already fails when all hosts are killed',
+  });
+});
+
+test('a slow machine gets aimed runs by default, and a remark if its time limit allows none', async (t) => {
+  t.is((await grade({})).row.aimed.runs, 5);
+  t.regex(
+    (await grade({}, { options: { fillsTable: false } })).remarks.join(),
+    /no time was left for aimed runs/,
+  );
 });
 
 test('an aimed failure that does not repeat prevents a pass, and aimed runs check the promised model', async (t) => {
@@ -205,20 +306,33 @@ test('an aimed failure that does not repeat prevents a pass, and aimed runs chec
 
 test('a store without a failover is cut off for 30 s in its first run, as in its own rounds', (t) => {
   const { build } = parse({ swarm: 'failover: none' });
-  const { plan, choice } = listSituations(build(1, {})).find(({ name }) => name === 'partition');
-  const [cut, end] = build(1, {}, { ...choice, plan: plan(0) }).acts.slice(-3);
+  const [cut, end] = playRow(build, findRow(build, 'partition'));
   t.is(end.at - cut.at, 30_000);
 });
 
-test('the first runs of kills and power failures restart both followers', (t) => {
-  const listTargets = (service, name) =>
-    listSituations(parse({ service }).build(1, {}))
-      .find((row) => row.name === name)
-      .plan(0)
-      .flatMap(({ target }) => (target === 'leader' ? [] : target));
-  t.deepEqual([listTargets('hosts: 3', 'crash'), listTargets('hosts: 3', 'kill')], [[2], [3]]);
-  t.deepEqual(listTargets('hosts: 2', 'kill'), [2]);
-  t.deepEqual(listTargets('hosts: 3, standby: 1, actions: { join: ls }', 'kill'), [2]);
+for (const [service, hostCount] of [
+  ['hosts: 2', 2],
+  ['hosts: 5', 5],
+  ['hosts: 9', 3],
+  ['hosts: 3, standby: 1, actions: { join: ls }', 2],
+])
+  test(`with ${service}, the first run restarts ${hostCount} hosts, each after the last has had time to recover`, (t) => {
+    const { build } = parse({ service, swarm: 'failover: 100' });
+    const acts = playRow(build, findRow(build, 'kill'));
+    const kills = acts.filter(({ kind }) => kind === 'kill');
+    t.is(new Set(kills.slice(0, -1).flatMap(({ hosts }) => hosts.numbers)).size, hostCount);
+    for (const kill of kills.slice(1)) t.true(kill.at - acts[acts.indexOf(kill) - 1].at > 200);
+  });
+
+test('the first run loses half of the packets from and to each host', (t) => {
+  const { build } = parse({ service: 'hosts: 2', swarm: 'failover: 100' });
+  t.like(
+    playRow(build, findRow(build, 'loss')).flatMap(({ linkFault }) => linkFault ?? []),
+    [{ from: [1] }, { to: [1] }, { from: [2] }, { to: [2] }].map((links) => ({
+      links,
+      ratio: { numerator: 50, denominator: 100 },
+    })),
+  );
 });
 
 test('the notes name a missing failover, both ends of a long cause, and the first of equal failures', async (t) => {

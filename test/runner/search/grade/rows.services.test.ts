@@ -6,7 +6,7 @@ import { runGraded } from '../../../../src/runner/search/grade/graded-run.ts';
 import { listSituations } from '../../../../src/runner/search/grade/situations.ts';
 import { loadCluster } from '../../../systems/services/small-cluster.ts';
 import { formatHooked, formatStore } from '../../baseline/hooked-store.ts';
-import { formatStoreScenario, PAIR_STORE } from './stores.ts';
+import { formatStoreScenario, LOG_STORE, PAIR_STORE } from './stores.ts';
 
 function runRow(t, name, text, store) {
   const { build, buildWith, measureHere } = loadCluster(t, text, { 'store.js': store });
@@ -51,4 +51,51 @@ test('the first run without a fault shows the stale reads of asynchronous replic
   t.is(grade.models[0], 'k-atomic');
   const saved = loadCluster(t, formatScenario(failures[0].run.scenario), { 'store.js': formatStore('') });
   t.is((await runInMacrotask(() => runAndJudge(saved.build(1)))).digest, failures[0].run.outcome.digest);
+});
+
+async function assertRepeats(t, { run }, store) {
+  const saved = loadCluster(t, formatScenario(run.scenario), { 'store.js': store });
+  t.is((await runInMacrotask(() => runAndJudge(saved.build(1)))).digest, run.outcome.digest);
+}
+
+/** Rewrites the log after every ninth write. */
+const withCompaction = (code) =>
+  LOG_STORE.replace('const fs', 'let fs').replace(
+    "return 'OK';",
+    `const image = [...values].map((pair) => '<' + pair.join(' ') + '>').join('');
+    if (values.size % 9 === 0) { ${code}; log = fs.openSync('log', 'a'); }
+    return 'OK';`,
+  );
+
+const TRAPS = [
+  ['full-all', 'an error of a full disk is discarded', LOG_STORE.replace("return 'error';", ''), LOG_STORE],
+  [
+    'crash-all',
+    'a compaction cuts the log before it has saved the data',
+    withCompaction('fs.ftruncateSync(log); fs.fsyncSync(log); fs.writeSync(log, image); fs.fsyncSync(log)'),
+    withCompaction(
+      "fs.writeFileSync('new', image, { flush: true }); fs.renameSync('new', 'log'); fs.fsyncSync(fs.openSync('.'))",
+    ),
+  ],
+];
+
+for (const [row, title, wrong, right] of TRAPS)
+  test(`the row ${row} loses a write only if ${title}, and its saved scenario repeats that`, async (t) => {
+    const text = formatStoreScenario({ env: 'SYNC: on' });
+    const { failures } = await runRow(t, row, text, wrong);
+    t.like(failures, [{ checker: 'acknowledged-writes' }]);
+    await assertRepeats(t, failures[0], wrong);
+    const passed = await runRow(t, row, text, right);
+    t.deepEqual([passed.failures, passed.grade.refusedWrites > 0], [[], row === 'full-all']);
+  });
+
+test('the writes that followers refuse go to the leader, whose reads alone show no agreement', async (t) => {
+  const store = LOG_STORE.replace(
+    'if (value ===',
+    "if (require('node:os').hostname() !== 'db2') return 'error: not the leader';\n$&",
+  );
+  const { grade } = await runRow(t, 'no-fault', formatStoreScenario({ hosts: 3 }), store);
+  t.true(grade.tested.writesReadBack >= 20);
+  t.true(grade.hasOneOpinion);
+  t.false((await runRow(t, 'no-fault', formatStoreScenario({ hosts: 2 }), PAIR_STORE)).grade.hasOneOpinion);
 });

@@ -6,6 +6,7 @@
 import { must } from '../../../../base/lib/assert.ts';
 import type { RandomStream } from '../../../../base/lib/random.ts';
 import { Dice, openStream } from '../../../../base/lib/random.ts';
+import { NEVER } from '../../../../base/lib/ratio.ts';
 import { type Key, key as toKey } from '../../../../base/model/ids.ts';
 import type { Operation } from '../../../../base/model/operation.ts';
 import { writtenValue } from '../../../../base/model/operation.ts';
@@ -25,7 +26,7 @@ import type { BusyLimits } from '../../../../sim/scenario/rounds/limits.ts';
 import { listTargetHosts, type Scenario } from '../../../../sim/scenario/scenario.ts';
 import type { DrawnEntry } from '../../../../sim/scenario/swarm/fault-generator.ts';
 import type { WorkloadPlan } from '../../../../sim/scenario/workload.ts';
-import { FIRST_PROBE_ID, isAtomicKind } from '../../../../sim/scenario/workload.ts';
+import { FIRST_PROBE_ID, isAtomicKind, isDeletedKey } from '../../../../sim/scenario/workload.ts';
 import { findServer, type RareEvent } from '../../../../sim/trace/event.ts';
 import { MAX_FAULTS } from './timed-fault.ts';
 
@@ -94,7 +95,8 @@ export class Prober {
       host: findServer(event) ?? event.node,
       isAcknowledged: event.outcome.kind === 'ok',
     };
-    if (write.isAcknowledged) {
+    // Only the final reads judge a key that is deleted.
+    if (write.isAcknowledged && !isDeletedKey(this.#plan, write.key)) {
       this.#hasSoleWriter ||= write.host !== event.node;
       this.#writtenKeys.push(write.key);
       this.lastWrite = write;
@@ -102,12 +104,28 @@ export class Prober {
     return write;
   }
 
-  write(at: number, host: number, key = toKey(`k${this.acts.length}p`)): void {
+  write(at: number, host = this.lastWrite?.host ?? 0, key = toKey(`k${this.acts.length}p`)): void {
     this.#send(
       at,
       host,
       createFirstWrite(this.#plan, key, drawValue(this.#plan, this.#stream, 0, this.acts.length, 0)),
     );
+  }
+
+  /** Writes a key for each kind of change that the workload makes, and returns them. */
+  writeChangeable(at: number): Key[] {
+    const { deletes, singleWriter, once = NEVER } = this.#plan;
+    const overwrites = once.numerator < once.denominator && !singleWriter;
+    const keys = [...(overwrites ? ['p'] : []), ...(deletes ? ['d'] : [])].map((ending) =>
+      toKey(`k${FIRST_PROBE_ID + this.acts.length}${ending}`),
+    );
+    for (const key of keys) this.write(at, undefined, key);
+    return keys;
+  }
+
+  change(at: number, key: Key): void {
+    if (isDeletedKey(this.#plan, key)) this.#send(at, this.lastWrite?.host ?? 0, { kind: 'delete', key });
+    else this.write(at, undefined, key);
   }
 
   read(at: number, host: number, keyCount = this.#dice.pick(KEY_COUNTS)): void {
