@@ -1,11 +1,14 @@
 /** Expands command-line arguments to testcase files. */
-import { readdirSync, statSync } from 'node:fs';
+import { type Dirent, readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { compareText } from '../../base/lib/order.ts';
 import { suggestFile } from '../../base/os/missing-file.ts';
-import { explainSystemError } from '../../base/os/system-error.ts';
+import { explainSystemError, unlessSystemError } from '../../base/os/system-error.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import { locateTestcase } from './examples.ts';
+
+/** Installed packages have unrelated YAML files, and archives from macOS have a binary twin of each file. */
+const IGNORED_NAME = /^(node_modules$|__MACOSX$|\._)/;
 
 /**
  * Expands paths to a list of testcase files without duplicates. Folders are scanned recursively, in sorted
@@ -39,17 +42,29 @@ function requireFilesBelow(folder: string, extensions: readonly string[]): reado
   return files;
 }
 
-function listFilesBelow(folder: string, extensions: readonly string[]): string[] {
+/** A subfolder that cannot be read is listed like a file, so that loading it reports the error. */
+export function listFilesBelow(folder: string, extensions: readonly string[]): string[] {
+  return listEntries(folder, extensions).flatMap((entry) => {
+    const path = join(folder, entry.name);
+    if (!entry.isDirectory()) return extensions.some((extension) => path.endsWith(extension)) ? [path] : [];
+    return unlessSystemError(() => readdirSync(path)) ? listFilesBelow(path, extensions) : [path];
+  });
+}
+
+export function listEntries(folder: string, extensions: readonly string[]): readonly Dirent[] {
   return explainSystemError(
     () =>
-      readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-        const path = join(folder, entry.name);
-        // Skip installed packages, which have unrelated YAML files.
-        if (entry.isDirectory()) return entry.name === 'node_modules' ? [] : listFilesBelow(path, extensions);
-        return extensions.some((extension) => entry.name.endsWith(extension)) ? [path] : [];
-      }),
+      readdirSync(folder, { withFileTypes: true }).filter(
+        (entry) => !IGNORED_NAME.test(entry.name) && !mayBlock(join(folder, entry.name)),
+      ),
     (reason) => `${folder}: ${reason}; allowed: a folder of ${formatWildcards(extensions)} files`,
   );
+}
+
+/** Reading a pipe or a device may never end. */
+function mayBlock(path: string): boolean {
+  const stats = unlessSystemError(() => statSync(path));
+  return stats !== undefined && !stats.isFile() && !stats.isDirectory();
 }
 
 function formatWildcards(extensions: readonly string[]): string {
