@@ -30,9 +30,16 @@ export const gradeCommand = defineCommand({
         array: true,
         describe: 'scenarios of stores, *.conf files, or folders; the bundled *.conf if not given',
       })
-      .option('seeds', textFlag('range of seeds like 1..1000, or a count', `"${DEFAULT_SEEDS}"`))
+      .option(
+        'seeds',
+        textFlag(
+          'range of seeds like 1..1000, or a count; the default applies only to classic testcases',
+          `"${DEFAULT_SEEDS}"`,
+        ),
+      )
       .option('time', textFlag('stores: time for each, unless --seeds is given', 'the whole table, or 1m'))
       .option('workers', textFlag('stores: number of worker processes', 'one per core'))
+      .option('queue', textFlag('stores: URL of Redis, to grade on the machines that run worker'))
       .option('snapshot', snapshotFlag)
       .option('accepted', acceptedFlag)
       .option('from', textFlag('first seed, if --seeds is a number; 1 if not given'))
@@ -48,25 +55,12 @@ export const gradeCommand = defineCommand({
       .example('$0 grade testcases/read.conf --seeds 1..1000', 'grade one testcase under more seeds')
       .example('$0 grade --log dbg.log --as read', 'grade a log that another program wrote')
       .example('$0 grade --log class --csv', 'grade the logs of a class'),
-  run: async ({
-    testcases = [],
-    seeds,
-    from,
-    out,
-    json,
-    log,
-    csv,
-    as,
-    nodes,
-    strict,
-    color,
-    time,
-    workers,
-    accepted,
-  }) => {
+  run: async ({ testcases = [], seeds, from, out, json, csv, color, ...flags }) => {
+    const { log, as, nodes, strict, time, workers, queue, accepted } = flags;
     const seedOptions = parseSeedFlags(seeds ?? DEFAULT_SEEDS, from);
     const { findStores } = await import('../../runner/open/stores.ts');
-    const stores = log === undefined ? findStores(testcases, warn) : [];
+    const prefersStores = [time, workers, queue, accepted, csv].some(Boolean);
+    const stores = log === undefined ? findStores(testcases, warn, { prefersStores }) : [];
     if (stores.length > 0) {
       rejectFlags({ as, nodes, strict }, '--log');
       const { printStoreGrades } = await import('../grade/grade-stores.ts');
@@ -74,14 +68,15 @@ export const gradeCommand = defineCommand({
         firstSeed: (seeds ?? from) === undefined ? undefined : seedOptions.firstSeed,
         seedCount: seeds === undefined ? undefined : seedOptions.seedCount,
         timeLimitMs: time === undefined ? undefined : parseDuration(time, '--time'),
-        workers: parseWorkerCount(workers),
+        workers: parseWorkerCount(workers, queue),
+        queue,
         format: chooseFormat({ json, csv }),
         outFolder: out,
         accepted,
         color,
       });
     }
-    rejectFlags({ time, workers, accepted }, 'the scenario of a store');
+    rejectFlags({ time, workers, queue, accepted }, 'the scenario of a store');
     if (log !== undefined) {
       if (testcases.length > 0) throw badUsage('--log grades logs; give no testcases with it');
       const format = chooseFormat({ json, csv });

@@ -9,7 +9,7 @@ const DEFAULT_LEASE = '10s';
 /** The `worker` command: runs batches from a Redis queue, for a `sweep --queue` started elsewhere. */
 export const workerCommand = defineCommand({
   command: 'worker',
-  describe: 'work for a sweep, race or explore started with --queue',
+  describe: 'work for a search that was started with --queue',
   builder: (parser) =>
     parser
       .option('queue', textFlag('URL of Redis: redis://host:6379'))

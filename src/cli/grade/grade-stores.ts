@@ -1,45 +1,69 @@
+import { formatCount } from '../../base/lib/words.ts';
 import type { ExitStatus } from '../../base/os/exit-status.ts';
 import type { GradeSearch } from '../../runner/drive/grade-search.ts';
-import { gradeStores } from '../../runner/drive/grade-search.ts';
+import { DEFAULT_TIME_MS, gradeStores } from '../../runner/drive/grade-search.ts';
 import { formatJson } from '../../runner/drive/result-files.ts';
 import type { NamedStore } from '../../runner/open/stores.ts';
 import { createGrid, summarizeRow } from '../../runner/report/grade/grid.ts';
-import type { StoreTable, TableRow } from '../../runner/report/grade/report.ts';
 import { formatGradeReport, formatGrid } from '../../runner/report/grade/terminal.ts';
 import { formatGradeCsv } from '../../runner/report/grade/text-files.ts';
 import { formatBaseline } from '../../runner/report/terminal/baseline.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
 import { err } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import type { SearchFlags } from '../search-console.ts';
 import { EXIT_BY_SEARCH_VERDICT, SearchConsole } from '../search-console.ts';
+import { checkQueueUrl, connectToRedis } from '../sweep/redis.ts';
+import { withQueue } from '../sweep/search-queue.ts';
 
 export interface StoreGradeOptions extends SearchFlags, Pick<GradeSearch, 'firstSeed' | 'seedCount'> {
   readonly format: 'json' | 'csv' | 'text';
 }
+
+const LOG_INTERVAL_MS = 10_000;
 
 /** Implements `grade` for the scenarios of stores. On a terminal, the table fills in as the results come. */
 export async function printStoreGrades(
   stores: readonly NamedStore[],
   options: StoreGradeOptions,
 ): Promise<ExitStatus> {
-  const { format, outFolder, firstSeed, seedCount } = options;
+  const { format, outFolder, firstSeed, seedCount, queue } = options;
+  // A wrong address is an error of the command, and not of each store.
+  if (queue !== undefined) (await connectToRedis(checkQueueUrl(queue))).close();
   const paint = await choosePaint(options.color);
   const terminal = new SearchConsole({ ...options, json: format !== 'text' });
-  const onStart = (name: string, scenario: Scenario): void =>
-    terminal.print([formatHeadline(name, scenario.title, scenario.seed, paint), ...formatBaseline(scenario)]);
-  const onRun = (table: StoreTable, row: TableRow): void => {
-    if (err.isTerminal) err.showProgress(['', ...formatGrid(createGrid(table), paint)].join('\n'));
-    else if (row.runs === 1) err.lines([`  ${row.title}: ${summarizeRow(table, row).text}`]);
+  const { settings } = terminal;
+  // This limits the wait for workers, so that a store which all of them refuse does not hold up the next.
+  const waiting = { ...settings, timeLimitMs: Math.max(settings.timeLimitMs ?? 0, DEFAULT_TIME_MS) };
+  const bugs: unknown[] = [];
+  const search: GradeSearch = {
+    ...{ ...settings, outFolder, firstSeed, seedCount },
+    withWorkers: (testcase, seed, run) =>
+      withQueue(options, { search: 'grade', testcase, seed }, waiting, run),
+    onStart: (name, { scenario, plannedRuns }) => {
+      terminal.print([
+        formatHeadline(name, scenario.title, scenario.seed, paint),
+        ...formatBaseline(scenario),
+      ]);
+      const place = `${sanitize(name)}, store ${stores.findIndex((store) => store.name === name) + 1} of ${stores.length}: `;
+      if (!err.isTerminal)
+        err.line(`  ${stores.length > 1 ? place : ''}${formatCount(plannedRuns, 'run')} planned so far`);
+    },
+    onRun: (table, row, plannedRuns) => {
+      if (err.isTerminal) return err.showProgress(['', ...formatGrid(createGrid(table), paint)].join('\n'));
+      const count = `${table.rows.reduce((sum, { runs }) => sum + runs, 0)} of ${plannedRuns} runs`;
+      if (row.runs === 1) err.lines([`  ${row.title}: ${summarizeRow(table, row).text} (${count})`]);
+      settings.onProgress?.(() => `  ${sanitize(table.name)}: ${count}`);
+    },
+    onBug: (error) => bugs.push(error),
   };
-  const { report, page } = await terminal.attend(() =>
-    gradeStores(stores, { ...terminal.settings, outFolder, firstSeed, seedCount, onStart, onRun }),
-  );
+  const { report, page } = await terminal.attend(() => gradeStores(stores, search), LOG_INTERVAL_MS);
   terminal.printResult(
     formatGradeReport(report, page, paint),
     format === 'csv' ? formatGradeCsv(report) : formatJson(report),
   );
   terminal.warnOfAcceptedKeys();
+  if (bugs.length > 0) throw bugs[0];
   return EXIT_BY_SEARCH_VERDICT[report.verdict];
 }

@@ -13,7 +13,7 @@ import type { SearchFlags } from '../search-console.ts';
 import { formatWorkerCommand } from './flags.ts';
 import { checkQueueUrl, connectToRedis } from './redis.ts';
 
-/** Runs `race` or `explore` on the workers of `--queue`, if that is given. */
+/** Runs `race`, `explore` or `grade` on the workers of `--queue`, if that is given. */
 export async function withQueue<Result>(
   { queue }: SearchFlags,
   { search, testcase, seed }: Pick<QueuedSearch, 'search' | 'seed'> & { readonly testcase: Testcase },

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { must } from '../../base/lib/assert.ts';
 import { Budget } from '../../base/os/budget.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { isUserError } from '../open/internal-error.ts';
 import type { NamedStore } from '../open/stores.ts';
 import { loadStore } from '../open/stores.ts';
+import type { Testcase } from '../open/testcase.ts';
 import { formatGradePage } from '../report/grade/page.ts';
 import type { GradedStore, GradeReport, StoreTable, TableRow } from '../report/grade/report.ts';
 import { createGradeReport } from '../report/grade/report.ts';
@@ -26,13 +26,21 @@ export interface GradeSearch extends SearchSettings {
   /** By default, the seed of each scenario. */
   readonly firstSeed: number | undefined;
   readonly seedCount: number | undefined;
-  readonly onStart: (name: string, scenario: Scenario) => void;
+  readonly onStart: (name: string, grading: StoreGrading) => void;
   /** @param row the one that has had another run */
-  readonly onRun: (table: StoreTable, row: TableRow) => void;
+  readonly onRun: (table: StoreTable, row: TableRow, plannedRuns: number) => void;
+  /** Called when an internal error has ended the grading of one of several stores. */
+  readonly onBug: (error: unknown) => void;
+  /** Calls `run` with the settings that say where the runs of a store take place. */
+  readonly withWorkers: (
+    testcase: Testcase,
+    seed: number,
+    run: (settings: SearchSettings) => Promise<void>,
+  ) => Promise<void>;
 }
 
 /** Without a limit, a store gets its whole table, and then more runs until this time is over. */
-const DEFAULT_TIME_MS = 60_000;
+export const DEFAULT_TIME_MS = 60_000;
 
 /** Grades one store after the other. Returns their tables, and the path of the page. */
 export async function gradeStores(
@@ -41,7 +49,7 @@ export async function gradeStores(
 ): Promise<{ readonly report: GradeReport; readonly page: string }> {
   const folder = join(search.outFolder, 'grade', stores.length === 1 ? (stores[0]?.name ?? '') : '');
   const page = join(folder, 'index.html');
-  const graded: GradedStore[] = [];
+  const graded = stores.map((store): GradedStore => ({ ...store, isFinished: false }));
   const parts = pageParts();
   const save = (): GradeReport => {
     const { report, timelines } = createGradeReport(graded, search.signal?.aborted === true);
@@ -50,27 +58,21 @@ export async function gradeStores(
     writeFile(join(folder, 'grade.json'), formatJson(report), OUT_ADVICE);
     return report;
   };
-  const onRun = ({ situation }: Row): void => {
-    const table = must(save().stores.at(-1), 'a table');
-    search.onRun(
-      table,
-      must(
-        table.rows.find(({ name }) => name === situation.name),
-        'a row',
-      ),
-    );
-  };
-  for (const store of stores) {
+  for (const [index, entry] of graded.entries()) {
     if (search.signal?.aborted) break;
-    const entry: GradedStore = { ...store, isFinished: false };
-    graded.push(entry);
+    const onRun = ({ situation }: Row): void => {
+      const table = must(save().stores[index], 'a table');
+      const row = table.rows.find(({ name }) => name === situation.name);
+      search.onRun(table, must(row, 'a row'), must(entry.grading, 'a grading').plannedRuns);
+    };
     try {
       await gradeStore(entry, search, onRun);
     } catch (error) {
       if (search.signal?.aborted) break;
       // One store of a class that cannot run must not cost the others their tables.
-      if (stores.length === 1 || !isUserError(error)) throw error;
-      entry.error = error.message;
+      if (stores.length === 1) throw error;
+      entry.error = isUserError(error) ? error.message : `a bug in Orrery has ended the grading: ${error}`;
+      if (!isUserError(error)) search.onBug(error);
     }
   }
   return { report: save(), page };
@@ -84,12 +86,11 @@ async function gradeStore(store: GradedStore, search: GradeSearch, onRun: (row: 
   const firstSeed = search.firstSeed ?? testcase.seed;
   const predecessor = await measureBaselines([testcase], { signal });
   const scenario = testcase.build(firstSeed);
-  search.onStart(name, scenario);
-  const workers = createWorkers('grade', testcase, firstSeed, search, predecessor);
-  try {
+  const grade = async (settings: SearchSettings): Promise<void> => {
+    const workers = createWorkers('grade', testcase, firstSeed, settings, predecessor);
     store.swarm = swarm;
     store.grading = new StoreGrading(scenario, {
-      graders: workers.map((worker) => toGrader(worker, join(search.outFolder, 'grade', name))),
+      graders: workers.map((worker) => toGrader(worker, file, join(search.outFolder, 'grade', name))),
       firstSeed,
       seedCount,
       budget,
@@ -98,9 +99,12 @@ async function gradeStore(store: GradedStore, search: GradeSearch, onRun: (row: 
       accepted: search.getAccepted(file),
       onRun,
     });
-    await store.grading.run();
+    search.onStart(name, store.grading);
+    await store.grading.run().finally(() => {
+      for (const worker of workers) worker.close();
+    });
     store.isFinished = !budget.isStopped;
-  } finally {
-    for (const worker of workers) worker.close();
-  }
+  };
+  // With a queue, no worker takes over the process that has measured the baseline.
+  await search.withWorkers(testcase, firstSeed, grade).finally(() => predecessor?.child.kill('SIGKILL'));
 }

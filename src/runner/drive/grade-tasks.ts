@@ -1,6 +1,6 @@
-/** What a worker of `grade` does: it runs the rows of a table and aimed trials, and saves what fails. */
+/** What a worker of `grade` does: it runs the rows of a table and aimed trials, and describes what fails. It writes no file, since it may be on another machine. */
 
-import { basename, join } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { must } from '../../base/lib/assert.ts';
 import { catchError } from '../../base/lib/attempt.ts';
@@ -30,17 +30,21 @@ import { NO_FAULT } from '../search/grade/situations.ts';
 import type { Executor } from '../search/pool/serve-tasks.ts';
 import { OUT_ADVICE } from './result-files.ts';
 
+/** The paths of the store's scenario and of a run's finding, and the command that explains it, on the machine of `grade`. */
+type Destination = Readonly<Record<'cwd' | 'scenario' | 'file' | 'command', string>>;
+type RowReply = RowResult & { readonly finding?: string | undefined };
+
 type GradeTask =
-  | { readonly row: RowTask; readonly folder: string }
+  | { readonly row: RowTask; readonly destination: Destination }
   | { readonly trial: Trial; readonly choice: RoundChoice; readonly expectations: readonly Expectation[] };
 
-type GradeExecutor = Executor<GradeTask, RowResult | TrialResult>;
+type GradeExecutor = Executor<GradeTask, RowReply | TrialResult>;
 
 export function createGradeExecutor(testcase: Testcase, seed: number): GradeExecutor {
   return {
     run: (task) =>
       runInMacrotask(() => {
-        if ('row' in task) return runRow(testcase, task.row, task.folder);
+        if ('row' in task) return runRow(testcase, task.row, task.destination);
         const { trial, choice, expectations } = task;
         return runRounds({ ...build(testcase, trial.seed, choice), expectations }, trial);
       }),
@@ -49,9 +53,19 @@ export function createGradeExecutor(testcase: Testcase, seed: number): GradeExec
 }
 
 /** @param folder gets the scenarios of failures */
-export function toGrader(executor: GradeExecutor, folder: string): Grader {
+export function toGrader(executor: GradeExecutor, scenario: string, folder: string): Grader {
   return {
-    runRow: (row) => executor.run({ row, folder }) as Promise<RowResult>,
+    runRow: async (row) => {
+      const file = join(
+        folder,
+        `${row.name}-${row.seed}${row.trial?.rounds?.kind === 'plain' ? '-plain' : ''}.yaml`,
+      );
+      const command = `${applicationCommand()} explain ${quotePath(file)}`;
+      const destination = { cwd: resolve(), scenario, file, command };
+      const { finding, ...result } = (await executor.run({ row, destination })) as RowReply;
+      if (finding !== undefined) writeFile(file, finding, OUT_ADVICE);
+      return result;
+    },
     runTrial: (trial, choice, expectations) =>
       executor.run({ trial, choice, expectations }) as Promise<TrialResult>,
   };
@@ -64,8 +78,8 @@ function build(testcase: Testcase, seed: number, choice: RoundChoice | undefined
 function runRow(
   testcase: Testcase,
   { name, seed, choice, trial, known }: RowTask,
-  folder: string,
-): RowResult {
+  destination: Destination,
+): RowReply {
   const scenario = build(testcase, seed, choice);
   const options = {
     isSharp: choice?.plan?.every(({ bursts }) => !bursts) === true,
@@ -80,38 +94,35 @@ function runRow(
       failures: [],
     };
   const failures = result.failures.filter((failure) => !known.some((mark) => isSameFailure(mark, failure)));
-  const file = join(folder, `${name}-${seed}${trial?.rounds?.kind === 'plain' ? '-plain' : ''}.yaml`);
-  if (failures[0] !== undefined) saveFinding(failures[0], name, testcase, file);
   return {
     grade: result.grade,
-    failures: failures.map((failure) => describeForPage(failure, testcase, file)),
+    failures: failures.map((failure) => describeForPage(failure, destination)),
+    finding: failures[0] && formatFinding(failures[0], name, destination),
   };
 }
 
-function saveFinding(
+function formatFinding(
   { run: { scenario, outcome }, key }: RecordedFailure,
   row: string,
-  testcase: Testcase,
-  file: string,
-): void {
+  { cwd, scenario: source, file }: Destination,
+): string {
   const digest = outcome instanceof Error ? undefined : outcome.digest;
-  const finding = { search: basename(testcase.file), row, key: shortenKey(key), digest };
-  writeFile(file, formatMovedScenario({ ...scenario, finding }, testcase.file, file), OUT_ADVICE);
+  const finding = { search: basename(source), row, key: shortenKey(key), digest };
+  return formatMovedScenario({ ...scenario, finding }, resolve(cwd, source), resolve(cwd, file));
 }
 
 function describeForPage(
   { run, ...failure }: RecordedFailure,
-  testcase: Testcase,
-  file: string,
+  { scenario, file, command }: Destination,
 ): SavedFailure {
   const { checker } = failure;
   const { recording, traffic } = toShownRun(run);
-  const shown = describeServicesRun(recording, testcase.file, { checker, traffic });
+  const shown = describeServicesRun(recording, scenario, { checker, traffic });
   const isFirst = (chooseRowToExplain(recording.judged)?.checker ?? checker) === checker;
   return {
     ...failure,
     file,
-    command: `${applicationCommand()} explain ${quotePath(file)}${isFirst ? '' : ` --checker ${checker}`}`,
+    command: isFirst ? command : `${command} --checker ${checker}`,
     steps: shown.evidence,
     timeline: deflateRawSync(JSON.stringify(shown)).toString('base64'),
   };

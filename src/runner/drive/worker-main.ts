@@ -9,6 +9,7 @@ import type { Baseline } from '../../sim/scenario/baseline.ts';
 import { withoutSnapshots } from '../../systems/native/snapshot/host-snapshots.ts';
 import { loadTestcase, prepareTestcase } from '../open/load.ts';
 import { MEASURE_VARIABLE } from '../open/measured-testcase.ts';
+import { loadStore } from '../open/stores.ts';
 import type { Testcase, TestcaseText } from '../open/testcase.ts';
 import { serveTasks, type TaskHandler } from '../search/pool/serve-tasks.ts';
 import type { SweepJob } from '../search/sweep/batch-feeder.ts';
@@ -47,9 +48,11 @@ function prepareJob(job: BaselineJob | SweepJob | TrialJob | { readonly search: 
     const testcases = job.testcases.map((text) => measured.get(text.file) ?? prepareTestcase(text));
     return createBatchRunner(createSeedRunner(testcases, job));
   }
+  const load = (file: string): Testcase =>
+    job.search === 'grade' ? loadStore(file).testcase : loadTestcase(file);
   const testcase =
     'file' in job
-      ? loadTestcase(job.file)
+      ? load(job.file)
       : { ...(measured.get(job.source.file) ?? prepareTestcase(job.source)), name: job.name };
   return EXECUTORS[job.search](testcase, job.seed);
 }
