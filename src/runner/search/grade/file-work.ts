@@ -2,30 +2,48 @@
 
 import type { DiskEvent } from '../../../sim/trace/disk-event.ts';
 
-/** A step is rare if the most frequent one has come more than so many times as often. */
+/** A write to a file is rare if the most frequent one has come more than so many times as often. */
 const RARITY = 4;
+
+/** The last rare step of a tick, such as `rename data/snapshot-#`. A kill leaves what was made, and a crash what is durable. */
+export interface FileSteps {
+  made?: string;
+  durable?: string;
+}
 
 export class FileWork {
   readonly #counts = new Map<string, number>();
-  readonly #steps = new Set<string>();
+  /** The rare steps, by host and change. */
+  readonly #rareSteps = new Map<string, string>();
+  #steps: FileSteps = {};
   #maxCount = 0;
+  #lastStep = '';
 
   add(event: DiskEvent): void {
+    if (event.kind === 'durable')
+      for (const change of event.changes) {
+        const step = this.#rareSteps.get(`${event.host} ${change}`);
+        if (step !== undefined) this.#steps.durable = step;
+      }
     if (!('path' in event)) return;
     const step = `${event.kind} ${event.path.replaceAll(/\w*\d\w*/g, '#')}`;
-    if (this.#steps.has(step)) return;
-    const count = (this.#counts.get(step) ?? 0) + 1;
+    // The many writes of one snapshot count once.
+    const count = (this.#counts.get(step) ?? 0) + Number(step !== this.#lastStep);
+    this.#lastStep = step;
     this.#counts.set(step, count);
     this.#maxCount = Math.max(this.#maxCount, count);
-    this.#steps.add(step);
+    // Each boot numbers its changes anew.
+    const change = `${event.host} ${event.change}`;
+    this.#rareSteps.delete(change);
+    if (event.kind === 'write' && RARITY * count >= this.#maxCount) return;
+    this.#rareSteps.set(change, step);
+    this.#steps.made = step;
   }
 
-  /** Call this in each tick. Returns the last rare step since the previous call, such as `rename data/snapshot-#`. */
-  take(): string | undefined {
-    const steps = [...this.#steps];
-    this.#steps.clear();
-    return steps.findLast(
-      (step) => !step.startsWith('write') || RARITY * (this.#counts.get(step) ?? 0) < this.#maxCount,
-    );
+  /** Call this in each tick. */
+  take(): FileSteps {
+    const steps = this.#steps;
+    [this.#steps, this.#lastStep] = [{}, ''];
+    return steps;
   }
 }

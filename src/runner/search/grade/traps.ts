@@ -14,7 +14,7 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { LeaderFinder } from '../../../sim/world/simulation-options.ts';
 import { MomentWatch } from '../explore/rounds/moments.ts';
 import type { Prober } from '../explore/rounds/prober.ts';
-import { FileWork } from './file-work.ts';
+import { type FileSteps, FileWork } from './file-work.ts';
 
 /** Yields once in each tick. */
 type Ticks = Generator<void, void, void>;
@@ -51,7 +51,7 @@ export class Traps {
   #leaders: LeaderFinder | undefined;
   #tick = -1;
   #oldKeys: Key[] = [];
-  #fileStep: string | undefined;
+  #fileSteps: FileSteps = {};
   #outage: Outage = { since: 0, readCount: 0, absent: [], oldKeys: [] };
 
   constructor({ roundLimits, hosts, seed }: Scenario, prober: Prober) {
@@ -66,7 +66,7 @@ export class Traps {
 
   playTick(tick: number, leaders: LeaderFinder | undefined): void {
     [this.#tick, this.#leaders] = [tick, leaders];
-    this.#fileStep = this.fileWork.take();
+    this.#fileSteps = this.fileWork.take();
     const outage = this.#outage;
     for (const { host } of this.watch.take())
       if (!outage.absent.includes(host) && !this.#hasWritten(outage.since) && outage.readCount-- > 0)
@@ -145,16 +145,19 @@ export class Traps {
     const { failoverTicks } = this.#limits;
     const interrupted = new Set<string>();
     let leftCount = RESTARTS_PER_AMBUSH;
+    let writesBeforeWork = Infinity;
     const lastTick = round.until - 2 * this.#stepTicks;
     this.#begin(round, this.#listFollowers().slice(0, 1), this.#tick + 2 * failoverTicks);
     for (const firstTick = this.#tick + 2 * failoverTicks; this.#tick < lastTick && leftCount > 0; yield) {
       if (this.#tick % Math.ceil(this.#stepTicks / 2) === 0) this.#prober.write(this.#tick);
-      if (this.#fileStep === undefined || this.#tick <= firstTick) continue;
+      if (this.#tick <= firstTick) continue;
       const isServing = this.#hasWritten(this.#outage.since);
-      const step = `${isServing} ${this.#fileStep}`;
-      if (interrupted.has(step) && !isServing) continue;
-      if (interrupted.has(step)) yield* this.#awaitWrite(lastTick, () => this.#turns);
-      interrupted.add(step);
+      const name = this.#fileSteps[round.kind === 'crash' ? 'durable' : 'made'];
+      const step = `${name} ${isServing ? 'in service' : 'at the start'}`;
+      if (name && isServing) writesBeforeWork = Math.min(writesBeforeWork, this.#prober.writeCount);
+      if (name && !interrupted.has(step)) interrupted.add(step);
+      else if (!this.#hasWritten(writesBeforeWork)) continue;
+      writesBeforeWork = Infinity;
       leftCount -= 1;
       yield* this.#hit(round, this.#chooseVictims(round), this.#tick + 1);
     }

@@ -93,7 +93,12 @@ const VERDICTS = [
   ],
   ['a listed fault without a usual row fails', { eio: LOST }, { swarm: 'faults: [eio]' }, 'failed'],
   ['reads are stale that nobody has promised', { kill: STALE }, {}, 'passed'],
-  ['no run reaches an assertion', { kill: { unreached: ['a snapshot'] } }, {}, 'undecided'],
+  [
+    'no run reaches an assertion',
+    { kill: { unreached: ['a snapshot'] } },
+    { options: { seedCount: 1 } },
+    'undecided',
+  ],
   ['a server panics', { kill: { failures: [failure('no-panic')] } }, {}, 'failed'],
   [
     'a promised row has too few writes',

@@ -59,3 +59,20 @@ for (const bug of ['deposed-leader-reads', 'stale-append-cuts-log', 'read-before
     t.true(failures.some(({ cause }) => cause === 'not synced before a power failure'));
     t.true(failures.some(({ situation }) => withoutPowerFailure.some(({ title }) => title === situation)));
   });
+
+for (const seed of ['1', '2001', '3002'])
+  for (const bug of [
+    undefined,
+    'reply-by-index',
+    'deposed-leader-reads',
+    'read-before-first-commit',
+    'longest-log-wins',
+  ])
+    test.serial(
+      `from seed ${seed}, the first table ${bug ? `finds ${bug}` : 'passes the correct Raft store'}`,
+      (t) => {
+        const folder = temporaryFolder(t);
+        const { verdict } = grade(folder, writeRaftScenario(folder, bug), '--from', seed, '--seeds', '1');
+        t.is(verdict, bug ? 'failed' : 'passed');
+      },
+    );

@@ -2,22 +2,13 @@ import test from 'ava';
 import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
 import { runAndJudge } from '../../../../src/runner/run/judge-run.ts';
-import { runGraded } from '../../../../src/runner/search/grade/graded-run.ts';
-import { listSituations } from '../../../../src/runner/search/grade/situations.ts';
 import { loadCluster } from '../../../systems/services/small-cluster.ts';
 import { formatHooked, formatStore } from '../../baseline/hooked-store.ts';
+import { runFirstOfRow } from './run-row.ts';
 import { formatStoreScenario, LOG_STORE, PAIR_STORE } from './stores.ts';
 
 function runRow(t, name, text, store) {
-  const { build, buildWith, measureHere } = loadCluster(t, text, { 'store.js': store });
-  return runInMacrotask(() => {
-    measureHere();
-    const { choice, plan, obstacle } = listSituations(build(1)).find((row) => row.name === name);
-    return (
-      obstacle ??
-      runGraded(buildWith(1, { ...choice, plan: plan(0) }), { isSharp: true, isCalm: name === 'no-fault' })
-    );
-  });
+  return runFirstOfRow(loadCluster(t, text, { 'store.js': store }), name);
 }
 
 test('the deaths of all replicas of a key lose it unless the store restores its copies', async (t) => {
