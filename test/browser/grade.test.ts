@@ -27,7 +27,7 @@ inBrowser(
     const { status, stdout } = await follow(['grade', '.', '--seeds', '1', '--workers', '1'], folder);
     t.is(status, 1, stdout);
     t.regex(stdout, /all hosts lose power +lost writes +\? +yes\n/);
-    t.regex(stdout, /all hosts are killed \* +yes +– +linearizable +0 % +0\.\d s /);
+    t.regex(stdout, /all hosts are killed \* +yes +– +none stale +0 % +0\.\d s /);
     t.regex(stdout, /undecided: misspelled\/orrery.yaml:5:1: .*expekt/);
     const [
       {
@@ -45,6 +45,7 @@ inBrowser(
     });
     await page.evaluate(readFileSync(axe, 'utf8'));
     t.deepEqual(await barriers(page), []);
+    t.true(await page.locator('td.few-runs', { hasText: 'yes' }).first().isVisible());
     await page.getByRole('link', { name: 'NO (1)' }).click();
     await page.locator('[data-story] button', { hasText: 'power fails' }).first().waitFor();
     t.true(await page.locator('[data-timeline]').isVisible());

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { parse } from 'yaml';
@@ -157,7 +157,7 @@ const { test: testTraced } = needs(TRACER, 'curl');
 
 const testVariant: typeof testTraced = IS_SOAK ? testTraced : () => {};
 
-testTraced('init writes a scenario that finds the lost writes of a store without a disk', (t) => {
+testTraced('init does not hold a store without a disk to restarts, which lose its writes', (t) => {
   // It dies of the first request that init tries.
   const code = `const values = {};
     require('http').createServer(async (request, response) => {
@@ -177,9 +177,11 @@ testTraced('init writes a scenario that finds the lost writes of a store without
   t.like(parse(readFileSync(join(folder, 'orrery.yaml'), 'utf8')), {
     clients: undefined,
     workload: { target: NODES, http: { read: { path: '/keys/{key}' } } },
-    swarm: { rounds: 6 },
+    swarm: { rounds: 6, faults: ['pause', 'partition'] },
   });
   if (!IS_SOAK) return;
+  const file = join(folder, 'orrery.yaml');
+  writeFileSync(file, readFileSync(file, 'utf8').replace(', faults: [pause, partition]', ''));
   const run = runApplication(['orrery.yaml'], folder);
   t.is(run.status, 1, run.stdout + run.stderr);
   t.regex(run.stdout, /acknowledged-writes/);

@@ -88,7 +88,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'runner/search/pool': ['node:'],
   'runner/search/race': ['node:'],
   'runner/inspect': ['node:'],
-  'runner/drive': ['node:'],
+  'runner/drive': ['node:', 'valibot'],
   'runner/search/sweep': ['node:', 'bullmq', 'ioredis'],
   cli: ['node:', 'yargs', 'chalk', 'yaml', 'valibot'],
   api: ['node:'],

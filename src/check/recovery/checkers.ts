@@ -4,6 +4,7 @@ import { must } from '../../base/lib/assert.ts';
 import { formatCount, joinWithOr } from '../../base/lib/words.ts';
 import type { HostCounts } from '../../base/model/host-counts.ts';
 import { findServer } from '../../sim/trace/event.ts';
+import { readFaultChange } from '../../sim/trace/fault-periods.ts';
 import { shorten } from '../../sim/trace/format/name.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
 import { groupBy } from '../collections.ts';
@@ -89,17 +90,17 @@ export function checkNoLostWrite(run: RecoveredRun): Judgement {
   return { verdict: count === 0 ? vacuous('no write was acknowledged whose loss could show') : holds, seen };
 }
 
-/** Whether the oldest keys that were written once are gone and the newest is there, without any restart or action. */
+/** Whether the oldest keys that were written once are gone and the newest is there, without any fault or action. */
 function seemsToEvict({ keys, trace }: RecoveredRun): boolean {
-  const hasLostMemory =
+  const hadFault =
     trace.lastEnds.size + trace.actions.length > 0 ||
-    trace.faultAndMemberEvents.some(({ event }) => event.kind === 'host-crashed');
+    trace.faultAndMemberEvents.some(({ event }) => readFaultChange(event)?.begins);
   const gone = keys
     .filter(({ acknowledged }) => acknowledged.length === 1)
     .map(({ lost, reads }) => lost.length > 0 && !reads.some(hasFoundValue));
   const count = (some: readonly boolean[]): number => some.filter(Boolean).length;
   const oldCount = count(gone.slice(0, count(gone)));
-  return !hasLostMemory && oldCount > 1 && 4 * oldCount >= 3 * count(gone) && gone.at(-1) === false;
+  return !hadFault && oldCount > 1 && 4 * oldCount >= 3 * count(gone) && gone.at(-1) === false;
 }
 
 export function findDoubtfulQueue(keys: readonly KeyReadBack[]): Undecided | undefined {

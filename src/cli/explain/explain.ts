@@ -151,7 +151,10 @@ function explainAndWriteReport(opened: OpenedRun, options: ExplainOptions, paint
     checkerResult === chooseRowToExplain(recording.judged) ? '' : ` --checker ${checkerResult?.checker}`;
   const saveRows = saveCommand ? [['inspect', saveCommand + checkerFlag] as const] : [];
   out.lines(
-    formatLabeledRows([...shrunkRows, ...saveRows, ['report', reportPath], ['reproduce', command]], paint),
+    formatLabeledRows(
+      [...shrunkRows, ...saveRows, ['report', reportPath], ['reproduce', command + checkerFlag]],
+      paint,
+    ),
   );
   return EXIT_BY_VERDICT[getScenarioVerdict(original.judged, original.points)];
 }

@@ -1,5 +1,6 @@
 import type { ExitStatus } from '../../base/os/exit-status.ts';
 import { type ExploreSearch, searchFaults } from '../../runner/drive/explore-search.ts';
+import { readNearFinding } from '../../runner/drive/read-finding.ts';
 import { formatJson } from '../../runner/drive/result-files.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
@@ -14,10 +15,11 @@ import { formatComparison, formatShrinking } from '../../runner/report/terminal/
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
 import type { ExploreFinding } from '../../runner/search/explore/search.ts';
 import { isCalm } from '../../runner/search/explore/trial.ts';
+import { findPromise } from '../../runner/search/grade/checks.ts';
+import { warn } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { EXIT_BY_SEARCH_VERDICT, SearchConsole, type SearchFlags } from '../search-console.ts';
 import { withQueue } from '../sweep/search-queue.ts';
-import { readNearFinding } from './read-finding.ts';
 
 /** The search of a cluster goes on until its time is up, and must not look like a hang in a log. */
 const LOG_INTERVAL_MS = 30_000;
@@ -38,7 +40,13 @@ export async function exploreServices(
 ): Promise<ExitStatus> {
   const { maxRuns, ignoresStatus, outFolder } = options;
   const scenario = testcase.build(seed);
-  const near = options.near === undefined ? undefined : readNearFinding(options.near, testcase);
+  const near = options.near === undefined ? undefined : readNearFinding(options.near, testcase, warn);
+  // `grade` also checks what the scenario does not promise.
+  const checker = near?.record.row && near.record.key.replace(/-\w+$/, '');
+  if (checker && findPromise(scenario, checker) === undefined)
+    warn(
+      `${testcase.file} does not promise ${checker}, so this search may overlook the failure; add it to expect, or use grade`,
+    );
   const paint = await choosePaint(options.color);
   const terminal = new SearchConsole(options);
   const onFinding = (finding: ExploreFinding, command: string): void =>

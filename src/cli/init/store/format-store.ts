@@ -21,6 +21,12 @@ swarm: { rounds: 6 }
 # expect: { register: linearizable }
 `;
 
+export const ROUNDS_IN_MEMORY = ROUNDS.replace(
+  /^swarm: .*/m,
+  `# The store wrote no file, so it is not held to restarts. Once it saves its data, remove faults.
+swarm: { rounds: 6, faults: [pause, partition] }`,
+);
+
 /** Returns the services and the workload. */
 export function formatStore(
   draft: DraftedScenario,

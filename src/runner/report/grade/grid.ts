@@ -8,6 +8,8 @@ export interface GridCell {
   readonly tone?: 'good' | 'bad' | 'warning' | 'faint' | undefined;
   /** The numbers of its failures, which follow the text. */
   readonly failures?: readonly number[];
+  /** How many runs a pass rests on. */
+  readonly runs?: number;
 }
 
 /** The first row is the header. The last cell of a shorter row takes up the rest. */
@@ -24,7 +26,7 @@ export const COLUMN_TITLES: Readonly<Record<Column, string>> = {
 const NOTHING: GridCell = { text: '–', tone: 'faint' };
 const UNDECIDED: GridCell = { text: '?', tone: 'warning' };
 
-export function createGrid({ rows, failures }: StoreTable): Grid {
+export function createGrid({ rows, failures, promisedModel, neverServed }: StoreTable): Grid {
   const showsOther = rows.some(
     ({ cells: { other, writes } }) => other.verdict === 'failed' || (other.reason && !writes.reason),
   );
@@ -46,7 +48,7 @@ export function createGrid({ rows, failures }: StoreTable): Grid {
       return [{ text: title }, { text: `does not apply: ${notApplicable}`, tone: 'faint' }];
     const createCell = (column: Column, success = 'yes'): GridCell => {
       const { verdict, failures: numbers } = row.cells[column];
-      if (verdict === 'passed') return { text: success, tone: 'good' };
+      if (verdict === 'passed') return { text: success, tone: 'good', runs: row.runs };
       if (verdict !== 'failed') return verdict === 'undecided' ? UNDECIDED : NOTHING;
       const { checker } = failures.find(({ number }) => number === numbers[0]) ?? {};
       return {
@@ -59,7 +61,7 @@ export function createGrid({ rows, failures }: StoreTable): Grid {
       { text: promised ? `${title} *` : title },
       createCell('writes'),
       createCell('agreement'),
-      createCell('reads', model),
+      createCell('reads', model === 'linearizable' && model !== promisedModel ? 'none stale' : model),
       servedPercent === undefined ? NOTHING : { text: `${servedPercent} %` },
       createCell(
         'recovery',
@@ -70,7 +72,7 @@ export function createGrid({ rows, failures }: StoreTable): Grid {
       { text: `${row.writesReadBack}`, tone: 'faint' },
     ];
   };
-  return rows.length === 0 ? [] : [header.map((text) => ({ text })), ...rows.map(createRow)];
+  return rows.length === 0 || neverServed ? [] : [header.map((text) => ({ text })), ...rows.map(createRow)];
 }
 
 /** Every model of registers below `regular` allows a read to miss an acknowledged write. */
@@ -115,10 +117,12 @@ export function summarizeRow({ failures, error }: StoreTable, row: TableRow | un
       tone: 'bad',
       failures: own.map(({ number }) => number),
     };
-  return cells.some(({ verdict }) => verdict === 'undecided') ? UNDECIDED : { text: 'yes', tone: 'good' };
+  return cells.some(({ verdict }) => verdict === 'undecided')
+    ? UNDECIDED
+    : { text: 'yes', tone: 'good', runs: row.runs };
 }
 
-export function nameFailure({ checker }: TableFailure): string {
+export function nameFailure({ checker }: Pick<TableFailure, 'checker'>): string {
   const names: Readonly<Record<string, string>> = {
     'acknowledged-writes': 'lost writes',
     convergence: 'hosts disagree',

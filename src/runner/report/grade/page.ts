@@ -1,26 +1,23 @@
 /** The page of `grade`. It holds the run of each failure, which its script shows as a timeline. */
 
+import { groupBy } from '../../../check/collections.ts';
 import { describeCaveats } from '../caveats.ts';
 import type { PageParts } from '../html/document.ts';
 import { formatDocument } from '../html/document.ts';
 import { escapeJson, escapeText } from '../html/escape.ts';
+import { type Cause, describeUnseen, listCauses, UNSEEN_HEADING } from './causes.ts';
 import type { Grid, GridCell } from './grid.ts';
 import { createComparison, createGrid } from './grid.ts';
-import type { GradeReport, StoreTable, TableFailure } from './report.ts';
-import {
-  describeFailure,
-  describeVerdict,
-  findFirstToFix,
-  formatFailureTitle,
-  introduceAdvice,
-  listTableNotes,
-} from './sentences.ts';
+import type { GradeReport, StoreTable } from './report.ts';
+import { describeVerdict, introduceAdvice, listTableNotes } from './sentences.ts';
 
 const STYLE = `
 .summary h3 { font-size: 1rem; margin: 1.2rem 0 0.2rem; }
 .summary a { color: var(--blue); }
 .summary td a { color: inherit; }
-.summary td.bad { font-weight: 600; }
+.summary h4 { margin: 1rem 0 0.2rem; }
+.summary td.bad, .summary td.many-runs { font-weight: 600; }
+.summary td.few-runs { color: var(--faint); font-style: italic; }
 .summary tbody th { color: var(--ink); font-weight: 400; }
 .summary p, .summary dd { overflow-wrap: anywhere; }
 .summary article p { margin: 0.3rem 0; }
@@ -28,9 +25,11 @@ const STYLE = `
 .summary summary { cursor: pointer; color: var(--faint); }
 `;
 
+const [SOME_RUNS, MANY_RUNS] = [5, 20];
+
 const MEANINGS = {
   '*': 'The scenario promises that the store survives this row. Only promises decide the verdict.',
-  yes: 'No failure was seen in the runs of the row, which read back so many acknowledged writes. That is no proof.',
+  yes: `No failure was seen in the runs of the row, which read back so many acknowledged writes. That is no proof. A pass is grey and italic below ${SOME_RUNS} runs, and bold from ${MANY_RUNS} runs on.`,
   '?': 'The row has tested too little, or its verdict depends on a guessed response.',
   '–': 'This was not checked. Reads are not judged where a write is lost, and neither is agreement if only one host serves a key.',
   'a host':
@@ -38,7 +37,7 @@ const MEANINGS = {
   'writes kept': 'At the end, some host still has each acknowledged write.',
   'hosts agree': 'At the end, all hosts that serve a key return the same value.',
   reads:
-    'This is the strongest consistency model that held. STALE means that a read missed an acknowledged write, and k-atomic that it still returned one of the last three values.',
+    'This is the strongest consistency model that held. “None stale” means that these runs were linearizable, which the scenario does not promise. STALE means that a read missed an acknowledged write, and k-atomic that it still returned one of the last three values.',
   serves:
     'The operations that succeeded while the fault lasted, as a share of those without a fault. Each client keeps its host.',
   recovers:
@@ -52,13 +51,16 @@ export function formatGradePage(
   parts: PageParts,
 ): string {
   const title = stores.length === 1 ? 'What the store survives' : `What ${stores.length} stores survive`;
-  const runs = stores.flatMap(({ name, failures }) =>
-    failures.map(({ situation, command }) => ({
-      name: `${name}: ${situation}`,
-      command,
-      runsServices: true,
-    })),
-  );
+  const runs = stores
+    .flatMap(({ name, failures }) =>
+      failures.map(({ number, situation, command }) => ({
+        number,
+        name: `${name}: ${situation}`,
+        command,
+        runsServices: true,
+      })),
+    )
+    .sort((a, b) => a.number - b.number);
   const summary = [
     `<h1>${escapeText(title)}</h1>`,
     ...(stores.length > 1 ? formatPageGrid(createComparison(stores), 'All stores') : []),
@@ -86,7 +88,8 @@ export function formatGradePage(
 }
 
 function formatStore(table: StoreTable): readonly string[] {
-  const { name, verdict, failures, advice, baseline } = table;
+  const { name, verdict, advice, baseline } = table;
+  const causes = listCauses(table);
   const badge = { passed: 'holds', failed: 'broken', undecided: 'undecided' }[verdict];
   const formatList = (texts: readonly string[]): string =>
     `<ul class="faint">${texts.map((text) => `<li>${escapeText(text)}</li>`).join('')}</ul>`;
@@ -95,7 +98,11 @@ function formatStore(table: StoreTable): readonly string[] {
     `<p><span class="badge ${badge}">${verdict}</span> <strong>${escapeText(describeVerdict(table))}</strong></p>`,
     ...formatPageGrid(createGrid(table), `The table of ${name}`),
     formatList(listTableNotes(table)),
-    ...failures.flatMap((failure) => formatFailure(failure, table)),
+    ...[...groupBy(causes, ({ heading }) => heading)].flatMap(([heading, alike]) => [
+      `<h3>${heading}</h3>`,
+      ...alike.flatMap((cause) => formatCause(cause, cause === causes[0])),
+    ]),
+    ...(table.unseen.length === 0 ? [] : [`<h3>${UNSEEN_HEADING}</h3>`, formatList(describeUnseen(table))]),
     ...(table.caveats.length === 0 ? [] : ['<h3>Caveats</h3>', formatList(describeCaveats(table.caveats))]),
     ...(advice.length === 0
       ? []
@@ -107,16 +114,16 @@ function formatStore(table: StoreTable): readonly string[] {
   ];
 }
 
-function formatFailure(failure: TableFailure, table: StoreTable): readonly string[] {
-  const { number, command, steps, promised, key } = failure;
-  const isFirst = failure === (findFirstToFix(table) ?? table.failures[0]);
+function formatCause({ title, lines, first, failures }: Cause, isFirst: boolean): readonly string[] {
+  const { number, command, steps } = first;
+  const keys = [...new Set(failures.map(({ key }) => `<br><code>${escapeText(key)}</code>`))];
   return [
-    `<article><h3>${escapeText(formatFailureTitle(failure))}${promised ? '' : ' <span class="faint">– breaks no promise</span>'}</h3>`,
-    `<p>${escapeText(describeFailure(failure, table))}</p>`,
+    `<article><h4>${escapeText(title)}</h4>`,
+    ...lines.map((line) => `<p>${escapeText(line)}</p>`),
     `<p>${formatLink(number, 'Open the timeline')}, or run <code>${escapeText(command)}</code></p>`,
     `<details${isFirst ? ' open' : ''}><summary>What happened</summary><ol class="story">`,
     ...steps.map(({ tick, text }) => `<li><span class="faint">${tick} ms</span> ${escapeText(text)}</li>`),
-    `</ol><p class="faint">To accept this failure, add this line to orrery-accepted.txt: <code>${escapeText(key)}</code></p></details></article>`,
+    `</ol><p class="faint">To accept this failure, add this to orrery-accepted.txt:${keys.join('')}</p></details></article>`,
   ];
 }
 
@@ -125,7 +132,7 @@ function formatPageGrid([header, ...rows]: Grid, label: string): readonly string
   const formatRow = ([title, ...cells]: readonly GridCell[]): string => {
     const span = cells.length === 1 ? ` colspan="${header.length - 1}"` : '';
     const formatCell = (cell: GridCell): string =>
-      `<td class="${cell.tone ?? ''}"${span}>${formatCellContent(cell)}</td>`;
+      `<td class="${chooseClass(cell)}"${span}>${formatCellContent(cell)}</td>`;
     return `<tr><th scope="row">${escapeText(title?.text ?? '')}</th>${cells.map(formatCell).join('')}</tr>`;
   };
   return [
@@ -135,6 +142,11 @@ function formatPageGrid([header, ...rows]: Grid, label: string): readonly string
     ...rows.map(formatRow),
     '</tbody></table></div>',
   ];
+}
+
+function chooseClass({ tone, runs = SOME_RUNS }: GridCell): string {
+  if (runs < SOME_RUNS) return 'few-runs';
+  return `${tone ?? ''}${runs < MANY_RUNS ? '' : ' many-runs'}`;
 }
 
 function formatCellContent({ text, failures = [] }: GridCell): string {

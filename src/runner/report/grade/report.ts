@@ -8,9 +8,11 @@ import { version } from '../../../base/os/home.ts';
 import { maskSecrets } from '../../../base/os/secrets.ts';
 import type { NamedStore } from '../../open/stores.ts';
 import type { Column } from '../../search/grade/checks.ts';
-import { COLUMNS } from '../../search/grade/checks.ts';
+import { COLUMNS, findPromise } from '../../search/grade/checks.ts';
 import type { StoreGrading } from '../../search/grade/grade-store.ts';
+import { hasSameCause, type Retry } from '../../search/grade/retry.ts';
 import type { CellVerdict, Row, RowFailure } from '../../search/grade/row.ts';
+import { cannotServe } from '../../search/grade/run-failure.ts';
 import { formatAdvice } from './advice.ts';
 
 export interface GradeReport {
@@ -26,6 +28,12 @@ export interface StoreTable extends NamedStore {
   readonly verdict: StoreVerdict;
   /** Why the store could not be run. */
   readonly error?: string | undefined;
+  /** Set if it could not be started, written or read, so that no fault was tried. */
+  readonly neverServed: boolean;
+  /** The model of registers that its scenario promises. */
+  readonly promisedModel?: string | undefined;
+  /** The causes of the previous grading that have not shown again, each with the runs that could have shown it. */
+  readonly unseen: readonly { readonly summary: string; readonly runs: number }[];
   /** The `sometimes` assertions that no run has reached. They prevent a pass. */
   readonly unreached: readonly string[];
   readonly remarks: readonly string[];
@@ -62,13 +70,22 @@ export interface TableCell {
 }
 
 export interface TableFailure
-  extends Pick<RowFailure, 'column' | 'checker' | 'key' | 'text' | 'cause' | 'file' | 'command' | 'steps'> {
+  extends Pick<
+    RowFailure,
+    'column' | 'checker' | 'key' | 'text' | 'cause' | 'file' | 'command' | 'steps' | 'diagnosis'
+  > {
   /** Counts through all stores, from 1. */
   readonly number: number;
   /** The title of its row. */
   readonly situation: string;
   readonly promised: boolean;
   readonly accepted: boolean;
+  /** Whether the scenario expects its checker to fail. */
+  readonly expected: boolean;
+  /** Set if only the retry of an earlier finding has shown it. It is then in no cell. */
+  readonly retried: boolean;
+  /** Whether the previous grading had its cause. Absent in a first grading. */
+  readonly seenBefore?: boolean | undefined;
 }
 
 /** A store while it is being graded. */
@@ -78,6 +95,9 @@ export interface GradedStore extends NamedStore {
   /** As its file states it. */
   swarm?: Readonly<Record<string, unknown>>;
   error?: string;
+  /** Absent in a first grading. */
+  retries?: readonly Retry[] | undefined;
+  retryNotes?: readonly string[];
 }
 
 /** Returns the report, and the compressed run of each failure in the order of their numbers. */
@@ -85,7 +105,10 @@ export function createGradeReport(
   stores: readonly GradedStore[],
   isStopped: boolean,
 ): { readonly report: GradeReport; readonly timelines: readonly string[] } {
-  const failures = stores.flatMap(({ grading }) => grading?.rows.flatMap(sortFailures) ?? []);
+  // Retries come last, so that they change no number in any table.
+  const failures = [...stores.flatMap(listInRows), ...stores.flatMap(listOnlyRetried)].map(
+    ({ failure }) => failure,
+  );
   const tables = stores.map((store) => createTable(store, (failure) => failures.indexOf(failure) + 1));
   const has = (verdict: StoreVerdict): boolean => tables.some((table) => table.verdict === verdict);
   const report = {
@@ -99,8 +122,29 @@ export function createGradeReport(
   };
 }
 
-function sortFailures({ failures }: Row): readonly RowFailure[] {
-  return COLUMNS.flatMap((column) => failures.filter((failure) => failure.column === column));
+function listInRows({ grading }: GradedStore): Retry['found'] {
+  return (grading?.rows ?? []).flatMap(({ failures, situation: { title, isPromised } }) =>
+    COLUMNS.flatMap((column) => failures.filter((failure) => failure.column === column)).map((failure) => ({
+      failure,
+      title,
+      isPromised,
+    })),
+  );
+}
+
+/** Returns the failures of retries that add a cause, or that show a known cause to break a promise. */
+function listOnlyRetried(store: GradedStore): Retry['found'] {
+  const found = store.retries?.flatMap((retry) => retry.found) ?? [];
+  const all = [...listInRows(store), ...found];
+  const fails = ({ failure, isPromised }: Retry['found'][number]): boolean =>
+    isPromised && failure.breaksPromise && !failure.isAccepted;
+  return found.filter(
+    (one) =>
+      one ===
+      all.find(
+        (other) => other.failure.diagnosis?.id === one.failure.diagnosis?.id && (fails(other) || !fails(one)),
+      ),
+  );
 }
 
 function chooseVerdict(hasFailed: boolean, isOpen: boolean): StoreVerdict {
@@ -108,25 +152,27 @@ function chooseVerdict(hasFailed: boolean, isOpen: boolean): StoreVerdict {
   return isOpen ? 'undecided' : 'passed';
 }
 
-function createTable(
-  { name, file, grading, swarm, error, isFinished }: GradedStore,
-  getNumber: (failure: RowFailure) => number,
-): StoreTable {
+function createTable(store: GradedStore, getNumber: (failure: RowFailure) => number): StoreTable {
+  const { name, file, grading, swarm, error, isFinished, retries, retryNotes = [] } = store;
   const { rows = [], scenario, unreachedGoals: unreached = [], remarks = [] } = grading ?? {};
-  const failures = rows.flatMap((row) =>
-    sortFailures(row).map((failure): TableFailure => {
-      const { column, checker, key, text, cause, command, steps, breaksPromise, isAccepted } = failure;
-      const { title, isPromised } = row.situation;
+  const inRows = listInRows(store);
+  const all = [...inRows, ...(retries ?? []).flatMap(({ found }) => found)].map(({ failure }) => failure);
+  const listAgain = ({ earlier }: Retry): readonly RowFailure[] =>
+    all.filter((failure) => earlier.some((one) => hasSameCause(one, failure)));
+  const failures = [...inRows, ...listOnlyRetried(store)].map(
+    ({ failure, title, isPromised }, index): TableFailure => {
+      const { column, checker, key, text, cause, command, steps, diagnosis } = failure;
       return {
-        ...{
-          number: getNumber(failure),
-          situation: title,
-          promised: isPromised && breaksPromise,
-          accepted: isAccepted,
-        },
-        ...{ column, checker, key, text, cause, file: failure.file, command, steps },
+        number: getNumber(failure),
+        situation: title,
+        promised: isPromised && failure.breaksPromise,
+        accepted: failure.isAccepted,
+        expected: scenario?.expectations.find((named) => named.checker === checker)?.wanted === 'broken',
+        retried: index >= inRows.length,
+        seenBefore: retries?.flatMap(listAgain).some((one) => one.diagnosis?.id === diagnosis?.id),
+        ...{ column, checker, key, text, cause, file: failure.file, command, steps, diagnosis },
       };
-    }),
+    },
   );
   const isOpen = rows.some(({ cells }) =>
     cells.some(({ isPromised, reason }) => isPromised && reason !== undefined),
@@ -139,8 +185,16 @@ function createTable(
       isOpen || unreached.length > 0 || !isFinished,
     ),
     error,
+    neverServed: scenario !== undefined && cannotServe(scenario),
+    promisedModel: scenario && findPromise(scenario, 'register'),
+    unseen: (retries ?? [])
+      .filter((retry) => listAgain(retry).length === 0)
+      .map(({ earlier: [first], cleanRuns }) => ({
+        summary: first?.diagnosis?.summary ?? must(first, 'a finding').key,
+        runs: cleanRuns,
+      })),
     unreached,
-    remarks,
+    remarks: [...remarks, ...retryNotes],
     caveats: mergeCaveats(...rows.flatMap(({ runs }) => runs.map(({ caveats }) => caveats))),
     baseline: scenario?.baseline?.lines ?? [],
     rows: rows.map((row) => createRow(row, must(grading, 'a grading'), getNumber)),

@@ -1,16 +1,15 @@
 /** What is said beside the table of a store, in every form. */
 
+import { maskVaryingWords } from '../../../base/lib/varying-words.ts';
 import { joinWithAnd } from '../../../base/lib/words.ts';
 import { groupBy } from '../../../check/collections.ts';
-import { shorten } from '../../../sim/trace/format/name.ts';
 import { AIMED, SURVIVED } from '../../search/grade/grade-store.ts';
+import { failsStore, listCauses, summarizeCause } from './causes.ts';
 import { nameFailure } from './grid.ts';
-import type { StoreTable, TableFailure } from './report.ts';
-
-const MAX_CAUSE_LENGTH = 300;
+import type { StoreTable } from './report.ts';
 
 export const LEGEND =
-  'A star marks what the scenario promises. "Yes" means that no failure was seen in so many runs and writes. One run may not hit every host. "Serves" compares the successes during the fault with those without it. Times are simulated.';
+  'A star marks what the scenario promises. "Yes" means that no failure was seen in so many runs and writes. "Serves" compares the successes during the fault with those without it. Times are simulated.';
 
 export function introduceAdvice({ rows, failures }: StoreTable): string {
   const mixed = rows.filter(({ name }) => name === SURVIVED || name === AIMED).map(({ title }) => title);
@@ -22,17 +21,16 @@ export function introduceAdvice({ rows, failures }: StoreTable): string {
     : `The store has survived these faults only one by one, so these lines for CI may fail until (${open.number}) is fixed:`;
 }
 
-/** Rows go from mild to severe, so this is the failure that takes the least bad luck. */
-export function findFirstToFix({ failures }: StoreTable): TableFailure | undefined {
-  return failures.find(({ promised, accepted }) => promised && !accepted);
-}
-
 export function describeVerdict(table: StoreTable): string {
-  const first = findFirstToFix(table);
+  const first = listCauses(table)
+    .map((cause) => cause.first)
+    .find(failsStore);
+  if (table.neverServed) return 'the store could not be started, written or read, so no fault was tried';
   if (first !== undefined)
-    return `the store breaks a promise of its scenario; begin with ${formatFailureTitle(first)}`;
+    return `the store breaks a promise of its scenario${first.diagnosis?.id === 'memory' ? ' by its design:' : '; begin with'} (${first.number}) ${summarizeCause(first)}`;
+  const expected = [...new Set(table.failures.filter((failure) => failure.expected).map(nameFailure))];
   if (table.verdict === 'passed')
-    return `no promise of the scenario was broken${table.failures.some(({ promised }) => promised) ? ', apart from accepted failures' : ''}`;
+    return `no promise of the scenario was broken${table.failures.some(({ promised }) => promised) ? ', apart from accepted failures' : ''}${expected.length > 0 ? `; the store failed as the scenario expects: ${joinWithAnd(expected)}` : ''}`;
   const isOpen =
     table.unreached.length > 0 ||
     table.rows.some(({ cells }) => Object.values(cells).some(({ promised, reason }) => promised && reason));
@@ -44,38 +42,21 @@ export function describeVerdict(table: StoreTable): string {
   );
 }
 
-export function formatFailureTitle(failure: TableFailure): string {
-  const { number, situation, column, cause, accepted } = failure;
-  return `(${number}) ${situation}: ${nameFailure(failure)}${column === 'writes' && cause ? ` (${cause})` : ''}${accepted ? ', accepted' : ''}`;
-}
-
-export function describeFailure(
-  { text, column, cause, situation }: TableFailure,
-  { rows }: StoreTable,
-): string {
-  const { model } = rows.find(({ title }) => title === situation) ?? {};
-  if (column === 'reads' && model !== undefined) return `${text}; the reads were ${model} at best`;
-  return column === 'recovery' && cause ? `${text}: ${shortenCause(cause)}` : text;
-}
-
-/** The fatal error may be the first line of a stack, or the last of several errors. */
-function shortenCause(cause: string): string {
-  const half = MAX_CAUSE_LENGTH / 2;
-  return cause.length <= MAX_CAUSE_LENGTH ? cause : `${shorten(cause, half)} ${cause.slice(-half)}`;
-}
-
 /** Says why cells are undecided, and which faults the mixed rows had. */
-export function listTableNotes({ rows, unreached, remarks }: StoreTable): readonly string[] {
-  const open = rows.flatMap(({ title, cells }) =>
+export function listTableNotes({ rows, unreached, remarks, neverServed }: StoreTable): readonly string[] {
+  const open = (neverServed ? rows.slice(0, 1) : rows).flatMap(({ title, cells }) =>
     [...new Set(Object.values(cells).flatMap(({ reason }) => reason ?? []))].map((reason) => ({
       title,
       reason,
     })),
   );
   return [
-    ...[...groupBy(open, ({ reason }) => reason)].map(
-      ([reason, alike]) =>
-        `? ${alike.length > 2 ? `${alike.length} rows` : joinWithAnd(alike.map(({ title }) => title))}: ${reason}`,
+    ...[...groupBy(open, ({ reason }) => maskVaryingWords(reason, { hasWorkload: true })).values()].map(
+      (alike) => {
+        const titles = [...new Set(alike.map(({ title }) => title))];
+        const [reason, other] = new Set(alike.map((one) => one.reason));
+        return `? ${titles.length > 2 ? `${titles.length} rows` : joinWithAnd(titles)}: ${other ? 'for example, ' : ''}${reason}`;
+      },
     ),
     ...unreached.map((goal) => `? no run reached ${goal}`),
     ...remarks,

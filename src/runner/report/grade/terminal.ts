@@ -7,17 +7,11 @@ import type { Paint } from '../terminal/paint.ts';
 import { wrapText } from '../terminal/story.ts';
 import type { Cell } from '../terminal/table.ts';
 import { formatTable, INDENT_CELL } from '../terminal/table.ts';
+import { describeUnseen, listCauses, UNSEEN_HEADING } from './causes.ts';
 import type { Grid, GridCell } from './grid.ts';
 import { createComparison, createGrid, formatGridCell } from './grid.ts';
 import type { GradeReport, StoreTable } from './report.ts';
-import {
-  describeFailure,
-  describeVerdict,
-  formatFailureTitle,
-  introduceAdvice,
-  LEGEND,
-  listTableNotes,
-} from './sentences.ts';
+import { describeVerdict, introduceAdvice, LEGEND, listTableNotes } from './sentences.ts';
 
 /** More stores would not fit side by side. */
 const STORES_PER_TABLE = 3;
@@ -58,25 +52,25 @@ export function formatGradeReport({ stores }: GradeReport, page: string, paint: 
 }
 
 function formatStore(table: StoreTable, files: readonly string[], paint: Paint): readonly string[] {
-  const { failures, verdict, advice, rows } = table;
+  const { verdict, advice } = table;
   const wrap = (text: string, indent = '  '): readonly string[] => wrapText(sanitize(text), indent, indent);
-  // A failure that an earlier row has had too is not told again.
-  const notes = failures.flatMap((failure) => {
-    const first = failures.find(({ key }) => key === failure.key) ?? failure;
-    const title = `  ${paint.strong(sanitize(formatFailureTitle(failure)))}`;
-    const told =
-      first === failure
-        ? [title, ...wrap(describeFailure(failure, table), '      ')]
-        : [`${title}, like (${first.number})`];
-    return [...told, `      ${paint.faint(failure.command)}`];
-  });
+  const causes = [...groupBy(listCauses(table), ({ heading }) => heading)].map(([heading, alike]) => [
+    `  ${heading}:`,
+    ...alike.flatMap(({ title, lines, first }) => [
+      ...wrap(title).map((line) => paint.strong(line)),
+      ...lines.flatMap((line) => wrapText(sanitize(line), '      ', '        ')),
+      `      ${paint.faint(first.command)}`,
+    ]),
+  ]);
+  const [grid, unseen] = [createGrid(table), describeUnseen(table)];
   const paintVerdict = { passed: paint.good, failed: paint.bad, undecided: paint.strong }[verdict];
   const blocks = [
-    formatGrid(createGrid(table), paint),
-    rows.length === 0
-      ? []
-      : [LEGEND, ...listTableNotes(table)].flatMap((text) => wrap(text).map((line) => paint.faint(line))),
-    notes,
+    formatGrid(grid, paint),
+    [...(grid.length === 0 ? [] : [LEGEND]), ...listTableNotes(table)].flatMap((text) =>
+      wrap(text).map((line) => paint.faint(line)),
+    ),
+    ...causes,
+    unseen.length === 0 ? [] : [`${UNSEEN_HEADING}:`, ...unseen].flatMap((line) => wrap(line)),
     formatCaveats(table.caveats).slice(1),
     [...wrap(`${verdict}: ${describeVerdict(table)}`).map((line) => paintVerdict(line)), ...files],
     advice.length === 0 ? [] : [...wrap(introduceAdvice(table)), ...advice.map((line) => `    ${line}`)],

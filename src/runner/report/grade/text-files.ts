@@ -4,10 +4,11 @@ import { sanitize } from '../../../sim/trace/format/name.ts';
 import { COLUMNS } from '../../search/grade/checks.ts';
 import { describeCaveats } from '../caveats.ts';
 import { formatCsv } from '../csv.ts';
+import { describeUnseen, listCauses } from './causes.ts';
 import type { Grid, GridCell } from './grid.ts';
 import { COLUMN_TITLES, createComparison, createGrid, formatGridCell } from './grid.ts';
 import type { GradeReport } from './report.ts';
-import { describeFailure, describeVerdict, formatFailureTitle, LEGEND, listTableNotes } from './sentences.ts';
+import { describeVerdict, LEGEND, listTableNotes } from './sentences.ts';
 
 export function formatGradeMarkdown({ stores, version }: GradeReport): string {
   const blocks = [
@@ -16,9 +17,10 @@ export function formatGradeMarkdown({ stores, version }: GradeReport): string {
       [`## ${escapeMarkdown(table.file)}`],
       formatMarkdownGrid(createGrid(table)),
       [
-        ...table.failures.map(
-          (failure) => `${formatFailureTitle(failure)}: ${describeFailure(failure, table)}`,
+        ...listCauses(table).map(
+          ({ heading, title, lines }) => `${heading}: ${[title, ...lines].join('; ')}`,
         ),
+        ...describeUnseen(table),
         ...listTableNotes(table),
         ...describeCaveats(table.caveats),
         `${table.verdict}: ${describeVerdict(table)}`,

@@ -10,6 +10,15 @@ import { formatKey, formatPreviousKey, type ReleasedKeys } from '../accepted/fai
 import { formatReleasedSweepKey } from '../accepted/released-keys.ts';
 import { findPromise } from './checks.ts';
 
+export interface Diagnosis {
+  /** The same for failures that seem to have one cause. */
+  readonly id: string;
+  readonly summary: string;
+  /** The decisive steps, and the store's own errors. */
+  readonly steps?: readonly string[];
+  readonly errors?: readonly string[];
+}
+
 export interface RunFailure {
   readonly checker: string;
   readonly key: string;
@@ -19,6 +28,8 @@ export interface RunFailure {
   readonly cause?: string | undefined;
   /** Whether the scenario promises what has failed, at least under some faults. */
   readonly breaksPromise: boolean;
+  /** Added when the failure is saved. */
+  readonly diagnosis?: Diagnosis | undefined;
 }
 
 export interface RecordedFailure extends RunFailure {
@@ -60,4 +71,9 @@ export function withoutConsequences(
     ({ checker, breaksPromise }) =>
       checker !== readChecker || !loss || (breaksPromise && !loss.breaksPromise),
   );
+}
+
+/** Whether the store could not be started, written or read in its baseline. */
+export function cannotServe({ baseline: { obstacle, reasons = [], norm } = {} }: Scenario): boolean {
+  return obstacle !== undefined || (reasons.length > 0 && norm === undefined);
 }

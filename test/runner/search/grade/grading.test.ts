@@ -226,6 +226,6 @@ test('the notes name a missing failover, both ends of a long cause, and the firs
   const { report } = await grade({ kill: down, crash: down }, { baseline: { failover: 'none' } });
   t.regex(
     formatGradeReport(report, '', PLAIN).join('\n'),
-    /has no failover.*first; .{200,400}fatal\n.*\(2\) a host loses power: no recovery, like \(1\)/s,
+    /has no failover.*a host loses power \(2\)\n.*first; .{200,400}fatal\n/s,
   );
 });

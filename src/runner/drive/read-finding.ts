@@ -1,22 +1,21 @@
-/** Reads the finding that `explore --near` names. */
+/** Reads the finding that `explore --near` names, or that `grade` retries. */
 
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput } from '../../base/os/user-error.ts';
-import { parseScenario } from '../../runner/open/parse/scenario-file.ts';
-import type { Testcase } from '../../runner/open/testcase.ts';
-import type { NearFinding } from '../../runner/search/explore/near.ts';
-import { listOwnActs } from '../../runner/search/explore/rounds/plan.ts';
-import { type FaultEffect, SWARM_KIND_BY_EFFECT } from '../../runner/search/explore/rounds/timed-fault.ts';
 import { buildScenario } from '../../sim/scenario/build.ts';
 import type { FindingRecord } from '../../sim/scenario/finding.ts';
 import { listHostNames } from '../../sim/scenario/host-names.ts';
 import { listPermissions } from '../../sim/scenario/rounds/limits.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { warn } from '../output.ts';
+import { parseScenario } from '../open/parse/scenario-file.ts';
+import type { Testcase } from '../open/testcase.ts';
+import type { NearFinding } from '../search/explore/near.ts';
+import { listOwnActs } from '../search/explore/rounds/plan.ts';
+import { type FaultEffect, SWARM_KIND_BY_EFFECT } from '../search/explore/rounds/timed-fault.ts';
 
 const effect = v.picklist(Object.keys(SWARM_KIND_BY_EFFECT) as FaultEffect[]);
 const percent = v.pipe(v.number(), v.integer(), v.minValue(0));
@@ -39,7 +38,7 @@ const tacticsSchema = v.optional(
   ),
 );
 
-export function readNearFinding(file: string, searched: Testcase): NearFinding {
+export function readNearFinding(file: string, searched: Testcase, warn: (line: string) => void): NearFinding {
   const saved = readScenario(file);
   const { finding: record } = saved;
   if (record === undefined)
@@ -51,8 +50,8 @@ export function readNearFinding(file: string, searched: Testcase): NearFinding {
       `${file}: was shrunk from a scenario without rounds, whose faults --near cannot repeat; use sweep on that scenario`,
     );
   const current = searched.build(saved.seed);
-  // Without the counts of `explore`, it was shrunk from the rounds of its seed.
-  const unshrunk = record.runs === undefined ? current : readUnshrunk(file, record);
+  // Unless `explore` or `grade` has found it, it was shrunk from the rounds of its seed.
+  const unshrunk = (record.runs ?? record.row) === undefined ? current : readUnshrunk(file, record, warn);
   const scenario = unshrunk ?? saved;
   const describe = (one: Scenario): string =>
     `${listHostNames(one)} ${one.workload?.kind} ${one.recoveryTicks === undefined}`;
@@ -64,12 +63,19 @@ export function readNearFinding(file: string, searched: Testcase): NearFinding {
   if (!tactics.success)
     throw badInput(`${file}: finding.tactics is damaged in its unshrunk form; remove that field`);
   const allowed = current.roundLimits && listPermissions(current.roundLimits);
-  const isAllowed = record.allowed?.match(/\S+/g)?.every((word) => allowed?.includes(word)) ?? true;
-  const isListed = !current.roundLimits || !unshrunk || listsActsOf(current, unshrunk);
-  const canRepeat = isAllowed && isListed && `${listHostNames(scenario)}` === `${listHostNames(current)}`;
+  // The `grade` of 0.6.0 did not record what was allowed.
+  const isRecent = record.row === undefined || statSync(file).mtimeMs >= statSync(searched.file).mtimeMs;
+  const isAllowed = record.allowed?.match(/\S+/g)?.every((word) => allowed?.includes(word)) ?? isRecent;
+  const isListed = !current.roundLimits || !(unshrunk ?? record.row) || listsActsOf(current, scenario);
+  // The extra requests of a row overwrite keys, which the workload may have ruled out since.
+  const describeWrites = ({ workload }: Scenario): unknown => [workload?.once, workload?.singleWriter];
+  const hasSameWrites =
+    record.row === undefined || isDeepStrictEqual(describeWrites(saved), describeWrites(current));
+  const canRepeat =
+    isAllowed && hasSameWrites && isListed && `${listHostNames(scenario)}` === `${listHostNames(current)}`;
   if (!canRepeat)
     warn(
-      `${searched.file} now has other hosts or allows fewer faults, so the faults of the finding are not repeated`,
+      `${searched.file} ${record.row === undefined ? 'now has other hosts or allows fewer faults' : 'has changed'}, so the faults of the finding are not repeated`,
     );
   return { record, scenario: canRepeat ? scenario : undefined, tactics: tactics.output };
 }
@@ -82,7 +88,11 @@ function listsActsOf(current: Scenario, earlier: Scenario): boolean {
   return listActions(earlier).every((action) => actions.some((one) => isDeepStrictEqual(one, action)));
 }
 
-function readUnshrunk(file: string, { unshrunk }: FindingRecord): Scenario | undefined {
+function readUnshrunk(
+  file: string,
+  { unshrunk }: FindingRecord,
+  warn: (line: string) => void,
+): Scenario | undefined {
   if (unshrunk === undefined) return undefined;
   const path = join(dirname(file), unshrunk);
   if (existsSync(path)) return readScenario(path);

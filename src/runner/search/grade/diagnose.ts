@@ -1,0 +1,118 @@
+/** Names the cause of a failure, as far as its run shows it. A diagnosis groups and words failures, and decides no cell. */
+
+import { findLastError } from '../../../base/lib/error-cause.ts';
+import { TraceIndex } from '../../../check/trace/trace-index.ts';
+import type { TraceWitness } from '../../../check/trace/witness.ts';
+import { type FaultPeriod, listFaultPeriods } from '../../../sim/trace/fault-periods.ts';
+import { hostNumber } from '../../../sim/world/node-ids.ts';
+import { ClusterWatch } from '../../baseline/cluster-watch.ts';
+import { findKindOfLoss } from '../../explain/identity/kind-of-loss.ts';
+import type { Observation } from '../../explain/observe-run.ts';
+import { isOfCluster, tellCluster } from '../../explain/trail/tell-cluster.ts';
+import { createWording } from '../../run/create-wording.ts';
+import { shortenKey } from '../accepted/failure-key.ts';
+import type { Diagnosis, RecordedFailure } from './run-failure.ts';
+
+/** By the ID of the cause. The next grading reads these IDs from a file. */
+const SUMMARIES = {
+  memory: 'the data is only in memory, so it is gone when all hosts stop',
+  unsynced: 'a write is acknowledged before it is synced, so a power failure loses it',
+  unreplicated: 'a write is acknowledged while only one host has it, and is then lost',
+  unwritten: 'an acknowledged write is not seen in any file, and is lost when its hosts restart',
+  unrestored: 'an acknowledged write reaches a file, but is missing after a restart',
+  dropped: 'the hosts drop or overwrite an acknowledged write while they keep running',
+  undeleted: 'a deleted key comes back',
+  clock: 'a wrong clock makes the store lose acknowledged writes',
+  'lost-disk': 'acknowledged writes do not survive the loss of a disk',
+  lost: 'an acknowledged write is lost',
+  register: 'a read does not return the latest value of its key',
+  convergence: 'the hosts end up with different values, and nothing repairs that',
+};
+
+type CauseId = keyof typeof SUMMARIES;
+
+/** By the kind of loss, which is a fixed part of the failure's key. */
+const LOSSES: Readonly<Record<string, CauseId>> = {
+  'not synced before a power failure': 'unsynced',
+  'partly synced before a power failure': 'unsynced',
+  'not replicated before a restart': 'unreplicated',
+  'its only holder kept running': 'unreplicated',
+  'only in memory when all holders restarted': 'unwritten',
+  'only in memory when some holders restarted': 'unwritten',
+  'written, but missing after a restart': 'unrestored',
+  'its holders kept running': 'dropped',
+  'a deleted key is back': 'undeleted',
+};
+
+const MAX_STEPS = 5;
+
+export function diagnose({ checker, key, run }: RecordedFailure): Diagnosis {
+  const { outcome, scenario, events } = run;
+  const row =
+    outcome instanceof Error ? undefined : outcome.judged.rows.find((one) => one.checker === checker);
+  if (row?.witness === undefined) return { id: shortenKey(key), summary: 'an error ends the run' };
+  const { witness } = row;
+  const faults = listFaultPeriods(events, (node) => hostNumber(node, scenario.hosts.length));
+  const isLoss = checker === 'acknowledged-writes';
+  const id = isLoss
+    ? nameLoss(run, witness, faults)
+    : (['register', 'convergence'] as const).find((name) => name === checker);
+  const story = isOfCluster(scenario, row) && !witness.isOfBaseline ? tellCluster(run, checker, witness) : [];
+  const strong = story.filter(({ weight }) => weight === 'strong');
+  // A wrong read needs its write beside it. The text of any other failure says what it is about.
+  const steps =
+    id && !isLoss ? strong : strong.filter(({ stops }) => stops?.some(({ role }) => role && role !== 'read'));
+  return {
+    id: id ?? shortenKey(key),
+    summary: id ? SUMMARIES[id] : witness.kind,
+    steps: steps.slice(-MAX_STEPS).map(({ tick, text }) => `${tick} ms: ${text}`),
+    errors: witness.cause?.length || id === 'memory' ? [] : quoteErrors(run, witness, faults),
+  };
+}
+
+function nameLoss(run: Observation, witness: TraceWitness, faults: readonly FaultPeriod[]): CauseId {
+  const { baseline, roundLimits, acts } = run.scenario;
+  const writeTick = witness.events[0]?.tick ?? Infinity;
+  const stops = faults.filter(({ kind }) => kind === 'down' || kind === 'stopped');
+  const areAllDown = (tick: number): boolean | undefined =>
+    roundLimits?.exposed.every((exposed) =>
+      stops.some(({ host, from, to }) => host === exposed && from.tick <= tick && tick <= (to?.tick ?? tick)),
+    );
+  if (
+    baseline?.writesFiles === false &&
+    stops.some(({ from }) => from.tick >= writeTick && areAllDown(from.tick))
+  )
+    return 'memory';
+  if (faults.length > 0 && faults.every(({ kind }) => kind === 'clock')) return 'clock';
+  const restarts = acts.filter((act) => act.kind === 'restart');
+  if (restarts.length > 0 && restarts.every(({ disk }) => disk.kind === 'lost')) return 'lost-disk';
+  return LOSSES[findKindOfLoss(run, witness)[0]] ?? 'lost';
+}
+
+/** Returns the last error that a host has printed up to the failure, and the last one between two hosts. */
+function quoteErrors(
+  { scenario, events, sockets }: Observation,
+  witness: TraceWitness,
+  faults: readonly FaultPeriod[],
+): readonly string[] {
+  const endTick = witness.events.at(-1)?.tick ?? Infinity;
+  const startTick = events.find(({ kind }) => kind === 'requested' || kind === 'called')?.tick ?? 0;
+  // A broken connection is the normal effect of a fault, and of a peer that has not started yet.
+  const calmUntil = faults.find(({ kind }) => kind !== 'link')?.from.tick ?? Infinity;
+  const watch = new ClusterWatch(scenario);
+  for (const event of sockets)
+    if (
+      event.tick <= endTick &&
+      (event.kind !== 'error' || (event.tick > startTick && event.tick < calmUntil))
+    )
+      watch.record(event);
+  const printed = findLastError(
+    events.flatMap((event) =>
+      event.kind === 'noted' && event.note.kind === 'said' && event.tick >= startTick && event.tick <= endTick
+        ? [event.note.text]
+        : [],
+    ),
+  );
+  const [peers] = watch.quotePeerErrors(new TraceIndex(), createWording(scenario));
+  return [printed && `the store prints: ${printed}`, peers].flatMap((text) => text ?? []);
+}

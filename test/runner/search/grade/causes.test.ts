@@ -1,0 +1,78 @@
+/** The causes that `grade` ends with, and what the next grading says of them. */
+
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'ava';
+import { temporaryFolder } from '../../../cli/application.ts';
+import { follow } from '../../../cli/follow.ts';
+import { formatStoreScenario, LOG_STORE } from './stores.ts';
+
+function createProject(t, store, faults, expect = '') {
+  const folder = temporaryFolder(t);
+  const write = (file, text) => writeFileSync(join(folder, file), text);
+  const run = async (line) => {
+    const { status, stdout, stderr } = await follow(`${line} --workers 1`.split(' '), folder);
+    return `${stderr}${stdout} status ${status}`.replaceAll(/\s+/g, ' ');
+  };
+  write('store.js', store);
+  write(
+    'a.yaml',
+    formatStoreScenario({
+      rest: `swarm: { rounds: 1, failover: 300, busy: false, faults: [${faults}] }\n${expect}`,
+    }),
+  );
+  const readTable = () => JSON.parse(readFileSync(join(folder, 'out/grade/a/grade.json'), 'utf8')).stores[0];
+  return { folder, write, run, readTable, grade: () => run('grade a.yaml --seeds 1') };
+}
+
+test.serial(
+  'an earlier cause outlasts a harmless edit and a store that does not start, but not its fix',
+  async (t) => {
+    const { folder, write, grade, readTable } = createProject(t, LOG_STORE, 'crash');
+    t.regex(
+      await grade(),
+      /none stale.* Bugs: \(1\) a write is acknowledged before it is synced.* without a sync.* status 1/,
+    );
+    const { rows } = readTable();
+    write('store.js', `${LOG_STORE} // edited`);
+    t.regex(await grade(), /\(1\) still there: a write is acknowledged before/);
+    t.deepEqual(readTable().rows, rows);
+    const [{ file }] = readTable().failures;
+
+    write('store.js', 'throw new Error("no configuration")');
+    const broken = await grade();
+    t.regex(broken, /no configuration.* could not be checked: a write is.* no fault was tried/);
+    t.notRegex(broken, /writes kept|has had no run/);
+
+    write('store.js', LOG_STORE.replace('process.env.SYNC', 'true'));
+    rmSync(join(folder, file));
+    t.regex(
+      await grade(),
+      /is missing, damaged.* not seen in \d runs: a write is acknowledged before.* status 0/,
+    );
+    t.notRegex(readFileSync(join(folder, 'out/grade/a/findings.json'), 'utf8'), /unsynced/);
+  },
+);
+
+test.serial('a loss that the scenario expects is called that in the verdict', async (t) => {
+  const { grade } = createProject(t, LOG_STORE, 'crash', 'expect: { acknowledged-writes: broken }');
+  t.regex(await grade(), /Limits of the design.* passed: .* as the scenario expects: lost writes.* status 0/);
+});
+
+test.serial(
+  'data in memory is one limit of the design, and explore --near repeats the faults of its row',
+  async (t) => {
+    const { grade, run, readTable } = createProject(t, LOG_STORE.replace('fs.writeSync', ''), 'kill');
+    const said = await grade();
+    t.regex(
+      said,
+      /Limits of the design: \(1\) the data is only in memory.* are killed \(1\); all hosts lose power.* status 1/,
+    );
+    t.notRegex(said, /Bugs|begin with/);
+    const { file } = readTable().failures.find(({ situation }) => situation === 'all hosts lose power');
+    t.regex(
+      await run(`explore a.yaml --near ${file} --runs 2 --time 20s`),
+      /power failure.* showed in 1 of 2 runs/,
+    );
+  },
+);

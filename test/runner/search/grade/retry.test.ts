@@ -1,0 +1,53 @@
+/** Retries of earlier findings, with results that the tests make up. */
+
+import test from 'ava';
+import { Budget } from '../../../../src/base/os/budget.ts';
+import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
+import { createGradeReport } from '../../../../src/runner/report/grade/report.ts';
+import { AcceptedKeys } from '../../../../src/runner/search/accepted/accepted-keys.ts';
+import { runRetry } from '../../../../src/runner/search/grade/retry.ts';
+
+const TEXT =
+  'services: { db: { command: db, port: 80, hosts: 3 } }\nworkload: {}\nswarm: { rounds: 2, faults: [kill] }';
+const scenario = readScenarioFile(TEXT, 'a.yaml').build(1, {});
+const LOST = {
+  checker: 'acknowledged-writes',
+  key: 'new',
+  releasedKeys: ['', 'old'],
+  breaksPromise: true,
+  diagnosis: { id: 'lost', summary: 'lost' },
+};
+
+/** Only a run that is planned anew has the failures, as after an edit that shifts the timing. */
+async function retry({ row = 'kill', failures = [LOST], earlier = {}, reasons = {} }) {
+  const state = { earlier: [{ ...LOST, promised: true, ...earlier }], found: [], cleanRuns: 0 };
+  const grade = { idle: [], reasons, tested: { writesReadBack: 30 } };
+  const runRow = async ({ trial }) => ({ grade, failures: trial ? [] : failures });
+  const options = { firstSeed: 1, budget: new Budget(), accepted: new AcceptedKeys([]) };
+  await runRetry(state, scenario, { runRow }, options, () => ({ record: { row }, scenario }));
+  return createGradeReport([{ isFinished: true, retries: [state] }], false).report.stores[0];
+}
+
+test('a cause that only a retry shows fails the store, unless its row is no longer promised', async (t) => {
+  t.like(await retry({}), { verdict: 'failed', failures: [{ retried: true, seenBefore: true }] });
+  t.like(await retry({ row: 'crash' }), { verdict: 'passed', failures: [{ seenBefore: true }] });
+});
+
+test('a finding of 0.6.0 is recognized by the key that it had then', async (t) => {
+  t.like(await retry({ earlier: { diagnosis: undefined, key: 'old' } }), {
+    failures: [{ seenBefore: true }],
+  });
+});
+
+test('another failure in a retry is a new cause', async (t) => {
+  const failures = [{ ...LOST, checker: 'recovery', diagnosis: { id: 'other' } }];
+  t.like(await retry({ failures }), {
+    verdict: 'failed',
+    failures: [{ seenBefore: false }],
+    unseen: [{ runs: 6 }],
+  });
+});
+
+test('an undecided run does not count as one in which the cause was not seen', async (t) => {
+  t.like(await retry({ failures: [], reasons: { [LOST.checker]: 'no quorum' } }), { unseen: [{ runs: 0 }] });
+});
