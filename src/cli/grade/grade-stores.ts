@@ -4,6 +4,7 @@ import type { GradeSearch } from '../../runner/drive/grade-search.ts';
 import { DEFAULT_TIME_MS, gradeStores } from '../../runner/drive/grade-search.ts';
 import { formatJson } from '../../runner/drive/result-files.ts';
 import type { NamedStore } from '../../runner/open/stores.ts';
+import { summarizeCause } from '../../runner/report/grade/causes.ts';
 import { createGrid, summarizeRow } from '../../runner/report/grade/grid.ts';
 import { formatGradeReport, formatGrid } from '../../runner/report/grade/terminal.ts';
 import { formatGradeCsv } from '../../runner/report/grade/text-files.ts';
@@ -41,7 +42,7 @@ export async function printStoreGrades(
     ...{ ...settings, outFolder, firstSeed, seedCount },
     withWorkers: (testcase, seed, run) =>
       withQueue(options, { search: 'grade', testcase, seed }, waiting, run),
-    onStart: (name, { scenario, plannedRuns }) => {
+    onStart: (name, { scenario, plannedRuns }, earlierCauses) => {
       terminal.print([
         formatHeadline(name, scenario.title, scenario.seed, paint),
         ...formatBaseline(scenario),
@@ -49,8 +50,15 @@ export async function printStoreGrades(
       const place = `${sanitize(name)}, store ${stores.findIndex((store) => store.name === name) + 1} of ${stores.length}: `;
       if (!err.isTerminal)
         err.line(`  ${stores.length > 1 ? place : ''}${formatCount(plannedRuns, 'run')} planned so far`);
+      if (earlierCauses > 0) err.line(`  first looking for ${formatCount(earlierCauses, 'earlier cause')}`);
     },
     onRun: (table, row, plannedRuns) => {
+      if (row === table.rows[0] && row.runs === 1)
+        for (const failure of table.failures.filter(({ situation }) => situation === row.title))
+          terminal.print([
+            `  even without any fault, ${sanitize(summarizeCause(failure))}`,
+            `      ${failure.command}`,
+          ]);
       if (err.isTerminal) return err.showProgress(['', ...formatGrid(createGrid(table), paint)].join('\n'));
       const count = `${table.rows.reduce((sum, { runs }) => sum + runs, 0)} of ${plannedRuns} runs`;
       if (row.runs === 1) err.lines([`  ${row.title}: ${summarizeRow(table, row).text} (${count})`]);

@@ -17,7 +17,6 @@ import type { GradedStore, StoreTable } from '../report/grade/report.ts';
 import type { NearFinding } from '../search/explore/near.ts';
 import type { GradingOptions } from '../search/grade/grade-store.ts';
 import { hasSameCause, type Retry, runRetry } from '../search/grade/retry.ts';
-import { cannotServe } from '../search/grade/run-failure.ts';
 import { readNearFinding } from './read-finding.ts';
 import { formatJson, OUT_ADVICE } from './result-files.ts';
 
@@ -100,7 +99,7 @@ export async function retryFindings(
     workers: options.graders.map(
       (grader) => (retry: Retry) => runRetry(retry, scenario, grader, options, readFinding),
     ),
-    shouldStop: () => cannotServe(scenario),
+    shouldStop: () => store.grading?.cannotServe === true,
     signal: options.signal,
     onResult: () => {},
   });

@@ -13,8 +13,9 @@ import type { GradedStore, GradeReport, StoreTable, TableRow } from '../report/g
 import { createGradeReport } from '../report/grade/report.ts';
 import { formatGradeMarkdown } from '../report/grade/text-files.ts';
 import { pageParts } from '../report/pages/page-parts.ts';
-import { StoreGrading } from '../search/grade/grade-store.ts';
+import { type GradingOptions, StoreGrading } from '../search/grade/grade-store.ts';
 import type { Row } from '../search/grade/row.ts';
+import { readRetries, retryFindings, saveFindings } from './grade-retries.ts';
 import { toGrader } from './grade-tasks.ts';
 import { measureBaselines } from './measure-baselines.ts';
 import { formatJson, OUT_ADVICE } from './result-files.ts';
@@ -26,7 +27,7 @@ export interface GradeSearch extends SearchSettings {
   /** By default, the seed of each scenario. */
   readonly firstSeed: number | undefined;
   readonly seedCount: number | undefined;
-  readonly onStart: (name: string, grading: StoreGrading) => void;
+  readonly onStart: (name: string, grading: StoreGrading, earlierCauses: number) => void;
   /** @param row the one that has had another run */
   readonly onRun: (table: StoreTable, row: TableRow, plannedRuns: number) => void;
   /** Called when an internal error has ended the grading of one of several stores. */
@@ -47,12 +48,16 @@ export async function gradeStores(
   stores: readonly NamedStore[],
   search: GradeSearch,
 ): Promise<{ readonly report: GradeReport; readonly page: string }> {
-  const folder = join(search.outFolder, 'grade', stores.length === 1 ? (stores[0]?.name ?? '') : '');
+  const root = join(search.outFolder, 'grade');
+  const folder = join(root, stores.length === 1 ? (stores[0]?.name ?? '') : '');
   const page = join(folder, 'index.html');
-  const graded = stores.map((store): GradedStore => ({ ...store, isFinished: false }));
+  const graded = stores.map(
+    (store): GradedStore => ({ ...store, ...readRetries(store, root), isFinished: false }),
+  );
   const parts = pageParts();
   const save = (): GradeReport => {
     const { report, timelines } = createGradeReport(graded, search.signal?.aborted === true);
+    for (const [index, store] of graded.entries()) saveFindings(store, report.stores[index], root);
     writeFile(page, formatGradePage(report, timelines, parts), OUT_ADVICE);
     writeFile(join(folder, 'grade.md'), formatGradeMarkdown(report), OUT_ADVICE);
     writeFile(join(folder, 'grade.json'), formatJson(report), OUT_ADVICE);
@@ -89,7 +94,7 @@ async function gradeStore(store: GradedStore, search: GradeSearch, onRun: (row: 
   const grade = async (settings: SearchSettings): Promise<void> => {
     const workers = createWorkers('grade', testcase, firstSeed, settings, predecessor);
     store.swarm = swarm;
-    store.grading = new StoreGrading(scenario, {
+    const options: GradingOptions = {
       graders: workers.map((worker) => toGrader(worker, file, join(search.outFolder, 'grade', name))),
       firstSeed,
       seedCount,
@@ -98,11 +103,19 @@ async function gradeStore(store: GradedStore, search: GradeSearch, onRun: (row: 
       signal,
       accepted: search.getAccepted(file),
       onRun,
-    });
-    search.onStart(name, store.grading);
-    await store.grading.run().finally(() => {
+    };
+    store.grading = new StoreGrading(scenario, options);
+    search.onStart(name, store.grading, store.retries?.length ?? 0);
+    try {
+      // Retries may take half of a stated time.
+      await retryFindings(store, testcase, {
+        ...options,
+        budget: new Budget(timeLimitMs && budget.leftMs / 2, signal),
+      });
+      await store.grading.run();
+    } finally {
       for (const worker of workers) worker.close();
-    });
+    }
     store.isFinished = !budget.isStopped;
   };
   // With a queue, no worker takes over the process that has measured the baseline.

@@ -8,19 +8,23 @@ import { applicationCommand } from '../../base/os/home.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
+import { maskSecrets } from '../../base/os/secrets.ts';
 import type { Expectation } from '../../sim/scenario/expectation.ts';
+import type { FindingRecord } from '../../sim/scenario/finding.ts';
 import type { RoundChoice } from '../../sim/scenario/rounds/choice.ts';
+import { listPermissions } from '../../sim/scenario/rounds/limits.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { TracerError } from '../../systems/sandbox/tracer-error.ts';
-import { chooseRowToExplain } from '../explain/recording.ts';
 import { formatMovedScenario } from '../open/moved-scenario.ts';
 import type { Testcase } from '../open/testcase.ts';
 import { describeServicesRun, toShownRun } from '../report/pages/describe-services-run.ts';
+import { formatHash } from '../run/failure-identity.ts';
 import { dropSnapshots } from '../run/snapshots.ts';
 import { shortenKey } from '../search/accepted/failure-key.ts';
 import { runRounds } from '../search/explore/rounds/run-rounds.ts';
 import type { Trial, TrialResult } from '../search/explore/trial.ts';
 import { withTrial } from '../search/explore/trial.ts';
+import { diagnose } from '../search/grade/diagnose.ts';
 import type { Grader, RowResult, RowTask } from '../search/grade/grade-store.ts';
 import { runGraded } from '../search/grade/graded-run.ts';
 import type { SavedFailure } from '../search/grade/row.ts';
@@ -56,9 +60,10 @@ export function createGradeExecutor(testcase: Testcase, seed: number): GradeExec
 export function toGrader(executor: GradeExecutor, scenario: string, folder: string): Grader {
   return {
     runRow: async (row) => {
+      const retry = row.isRetry ? `-retry-${formatHash(JSON.stringify(row))}` : '';
       const file = join(
         folder,
-        `${row.name}-${row.seed}${row.trial?.rounds?.kind === 'plain' ? '-plain' : ''}.yaml`,
+        `${row.name}-${row.seed}${row.trial?.rounds?.kind === 'plain' ? '-plain' : ''}${retry}.yaml`,
       );
       const command = `${applicationCommand()} explain ${quotePath(file)}`;
       const destination = { cwd: resolve(), scenario, file, command };
@@ -94,20 +99,28 @@ function runRow(
       failures: [],
     };
   const failures = result.failures.filter((failure) => !known.some((mark) => isSameFailure(mark, failure)));
+  const origin = {
+    row: name,
+    allowed: listPermissions(must(testcase.build(seed).roundLimits, 'rounds')).join(' '),
+    tactics:
+      trial?.rounds && 'tactics' in trial.rounds
+        ? JSON.stringify(maskSecrets(trial.rounds.tactics))
+        : undefined,
+  };
   return {
     grade: result.grade,
     failures: failures.map((failure) => describeForPage(failure, destination)),
-    finding: failures[0] && formatFinding(failures[0], name, destination),
+    finding: failures[0] && formatFinding(failures[0], origin, destination),
   };
 }
 
 function formatFinding(
   { run: { scenario, outcome }, key }: RecordedFailure,
-  row: string,
+  origin: Partial<FindingRecord>,
   { cwd, scenario: source, file }: Destination,
 ): string {
   const digest = outcome instanceof Error ? undefined : outcome.digest;
-  const finding = { search: basename(source), row, key: shortenKey(key), digest };
+  const finding = { search: basename(source), ...origin, key: shortenKey(key), digest };
   return formatMovedScenario({ ...scenario, finding }, resolve(cwd, source), resolve(cwd, file));
 }
 
@@ -118,11 +131,12 @@ function describeForPage(
   const { checker } = failure;
   const { recording, traffic } = toShownRun(run);
   const shown = describeServicesRun(recording, scenario, { checker, traffic });
-  const isFirst = (chooseRowToExplain(recording.judged)?.checker ?? checker) === checker;
+  const isAlone = recording.judged.rows.every((row) => row.checker === checker || row.witness === undefined);
   return {
     ...failure,
     file,
-    command: isFirst ? command : `${command} --checker ${checker}`,
+    diagnosis: diagnose({ ...failure, run }),
+    command: isAlone ? command : `${command} --checker ${checker}`,
     steps: shown.evidence,
     timeline: deflateRawSync(JSON.stringify(shown)).toString('base64'),
   };

@@ -9,7 +9,7 @@ import { type Cause, describeUnseen, listCauses, UNSEEN_HEADING } from './causes
 import type { Grid, GridCell } from './grid.ts';
 import { createComparison, createGrid } from './grid.ts';
 import type { GradeReport, StoreTable } from './report.ts';
-import { describeVerdict, introduceAdvice, listTableNotes } from './sentences.ts';
+import { describeVerdict, listTableNotes } from './sentences.ts';
 
 const STYLE = `
 .summary h3 { font-size: 1rem; margin: 1.2rem 0 0.2rem; }
@@ -107,7 +107,7 @@ function formatStore(table: StoreTable): readonly string[] {
     ...(advice.length === 0
       ? []
       : [
-          `<h3>For CI</h3><p>${introduceAdvice(table)}</p><p>${advice.map((line) => `<code>${escapeText(line)}</code>`).join('<br>')}</p>`,
+          `<h3>For CI</h3><p>${escapeText(table.adviceNotes.join(' '))}</p><p>${advice.map((line) => `<code>${escapeText(line)}</code>`).join('<br>')}</p>`,
         ]),
     ...(baseline.length === 0 ? [] : ['<h3>Without faults</h3>', formatList(baseline)]),
     '</section>',

@@ -12,8 +12,7 @@ import { COLUMNS, findPromise } from '../../search/grade/checks.ts';
 import type { StoreGrading } from '../../search/grade/grade-store.ts';
 import { hasSameCause, type Retry } from '../../search/grade/retry.ts';
 import type { CellVerdict, Row, RowFailure } from '../../search/grade/row.ts';
-import { cannotServe } from '../../search/grade/run-failure.ts';
-import { formatAdvice } from './advice.ts';
+import { describeAdvice, formatAdvice } from './advice.ts';
 
 export interface GradeReport {
   readonly version: string;
@@ -43,6 +42,7 @@ export interface StoreTable extends NamedStore {
   readonly failures: readonly TableFailure[];
   /** The lines of a scenario that hold the store to what it has survived. */
   readonly advice: readonly string[];
+  readonly adviceNotes: readonly string[];
 }
 
 export interface TableRow {
@@ -185,7 +185,7 @@ function createTable(store: GradedStore, getNumber: (failure: RowFailure) => num
       isOpen || unreached.length > 0 || !isFinished,
     ),
     error,
-    neverServed: scenario !== undefined && cannotServe(scenario),
+    neverServed: grading?.cannotServe === true,
     promisedModel: scenario && findPromise(scenario, 'register'),
     unseen: (retries ?? [])
       .filter((retry) => listAgain(retry).length === 0)
@@ -200,6 +200,12 @@ function createTable(store: GradedStore, getNumber: (failure: RowFailure) => num
     rows: rows.map((row) => createRow(row, must(grading, 'a grading'), getNumber)),
     failures,
     advice: grading && isFinished ? formatAdvice(grading, swarm) : [],
+    adviceNotes: [
+      ...(grading && isFinished ? describeAdvice(grading) : []),
+      ...(failures.some(({ retried }) => retried)
+        ? ['They do not allow for the failures that only a retry has shown.']
+        : []),
+    ],
   };
 }
 

@@ -3,7 +3,7 @@
 import { maskVaryingWords } from '../../../base/lib/varying-words.ts';
 import { joinWithAnd } from '../../../base/lib/words.ts';
 import { groupBy } from '../../../check/collections.ts';
-import { AIMED, SURVIVED } from '../../search/grade/grade-store.ts';
+
 import { failsStore, listCauses, summarizeCause } from './causes.ts';
 import { nameFailure } from './grid.ts';
 import type { StoreTable } from './report.ts';
@@ -11,23 +11,13 @@ import type { StoreTable } from './report.ts';
 export const LEGEND =
   'A star marks what the scenario promises. "Yes" means that no failure was seen in so many runs and writes. "Serves" compares the successes during the fault with those without it. Times are simulated.';
 
-export function introduceAdvice({ rows, failures }: StoreTable): string {
-  const mixed = rows.filter(({ name }) => name === SURVIVED || name === AIMED).map(({ title }) => title);
-  const open = failures.find(
-    ({ situation, column, promised }) => mixed.includes(situation) && (promised || column !== 'reads'),
-  );
-  return open === undefined
-    ? 'To hold the store in CI to what it has survived, write this in its scenario:'
-    : `The store has survived these faults only one by one, so these lines for CI may fail until (${open.number}) is fixed:`;
-}
-
 export function describeVerdict(table: StoreTable): string {
   const first = listCauses(table)
     .map((cause) => cause.first)
     .find(failsStore);
-  if (table.neverServed) return 'the store could not be started, written or read, so no fault was tried';
+  if (table.neverServed) return 'the store does not start or keep serving, so no fault was tried';
   if (first !== undefined)
-    return `the store breaks a promise of its scenario${first.diagnosis?.id === 'memory' ? ' by its design:' : '; begin with'} (${first.number}) ${summarizeCause(first)}`;
+    return `the store breaks a promise of its scenario${first.diagnosis?.id === 'memory' ? ' by its design:' : '; begin with'} (${first.number}) ${summarizeCause(first)}${table.error ? `; the table is incomplete: ${table.error}` : ''}`;
   const expected = [...new Set(table.failures.filter((failure) => failure.expected).map(nameFailure))];
   if (table.verdict === 'passed')
     return `no promise of the scenario was broken${table.failures.some(({ promised }) => promised) ? ', apart from accepted failures' : ''}${expected.length > 0 ? `; the store failed as the scenario expects: ${joinWithAnd(expected)}` : ''}`;

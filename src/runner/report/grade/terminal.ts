@@ -11,7 +11,7 @@ import { describeUnseen, listCauses, UNSEEN_HEADING } from './causes.ts';
 import type { Grid, GridCell } from './grid.ts';
 import { createComparison, createGrid, formatGridCell } from './grid.ts';
 import type { GradeReport, StoreTable } from './report.ts';
-import { describeVerdict, introduceAdvice, LEGEND, listTableNotes } from './sentences.ts';
+import { describeVerdict, LEGEND, listTableNotes } from './sentences.ts';
 
 /** More stores would not fit side by side. */
 const STORES_PER_TABLE = 3;
@@ -73,7 +73,7 @@ function formatStore(table: StoreTable, files: readonly string[], paint: Paint):
     unseen.length === 0 ? [] : [`${UNSEEN_HEADING}:`, ...unseen].flatMap((line) => wrap(line)),
     formatCaveats(table.caveats).slice(1),
     [...wrap(`${verdict}: ${describeVerdict(table)}`).map((line) => paintVerdict(line)), ...files],
-    advice.length === 0 ? [] : [...wrap(introduceAdvice(table)), ...advice.map((line) => `    ${line}`)],
+    advice.length === 0 ? [] : [...wrap(table.adviceNotes.join(' ')), ...advice.map((line) => `    ${line}`)],
   ];
   return blocks.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines]));
 }

@@ -23,6 +23,7 @@ const SUMMARIES = {
   dropped: 'the hosts drop or overwrite an acknowledged write while they keep running',
   undeleted: 'a deleted key comes back',
   clock: 'a wrong clock makes the store lose acknowledged writes',
+  full: 'a write is acknowledged while a disk is full, and is then lost',
   'lost-disk': 'acknowledged writes do not survive the loss of a disk',
   lost: 'an acknowledged write is lost',
   register: 'a read does not return the latest value of its key',
@@ -59,9 +60,8 @@ export function diagnose({ checker, key, run }: RecordedFailure): Diagnosis {
     : (['register', 'convergence'] as const).find((name) => name === checker);
   const story = isOfCluster(scenario, row) && !witness.isOfBaseline ? tellCluster(run, checker, witness) : [];
   const strong = story.filter(({ weight }) => weight === 'strong');
-  // A wrong read needs its write beside it. The text of any other failure says what it is about.
-  const steps =
-    id && !isLoss ? strong : strong.filter(({ stops }) => stops?.some(({ role }) => role && role !== 'read'));
+  // The text of a lost write already has its last read.
+  const steps = isLoss ? strong.slice(0, -1) : strong;
   return {
     id: id ?? shortenKey(key),
     summary: id ? SUMMARIES[id] : witness.kind,
@@ -86,7 +86,15 @@ function nameLoss(run: Observation, witness: TraceWitness, faults: readonly Faul
   if (faults.length > 0 && faults.every(({ kind }) => kind === 'clock')) return 'clock';
   const restarts = acts.filter((act) => act.kind === 'restart');
   if (restarts.length > 0 && restarts.every(({ disk }) => disk.kind === 'lost')) return 'lost-disk';
-  return LOSSES[findKindOfLoss(run, witness)[0]] ?? 'lost';
+  const id = LOSSES[findKindOfLoss(run, witness)[0]] ?? 'lost';
+  const wasFull = faults.some(
+    ({ cause, from, to }) =>
+      cause.kind === 'disk-changed' &&
+      cause.fault === 'full' &&
+      from.tick <= (witness.events[1]?.tick ?? 0) &&
+      writeTick < (to?.tick ?? Infinity),
+  );
+  return wasFull && id !== 'unsynced' ? 'full' : id;
 }
 
 /** Returns the last error that a host has printed up to the failure, and the last one between two hosts. */

@@ -29,6 +29,8 @@ export interface RowTask {
   readonly seed: number;
   readonly choice: RoundChoice | undefined;
   readonly trial?: Trial | undefined;
+  /** Such a run must not overwrite a finding of the table. */
+  readonly isRetry?: boolean;
   /** These need not be saved again. */
   readonly known: readonly FailureMark[];
 }
@@ -58,7 +60,6 @@ export interface GradingOptions {
 }
 
 export const AIMED = 'aimed';
-export const SURVIVED = 'survived';
 /** Without a limit, these runs are made however slow the machine is. Three seeds begin with each of the likeliest faults. */
 const [MIN_MIXED_RUNS, MIN_AIMED_RUNS] = [3, 5];
 /** So many seeds make a short sweep, which confirms the lines for CI. */
@@ -113,18 +114,18 @@ export class StoreGrading {
     );
   }
 
+  /** Faults would test nothing in a store that cannot be started, written or read. */
+  get cannotServe(): boolean {
+    const { obstacle, norm, reasons = [] } = this.scenario.baseline ?? {};
+    const { hasFailed, tested } = must(this.rows[0], 'the row without faults');
+    return obstacle !== undefined || (reasons.length > 0 && norm === undefined) || (hasFailed && !tested);
+  }
+
   async run(): Promise<void> {
     const { budget, seedCount, signal } = this.#options;
     const calm = must(this.rows[0], 'the row without faults');
     await this.#runEach([calm]);
-    const { obstacle, norm, reasons = [] } = this.scenario.baseline ?? {};
-    // Faults would test nothing in a store that cannot be started, written or read.
-    if (
-      obstacle !== undefined ||
-      (reasons.length > 0 && norm === undefined) ||
-      (calm.hasFailed && !calm.tested)
-    )
-      return;
+    if (this.cannotServe) return;
     await this.#fill(this.rows.filter(({ situation }) => situation.after === undefined));
     for (const row of this.rows) {
       const earlier = this.rows.find(({ situation }) => situation.name === row.situation.after);

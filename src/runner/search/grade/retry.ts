@@ -29,6 +29,8 @@ export interface Retry {
 
 /** A cause that only mixed or aimed faults have shown is rarer, so it gets more runs. */
 const RUNS = { planned: 6, mixed: 16 };
+/** A cause may fail a dozen rows, which the table runs again anyway. */
+const MAX_ROWS = 3;
 
 export function hasSameCause({ diagnosis, key, checker }: EarlierFailure, now: RunFailure): boolean {
   if (diagnosis) return diagnosis.id === now.diagnosis?.id;
@@ -44,13 +46,13 @@ export async function runRetry(
   readFinding: (file: string) => NearFinding | undefined,
 ): Promise<void> {
   const rows = listSituations(scenario).filter(({ obstacle }) => obstacle === undefined);
-  const findings = retry.earlier.flatMap((earlier) => {
+  const findings = retry.earlier.flatMap((earlier, rank) => {
     const near = readFinding(earlier.file);
     const row = rows.find(({ name, title }) =>
       near ? name === near.record.row : title === earlier.situation,
     );
     const name = row?.name ?? (near?.scenario && near.record.row);
-    return name === undefined ? [] : [{ earlier, near, row, name }];
+    return name === undefined || (row?.choice && rank >= MAX_ROWS) ? [] : [{ earlier, near, row, name }];
   });
   retry.isObsolete = findings.length === 0;
   const runCount = findings.some(({ row }) => row?.choice) ? RUNS.planned : RUNS.mixed;

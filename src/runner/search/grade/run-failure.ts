@@ -72,8 +72,3 @@ export function withoutConsequences(
       checker !== readChecker || !loss || (breaksPromise && !loss.breaksPromise),
   );
 }
-
-/** Whether the store could not be started, written or read in its baseline. */
-export function cannotServe({ baseline: { obstacle, reasons = [], norm } = {} }: Scenario): boolean {
-  return obstacle !== undefined || (reasons.length > 0 && norm === undefined);
-}

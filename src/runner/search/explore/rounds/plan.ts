@@ -83,10 +83,18 @@ export function withRoundsPlan(scenario: Scenario, plan: RoundsPlan): Scenario {
 
 /** Only the pace of the earlier load is taken, since the owner may have corrected its other settings. */
 function withSchedule(scenario: Scenario, schedule: Schedule): Scenario {
-  const { loop, startTick, operations } = must(schedule.workload, 'a workload');
+  const { loop, startTick, operations, reads } = must(schedule.workload, 'a workload');
+  // While replicas die for good, the load of `grade` only reads.
+  const hasDeaths = schedule.acts.some((act) => act.kind === 'crash' && act.isForever);
   return {
     ...scenario,
     ...schedule,
-    workload: { ...must(scenario.workload, 'a workload'), loop, startTick, operations },
+    workload: {
+      ...must(scenario.workload, 'a workload'),
+      loop,
+      startTick,
+      operations,
+      ...(hasDeaths && { reads }),
+    },
   };
 }
