@@ -83,7 +83,8 @@ function nameLoss(run: Observation, witness: TraceWitness, faults: readonly Faul
     stops.some(({ from }) => from.tick >= writeTick && areAllDown(from.tick))
   )
     return 'memory';
-  if (faults.length > 0 && faults.every(({ kind }) => kind === 'clock')) return 'clock';
+  const harms = faults.filter((fault) => fault.kind !== 'link' || fault.cause.name !== 'latency');
+  if (harms.length > 0 && harms.every(({ kind }) => kind === 'clock')) return 'clock';
   const restarts = acts.filter((act) => act.kind === 'restart');
   if (restarts.length > 0 && restarts.every(({ disk }) => disk.kind === 'lost')) return 'lost-disk';
   const id = LOSSES[findKindOfLoss(run, witness)[0]] ?? 'lost';

@@ -75,10 +75,10 @@ export class Row {
   /** Whether another run may decide a cell. */
   get needsRun(): boolean {
     const { minRuns = 1, isPromised } = this.situation;
-    if (this.hasFailed) return this.runs.length === 0;
-    if (this.runs.length < minRuns) return true;
+    if ((this.#calm ?? this).hasFailed) return this.runs.length === 0;
+    if (this.runs.length < minRuns && !this.hasFailed) return true;
     return (
-      this.runs.length < MAX_RUNS[isPromised ? 'promised' : 'other'] &&
+      this.runs.length < MAX_RUNS[isPromised && !this.hasFailed ? 'promised' : 'other'] &&
       !this.#hasUndecidedRun &&
       this.cells.some(({ reason }) => reason !== undefined)
     );
