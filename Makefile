@@ -12,7 +12,8 @@ tsc = GOGC=400 $(bin)/tsc $(1) --checkers 2
 generated := src/api/scenario-fields.ts src/scenario
 src := $(shell find src -mindepth 1 $(patsubst %,-path % -prune -o,src/web $(generated)) -print)
 page := $(shell find src/web -not -name '*.md' -not -path '*/pictures*'; find testcases -name '*.conf' -o -name '*.yaml')
-suites := $(filter-out arm64,$(shell sed -n "s/.*name: '\([a-z0-9]*\)'.*/\1/p" test/suites.ts 2>/dev/null))
+# The runner knows the suites, and refuses any other name.
+suite-goals := $(filter-out test-real test-arm64,$(filter test-%,$(MAKECMDGOALS)))
 # One test file or folder: `make test FILE=test/base/lib/lru.test.ts`. What ava is told besides: `make test AVA=--tap`.
 FILE ?=
 AVA ?=
@@ -25,20 +26,23 @@ bundle := $(bin)/esbuild --bundle --platform=node --target=node20 --log-level=wa
   --alias:string-width=./src/cli/string-width.ts --minify-whitespace --minify-syntax --line-limit=160 \
   --external:esbuild --external:undici --external:lmdb --external:bullmq --external:ioredis $(patsubst %,--external:@opentelemetry/%,exporter-trace-otlp-http resources sdk-trace-base)
 
-.PHONY: all test test-real test-arm64 $(suites:%=test-%) soak site package pack docs screenshots lint format bench clean help
+.PHONY: all test test-real test-arm64 $(suite-goals) times soak site package pack docs screenshots lint format bench clean help
 
 all: Application ## build ./Application (the default); `make lint` checks the types
 
-test: $(if $(findstring browser,$(FILE)),dist/.site) $(if $(findstring package,$(FILE)),dist/.packed) Application dist/.tests ## run the tests that only compute, or some: FILE=test/store/node
+test: $(if $(findstring browser,$(FILE)),dist/.site) $(if $(findstring package,$(FILE)),dist/.packed) Application dist/.tests ## run the quick tests, or some: FILE=test/store/node
 	@$(call run-tests,computing)
 
-test-real: Application dist/.tests dist/.site dist/.packed ## run those with real commands, clusters, Redis and Chromium
+test-real: Application dist/.tests dist/.site dist/.packed ## run the slow tests, and those with real commands, clusters, Redis and Chromium
 	@$(call run-tests,real)
 
 test-browser test-cli test-store: dist/.site
 test-package: dist/.packed
-$(suites:%=test-%): test-%: Application dist/.tests
+$(suite-goals): test-%: Application dist/.tests
 	@$(call run-tests,$*)
+
+times: dist/.tests ## copy the times of the last test, test-real and lint into test/times.tsv
+	@node dist/test/write-times.js $(wildcard $(patsubst %,dist/batches/%/times,lint test-real test))
 
 # An emulated Arm machine, whose disk is built once. test/arm64/README.md lists what this needs.
 arm-image := $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/orrery-arm64
@@ -84,7 +88,7 @@ soak-grade: $(soaking)
 soak-raft-findings: $(soaking)
 	@$(bin)/ava --timeout=120m dist/test/runner/search/explore/raft/findings.soak.js
 soak-computing: $(soaking)
-	@SOAK=1 AVA="$$AVA --timeout=20m" $(call run-tests,computing services mutants)
+	@SOAK=1 AVA="$$AVA --timeout=20m" $(call run-tests,computing slow services mutants)
 soak-commands: $(soaking)
 	@$(call soak-tests,30m,cli/init-store cli/store-inputs systems/transports/inputs.programs cli/repeat runner/search/flow/routes systems/compose/model.cli)
 soak-clusters: $(soaking)
@@ -121,7 +125,8 @@ package: dist/.package ## build all that `npm pack` takes
 pack: dist/.package ## make the file that a project installs
 	@node src/api/pack/check-tracer.mjs && sh src/api/pack/pack.sh .
 
-lint: dist/.lint ## check format, lint rules and types
+lint: dist/.lint dist/.tests ## check format, lint rules, types, and the rules of test/tidy
+	@sh test/run-tests.sh $@ tidy
 
 format: node_modules/.package-lock.json ## rewrite sources in the one format, with safe lint fixes
 	@$(bin)/biome check --write
@@ -141,7 +146,7 @@ clean: ## remove all that was built or logged; keeps node_modules
 
 help: ## list these targets
 	@sed -n 's/^\([a-z][a-z-]*\).*:.*## \(.*\)/make \1|\2/p' Makefile | awk -F'|' '{ printf "%-17s %s\n", $$1, $$2 }'
-	@echo 'make test-SUITE   run one suite: $(suites)'
+	@echo 'make test-SUITE   run one suite of test/suites.ts, such as slow, cli or store'
 
 # The lock file has no addresses, so npm would first fetch the list of all versions of each package. It prefers a
 # shrinkwrap file, which has them for the time of the installation. A registry with other addresses takes the slow way.

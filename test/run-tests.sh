@@ -9,5 +9,5 @@ node dist/test/write-batches.js "$folder" "$@" || exit
 eval "node_modules/.bin/ava $AVA $folder/*.js"
 status=$?
 echo '# The slowest files, in seconds during which other workers ran too:'
-awk '{ ms[$1] += $2 } END { for (file in ms) printf "# %6.1f  %s\n", ms[file] / 1000, file }' "$folder/times" | sort -k2 -rn | head -n 10
+awk '{ ms[$1] += $3 } END { for (file in ms) printf "# %6.1f  %s\n", ms[file] / 1000, file }' "$folder/times" | sort -k2 -rn | head -n 10
 exit $status

@@ -1,12 +1,14 @@
-/**
- * The suites of tests, in the order in which they start, so that no long test is left to one core at the end. A test
- * belongs to the suite that its name has, as in `follow.cli.test.ts`, or else to the first that lists its folder.
- */
+import { readFileSync } from 'node:fs';
+import { must } from '../src/base/lib/assert.ts';
+import type { Cost } from './times.ts';
+
+type Costs = ReadonlyMap<string, Cost>;
+
 export interface Suite {
   readonly name: string;
   /** Below `test`. */
   readonly folders: readonly string[];
-  /** About this many files share a worker. */
+  /** At most this many files share a worker. */
   readonly batchSize: number;
   /** Its batches are spread among those of the other suites, which use the cores meanwhile. */
   readonly mostlyWaits?: true;
@@ -35,10 +37,62 @@ export const SUITES: readonly Suite[] = [
   { name: 'browser', folders: ['browser'], batchSize: 8 },
   { name: 'mutants', folders: ['mutants'], batchSize: 8 },
   { name: 'arm64', folders: ['arm64'], batchSize: 100 },
-  { name: 'computing', folders: ['.'], batchSize: 100 },
+  { name: 'tidy', folders: ['tidy'], batchSize: 100 },
+  { name: 'slow', folders: [], batchSize: 24 },
+  { name: 'computing', folders: [], batchSize: 100 },
 ];
 
-/** These start commands, clusters, servers or browsers. */
+/** These start commands, clusters, servers or browsers, or compute for long. */
 export const REAL_SUITES = SUITES.map(({ name }) => name).filter(
-  (name) => !['arm64', 'computing'].includes(name),
+  (name) => !['arm64', 'tidy', 'computing'].includes(name),
 );
+
+const MAX_QUICK_CPU_MS = 1000;
+/** A longer batch could be left to one core at the end, and each further batch costs the start of a worker. */
+const MAX_BATCH_MS = 600_000;
+
+/** The name of a file decides, as in `follow.cli.test.ts`, or else its folder, or else its cost. */
+export function findSuite(file: string, costs: Costs): Suite {
+  const byCost = (costs.get(file)?.cpu ?? 0) > MAX_QUICK_CPU_MS ? 'slow' : 'computing';
+  const suite =
+    SUITES.find(({ name }) => file.endsWith(`.${name}.test.ts`)) ??
+    SUITES.find(({ folders }) => folders.some((path) => file.startsWith(`test/${path}/`))) ??
+    SUITES.find(({ name }) => name === byCost);
+  return must(suite, 'a suite');
+}
+
+/** Returns the files of each worker. The longest batches start first. */
+export function listBatches(files: readonly string[], costs: Costs): readonly (readonly string[])[] {
+  return [false, true]
+    .map((waits) =>
+      SUITES.filter(({ mostlyWaits = false }) => mostlyWaits === waits)
+        .flatMap((suite) => splitSuite(suite, files, costs))
+        .sort((a, b) => sumElapsed(b, costs) - sumElapsed(a, costs)),
+    )
+    .flatMap((batches) => batches.map((batch, index) => ({ batch, place: index / batches.length })))
+    .sort((a, b) => a.place - b.place)
+    .map(({ batch }) => batch);
+}
+
+/** Neighbours stay together, since they warm up the same code. */
+function splitSuite(suite: Suite, allFiles: readonly string[], costs: Costs): readonly (readonly string[])[] {
+  const files = allFiles.filter((file) => findSuite(file, costs) === suite);
+  const alone = files.filter(needsOwnWorker);
+  const batches: string[][] = [];
+  for (const file of files.filter((one) => !alone.includes(one))) {
+    const last = batches.at(-1);
+    if (last && last.length < suite.batchSize && sumElapsed([...last, file], costs) <= MAX_BATCH_MS)
+      last.push(file);
+    else batches.push([file]);
+  }
+  return [...alone.map((file) => [file]), ...batches];
+}
+
+/** What a hook sets up, usually a cluster, would stay up for the whole batch. The launcher would show others' programs. */
+export function needsOwnWorker(file: string): boolean {
+  return /test\.before\(|getLauncher\(/.test(readFileSync(file, 'utf8'));
+}
+
+function sumElapsed(files: readonly string[], costs: Costs): number {
+  return files.reduce((sum, file) => sum + (costs.get(file)?.elapsed ?? 0), 0);
+}
