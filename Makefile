@@ -200,8 +200,9 @@ dist/tracers/%/pace: $(tracer-sources)
 dist/report.js: $(sources) $(filter-out testcases/%,$(page))
 	@$(bin)/vite build --config src/web/vite.report.config.ts --logLevel warn
 
-# These consist largely of other packages, so their names are shortened too.
-library-bundles := dist/compose.cjs dist/openapi.cjs dist/codecs.cjs
+# The names in these are shortened too. All but the last consist largely of other packages. For a stack trace of a classic
+# testcase with its names, `./Application run FILE` takes the main bundle.
+short-bundles := $(patsubst %,dist/%.cjs,compose openapi codecs smtp classic)
 
 dist/.bundles: $(sources) package.json
 	@$(bundle) --metafile=dist/bundles.json orrery=src/cli/main.ts classic=src/cli/classic.ts live=src/cli/live/entry.ts \
@@ -210,7 +211,7 @@ dist/.bundles: $(sources) package.json
 	  $(foreach entry,check client,$(entry)=src/api/$(entry).ts) protocol=src/sim/scenario/protocol.ts redis=src/systems/redis/main.ts \
 	  $(foreach entry,http smtp,$(entry)=src/systems/stand-ins/$(entry).ts) origins=src/systems/node/origins/preload.ts \
 	  flow-hook=src/runner/search/flow/hook/preload.ts
-	@$(bin)/esbuild $(library-bundles) --minify --format=cjs --platform=node --target=node20 --line-limit=160 --outdir=dist \
+	@$(bin)/esbuild $(short-bundles) --minify --format=cjs --platform=node --target=node20 --line-limit=160 --outdir=dist \
 	  --out-extension:.js=.cjs --allow-overwrite --log-level=warning
 	@mkdir -p dist/orrery_flow && cp src/runner/search/flow/hook/python/*.py dist/orrery_flow/
 	@cp src/store/server/grpc/*.proto $(addprefix src/systems/native/origins/,origins.rb sitecustomize.py) dist/

@@ -7,6 +7,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { must } from '../../base/lib/assert.ts';
 import { compareText } from '../../base/lib/order.ts';
+import { getOrAdd } from '../../check/collections.ts';
 
 interface EsbuildMetafile {
   readonly inputs: Readonly<Record<string, unknown>>;
@@ -30,6 +31,8 @@ const { inputs } = JSON.parse(readFileSync(must(metafile, 'a metafile'), 'utf8')
 const packageFolders = new Set(
   Object.keys(inputs).flatMap((path) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []),
 );
+/** Many packages have the same licence, word for word. */
+const firstPackageByText = new Map<string, string>();
 const notices = [...packageFolders].sort(compareText).map(readNotice);
 const tracers = join(dirname(must(noticesFile, 'a file')), 'tracers');
 for (const processor of existsSync(tracers) ? readdirSync(tracers).sort(compareText) : [])
@@ -39,10 +42,13 @@ writeFileSync(must(noticesFile, 'a file'), `${notices.join('\n\n')}\n`);
 function readNotice(folder: string): string {
   const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Record<string, unknown>;
   const licenceFiles = readdirSync(folder).filter((name) => /^(licen[cs]e|notice|copying)/i.test(name));
-  const licenceTexts = licenceFiles.map((name) => readFileSync(join(folder, name), 'utf8').trim());
-  return [`# ${manifest['name']} ${manifest['version']} (${manifest['license']})`, ...licenceTexts].join(
-    '\n\n',
-  );
+  const title = `${manifest['name']} ${manifest['version']}`;
+  const licenceTexts = licenceFiles.map((name) => {
+    const text = readFileSync(join(folder, name), 'utf8').trim();
+    const first = getOrAdd(firstPackageByText, text, () => title);
+    return first === title ? text : `Its ${name} has the same text as that of ${first} above.`;
+  });
+  return [`# ${title} (${manifest['license']})`, ...licenceTexts].join('\n\n');
 }
 
 function readLibcNotice(processor: string): string {
