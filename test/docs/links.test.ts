@@ -1,22 +1,8 @@
-import { existsSync, statSync } from 'node:fs';
-import { dirname, join, normalize } from 'node:path';
 import test from 'ava';
-import { filesUnder, repositoryRoot } from '../tidy/repository.ts';
-import { anchorsIn, linksIn } from './markdown.ts';
+import { filesUnder } from '../tidy/repository.ts';
+import { deadLinks } from './dead-links.ts';
+import { linksIn } from './markdown.ts';
 import { pages, readPage } from './pages.ts';
-
-/** What is wrong with the links of a page, each with its line. */
-function deadLinks(path: string, page: string): readonly string[] {
-  return linksIn(page).flatMap(({ target, line }) => {
-    if (/^[a-z]+:/.test(target)) return [];
-    const [file = '', anchor] = target.split('#');
-    const to = file === '' ? path : normalize(join(dirname(path), file));
-    if (!existsSync(join(repositoryRoot, to))) return [`${path}:${line} ${target}: there is no ${to}`];
-    if (anchor === undefined || statSync(join(repositoryRoot, to)).isDirectory()) return [];
-    const anchors = anchorsIn(to === path ? page : readPage(to));
-    return anchors.has(anchor) ? [] : [`${path}:${line} ${target}: ${to} has no such heading`];
-  });
-}
 
 for (const path of pages) {
   test(`every link of ${path} leads to a file and heading that exist`, (t) => {

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import test from 'ava';
+import { deadLinks } from '../docs/dead-links.ts';
 import { freePorts, Running } from '../store/server/running.ts';
 import { InstalledPackage } from './installed.ts';
 
@@ -58,6 +59,20 @@ test('the package brings few others', (t) => {
   t.true(packages.includes('orrery-sim'));
   t.true(packages.length <= MAX_PACKAGES, packages.join());
   t.true(installed.size() <= MAX_BYTES, `${installed.size()} bytes`);
+});
+
+test('no link of the packed manual is dead', (t) => {
+  const root = `${installed.folder}/node_modules/orrery-sim`;
+  const read = (page: string): string => readFileSync(`${root}/${page}`, 'utf8');
+  const pages = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((path) =>
+    path.endsWith('.md'),
+  );
+  t.deepEqual(
+    pages.flatMap((page) => deadLinks(page, read(page), root)),
+    [],
+  );
+  t.regex(read('docs/README.md'), /\]\(reference\/grade\.md\)/);
+  t.regex(read('docs/README.md'), /`src\/README\.md` in the repository/);
 });
 
 /** Each command with what it ends with and says, in an order in which one leaves what the next one needs. */
