@@ -25,6 +25,7 @@ import { benchPackages } from './packages.ts';
 import { benchPage } from './page.ts';
 import { benchQueue } from './queue.ts';
 import { benchRace } from './race.ts';
+import { benchHiddenBugs, benchRaftFindings } from './raft-findings.ts';
 import { benchRequestCost } from './request-cost.ts';
 import { benchRing } from './ring.ts';
 import { benchRingChanges } from './ring-changes.ts';
@@ -66,6 +67,8 @@ const BENCHMARKS: Readonly<
   snapshots: benchSnapshots,
   race: benchRace,
   clusters: benchClusters,
+  'raft-findings': benchRaftFindings,
+  'hidden-bugs': benchHiddenBugs,
   'first-finding': benchFirstFinding,
   'cluster-cost': benchClusterCost,
   'request-cost': benchRequestCost,

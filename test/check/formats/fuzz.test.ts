@@ -1,4 +1,4 @@
-/** `FUZZ_SECONDS` gives each parser that much processor time, and `FUZZ_SEED` other inputs. */
+/** `FUZZ_RUNS` gives each parser that many inputs, and `FUZZ_SEED` other inputs. */
 import test from 'ava';
 import fc from 'fast-check';
 import { listSkippedLines, parseComposeEnv, parseNodeEnv } from '../../../src/base/lib/env-file.ts';
@@ -11,7 +11,7 @@ import { IS_SOAK } from '../../soak.ts';
 import { judgeText } from './judge-text.ts';
 import { HISTORY_FORMATS } from './sample-histories.ts';
 
-const SECONDS = Number(process.env['FUZZ_SECONDS'] ?? (IS_SOAK ? 10 : 0));
+const RUNS = Number(process.env['FUZZ_RUNS'] ?? (IS_SOAK ? 50_000 : 100));
 const SEED = Number(process.env['FUZZ_SEED'] ?? 1);
 
 const listHistories = (names: RegExp): readonly string[] =>
@@ -84,12 +84,5 @@ for (const [name, [samples, parse]] of Object.entries(PARSERS))
           throw error;
       }
     });
-    const start = process.cpuUsage();
-    let seed = SEED;
-    do
-      t.notThrows(() =>
-        fc.assert(property, { seed: seed++, numRuns: SECONDS > 0 ? 1000 : 100, endOnFailure: true }),
-      );
-    while (t.passed && process.cpuUsage(start).user < SECONDS * 1e6);
-    if (SECONDS > 0) t.log(`${process.cpuUsage(start).user / 1e6} s of processor time`);
+    t.notThrows(() => fc.assert(property, { seed: SEED, numRuns: RUNS, endOnFailure: true }));
   });

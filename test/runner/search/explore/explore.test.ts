@@ -31,7 +31,7 @@ function explore(t: ExecutionContext, client: string, ...flags: string[]) {
 }
 
 /** Without a limit, a search ends only after a hundred random runs without news. */
-const limitRuns = (count: number): string[] => (IS_SOAK ? [] : ['--runs', `${count}`]);
+const limitRuns = (count: number): string[] => (IS_SOAK ? ['--time', '24h'] : ['--runs', `${count}`]);
 
 function findSaved(folder: string): string {
   const [name = ''] = readdirSync(join(folder, 'out/explore/orrery'));
@@ -176,7 +176,7 @@ for (const name of readdirSync(join(testcases, 'services')).filter((file) => fil
   const text = readFileSync(path, 'utf8');
   if (!text.includes('always: holds') || (!IS_SOAK && NEEDS_SERVER.test(text))) continue;
   test.serial(`${name} has no failure under explore`, (t) => {
-    const budget = IS_SOAK ? [] : ['--runs', '8', '--workers', '1'];
+    const budget = IS_SOAK ? ['--time', '24h'] : ['--runs', '8', '--workers', '1'];
     const { status, stdout } = runApplication(
       ['explore', path, ...budget],
       temporaryFolder(t),

@@ -29,7 +29,11 @@ export const HELD_OUT_BUGS: readonly RaftBug[] = [
 ];
 
 /** Compiles the store into a folder as `raft`, unless it is there already. */
-export function compileRaft(folder: string, sourceFolder = RAFT_FOLDER, moreFlags = []): void {
+export function compileRaft(
+  folder: string,
+  sourceFolder = RAFT_FOLDER,
+  moreFlags: readonly string[] = [],
+): void {
   const program = resolve(folder, 'raft');
   if (existsSync(program)) return;
   const sources = readdirSync(sourceFolder).filter((name) => name.endsWith('.c'));

@@ -33,7 +33,7 @@ for (const bug of RAFT_BUGS) {
 }
 
 needs(TRACER, 'cc').serial('a search finds nothing in the store without a bug', (t) => {
-  const budget = IS_SOAK ? ['--time', '20m'] : ['--runs', '4'];
+  const budget = IS_SOAK ? ['--runs', '300', '--time', '24h'] : ['--runs', '4'];
   const words = ['explore', writeRaftScenario(folder), '--workers', '1', ...budget];
   const { status, stdout } = spawnSync(application, words, { cwd: folder, encoding: 'utf8' });
   t.is(status, 0, stdout);
