@@ -132,16 +132,40 @@ const PROGRAMS: Readonly<Record<string, string>> = {
     log(new Date('Mon, 06 May 2024 10:00:00 GMT').toISOString(), typeof Date(), Object.prototype.toString.call(new Date()), new Date(0) instanceof Date);`,
 };
 
+/**
+ * Node counts each timer from its creation, so a stall while a program starts changes their order. Competing timers and
+ * immediates are at least 5 ms apart, of which Node's rounding may take two.
+ */
+const MAX_START_MS = 3;
+
+/** Starts a program until one start was not stalled, whatever it has printed. Returns its lines, which keep growing. */
+async function startInNode(program: string): Promise<readonly string[]> {
+  const act = new Function('log', 'require', program);
+  const require = createRequire(import.meta.url);
+  const hasTimers = /timeout|interval/i.test(program);
+  for (let attempt = 0; attempt < 1000; attempt += 1) {
+    const lines: string[] = [];
+    // From a timer, as handlers are called: within a promise its jobs would come before the next tick.
+    const startMs = await new Promise<number>((resolve) =>
+      setTimeout(() => {
+        const start = performance.now();
+        act((...words: readonly unknown[]) => lines.push(words.join(' ')), require);
+        setImmediate(() => resolve(performance.now() - start));
+      }, 1),
+    );
+    if (!hasTimers || startMs < MAX_START_MS) return lines;
+    // The timers of this attempt must not share Node's lists with those of the next.
+    await sleep(100);
+  }
+  throw new Error('the machine has stalled every start of the program');
+}
+
 for (const [what, program] of Object.entries(PROGRAMS))
   test.serial(`in a protocol the order and results are those of Node: ${what}`, async (t) => {
     const { said } = runFiles(t, {
       'protocol.ts': `const log = console.log;\nexport default () => { ${program}\n return {}; };\n`,
     });
-    const lines: string[] = [];
-    const log = (...words: readonly unknown[]) => lines.push(words.join(' '));
-    // From a timer, as handlers are called: within a promise its jobs would come before the next tick.
-    const act = new Function('log', 'require', program);
-    setTimeout(() => act(log, createRequire(import.meta.url)), 1);
+    const lines = await startInNode(program);
     // On a busy machine Node takes its time; what it should not say comes soon after the rest.
     for (let turn = 0; turn < 500 && lines.length < said.length; turn += 1) await sleep(20);
     await sleep(50);
