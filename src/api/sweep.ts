@@ -83,7 +83,7 @@ export async function sweepScenario(source: ScenarioSource, options: SweepOption
     journal: { add: () => {} },
     resumedJournal: undefined,
     onProgress: ({ done, planned, failed }) => onProgress({ done, wanted: planned, failed }),
-    onSwept: () => signal?.throwIfAborted(),
+    report: () => signal?.throwIfAborted(),
     shrinking: createShrinkPolicy(opened, signal),
   });
 

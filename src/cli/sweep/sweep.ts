@@ -175,7 +175,7 @@ async function runSweep(
         err.clearProgress();
         err.lines(lines);
       },
-      onSwept: (summary) => {
+      report: (summary) => {
         release();
         reporter.finish(summary);
         if (flags.shrink && summary.ended !== 'stopped') printMissedPoints(summary, testcases);

@@ -19,7 +19,7 @@ export interface SweepPlan extends Omit<SweepOptions, 'testcaseCount' | 'workerC
   readonly testcases: readonly Testcase[];
   readonly target: SweepTarget;
   /** Called when the runs have ended, before shrinking starts. If it throws, nothing is shrunk. */
-  readonly onSwept: (summary: SweepSummary) => void | Promise<void>;
+  readonly report: (summary: SweepSummary) => void | Promise<void>;
   /** If `undefined`, nothing is shrunk. */
   readonly shrinking: ShrinkPolicy | undefined;
 }
@@ -31,13 +31,27 @@ export interface SweepOutcome {
 
 /** A whole test: measures each cluster, runs it under every seed, reports the failures, and shrinks one of each kind. */
 export async function sweepAndShrink(plan: SweepPlan): Promise<SweepOutcome> {
-  const { testcases, target, onSwept, shrinking, ...options } = plan;
-  // The source includes the baseline, which one run measures for all seeds.
-  const measured = testcases.map(({ source }) => source);
+  const measured = plan.testcases.map(withBaseline);
+  const summary = await runEverySeed(measured, plan);
+  await plan.report(summary);
+  return { summary, shrunk: await shrinkEachKind(summary, plan) };
+}
+
+/** Reading the source measures the baseline, unless `measureBaselines` has done so. */
+function withBaseline(testcase: Testcase): TestcaseText {
+  return testcase.source;
+}
+
+async function shrinkEachKind(summary: SweepSummary, plan: SweepPlan): Promise<readonly ShrunkFailure[]> {
+  if (plan.shrinking === undefined || summary.ended === 'stopped') return [];
+  return shrinkFailures(plan.testcases, summary.testcases, plan.shrinking);
+}
+
+function runEverySeed(measured: readonly TestcaseText[], plan: SweepPlan): Promise<SweepSummary> {
+  const { testcases, target, ...options } = plan;
   const isBlocked =
     options.resumedJournal === undefined && measured.every(({ baseline }) => baseline?.obstacle);
-  // `runSeed` draws the faults of a seed, simulates them, judges the run, and identifies its failures.
-  const summary = await sweep({
+  return sweep({
     ...options,
     ...(isBlocked && { seeds: { ...options.seeds, to: options.seeds.from } }),
     testcaseCount: testcases.length,
@@ -45,9 +59,6 @@ export async function sweepAndShrink(plan: SweepPlan): Promise<SweepOutcome> {
     workerCount: target.kind === 'workers' ? target.size : 1,
     executor: createExecutor(testcases, measured, target),
   });
-  await onSwept(summary);
-  if (shrinking === undefined || summary.ended === 'stopped') return { summary, shrunk: [] };
-  return { summary, shrunk: await shrinkFailures(testcases, summary.testcases, shrinking) };
 }
 
 function createExecutor(
