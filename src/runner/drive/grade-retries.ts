@@ -15,10 +15,11 @@ import type { NamedStore } from '../open/stores.ts';
 import type { Testcase } from '../open/testcase.ts';
 import type { GradedStore, StoreTable } from '../report/grade/report.ts';
 import type { NearFinding } from '../search/explore/near.ts';
-import type { GradingOptions } from '../search/grade/grade-store.ts';
+import type { Grader, GradingOptions } from '../search/grade/grade-store.ts';
 import { hasSameCause, type Retry, runRetry } from '../search/grade/retry.ts';
 import { readNearFinding } from './read-finding.ts';
 import { formatJson, OUT_ADVICE } from './result-files.ts';
+import type { SearchSettings } from './settings.ts';
 
 const FILE = 'findings.json';
 const failureSchema = v.object({
@@ -79,7 +80,7 @@ export function saveFindings(
 export async function retryFindings(
   store: GradedStore,
   testcase: Testcase,
-  options: GradingOptions,
+  options: GradingOptions & Pick<SearchSettings, 'onProgress'>,
 ): Promise<void> {
   const warn = (line: string): void => {
     store.retryNotes = [...new Set([...(store.retryNotes ?? []), line])];
@@ -95,9 +96,18 @@ export async function retryFindings(
     }
   };
   const scenario = testcase.build(options.firstSeed);
+  let runCount = 0;
+  const withProgress = (grader: Grader): Grader => ({
+    ...grader,
+    runRow: (task) => {
+      runCount += 1;
+      options.onProgress?.(() => `  run ${runCount} for earlier causes`);
+      return grader.runRow(task);
+    },
+  });
   await runInOrder(store.retries ?? [], {
     workers: options.graders.map(
-      (grader) => (retry: Retry) => runRetry(retry, scenario, grader, options, readFinding),
+      (grader) => (retry: Retry) => runRetry(retry, scenario, withProgress(grader), options, readFinding),
     ),
     shouldStop: () => store.grading?.cannotServe === true,
     signal: options.signal,

@@ -109,6 +109,7 @@ async function gradeStore(store: GradedStore, search: GradeSearch, onRun: (row: 
     try {
       // Retries may take half of a stated time.
       await retryFindings(store, testcase, {
+        ...search,
         ...options,
         budget: new Budget(timeLimitMs && budget.leftMs / 2, signal),
       });

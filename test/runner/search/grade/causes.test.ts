@@ -1,6 +1,6 @@
 /** The causes that `grade` ends with, and what the next grading says of them. */
 
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { temporaryFolder } from '../../../cli/application.ts';
@@ -38,6 +38,9 @@ test.serial(
     t.regex(await grade(), /\(1\) still there: a write is acknowledged before/);
     t.deepEqual(readTable().rows, rows);
     const [{ file }] = readTable().failures;
+    const readDigest = (path) => /digest: \S+/.exec(readFileSync(join(folder, path), 'utf8'))[0];
+    const retried = readdirSync(join(folder, 'out/grade/a')).find((name) => name.includes('retry'));
+    t.is(readDigest(`out/grade/a/${retried}`), readDigest(file), 'the first retry is the very same run');
 
     write('store.js', 'throw new Error("no configuration")');
     const broken = await grade();
