@@ -67,8 +67,13 @@ export function readNearFinding(file: string, searched: Testcase, warn: (line: s
   const isRecent = record.row === undefined || statSync(file).mtimeMs >= statSync(searched.file).mtimeMs;
   const isAllowed = record.allowed?.match(/\S+/g)?.every((word) => allowed?.includes(word)) ?? isRecent;
   const isListed = !current.roundLimits || !(unshrunk ?? record.row) || listsActsOf(current, scenario);
-  // The extra requests of a row overwrite keys, which the workload may have ruled out since.
-  const describeWrites = ({ workload }: Scenario): unknown => [workload?.once, workload?.singleWriter];
+  // The extra requests of a row overwrite and delete keys at their own pace, which the workload may have ruled out since.
+  const describeWrites = ({ workload }: Scenario): unknown => [
+    workload?.once,
+    workload?.singleWriter,
+    saved.workload?.deletes && workload?.deletes,
+    current.roundLimits?.hasDefaultPace || workload?.loop,
+  ];
   const hasSameWrites =
     record.row === undefined || isDeepStrictEqual(describeWrites(saved), describeWrites(current));
   const canRepeat =

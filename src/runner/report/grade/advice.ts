@@ -40,11 +40,12 @@ export function formatAdvice(
   );
 }
 
-/** Returns the sentences that introduce the lines, or none if there are no lines. */
+/** Returns the sentences that introduce the lines, or say why there are none. */
 export function describeAdvice(grading: StoreGrading): readonly string[] {
   const { scenario, mixture, rows } = grading;
   const choice = chooseRounds(grading);
-  if (choice === undefined) return [];
+  if (choice === undefined)
+    return grading.cannotServe ? [] : ['There are no lines for CI, since no mixture of faults has passed.'];
   const checker = getReadChecker(scenario);
   const promise = findPromise(scenario, checker);
   const isKept = listExpectations(grading, choice).some(

@@ -203,7 +203,7 @@ function createTable(store: GradedStore, getNumber: (failure: RowFailure) => num
     adviceNotes: [
       ...(grading && isFinished ? describeAdvice(grading) : []),
       ...(failures.some(({ retried }) => retried)
-        ? ['They do not allow for the failures that only a retry has shown.']
+        ? ['This leaves aside the failures that only a retry has shown.']
         : []),
     ],
   };

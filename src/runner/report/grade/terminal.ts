@@ -73,7 +73,9 @@ function formatStore(table: StoreTable, files: readonly string[], paint: Paint):
     unseen.length === 0 ? [] : [`${UNSEEN_HEADING}:`, ...unseen].flatMap((line) => wrap(line)),
     formatCaveats(table.caveats).slice(1),
     [...wrap(`${verdict}: ${describeVerdict(table)}`).map((line) => paintVerdict(line)), ...files],
-    advice.length === 0 ? [] : [...wrap(table.adviceNotes.join(' ')), ...advice.map((line) => `    ${line}`)],
+    table.adviceNotes.length === 0
+      ? []
+      : [...wrap(table.adviceNotes.join(' ')), ...advice.map((line) => `    ${line}`)],
   ];
   return blocks.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines]));
 }

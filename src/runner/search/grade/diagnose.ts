@@ -17,7 +17,7 @@ import type { Diagnosis, RecordedFailure } from './run-failure.ts';
 const SUMMARIES = {
   memory: 'the data is only in memory, so it is gone when all hosts stop',
   unsynced: 'a write is acknowledged before it is synced, so a power failure loses it',
-  unreplicated: 'a write is acknowledged while only one host has it, and is then lost',
+  unreplicated: 'a write is acknowledged before a second host has it, and is then lost',
   unwritten: 'an acknowledged write is not seen in any file, and is lost when its hosts restart',
   unrestored: 'an acknowledged write reaches a file, but is missing after a restart',
   dropped: 'the hosts drop or overwrite an acknowledged write while they keep running',
@@ -65,7 +65,8 @@ export function diagnose({ checker, key, run }: RecordedFailure): Diagnosis {
   return {
     id: id ?? shortenKey(key),
     summary: id ? SUMMARIES[id] : witness.kind,
-    steps: steps.slice(-MAX_STEPS).map(({ tick, text }) => `${tick} ms: ${text}`),
+    // The trail tells a lost disk as a power failure, although no sync would have helped.
+    steps: (id === 'lost-disk' ? [] : steps).slice(-MAX_STEPS).map(({ tick, text }) => `${tick} ms: ${text}`),
     errors: witness.cause?.length || id === 'memory' ? [] : quoteErrors(run, witness, faults),
   };
 }

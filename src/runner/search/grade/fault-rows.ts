@@ -42,10 +42,10 @@ const RESTARTS = [hit('leaders', LONG), hit('followers', 1), hit('leaders', BRIE
 const AMBUSH: Step = { trap: 'ambush', target: 'all', failovers: 2 * LONG, rest: 2 };
 
 /** A failed write stays in memory until a restart. A leader with a sound disk does not notice what its followers discard. */
-const failWrites = (kind: 'restart' | 'crash'): readonly Step[] => [
+const failWrites = (kind: 'restart' | 'crash', second: Step): readonly Step[] => [
   hit('all', 1),
   hit('all', BRIEF, { kind, rest: BRIEF, trap: 'sequel' }),
-  hit('all', 1, { rest: 2 }),
+  second,
   hit('all', BRIEF, { kind, rest: BRIEF }),
   hit('majority', 1, { rest: 2 }),
   stagger('leader', { kind, rest: BRIEF }),
@@ -60,7 +60,8 @@ export const FAULT_ROWS: readonly FaultRow[] = [
   {
     kind: 'pause',
     title: 'a host is paused',
-    steps: [hit('leaders', LONG), hit('followers', 1, { rest: 2 })],
+    // After the last pause, the clients of the old leader have not yet given up.
+    steps: [hit('leaders', LONG), hit('followers', 1, { rest: 2 }), hit('leaders', 1.5, { rest: 2 })],
   },
   { kind: 'kill', title: 'a host is killed', steps: RESTARTS, needs: ['peers'] },
   {
@@ -112,14 +113,14 @@ export const FAULT_ROWS: readonly FaultRow[] = [
     name: 'full-all',
     kind: 'full',
     title: 'full disks, then restarts',
-    steps: failWrites('restart'),
+    steps: failWrites('restart', hit('all', LONG, { trap: 'brim', rest: 2 })),
     needs: ['files'],
     after: 'restart',
   },
   {
     kind: 'lost',
     title: 'a disk is lost',
-    steps: [{ target: 'each', failovers: BRIEF }],
+    steps: [{ target: 'each', failovers: BRIEF, rest: 2 }],
     needs: ['peers', 'files'],
   },
   {
@@ -143,7 +144,7 @@ export function listOtherRows(kind: SwarmKind): readonly FaultRow[] {
           name: 'eio-all',
           kind,
           title: 'failed syncs, then no power',
-          steps: failWrites('crash'),
+          steps: failWrites('crash', hit('all', 1, { rest: 2 })),
           after: 'crash',
         },
       ]

@@ -4,6 +4,7 @@ import type { DiskEvent } from '../../../sim/trace/disk-event.ts';
 
 /** A write to a file is rare if the most frequent one has come more than so many times as often. */
 const RARITY = 4;
+const BLOCK_BYTES = 4096;
 
 /** The last rare step of a tick, such as `rename data/snapshot-#`. A kill leaves what was made, and a crash what is durable. */
 export interface FileSteps {
@@ -12,6 +13,8 @@ export interface FileSteps {
 }
 
 export class FileWork {
+  /** How many more writes like the last fit into the current block of the busiest file. */
+  fittingWrites = Infinity;
   readonly #counts = new Map<string, number>();
   /** The rare steps, by host and change. */
   readonly #rareSteps = new Map<string, string>();
@@ -32,6 +35,10 @@ export class FileWork {
     this.#lastStep = step;
     this.#counts.set(step, count);
     this.#maxCount = Math.max(this.#maxCount, count);
+    if (event.kind === 'write' && count === this.#maxCount) {
+      const { length } = event.bytes;
+      this.fittingWrites = Math.floor((BLOCK_BYTES - ((event.offset + length) % BLOCK_BYTES)) / length);
+    }
     // Each boot numbers its changes anew.
     const change = `${event.host} ${event.change}`;
     this.#rareSteps.delete(change);

@@ -16,6 +16,8 @@ import { FIRST_PROBE_ID } from '../../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import type { LeaderFinder } from '../../../sim/world/simulation-options.ts';
 import { type EndedWrite, Prober } from '../explore/rounds/prober.ts';
+import { Contest } from './contest.ts';
+import { Flood } from './flood.ts';
 import { Traps } from './traps.ts';
 
 /** While replicas die, the load only reads, so these are all the keys. */
@@ -26,6 +28,9 @@ const [MAX_FOLLOW_UPS, MAX_PROBES] = [500, 2000];
 export class FollowUps {
   readonly traps: Traps | undefined;
   readonly #prober: Prober;
+  readonly #contest: Contest;
+  /** A host that loses its disk must then copy more than the others' logs still hold. */
+  readonly #flood: Flood | undefined;
   readonly #targets: readonly number[];
   readonly #plan: WorkloadPlan;
   readonly #endTick: number;
@@ -37,9 +42,14 @@ export class FollowUps {
 
   constructor(scenario: Scenario) {
     const { acts, baseline, heal, workload } = scenario;
+    const limits = must(scenario.roundLimits, 'rounds');
     this.#prober = new Prober(scenario, MAX_PROBES);
-    this.traps = scenario.roundLimits?.traps && new Traps(scenario, this.#prober);
+    this.traps = limits.traps && new Traps(scenario, this.#prober);
     this.#targets = listTargetHosts(scenario);
+    this.#contest = new Contest(this.#prober, this.#targets, 0.9 * limits.failoverTicks);
+    const losesDisk = acts.some((act) => act.kind === 'restart' && act.disk.kind === 'lost');
+    const isAlone = acts.some(({ kind }) => kind === 'install-fault');
+    this.#flood = losesDisk && !isAlone ? new Flood(this.#prober, limits) : undefined;
     this.#plan = must(workload, 'a workload');
     this.#endTick = must(heal, 'a heal').at;
     this.#overwrites =
@@ -55,6 +65,7 @@ export class FollowUps {
 
   addEvent(event: RareEvent): void {
     this.traps?.watch.addEvent(event);
+    this.#contest.addEvent(event);
     const write = this.#prober.addEvent(event);
     // Only the load names its keys in this way.
     if (write && event.kind === 'replied' && event.request < FIRST_PROBE_ID && /^k\d+$/.test(write.key))
@@ -67,6 +78,8 @@ export class FollowUps {
     if (tick > this.#tick) {
       this.#tick = tick;
       this.traps?.playTick(tick, leaders);
+      this.#contest.playTick(tick);
+      this.#flood?.playTick(tick);
       for (const write of this.#ended.splice(0)) if (this.#count < MAX_FOLLOW_UPS) this.#follow(write);
     }
     return this.acts.filter(({ at }) => at === tick);

@@ -127,18 +127,22 @@ export class StoreGrading {
     await this.#runEach([calm]);
     if (this.cannotServe) return;
     await this.#fill(this.rows.filter(({ situation }) => situation.after === undefined));
-    for (const row of this.rows) {
-      const earlier = this.rows.find(({ situation }) => situation.name === row.situation.after);
-      if (earlier?.listKnown().some(({ column }) => column === 'writes' || column === 'recovery'))
-        row.situation = {
-          ...row.situation,
-          obstacle: row.situation.obstacle ?? `it already fails when ${earlier.situation.title}`,
-        };
-    }
+    for (const row of this.rows) row.situation = this.#revise(row.situation);
     await this.#fill(this.rows);
     if (seedCount === undefined) await this.#addSeeds(new Budget(SEED_SHARE * budget.leftMs, signal));
     await this.#mixSurvived();
     if (seedCount === undefined) await this.#aimFaults();
+  }
+
+  /** A fault must not be blamed for what another fault of its row does alone. */
+  #revise(situation: Situation): Situation {
+    const { after, obstacle, fallback, isPromised } = situation;
+    const earlier = this.rows.find((row) => row.situation.name === after);
+    const isSpoiled = earlier?.listKnown().some(({ column }) => column === 'writes' || column === 'recovery');
+    if (!earlier || !isSpoiled || obstacle || (isPromised && !earlier.hasFailed)) return situation;
+    return fallback
+      ? this.#revise(fallback)
+      : { ...situation, obstacle: `it already fails when ${earlier.situation.title}` };
   }
 
   /** Runs these rows until they have tested enough. Each pass is planned as a whole, so the number of workers does not matter. */
@@ -155,6 +159,10 @@ export class StoreGrading {
 
   #addRow(situation: Situation): Row {
     const row = new Row(situation, this.scenario, this.rows[0]);
+    const { kinds, actions } = situation.choice ?? this.#limits;
+    // A mixture of one kind of fault can refute the row of that kind.
+    if (situation.isExtra && kinds.length === 1 && actions.length === 0)
+      this.rows.find((other) => other.situation.name === kinds[0])?.mixtures.push(row);
     this.rows.push(row);
     return row;
   }

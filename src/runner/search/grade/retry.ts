@@ -6,7 +6,7 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { type NearFinding, planNearTrial } from '../explore/near.ts';
 import { findColumn } from './checks.ts';
 import type { Grader, GradingOptions, RowTask } from './grade-store.ts';
-import type { RowFailure } from './row.ts';
+import { PRECONDITIONS, type RowFailure } from './row.ts';
 import type { Diagnosis, RunFailure } from './run-failure.ts';
 import { listSituations, planRun } from './situations.ts';
 
@@ -28,9 +28,9 @@ export interface Retry {
 }
 
 /** A cause that only mixed or aimed faults have shown is rarer, so it gets more runs. */
-const RUNS = { planned: 6, mixed: 16 };
+const RUNS = { planned: 4, mixed: 16 };
 /** A cause may fail a dozen rows, which the table runs again anyway. */
-const MAX_ROWS = 3;
+const MAX_ROWS = 2;
 
 export function hasSameCause({ diagnosis, key, checker }: EarlierFailure, now: RunFailure): boolean {
   if (diagnosis) return diagnosis.id === now.diagnosis?.id;
@@ -94,6 +94,8 @@ export async function runRetry(
       )
         return;
       const open = [...(grade.failed ?? []), ...grade.idle, ...Object.keys(grade.reasons)];
-      if (grade.tested?.writesReadBack && !open.includes(earlier.checker)) retry.cleanRuns += 1;
+      const isDecided = ![earlier.checker, ...PRECONDITIONS].some((checker) => open.includes(checker));
+      const hadFault = grade.refusedWrites !== 0 || !row?.choice?.kinds.includes('full');
+      if (grade.tested?.writesReadBack && isDecided && hadFault) retry.cleanRuns += 1;
     }
 }

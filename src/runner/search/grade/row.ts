@@ -42,12 +42,14 @@ const MIN_WRITES = 20;
 /** Such a row gets up to so many runs. */
 const MAX_RUNS = { promised: 6, other: 2 };
 /** If one of these is undecided, no other verdict of the run means anything. */
-const PRECONDITIONS: readonly string[] = ['workload', 'fully-simulated', 'exercised', 'tracer'];
+export const PRECONDITIONS: readonly string[] = ['workload', 'fully-simulated', 'exercised', 'tracer'];
 
 export class Row {
   situation: Situation;
   readonly runs: RunGrade[] = [];
   readonly failures: RowFailure[] = [];
+  /** The later rows that have had only this row's kind of fault. */
+  readonly mixtures: Row[] = [];
   tested: Coverage | undefined;
   /** How many of its runs have been handed to a worker. */
   begunCount = 0;
@@ -133,7 +135,11 @@ export class Row {
   }
 
   listKnown(): readonly RowFailure[] {
-    return [...(this.#calm?.failures ?? []), ...this.failures];
+    return [
+      ...(this.#calm?.failures ?? []),
+      ...this.failures,
+      ...this.mixtures.flatMap(({ failures }) => failures),
+    ];
   }
 
   getCell(column: Column): RowCell {

@@ -24,6 +24,8 @@ export interface Situation {
   readonly minRuns?: number;
   /** Whether it leaves no healthy majority. */
   readonly takesMajority?: boolean;
+  /** What takes its place if the store does not survive that row. */
+  readonly fallback?: Situation;
   /** No sweep has it, so it does not bear on the lines for CI. */
   readonly isBeyondRounds?: true;
   /** The name of a row that the store must survive, for this one to tell anything. */
@@ -100,13 +102,11 @@ export function planRun({ choice, plan }: Situation, attempt: number): RoundChoi
   return choice && plan ? { ...choice, plan: plan(attempt) } : choice;
 }
 
-function describeFaultRow(
-  { kind, name = kind, title, needs, ...row }: FaultRow,
-  scenario: Scenario,
-): Situation {
+function describeFaultRow(row: FaultRow, scenario: Scenario, mayCrash = true): Situation {
+  const { kind, name = kind, title, needs } = row;
   const { kinds, keepsMajority, servers } = must(scenario.roundLimits, 'rounds');
   const takesMajority = row.steps.some(({ target, trap }) => target === 'all' || trap === 'chase');
-  const restart = kinds.includes('crash') && !kinds.includes('kill') ? 'crash' : 'kill';
+  const restart = kinds.includes('crash') && !kinds.includes('kill') && mayCrash ? 'crash' : 'kill';
   const after = row.after === 'restart' ? restart : row.after;
   // Rounds let a cluster rest before and after a lost disk, so no scenario promises more.
   const isAlone = row.steps.some((step) => step.isAlone);
@@ -123,7 +123,7 @@ function describeFaultRow(
   const minRuns = DESTRUCTIVE_KINDS.includes(kind) ? Math.max(1, listRounds(0).length) : 1;
   const obstacles = {
     peers: servers.length === 1 && 'there is only one host',
-    files: scenario.baseline?.writesFiles === false && (!isPromised || kind === 'full') && NO_FILES,
+    files: scenario.baseline?.writesFiles === false && !isPromised && NO_FILES,
   };
   return {
     name,
@@ -132,6 +132,8 @@ function describeFaultRow(
     takesMajority,
     minRuns,
     ...(after && { after: isAlone ? after : `${after}-all` }),
+    ...(row.after === 'restart' &&
+      restart === 'crash' && { fallback: describeFaultRow(row, scenario, false) }),
     ...(isAlone && { isBeyondRounds: true }),
     obstacle: needs?.map((need) => obstacles[need]).find((text) => text !== false),
     choice: {
@@ -173,7 +175,7 @@ function describeDeaths({ baseline, roundLimits, recoveryTicks = 0 }: Scenario):
   const replicas = hosts.filter((host) => baseline?.replicas?.hosts.includes(host));
   const obstacles = [
     hosts.length === 1 && 'there is only one host',
-    replicas.length < 2 && 'no second copy of a value was seen',
+    replicas.length < 2 && 'the baseline has not shown that several hosts store a key',
     replicas.length === hosts.length && 'every host has a copy',
   ];
   const failovers = recoveryTicks / 2 / failoverTicks;

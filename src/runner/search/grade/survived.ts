@@ -27,7 +27,10 @@ export function chooseSurvived(
   ): readonly Name[] => some.flatMap(({ situation: { choice } }) => (choice ? getNames(choice) : []));
   const hasFailed = (name: string): boolean =>
     single.some((row) => row.situation.name === name && !row.isSurvived);
-  const failed = single.filter((row) => !row.isSurvived && row.situation.name !== BUSY_KILL);
+  const failed = single.filter(
+    ({ isSurvived, situation: { name, after, isPromised } }) =>
+      !isSurvived && name !== BUSY_KILL && (!after || isPromised || scope === 'all'),
+  );
   const keep = <Name extends string>(getNames: (choice: RoundChoice) => readonly Name[]): readonly Name[] =>
     [...new Set(list(getNames, single))].filter((name) => !list(getNames, failed).includes(name));
   // The other kinds of a row only serve its trap.
@@ -59,7 +62,7 @@ export function listMixtures(rows: readonly Row[], limits: RoundLimits): readonl
     {
       name: 'survived-promised',
       title: 'the promised ones, mixed',
-      choice: promised?.kinds.length !== all?.kinds.length && promised,
+      choice: promised?.kinds.join() !== all?.kinds.join() && promised,
     },
     { name: 'survived-majority', title: 'mixed, with a majority up', choice: mild },
   ];

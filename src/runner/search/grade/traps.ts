@@ -8,13 +8,15 @@ import { rotate } from '../../../base/lib/order.ts';
 import type { Key } from '../../../base/model/ids.ts';
 import { listMembers } from '../../../sim/scenario/actions.ts';
 import { createPlainOutage } from '../../../sim/scenario/rounds/faults.ts';
-import { RECOVERY_FAILOVERS, type RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
+import { type HostGroup, RECOVERY_FAILOVERS, type RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
 import type { Round } from '../../../sim/scenario/rounds/round.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { isTraced } from '../../../sim/scenario/services.ts';
 import type { LeaderFinder } from '../../../sim/world/simulation-options.ts';
 import { MomentWatch } from '../explore/rounds/moments.ts';
 import type { Prober } from '../explore/rounds/prober.ts';
 import { type FileSteps, FileWork } from './file-work.ts';
+import { Flood } from './flood.ts';
 
 /** Yields once in each tick. */
 type Ticks = Generator<void, void, void>;
@@ -27,25 +29,32 @@ interface Outage {
   readCount: number;
   /** Then these keys are overwritten or deleted, so that the victim has their old values. */
   readonly oldKeys: Key[];
-  /** The hosts that are cut off. */
+  /** The hosts that are cut off or paused. */
   absent: readonly number[];
 }
 
 /** The extra client acts in steps, of which a failover time has so many. */
 const STEPS_PER_FAILOVER = 8;
-/** A host that is cut off gets so many writes at once, so that its log outgrows the others. */
+/** An absent host gets so many writes at once, so that its log outgrows the others. */
 const DIVERGING_WRITES = 4;
 const READS_PER_FAULT = 16;
 /** Some stores rename a file at each write, and a start can be costly. */
 const RESTARTS_PER_AMBUSH = 8;
+/** Enough for records of 20 bytes. */
+const WRITES_PER_BLOCK = 200;
 
 export class Traps {
   readonly watch: MomentWatch;
   readonly fileWork = new FileWork();
   readonly #limits: RoundLimits;
   readonly #prober: Prober;
-  /** The hosts that may lead, beginning with the one whose last fault is longest ago. */
-  #turns: readonly number[];
+  readonly #flood: Flood;
+  readonly #hosts: Scenario['hosts'];
+  /** Behind proxies, these are not the workload's targets. */
+  readonly #dataGroup: HostGroup | undefined;
+  #group: HostGroup | undefined;
+  /** The first is the one whose last fault is longest ago. */
+  #members: readonly number[];
   readonly #stepTicks: number;
   readonly #script: Ticks = this.#playAll();
   #leaders: LeaderFinder | undefined;
@@ -54,12 +63,16 @@ export class Traps {
   #fileSteps: FileSteps = {};
   #outage: Outage = { since: 0, readCount: 0, absent: [], oldKeys: [] };
 
-  constructor({ roundLimits, hosts, seed }: Scenario, prober: Prober) {
+  constructor({ roundLimits, hosts, seed, baseline }: Scenario, prober: Prober) {
     this.#limits = must(roundLimits, 'rounds');
     this.#prober = prober;
     const { groups, canHitLeader, failoverTicks } = this.#limits;
-    const [group] = canHitLeader ? groups : groups.toSorted((a, b) => b.hosts.length - a.hosts.length);
-    this.#turns = rotate(listMembers(hosts, group?.hosts ?? []), seed);
+    this.#dataGroup =
+      groups.find((group) => group.hosts.some((host) => baseline?.replicas?.hosts.includes(host))) ??
+      (canHitLeader ? groups[0] : groups.toSorted((a, b) => a.hosts.length - b.hosts.length).at(-1));
+    this.#members = groups.flatMap((group) => rotate(listMembers(hosts, group.hosts), seed));
+    this.#hosts = hosts;
+    this.#flood = new Flood(prober, this.#limits);
     this.#stepTicks = Math.ceil(failoverTicks / STEPS_PER_FAILOVER);
     this.watch = new MomentWatch(this.#limits, hosts.length, () => {});
   }
@@ -76,8 +89,16 @@ export class Traps {
     this.#script.next();
   }
 
+  /** The hosts among which the current round has its leader and its followers. */
+  get #turns(): readonly number[] {
+    return this.#members.filter((host) => this.#group?.hosts.includes(host));
+  }
+
   *#playAll(): Ticks {
     for (const round of this.#limits.traps ?? []) {
+      // The plan names the hosts of the other groups for such a round.
+      this.#group =
+        round.trap === 'hit' && round.target !== 'majority' ? this.#limits.groups[0] : this.#dataGroup;
       if (round.trap !== 'sequel') {
         yield* this.#waitUntil(round.at - 3 * this.#stepTicks);
         this.#oldKeys = this.#prober.writeChangeable(this.#tick);
@@ -87,19 +108,21 @@ export class Traps {
       if (round.trap === 'chase') yield* this.#chase(round);
       else if (round.trap === 'stagger') yield* this.#stagger(round);
       else if (round.trap === 'ambush') yield* this.#ambush(round);
+      else if (round.trap === 'brim') yield* this.#brim(round);
       else yield* this.#hit(round, this.#chooseVictims(round), this.#tick + round.until - round.at);
     }
   }
 
   *#hit(round: Round, victims: readonly number[], until: number): Ticks {
     this.#begin(round, victims, until);
+    // The first victim without which the others serve falls far behind.
+    for (; this.#tick < until - this.#stepTicks; yield)
+      if (round.target !== 'all' && this.#hasWritten(this.#outage.since)) this.#flood.playTick(this.#tick);
     // The ordinary clients of a silent host are waiting for their timeouts by now.
-    yield* this.#waitUntil(until - this.#stepTicks);
-    if (round.kind === 'partition' || round.kind === 'pause')
-      for (const host of victims) {
-        this.#prober.read(this.#tick, host, 1);
-        this.#prober.write(this.#tick, host);
-      }
+    for (const host of this.#outage.absent) {
+      this.#prober.read(this.#tick, host, 1);
+      this.#prober.write(this.#tick, host);
+    }
     yield* this.#waitUntil(until + 1);
     this.#outage.absent = [];
   }
@@ -142,14 +165,14 @@ export class Traps {
    * step is interrupted once. After that, the hosts restart at the next acknowledgement, before later work can repair it.
    */
   *#ambush(round: Round): Ticks {
-    const { failoverTicks } = this.#limits;
+    const { failoverTicks, hasDefaultPace } = this.#limits;
     const interrupted = new Set<string>();
     let leftCount = RESTARTS_PER_AMBUSH;
     let writesBeforeWork = Infinity;
     const lastTick = round.until - 2 * this.#stepTicks;
     this.#begin(round, this.#listFollowers().slice(0, 1), this.#tick + 2 * failoverTicks);
     for (const firstTick = this.#tick + 2 * failoverTicks; this.#tick < lastTick && leftCount > 0; yield) {
-      if (this.#tick % Math.ceil(this.#stepTicks / 2) === 0) this.#prober.write(this.#tick);
+      if (hasDefaultPace && this.#tick % Math.ceil(this.#stepTicks / 2) === 0) this.#prober.write(this.#tick);
       if (this.#tick <= firstTick) continue;
       const isServing = this.#hasWritten(this.#outage.since);
       const name = this.#fileSteps[round.kind === 'crash' ? 'durable' : 'made'];
@@ -163,19 +186,33 @@ export class Traps {
     }
   }
 
+  /** Writes until the next append of a real program needs a new block, so that the full disk takes only a part of it. */
+  *#brim(round: Round): Ticks {
+    const hasBlocks = this.#hosts.some(({ process }) => process && isTraced(process));
+    const flood = new Flood(this.#prober, this.#limits, WRITES_PER_BLOCK);
+    const lastTick = round.until - this.#limits.failoverTicks;
+    for (; hasBlocks && this.#tick < lastTick && this.fileWork.fittingWrites > 0; yield)
+      flood.playTick(this.#tick, Math.ceil(this.fileWork.fittingWrites / 2));
+    yield* this.#hit(round, this.#chooseVictims(round), round.until);
+  }
+
   /** Returns a function that ends the fault sooner. */
-  #begin(round: Round, victims: readonly number[], until: number): (tick: number) => void {
+  #begin(round: Round, chosen: readonly number[], until: number): (tick: number) => void {
+    const needsDisk = round.kind === 'full' || round.kind === 'eio';
+    const victims = chosen.filter((host) => !needsDisk || this.#hosts[host - 1]?.process?.use !== 'redis');
     const at = this.#tick;
     if (victims.length === 0) return () => {};
     const end = this.#prober.addFault(
       createPlainOutage({ ...round, at, until }, victims, this.#limits.servers),
     );
-    this.#turns = this.#turns.toSorted((a, b) => Number(victims.includes(a)) - Number(victims.includes(b)));
+    this.#members = this.#members.toSorted(
+      (a, b) => Number(victims.includes(a)) - Number(victims.includes(b)),
+    );
     this.#outage = {
       since: this.#prober.writeCount,
       readCount: READS_PER_FAULT,
       oldKeys: this.#oldKeys,
-      absent: round.kind === 'partition' ? victims : [],
+      absent: round.kind === 'partition' || round.kind === 'pause' ? victims : [],
     };
     for (const host of this.#outage.absent)
       for (let count = 0; count < DIVERGING_WRITES; count += 1) this.#prober.write(at, host);

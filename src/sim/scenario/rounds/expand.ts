@@ -28,7 +28,8 @@ import { drawRounds } from './schedule.ts';
 
 type WorkloadSection = NonNullable<ScenarioFile['workload']>;
 
-const REQUESTS_PER_FAILOVER = 3;
+/** Traps send requests of their own at the moments that matter. */
+const REQUESTS_PER_FAILOVER = { usual: 3, withTraps: 2 };
 const MAX_SPEED_UP = 4;
 const FAILOVERS_PER_RECOVERY = 20;
 const CLIENTS_PER_HOST = 2;
@@ -57,16 +58,13 @@ export function expandRounds(
     swarm.failover ?? baseline.failover ?? Math.max(CONVERGE_TICKS[file.profile], operationTicks);
   const failoverTicks = failover === 'none' ? Math.max(MIN_FAILOVER_TICKS, operationTicks) : failover;
   const cluster = describeCluster(file, swarm);
+  const pace = REQUESTS_PER_FAILOVER[file.plannedRounds?.some(({ trap }) => trap) ? 'withTraps' : 'usual'];
   // Faults before the first election would meet no data.
   const load = {
     ...(startTicks > failoverTicks / 2 && { start: startTicks }),
     ...(baseline.canDelete && { deletes: true }),
     // A host that refuses most keys needs more requests, to accept as many writes during a fault.
-    ...planLoad(
-      file,
-      cluster,
-      Math.ceil(failoverTicks / (REQUESTS_PER_FAILOVER * Math.min(ownerCount, MAX_SPEED_UP))),
-    ),
+    ...planLoad(file, cluster, Math.ceil(failoverTicks / (pace * Math.min(ownerCount, MAX_SPEED_UP)))),
   };
   const timing = {
     startTick: must(planWorkload({ ...file, workload: load }), 'a workload').startTick,

@@ -14,7 +14,7 @@ export interface Round {
   /** For `pause` and `partition`: it begins with a stall or a hold of its victims, for so long. */
   readonly delayTicks?: number;
   /** Such a round has no entries. `runner/search/grade/traps.ts` plays it while the run goes on. A `sequel` follows the previous one at once. */
-  readonly trap?: 'hit' | 'sequel' | 'chase' | 'stagger' | 'ambush';
+  readonly trap?: 'hit' | 'sequel' | 'chase' | 'stagger' | 'ambush' | 'brim';
   /** For `lost`: the host's peers are cut off one after the other, and only the first is back when it starts again. */
   readonly isAlone?: boolean;
   readonly at: number;

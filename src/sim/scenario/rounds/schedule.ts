@@ -103,7 +103,11 @@ export function drawRounds(
       ? RECOVERY_FAILOVERS + (planned?.trap ? 0.5 : 0)
       : (planned?.rest ?? RECOVERY_FAILOVERS);
     const restedTick =
-      lastTick + drawTicks('rest', needsRest ? [index === 0 ? 1 : rest] : [0.1, 0.5, 2, 2, 2]);
+      lastTick +
+      drawTicks(
+        'rest',
+        needsRest ? [index === 0 ? Math.max(1, planned?.rest ?? 0) : rest] : [0.1, 0.5, 2, 2, 2],
+      );
     actions.push(...placeActions(serial, restedTick));
     // The fault comes while that action is at work.
     const earliest = restedTick + (serial ? random.integer('action/lead', { min: 1, max: serial.ticks }) : 0);
@@ -120,7 +124,8 @@ export function drawRounds(
       length = Math.max(LONG_PARTITION * failoverTicks, isLongest ? firstPartitionTicks : 0);
     }
     // Some writes must meet the disk or the clock.
-    if (['disk', 'full', 'eio', 'skew'].includes(kind)) length = Math.max(length, 4 * intervalTicks);
+    if (['disk', 'full', 'eio', 'skew'].includes(kind))
+      length = Math.max(length, (planned?.trap ? 2 : 4) * intervalTicks);
 
     const number = FIRST_SWARM_ACT_NUMBER + index * ENTRIES_PER_ROUND * NUMBERS_PER_ENTRY;
     // After a long delay another host may lead, and would be a second victim.
@@ -128,9 +133,8 @@ export function drawRounds(
       context.busy && !plan && !isPlain && target !== 'leader' && (kind === 'pause' || kind === 'partition');
     const delayTicks = mayDelay && random.dice('busy/long').below(3) === 0 ? 2 * failoverTicks : 0;
     previous = { ...planned, kind, target, isPlain, delayTicks, at, until: at + delayTicks + length, number };
-    const drawn = createEntries(previous, { ...context, random });
-    if (previous.trap && drawn.length > 0) traps.push(previous);
-    else entries.push(...drawn);
+    if (previous.trap) traps.push(previous);
+    else entries.push(...createEntries(previous, { ...context, random }));
     if (planned?.bursts && context.busy) {
       const period = kind === 'busy' ? previous : { at: lastTick + (failoverTicks >> 1), until: at };
       busyEntries.push(...drawBusySpell(period, planned.bursts, context.busy, random));

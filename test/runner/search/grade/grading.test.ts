@@ -288,6 +288,43 @@ test('full disks are not blamed for what restarts alone lose', async (t) => {
   });
 });
 
+test('if power failures alone lose writes, full disks are followed by kills', async (t) => {
+  const { row, advice } = await grade(
+    { 'crash-all': LOST, 'full-all': LOST },
+    { swarm: 'faults: [crash, full]' },
+  );
+  t.like(row['full-all'], { runs: 1, promised: false });
+  t.notRegex(advice[0], /full/);
+});
+
+test('a failed mixture of one kind of fault refutes the row of that kind', async (t) => {
+  const { row } = await grade({ survived: LOST, 'survived-promised': LOST }, { swarm: 'faults: [pause]' });
+  t.deepEqual([row.pause.cells.writes.verdict, row.kill.cells.writes.verdict], ['failed', 'passed']);
+});
+
+test('behind proxies, new leaders are sought among the hosts with the data', (t) => {
+  const text =
+    'services: { proxy: { command: a, port: 80, hosts: 2 }, db: { command: b, hosts: 3 } }\nworkload: { target: proxy }\nswarm: { rounds: 1, failover: 100 }';
+  const build = (seed, _, choice) =>
+    readScenarioFile(text, 'a.yaml').build(seed, { replicas: { key: 'k1', hosts: [3, 4] } }, choice);
+  t.deepEqual(
+    playRow(build, findRow(build, 'new-leaders')).flatMap(({ linkFault }) => linkFault?.groups[0] ?? []),
+    [3, 4, 5],
+  );
+});
+
+test('a host without a disk does not keep the other disks from filling', (t) => {
+  const { build } = parse({ service: 'hosts: 2 }, cache: { use: redis', swarm: 'failover: 100' });
+  t.like(playRow(build, findRow(build, 'full-all'))[0], { kind: 'set-disk', hosts: { numbers: [1, 2] } });
+});
+
+test('the extra client changes no key if each key has a single writer', (t) => {
+  const scenario = parse({}).build(1, { canDelete: true });
+  const countKeys = (singleWriter) =>
+    new Prober({ ...scenario, workload: { ...scenario.workload, singleWriter } }).writeChangeable(1).length;
+  t.deepEqual([countKeys(false), countKeys(true)], [2, 0]);
+});
+
 test('a slow machine gets aimed runs by default, and a remark if its time limit allows none', async (t) => {
   t.is((await grade({})).row.aimed.runs, 5);
   t.regex(

@@ -44,7 +44,7 @@ test('another failure in a retry is a new cause', async (t) => {
   t.like(await retry({ failures }), {
     verdict: 'failed',
     failures: [{ seenBefore: false }],
-    unseen: [{ runs: 6 }],
+    unseen: [{ runs: 4 }],
   });
 });
 

@@ -90,3 +90,36 @@ test('the writes that followers refuse go to the leader, whose reads alone show 
   t.true(grade.hasOneOpinion);
   t.false((await runRow(t, 'no-fault', formatStoreScenario({ hosts: 2 }), PAIR_STORE)).grade.hasOneOpinion);
 });
+
+/** db1 takes the writes. Its follower fetches the log, of which db1 keeps only the last entries. */
+const formatLogShipping = (keptCount) => `
+const values = new Map(), log = [], isLeader = require('node:os').hostname() === 'db1', socket = require('node:dgram').createSocket('udp4').bind(81);
+const append = (entry) => { log.push(entry); values.set(...entry); };
+socket.on('message', (text) => {
+  const [from, entries] = JSON.parse(text);
+  if (isLeader && from >= log.length - ${keptCount}) socket.send(JSON.stringify([from, log.slice(from, from + 30)]), 81, 'db2');
+  if (!isLeader && from === log.length) entries.forEach(append);
+});
+if (!isLeader) setInterval(() => socket.send('[' + log.length + ']', 81, 'db1'), 50);
+require('node:net').createServer((client) => client.on('error', () => {}).on('data', (line) => {
+  const [key, value] = String(line).trim().split(' ');
+  if (value && isLeader) append([key, value]);
+  client.write((value ? (isLeader ? 'OK' : 'error: not the leader') : values.get(key) ?? 'not found') + '\\n');
+})).listen(80);`;
+
+test('a host that is cut off misses more writes than a short log holds', async (t) => {
+  const text = formatStoreScenario({ hosts: 2, rest: 'swarm: { rounds: 1, failover: 500 }' });
+  const converges = async (keptCount) =>
+    (await runRow(t, 'partition', text, formatLogShipping(keptCount))).grade.passed.includes('convergence');
+  t.deepEqual([await converges(100), await converges(1000)], [false, true]);
+});
+
+test('overlapping writes show replicas that apply them in the order of their arrival', async (t) => {
+  const text = formatStoreScenario({ hosts: 2 }).replace('once: 1', 'once: 999/1000');
+  // A later write reaches db2 sooner than the one before it.
+  const store = PAIR_STORE.replace(
+    '(host) => call(host, { key, pairs',
+    "async (host) => (host === 'db2' && await new Promise((go) => setTimeout(go, seen.has(key) ? 1 : seen.set(key, 0) && 30))) || call(host, { key, pairs",
+  ).replace('call(listReplicas()[0], { key })', 'call(me, { key })');
+  t.true((await runRow(t, 'no-fault', text, store)).grade.failed.includes('convergence'));
+});

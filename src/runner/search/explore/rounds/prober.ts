@@ -84,6 +84,21 @@ export class Prober {
     return this.#hasSoleWriter ? this.lastWrite?.host : undefined;
   }
 
+  /** Whether the load itself changes keys that other clients have written. */
+  get mayOverwrite(): boolean {
+    const { singleWriter, once = NEVER } = this.#plan;
+    return once.numerator < once.denominator && !singleWriter;
+  }
+
+  get nextRequest(): number {
+    return FIRST_PROBE_ID + this.acts.length;
+  }
+
+  /** Returns a new key, which the next request must use. */
+  nameKey(): Key {
+    return toKey(`k${this.acts.length}p`);
+  }
+
   /** Returns the write that this event ends, if any. */
   addEvent(event: RareEvent): EndedWrite | undefined {
     if (event.kind === 'requested' && event.operation.kind !== 'read')
@@ -104,7 +119,7 @@ export class Prober {
     return write;
   }
 
-  write(at: number, host = this.lastWrite?.host ?? 0, key = toKey(`k${this.acts.length}p`)): void {
+  write(at: number, host = this.lastWrite?.host ?? 0, key = this.nameKey()): void {
     this.#send(
       at,
       host,
@@ -114,11 +129,8 @@ export class Prober {
 
   /** Writes a key for each kind of change that the workload makes, and returns them. */
   writeChangeable(at: number): Key[] {
-    const { deletes, singleWriter, once = NEVER } = this.#plan;
-    const overwrites = once.numerator < once.denominator && !singleWriter;
-    const keys = [...(overwrites ? ['p'] : []), ...(deletes ? ['d'] : [])].map((ending) =>
-      toKey(`k${FIRST_PROBE_ID + this.acts.length}${ending}`),
-    );
+    if (!this.mayOverwrite) return [];
+    const keys = [this.nameKey(), ...(this.#plan.deletes ? [toKey(`k${this.nextRequest}d`)] : [])];
     for (const key of keys) this.write(at, undefined, key);
     return keys;
   }
@@ -169,15 +181,14 @@ export class Prober {
   }
 
   #send(at: number, host: number, operation: Operation): void {
-    const index = this.acts.length;
-    if (index >= this.#maxProbes || this.#targets.length === 0) return;
+    if (this.acts.length >= this.#maxProbes || this.#targets.length === 0) return;
     // A host behind a proxy is reached through that.
     const by = this.#targets.includes(host) ? host : this.#dice.pick(this.#targets);
     this.acts.push({
       kind: 'request',
       at,
       number: this.#nextNumber,
-      request: FIRST_PROBE_ID + index,
+      request: this.nextRequest,
       operation,
       expected: writtenValue(operation),
       by,
