@@ -35,8 +35,8 @@ interface Outage {
 
 /** The extra client acts in steps, of which a failover time has so many. */
 const STEPS_PER_FAILOVER = 8;
-/** An absent host gets so many writes at once, so that its log outgrows the others. */
-const DIVERGING_WRITES = 4;
+/** With so many writes at once, some wait in a queue of the leader, and the log of an absent host outgrows the others. */
+const CONCURRENT_WRITES = 4;
 const READS_PER_FAULT = 16;
 /** Some stores rename a file at each write, and a start can be costly. */
 const RESTARTS_PER_AMBUSH = 8;
@@ -60,6 +60,8 @@ export class Traps {
   #leaders: LeaderFinder | undefined;
   #tick = -1;
   #oldKeys: Key[] = [];
+  /** New keys that the last victim has missed. A read could repair them, so the first comes when the next host is away. */
+  #missedKeys: readonly Key[] = [];
   #fileSteps: FileSteps = {};
   #outage: Outage = { since: 0, readCount: 0, absent: [], oldKeys: [] };
 
@@ -103,7 +105,11 @@ export class Traps {
         yield* this.#waitUntil(round.at - 3 * this.#stepTicks);
         this.#oldKeys = this.#prober.writeChangeable(this.#tick);
         yield* this.#waitUntil(round.at - 2 * this.#stepTicks);
-        yield* this.#awaitWrite(round.at, () => this.#chooseVictims(round));
+        yield* this.#awaitWrite(
+          round.at,
+          () => this.#chooseVictims(round),
+          round.target === 'one' ? 1 : CONCURRENT_WRITES,
+        );
       }
       if (round.trap === 'chase') yield* this.#chase(round);
       else if (round.trap === 'stagger') yield* this.#stagger(round);
@@ -118,6 +124,11 @@ export class Traps {
     // The first victim without which the others serve falls far behind.
     for (; this.#tick < until - this.#stepTicks; yield)
       if (round.target !== 'all' && this.#hasWritten(this.#outage.since)) this.#flood.playTick(this.#tick);
+    if (round.target !== 'all') {
+      const host = this.#prober.soleWriter ?? this.#turns[0] ?? 0;
+      for (const key of this.#missedKeys) this.#prober.readKey(this.#tick, host, key);
+      this.#missedKeys = this.#writeBatch(host);
+    }
     // The ordinary clients of a silent host are waiting for their timeouts by now.
     for (const host of this.#outage.absent) {
       this.#prober.read(this.#tick, host, 1);
@@ -130,7 +141,7 @@ export class Traps {
   /** Hits each new leader at its first acknowledgement, and brings back the old one at that moment. */
   *#chase(round: Round): Ticks {
     let victim: number | undefined;
-    while (this.#tick < round.until) {
+    for (let count = 0; this.#tick < round.until; count += 1) {
       victim = this.#findLeader(victim);
       const deadline = Math.min(round.until, this.#tick + RECOVERY_FAILOVERS * this.#limits.failoverTicks);
       const end = this.#begin(round, [victim], deadline);
@@ -138,6 +149,8 @@ export class Traps {
       yield* this.#awaitWrite(deadline, () => this.#turns.filter((host) => host !== victim));
       this.#prober.read(this.#tick, victim, 1);
       end(this.#tick);
+      // Sometimes the new leader gets time to overwrite the log of the old one, whose clients still wait.
+      if (count % 3 === 0) yield* this.#waitUntil(this.#tick + 3 * this.#stepTicks);
     }
   }
 
@@ -214,9 +227,16 @@ export class Traps {
       oldKeys: this.#oldKeys,
       absent: round.kind === 'partition' || round.kind === 'pause' ? victims : [],
     };
-    for (const host of this.#outage.absent)
-      for (let count = 0; count < DIVERGING_WRITES; count += 1) this.#prober.write(at, host);
+    for (const host of this.#outage.absent) this.#writeBatch(host);
     return end;
+  }
+
+  #writeBatch(host: number, length = CONCURRENT_WRITES): readonly Key[] {
+    return Array.from({ length }, () => {
+      const key = this.#prober.nameKey();
+      this.#prober.write(this.#tick, host, key);
+      return key;
+    });
   }
 
   #chooseVictims({ target, trap }: Round): readonly number[] {
@@ -239,7 +259,7 @@ export class Traps {
   }
 
   /** Writes at these hosts in turn, until one of them has acknowledged a new write. */
-  *#awaitWrite(deadline: number, listHosts: () => readonly number[]): Ticks {
+  *#awaitWrite(deadline: number, listHosts: () => readonly number[], batchSize = 1): Ticks {
     const [firstTick, since] = [this.#tick, this.#prober.writeCount];
     for (; this.#tick < deadline; yield) {
       const { soleWriter, lastWrite } = this.#prober;
@@ -249,7 +269,7 @@ export class Traps {
       const writers = isRefused ? [soleWriter ?? lastWrite?.host ?? 0] : hosts;
       if (this.#hasWritten(since) && writers.some((host) => host === lastWrite?.host)) return;
       const step = (this.#tick - firstTick) / this.#stepTicks;
-      if (Number.isInteger(step)) this.#prober.write(this.#tick, must(rotate(writers, step)[0], 'a host'));
+      if (Number.isInteger(step)) this.#writeBatch(must(rotate(writers, step)[0], 'a host'), batchSize);
     }
   }
 
