@@ -61,7 +61,9 @@ export async function printStoreGrades(
           ]);
       if (err.isTerminal) return err.showProgress(['', ...formatGrid(createGrid(table), paint)].join('\n'));
       const count = `${table.rows.reduce((sum, { runs }) => sum + runs, 0)} of ${plannedRuns} runs`;
-      if (row.runs === 1) err.lines([`  ${row.title}: ${summarizeRow(table, row).text} (${count})`]);
+      const { text, tone } = summarizeRow(table, row);
+      if (row.runs === 1)
+        err.lines([`  ${row.title}: ${tone === 'warning' ? 'not decided yet' : text} (${count})`]);
       settings.onProgress?.(() => `  ${sanitize(table.name)}: ${count}`);
     },
     onBug: (error) => bugs.push(error),

@@ -80,7 +80,9 @@ export function readNearFinding(file: string, searched: Testcase, warn: (line: s
     isAllowed && hasSameWrites && isListed && `${listHostNames(scenario)}` === `${listHostNames(current)}`;
   if (!canRepeat)
     warn(
-      `${searched.file} ${record.row === undefined ? 'now has other hosts or allows fewer faults' : 'has changed'}, so the faults of the finding are not repeated`,
+      record.row === undefined
+        ? `${searched.file} now has other hosts or allows fewer faults, so the faults of the finding are not repeated`
+        : `${searched.file} has changed its faults, hosts or workload, so the saved faults of earlier findings are not repeated`,
     );
   return { record, scenario: canRepeat ? scenario : undefined, tactics: tactics.output };
 }

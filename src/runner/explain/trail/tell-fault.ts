@@ -2,6 +2,7 @@ import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
 import { groupBy } from '../../../check/collections.ts';
 import { type DroppedFile, formatDroppedFile, formatLossCause } from '../../../sim/trace/disk-event.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
+import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../../run/create-wording.ts';
 import { formatPeriod, type Period } from './periods.ts';
 import type { Sighting, WatchedRun } from './sighting.ts';
@@ -21,7 +22,8 @@ export function tellFault(
 ): RankedStep {
   const wording = createWording(run.scenario);
   const { condition, hosts, from, to } = period;
-  const until = to === undefined || condition === 'leading' ? '' : ` until ${wording.time(to.tick)}`;
+  const until =
+    to === undefined || to === from || condition === 'leading' ? '' : ` until ${wording.time(to.tick)}`;
   const losses = condition === 'crashed' ? `; ${describeLosses(run, period, dropped)}` : '';
   // After these, there is nothing left to look into.
   const tick = condition === 'crashed' || condition === 'stopped' ? Math.max(0, from.tick - 1) : from.tick;
@@ -35,12 +37,24 @@ export function tellFault(
 
 /** Lists the files that have held the value first. Hosts that lose the same share one list. */
 function describeLosses(
-  { disks = [], scenario }: WatchedRun,
-  { hosts, from }: Period,
+  { disks = [], events, scenario }: WatchedRun,
+  { hosts, from, to }: Period,
   dropped: readonly Sighting[],
 ): string {
   const { names } = createWording(scenario);
+  // A host that has lost its disk starts with a new node ID.
+  const hasNewDisk = (host: number): boolean => {
+    const nodes = events.flatMap((event) =>
+      event.kind === 'host-started' &&
+      event.tick <= (to?.tick ?? 0) &&
+      hostNumber(event.node, scenario.hosts.length) === host
+        ? event.node
+        : [],
+    );
+    return (nodes.at(-2) ?? host) !== (nodes.at(-1) ?? host);
+  };
   const describe = (host: number): string => {
+    if (to && hasNewDisk(host)) return 'the whole disk';
     const failure = disks.find(
       (event) => event.kind === 'power-failure' && event.host === host && event.tick === from.tick,
     );

@@ -8,6 +8,8 @@ import { failsStore, listCauses, summarizeCause } from './causes.ts';
 import { nameFailure } from './grid.ts';
 import type { StoreTable } from './report.ts';
 
+const MAX_NAMED_ROWS = 4;
+
 export const LEGEND =
   'A star marks what the scenario promises. "Yes" means that no failure was seen in so many runs and writes. "Serves" compares the successes during the fault with those without it. Times are simulated.';
 
@@ -45,7 +47,7 @@ export function listTableNotes({ rows, unreached, remarks, neverServed }: StoreT
       (alike) => {
         const titles = [...new Set(alike.map(({ title }) => title))];
         const [reason, other] = new Set(alike.map((one) => one.reason));
-        return `? ${titles.length > 2 ? `${titles.length} rows` : joinWithAnd(titles)}: ${other ? 'for example, ' : ''}${reason}`;
+        return `? ${titles.length > MAX_NAMED_ROWS ? `${titles.length} rows` : titles.join('; ')}: ${other ? 'for example, ' : ''}${reason}`;
       },
     ),
     ...unreached.map((goal) => `? no run reached ${goal}`),

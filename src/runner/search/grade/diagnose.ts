@@ -27,6 +27,8 @@ const SUMMARIES = {
   'lost-disk': 'acknowledged writes do not survive the loss of a disk',
   lost: 'an acknowledged write is lost',
   register: 'a read does not return the latest value of its key',
+  'clock-read': 'a wrong clock makes reads stale',
+  'lost-disk-read': 'reads are stale after the loss of a disk',
   convergence: 'the hosts end up with different values, and nothing repairs that',
 };
 
@@ -55,9 +57,12 @@ export function diagnose({ checker, key, run }: RecordedFailure): Diagnosis {
   const { witness } = row;
   const faults = listFaultPeriods(events, (node) => hostNumber(node, scenario.hosts.length));
   const isLoss = checker === 'acknowledged-writes';
-  const id = isLoss
-    ? nameLoss(run, witness, faults)
-    : (['register', 'convergence'] as const).find((name) => name === checker);
+  const harm = findSoleHarm(run, faults);
+  const otherIds: Readonly<Record<string, CauseId>> = {
+    register: harm ? `${harm}-read` : 'register',
+    convergence: 'convergence',
+  };
+  const id = isLoss ? (harm ?? nameLoss(run, witness, faults)) : otherIds[checker];
   const story = isOfCluster(scenario, row) && !witness.isOfBaseline ? tellCluster(run, checker, witness) : [];
   const strong = story.filter(({ weight }) => weight === 'strong');
   // The text of a lost write already has its last read.
@@ -65,14 +70,25 @@ export function diagnose({ checker, key, run }: RecordedFailure): Diagnosis {
   return {
     id: id ?? shortenKey(key),
     summary: id ? SUMMARIES[id] : witness.kind,
-    // The trail tells a lost disk as a power failure, although no sync would have helped.
-    steps: (id === 'lost-disk' ? [] : steps).slice(-MAX_STEPS).map(({ tick, text }) => `${tick} ms: ${text}`),
+    steps: steps.slice(-MAX_STEPS).map(({ tick, text }) => `${tick} ms: ${text}`),
     errors: witness.cause?.length || id === 'memory' ? [] : quoteErrors(run, witness, faults),
   };
 }
 
+/** These faults break stores that survive all others, so their failures are causes of their own. */
+function findSoleHarm(
+  { scenario: { acts } }: Observation,
+  faults: readonly FaultPeriod[],
+): 'clock' | 'lost-disk' | undefined {
+  const harms = faults.filter((fault) => fault.kind !== 'link' || fault.cause.name !== 'latency');
+  if (harms.length > 0 && harms.every(({ kind }) => kind === 'clock')) return 'clock';
+  const restarts = acts.filter((act) => act.kind === 'restart');
+  if (restarts.length > 0 && restarts.every(({ disk }) => disk.kind === 'lost')) return 'lost-disk';
+  return undefined;
+}
+
 function nameLoss(run: Observation, witness: TraceWitness, faults: readonly FaultPeriod[]): CauseId {
-  const { baseline, roundLimits, acts } = run.scenario;
+  const { baseline, roundLimits } = run.scenario;
   const writeTick = witness.events[0]?.tick ?? Infinity;
   const stops = faults.filter(({ kind }) => kind === 'down' || kind === 'stopped');
   const areAllDown = (tick: number): boolean | undefined =>
@@ -84,10 +100,6 @@ function nameLoss(run: Observation, witness: TraceWitness, faults: readonly Faul
     stops.some(({ from }) => from.tick >= writeTick && areAllDown(from.tick))
   )
     return 'memory';
-  const harms = faults.filter((fault) => fault.kind !== 'link' || fault.cause.name !== 'latency');
-  if (harms.length > 0 && harms.every(({ kind }) => kind === 'clock')) return 'clock';
-  const restarts = acts.filter((act) => act.kind === 'restart');
-  if (restarts.length > 0 && restarts.every(({ disk }) => disk.kind === 'lost')) return 'lost-disk';
   const id = LOSSES[findKindOfLoss(run, witness)[0]] ?? 'lost';
   const wasFull = faults.some(
     ({ cause, from, to }) =>

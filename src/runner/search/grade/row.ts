@@ -78,7 +78,7 @@ export class Row {
   get needsRun(): boolean {
     const { minRuns = 1, isPromised } = this.situation;
     if ((this.#calm ?? this).hasFailed) return this.runs.length === 0;
-    if (this.runs.length < minRuns && !this.hasFailed) return true;
+    if (this.runs.length < minRuns) return true;
     return (
       this.runs.length < MAX_RUNS[isPromised && !this.hasFailed ? 'promised' : 'other'] &&
       !this.#hasUndecidedRun &&
@@ -203,8 +203,7 @@ export class Row {
     const { plan, choice, minRuns = 1 } = situation;
     if (plan && choice?.kinds.includes('full') && this.runs.every(({ refusedWrites }) => refusedWrites === 0))
       return 'no full disk has refused a write; a larger workload.valueSize uses up reserved space';
-    if (this.runs.length < minRuns && !this.hasFailed)
-      return `only ${this.runs.length} of ${minRuns} hosts were hit`;
+    if (this.runs.length < minRuns) return `only ${this.runs.length} of ${minRuns} hosts were hit`;
     return writesReadBack < MIN_WRITES
       ? `only ${formatCount(writesReadBack, 'acknowledged write')} could be read back`
       : undefined;

@@ -266,7 +266,7 @@ test('rounds that have failed are not recommended', async (t) => {
 
 test('a row runs until it has hit every host and has 20 writes, also with one seed', async (t) => {
   const { row } = await grade(
-    { kill: { tested: { ...TESTED, writesReadBack: 6 } }, lost: STALE },
+    { kill: { tested: { ...TESTED, writesReadBack: 6 } }, lost: LOST },
     { options: { seedCount: 1 } },
   );
   t.like(row, {
