@@ -207,6 +207,9 @@ export class Traps {
     for (; hasBlocks && this.#tick < lastTick && this.fileWork.fittingWrites > 0; yield)
       flood.playTick(this.#tick, Math.ceil(this.fileWork.fittingWrites / 2));
     yield* this.#hit(round, this.#chooseVictims(round), round.until);
+    // The next record is joined to the broken one, so it must have a key that is never overwritten.
+    this.#prober.write(this.#tick);
+    yield* this.#waitUntil(this.#tick + (this.#stepTicks >> 1));
   }
 
   /** Returns a function that ends the fault sooner. */
