@@ -108,11 +108,8 @@ function findIdleDelay(file: ScenarioFile, entry: FaultEntry): Refusal | undefin
       problem: `${entry.entryKind} does not affect the hosts of the workload`,
       allowed: 'the hosts of a service',
     };
-  if (entry.entryKind === 'withhold') return undefined;
-  if ((entry.most ?? Infinity) < entry.for)
-    return { problem: 'most is less than for', allowed: `at least ${entry.for}` };
-  return entry.place && !plans.some(({ process }) => process && isTraced(process))
-    ? { problem: 'only a service with a command has places', allowed: 'preempt without place' }
+  return entry.entryKind === 'preempt' && (entry.most ?? Infinity) < entry.for
+    ? { problem: 'most is less than for', allowed: `at least ${entry.for}` }
     : undefined;
 }
 

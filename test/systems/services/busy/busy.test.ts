@@ -151,8 +151,5 @@ test('a place at which nothing stalls gets a warning', async (t) => {
 
 test('a delay that could have no effect is refused', async (t) => {
   const run = (fault) => runBusy(t, '', { fault: `{ at: 10, for: 5, ${fault} }` });
-  await t.throwsAsync(run('preempt: db1, place: between read and write'), {
-    message: /only a service with a command/,
-  });
   await t.throwsAsync(run('withhold: n4'), { message: /does not affect the hosts of the workload/ });
 });
