@@ -117,6 +117,7 @@ export function summarizeRow({ failures, error }: StoreTable, row: TableRow | un
       tone: 'bad',
       failures: own.map(({ number }) => number),
     };
+  if (cells.every(({ verdict }) => verdict === 'unchecked')) return NOTHING;
   return cells.some(({ verdict }) => verdict === 'undecided')
     ? UNDECIDED
     : { text: 'yes', tone: 'good', runs: row.runs };

@@ -5,6 +5,7 @@ import { Budget } from '../../../../src/base/os/budget.ts';
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
 import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { describeAdvice } from '../../../../src/runner/report/grade/advice.ts';
+import { summarizeRow } from '../../../../src/runner/report/grade/grid.ts';
 import { createGradeReport } from '../../../../src/runner/report/grade/report.ts';
 import { formatGradeReport } from '../../../../src/runner/report/grade/terminal.ts';
 import { formatGradeCsv, formatGradeMarkdown } from '../../../../src/runner/report/grade/text-files.ts';
@@ -383,5 +384,13 @@ test('the notes name a missing failover, both ends of a long cause, and the firs
   t.regex(
     formatGradeReport(report, '', PLAIN).join('\n'),
     /has no failover.*a host loses power \(2\)\n.*first; .{200,400}fatal\n/s,
+  );
+});
+
+test('a row in which nothing was checked is not summed up as yes', async (t) => {
+  const table = await grade({ busy: { passed: [] } });
+  t.deepEqual(
+    [table.row.busy, table.row.kill].map((row) => summarizeRow(table, row).text),
+    ['–', 'yes'],
   );
 });
