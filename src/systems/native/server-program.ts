@@ -223,3 +223,8 @@ export interface ServerOptions extends CommandOptions {
 }
 
 export type StartServer = (options: ServerOptions) => ServerProgram;
+
+/** The kernel keeps bytes in strings, one in each character. */
+export function toText(bytes: Uint8Array): string {
+  return (Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes)).toString('latin1');
+}
