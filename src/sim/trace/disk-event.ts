@@ -68,7 +68,7 @@ export interface DiskObserver {
   readonly followsChanges: boolean;
   /** Whether it hears of a write through a mapping twice: soon after it, and when the disk model finds it. */
   readonly readsMappings?: boolean;
-  /** Called when a full disk refuses all or part of a write. */
+  /** Called when a full disk refuses all or part of a write, and when a sync fails. */
   readonly onRefusal?: (() => void) | undefined;
 }
 

@@ -36,7 +36,7 @@ export interface RunGrade {
   readonly models: readonly string[];
   readonly tested: Coverage | undefined;
   readonly caveats?: readonly Caveat[] | undefined;
-  /** How many writes to files a full disk has refused. */
+  /** How many writes a full disk has refused, or how many syncs have failed. */
   readonly refusedWrites?: number;
   /** Whether no key was read back from two servers, as when a client always goes to the leader. */
   readonly hasOneOpinion?: boolean;

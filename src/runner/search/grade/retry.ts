@@ -6,7 +6,7 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { type NearFinding, planNearTrial } from '../explore/near.ts';
 import { findColumn } from './checks.ts';
 import type { Grader, GradingOptions, RowTask } from './grade-store.ts';
-import { PRECONDITIONS, type RowFailure } from './row.ts';
+import { findDiskGap, PRECONDITIONS, type RowFailure } from './row.ts';
 import type { Diagnosis, RunFailure } from './run-failure.ts';
 import { listSituations, planRun } from './situations.ts';
 
@@ -95,7 +95,7 @@ export async function runRetry(
         return;
       const open = [...(grade.failed ?? []), ...grade.idle, ...Object.keys(grade.reasons)];
       const isDecided = ![earlier.checker, ...PRECONDITIONS].some((checker) => open.includes(checker));
-      const hadFault = grade.refusedWrites !== 0 || !row?.choice?.kinds.includes('full');
+      const hadFault = row === undefined || findDiskGap(row, [grade]) === undefined;
       if (grade.tested?.writesReadBack && isDecided && hadFault) retry.cleanRuns += 1;
     }
 }

@@ -200,14 +200,24 @@ export class Row {
     if (name !== undefined) return `the action ${name} has not succeeded: ${reason}`;
     if (this.#calm && Object.keys({ ...faults, ...actions }).length === 0) return 'no fault took effect';
     if (this.#wasIdle && this.#scenario.roundLimits?.busy?.hasBursts) return 'no burst took effect';
-    const { plan, choice, minRuns = 1 } = situation;
-    if (plan && choice?.kinds.includes('full') && this.runs.every(({ refusedWrites }) => refusedWrites === 0))
-      return 'no full disk has refused a write; a larger workload.valueSize uses up reserved space';
+    const diskGap = findDiskGap(situation, this.runs);
+    if (diskGap !== undefined) return diskGap;
+    const { minRuns = 1 } = situation;
     if (this.runs.length < minRuns) return `only ${this.runs.length} of ${minRuns} hosts were hit`;
     return writesReadBack < MIN_WRITES
       ? `only ${formatCount(writesReadBack, 'acknowledged write')} could be read back`
       : undefined;
   }
+}
+
+/** A fault of the disk tests nothing unless the store has met its error. */
+export function findDiskGap({ plan, choice }: Situation, runs: readonly RunGrade[]): string | undefined {
+  if (!plan || runs.some(({ refusedWrites }) => refusedWrites !== 0)) return undefined;
+  if (choice?.kinds.includes('full'))
+    return 'no full disk has refused a write; a larger workload.valueSize uses up reserved space';
+  return choice?.kinds.includes('eio')
+    ? 'no sync has failed; make the store sync its writes, or remove eio from swarm.faults'
+    : undefined;
 }
 
 export type FailureMark = Pick<RowFailure, 'checker' | 'key' | 'breaksPromise' | 'isAccepted'>;

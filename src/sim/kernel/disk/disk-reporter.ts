@@ -40,6 +40,10 @@ export class DiskReporter<C extends Change> {
     if (changes.length > 0) this.#record({ kind, changes });
   }
 
+  reportFailedSync(): void {
+    this.#observer.onRefusal?.();
+  }
+
   /** @param causes has each change that is not durable, in order */
   reportPowerFailure(causes: ReadonlyMap<C, LossCause | undefined>, survivors: readonly Survivor<C>[]): void {
     const unsynced = [...causes.keys()];

@@ -114,6 +114,18 @@ const VERDICTS = [
     'undecided',
   ],
   [
+    'no sync fails in a promised row of eio',
+    { eio: { refusedWrites: 0 } },
+    { swarm: 'faults: [eio]' },
+    'undecided',
+  ],
+  [
+    'a sync fails in a promised row of eio',
+    { eio: { refusedWrites: 1 } },
+    { swarm: 'faults: [eio]' },
+    'passed',
+  ],
+  [
     'full disks lose writes at a promised restart',
     { 'full-all': LOST },
     { swarm: 'faults: [full, crash]' },

@@ -80,6 +80,15 @@ for (const [row, title, wrong, right] of TRAPS)
     t.deepEqual([passed.failures, passed.grade.refusedWrites > 0], [[], row === 'full-all']);
   });
 
+test('the row of eio counts failed syncs only for a store that syncs', async (t) => {
+  const countFailed = async (env) => {
+    const text = formatStoreScenario({ env, rest: 'swarm: { rounds: 2, failover: 300, faults: [eio] }' });
+    return (await runRow(t, 'eio', text, LOG_STORE)).grade.refusedWrites;
+  };
+  t.true((await countFailed('SYNC: on')) > 0);
+  t.is(await countFailed(''), 0);
+});
+
 test('the writes that followers refuse go to the leader, whose reads alone show no agreement', async (t) => {
   const store = LOG_STORE.replace(
     'if (value ===',
