@@ -21,10 +21,8 @@ trap 'rm -rf "$temporary"' EXIT
 $cc $flags -I "$sources/$processor" -fPIC -ffreestanding -fno-stack-protector -fcf-protection=none -fno-asynchronous-unwind-tables \
   -nostdlib -shared -Wl,--hash-style=both,--build-id=none,-soname=linux-vdso.so.1 -L "$sources/$processor" -T "$sources/vdso/layout.lds" \
   -o "$temporary/vdso.so" "$sources/vdso/clock.c"
-$cc $flags -I "$sources/$processor" -fPIC -fno-stack-protector -nostdlib -shared -s -Wl,--build-id=none \
-  -o "$temporary/random_device.so" "$sources/preload/random_device.c"
 $compiler -I "$sources/$processor" -static "$@" -T "$sources/data_start.lds" \
-  -DRANDOM_DEVICE="\"$temporary/random_device.so\"" -DVDSO="\"$temporary/vdso.so\"" -o "$temporary/pace" \
+  -DVDSO="\"$temporary/vdso.so\"" -o "$temporary/pace" \
   "$sources"/*.c "$sources"/fs/*.c "$sources"/snapshot/*.c "$sources/$processor"/*.c
 # Replace the file instead of writing into it, since the old tracer may still be running.
 mv "$temporary/pace" "$out"

@@ -1,7 +1,7 @@
-import { spawnSync } from 'node:child_process';
-import { copyFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { needs, TRACER } from '../../needs.ts';
+import { needs, succeeds, TRACER } from '../../needs.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { createFiles, runIn } from './files/run-command.ts';
 
@@ -27,19 +27,40 @@ needs(TRACER, 'java').test('the JVM compiles in the foreground', async (t) => {
   t.notRegex(lines.join(), /Threshold/);
 });
 
-needs(TRACER, 'cc').test('a MongoDB with no shared libstdc++ warns without cpuid_fault', (t) => {
-  const scenario = { services: { db: { command: './mongod 9' } }, clients: { user: { command: 'sleep 1' } } };
-  const cwd = createFiles(t, { 'run.json': JSON.stringify(scenario) });
-  copyFileSync('/bin/sleep', join(cwd, 'mongod'));
-  spawnSync(
-    'cc',
-    ['-o', 'machine', join(repositoryRoot, 'test/systems/native/tracer/programs/without-cpuid-fault.c')],
-    { cwd },
-  );
-  const { stdout, stderr } = spawnSync('./machine', [join(repositoryRoot, 'Application'), 'run.json'], {
-    cwd,
-  });
-  const output = `${stdout}${stderr}`.replaceAll(/\s+/g, ' ');
-  t.regex(output, /db1 draws random numbers from the processor, so a seed may not repeat.* cpuid_fault/);
-  t.notRegex(output, /user1 draws/);
-});
+const DRAW = `#include <cstdio>
+#include <random>
+int main(int, char **words) {
+  std::random_device device;
+  printf("%s drew %u,%u;\\n", words[0], device(), device());
+}`;
+
+const BUILD = `cc -o machine "$0" && g++ -fPIC -c draw.cc && g++ -o shared draw.o
+g++ -static-libstdc++ -o static draw.o && strip -o stripped static
+g++ -shared -static-libstdc++ -Wl,--exclude-libs,ALL -o draw.so draw.o && cc -o library ./draw.so`;
+
+needs(TRACER, succeeds('g++ --version && test $(uname -m) = x86_64', 'g++ on x86-64')).test(
+  'without cpuid_fault, std::random_device follows the seed, or the run warns',
+  (t) => {
+    const clients = {
+      seeded: { command: "sh -c './shared && ./static && ./library'" },
+      stripped: { command: "sh -c './stripped > /dev/null'" },
+    };
+    const scenario = { services: { db: { command: 'sleep 9' } }, clients };
+    const cwd = createFiles(t, { 'run.json': JSON.stringify(scenario), 'draw.cc': DRAW });
+    const machine = join(repositoryRoot, 'test/systems/native/tracer/programs/without-cpuid-fault.c');
+    execFileSync('sh', ['-ec', BUILD, machine], { cwd });
+    const draw = (seed: string): string[] => {
+      const command = [join(repositoryRoot, 'Application'), 'run', 'run.json', '--trace', '--seed', seed];
+      const { stdout, stderr } = spawnSync('./machine', command, { cwd });
+      const output = `${stdout}${stderr}`.replaceAll(/\s+/g, ' ');
+      t.regex(output, /stripped1 draws random numbers from the processor, so a seed may not.* cpuid_fault/);
+      t.notRegex(output, /(seeded|db)1 draws/);
+      const trace = readFileSync(join(cwd, 'out/run', seed, 'trace.ndjson'), 'utf8');
+      return [...new Set(trace.match(/\w+ drew \d+,\d+;/g))];
+    };
+    const first = draw('1');
+    t.is(first.length, 3);
+    t.deepEqual(draw('1'), first);
+    t.is(new Set([...first, ...draw('2')]).size, 6);
+  },
+);

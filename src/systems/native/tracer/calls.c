@@ -336,6 +336,17 @@ static void add_flag_rule(uint32_t call, int argument, uint32_t mask, uint32_t v
   emit(BPF_RET | BPF_K, SECCOMP_RET_ALLOW, 0, 0);
 }
 
+/** Intercepts the mmap(2) with which a dynamic loader maps the code of a library. Other calls go on to the next rule. */
+static void add_library_rule(void) {
+  const uint8_t instructions_below = 6;
+  emit(BPF_JMP | BPF_JEQ | BPF_K, SYS_mmap, 0, instructions_below);
+  emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[3]), 0, 0);
+  emit(BPF_JMP | BPF_JSET | BPF_K, MAP_SHARED | MAP_ANONYMOUS, instructions_below - 3, 0);
+  emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[2]), 0, 0);
+  return_if_equal(PROT_READ | PROT_EXEC, SECCOMP_RET_TRACE);
+  emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr), 0, 0);
+}
+
 /**
  * Allows the epoll_pwait(2) with a timeout of 0 that Go makes before each real wait. It cannot block, and Go reads the clock
  * between two of them, so time passes. A C library is told apart by the size of the signal mask, which Go does not set.
@@ -377,6 +388,7 @@ void install_filter(void) {
   emit(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS, 0, 0);
   // A shell may have made a server's standard output a file on its disk, or its standard error.
   if (!has_network()) add_output_rule();
+  if (!is_processor_randomness_hidden()) add_library_rule();
   if (has_network()) add_flag_rule(SYS_mmap, 3, MAP_SHARED | MAP_ANONYMOUS, MAP_SHARED);
   if (has_network()) add_flag_rule(SYS_mprotect, 2, PROT_WRITE | PROT_EXEC, PROT_WRITE);
   if (has_network()) add_go_poll_rule();

@@ -15,14 +15,11 @@
 #include <unistd.h>
 
 #include "call_instruction.h"
+#include "random_device.h"
 
 /** Embeds the shared object built from vdso/, which is linked to run at VDSO_ADDRESS. */
 __asm__(".section .rodata\n.balign 4096\n.globl vdso_start, vdso_end\nvdso_start: .incbin \"" VDSO "\"\nvdso_end: .byte 0\n.text");
 extern const char vdso_start[], vdso_end[];
-
-/** Embeds the shared object built from preload/, which runtimes.c hands to a program. */
-__asm__(".section .rodata\n.globl random_device_start, random_device_end\n"
-        "random_device_start: .incbin \"" RANDOM_DEVICE "\"\nrandom_device_end: .byte 0\n.text");
 
 /** A memory file with the shared clock in its first page, followed by the vDSO. */
 static int clock_fd;
@@ -111,6 +108,7 @@ void prepare_program(struct thread *thread) {
   for (uint64_t address = find_auxv(thread); address != 0; address += sizeof entry) {
     if (!read_memory(thread->tid, address, &entry, sizeof entry) || entry.a_type == AT_NULL) return;
     if (entry.a_type == AT_RANDOM) fill_randomly(thread, entry.a_un.a_val, 16);
+    if (entry.a_type == AT_ENTRY && !is_processor_randomness_hidden()) seed_executable(thread, entry.a_un.a_val);
     if (entry.a_type == AT_EXECFN) hide_real_name(thread->tid, entry.a_un.a_val);
     Elf64_auxv_t shown = { entry.a_type, { hide_features(entry.a_type, entry.a_un.a_val) } };
     // Without a vDSO the program falls back to system calls, which are slower but return the same time.

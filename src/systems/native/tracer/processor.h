@@ -63,6 +63,8 @@ bool emulate_instruction(struct thread *thread);
 uint64_t hide_features(uint64_t type, uint64_t value);
 /** Whether programs believe that the processor has no instruction for random numbers. */
 bool is_processor_randomness_hidden(void);
+/** Overwrites a function with one that returns four bytes from getrandom(2). Needed only where that instruction is not hidden. */
+void plant_random_function(pid_t tid, uint64_t address);
 /** Whether an instruction changes memory atomically, as the one that unlocks a mutex does. */
 bool is_atomic_instruction(pid_t tid, uint64_t address);
 /** Does the work of the thread's next instruction if single-stepping would change its effect. Returns whether it did. */

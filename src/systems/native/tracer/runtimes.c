@@ -24,10 +24,8 @@ static const struct runtime {
   const char *search_path, *first_path;
   /** The end of an option with which it could not read the hook. */
   const char *sandbox_option;
-  /** Whether it draws random numbers from the processor, and has no option against that. */
-  bool uses_processor_randomness;
 } runtimes[] = {
-  { "node", "/run/orrery.cjs", { "--no-concurrent-recompilation", "--require=/run/orrery.cjs" }, NULL, NULL, "-permission", false },
+  { "node", "/run/orrery.cjs", { "--no-concurrent-recompilation", "--require=/run/orrery.cjs" }, NULL, NULL, "-permission" },
   // The JVM raises its thresholds while its compilers are busy, which they never are with -Xbatch. These are 20 times the
   // defaults. Java 8 lacks CompileThresholdScaling.
   { .name = "java", .hook = "/run/orrery-restarts",
@@ -36,21 +34,25 @@ static const struct runtime {
   { .name = "java", .options = { "-Xbatch" } },
   { .name = "ruby", .hook = "/run/origins.rb", .options = { "-r/run/origins.rb" } },
   { .name = "python", .hook = "/run/sitecustomize.py", .search_path = "PYTHONPATH=", .first_path = "/run" },
-  { .name = "mongod", .search_path = "LD_PRELOAD=", .first_path = "/run/random_device.so", .uses_processor_randomness = true },
 };
 
-bool has_text_in_executable(const struct thread *thread, const char *text) {
-  char executable[64];
-  sprintf(executable, "/proc/%d/exe", thread->tid);
-  const int fd = open(executable, O_RDONLY | O_CLOEXEC);
-  if (fd < 0) return false;
+/** Maps a file that the thread has open, or its executable for NO_FD. The result is empty if that fails. */
+struct iovec map_program_file(const struct thread *thread, int program_fd) {
+  char path[64];
+  sprintf(path, program_fd == NO_FD ? "/proc/%d/exe" : "/proc/%d/fd/%d", thread->tid, program_fd);
+  const int fd = open(path, O_RDONLY | O_CLOEXEC);
+  if (fd < 0) return (struct iovec){ 0 };
   struct stat status;
   const size_t size = fstat(fd, &status) == 0 ? (size_t)status.st_size : 0;
   void *bytes = mmap(NULL, size, PROT_READ, MAP_PRIVATE, fd, 0);
   close(fd);
-  if (bytes == MAP_FAILED) return false;
-  const bool is_found = memmem(bytes, size, text, strlen(text)) != NULL;
-  munmap(bytes, size);
+  return bytes == MAP_FAILED ? (struct iovec){ 0 } : (struct iovec){ bytes, size };
+}
+
+bool has_text_in_executable(const struct thread *thread, const char *text) {
+  const struct iovec file = map_program_file(thread, NO_FD);
+  const bool is_found = file.iov_base != NULL && memmem(file.iov_base, file.iov_len, text, strlen(text)) != NULL;
+  munmap(file.iov_base, file.iov_len);
   return is_found;
 }
 
@@ -60,20 +62,6 @@ bool has_text_in_executable(const struct thread *thread, const char *text) {
  */
 static bool is_nodejs(const struct thread *thread) {
   return has_text_in_executable(thread, "_ZN4node5StartEiPPc") || has_text_in_executable(thread, "NODE_PENDING_DEPRECATION");
-}
-
-/** Puts preload/random_device.c on the host. Returns false if the program cannot use it, as with a static libstdc++. */
-static bool install_random_device(const struct thread *thread, const char *library) {
-  extern const char random_device_start[], random_device_end[];
-  char path[PATH_MAX];
-  if (!has_text_in_executable(thread, "libstdc++.so") || !join_path(path, host_folder, library)) return false;
-  const int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0755);
-  if (fd >= 0) {
-    const ssize_t size = random_device_end - random_device_start;
-    if (write(fd, random_device_start, (size_t)size) != size) unlink(path);
-    close(fd);
-  }
-  return access(path, X_OK) == 0;
 }
 
 static const struct runtime *find_runtime(const struct thread *thread) {
@@ -168,13 +156,7 @@ static void copy_environment(struct stack *stack, const struct runtime *runtime)
 void configure_runtime(struct thread *thread) {
   const struct runtime *runtime = find_runtime(thread);
   struct registers registers;
-  if (runtime == NULL || (runtime->uses_processor_randomness && is_processor_randomness_hidden())) return;
-  if (runtime->uses_processor_randomness && !install_random_device(thread, runtime->first_path)) {
-    add_notice("warning", 0, "draws random numbers from the processor, so a seed may not repeat its run; "
-                             "use a machine that has cpuid_fault in /proc/cpuinfo");
-    return;
-  }
-  if (!read_registers(thread->tid, &registers)) return;
+  if (runtime == NULL || !read_registers(thread->tid, &registers)) return;
   struct stack stack = { .tid = thread->tid, .next_word = registers.stack_pointer, .top = registers.stack_pointer };
   copy_arguments(&stack, runtime);
   copy_environment(&stack, runtime);

@@ -2,4 +2,5 @@
 #include "tracer.h"
 
 void configure_runtime(struct thread *thread);
+struct iovec map_program_file(const struct thread *thread, int program_fd);
 bool has_text_in_executable(const struct thread *thread, const char *text);

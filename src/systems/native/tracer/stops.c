@@ -15,6 +15,7 @@
 #include "fs/watch.h"
 #include "origins.h"
 #include "preemption.h"
+#include "random_device.h"
 #include "shortages.h"
 #include "signals.h"
 #include "spins.h"
@@ -70,6 +71,7 @@ static enum action handle_call_entry(struct thread *thread) {
   record_handled_call(thread->call.number);
   // A clone only stops so that its failure is seen, and takes no virtual time.
   if (is_clone(thread->call.number)) return STOP_AFTER_CALL;
+  if (is_library_mapping(thread)) return is_processor_randomness_hidden() ? CONTINUE : STOP_AFTER_CALL;
   if (is_protection_call(thread)) return find_handler(thread->call.number)(thread);
   if (notice_flag_change(thread)) return CONTINUE;
   if (is_hook_call(thread)) return answer_hook(thread);
@@ -99,6 +101,7 @@ static enum action handle_call_return(struct thread *thread, bool was_interrupte
   int64_t result = registers.result;
   uint64_t number = thread->call.number;
   record_handled_call(number);
+  if (is_library_mapping(thread)) return seed_library(thread, result);
   if (take_extra_stop(thread) && !is_restart(result)) return preempt_after_call(thread, CONTINUE);
   if (result == -EAGAIN && is_clone(number)) end_program("shortage", EAGAIN);
   // Programs try how much they can map, and inotify_add_watch(2) has its own meaning for ENOSPC.

@@ -29,6 +29,10 @@ bool is_processor_randomness_hidden(void) {
   return true;
 }
 
+void plant_random_function(pid_t tid, uint64_t address) {
+  (void)tid, (void)address;
+}
+
 void trap_instructions(struct thread *thread) {
   // PR_PAC_SET_ENABLED_KEYS, and the keys IA, IB, DA and DB. No pointer has been signed yet.
   const uint64_t set_enabled_keys = 60, all_keys = 0xf;

@@ -30,6 +30,15 @@ bool is_processor_randomness_hidden(void) {
   return is_cpuid_trapped;
 }
 
+/** 318 is getrandom. The code fills three words. */
+__asm__(".pushsection .rodata\n.balign 8\nrandom_function: endbr64\n push %rax\n mov %rsp, %rdi\n mov $4, %esi\n xor %edx, %edx\n"
+        " mov $318, %eax\n syscall\n pop %rax\n ret\n.popsection");
+
+void plant_random_function(pid_t tid, uint64_t address) {
+  extern const long random_function[3];
+  for (int i = 0; i < 3; i++) ptrace(PTRACE_POKETEXT, tid, address + i * sizeof(long), random_function[i]);
+}
+
 /** Makes the instructions that reveal the real machine fault with SIGSEGV, where the processor can do that. */
 void trap_instructions(struct thread *thread) {
   const int set_cpuid = 0x1012; // ARCH_SET_CPUID in arch_prctl(2)
