@@ -194,6 +194,8 @@ struct call_handlers {
 enum { CALL_TABLE_SIZE = 512 };
 extern const struct call_handlers calls[CALL_TABLE_SIZE + ABSENT_CALL_COUNT];
 before_handler *find_handler(uint64_t number);
+
+/* filter.c */
 void install_filter(void);
 
 /* clock.c */
