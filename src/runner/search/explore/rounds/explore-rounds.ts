@@ -20,7 +20,7 @@ const RUNS_PER_BUSY_RUN = 3;
 /** Of so many first runs, three in four are near an earlier finding. Of the later ones, one in four is. */
 const NEAR_FIRST_RUNS = 100;
 const AIM_COUNTS = [1, 2, 4, 8];
-/** A situation comes more seldom than its label, so a run waits for more of them. */
+/** A situation is two labels in a row at one host. It occurs less often than a single label, so a run aims at more situations. */
 const SITUATION_COUNTS = [0, 8, 24];
 const EFFECT_COUNTS = [1, 2, 3, 6];
 
