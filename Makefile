@@ -63,6 +63,8 @@ soak-lines = $(patsubst testcases/%.yaml,soak-%,$(shell grep -rl '^swarm:' testc
   $(shell sed -n 's/^\(soak-[a-z0-9-]*\):.*/\1/p' Makefile)
 soak-tests = SOAK=1 $(bin)/ava --timeout=$(1) $(patsubst %,dist/test/%.test.js,$(2))
 soaking := Application dist/.tests
+# A line that lacks a program fails, since it would otherwise pass without having run.
+soak-%: export NO_SKIPS = 1
 # Without FIRST_SEED, each soak tries other seeds.
 FIRST_SEED ?= $$(($$(date +%s) % 80000 + 1))
 seed-count = 1000
