@@ -36,13 +36,14 @@ int main(int, char **words) {
 
 const BUILD = `cc -o machine "$0" && g++ -fPIC -c draw.cc && g++ -o shared draw.o
 g++ -static-libstdc++ -o static draw.o && strip -o stripped static
+g++ -o both draw.o $(g++ -print-file-name=libstdc++.a) -Wl,--no-as-needed
 g++ -shared -static-libstdc++ -Wl,--exclude-libs,ALL -o draw.so draw.o && cc -o library ./draw.so`;
 
 needs(TRACER, succeeds('g++ --version && test $(uname -m) = x86_64', 'g++ on x86-64')).test(
   'without cpuid_fault, std::random_device follows the seed, or the run warns',
   (t) => {
     const clients = {
-      seeded: { command: "sh -c './shared && ./static && ./library'" },
+      seeded: { command: "sh -c './shared && ./static && ./both && ./library'" },
       stripped: { command: "sh -c './stripped > /dev/null'" },
     };
     const scenario = { services: { db: { command: 'sleep 9' } }, clients };
@@ -53,14 +54,14 @@ needs(TRACER, succeeds('g++ --version && test $(uname -m) = x86_64', 'g++ on x86
       const command = [join(repositoryRoot, 'Application'), 'run', 'run.json', '--trace', '--seed', seed];
       const { stdout, stderr } = spawnSync('./machine', command, { cwd });
       const output = `${stdout}${stderr}`.replaceAll(/\s+/g, ' ');
-      t.regex(output, /stripped1 draws random numbers from the processor, so a seed may not.* cpuid_fault/);
-      t.notRegex(output, /(seeded|db)1 draws/);
+      t.regex(output, /stripped1 has a stripped copy of libstdc.., so a seed may not.* cpuid_fault/);
+      t.notRegex(output, /(seeded|db)1 has a stripped/);
       const trace = readFileSync(join(cwd, 'out/run', seed, 'trace.ndjson'), 'utf8');
       return [...new Set(trace.match(/\w+ drew \d+,\d+;/g))];
     };
     const first = draw('1');
-    t.is(first.length, 3);
+    t.is(first.length, 4);
     t.deepEqual(draw('1'), first);
-    t.is(new Set([...first, ...draw('2')]).size, 6);
+    t.is(new Set([...first, ...draw('2')]).size, 8);
   },
 );

@@ -153,6 +153,7 @@ void install_filter(void) {
   emit(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS, 0, 0);
   // A shell may have made a server's standard output a file on its disk, or its standard error.
   if (!has_network()) add_output_rule();
+  // On x86-64 this always holds here, since only the first exec shows whether CPUID can be trapped.
   if (!is_processor_randomness_hidden()) add_library_rule();
   if (has_network()) add_flag_rule(SYS_mmap, 3, MAP_SHARED | MAP_ANONYMOUS, MAP_SHARED);
   if (has_network()) add_flag_rule(SYS_mprotect, 2, PROT_WRITE | PROT_EXEC, PROT_WRITE);

@@ -11,6 +11,8 @@
 #include "fs/fs.h"
 #include "runtimes.h"
 
+static const char METHOD_NAME[] = "_ZNSt13random_device9_M_getvalEv";
+
 /** Returns a part of a file, or NULL if a damaged header has pointed outside it. */
 static const void *get_part(struct iovec file, uint64_t offset, uint64_t size) {
   return offset <= file.iov_len && size <= file.iov_len - offset ? (const char *)file.iov_base + offset : NULL;
@@ -35,20 +37,37 @@ static Elf64_Shdr find_section(struct iovec file, const char *name) {
   return get_section(file, index);
 }
 
-/** Saves the search of most large files: those without exceptions, and those that use the shared library. */
-static bool may_contain_libstdcxx(struct iovec file) {
+static bool needs_shared_libstdcxx(struct iovec file) {
   const Elf64_Shdr table = find_section(file, ".dynamic"), names = get_section(file, table.sh_link);
   const Elf64_Dyn *entries = get_part(file, table.sh_offset, table.sh_size);
   for (size_t i = 0; entries != NULL && i < table.sh_size / sizeof *entries; i++)
-    if (entries[i].d_tag == DT_NEEDED && is_text_at(file, names.sh_offset + entries[i].d_un.d_val, "libstdc++.so.6")) return false;
-  return find_section(file, ".gcc_except_table").sh_size > 0;
+    if (entries[i].d_tag == DT_NEEDED && is_text_at(file, names.sh_offset + entries[i].d_un.d_val, "libstdc++.so.6")) return true;
+  return false;
+}
+
+static bool has_bytes(struct iovec file, const char *section_name, const void *bytes, size_t size) {
+  const Elf64_Shdr section = find_section(file, section_name);
+  return memmem((const char *)file.iov_base + section.sh_offset, section.sh_size, bytes, size) != NULL;
+}
+
+/** The section .gnu.hash has the hash of each exported name, except for its lowest bit. */
+static bool may_export_method(struct iovec file) {
+  uint32_t hash = 5381;
+  for (const char *letter = METHOD_NAME; *letter != 0; letter++) hash = hash * 33 + (uint8_t)*letter;
+  return has_bytes(file, ".gnu.hash", (const char *)&hash + 1, sizeof hash - 1);
+}
+
+/** The error message of RDRAND gives away a stripped copy. Its wording depends on the version of GCC. */
+static bool has_stripped_copy(struct iovec file) {
+  const char newer[] = "random_device: rdrand failed", older[] = "random_device::__x86_rdrand(void)";
+  return has_bytes(file, ".rodata", newer, sizeof newer) || has_bytes(file, ".rodata", older, sizeof older);
 }
 
 static const Elf64_Sym *find_method(struct iovec file, const char *table_name) {
   const Elf64_Shdr table = find_section(file, table_name), names = get_section(file, table.sh_link);
   const Elf64_Sym *symbols = get_part(file, table.sh_offset, table.sh_size);
   for (size_t i = 0; symbols != NULL && i < table.sh_size / sizeof *symbols; i++)
-    if (symbols[i].st_size > 0 && is_text_at(file, names.sh_offset + symbols[i].st_name, "_ZNSt13random_device9_M_getvalEv")) return &symbols[i];
+    if (symbols[i].st_size > 0 && is_text_at(file, names.sh_offset + symbols[i].st_name, METHOD_NAME)) return &symbols[i];
   return NULL;
 }
 
@@ -59,15 +78,18 @@ struct distances {
 
 static struct distances locate_method(struct iovec file) {
   const Elf64_Ehdr *header = get_part(file, 0, sizeof *header);
-  if (header == NULL || memcmp(header, ELFMAG, SELFMAG) != 0 || !may_contain_libstdcxx(file)) return (struct distances){ 0 };
+  if (header == NULL || memcmp(header, ELFMAG, SELFMAG) != 0) return (struct distances){ 0 };
+  // A file without exceptions has no copy of libstdc++, which saves the search of most files.
+  if (find_section(file, ".gcc_except_table").sh_size == 0) return (struct distances){ 0 };
+  // A file that also uses the shared library exports any copy of its own. A search of Node's symbols would slow each start.
+  if (needs_shared_libstdcxx(file) && !may_export_method(file)) return (struct distances){ 0 };
   const Elf64_Sym *method = find_method(file, ".dynsym") ?: find_method(file, ".symtab");
-  const Elf64_Shdr section = method != NULL ? get_section(file, method->st_shndx) : find_section(file, ".rodata");
-  if (method != NULL) return (struct distances){ method->st_value - section.sh_addr + section.sh_offset, method->st_value - header->e_entry };
-  const char message[] = "random_device: rdrand failed";
-  if (memmem((const char *)header + section.sh_offset, section.sh_size, message, sizeof message) != NULL)
-    add_notice("warning", 0, "draws random numbers from the processor, so a seed may not repeat its run; "
+  if (method == NULL && has_stripped_copy(file))
+    add_notice("warning", 0, "has a stripped copy of libstdc++, so a seed may not repeat its run if it uses std::random_device; "
                              "do not strip its symbols, or use a machine that has cpuid_fault in /proc/cpuinfo");
-  return (struct distances){ 0 };
+  if (method == NULL) return (struct distances){ 0 };
+  const Elf64_Shdr section = get_section(file, method->st_shndx);
+  return (struct distances){ method->st_value - section.sh_addr + section.sh_offset, method->st_value - header->e_entry };
 }
 
 /** The filter reports a private mapping only if it holds code. Such a call takes no virtual time and no turn. */
