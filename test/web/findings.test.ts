@@ -62,6 +62,7 @@ test('a read of an overwritten value is described with both values', (t) => {
 test('a fork is judged by the checkers, and gets no points', (t) => {
   const { outcome } = opened('read.conf', [{ at: 60, crash: 'n1' }]).playback;
   t.is(outcome.points, undefined);
+  t.regex(outcome.why, /gets no points/);
   t.is(outcome.verdict, 'holds');
   t.true(outcome.rows.length > 0);
 });

@@ -22,6 +22,9 @@ const MAX_KEPT_EVENTS = 1_500_000;
 /** Number of events between calls to `onProgress`. */
 const EVENTS_PER_PROGRESS_REPORT = 65_536;
 
+const UNGRADED_FORK =
+  'A changed run gets no points. Only the checks below decide its verdict, so it can pass although it loses a key.';
+
 /** A finished run, with the data that the player displays and the data needed to explain its failures. */
 export interface PlayedRun {
   readonly scenario: Scenario;
@@ -63,12 +66,8 @@ export function playScenario(
         onProgress(Math.min(1, event.tick / scenario.endTick));
     },
   });
-  return collector.finish({
-    scenario,
-    judged: judge.end(),
-    points: grader?.end(),
-    digest: `${digest}`,
-  });
+  const result = { scenario, judged: judge.end(), points: grader?.end(), digest: `${digest}` };
+  return collector.finish(result, wasEdited && scenario.grading ? UNGRADED_FORK : scenario.why);
 }
 
 /** Converts an existing recording of a simulated or real run for the player. */
@@ -115,10 +114,10 @@ class RunCollector {
     if (this.#events.length <= MAX_KEPT_EVENTS) this.#events.push(event);
   }
 
-  finish({ scenario, judged, points, digest }: Omit<Recording, 'events'>): PlayedRun {
+  finish({ scenario, judged, points, digest }: Omit<Recording, 'events'>, why = scenario.why): PlayedRun {
     // A classic testcase is judged by its points alone, so it shows no checker rows.
     const isClassic = points !== undefined && scenario.expectations.length === 0;
-    const { title, why, source, seed, endTick, remarks, hosts } = scenario;
+    const { title, source, seed, endTick, remarks, hosts } = scenario;
     const getEventIndex = (event: RareEvent): number => this.#indexByRareEvent.get(event) ?? -1;
     const outcome: RunOutcome = {
       title,
