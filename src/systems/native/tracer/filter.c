@@ -17,7 +17,7 @@
 
 /** A system call that the filter skips. It fails with `error`, or succeeds if `error` is 0. */
 struct stub {
-  int call, error;
+  uint32_t call, error;
 };
 
 /** Calls that would escape the tracer or waste time. Programs cope with their failure, or with a no-op. */
@@ -99,10 +99,10 @@ static void add_output_rule(void) {
 }
 
 /** Intercepts a call only if, of the bits in `mask`, an argument has just those in `value`. */
-static void add_flag_rule(uint32_t call, int argument, uint32_t mask, uint32_t value) {
+static void add_flag_rule(uint32_t call, size_t argument, uint32_t mask, uint32_t value) {
   const uint8_t instructions_below = 5;
   emit(BPF_JMP | BPF_JEQ | BPF_K, call, 0, instructions_below);
-  emit(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args) + argument * sizeof(uint64_t), 0, 0);
+  emit(BPF_LD | BPF_W | BPF_ABS, (uint32_t)(offsetof(struct seccomp_data, args) + argument * sizeof(uint64_t)), 0, 0);
   emit(BPF_ALU | BPF_AND | BPF_K, mask, 0, 0);
   return_if_equal(value, SECCOMP_RET_TRACE);
   emit(BPF_RET | BPF_K, SECCOMP_RET_ALLOW, 0, 0);
@@ -138,7 +138,7 @@ static void add_go_poll_rule(void) {
 static uint32_t choose_action(uint32_t call) {
   if (find_handler(call) != NULL) return SECCOMP_RET_TRACE;
   for (size_t i = 0; i < sizeof stubs / sizeof *stubs; i++)
-    if (stubs[i].call == (int)call) return SECCOMP_RET_ERRNO | stubs[i].error;
+    if (stubs[i].call == call) return SECCOMP_RET_ERRNO | stubs[i].error;
   return SECCOMP_RET_ALLOW;
 }
 
