@@ -4,6 +4,7 @@ import { useImageProgram } from './built-programs.ts';
 import { type Container, translatePaths } from './container.ts';
 import type { Application } from './draft.ts';
 import type { Folder } from './folder.ts';
+import { readWithoutSecrets } from './origin-rule.ts';
 import { isInstalled, toCommand, unwrapShell } from './shell-line.ts';
 import { readGoStack } from './stacks/go.ts';
 import { readNodeStack } from './stacks/node.ts';
@@ -142,7 +143,7 @@ export function readApplication(source: ApplicationSource): Application | string
 
 /** Returns the commands of a Procfile by their process types. */
 export function readProcfile(folder: Folder): ReadonlyMap<string, string> {
-  const entries = folder.read('Procfile').matchAll(/^([\w-]+):[ \t]*(\S.*?)\s*$/gm);
+  const entries = readWithoutSecrets(folder, 'Procfile').matchAll(/^([\w-]+):[ \t]*(\S.*?)\s*$/gm);
   return new Map([...entries].map(([, type = '', line = '']) => [type, line]));
 }
 

@@ -9,10 +9,12 @@ import { EMPTY_CONTAINER, readDockerfile } from './container.ts';
 import { type Application, chooseFreeName, createDraft, type Draft, toServiceName } from './draft.ts';
 import { findEqualServices } from './equal-services.ts';
 import type { Folder } from './folder.ts';
+import { isIgnored } from './ignored-files.ts';
 import { findServerKind, isProxy } from './images.ts';
 import { connectMail } from './mail.ts';
 import { loadComposeModel } from './model/load.ts';
 import type { ComposeModel } from './model/model.ts';
+import { readWithoutSecrets } from './origin-rule.ts';
 import { listWorkspaceMembers } from './stacks/node.ts';
 import { addComposeServices } from './translate.ts';
 import { findEnvFile, isExample, makeUpValue, readEnvFiles } from './variables.ts';
@@ -35,6 +37,8 @@ export function readProject(project: Folder, { COMPOSE_FILE, COMPOSE_PROFILES }:
     fillUnset: makeUpValue,
   });
   draft.composeFiles.push(...model.files);
+  for (const file of model.files.filter((one) => isIgnored(project, one)))
+    draft.comments.push(`Git ignores ${file}, so stand-ins such as aaa... replace its private values.`);
   addComposeServices(draft, project, model);
   const { applications } = draft;
   const local = applications.some(({ isOwn }) => isOwn) ? [] : addLocalApplications(draft, project);
@@ -101,7 +105,7 @@ function addLocalApplications(draft: Draft, project: Folder): readonly Applicati
 
 function readFolder(draft: Draft, folder: Folder): readonly Application[] {
   const { project } = folder;
-  const built = readDockerfile(folder.read('Dockerfile'), folder);
+  const built = readDockerfile(readWithoutSecrets(folder, 'Dockerfile'), folder);
   const envFiles = [findEnvFile(project, folder.name('.env')) ?? findEnvFile(project, '.env') ?? []].flat();
   const source = { folder, envFiles, inherited: readEnvFiles(project, envFiles) };
   const container = isProxy(built.image) ? EMPTY_CONTAINER : built;

@@ -17,6 +17,7 @@ import {
 } from './images.ts';
 import { isMailServer } from './mail.ts';
 import type { ComposeModel, ComposeService } from './model/model.ts';
+import { readWithoutSecrets } from './origin-rule.ts';
 import { readServer } from './servers.ts';
 import { joinWords } from './shell-line.ts';
 import { findEnvFile, listReferences, readEnvFiles } from './variables.ts';
@@ -219,7 +220,7 @@ function readImage({ project, service }: Source, build: ComposeService['build'])
   if (build === undefined) return { ...EMPTY_CONTAINER, image: service.image ?? '' };
   const context = project.open(build.context);
   return readDockerfile(
-    build.dockerfile_inline ?? context.read(build.dockerfile ?? 'Dockerfile'),
+    build.dockerfile_inline ?? readWithoutSecrets(context, build.dockerfile ?? 'Dockerfile'),
     context,
     build,
   );

@@ -106,7 +106,9 @@ function split(
   const node = `/p /p/build/kv ${words} \x01${env}`.replaceAll(' ', '\0');
   const records = { base: 'ORRERY_PROJECT=/p', 'tcp 1 50 0': node, 'tcp 2 51 0': node, ...others };
   const printed = Object.entries(records).flatMap(([head, text]) => [`@ ${head}`, btoa(text)]);
-  return surveyProject(writeProject(t, files)).scripts[0]?.split(printed).draft?.text ?? '';
+  const folder = writeProject(t, files);
+  if ('.gitignore' in files) execFileSync('git', ['init', '-q'], { cwd: folder });
+  return surveyProject(folder).scripts[0]?.split(printed).draft?.text ?? '';
 }
 
 test("a README's only command may launch all nodes, under names that are not in PATH", (t) => {
@@ -166,6 +168,77 @@ test('the secrets of a Compose file that Git ignores get stand-ins', (t) => {
     RING: 'aaaaaaaaaaaa',
     LOG: 'debug',
   });
+});
+
+const PRIVATE_VALUES = {
+  ADMIN_PW: 'late-heron',
+  OTHER_PW: 'node-copy',
+  BASIC_AUTH: 'admin:tinkettle',
+  COOKIE: 'purple otter',
+  NOTIFY: 'https://badger@example.invalid/oldwalrus?room=puffin',
+  WITH_DEFAULT: `\${UNSET:-marmot}`,
+  WITH_DOLLAR: 'lynx$$stoat',
+  OPTIONS: '-Dcookie=weasel -v',
+};
+const PRIVATE_WORD = /heron|node-copy|kettle|otter|badger|walrus|puffin|marmot|lynx|stoat|weasel/;
+const PLAIN_VALUES = {
+  PEERS: 'first=alpha:8001,second=beta:8001',
+  SELF: 'app',
+  STATE: '/var/lib/state',
+  WAIT: '150ms',
+};
+
+function draftIgnoring(t: ExecutionContext, name: string, content: Files[string]): string {
+  const folder = writeProject(t, {
+    ...(name !== 'Procfile' && { Dockerfile: 'FROM node\nCOPY . .\nCMD node a.js' }),
+    'a.js': '',
+    '.gitignore': name,
+    [name]: content,
+  });
+  execFileSync('git', ['init', '-q'], { cwd: folder });
+  return draftScenario(folder).text;
+}
+
+test('the values of an ignored Compose file are hidden under any name and in any form', (t) => {
+  const all = { ...PRIVATE_VALUES, ...PLAIN_VALUES };
+  for (const [environment, command] of [
+    [all, 'node a.js --cookie ferret --motto=gannet'],
+    [
+      Object.entries(all).map((pair) => pair.join('=')),
+      ['node', 'a.js', '--cookie', 'ferret', '--motto=gannet'],
+    ],
+  ]) {
+    const text = draftIgnoring(t, 'compose.yaml', {
+      services: { app: { build: '.', environment, command } },
+    });
+    t.notRegex(text, PRIVATE_WORD);
+    t.regex(text, /node a.js --cookie [a-f]{6} --motto=[a-f]{6}\n/);
+    t.regex(text, /https:\/\/[a-f]+@example.invalid\/[a-f]+\?room=[a-f]+\n/);
+    t.like(parse(text).services.app.env, PLAIN_VALUES);
+  }
+});
+
+test('the values of an ignored Dockerfile or Procfile are hidden', (t) => {
+  for (const [name, content] of Object.entries({
+    Dockerfile: 'FROM node\nCOPY . .\nENV A=heron\nENV B otter\nCMD ["node", "a.js", "--cookie", "puffin"]',
+    Procfile: 'web: A=heron node a.js --cookie puffin',
+  })) {
+    const text = draftIgnoring(t, name, content);
+    t.notRegex(text, PRIVATE_WORD);
+    t.regex(text, /node a.js --cookie [a-f]{6}/);
+  }
+});
+
+test('a private URL of a script keeps only its address', (t) => {
+  const files = { 'cluster.sh': 'kv $(<hook) &', hook: PRIVATE_VALUES.NOTIFY };
+  t.regex(split(t, files, `kv ${files.hook}`), /https:\/\/aaaaaa@example.invalid\/baaaaaaaa\?room=caaaaa/);
+});
+
+test('the values of a start script that Git ignores are hidden', (t) => {
+  const files = { 'cluster.sh': 'COOKIE=otter kv -p 50 puffin &', '.gitignore': 'cluster.sh' };
+  const text = split(t, files, 'kv -p 50 puffin', 'COOKIE=otter');
+  t.notRegex(text, PRIVATE_WORD);
+  t.regex(text, /kv -p 50 [a-f]{6}/);
 });
 
 test('only a store that nothing starts gets an outline', (t) => {
