@@ -32,6 +32,7 @@ export interface SimulateOptions
     | 'baseline'
     | 'responses'
     | 'finding'
+    | 'savedBy'
   > {
   /** Number of nodes. Default: 3. */
   readonly nodes?: number | undefined;

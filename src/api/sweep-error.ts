@@ -43,7 +43,7 @@ export interface SweepFailure {
 
 const MAX_SEEDS_SHOWN = 5;
 /** Matches the top-level scenario fields that are only documentation. */
-const DESCRIPTIVE_FIELD = /^(why|source|remarks):/;
+const DESCRIPTIVE_FIELD = /^(why|source|remarks|savedBy):/;
 
 /** Thrown by `sweep` if a run did not pass. The message shows a few failures; `failures` has all. */
 export class SweepError extends Error {

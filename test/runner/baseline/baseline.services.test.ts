@@ -221,7 +221,7 @@ test('a saved finding carries its norm, and one of 0.5.0 keeps its verdict', asy
     [saved.unmet, saved.digest, saved.scenario.baseline],
     [first.unmet, first.digest, { norm: first.scenario.baseline.norm }],
   );
-  const old = await runCluster(t, text.replace(/^baseline:.*\n(?: .*\n)*/m, ''), {
+  const old = await runCluster(t, text.replace(/^(?:baseline|savedBy):.*\n(?: .*\n)*/gm, ''), {
     'store.js': formatStore(hook),
   });
   t.deepEqual([old.unmet, old.scenario.baseline], ['', undefined]);

@@ -76,7 +76,7 @@ test('a finding keeps its kind of connections, and one of 0.6.0 opens one for ea
   const first = await run(t, respond);
   const saved = formatScenario(first.scenario);
   t.is((await run(t, respond, saved)).digest, first.digest);
-  t.true((await run(t, respond, saved.replace(/ *connections: kept\n/, ''))).connections > 90);
+  t.true((await run(t, respond, saved.replace(/ *(connections: kept|savedBy: .*)\n/g, ''))).connections > 90);
 });
 
 /** `db1` has the data, and `db2` asks it with a timeout of its own. */

@@ -5,6 +5,7 @@ import { assert } from '../../../base/lib/assert.ts';
 import { canonicalJson } from '../../../base/lib/json.ts';
 import { toBaselineField } from '../../../sim/scenario/baseline.ts';
 import { buildScenario } from '../../../sim/scenario/build.ts';
+import { RELEASE } from '../../../sim/scenario/expand/saved-finding.ts';
 import { convertYamlTree } from '../../../sim/scenario/file/convert-yaml-tree.ts';
 import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
 import { type FileStyle, toFileFields } from '../../../sim/scenario/format/scenario.ts';
@@ -44,7 +45,8 @@ function withoutLoadedCode(scenario: Scenario): Scenario {
 }
 
 function formatInStyle(scenario: Scenario, style: FileStyle): string {
-  const document = new YamlDocument(toFileFields(scenario, style), {
+  const fields = { ...toFileFields(scenario, style), savedBy: RELEASE };
+  const document = new YamlDocument(fields, {
     // Write repeated objects out in full, instead of as YAML anchors and aliases.
     aliasDuplicateObjects: false,
     version: '1.2',
@@ -85,8 +87,9 @@ const MAX_BRIEF_ACTS = 100;
 export function formatBriefScenario(scenario: Scenario): string {
   const text = formatScenario(scenario);
   if (scenario.protocol?.file !== SERVICES_PLACEHOLDER || scenario.acts.length > MAX_BRIEF_ACTS) return text;
-  // The effect of these fields depends on the seed or on a measurement, so a comparison does not show it.
+  // The effect of these fields depends on the seed, a measurement or a later release, so a comparison does not show it.
   const kept = [
+    'savedBy',
     'seed',
     'network',
     'stalls',

@@ -1,8 +1,47 @@
+/** A saved scenario keeps the defaults of the release that wrote it, so that it goes on showing its failure. */
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 
-/** A saved finding states all of these, which nobody does by hand. It keeps the defaults of its release. */
+/** What a saved scenario has in `savedBy`. A test keeps it equal to the version of the package. */
+export const RELEASE = '0.7.0';
+
+interface ChangedDefault {
+  /** The first release with today's default. */
+  readonly since: string;
+  /** Recognizes the file of an earlier release that has no `savedBy`. */
+  readonly looksOlder?: (file: ScenarioFile) => boolean;
+}
+
+const CHANGED_DEFAULTS = {
+  /** Before, there was no baseline. */
+  baseline: {
+    since: '0.6.0',
+    looksOlder: (file) => statesAllFields(file) && file.fieldsInFile.includes('converge'),
+  },
+  /** Before, `one` meant `running` in a workload of calls. */
+  coordinator: {
+    since: '0.6.0',
+    looksOlder: ({ fieldsInFile }) => fieldsInFile.includes('workload.singleWriter'),
+  },
+  /** Before, each request had a new connection. */
+  connections: { since: '0.7.0', looksOlder: (file) => statesAllFields(file) || lacksDetails(file) },
+} satisfies Record<string, ChangedDefault>;
+
+export function hasOldDefault(file: ScenarioFile, name: keyof typeof CHANGED_DEFAULTS): boolean {
+  const { since, looksOlder }: ChangedDefault = CHANGED_DEFAULTS[name];
+  return file.savedBy === undefined ? looksOlder?.(file) === true : toNumber(file.savedBy) < toNumber(since);
+}
+
+function toNumber(release: string): number {
+  return release.split('.').reduce((sum, part) => 1000 * sum + Number(part), 0);
+}
+
+/** A finding states all of these, which nobody does by hand. Since 0.6.0 a shrunk one omits them. */
 const FIELDS_OF_FINDING = ['profile', 'workload.retries', 'workload.singleWriter', 'workload.target'];
 
-export function isSavedFinding({ swarm, fieldsInFile }: ScenarioFile): boolean {
+function statesAllFields({ swarm, fieldsInFile }: ScenarioFile): boolean {
   return swarm === undefined && FIELDS_OF_FINDING.every((field) => fieldsInFile.includes(field));
+}
+
+function lacksDetails({ baseline }: ScenarioFile): boolean {
+  return typeof baseline === 'object' && baseline.responses !== undefined && !baseline.responses.details;
 }

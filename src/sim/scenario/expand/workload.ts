@@ -4,7 +4,7 @@ import { RECOVERY_CHECKERS } from '../expectation.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import type { WatchPlan, WorkloadPlan } from '../workload.ts';
 import { isAtomicKind } from '../workload.ts';
-import { isSavedFinding } from './saved-finding.ts';
+import { hasOldDefault } from './saved-finding.ts';
 import { planStartup } from './services.ts';
 import { listTargets } from './workload-hosts.ts';
 
@@ -49,12 +49,13 @@ export function planWorkload(file: ScenarioFile): WorkloadPlan | undefined {
   const hasFinalReads =
     file.recovery !== undefined ||
     (file.services !== undefined && ((file.end === undefined && canRead) || isAtomicKind(fields.kind)));
-  // Only findings up to 0.5.0 state `singleWriter` for a workload of calls. There, `one` had this meaning.
-  const isOldFinding = isAtomicKind(fields.kind) && file.fieldsInFile.includes('workload.singleWriter');
+  const isOldFinding = isAtomicKind(fields.kind) && hasOldDefault(file, 'coordinator');
   return {
     ...(hasFinalReads && { finalReads: true }),
     ...(file.services &&
-      !(fields.adapter ?? fields.command) && { connections: isSavedFinding(file) ? 'new' : 'kept' }),
+      !(fields.adapter ?? fields.command) && {
+        connections: hasOldDefault(file, 'connections') ? 'new' : 'kept',
+      }),
     ...passthroughFields,
     ...(isOldFinding && fields.coordinator === 'one' && { coordinator: 'running' }),
     ...(watch === undefined ? {} : { watch: planWatch(watch) }),

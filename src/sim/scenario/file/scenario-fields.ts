@@ -14,7 +14,7 @@ import { maelstromField } from './maelstrom-fields.ts';
 import { networkField } from './network-fields.ts';
 import { raceField } from './race-fields.ts';
 import { responsesField } from './route-fields.ts';
-import { boolean, duration, durationOrZero, integer, oneOf, text, tick } from './scalars.ts';
+import { boolean, duration, durationOrZero, integer, matching, oneOf, text, tick } from './scalars.ts';
 import { listOf, objectOf, optional, required, valueOrObject } from './schema-builders.ts';
 import { clientsField, envField, pathOrCommand, servicesField } from './service-fields.ts';
 import { swarmField } from './swarm-fields.ts';
@@ -118,6 +118,10 @@ export function createScenarioSchema(
     expect: optional(expectField, 'checkers, and the verdict that each must reach', {}),
     grading: optional(oneOf(CLASSIC_GRADINGS), 'classic testcase whose grader scores the run'),
     finding: optional(findingField, 'origin of a saved failure; written by grade, explore and shrink'),
+    savedBy: optional(
+      matching(/^\d{1,3}\.\d{1,3}\.\d{1,3}$/, 'a version, such as 0.6.0'),
+      'release that saved the file, and whose defaults apply',
+    ),
     remarks: optional(listOf(text(0, 1000), 'a list of texts'), 'notes for the reader', []),
   });
 }

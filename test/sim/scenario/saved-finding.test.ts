@@ -1,0 +1,41 @@
+import test from 'ava';
+import { version } from '../../../src/base/os/home.ts';
+import { formatBriefScenario, formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
+import { parseScenario } from '../../../src/runner/open/parse/scenario-file.ts';
+import { buildScenario } from '../../../src/sim/scenario/build.ts';
+import { findBaselineNeeds } from '../../../src/sim/scenario/expand/baseline.ts';
+
+const SHRUNK = `services: { db: { file: server.js, port: 8000 } }
+workload: { http: { read: { path: '/{key}' }, put: { path: '/{key}', body: '{value}' } } }
+heal: 900
+recovery: 6000
+`;
+const formatBaseline = (more = '') =>
+  `baseline: { answering: 1, reading: 1, writing: 1, responses: { values: [value], ${more} } }\n`;
+const parse = (rest: string) => parseScenario(SHRUNK + rest, 'x.yaml');
+const getConnections = (rest: string) => buildScenario(parse(rest), 1).workload?.connections;
+
+test('learned responses without details mark a shrunk finding of 0.6.0', (t) => {
+  t.deepEqual([formatBaseline(), formatBaseline('details: {}'), ''].map(getConnections), [
+    'new',
+    'kept',
+    'kept',
+  ]);
+});
+
+test('the stated release decides the defaults, whatever the file looks like', (t) => {
+  t.is(getConnections('savedBy: 0.6.0'), 'new');
+  for (const release of ['0.7.0', '0.10.0', '1.0.0'])
+    t.is(getConnections(`${formatBaseline()}savedBy: ${release}`), 'kept');
+  t.is(findBaselineNeeds(parse('savedBy: 0.5.0')), undefined);
+  t.like(findBaselineNeeds(parse('savedBy: 0.6.0')), { norm: true });
+  t.throws(() => parse('savedBy: 0.6'), { message: /a version, such as 0\.6\.0/ });
+});
+
+test("a finding that is saved again names the package's version, and states its old defaults", (t) => {
+  for (const format of [formatScenario, formatBriefScenario])
+    t.like(parseScenario(format(buildScenario(parse(formatBaseline()), 1)), 'x.yaml'), {
+      savedBy: version,
+      workload: { connections: 'new' },
+    });
+});
