@@ -20,11 +20,8 @@ AVA ?=
 export AVA
 # Takes suites of test/suites.ts.
 run-tests = sh test/run-tests.sh $@ $(or $(FILE),$(1))
-
-bundle := $(bin)/esbuild --bundle --platform=node --target=node20 --log-level=warning --outdir=dist --out-extension:.js=.cjs \
-  --define:import.meta.url=bundleUrl '--banner:js=const bundleUrl = require("node:url").pathToFileURL(__filename).href;' \
-  --alias:string-width=./src/cli/string-width.ts --minify-whitespace --minify-syntax --line-limit=160 \
-  --external:esbuild --external:undici --external:lmdb --external:bullmq --external:ioredis $(patsubst %,--external:@opentelemetry/%,exporter-trace-otlp-http resources sdk-trace-base)
+# The sources that a step has listed in a file when it last ran, or else all.
+inputs = $(or $(wildcard $(shell grep -sv ^node_modules $(1))),$(src))
 
 .PHONY: all test test-real test-arm64 $(suite-goals) times soak site package pack docs screenshots lint format bench clean help
 
@@ -58,67 +55,9 @@ test-arm64: Application dist/.tests dist/tracers/aarch64/pace $(arm-image)/root.
 	@node dist/test/write-batches.js dist/batches/$@ $(or $(FILE),$(arm-tests))
 	@test/arm64/run.sh $(arm-image) "NO_SKIPS=1 $(bin)/ava --serial --timeout=60m $(not-on-arm:%=--match='!*%*') $(AVA) dist/batches/$@/*.js"
 
-# Each target soak-NAME below is one line of `make soak`, and also runs alone. So is soak-swarm/NAME for each swarm.
-soak-lines = $(patsubst testcases/%.yaml,soak-%,$(shell grep -rl '^swarm:' testcases --include='*.yaml' --exclude-dir=databases | sort)) \
-  $(shell sed -n 's/^\(soak-[a-z0-9-]*\):.*/\1/p' Makefile)
-soak-tests = SOAK=1 $(bin)/ava --timeout=$(1) $(patsubst %,dist/test/%.test.js,$(2))
-soaking := Application dist/.tests
-# A line that lacks a program fails, since it would otherwise pass without having run.
-soak-%: export NO_SKIPS = 1
-# Without FIRST_SEED, each soak tries other seeds.
-FIRST_SEED ?= $$(($$(date +%s) % 80000 + 1))
-seed-count = 1000
-soak-swarm/bounded-replicas: seed-count = 5000
-$(addprefix soak-swarm/,transactions bank locks purged-locks transactions-on-lost-disks): seed-count = 10000
-sweep = first=$(FIRST_SEED); ./Application sweep $< --seeds $$first..$$((first + $(seed-count) - 1))
-
-soak: $(soaking) ## run long tests, and sweep all swarms: FIRST_SEED=1
+-include test/soak.mk
+soak: Application dist/.tests ## run long tests, and sweep all swarms: FIRST_SEED=1
 	@MAKEFLAGS= sh test/run-soak.sh $(FIRST_SEED) $(soak-lines)
-
-soak-swarm/%: testcases/swarm/%.yaml Application
-	@$(sweep)
-soak-regression/%: testcases/regression/%.yaml Application
-	@$(sweep)
-soak-findings: $(soaking)
-	@$(call soak-tests,60m,systems/servers/findings)
-soak-rounds: $(soaking)
-	@$(call soak-tests,120m,systems/servers/rounds)
-soak-raft: $(soaking)
-	@$(call soak-tests,60m,runner/search/explore/raft/raft)
-soak-grade: $(soaking)
-	@$(bin)/ava --timeout=30m dist/test/runner/search/grade/known-bugs.soak.js
-soak-raft-findings: $(soaking)
-	@$(bin)/ava --timeout=120m dist/test/runner/search/explore/raft/findings.soak.js
-soak-computing: $(soaking)
-	@SOAK=1 AVA="$$AVA --timeout=20m" $(call run-tests,computing slow services mutants)
-soak-commands: $(soaking)
-	@$(call soak-tests,30m,cli/init-store cli/store-inputs systems/transports/inputs.programs cli/repeat runner/search/flow/routes systems/compose/model.cli)
-soak-clusters: $(soaking)
-	@$(call soak-tests,30m --serial,$(addprefix store/server/,cluster replacement full-stop corrected-clocks controller/memory-recovery))
-soak-mixed-versions: $(soaking)
-	@$(bin)/ava --timeout=10m --serial $(patsubst %,dist/test/store/server/%.soak.js,mixed-versions rolling-upgrade)
-soak-deleted-keys: $(soaking)
-	@$(call soak-tests,60m,store/server/deleted-keys)
-soak-native: $(soaking)
-	@$(call soak-tests,60m,$(addprefix systems/native/,files/power-failure files/random-calls files/crash-states postgresql launcher servers/servers tracer/kill tracer/repeat))
-soak-disks: $(soaking)
-	@$(bin)/ava --timeout=20m dist/test/systems/native/files/stores.soak.js
-soak-failover: $(soaking)
-	@$(bin)/ava --timeout=20m dist/test/systems/native/clusters/failover.soak.js
-soak-snapshots: $(soaking)
-	@$(call soak-tests,60m,systems/native/snapshot/servers systems/native/snapshot/leaks)
-soak-race: $(soaking)
-	@$(call soak-tests,30m,runner/search/race/apps runner/search/race/spellings/spellings runner/search/race/stores/postgres)
-soak-explore: $(soaking)
-	@$(call soak-tests,30m,runner/search/explore/explore)
-soak-rewordings: $(soaking)
-	@$(call soak-tests,20m --serial,systems/transports/rewordings.programs)
-soak-busy: $(soaking)
-	@$(call soak-tests,20m,systems/services/busy/threads.programs)
-soak-samples: $(soaking)
-	@$(call soak-tests,20m,runner/run/read-sample.services)
-soak-traffic: $(soaking)
-	@$(call soak-tests,20m,sim/traffic/decoder systems/servers/traffic systems/servers/story)
 
 site: dist/.site ## build the player: dist/site works from any web server, offline
 
@@ -160,8 +99,8 @@ node_modules/.package-lock.json: package-lock.json
 	@touch $@
 
 # The types of a scenario object, from the schema. The compiler needs them, so esbuild builds their generator.
-src/api/scenario-fields.ts: node_modules/.package-lock.json $(src)
-	@$(bin)/esbuild --bundle --platform=node --log-level=warning --outfile=dist/pack/scenario-types.cjs src/api/pack/scenario-types.ts
+src/api/scenario-fields.ts: node_modules/.package-lock.json $(call inputs,dist/inputs/scenario-types.cjs.txt)
+	@node src/api/pack/bundle.mjs pack/scenario-types.cjs
 	@node dist/pack/scenario-types.cjs >$@
 
 # Paths of a built checkout that programs written for 0.1.0 import. Each re-exports the file that took its place.
@@ -175,9 +114,9 @@ dist/src/client/client.js dist/src/client/client.d.ts: Makefile | dist/.client
 
 sources := node_modules/.package-lock.json tsconfig.json $(src) src/api/scenario-fields.ts
 
-dist/.client: $(sources)
+dist/.client: node_modules/.package-lock.json tsconfig.json src/tsconfig.client.json $(call inputs,dist/.client)
 	@$(call tsc,-p src/tsconfig.client.json)
-	@touch $@
+	@cd dist/client && find * -name '*.js' | sed 's|\(.*\)js|src/\1ts|' >../.client
 
 # Checks the types, and compiles for the tests. The bundles are made from the sources, and do not wait for it.
 dist/.sources: $(sources)
@@ -198,35 +137,20 @@ dist/tracers/%/pace: $(tracer-sources)
 	@PROCESSOR=$* src/systems/native/build.sh $@
 	@mkdir -p dist/src/systems/native && ln -sfn ../../../tracers dist/src/systems/native/tracers
 
-# The player as one script, which `--report` puts into a page with the recorded run.
-dist/report.js: $(sources) $(filter-out testcases/%,$(page))
+# The player that `--report` puts into a page. Vite is slow, so the node's code is added with the bundles.
+dist/pack/report.js: $(filter-out src/store/node% testcases/% $(generated),$(sources) $(page)) | src/api/scenario-fields.ts
 	@$(bin)/vite build --config src/web/vite.report.config.ts --logLevel warn
 
-# The names in these are shortened too. All but the last consist largely of other packages. For a stack trace of a classic
-# testcase with its names, `./Application run FILE` takes the main bundle.
-short-bundles := $(patsubst %,dist/%.cjs,compose openapi codecs smtp classic)
-
-dist/.bundles: $(sources) package.json
-	@$(bundle) --metafile=dist/bundles.json orrery=src/cli/main.ts classic=src/cli/classic.ts live=src/cli/live/entry.ts \
-	  compose=src/systems/compose/entry.ts openapi=src/runner/search/flow/openapi/entry.ts codecs=src/systems/node/codecs/entry.ts \
-	  application=src/cli/start.ts index=src/api/entry.ts library=src/api/index.ts \
-	  $(foreach entry,check client,$(entry)=src/api/$(entry).ts) protocol=src/sim/scenario/protocol.ts redis=src/systems/redis/main.ts \
-	  $(foreach entry,http smtp,$(entry)=src/systems/stand-ins/$(entry).ts) origins=src/systems/node/origins/preload.ts \
-	  flow-hook=src/runner/search/flow/hook/preload.ts
-	@$(bin)/esbuild $(short-bundles) --minify --format=cjs --platform=node --target=node20 --line-limit=160 --outdir=dist \
-	  --out-extension:.js=.cjs --allow-overwrite --log-level=warning
+dist/.bundles: $(sources) package.json dist/pack/report.js
+	@node src/api/pack/bundle.mjs
 	@mkdir -p dist/orrery_flow && cp src/runner/search/flow/hook/python/*.py dist/orrery_flow/
 	@cp src/store/server/grpc/*.proto $(addprefix src/systems/native/origins/,origins.rb sitecustomize.py) dist/
 	@touch $@
 
-# V8's code caches are written by a run, and anew with each bundle. With the word `run` it takes the main bundle.
 # The tracer comes first: it needs no packages, and is compiled while they are installed.
-Application: $(own-tracer) dist/report.js dist/.bundles | $(old-paths)
-	@chmod +x dist/application.cjs && install src/cli/launcher.sh dist/launcher.cjs && ln -sf dist/launcher.cjs $@
-	@rm -rf dist/*.cache && mkdir -p dist/warm-up
-	@cd dist/warm-up && ORRERY_WRITE_CODE_CACHE=live ../../$@ run $(addprefix ../../testcases/,read.conf quorum/an-acknowledged-write-survives-one-crash.yaml) >read.log && \
-	  ORRERY_WRITE_CODE_CACHE=1 ../../$@ ../../testcases/read.conf >read.log
-	@rm -r dist/warm-up
+Application: $(own-tracer) dist/.bundles | $(old-paths)
+	@install src/cli/launcher.sh dist/launcher.new && mv dist/launcher.new dist/launcher.cjs && ln -sf dist/launcher.cjs $@
+	@sh src/api/pack/warm-up.sh
 
 dist/.tests: dist/.sources test/tsconfig.json $(shell find test -mindepth 1)
 	@$(call tsc,-b test)
@@ -240,7 +164,7 @@ dist/.site: dist/.sources $(page)
 # What the npm package holds besides: types, one file for each entry, and the licences of what the bundles hold.
 dist/.package: Application dist/.site $(cross-tracers)
 	@$(bin)/dts-bundle-generator --silent --no-check --config src/api/pack/types.json
-	@node dist/src/api/pack/notices.js dist/bundles.json dist/third-party.txt
+	@node dist/src/api/pack/notices.js dist/inputs dist/third-party.txt
 	@touch $@
 
 # The name of a packed file in dist, which all tests of the package install.

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
 import { Script } from 'node:vm';
@@ -23,7 +23,11 @@ export function runBundle(path: string): unknown {
   const cachedData = attempt(() => readFileSync(cachePath));
   const script = new Script(source, { filename: path, ...(cachedData === undefined ? {} : { cachedData }) });
   if (process.env['ORRERY_WRITE_CODE_CACHE'])
-    process.once('exit', () => writeFileSync(cachePath, script.createCachedData()));
+    process.once('exit', () => {
+      // A command that starts meanwhile must not read half of it.
+      writeFileSync(`${cachePath}.${process.pid}`, script.createCachedData());
+      renameSync(`${cachePath}.${process.pid}`, cachePath);
+    });
   const module = { exports: {} };
   script.runInThisContext()(module.exports, createRequire(path), module, path, dirname(path));
   return module.exports;

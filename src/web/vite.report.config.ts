@@ -1,16 +1,17 @@
+import { join, relative } from 'node:path';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig, type Plugin } from 'vite';
 
 /** A temporary build asset, which `inlineAssets` moves into the script. */
 const LICENSES_FILE = 'licences.md';
 
-/** Builds the player as a single self-contained script, CSS included, for embedding in HTML reports. */
+/** Builds the player for HTML reports, CSS included. `api/pack/bundle.mjs` makes a self-contained script of it. */
 export default defineConfig({
   root: import.meta.dirname,
-  plugins: [vue(), inlineAssets()],
+  plugins: [leaveOutNode(), vue(), inlineAssets()],
   define: { __VUE_OPTIONS_API__: 'false', 'process.env.NODE_ENV': '"production"' },
   build: {
-    outDir: '../../dist',
+    outDir: '../../dist/pack',
     emptyOutDir: false,
     copyPublicDir: false,
     target: 'es2022',
@@ -19,13 +20,28 @@ export default defineConfig({
     reportCompressedSize: false,
     lib: {
       entry: 'recorded/main.ts',
-      formats: ['iife'],
-      name: 'player',
+      formats: ['es'],
       fileName: () => 'report.js',
     },
-    rollupOptions: { checks: { pluginTimings: false } },
+    rollupOptions: {
+      makeAbsoluteExternalsRelative: false,
+      output: { codeSplitting: false },
+      checks: { pluginTimings: false },
+    },
   },
 });
+
+/** Keeps the imports of the store's node, so that an edit of the node does not need this build. */
+function leaveOutNode(): Plugin {
+  return {
+    name: 'leave-out-node',
+    enforce: 'pre',
+    resolveId(source, importer = '') {
+      const path = relative(join(import.meta.dirname, '..'), join(importer, '..', source));
+      return path.startsWith('store/node/') ? { id: `../../src/${path}`, external: true } : undefined;
+    },
+  };
+}
 
 /**
  * Inlines the CSS and the third-party licences into the script, since a report is shared as a single file. The CSS

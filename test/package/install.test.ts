@@ -6,7 +6,7 @@ import { freePorts, Running } from '../store/server/running.ts';
 import { InstalledPackage } from './installed.ts';
 
 const MAX_PACKAGES = 30;
-const MAX_BYTES = 45_000_000;
+const MAX_BYTES = 36_000_000;
 
 /** Two seconds on real processes. */
 const KILLED = `

@@ -47,11 +47,15 @@ export class InstalledPackage {
     );
   }
 
-  /** Unit: bytes. */
+  /** Unit: bytes. A file with several hard links counts once. */
   size(): number {
-    return readdirSync(join(this.folder, 'node_modules'), { recursive: true, withFileTypes: true })
+    const files = readdirSync(join(this.folder, 'node_modules'), { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile())
-      .reduce((sum, { parentPath, name }) => sum + statSync(join(parentPath, name)).size, 0);
+      .map(({ parentPath, name }) => statSync(join(parentPath, name)));
+    return [...new Map(files.map(({ ino, size }) => [ino, size])).values()].reduce(
+      (sum, size) => sum + size,
+      0,
+    );
   }
 
   remove(): void {

@@ -1,17 +1,13 @@
 /**
  * Writes the third-party notices, with the licence text of every bundled package and of the C library in each tracer
  * beside the output file, as those licences require.
- * Usage: `node notices.js <esbuild metafile> <output file>`
+ * Usage: `node notices.js <folder with the bundles' lists of inputs> <output file>`
  */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { must } from '../../base/lib/assert.ts';
 import { compareText } from '../../base/lib/order.ts';
 import { getOrAdd } from '../../check/collections.ts';
-
-interface EsbuildMetafile {
-  readonly inputs: Readonly<Record<string, unknown>>;
-}
 
 /** The C libraries that `build.sh` may link, and where distributions keep their licences. */
 const MUSL = {
@@ -25,11 +21,11 @@ const GLIBC = {
   licenceFiles: ['/usr/share/common-licenses/LGPL-2.1', '/usr/share/licenses/glibc/COPYING.LIB'],
 };
 
-const [, , metafile, noticesFile] = process.argv;
-const { inputs } = JSON.parse(readFileSync(must(metafile, 'a metafile'), 'utf8')) as EsbuildMetafile;
+const [, , lists = '', noticesFile] = process.argv;
+const inputs = readdirSync(lists).flatMap((name) => readFileSync(join(lists, name), 'utf8').split('\n'));
 // Reduce each input path to its package: `…/node_modules/name` or `…/node_modules/@scope/name`.
 const packageFolders = new Set(
-  Object.keys(inputs).flatMap((path) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []),
+  inputs.flatMap((path) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []),
 );
 /** Many packages have the same licence, word for word. */
 const firstPackageByText = new Map<string, string>();

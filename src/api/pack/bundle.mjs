@@ -1,0 +1,152 @@
+/**
+ * Usage: bundle.mjs [OUTPUT…]. Builds these bundles in dist, or else all that the program needs, unless they are up to date.
+ * dist/inputs lists the source files of each bundle.
+ */
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { basename, dirname } from 'node:path';
+import { build } from 'esbuild';
+
+/** @typedef {{ entries: Record<string, string>, options: import('esbuild').BuildOptions }} Group */
+
+/** Names are kept, so that stack traces can be read. */
+const FOR_NODE = {
+  platform: 'node',
+  target: 'node20',
+  outExtension: { '.js': '.cjs' },
+  minifyWhitespace: true,
+  minifySyntax: true,
+  lineLimit: 160,
+  define: { 'import.meta.url': 'bundleUrl' },
+  banner: { js: 'const bundleUrl = require("node:url").pathToFileURL(__filename).href;' },
+  alias: { 'string-width': './src/cli/string-width.ts' },
+  external: [
+    'esbuild',
+    'undici',
+    ...Object.keys(JSON.parse(readFileSync('package.json', 'utf8')).peerDependenciesMeta),
+  ],
+};
+
+/** @type {Group[]} The bundles of a group share the work of parsing. */
+const GROUPS = [
+  {
+    options: FOR_NODE,
+    entries: {
+      'application.cjs': 'src/cli/start.ts',
+      'orrery.cjs': 'src/cli/main.ts',
+      'live.cjs': 'src/cli/live/entry.ts',
+      'index.cjs': 'src/api/entry.ts',
+      'library.cjs': 'src/api/index.ts',
+      'check.cjs': 'src/api/check.ts',
+      'client.cjs': 'src/api/client.ts',
+      'protocol.cjs': 'src/sim/scenario/protocol.ts',
+      'compose.cjs': 'src/systems/compose/entry.ts',
+      'codecs.cjs': 'src/systems/node/codecs/entry.ts',
+      'origins.cjs': 'src/systems/node/origins/preload.ts',
+      'redis.cjs': 'src/systems/redis/main.ts',
+      'http.cjs': 'src/systems/stand-ins/http.ts',
+      'smtp.cjs': 'src/systems/stand-ins/smtp.ts',
+      'openapi.cjs': 'src/runner/search/flow/openapi/entry.ts',
+      'flow-hook.cjs': 'src/runner/search/flow/hook/preload.ts',
+      'pack/scenario-types.cjs': 'src/api/pack/scenario-types.ts',
+    },
+  },
+  // Short names load faster. For a readable stack trace, `./Application run FILE` takes the main bundle.
+  { options: { ...FOR_NODE, minifyIdentifiers: true }, entries: { 'classic.cjs': 'src/cli/classic.ts' } },
+  // Vite has compiled the player, and left out the node's code.
+  {
+    options: { target: 'es2022', minifyWhitespace: true, legalComments: 'inline' },
+    entries: { 'report.js': 'dist/pack/report.js' },
+  },
+];
+
+const COMMON_INPUTS = ['src/api/pack/bundle.mjs', 'package.json', 'package-lock.json', 'tsconfig.json'];
+
+// With fewer garbage collections, esbuild takes less processor time.
+process.env.GOGC = 'off';
+process.env.GOMEMLIMIT = '700MiB';
+const chosen = process.argv.slice(2);
+for (const group of GROUPS) await buildGroup(group);
+
+/** @param {Group} group */
+async function buildGroup({ entries, options }) {
+  const stale = Object.keys(entries).filter(
+    (name) => (chosen.length === 0 || chosen.includes(name)) && listChanges(name).length > 0,
+  );
+  if (stale.length === 0) return;
+  // Listing the inputs takes a quarter of the time. After an edit of the node alone, all sources count instead.
+  const isNodeEdit =
+    chosen.length === 0 &&
+    options.platform === 'node' &&
+    stale.flatMap(listChanges).every((path) => path.startsWith('src/store/node/'));
+  const { metafile, outputFiles } = await build({
+    ...options,
+    entryPoints: stale.map((name) => ({ in: entries[name], out: name.replace(/\.\w+$/, '') })),
+    outdir: 'dist',
+    bundle: true,
+    metafile: !isNodeEdit,
+    write: false,
+  }).catch((error) => {
+    // esbuild has printed the errors in the sources.
+    if (error.errors) process.exit(1);
+    throw error;
+  });
+  const sources = isNodeEdit
+    ? readdirSync('src', { recursive: true })
+        .filter((path) => path.endsWith('.ts'))
+        .map((path) => `src/${path}`)
+    : [];
+  for (const name of stale) {
+    const inputs = new Set(
+      isNodeEdit ? [...readInputs(name), ...sources] : [...COMMON_INPUTS, entries[name]],
+    );
+    for (const input of inputs)
+      for (const { path, external } of metafile?.inputs[input]?.imports ?? [])
+        if (!external) inputs.add(path);
+    // V8 would accept the code cache of any earlier bundle of the same length.
+    for (const arch of ['x64', 'arm64', process.arch])
+      rmSync(`dist/${basename(name, '.cjs')}.${arch}.cache`, { force: true });
+    replaceFile(`dist/${name}`, outputFiles.find(({ path }) => path.endsWith(`/${name}`)).contents);
+    replaceFile(locateInputs(name), [...inputs].filter(existsSync).join('\n'));
+  }
+}
+
+/** @param {string} name */
+function locateInputs(name) {
+  return `dist/inputs/${basename(name)}.txt`;
+}
+
+/** @param {string} name */
+function readInputs(name) {
+  return readFileSync(locateInputs(name), 'utf8').split('\n');
+}
+
+/** @param {string} name */
+function listChanges(name) {
+  if (!existsSync(locateInputs(name)) || !existsSync(`dist/${name}`)) return [name];
+  const builtMs = statSync(locateInputs(name)).mtimeMs;
+  return readInputs(name).filter(
+    (path) => (statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? Infinity) >= builtMs,
+  );
+}
+
+/**
+ * A command that starts meanwhile reads either the old file or the new one.
+ * @param {string} path
+ * @param {string | Uint8Array} contents
+ */
+function replaceFile(path, contents) {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(`${path}.${process.pid}`, contents, {
+    mode: path === 'dist/application.cjs' ? 0o777 : 0o666,
+  });
+  renameSync(`${path}.${process.pid}`, path);
+}

@@ -1,0 +1,59 @@
+# The table of soaks, which the Makefile includes.
+# Each target soak-NAME below is one line of `make soak`, and also runs alone. So is soak-swarm/NAME for each swarm.
+soak-lines = $(patsubst testcases/%.yaml,soak-%,$(shell grep -rl '^swarm:' testcases --include='*.yaml' --exclude-dir=databases | sort)) \
+  $(shell sed -n 's/^\(soak-[a-z0-9-]*\):.*/\1/p' test/soak.mk)
+soak-tests = SOAK=1 $(bin)/ava --timeout=$(1) $(patsubst %,dist/test/%.test.js,$(2))
+soaking := Application dist/.tests
+# A line that lacks a program fails, since it would otherwise pass without having run.
+soak-%: export NO_SKIPS = 1
+# Without FIRST_SEED, each soak tries other seeds.
+FIRST_SEED ?= $$(($$(date +%s) % 80000 + 1))
+seed-count = 1000
+soak-swarm/bounded-replicas: seed-count = 5000
+$(addprefix soak-swarm/,transactions bank locks purged-locks transactions-on-lost-disks): seed-count = 10000
+sweep = first=$(FIRST_SEED); ./Application sweep $< --seeds $$first..$$((first + $(seed-count) - 1))
+
+soak-swarm/%: testcases/swarm/%.yaml Application
+	@$(sweep)
+soak-regression/%: testcases/regression/%.yaml Application
+	@$(sweep)
+soak-findings: $(soaking)
+	@$(call soak-tests,60m,systems/servers/findings)
+soak-rounds: $(soaking)
+	@$(call soak-tests,120m,systems/servers/rounds)
+soak-raft: $(soaking)
+	@$(call soak-tests,60m,runner/search/explore/raft/raft)
+soak-grade: $(soaking)
+	@$(bin)/ava --timeout=30m dist/test/runner/search/grade/known-bugs.soak.js
+soak-raft-findings: $(soaking)
+	@$(bin)/ava --timeout=120m dist/test/runner/search/explore/raft/findings.soak.js
+soak-computing: $(soaking)
+	@SOAK=1 AVA="$$AVA --timeout=20m" $(call run-tests,computing slow services mutants)
+soak-commands: $(soaking)
+	@$(call soak-tests,30m,cli/init-store cli/store-inputs systems/transports/inputs.programs cli/repeat runner/search/flow/routes systems/compose/model.cli)
+soak-clusters: $(soaking)
+	@$(call soak-tests,30m --serial,$(addprefix store/server/,cluster replacement full-stop corrected-clocks controller/memory-recovery))
+soak-mixed-versions: $(soaking)
+	@$(bin)/ava --timeout=10m --serial $(patsubst %,dist/test/store/server/%.soak.js,mixed-versions rolling-upgrade)
+soak-deleted-keys: $(soaking)
+	@$(call soak-tests,60m,store/server/deleted-keys)
+soak-native: $(soaking)
+	@$(call soak-tests,60m,$(addprefix systems/native/,files/power-failure files/random-calls files/crash-states postgresql launcher servers/servers tracer/kill tracer/repeat))
+soak-disks: $(soaking)
+	@$(bin)/ava --timeout=20m dist/test/systems/native/files/stores.soak.js
+soak-failover: $(soaking)
+	@$(bin)/ava --timeout=20m dist/test/systems/native/clusters/failover.soak.js
+soak-snapshots: $(soaking)
+	@$(call soak-tests,60m,systems/native/snapshot/servers systems/native/snapshot/leaks)
+soak-race: $(soaking)
+	@$(call soak-tests,30m,runner/search/race/apps runner/search/race/spellings/spellings runner/search/race/stores/postgres)
+soak-explore: $(soaking)
+	@$(call soak-tests,30m,runner/search/explore/explore)
+soak-rewordings: $(soaking)
+	@$(call soak-tests,20m --serial,systems/transports/rewordings.programs)
+soak-busy: $(soaking)
+	@$(call soak-tests,20m,systems/services/busy/threads.programs)
+soak-samples: $(soaking)
+	@$(call soak-tests,20m,runner/run/read-sample.services)
+soak-traffic: $(soaking)
+	@$(call soak-tests,20m,sim/traffic/decoder systems/servers/traffic systems/servers/story)
