@@ -3,17 +3,16 @@
  * takes longer than most tests do. `write-batches.ts` writes the files that call `declareBatch`.
  */
 
-import { appendFileSync, readFileSync } from 'node:fs';
+import { appendFileSync } from 'node:fs';
 import { createRequire, Module } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import type { ImplementationFn, TestFn } from 'ava';
 import { assert, must } from '../src/base/lib/assert.ts';
-import { attempt } from '../src/base/lib/attempt.ts';
 import { LESS_INLINING } from './less-inlining.ts';
 import { repositoryRoot } from './tidy/repository.ts';
-import { formatTime } from './times.ts';
+import { formatTime, startCpuTimer } from './times.ts';
 
 type Body = ImplementationFn<[]>;
 
@@ -28,17 +27,9 @@ export function timeFile(file: string, timesFile: string): void {
 }
 
 function startTimer(file: string, timesFile: string): () => void {
-  const [cpu, start] = [readCpuMs(), performance.now()];
+  const [readCpuMs, start] = [startCpuTimer(), performance.now()];
   return () =>
-    appendFileSync(
-      timesFile,
-      formatTime(file, { cpu: readCpuMs() - cpu, elapsed: performance.now() - start }),
-    );
-}
-
-/** The workers are threads of one process, so `process.cpuUsage` would count them all. Returns NaN outside Linux. */
-function readCpuMs(): number {
-  return Number(attempt(() => readFileSync('/proc/thread-self/schedstat', 'utf8').split(' ')[0])) / 1e6;
+    appendFileSync(timesFile, formatTime(file, { cpu: readCpuMs(), elapsed: performance.now() - start }));
 }
 
 /**

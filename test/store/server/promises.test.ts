@@ -1,13 +1,12 @@
 import test, { type ExecutionContext } from 'ava';
+import { must } from '../../../src/base/lib/assert.ts';
 import { key } from '../../../src/base/model/ids.ts';
 import { Client } from '../../../src/store/client/client.ts';
-import { LAN } from '../../../src/store/node/profiles.ts';
+import { TIMERS } from '../../../src/store/node/timer.ts';
 import { send } from './clients.ts';
 import { openLoneServer } from './lone-server.ts';
 import { until } from './running.ts';
 import { StoreClient } from './store-client.ts';
-
-const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 function openClient(t: ExecutionContext, nodes: readonly string[]): Client {
   const client = new Client({ nodes, timeoutMs: 60_000 });
@@ -58,13 +57,20 @@ test('a watch sends reached after the existing values, also if there are none', 
 });
 
 test('a lone node reports a deletion to a watch that resumes after two rounds of anti-entropy', async (t) => {
-  const { address } = await openLoneServer(t);
+  const { address, node } = await openLoneServer(t);
   const client = openClient(t, [address]);
   await client.put('cfg', 1);
   const before = follow(client, 'cfg');
   await before.sees('reached');
   await client.delete('cfg');
-  await sleep(2 * LAN.antiEntropyIntervalTicks + 1_000);
+  const core = must(node.core, 'a node');
+  const step = core.step.bind(core);
+  let rounds = 0;
+  core.step = (input, effects) => {
+    if (input.kind === 'elapsed' && input.timer === TIMERS.compare) rounds += 1;
+    step(input, effects);
+  };
+  await until('two rounds', async () => rounds >= 2 || undefined);
   const resumed = follow(client, 'cfg', before.positions[0]);
   await resumed.sees('reached');
   t.deepEqual(resumed.events, ['cfg deleted', 'reached']);

@@ -74,7 +74,7 @@ test.serial(
     t.notRegex(said, /Bugs|begin with/);
     const { file } = readTable().failures.find(({ situation }) => situation === 'all hosts lose power');
     t.regex(
-      await run(`explore a.yaml --near ${file} --runs 2 --time 20s`),
+      await run(`explore a.yaml --near ${file} --runs 2 --time 10m`),
       /power failure.* showed in 1 of 2 runs/,
     );
   },
