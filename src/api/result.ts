@@ -63,9 +63,22 @@ export function getVerdict({ verdict }: Pick<ScenarioResult, 'verdict'>): Verdic
   return VERDICT_NAMES[verdict];
 }
 
-/** Lists the checks of a run: its expectations, then its grading criteria if it is graded. */
-export function listChecks({ rows, points }: Pick<ScenarioResult, 'rows' | 'points'>): readonly Check[] {
-  return [...rows.map(createExpectationCheck), ...(points?.rows ?? []).map(createPointsCheck)];
+/** Lists the checks of a run: its expectations, its grading criteria if it is graded, and any impossible state. */
+export function listChecks({
+  rows,
+  points,
+  facts,
+}: Pick<ScenarioResult, 'rows' | 'points' | 'facts'>): readonly Check[] {
+  const states = (facts?.violations ?? []).map(
+    ({ kind, why }): Check => ({
+      name: 'state',
+      expected: 'holds',
+      verdict: 'failed',
+      why: `${kind}: ${why}`,
+      witness: [],
+    }),
+  );
+  return [...rows.map(createExpectationCheck), ...(points?.rows ?? []).map(createPointsCheck), ...states];
 }
 
 function createExpectationCheck({ checker, wanted, verdict, met, seen, witness, vacuous }: JudgedRow): Check {

@@ -18,6 +18,7 @@ import { formatCaveats } from '../../runner/report/caveats.ts';
 import { formatLeadUp } from '../../runner/report/lead-up.ts';
 import { type OddsEstimate, runAndWriteReport, writeReport } from '../../runner/report/pages/write-report.ts';
 import { formatRaceFinding } from '../../runner/report/race.ts';
+import { formatViolations } from '../../runner/report/terminal/facts.ts';
 import { formatOdds } from '../../runner/report/terminal/odds.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatMissedPoints } from '../../runner/report/terminal/points.ts';
@@ -119,7 +120,10 @@ function explainAndWriteReport(opened: OpenedRun, options: ExplainOptions, paint
   );
   out.line(formatHeadline(name, scenario.title, scenario.seed, paint));
   warnIfRunDiffers(opened, original.digest, warn);
-  const missedPoints = options.checker === undefined ? formatMissedPoints(recording.points, paint) : [];
+  const missedPoints =
+    options.checker === undefined
+      ? [...formatMissedPoints(recording.points, paint), ...formatViolations(recording.judged.facts, paint)]
+      : [];
   out.lines(missedPoints);
   const witness = checkerResult?.witness;
   const explanation =

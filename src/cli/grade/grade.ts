@@ -60,14 +60,16 @@ function gradeTestcase(testcase: Testcase, options: GradeOptions, progress: Prog
   let worst: Grade['worst'] | undefined;
   for (let seed = options.firstSeed; seed < options.firstSeed + options.seedCount; seed += 1) {
     const command = formatRunCommand(testcase.file, seed);
-    const points = InternalError.guard(command, () =>
-      must(gradeRun(testcase.build(seed)).points, 'points of a classic testcase'),
-    );
+    const run = InternalError.guard(command, () => gradeRun(testcase.build(seed)));
+    const points = must(run.points, 'points of a classic testcase');
     // Criteria that were met are counted too, as zero, so that the map keeps the order of the points table.
     for (const row of points.rows)
       missCounts.set(row.claim, (missCounts.get(row.claim) ?? 0) + (isMissed(row) ? 1 : 0));
-    if (worst === undefined || points.earned < worst.points.earned) worst = { seed, points, command };
-    const verdict = getPointsVerdict(points);
+    for (const { kind } of run.facts?.violations ?? []) missCounts.set(kind, (missCounts.get(kind) ?? 0) + 1);
+    const verdict = getPointsVerdict(points, run.facts);
+    const isFirstFailure = verdict === 'broken' && passedCount === seed - options.firstSeed;
+    if (worst === undefined || points.earned < worst.points.earned || isFirstFailure)
+      worst = { seed, points, command };
     if (verdict === 'holds') passedCount += 1;
     if (verdict === 'broken') InternalError.guard(command, () => writeRunFiles(testcase, seed, options));
     progress.step(`${testcase.name} seed ${seed}`);

@@ -69,7 +69,7 @@ function runInFolder(plan: RunPlan, folder: RunFolder | undefined, judge: Judge 
     judge,
     grader,
   );
-  const judgement = judge?.end();
+  const judgement = judge?.end(simulatedRun.facts);
   const points = grader?.end();
   const callDurations = judge?.measureCalls();
   const { title, why, source, seed, remarks } = scenario;
@@ -86,7 +86,7 @@ function runInFolder(plan: RunPlan, folder: RunFolder | undefined, judge: Judge 
     skipped: skippedActs,
     verdict:
       judgement === undefined
-        ? getPointsVerdict(must(points, 'points'))
+        ? getPointsVerdict(must(points, 'points'), simulatedRun.facts)
         : getScenarioVerdict(judgement, points),
     rows: judgement?.rows ?? [],
     points,
@@ -147,7 +147,7 @@ function executeAndRecord(
     plan.onEvent?.(event);
   };
   try {
-    const { digest, messages } = execute(scenario, {
+    const { digest, messages, facts } = execute(scenario, {
       ...files?.listeners,
       ...(grader === undefined ? {} : { dbgLog: writeDebugLog }),
       ...(files?.trace === undefined && plan.onEvent === undefined ? {} : { onEvent }),
@@ -155,7 +155,7 @@ function executeAndRecord(
       sockets: hostLogs?.observer,
     });
     return {
-      simulatedRun: { digest, messages },
+      simulatedRun: { digest, messages, facts },
       requestCounts: requestCounter.counts(),
       skippedActs,
       warnings,

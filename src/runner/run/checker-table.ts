@@ -47,6 +47,7 @@ import { checkMinimalMovement } from '../../store/checks/minimal-movement.ts';
 import { checkNoFabricatedRecord } from '../../store/checks/no-fabricated-record.ts';
 import { checkNoResurrection } from '../../store/checks/no-resurrection.ts';
 import { checkOneOutcome } from '../../store/checks/one-outcome.ts';
+import { Placement } from '../../store/checks/placement.ts';
 import { checkQuorumArithmetic } from '../../store/checks/quorum-arithmetic.ts';
 import { checkQuorumReads } from '../../store/checks/quorum-reads.ts';
 import { checkRingAgreement } from '../../store/checks/ring-agreement.ts';
@@ -54,12 +55,9 @@ import { checkStaleness } from '../../store/checks/staleness.ts';
 import { checkUniqueVersions } from '../../store/checks/unique-versions.ts';
 import { checkWatches } from '../../store/checks/watches.ts';
 import { hasCapacity } from '../../store/node/cache/cache-settings.ts';
-import { DEFAULT_SEAT } from '../../store/node/membership/seat.ts';
 import { resolveSettings } from '../../store/node/profiles.ts';
 import { chooseProtocol } from '../../store/node/replication/level.ts';
-import { Ring } from '../../store/node/ring/ring.ts';
 import type { Settings } from '../../store/node/settings.ts';
-import { assignSeats } from '../../store/simulated/assign-seats.ts';
 import {
   createFaultExcusePredicate,
   getRemovalDeadlineTicks,
@@ -111,7 +109,11 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
   'expected-reads': ({ trace, scenario }) => checkExpectedReads(trace, expectedReads(scenario)),
   counters: ({ trace }) => checkCounters(trace),
   availability: checkCompletedShare,
-  'exact-replicas': ({ trace, scenario }) => checkExactReplicas(trace, resolveSettings(scenario)),
+  'exact-replicas': ({ trace, scenario }) =>
+    checkExactReplicas(trace, {
+      replicas: resolveSettings(scenario).replicas,
+      createPreferenceLists: createPreferenceListsFactory(scenario),
+    }),
   // Whether all nodes end up with the same members.
   'ring-agreement': ({ trace, scenario }) =>
     checkRingAgreement(trace, { clusterOf: createClusterLookup(scenario) }),
@@ -128,6 +130,7 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
       lookBackTicks: getRemovalDeadlineTicks(scenario),
       // A detector that makes up for its own pauses needs no excuse for them.
       isObserverPauseExcused: !resolveSettings(scenario).excuseByOwnLag,
+      spreadsRemovals: resolveSettings(scenario).detector === 'swim',
       isExcusedBy: createFaultExcusePredicate(scenario),
     }),
   'minimal-movement': ({ trace, scenario }) =>
@@ -237,15 +240,9 @@ function createClusterLookup({ hosts }: Scenario): (node: number) => string {
 function createPreferenceListsFactory(
   scenario: Scenario,
 ): (members: readonly number[]) => (key: Key) => readonly number[] {
-  const { replicas, tokensPerNode } = resolveSettings(scenario);
-  // A "seat" is a host's zone and weight on the ring.
-  const placements = assignSeats(scenario.hosts);
-  const getPlacement = (member: number) =>
-    placements[hostNumber(member, placements.length) - 1] ?? DEFAULT_SEAT;
   return (members) => {
-    const ids = Int32Array.from(members);
-    const ring = new Ring({ ids, seats: ids.map(getPlacement) }, tokensPerNode);
-    return (key) => ring.preferenceList(key, replicas);
+    const placement = new Placement(members, scenario.hosts, resolveSettings(scenario));
+    return (key) => placement.getReplicas(key);
   };
 }
 

@@ -6,7 +6,7 @@ import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import { RunGrader } from '../../store/course/run-grader.ts';
 import { Judge, type JudgedRun } from './judge.ts';
 import type { Coverage } from './recovery/coverage.ts';
-import type { RunListeners } from './simulate.ts';
+import type { RunListeners, SimulatedRun } from './simulate.ts';
 import { simulate } from './simulate.ts';
 
 /** All that is known about the outcome of a run. */
@@ -32,10 +32,12 @@ export function judgeRun(scenario: Scenario, options: SimulationOptions = {}): J
 }
 
 /** Simulates a scenario without its checkers. `points` is undefined if the scenario is not graded. */
-export function gradeRun(scenario: Scenario): Pick<RunVerdicts, 'points' | 'digest'> {
+export function gradeRun(
+  scenario: Scenario,
+): Pick<RunVerdicts, 'points' | 'digest'> & Pick<SimulatedRun, 'facts'> {
   const grader = scenario.grading === undefined ? undefined : new RunGrader(scenario.grading);
-  const { digest } = simulate(scenario, { onRareEvent: (event) => grader?.add(event) });
-  return { points: grader?.end(), digest: `${digest}` };
+  const { digest, facts } = simulate(scenario, { onRareEvent: (event) => grader?.add(event) });
+  return { points: grader?.end(), digest: `${digest}`, facts };
 }
 
 /** Adds acts to a run while it goes on, in reaction to its events. */
@@ -52,7 +54,7 @@ export function runAndJudge(
   const grader = scenario.grading === undefined ? undefined : new RunGrader(scenario.grading);
   const goals = new Set(scenario.protocol?.program?.goals);
   const reachedGoals = new Set<string>();
-  const { digest } = simulate(
+  const { digest, facts } = simulate(
     scenario,
     {
       // Gets every event but the high-volume ones, such as packets and timers.
@@ -73,7 +75,7 @@ export function runAndJudge(
   );
   return {
     scenario,
-    judged: judge.end(),
+    judged: judge.end(facts),
     points: grader?.end(),
     digest: `${digest}`,
     tested: judge.measureCoverage(),

@@ -31,6 +31,7 @@ import { judgePanics } from './recovery/judge-panics.ts';
 import { findNorm, isChecked } from './recovery/judge-recovery.ts';
 import { judgeLoad } from './recovery/judge-workload.ts';
 import { runsMaelstrom, runsServices } from './scenario-kind.ts';
+import type { RunFacts } from './simulate.ts';
 
 export type { JudgedRow };
 
@@ -40,6 +41,8 @@ export interface JudgedRun {
   readonly met: 'yes' | 'no' | 'undecided';
   /** Absent if there are none. */
   readonly caveats?: readonly Caveat[];
+  /** Their violations fail the run, but are no expectations, and so do not count for `met`. */
+  readonly facts?: RunFacts;
 }
 
 /**
@@ -89,7 +92,7 @@ export class Judge {
   }
 
   /** Runs the checkers: first those that the scenario names, in order, and then the required ones. */
-  end(): JudgedRun {
+  end(facts?: RunFacts): JudgedRun {
     const scenario = this.#scenario;
     const guessed = this.#hasGuess ? listGuessedReplies(this.#trace) : [];
     const open = guessed.filter(({ guess }) => guess?.result);
@@ -102,7 +105,7 @@ export class Judge {
         ? (judgePanics(this.#trace, scenario).caveats ?? [])
         : undefined;
     const caveats = runsServices(scenario) ? listCaveats(scenario, this.#warnings, guessed, crashes) : [];
-    return { rows, met: combineMet(rows), ...(caveats.length > 0 && { caveats }) };
+    return { rows, met: combineMet(rows), ...(caveats.length > 0 && { caveats }), ...(facts && { facts }) };
   }
 
   /** A second trace would need all lines of the hosts again, so the replies are exchanged within this one. */

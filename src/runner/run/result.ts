@@ -3,9 +3,10 @@ import type { CallMeasures } from '../../check/calls/measure-calls.ts';
 import type { PointsTable } from '../../check/points-table.ts';
 import type { Digest } from '../../sim/trace/digest.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import { formatFactWarnings } from './format-facts.ts';
 import type { JudgedRow } from './judge.ts';
 import type { Coverage } from './recovery/coverage.ts';
-import type { MessageCounts } from './simulate.ts';
+import type { MessageCounts, RunFacts } from './simulate.ts';
 import type { Verdict } from './verdict.ts';
 
 /** Incremented on each incompatible change to `result.json`. */
@@ -30,6 +31,7 @@ export interface CommonResult {
   readonly verdict: Verdict;
   readonly digest: Digest;
   readonly messages: MessageCounts;
+  readonly facts?: RunFacts | undefined;
   /** Scenario actions that could not be carried out. */
   readonly skipped: readonly SkippedAction[];
   /** Notes for the user that do not affect the verdict. */
@@ -132,8 +134,11 @@ function getPointsFields({ earned, total, rows }: PointsTable): object {
 }
 
 /** Returns the fields that help to diagnose a run. */
-function getDiagnosticFields({ skipped, remarks, digest }: CommonResult): object {
+function getDiagnosticFields({ skipped, remarks, digest, facts }: CommonResult): object {
   return {
+    facts: facts?.figures,
+    warnings: facts && formatFactWarnings(facts),
+    violations: facts?.violations,
     skipped: skipped.map(({ tick, act, reason }) => ({ tick, act, reason })),
     remarks,
     checkpoints: digest.checkpoints,

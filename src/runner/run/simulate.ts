@@ -9,8 +9,12 @@ import type { World } from '../../sim/world/world.ts';
 import { DbgLog } from '../../store/course/logs/dbg-log.ts';
 import { MessageCount } from '../../store/course/logs/message-count.ts';
 import { formatStatsLine } from '../../store/course/logs/stats-log.ts';
+import type { RunFacts } from '../../store/facts/run-facts.ts';
+import { StoreHosting } from '../../store/simulated/store-hosting.ts';
 import { playSimulation } from './simulation.ts';
 import { createRecorder } from './trace.ts';
+
+export type { RunFacts };
 
 /** Appends a chunk of text to a file. */
 export type WriteChunk = (chunk: string) => void;
@@ -40,6 +44,8 @@ export interface MessageCounts {
 export interface SimulatedRun {
   readonly digest: Digest;
   readonly messages: MessageCounts;
+  /** Only a simulated run of the built-in store has facts. */
+  readonly facts?: RunFacts | undefined;
 }
 
 /**
@@ -86,6 +92,10 @@ export function simulate(
   return {
     world,
     digest: recorder.digest,
+    // Many runs of a search never ask for them.
+    get facts(): RunFacts | undefined {
+      return world.hosting instanceof StoreHosting ? world.hosting.observer.measure() : undefined;
+    },
     messages: { sent: sentCount, received: receivedCount, undelivered: sentCount - receivedCount },
   };
 }

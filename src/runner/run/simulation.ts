@@ -6,12 +6,14 @@ import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { findFirstFreeRequestId, isAtomicKind } from '../../sim/scenario/workload.ts';
+import { LossMeter } from '../../sim/trace/loss-meter.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Hosting } from '../../sim/world/hosting.ts';
 import { Simulation } from '../../sim/world/simulation.ts';
 import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import type { World } from '../../sim/world/world.ts';
 import { AtomicRequests } from '../../store/simulated/atomic-requests.ts';
+import { listSilenceTicks } from '../../store/simulated/detector-limits.ts';
 import { StoreHosting } from '../../store/simulated/store-hosting.ts';
 import type { StoreNode } from '../../store/simulated/store-node.ts';
 import { MaelstromHosting } from '../../systems/maelstrom/maelstrom-hosting.ts';
@@ -37,6 +39,8 @@ export function openSimulation(
   recorder: Recorder,
   options: SimulationOptions = {},
 ): Simulation<ServingNode> {
+  if (scenario.expectations.some(({ checker }) => checker === 'detector-accuracy'))
+    recorder.lossMeter = new LossMeter(listSilenceTicks(scenario));
   return new Simulation<ServingNode>(
     scenario,
     recorder,
@@ -64,7 +68,7 @@ function createHosting(
   const waitsForReady = scenario.startup?.timeFrom === 'ready';
   if (!waitsForReady) startWorkload();
   // The casts are safe because a world holds only the nodes that its hosting boots.
-  if (protocol === undefined) return new StoreHosting(scenario, world as World<StoreNode>, queue);
+  if (protocol === undefined) return new StoreHosting(scenario, world as World<StoreNode>, queue, recorder);
   if (protocol.speaks === 'maelstrom')
     return new MaelstromHosting(scenario, protocol, world as World<MaelstromNode>, { queue, recorder });
   const { file, program, onError } = protocol;

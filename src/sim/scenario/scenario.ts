@@ -26,6 +26,8 @@ export interface Scenario {
   readonly source: string;
   /** Which grader scores the run, for classic (`.conf`) testcases. */
   readonly grading: ClassicGrading | undefined;
+  /** Set for the fixed script of a `.conf` file: the run also fails if its nodes reach an impossible state. */
+  readonly checksState?: true | undefined;
   readonly seed: number;
   /** Reseeds the run from some tick on, to explore what else could have happened. */
   readonly future?: Future;

@@ -85,7 +85,12 @@ type HostEvent =
       readonly records: readonly PlacedRecord[];
     }
   /** A node reports something that it did or decided. Notes exist only for the trace. */
-  | { readonly kind: 'noted'; readonly note: AnyNote };
+  | {
+      readonly kind: 'noted';
+      readonly note: AnyNote;
+      /** For a removal, if a `LossMeter` runs: the loss at the two nodes. It is not in the digest or the trace's file. */
+      readonly lostShare?: number;
+    };
 
 /** The traffic between a client and a node. */
 export type ClientEvent =

@@ -4,6 +4,7 @@ import type { Tick } from '../../base/model/time.ts';
 import { Digest, type EventReader } from './digest.ts';
 import type { DropReason, RareEvent, TraceEvent } from './event.ts';
 import type { AnyMessage, AnyNote } from './kinds.ts';
+import type { LossMeter } from './loss-meter.ts';
 import { hashRareEvent, NOTED_CODE, RARE_EVENTS } from './rare-event.ts';
 import type { SocketObserver } from './socket-event.ts';
 import type { TraceFormat } from './trace-format.ts';
@@ -50,6 +51,10 @@ export class Recorder {
   sentCount = 0;
   /** The number of packets delivered to a node. */
   receivedCount = 0;
+  /** The number of packets that were lost or corrupted at random. */
+  lostCount = 0;
+  /** If set, each removal of a member gets a `lostShare`. */
+  lossMeter: LossMeter | undefined;
   readonly #format: TraceFormat;
   #lastSentMessage: AnyMessage | undefined;
   #lastSentHash = 0;
@@ -82,6 +87,7 @@ export class Recorder {
     }
     this.digest.add(SENT, tick, node, to, this.#lastSentHash);
     this.sentCount += 1;
+    this.lossMeter?.addSent(tick, node, to);
     this.#onEvent?.({ kind: 'sent', tick, node, to, message });
   }
 
@@ -93,6 +99,10 @@ export class Recorder {
 
   recordDropped(tick: Tick, node: NodeId, to: NodeId, message: AnyMessage, reason: DropReason): void {
     this.digest.add(DROPPED, tick, node, to, DROP_CODES[reason]);
+    if (reason === 'loss' || reason === 'corrupt') {
+      this.lostCount += 1;
+      this.lossMeter?.addLost(tick, node, to);
+    }
     this.#onEvent?.({ kind: 'dropped', tick, node, to, message, reason });
   }
 
@@ -123,7 +133,9 @@ export class Recorder {
     const onRareEvent = this.#format.isFrequentNote(note) ? undefined : this.#onRareEvent;
     if (onRareEvent === undefined && this.#onEvent === undefined) return;
     // Both listeners get the same object, so that they can compare events by identity.
-    const event: RareEvent = { kind: 'noted', tick, node, note };
+    let event: RareEvent = { kind: 'noted', tick, node, note };
+    if (this.lossMeter !== undefined && note.kind === 'member-removed')
+      event = { ...event, lostShare: this.lossMeter.getLostShare(tick, [node, note.member]) };
     onRareEvent?.(event);
     this.#onEvent?.(event);
   }

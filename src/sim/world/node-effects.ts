@@ -18,6 +18,8 @@ import type { Network, PacketSink } from './network/network.ts';
 export class NodeEffects implements HostEffects, PacketSink {
   /** The host whose node is currently running, or undefined between steps. */
   steppingHost: Host | undefined;
+  /** Lets an observer see the entries that nodes write, which the trace only counts. */
+  onAppend: ((node: NodeId, entry: AnyLogEntry) => void) | undefined;
   readonly #queue: EventQueue;
   readonly #network: Network;
   readonly #recorder: Recorder;
@@ -59,6 +61,7 @@ export class NodeEffects implements HostEffects, PacketSink {
 
   append(index: number, entry: AnyLogEntry): void {
     const host = this.#currentHost();
+    this.onAppend?.(host.nodeId, entry);
     const durableAt = host.disk.append(index, entry, this.#now());
     if (durableAt !== undefined) this.scheduleDiskEvents(host, [{ kind: 'entry', index, durableAt }]);
   }

@@ -8,11 +8,14 @@ import {
   findSurplusCopy,
 } from './convergence.ts';
 import type { FinalCopy } from './final-copies.ts';
+import type { CreatePreferenceLists } from './preference-lists.ts';
 import type { StoreTrace } from './store-trace.ts';
 
 export interface ReplicaOptions {
   /** The replication factor, N. */
   readonly replicas: number;
+  /** Must not use the node's ring, whose result it checks. */
+  readonly createPreferenceLists: CreatePreferenceLists;
 }
 
 /**
@@ -21,9 +24,14 @@ export interface ReplicaOptions {
  * settle after the last fault. `checkConvergence` is the weaker form that does not check the number of
  * replicas.
  */
-export function checkExactReplicas(trace: StoreTrace, { replicas }: ReplicaOptions): Judgement {
+export function checkExactReplicas(
+  trace: StoreTrace,
+  { replicas, createPreferenceLists }: ReplicaOptions,
+): Judgement {
   // Used only once all nodes are known to agree on the members, so any node's list will do.
-  const expectedCount = Math.min(replicas, trace.finalStates[0]?.members.length ?? 0);
+  const members = trace.finalStates[0]?.members ?? [];
+  const expectedCount = Math.min(replicas, members.length);
+  const getReplicas = createPreferenceLists(members);
   return checkEachFinalKey(
     trace,
     (key, copies, tombstones) =>
@@ -31,7 +39,8 @@ export function checkExactReplicas(trace: StoreTrace, { replicas }: ReplicaOptio
       findWrongReplicaList(key, copies, expectedCount) ??
       // The copies agree on the replicas at this point, so the first list stands for all.
       findMissingCopy(key, copies, copies[0]?.record.replicas ?? [], tombstones) ??
-      findDifferingCopies(key, copies),
+      findDifferingCopies(key, copies) ??
+      findWrongPlace(key, copies, getReplicas(key)),
   );
 }
 
@@ -49,4 +58,16 @@ function findWrongReplicaList(
   if (length === expectedCount) return undefined;
   const why = `${key} has ${length} of ${expectedCount} replicas`;
   return createCopyWitness('a list of the wrong length', why, copies);
+}
+
+/** Returns a witness if the holders agree on other replicas than the definition of the ring gives. */
+function findWrongPlace(
+  key: Key,
+  copies: readonly FinalCopy[],
+  expected: readonly number[],
+): TraceWitness | undefined {
+  const [listed, wanted] = [copies[0]?.record.replicas.join(', '), expected.join(', ')];
+  if (listed === wanted) return undefined;
+  const why = `${key} belongs on the nodes [${wanted}], but its holders take [${listed}] for its replicas`;
+  return createCopyWitness('a key on the wrong nodes', why, copies);
 }

@@ -8,7 +8,7 @@ import { getLinkFault, getLinks, type LinkFault } from '../../sim/scenario/fault
 import { cutsLink } from '../../sim/scenario/faults/links/partition.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
-import { maxRemovalTicks } from '../node/membership/swim/suspicion-ticks.ts';
+import { maxRemovalTicks, suspicionTicks } from '../node/membership/swim/suspicion-ticks.ts';
 import { resolveSettings } from '../node/profiles.ts';
 
 const MAX_SMALL_CLUSTER_SIZE = 25;
@@ -31,6 +31,17 @@ export function getRemovalDeadlineTicks(scenario: Scenario): number {
     return maxRemovalTicks(settings, clusterSize, canAllConfirmFailure(scenario));
   const extraRounds = clusterSize > MAX_SMALL_CLUSTER_SIZE ? countDoublings(clusterSize) : 0;
   return removeAfterTicks + (BASE_GOSSIP_ROUNDS + extraRounds) * gossipIntervalTicks;
+}
+
+/** Returns the shortest and the longest time for which a member has been silent when it is removed. */
+export function listSilenceTicks(scenario: Scenario): readonly number[] {
+  const settings = resolveSettings(scenario);
+  if (settings.detector !== 'swim') return [settings.removeAfterTicks, getRemovalDeadlineTicks(scenario)];
+  return [settings.suspicionConfirmations, 0].map(
+    (confirmations) =>
+      settings.probeIntervalTicks +
+      suspicionTicks(settings, Math.max(2, scenario.hosts.length), confirmations),
+  );
 }
 
 /** Returns log2(size), rounded up, in exact integer arithmetic. */

@@ -56,8 +56,15 @@ testChecker('convergence', checkConvergence, [
   },
 ]);
 
-testChecker('exact replicas', (trace) => checkExactReplicas(trace, { replicas: 3 }), [
+const createPreferenceLists = (members: readonly number[]) => () => members.slice(0, 3);
+
+testChecker('exact replicas', (trace) => checkExactReplicas(trace, { replicas: 3, createPreferenceLists }), [
   ...shared,
+  {
+    title: 'holders that agree on the wrong replicas',
+    events: FOUR.map((node) => surveyed(node, node === 3 ? [] : [away], FOUR)),
+    expected: { broken: 'a key on the wrong nodes' },
+  },
   {
     title: 'a replica that is down has no copy that counts',
     events: [surveyed(1, [away], FOUR), surveyed(2, [away], FOUR), surveyed(3, [], FOUR)],

@@ -18,6 +18,7 @@ import type { Testcase } from '../../open/testcase.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import { runsServices } from '../../run/scenario-kind.ts';
+import type { RunFacts } from '../../run/simulate.ts';
 import { getScenarioVerdict, VERDICT_NAMES } from '../../run/verdict.ts';
 import { formatPage, type ReportContent, type ReportFrame, type ReportRow } from '../html/page.ts';
 import { formatServicesPage } from '../html/services-page.ts';
@@ -116,7 +117,11 @@ function createContent(report: RunReport, folder: string): ReportContent {
     source: scenario.source,
     verdict: getScenarioVerdict(judged, points),
     points: points === undefined ? '' : formatTotal(points),
-    rows: [...(points?.rows ?? []).map(createPointsRow), ...withoutIdleRows(judged.rows).map(createClaimRow)],
+    rows: [
+      ...(points?.rows ?? []).map(createPointsRow),
+      ...withoutIdleRows(judged.rows).map(createClaimRow),
+      ...(judged.facts?.violations ?? []).map(createStateRow),
+    ],
     remarks: scenario.remarks,
     headline,
     story: story ?? stories[0],
@@ -144,6 +149,11 @@ function createPointsRow({ claim, points, earned, gradable, seen }: PointsRow): 
   const verdict = gradable ? gradedVerdict : 'undecided';
   const resultText = gradable ? formatCount(earned, 'point') : VERDICT_NAMES[verdict];
   return { claim, wanted: formatCount(points, 'point'), found: resultText, verdict, met, seen, why: '' };
+}
+
+function createStateRow({ kind, why }: RunFacts['violations'][number]): ReportRow {
+  const { holds: wanted, broken: found } = VERDICT_NAMES;
+  return { claim: 'state', wanted, found, verdict: 'broken', met: false, seen: kind, why };
 }
 
 function createClaimRow({ checker, wanted, verdict, met, seen, witness }: JudgedRow): ReportRow {

@@ -53,7 +53,8 @@ export function playScenario(
   const grader = isGraded ? new RunGrader(scenario.grading) : undefined;
   const collector = new RunCollector();
   let eventCount = 0;
-  const { digest } = simulate(scenario, {
+  // The rules for the state assume the script of the `.conf` file.
+  const { digest, facts } = simulate(wasEdited ? { ...scenario, checksState: undefined } : scenario, {
     onRareEvent: (event) => {
       judge.add(event);
       grader?.add(event);
@@ -66,7 +67,7 @@ export function playScenario(
         onProgress(Math.min(1, event.tick / scenario.endTick));
     },
   });
-  const result = { scenario, judged: judge.end(), points: grader?.end(), digest: `${digest}` };
+  const result = { scenario, judged: judge.end(facts), points: grader?.end(), digest: `${digest}` };
   return collector.finish(result, wasEdited && scenario.grading ? UNGRADED_FORK : scenario.why);
 }
 
@@ -128,7 +129,7 @@ class RunCollector {
       remarks,
       messages: this.#messageCount,
       points,
-      verdict: isClassic ? getPointsVerdict(points) : getScenarioVerdict(judged, points),
+      verdict: isClassic ? getPointsVerdict(points, judged.facts) : getScenarioVerdict(judged, points),
       digest,
       events: this.#log.length,
       hosts: hosts.length,

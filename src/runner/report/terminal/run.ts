@@ -2,6 +2,7 @@ import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import type { ClassicResult, CommonResult } from '../../run/result.ts';
 import { VERDICT_NAMES } from '../../run/verdict.ts';
+import { formatVerdictWithFacts } from './facts.ts';
 import { getVerdictPaint, type Paint, paintVerdict } from './paint.ts';
 import { formatPointsTable, formatTotal } from './points.ts';
 import { type Cell, formatLabeledRows, formatTable, INDENT_CELL, type LabeledRow } from './table.ts';
@@ -38,7 +39,7 @@ export function formatClassicResult(
     '',
     ...formatPointsTable(result.points, paint),
     '',
-    `  ${formatVerdict(result, paint)}`,
+    ...formatVerdictWithFacts(`  ${formatVerdict(result, paint)}`, result.facts, paint),
     ...formatRunFooter(result, formatFiles(folder, logs), command, paint),
   ];
 }

@@ -7,6 +7,7 @@ import type { RequestCounts, ScenarioResult } from '../../run/result.ts';
 import { formatCaveats } from '../caveats.ts';
 import { formatCallStatistics } from './calls.ts';
 import { formatCoverage, formatLabeled } from './coverage.ts';
+import { formatVerdictWithFacts } from './facts.ts';
 import { type Paint, paintVerdict } from './paint.ts';
 import { formatPointsTable, formatTotal } from './points.ts';
 import { formatHeadline, formatRunFooter } from './run.ts';
@@ -70,7 +71,11 @@ export function formatScenarioResult(
     ...(output.notes ?? []).flatMap((note) => formatLabeled('note', note)),
     ...formatCaveats(result.caveats),
     '',
-    `  ${paintVerdict(result.verdict, paint)}: ${formatScore(result)}`,
+    ...formatVerdictWithFacts(
+      `  ${paintVerdict(result.verdict, paint)}: ${formatScore(result)}`,
+      result.facts,
+      paint,
+    ),
     ...formatRunFooter(result, output.files, output.command, paint),
   ];
 }

@@ -17,6 +17,7 @@ import type { JudgedRow } from '../../run/judge.ts';
 import { gradeRun } from '../../run/judge-run.ts';
 import { listIdleActions } from '../../run/recovery/coverage.ts';
 import { runsServices } from '../../run/scenario-kind.ts';
+import type { RunFacts } from '../../run/simulate.ts';
 import { formatKey, formatPreviousKey } from '../accepted/failure-key.ts';
 import { formatReleasedSweepKey } from '../accepted/released-keys.ts';
 import { type KeyPair, NO_DIGEST, type SeedOutcome } from './batch.ts';
@@ -70,14 +71,14 @@ function toKeyPair({ identity }: Failure, source: JudgedRow | CustomProtocolErro
   return [formatKey(identity), [formatReleasedSweepKey(source), formatPreviousKey(identity)]];
 }
 
-/** Runs a classic testcase, which passes unless its log misses points. */
+/** Runs a classic testcase, which passes unless its log misses points or its state is impossible. */
 function runClassic(scenario: Scenario): SeedOutcome {
-  const { points, digest } = gradeRun(scenario);
+  const { points, digest, facts } = gradeRun(scenario);
   const { rows, gradable } = must(points, 'points of a classic testcase');
-  const missedRows = rows.filter(isMissed);
+  const failures = [...rows.filter(isMissed).map(identifyPointsRow), ...identifyViolations(facts)];
   return {
-    verdict: missedRows.length === 0 ? 'passed' : 'broken',
-    failures: missedRows.map(identifyPointsRow),
+    verdict: failures.length === 0 ? 'passed' : 'broken',
+    failures,
     // If no points at all could be graded, every criterion was vacuous.
     vacuous: gradable === 0 ? rows.map(identifyPointsRow) : [],
     digest,
@@ -86,6 +87,10 @@ function runClassic(scenario: Scenario): SeedOutcome {
 
 function identifyPointsRow({ claim }: PointsRow): string {
   return formatFingerprint({ checker: 'points', kind: claim });
+}
+
+function identifyViolations(facts: RunFacts | undefined): readonly string[] {
+  return (facts?.violations ?? []).map(({ kind }) => formatFingerprint({ checker: 'state', kind }));
 }
 
 /** Runs a scenario, and judges it by its expectations and, if it is graded, its points. */
@@ -110,7 +115,11 @@ function runScenario(
   if (repeated?.digest === digest && repeated.verdict === 'broken') return repeated;
   const toKey = (check: JudgedRow): string => formatKey(identifyRow(scenario, check, watched).identity);
   const releasedKeys = unmetChecks.map((check) => toKeyPair(identifyRow(scenario, check, watched), check));
-  const failures = [...releasedKeys.map(([key]) => key), ...missedPoints.map(identifyPointsRow)];
+  const failures = [
+    ...releasedKeys.map(([key]) => key),
+    ...missedPoints.map(identifyPointsRow),
+    ...identifyViolations(judged.facts),
+  ];
   const outcome = {
     vacuous,
     digest,

@@ -102,7 +102,8 @@ function listShrinkable(testcase: Testcase, { groups }: TestcaseSummary): readon
   return groups.flatMap((group, groupIndex) => {
     const [seed = 0] = group.seeds;
     const { checker } = parseFingerprint(group.failure);
-    return canShrink(group) ? [{ testcase, groupIndex, seed, checker }] : [];
+    // A shrunk file is YAML, whose state is not checked.
+    return canShrink(group) && checker !== 'state' ? [{ testcase, groupIndex, seed, checker }] : [];
   });
 }
 

@@ -34,6 +34,7 @@ export function buildClassic(testcase: ClassicTestcase, seed: number): Scenario 
     why: 'a testcase of the course that the store comes from',
     source: '',
     grading: getGrading(testcase),
+    checksState: true,
     seed,
     profile: 'classic',
     settings: chooseDetectorSettings(testcase),

@@ -1,0 +1,31 @@
+import { sanitize } from '../../../sim/trace/format/name.ts';
+import { formatFacts, formatFactWarnings } from '../../run/format-facts.ts';
+import type { RunFacts } from '../../run/simulate.ts';
+import type { Paint } from './paint.ts';
+
+/** As in the footer, whose longest label is `reproduce`. */
+const LABEL_WIDTH = 9;
+
+export function formatViolations(facts: RunFacts | undefined, paint: Paint): readonly string[] {
+  return (facts?.violations ?? []).flatMap(({ kind, why }) => [
+    `  ${paint.bad('✗')}  ${kind}`,
+    `     ${sanitize(why)}`,
+  ]);
+}
+
+/** Formats the end of a run: its impossible states, its facts, the line of its verdict, and what qualifies that. */
+export function formatVerdictWithFacts(
+  verdictLine: string,
+  facts: RunFacts | undefined,
+  paint: Paint,
+): readonly string[] {
+  if (facts === undefined) return [verdictLine];
+  const [violation] = facts.violations;
+  return [
+    ...(violation === undefined ? [] : [...formatViolations(facts, paint), '']),
+    ...formatFacts(facts).map(([label, text]) => `  ${paint.faint(label.padEnd(LABEL_WIDTH))}  ${text}`),
+    '',
+    violation === undefined ? verdictLine : `${verdictLine}; ${violation.kind}`,
+    ...formatFactWarnings(facts).map((text) => `  ${paint.bad('warning'.padEnd(LABEL_WIDTH))}  ${text}`),
+  ];
+}

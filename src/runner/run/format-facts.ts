@@ -1,0 +1,88 @@
+/** Puts the facts of a run into words, for the terminal and the player. */
+
+import { majorityOf } from '../../base/lib/numbers.ts';
+import { formatCount, formatRanges } from '../../base/lib/words.ts';
+import type { RunFacts } from './simulate.ts';
+
+export type FactLine = readonly [label: string, text: string];
+
+const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+
+/** Returns the lines `keys`, `members` and `repair`. A run without keys has no first line. */
+export function formatFacts(facts: RunFacts): readonly FactLine[] {
+  const { keys, deletedKeys } = facts.figures;
+  return [
+    ...(keys + deletedKeys === 0 ? [] : [['keys', formatKeys(facts)] as const]),
+    ['members', formatMembers(facts)],
+    ['repair', formatRepair(facts)],
+  ];
+}
+
+/** Returns what must be said beside the verdict, since it need not fail the run. The worst comes first. */
+export function formatFactWarnings(facts: RunFacts): readonly string[] {
+  const { lostKeys, keys, groups, falseRemovals } = facts.figures;
+  const { replicas, quorum, knockEveryRounds } = facts.settings;
+  const split =
+    knockEveryRounds === 0 && falseRemovals > 0
+      ? `the group has SPLIT for good into ${groups} parts; with the setting knockEveryRounds=4, they would meet again`
+      : `the group is SPLIT into ${groups} parts at the end`;
+  return [
+    lostKeys > 0 && `${lostKeys} of ${formatCount(keys, 'key')} ${lostKeys === 1 ? 'is' : 'are'} LOST`,
+    facts.isSplit && split,
+    quorum < majorityOf(replicas) &&
+      `quorums of ${quorum} among ${replicas} replicas need not overlap, so a read can miss a write; the setting quorum=${majorityOf(replicas)} is a majority`,
+    facts.isPlacementUnchecked &&
+      'the ring has not settled by the end, so the places of the keys were not checked',
+  ].filter((warning) => warning !== false);
+}
+
+function formatKeys({ figures, settings: { replicas }, fatalCrashes }: RunFacts): string {
+  const { keys, replicatedKeys, underReplicatedKeys, lostKeys, deletedKeys } = figures;
+  const copies = `${NUMBER_WORDS[replicas] ?? replicas} current ${replicas === 1 ? 'replica' : 'replicas'}`;
+  return [
+    keys > 0 && `${replicatedKeys} of ${keys} ${replicatedKeys === 1 ? 'has' : 'have'} ${copies}`,
+    underReplicatedKeys > 0 && formatCount(underReplicatedKeys, 'has fewer', 'have fewer'),
+    lostKeys > 0 && formatCount(lostKeys, 'is LOST', 'are LOST') + formatCause(fatalCrashes),
+    deletedKeys > 0 && formatCount(deletedKeys, 'is deleted', 'are deleted'),
+  ]
+    .filter(Boolean)
+    .join('; ');
+}
+
+function formatCause(crashes: RunFacts['fatalCrashes']): string {
+  const [first] = crashes;
+  if (first === undefined) return '';
+  if (crashes.length === 1) return `, since node ${first.node} crashed`;
+  const when = crashes.every(({ tick }) => tick === first.tick)
+    ? 'together'
+    : 'before their copies were restored';
+  return `, since nodes ${formatRanges(crashes.map(({ node }) => node))} crashed ${when}`;
+}
+
+function formatMembers({ figures: { liveNodes, falseRemovals }, ringSizes }: RunFacts): string {
+  const removals =
+    falseRemovals === 0
+      ? 'no live node was removed'
+      : `a live node was removed ${falseRemovals === 1 ? 'once' : `${falseRemovals} times`}`;
+  if (liveNodes === 0) return `no node is running; ${removals}`;
+  const [largest, smallest] = [ringSizes[0], ringSizes.at(-1)];
+  const sizes = largest === smallest ? `${largest}` : `${smallest} to ${largest}`;
+  const rings = ringSizes.length === 1 ? 'one ring' : `${ringSizes.length} different rings`;
+  const isWhole = ringSizes.length === 1 && largest === liveNodes;
+  return `${rings} of ${sizes}${isWhole ? '' : `, with ${formatCount(liveNodes, 'node')} running`}; ${removals}`;
+}
+
+function formatRepair({ figures }: RunFacts): string {
+  const { crashes, unnoticedCrashes, detectionTicks, repairTicks, unrepairedKeys } = figures;
+  if (crashes === 0) return 'no node crashed';
+  const subject = crashes === 1 ? 'the crash was' : 'crashes were';
+  let detection = `no node was removed after ${crashes === 1 ? 'the crash' : `any of the ${crashes} crashes`}`;
+  if (unnoticedCrashes > 0)
+    detection = `${crashes === 1 ? subject : `${unnoticedCrashes} of ${crashes} ${subject}`} NOT noticed by all nodes`;
+  else if (detectionTicks !== null)
+    detection = `${subject} noticed within ${formatCount(detectionTicks, 'tick')}`;
+  if (unrepairedKeys > 0)
+    return `${detection}, and copies of ${formatCount(unrepairedKeys, 'key')} were NOT restored`;
+  if (repairTicks === null || unnoticedCrashes > 0) return detection;
+  return `${detection}, and copies were restored ${repairTicks === 0 ? 'by then' : `${formatCount(repairTicks, 'tick')} later`}`;
+}

@@ -1,0 +1,117 @@
+import type { NodeId } from '../../base/model/ids.ts';
+import type { RunFigures } from './run-facts.ts';
+
+/** A crash, and how the others have reacted until the node's restart or the end of the run. */
+export interface Outage {
+  readonly node: NodeId;
+  readonly tick: number;
+  lastRemovalTick: number | undefined;
+  /** `brief`: the node was back before a detector had to notice anything. */
+  outcome?: 'noticed' | 'unnoticed' | 'brief';
+  /** When the last of its keys had all its copies again. */
+  repairTick?: number;
+}
+
+type MemberFigures = Pick<
+  RunFigures,
+  'falseRemovals' | 'crashes' | 'unnoticedCrashes' | 'detectionTicks' | 'repairTicks'
+>;
+
+/** Follows which nodes run, and whom their failure detectors take for members. */
+export class MemberWatch {
+  /** When a node last started or crashed, or added or removed a member. */
+  lastChangeTick = 0;
+  falseRemovals = 0;
+  readonly #deadlineTicks: number;
+  /** By the ID of each running node, a bit for each member. Sets would not fit for 10 000 nodes. */
+  readonly #memberBits: (number[] | undefined)[] = [];
+  readonly #outages: Outage[] = [];
+  readonly #openOutages = new Map<NodeId, Outage>();
+  #runningCount = 0;
+  /** The ticks of all crashes minus those of all starts. */
+  #uptimeOffset = 0;
+
+  /** @param deadlineTicks the time within which a detector should notice a crash */
+  constructor(deadlineTicks: number) {
+    this.#deadlineTicks = deadlineTicks;
+  }
+
+  addStart(node: NodeId, tick: number): void {
+    const outage = this.#openOutages.get(node);
+    if (outage !== undefined) {
+      const isNoticed = outage.lastRemovalTick !== undefined && !this.#isListed(node);
+      const isBrief = !isNoticed && tick - outage.tick < this.#deadlineTicks;
+      outage.outcome = isBrief ? 'brief' : this.#judge(outage);
+    }
+    this.#openOutages.delete(node);
+    this.#memberBits[node] = [];
+    this.#runningCount += 1;
+    this.#uptimeOffset -= tick;
+    this.lastChangeTick = tick;
+  }
+
+  /** Returns undefined if the node was not running. */
+  addCrash(node: NodeId, tick: number): Outage | undefined {
+    if (this.#memberBits[node] === undefined) return undefined;
+    this.#memberBits[node] = undefined;
+    this.#runningCount -= 1;
+    this.#uptimeOffset += tick;
+    this.lastChangeTick = tick;
+    const outage = { node, tick, lastRemovalTick: undefined };
+    this.#outages.push(outage);
+    this.#openOutages.set(node, outage);
+    return outage;
+  }
+
+  addJoin(observer: NodeId, member: NodeId, tick: number): void {
+    const bits = this.#memberBits[observer] ?? [];
+    while (bits.length <= member >> 4) bits.push(0);
+    bits[member >> 4] = (bits[member >> 4] ?? 0) | (1 << (member & 15));
+    this.lastChangeTick = tick;
+  }
+
+  addRemoval(observer: NodeId, member: NodeId, tick: number): void {
+    const bits = this.#memberBits[observer] ?? [];
+    bits[member >> 4] = (bits[member >> 4] ?? 0) & ~(1 << (member & 15));
+    const outage = this.#openOutages.get(member);
+    if (outage !== undefined) outage.lastRemovalTick = tick;
+    else if (this.#memberBits[member] !== undefined) this.falseRemovals += 1;
+    this.lastChangeTick = tick;
+  }
+
+  /** Whether the observer has reported that the member joined, and has not removed it since. */
+  lists(observer: number, member: number): boolean {
+    return (((this.#memberBits[observer]?.[member >> 4] ?? 0) >> (member & 15)) & 1) === 1;
+  }
+
+  /** Returns the sum of the times for which each node has run. */
+  countNodeTicks(now: number): number {
+    return this.#uptimeOffset + this.#runningCount * now;
+  }
+
+  measure(): MemberFigures {
+    let [unnoticedCrashes, detectionTicks, repairTicks] = [0, -1, -1];
+    for (const outage of this.#outages) {
+      const { tick, lastRemovalTick, repairTick, outcome = this.#judge(outage) } = outage;
+      if (outcome === 'unnoticed') unnoticedCrashes += 1;
+      if (outcome !== 'noticed' || lastRemovalTick === undefined) continue;
+      detectionTicks = Math.max(detectionTicks, lastRemovalTick - tick);
+      if (repairTick !== undefined) repairTicks = Math.max(repairTicks, repairTick - lastRemovalTick, 0);
+    }
+    return {
+      falseRemovals: this.falseRemovals,
+      crashes: this.#outages.length,
+      unnoticedCrashes,
+      detectionTicks: detectionTicks < 0 ? null : detectionTicks,
+      repairTicks: repairTicks < 0 ? null : repairTicks,
+    };
+  }
+
+  #judge({ node }: Outage): Outage['outcome'] & string {
+    return this.#isListed(node) ? 'unnoticed' : 'noticed';
+  }
+
+  #isListed(member: NodeId): boolean {
+    return this.#memberBits.some((_, observer) => this.lists(observer, member));
+  }
+}

@@ -1,0 +1,62 @@
+import type { NodeId } from '../../base/model/ids.ts';
+import type { Settings } from '../node/settings.ts';
+
+/** What has become of the keys. A copy is current if it has the newest version that was acknowledged or is stored. */
+export interface KeyFigures {
+  /** The keys that should have a value, and those whose deletion has been undone. It is the sum of the next three. */
+  readonly keys: number;
+  readonly replicatedKeys: number;
+  readonly underReplicatedKeys: number;
+  /** No running node has the last acknowledged write. */
+  readonly lostKeys: number;
+  readonly deletedKeys: number;
+}
+
+/** The field `facts` of `result.json`. A figure is null if the run gave no occasion to measure it. */
+export interface RunFigures extends KeyFigures {
+  readonly liveNodes: number;
+  /** The number of different member lists among the running nodes. */
+  readonly rings: number;
+  /** The number of parts whose nodes know no node of another part. */
+  readonly groups: number;
+  /** How often a node has removed a member that was running. */
+  readonly falseRemovals: number;
+  readonly crashes: number;
+  readonly unnoticedCrashes: number;
+  /** The longest time from a crash until the last node removed the member, among the crashes that were noticed. */
+  readonly detectionTicks: number | null;
+  /** The copies that a crash has taken, and that were not replaced although the key survived, counted by key. */
+  readonly unrepairedKeys: number;
+  /** The longest time from that removal until a key of the member had all its copies again. */
+  readonly repairTicks: number | null;
+  readonly successShare: number | null;
+  readonly messagesPerNodeTick: number | null;
+  /** The largest part of the ring of which one node is the PRIMARY. */
+  readonly largestRingShare: number | null;
+  /** The largest part of all copies that one node holds. */
+  readonly largestKeyShare: number | null;
+}
+
+/** A state that no correct node can reach. */
+export interface StateViolation {
+  /** A label without keys, nodes or ticks, so that equal failures share it. */
+  readonly kind: string;
+  /** A sentence about the first case. */
+  readonly why: string;
+}
+
+/** What has become of a simulated run of the built-in store. */
+export interface RunFacts {
+  readonly figures: RunFigures;
+  readonly settings: Pick<Settings, 'replicas' | 'quorum' | 'knockEveryRounds'>;
+  /** Whether there are more groups than the scenario has clusters. */
+  readonly isSplit: boolean;
+  /** The sizes of the rings, the largest first. */
+  readonly ringSizes: readonly number[];
+  /** The crashes that took the last copies of the lost keys. Empty unless crashes explain every loss. */
+  readonly fatalCrashes: readonly { readonly node: NodeId; readonly tick: number }[];
+  /** Only the state of a `.conf` run is checked. */
+  readonly violations: readonly StateViolation[];
+  /** Set for a `.conf` run with keys whose ring has not settled, so that their places could not be checked. */
+  readonly isPlacementUnchecked: boolean;
+}
