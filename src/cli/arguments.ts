@@ -59,7 +59,7 @@ function restoreOperand(text: string, isPath: boolean): string {
 /** Throws if a flag is repeated, which yargs would turn into an array. Returns `true` for `yargs.check`. */
 export function checkRepeatedFlags(flags: object): true {
   for (const [name, value] of Object.entries(flags)) {
-    if (Array.isArray(value) && !REPEATABLE_OPERANDS.includes(name))
+    if (Array.isArray(value) && !REPEATABLE_OPERANDS.includes(name) && name !== 'set')
       throw badUsage(`--${name} is given ${value.length} times; give it only once`);
   }
   return true;

@@ -63,6 +63,7 @@ export const snapshotFlag = {
 } as const;
 
 export const lossFlag = textFlag('share of messages to lose in a .conf, like 0.1');
+export const setFlag = textFlag('change a setting of the store: NAME=VALUE');
 
 /** The default for `--out`, the output folder of runs. */
 export const DEFAULT_OUT = 'out';

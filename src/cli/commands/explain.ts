@@ -1,7 +1,8 @@
 import { parseDuration, parseInteger } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { defineCommand, formatExamples, lossFlag, snapshotFlag, textFlag } from '../flags.ts';
+import { defineCommand, formatExamples, lossFlag, setFlag, snapshotFlag, textFlag } from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
+import { parseVariation } from '../parse-set.ts';
 
 const MAX_FUTURES = 100_000;
 
@@ -17,6 +18,7 @@ export const explainCommand = defineCommand({
       .positional('run', { type: 'string', describe: 'folder of a run, or a testcase file' })
       .option('seed', textFlag('random seed', 'seed of the run or testcase'))
       .option('loss', lossFlag)
+      .option('set', setFlag)
       .option('checker', textFlag('checker whose verdict to explain', 'the first that fails'))
       .option(
         'futures',
@@ -31,12 +33,12 @@ export const explainCommand = defineCommand({
           ['explain out/read/7 --futures 500', 'estimate more precisely when it became inevitable'],
         ),
       ),
-  run: async ({ run, seed, loss, checker, futures, time, report, color }) => {
+  run: async ({ run, seed, loss, set, checker, futures, time, report, color }) => {
     if (run === undefined) throw badUsage('missing argument: the folder of a run, or a testcase file');
     const { explain } = await import('../explain/explain.ts');
     return explain({
       target: run,
-      loss,
+      ...parseVariation(loss, set),
       seed: seed === undefined ? undefined : parseSeed(seed),
       checker,
       futureCount: futures === undefined ? undefined : parseInteger(futures, '--futures', 0, MAX_FUTURES),

@@ -1,6 +1,7 @@
 import { parseInteger } from '../../base/os/parse-number.ts';
-import { defineCommand, formatExamples, lossFlag, textFlag, textFlagWithDefault } from '../flags.ts';
+import { defineCommand, formatExamples, lossFlag, setFlag, textFlag, textFlagWithDefault } from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
+import { parseVariation } from '../parse-set.ts';
 import { parseChanges } from '../play/parse-changes.ts';
 
 const MAX_PORT = 65_535;
@@ -14,6 +15,7 @@ export const playCommand = defineCommand({
       .positional('run', { type: 'string', describe: 'testcase file, or folder of a run' })
       .option('seed', textFlag('random seed', 'seed of the run or testcase'))
       .option('loss', lossFlag)
+      .option('set', setFlag)
       .option('change', textFlag('fault to add to the run, as JSON, or a list of them'))
       .option('port', textFlagWithDefault('port of the page on 127.0.0.1; 0: any free port', '0'))
       .epilogue(
@@ -23,10 +25,10 @@ export const playCommand = defineCommand({
           ['play out/read/1', 'watch a saved run, and check that it reproduces'],
         ),
       ),
-  run: async ({ run, seed, loss, change, port }) => {
+  run: async ({ run, seed, loss, set, change, port }) => {
     const options = {
       target: run,
-      loss,
+      ...parseVariation(loss, set),
       seed: seed === undefined ? undefined : parseSeed(seed),
       changes: change === undefined ? [] : parseChanges(change),
       port: parseInteger(port, '--port', 0, MAX_PORT),

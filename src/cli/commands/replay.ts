@@ -1,7 +1,8 @@
 import { parseInteger } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { defineCommand, formatExamples, lossFlag, textFlag, textFlagWithDefault } from '../flags.ts';
+import { defineCommand, formatExamples, lossFlag, setFlag, textFlag, textFlagWithDefault } from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
+import { parseVariation } from '../parse-set.ts';
 
 const MAX_STEP = 10_000;
 
@@ -17,6 +18,7 @@ export const replayCommand = defineCommand({
       })
       .option('seed', textFlag('random seed', 'seed of the run or testcase'))
       .option('loss', lossFlag)
+      .option('set', setFlag)
       .option('from', textFlagWithDefault('first tick to show', '0'))
       .option('until', textFlag('last tick to show', 'end of the run'))
       .option('node', textFlag('show only this node or host, such as n3 or shop1, and its final state'))
@@ -34,14 +36,14 @@ export const replayCommand = defineCommand({
           ['replay n3.1.rec --node n3', 'replay what a real node recorded'],
         ),
       ),
-  run: async ({ run, seed, loss, from, until, node, kind, key, color, step, checker, exec, save }) => {
+  run: async ({ run, seed, loss, set, from, until, node, kind, key, color, step, checker, exec, save }) => {
     if (run === undefined)
       throw badUsage('missing argument: the folder of a run, a testcase file, or a flight record');
     const parseTick = (text: string, flag: string) => parseInteger(text, flag, 0, Number.MAX_SAFE_INTEGER);
     const { replay } = await import('../replay/replay.ts');
     return replay({
       target: run,
-      loss,
+      ...parseVariation(loss, set),
       seed: seed === undefined ? undefined : parseSeed(seed),
       from: parseTick(from, '--from'),
       until: until === undefined ? undefined : parseTick(until, '--until'),

@@ -6,12 +6,14 @@ import {
   defineCommand,
   formatExamples,
   lossFlag,
+  setFlag,
   snapshotFlag,
   switchFlag,
   textFlag,
   textFlagWithDefault,
 } from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
+import { parseVariation } from '../parse-set.ts';
 
 /** The default command: simulates and checks testcases. `--live` runs them on real processes too. */
 export const runCommand = defineCommand({
@@ -26,6 +28,7 @@ export const runCommand = defineCommand({
       })
       .option('seed', textFlag('random seed, 0 to 2^53 - 1', `the file's or ${DEFAULT_SEED}`))
       .option('loss', lossFlag)
+      .option('set', setFlag)
       .option('out', textFlagWithDefault('folder to hold <testcase>/<seed>/', DEFAULT_OUT))
       .option('quiet', switchFlag('print failures only'))
       .option('trace', switchFlag('write each event to trace.ndjson'))
@@ -33,17 +36,27 @@ export const runCommand = defineCommand({
       .option('snapshot', snapshotFlag)
       .option('live', switchFlag('compare with real processes'))
       .epilogue(formatExamples(['testcases/read.conf', 'run one testcase, or all in a folder'])),
-  run: async ({ testcases = [], seed, loss, out, quiet, trace, report, live, color }) => {
+  run: async ({ testcases = [], seed, loss, set, out, quiet, trace, report, live, color }) => {
     if (testcases.length === 0)
       throw badUsage(`missing argument: testcase files, or folders of them\n${formatFirstSteps()}`);
     const seedNumber = seed === undefined ? undefined : parseSeed(seed);
     if (live) {
       if (loss !== undefined) throw badUsage('--loss is for simulated runs; leave out --live');
+      if (set !== undefined) throw badUsage('--set is for simulated runs; leave out --live');
       const { tortureAll } = await import('../torture/torture.ts');
       return tortureAll(testcases, { seed: seedNumber, outFolder: out, color });
     }
     const { run } = await import('../run/run.ts');
-    return run({ paths: testcases, loss, seed: seedNumber, outFolder: out, quiet, trace, report, color });
+    return run({
+      paths: testcases,
+      ...parseVariation(loss, set),
+      seed: seedNumber,
+      outFolder: out,
+      quiet,
+      trace,
+      report,
+      color,
+    });
   },
 });
 

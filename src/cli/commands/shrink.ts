@@ -5,11 +5,13 @@ import {
   defineCommand,
   formatExamples,
   lossFlag,
+  setFlag,
   snapshotFlag,
   textFlag,
   textFlagWithDefault,
 } from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
+import { parseVariation } from '../parse-set.ts';
 
 const MAX_RUNS = 1_000_000;
 
@@ -22,6 +24,7 @@ export const shrinkCommand = defineCommand({
       .positional('run', { type: 'string', describe: 'folder of a run that failed, or a testcase file' })
       .option('seed', textFlag('random seed of the failing run', 'seed of the run or testcase'))
       .option('loss', lossFlag)
+      .option('set', setFlag)
       .option('out', textFlag('file to write', 'in testcases/regression/'))
       .option('checker', textFlag('checker that must keep failing', 'the first that fails'))
       .option('runs', textFlagWithDefault('maximum number of runs', '5000'))
@@ -36,14 +39,14 @@ export const shrinkCommand = defineCommand({
           ['shrink storm.yaml --seed 17 --out small.yaml', 'do the same for a testcase and a seed'],
         ),
       ),
-  run: async ({ run, seed, loss, out, checker, runs, time }) => {
+  run: async ({ run, seed, loss, set, out, checker, runs, time }) => {
     if (run === undefined) throw badUsage('missing argument: the folder of a run, or a testcase file');
     if (checker !== undefined && !CHECKER_NAMES.some((checkerName) => checkerName === checker))
       throw badUsage(`--checker is '${checker}'; allowed: ${CHECKER_NAMES.join(', ')}`);
     const { runShrinkCommand } = await import('../shrink/shrink.ts');
     return runShrinkCommand({
       target: run,
-      loss,
+      ...parseVariation(loss, set),
       outFile: out,
       checker,
       seed: seed === undefined ? undefined : parseSeed(seed),

@@ -14,6 +14,7 @@ import {
   textFlagWithDefault,
 } from '../flags.ts';
 import { parseWorkerCount } from '../parse-number.ts';
+import { parseSetFlags } from '../parse-set.ts';
 
 /** The `sweep` command: runs testcases under many seeds, on all cores or on several machines. */
 export const sweepCommand = defineCommand({
@@ -32,6 +33,7 @@ export const sweepCommand = defineCommand({
       )
       .option('workers', textFlag('number of worker processes', 'one per core'))
       .option('loss', lossFlag)
+      .option('set', textFlag('compare values of a setting of the store, nodes or loss: NAME=VALUE,…'))
       .option('queue', textFlag('URL of Redis, redis://host:6379, to share the work with other machines'))
       .option('time', textFlag('time limit, such as 90s, 10m or 8h'))
       .option('patience', textFlagWithDefault('timeout of a single run', DEFAULT_RUN_TIMEOUT))
@@ -45,10 +47,15 @@ export const sweepCommand = defineCommand({
       .option('snapshot', snapshotFlag)
       .option('accepted', acceptedFlag)
       .option('json', switchFlag('print JSON'))
+      .option('csv', switchFlag('print the facts of the store as CSV'))
       .option('junit', textFlag('file for a JUnit XML report'))
       .epilogue(
         formatExamples(
           ['sweep testcases --seeds 1..10000', 'run all testcases under many seeds'],
+          [
+            'sweep testcases/read.conf --seeds 50 --set loss=0,0.1,0.3',
+            'print a table with a line for each value',
+          ],
           ['sweep testcases/quorum --time 8h', 'run as many seeds as fit in eight hours'],
           ['sweep testcases/quorum --time 8h --resume', 'continue the next night'],
           [
@@ -59,9 +66,11 @@ export const sweepCommand = defineCommand({
       ),
   run: async ({ testcases = [], seeds, queue, workers, time, patience, shrink, out, ...flags }) => {
     if (testcases.length === 0) throw badUsage('missing argument: testcase files, or folders of them');
+    if (flags.csv && flags.json) throw badUsage('--csv and --json both print the result; give only one');
     const { checkQueueUrl } = await import('../sweep/redis.ts');
     const options = {
       ...flags,
+      set: parseSetFlags(flags.set),
       paths: testcases,
       seeds: seeds === undefined ? undefined : parseSeedRange(seeds),
       queueUrl: queue === undefined ? undefined : checkQueueUrl(queue),

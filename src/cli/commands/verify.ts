@@ -2,8 +2,9 @@ import { parseInteger } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import { locateTestcase } from '../../runner/open/examples.ts';
 import { DEFAULT_SEED } from '../../runner/open/parse/testcase.ts';
-import { defineCommand, formatExamples, lossFlag, textFlag } from '../flags.ts';
+import { defineCommand, formatExamples, lossFlag, setFlag, textFlag } from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
+import { parseVariation } from '../parse-set.ts';
 
 /** The `verify` command: checks determinism by comparing the same run in two different processes. */
 export const verifyCommand = defineCommand({
@@ -14,14 +15,15 @@ export const verifyCommand = defineCommand({
       .positional('testcase', { type: 'string', describe: 'testcase file' })
       .option('seed', textFlag('random seed', `seed of the testcase, or ${DEFAULT_SEED}`))
       .option('loss', lossFlag)
+      .option('set', setFlag)
       .epilogue(
         formatExamples(['verify testcases/read.conf --seed 7', 'show that a run can be reproduced exactly']),
       ),
-  run: async ({ testcase, seed, loss, color }) => {
+  run: async ({ testcase, seed, loss, set, color }) => {
     if (testcase === undefined) throw badUsage('missing argument: a testcase file');
     const seedNumber = seed === undefined ? undefined : parseSeed(seed);
     const { verify } = await import('../verify/verify.ts');
-    return verify(locateTestcase(testcase), seedNumber, color, loss);
+    return verify(locateTestcase(testcase), seedNumber, color, parseVariation(loss, set));
   },
 });
 
@@ -37,12 +39,13 @@ export const observeRunCommand = defineCommand({
       .positional('testcase', { type: 'string', describe: 'testcase file' })
       .option('seed', { type: 'string', demandOption: true, describe: 'random seed' })
       .option('loss', lossFlag)
+      .option('set', setFlag)
       .option('from', { type: 'string', describe: 'number of events to skip' })
       .option('to', { type: 'string', describe: 'number of the last event to show' })
       .epilogue(
         formatExamples(['witness testcases/read.conf --seed 7', 'print the digests of a run as JSON']),
       ),
-  run: async ({ testcase, seed, loss, from, to }) => {
+  run: async ({ testcase, seed, loss, set, from, to }) => {
     if (testcase === undefined) throw badUsage('missing argument: a testcase file');
     const { printObservedRun } = await import('../verify/observe-run.ts');
     const parseEventIndex = (text: string, flag: string) =>
@@ -51,6 +54,6 @@ export const observeRunCommand = defineCommand({
       from === undefined || to === undefined
         ? undefined
         : { from: parseEventIndex(from, '--from'), to: parseEventIndex(to, '--to') };
-    return printObservedRun(testcase, parseSeed(seed), eventRange, loss);
+    return printObservedRun(testcase, parseSeed(seed), eventRange, parseVariation(loss, set));
   },
 });

@@ -64,7 +64,7 @@ export interface ExplainOptions extends RunTarget {
  * different randomness afterwards. Also writes an HTML report.
  */
 export async function explain(options: ExplainOptions): Promise<ExitStatus> {
-  const opened = openRun(options.target, options.seed, warn, options.loss);
+  const opened = openRun(options.target, options.seed, warn, options);
   const paint = await choosePaint(options.color);
   if (opened.scenario.race !== undefined) return explainFinding(opened, options, paint);
   return runInMacrotask(() => explainAndWriteReport(opened, options, paint));

@@ -10,6 +10,7 @@ import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
 import { describeServicesRun } from '../../runner/report/pages/describe-services-run.ts';
 import type { ScenarioChange } from '../../runner/report/recording/change.ts';
 import { PLAIN } from '../../runner/report/terminal/paint.ts';
+import { isVaried } from '../../runner/run/variation.ts';
 import { toRecording } from '../../runner/search/race/finding-scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import { serveFile } from '../../store/server/static-folder.ts';
@@ -37,8 +38,14 @@ const PROTOCOL_PATH = '/protocol.js';
  * passed in the URL fragment and simulated in the browser. Those that need Node are simulated here.
  * @throws UserError, ScenarioError
  */
-export async function playInBrowser({ target, seed, loss, changes, port }: PlayOptions): Promise<ExitStatus> {
-  const run = target === undefined ? undefined : openRun(target, seed, warn, loss);
+export async function playInBrowser({
+  target,
+  seed,
+  changes,
+  port,
+  ...flags
+}: PlayOptions): Promise<ExitStatus> {
+  const run = target === undefined ? undefined : openRun(target, seed, warn, flags);
   const serveRun = (routes: RunRoutes | undefined): Promise<ExitStatus> =>
     serve(createRequestHandler(run, routes, findOrBuildSite()), choosePagePath(run, changes), port);
   if (run?.scenario.race === undefined)
@@ -123,12 +130,12 @@ function bundleProtocolModule({ file, scenario: { protocol } }: OpenedRun): stri
 }
 
 function formatRunFragment(
-  { file, loss, name, scenario, saved }: OpenedRun,
+  { file, loss, set, name, scenario, saved }: OpenedRun,
   changes: readonly object[],
 ): string {
   return formatFragment({
-    // A `.conf` file cannot express `--loss`, so such a run is written out as a scenario.
-    ...(loss === undefined
+    // A link has no place for `--loss` and `--set`, so such a run is written out as a scenario.
+    ...(!isVaried({ loss, set })
       ? { file: name + extname(file), text: readTestcaseText(file) }
       : { file: `${name}.yaml`, text: formatScenario(scenario) }),
     seed: scenario.seed,

@@ -62,7 +62,7 @@ export async function replay(options: ReplayOptions): Promise<ExitStatus> {
 }
 
 async function replaySimulation(options: ReplayOptions, paint: Paint): Promise<ExitStatus> {
-  const run = openRun(options.target, options.seed, warn, options.loss);
+  const run = openRun(options.target, options.seed, warn, options);
   const { scenario } = run;
   if (scenario.race !== undefined) refuseLook(options, 'a finding of race');
   if (!runsServices(scenario)) refuseLook(options, 'a testcase without services');

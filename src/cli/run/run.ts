@@ -4,20 +4,19 @@ import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { findTestcases } from '../../runner/open/find.ts';
 import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
 import { loadAll, loadClassicTestcase, type Testcase } from '../../runner/open/testcase.ts';
+import { isVaried, type Variation } from '../../runner/run/variation.ts';
 import { type RunOptions, runTestcases } from './run-testcases.ts';
 
-export interface RunFlags extends Omit<RunOptions, 'writeReport'> {
+export interface RunFlags extends Variation, Omit<RunOptions, 'writeReport'> {
   /** Testcase files and folders, as given on the command line. */
   readonly paths: readonly string[];
-  /** The value of `--loss`. */
-  readonly loss?: string | undefined;
   /** Whether to write report.html for each run. */
   readonly report?: boolean;
 }
 
 /** Implements the default command. */
-export async function run({ paths, loss, report, ...options }: RunFlags): Promise<ExitStatus> {
-  const testcases = await loadOnlyWhatIsNeeded(paths, loss);
+export async function run({ paths, loss, set, report, ...options }: RunFlags): Promise<ExitStatus> {
+  const testcases = await loadOnlyWhatIsNeeded(paths, { loss, set });
   for (const { measureHere } of testcases) if (measureHere) await runInMacrotask(measureHere);
   const searches = testcases.filter(
     ({ kind, build, seed }) => kind === 'scenario' && build(seed).race !== undefined,
@@ -39,11 +38,11 @@ export async function run({ paths, loss, report, ...options }: RunFlags): Promis
 /** Loads the testcases. Importing what scenario files need takes as long as a whole classic run. */
 async function loadOnlyWhatIsNeeded(
   paths: readonly string[],
-  loss: string | undefined,
+  flags: Variation,
 ): Promise<readonly Testcase[]> {
-  const files = findTestcases(paths, loss === undefined ? FOLDER_SCAN_EXTENSIONS : CLASSIC_EXTENSIONS);
-  if (loss === undefined && files.every((file) => CLASSIC_EXTENSIONS.includes(extname(file))))
+  const files = findTestcases(paths, flags.loss === undefined ? FOLDER_SCAN_EXTENSIONS : CLASSIC_EXTENSIONS);
+  if (!isVaried(flags) && files.every((file) => CLASSIC_EXTENSIONS.includes(extname(file))))
     return loadAll(files, loadClassicTestcase);
   const { loadTestcase } = await import('../../runner/open/load.ts');
-  return loadAll(files, (file) => loadTestcase(file, loss));
+  return loadAll(files, (file) => loadTestcase(file, flags));
 }

@@ -49,10 +49,10 @@ export interface ShrinkCommandOptions extends RunTarget {
 }
 
 export async function runShrinkCommand(options: ShrinkCommandOptions): Promise<ExitStatus> {
-  const run = openRun(options.target, options.seed, warn, options.loss);
+  const run = openRun(options.target, options.seed, warn, options);
   const { name: testcase, scenario } = run;
   if (scenario.race !== undefined) return shrinkFinding(run, options);
-  const command = formatRunCommand({ file: options.target, loss: options.loss }, scenario.seed, 'shrink');
+  const command = formatRunCommand({ ...options, file: options.target }, scenario.seed, 'shrink');
   const budget = new Budget(options.timeLimitMs);
   const failure = await runGuarded(command, () => chooseFailure(run, options.checker));
   const defaultName = formatRegressionName(failure, { testcase, seed: scenario.seed });
@@ -150,12 +150,16 @@ function createLimits(
 }
 
 /** Explains why there is nothing to shrink, and what to do instead. */
-function explainNoFailure({ name, file, loss, scenario }: OpenedRun, checker: string | undefined): string {
+function explainNoFailure(opened: OpenedRun, checker: string | undefined): string {
+  const { name, scenario } = opened;
   const run = `${name} with seed ${scenario.seed}`;
   const allowed = 'allowed: a run that fails, or --checker with a checker that the testcase expects to fail';
   if (checker !== undefined) return `${run} does not fail ${checker}; ${allowed}`;
-  if (!gradeRun(scenario).points?.rows.some(isMissed)) return `${run} meets all its expectations; ${allowed}`;
-  return `${run} misses points, which cannot be shrunk; ${formatExplainHint({ file, loss }, scenario.seed)}`;
+  const { points, facts } = gradeRun(scenario);
+  const [violation] = facts?.violations ?? [];
+  if (violation) return `${run} ends in an impossible state, which cannot be shrunk: ${violation.why}`;
+  if (!points?.rows.some(isMissed)) return `${run} meets all its expectations; ${allowed}`;
+  return `${run} misses points, which cannot be shrunk; ${formatExplainHint(opened, scenario.seed)}`;
 }
 
 /**

@@ -2,18 +2,17 @@
 
 import { applicationCommand } from '../../base/os/home.ts';
 import { quote, quotePath } from '../../base/os/quote.ts';
-import { formatLossFlag } from '../../runner/open/run-command.ts';
+import { formatVariationFlags, type Variation } from '../../runner/run/variation.ts';
 import type { SeedRange } from '../../runner/search/sweep/seed-range.ts';
 import type { SearchFlags } from '../search-console.ts';
 import { formatPasswordNote, maskPassword } from './redis.ts';
 
-export interface SweepFlags extends SearchFlags {
+/** Each text of `set` may list several values, with commas between them. */
+export interface SweepFlags extends Variation, SearchFlags {
   /** Testcase files and folders, as given on the command line. */
   readonly paths: readonly string[];
   /** If `undefined`, taken from the resumed journal or from `defaultSeeds`. */
   readonly seeds: SeedRange | undefined;
-  /** The value of `--loss`. */
-  readonly loss?: string | undefined;
   /** Redis URL for distributing the runs to other machines. If `undefined`, they run locally. */
   readonly queueUrl: string | undefined;
   /** Number of worker processes on this machine. */
@@ -22,6 +21,7 @@ export interface SweepFlags extends SearchFlags {
   readonly timeLimitMs: number | undefined;
   /** Time limit for a single run. */
   readonly runTimeoutMs: number;
+  readonly csv?: boolean | undefined;
   readonly resume: boolean;
   readonly shrink: boolean;
 }
@@ -56,7 +56,7 @@ export function formatResumeCommand(flags: SweepFlags, defaults: SweepDefaults):
     applicationCommand(),
     'sweep',
     ...paths.map(quotePath),
-    ...formatLossFlag(flags.loss),
+    ...formatVariationFlags(flags, quote),
     ...(seeds === undefined ? [] : ['--seeds', `${seeds.from}..${seeds.to}`]),
     ...(timeLimitMs === undefined ? [] : ['--time', formatExactDuration(timeLimitMs)]),
     ...(queueUrl === undefined ? ['--workers', `${workers}`] : ['--queue', quote(maskPassword(queueUrl))]),
@@ -65,6 +65,7 @@ export function formatResumeCommand(flags: SweepFlags, defaults: SweepDefaults):
     ...(outFolder === defaults.outFolder ? [] : ['--out', quotePath(outFolder)]),
     ...(flags.accepted === undefined ? [] : ['--accepted', quotePath(flags.accepted)]),
     ...(json ? ['--json'] : []),
+    ...(flags.csv ? ['--csv'] : []),
     ...(junit === undefined ? [] : ['--junit', quotePath(junit)]),
     ...(color === undefined ? [] : [color ? '--color' : '--no-color']),
     '--resume',

@@ -6,11 +6,9 @@ import { badInput, badUsage } from '../../base/os/user-error.ts';
 import { measureBaselines } from '../../runner/drive/measure-baselines.ts';
 import { type SweepOutcome, sweepAndShrink } from '../../runner/drive/sweep-and-shrink.ts';
 import { SweepReporter } from '../../runner/drive/sweep-report.ts';
-import { findTestcases } from '../../runner/open/find.ts';
-import { loadTestcase } from '../../runner/open/load.ts';
-import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
 import { formatExplainHint } from '../../runner/open/run-command.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
+import { formatExperimentCsv } from '../../runner/report/experiment/table.ts';
 import { formatSweepJson } from '../../runner/report/sweep-result.ts';
 import { adviseOnFaults } from '../../runner/report/terminal/baseline.ts';
 import { listGaps, recommendFaults, recommendRounds } from '../../runner/report/terminal/coverage.ts';
@@ -40,9 +38,10 @@ import { listBaselineRemarks } from '../../sim/scenario/scenario.ts';
 import { listSettingRemarks } from '../../sim/scenario/setting-remarks.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
 import { adviseOnSweptFinding } from '../format-passed-finding.ts';
-import { err } from '../output.ts';
+import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { SearchConsole } from '../search-console.ts';
+import { listSettingNotes, loadCombinations } from './combinations.ts';
 import { formatResumeCommand, formatWorkerCommand, type SweepDefaults, type SweepFlags } from './flags.ts';
 import { connectToRedis } from './redis.ts';
 
@@ -89,9 +88,17 @@ export async function sweepTestcases(flags: SweepFlags, defaults: SweepDefaults)
     const texts = [...gaps, ...recommendRounds(scenario)];
     return texts.map((text) => (testcases.length === 1 ? text : `${name}: ${text}`));
   });
-  const hints = { folder, notes, resumeCommand: formatResumeCommand(flags, defaults), shrunkPaths };
+  const settingNotes = listSettingNotes(testcases);
+  if (flags.csv || flags.json) err.lines(settingNotes.map((note) => `note: ${sanitize(note)}`));
+  const hints = {
+    folder,
+    notes: [...notes, ...settingNotes],
+    resumeCommand: formatResumeCommand(flags, defaults),
+    shrunkPaths,
+  };
   terminal.warnOfAcceptedKeys('sweep');
-  terminal.printResult(formatSweep(report, reporter.throughput, hints, paint), formatSweepJson(report));
+  if (flags.csv) out.write(formatExperimentCsv(report));
+  else terminal.printResult(formatSweep(report, reporter.throughput, hints, paint), formatSweepJson(report));
   return report.verdict === 'crashed' ? EXIT.internalError : EXIT_BY_VERDICT[report.verdict];
 }
 
@@ -107,9 +114,8 @@ interface PreparedSweep {
 
 /** Loads the testcases and connects to Redis, so that anything unusable fails before the first run. */
 async function prepareSweep(flags: SweepFlags, { settings }: SearchConsole): Promise<PreparedSweep> {
-  const { paths, loss, junit, queueUrl } = flags;
-  const files = findTestcases(paths, loss === undefined ? FOLDER_SCAN_EXTENSIONS : CLASSIC_EXTENSIONS);
-  const testcases = files.map((file) => loadTestcase(file, loss));
+  const { paths, junit, queueUrl } = flags;
+  const testcases = loadCombinations(flags);
   const predecessor = await measureBaselines(testcases);
   const folder = join(flags.outFolder, 'sweep', formatSweepName(paths));
   const reporter = new SweepReporter(testcases, folder, settings);
@@ -145,7 +151,8 @@ async function runSweep(
   const release = (): void => {
     for (const cleanUp of cleanups.splice(0)) cleanUp();
   };
-  let hasAnnounced = false;
+  // An experiment goes to the limits of the store on purpose, so its first failure is no news.
+  let hasAnnounced = flags.set !== undefined;
   try {
     // Read this before the journal gets a new header, which names a new queue.
     const previousQueue = readQueueName(folder);

@@ -4,6 +4,7 @@ import { loadTestcase } from '../../runner/open/load.ts';
 import type { DigestedEvent, EventRange, RunDigests } from '../../runner/run/find-divergence.ts';
 import { simulate } from '../../runner/run/simulate.ts';
 import { formatTraceLine } from '../../runner/run/trace.ts';
+import type { Variation } from '../../runner/run/variation.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Digest } from '../../sim/trace/digest.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
@@ -14,9 +15,9 @@ export async function printObservedRun(
   file: string,
   seed: number,
   range: EventRange | undefined,
-  loss?: string,
+  flags: Variation,
 ): Promise<ExitStatus> {
-  const testcase = loadTestcase(file, loss);
+  const testcase = loadTestcase(file, flags);
   // Services cannot be simulated from inside a promise callback.
   const observed = await runInMacrotask(() => observeRun(testcase.build(seed), range));
   out.line(JSON.stringify(observed));

@@ -3,7 +3,7 @@ import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { APPLICATION_FILE } from '../../base/os/home.ts';
 import { runGuarded } from '../../runner/open/internal-error.ts';
 import { loadTestcase } from '../../runner/open/load.ts';
-import { formatLossFlag, formatRunCommand } from '../../runner/open/run-command.ts';
+import { formatRunCommand } from '../../runner/open/run-command.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatVerification, type Verification } from '../../runner/report/terminal/verify.ts';
 import type { EventRange } from '../../runner/run/find-divergence.ts';
@@ -12,6 +12,7 @@ import {
   findDivergingRange,
   findVisibleDivergence,
 } from '../../runner/run/find-divergence.ts';
+import { formatVariationFlags, type Variation } from '../../runner/run/variation.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { type ObservedRun, observeRun } from './observe-run.ts';
@@ -32,9 +33,9 @@ export async function verify(
   file: string,
   requestedSeed: number | undefined,
   color: boolean | undefined,
-  loss?: string,
+  flags: Variation,
 ): Promise<ExitStatus> {
-  const testcase = loadTestcase(file, loss);
+  const testcase = loadTestcase(file, flags);
   const seed = requestedSeed ?? testcase.seed;
   const paint = await choosePaint(color);
   const command = formatRunCommand(testcase, seed, 'verify');
@@ -68,9 +69,17 @@ function compareProcesses(testcase: Testcase, seed: number): Verification {
 }
 
 /** Calls `observeRun` in a child process, through the hidden command `witness`. */
-function observeInOtherProcess({ file, loss }: Testcase, seed: number, range?: EventRange): ObservedRun {
+function observeInOtherProcess({ file, loss, set }: Testcase, seed: number, range?: EventRange): ObservedRun {
   const bounds = range === undefined ? [] : ['--from', `${range.from}`, '--to', `${range.to}`];
-  const args = [APPLICATION_FILE, 'witness', file, '--seed', `${seed}`, ...formatLossFlag(loss), ...bounds];
+  const args = [
+    APPLICATION_FILE,
+    'witness',
+    file,
+    '--seed',
+    `${seed}`,
+    ...formatVariationFlags({ loss, set }),
+    ...bounds,
+  ];
   const child = spawnSync(process.execPath, args, {
     env: { ...process.env, ...OTHER_ENVIRONMENT },
     maxBuffer: MAX_OUTPUT_BYTES,

@@ -1,16 +1,20 @@
+import { join } from 'node:path';
 import { must } from '../../base/lib/assert.ts';
 import { version } from '../../base/os/home.ts';
 import { formatRunCommand } from '../open/run-command.ts';
 import type { Testcase } from '../open/testcase.ts';
+import { formatExperimentChart } from '../report/experiment/chart.ts';
+import { formatExperimentCsv } from '../report/experiment/table.ts';
 import { formatJUnit } from '../report/sweep-junit.ts';
 import { formatSweepJson, type SweepReport } from '../report/sweep-result.ts';
 import { formatProgress, type SweepThroughput } from '../report/terminal/sweep.ts';
 import type { AcceptedKeys } from '../search/accepted/accepted-keys.ts';
 import { isUnlimited } from '../search/sweep/bounds.ts';
+import { CHART_FILE, TABLE_FILE } from '../search/sweep/fact-tally.ts';
 import { summaryPath } from '../search/sweep/resume.ts';
 import { combineDigests, type TestcaseSummary } from '../search/sweep/summary.ts';
 import type { SweepProgress, SweepSummary } from '../search/sweep/sweep.ts';
-import { ResultFiles } from './result-files.ts';
+import { OUT_ADVICE, ResultFiles } from './result-files.ts';
 import type { SearchSettings } from './settings.ts';
 
 /** Keeps the progress and the files of a sweep current. */
@@ -32,6 +36,9 @@ export class SweepReporter {
     this.#files = new ResultFiles({ [summaryPath(folder)]: formatSweepJson }, settings.junitFile, (report) =>
       formatJUnit(report, this.throughput.elapsedMs),
     );
+    if (testcases[0]?.set === undefined) return;
+    this.#files.add(join(folder, TABLE_FILE), formatExperimentCsv, OUT_ADVICE);
+    this.#files.add(join(folder, CHART_FILE), formatExperimentChart, OUT_ADVICE);
   }
 
   /** Of this process, without the results of a resumed journal. */
@@ -69,17 +76,18 @@ function createSweepReport(
 ): SweepReport {
   const { seeds, ended, left: remainingRuns } = summary;
   const testcases = summary.testcases.map((counts, index) => {
-    const { file, loss, name } = must(loadedTestcases[index], `testcase ${index}`);
+    const { file, loss, set, name } = must(loadedTestcases[index], `testcase ${index}`);
     return {
       testcase: name,
       file,
+      ...(set && { set }),
       ...counts,
       groups: counts.groups.map(({ releasedKeys = [], ...group }) =>
         group.kind === 'broken' && accepted[index]?.acceptsFailure(group.failure, [...releasedKeys.values()])
           ? { ...group, isAccepted: true as const }
           : group,
       ),
-      commandFor: (seed: number) => formatRunCommand({ file, loss }, seed),
+      commandFor: (seed: number) => formatRunCommand({ file, loss, set }, seed),
     };
   });
   return {

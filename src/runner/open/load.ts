@@ -17,14 +17,15 @@ import { CommandRunner } from '../../systems/native/program-runner.ts';
 import { bundleProtocol } from '../../systems/protocol/load/bundle.ts';
 import { loadProgram } from '../../systems/protocol/load/load.ts';
 import { bundleServices, loadServices } from '../../systems/services/load/load.ts';
+import { getVariation, isVaried, type Variation } from '../run/variation.ts';
 import { findTestcases } from './find.ts';
 import { isUserError } from './internal-error.ts';
-import { prepareLossyTestcase } from './lossy-testcase.ts';
 import { withMeasurement } from './measured-testcase.ts';
 import { readScenarioFile } from './parse/scenario-file.ts';
 import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS, isScenarioFile, readTestcase } from './parse/testcase.ts';
 import { loadAll, type Testcase, type TestcaseText } from './testcase.ts';
 import { testcaseName } from './testcase-name.ts';
+import { prepareVariedTestcase } from './varied-testcase.ts';
 
 /** Loads all testcases in `paths`, or throws a `UserError` that lists the first error of each invalid file. */
 export function loadTestcases(
@@ -42,9 +43,9 @@ const OTHER_INPUTS = [
 ];
 
 /** Reads and parses one testcase file, or throws a `UserError` or `ScenarioError`. */
-export function loadTestcase(file: string, loss?: string): Testcase {
+export function loadTestcase(file: string, flags: Variation = {}): Testcase {
   try {
-    return prepareTestcase({ file, text: readTestcaseText(file), ...(loss !== undefined && { loss }) });
+    return prepareTestcase({ file, text: readTestcaseText(file), ...getVariation(flags) });
   } catch (error) {
     // A classic testcase may have any extension, so the extension only counts once parsing has failed.
     const input = OTHER_INPUTS.find(({ extensions }) => extensions.includes(extname(file).toLowerCase()));
@@ -61,13 +62,14 @@ export function loadTestcase(file: string, loss?: string): Testcase {
  * @throws UserError, ScenarioError
  */
 export function prepareTestcase(source: TestcaseText, inProcessProtocol?: ProtocolProgram): Testcase {
-  const { file, text, loss } = source;
-  if (loss !== undefined) return prepareLossyTestcase(source, loss);
+  const { file, text } = source;
+  if (isVaried(source)) return prepareVariedTestcase(source);
   const kind = isScenarioFile(file) ? 'scenario' : 'classic';
   const { seed = DEFAULT_SEED, build, ...code } = readTestcase(text, file, readScenarioFile);
   const { protocol, services, command } = code;
   const testcase = {
     file,
+    ...getVariation(source),
     name: testcaseName(file),
     kind,
     seed,

@@ -1,24 +1,21 @@
 import { applicationCommand } from '../../base/os/home.ts';
-import { quotePath } from '../../base/os/quote.ts';
+import { quote, quotePath } from '../../base/os/quote.ts';
+import { formatVariationFlags, type Variation } from '../run/variation.ts';
 import { toExampleName } from './examples.ts';
 
-/** A testcase file, alone or with the flag that changes its runs. */
-type Target = string | { readonly file: string; readonly loss?: string | undefined };
-
-export function formatLossFlag(loss: string | undefined): readonly string[] {
-  return loss === undefined ? [] : ['--loss', loss];
-}
+/** A testcase file, alone or with the flags that change its runs. */
+type Target = string | ({ readonly file: string } & Variation);
 
 /** Formats the command line for a run. Without a `subcommand` such as `explain`, it reruns the testcase. */
 export function formatRunCommand(target: Target, seed: number, ...subcommand: readonly string[]): string {
-  const { file, loss } = typeof target === 'string' ? { file: target, loss: undefined } : target;
+  const run: Exclude<Target, string> = typeof target === 'string' ? { file: target } : target;
   return [
     applicationCommand(),
     ...subcommand,
-    quotePath(toExampleName(file)),
+    quotePath(toExampleName(run.file)),
     '--seed',
     seed,
-    ...formatLossFlag(loss),
+    ...formatVariationFlags(run, quote),
   ].join(' ');
 }
 

@@ -23,7 +23,7 @@ import { hasClassicLogs, type Testcase } from './testcase.ts';
 
 export interface RunPlan {
   /** A `scenario` is judged by the checkers it expects to pass. A `classic` one is graded by its log. */
-  readonly testcase: Pick<Testcase, 'file' | 'name' | 'kind' | 'loss'>;
+  readonly testcase: Pick<Testcase, 'file' | 'name' | 'kind' | 'loss' | 'set'>;
   readonly scenario: Scenario;
   /** The output folder of the run; undefined to write no files. */
   readonly folder: string | undefined;
@@ -77,6 +77,7 @@ function runInFolder(plan: RunPlan, folder: RunFolder | undefined, judge: Judge 
     testcase: testcase.name,
     file: folder && formatPathFromRun(testcase.file, folder.path),
     loss: testcase.loss,
+    set: testcase.set,
     title,
     why,
     source,

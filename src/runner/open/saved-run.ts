@@ -5,18 +5,17 @@ import { tryParseJson } from '../../base/lib/json.ts';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { explainSystemError } from '../../base/os/system-error.ts';
 import { badInput } from '../../base/os/user-error.ts';
+import type { Variation } from '../run/variation.ts';
 import { EXAMPLES_FOLDER } from './examples.ts';
 import { TESTCASE_EXTENSIONS } from './parse/testcase.ts';
 import { TESTCASES_FOLDER } from './testcase-name.ts';
 
 /** The fields of `result.json` that identify a run. */
-export interface SavedRun {
+export interface SavedRun extends Variation {
   /** The testcase's name. */
   readonly testcase: string;
   /** The testcase's path, relative to the output folder. `undefined` for a bundled example. */
   readonly file: string | undefined;
-  /** The value of `--loss`. */
-  readonly loss?: string | undefined;
   readonly seed: number;
   readonly digest: string;
   readonly version: string;
@@ -53,10 +52,20 @@ function parseSavedRun(text: string, path: string): SavedRun {
 
 function isSavedRun(content: unknown): content is SavedRun {
   if (typeof content !== 'object' || content === null) return false;
-  const { testcase, file, loss, seed, digest, version } = content as Readonly<Record<string, unknown>>;
+  const {
+    testcase,
+    file,
+    loss,
+    set = {},
+    seed,
+    digest,
+    version,
+  } = content as Readonly<Record<string, unknown>>;
   const hasStringFields =
     typeof testcase === 'string' && typeof digest === 'string' && typeof version === 'string';
-  if ([file, loss].some((field) => field !== undefined && typeof field !== 'string')) return false;
+  if (typeof set !== 'object' || set === null) return false;
+  if ([file, loss, ...Object.values(set)].some((field) => field !== undefined && typeof field !== 'string'))
+    return false;
   return hasStringFields && typeof seed === 'number' && Number.isSafeInteger(seed) && seed >= 0;
 }
 

@@ -3,16 +3,15 @@ import { badInput, badUsage } from '../../base/os/user-error.ts';
 import type { Baseline } from '../../sim/scenario/baseline.ts';
 import type { RoundChoice } from '../../sim/scenario/rounds/choice.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { isVaried, type Variation } from '../run/variation.ts';
 import { isUserError } from './internal-error.ts';
-import { DEFAULT_SEED, readClassic } from './parse/testcase.ts';
+import { DEFAULT_SEED, isScenarioFile, readClassic } from './parse/testcase.ts';
 import { testcaseName } from './testcase-name.ts';
 
 /** A testcase as sent to workers: a snapshot of its file from when the sweep began. */
-export interface TestcaseText {
+export interface TestcaseText extends Variation {
   readonly file: string;
   readonly text: string;
-  /** The value of `--loss`. */
-  readonly loss?: string | undefined;
   /** The bundled code of its custom protocol or services, if any. */
   readonly program?: string;
   /** Set once it has been measured. */
@@ -20,11 +19,9 @@ export interface TestcaseText {
 }
 
 /** A loaded and validated testcase. */
-export interface Testcase {
+export interface Testcase extends Variation {
   /** The path as given by the user. */
   readonly file: string;
-  /** The value of `--loss`. */
-  readonly loss?: string | undefined;
   /** The name, which is also its subfolder in the output folder. */
   readonly name: string;
   /** `classic`: graded in points by its logs. `scenario`: judged by checkers, as is a key-value `*.conf` with `loss`. */
@@ -44,8 +41,8 @@ export interface Testcase {
 }
 
 /** Whether its runs write `dbg.log`, `stats.log` and `msgcount.log`. */
-export function hasClassicLogs({ kind, loss }: Pick<Testcase, 'kind' | 'loss'>): boolean {
-  return kind === 'classic' || loss !== undefined;
+export function hasClassicLogs(testcase: Pick<Testcase, 'kind' | 'file'> & Variation): boolean {
+  return testcase.kind === 'classic' || (isVaried(testcase) && !isScenarioFile(testcase.file));
 }
 
 /**

@@ -1,3 +1,4 @@
+import type { StatedValues } from '../run/variation.ts';
 import type { SeedRange } from '../search/sweep/seed-range.ts';
 import type { TestcaseSummary } from '../search/sweep/summary.ts';
 
@@ -9,6 +10,8 @@ export interface SweptTestcaseReport extends TestcaseSummary {
   /** The testcase's name. */
   readonly testcase: string;
   readonly file: string;
+  /** With `--set`, each combination of values counts as a testcase. */
+  readonly set?: StatedValues;
   /** Returns the command that reproduces the run with a given seed. */
   readonly commandFor: (seed: number) => string;
 }

@@ -21,19 +21,22 @@ export function formatFacts(facts: RunFacts): readonly FactLine[] {
 /** Returns what must be said beside the verdict, since it need not fail the run. The worst comes first. */
 export function formatFactWarnings(facts: RunFacts): readonly string[] {
   const { lostKeys, keys, groups, falseRemovals } = facts.figures;
-  const { replicas, quorum, knockEveryRounds } = facts.settings;
   const split =
-    knockEveryRounds === 0 && falseRemovals > 0
+    facts.settings.knockEveryRounds === 0 && falseRemovals > 0
       ? `the group has SPLIT for good into ${groups} parts; with the setting knockEveryRounds=4, they would meet again`
       : `the group is SPLIT into ${groups} parts at the end`;
   return [
     lostKeys > 0 && `${lostKeys} of ${formatCount(keys, 'key')} ${lostKeys === 1 ? 'is' : 'are'} LOST`,
     facts.isSplit && split,
-    quorum < majorityOf(replicas) &&
-      `quorums of ${quorum} among ${replicas} replicas need not overlap, so a read can miss a write; the setting quorum=${majorityOf(replicas)} is a majority`,
+    formatQuorumWarning(facts.settings),
     facts.isPlacementUnchecked &&
       'the ring has not settled by the end, so the places of the keys were not checked',
-  ].filter((warning) => warning !== false);
+  ].filter((warning) => typeof warning === 'string');
+}
+
+export function formatQuorumWarning({ quorum, replicas }: RunFacts['settings']): string | undefined {
+  if (quorum >= majorityOf(replicas)) return undefined;
+  return `quorums of ${quorum} among ${replicas} replicas need not overlap, so a read can miss a write; the setting quorum=${majorityOf(replicas)} is a majority`;
 }
 
 function formatKeys({ figures, settings: { replicas }, fatalCrashes }: RunFacts): string {

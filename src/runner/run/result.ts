@@ -7,6 +7,7 @@ import { formatFactWarnings } from './format-facts.ts';
 import type { JudgedRow } from './judge.ts';
 import type { Coverage } from './recovery/coverage.ts';
 import type { MessageCounts, RunFacts } from './simulate.ts';
+import type { Variation } from './variation.ts';
 import type { Verdict } from './verdict.ts';
 
 /** Incremented on each incompatible change to `result.json`. */
@@ -18,13 +19,11 @@ type SkippedAction = Extract<RareEvent, { kind: 'act-skipped' }>;
  * The result fields shared by both kinds of testcase: YAML scenarios, and classic `*.conf` files that are
  * graded by points.
  */
-export interface CommonResult {
+export interface CommonResult extends Variation {
   readonly testcase: string;
   /** The testcase's path relative to the run's output folder; undefined for a bundled testcase. */
   readonly file: string | undefined;
   readonly title: string;
-  /** The value of `--loss`. */
-  readonly loss?: string | undefined;
   readonly seed: number;
   /** The version of Orrery. */
   readonly version: string;
@@ -125,8 +124,8 @@ export function formatScenarioJson(
 }
 
 /** Returns the fields that identify a run and its verdict. */
-function getRunFields({ seed, loss, version, verdict, digest }: CommonResult): object {
-  return { seed, loss, version, verdict, digest: digest.toString() };
+function getRunFields({ seed, loss, set, version, verdict, digest }: CommonResult): object {
+  return { seed, loss, set, version, verdict, digest: digest.toString() };
 }
 
 function getPointsFields({ earned, total, rows }: PointsTable): object {

@@ -54,8 +54,11 @@ export function randomizeSwarm(file: ScenarioFile, seed: number, baseline: Basel
   const completeFile: ScenarioFile = {
     ...file,
     ...(isRandom('cluster') && { cluster: drawCluster(file, swarm, random) }),
-    ...(isRandom('settings') && { settings: drawSettings(swarm, random) }),
-    ...(isRandom('network') && { network: drawNetwork(swarm, random) }),
+    // A section that the file omits may still have values from `--set`.
+    ...(isRandom('settings') && { settings: { ...drawSettings(swarm, random), ...file.settings } }),
+    ...(isRandom('network') && {
+      network: { ...drawNetwork(swarm, random), ...(file.network.loss && { loss: file.network.loss }) },
+    }),
     ...(isRandom('workload') && { workload: drawWorkload(file, swarm, random) }),
     ...(isRandom('expect') && { expect: DEFAULT_EXPECTATIONS }),
   };

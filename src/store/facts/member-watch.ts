@@ -22,6 +22,7 @@ export class MemberWatch {
   /** When a node last started or crashed, or added or removed a member. */
   lastChangeTick = 0;
   falseRemovals = 0;
+  joinCount = 0;
   readonly #deadlineTicks: number;
   /** By the ID of each running node, a bit for each member. Sets would not fit for 10 000 nodes. */
   readonly #memberBits: (number[] | undefined)[] = [];
@@ -67,6 +68,7 @@ export class MemberWatch {
     const bits = this.#memberBits[observer] ?? [];
     while (bits.length <= member >> 4) bits.push(0);
     bits[member >> 4] = (bits[member >> 4] ?? 0) | (1 << (member & 15));
+    this.joinCount += 1;
     this.lastChangeTick = tick;
   }
 
@@ -107,7 +109,7 @@ export class MemberWatch {
     };
   }
 
-  #judge({ node }: Outage): Outage['outcome'] & string {
+  #judge({ node }: Outage): 'noticed' | 'unnoticed' {
     return this.#isListed(node) ? 'unnoticed' : 'noticed';
   }
 

@@ -25,7 +25,7 @@ export interface RunFigures extends KeyFigures {
   readonly unnoticedCrashes: number;
   /** The longest time from a crash until the last node removed the member, among the crashes that were noticed. */
   readonly detectionTicks: number | null;
-  /** The copies that a crash has taken, and that were not replaced although the key survived, counted by key. */
+  /** The surviving keys that still lack a copy which a crash has taken. */
   readonly unrepairedKeys: number;
   /** The longest time from that removal until a key of the member had all its copies again. */
   readonly repairTicks: number | null;

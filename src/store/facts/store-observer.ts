@@ -31,6 +31,7 @@ export class StoreObserver {
   readonly #writeAudit: WriteAudit | undefined;
   #requestCount = 0;
   #successCount = 0;
+  #joinsBeforeRequests = 0;
   /** When the rings last changed by consensus. */
   #lastEpochTick = 0;
 
@@ -41,7 +42,7 @@ export class StoreObserver {
     this.#recorder = recorder;
     this.#members = new MemberWatch(getRemovalDeadlineTicks(scenario));
     this.#keys = new KeyWatch(this.#settings.replicas);
-    this.#writeAudit = scenario.checksState && new WriteAudit();
+    this.#writeAudit = scenario.checksState && new WriteAudit(this.#settings);
     recorder.listen((event) => this.#add(event));
     world.effects.onAppend = (node, entry) => {
       if (entry.kind === 'put') this.#keys.addCopy(entry.record.key, node, world.now);
@@ -113,10 +114,13 @@ export class StoreObserver {
   /** Returns a function that says whether the settings allow a correct node to lack a copy of a key in this run. */
   #createExcuse(settledTicks: number): (fate: KeyFate) => boolean {
     const { antiEntropyIntervalTicks, hintLifeTicks } = this.#settings;
+    const size = this.#scenario.hosts.length;
+    const haveRingsDiffered =
+      this.#members.falseRemovals > 0 || this.#joinsBeforeRequests < size * (size - 1);
     // Stabilization only serves new replicas. One that has missed a write depends on anti-entropy.
-    const mayHaveMissedWrite = this.#recorder.lostCount > 0 || this.#members.falseRemovals > 0;
+    const mayHaveMissedWrite = this.#recorder.lostCount > 0 || haveRingsDiffered;
     // A node compares its records with at most one member in each tick.
-    const roundTicks = Math.max(antiEntropyIntervalTicks, this.#scenario.hosts.length);
+    const roundTicks = Math.max(antiEntropyIntervalTicks, size);
     const hasCompared = antiEntropyIntervalTicks > 0 && settledTicks >= 3 * roundTicks;
     return ({ isDeleted, currentCopies }) =>
       hasCapacity(this.#settings) ||
@@ -138,6 +142,7 @@ export class StoreObserver {
         return;
       }
       case 'requested':
+        if (this.#requestCount === 0) this.#joinsBeforeRequests = this.#members.joinCount;
         this.#requestCount += 1;
         return this.#writeAudit?.addRequest(event.request, event.operation);
       case 'replied':

@@ -4,6 +4,7 @@ import type { StoredRecord } from '../../base/model/record.ts';
 import { compareVersion, type Version } from '../../base/model/version.ts';
 import { addToList } from '../../check/collections.ts';
 import type { Note } from '../node/note.ts';
+import type { Settings } from '../node/settings.ts';
 import type { StateViolation } from './run-facts.ts';
 import type { Survey, SurveyedNode } from './survey.ts';
 
@@ -30,6 +31,11 @@ export class WriteAudit {
   readonly #acknowledgements = new Map<Key, Acknowledgement[]>();
   /** An eviction can come between storing a write and acknowledging it. */
   readonly #evictedKeys = new Set<Key>();
+  readonly #acknowledgesDurable: boolean;
+
+  constructor({ acknowledgeDurable }: Pick<Settings, 'acknowledgeDurable'>) {
+    this.#acknowledgesDurable = acknowledgeDurable;
+  }
 
   addRequest(request: RequestId, operation: Operation): void {
     this.#operations.set(request, operation);
@@ -79,7 +85,7 @@ export class WriteAudit {
     if (!success || verb === 'read' || version === undefined || operation === undefined) return;
     const value = 'value' in operation ? operation.value : null;
     const acknowledgement = { replica, tick, operation, version, value };
-    const why = this.#explainIfMissing(acknowledgement, 'held');
+    const why = this.#acknowledgesDurable ? this.#explainIfMissing(acknowledgement, 'held') : undefined;
     if (why === undefined) addToList(this.#acknowledgements, operation.key, acknowledgement);
     else this.#violations.push({ kind: 'a replica has not stored what it acknowledged', why });
   }

@@ -240,6 +240,8 @@ const FIELDS = {
   Record<Exclude<keyof Settings, 'cellPrefix'> | 'bootLikeServer' | 'runLikeServer', unknown>
 >;
 
+export const SETTING_NAMES: readonly string[] = Object.keys(FIELDS);
+
 /** Overrides for individual settings of the scenario's profile. See `Settings` for details on each. */
 export const settingsField = v.pipe(
   withCheck(objectOf(FIELDS), (values, reportError) => {

@@ -2,7 +2,6 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DetectorName } from '../../../src/store/node/settings.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
-import { chart } from './chart.ts';
 import { expected } from './formulas.ts';
 import { type Trial, trial } from './trial.ts';
 
@@ -18,40 +17,32 @@ const RUNS = [
 const DETECTORS: readonly DetectorName[] = ['heartbeat', 'swim'];
 
 /** What was measured of one detector in groups of one size; times in seconds, rates per node. */
-export interface Row {
+interface Row {
   readonly detector: DetectorName;
   readonly size: number;
   readonly loss: number;
   readonly first: number;
   readonly suspectedByAll: number;
-  readonly removed: number;
-  readonly removedLate: number;
-  readonly missed: number;
   readonly falseSuspicions: number;
-  readonly falseRemovals: number;
   readonly bytes: number;
-  readonly packets: number;
 }
 
+// `sweep --set` measures removals and messages. The facts of a run have no suspicions and no bytes.
 const HEADS = [
-  ...[
-    'detector',
-    'N',
-    'loss',
-    'first suspects',
-    'paper',
-    'all suspect',
-    'down, mean',
-    'down, p99',
-    'not down',
-  ],
-  ...['false suspicions /h', 'paper', 'false removals /h', 'B/s', 'packets/s'],
+  'detector',
+  'N',
+  'loss',
+  'first suspects',
+  'paper',
+  'all suspect',
+  'false suspicions /h',
+  'paper',
+  'B/s',
 ];
 
 function measure(detector: DetectorName, size: number, loss: number, runs: number): Row {
   const trials = Array.from({ length: runs }, (_, nth) => trial(detector, size, loss, nth + 1));
   const sum = (of: (one: Trial) => number) => trials.reduce((total, one) => total + of(one), 0);
-  const removed = trials.flatMap((one) => one.removed).sort((a, b) => a - b);
   const hours = sum(({ nodeHours }) => nodeHours);
   return {
     detector,
@@ -59,13 +50,8 @@ function measure(detector: DetectorName, size: number, loss: number, runs: numbe
     loss,
     first: sum(({ suspected }) => Math.min(...suspected)) / runs,
     suspectedByAll: sum(({ suspected }) => Math.max(...suspected)) / runs,
-    removed: removed.reduce((total, one) => total + one, 0) / removed.length,
-    removedLate: removed[Math.ceil(0.99 * removed.length) - 1] ?? Number.NaN,
-    missed: runs * (size - 1) - removed.length,
     falseSuspicions: sum(({ falseSuspicions }) => falseSuspicions) / hours,
-    falseRemovals: sum(({ falseRemovals }) => falseRemovals) / hours,
     bytes: sum(({ bytesPerNodeSecond }) => bytesPerNodeSecond) / runs,
-    packets: sum(({ packetsPerNodeSecond }) => packetsPerNodeSecond) / runs,
   };
 }
 
@@ -73,9 +59,9 @@ function line(row: Row): string {
   const { firstSuspicion, falseSuspicions } = expected(row.detector, row.size, row.loss / 100);
   const cells = [
     ...[row.detector, row.size, `${row.loss} %`, seconds(row.first), seconds(firstSuspicion)],
-    ...[seconds(row.suspectedByAll), seconds(row.removed), seconds(row.removedLate), row.missed],
-    ...[rate(row.falseSuspicions), rate(falseSuspicions), rate(row.falseRemovals)],
-    ...[rate(row.bytes), rate(row.packets)],
+    seconds(row.suspectedByAll),
+    ...[rate(row.falseSuspicions), rate(falseSuspicions)],
+    rate(row.bytes),
   ];
   return `| ${cells.join(' | ')} |`;
 }
@@ -95,4 +81,3 @@ for (const detector of DETECTORS)
     }
 mkdirSync(FOLDER, { recursive: true });
 writeFileSync(join(FOLDER, 'table.md'), `${[...head, ...rows.map(line)].join('\n')}\n`);
-writeFileSync(join(FOLDER, 'delay.svg'), chart(rows));

@@ -6,8 +6,10 @@ import type { LocatedContent } from '../../../sim/scenario/file/positions.ts';
 import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
 import { createScenarioSchema } from '../../../sim/scenario/file/scenario-fields.ts';
 import { withChoice } from '../../../sim/scenario/rounds/choice.ts';
-import { settingsField } from '../../../store/simulated/settings-fields.ts';
+import { SETTING_NAMES, settingsField } from '../../../store/simulated/settings-fields.ts';
 import type { ParsedTestcase } from './testcase.ts';
+
+export { SETTING_NAMES };
 
 /**
  * Parses a YAML or JSON scenario file. The result lists the programs that the caller must load, and builds a

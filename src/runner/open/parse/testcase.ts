@@ -1,14 +1,14 @@
 /** Parses a testcase, choosing the format by file extension: classic (`.conf`) or scenario (YAML or JSON). */
 
-import type { Ratio } from '../../../base/lib/ratio.ts';
 import type { Baseline } from '../../../sim/scenario/baseline.ts';
 import type { BaselineNeeds } from '../../../sim/scenario/expand/baseline.ts';
 import type { RoundChoice } from '../../../sim/scenario/rounds/choice.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { ProcessPlan } from '../../../sim/scenario/services.ts';
-import { buildClassic } from '../../../store/course/conf/build.ts';
-import { buildLossy } from '../../../store/course/conf/lossy.ts';
-import { parseClassic } from '../../../store/course/conf/testcase.ts';
+import { findSettingOfConfName, parseClassic } from '../../../store/course/conf/testcase.ts';
+import { buildVaried, type ClassicChanges } from '../../../store/course/conf/vary.ts';
+
+export { findSettingOfConfName };
 
 /** A validated testcase, which can build a scenario for any seed. */
 export interface ParsedTestcase {
@@ -52,12 +52,7 @@ export function readTestcase(text: string, file: string, parseScenarioFile: Test
   return isScenarioFile(file) ? parseScenarioFile(text, file) : readClassic(text, file);
 }
 
-export function readClassic(text: string, file: string): ParsedTestcase {
+export function readClassic(text: string, file: string, changes: ClassicChanges = {}): ParsedTestcase {
   const testcase = parseClassic(text, file);
-  return { seed: undefined, build: (seed = DEFAULT_SEED) => buildClassic(testcase, seed) };
-}
-
-export function readLossyClassic(text: string, file: string, loss: Ratio): ParsedTestcase {
-  const testcase = parseClassic(text, file);
-  return { seed: undefined, build: (seed = DEFAULT_SEED) => buildLossy(testcase, loss, seed) };
+  return { seed: undefined, build: (seed = DEFAULT_SEED) => buildVaried(testcase, changes, seed) };
 }

@@ -30,7 +30,7 @@ import { describeServicesRun, recordServices } from './describe-services-run.ts'
 import { pageParts } from './page-parts.ts';
 
 export interface RunReport {
-  readonly testcase: Pick<Testcase, 'name' | 'file' | 'loss'>;
+  readonly testcase: Pick<Testcase, 'name' | 'file' | 'loss' | 'set'>;
   /** The file from which the paths in the recording's scenario count, if it is not the testcase's. */
   readonly scenarioFile?: string;
   /** The command that reproduces the run. */
@@ -83,6 +83,7 @@ function createFrame(report: RunReport, folder: string, runJson: string | undefi
     file: formatPathFromRun(testcase.file, folder),
     seed: recording.scenario.seed,
     loss: testcase.loss,
+    set: testcase.set,
     version,
     digest: recording.digest,
     odds: estimate && { ...estimate, rise: findSteepestRise(estimate.odds) },

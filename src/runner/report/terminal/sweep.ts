@@ -5,9 +5,11 @@ import { isGoal } from '../../../sim/scenario/goal.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import { ACTION_CLAIM, addCoverage } from '../../run/recovery/coverage.ts';
 import { VERDICT_NAMES } from '../../run/verdict.ts';
+import { CHART_FILE, TABLE_FILE } from '../../search/sweep/fact-tally.ts';
 import { type FailureGroup, formatRepeatWarning } from '../../search/sweep/summary.ts';
 import type { SweepProgress } from '../../search/sweep/sweep.ts';
 import { formatCaveats } from '../caveats.ts';
+import { formatExperimentTable } from '../experiment/table.ts';
 import type { SweepReport, SweptTestcaseReport } from '../sweep-result.ts';
 import { formatCoverage, formatLabeled } from './coverage.ts';
 import type { Paint } from './paint.ts';
@@ -75,12 +77,16 @@ export function formatSweep(
   files: SweepFiles,
   paint: Paint,
 ): readonly string[] {
+  const isExperiment = sweep.testcases[0]?.set !== undefined;
   const failureLines = sweep.testcases.flatMap((testcase) =>
-    testcase.groups.flatMap((group) => formatGroup(group, testcase, paint)),
+    isExperiment
+      ? formatCommonestGroup(testcase, paint)
+      : testcase.groups.flatMap((group) => formatGroup(group, testcase, paint)),
   );
   const remarkLines = sweep.testcases.flatMap((testcase) => [
     ...formatVacuous(testcase, paint),
     ...formatUnrepeatable(testcase),
+    ...formatLosses(testcase),
   ]);
   const tested = sweep.testcases.map((testcase) => testcase.tested).reduce(addCoverage, undefined);
   const notes = files.notes ?? [];
@@ -95,12 +101,17 @@ export function formatSweep(
       'speed',
       `${formatCount(throughput.runs, 'run')} in ${formatDuration(throughput.elapsedMs)}, ${formatRate(throughput)}`,
     ],
-    ['files', `journal.ndjson and summary.json in ${files.folder}`],
+    [
+      'files',
+      `${isExperiment ? `${CHART_FILE}, ${TABLE_FILE}, ` : ''}journal.ndjson and summary.json in ${files.folder}`,
+    ],
     ...files.shrunkPaths.map((path) => ['shrunk', path] as const),
     ...(sweep.left === 0 ? [] : [['resume', files.resumeCommand] as const]),
   ];
   return [
-    ...formatTable(sweep.testcases.map((testcase) => createRow(testcase, paint))),
+    ...(isExperiment
+      ? formatExperimentTable(sweep, paint)
+      : formatTable(sweep.testcases.map((testcase) => createRow(testcase, paint)))),
     ...(failureLines.length + remarkLines.length === 0 ? [] : ['', ...failureLines, ...remarkLines]),
     ...(coverageLines.length === 0 ? [] : ['', ...coverageLines]),
     ...formatCaveats(mergeCaveats(...sweep.testcases.map(({ caveats }) => caveats))),
@@ -179,6 +190,29 @@ function formatVacuous(report: SweptTestcaseReport, paint: Paint): readonly stri
     const reason = isGoal(claim) || claim.startsWith(ACTION_CLAIM) ? 'not reached' : 'nothing to check';
     return `  ${paint.faint(mark)}  ${testcase}: ${claim}: ${reason} in ${seedShare}`;
   });
+}
+
+/** Keeps the table of an experiment on the screen. */
+function formatCommonestGroup(report: SweptTestcaseReport, paint: Paint): readonly string[] {
+  const group = report.groups.find(({ isAccepted }) => !isAccepted) ?? report.groups[0];
+  if (group === undefined) return [];
+  const otherCount = report.groups.length - 1;
+  return [
+    ...formatGroup({ ...group, seeds: group.seeds.slice(0, 1) }, report, paint),
+    ...(otherCount === 0 ? [] : [`       summary.json has ${formatCount(otherCount, 'other failure')}`]),
+  ];
+}
+
+/** Runs may pass although they lose keys or split. */
+function formatLosses({
+  testcase,
+  runs,
+  runsWithLostKeys,
+  runsWithSplitGroup,
+}: SweptTestcaseReport): readonly string[] {
+  return Object.entries({ 'keys are LOST': runsWithLostKeys, 'the group ends SPLIT': runsWithSplitGroup })
+    .filter(([, count]) => count)
+    .map(([what, count]) => `  !  ${testcase}: ${what} in ${count} of ${formatCount(runs, 'seed')}`);
 }
 
 function formatUnrepeatable({ testcase, unrepeatable }: SweptTestcaseReport): readonly string[] {

@@ -6,6 +6,7 @@ import { formatFingerprint } from '../../run/failure-identity.ts';
 import { addCoverage, type Coverage, intersectFaults } from '../../run/recovery/coverage.ts';
 import type { ReleasedKeys } from '../accepted/failure-key.ts';
 import { DigestSum } from './digest-sum.ts';
+import { type FactCounts, FactTally } from './fact-tally.ts';
 import type { SeedRange } from './seed-range.ts';
 
 /** The outcome of one run, reduced to what a sweep reports. */
@@ -22,6 +23,7 @@ export interface SeedOutcome {
   readonly digest: string;
   readonly tested?: Coverage;
   readonly caveats?: readonly Caveat[] | undefined;
+  readonly facts?: FactCounts;
   /** Set if a second run of the seed had another outcome. */
   readonly isUnrepeatable?: true;
 }
@@ -84,6 +86,7 @@ export interface BatchResult extends Batch {
   readonly unrepeatable?: readonly number[];
   readonly tested?: Coverage;
   readonly caveats?: readonly Caveat[] | undefined;
+  readonly facts?: FactCounts;
   /** With rounds: for each kind of fault, the number of passing runs that had it. */
   readonly passedFaults?: readonly (readonly [fault: string, runs: number])[];
 }
@@ -96,6 +99,7 @@ export class BatchTally {
   #caveats: readonly Caveat[] | undefined;
   #tested: Coverage | undefined;
   readonly #counts = { passed: 0, broken: 0, undecided: 0, crashed: 0 };
+  readonly #facts = new FactTally();
   readonly #digestSum = new DigestSum();
   readonly #failures = new Map<
     string,
@@ -124,11 +128,13 @@ export class BatchTally {
     isUnrepeatable,
     tested,
     caveats,
+    facts,
   }: SeedOutcome): void {
     const seed = this.#nextSeed;
     this.#nextSeed += 1;
     this.#counts[verdict] += 1;
     this.#digestSum.add(seed, digest);
+    this.#facts.add(facts);
     if (caveats) this.#caveats = mergeCaveats(this.#caveats, caveats);
     this.#tested = addCoverage(this.#tested, tested);
     if (isUnrepeatable) this.#unrepeatable.push(seed);
@@ -152,6 +158,7 @@ export class BatchTally {
 
   /** Returns the result so far. At least one outcome must have been added. */
   result(): BatchResult {
+    const facts = this.#facts.getCounts();
     return {
       testcase: this.#testcaseIndex,
       from: this.#firstSeed,
@@ -165,6 +172,7 @@ export class BatchTally {
       ...(this.#releasedKeys.size > 0 && { releasedKeys: [...this.#releasedKeys.values()] }),
       ...(this.#reasons.size > 0 && { reasons: [...this.#reasons] }),
       vacuous: [...this.#vacuousCounts],
+      ...(facts && { facts }),
       ...(this.#caveats && { caveats: this.#caveats }),
       ...(this.#tested && { tested: this.#tested, passedFaults: [...this.#passedFaultCounts] }),
       ...(this.#unrepeatable.length === 0 ? {} : { unrepeatable: [...this.#unrepeatable] }),

@@ -18,12 +18,14 @@ import { gradeRun } from '../../run/judge-run.ts';
 import { listIdleActions } from '../../run/recovery/coverage.ts';
 import { runsServices } from '../../run/scenario-kind.ts';
 import type { RunFacts } from '../../run/simulate.ts';
+import type { Variation } from '../../run/variation.ts';
 import { formatKey, formatPreviousKey } from '../accepted/failure-key.ts';
 import { formatReleasedSweepKey } from '../accepted/released-keys.ts';
 import { type KeyPair, NO_DIGEST, type SeedOutcome } from './batch.ts';
+import { countFacts } from './fact-tally.ts';
 
 /** A classic testcase is graded by points; a scenario is judged by its expectations. */
-export interface SweptTestcase {
+export interface SweptTestcase extends Variation {
   readonly kind: 'classic' | 'scenario';
   readonly build: (seed: number) => Scenario;
 }
@@ -42,14 +44,17 @@ interface SeedContext {
 
 /** Runs and judges a testcase under one seed. Any error but a `ShortageError` becomes that seed's failure. */
 export function runSeed(
-  { kind, build }: SweptTestcase,
+  { kind, build, set }: SweptTestcase,
   seed: number,
   context: SeedContext = {},
 ): SeedOutcome {
   let scenario: Scenario | undefined;
   try {
     scenario = build(seed);
-    return kind === 'classic' ? runClassic(scenario) : runScenario(scenario, context);
+    const outcome = kind === 'classic' ? runClassic(scenario) : runScenario(scenario, context);
+    return outcome.facts && set === undefined
+      ? { ...outcome, facts: { ...outcome.facts, values: [] } }
+      : outcome;
   } catch (thrown) {
     const error = toShortage(thrown);
     if (error instanceof ShortageError) throw error;
@@ -82,6 +87,7 @@ function runClassic(scenario: Scenario): SeedOutcome {
     // If no points at all could be graded, every criterion was vacuous.
     vacuous: gradable === 0 ? rows.map(identifyPointsRow) : [],
     digest,
+    ...(facts && { facts: countFacts(facts) }),
   };
 }
 
@@ -123,6 +129,7 @@ function runScenario(
   const outcome = {
     vacuous,
     digest,
+    ...(judged.facts && { facts: countFacts(judged.facts) }),
     ...(tested && { tested: maskSecrets(tested) }),
     ...(judged.caveats && { caveats: maskSecrets(judged.caveats) }),
   };

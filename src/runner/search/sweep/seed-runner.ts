@@ -26,10 +26,11 @@ export function createSeedRunner(
   const failuresByTestcase = new Map<number, Set<string>>();
   const failedCheckers = new Set<string>();
   return (index, seed, onRepeat) => {
-    const { kind, build } = must(testcases[index], 'testcase', index);
+    const { kind, build, set } = must(testcases[index], 'testcase', index);
     let hasCommands = false;
     const testcase: SweptTestcase = {
       kind,
+      set,
       build: (runSeedNumber) => {
         const scenario = build(runSeedNumber);
         hasCommands = runsCommands(scenario);

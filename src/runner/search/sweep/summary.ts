@@ -6,6 +6,7 @@ import { addCoverage, type Coverage, intersectFaults } from '../../run/recovery/
 import type { ReleasedKeys } from '../accepted/failure-key.ts';
 import { type BatchResult, FAILURE_KINDS, type FailureKind } from './batch.ts';
 import { DigestSum } from './digest-sum.ts';
+import { type FactSummary, FactTally } from './fact-tally.ts';
 
 /** A kind of fault that tells a group of failing runs from the passing runs. */
 export interface SuspectFault {
@@ -35,7 +36,7 @@ export interface FailureGroup {
 }
 
 /** The results for one testcase, named as in the JSON output. Workers and interruptions do not affect them. */
-export interface TestcaseSummary {
+export interface TestcaseSummary extends Partial<FactSummary> {
   readonly runs: number;
   /** Runs that passed. */
   readonly held: number;
@@ -65,6 +66,7 @@ const MAX_SEEDS_PER_GROUP = 10;
 /** Accumulates the batch results of one testcase. The order in which they are added does not matter. */
 export class TestcaseTally {
   readonly #counts = { held: 0, broken: 0, undecided: 0, crashed: 0 };
+  readonly #facts = new FactTally();
   readonly #digestSum = new DigestSum();
   readonly #groups = new Map<string, FailureGroup>();
   readonly #vacuousCounts = new Map<string, number>();
@@ -76,6 +78,7 @@ export class TestcaseTally {
   add(result: BatchResult): void {
     for (const verdict of ['held', ...FAILURE_KINDS] as const) this.#counts[verdict] += result[verdict];
     this.#digestSum.merge(result.sum);
+    this.#facts.add(result.facts);
     if (result.caveats) this.#caveats = mergeCaveats(this.#caveats, result.caveats);
     this.#tested = addCoverage(this.#tested, result.tested);
     this.#unrepeatable = mergeSeeds(this.#unrepeatable, result.unrepeatable ?? []);
@@ -128,6 +131,7 @@ export class TestcaseTally {
       groups: [...this.#groups.values()].map((group) => this.#addSuspects(group)).sort(compareGroups),
       vacuous,
       unjudged: vacuous.filter(({ count }) => count === runs).map(({ claim }) => claim),
+      ...this.#facts.summarize(),
       ...(this.#caveats && { caveats: this.#caveats }),
       ...(this.#tested && { tested: this.#tested }),
       ...(this.#unrepeatable.length === 0 ? {} : { unrepeatable: this.#unrepeatable }),

@@ -74,7 +74,7 @@ function checkEntries(
 }
 
 /** The fields of `cluster` that are shorthands for settings. */
-const SHORTHANDS = [
+export const SHORTHANDS = [
   ['replicas', 'replicas'],
   ['tokens', 'tokensPerNode'],
   ['consistency', 'level'],

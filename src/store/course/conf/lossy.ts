@@ -44,7 +44,7 @@ export function buildLossy(testcase: ClassicTestcase, loss: Ratio, seed: number)
     title: `${scenario.title} that loses ${formatPercent(loss)} of its messages`,
     grading: undefined,
     settings: {
-      ...chooseDetectorSettings({ nodeCount, crud: undefined, dropMessages: true }),
+      ...chooseDetectorSettings({ ...testcase, crud: undefined, dropMessages: true }),
       ...LOSSY_SETTINGS,
     },
     acts: [...lossActs, ...script]

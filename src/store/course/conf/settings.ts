@@ -18,7 +18,10 @@ export function chooseDetectorSettings({
   nodeCount,
   crud,
   dropMessages,
-}: Pick<ClassicTestcase, 'nodeCount' | 'crud' | 'dropMessages'>): Partial<Settings> {
+  detector,
+}: Pick<ClassicTestcase, 'nodeCount' | 'crud' | 'dropMessages' | 'detector'>): Partial<Settings> {
+  if (detector !== undefined)
+    return { heartbeat: {}, waves: getWavesSettings(nodeCount), swim: SWIM_SETTINGS }[detector];
   if (nodeCount <= MAX_HEARTBEAT_NODES) return {};
   // Only the membership test drops messages. A key-value (`crud`) test ignores `dropMessages`.
   const isMembershipTest = crud === undefined;

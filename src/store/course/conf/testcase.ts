@@ -1,6 +1,9 @@
 import { must } from '../../../base/lib/assert.ts';
 import { NEVER, parseRatio, type Ratio } from '../../../base/lib/ratio.ts';
+import { findSimilarName } from '../../../base/lib/similar-name.ts';
 import { type Diagnostic, throwIfErrors } from '../../../sim/scenario/scenario-error.ts';
+import { CLASSIC } from '../../node/profiles.ts';
+import type { DetectorName } from '../../node/settings.ts';
 import { type ConfLine, readConfLines } from './read-lines.ts';
 
 /** The operation that a key-value testcase tests. */
@@ -18,6 +21,8 @@ export interface ClassicTestcase {
   readonly dropProbability: Ratio;
   /** CRUD_TEST: which key-value test to run. If undefined, the membership test runs. */
   readonly crud: CrudTest | undefined;
+  /** Only `--set` chooses one. Otherwise it follows from the number of nodes. */
+  readonly detector?: DetectorName | undefined;
   /** Warnings for the user about settings that were accepted but have no effect. */
   readonly warnings: readonly string[];
 }
@@ -66,6 +71,27 @@ type FieldValue<Name extends FieldName> = ReturnType<(typeof FIELDS)[Name]['pars
 
 const FIELD_NAMES = Object.keys(FIELDS).join(', ');
 const MEMBERSHIP_ONLY = ['SINGLE_FAILURE', 'DROP_MSG', 'MSG_DROP_PROB'];
+
+/** The course's names for what `--set` changes. */
+const SETTINGS_BY_CONF_NAME = new Map([
+  ['TFAIL', 'suspectAfterTicks'],
+  ['TREMOVE', 'removeAfterTicks'],
+  ['TGOSSIP', 'gossipIntervalTicks'],
+  ['FANOUT', 'gossipFanout'],
+  ['MAX_NNB', 'nodes'],
+  ['MSG_DROP_PROB', 'loss'],
+]);
+
+/** Returns the name for `--set` that stands for one such as `TFAIL` or `GOSSIP_FANOUT`. */
+export function findSettingOfConfName(name: string): string | undefined {
+  return SETTINGS_BY_CONF_NAME.get(name) ?? findSimilarName(name, ['loss', ...Object.keys(CLASSIC)], 0);
+}
+
+function formatSetAdvice({ name, value }: ConfLine): string {
+  const setting = findSettingOfConfName(name);
+  if (setting === undefined) return '';
+  return `; remove the line, and run with --set ${setting}=${/^[\w.]+$/.test(value) ? value : 'VALUE'}`;
+}
 
 /**
  * Parses a classic testcase: a `.conf` file in the format of the course project that the store grew out of.
@@ -117,7 +143,11 @@ function indexByName(lines: readonly ConfLine[], diagnostics: Diagnostic[]): Rea
     const { name, namePlace: place } = line;
     const earlierLine = linesByName.get(name);
     if (!Object.hasOwn(FIELDS, name))
-      diagnostics.push({ place, problem: `unknown name ${name}`, allowed: FIELD_NAMES });
+      diagnostics.push({
+        place,
+        problem: `unknown name ${name}`,
+        allowed: FIELD_NAMES + formatSetAdvice(line),
+      });
     else if (earlierLine === undefined) linesByName.set(name, line);
     else {
       const problem = `${name} is given again (first in line ${earlierLine.namePlace.line})`;

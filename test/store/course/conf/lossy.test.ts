@@ -8,7 +8,7 @@ import { gradeRun, judgeRun } from '../../../../src/runner/run/judge-run.ts';
 import { testcases } from '../../../cli/application.ts';
 import { IS_SOAK } from '../../../soak.ts';
 
-const load = (name: string, loss?: string) => loadTestcase(join(testcases, `${name}.conf`), loss);
+const load = (name: string, loss?: string) => loadTestcase(join(testcases, `${name}.conf`), { loss });
 
 for (const [loss, minShare] of [
   ['0.1', 0.999],

@@ -1,0 +1,39 @@
+import type { Ratio } from '../../../base/lib/ratio.ts';
+import type { CheckerName } from '../../../sim/scenario/expectation.ts';
+import type { Scenario, SettingsOverrides } from '../../../sim/scenario/scenario.ts';
+import { listSettingRemarks } from '../../../sim/scenario/setting-remarks.ts';
+import { hasCapacity } from '../../node/cache/cache-settings.ts';
+import { resolveSettings } from '../../node/profiles.ts';
+import { buildClassic } from './build.ts';
+import { buildLossy } from './lossy.ts';
+import type { ClassicTestcase } from './testcase.ts';
+
+/** What the command line changes in a classic testcase. */
+export interface ClassicChanges {
+  readonly loss?: Ratio | undefined;
+  readonly nodeCount?: number | undefined;
+  readonly settings?: SettingsOverrides;
+}
+
+const POINTS_REMARK =
+  "the points expect the course's timeouts and three replicas, so other settings may lose some";
+
+/** Builds a classic testcase with these changes. Stated settings override those that follow from its size and loss. */
+export function buildVaried(file: ClassicTestcase, changes: ClassicChanges, seed: number): Scenario {
+  const { loss, nodeCount = file.nodeCount, settings = {} } = changes;
+  const testcase = { ...file, nodeCount, detector: settings.detector };
+  const plain = loss === undefined ? buildClassic(testcase, seed) : buildLossy(testcase, loss, seed);
+  if (Object.keys(settings).length === 0) return plain;
+  const scenario = { ...plain, settings: { ...plain.settings, ...settings } };
+  const resolved = resolveSettings(scenario);
+  const promisesReads = 2 * resolved.quorum > resolved.replicas && !hasCapacity(resolved);
+  // These demand what other settings may not promise. The check of the state knows when a copy may be missing.
+  const unpromised: readonly CheckerName[] = promisesReads
+    ? ['exact-replicas']
+    : ['exact-replicas', 'quorum-reads'];
+  return {
+    ...scenario,
+    expectations: plain.expectations.filter(({ checker }) => !unpromised.includes(checker)),
+    remarks: [...plain.remarks, ...listSettingRemarks(scenario), ...(plain.grading ? [POINTS_REMARK] : [])],
+  };
+}
