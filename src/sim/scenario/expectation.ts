@@ -29,7 +29,8 @@ export const CHECKER_MEANINGS = {
   'agreed-ring':
     'with the setting agreedRing, each epoch of the ring is decided once; at the end all running owners are in the same epoch, and no change is pending',
   'detector-completeness': 'a node that stays down is removed by all running nodes',
-  'detector-accuracy': 'a node that is up and reachable is not removed',
+  'detector-accuracy':
+    'a node that is up and reachable is not removed; random loss excuses a removal only if a quarter of the packets from or to one of the two nodes was lost during the silence',
   'minimal-movement': 'when members change, only records whose replicas change are moved',
   expiry:
     'no live replica and no watcher is left with a value whose time to live has passed; needs clocks that agree. With the setting maxClockSkewTicks, no value expires early either, and only most clocks must be right',

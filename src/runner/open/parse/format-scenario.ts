@@ -26,7 +26,8 @@ const FOLDABLE_TEXT = /^\S\P{Cc}{100,}\S$/u;
  * the `readable` style, with one entry for a fault and its end, unless that would change the order of acts.
  */
 export function formatScenario(loadedScenario: Scenario): string {
-  const scenario = withoutLoadedCode(loadedScenario);
+  // Only a `.conf` file has its state checked, so no field says this.
+  const { checksState: _, ...scenario } = withoutLoadedCode(loadedScenario);
   const roundTrips = (text: string) =>
     tryCanonicalize(() => parseScenario(text, START.file), scenario.seed) === canonicalize(scenario);
   const readableText = formatInStyle(scenario, 'readable');

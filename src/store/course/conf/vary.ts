@@ -15,8 +15,7 @@ export interface ClassicChanges {
   readonly settings?: SettingsOverrides;
 }
 
-const POINTS_REMARK =
-  "the points expect the course's timeouts and three replicas, so other settings may lose some";
+const POINTS_REMARK = "the points assume the course's settings, so a correct node may lose some with others";
 
 /** Builds a classic testcase with these changes. Stated settings override those that follow from its size and loss. */
 export function buildVaried(file: ClassicTestcase, changes: ClassicChanges, seed: number): Scenario {
@@ -34,6 +33,6 @@ export function buildVaried(file: ClassicTestcase, changes: ClassicChanges, seed
   return {
     ...scenario,
     expectations: plain.expectations.filter(({ checker }) => !unpromised.includes(checker)),
-    remarks: [...plain.remarks, ...listSettingRemarks(scenario), ...(plain.grading ? [POINTS_REMARK] : [])],
+    remarks: [...plain.remarks, ...(plain.grading ? [POINTS_REMARK] : []), ...listSettingRemarks(scenario)],
   };
 }

@@ -1,0 +1,47 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'ava';
+import { temporaryFolder } from '../application.ts';
+import { follow } from '../follow.ts';
+
+test('a table is the same with other workers and after --resume, and its failures reproduce', async (t) => {
+  const folder = temporaryFolder(t);
+  const run = (line: string) => follow(line.split(' '), folder);
+  const sweep = 'sweep singlefailure.conf --set removeAfterTicks=20,900 --set nodes=4';
+  const { status, stdout } = await run(`${sweep} --seeds 2 --workers 1`);
+  t.is(status, 1);
+  t.regex(stdout, /20 +4 +2\/2 +0 \(0\) +20 \(20\).*\n +900 +4 +0\/2 +0 \(0\) +never \(never in 2\)/);
+  t.regex(readFileSync(join(folder, 'out/sweep/singlefailure/facts.svg'), 'utf8'), />never</);
+  const resumed = await run(`${sweep} --seeds 4 --workers 1 --resume --csv`);
+  t.regex(
+    resumed.stdout,
+    /^file,removeAfterTicks,nodes,runs,passed,.*\r\n.*,20,4,4,4,.*\r\n.*,900,4,4,0,.*never/,
+  );
+  t.is((await run(`${sweep} --seeds 4 --workers 2 --csv`)).stdout, resumed.stdout);
+
+  const [, flags] = /reproduce .*\.conf (.*)/.exec(stdout) ?? [];
+  t.regex((await run(`singlefailure.conf ${flags}`)).stdout, /4 nodes.*NOT noticed/s);
+  t.like(JSON.parse(readFileSync(join(folder, 'out/singlefailure/1/result.json'), 'utf8')), {
+    facts: { unnoticedCrashes: 1, liveNodes: 3 },
+  });
+  const explained = await run('explain out/singlefailure/1');
+  t.like(explained, { status: 1, stderr: '' });
+  t.true(explained.stdout.includes(`${flags}\n`));
+  t.is((await run(`verify singlefailure.conf ${flags}`)).status, 0);
+});
+
+test('a table says where the detector changes, and where quorums need not overlap', async (t) => {
+  const line = 'sweep singlefailure.conf --seeds 1 --workers 1 --set nodes=25,26 --set quorum=1';
+  const { stdout } = await follow(line.split(' '), temporaryFolder(t));
+  t.regex(stdout.replaceAll(/\s+/g, ' '), /need not overlap.*heartbeat with 25 nodes; waves with 26 nodes/);
+});
+
+test('too many values are refused before any run', async (t) => {
+  const run = (line: string) => follow(line.split(' '), temporaryFolder(t));
+  const values = Array.from({ length: 15 }, (_, index) => index + 1).join();
+  t.regex(
+    (await run(`sweep read.conf --set nodes=${values} --set gossipFanout=${values}`)).stderr,
+    /225 combinations/,
+  );
+  t.regex((await run('read.conf --set nodes=3,4')).stderr, /several values/);
+});
