@@ -11,6 +11,7 @@ type Write = Pick<StoredRecord, 'version' | 'value'>;
 /** A key that has lost copies in crashes, until it has all of them again. */
 interface Shortage {
   readonly holders: Set<NodeId>;
+  /** Less than the replication factor if too few nodes are left. */
   readonly wantedCount: number;
   outages: readonly Outage[];
 }
@@ -47,11 +48,11 @@ export class KeyWatch {
   }
 
   addCrash(outage: Outage, keys: readonly Key[], survivors: readonly SurveyedNode[]): void {
-    const wantedCount = Math.max(1, Math.min(this.#replicas, survivors.length));
+    const wantedCount = Math.min(this.#replicas, survivors.length);
     for (const key of keys) {
       const holders = new Set(survivors.filter((node) => node.getRecord(key)).map(({ id }) => id));
       const outages = [...(this.#shortages.get(key)?.outages ?? []), outage];
-      if (holders.size < wantedCount) this.#shortages.set(key, { holders, wantedCount, outages });
+      if (holders.size < this.#replicas) this.#shortages.set(key, { holders, wantedCount, outages });
       else this.#shortages.delete(key);
     }
   }
@@ -68,7 +69,8 @@ export class KeyWatch {
 
   addCopy(key: Key, node: NodeId, tick: number): void {
     const shortage = this.#shortages.get(key);
-    if (shortage === undefined || shortage.holders.add(node).size < shortage.wantedCount) return;
+    if (shortage === undefined || shortage.holders.has(node)) return;
+    if (shortage.holders.add(node).size < shortage.wantedCount) return;
     for (const outage of shortage.outages) outage.repairTick = tick;
     this.#shortages.delete(key);
   }

@@ -26,6 +26,7 @@ export class MemberWatch {
   readonly #deadlineTicks: number;
   /** By the ID of each running node, a bit for each member. Sets would not fit for 10 000 nodes. */
   readonly #memberBits: (number[] | undefined)[] = [];
+  readonly #startTicks: number[] = [];
   readonly #outages: Outage[] = [];
   readonly #openOutages = new Map<NodeId, Outage>();
   #runningCount = 0;
@@ -40,12 +41,13 @@ export class MemberWatch {
   addStart(node: NodeId, tick: number): void {
     const outage = this.#openOutages.get(node);
     if (outage !== undefined) {
-      const isNoticed = outage.lastRemovalTick !== undefined && !this.#isListed(node);
+      const isNoticed = outage.lastRemovalTick !== undefined && !this.#isListed(outage);
       const isBrief = !isNoticed && tick - outage.tick < this.#deadlineTicks;
       outage.outcome = isBrief ? 'brief' : this.#judge(outage);
     }
     this.#openOutages.delete(node);
     this.#memberBits[node] = [];
+    this.#startTicks[node] = tick;
     this.#runningCount += 1;
     this.#uptimeOffset -= tick;
     this.lastChangeTick = tick;
@@ -76,7 +78,7 @@ export class MemberWatch {
     const bits = this.#memberBits[observer] ?? [];
     bits[member >> 4] = (bits[member >> 4] ?? 0) & ~(1 << (member & 15));
     const outage = this.#openOutages.get(member);
-    if (outage !== undefined) outage.lastRemovalTick = tick;
+    if (outage && this.#hasWitnessed(observer, outage)) outage.lastRemovalTick = tick;
     else if (this.#memberBits[member] !== undefined) this.falseRemovals += 1;
     this.lastChangeTick = tick;
   }
@@ -109,11 +111,18 @@ export class MemberWatch {
     };
   }
 
-  #judge({ node }: Outage): 'noticed' | 'unnoticed' {
-    return this.#isListed(node) ? 'unnoticed' : 'noticed';
+  #judge(outage: Outage): 'noticed' | 'unnoticed' {
+    return this.#isListed(outage) ? 'unnoticed' : 'noticed';
   }
 
-  #isListed(member: NodeId): boolean {
-    return this.#memberBits.some((_, observer) => this.lists(observer, member));
+  #isListed(outage: Outage): boolean {
+    return this.#memberBits.some(
+      (_, observer) => this.lists(observer, outage.node) && this.#hasWitnessed(observer, outage),
+    );
+  }
+
+  /** A node that starts later may remember the member from its disk, which says nothing about its detector. */
+  #hasWitnessed(observer: number, { tick }: Outage): boolean {
+    return (this.#startTicks[observer] ?? Infinity) <= tick;
   }
 }

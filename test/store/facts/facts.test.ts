@@ -69,3 +69,21 @@ test('quorums that need not overlap get a warning', (t) => {
   t.regex(run('', 'replicas: 4').warnings.join(), /quorums of 2 among 4 replicas need not overlap/);
   t.deepEqual(run('', 'replicas: 4, quorum: 3').warnings, []);
 });
+
+test('a member that a restarted node remembers is no unnoticed crash', (t) => {
+  const { figures } = run(
+    '{ at: 30, crash: [n2, n8] }, { at: 90, restart: [n2, n8] }',
+    'rememberMembers: on',
+  );
+  t.like(figures, { unnoticedCrashes: 0, detectionTicks: 20 });
+});
+
+test('the last nodes of a group all count as the cause of a loss', (t) => {
+  const { fatalCrashes } = run(
+    '{ at: 30, crash: [n1, n3, n4, n6, n7, n9, n10] }, { at: 70, crash: [n2, n5, n8] }',
+  );
+  t.deepEqual(
+    fatalCrashes.map(({ node }) => node),
+    [2, 5, 8],
+  );
+});
