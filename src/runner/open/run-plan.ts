@@ -23,7 +23,7 @@ import { hasClassicLogs, type Testcase } from './testcase.ts';
 
 export interface RunPlan {
   /** A `scenario` is judged by the checkers it expects to pass. A `classic` one is graded by its log. */
-  readonly testcase: Pick<Testcase, 'file' | 'name' | 'kind' | 'loss'>;
+  readonly testcase: Pick<Testcase, 'file' | 'name' | 'kind' | 'loss' | 'set'>;
   readonly scenario: Scenario;
   /** The output folder of the run; undefined to write no files. */
   readonly folder: string | undefined;
@@ -69,7 +69,7 @@ function runInFolder(plan: RunPlan, folder: RunFolder | undefined, judge: Judge 
     judge,
     grader,
   );
-  const judgement = judge?.end();
+  const judgement = judge?.end(simulatedRun.facts);
   const points = grader?.end();
   const callDurations = judge?.measureCalls();
   const { title, why, source, seed, remarks } = scenario;
@@ -77,6 +77,7 @@ function runInFolder(plan: RunPlan, folder: RunFolder | undefined, judge: Judge 
     testcase: testcase.name,
     file: folder && formatPathFromRun(testcase.file, folder.path),
     loss: testcase.loss,
+    set: testcase.set,
     title,
     why,
     source,
@@ -86,7 +87,7 @@ function runInFolder(plan: RunPlan, folder: RunFolder | undefined, judge: Judge 
     skipped: skippedActs,
     verdict:
       judgement === undefined
-        ? getPointsVerdict(must(points, 'points'))
+        ? getPointsVerdict(must(points, 'points'), simulatedRun.facts)
         : getScenarioVerdict(judgement, points),
     rows: judgement?.rows ?? [],
     points,
@@ -147,7 +148,7 @@ function executeAndRecord(
     plan.onEvent?.(event);
   };
   try {
-    const { digest, messages } = execute(scenario, {
+    const { digest, messages, facts } = execute(scenario, {
       ...files?.listeners,
       ...(grader === undefined ? {} : { dbgLog: writeDebugLog }),
       ...(files?.trace === undefined && plan.onEvent === undefined ? {} : { onEvent }),
@@ -155,7 +156,7 @@ function executeAndRecord(
       sockets: hostLogs?.observer,
     });
     return {
-      simulatedRun: { digest, messages },
+      simulatedRun: { digest, messages, facts },
       requestCounts: requestCounter.counts(),
       skippedActs,
       warnings,

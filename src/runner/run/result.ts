@@ -3,9 +3,11 @@ import type { CallMeasures } from '../../check/calls/measure-calls.ts';
 import type { PointsTable } from '../../check/points-table.ts';
 import type { Digest } from '../../sim/trace/digest.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import { formatFactWarnings } from './format-facts.ts';
 import type { JudgedRow } from './judge.ts';
 import type { Coverage } from './recovery/coverage.ts';
-import type { MessageCounts } from './simulate.ts';
+import type { MessageCounts, RunFacts } from './simulate.ts';
+import type { Variation } from './variation.ts';
 import type { Verdict } from './verdict.ts';
 
 /** Incremented on each incompatible change to `result.json`. */
@@ -17,19 +19,18 @@ type SkippedAction = Extract<RareEvent, { kind: 'act-skipped' }>;
  * The result fields shared by both kinds of testcase: YAML scenarios, and classic `*.conf` files that are
  * graded by points.
  */
-export interface CommonResult {
+export interface CommonResult extends Variation {
   readonly testcase: string;
   /** The testcase's path relative to the run's output folder; undefined for a bundled testcase. */
   readonly file: string | undefined;
   readonly title: string;
-  /** The value of `--loss`. */
-  readonly loss?: string | undefined;
   readonly seed: number;
   /** The version of Orrery. */
   readonly version: string;
   readonly verdict: Verdict;
   readonly digest: Digest;
   readonly messages: MessageCounts;
+  readonly facts?: RunFacts | undefined;
   /** Scenario actions that could not be carried out. */
   readonly skipped: readonly SkippedAction[];
   /** Notes for the user that do not affect the verdict. */
@@ -123,8 +124,8 @@ export function formatScenarioJson(
 }
 
 /** Returns the fields that identify a run and its verdict. */
-function getRunFields({ seed, loss, version, verdict, digest }: CommonResult): object {
-  return { seed, loss, version, verdict, digest: digest.toString() };
+function getRunFields({ seed, loss, set, version, verdict, digest }: CommonResult): object {
+  return { seed, loss, set, version, verdict, digest: digest.toString() };
 }
 
 function getPointsFields({ earned, total, rows }: PointsTable): object {
@@ -132,8 +133,11 @@ function getPointsFields({ earned, total, rows }: PointsTable): object {
 }
 
 /** Returns the fields that help to diagnose a run. */
-function getDiagnosticFields({ skipped, remarks, digest }: CommonResult): object {
+function getDiagnosticFields({ skipped, remarks, digest, facts }: CommonResult): object {
   return {
+    facts: facts?.figures,
+    warnings: facts && formatFactWarnings(facts),
+    violations: facts?.violations,
     skipped: skipped.map(({ tick, act, reason }) => ({ tick, act, reason })),
     remarks,
     checkpoints: digest.checkpoints,

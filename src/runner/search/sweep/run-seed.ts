@@ -17,12 +17,15 @@ import type { JudgedRow } from '../../run/judge.ts';
 import { gradeRun } from '../../run/judge-run.ts';
 import { listIdleActions } from '../../run/recovery/coverage.ts';
 import { runsServices } from '../../run/scenario-kind.ts';
+import type { RunFacts } from '../../run/simulate.ts';
+import type { Variation } from '../../run/variation.ts';
 import { formatKey, formatPreviousKey } from '../accepted/failure-key.ts';
 import { formatReleasedSweepKey } from '../accepted/released-keys.ts';
 import { type KeyPair, NO_DIGEST, type SeedOutcome } from './batch.ts';
+import { countFacts } from './fact-tally.ts';
 
 /** A classic testcase is graded by points; a scenario is judged by its expectations. */
-export interface SweptTestcase {
+export interface SweptTestcase extends Variation {
   readonly kind: 'classic' | 'scenario';
   readonly build: (seed: number) => Scenario;
 }
@@ -41,14 +44,17 @@ interface SeedContext {
 
 /** Runs and judges a testcase under one seed. Any error but a `ShortageError` becomes that seed's failure. */
 export function runSeed(
-  { kind, build }: SweptTestcase,
+  { kind, build, set }: SweptTestcase,
   seed: number,
   context: SeedContext = {},
 ): SeedOutcome {
   let scenario: Scenario | undefined;
   try {
     scenario = build(seed);
-    return kind === 'classic' ? runClassic(scenario) : runScenario(scenario, context);
+    const outcome = kind === 'classic' ? runClassic(scenario) : runScenario(scenario, context);
+    return outcome.facts && set === undefined
+      ? { ...outcome, facts: { ...outcome.facts, values: [] } }
+      : outcome;
   } catch (thrown) {
     const error = toShortage(thrown);
     if (error instanceof ShortageError) throw error;
@@ -70,22 +76,27 @@ function toKeyPair({ identity }: Failure, source: JudgedRow | CustomProtocolErro
   return [formatKey(identity), [formatReleasedSweepKey(source), formatPreviousKey(identity)]];
 }
 
-/** Runs a classic testcase, which passes unless its log misses points. */
+/** Runs a classic testcase, which passes unless its log misses points or its state is impossible. */
 function runClassic(scenario: Scenario): SeedOutcome {
-  const { points, digest } = gradeRun(scenario);
+  const { points, digest, facts } = gradeRun(scenario);
   const { rows, gradable } = must(points, 'points of a classic testcase');
-  const missedRows = rows.filter(isMissed);
+  const failures = [...rows.filter(isMissed).map(identifyPointsRow), ...identifyViolations(facts)];
   return {
-    verdict: missedRows.length === 0 ? 'passed' : 'broken',
-    failures: missedRows.map(identifyPointsRow),
+    verdict: failures.length === 0 ? 'passed' : 'broken',
+    failures,
     // If no points at all could be graded, every criterion was vacuous.
     vacuous: gradable === 0 ? rows.map(identifyPointsRow) : [],
     digest,
+    ...(facts && { facts: countFacts(facts) }),
   };
 }
 
 function identifyPointsRow({ claim }: PointsRow): string {
   return formatFingerprint({ checker: 'points', kind: claim });
+}
+
+function identifyViolations(facts: RunFacts | undefined): readonly string[] {
+  return (facts?.violations ?? []).map(({ kind }) => formatFingerprint({ checker: 'state', kind }));
 }
 
 /** Runs a scenario, and judges it by its expectations and, if it is graded, its points. */
@@ -110,10 +121,15 @@ function runScenario(
   if (repeated?.digest === digest && repeated.verdict === 'broken') return repeated;
   const toKey = (check: JudgedRow): string => formatKey(identifyRow(scenario, check, watched).identity);
   const releasedKeys = unmetChecks.map((check) => toKeyPair(identifyRow(scenario, check, watched), check));
-  const failures = [...releasedKeys.map(([key]) => key), ...missedPoints.map(identifyPointsRow)];
+  const failures = [
+    ...releasedKeys.map(([key]) => key),
+    ...missedPoints.map(identifyPointsRow),
+    ...identifyViolations(judged.facts),
+  ];
   const outcome = {
     vacuous,
     digest,
+    ...(judged.facts && { facts: countFacts(judged.facts) }),
     ...(tested && { tested: maskSecrets(tested) }),
     ...(judged.caveats && { caveats: maskSecrets(judged.caveats) }),
   };
