@@ -1,4 +1,3 @@
-import { join, relative } from 'node:path';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig, type Plugin } from 'vite';
 
@@ -36,9 +35,10 @@ function leaveOutNode(): Plugin {
   return {
     name: 'leave-out-node',
     enforce: 'pre',
-    resolveId(source, importer = '') {
-      const path = relative(join(import.meta.dirname, '..'), join(importer, '..', source));
-      return path.startsWith('store/node/') ? { id: `../../src/${path}`, external: true } : undefined;
+    async resolveId(source, importer) {
+      const file = source.includes('node/') ? await this.resolve(source, importer) : undefined;
+      const path = /\/src\/store\/node\/.*/.exec(file?.id ?? '')?.[0];
+      return path === undefined ? undefined : { id: `../..${path}`, external: true };
     },
   };
 }
