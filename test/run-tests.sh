@@ -8,10 +8,10 @@ export REGISTRY_CA_CERTS="$NODE_EXTRA_CA_CERTS"
 unset NODE_EXTRA_CA_CERTS
 node dist/test/write-batches.js "$folder" "$@" || exit
 run_ava() { eval "node_modules/.bin/ava $AVA $folder/*.js"; echo $? >"$folder/status"; }
-# ava has no reporter that leaves out the tests that pass.
+# ava has no reporter that leaves out the tests that pass, or its own stack frames.
 case " $AVA " in
   *' --tap '* | *' --verbose '*) run_ava ;;
-  *) run_ava | grep --line-buffered -av -e '^  ✔ ' -e '^  √ ' ;;
+  *) run_ava | grep --line-buffered -av -e '^  ✔ ' -e '^  √ ' -e '^ *at .*/node_modules/ava/' ;;
 esac
 status=$(cat "$folder/status") || exit
 echo '# The slowest files, in seconds during which other workers ran too:'
