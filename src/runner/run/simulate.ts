@@ -9,8 +9,8 @@ import type { World } from '../../sim/world/world.ts';
 import { DbgLog } from '../../store/course/logs/dbg-log.ts';
 import { MessageCount } from '../../store/course/logs/message-count.ts';
 import { formatStatsLine } from '../../store/course/logs/stats-log.ts';
+import { ObservedHosting } from '../../store/facts/observed-hosting.ts';
 import type { RunFacts } from '../../store/facts/run-facts.ts';
-import { StoreHosting } from '../../store/simulated/store-hosting.ts';
 import { playSimulation } from './simulation.ts';
 import { createRecorder } from './trace.ts';
 
@@ -94,7 +94,7 @@ export function simulate(
     digest: recorder.digest,
     // Many runs of a search never ask for them.
     get facts(): RunFacts | undefined {
-      return world.hosting instanceof StoreHosting ? world.hosting.observer.measure() : undefined;
+      return world.hosting instanceof ObservedHosting ? world.hosting.observer.measure() : undefined;
     },
     messages: { sent: sentCount, received: receivedCount, undelivered: sentCount - receivedCount },
   };

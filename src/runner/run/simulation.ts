@@ -12,9 +12,9 @@ import type { Hosting } from '../../sim/world/hosting.ts';
 import { Simulation } from '../../sim/world/simulation.ts';
 import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import type { World } from '../../sim/world/world.ts';
+import { ObservedHosting } from '../../store/facts/observed-hosting.ts';
 import { AtomicRequests } from '../../store/simulated/atomic-requests.ts';
 import { listSilenceTicks } from '../../store/simulated/detector-limits.ts';
-import { StoreHosting } from '../../store/simulated/store-hosting.ts';
 import type { StoreNode } from '../../store/simulated/store-node.ts';
 import { MaelstromHosting } from '../../systems/maelstrom/maelstrom-hosting.ts';
 import type { MaelstromNode } from '../../systems/maelstrom/maelstrom-protocol.ts';
@@ -68,7 +68,8 @@ function createHosting(
   const waitsForReady = scenario.startup?.timeFrom === 'ready';
   if (!waitsForReady) startWorkload();
   // The casts are safe because a world holds only the nodes that its hosting boots.
-  if (protocol === undefined) return new StoreHosting(scenario, world as World<StoreNode>, queue, recorder);
+  if (protocol === undefined)
+    return new ObservedHosting(scenario, world as World<StoreNode>, queue, recorder);
   if (protocol.speaks === 'maelstrom')
     return new MaelstromHosting(scenario, protocol, world as World<MaelstromNode>, { queue, recorder });
   const { file, program, onError } = protocol;

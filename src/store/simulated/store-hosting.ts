@@ -6,13 +6,11 @@ import type { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { ClockFault } from '../../sim/scenario/faults/hosts/host-controls.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { AnyLogEntry } from '../../sim/trace/kinds.ts';
-import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Recovery } from '../../sim/world/disk/disk-content.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { Hosting } from '../../sim/world/hosting.ts';
 import { earlierNodeIds, hostNumber } from '../../sim/world/node-ids.ts';
 import type { World } from '../../sim/world/world.ts';
-import { StoreObserver } from '../facts/store-observer.ts';
 import { GatedNode } from '../node/identity/gated-node.ts';
 import { type LogEntry, lostEntry, type RecoveredLog } from '../node/log-entry.ts';
 import type { Seat } from '../node/membership/seat.ts';
@@ -40,7 +38,6 @@ type StoreHost = Host<StoreNode>;
  */
 export class StoreHosting implements Hosting<StoreNode> {
   readonly requests: RequestQueue;
-  readonly observer: StoreObserver;
   readonly #world: World<StoreNode>;
   readonly #settings: Settings;
   readonly #ringCache: RingCache;
@@ -58,8 +55,7 @@ export class StoreHosting implements Hosting<StoreNode> {
   readonly #machines: readonly Machine[];
   readonly #operator: RingOperator;
 
-  constructor(scenario: Scenario, world: World<StoreNode>, requests: RequestQueue, recorder: Recorder) {
-    this.observer = new StoreObserver(scenario, world, recorder);
+  constructor(scenario: Scenario, world: World<StoreNode>, requests: RequestQueue) {
     this.#world = world;
     this.requests = requests;
     const { bootLikeServer = false, runLikeServer = false } = scenario.settings;
