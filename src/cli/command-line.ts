@@ -27,10 +27,11 @@ import { type Command, type CommandGroup, type GlobalFlags, getCommandName } fro
 import {
   abbreviateProgramName,
   EXIT_STATUS_HELP,
-  FIRST_PAGE_USAGE,
   formatCommandUsage,
   HELP_COLUMNS,
+  insertFirstCommands,
   insertGroups,
+  PROGRAM_SUMMARY,
 } from './help-text.ts';
 import { out } from './output.ts';
 import { formatUsageError } from './usage-error.ts';
@@ -76,7 +77,10 @@ export async function runCommandLine(typedArgs: readonly string[]): Promise<Exit
   for (const command of [...commands, ...INTERNAL_COMMANDS]) addCommand(parser, command, invocation);
   // With a callback, yargs passes the help or version text instead of printing it.
   await parser.parseAsync(args, {}, (_error, _flags, printed) => {
-    if (printed !== '') out.line(insertGroups(printed, invocation.groups));
+    if (printed === '') return;
+    const page = insertGroups(printed, invocation.groups);
+    const isFirstPage = invocation.words.length === 0;
+    out.line(isFirstPage ? insertFirstCommands(page, abbreviateProgramName(applicationCommand())) : page);
   });
   return invocation.status;
 }
@@ -85,7 +89,7 @@ export async function runCommandLine(typedArgs: readonly string[]): Promise<Exit
 function createParser(args: readonly string[], invocation: Readonly<Invocation>): Argv<GlobalFlags> {
   const parser: Argv<GlobalFlags> = yargs([])
     .scriptName(abbreviateProgramName(applicationCommand()))
-    .usage(FIRST_PAGE_USAGE)
+    .usage(PROGRAM_SUMMARY)
     .parserConfiguration(PARSER_CONFIGURATION)
     .detectLocale(false)
     .option('color', { type: 'boolean', defaultDescription: 'on a terminal', describe: 'colour the output' })

@@ -18,8 +18,30 @@ export function abbreviateProgramName(program: string): string {
   return SHORT_PROGRAM_NAME.test(program) ? program : `.../${basename(program).replace(/'$/, '')}`;
 }
 
-/** The top of the first page. */
-export const FIRST_PAGE_USAGE = '$0 [testcases..]\n$0 <command> [--help]';
+/** The first line of the first page. */
+export const PROGRAM_SUMMARY =
+  'Orrery is a replicated key-value store and a simulator for distributed systems.';
+
+/** The commands with which the README begins, and the way to all others. */
+const FIRST_COMMANDS = [
+  ['testcases/read.conf', 'simulate ten nodes, and crash some'],
+  ['play testcases/read.conf', 'watch that run in a browser'],
+  ['cluster', 'run the store as a real cluster'],
+  ['<command> --help', 'describe one of the commands below'],
+] as const;
+
+/**
+ * Puts the first commands below the summary, in place of the example of `run` at the end of the page. Their
+ * purposes are left out if the program's name leaves no room.
+ */
+export function insertFirstCommands(page: string, program: string): string {
+  const width = Math.max(...FIRST_COMMANDS.map(([args]) => args.length));
+  const explained = FIRST_COMMANDS.map(([args, purpose]) => `  ${program} ${args.padEnd(width)}  ${purpose}`);
+  const lines = explained.every((line) => line.length <= HELP_COLUMNS)
+    ? explained
+    : FIRST_COMMANDS.map(([args]) => `  ${program} ${args}`);
+  return page.replace(/\n+Examples:\n.*/s, '').replace('\n', () => `\n${lines.join('\n')}\n`);
+}
 
 /** Formats the top of a command's page. */
 export function formatCommandUsage({ command, describe, subcommands }: Command): string {

@@ -87,7 +87,7 @@ for (const [place, command] of [
     const { PATH = '' } = process.env;
     const args = [join(home, 'dist/application.cjs'), '--help'];
     const { stdout } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8', env: { PATH } });
-    t.true(stdout.startsWith(`${command} `), stdout);
+    t.true(stdout.split('\n')[1]?.startsWith(`  ${command} `), stdout);
   });
 
 test('commands that take a single testcase find examples by name too', async (t) => {

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { getOrAdd } from '../../src/check/collections.ts';
@@ -113,11 +113,18 @@ for (const [title, place, program] of [
       env: {},
     });
     const lines = stdout.trimEnd().split('\n');
-    t.is(lines[0], `${program} [testcases..]`);
-    t.true(lines.includes(`  ${program} testcases/read.conf`), stdout);
+    t.regex(lines[0] ?? '', /^Orrery is a replicated key-value store and a simulator/);
+    t.is(lines[1]?.split('  ')[1], `${program} testcases/read.conf`);
     t.true(lines.length <= LINES, stdout);
     t.deepEqual(findLongLines(stdout), []);
   });
+
+test('the first page begins with the commands of the README', async (t) => {
+  const findCalls = (text: string) => text.match(/\.\/Application( [\w./]+)+/g)?.slice(0, 3);
+  const shown = findCalls((await readHelp()).split('\n\n')[0] ?? '');
+  t.is(shown?.length, 3);
+  t.deepEqual(shown, findCalls(readFileSync(join(repositoryRoot, 'README.md'), 'utf8')));
+});
 
 test('the first page lists testing first, and has the positional and the flags of run', async (t) => {
   const page = await readHelp();

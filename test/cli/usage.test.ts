@@ -13,7 +13,8 @@ for (const command of [[], ['run'], ['grade'], ['verify']]) {
     t.is(stderr, '');
     // A long path to the program would be wrapped.
     const atRoot = await follow([...command, '--help'], repositoryRoot);
-    const example = /\nExamples:\n {2}\S+\/Application (\S+)/.exec(atRoot.stdout)?.[1] ?? '';
+    const example =
+      /(?:^Orrery is .*|\nExamples:)\n {2}\S+\/Application (\S+)/.exec(atRoot.stdout)?.[1] ?? '';
     t.true(command.length === 0 || command[0] === 'run' ? example.includes('/') : example === command[0]);
     t.deepEqual(filesIn(folder), {});
   });
