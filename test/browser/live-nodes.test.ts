@@ -43,6 +43,7 @@ inBrowser(
     await green(page, SIZE);
     await page.getByRole('button', { name: 'Pause n3' }).click();
     await cards(page, '[data-card="3"][data-node-state="paused"]').waitFor(PATIENCE);
+    t.is(await page.locator('button:focus').getAttribute('aria-label'), 'Continue n3');
     await cards(page, '[data-card="3"]').filter({ hasText: 'suspected by n1, n2, n4, n5' }).waitFor(PATIENCE);
     await page.locator('svg [data-node="3"][aria-label*="suspected"]').waitFor(PATIENCE);
     const fault = page.locator('[data-fault="3"]').first();

@@ -105,6 +105,28 @@ inBrowser(
   },
 );
 
+inBrowser('the buttons of the form keep the focus, and a chosen key shows its own value', async (t) => {
+  t.timeout(PATIENCE.timeout);
+  const { page } = await openAt(`${cluster.controller}/`);
+  const status = page.locator('[data-request-status]');
+  await send('PUT', `http://${cluster.node(1)}/kv/chosen`, '{"value":"its own"}');
+  await send('PUT', `http://${cluster.node(1)}/kv/lengthy`, JSON.stringify({ value: 'x'.repeat(50_000) }));
+  for (const action of ['put', 'get', 'delete']) {
+    await page.locator(`[data-action="${action}"]`).press('Enter');
+    await status.getByText(`${action} greeting: `).waitFor();
+    t.is(await page.locator('button:focus').getAttribute('data-action'), action);
+  }
+  await page.locator('[data-keys] button', { hasText: 'chosen' }).click();
+  await page.locator('[data-record]', { hasText: 'its own' }).first().waitFor();
+  t.deepEqual([await page.locator('[data-value]').inputValue(), await status.innerText()], ['"its own"', '']);
+  // The page knows only the start of this value, which Put must not write back.
+  await page.locator('[data-keys] button', { hasText: 'lengthy' }).click();
+  await page.locator('[data-record]', { hasText: 'xxx' }).first().waitFor();
+  await page.locator('[data-action="put"]').click();
+  t.is(await status.innerText(), 'put lengthy: type a value first');
+  await page.close();
+});
+
 inBrowser('a list of keys that cannot be refreshed stays, with the reason', async (t) => {
   t.timeout(PATIENCE.timeout);
   const { page } = await openAt(`${cluster.controller}/`);

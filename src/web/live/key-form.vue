@@ -2,19 +2,22 @@
 // A form to put, get and delete keys in the live cluster. It emits `requestDone` after each request, so that
 // the page can refresh the key's records.
 
-import { ref, watch } from 'vue';
+import { computed, ref } from 'vue';
 import { formatCount } from '../../base/lib/words.ts';
+import SteadyButton from '../controls/steady-button.vue';
 import LegibleText from '../style/legible-text.vue';
 import type { NodeCard } from './card.ts';
 import type { ControllerClient, ControllerResponse } from './controller-client.ts';
 import { encodeKey, formatValueBody, isAddressable } from './controller-client.ts';
 import { describeKeyFailure } from './describe-safety.ts';
+import { findWholeValue, type KnownRecord } from './known-records.ts';
 
 const props = defineProps<{
   controller: ControllerClient;
   selectedKey: string;
   /** The replicas of the selected key. */
   replicas: readonly number[];
+  records: ReadonlyMap<number, KnownRecord>;
   cards: readonly NodeCard[];
 }>();
 const emit = defineEmits<{ select: [key: string]; requestDone: [] }>();
@@ -23,17 +26,23 @@ const MAX_SHOWN_LENGTH = 2_000;
 const RANDOM_KEY_COUNT = 20;
 
 const key = ref('greeting');
-const value = ref('hello');
+/** Undefined while the field shows the stored value of the chosen key. */
+const typedValue = ref<string | undefined>('hello');
+const value = computed({
+  get: () => typedValue.value ?? findWholeValue(props.records) ?? '',
+  set: (text: string) => {
+    typedValue.value = text;
+  },
+});
 const message = ref('');
 const isBusy = ref(false);
 
-// Fill in a key that was selected elsewhere on the page.
-watch(
-  () => props.selectedKey,
-  (selectedKey) => {
-    if (selectedKey !== '') key.value = selectedKey;
-  },
-);
+/** Shows a key that was chosen elsewhere on the page, with its own value. */
+function choose(chosenKey: string): void {
+  [key.value, typedValue.value, message.value] = [chosenKey, undefined, ''];
+  emit('select', chosenKey);
+}
+defineExpose({ choose });
 
 const requestKey = (method: string, keyName: string, body?: string) =>
   props.controller.request(method, `/kv/${encodeKey(keyName)}`, body);
@@ -71,6 +80,10 @@ async function submit(method: 'PUT' | 'GET' | 'DELETE') {
     message.value = `a browser cannot use the key '${keyName}' in a URL; use the command line instead`;
     return;
   }
+  if (method === 'PUT' && typedValue.value === undefined && value.value === '') {
+    message.value = `put ${keyName}: type a value first`;
+    return;
+  }
   emit('select', keyName);
   const body = method === 'PUT' ? formatValueBody(value.value) : undefined;
   await runWithStatus(`${method.toLowerCase()} ${keyName}`, async () => {
@@ -102,7 +115,7 @@ async function putRandomKeys() {
       <input
         v-model="key"
         type="text" class="mono" autocomplete="off" data-key
-        @change="emit('select', key)"
+        @input="typedValue = value" @change="emit('select', key)"
       />
     </label>
     <label>
@@ -110,13 +123,13 @@ async function putRandomKeys() {
       <input v-model="value" type="text" class="mono" autocomplete="off" data-value />
     </label>
     <span class="buttons">
-      <button type="submit" class="primary" :disabled="isBusy || key === ''" data-action="put">Put</button>
-      <button type="button" :disabled="isBusy || key === ''" data-action="get" @click="submit('GET')">Get</button>
-      <button
-        type="button" :disabled="isBusy || key === ''" data-action="delete"
+      <SteadyButton type="submit" class="primary" :disabled="isBusy || key === ''" data-action="put">Put</SteadyButton>
+      <SteadyButton :disabled="isBusy || key === ''" data-action="get" @click="submit('GET')">Get</SteadyButton>
+      <SteadyButton
+        :disabled="isBusy || key === ''" data-action="delete"
         @click="submit('DELETE')"
-      >Delete</button>
-      <button type="button" :disabled="isBusy" data-action="random" @click="putRandomKeys">Random data</button>
+      >Delete</SteadyButton>
+      <SteadyButton :disabled="isBusy" data-action="random" @click="putRandomKeys">Random data</SteadyButton>
     </span>
     <p class="small message" role="status" data-request-status><LegibleText :text="message" /></p>
   </form>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // Lists the keys of the live cluster, or of the selected node, as buttons that select a key.
 
-import { computed } from 'vue';
+import { computed, ref } from 'vue';
 import LegibleText from '../style/legible-text.vue';
 
 const props = defineProps<{
@@ -21,13 +21,21 @@ const title = computed(() => (isWholeCluster.value ? 'All keys' : `Keys on n${pr
 const MAX_SHOWN_LENGTH = 80;
 const truncate = (text: string) =>
   text.length > MAX_SHOWN_LENGTH ? `${text.slice(0, MAX_SHOWN_LENGTH)} …` : text;
+
+const section = ref<HTMLElement>();
+
+/** The button disappears, so the list takes over the keyboard's focus. */
+function showAll(): void {
+  section.value?.focus();
+  emit('showAll');
+}
 </script>
 
 <template>
-  <section class="list" data-keys>
+  <section ref="section" class="list" tabindex="-1" data-keys>
     <h2>
       {{ title }}
-      <button v-if="!isWholeCluster" type="button" class="small quiet" @click="emit('showAll')">show all</button>
+      <button v-if="!isWholeCluster" type="button" class="small quiet" @click="showAll">show all</button>
     </h2>
     <p v-if="listError !== ''" class="small list-error" role="status" data-unlisted>
       {{ isWholeCluster ? 'These are the keys known from nodes that reply.' : '' }}

@@ -40,6 +40,7 @@ const { selectedNode, selectedKey, arcs, keys, listError, replicas, records } = 
 const { incident, open: openIncident } = useIncident();
 const operationStatus = ref('');
 const token = ref('');
+const keyForm = ref<InstanceType<typeof KeyForm>>();
 const confirmDialog = ref<InstanceType<typeof ConfirmDialog>>();
 /** The current Unix time, updated once a second. */
 const nowMs = ref(Date.now());
@@ -200,6 +201,7 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
         </section>
         <section class="panel keys" aria-label="Keys">
           <KeyForm
+            ref="keyForm" :records="records"
             :controller="controller" :selected-key="selectedKey" :replicas="replicas" :cards="cards"
             @select="details.selectKey($event)" @request-done="details.refreshSelectedRecords()"
           />
@@ -209,7 +211,7 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
           />
           <KeyList
             :keys="keys" :list-error="listError" :selected-key="selectedKey" :selected-node="selectedNode"
-            @select="details.selectKey($event)" @show-all="details.toggleNode(undefined)"
+            @select="keyForm?.choose($event)" @show-all="details.toggleNode(undefined)"
           />
         </section>
       </div>

@@ -3,6 +3,7 @@
 // new node has no ID (`node`) until its first start is complete.
 
 import { computed } from 'vue';
+import SteadyButton from '../controls/steady-button.vue';
 import { REPLICA_ROLES } from '../ring/placement.ts';
 import { hostColorName } from '../style/palette.ts';
 import type { NodeCard } from './card.ts';
@@ -68,6 +69,12 @@ function describeProblems({ ringRole, suspectedBy, isBehind, nodeState, startCou
     ...(nodeState === 'up' && startCount > 1 ? [`started ${startCount} times`] : []),
   ].join('; ');
 }
+
+/** One button does both, so that it keeps the keyboard's focus. */
+const getPauseButton = ({ nodeState }: Pick<NodeCard, 'nodeState'>) =>
+  nodeState === 'paused'
+    ? ({ action: 'continue', label: 'Continue', title: 'Resumes its process' } as const)
+    : ({ action: 'pause', label: 'Pause', title: 'Pauses its process; the others get no reply' } as const);
 </script>
 
 <template>
@@ -101,31 +108,24 @@ function describeProblems({ ringRole, suspectedBy, isBehind, nodeState, startCou
         <span v-if="card.problems" class="small warning">{{ card.problems }}</span>
       </button>
       <span v-if="card.node !== undefined" class="buttons small">
-        <button
-          v-if="card.nodeState === 'paused'"
-          type="button" class="quiet" :aria-label="`Continue n${card.node}`"
-          title="Resumes its process"
-          @click="emit('signal', 'continue', card.node)"
-        >Continue</button>
-        <button
-          v-else
-          type="button" class="quiet" :disabled="card.nodeState !== 'up'"
-          :aria-label="`Pause n${card.node}`" title="Pauses its process; the others get no reply"
-          @click="emit('signal', 'pause', card.node)"
-        >Pause</button>
-        <button
-          type="button" class="quiet"
+        <SteadyButton
+          class="quiet" :disabled="card.nodeState !== 'up' && card.nodeState !== 'paused'"
+          :aria-label="`${getPauseButton(card).label} n${card.node}`" :title="getPauseButton(card).title"
+          @click="emit('signal', getPauseButton(card).action, card.node)"
+        >{{ getPauseButton(card).label }}</SteadyButton>
+        <SteadyButton
+          class="quiet"
           :disabled="card.pid === undefined || card.nodeState === 'gone'"
           :aria-label="`Kill n${card.node}`"
           title="Ends its process as a power cut would; it is started again"
           @click="emit('signal', 'kill', card.node)"
-        >Kill</button>
-        <button
-          type="button" class="quiet" :disabled="card.ringRole === 'leaving'"
+        >Kill</SteadyButton>
+        <SteadyButton
+          class="quiet" :disabled="card.ringRole === 'leaving'"
           :aria-label="`Remove n${card.node}`"
           title="It hands over what it has, and leaves for good"
           @click="emit('remove', card.node)"
-        >Remove</button>
+        >Remove</SteadyButton>
       </span>
     </li>
   </ul>
@@ -177,7 +177,7 @@ li.paused { border-color: var(--warning); border-style: dashed; }
 .warning { color: var(--warning); }
 .buttons { display: flex; padding: 0.1rem 0.3rem 0.3rem; }
 .buttons button { min-height: 30px; padding: 0 0.5rem; color: var(--soft); }
-.buttons button:hover:not(:disabled) { color: var(--ink); }
+.buttons button:hover:not([aria-disabled="true"]) { color: var(--ink); }
 
 @media (max-width: 480px) {
   .cards { grid-template-columns: 1fr 1fr; }
