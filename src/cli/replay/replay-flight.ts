@@ -74,6 +74,7 @@ function createFinalState(replayed: ReplayedIncarnation): Parameters<typeof form
     clock: endedAt - startedAt,
     members,
     records,
+    memberTable: [],
     timers: [],
   };
 }

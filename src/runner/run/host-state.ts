@@ -1,6 +1,7 @@
 import type { StoredRecord } from '../../base/model/record.ts';
 import type { Tick } from '../../base/model/time.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { MemberRow } from '../../sim/world/hosted-node.ts';
 import { simulate } from './simulate.ts';
 import { TRACE_FORMAT } from './trace.ts';
 
@@ -15,6 +16,8 @@ export interface HostState {
   readonly clock: number;
   /** The node's membership list, including itself. For a crashed node, the list at the time of the crash. */
   readonly members: readonly number[];
+  /** Empty for a crashed node, and for a custom protocol. */
+  readonly memberTable: readonly MemberRow[];
   /** Durable records by key. */
   readonly records: readonly StoredRecord[];
   /** For a custom protocol, the node's state as JSON. */
@@ -45,6 +48,7 @@ export function simulateHostState(scenario: Scenario, tick: Tick, node: number):
     state,
     clock: clock.read(tick),
     members,
+    memberTable: state === 'crashed' ? [] : (hostedNode?.getMemberTable?.(clock.read(tick)) ?? []),
     ...(protocolState === undefined ? {} : { own: protocolState }),
     records,
     timers: timers

@@ -17,6 +17,8 @@ export interface HostedNode {
   timerName?(timer: Timer): string;
   /** Returns the node's members and records for observers and checkers. Must not have side effects. */
   view?(): NodeView;
+  /** Returns the table of the node's failure detector, ordered by ID, for display. */
+  getMemberTable?(now: Tick): readonly MemberRow[];
   /** Returns the node's state as JSON, for display. */
   getStateJson?(): string | undefined;
 }
@@ -54,4 +56,13 @@ export interface NodeView {
   readonly records: readonly PlacedRecord[];
   /** True if the node has permanently left the cluster. */
   readonly hasLeft?: boolean;
+}
+
+/** What a node's failure detector knows about one node. */
+export interface MemberRow {
+  readonly id: number;
+  readonly state: 'alive' | 'suspected' | 'removed';
+  /** The latest known heartbeat, if there is one, and the time since it was sent. */
+  readonly heartbeat?: number;
+  readonly ageTicks?: number;
 }

@@ -12,6 +12,7 @@ import type { Effects } from './effect.ts';
 import type { Identity } from './identity/identity.ts';
 import type { Input } from './input.ts';
 import { Loopback } from './loopback.ts';
+import type { MembershipView } from './membership/detector.ts';
 import { isMembershipMessage } from './membership/membership-message.ts';
 import type { Message } from './message.ts';
 import { MessageRouter } from './message-router.ts';
@@ -126,6 +127,10 @@ export class Node {
   /** Whether the node was asked to leave the ring and no longer owns any part of it. */
   get hasLeft(): boolean {
     return this.#parts.ownership?.wasAskedToLeave === true && !this.#parts.view.isMember(this.id);
+  }
+
+  get membership(): MembershipView {
+    return this.#parts.membership.view;
   }
 
   /** Returns the IDs of the ring members in this node's view, in ascending order. */

@@ -1,7 +1,7 @@
 import type { NodeId, Tick } from '../../base/lib/numbers.ts';
 import type { ClientInput } from '../../base/model/client-input.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
-import type { HostedNode, HostInput, NodeView } from '../../sim/world/hosted-node.ts';
+import type { HostedNode, HostInput, MemberRow, NodeView } from '../../sim/world/hosted-node.ts';
 import { type GatedNode, refuseRequest } from '../node/identity/gated-node.ts';
 import type { Message } from '../node/message.ts';
 import type { Node } from '../node/node.ts';
@@ -59,6 +59,16 @@ export class StoreNode implements ServingNode {
 
   requestRingAction(action: RingAction, now: Tick): void {
     this.gatedNode?.step({ kind: 'ring-action-requested', now, action }, this.#effects);
+  }
+
+  getMemberTable(now: Tick): readonly MemberRow[] {
+    const view = this.store?.membership;
+    if (view === undefined) return [];
+    const ids = [...view.members(), ...view.removed()].sort((a, b) => a - b) as NodeId[];
+    return ids.map((id) => {
+      const memberState = view.isSuspected(id) ? 'suspected' : 'alive';
+      return { id, state: view.isMember(id) ? memberState : 'removed', ...view.getHeartbeat?.(id, now) };
+    });
   }
 
   view(): NodeView {

@@ -1,3 +1,4 @@
+import type { StabilizationBar } from '../../runner/report/recording/playback.ts';
 import type { TimeRange } from '../player/time-range.ts';
 import { makeLegible } from '../style/legible.ts';
 import type { Palette } from '../style/palette.ts';
@@ -21,6 +22,7 @@ const LABEL_GAP_PX = 4;
 const PLAYHEAD_KNOB_RADIUS_PX = 4.5;
 /** Faults of zero length, such as signals, are shaded this wide. */
 const MIN_FAULT_WIDTH_PX = 2;
+const MIN_STABILIZATION_WIDTH_PX = 4;
 const OPACITY = { textOutline: 0.7, faultShade: 0.12, faultStart: 0.7, bar: 0.38, failedBar: 0.5 };
 
 /** Everything needed to draw one frame of the band, the timeline of faults and operations. */
@@ -33,6 +35,8 @@ export interface BandFrame {
   readonly axisLabels: readonly { readonly tick: number; readonly text: string }[];
   readonly faults: readonly FaultInterval[];
   readonly bars: readonly PlacedBar[];
+  /** These take the lowest lane, which must be free of operations. */
+  readonly stabilizations?: readonly StabilizationBar[];
   /** Request numbers of the operations whose result differs in the compared run. */
   readonly changedRequests: ReadonlySet<number>;
 }
@@ -52,6 +56,7 @@ export function paintBand(ctx: CanvasRenderingContext2D, frame: BandFrame, palet
   paintFaults(ctx, frame, palette);
   for (const placed of frame.bars)
     paintBar(ctx, placed, frame.changedRequests.has(placed.operation.request), palette);
+  paintStabilizations(ctx, frame, palette);
   paintPlayhead(ctx, frame, palette);
   // Draw labels last, so that no line crosses them.
   for (const { text, x } of placeFaultLabels(frame, (label) => ctx.measureText(label).width))
@@ -109,6 +114,22 @@ export function joinSimultaneous(
   for (const { from, text } of faults)
     textsByStart.set(from, (textsByStart.get(from) ?? new Set<string>()).add(text));
   return [...textsByStart].map(([from, texts]) => ({ from, text: [...texts].join(', ') }));
+}
+
+/** Draws a bar for each period, with a label if there is room before the next one. */
+function paintStabilizations(ctx: CanvasRenderingContext2D, frame: BandFrame, palette: Palette): void {
+  const { stabilizations = [], view } = frame;
+  const label = 'stabilization';
+  const y = frame.height - AXIS_HEIGHT_PX - LANE_HEIGHT_PX + BAR_TOP_PX;
+  ctx.fillStyle = palette.getColor('family-repair');
+  stabilizations.forEach(({ from, to }, index) => {
+    const x = tickToX(from, frame);
+    const width = Math.max(MIN_STABILIZATION_WIDTH_PX, tickToX(to, frame) - x);
+    ctx.fillRect(x, y, width, BAR_HEIGHT_PX);
+    const labelX = x + width + BAR_LABEL_GAP_PX.after;
+    if (labelX + ctx.measureText(label).width < tickToX(stabilizations[index + 1]?.from ?? view.to, frame))
+      ctx.fillText(label, labelX, y + BAR_HEIGHT_PX / 2 + 1);
+  });
 }
 
 function paintPlayhead(ctx: CanvasRenderingContext2D, frame: BandFrame, palette: Palette): void {

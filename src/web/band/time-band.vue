@@ -7,7 +7,7 @@ import type { OperationBar } from '../../runner/report/recording/playback.ts';
 import type { Branch } from '../branches/branch.ts';
 import { markViolations } from '../findings/finding-events.ts';
 import { usePlayer } from '../player/player.ts';
-import { listAxisTicks } from '../player/time-range.ts';
+import { listAxisTicks, type TimeRange } from '../player/time-range.ts';
 import { useAsync } from '../player/use-async.ts';
 import LegibleText from '../style/legible-text.vue';
 import { Palette } from '../style/palette.ts';
@@ -44,7 +44,8 @@ const canvas = ref<HTMLCanvasElement>();
 const { size, repaint } = useCanvas(canvas, paint);
 const width = computed(() => Math.max(1, size.value.width));
 const laneCount = computed(() => (props.isCompact ? 1 : LANE_COUNT));
-const height = computed(() => getBandHeight(laneCount.value));
+const stabilizations = computed(() => props.branch.playback.stabilizations);
+const height = computed(() => getBandHeight(laneCount.value + (stabilizations.value.length > 0 ? 1 : 0)));
 const faults = computed(() => listFaultIntervals(props.branch.playback));
 const summary = useAsync(() => player.runSource.call('getFindings', props.branch.runId));
 const operations = computed(() =>
@@ -69,6 +70,7 @@ function paint(ctx: CanvasRenderingContext2D) {
     axisLabels: axisTicks.map((tick) => ({ tick, text: `${tick}` })),
     faults: faults.value,
     bars: bars.value,
+    stabilizations: stabilizations.value,
     changedRequests: props.changedRequests,
   };
   paintBand(ctx, frame, palette);
@@ -103,14 +105,15 @@ function handlePointerMove(event: PointerEvent) {
   tooltip.value = text === undefined ? undefined : { x: event.offsetX, text };
 }
 
-/** Returns the tooltip for the operation at a point, or else for the latest fault there. */
+/** Returns the tooltip for the operation or stabilization at a point, or else for the latest fault there. */
 function describePoint(x: number, y: number): string | undefined {
   const operation = findBarAt(bars.value, x, y)?.operation;
   if (operation !== undefined) return `tick ${operation.from}: ${operation.text}: ${operation.result}`;
   const [minTick, maxTick] = [tickAt(x - HOVER_TOLERANCE_PX), tickAt(x + HOVER_TOLERANCE_PX)];
-  const nearbyFaults = faults.value.filter(({ from, to }) => maxTick >= from && minTick <= to);
-  const fault = joinSimultaneous(nearbyFaults).at(-1);
-  return fault && `tick ${fault.from}: ${fault.text}`;
+  const isNear = ({ from, to }: TimeRange): boolean => maxTick >= from && minTick <= to;
+  const stabilization = y > height.value / 2 ? stabilizations.value.find(isNear) : undefined;
+  const period = stabilization ?? joinSimultaneous(faults.value.filter(isNear)).at(-1);
+  return period && `tick ${period.from}: ${period.text}`;
 }
 
 function handlePointerUp(event: PointerEvent) {

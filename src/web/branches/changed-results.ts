@@ -1,30 +1,37 @@
 import type { OperationBar } from '../../runner/report/recording/playback.ts';
+import { FIRST_PROBE_ID } from '../../sim/scenario/workload.ts';
 
 /** A client operation whose result differs between a run (`before`) and a rerun with changes (`after`). */
 export interface ChangedResult {
   /** The request number, which is the same in both runs. */
   readonly request: number;
-  readonly before: OperationBar;
+  /** Undefined for a request that the user has added. */
+  readonly before: OperationBar | undefined;
   readonly after: OperationBar;
 }
 
-/** Returns the operations that exist in both a run and its fork and end differently, in request order. */
+/** Returns the operations of a fork that the user has added, or that end differently, in request order. */
 export function findChangedResults(
   before: readonly OperationBar[],
   after: readonly OperationBar[],
 ): readonly ChangedResult[] {
   const beforeByRequest = new Map(before.map((bar) => [bar.request, bar]));
-  return after.flatMap((bar) => {
+  return after.flatMap((bar): readonly ChangedResult[] => {
     const original = beforeByRequest.get(bar.request);
+    if (bar.request >= FIRST_PROBE_ID && original?.text !== bar.text)
+      return [{ request: bar.request, before: undefined, after: bar }];
     // If the text differs, the request number belongs to another operation in the fork.
     const isSkipped = original === undefined || original.text !== bar.text || original.result === bar.result;
     return isSkipped ? [] : [{ request: bar.request, before: original, after: bar }];
   });
 }
 
-/** Summarizes a fork's effect on clients in one sentence, preferring an operation that used to fail. */
+/** Summarizes a fork's effect on clients in one sentence, preferring an added or formerly failed operation. */
 export function describeChangedResults(changes: readonly ChangedResult[]): string {
-  const first = changes.find((change) => change.before.end === 'failed') ?? changes[0];
+  const first =
+    changes.find(({ before }) => before === undefined) ??
+    changes.find(({ before }) => before?.end === 'failed') ??
+    changes[0];
   if (first === undefined) return 'Clients notice nothing of it: every operation ends as before';
   const { before, after } = first;
   const otherCount = changes.length - 1;
@@ -33,7 +40,8 @@ export function describeChangedResults(changes: readonly ChangedResult[]): strin
   return `“${after.text}” at tick ${after.from} ${describeNewResult(before, after)}${suffix}`;
 }
 
-function describeNewResult(before: OperationBar, after: OperationBar): string {
+function describeNewResult(before: OperationBar | undefined, after: OperationBar): string {
+  if (before === undefined) return `ends with ${after.result}`;
   if (before.end === after.end) return `ends with ${after.result} now, instead of ${before.result}`;
   if (after.end === 'failed') return `fails now (${after.result})`;
   if (after.end === 'ok') return `succeeds now (${after.result})`;

@@ -4,6 +4,7 @@ import type { Playback } from '../../runner/report/recording/playback.ts';
 import { renameHosts } from '../../sim/scenario/format/rename-hosts.ts';
 import { findRemovedFaults } from '../world/fault-intervals.ts';
 import { HOST_BUTTONS } from './fault-changes.ts';
+import { REQUEST_VERBS } from './request-change.ts';
 
 /** The number of changes that a name spells out. The rest are only counted. */
 const MAX_DESCRIBED = 2;
@@ -45,7 +46,11 @@ function describeRemovals(
 function describeAddedFault(change: ScenarioChange): string {
   const { at, until, ...fields } = change;
   const timeText = until === undefined ? `at ${at}` : `at ${at} until ${until}`;
-  const text = describeHostButton(change) ?? describeSlowdown(fields) ?? describePartition(fields);
+  const text =
+    describeHostButton(change) ??
+    describeSlowdown(fields) ??
+    describePartition(fields) ??
+    describeRequest(fields);
   return describePacketFault(fields) ?? `${text ?? formatValue(fields)} ${timeText}`;
 }
 
@@ -68,6 +73,13 @@ function describePacketFault({ packet = {} }: Fields): string | undefined {
   const message = `a message ${sender} → ${receiver} of tick ${sentTick}`;
   if (lost === true) return `${message} is lost`;
   return typeof late === 'number' ? `${message} is ${formatCount(late, 'tick')} late` : undefined;
+}
+
+function describeRequest({ operation = {} }: Fields): string | undefined {
+  const fields = operation as Fields;
+  const verb = REQUEST_VERBS.find((name) => name in fields);
+  const { by = 'any' } = fields;
+  return verb && `${by === 'any' ? 'a node' : by} is asked to ${verb} ${fields[verb]}`;
 }
 
 function describeSlowdown({ slow: hosts, by: delayTicks }: Fields): string | undefined {

@@ -1,6 +1,5 @@
 <script setup lang="ts">
-// The state of the selected node in the "nodes" tab: its ring members, timers and records. It is updated
-// whenever playback is paused.
+// The state of the selected node in the "nodes" tab: its membership table, ring, timers and records.
 
 import { ref, shallowRef, watch } from 'vue';
 import { formatCount } from '../../base/lib/words.ts';
@@ -8,10 +7,11 @@ import { formatKey, formatValue } from '../../sim/trace/format/name.ts';
 import { usePlayer } from '../player/player.ts';
 import type { HostDetail } from '../simulator/simulator.ts';
 import LegibleText from '../style/legible-text.vue';
+import MemberTable from './member-table.vue';
 
 const MAX_SHOWN_RECORDS = 200;
 const MAX_SHOWN_TIMERS = 6;
-/** Loading is debounced by this long, because it simulates the run again up to the tick. */
+/** Loading waits this long, because it simulates the run again up to the tick. */
 const INSPECT_DELAY_MS = 160;
 
 const player = usePlayer();
@@ -19,21 +19,36 @@ const detail = shallowRef<HostDetail>();
 /** The tick that `detail` describes. */
 const inspectedTick = ref(0);
 
-let inspectTimer = 0;
-watch(
-  [player.selectedNode, player.tick, player.currentBranch, player.isPlaying],
-  ([nodeId, tick, branch, isPlaying]) => {
-    clearTimeout(inspectTimer);
-    if (nodeId === undefined || branch === undefined) detail.value = undefined;
-    else if (!isPlaying)
-      inspectTimer = window.setTimeout(async () => {
-        const result = await player.runSource.call('inspectNode', branch.runId, nodeId, tick);
-        if (player.selectedNode.value === nodeId && player.currentBranch.value === branch)
-          [detail.value, inspectedTick.value] = [result, tick];
-      }, INSPECT_DELAY_MS);
-  },
-  { immediate: true },
-);
+const section = ref<HTMLElement>();
+/** Rises when the player has moved on during a load. */
+const retryCount = ref(0);
+let isLoading = false;
+
+/** Loads one state at a time, until it has caught up with the player. */
+async function load(): Promise<void> {
+  if (player.selectedNode.value === undefined) detail.value = undefined;
+  if (isLoading) return;
+  isLoading = true;
+  await new Promise((resolve) => setTimeout(resolve, INSPECT_DELAY_MS));
+  const [nodeId, tick, branch] = [player.selectedNode.value, player.tick.value, player.currentBranch.value];
+  try {
+    const result = nodeId === undefined ? undefined : await player.query('inspectNode', nodeId, tick);
+    const isSameNode = player.selectedNode.value === nodeId && player.currentBranch.value === branch;
+    if (isSameNode) [detail.value, inspectedTick.value] = [result, tick];
+    if (!isSameNode || player.tick.value !== tick) retryCount.value += 1;
+  } finally {
+    isLoading = false;
+  }
+}
+watch([player.selectedNode, player.tick, player.currentBranch, retryCount], load, { immediate: true });
+
+/** The cards of the nodes can fill the panel. Only the panel scrolls, so a phone keeps the ring in view. */
+function scrollToDetail(): void {
+  const panel = section.value?.closest('[role="tabpanel"]');
+  if (panel && section.value)
+    panel.scrollTop += section.value.getBoundingClientRect().top - panel.getBoundingClientRect().top;
+}
+watch(() => detail.value?.identity, scrollToDetail, { flush: 'post' });
 
 function formatTimers(timers: NonNullable<HostDetail['timers']>): string {
   const texts = timers.slice(0, MAX_SHOWN_TIMERS).map(({ purpose, due }) => `${purpose} at ${due}`);
@@ -43,8 +58,9 @@ function formatTimers(timers: NonNullable<HostDetail['timers']>): string {
 </script>
 
 <template>
-  <section v-if="detail" class="detail" :aria-label="`State of n${detail.identity}`" data-detail>
+  <section v-if="detail" ref="section" class="detail" :aria-label="`State of n${detail.identity}`" data-detail>
     <h2>n{{ detail.identity }} <span class="small muted">at the end of tick {{ inspectedTick }}</span></h2>
+    <MemberTable v-if="detail.memberTable.length > 0" :rows="detail.memberTable" :own-id="detail.identity" />
     <dl class="small numbers">
       <dt>state</dt>
       <dd>{{ detail.state }}</dd>

@@ -4,19 +4,12 @@
 
 import { computed } from 'vue';
 import { usePlayer } from '../player/player.ts';
-import { FAMILIES, type Family } from '../world/families.ts';
+import { FAMILIES, FAMILY_LABELS, type Family } from '../world/families.ts';
 import { filter } from './filter.ts';
 
 const player = usePlayer();
 // `lost` is only a color: a lost packet is shown or hidden with the family of its message.
 const TOGGLED_FAMILIES = FAMILIES.filter((family) => family !== 'lost');
-const FAMILY_LABELS: Readonly<Record<Family, string>> = {
-  members: 'gossip',
-  operations: 'reads and writes',
-  repair: 'repair',
-  ownership: 'ownership',
-  lost: 'lost',
-};
 const nodeIds = computed(() => player.currentBranch.value?.timeline.rows.ids ?? []);
 
 function toggleFamily(family: Family) {

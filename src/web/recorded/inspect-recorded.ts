@@ -1,7 +1,9 @@
 import type { RecordedRun } from '../../runner/report/recording/recorded-run.ts';
+import type { MemberRow } from '../../sim/world/hosted-node.ts';
 import { getRingView } from '../ring/views.ts';
 import type { HostDetail, StoredValue } from '../simulator/simulator.ts';
 import { EventTimes } from '../world/event-times.ts';
+import { getOpinion, OPINION } from '../world/world-state.ts';
 import { WorldTimeline } from '../world/world-timeline.ts';
 
 /**
@@ -18,11 +20,18 @@ export function inspectRecorded(run: RecordedRun, nodeId: number, tick: number):
   const world = timeline.stateAt(eventCountAtEndOfTick);
   const nodeState = world.nodeStates[row] ?? 'waiting';
   const records = listRecords(run, nodeId, tick);
+  // The events tell who is a member and who is suspected, but have no heartbeats.
+  const memberTable = timeline.rows.ids.flatMap((id, otherRow): readonly MemberRow[] => {
+    const opinion = getOpinion(world, row, otherRow);
+    if (opinion === OPINION.unknown && id !== nodeId) return [];
+    return [{ id, state: opinion === OPINION.suspected ? 'suspected' : 'alive' }];
+  });
   return {
     identity: nodeId,
     // A node whose host lost its disk and runs a new node is `replaced`, which `HostDetail` calls crashed.
     state: nodeState === 'replaced' ? 'crashed' : nodeState,
     members: getRingView(world, timeline.rows, playback.ring, row).members,
+    memberTable: playback.runsStore && (nodeState === 'up' || nodeState === 'paused') ? memberTable : [],
     ...(records === undefined ? {} : { records }),
   };
 }

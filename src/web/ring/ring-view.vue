@@ -5,6 +5,7 @@
 
 import { computed, ref, watch } from 'vue';
 import type { Branch } from '../branches/branch.ts';
+import { listVerbs } from '../branches/request-change.ts';
 import ActionMenu from '../controls/action-menu.vue';
 import { usePlayer } from '../player/player.ts';
 import { Palette } from '../style/palette.ts';
@@ -14,6 +15,7 @@ import type { DrawnNode } from './drawn-node.ts';
 import { BAND_RADIUS, CENTER, ORBIT_RADIUS, pointAt, SIDE } from './layout.ts';
 import { findNearestPacket, findPacketsInFlight, paintPackets } from './packets.ts';
 import ReplicaLinks from './replica-links.vue';
+import RequestDialog from './request-dialog.vue';
 import RingNodes from './ring-nodes.vue';
 import { useRingCanvas } from './use-ring-canvas.ts';
 import { useRingState } from './use-ring-state.ts';
@@ -25,6 +27,7 @@ const props = defineProps<{
   /** The run to compare with. Hosts whose state differs there are highlighted. */
   comparedBranch?: Branch | undefined;
 }>();
+const emit = defineEmits<{ showMembers: [nodeId: number, branch: Branch] }>();
 
 /** The radii of the thin circles on both sides of the colored arcs. */
 const BAND_INNER_RADIUS = BAND_RADIUS - 8;
@@ -39,6 +42,7 @@ const palette = new Palette();
 const arcLayer = ref<HTMLCanvasElement>();
 const packetLayer = ref<HTMLCanvasElement>();
 const menu = ref<InstanceType<typeof ActionMenu>>();
+const requestDialog = ref<InstanceType<typeof RequestDialog>>();
 const { world, placedNodes, nodes, displayedRing, partitions } = useRingState(player, props);
 
 /** The text in the center: whose view is displayed, or else how many hosts are up. */
@@ -73,7 +77,16 @@ watch(flyingPackets, packetCanvas.repaint);
 function openNodeMenu({ id, name, nodeState }: DrawnNode, anchor: { x: number; y: number }) {
   player.isPlaying.value = false;
   const title = `${name}, ${nodeState}, at tick ${player.tick.value}`;
-  void menu.value?.open(anchor, title, listNodeActions(player, props.branch, id, nodeState));
+  const { branch } = props;
+  const storeActions = [
+    { label: 'Show its membership table', onSelect: () => emit('showMembers', id, branch) },
+    { label: 'Send it a request …', onSelect: () => requestDialog.value?.open(id) },
+  ];
+  const actions = [...listNodeActions(player, branch, id, nodeState)];
+  // They go between the change of viewpoint and the faults.
+  if (branch.playback.runsStore && (nodeState === 'up' || nodeState === 'paused'))
+    actions.splice(1, 0, ...storeActions);
+  void menu.value?.open(anchor, title, actions);
 }
 
 /** Opens the menu of the packet nearest to the click, if any. Nodes handle their own clicks. */
@@ -126,6 +139,7 @@ async function openPacketMenu({ currentTarget, clientX, clientY }: MouseEvent) {
       </div>
     </div>
     <ActionMenu ref="menu" />
+    <RequestDialog ref="requestDialog" :verbs="listVerbs(branch.playback)" />
   </div>
 </template>
 

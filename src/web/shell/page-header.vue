@@ -59,7 +59,7 @@ useWindowEvent('keydown', handleSearchShortcut);
       <span class="small muted">seed</span>
       <input
         type="number" min="0" :max="MAX_SEED" step="1" required :value="outcome?.seed ?? 1"
-        class="numbers" data-seed
+        class="numbers" :style="{ '--digits': `${outcome?.seed ?? 1}`.length }" data-seed
         @change="changeSeed"
       />
     </label>
@@ -102,7 +102,8 @@ kbd {
   padding: 0 0.4rem;
 }
 .seed { display: flex; align-items: center; gap: 0.4rem; }
-.seed input { width: 5.5rem; }
+/* The padding and the arrows of the field take up to 3rem. */
+.seed input { width: max(5.5rem, var(--digits) * 0.7em + 3rem); }
 .next { padding: 0 0.5rem; }
 .tools { display: flex; margin-left: auto; }
 
@@ -115,7 +116,7 @@ kbd {
     justify-content: space-between;
     min-width: 0;
   }
-  .seed input { width: 4.2rem; }
+  .seed input { width: max(4.2rem, var(--digits) * 0.7em + 3rem); }
   .next { display: none; }
   header :deep(.brand span) { display: none; }
 }

@@ -2,9 +2,10 @@
 // The main layout for a run: the headline, the timeline, the ring (two rings when comparing runs), the detail
 // tabs, and the list of branches (the original run and its reruns with changes).
 
-import type { Component } from 'vue';
+import { type Component, nextTick } from 'vue';
 import type { OperationBar } from '../../runner/report/recording/playback.ts';
 import TimeSection from '../band/time-section.vue';
+import type { Branch } from '../branches/branch.ts';
 import { isAboutOperation } from '../findings/finding-events.ts';
 import RunHeadline from '../findings/run-headline.vue';
 import type { Findings } from '../findings/use-findings.ts';
@@ -12,6 +13,7 @@ import type { UrlSync } from '../link/use-url-sync.ts';
 import DetailTabs from '../panels/detail-tabs.vue';
 import { usePlayer } from '../player/player.ts';
 import type { Tab } from '../player/tabs.ts';
+import PacketLegend from '../ring/packet-legend.vue';
 import RingView from '../ring/ring-view.vue';
 import BranchBar from './branch-bar.vue';
 import '../style/page.css';
@@ -36,6 +38,15 @@ function selectOperation(operation: OperationBar) {
   if (operation.key !== undefined) player.selectedKey.value = operation.key;
   player.goPastEvent(operation.requestEvent);
 }
+
+async function showMembers(nodeId: number, branch: Branch): Promise<void> {
+  player.switchTo(branch);
+  player.selectedNode.value = nodeId;
+  tab.value = 'nodes';
+  await nextTick();
+  // On a phone, the panel is below the ring.
+  document.getElementById('detail')?.scrollIntoView({ block: 'nearest' });
+}
 </script>
 
 <template>
@@ -43,17 +54,26 @@ function selectOperation(operation: OperationBar) {
     <RunHeadline :findings="findings" :url-sync="urlSync" />
     <TimeSection @select-operation="selectOperation" />
     <div class="columns" :class="[tab, { comparing: player.comparedBranch.value }]">
-      <div class="rings" :class="{ comparing: player.comparedBranch.value }">
-        <figure>
-          <figcaption v-if="player.comparedBranch.value" class="small">
-            {{ player.currentBranch.value.name }}
-          </figcaption>
-          <RingView :branch="player.currentBranch.value" :compared-branch="player.comparedBranch.value" />
-        </figure>
-        <figure v-if="player.comparedBranch.value">
-          <figcaption class="small muted">{{ player.comparedBranch.value.name }}</figcaption>
-          <RingView :branch="player.comparedBranch.value" :compared-branch="player.currentBranch.value" />
-        </figure>
+      <div class="stage">
+        <div class="rings" :class="{ comparing: player.comparedBranch.value }">
+          <figure>
+            <figcaption v-if="player.comparedBranch.value" class="small">
+              {{ player.currentBranch.value.name }}
+            </figcaption>
+            <RingView
+              :branch="player.currentBranch.value" :compared-branch="player.comparedBranch.value"
+              @show-members="showMembers"
+            />
+          </figure>
+          <figure v-if="player.comparedBranch.value">
+            <figcaption class="small muted">{{ player.comparedBranch.value.name }}</figcaption>
+            <RingView
+              :branch="player.comparedBranch.value" :compared-branch="player.currentBranch.value"
+              @show-members="showMembers"
+            />
+          </figure>
+        </div>
+        <PacketLegend />
       </div>
       <DetailTabs v-model="tab" :findings="findings" :panels="panels" />
     </div>
@@ -70,6 +90,7 @@ function selectOperation(operation: OperationBar) {
 }
 .columns.comparing { grid-template-columns: minmax(0, 1.5fr) minmax(330px, 1fr); }
 .columns.messages, .columns.charts { grid-template-columns: minmax(260px, 0.6fr) minmax(0, 1fr); }
+.stage { display: grid; grid-template-rows: minmax(0, 1fr) auto; min-width: 0; }
 .rings { display: grid; min-height: 0; min-width: 0; }
 .rings.comparing { grid-template-columns: 1fr 1fr; gap: 0.6rem; }
 .messages .rings.comparing, .charts .rings.comparing { grid-template-columns: 1fr; }

@@ -21,7 +21,8 @@ export interface RunRequest {
  * The state of a host and of its node at the end of a tick. `identity` is the node ID, and `own` the state of
  * a custom protocol as JSON.
  */
-export interface HostDetail extends Pick<HostState, 'identity' | 'state' | 'members' | 'own'> {
+export interface HostDetail
+  extends Pick<HostState, 'identity' | 'state' | 'members' | 'memberTable' | 'own'> {
   /** `clock`, `timers` and `records` are unavailable if a recorded run does not contain them. */
   readonly clock?: HostState['clock'];
   readonly timers?: HostState['timers'];

@@ -15,6 +15,7 @@ const props = defineProps<{ findings: Findings }>();
 
 const player = usePlayer();
 const story = computed(() => props.findings.story.value);
+const stabilizations = computed(() => player.currentBranch.value?.playback.stabilizations ?? []);
 /** The operations whose result differs between the fork and the compared run. */
 const changedResults = computed(() =>
   player.currentBranch.value?.forkedAt === undefined
@@ -57,7 +58,7 @@ function seekToEvent(eventIndex: number) {
             <span>
               <LegibleText :text="after.text" />:
               <b><LegibleText :text="after.result" /></b> <span
-                class="small muted">before: <LegibleText :text="before.result" /></span>
+                v-if="before" class="small muted">before: <LegibleText :text="before.result" /></span>
             </span>
           </button>
         </li>
@@ -85,12 +86,26 @@ function seekToEvent(eventIndex: number) {
       </details>
     </section>
     <p v-else-if="findings.selected.value" class="muted small" role="status">…</p>
+    <section v-if="stabilizations.length > 0" aria-label="Stabilization" data-stabilizations>
+      <ol class="steps">
+        <li
+          v-for="{ eventIndex, from, text } in stabilizations" :key="eventIndex"
+          :class="{ past: eventIndex < player.playedEventCount.value }"
+        >
+          <button type="button" class="quiet" @click="seekToEvent(eventIndex)">
+            <span class="numbers tick">{{ from }}</span>
+            <span>{{ text }}</span>
+          </button>
+        </li>
+      </ol>
+    </section>
     <TestcaseResults :outcome="player.outcome.value" />
   </div>
 </template>
 
 <style scoped>
 .panel-body { display: grid; gap: 1.1rem; }
+section + [data-stabilizations] { border-top: 1px solid var(--line); padding-top: 0.6rem; }
 ul, ol { list-style: none; margin: 0; padding: 0; }
 .steps button {
   width: 100%;

@@ -10,6 +10,14 @@ export const FAMILIES = ['members', 'operations', 'repair', 'ownership', 'lost']
 
 export type Family = (typeof FAMILIES)[number];
 
+export const FAMILY_LABELS: Readonly<Record<Family, string>> = {
+  members: 'gossip',
+  operations: 'reads and writes',
+  repair: 'repair',
+  ownership: 'ownership',
+  lost: 'lost',
+};
+
 export const GOSSIP_INDEX = FAMILIES.indexOf('members');
 const OPERATIONS_INDEX = FAMILIES.indexOf('operations');
 

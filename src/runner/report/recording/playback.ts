@@ -74,6 +74,15 @@ export interface OperationBar {
   readonly end: 'ok' | 'refused' | 'failed' | 'open';
 }
 
+/** A period in which nodes send records to their new replicas, from the tick `from` to before `to`. */
+export interface StabilizationBar {
+  /** The trace index of the first transfer. */
+  readonly eventIndex: number;
+  readonly from: number;
+  readonly to: number;
+  readonly text: string;
+}
+
 /** Everything that the player, the run viewer in the browser, needs to animate one run. */
 export interface Playback {
   readonly outcome: RunOutcome;
@@ -87,6 +96,11 @@ export interface Playback {
   readonly keys: readonly string[];
   /** The client operations, in request order. */
   readonly operations: readonly OperationBar[];
+  readonly stabilizations: readonly StabilizationBar[];
+  /** Whether the hosts run the built-in store. */
+  readonly runsStore: boolean;
+  /** Whether the keys are checked as registers, which cannot be created, updated or deleted. */
+  readonly hasRegisters: boolean;
 }
 
 /** Returns a node's user-facing name: the custom name of its host if there is one, otherwise `n<id>`. */

@@ -4,11 +4,13 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { RareEvent, TraceEvent } from '../../../sim/trace/event.ts';
 import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
 import { findSignal } from '../../../sim/trace/process-note.ts';
+import { listStabilizations } from '../../../store/checks/stabilizations.ts';
 import { StoreTrace } from '../../../store/checks/store-trace.ts';
 import { RunGrader } from '../../../store/course/run-grader.ts';
 import { resolveSettings } from '../../../store/node/profiles.ts';
 import { assignSeats } from '../../../store/simulated/assign-seats.ts';
 import type { Recording } from '../../explain/recording.ts';
+import { chooseHistoryModel } from '../../run/client-history.ts';
 import { FREQUENT_EVENTS } from '../../run/event-kinds.ts';
 import { Judge, type JudgedRun } from '../../run/judge.ts';
 import { simulate } from '../../run/simulate.ts';
@@ -142,6 +144,16 @@ class RunCollector {
       keys: [...this.#keys].sort(compareText),
       names: listHostNames(scenario),
       operations: listOperations(this.#trace, getEventIndex),
+      stabilizations: listStabilizations(this.#trace, resolveSettings(scenario)).map(
+        ({ event, lastTick, text }) => ({
+          eventIndex: getEventIndex(event),
+          from: event.tick,
+          to: lastTick + 1,
+          text,
+        }),
+      ),
+      hasRegisters: chooseHistoryModel(scenario) === 'register',
+      runsStore: scenario.protocol === undefined,
     };
     const events = this.#events.length > MAX_KEPT_EVENTS ? undefined : this.#events;
     return { scenario, playback, judged, events, trace: this.#trace, getEventIndex };

@@ -38,6 +38,14 @@ export interface MembershipView {
   getLatestIncarnation(id: NodeId): number;
   /** Returns a member's zone and weight, or `DEFAULT_SEAT` for an unknown node. */
   getSeat(id: NodeId): Seat;
+  /** Returns a node's latest known heartbeat, for display. SWIM has no heartbeats. */
+  getHeartbeat?(id: NodeId, now: Tick): Heartbeat | undefined;
+}
+
+export interface Heartbeat {
+  readonly heartbeat: number;
+  /** The time since the heartbeat was sent, by which its node is removed. */
+  readonly ageTicks: number;
 }
 
 export interface DetectorOptions {

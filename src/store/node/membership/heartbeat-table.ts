@@ -4,7 +4,7 @@ import { earliest, isAfter, type Tick } from '../../../base/model/time.ts';
 import { UNKNOWN_INCARNATION } from '../replication/target-incarnations.ts';
 import type { RingMembers } from '../ring/ring-members.ts';
 import type { Settings } from '../settings.ts';
-import type { MembershipListener, MembershipView } from './detector.ts';
+import type { Heartbeat, MembershipListener, MembershipView } from './detector.ts';
 import { WordAllocator } from './gossip-round.ts';
 import type { HeartbeatList, MemberRows } from './heartbeat-list.ts';
 import { areSameRows, createMemberRows, mergeHeartbeats, NO_NEWS } from './heartbeat-list.ts';
@@ -130,6 +130,13 @@ export class HeartbeatTable implements MembershipView {
 
   getLatestIncarnation(id: NodeId): number {
     return Math.max(this.getIncarnation(id), this.#reportedIncarnations.get(id) ?? UNKNOWN_INCARNATION);
+  }
+
+  getHeartbeat(id: NodeId, now: Tick): Heartbeat | undefined {
+    const row = this.#findRow(id);
+    const heartbeat = this.#beats[row] as number;
+    if (this.#memberRows.ids[row] !== id || heartbeat === NO_NEWS) return undefined;
+    return { heartbeat, ageTicks: (now - (this.#sentAt[row] as number)) | 0 };
   }
 
   getSeat(id: NodeId): Seat {

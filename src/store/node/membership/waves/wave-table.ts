@@ -4,7 +4,7 @@ import type { Tick } from '../../../../base/model/time.ts';
 import { UNKNOWN_INCARNATION } from '../../replication/target-incarnations.ts';
 import type { RingMembers } from '../../ring/ring-members.ts';
 import type { Settings } from '../../settings.ts';
-import type { MembershipListener, MembershipView } from '../detector.ts';
+import type { Heartbeat, MembershipListener, MembershipView } from '../detector.ts';
 import { WordAllocator } from '../gossip-round.ts';
 import { createDefaultSeats, DEFAULT_SEAT, type Seat } from '../seat.ts';
 import { bitMask, countBits, hasMember, listMembers, lowestMember, type Waves, wordIndex } from './waves.ts';
@@ -130,6 +130,15 @@ export class WaveTable implements MembershipView {
 
   getLatestIncarnation(id: NodeId): number {
     return this.getIncarnation(id);
+  }
+
+  /** A heartbeat is the tick of the newest wave that has the member. */
+  getHeartbeat(id: NodeId, now: Tick): Heartbeat | undefined {
+    if (!this.isMember(id)) return undefined;
+    for (let age = 0; age < this.#keptWaveCount; age += 1)
+      if (((this.#words[this.#waveStart(age) + wordIndex(id)] as number) & bitMask(id)) !== 0)
+        return { heartbeat: this.#lastTick - age, ageTicks: now - this.#lastTick + age };
+    return undefined;
   }
 
   getSeat(): Seat {

@@ -1,0 +1,91 @@
+import type { Page } from 'playwright-core';
+import { inBrowser, open, timeIs } from './page.ts';
+
+const PHONE = { width: 390, height: 844 };
+
+async function chooseInMenu(page: Page, time: number, node: number, name: string): Promise<void> {
+  await timeIs(page, time);
+  await page.locator(`[data-node="${node}"]`).first().click();
+  await page.getByRole('menuitem', { name }).click();
+}
+
+inBrowser('the menu of a node brings its membership table into sight, which follows the time', async (t) => {
+  const { page, complaints } = await open('', PHONE);
+  await page.locator('[data-story]').waitFor();
+  await chooseInMenu(page, 194.5, 1, 'Show its membership table');
+  const row = page.locator('[data-member="8"]');
+  const box = await row.boundingBox();
+  t.true(box !== null && box.y > 0 && box.y + box.height <= PHONE.height);
+  const [, heartbeat = '', ...rest] = await row.locator('td').allTextContents();
+  t.regex(heartbeat, /^\d+$/);
+  t.deepEqual(rest, ['19', 'suspected']);
+  await timeIs(page, 200.5);
+  await row.getByText('removed').waitFor();
+  t.deepEqual(await row.locator('td').allTextContents(), ['n8', heartbeat, '25', 'removed']);
+  t.deepEqual(complaints, []);
+  await page.close();
+});
+
+inBrowser('packets have a legend, and stabilization is on the timeline and in the story', async (t) => {
+  const { page } = await open();
+  await page.locator('[data-story]').waitFor();
+  t.deepEqual(await page.locator('[data-legend] span').allInnerTexts(), [
+    'gossip',
+    'reads and writes',
+    'repair',
+    'lost',
+  ]);
+  const band = page.locator('[data-band]');
+  const { width = 0, height = 0 } = (await band.boundingBox()) ?? {};
+  await band.hover({ position: { x: (249.5 / 700) * width, y: height - 25 } });
+  t.regex(await page.locator('.tip').innerText(), /^tick 249: stabilization sends 94 records/);
+  await page.locator('[data-stabilizations] button', { hasText: '94 records' }).click();
+  t.is(await page.locator('[data-time]').getAttribute('aria-valuetext'), 'tick 249 of 699');
+  await page.close();
+});
+
+inBrowser('requests from the menu fork the run, build on each other, and reopen from the link', async (t) => {
+  const { page, complaints } = await open();
+  await page.locator('[data-story]').waitFor();
+  const dialog = page.locator('[data-request]');
+  for (const [time, verb, result] of [
+    [400, 'create', "ok, 'new400'"],
+    [410, 'update', "ok, 'new410'"],
+    [420, 'read', "ok, 'new410'"],
+    [430, 'delete', 'ok'],
+  ] as const) {
+    await chooseInMenu(page, time, 1, 'Send it a request');
+    await dialog.getByLabel(verb).check();
+    await dialog.getByLabel('Key').fill('<img>');
+    await page.keyboard.press('Enter');
+    const headline = await page
+      .locator('h1', { hasText: `n1 is asked to ${verb} <img> at ${time}` })
+      .innerText();
+    t.true(headline.endsWith(`ends with ${result}`), headline);
+  }
+  const digest = await page.locator('[data-digest]').innerText();
+  await timeIs(page, 440);
+  await page.waitForURL(new RegExp(`digest=${digest}`));
+  await page.reload();
+  t.is(await page.locator('[data-digest-check]').innerText(), '= digest matches the link');
+  t.deepEqual(complaints, []);
+  await page.close();
+});
+
+inBrowser('the longest seed is shown whole, also on a phone', async (t) => {
+  const { page } = await open();
+  await page.locator('[data-story]').waitFor();
+  const seed = page.locator('[data-seed]');
+  await seed.fill(`${Number.MAX_SAFE_INTEGER}`);
+  await seed.press('Enter');
+  await page.waitForURL(/seed=9007199254740991/);
+  for (const width of [1360, PHONE.width]) {
+    await page.setViewportSize({ ...PHONE, width });
+    for (const element of [seed, page.locator('html')])
+      t.true(
+        await element.evaluate(({ scrollWidth, clientWidth }) => scrollWidth <= clientWidth),
+        `${width}`,
+      );
+  }
+  await page.close();
+});

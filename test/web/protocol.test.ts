@@ -1,0 +1,69 @@
+import test from 'ava';
+import { tick } from '../../src/base/model/time.ts';
+import { simulateHostState } from '../../src/runner/run/host-state.ts';
+import { findFirstDifference } from '../../src/web/branches/branch.ts';
+import { findChangedResults } from '../../src/web/branches/changed-results.ts';
+import { createRequestChange, listVerbs } from '../../src/web/branches/request-change.ts';
+import { playTestcase } from './play-testcase.ts';
+
+const read = playTestcase('read.conf');
+
+for (const detector of ['heartbeat', 'waves'] as const)
+  test(`under ${detector}, the heartbeat of a crashed member stands still and ages until its removal`, (t) => {
+    const scenario = { ...read.scenario, settings: { ...read.scenario.settings, detector } };
+    const getRow = (at: number, member: number) =>
+      simulateHostState(scenario, tick(at), 1)?.memberTable.find(({ id }) => id === member);
+    // n8 crashes at the end of tick 175.
+    const early = getRow(179, 8);
+    t.like(early, { state: 'alive', ageTicks: 4 });
+    t.like(getRow(194, 8), { state: 'suspected', ageTicks: 19, heartbeat: early?.heartbeat });
+    t.is(getRow(195, 8)?.state, detector === 'heartbeat' ? 'removed' : undefined);
+    t.like(getRow(190, 1), { state: 'alive', ageTicks: 0, heartbeat: (getRow(180, 1)?.heartbeat ?? 0) + 10 });
+    t.deepEqual(simulateHostState(scenario, tick(180), 8)?.memberTable, []);
+  });
+
+test('the membership table of SWIM has states, and no heartbeats', (t) => {
+  const text = 'title: SWIM\ncluster: { nodes: 2 }\nsettings: { detector: swim }\nend: 200';
+  const { scenario } = playTestcase('swim.yaml', 1, [], text);
+  t.deepEqual(simulateHostState(scenario, tick(190), 1)?.memberTable, [
+    { id: 1, state: 'alive' },
+    { id: 2, state: 'alive' },
+  ]);
+});
+
+test('each crash of read.conf is followed by one period of stabilization', (t) => {
+  const { stabilizations } = read.playback;
+  t.deepEqual(
+    stabilizations.map(({ from }) => from),
+    [199, 249, 309],
+  );
+  t.is(stabilizations[2]?.text, 'stabilization sends 12 records from n7 and n9 to n6 and n9');
+  t.deepEqual(playTestcase('create.conf').playback.stabilizations, []);
+});
+
+for (const [file, at] of [
+  ['read.conf', 120],
+  ['quorum/a-client-never-goes-back.yaml', 1343],
+] as const)
+  test(`a request that is added to ${file} is answered and judged, and changes nothing before its tick`, (t) => {
+    const { playback } = playTestcase(file);
+    for (const verb of listVerbs(playback)) {
+      const request = {
+        nodeId: 1,
+        verb,
+        key: verb === 'create' ? 'n2' : (playback.keys[0] ?? ''),
+        value: 'new',
+      };
+      const fork = playTestcase(file, 1, [createRequestChange(playback, at, request)]);
+      t.is(fork.playback.log.tick[findFirstDifference(playback.log, fork.playback.log) ?? -1], at, verb);
+      const added = findChangedResults(playback.operations, fork.playback.operations).filter(
+        ({ before }) => !before,
+      );
+      t.deepEqual(
+        added.map(({ after }) => [after.key, after.end]),
+        [[request.key, 'ok']],
+        verb,
+      );
+      t.is(fork.judged.met, 'yes', verb);
+    }
+  });
