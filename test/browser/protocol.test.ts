@@ -89,3 +89,29 @@ inBrowser('the longest seed is shown whole, also on a phone', async (t) => {
   }
   await page.close();
 });
+
+inBrowser('badge and headline begin with lost keys and a split group, and the chart agrees', async (t) => {
+  const { page, complaints } = await open();
+  await page.locator('[data-story]').waitFor();
+  await chooseInMenu(page, 225.5, 5, 'Crash');
+  t.is((await page.locator('[data-verdict]:not(.holds)').innerText()).trim(), '32 keys lost · passed');
+  t.regex(await page.locator('[data-headline] h1').innerText(), /^32 of 100 keys are LOST\. n5 crashes/);
+  t.regex(
+    await page.locator('[data-facts]').innerText(),
+    /68 of 100 have three current replicas; 32 are LOST/,
+  );
+  t.is(await page.locator('[data-branch] .holds').count(), 1, 'only the original run is green');
+  await page.locator('[data-tab="charts"]').click();
+  await timeIs(page, 700);
+  const legend = await page.locator('.legend', { hasText: 'no copy' }).innerText();
+  t.is(legend.replace(/\s+/g, ' '), '3 copies: 68 2 copies: 0 1 copy: 0 no copy: 32');
+  await page.locator('[data-tab="story"]').click();
+  await chooseInMenu(page, 400, 1, 'Cut off');
+  await page.locator('[data-verdict]', { hasText: '32 keys lost · split into 2 groups' }).waitFor();
+  t.regex(
+    await page.locator('[data-headline] h1').innerText(),
+    /^32 of 100 keys are LOST\. The group has SPLIT/,
+  );
+  t.deepEqual(complaints, []);
+  await page.close();
+});

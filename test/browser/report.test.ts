@@ -27,6 +27,7 @@ inBrowser(
     await headline.getByText('A read of 0FsU9, sent at tick 225, failed at tick 245').waitFor();
     t.regex((await headline.textContent()) ?? '', /two of its three replicas, n2 and n3, had just crashed/);
     await page.locator('[data-story]').getByText('n6 asks the replicas n5, n2 and n3').waitFor();
+    t.regex(await page.locator('[data-facts]').innerText(), /100 of 100 have three current replicas/);
     await page.locator('[data-tab="events"]').click();
     await page.getByText('n2 crashes').first().waitFor();
     await page.locator('[data-event-search]').fill('nobody such text');
@@ -37,6 +38,7 @@ inBrowser(
     await page.locator('[data-card="2"]', { hasText: 'crashed' }).waitFor();
     await page.locator('[data-card="5"]', { hasText: /[1-9]\d* records/ }).click();
     await page.locator('[data-detail]', { hasText: '0FsU9' }).waitFor();
+    t.deepEqual(await page.locator('[data-member="1"] td').allTextContents(), ['n1', 'alive']);
     await page.locator('[data-tab="key"]').click();
     await page.getByRole('row', { name: /^n5 / }).waitFor();
     await page.locator('[data-tab="scenario"]').click();

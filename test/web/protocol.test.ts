@@ -4,6 +4,8 @@ import { simulateHostState } from '../../src/runner/run/host-state.ts';
 import { findFirstDifference } from '../../src/web/branches/branch.ts';
 import { findChangedResults } from '../../src/web/branches/changed-results.ts';
 import { createRequestChange, listVerbs } from '../../src/web/branches/request-change.ts';
+import { createBadge, formatDamage } from '../../src/web/findings/damage.ts';
+import { sampleCopies } from '../../src/web/simulator/sample-copies.ts';
 import { playTestcase } from './play-testcase.ts';
 
 const read = playTestcase('read.conf');
@@ -67,3 +69,27 @@ for (const [file, at] of [
       t.is(fork.judged.met, 'yes', verb);
     }
   });
+
+for (const [title, file, changes] of [
+  ['all replicas crash', 'read.conf', [{ at: 225, crash: 'n5' }]],
+  ['keys are deleted', 'delete.conf', []],
+  ['a node crashes in the last tick', 'create.conf', [{ at: 699, crash: 'n5' }]],
+  ['not every tick is sampled', 'disk/one-lost-disk-loses-nothing.yaml', []],
+] as const)
+  test(`the chart of copies ends with the facts if ${title}`, (t) => {
+    const { scenario, judged } = playTestcase(file, 1, changes);
+    const [lostKeys, one = 0, two = 0, replicatedKeys] = sampleCopies(scenario).at(-1)?.keyCounts ?? [];
+    t.like(judged.facts?.figures, { lostKeys, underReplicatedKeys: one + two, replicatedKeys });
+  });
+
+test('the keys that a crash leaves with two copies are those that stabilization sends', (t) => {
+  const samples = sampleCopies(read.scenario);
+  t.deepEqual(samples[190]?.keyCounts, [0, 0, 37, 63]);
+  t.regex(read.playback.stabilizations[0]?.text ?? '', / 37 records /);
+  t.deepEqual(samples[210]?.keyCounts, [0, 0, 0, 100]);
+});
+
+test('a run that has repaired its crashes has no damage to show', (t) => {
+  t.deepEqual(createBadge(read.playback.outcome), { style: 'holds', text: 'passed' });
+  t.is(formatDamage(read.judged.facts), '');
+});

@@ -48,6 +48,15 @@ export class StoreObserver {
     };
   }
 
+  /** Returns how many keys now have no current copy, one, and so on up to at least `replicas`. */
+  countKeysByCopies(): readonly number[] {
+    const { replicas } = this.#settings;
+    const fates = this.#keys.listFates(surveyNodes(this.#listRunningNodes()));
+    const live = fates.filter(({ isDeleted }) => !isDeleted);
+    const byCopies = groupBy(live, ({ currentCopies }) => Math.min(replicas, currentCopies.length));
+    return Array.from({ length: replicas + 1 }, (_, copies) => byCopies.get(copies)?.length ?? 0);
+  }
+
   /** Call this when the run has ended. */
   measure(): RunFacts {
     const { replicas, quorum, knockEveryRounds } = this.#settings;

@@ -3,6 +3,7 @@ import { getKindCode, NO_EVENT, OUTCOMES } from '../../runner/report/recording/e
 import type { RecordCounts } from '../../runner/report/recording/stored-records.ts';
 import type { Branch } from '../branches/branch.ts';
 import { compareRingViews } from '../ring/views.ts';
+import type { CopySample } from '../simulator/sample-copies.ts';
 import { hostColorName } from '../style/palette.ts';
 import { countOpinions } from '../world/world-state.ts';
 
@@ -99,6 +100,20 @@ export function buildAgreementChart(branch: Branch): Chart {
       { name: 'dissenting nodes', color: 'bad', values: dissenterCounts },
     ],
   };
+}
+
+/** Builds a chart of the keys by their number of copies, unless the run never has a key. */
+export function buildCopyCharts(samples: readonly CopySample[]): readonly Chart[] {
+  const first = samples.find(({ keyCounts }) => keyCounts.some((count) => count > 0));
+  if (first === undefined) return [];
+  const replicas = first.keyCounts.length - 1;
+  const lines = first.keyCounts.map((_, copies) => ({
+    name: `${copies === 0 ? 'no copy' : formatCount(copies, 'copy', 'copies')}:`,
+    color: copies === replicas ? 'good' : (['bad', 'family-repair'][copies] ?? hostColorName(copies - 1)),
+    values: samples.map(({ keyCounts }) => keyCounts[copies] ?? 0),
+  }));
+  const subtitle = 'keys by their current copies on running nodes';
+  return [{ title: 'Copies', subtitle, times: samples.map(({ tick }) => tick), lines: lines.reverse() }];
 }
 
 /** More lines than this would be indistinguishable. */

@@ -1,11 +1,11 @@
 <script setup lang="ts">
-// The "charts" tab: replies, latency, ring agreement and record balance over the visible time range. Clicking
-// a chart seeks.
+// The "charts" tab: copies, replies, latency, ring agreement and record balance over the visible time range.
+// Clicking a chart seeks.
 
 import { usePlayer } from '../player/player.ts';
 import { useAsync } from '../player/use-async.ts';
 import LineChart from './line-chart.vue';
-import { buildAgreementChart, buildBalanceChart, buildOperationCharts } from './series.ts';
+import { buildAgreementChart, buildBalanceChart, buildCopyCharts, buildOperationCharts } from './series.ts';
 
 const player = usePlayer();
 const charts = useAsync(async () => {
@@ -13,7 +13,8 @@ const charts = useAsync(async () => {
   if (branch === undefined) return [];
   const recordCounts = await player.runSource.call('getRecordCounts', branch.runId);
   const balanceCharts = recordCounts === undefined ? [] : [buildBalanceChart(recordCounts)];
-  return [...buildOperationCharts(branch), buildAgreementChart(branch), ...balanceCharts];
+  const copyCharts = buildCopyCharts(await player.runSource.call('getCopySamples', branch.runId));
+  return [...copyCharts, ...buildOperationCharts(branch), buildAgreementChart(branch), ...balanceCharts];
 });
 </script>
 

@@ -10,6 +10,7 @@ import type { UrlSync } from '../link/use-url-sync.ts';
 import { usePlayer } from '../player/player.ts';
 import { speedToFollow } from '../player/speeds.ts';
 import LegibleText from '../style/legible-text.vue';
+import { formatDamage } from './damage.ts';
 import { describeUnmetExpectations } from './unmet-expectations.ts';
 import type { Findings } from './use-findings.ts';
 
@@ -39,6 +40,7 @@ const remark = computed(() => {
   if (rowIndex === undefined) return verdict === 'holds' ? 'The testcase expects or allows this.' : '';
   return rows[rowIndex]?.met === true ? 'The testcase is there to show this.' : '';
 });
+const damage = computed(() => formatDamage(outcome.value?.facts));
 const unmetExpectations = computed(() => outcome.value && describeUnmetExpectations(outcome.value));
 /** The 1-based position of the selected failure among all failures; 0 if none is selected. */
 const failurePosition = computed(() => {
@@ -90,17 +92,20 @@ async function forkWithoutCause() {
 
 <template>
   <section class="headline" aria-label="What happened" aria-live="polite" data-headline>
-    <h1 v-if="fork">
-      <span class="name"><LegibleText :text="fork.name" />:</span> <LegibleText :text="fork.effect" />
+    <h1>
+      <LegibleText v-if="damage" class="what damage" :text="damage" />
+      <template v-if="fork">
+        <span class="name"><LegibleText :text="fork.name" />:</span> <LegibleText :text="fork.effect" />
+      </template>
+      <template v-else-if="selectedFinding">
+        <LegibleText class="what" :text="selectedFinding.what" />
+        <template v-if="selectedFinding.why">: <LegibleText class="why" :text="selectedFinding.why" /></template>
+      </template>
+      <template v-else-if="findings.summary.value">
+        <LegibleText :text="unmetExpectations ?? (damage ? '' : findings.summary.value.survival)" />
+      </template>
+      <span v-else class="muted">…</span>
     </h1>
-    <h1 v-else-if="selectedFinding">
-      <LegibleText class="what" :text="selectedFinding.what" />
-      <template v-if="selectedFinding.why">: <LegibleText class="why" :text="selectedFinding.why" /></template>
-    </h1>
-    <h1 v-else-if="findings.summary.value">
-      <LegibleText :text="unmetExpectations ?? findings.summary.value.survival" />
-    </h1>
-    <h1 v-else class="muted">…</h1>
     <div class="buttons">
       <button
         v-if="selectedFinding && !fork"
@@ -147,6 +152,7 @@ h1 {
   overflow: hidden;
 }
 .what { font-weight: 560; }
+.damage { color: var(--bad); }
 .why, .name { color: var(--soft); }
 .buttons { display: flex; flex-wrap: wrap; align-items: center; gap: 0.4rem 0.5rem; }
 .buttons button { min-height: 32px; }

@@ -27,6 +27,7 @@ const METHODS: RecordedMethods = {
   explainFinding: ({ stories }, findingIndex) => stories[findingIndex],
   getKeyHistory: ({ stored }, key) => stored?.holdings.get(key),
   getRecordCounts: ({ stored }) => stored?.counts,
+  getCopySamples: () => [],
   inspectNode: inspectRecorded,
   exportScenario: ({ scenario }) => scenario,
 };

@@ -3,8 +3,8 @@
 // compare with it. During a comparison, it also shows where the two runs diverge.
 
 import { computed } from 'vue';
-import { labelVerdict } from '../../runner/report/terminal/verdict-label.ts';
 import { type Branch, findFirstDifference } from '../branches/branch.ts';
+import { createBadge } from '../findings/damage.ts';
 import { usePlayer } from '../player/player.ts';
 
 const player = usePlayer();
@@ -22,7 +22,7 @@ const divergence = computed(() => {
 
 /** Returns the CSS class of a verdict. `intended` is a failure that the testcase demonstrates on purpose. */
 function getVerdictStyle({ playback }: Branch): string {
-  return labelVerdict(playback.outcome, player.originalBranch?.playback.outcome).style;
+  return createBadge(playback.outcome, player.originalBranch?.playback.outcome).style;
 }
 
 function toggleComparison(branch: Branch) {

@@ -3,22 +3,23 @@
 // also shows whether the digest matches the link's. The `data-` attributes serve tests and benchmarks.
 
 import { computed } from 'vue';
-import { labelVerdict } from '../../runner/report/terminal/verdict-label.ts';
+import { createBadge } from '../findings/damage.ts';
 import { usePlayer } from '../player/player.ts';
 
 const CROSS_ICON = 'M4 4l8 8M12 4l-8 8';
-/** The SVG path for each style of verdict: a check mark, a cross or a dash. */
+/** The SVG path for each style of verdict: a check mark, a cross, an exclamation mark or a dash. */
 const ICONS = {
   holds: 'M3 8.5l3.2 3.2L13 4.8',
   broken: CROSS_ICON,
   intended: CROSS_ICON,
+  damaged: 'M8 2.5v7M8 13.5v0',
   undecided: 'M3 8h10',
 };
 
 const player = usePlayer();
 const { outcome } = player;
 const label = computed(
-  () => outcome.value && labelVerdict(outcome.value, player.originalBranch?.playback.outcome),
+  () => outcome.value && createBadge(outcome.value, player.originalBranch?.playback.outcome),
 );
 /** Whether the run's digest matches that of the link that opened it; undefined if there is none. */
 const matchesLink = computed(() => {
@@ -60,5 +61,5 @@ const matchesLink = computed(() => {
 }
 .holds, .digest-match { color: var(--good); }
 .broken, .digest-mismatch { color: var(--bad); }
-.undecided, .intended { color: var(--warning); }
+.undecided, .intended, .damaged { color: var(--warning); }
 </style>

@@ -93,7 +93,6 @@ async function showMembers(nodeId: number, branch: Branch): Promise<void> {
 .stage { display: grid; grid-template-rows: minmax(0, 1fr) auto; min-width: 0; }
 .rings { display: grid; min-height: 0; min-width: 0; }
 .rings.comparing { grid-template-columns: 1fr 1fr; gap: 0.6rem; }
-.messages .rings.comparing, .charts .rings.comparing { grid-template-columns: 1fr; }
 figure {
   margin: 0;
   min-height: 0;
@@ -110,6 +109,10 @@ figcaption { text-align: center; }
   /* If the lessons panel leaves too little space, the page scrolls. */
   .columns { min-height: 15rem; }
   .columns > * { contain: size layout; }
+}
+
+@media (min-height: 960px) {
+  .messages .rings.comparing, .charts .rings.comparing { grid-template-columns: 1fr; }
 }
 
 @media (max-width: 899px) {

@@ -19,6 +19,7 @@ import { describeEvent } from '../../runner/run/trace.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { formatVersion } from '../../sim/trace/format/name.ts';
 import { buildScenario } from './build-scenario.ts';
+import { type CopySample, sampleCopies } from './sample-copies.ts';
 import type { HostDetail, OpenedRun, RunRequest, Simulator } from './simulator.ts';
 
 /**
@@ -28,6 +29,7 @@ import type { HostDetail, OpenedRun, RunRequest, Simulator } from './simulator.t
 export class Session implements Simulator {
   readonly #findingsByRun = new WeakMap<PlayedRun, readonly Finding[]>();
   readonly #recordsByRun = new WeakMap<PlayedRun, StoredRecords>();
+  readonly #copiesByRun = new WeakMap<PlayedRun, readonly CopySample[]>();
   /** Open runs by ID. IDs start at 1. */
   readonly #runs = new Map<number, PlayedRun>();
   readonly #onProgress: (fraction: number) => void;
@@ -133,6 +135,13 @@ export class Session implements Simulator {
 
   getRecordCounts(runId: number): RecordCounts {
     return this.#followRecords(this.#getRun(runId), []).counts;
+  }
+
+  getCopySamples(runId: number): readonly CopySample[] {
+    const playedRun = this.#getRun(runId);
+    const samples = this.#copiesByRun.get(playedRun) ?? sampleCopies(playedRun.scenario);
+    this.#copiesByRun.set(playedRun, samples);
+    return samples;
   }
 
   checkHistory(name: string, text: string): HistoryReport {

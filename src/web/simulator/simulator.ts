@@ -5,6 +5,7 @@ import type { Playback } from '../../runner/report/recording/playback.ts';
 import type { Holding, RecordCounts } from '../../runner/report/recording/stored-records.ts';
 import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
 import type { HostState } from '../../runner/run/host-state.ts';
+import type { CopySample } from './sample-copies.ts';
 
 /** What to simulate: a testcase, its seed, and changes to it. */
 export interface RunRequest {
@@ -67,6 +68,8 @@ export interface Simulator {
   getKeyHistory(runId: number, key: string): readonly Holding[] | undefined;
   /** Returns the number of records on each host over time; undefined if not recorded. */
   getRecordCounts(runId: number): RecordCounts | undefined;
+  /** Returns how many copies the keys have over time; empty if that is not known. */
+  getCopySamples(runId: number): readonly CopySample[];
   /** Returns the state of a node at the end of a tick. */
   inspectNode(runId: number, nodeId: number, tick: number): HostDetail | undefined;
   /** Returns the run as a YAML testcase, including its changes. */

@@ -1,9 +1,10 @@
 <script setup lang="ts">
-// The end of the "story" tab: the testcase's title and purpose, the points for each grading criterion, and
+// The end of the "story" tab: the testcase's title, purpose and facts, the points for each grading criterion, and
 // the verdict of each checker. `seen` says what a criterion or checker observed.
 
 import type { RunOutcome, VerdictRow } from '../../runner/report/recording/playback.ts';
 import { formatCheckerResult } from '../../runner/report/terminal/verdicts.ts';
+import { formatFacts, formatFactWarnings } from '../../runner/run/format-facts.ts';
 import { withoutIdleRows } from '../../runner/run/idle-rows.ts';
 import LegibleText from '../style/legible-text.vue';
 
@@ -30,6 +31,17 @@ function getCheckStatus({ met, verdict }: VerdictRow): Status {
     <h2><LegibleText :text="outcome.title" /></h2>
     <p v-if="outcome.why" class="small purpose"><LegibleText :text="outcome.why.trim().replace(/\s+/g, ' ')" /></p>
     <p v-if="outcome.source" class="small muted">{{ outcome.source }}</p>
+    <dl v-if="outcome.facts" class="small" data-facts>
+      <template v-for="[label, text] in formatFacts(outcome.facts)" :key="label">
+        <dt class="muted">{{ label }}</dt><dd>{{ text }}</dd>
+      </template>
+      <template v-for="text in formatFactWarnings(outcome.facts)" :key="text">
+        <dt class="warning">warning</dt><dd>{{ text }}</dd>
+      </template>
+      <template v-for="{ kind, why } in outcome.facts.violations" :key="kind">
+        <dt class="violation">failure</dt><dd><LegibleText :text="why" /></dd>
+      </template>
+    </dl>
     <ul v-if="outcome.points" class="small" data-points>
       <li v-for="criterion in outcome.points.rows" :key="criterion.claim" :class="getCriterionStatus(criterion)">
         <span class="mark" aria-hidden="true">{{ MARKS[getCriterionStatus(criterion)] }}</span>
@@ -53,10 +65,12 @@ function getCheckStatus({ met, verdict }: VerdictRow): Status {
 .testcase { display: grid; gap: 0.35rem; }
 .testcase:not(:first-child) { border-top: 1px solid var(--line); padding-top: 0.9rem; }
 .purpose { color: var(--soft); }
+dl { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 0.25rem 0.8rem; margin: 0.3rem 0; }
+dd { margin: 0; }
 ul { list-style: none; margin: 0.3rem 0 0; padding: 0; display: grid; gap: 0.25rem; }
 li { display: grid; grid-template-columns: 1.2rem minmax(0, 1fr) auto; }
 .mark { font-weight: 700; }
 .met .mark { color: var(--good); }
-.unmet .mark { color: var(--bad); }
-.undecided .mark { color: var(--warning); }
+.unmet .mark, .violation { color: var(--bad); }
+.undecided .mark, .warning { color: var(--warning); }
 </style>

@@ -2,6 +2,7 @@ import type { PointsTable } from '../../../check/points-table.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import type { JudgedRow } from '../../run/judge.ts';
+import type { RunFacts } from '../../run/simulate.ts';
 import type { Verdict } from '../../run/verdict.ts';
 import type { EventLog } from './event-log.ts';
 
@@ -25,6 +26,8 @@ export interface RunOutcome {
   /** The points, if the scenario is graded (as classic testcases are). */
   readonly points: PointsTable | undefined;
   readonly rows: readonly VerdictRow[];
+  /** Only a simulated run of the built-in store has facts. */
+  readonly facts?: RunFacts | undefined;
 }
 
 /** The verdict of one checker. */

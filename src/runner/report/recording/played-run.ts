@@ -4,9 +4,9 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { RareEvent, TraceEvent } from '../../../sim/trace/event.ts';
 import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
 import { findSignal } from '../../../sim/trace/process-note.ts';
-import { listStabilizations } from '../../../store/checks/stabilizations.ts';
 import { StoreTrace } from '../../../store/checks/store-trace.ts';
 import { RunGrader } from '../../../store/course/run-grader.ts';
+import { listStabilizations } from '../../../store/facts/stabilizations.ts';
 import { resolveSettings } from '../../../store/node/profiles.ts';
 import { assignSeats } from '../../../store/simulated/assign-seats.ts';
 import type { Recording } from '../../explain/recording.ts';
@@ -130,6 +130,7 @@ class RunCollector {
       endTick,
       remarks,
       messages: this.#messageCount,
+      facts: judged.facts,
       points,
       verdict: isClassic ? getPointsVerdict(points, judged.facts) : getScenarioVerdict(judged, points),
       digest,

@@ -2,8 +2,8 @@
 
 import { formatCount, formatRanges } from '../../base/lib/words.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import type { StoreTrace } from '../checks/store-trace.ts';
 import type { Settings } from '../node/settings.ts';
-import type { StoreTrace } from './store-trace.ts';
 
 export interface Stabilization {
   /** The first transfer. */

@@ -1,0 +1,29 @@
+import { openSimulation } from '../../runner/run/simulation.ts';
+import { createRecorder } from '../../runner/run/trace.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { StoreHosting } from '../../store/simulated/store-hosting.ts';
+
+export interface CopySample {
+  readonly tick: number;
+  /** The number of keys at the end of the tick, indexed by their number of current copies. */
+  readonly keyCounts: readonly number[];
+}
+
+/** Enough for every tick of a classic testcase. */
+const MAX_SAMPLES = 800;
+
+/** Simulates a run of the built-in store, and counts copies as its facts do. The last tick is always sampled. */
+export function sampleCopies(scenario: Scenario): readonly CopySample[] {
+  if (scenario.protocol !== undefined) return [];
+  const intervalTicks = Math.ceil(scenario.endTick / MAX_SAMPLES);
+  const simulation = openSimulation(scenario, createRecorder());
+  const { world } = simulation;
+  const samples: CopySample[] = [];
+  while (world.hosting instanceof StoreHosting && !simulation.isOver) {
+    const tick = world.now;
+    simulation.playTick();
+    if (tick % intervalTicks === 0 || simulation.isOver)
+      samples.push({ tick, keyCounts: world.hosting.observer.countKeysByCopies() });
+  }
+  return samples;
+}
