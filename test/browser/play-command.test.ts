@@ -52,7 +52,7 @@ inBrowser('a change on the command line is shown beside the run of the testcase'
   await page.locator('[data-branch]').nth(1).waitFor();
   t.regex(
     (await page.locator('[data-headline]').textContent()) ?? '',
-    /^n5 crashes at 225: .*(operation|ends|fails|succeeds)/,
+    /^32 of 100 keys are LOST\. n5 crashes at 225: .*(operation|ends|fails|succeeds)/,
   );
   t.deepEqual(complaints, []);
   await page.close();
