@@ -120,10 +120,12 @@ for (const [title, place, program] of [
   });
 
 test('the first page begins with the commands of the README', async (t) => {
-  const findCalls = (text: string) => text.match(/\.\/Application( [\w./]+)+/g)?.slice(0, 3);
+  const findCalls = (text: string): readonly string[] => text.match(/\.\/Application( [\w./]+)+/g) ?? [];
   const shown = findCalls((await readHelp()).split('\n\n')[0] ?? '');
-  t.is(shown?.length, 3);
-  t.deepEqual(shown, findCalls(readFileSync(join(repositoryRoot, 'README.md'), 'utf8')));
+  t.is(shown.length, 3);
+  const inReadme = findCalls(readFileSync(join(repositoryRoot, 'README.md'), 'utf8'));
+  // The README's experiment is too long for a line of the page.
+  t.deepEqual(shown, inReadme.filter((call) => !call.includes(' sweep ')).slice(0, 3));
 });
 
 test('the first page lists testing first, and has the positional and the flags of run', async (t) => {
