@@ -2,6 +2,7 @@ import type { PointsTable } from '../../../check/points-table.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import type { JudgedRow } from '../../run/judge.ts';
+import type { RunFacts } from '../../run/simulate.ts';
 import type { Verdict } from '../../run/verdict.ts';
 import type { EventLog } from './event-log.ts';
 
@@ -25,6 +26,8 @@ export interface RunOutcome {
   /** The points, if the scenario is graded (as classic testcases are). */
   readonly points: PointsTable | undefined;
   readonly rows: readonly VerdictRow[];
+  /** Only a simulated run of the built-in store has facts. */
+  readonly facts?: RunFacts | undefined;
 }
 
 /** The verdict of one checker. */
@@ -74,6 +77,15 @@ export interface OperationBar {
   readonly end: 'ok' | 'refused' | 'failed' | 'open';
 }
 
+/** A period in which nodes send records to their new replicas, from the tick `from` to before `to`. */
+export interface StabilizationBar {
+  /** The trace index of the first transfer. */
+  readonly eventIndex: number;
+  readonly from: number;
+  readonly to: number;
+  readonly text: string;
+}
+
 /** Everything that the player, the run viewer in the browser, needs to animate one run. */
 export interface Playback {
   readonly outcome: RunOutcome;
@@ -87,6 +99,11 @@ export interface Playback {
   readonly keys: readonly string[];
   /** The client operations, in request order. */
   readonly operations: readonly OperationBar[];
+  readonly stabilizations: readonly StabilizationBar[];
+  /** Whether the hosts run the built-in store. */
+  readonly runsStore: boolean;
+  /** Whether the keys are checked as registers, which cannot be created, updated or deleted. */
+  readonly hasRegisters: boolean;
 }
 
 /** Returns a node's user-facing name: the custom name of its host if there is one, otherwise `n<id>`. */

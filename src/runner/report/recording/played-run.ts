@@ -6,9 +6,11 @@ import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
 import { findSignal } from '../../../sim/trace/process-note.ts';
 import { StoreTrace } from '../../../store/checks/store-trace.ts';
 import { RunGrader } from '../../../store/course/run-grader.ts';
+import { listStabilizations } from '../../../store/facts/stabilizations.ts';
 import { resolveSettings } from '../../../store/node/profiles.ts';
 import { assignSeats } from '../../../store/simulated/assign-seats.ts';
 import type { Recording } from '../../explain/recording.ts';
+import { chooseHistoryModel } from '../../run/client-history.ts';
 import { FREQUENT_EVENTS } from '../../run/event-kinds.ts';
 import { Judge, type JudgedRun } from '../../run/judge.ts';
 import { simulate } from '../../run/simulate.ts';
@@ -128,6 +130,7 @@ class RunCollector {
       endTick,
       remarks,
       messages: this.#messageCount,
+      facts: judged.facts,
       points,
       verdict: isClassic ? getPointsVerdict(points, judged.facts) : getScenarioVerdict(judged, points),
       digest,
@@ -143,6 +146,16 @@ class RunCollector {
       keys: [...this.#keys].sort(compareText),
       names: listHostNames(scenario),
       operations: listOperations(this.#trace, getEventIndex),
+      stabilizations: listStabilizations(this.#trace, resolveSettings(scenario)).map(
+        ({ event, lastTick, text }) => ({
+          eventIndex: getEventIndex(event),
+          from: event.tick,
+          to: lastTick + 1,
+          text,
+        }),
+      ),
+      hasRegisters: chooseHistoryModel(scenario) === 'register',
+      runsStore: scenario.protocol === undefined,
     };
     const events = this.#events.length > MAX_KEPT_EVENTS ? undefined : this.#events;
     return { scenario, playback, judged, events, trace: this.#trace, getEventIndex };
