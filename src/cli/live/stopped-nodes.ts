@@ -43,9 +43,9 @@ export async function snapshotDataFolder(dataFolder: string, file: string): Prom
       file,
       `${corruptCount} entries are damaged; those that no other node holds are missing in the snapshot`,
     );
-  if (missingNodes.length > 0 && records.some(({ key }) => isReserved(key)))
+  if (missingNodes.length > 0)
     err.line(
-      `warning: ${dataFolder} lacks the data of node ${missingNodes.join(', ')}, so the snapshot may hold part of a transaction: put the folders of all nodes into one, and name that`,
+      `warning: ${dataFolder} lacks the data of node ${missingNodes.join(', ')}, so the snapshot may lack keys, and hold old values or part of a transaction: put the folders of all nodes into one, and name that`,
     );
   return EXIT.ok;
 }

@@ -82,7 +82,7 @@ export async function openServer(configuration: Configuration, log: Log): Promis
   // Set as soon as the node exists, because from then on it owns the folder.
   let nodeToClose: LiveNode | undefined;
   try {
-    const stored = await folder.engine.recover();
+    const stored = await folder.recover();
     const recovery = { ...stored, entries: withoutAbandonedCluster(stored.entries, folder.facts) };
     const replayed = await replayLog(recovery);
     const boundPort = await port.listen(host, requestedPort);

@@ -58,6 +58,8 @@ export class ClusterEntry {
     this.#options = options;
     this.#driver = driver;
     this.founding = new Founding(options);
+    // A member that has lost its log must wait for its cluster, also if it was given no seeds.
+    if (!facts.isFounder && facts.ring !== undefined) this.founding.isForbidden = true;
     this.#facts = reconcileFacts(facts, driver.getState());
   }
 

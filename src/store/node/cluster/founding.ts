@@ -24,7 +24,7 @@ export interface StartOptions {
 export class Founding {
   /** The addresses to which a connection has failed. */
   readonly failedAddresses = new Set<string>();
-  /** Set by `--join-only`, and once the node has given a cluster up for another. */
+  /** Set by `--join-only`, and once the node has joined a cluster or given one up for another. */
   isForbidden: boolean;
   readonly #options: StartOptions;
   readonly #firstSeed: string | undefined;

@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { tryParseJson } from '../../../base/lib/json.ts';
+import { readFolderKind, requireFolderKind } from '../storage/folder-kind.ts';
 import { replaceFileSync } from '../storage/replace-file.ts';
 import { StorageError } from '../storage/storage-error.ts';
 
@@ -31,10 +32,15 @@ export class ClusterFile {
     nextWorker: 1,
   };
 
-  /** Loads the file if it exists. Throws `StorageError` if it is invalid. */
+  /** Loads the file if it exists. Throws `StorageError` if it is invalid, or the folder is of another kind. */
   constructor(folder: string | undefined) {
     this.#path = folder === undefined ? undefined : join(folder, 'cluster.json');
-    if (this.#path === undefined || !existsSync(this.#path)) return;
+    if (folder === undefined || this.#path === undefined) return;
+    // Earlier versions let a cluster begin in a node's folder, so `cluster.json` counts whatever lies beside it.
+    if (!existsSync(this.#path)) {
+      requireFolderKind(folder, ['empty']);
+      return;
+    }
     const parsed = v.safeParse(clusterStateSchema, tryParseJson(readFileSync(this.#path, 'utf8')));
     if (!parsed.success)
       throw new StorageError(
@@ -42,6 +48,14 @@ export class ClusterFile {
         `${this.#path} cannot be read: restore it, or name another folder with --data`,
       );
     this.#state = parsed.output;
+    if (
+      this.hasFounded &&
+      this.workers.every((number) => readFolderKind(join(folder, `n${number}`)) === 'empty')
+    )
+      throw new StorageError(
+        'mismatch',
+        `${folder} belongs to a cluster whose nodes have lost their folders: put them back, or name an empty folder with --data`,
+      );
   }
 
   get hasFounded(): boolean {

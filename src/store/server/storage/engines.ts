@@ -2,22 +2,16 @@ import { importOptional } from '../optional-package.ts';
 import type { Engine, Recovery, StorageName } from './engine.ts';
 import { LogFileEngine } from './log-files.ts';
 
-/** A factory for each engine. Engines other than the default are imported lazily. */
-const ENGINES: Readonly<Record<StorageName, (folder: string) => Promise<Engine>>> = {
-  log: async (folder) => new LogFileEngine(folder),
-  lmdb: async (folder) => {
-    const { LmdbEngine } = await importOptional(() => import('./lmdb.ts'), '--storage lmdb', 'lmdb');
-    return new LmdbEngine(folder);
-  },
-  json: async (folder) => {
-    const { JsonFileEngine } = await import('./json-file.ts');
-    return new JsonFileEngine(folder);
-  },
+/** Loads the class of each engine. Engines other than the default are imported lazily. */
+export const ENGINES: Readonly<Record<StorageName, () => Promise<new (folder: string) => Engine>>> = {
+  log: async () => LogFileEngine,
+  lmdb: async () => (await importOptional(() => import('./lmdb.ts'), '--storage lmdb', 'lmdb')).LmdbEngine,
+  json: async () => (await import('./json-file.ts')).JsonFileEngine,
 };
 
 /** Opens the named storage engine in `folder`. Throws `StorageError` if the folder cannot be used. */
-export function openEngine(storage: StorageName, folder: string): Promise<Engine> {
-  return ENGINES[storage](folder);
+export async function openEngine(storage: StorageName, folder: string): Promise<Engine> {
+  return new (await ENGINES[storage]())(folder);
 }
 
 /** An engine that persists nothing. The node holds its data in memory anyway, and restarts empty. */

@@ -6,12 +6,13 @@ import type { StoredTime } from '../../node/clock/cluster-time.ts';
 import type { ClusterFacts } from '../../node/cluster/cluster-facts.ts';
 import { getErrorCode } from '../error-details.ts';
 import type { Address } from '../grpc/address-book.ts';
-import { DEFAULT_STORAGE, type Engine, type StorageName } from './engine.ts';
-import { MemoryEngine, openEngine } from './engines.ts';
+import { DEFAULT_STORAGE, type Engine, type Recovery, type StorageName } from './engine.ts';
+import { ENGINES, MemoryEngine } from './engines.ts';
+import { type FolderKind, requireFolderKind } from './folder-kind.ts';
 import { type Identity, readIdentity, writeIdentity } from './identity.ts';
 import { type FolderLock, LockedEngine, lockFolder } from './lock.ts';
 import { RemovalMarker } from './removal-marker.ts';
-import { checkRestoreComplete } from './restore-marker.ts';
+import { beginRestore } from './restore-marker.ts';
 import { readSideFile, readStoredTime, type SideFile, writeSideFile } from './side-files.ts';
 import { StorageError, toStorageError } from './storage-error.ts';
 
@@ -29,7 +30,7 @@ export interface FolderOptions {
   readonly node: number | undefined;
   /** The replication factor, if the operator has given one. */
   readonly replicas: number | undefined;
-  /** Set by `restore`, which is allowed to open a folder that it has only partly filled. */
+  /** Set by `restore`, for which the folder is marked as half restored. */
   readonly isRestoring?: boolean;
 }
 
@@ -79,7 +80,8 @@ export class DataFolder {
     }
     const lock = await lockFolder(path);
     try {
-      if (options.isRestoring !== true) checkRestoreComplete(path);
+      if (options.isRestoring === true) await beginRestore(path, options.storage);
+      else requireFolderKind(path, listServedKinds(path), options.storage);
       const storedIdentity = readIdentity(path);
       const storage = options.storage ?? storedIdentity?.storage ?? DEFAULT_STORAGE;
       if (storedIdentity !== undefined) checkIdentity(path, storedIdentity, options, storage);
@@ -92,9 +94,10 @@ export class DataFolder {
       // Before the identity, so that a crash in between does not look like the run of an earlier version.
       if (time !== undefined)
         writeSideFile(path, 'clock.json', { ...time, incarnation: identity.incarnation });
-      const engine = new LockedEngine(await openEngine(storage, path), lock);
+      // A missing package must show before the identity names the storage, whose files come after it (`FolderKind`).
+      const StorageEngine = await ENGINES[storage]();
       writeIdentity(path, identity);
-      const folder = new DataFolder(path, identity, engine, lock);
+      const folder = new DataFolder(path, identity, new LockedEngine(new StorageEngine(path), lock), lock);
       folder.#ring = ring;
       folder.time = time;
       return folder;
@@ -102,6 +105,16 @@ export class DataFolder {
       lock.release();
       throw toStorageError(error, path);
     }
+  }
+
+  /** Reads the log. A node that has yet to enter a cluster first gets a file for it, so that a later loss shows. */
+  async recover(): Promise<Recovery> {
+    const recovery = await this.engine.recover();
+    if (recovery.nextIndex === 0 && !this.isFounder && this.#ring?.ring === undefined)
+      await this.engine.write(0, []).catch((error: unknown) => {
+        throw toStorageError(error, this.#path ?? 'memory');
+      });
+    return recovery;
   }
 
   get storage(): StorageName | 'memory' {
@@ -199,6 +212,11 @@ export class DataFolder {
     this.#ownershipTimer = undefined;
     this.#lock?.release();
   }
+}
+
+/** A member fetches lost records from its peers. A founder would begin its cluster again, and deny the keys. */
+function listServedKinds(path: string): readonly FolderKind[] {
+  return readIdentity(path)?.founder === true ? ['node'] : ['empty', 'node', 'no-records'];
 }
 
 /** Returns the identity of a node that starts for the first time. */

@@ -4,10 +4,13 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { getErrorCode } from '../error-details.ts';
 import { isProcessRunning, type Machine, readStartTime } from './machine.ts';
-import { createInUseError, createRemoteLockError } from './storage-error.ts';
+import { createInUseError, createRemoteLockError, StorageError } from './storage-error.ts';
 
 const RENEWAL_INTERVAL_MS = 1_000;
 const POLL_INTERVAL_MS = 250;
+
+/** A lock is one line that begins with a PID. A crash can leave it empty, or filled with zeros. */
+const LOCK_TEXT = /^(\d+( .*)?\n?)?\0*$/;
 
 /** Placeholder for an absent field in the lock file. */
 const MISSING_FIELD = '-';
@@ -59,6 +62,11 @@ export class LockFile {
       const lock = await LockFile.#tryCreate(folder, owner);
       if (lock !== undefined) return lock;
       const lockText = readLock(folder);
+      if (!LOCK_TEXT.test(lockText))
+        throw new StorageError(
+          'mismatch',
+          `${getLockPath(folder)} is not a lock of Orrery: move it away, or choose another folder with --data`,
+        );
       if (await isHeldByOther(folder, lockText, machine)) throw createInUseError(folder, lockText);
       rmSync(getLockPath(folder), { force: true });
     }

@@ -4,17 +4,19 @@ import { key } from '../../../base/model/ids.ts';
 import { isNewer, type StoredRecord } from '../../../base/model/record.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import { findMedianOffset } from '../../node/clock/cluster-time.ts';
+import { holdsData } from '../../node/cluster/cluster-facts.ts';
 import { DurableState } from '../../node/durability/durable-state.ts';
 import type { LogEntry } from '../../node/log-entry.ts';
 import { type Epoch, presentAndFutureOwners } from '../../node/ownership/epoch.ts';
 import { DEFAULT_STORAGE, type StorageName } from './engine.ts';
 import { openEngine } from './engines.ts';
 import { DataFolder } from './folder.ts';
+import { createFolderError, RESTORE_MARKER, requireFolderKind } from './folder-kind.ts';
 import { readIdentity } from './identity.ts';
 import { lockFolder } from './lock.ts';
-import { beginRestore, checkRestoreComplete, endRestore } from './restore-marker.ts';
+import { endRestore } from './restore-marker.ts';
 import { readStoredTime } from './side-files.ts';
-import { StorageError, toStorageError } from './storage-error.ts';
+import { toStorageError } from './storage-error.ts';
 
 /** The merged data of stopped nodes. */
 export interface OfflineData {
@@ -22,7 +24,7 @@ export interface OfflineData {
   readonly records: readonly StoredRecord[];
   /** The number of node folders that were read. */
   readonly nodeCount: number;
-  /** The present and future owners of the newest ring whose folders are not among them. */
+  /** The present and future owners of the newest ring whose records are not among them. */
   readonly missingNodes: readonly number[];
   /** The number of unreadable log entries. */
   readonly corruptCount: number;
@@ -36,24 +38,20 @@ export interface OfflineData {
  * @throws StorageError
  */
 export async function readStoppedNodes(path: string): Promise<OfflineData> {
-  const isNodeFolder = (folder: string) => existsSync(join(folder, 'node.json'));
-  const subfolders = existsSync(path) ? readdirSync(path).map((name) => join(path, name)) : [];
-  const folders = isNodeFolder(path) ? [path] : subfolders.filter(isNodeFolder);
-  if (folders.length === 0)
-    throw new StorageError(
-      'other',
-      `${path} holds no data of a node: name the data folder of a node or cluster`,
-    );
+  const folders: string[] = [];
   const newestRecords = new Map<string, StoredRecord>();
   let corruptCount = 0;
   let epoch: Epoch | undefined;
-  for (const folder of folders) {
+  for (const folder of listNodeFolders(path)) {
     const state = await readNode(folder);
+    if (state === undefined) continue;
+    folders.push(folder);
     corruptCount += state.lostEntryCount;
     if ((state.epoch?.number ?? 0) > (epoch?.number ?? 0)) epoch = state.epoch;
     for (const record of state.records.values())
       if (isNewer(record, newestRecords.get(record.key))) newestRecords.set(record.key, record);
   }
+  if (folders.length === 0) throw createFolderError(path, 'no-records', DEFAULT_STORAGE);
   const nodes = folders.map((folder) => readIdentity(folder)?.node);
   const missingNodes = (epoch === undefined ? [] : presentAndFutureOwners(epoch))
     .map(({ id }) => id)
@@ -70,8 +68,22 @@ export async function readStoppedNodes(path: string): Promise<OfflineData> {
   };
 }
 
-async function readNode(folder: string): Promise<DurableState> {
-  checkRestoreComplete(folder);
+/** Returns the folder itself if it is a node's, and otherwise the subfolders that are. There is at least one. */
+function listNodeFolders(path: string): readonly string[] {
+  const isNodeFolder = (folder: string): boolean =>
+    existsSync(join(folder, 'node.json')) || existsSync(join(folder, RESTORE_MARKER));
+  const kind = requireFolderKind(path, ['node', 'cluster', 'empty', 'foreign']);
+  if (kind === 'node') return [path];
+  const folders = (existsSync(path) ? readdirSync(path) : [])
+    .map((name) => join(path, name))
+    .filter(isNodeFolder);
+  if (folders.length > 0) return folders;
+  throw createFolderError(path, kind === 'foreign' ? kind : 'empty', DEFAULT_STORAGE);
+}
+
+/** Returns undefined if the node has lost its records, or has not received any from its cluster yet. */
+async function readNode(folder: string): Promise<DurableState | undefined> {
+  if (requireFolderKind(folder, ['node', 'no-records']) === 'no-records') return undefined;
   const { release } = await lockFolder(folder);
   const state = new DurableState();
   try {
@@ -83,7 +95,7 @@ async function readNode(folder: string): Promise<DurableState> {
   } finally {
     release();
   }
-  return state;
+  return state.epoch !== undefined || holdsData(state) || readIdentity(folder)?.founder ? state : undefined;
 }
 
 const ENTRIES_PER_WRITE = 1_000;
@@ -98,7 +110,7 @@ export interface InitialValue {
 /**
  * Restores a backup: creates a new node's data folder that holds `values`. When started, that node founds a
  * new cluster, which other nodes can join.
- * @throws StorageError if the folder already belongs to a node
+ * @throws StorageError unless the folder is empty or half restored
  */
 export async function restoreFolder(
   path: string,
@@ -106,9 +118,6 @@ export async function restoreFolder(
   storage: StorageName | undefined,
   values: AsyncIterable<InitialValue>,
 ): Promise<void> {
-  await beginRestore(path).catch((error: unknown) => {
-    throw toStorageError(error, path);
-  });
   const options = { path, storage, cluster, node: undefined, replicas: undefined, isRestoring: true };
   const folder = await DataFolder.open(options);
   const { engine } = folder;
@@ -133,11 +142,11 @@ export async function restoreFolder(
     await flushBatch();
     // The node must not join a running cluster, where its restored values would overwrite newer ones.
     folder.updateIdentity({ founder: true });
+    await endRestore(path);
   } catch (error) {
     throw toStorageError(error, path);
   } finally {
     await engine.close();
     folder.release();
   }
-  await endRestore(path);
 }

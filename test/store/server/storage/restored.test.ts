@@ -1,3 +1,5 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import test from 'ava';
 import { DataFolder } from '../../../../src/store/server/storage/folder.ts';
 import {
@@ -53,4 +55,33 @@ test('a folder with a part of a backup is refused, and the same restore begins a
   await t.throwsAsync(restoreFolder(data, 'orrery', undefined, values(1)), {
     message: /already belongs/,
   });
+});
+
+test('a repeated restore keeps the files that it has not written, also under the name of another storage', async (t) => {
+  const data = temporaryFolder(t);
+  const names = ['backup.ndjson', 'data.json', 'old/0.log1'];
+  mkdirSync(join(data, 'old'));
+  for (const name of names) writeFileSync(join(data, name), name);
+  await t.throwsAsync(restoreFolder(data, 'orrery', 'log', values(1_500, true)), { message: /interrupted/ });
+  await t.throwsAsync(restoreFolder(data, 'orrery', 'json', values(1)), { message: /holds data.json, but/ });
+  await restoreFolder(data, 'orrery', 'log', values(3));
+  t.is((await readStoppedNodes(data)).records.length, 3);
+  for (const name of names) t.is(readFileSync(join(data, name), 'utf8'), name);
+});
+
+test('a second restore deletes nothing of one that is running', async (t) => {
+  const data = temporaryFolder(t);
+  async function* disturbed(): AsyncGenerator<InitialValue> {
+    yield* values(1_500);
+    await t.throwsAsync(restoreFolder(data, 'orrery', 'log', values(1)), { message: /is in use/ });
+  }
+  await restoreFolder(data, 'orrery', 'log', disturbed());
+  t.is((await readStoppedNodes(data)).records.length, 1_500);
+});
+
+test("a user's file that is called lock is not taken for a stale lock", async (t) => {
+  const data = temporaryFolder(t);
+  writeFileSync(join(data, 'lock'), 'notes');
+  await t.throwsAsync(restoreFolder(data, 'orrery', 'log', values(1)), { message: /not a lock of Orrery/ });
+  t.is(readFileSync(join(data, 'lock'), 'utf8'), 'notes');
 });
