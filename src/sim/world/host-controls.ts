@@ -115,8 +115,10 @@ export class SimulatedHostControls<Node extends HostedNode> implements HostContr
     this.#recorder.recordRare({ kind: 'clock-changed', tick: this.#now, node: host.nodeId, fault: kind });
     const { processes } = this.#world.hosting;
     if (processes !== undefined) return processes.setWallClock(host, fault);
-    if (this.#world.hosting.setSystemClock?.(host, fault)) return;
-    host.clock.applyFault(fault, this.#now);
+    const { hosting } = this.#world;
+    const monotonicFault = hosting.setSystemClock === undefined ? fault : hosting.setSystemClock(host, fault);
+    if (monotonicFault === undefined) return;
+    host.clock.applyFault(monotonicFault, this.#now);
     // The pending timers were queued for ticks that the old clock predicted.
     for (const [timer, due] of host.timers.inOrder()) this.#world.effects.scheduleTimer(host, timer, due);
   }

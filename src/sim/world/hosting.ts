@@ -83,8 +83,8 @@ export interface Hosting<Node extends HostedNode> {
   getReplicas?(key: string, observer: Node): readonly NodeId[];
   /** Has an operator cancel, pause or resume the pending ring change. Returns whether one was pending. */
   controlRingChange?(receiver: Host<Node>, command: RingChangeCommand): boolean;
-  /** Returns true if the fault concerns only a system clock, so that the host's monotonic clock stays as it is. */
-  setSystemClock?(host: Host<Node>, fault: ClockFault): boolean;
+  /** Applies a fault to the host's system clock, if it has one. Returns the fault for its monotonic clock, if any. */
+  setSystemClock?(host: Host<Node>, fault: ClockFault): ClockFault | undefined;
   /** Set if a host has a kernel, which outlives its process. Otherwise a node and its host are one. */
   readonly processes?: ProcessControls<Node>;
   /** Saves what the hosts have outside of the simulation, for runs that begin like this one. Called between ticks. */

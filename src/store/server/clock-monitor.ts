@@ -5,21 +5,17 @@ import type { LiveNode } from './live-node.ts';
 import type { Log } from './log.ts';
 import { findClockProblem, formatSkews } from './readiness.ts';
 import { Problem } from './rest/problem.ts';
-import { readSystemOffset } from './runtime/clock.ts';
 import { StorageError } from './storage/storage-error.ts';
 
 const CHECK_INTERVAL_MS = 250;
-/** A smaller step of the system clock is not passed on. */
-const MIN_STEP_MS = 50;
 
-/** Passes the system clock on to the node, stores the node's offset, and reports what the comparison of clocks has found. */
+/** Stores the node's offset, and reports what the comparison of clocks has found. */
 export class ClockMonitor {
   readonly #node: LiveNode;
   readonly #log: Log;
   readonly #maxSkewMs: number;
   readonly #timer = setInterval(() => this.#check(), CHECK_INTERVAL_MS).unref();
   #hadProblem = false;
-  #systemOffset = 0;
   #saveError: string | undefined;
 
   constructor(node: LiveNode, { maxClockSkewSeconds }: Configuration, log: Log) {
@@ -80,11 +76,7 @@ export class ClockMonitor {
 
   #storeOffset(): void {
     const { runtime, folder } = this.#node;
-    const systemOffset = readSystemOffset();
-    if (Math.abs(systemOffset - this.#systemOffset) >= MIN_STEP_MS) {
-      this.#systemOffset = systemOffset;
-      runtime?.setClockOffset(systemOffset);
-    }
+    runtime?.checkSystemClock();
     const time = runtime?.core?.timeToStore;
     try {
       if (time !== undefined && time !== folder.time) folder.saveTime(time);

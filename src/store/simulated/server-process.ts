@@ -1,5 +1,6 @@
 import type { NodeId, Tick } from '../../base/lib/numbers.ts';
 import { draw } from '../../base/lib/random.ts';
+import type { ClientInput } from '../../base/model/client-input.ts';
 import { ticks } from '../../base/model/time.ts';
 import type { AnyMessage } from '../../sim/trace/kinds.ts';
 import type { Host } from '../../sim/world/host.ts';
@@ -53,7 +54,7 @@ export class ServerProcess extends StoreNode {
   #options: NodeOptions;
   #state: IndexedState;
   #hasConflict = false;
-  #reportedError: number | undefined;
+  #reportedOffset = 0;
 
   constructor(
     options: NodeOptions,
@@ -101,18 +102,33 @@ export class ServerProcess extends StoreNode {
 
   override step(input: HostInput): void {
     if (this.#hasConflict) return;
+    this.#checkSystemClock(input.now);
     if (input.kind === 'started' || (input.kind === 'elapsed' && input.timer === HANDSHAKE_TIMER))
       this.#onTimer(input.now);
     else super.step(input);
   }
 
   override receive(from: NodeId, message: AnyMessage, now: Tick): void {
+    this.#checkSystemClock(now);
     if (message.kind !== 'guest')
       return this.#peers.has(from) ? super.receive(from, message, now) : undefined;
     const peer = JSON.parse(message.text) as DatedHandshake;
     // A new node would rightly join whichever cluster calls first, so only established ones meet strangers.
     if (!this.#seeds.includes(peer.self.address) && (this.store?.epoch?.number ?? 1) === 1) return;
     if (peer.sentAt > (this.#peers.get(from)?.sentAt ?? -1)) this.#judge(peer);
+  }
+
+  override request(request: ClientInput, now: Tick): void {
+    this.#checkSystemClock(now);
+    super.request(request, now);
+  }
+
+  /** The system clock runs on while the monotonic one is frozen or drifts, so a pause with a freeze is a suspension. */
+  #checkSystemClock(now: Tick): void {
+    const offset = FIRST_DATE + this.#machine.clockError + this.#world.now - now;
+    if (offset === this.#reportedOffset) return;
+    this.#reportedOffset = offset;
+    this.gatedNode?.step({ kind: 'clock-set', now, offset }, this.#effects);
   }
 
   #judge(peer: DatedHandshake): void {
@@ -129,10 +145,6 @@ export class ServerProcess extends StoreNode {
     for (const peer of [...this.#peers.values()]) this.#judge(peer);
     for (const { self, epoch: number = 0 } of entry.listPeersAhead())
       super.receive(self.node, { kind: 'epoch', number }, now);
-    const { clockError } = this.#machine;
-    if (clockError !== this.#reportedError)
-      this.gatedNode?.step({ kind: 'clock-set', now, offset: FIRST_DATE + clockError }, this.#effects);
-    this.#reportedError = clockError;
     this.#folder.time = this.store?.timeToStore ?? this.#folder.time;
     this.#sendHandshake();
     this.#effects.setTimer(HANDSHAKE_TIMER, HANDSHAKE_TICKS);
@@ -157,7 +169,7 @@ export class ServerProcess extends StoreNode {
       founders: this.#folder.facts.isFounder ? [{ id, seat }] : [],
       settings: { ...settings, cluster: '', expectedOwners },
       replayed: this.#state,
-      time: { systemOffset: FIRST_DATE + this.#machine.clockError, stored: this.#folder.time },
+      time: { systemOffset: this.#reportedOffset, stored: this.#folder.time },
     };
     this.gatedNode = new GatedNode(options, now);
     super.step({ kind: 'started', now });

@@ -122,12 +122,14 @@ export class StoreHosting implements Hosting<StoreNode> {
     return node;
   }
 
-  setSystemClock(host: StoreHost, fault: ClockFault): boolean {
+  setSystemClock(host: StoreHost, fault: ClockFault): ClockFault | undefined {
     const machine = this.#machines[host.number - 1];
-    if (machine === undefined) return false;
+    if (machine === undefined) return fault;
     if (fault.kind === 'sound' || fault.kind === 'offset') machine.clockError = 0;
     if ('ticks' in fault) machine.clockError += fault.ticks;
-    return 'ticks' in fault;
+    // A monotonic clock never makes up for the time that it has lost.
+    if (fault.kind === 'sound') return { kind: 'drift', numerator: 1, denominator: 1 };
+    return 'ticks' in fault ? undefined : fault;
   }
 
   /** Returns the owners of a cluster's initial ring: all of its hosts except those that join later. */

@@ -24,7 +24,7 @@ interface Sample {
  *
  * A peer reads its clock between the request and the reply, which bounds the difference from both sides. A reply
  * that is too slow to decide is ignored, so a delay never makes a clock look right or wrong. The sample of a silent
- * peer stays valid until this node's own clock leaps.
+ * peer stays valid until this node's own clock leaps, or until it is old and another owner disagrees.
  */
 export class ClockComparison {
   /** Undefined if the date follows the node's own clock. */
@@ -36,6 +36,8 @@ export class ClockComparison {
   readonly #onAgreed = new Map<NodeId, (now: Tick) => void>();
   #lastInputAt = Number.NEGATIVE_INFINITY;
   #comparingUntil = 0;
+  /** The date at which the comparison last started over. */
+  #comparingSince = 0;
 
   constructor(
     settings: Settings,
@@ -87,13 +89,18 @@ export class ClockComparison {
     this.#startOver(now, effects);
   }
 
-  /** Whether to leave a request unanswered, so that a guess which is about to be corrected moves no other clock. */
+  /** Whether to leave a request unanswered, so that a date which is about to be corrected moves no other clock. */
   hidesGuess(skew: number, now: Tick): boolean {
-    return this.#awaitsTime(now) && Math.abs(skew) > this.#settings.maxClockSkewTicks;
+    if (!this.#awaitsTime(now)) return false;
+    // After a suspension, a peer that is behind still needs this node's date.
+    return this.time?.isKnown
+      ? skew > this.time.tolerance
+      : Math.abs(skew) > this.#settings.maxClockSkewTicks;
   }
 
   #awaitsTime(now: Tick): boolean {
-    return this.time?.isKnown === false && now < this.#comparingUntil;
+    const { time } = this;
+    return time !== undefined && (!time.isKnown || time.missedTicks > 0) && now < this.#comparingUntil;
   }
 
   get #owners(): readonly NodeId[] {
@@ -121,6 +128,8 @@ export class ClockComparison {
     const [leastSkew, mostSkew] = [askedAt - date, this.#clock.readUnconfirmed(now) - date];
     // The date has been set back since the request.
     if (leastSkew > mostSkew) return;
+    // The reply may have waited through a suspension, which its round trip does not show.
+    if (this.time !== undefined && askedAt < this.#comparingSince) return;
     if (this.time?.onReply(from, reply, this.#owners, now)) return this.#startOver(now, effects);
     if (leastSkew > limit) this.#samples.set(from, { skew: leastSkew, takenAt: now });
     else if (mostSkew < -limit) this.#samples.set(from, { skew: mostSkew, takenAt: now });
@@ -132,6 +141,7 @@ export class ClockComparison {
 
   #startOver(now: Tick, effects: Effects): void {
     this.#samples.clear();
+    this.#comparingSince = this.#clock.readUnconfirmed(now);
     this.#comparingUntil = now + this.#settings.operationTimeoutTicks;
     this.compare(now, effects);
   }
@@ -142,13 +152,19 @@ export class ClockComparison {
     this.#samples.set(self, { skew: 0, takenAt: now });
     const samples = owners.flatMap((owner) => this.#samples.get(owner) ?? []);
     const majority = majorityOf(owners.length);
-    const agreedAt = samples.filter(({ skew }) => skew === 0).map(({ takenAt }) => takenAt);
+    // A dead owner must not confirm both sides of a later disagreement.
+    const disputedAt = Math.max(...samples.filter(({ skew }) => skew !== 0).map(({ takenAt }) => takenAt));
+    const agreedAt = samples
+      .filter(({ skew, takenAt }) => skew === 0 && takenAt >= disputedAt - this.#settings.maxClockSkewTicks)
+      .map(({ takenAt }) => takenAt);
     // An owner that has not replied yet may have kept the cluster's time.
     const isEarly = this.#awaitsTime(now) && samples.length < owners.length;
     const confirmedAt = isEarly ? undefined : agreedAt.sort((a, b) => b - a)[majority - 1];
     if (confirmedAt !== undefined) this.#clock.freshUntil = confirmedAt + this.#settings.maxClockSkewTicks;
     this.#clock.status = confirmedAt === undefined ? this.#judgeDoubt(samples, majority, now) : 'confirmed';
-    if (confirmedAt !== undefined) this.time?.confirm(now);
+    if (confirmedAt === undefined || this.time === undefined) return;
+    this.time.confirm(now);
+    this.time.missedTicks = 0;
   }
 
   #judgeDoubt(samples: readonly Sample[], majority: number, now: Tick): ClockStatus {

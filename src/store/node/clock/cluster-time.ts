@@ -6,7 +6,7 @@ import type { WallClock } from './wall-clock.ts';
 
 /** As a share of the tolerated skew: the slowest round trip from which a date is taken. */
 const MAX_ROUND_TRIP = 1 / 5;
-/** As a share of the tolerated skew: a smaller change of the offset is not stored. */
+/** As a share of the tolerated skew: a smaller difference is neither stored nor corrected. */
 const MIN_OFFSET_CHANGE = 1 / 20;
 const MAX_UNSTORED_TICKS = 500;
 
@@ -24,35 +24,54 @@ export interface TimeAtStart {
   readonly stored: StoredTime | undefined;
 }
 
-/** Decides where a node's date comes from, by the three rules in the README. `ClockComparison` calls it. */
+/** A peer's date, as the least and the most `WallClock.offset` that can give it. They differ by the round trip. */
+interface PeerDate extends Pick<DateReply, 'kind' | 'askedAt'> {
+  readonly offset: number;
+  readonly maxOffset: number;
+}
+
+/** Decides where a node's date comes from, by the rules in the README. `ClockComparison` calls it. */
 export class ClusterTime {
   /** Whether the date is the cluster's time. It is not after a start, or after a leap of `now`. */
   isKnown = false;
   /** What the driver should store. A new object replaces it after each change. */
   toStore: StoredTime | undefined;
+  /** How long the machine may have been suspended since the date was last confirmed, less what it has made up for. */
+  missedTicks = 0;
+  /** Dates that differ by less count as equal. */
+  readonly tolerance: number;
   readonly #clock: WallClock;
   readonly #maxSkew: number;
   readonly #stored: StoredTime;
   #systemOffset = 0;
-  /** The latest reply of each node, as the `WallClock.offset` that gives its date without being ahead of it. */
-  readonly #replies = new Map<NodeId, { readonly askedAt: Tick; readonly offset: number }>();
+  /** The latest reply of each owner. */
+  readonly #replies = new Map<NodeId, PeerDate>();
 
   constructor({ systemOffset, stored }: TimeAtStart, clock: WallClock, maxSkew: number, now: Tick) {
     this.#clock = clock;
     this.#maxSkew = maxSkew;
+    this.tolerance = Math.min(MAX_UNSTORED_TICKS, MIN_OFFSET_CHANGE * maxSkew);
     this.#stored = stored ?? { offset: 0, date: 0 };
     this.setSystemOffset(systemOffset, now);
   }
 
-  /** Returns whether the date has moved, as it does only while it is a guess. */
+  /** Returns whether the date must be compared anew: a guess has moved, or the machine may have been suspended. */
   setSystemOffset(systemOffset: number, now: Tick): boolean {
+    const gain = systemOffset - this.#systemOffset;
     this.#systemOffset = systemOffset;
     if (this.isKnown) this.confirm(now);
-    if (this.toStore !== undefined) return false;
+    if (this.toStore !== undefined) return this.#recordGain(gain);
     const { offset, date } = this.#stored;
     // A machine that once booted with its clock ahead may have done so again, and the error must not count twice.
     const mayBeAhead = offset > 0 && now + systemOffset >= date;
     this.#clock.offset = Math.max(systemOffset + (mayBeAhead ? 0 : offset), date - now);
+    return true;
+  }
+
+  #recordGain(gain: number): boolean {
+    if (gain <= this.tolerance) return false;
+    this.missedTicks += gain;
+    this.#replies.clear();
     return true;
   }
 
@@ -61,8 +80,8 @@ export class ClusterTime {
     this.isKnown = true;
     const offset = this.#clock.offset - this.#systemOffset;
     const { offset: previous } = this.toStore ?? this.#stored;
-    const tolerance = Math.min(MAX_UNSTORED_TICKS, MIN_OFFSET_CHANGE * this.#maxSkew);
-    const rounded = [previous, 0].find((candidate) => Math.abs(candidate - offset) < tolerance) ?? offset;
+    const rounded =
+      [previous, 0].find((candidate) => Math.abs(candidate - offset) < this.tolerance) ?? offset;
     if (rounded !== this.toStore?.offset)
       this.toStore = { offset: rounded, date: this.#clock.readUnconfirmed(now) };
   }
@@ -71,12 +90,21 @@ export class ClusterTime {
   onReply(from: NodeId, { kind, askedAt, date }: DateReply, owners: readonly NodeId[], now: Tick): boolean {
     const ownDate = this.#clock.readUnconfirmed(now);
     if (!owners.includes(from) || ownDate - askedAt > MAX_ROUND_TRIP * this.#maxSkew) return false;
-    this.#replies.set(from, { askedAt, offset: date - now });
+    const reply: PeerDate = { kind, askedAt, offset: date - now, maxOffset: date - now + ownDate - askedAt };
+    this.#replies.set(from, reply);
+    const round = owners
+      .flatMap((owner) => this.#replies.get(owner) ?? [])
+      .filter((other) => other.askedAt === askedAt);
     const takesDate = kind === 'cluster-date' && !this.isKnown;
-    const offset = takesDate ? date - now : this.#findOpposedMajority(askedAt, owners);
+    const offset = takesDate
+      ? reply.offset
+      : (this.#findOpposedMajority(round, owners.length) ??
+        this.#findMiddleOwner(round, owners.length) ??
+        this.#findMissedTime(reply));
     if (offset === undefined) return false;
     // If the two dates may be equal, moving would only add the delay of the reply.
     const moves = !takesDate || date < askedAt || date > ownDate;
+    this.missedTicks = Math.max(0, this.missedTicks - Math.max(0, offset - this.#clock.offset));
     if (moves) this.#clock.offset = offset;
     this.#replies.clear();
     this.confirm(now);
@@ -84,16 +112,29 @@ export class ClusterTime {
   }
 
   /** Returns the earliest date, as an offset, of a majority that agrees within itself and not with this node. */
-  #findOpposedMajority(askedAt: Tick, owners: readonly NodeId[]): number | undefined {
-    const offsets = owners
-      .flatMap((owner) => this.#replies.get(owner) ?? [])
-      .filter(
-        (reply) => reply.askedAt === askedAt && Math.abs(reply.offset - this.#clock.offset) > this.#maxSkew,
-      )
+  #findOpposedMajority(round: readonly PeerDate[], ownerCount: number): number | undefined {
+    const offsets = round
+      .filter(({ offset }) => Math.abs(offset - this.#clock.offset) > this.#maxSkew)
       .map(({ offset }) => offset)
       .sort((a, b) => a - b);
-    const span = majorityOf(owners.length) - 1;
+    const span = majorityOf(ownerCount) - 1;
     return offsets.find((offset, index) => (offsets[index + span] ?? Infinity) - offset <= this.#maxSkew);
+  }
+
+  /** Rule 4: returns the offset of the owner with the median date, or of the earlier of two in the middle. */
+  #findMiddleOwner(round: readonly PeerDate[], ownerCount: number): number | undefined {
+    const own = this.#clock.offset;
+    const ahead = round.toSorted((a, b) => b.offset - a.offset)[majorityOf(ownerCount) - 1];
+    if (ahead?.kind === 'cluster-date' && ahead.offset > own + this.tolerance) return ahead.offset;
+    const behind = round.toSorted((a, b) => a.maxOffset - b.maxOffset)[ownerCount - majorityOf(ownerCount)];
+    if (behind?.kind === 'cluster-date' && behind.maxOffset < own - this.tolerance) return behind.maxOffset;
+    return undefined;
+  }
+
+  /** Rule 5: returns the offset that makes up for a suspension, as far as the peer's clock has counted that time. */
+  #findMissedTime({ kind, offset }: PeerDate): number | undefined {
+    const missed = Math.min(offset - this.#clock.offset, this.missedTicks);
+    return kind === 'cluster-date' && missed > this.tolerance ? this.#clock.offset + missed : undefined;
   }
 }
 

@@ -4,14 +4,15 @@ const MIN_PAUSE_MS = 500;
 const CATCH_UP_MS = 1_000;
 
 /**
- * Detects that this process was paused, for example by SIGSTOP or a suspended VM. `RequestQueue` uses it
+ * Detects that this process was paused, for example by SIGSTOP or a long garbage collection. `RequestQueue` uses it
  * because the clients of requests that arrive right after a pause may have given up long ago.
+ * It misses a suspension of the machine, during which the monotonic clock stands still.
  */
 export class PauseDetector {
   #lastCheckAt: number;
   #catchingUpUntil = Number.NEGATIVE_INFINITY;
 
-  /** All times are in milliseconds, from a monotonic clock that keeps running during pauses. */
+  /** All times are in milliseconds, from a monotonic clock. */
   constructor(now: number) {
     this.#lastCheckAt = now;
   }

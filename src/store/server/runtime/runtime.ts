@@ -22,7 +22,7 @@ import type { RingAction } from '../../node/ownership/ring-action.ts';
 import type { RingChangeRequest } from '../../node/ownership/ring-change-request.ts';
 import type { Timer } from '../../node/timer.ts';
 import type { FlightRecorder } from '../flight/flight-recorder.ts';
-import type { Clock } from './clock.ts';
+import { type Clock, readSystemOffset } from './clock.ts';
 import { Timers } from './timers.ts';
 
 /** The core's report on a finished operation, with its version and the replicas that acknowledged it. */
@@ -51,6 +51,9 @@ export interface RuntimeEnvironment {
   readonly flightRecorder?: FlightRecorder | undefined;
 }
 
+/** A smaller step of the system clock is not passed on. */
+const MIN_STEP_MS = 50;
+
 interface OpenOperation {
   readonly reply: ReplyHandler;
   /** Arrives as a note, just before the reply. */
@@ -72,6 +75,8 @@ export class Runtime implements Effects {
   readonly #listings = new Map<RequestId, ListingHandler>();
   #lastRequestId: number;
   readonly #watches = new Map<RequestId, (event: WatchEvent) => void>();
+  #systemOffset: number;
+  #systemCheckedAt = 0;
   #isStepping = false;
   #isStopped = false;
 
@@ -82,6 +87,7 @@ export class Runtime implements Effects {
     start: { readonly bootedAt: Tick; readonly requestIdBase: number },
   ) {
     this.#environment = environment;
+    this.#systemOffset = options.time?.systemOffset ?? 0;
     this.#lastRequestId = start.requestIdBase;
     this.gatedNode = new GatedNode(options, start.bootedAt);
   }
@@ -196,9 +202,15 @@ export class Runtime implements Effects {
     this.#step({ kind: 'predecessors-found', now: this.#now, nodes });
   }
 
-  /** Tells the node that the system clock shows the monotonic clock plus `offset`. */
-  setClockOffset(offset: number): void {
-    this.#step({ kind: 'clock-set', now: this.#now, offset });
+  /** Tells the node of a step of the system clock. It runs before each input, since a suspension shows only as a step. */
+  checkSystemClock(now: Tick = this.#now): void {
+    const date = Date.now();
+    if (date === this.#systemCheckedAt) return;
+    this.#systemCheckedAt = date;
+    const offset = readSystemOffset();
+    if (Math.abs(offset - this.#systemOffset) < MIN_STEP_MS) return;
+    this.#systemOffset = offset;
+    this.#step({ kind: 'clock-set', now, offset });
   }
 
   // The `Effects` interface, which the core calls during a step.
@@ -274,6 +286,7 @@ export class Runtime implements Effects {
   }
 
   #step(input: Input): void {
+    if (input.kind !== 'started' && input.kind !== 'clock-set') this.checkSystemClock(input.now);
     if (this.#isStopped) return;
     assert(!this.#isStepping, `a node got the input ${input.kind} during a step`);
     this.#isStepping = true;

@@ -134,3 +134,9 @@ test('a single node takes a new member in unasked only if their clocks agree', (
     t.is(node.node.epoch?.target?.length, offset === 0 ? 2 : undefined);
   }
 });
+
+test("a silent owner's old sample confirms no clock that another owner disputes", (t) => {
+  const node = startNode(3);
+  for (const offsets of [[0, 0], [0], [1_750]]) compare(node, offsets);
+  t.is(node.node.wallClock.status, 'unconfirmed');
+});

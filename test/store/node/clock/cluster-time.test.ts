@@ -58,3 +58,30 @@ test('a majority moves a date only if it agrees, in replies to one request', (t)
 test('one wrong system clock does not change the conversion to Unix time', (t) => {
   t.deepEqual([[], [5], [-9, 0], [0, 9], [5, -9, 5]].map(findMedianOffset), [0, 5, 0, 0, 5]);
 });
+
+test('a date moves to the median of the owners, but to no guess, and not by the delay of a reply', (t) => {
+  const move = (kind: DateReply['kind'], aheads: readonly number[], roundTrip = 0): number | undefined => {
+    const { time, hear } = start();
+    time.confirm(NOW);
+    return aheads.map((ahead, index) => hear(index + 2, kind, ahead, roundTrip)).at(-1);
+  };
+  t.is(move('cluster-date', [8_000, HOUR]), 8_000);
+  t.is(move('cluster-date', [-HOUR, -8_000]), -8_000);
+  t.is(move('cluster-date', [-8_000, 8_000]), 0);
+  t.is(move('cluster-date', [-1_500, -1_500], 1_500), 0);
+  t.is(move('date', [8_000, 8_000]), 0);
+});
+
+test('a node makes up for a suspension no further than its system clock and an owner both show', (t) => {
+  const wake = (gain: number, kind: DateReply['kind'], ahead: number): number => {
+    const { time, hear } = start();
+    time.confirm(NOW);
+    time.setSystemOffset(gain, NOW);
+    hear(2, kind, ahead);
+    return hear(2, kind, ahead);
+  };
+  t.is(wake(8_000, 'cluster-date', HOUR), 8_000);
+  t.is(wake(HOUR, 'cluster-date', 8_000), 8_000);
+  t.is(wake(HOUR, 'cluster-date', 0), 0);
+  t.is(wake(HOUR, 'date', HOUR), 0);
+});
