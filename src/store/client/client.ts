@@ -107,13 +107,16 @@ export class Client {
     this.#encoder = new ArgumentEncoder(options);
     this.#encoder.checkOptions('Client', options);
     this.#locks = new ClientLocks(this.#sendRepeatable, this.#encoder);
-    this.#connections = new Connections({ token, ca, connections });
-    this.#ring = new RingMap(nodes, (address) =>
-      this.#connections.send({
-        ...RING_MAP_REQUEST,
-        address,
-        deadline: performance.now() + FAILOVER_AFTER_MS,
-      }),
+    this.#connections = new Connections({ nodes, token, ca, connections });
+    this.#ring = new RingMap(
+      nodes,
+      (address) =>
+        this.#connections.send({
+          ...RING_MAP_REQUEST,
+          address,
+          deadline: performance.now() + FAILOVER_AFTER_MS,
+        }),
+      (clusterId) => this.#connections.guard?.setClusterId(clusterId),
     );
     this.#sender = new RetryingSender(this.#connections, this.#ring, this.#timeoutMs);
     if (options.cache !== undefined) this.#cache = this.#openCache(options.cache);

@@ -2,6 +2,7 @@ import { setMaxListeners } from 'node:events';
 import type { Readable } from 'node:stream';
 import { Agent, buildConnector, type Dispatcher } from 'undici';
 import type { Answer } from './answer.ts';
+import { ClusterGuard } from './cluster-guard.ts';
 import type { ClientOptions } from './options.ts';
 
 /** One attempt at a request, addressed to one node. */
@@ -50,6 +51,7 @@ const STREAM_SILENCE_TIMEOUT_MS = 5_000;
  * safe.
  */
 export class Connections {
+  readonly guard: ClusterGuard | undefined;
   readonly #requestAgent: Agent;
   readonly #requestDispatcher: Dispatcher;
   readonly #streamAgent: Agent;
@@ -62,14 +64,18 @@ export class Connections {
   readonly lastServedAt = new Map<string, number>();
 
   constructor(options: {
+    /** If given, `guard` checks the connections to all other addresses. */
+    readonly nodes?: readonly string[];
     readonly token: string | undefined;
     readonly ca: ClientOptions['ca'];
     readonly connections: number;
   }) {
-    const { token, ca, connections } = options;
+    const { nodes, token, ca, connections } = options;
     this.#scheme = ca === undefined ? 'http' : 'https';
     this.#headers = token === undefined ? {} : { authorization: `Bearer ${token}` };
-    const connect = createConnector(ca);
+    const origins = nodes?.map((address) => `${this.#scheme}://${address}`);
+    this.guard = origins && new ClusterGuard(origins, createConnector(ca));
+    const connect = this.guard?.connect ?? createConnector(ca);
     this.#requestAgent = new Agent({ connections, connect });
     this.#requestDispatcher = this.#requestAgent.compose(markSentRequests);
     this.#streamAgent = new Agent({ connect });

@@ -5,6 +5,8 @@ import { waitAtMost } from './retry.ts';
 
 /** The body of `GET /ring/arcs`, which describes the consistent-hashing ring. */
 interface RingLayout {
+  /** Nodes up to 0.7.0 do not send it. */
+  readonly cluster_id?: string;
   /** The seed with which keys are hashed to ring positions. */
   readonly hash_seed: number;
   /** The `host:port` of each owner; null if the responding node does not know it. */
@@ -31,6 +33,7 @@ const FAILURE_DETECTION_MS = 5_000;
 export class RingMap {
   readonly #configuredAddresses: readonly string[];
   readonly #fetchArcs: (address: string) => Promise<AttemptResult>;
+  readonly #onClusterId: (clusterId: string | undefined) => void;
   /** The nodes to try last, each with the `performance.now()` time at which it was marked. */
   readonly #unresponsiveSince = new Map<string, number>();
   #layout: RingLayout | undefined;
@@ -41,7 +44,9 @@ export class RingMap {
   constructor(
     configuredAddresses: readonly string[],
     fetchArcs: (address: string) => Promise<AttemptResult>,
+    onClusterId: (clusterId: string | undefined) => void,
   ) {
+    this.#onClusterId = onClusterId;
     this.#configuredAddresses = configuredAddresses;
     this.#fetchArcs = fetchArcs;
   }
@@ -115,7 +120,15 @@ export class RingMap {
         allAddresses[(this.#fetchCount + offset) % allAddresses.length] ?? '',
       );
       if (result.kind !== 'answered' || result.answer.status !== 200) continue;
-      this.#layout = result.answer.body as RingLayout;
+      const layout = result.answer.body as RingLayout;
+      // Without an ID, `ClusterGuard` cannot tell whether a discovered address leads to this cluster.
+      const isUsable = (address: string | null): boolean =>
+        layout.cluster_id !== undefined || this.#configuredAddresses.includes(address ?? '');
+      this.#layout = {
+        ...layout,
+        addresses: layout.addresses.map((address) => (isUsable(address) ? address : null)),
+      };
+      this.#onClusterId(layout.cluster_id);
       this.#updateUnresponsive(this.#layout);
       this.#freshUntil = performance.now() + LAYOUT_TTL_MS;
       return;

@@ -9,14 +9,21 @@ const [FIRST, SECOND] = ['n1:5001', 'n2:5002'];
 test.serial('an unresponsive node is tried last until the other nodes have detected its state', async (t) => {
   let away: readonly number[] = [];
   const fetchMap = async (address: string): Promise<AttemptResult> => {
-    const body = { hash_seed: 1, addresses: [FIRST, SECOND], away, tokens: [0], owners: [0] };
+    const body = {
+      cluster_id: 'c',
+      hash_seed: 1,
+      addresses: [FIRST, SECOND],
+      away,
+      tokens: [0],
+      owners: [0],
+    };
     const named = { etag: undefined, version: undefined, expires: undefined };
     return { kind: 'answered', answer: { status: 200, body, address, ...named } };
   };
   let now = 0;
   const clock = mock.method(performance, 'now', () => now);
   try {
-    const ring = new RingMap([FIRST], fetchMap);
+    const ring = new RingMap([FIRST], fetchMap, () => {});
     /** Asks twice, since an outdated map is used while a new one is fetched. */
     const getOrder = async () => {
       await ring.addressesFor('k', 1_000);

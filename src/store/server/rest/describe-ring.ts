@@ -93,6 +93,7 @@ export function describeArcs(node: LiveNode) {
   const ids = [...new Set(owners)].sort((a, b) => a - b).map(nodeId);
   return {
     epoch: node.runtime?.epoch?.number ?? null,
+    cluster_id: node.folder.facts.clusterId,
     hash_seed: KEY_HIGH_SEED,
     addresses: ids.map((id) => node.addressOf(id)),
     away: ids.flatMap((id, index) => (node.memberHealth.byNode.get(id) === 'alive' ? [] : [index])),

@@ -1,0 +1,84 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import test, { type ExecutionContext } from 'ava';
+import { Client } from '../../../src/store/client/client.ts';
+import { Connections } from '../../../src/store/client/connections.ts';
+import { send } from '../server/clients.ts';
+import { openLoneServer } from '../server/lone-server.ts';
+import { freePorts } from '../server/running.ts';
+
+function connect(t: ExecutionContext, address: string): Client {
+  const client = new Client({ nodes: [address], timeoutMs: 30_000 });
+  t.teardown(() => client.close());
+  return client;
+}
+
+/** Stands for a node that gives one response to every request. */
+async function listen(t: ExecutionContext, body: object): Promise<string> {
+  const server = createServer((_, response) =>
+    response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(body)),
+  ).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  t.teardown(() => void server.close());
+  return `127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
+
+const readLayout = async (address: string): Promise<object> =>
+  JSON.parse((await send('GET', `http://${address}/ring/arcs`)).body);
+
+test.serial('a client avoids an advertised address of another cluster, of any version', async (t) => {
+  for (const advertise of [(await openLoneServer(t)).address, await listen(t, { status: 'alive' })]) {
+    const address = `127.0.0.1:${await freePorts(1)}`;
+    await openLoneServer(t, { listen: address, advertise });
+    t.like(await connect(t, address).put('k', 1), { status: 200, address });
+  }
+});
+
+test.serial('a client uses a discovered address until another cluster takes it', async (t) => {
+  const { address, close } = await openLoneServer(t);
+  await send('GET', `http://${address}/kv/k`);
+  const given = await listen(t, await readLayout(address));
+  const client = connect(t, given);
+  t.like(await client.put('k', 1), { status: 200, address });
+  await close();
+  await openLoneServer(t, { listen: address });
+  await send('GET', `http://${address}/kv/k`);
+  t.like(await client.put('k', 2), { address: given });
+  t.like(await send('GET', `http://${address}/kv/k`), { status: 404 });
+});
+
+test.serial('a client stays with its given address if the node there names no cluster', async (t) => {
+  const layout = { hash_seed: 1, addresses: [await listen(t, {})], away: [], tokens: [0], owners: [0] };
+  const address = await listen(t, layout);
+  t.like(await connect(t, address).put('k', 1), { address });
+});
+
+test.serial('a running client works with a new cluster at its given address', async (t) => {
+  const { address, close } = await openLoneServer(t);
+  const client = connect(t, address);
+  await client.put('k', 1);
+  await close();
+  await openLoneServer(t, { listen: address });
+  t.like(await client.get('k'), { status: 404 });
+  t.like(await client.put('k', 2), { status: 200 });
+});
+
+test.serial('a new cluster ID ends the connections to the previous cluster', async (t) => {
+  const address = await listen(t, { cluster_id: 'old' });
+  const connections = new Connections({ nodes: [], token: undefined, ca: undefined, connections: 1 });
+  t.teardown(() => connections.close());
+  const attempt = {
+    method: 'GET',
+    address,
+    path: '/',
+    headers: {},
+    body: undefined,
+    deadline: performance.now() + 60_000,
+  };
+  connections.guard?.setClusterId('old');
+  t.like(await connections.send(attempt), { kind: 'answered' });
+  connections.guard?.setClusterId('new');
+  t.like(await connections.send(attempt), { kind: 'not-sent' });
+  t.like(await connections.open(address, '/watch'), { kind: 'unanswered' });
+});
