@@ -36,6 +36,8 @@ VOLUME /data
 EXPOSE 5001
 # A variable, since the health check reads it too.
 ENV ORRERY_LISTEN=0.0.0.0:5001
+# Arguments of a container replace CMD, so the folder is not named there. Flags, ORRERY_DATA and a config file override it.
+ENV ORRERY_DEFAULT_DATA=/data
 HEALTHCHECK --interval=10s --timeout=5s --start-period=60s CMD ["orrery", "health"]
 ENTRYPOINT ["orrery"]
-CMD ["serve", "--data", "/data"]
+CMD ["serve"]

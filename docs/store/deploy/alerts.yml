@@ -16,6 +16,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot serve requests"
           description: GET /ready of this node says why, and what to do.
+      - alert: OrreryNodeWarns
+        expr: orrery_warning == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has a warning of the kind {{ $labels.kind }}"
+          description: The field `warning` of GET /ready of this node says what to do.
       - alert: OrreryMajorityAway
         expr: orrery_ring_owners_away >= orrery_ring_owners / 2 and orrery_ring_owners > 1
         for: 1m
@@ -59,7 +66,10 @@ groups:
           summary: "a change of the ring does not end"
           description: The command `orrery ring` shows which node has not handed over its keys. Start that node, or remove it.
       - alert: OrreryTwoClusters
-        expr: max by (job) (orrery_ring_owners) != min by (job) (orrery_ring_owners)
+        # Two clusters of equal size have more ready nodes than either has owners.
+        expr: |
+          max by (job) (orrery_ring_owners) != min by (job) (orrery_ring_owners)
+            or sum by (job) (orrery_ready unless orrery_ring_change_pending == 1) > max by (job) (orrery_ring_owners)
         for: 15m
         labels: { severity: critical }
         annotations:

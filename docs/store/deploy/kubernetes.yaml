@@ -83,6 +83,9 @@ spec:
               value: "3"
             - name: ORRERY_EXPECT_NODES
               value: "3"
+            # Set it to "true" once all pods are ready.
+            - name: ORRERY_JOIN_ONLY
+              value: "false"
             - name: ORRERY_TOKEN
               valueFrom: { secretKeyRef: { name: orrery, key: token } }
             - name: ORRERY_READ_TOKEN

@@ -13,6 +13,8 @@ import { ServeError } from '../../store/server/serve-error.ts';
 import { readEnvironmentVariable } from '../environment.ts';
 
 const ENVIRONMENT_PREFIX = 'ORRERY_';
+/** Unlike `ORRERY_DATA`, it yields to a config file. */
+export const DEFAULT_DATA_VARIABLE = 'ORRERY_DEFAULT_DATA';
 /**
  * Matches the variables that Kubernetes injects for a service named orrery, which are not settings:
  * `ORRERY_SERVICE_HOST=…`, `ORRERY_PORT=tcp://…` and `ORRERY_PORT_5000_TCP_ADDR=…`.
@@ -78,6 +80,12 @@ export function readNodeSettings(flags: Flags, environment: NodeJS.ProcessEnv): 
   }
 }
 
+/** Reads the settings of `serve`, whose data folder has a default in the container image. */
+export function readServeSettings(flags: Flags, environment: NodeJS.ProcessEnv): Configuration {
+  const settings = readNodeSettings(flags, environment);
+  return { ...settings, data: settings.data ?? readEnvironmentVariable(DEFAULT_DATA_VARIABLE, environment) };
+}
+
 /** Lists the configuration sources in order of precedence: flags, environment, config file. */
 function listSources(
   { config, ...flags }: Flags,
@@ -116,7 +124,7 @@ function readEnvironment(environment: NodeJS.ProcessEnv): ConfigurationSource {
   for (const variable of Object.keys(environment)) {
     const value = readEnvironmentVariable(variable, environment);
     if (value === undefined || !variable.startsWith(ENVIRONMENT_PREFIX)) continue;
-    if (KUBERNETES_VARIABLE.test(`${variable}=${value}`)) continue;
+    if (variable === DEFAULT_DATA_VARIABLE || KUBERNETES_VARIABLE.test(`${variable}=${value}`)) continue;
     const name = settingsByVariable.get(variable);
     const suggestion =
       name === undefined

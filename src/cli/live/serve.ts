@@ -10,7 +10,7 @@ import { ServeError } from '../../store/server/serve-error.ts';
 import { openServer, type RunningServer } from '../../store/server/server.ts';
 import { StorageError } from '../../store/server/storage/storage-error.ts';
 import { err } from '../output.ts';
-import { type Flags, readNodeSettings } from './configure.ts';
+import { type Flags, readServeSettings } from './configure.ts';
 import { limitHeapGrowth } from './limit-heap-growth.ts';
 
 /** How long a failed node keeps answering health probes with the reason, before it exits. */
@@ -31,7 +31,7 @@ const SIGTERM_STATUS = 128 + constants.signals.SIGTERM;
  * @throws UserError, or the unexpected error that crashed the node
  */
 export async function serve(flags: Flags): Promise<ExitStatus> {
-  const configuration = readNodeSettings(flags, process.env);
+  const configuration = readServeSettings(flags, process.env);
   let server: RunningServer | undefined;
   const stopped = waitForStop(() => {
     log.info({ because: 'SIGHUP' }, 'reading the token and TLS files again');

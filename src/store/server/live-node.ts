@@ -305,6 +305,8 @@ export class LiveNode {
 
   #append(index: number, entry: LogEntry): void {
     this.#groupCommit.append(index, entry);
+    const records = entry.kind === 'epoch' && entry.anew ? this.#replayed.records.size : 0;
+    if (records > 0) this.#options.log.warn({ records }, 'the node was removed, and discards its records');
     if (entry.kind !== 'put' || !isReserved(entry.record.key)) return;
     this.onCellStored(entry.record);
     // Only now, so that an upgrade can be rolled back until it is complete, and always without transactions.

@@ -2,6 +2,7 @@ import { Counter, collectDefaultMetrics, Gauge, Registry } from 'prom-client';
 import type { AtomicService } from './atomic/atomic-service.ts';
 import type { LiveNode } from './live-node.ts';
 import type { MemoryLimit } from './memory-limit.ts';
+import type { Warnings } from './readiness.ts';
 import { RequestCounts, type RequestTotals } from './request-counts.ts';
 import type { TlsFiles } from './tls.ts';
 
@@ -14,10 +15,12 @@ export class Metrics {
     node: LiveNode,
     memory: Pick<MemoryLimit, 'limitBytes'>,
     atomics: AtomicService,
+    getWarnings: () => Warnings,
     tls?: Pick<TlsFiles, 'expiresAt'>,
   ) {
     this.#addClusterGauges(node);
     this.#addLoadGauges(node, memory);
+    this.#addWarningGauge(getWarnings);
     if (tls !== undefined)
       this.#addGauge(
         'orrery_certificate_end_seconds',
@@ -93,6 +96,19 @@ export class Metrics {
       'Hints: records kept for unresponsive replicas.',
       () => getSize()?.hintCount ?? 0,
     );
+  }
+
+  #addWarningGauge(getWarnings: () => Warnings): void {
+    new Gauge({
+      name: 'orrery_warning',
+      help: '1 while /ready has a warning of this kind.',
+      labelNames: ['kind'],
+      registers: [this.#registry],
+      collect() {
+        for (const [kind, text] of Object.entries(getWarnings()))
+          this.set({ kind }, text === undefined ? 0 : 1);
+      },
+    });
   }
 
   #addCacheCounters(node: LiveNode): void {

@@ -6,6 +6,9 @@ import type { Runtime } from './runtime/runtime.ts';
 /** A node that loses its majority still counts as ready for this long, in case the peers reconnect. */
 const RECONNECT_GRACE_MS = 3_000;
 
+/** The problems that do not stop a node from serving, by kind. A kind that does not apply is undefined. */
+export type Warnings = Readonly<Record<string, string | undefined>>;
+
 /** The inputs to the readiness check. */
 export interface ReadinessState {
   readonly node: NodeId;

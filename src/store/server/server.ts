@@ -4,6 +4,7 @@ import { networkInterfaces } from 'node:os';
 import { Server as GrpcServer, ServerCredentials, type ServerDuplexStream } from '@grpc/grpc-js';
 import type { NodeId } from '../../base/model/ids.ts';
 import { withoutAbandonedCluster } from '../node/cluster/cluster-facts.ts';
+import { findStuckWarning } from './absent-owners.ts';
 import { getAdvertisedAddress, isLoopback, splitAddress } from './address.ts';
 import { AdvertisedAddressCheck } from './advertised-address.ts';
 import { AtomicService } from './atomic/atomic-service.ts';
@@ -24,6 +25,7 @@ import { getMemoryLimit, MemoryLimit } from './memory-limit.ts';
 import { Metrics } from './metrics.ts';
 import { importOptional } from './optional-package.ts';
 import { type ConnectionHandlers, Port } from './port.ts';
+import type { Warnings } from './readiness.ts';
 import { replayLog } from './replay-log.ts';
 import { AccessControl } from './rest/access-control.ts';
 import { createFastPath } from './rest/fast-path.ts';
@@ -40,6 +42,8 @@ import type { Tracing } from './tracing/tracing.ts';
 
 /** Allowance for the fields of a gRPC request other than its value. */
 const GRPC_ENVELOPE_BYTES = 8_192;
+const NO_FOLDER_WARNING =
+  'it loses its keys when it stops: give it a folder with --data, or confirm this with --storage memory';
 
 /** A handle to a running node, returned by `openServer`. */
 export interface RunningServer {
@@ -243,6 +247,19 @@ function createNodeContext(
     services.log,
   );
   if (configuration.advertise !== undefined) addressCheck.start();
+  const lacksFolder = configuration.data === undefined && configuration.storage !== 'memory';
+  if (lacksFolder) services.log.warn({ why: NO_FOLDER_WARNING }, 'the node has no data folder');
+  const getWarnings = (): Warnings => ({
+    clock: clockMonitor.warning,
+    'log-growth': node.warning,
+    'other-cluster': node.joiner.warning,
+    'cannot-vote': node.ringMembership.warning,
+    address: addressCheck.warning,
+    'memory-limit': memoryLimit.warning,
+    certificate: tls?.warning,
+    'missing-owners': findStuckWarning(node),
+    'no-data-folder': lacksFolder ? NO_FOLDER_WARNING : undefined,
+  });
   return {
     node,
     configuration,
@@ -252,17 +269,9 @@ function createNodeContext(
     kv: new KvRoutes({ requestQueue, getNodeId: () => node.id, maxValueBytes: configuration.maxValueBytes }),
     atomics,
     clockMonitor,
-    metrics: new Metrics(node, memoryLimit, atomics, tls),
+    metrics: new Metrics(node, memoryLimit, atomics, getWarnings, tls),
     ringChanges: new RingChanges(node, httpClient, services.log),
-    warningSources: [
-      clockMonitor,
-      node,
-      node.joiner,
-      node.ringMembership,
-      addressCheck,
-      memoryLimit,
-      ...(tls === undefined ? [] : [tls]),
-    ],
+    getWarnings,
   };
 }
 

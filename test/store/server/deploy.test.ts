@@ -3,7 +3,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { parseAllDocuments } from 'yaml';
-import { formatVariableName } from '../../../src/cli/live/configure.ts';
+import {
+  DEFAULT_DATA_VARIABLE,
+  formatVariableName,
+  readServeSettings,
+} from '../../../src/cli/live/configure.ts';
 import { NODE_SETTINGS } from '../../../src/store/server/node-settings.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 import { needs } from '../../needs.ts';
@@ -62,7 +66,7 @@ test('the systemd example expects all the nodes that it lists', (t) => {
 });
 
 test('all settings in the examples of deployments exist', (t) => {
-  const known = new Set(Object.keys(NODE_SETTINGS).map(formatVariableName));
+  const known = new Set(Object.keys(NODE_SETTINGS).map(formatVariableName)).add(DEFAULT_DATA_VARIABLE);
   const files = [
     'docs/store/deploy/kubernetes.yaml',
     'docs/store/deploy/orrery.service',
@@ -75,6 +79,18 @@ test('all settings in the examples of deployments exist', (t) => {
     named.filter((name) => !known.has(name)),
     [],
   );
+});
+
+test("the image's data folder outlasts other arguments, and yields to a flag, a variable and a file", (t) => {
+  const image = Object.fromEntries(
+    [...read('docker/Dockerfile').matchAll(/^ENV (\w+)=(.*)$/gm)].map((match) => match.slice(1)),
+  );
+  const config = join(temporaryFolder(t), 'node.yaml');
+  writeFileSync(config, 'data: /file');
+  t.is(readServeSettings({ joinOnly: true }, image).data, '/data');
+  t.is(readServeSettings({ config }, image).data, '/file');
+  t.is(readServeSettings({}, { ...image, ORRERY_DATA: '/variable' }).data, '/variable');
+  t.is(readServeSettings({ data: '/flag' }, image).data, '/flag');
 });
 
 needs('systemd-analyze').test('systemd accepts the unit', (t) => {

@@ -45,6 +45,7 @@ withPrometheus('the alerts fire for what they describe, and not for a healthy cl
   const series = (values: Readonly<Record<string, string>>) =>
     Object.entries(values).map(([name, value]) => ({ series: name, values: `${value}x120` }));
   const healthy = {
+    'orrery_warning{job="orrery",instance="n1",kind="clock"}': '0+0',
     'up{job="orrery",instance="n1"}': '1+0',
     'orrery_ready{job="orrery",instance="n1"}': '1+0',
     'orrery_ring_owners{job="orrery",instance="n1"}': '5+0',
@@ -61,6 +62,7 @@ withPrometheus('the alerts fire for what they describe, and not for a healthy cl
     'orrery_hints{job="orrery",instance="n1"}': '0+0',
   };
   const ill = {
+    'orrery_warning{job="orrery",instance="n1",kind="clock"}': '1+0',
     'up{job="orrery",instance="n1"}': '0+0',
     'orrery_ready{job="orrery",instance="n1"}': '0+0',
     'orrery_ring_owners{job="orrery",instance="n2"}': '1+0',
@@ -88,7 +90,19 @@ withPrometheus('the alerts fire for what they describe, and not for a healthy cl
       },
     ],
   });
-  const tests = [expecting(healthy, 0), expecting({ ...healthy, ...ill }, names.length)];
+  const twoNodes = (owners: number): Record<string, string> =>
+    Object.fromEntries(
+      ['n1', 'n2'].flatMap((name) => [
+        [`orrery_ready{job="orrery",instance="${name}"}`, '1+0'],
+        [`orrery_ring_owners{job="orrery",instance="${name}"}`, `${owners}+0`],
+      ]),
+    );
+  const tests = [
+    expecting(twoNodes(2), 0),
+    expecting(twoNodes(1), 1),
+    expecting(healthy, 0),
+    expecting({ ...healthy, ...ill }, names.length),
+  ];
   writeFileSync(file, JSON.stringify({ rule_files: [alerts], evaluation_interval: '1m', tests }));
   const { status, stdout, stderr } = spawnSync('promtool', ['test', 'rules', file], { encoding: 'utf8' });
   t.is(status, 0, stdout + stderr);

@@ -31,6 +31,8 @@ export const CHANNEL_OPTIONS = {
   'grpc.use_local_subchannel_pool': 1,
   // `Dialer` does its own retrying.
   'grpc.enable_retries': 0,
+  // grpc-js falls back to https_proxy and http_proxy, which are meant for the internet and not for peers.
+  'grpc.enable_http_proxy': process.env['grpc_proxy'] ? 1 : 0,
 };
 
 export interface DialerOptions {

@@ -221,6 +221,9 @@ const NO_CONNECTION = /^No connection established\. Last error: (?:Error: )?(.*?
 function formatCloseReason(error: Error): string {
   const details = 'details' in error && typeof error.details === 'string' ? error.details : '';
   const reason = NO_CONNECTION.exec(details)?.[1] ?? (details === '' ? error.message : details);
+  // grpc-js gives no cause if its proxy fails (http_proxy.ts).
+  if (reason === 'undefined')
+    return 'the proxy in grpc_proxy does not connect to it: check the proxy, or unset that variable';
   // OpenSSL's error when a server answers the handshake in plain text.
   if (/wrong version number/.test(reason))
     return 'it does not use TLS: give all nodes --tls-cert, --tls-key and --tls-ca, or none';

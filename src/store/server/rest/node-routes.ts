@@ -3,8 +3,8 @@ import type { Configuration } from '../configuration.ts';
 import type { HttpClient } from '../http-client.ts';
 import { LIMITS } from '../limits.ts';
 import type { LiveNode } from '../live-node.ts';
-import type { MemoryLimit } from '../memory-limit.ts';
 import type { Metrics } from '../metrics.ts';
+import type { Warnings } from '../readiness.ts';
 import { describeArcs } from './describe-ring.ts';
 import { KEY_ROUTES, type KeyContext } from './key-routes.ts';
 import {
@@ -37,7 +37,7 @@ export interface NodeContext extends KeyContext, AtomicContext {
   readonly metrics: Metrics;
   readonly httpClient: HttpClient;
   /** Components whose warnings `GET /ready` reports. These need attention but do not stop the node. */
-  readonly warningSources: readonly Pick<MemoryLimit, 'warning'>[];
+  readonly getWarnings: () => Warnings;
   readonly ringChanges: RingChanges;
 }
 
@@ -67,7 +67,7 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
       503: jsonResponse('Not ready; `detail` gives the reason'),
     },
     isPublic: true,
-    handle: ({ node, warningSources }) => handleReady(node, warningSources),
+    handle: ({ node, getWarnings }) => handleReady(node, getWarnings()),
   },
   'GET /status': {
     summary: 'State of this node, and the members that it sees',

@@ -2,11 +2,10 @@
 
 import { isReserved } from '../../../base/model/reserved-keys.ts';
 import { formatVersion } from '../../../base/model/version.ts';
-import { findStuckWarning } from '../absent-owners.ts';
 import type { Configuration } from '../configuration.ts';
 import type { HttpClient } from '../http-client.ts';
 import type { LiveNode } from '../live-node.ts';
-import type { MemoryLimit } from '../memory-limit.ts';
+import type { Warnings } from '../readiness.ts';
 import { describeRing } from './describe-ring.ts';
 import { parseKeyInPath, type QueryParameters } from './parameters.ts';
 import { Problem } from './problem.ts';
@@ -26,22 +25,18 @@ export async function handleRing(node: LiveNode, httpClient: HttpClient): Promis
 }
 
 /** Handles `GET /health`, the liveness check. */
-export function handleHealth({ id, failure }: LiveNode): HttpReply {
+export function handleHealth({ id, failure, folder }: LiveNode): HttpReply {
   return failure === undefined
-    ? jsonReply({ status: 'alive', node_id: id })
+    ? jsonReply({ status: 'alive', node_id: id, cluster_id: folder.facts.clusterId })
     : jsonReply({ status: 'failed', node_id: id, detail: failure }, 503);
 }
 
 /** Handles `GET /ready`, the readiness check. The reply also has any warnings. */
-export function handleReady(
-  node: LiveNode,
-  warningSources: readonly Pick<MemoryLimit, 'warning'>[],
-): HttpReply {
+export function handleReady(node: LiveNode, warnings: Warnings): HttpReply {
   const { unreadyReason } = node;
   const warning =
-    warningSources
-      .flatMap((source) => source.warning ?? [])
-      .concat(findStuckWarning(node) ?? [])
+    Object.values(warnings)
+      .flatMap((text) => text ?? [])
       .join('; ') || undefined;
   return unreadyReason === undefined
     ? jsonReply({ status: 'ready', node_id: node.id, warning })
