@@ -11,7 +11,6 @@ import { HOUR_MS, waitForClockWarnings, writeExpiringState } from './expiring-st
 import { until } from './running.ts';
 import { openShippedCluster, type ShippedCluster, THREE } from './shipped-cluster.ts';
 
-const released = buildReleased('0.6.0');
 const QUERIES = ['level=quorum', 'level=linearizable', 'level=cas', `ttl_ms=${HOUR_MS}`];
 
 /** Writes at each node. Each key is written once, so that no later write hides a loss, and every fifth is deleted. */
@@ -45,47 +44,51 @@ function startLoad(t: ExecutionContext, { address }: ShippedCluster) {
   return { expected, committed, stop, waitForWrites };
 }
 
-for (const storage of STORAGES)
-  test.serial(
-    `${storage}: an upgrade from 0.6.0 under load, its rollback and a second upgrade lose nothing`,
-    async (t) => {
-      const cluster = await openShippedCluster(t, ['--storage', storage]);
-      await cluster.startAll(released);
-      const { members } = await cluster.getJson(0, '/ring');
-      const state = await writeExpiringState(t, cluster, 'old');
-      const load = startLoad(t, cluster);
-      const checkWrites = async () => {
-        const [expected, committed] = [[...load.expected], [...load.committed]];
-        for (const index of THREE) {
-          const found = await cluster.listValues(index);
-          t.deepEqual(
-            expected.filter(([key, value]) => found.get(key) !== value),
-            [],
-          );
+for (const version of ['0.6.0', '0.7.0'] as const)
+  for (const storage of STORAGES)
+    test.serial(
+      `${storage}: an upgrade from ${version} under load, its rollback and a second upgrade lose nothing`,
+      async (t) => {
+        const released = buildReleased(version);
+        const cluster = await openShippedCluster(t, ['--storage', storage]);
+        await cluster.startAll(released);
+        const { members } = await cluster.getJson(0, '/ring');
+        const state = await writeExpiringState(t, cluster, 'old');
+        const load = startLoad(t, cluster);
+        const checkWrites = async () => {
+          const [expected, committed] = [[...load.expected], [...load.committed]];
+          for (const index of THREE) {
+            const found = await cluster.listValues(index);
+            t.deepEqual(
+              expected.filter(([key, value]) => found.get(key) !== value),
+              [],
+            );
+          }
+          for (const key of committed)
+            t.like(await cluster.call(0, 'GET', `/txn/kv/${key}`), { status: 200 });
+          await state.checkAll();
+        };
+        await load.waitForWrites();
+        for (const program of [application, released, application]) {
+          for (const index of THREE) {
+            await cluster.restart(index, program);
+            await load.waitForWrites();
+          }
+          await checkWrites();
         }
-        for (const key of committed) t.like(await cluster.call(0, 'GET', `/txn/kv/${key}`), { status: 200 });
-        await state.checkAll();
-      };
-      await load.waitForWrites();
-      for (const program of [application, released, application]) {
-        for (const index of THREE) {
-          await cluster.restart(index, program);
-          await load.waitForWrites();
-        }
+        await load.stop();
+        await cluster.stopAll();
+        await cluster.startAll();
         await checkWrites();
-      }
-      await load.stop();
-      await cluster.stopAll();
-      await cluster.startAll();
-      await checkWrites();
-      t.like(await cluster.getJson(0, '/ring'), { members });
-      t.log(`${load.expected.size} acknowledged writes, ${load.committed.length} transactions`);
-    },
-  );
+        t.like(await cluster.getJson(0, '/ring'), { members });
+        t.log(`${load.expected.size} acknowledged writes, ${load.committed.length} transactions`);
+      },
+    );
 
 test.serial(
   "after corrected clocks, an upgrade from 0.6.0 and the manual's rollback keep all values",
   async (t) => {
+    const released = buildReleased('0.6.0');
     const cluster = await openShippedCluster(t);
     const { address, data, run } = cluster;
     cluster.setClocks(-2 * HOUR_MS);
