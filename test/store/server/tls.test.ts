@@ -37,7 +37,7 @@ test.serial(
   async (t) => {
     const validUntil = new Date(Math.floor(Date.now() / 1_000) * 1_000 + DAY_MS);
     const files = createTlsFiles(t, { validUntil });
-    const { address } = await openLoneServer(t, files);
+    const { address } = await openLoneServer(t, { ...files, storage: 'memory' });
     const client = openClient(t, address, files);
     const readEnd = async () =>
       Number(

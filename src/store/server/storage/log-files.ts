@@ -114,8 +114,9 @@ export class LogFileEngine implements Engine {
     this.#file ??= await this.#openFile(firstIndex);
     const batch = encodeBatch({ firstIndex, entries }, this.#format);
     const fits = this.#position + batch.length <= this.#allocatedBytes;
-    // `Buffer.concat` pads the result with zeros.
-    const bytes = fits ? batch : Buffer.concat([batch], batch.length + PREALLOCATED_BYTES);
+    // `Buffer.concat` pads the result with zeros. An empty batch only creates the file, and must not fill a small disk.
+    const bytes =
+      fits || entries.length === 0 ? batch : Buffer.concat([batch], batch.length + PREALLOCATED_BYTES);
     const { bytesWritten } = await writeAt(this.#file.fd, bytes, 0, bytes.length, this.#position);
     // A full disk can cause a short write. That is fine as long as only padding is missing.
     if (bytesWritten < batch.length) throw Object.assign(new Error('no space left'), { code: 'ENOSPC' });
