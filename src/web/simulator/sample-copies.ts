@@ -1,7 +1,7 @@
 import { openSimulation } from '../../runner/run/simulation.ts';
 import { createRecorder } from '../../runner/run/trace.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { StoreHosting } from '../../store/simulated/store-hosting.ts';
+import { ObservedHosting } from '../../store/facts/observed-hosting.ts';
 
 export interface CopySample {
   readonly tick: number;
@@ -19,7 +19,7 @@ export function sampleCopies(scenario: Scenario): readonly CopySample[] {
   const simulation = openSimulation(scenario, createRecorder());
   const { world } = simulation;
   const samples: CopySample[] = [];
-  while (world.hosting instanceof StoreHosting && !simulation.isOver) {
+  while (world.hosting instanceof ObservedHosting && !simulation.isOver) {
     const tick = world.now;
     simulation.playTick();
     if (tick % intervalTicks === 0 || simulation.isOver)
