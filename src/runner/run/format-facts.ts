@@ -23,7 +23,7 @@ export function formatFactWarnings(facts: RunFacts): readonly string[] {
   const { lostKeys, keys, groups, falseRemovals } = facts.figures;
   const split =
     facts.settings.knockEveryRounds === 0 && falseRemovals > 0
-      ? `the group has SPLIT for good into ${groups} parts; with the setting knockEveryRounds=4, they would meet again`
+      ? `the group has SPLIT for good into ${groups} parts; with the setting knockEveryRounds=4, nodes keep contacting removed members`
       : `the group is SPLIT into ${groups} parts at the end`;
   return [
     lostKeys > 0 && `${lostKeys} of ${formatCount(keys, 'key')} ${lostKeys === 1 ? 'is' : 'are'} LOST`,
@@ -87,5 +87,6 @@ function formatRepair({ figures }: RunFacts): string {
   if (unrepairedKeys > 0)
     return `${detection}, and copies of ${formatCount(unrepairedKeys, 'key')} were NOT restored`;
   if (repairTicks === null || unnoticedCrashes > 0) return detection;
-  return `${detection}, and copies were restored ${repairTicks === 0 ? 'by then' : `${formatCount(repairTicks, 'tick')} later`}`;
+  const repair = figures.underReplicatedKeys > 0 ? 'the last copies were made' : 'copies were restored';
+  return `${detection}, and ${repair} ${repairTicks === 0 ? 'by then' : `${formatCount(repairTicks, 'tick')} later`}`;
 }

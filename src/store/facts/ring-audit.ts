@@ -69,7 +69,7 @@ export function findMisplacedKey(
   if (mayLackCopies) return undefined;
   if (currentCopies.length === 0)
     return isLost(fate) && outages.length === 0
-      ? report('a key is lost without a crash', 'no node holds its last acknowledged write')
+      ? report('a write is lost without a crash', 'no node holds its last acknowledged write')
       : undefined;
   const lacking = replicas.find((node) => !currentCopies.some(({ holder }) => holder.id === node));
   if (lacking === undefined) return undefined;

@@ -14,6 +14,7 @@ type OperationNote = Extract<Note, { readonly kind: 'operation-judged' | 'operat
 interface Acknowledgement {
   readonly replica: SurveyedNode;
   readonly tick: number;
+  readonly request: RequestId;
   readonly operation: Operation;
   readonly version: Version;
   /** The value that the client has sent, whatever the node has logged. */
@@ -73,7 +74,7 @@ export class WriteAudit {
               why: `node ${holder.id} holds ${formatRecord(record)} for ${key}, but that version is ${formatRecord(acknowledgement)}`,
             });
       }
-    return [...violations, ...this.#listWrongReplies()];
+    return [...violations, ...this.#listWrongReplies(), ...this.#listDeniedWrites()];
   }
 
   #addReplicaResult(
@@ -84,7 +85,7 @@ export class WriteAudit {
     const operation = this.#operations.get(request);
     if (!success || verb === 'read' || version === undefined || operation === undefined) return;
     const value = 'value' in operation ? operation.value : null;
-    const acknowledgement = { replica, tick, operation, version, value };
+    const acknowledgement = { replica, tick, request, operation, version, value };
     const why = this.#acknowledgesDurable ? this.#explainIfMissing(acknowledgement, 'held') : undefined;
     if (why === undefined) addToList(this.#acknowledgements, operation.key, acknowledgement);
     else this.#violations.push({ kind: 'a replica has not stored what it acknowledged', why });
@@ -103,6 +104,17 @@ export class WriteAudit {
     if (order > 0 || (order === 0 && hasValue) || this.#evictedKeys.has(operation.key)) return undefined;
     const held = hasValue ? 'an older version' : `${formatRecord(record)} instead of ${formatRecord(write)}`;
     return `node ${replica.id} acknowledged the ${operation.kind} of ${operation.key} at tick ${tick}, but ${verb} ${held}`;
+  }
+
+  /** A write that a replica has stored may still be read, so its client must be told `ok` or `unknown`. */
+  #listDeniedWrites(): readonly StateViolation[] {
+    return [...this.#acknowledgements.values()]
+      .flat()
+      .filter(({ request }) => this.#replies.get(request)?.kind === 'failed')
+      .map(({ replica, tick, operation }) => ({
+        kind: 'a stored write is answered as failed',
+        why: `node ${replica.id} stored the ${operation.kind} of ${operation.key} at tick ${tick}, but the client was told that it had no effect`,
+      }));
   }
 
   /** Points count the coordinator's line in the log, which says nothing of what the client got. */

@@ -14,10 +14,15 @@ import {
   replied,
   requested,
 } from '../../store/checks/operation-events.ts';
-import { surveyed, surveyedCopies } from '../../store/checks/survey-events.ts';
+import { copy, surveyed, surveyedCopies } from '../../store/checks/survey-events.ts';
 import { createScenario, expectToHold } from './drills.ts';
 
-const KEPT_WRITE = [...acknowledgedWrite(0, 'put a', '5@n1'), ...surveyedCopies('a 5@n1')];
+/** The ring gives the key its replicas in this order. */
+const KEPT_COPY = copy('a 5@n1', [3, 2, 1]);
+const KEPT_WRITE = [
+  ...acknowledgedWrite(0, 'put a', '5@n1'),
+  ...[1, 2, 3].map((node) => surveyed(node, [KEPT_COPY])),
+];
 const LOST_WRITE = [...acknowledgedWrite(0, 'put a', '5@n1'), surveyed(1, [])];
 const ALWAYS = ['one-outcome', 'unique-versions', 'no-fabricated-value', 'quorum-arithmetic'];
 

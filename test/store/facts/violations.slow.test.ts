@@ -134,7 +134,7 @@ test('replicas that discard their records fail', (t) => {
     () => run('update'),
   );
   t.true(kinds.includes('a replica has lost a write that it stored'));
-  t.true(kinds.includes('a key is lost without a crash'));
+  t.true(kinds.includes('a write is lost without a crash'));
 });
 
 test('a client that gets another value than the log shows fails the run', (t) => {
@@ -149,6 +149,24 @@ test('a client that gets another value than the log shows fails the run', (t) =>
     () => run('read'),
   );
   t.like(result, { points: { earned: 40 }, kinds: ['a reply differs from the log'] });
+});
+
+test('a write of unknown fate that is answered as failed fails the run', (t) => {
+  const { reply } = StoreEffects.prototype;
+  const result = withBug(
+    StoreEffects.prototype,
+    {
+      reply(request, outcome) {
+        reply.call(
+          this,
+          request,
+          outcome.kind === 'unknown' ? { kind: 'failed', reason: 'unavailable' } : outcome,
+        );
+      },
+    },
+    () => run('update'),
+  );
+  t.like(result, { points: { earned: 40 }, kinds: ['a stored write is answered as failed'] });
 });
 
 test('a copy that is missing for a reason that the settings allow is only a fact', (t) => {

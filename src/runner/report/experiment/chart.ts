@@ -91,7 +91,7 @@ function formatPanel({ title, scale, read }: Panel, axis: Axis, allSeries: reado
   ];
   const grid = marks.map((mark) => {
     const label = mark === 'never' ? mark : formatFigure(mark * scale);
-    return `<path d="M${LEFT} ${toY(mark)}H${RIGHT}" stroke="#ddd"/>${formatText(LEFT - 6, toY(mark) + 4, label, 'end')}`;
+    return `<path d="M${LEFT} ${toY(mark)}H${RIGHT}" stroke="${mark === 'never' ? '#e9a' : '#ddd'}"/>${formatText(LEFT - 6, toY(mark) + 4, label, 'end')}`;
   });
   const labelStep = Math.ceil(axis.values.length / MAX_LABELS);
   const labels = axis.values.flatMap((value, index) =>

@@ -84,7 +84,10 @@ const SETTINGS_BY_CONF_NAME = new Map([
 
 /** Returns the name for `--set` that stands for one such as `TFAIL` or `GOSSIP_FANOUT`. */
 export function findSettingOfConfName(name: string): string | undefined {
-  return SETTINGS_BY_CONF_NAME.get(name) ?? findSimilarName(name, ['loss', ...Object.keys(CLASSIC)], 0);
+  return (
+    SETTINGS_BY_CONF_NAME.get(name.toUpperCase()) ??
+    findSimilarName(name, ['loss', ...Object.keys(CLASSIC)], 0)
+  );
 }
 
 function formatSetAdvice({ name, value }: ConfLine): string {
