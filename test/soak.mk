@@ -21,12 +21,14 @@ soak-findings: $(soaking)
 	@$(call soak-tests,60m,systems/servers/findings)
 soak-rounds: $(soaking)
 	@$(call soak-tests,120m,systems/servers/rounds)
+soak-corpus: $(soaking)
+	@$(call soak-tests,20m,corpus/scenarios)
 soak-raft: $(soaking)
-	@$(call soak-tests,60m,runner/search/explore/raft/raft)
+	@$(call soak-tests,60m,corpus/raft/searches)
 soak-grade: $(soaking)
 	@$(bin)/ava --timeout=30m dist/test/runner/search/grade/known-bugs.soak.js
 soak-raft-findings: $(soaking)
-	@$(bin)/ava --timeout=120m dist/test/runner/search/explore/raft/findings.soak.js
+	@$(bin)/ava --timeout=120m dist/test/corpus/raft/findings.soak.js
 soak-computing: $(soaking)
 	@SOAK=1 AVA="$$AVA --timeout=20m" $(call run-tests,computing slow services mutants)
 soak-commands: $(soaking)

@@ -5,7 +5,7 @@ import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { suggestSample } from '../../src/sim/scenario/workload.ts';
-import { writeRaftScenario } from '../runner/search/explore/raft/raft-store.ts';
+import { writeRaftScenario } from '../corpus/raft/raft-store.ts';
 import { buildReleased } from '../store/server/build-released.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { startCounted } from './counted-command.ts';

@@ -31,6 +31,7 @@ export function startCounted(
       ),
     ended: once(child, 'close'),
     stop: () => {
+      if (child.exitCode !== null || child.signalCode !== null) return;
       const pid = Number(readFileSync(`/proc/${child.pid}/task/${child.pid}/children`, 'utf8'));
       if (pid > 0) process.kill(pid, 'SIGINT');
     },

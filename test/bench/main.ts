@@ -8,8 +8,8 @@ import { benchBroadcast } from './broadcast.ts';
 import { benchCheck } from './check.ts';
 import { benchCheckFiles } from './check-files.ts';
 import { benchClusterCost } from './cluster-cost.ts';
-import { benchClusters } from './clusters.ts';
 import { benchColdStart } from './cold-start.ts';
+import { benchCorpus } from './corpus.ts';
 import { benchDecoding } from './decoding.ts';
 import { benchEtcdCost } from './etcd-cost.ts';
 import { benchFirstFinding } from './first-finding.ts';
@@ -66,7 +66,7 @@ const BENCHMARKS: Readonly<
   packages: benchPackages,
   snapshots: benchSnapshots,
   race: benchRace,
-  clusters: benchClusters,
+  corpus: benchCorpus,
   'raft-findings': benchRaftFindings,
   'hidden-bugs': benchHiddenBugs,
   'first-finding': benchFirstFinding,

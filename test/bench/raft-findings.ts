@@ -12,7 +12,7 @@ import {
   RAFT_FOLDER,
   type RaftBug,
   writeRaftScenario,
-} from '../runner/search/explore/raft/raft-store.ts';
+} from '../corpus/raft/raft-store.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import type { Figure } from './measure.ts';
 

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { writeRaftScenario } from '../runner/search/explore/raft/raft-store.ts';
+import { writeRaftScenario } from '../corpus/raft/raft-store.ts';
 import { buildReleased } from '../store/server/build-released.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { isChosen, measureCommand, measureSweep, PYTHON_STORE, writeStore } from './cluster-cost.ts';

@@ -10,6 +10,7 @@ import { Nemesis } from '../../../../src/runner/search/explore/rounds/nemesis.ts
 import { type Tactics, withRoundsPlan } from '../../../../src/runner/search/explore/rounds/plan.ts';
 import type { Trial } from '../../../../src/runner/search/explore/trial.ts';
 import { runApplication, temporaryFolder } from '../../../cli/application.ts';
+import { writeRaftScenario } from '../../../corpus/raft/raft-store.ts';
 import { needs, TRACER } from '../../../needs.ts';
 import { writeProject } from '../../../systems/services/run-project.ts';
 import {
@@ -18,7 +19,6 @@ import {
   loadCluster,
   runCluster,
 } from '../../../systems/services/small-cluster.ts';
-import { writeRaftScenario } from './raft/raft-store.ts';
 
 const TACTICS: Tactics = {
   aims: [],

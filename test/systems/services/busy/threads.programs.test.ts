@@ -86,7 +86,7 @@ for (const [bug, row] of [
     const text = `services: { db: { port: 8000, command: ./store ${bug} 8000 } }
 workload: { tcp: { put: 'SET {key} {value}', read: 'GET {key}' } }
 swarm: { rounds: 6 }`;
-    const source = readFileSync(join(repositoryRoot, 'test/systems/services/busy/threaded-store.c'), 'utf8');
+    const source = readFileSync(join(repositoryRoot, 'test/corpus/threads/store.c'), 'utf8');
     const file = writeProject(t, text, { 'store.c': source });
     execSync(CC, { cwd: dirname(file) });
     await useTestcase(t, file, ({ build, buildWith }) => {
