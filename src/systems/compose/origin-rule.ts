@@ -34,6 +34,7 @@ const SOURCE_FILE =
 const MAX_SOURCE_FILES = 2000;
 const COMMON_WORDS =
   'localhost http https true false debug info warn error development production test disable require admin';
+const LOGIN_NAME = /(auth|login|user|pw)$/i;
 const SYSTEM_PATH = /^\/(app|data|dev|etc|opt|run|srv|tmp|usr|var)(\/[\w.-]*)*$/;
 /** The value of a variable, or of a line of configuration. */
 const ASSIGNMENT =
@@ -63,8 +64,10 @@ export function createOriginRule(
     hideSecret(name, value) === value ||
     isPath(value) ||
     (SYSTEM_PATH.test(value) && listRandomWords(value).length === 0) ||
-    // A password may consist of ordinary words.
-    (SECRET_NAME.test(name) && value.length >= MIN_PASSWORD_LENGTH && !/^\d+$/.test(value)
+    // A password may consist of ordinary words, or have none.
+    ((SECRET_NAME.test(name) || isJumbled(value)) &&
+    value.length >= MIN_PASSWORD_LENGTH &&
+    !/^\d+$/.test(value)
       ? knownText.includes(value)
       : listWords(value).every((word) => knownWords.has(word)));
   // The README's requests need the examples that it shows.
@@ -73,7 +76,9 @@ export function createOriginRule(
     if (isPlain(name, value)) return [];
     if (/^-[\w.-]+[ =]/.test(value)) return listSettings(value).flatMap(listParts);
     const addresses = [...value.matchAll(ADDRESS)];
-    if (addresses.length === 0) return value.split('\0').filter((part) => !isPlain(name, part));
+    // A user with a PIN looks like a host with a port.
+    const isLogin = (SECRET_NAME.test(name) || LOGIN_NAME.test(name)) && /^[\w-]+:\d+$/.test(value);
+    if (addresses.length === 0 || isLogin) return value.split('\0').filter((part) => !isPlain(name, part));
     const rest = value.replace(ADDRESS, '/').matchAll(/(?:([\w.-]+)=)?([^\s/?&#,;@]*)/g);
     return [
       ...addresses.flatMap(([, login = '']) =>
@@ -116,6 +121,15 @@ export function readWithoutSecrets(folder: Folder, name: string): string {
   // The type of a process is no setting, and neither is the option of an instruction such as COPY.
   const settings = listSettings(withoutReferences(text).replace(/^([\w-]+:|(FROM|COPY|RUN) .*)/gm, ''));
   return createStandIns(createOriginRule(folder.project).listSecrets(text, settings))(text);
+}
+
+/** Whether a value has letters but no word, and is no quantity such as `1m30s`, and no list of short names or addresses. */
+function isJumbled(value: string): boolean {
+  return (
+    listWords(value).length === 0 &&
+    /[a-z]/i.test(value) &&
+    !/^([a-z\d.,:=/_ \0-]+|[\d.]+[a-zA-Z]+)$/.test(value)
+  );
 }
 
 /** Small and round numbers, and units such as `ms`, tell nothing. */

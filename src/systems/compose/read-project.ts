@@ -38,7 +38,9 @@ export function readProject(project: Folder, { COMPOSE_FILE, COMPOSE_PROFILES }:
   });
   draft.composeFiles.push(...model.files);
   for (const file of model.files.filter((one) => isIgnored(project, one)))
-    draft.comments.push(`Git ignores ${file}, so stand-ins such as aaa... replace its private values.`);
+    draft.comments.push(
+      `Git ignores ${file}, so stand-ins such as aaa... replace its private values. Check the plain arguments of its commands, which are copied.`,
+    );
   addComposeServices(draft, project, model);
   const { applications } = draft;
   const local = applications.some(({ isOwn }) => isOwn) ? [] : addLocalApplications(draft, project);

@@ -174,18 +174,22 @@ const PRIVATE_VALUES = {
   ADMIN_PW: 'late-heron',
   OTHER_PW: 'node-copy',
   BASIC_AUTH: 'admin:tinkettle',
+  PIN_AUTH: 'marvin:48213',
+  PW2: 'Xy7!Qz',
   COOKIE: 'purple otter',
   NOTIFY: 'https://badger@example.invalid/oldwalrus?room=puffin',
   WITH_DEFAULT: `\${UNSET:-marmot}`,
   WITH_DOLLAR: 'lynx$$stoat',
   OPTIONS: '-Dcookie=weasel -v',
 };
-const PRIVATE_WORD = /heron|node-copy|kettle|otter|badger|walrus|puffin|marmot|lynx|stoat|weasel/;
+const PRIVATE_WORD = /48213|Xy7|heron|node-copy|kettle|otter|badger|walrus|puffin|marmot|lynx|stoat|weasel/;
 const PLAIN_VALUES = {
   PEERS: 'first=alpha:8001,second=beta:8001',
   SELF: 'app',
   STATE: '/var/lib/state',
   WAIT: '150ms',
+  SIZE: '1024MB',
+  HOSTS: 'n1:80,n2:80',
 };
 
 function draftIgnoring(t: ExecutionContext, name: string, content: Files[string]): string {
