@@ -142,10 +142,10 @@ dist/pack/report.js: $(filter-out src/store/node% testcases/% $(generated),$(sou
 	@$(bin)/vite build --config src/web/vite.report.config.ts --logLevel warn
 
 dist/.bundles: $(sources) package.json dist/pack/report.js
-	@node src/api/pack/bundle.mjs
+	@touch $@.start && node src/api/pack/bundle.mjs
 	@mkdir -p dist/orrery_flow && cp src/runner/search/flow/hook/python/*.py dist/orrery_flow/
 	@cp src/store/server/grpc/*.proto $(addprefix src/systems/native/origins/,origins.rb sitecustomize.py) dist/
-	@touch $@
+	@mv $@.start $@
 
 # The tracer comes first: it needs no packages, and is compiled while they are installed.
 Application: $(own-tracer) dist/.bundles | $(old-paths)

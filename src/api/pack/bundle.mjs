@@ -10,6 +10,7 @@ import {
   renameSync,
   rmSync,
   statSync,
+  utimesSync,
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname } from 'node:path';
@@ -87,6 +88,8 @@ async function buildGroup({ entries, options }) {
     chosen.length === 0 &&
     options.platform === 'node' &&
     stale.flatMap(listChanges).every((path) => path.startsWith('src/store/node/'));
+  // A file that is saved during the build must count as changed.
+  const startedAt = new Date();
   const { metafile, outputFiles } = await build({
     ...options,
     entryPoints: stale.map((name) => ({ in: entries[name], out: name.replace(/\.\w+$/, '') })),
@@ -116,6 +119,7 @@ async function buildGroup({ entries, options }) {
       rmSync(`dist/${basename(name, '.cjs')}.${arch}.cache`, { force: true });
     replaceFile(`dist/${name}`, outputFiles.find(({ path }) => path.endsWith(`/${name}`)).contents);
     replaceFile(locateInputs(name), [...inputs].filter(existsSync).join('\n'));
+    utimesSync(locateInputs(name), startedAt, startedAt);
   }
 }
 
