@@ -30,6 +30,7 @@ export interface KeyFate {
 export class KeyWatch {
   readonly #replicas: number;
   readonly #acknowledged = new Map<Key, Write>();
+  readonly #evictedKeys = new Set<Key>();
   readonly #shortages = new Map<Key, Shortage>();
 
   constructor(replicas: number) {
@@ -38,13 +39,19 @@ export class KeyWatch {
 
   addAcknowledgement(key: Key, write: Write): void {
     const earlier = this.#acknowledged.get(key);
+    if (this.#evictedKeys.has(key)) return;
     if (earlier === undefined || compareWrites(write, earlier) > 0) this.#acknowledged.set(key, write);
   }
 
-  /** The store has given up the key on purpose, by an eviction, or by purging a tombstone of this version. */
-  forget(key: Key, version?: Version): void {
+  /** A store with a capacity promises nothing. It may even evict a write before it acknowledges it. */
+  addEviction(key: Key): void {
+    this.#evictedKeys.add(key);
+    this.#acknowledged.delete(key);
+  }
+
+  addPurge(key: Key, version: Version): void {
     const write = this.#acknowledged.get(key);
-    if (write && compareVersion(write.version, version ?? write.version) <= 0) this.#acknowledged.delete(key);
+    if (write && compareVersion(write.version, version) <= 0) this.#acknowledged.delete(key);
   }
 
   addCrash(outage: Outage, keys: readonly Key[], survivors: readonly SurveyedNode[]): void {

@@ -167,8 +167,8 @@ export class StoreObserver {
     if (note.kind === 'member-removed') return this.#members.addRemoval(node, note.member, tick);
     if (note.kind === 'operation-decided' && note.success && note.verb !== 'read' && note.version)
       this.#keys.addAcknowledgement(note.key, { version: note.version, value: note.value });
-    else if (note.kind === 'tombstone-purged') this.#keys.forget(note.key, note.version);
-    else if (note.kind === 'record-evicted') this.#keys.forget(note.key);
+    else if (note.kind === 'tombstone-purged') this.#keys.addPurge(note.key, note.version);
+    else if (note.kind === 'record-evicted') this.#keys.addEviction(note.key);
     else if (note.kind === 'epoch-adopted') this.#lastEpochTick = tick;
     const store = this.#writeAudit && this.#getStore(node);
     if (store !== undefined) this.#writeAudit?.addNote(note, store, tick);

@@ -180,6 +180,10 @@ test('a copy that is missing for a reason that the settings allow is only a fact
   t.true(run('read', { stabilizeDelayTicks: '600' }).facts?.isPlacementUnchecked);
 });
 
+test('an evicted key is not lost', (t) => {
+  t.is(run('create', { capacityEntries: '5' }).facts?.figures.lostKeys, 0);
+});
+
 test('the correct node reaches no impossible state with unusual settings', (t) => {
   const sets = [
     { loss: '0.3' },
