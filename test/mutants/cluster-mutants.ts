@@ -41,8 +41,8 @@ export const CLUSTER_TIME_MUTANTS: readonly Mutant[] = [
   {
     name: 'date-follows-system-clock',
     file: `${FOLDER}/clock/cluster-time.ts`,
-    find: 'if (this.toStore !== undefined) return this.#recordGain(gain);',
-    replace: 'if (this.toStore !== undefined) this.#recordGain(gain);',
+    find: 'if (this.toStore !== undefined) return this.#recordGain(gain, now);',
+    replace: 'if (this.toStore !== undefined) this.#recordGain(gain, now);',
     breaks: 'a running node leaps to its corrected system clock',
   },
   {

@@ -158,7 +158,9 @@ export class ClockComparison {
       .filter(({ skew, takenAt }) => skew === 0 && takenAt >= disputedAt - this.#settings.maxClockSkewTicks)
       .map(({ takenAt }) => takenAt);
     // An owner that has not replied yet may have kept the cluster's time.
-    const isEarly = this.#awaitsTime(now) && samples.length < owners.length;
+    const isEarly =
+      this.#awaitsTime(now) &&
+      owners.some((owner) => !this.#samples.has(owner) && this.time?.needsReplyFrom(owner));
     const confirmedAt = isEarly ? undefined : agreedAt.sort((a, b) => b - a)[majority - 1];
     if (confirmedAt !== undefined) this.#clock.freshUntil = confirmedAt + this.#settings.maxClockSkewTicks;
     this.#clock.status = confirmedAt === undefined ? this.#judgeDoubt(samples, majority, now) : 'confirmed';

@@ -9,6 +9,8 @@ const MAX_ROUND_TRIP = 1 / 5;
 /** As a share of the tolerated skew: a smaller difference is neither stored nor corrected. */
 const MIN_OFFSET_CHANGE = 1 / 20;
 const MAX_UNSTORED_TICKS = 500;
+/** As a share of the tolerated skew: an owner that has not replied for this long, or three comparisons, is silent. */
+const MAX_SILENCE = 3 / 10;
 
 /** What a node stores for its next start. */
 export interface StoredTime {
@@ -28,6 +30,7 @@ export interface TimeAtStart {
 interface PeerDate extends Pick<DateReply, 'kind' | 'askedAt'> {
   readonly offset: number;
   readonly maxOffset: number;
+  readonly receivedAt: Tick;
 }
 
 /** Decides where a node's date comes from, by the rules in the README. `ClockComparison` calls it. */
@@ -46,6 +49,10 @@ export class ClusterTime {
   #systemOffset = 0;
   /** The latest reply of each owner. */
   readonly #replies = new Map<NodeId, PeerDate>();
+  /** Unlike `#replies`, these are kept when the date moves. */
+  readonly #repliesSinceGain = new Map<NodeId, PeerDate>();
+  /** The owners that replied shortly before the gain, and by how much each may have been ahead then. */
+  readonly #witnessLeads = new Map<NodeId, number>();
 
   constructor({ systemOffset, stored }: TimeAtStart, clock: WallClock, maxSkew: number, now: Tick) {
     this.#clock = clock;
@@ -60,7 +67,7 @@ export class ClusterTime {
     const gain = systemOffset - this.#systemOffset;
     this.#systemOffset = systemOffset;
     if (this.isKnown) this.confirm(now);
-    if (this.toStore !== undefined) return this.#recordGain(gain);
+    if (this.toStore !== undefined) return this.#recordGain(gain, now);
     const { offset, date } = this.#stored;
     // A machine that once booted with its clock ahead may have done so again, and the error must not count twice.
     const mayBeAhead = offset > 0 && now + systemOffset >= date;
@@ -68,9 +75,19 @@ export class ClusterTime {
     return true;
   }
 
-  #recordGain(gain: number): boolean {
+  /** Whether the owner's reply could still correct the date, after a start or a gain. */
+  needsReplyFrom(owner: NodeId): boolean {
+    return !this.isKnown || this.#witnessLeads.has(owner);
+  }
+
+  #recordGain(gain: number, now: Tick): boolean {
     if (gain <= this.tolerance) return false;
+    if (this.missedTicks === 0) this.#witnessLeads.clear();
+    for (const [owner, { maxOffset, receivedAt }] of this.#repliesSinceGain)
+      if (now - receivedAt <= MAX_SILENCE * this.#maxSkew)
+        this.#witnessLeads.set(owner, Math.max(0, maxOffset - this.#clock.offset));
     this.missedTicks += gain;
+    this.#repliesSinceGain.clear();
     this.#replies.clear();
     return true;
   }
@@ -90,8 +107,10 @@ export class ClusterTime {
   onReply(from: NodeId, { kind, askedAt, date }: DateReply, owners: readonly NodeId[], now: Tick): boolean {
     const ownDate = this.#clock.readUnconfirmed(now);
     if (!owners.includes(from) || ownDate - askedAt > MAX_ROUND_TRIP * this.#maxSkew) return false;
-    const reply: PeerDate = { kind, askedAt, offset: date - now, maxOffset: date - now + ownDate - askedAt };
+    const maxOffset = date - now + ownDate - askedAt;
+    const reply: PeerDate = { kind, askedAt, offset: date - now, maxOffset, receivedAt: now };
     this.#replies.set(from, reply);
+    this.#repliesSinceGain.set(from, reply);
     const round = owners
       .flatMap((owner) => this.#replies.get(owner) ?? [])
       .filter((other) => other.askedAt === askedAt);
@@ -100,7 +119,7 @@ export class ClusterTime {
       ? reply.offset
       : (this.#findOpposedMajority(round, owners.length) ??
         this.#findMiddleOwner(round, owners.length) ??
-        this.#findMissedTime(reply));
+        this.#findMissedTime(from, reply));
     if (offset === undefined) return false;
     // If the two dates may be equal, moving would only add the delay of the reply.
     const moves = !takesDate || date < askedAt || date > ownDate;
@@ -132,8 +151,10 @@ export class ClusterTime {
   }
 
   /** Rule 5: returns the offset that makes up for a suspension, as far as the peer's clock has counted that time. */
-  #findMissedTime({ kind, offset }: PeerDate): number | undefined {
-    const missed = Math.min(offset - this.#clock.offset, this.missedTicks);
+  #findMissedTime(from: NodeId, { kind, offset }: PeerDate): number | undefined {
+    const lead = this.#witnessLeads.get(from);
+    if (lead === undefined) return undefined;
+    const missed = Math.min(offset - lead - this.#clock.offset, this.missedTicks);
     return kind === 'cluster-date' && missed > this.tolerance ? this.#clock.offset + missed : undefined;
   }
 }

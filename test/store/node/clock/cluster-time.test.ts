@@ -76,6 +76,7 @@ test('a node makes up for a suspension no further than its system clock and an o
   const wake = (gain: number, kind: DateReply['kind'], ahead: number): number => {
     const { time, hear } = start();
     time.confirm(NOW);
+    hear(2, 'cluster-date', 0);
     time.setSystemOffset(gain, NOW);
     hear(2, kind, ahead);
     return hear(2, kind, ahead);
@@ -84,4 +85,28 @@ test('a node makes up for a suspension no further than its system clock and an o
   t.is(wake(HOUR, 'cluster-date', 8_000), 8_000);
   t.is(wake(HOUR, 'cluster-date', 0), 0);
   t.is(wake(HOUR, 'date', HOUR), 0);
+});
+
+test('a node does not make up for the lead that an owner had before the gain', (t) => {
+  for (const slept of [0, 3_000]) {
+    const { time, hear } = start();
+    time.confirm(NOW);
+    hear(2, 'cluster-date', 8_000);
+    time.setSystemOffset(HOUR, NOW);
+    hear(2, 'cluster-date', 8_000 + slept);
+    t.is(hear(2, 'cluster-date', 8_000 + slept), slept);
+  }
+});
+
+test('an owner stays a witness through a second gain, but not once the first is forgotten', (t) => {
+  for (const isForgotten of [false, true]) {
+    const { time, hear } = start();
+    time.confirm(NOW);
+    hear(2, 'cluster-date', 0);
+    time.setSystemOffset(8_000, NOW);
+    if (isForgotten) time.missedTicks = 0;
+    time.setSystemOffset(HOUR, NOW);
+    t.is(time.needsReplyFrom(nodeId(2)), !isForgotten);
+    t.is(hear(2, 'cluster-date', 8_000), isForgotten ? 0 : 8_000);
+  }
 });
