@@ -110,13 +110,14 @@ export class Client {
     this.#connections = new Connections({ nodes, token, ca, connections });
     this.#ring = new RingMap(
       nodes,
-      (address) =>
+      (address, path) =>
         this.#connections.send({
           ...RING_MAP_REQUEST,
+          path,
           address,
           deadline: performance.now() + FAILOVER_AFTER_MS,
         }),
-      (clusterId) => this.#connections.guard?.setClusterId(clusterId),
+      (clusterId, nodeIds) => this.#connections.guard?.setIds(clusterId, nodeIds),
     );
     this.#sender = new RetryingSender(this.#connections, this.#ring, this.#timeoutMs);
     if (options.cache !== undefined) this.#cache = this.#openCache(options.cache);
@@ -375,7 +376,7 @@ export class Client {
   }
 }
 
-const RING_MAP_REQUEST = { method: 'GET', path: '/ring/arcs', headers: {}, body: undefined } as const;
+const RING_MAP_REQUEST = { method: 'GET', headers: {}, body: undefined } as const;
 
 /** Only conditional and `cas` writes go through consensus, where an Idempotency-Key prevents repeats. */
 function getWriteKind(level: Level | undefined, etag: string | undefined): RequestKind {

@@ -96,6 +96,7 @@ export function describeArcs(node: LiveNode) {
     cluster_id: node.folder.facts.clusterId,
     hash_seed: KEY_HIGH_SEED,
     addresses: ids.map((id) => node.addressOf(id)),
+    node_ids: ids,
     away: ids.flatMap((id, index) => (node.memberHealth.byNode.get(id) === 'alive' ? [] : [index])),
     tokens: [...positions],
     owners: Array.from(owners, (owner) => ids.indexOf(owner as NodeId)),

@@ -27,7 +27,7 @@ export async function handleRing(node: LiveNode, httpClient: HttpClient): Promis
 /** Handles `GET /health`, the liveness check. */
 export function handleHealth({ id, failure, folder }: LiveNode): HttpReply {
   return failure === undefined
-    ? jsonReply({ status: 'alive', node_id: id, cluster_id: folder.facts.clusterId })
+    ? jsonReply({ status: 'alive', node_id: id, cluster_id: folder.facts.clusterId ?? null })
     : jsonReply({ status: 'failed', node_id: id, detail: failure }, 503);
 }
 
