@@ -38,7 +38,7 @@ export class ClusterFile {
     if (folder === undefined || this.#path === undefined) return;
     // Earlier versions let a cluster begin in a node's folder, so `cluster.json` counts whatever lies beside it.
     if (!existsSync(this.#path)) {
-      requireFolderKind(folder, ['empty']);
+      requireFolderKind(folder, ['empty', 'cluster']);
       return;
     }
     const parsed = v.safeParse(clusterStateSchema, tryParseJson(readFileSync(this.#path, 'utf8')));
@@ -50,11 +50,13 @@ export class ClusterFile {
     this.#state = parsed.output;
     if (
       this.hasFounded &&
-      this.workers.every((number) => readFolderKind(join(folder, `n${number}`)) === 'empty')
+      this.workers.every((number) =>
+        ['empty', 'no-records'].includes(readFolderKind(join(folder, `n${number}`))),
+      )
     )
       throw new StorageError(
         'mismatch',
-        `${folder} belongs to a cluster whose nodes have lost their folders: put them back, or name an empty folder with --data`,
+        `${folder} belongs to a cluster whose nodes have lost their folders or records: put them back, or name an empty folder with --data`,
       );
   }
 

@@ -15,7 +15,7 @@ import { StorageError } from './storage-error.ts';
  * - `node`: it belongs to a node, which may not have entered a cluster yet.
  * - `no-records`: its node has entered a cluster, and the files of its storage are gone or empty.
  * - `half-restored`: `restore` has begun to fill it.
- * - `cluster`: it belongs to the command `cluster`, and has a subfolder for each node.
+ * - `cluster`: it has the `cluster.json` of the command `cluster`, or nodes in subfolders such as `n1`.
  *
  * A killed first start leaves `empty` or `node`, because a node writes `node.json`, then a file of its storage, and
  * only then enters a cluster.
@@ -40,7 +40,8 @@ export function readFolderKind(folder: string, storage: StorageName = DEFAULT_ST
   const identity = readIdentity(folder);
   if (identity === undefined) {
     if (existsSync(join(folder, 'cluster.json'))) return 'cluster';
-    return listTakenNames(folder, storage).length > 0 ? 'foreign' : 'empty';
+    if (listTakenNames(folder, storage).length > 0) return 'foreign';
+    return listNodeSubfolders(folder).some((name) => /^n\d+$/.test(name)) ? 'cluster' : 'empty';
   }
   if (listRecordFiles(folder, identity.storage).some((name) => getSize(name) !== 0)) return 'node';
   return identity.founder || readSideFile(folder, 'ring.json')?.ring !== undefined ? 'no-records' : 'node';
@@ -65,6 +66,12 @@ export function listRecordFiles(folder: string, storage: StorageName): readonly 
   return readdirSync(folder).filter((name) => RECORD_FILES[storage].test(name));
 }
 
+export function listNodeSubfolders(folder: string): readonly string[] {
+  return (existsSync(folder) ? readdirSync(folder) : []).filter((name) =>
+    ['node.json', RESTORE_MARKER].some((file) => existsSync(join(folder, name, file))),
+  );
+}
+
 function listTakenNames(folder: string, storage: StorageName): readonly string[] {
   const records = listRecordFiles(folder, storage);
   return records.length > 0 ? records : SIDE_FILES.filter((name) => existsSync(join(folder, name)));
@@ -81,10 +88,10 @@ function formatRefusal(folder: string, kind: FolderKind, storage: StorageName): 
     case 'node':
       return `already belongs to a node: start it with ${formatCommand('serve')}, or name an empty folder`;
     case 'no-records':
-      return 'belongs to a node whose records are gone: put its files back, or start `serve --join NODE` with an empty folder, which the other nodes then fill. If there are no others, run `restore FILE --data` with an empty folder';
+      return 'belongs to a node whose records are gone: put its files back, or move the folder away and start `serve --join NODE` or `cluster` again, so that the other nodes fill a new one. If there are no others, run `restore FILE --data` with an empty folder';
     case 'half-restored':
       return 'holds only a part of a backup, since restore was interrupted: run the same restore again';
     case 'cluster':
-      return `already belongs to a cluster: start it with ${formatCommand('cluster')}, or name an empty folder`;
+      return `already belongs to a cluster: start it with ${formatCommand('cluster')}, or name one node's subfolder or an empty folder`;
   }
 }

@@ -8,7 +8,7 @@ import { getErrorCode } from '../error-details.ts';
 import type { Address } from '../grpc/address-book.ts';
 import { DEFAULT_STORAGE, type Engine, type Recovery, type StorageName } from './engine.ts';
 import { ENGINES, MemoryEngine } from './engines.ts';
-import { type FolderKind, requireFolderKind } from './folder-kind.ts';
+import { createFolderError, requireFolderKind } from './folder-kind.ts';
 import { type Identity, readIdentity, writeIdentity } from './identity.ts';
 import { type FolderLock, LockedEngine, lockFolder } from './lock.ts';
 import { RemovalMarker } from './removal-marker.ts';
@@ -81,8 +81,8 @@ export class DataFolder {
     const lock = await lockFolder(path);
     try {
       if (options.isRestoring === true) await beginRestore(path, options.storage);
-      else requireFolderKind(path, listServedKinds(path), options.storage);
-      const storedIdentity = readIdentity(path);
+      const storedIdentity =
+        options.isRestoring === true ? undefined : readServedIdentity(path, options.storage);
       const storage = options.storage ?? storedIdentity?.storage ?? DEFAULT_STORAGE;
       if (storedIdentity !== undefined) checkIdentity(path, storedIdentity, options, storage);
       const identity =
@@ -214,9 +214,17 @@ export class DataFolder {
   }
 }
 
-/** A member fetches lost records from its peers. A founder would begin its cluster again, and deny the keys. */
-function listServedKinds(path: string): readonly FolderKind[] {
-  return readIdentity(path)?.founder === true ? ['node'] : ['empty', 'node', 'no-records'];
+/**
+ * Returns the identity with which `serve` may use the folder. A founder without its records would begin its cluster
+ * again, and deny the keys. So it becomes a member, which founds nothing while `ring.json` names a ring.
+ */
+function readServedIdentity(path: string, storage: StorageName | undefined): Identity | undefined {
+  const kind = requireFolderKind(path, ['empty', 'node', 'no-records'], storage);
+  const identity = readIdentity(path);
+  if (kind !== 'no-records' || identity?.founder !== true) return identity;
+  const hasPeers = identity.peers.some(({ node }) => node !== identity.node);
+  if (hasPeers && readSideFile(path, 'ring.json')?.ring !== undefined) return { ...identity, founder: false };
+  throw createFolderError(path, kind, identity.storage);
 }
 
 /** Returns the identity of a node that starts for the first time. */

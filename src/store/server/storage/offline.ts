@@ -1,4 +1,3 @@
-import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { key } from '../../../base/model/ids.ts';
 import { isNewer, type StoredRecord } from '../../../base/model/record.ts';
@@ -11,7 +10,7 @@ import { type Epoch, presentAndFutureOwners } from '../../node/ownership/epoch.t
 import { DEFAULT_STORAGE, type StorageName } from './engine.ts';
 import { openEngine } from './engines.ts';
 import { DataFolder } from './folder.ts';
-import { createFolderError, RESTORE_MARKER, requireFolderKind } from './folder-kind.ts';
+import { createFolderError, listNodeSubfolders, requireFolderKind } from './folder-kind.ts';
 import { readIdentity } from './identity.ts';
 import { lockFolder } from './lock.ts';
 import { endRestore } from './restore-marker.ts';
@@ -26,6 +25,8 @@ export interface OfflineData {
   readonly nodeCount: number;
   /** The present and future owners of the newest ring whose records are not among them. */
   readonly missingNodes: readonly number[];
+  /** The subfolders with other nodes that were left out, because the folder itself is a node's. */
+  readonly omittedFolders: readonly string[];
   /** The number of unreadable log entries. */
   readonly corruptCount: number;
   /** The time of the records minus Unix time. */
@@ -63,6 +64,7 @@ export async function readStoppedNodes(path: string): Promise<OfflineData> {
     records: [...newestRecords.values()],
     nodeCount: folders.length,
     missingNodes,
+    omittedFolders: folders.includes(path) ? listNodeSubfolders(path) : [],
     corruptCount,
     clockOffset,
   };
@@ -70,13 +72,9 @@ export async function readStoppedNodes(path: string): Promise<OfflineData> {
 
 /** Returns the folder itself if it is a node's, and otherwise the subfolders that are. There is at least one. */
 function listNodeFolders(path: string): readonly string[] {
-  const isNodeFolder = (folder: string): boolean =>
-    existsSync(join(folder, 'node.json')) || existsSync(join(folder, RESTORE_MARKER));
   const kind = requireFolderKind(path, ['node', 'cluster', 'empty', 'foreign']);
   if (kind === 'node') return [path];
-  const folders = (existsSync(path) ? readdirSync(path) : [])
-    .map((name) => join(path, name))
-    .filter(isNodeFolder);
+  const folders = listNodeSubfolders(path).map((name) => join(path, name));
   if (folders.length > 0) return folders;
   throw createFolderError(path, kind === 'foreign' ? kind : 'empty', DEFAULT_STORAGE);
 }

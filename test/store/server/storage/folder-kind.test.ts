@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
 import { ClusterFile } from '../../../../src/store/server/controller/cluster-file.ts';
 import { STORAGES, type StorageName } from '../../../../src/store/server/storage/engine.ts';
+import { openEngine } from '../../../../src/store/server/storage/engines.ts';
 import { DataFolder } from '../../../../src/store/server/storage/folder.ts';
 import {
   type FolderKind,
@@ -129,6 +130,8 @@ for (const storage of STORAGES) {
           }
           for (const name of OTHER_FILES) t.is(readFileSync(join(data, name), 'utf8'), name, cell);
         }
+      loseRecords(join(root, 'cluster/n1'), storage);
+      t.throws(() => new ClusterFile(join(root, 'cluster')), { message: /lost their folders or records/ });
       rmSync(join(root, 'cluster/n1'), { recursive: true });
       t.throws(() => new ClusterFile(join(root, 'cluster')), { message: /nodes have lost their folders/ });
     },
@@ -151,39 +154,69 @@ for (const storage of STORAGES) {
     },
   );
 
-  test.serial(
-    `${storage}: a member without its records is missed by a snapshot, and fetches them`,
-    async (t) => {
-      const root = temporaryFolder(t);
-      const port = await freePorts(2);
-      const start = (node: number, seeds?: readonly string[]): ReturnType<typeof openLoneServer> =>
-        openLoneServer(t, {
-          data: join(root, `n${node}`),
-          listen: `127.0.0.1:${port + node - 1}`,
-          node,
-          storage,
-          replicas: 2,
-          expectNodes: 2,
-          join: seeds,
-        });
-      const founder = await start(1);
-      const member = await start(2, [founder.address]);
-      await until(
-        'both owners',
-        async () => [founder, member].every(({ node }) => node.core?.epoch?.owners.length === 2) || undefined,
-      );
-      t.like(await send('PUT', `http://${founder.address}/kv/k`, '{"value":1}'), { status: 200 });
-      await Promise.all([founder.close(), member.close()]);
-      loseRecords(join(root, 'n2'), storage);
-      t.like(await readStoppedNodes(root), { nodeCount: 1, missingNodes: [2] });
-      const command = new Running(['snapshot', join(root, 'saved'), '--data', join(root, 'n1')]);
-      t.is(await command.ended, 0);
-      t.regex(command.output, /lacks the data of node 2, so the snapshot may lack keys/);
+  for (const [role, lost, kept] of [
+    ['member', 2, 1],
+    ['founder', 1, 2],
+  ] as const)
+    test.serial(
+      `${storage}: a ${role} without its records is missed by a snapshot, and fetches them`,
+      async (t) => {
+        const root = temporaryFolder(t);
+        const port = await freePorts(2);
+        const start = (node: number, seeds?: readonly string[]): ReturnType<typeof openLoneServer> =>
+          openLoneServer(t, {
+            data: join(root, `n${node}`),
+            listen: `127.0.0.1:${port + node - 1}`,
+            node,
+            storage,
+            replicas: 2,
+            expectNodes: 2,
+            join: seeds,
+          });
+        const founder = await start(1);
+        const member = await start(2, [founder.address]);
+        await until(
+          'both owners',
+          async () =>
+            [founder, member].every(({ node }) => node.core?.epoch?.owners.length === 2) || undefined,
+        );
+        t.like(await send('PUT', `http://${founder.address}/kv/k`, '{"value":1}'), { status: 200 });
+        await Promise.all([founder.close(), member.close()]);
+        loseRecords(join(root, `n${lost}`), storage);
+        t.like(await readStoppedNodes(root), { nodeCount: 1, missingNodes: [lost] });
+        const command = new Running(['snapshot', join(root, 'saved'), '--data', join(root, `n${kept}`)]);
+        t.is(await command.ended, 0);
+        t.regex(command.output, new RegExp(`lacks the data of node ${lost}, so the snapshot may lack keys`));
 
-      const { node } = await start(2);
-      t.regex(node.unreadyReason ?? '', /waiting to join/, 'it has no seeds, and still founds no cluster');
-      await start(1);
-      await until('the record', async () => node.core?.storageSize.keyCount === 1 || undefined);
-    },
-  );
+        await (await start(lost)).close();
+        const { node } = await start(lost);
+        t.regex(node.unreadyReason ?? '', /waiting to join/, 'it has no seeds, and still founds no cluster');
+        await start(kept);
+        await until('the record', async () => node.core?.storageSize.keyCount === 1 || undefined);
+      },
+    );
 }
+
+test.serial('nodes in subfolders are not overlooked without a cluster.json', async (t) => {
+  const data = temporaryFolder(t);
+  await restoreFolder(join(data, 'n1'), 'orrery', 'log', values('old'));
+  for (const command of [serve, restore])
+    await t.throwsAsync(command(t, data, 'log'), { message: REFUSALS.cluster });
+  t.like(await readStoppedNodes(data), { nodeCount: 1, omittedFolders: [] });
+
+  cpSync(join(data, 'n1'), data, { recursive: true });
+  const command = new Running(['snapshot', join(data, 'saved'), '--data', data]);
+  t.is(await command.ended, 0);
+  t.regex(command.output, /warning: .* leaves out the nodes in n1:/);
+});
+
+test.serial('a compaction can leave a founder without a log file, and it still serves', async (t) => {
+  const data = temporaryFolder(t);
+  await restoreFolder(data, 'orrery', 'log', values('old'));
+  const engine = await openEngine('log', data);
+  const { nextIndex, entries } = await engine.recover();
+  await engine.writeSnapshot(nextIndex, entries);
+  await engine.close();
+  t.deepEqual(listRecordFiles(data, 'log'), ['1.snapshot1']);
+  t.deepEqual(await serve(t, data, 'log'), ['old']);
+});
