@@ -74,7 +74,7 @@ for (const [what, text, expected, output] of [
     'a claim that is not met ends with 1',
     UNMET,
     1,
-    /\n {2}✗ {2}convergence +passed unexpectedly +4 keys\n(.*\n)+ {2}convergence was expected to fail, but passed\n\n {2}failed: 6\/7/,
+    /\n {2}✗ {2}convergence +passed unexpectedly +4 keys\n(.*\n)+ {2}convergence was expected to fail, but passed\n\n {2}keys .*\n {2}members .*\n {2}repair .*\n\n {2}failed: 6\/7/,
   ],
   [
     'a claim that cannot be judged ends with 2',
