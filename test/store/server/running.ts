@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
+import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { must } from '../../../src/base/lib/assert.ts';
@@ -37,6 +37,16 @@ export async function freePorts(count: number): Promise<number> {
     await Promise.all(held.map((release) => release?.()));
     return held.every((release) => release !== undefined) ? first : undefined;
   });
+}
+
+/** A process that another test has just forked holds a closed listener until it executes its program. */
+export function untilPortIsClosed(port: number): Promise<true> {
+  const probe = (): Promise<true | undefined> =>
+    new Promise((resolve) => {
+      const socket = connect(port, '127.0.0.1', () => resolve(void socket.destroy()));
+      socket.once('error', () => resolve(true));
+    });
+  return until('a closed port', probe);
 }
 
 /** @returns a function that releases the port; undefined if it is in use */

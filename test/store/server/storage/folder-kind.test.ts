@@ -19,7 +19,7 @@ import {
 import { temporaryFolder } from '../../../cli/application.ts';
 import { send } from '../clients.ts';
 import { openLoneServer } from '../lone-server.ts';
-import { freePorts, Running, until } from '../running.ts';
+import { freePorts, Running, until, untilPortIsClosed } from '../running.ts';
 
 const OTHER_FILES = ['lost+found/0.log1', 'backup.ndjson'];
 const REFUSALS: Readonly<Record<FolderKind, RegExp>> = {
@@ -163,8 +163,9 @@ for (const storage of STORAGES) {
       async (t) => {
         const root = temporaryFolder(t);
         const port = await freePorts(2);
-        const start = (node: number, seeds?: readonly string[]): ReturnType<typeof openLoneServer> =>
-          openLoneServer(t, {
+        const start = async (node: number, seeds?: readonly string[]) => {
+          await untilPortIsClosed(port + node - 1);
+          return openLoneServer(t, {
             data: join(root, `n${node}`),
             listen: `127.0.0.1:${port + node - 1}`,
             node,
@@ -173,6 +174,7 @@ for (const storage of STORAGES) {
             expectNodes: 2,
             join: seeds,
           });
+        };
         const founder = await start(1);
         const member = await start(2, [founder.address]);
         await until(
