@@ -33,7 +33,9 @@ test('a node whose folder is deleted reports it, answers 503 and exits with 3', 
   const { address, node } = await start(t, ['--data', data, '--storage', 'json']);
   await node.says('listening');
   t.is((await send('PUT', `http://${address}/kv/k`, '{"value":1}')).status, 200);
-  rmSync(data, { recursive: true });
+  // The node may create a file while its folder is being emptied, so the folder must go in one step.
+  renameSync(data, `${data}-deleted`);
+  rmSync(`${data}-deleted`, { recursive: true });
   void send('PUT', `http://${address}/kv/k`, '{"value":2}');
   const failed = await until('a failed node', async () => {
     const answer = await send('GET', `http://${address}/health`);
