@@ -19,7 +19,7 @@ export class HostLogFiles {
       followsChanges: false,
       record: (event) => this.#write(listDroppedLines(event)),
     };
-    const mayLosePower = acts.some(({ kind }) => kind === 'crash' || kind === 'aim');
+    const mayLosePower = acts.some(({ kind }) => kind === 'crash' || kind === 'crash-at' || kind === 'aim');
     this.observer = mayLosePower ? { record: () => {}, findsOrigins: false, disks } : undefined;
   }
 

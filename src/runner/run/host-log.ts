@@ -62,6 +62,8 @@ function describe(event: TraceEvent): string | undefined {
       return 'starts';
     case 'host-crashed':
       return 'is without power';
+    case 'crash-point-reached':
+      return `stops at the crash point \`${event.point}\``;
     case 'host-paused':
       return 'is paused';
     case 'host-resumed':

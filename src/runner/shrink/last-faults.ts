@@ -8,6 +8,7 @@ import { must } from '../../base/lib/assert.ts';
 import { rotate } from '../../base/lib/order.ts';
 import { type Act, isBusyAct } from '../../sim/scenario/act.ts';
 import { isStandby } from '../../sim/scenario/actions.ts';
+import { withTick } from '../../sim/scenario/faults/hosts/crash-point.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { groupActs, isHealing } from './act-groups.ts';
 import { changeHosts } from './act-hosts.ts';
@@ -60,7 +61,7 @@ function moveToStart(scenario: Scenario, fromTick: number, attempt: number): Sce
   const acts = scenario.acts
     .filter((act) => kept.has(act))
     .map((act): Act => {
-      const moved = { ...act, at: act.at - cutTicks };
+      const moved = withTick(act, act.at - cutTicks);
       if (moved.kind === 'request' && moved.by !== undefined) return { ...moved, by: rotateHost(moved.by) };
       return changeHosts(moved, (hosts) => hosts.map(rotateHost).sort((a, b) => a - b)) ?? moved;
     });

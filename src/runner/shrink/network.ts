@@ -96,7 +96,7 @@ function getSeverity(act: Act): Severity<Act> | undefined {
     return severity && { ...severity, reduceTo: (to) => ({ ...act, aimed: severity.reduceTo(to) }) };
   }
   // `isolate` names hosts but is not a host fault. It cuts their links completely, so it has no severity.
-  if (!('hosts' in act) || act.kind === 'isolate') return undefined;
+  if (!('hosts' in act) || act.kind === 'isolate' || act.kind === 'crash-at') return undefined;
   const severity = getHostFault(act).severity?.(act);
   return severity && { current: severity.current, reduceTo: (to) => ({ ...act, ...severity.reduceTo(to) }) };
 }

@@ -5,6 +5,7 @@
 
 import { assert, must } from '../../base/lib/assert.ts';
 import { type Act, isBusyAct } from '../../sim/scenario/act.ts';
+import { withTick } from '../../sim/scenario/faults/hosts/crash-point.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { extendLoad, getRequestInterval } from '../../sim/scenario/workload.ts';
 import { groupActs, isHealing, sortActs } from './act-groups.ts';
@@ -81,7 +82,7 @@ function keepRounds(scenario: Scenario, all: readonly Round[], kept: readonly Ro
     // A fault from the very start, such as constant loss, takes no time of its own.
     else if (next !== undefined && getStart(round) > 0) cutTicks += getStart(next) - getStart(round);
   }
-  const acts = scenario.acts.flatMap((act) => (ticks.has(act) ? [{ ...act, at: ticks.get(act) ?? 0 }] : []));
+  const acts = scenario.acts.flatMap((act) => (ticks.has(act) ? [withTick(act, ticks.get(act) ?? 0)] : []));
   return withFaults(scenario, acts);
 }
 
@@ -160,7 +161,7 @@ export function halveTimes(search: ShrinkSearch): void {
     for (let length = (ticks[index] ?? 0) - start; length >= 2 * interval; ) {
       const cutTicks = Math.floor(length / 2 / interval) * interval;
       const acts = listFaults(search.best).map((act) =>
-        act.at > start ? { ...act, at: act.at - cutTicks } : act,
+        act.at > start ? withTick(act, act.at - cutTicks) : act,
       );
       if (!search.keepIfFails(withFaults(search.best, acts))) break;
       length -= cutTicks;

@@ -2,8 +2,10 @@
  * Shrinking passes that shorten a run: an earlier end, shorter faults, and less idle time between acts (the
  * scheduled faults and requests).
  */
+
 import type { Act } from '../../sim/scenario/act.ts';
 import type { CheckerName } from '../../sim/scenario/expectation.ts';
+import { withTick } from '../../sim/scenario/faults/hosts/crash-point.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { changeActs, groupActs, isHealing } from './act-groups.ts';
 import { minimizeNumber } from './ddmin.ts';
@@ -115,8 +117,7 @@ function moveEarlier(scenario: Scenario, afterTick: number, shiftTicks: number):
 
 /** A packet fault identifies its packet by the send tick, which has to move along with the act. */
 function moveAct(act: Act, moveTick: (tick: number) => number): Act {
-  if (act.kind !== 'install-fault' || act.linkFault.kind !== 'packet')
-    return { ...act, at: moveTick(act.at) };
+  if (act.kind !== 'install-fault' || act.linkFault.kind !== 'packet') return withTick(act, moveTick(act.at));
   return {
     ...act,
     at: moveTick(act.at),

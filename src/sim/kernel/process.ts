@@ -1,4 +1,5 @@
 import { Queue } from '../../base/lib/queue.ts';
+import type { ProcessPoints } from './crash-points.ts';
 import type { Machine } from './machine.ts';
 
 /**
@@ -13,6 +14,10 @@ export class KernelProcess {
   readonly onError: (error: unknown) => void;
   /** Whether the process is stopped, as by SIGSTOP. */
   isPaused = false;
+  /** Set if it is the process of a service. */
+  crashPoints: ProcessPoints | undefined;
+  /** Whether it waits for its end at a crash point. Code that still unwinds must have no effect. */
+  isHalted = false;
   /** Set if the process has exited by itself. */
   exitStatus: number | undefined;
   readonly #machine: Machine;
@@ -49,7 +54,9 @@ export class KernelProcess {
 
   /** Returns the next task, if the process may run now. */
   takeTask(): (() => void) | undefined {
-    return this.isPaused || this.#isStalled || this.isBlocked ? undefined : this.#tasks.shift();
+    return this.isPaused || this.isHalted || this.#isStalled || this.isBlocked
+      ? undefined
+      : this.#tasks.shift();
   }
 
   /** Gives the process no task for `ms`. */
@@ -105,6 +112,7 @@ export class KernelProcess {
   /** Ends the process: drops its tasks and timers, and closes its sockets. Idempotent. */
   end(): void {
     this.#hasEnded = true;
+    this.isHalted = false;
     this.#tasks = new Queue();
     for (const release of this.#releases) release();
     this.#releases.clear();

@@ -130,6 +130,7 @@ export class TcpSocket {
 
   /** Writes bytes. `onDone` is called once the send buffer has taken them all, at once if they fit. */
   write(written: string, onDone: (error?: ConnectionError) => void): void {
+    if (this.process.isHalted) return;
     const { error, output } = this.connection;
     if (error !== undefined) return onDone(this.#reported.error ? 'EPIPE' : error);
     if (this.#isClosed || this.#isEndPending) return onDone('EPIPE');
@@ -150,6 +151,7 @@ export class TcpSocket {
 
   /** Shuts down the writing side, after all that was written. */
   end(): void {
+    if (this.process.isHalted) return;
     this.#isEndPending = true;
     this.#continueWriting();
   }
@@ -167,7 +169,7 @@ export class TcpSocket {
 
   /** Closes the socket. The kernel still sends what it has taken, but unread data turns the close into a reset. */
   close(): void {
-    if (this.#isClosed) return;
+    if (this.#isClosed || this.process.isHalted) return;
     this.#isClosed = true;
     this.#forget();
     this.#watcher?.onEnd('close');
@@ -180,6 +182,7 @@ export class TcpSocket {
 
   /** Closes the socket with a reset, as SO_LINGER with a time of 0 does. */
   reset(): void {
+    if (this.process.isHalted && !this.#isClosed) return;
     if (this.connection.error === undefined) this.observe({ kind: 'reset' });
     this.#isClosed = true;
     this.#forget();

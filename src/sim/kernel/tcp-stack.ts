@@ -86,7 +86,7 @@ export class TcpStack {
   ): Listener | undefined {
     const port = options.port === 0 ? this.#takePort() : options.port;
     const others = this.#listeners.get(port) ?? [];
-    if (others.some((other) => conflicts(other, options))) return undefined;
+    if (process.isHalted || others.some((other) => conflicts(other, options))) return undefined;
     let isAccepting = true;
     const acceptNext = (): void => {
       const connection = isAccepting ? state.waiting.shift() : undefined;
@@ -101,6 +101,7 @@ export class TcpStack {
       onWaiting: () => process.post(acceptNext),
     };
     const close = (): void => {
+      if (process.isHalted) return;
       forget();
       this.#removeListener(state);
     };
@@ -117,6 +118,7 @@ export class TcpStack {
 
   /** Starts a connection. Set the socket's handler before the task ends. */
   connect(process: KernelProcess, { host, loopback }: Route, port: number): TcpSocket {
+    if (process.isHalted) throw new Error('the process has halted');
     const id = `${this.#takePort()}.${this.#machine.dice.below(MAX_NONCE)}`;
     return this.#createSocket(
       process,

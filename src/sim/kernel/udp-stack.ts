@@ -78,11 +78,13 @@ export class UdpStack {
     this.#bindings.set(fromPort, binding);
     this.#hostsByPort.set(fromPort, (this.#hostsByPort.get(fromPort) ?? new Set()).add(this.#machine.host));
     const close = (): void => {
+      if (process.isHalted) return;
       forget();
       if (this.#bindings.get(fromPort) === binding) this.#bindings.delete(fromPort);
     };
     const forget = process.hold(close);
     const send = (data: string, { host, loopback }: Route, port: number): void => {
+      if (process.isHalted) return;
       const to = loopback ? (binding.senders.get(port) ?? this.#findOnlyHost(port) ?? host) : host;
       process.inTurn(() => this.#machine.send(to, { kind: 'datagram', fromPort, port, data, loopback }));
     };

@@ -33,6 +33,20 @@ export type Action =
   | (HostAction & { readonly hosts: HostSelector })
   /** From this tick on, a fault waits for its point. */
   | { readonly kind: 'aim'; readonly aimed: AimedFault }
+  /**
+   * Before the tick `until`, the first host to reach one of the crash points halts there, and the others at the same one.
+   * When all have halted, or `waitTicks` after the first, all go down for `downTicks`.
+   */
+  | {
+      readonly kind: 'crash-at';
+      readonly hosts: HostSelector;
+      readonly points: readonly string[];
+      readonly effect: 'kill' | 'crash';
+      readonly unsynced?: 'lost';
+      readonly until: number;
+      readonly waitTicks: number;
+      readonly downTicks: number;
+    }
   /** Cancels, pauses or resumes the pending ring change, if there is one. */
   | { readonly kind: 'steer'; readonly command: RingChangeCommand }
   /** Ends all faults: repairs the network, clocks and disks, brings all hosts up and resumes a paused ring change. */
@@ -54,6 +68,8 @@ export type Action =
   | ({ readonly kind: 'burst' } & Burst)
   /** A client calls a program that speaks the Maelstrom protocol. */
   | ({ readonly kind: 'call' } & ProgramCall);
+
+export type CrashAtAct = Extract<Act, { readonly kind: 'crash-at' }>;
 
 /** The fields are those of the entry `burst`. */
 export interface Burst {

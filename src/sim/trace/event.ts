@@ -68,6 +68,15 @@ type HostEvent =
   | { readonly kind: 'host-crashed'; readonly isForever?: true }
   /** The workload's adapter says that this host leads, and it was not the last one to do so. */
   | { readonly kind: 'leader-changed' }
+  /** The service halts until the `effect` of its act. `call` is that of a `FileStep`, and the paths are masked. */
+  | {
+      readonly kind: 'crash-point-reached';
+      readonly point: string;
+      readonly effect: string;
+      readonly call: string;
+      readonly file: string;
+      readonly target?: string;
+    }
   | { readonly kind: 'host-paused' }
   | { readonly kind: 'host-resumed' }
   /** The host's inputs are delayed by `byTicks` from now on. 0 ends the delay. */

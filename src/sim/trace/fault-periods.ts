@@ -11,8 +11,10 @@ export type Fault =
   | { readonly kind: 'down' | 'paused'; readonly cause: EventOf<'host-crashed' | 'host-paused'> }
   | { readonly kind: 'slow'; readonly cause: EventOf<'host-slowed'> }
   | { readonly kind: 'clock' | 'disk'; readonly cause: EventOf<'clock-changed' | 'disk-changed'> }
-  /** `stopped`: the process has ended on a host that runs. `aimed`: an aimed fault has met its message. */
-  | { readonly kind: 'stopped' | 'aimed'; readonly cause: EventOf<'noted'> }
+  /** `stopped`: the process has ended on a host that runs, or has halted at a crash point. */
+  | { readonly kind: 'stopped'; readonly cause: EventOf<'noted' | 'crash-point-reached'> }
+  /** An aimed fault has met its message. */
+  | { readonly kind: 'aimed'; readonly cause: EventOf<'noted'> }
   | { readonly kind: 'signal'; readonly cause: EventOf<'noted'>; readonly signal: string }
   | { readonly kind: 'action'; readonly cause: EventOf<'noted'>; readonly name: string }
   | { readonly kind: 'link'; readonly cause: EventOf<'fault-installed'> }
@@ -43,6 +45,8 @@ export function readFaultChange(cause: TraceEvent): FaultChange | undefined {
   switch (cause.kind) {
     case 'host-crashed':
       return { begins: { kind: 'down', cause }, ends: ['paused', 'stopped'] };
+    case 'crash-point-reached':
+      return { begins: { kind: 'stopped', cause } };
     case 'host-started':
       return { ends: ['down', 'stopped'] };
     case 'host-paused':

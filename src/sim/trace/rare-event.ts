@@ -179,6 +179,11 @@ export const RARE_EVENTS: VariantTable<SimulatorEvent, UncodedField, [Wording]> 
     format: () => 'the final reads have ended',
   },
   'leader-changed': { code: 35, fields: {}, format: ({ node }, wording) => `${wording.name(node)} leads` },
+  'crash-point-reached': {
+    code: 36,
+    fields: { point: text, effect: text, call: text, file: text, target: optional(text) },
+    format: ({ node, point }, wording) => `${wording.name(node)} stops at the crash point \`${point}\``,
+  },
 };
 
 /** The code of the event `noted`, whose content a `TraceFormat` handles. */

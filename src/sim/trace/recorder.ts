@@ -146,6 +146,11 @@ export class Recorder {
     if (event.kind === 'noted')
       this.digest.add(RARE, event.tick, node, NOTED_CODE, this.#format.hashNote(event.note));
     else this.digest.add(RARE, event.tick, node, RARE_EVENTS[event.kind].code, hashRareEvent(event));
+    this.notify(event);
+  }
+
+  /** Passes an event to the listeners, and leaves the digest as it is. */
+  notify(event: RareEvent): void {
     this.#onRareEvent?.(event);
     this.#onEvent?.(event);
   }

@@ -51,6 +51,10 @@ export interface SocketObserver {
   record(event: SocketEvent): void;
   readonly disks?: DiskObserver | undefined;
   readonly breakpoint?: Breakpoint;
+  /** A service has passed a crash point after the set-up: just after a change of a file or folder, or just before a sync. */
+  onCrashPoint?(host: number, point: string, kind: 'change' | 'sync'): void;
+  /** A service has got a writable shared mapping of a file, also in the set-up. Writes through it have no crash points. */
+  onMappedWrite?(host: number, path: string): void;
   readonly onListen?: (host: number, port: number) => void;
   readonly onProcessListen?: (host: number, port: number, process: ListeningProcess) => void;
   /** A program has looked up a name that no host has. */

@@ -1,6 +1,6 @@
 import { must } from '../../base/lib/assert.ts';
 import { draw, type RandomStream, scale } from '../../base/lib/random.ts';
-import type { Act, RingChangeCommand } from '../scenario/act.ts';
+import type { Act, CrashAtAct, RingChangeCommand } from '../scenario/act.ts';
 import { isFaultEnding } from '../scenario/faults/end-acts.ts';
 import { formatSelector } from '../scenario/faults/format-fault.ts';
 import { getHostFault } from '../scenario/faults/host-faults.ts';
@@ -12,7 +12,7 @@ import type { HostedNode } from './hosted-node.ts';
 import { type SelectedHosts, selectHosts } from './select-hosts.ts';
 import type { World } from './world.ts';
 
-type HostAct = Extract<Act, { readonly hosts: HostSelector }>;
+type HostAct = Exclude<Extract<Act, { readonly hosts: HostSelector }>, CrashAtAct>;
 
 /**
  * Executes a scenario's acts (its scheduled steps: faults, client requests and operator commands) on the
@@ -35,6 +35,15 @@ export class ActRunner<Node extends HostedNode> {
     this.#random = world.random.openStream('scenario/acts');
   }
 
+  /** Runs the acts of one tick. A process begins its recovery within `restart`, so crash points are armed before that. */
+  runAll(acts: readonly Act[]): void {
+    const index = acts.findIndex(({ kind }) => kind === 'restart');
+    const isEarly = ({ kind }: Act, position: number): boolean =>
+      index < 0 || position < index || kind === 'crash-at';
+    for (const act of acts.filter(isEarly)) this.run(act);
+    for (const [position, act] of acts.entries()) if (!isEarly(act, position)) this.run(act);
+  }
+
   run(act: Act): void {
     const world = this.#world;
     switch (act.kind) {
@@ -48,6 +57,8 @@ export class ActRunner<Node extends HostedNode> {
       case 'aim':
         // The supervisor has been waiting for this tick.
         return;
+      case 'crash-at':
+        return this.#armCrash(act);
       case 'heal':
         world.hosting.supervisor?.heal();
         this.#controls.heal();
@@ -63,6 +74,14 @@ export class ActRunner<Node extends HostedNode> {
       default:
         return this.#runOnHosts(act);
     }
+  }
+
+  #armCrash(act: CrashAtAct): void {
+    const selection = this.#selectHosts(act.hosts, true, act.number);
+    if ('skipReason' in selection) return;
+    this.#selectedHosts.set(act.number, selection.hosts);
+    const numbers = selection.hosts.flatMap((host) => (host.runsWorkload || host.isDead ? [] : host.number));
+    this.#world.hosting.supervisor?.crashPoints.arm(act, numbers);
   }
 
   #request(act: Extract<Act, { kind: 'request' }>): void {

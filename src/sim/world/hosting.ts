@@ -1,5 +1,5 @@
 import type { NodeId, Tick } from '../../base/lib/numbers.ts';
-import type { Act, Burst, ProgramCall, RingChangeCommand } from '../scenario/act.ts';
+import type { Act, Burst, CrashAtAct, ProgramCall, RingChangeCommand } from '../scenario/act.ts';
 import type { ClockFault, Preempt, SignalName, Withhold } from '../scenario/faults/hosts/host-controls.ts';
 import type { AnyLogEntry } from '../trace/kinds.ts';
 import type { Recovery } from './disk/disk-content.ts';
@@ -55,6 +55,7 @@ export interface HostStarter {
 
 /** Applies the faults that wait for something other than a tick, and looks for hangs. */
 export interface Supervisor {
+  readonly crashPoints: { arm(act: CrashAtAct, hosts: readonly number[]): void };
   /** Called once in each tick, between steps. */
   playTick(): void;
   /** Returns the first tick, from now on, at which it may act or change an answer without any event. */

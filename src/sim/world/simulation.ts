@@ -129,15 +129,11 @@ export class Simulation<Node extends HostedNode> {
   #playActs(): void {
     const { acts } = this.#scenario;
     const tick = this.world.now - (this.origin ?? Infinity);
-    let act = acts[this.#nextActIndex];
-    while (act !== undefined && act.at === tick) {
-      this.#actRunner.run(act);
-      this.#nextActIndex += 1;
-      act = acts[this.#nextActIndex];
-    }
-    if (this.#options.improvise === undefined) return;
-    for (const improvised of this.#options.improvise(tick, this.world.hosting.requests.leaderWatch))
-      this.#actRunner.run(improvised);
+    const first = this.#nextActIndex;
+    while (acts[this.#nextActIndex]?.at === tick) this.#nextActIndex += 1;
+    if (this.#nextActIndex > first) this.#actRunner.runAll(acts.slice(first, this.#nextActIndex));
+    const improvised = this.#options.improvise?.(tick, this.world.hosting.requests.leaderWatch);
+    if (improvised?.length) this.#actRunner.runAll(improvised);
   }
 
   /** Simulates all remaining ticks. */
@@ -160,7 +156,7 @@ export class Simulation<Node extends HostedNode> {
     const { acts } = this.#scenario;
     const [act] = acts
       .slice(this.#nextActIndex)
-      .filter((unplayed) => !isFaultEnding(unplayed) && unplayed.kind !== 'heal' && unplayed.kind !== 'aim');
+      .filter((unplayed) => !isFaultEnding(unplayed) && !['heal', 'aim', 'crash-at'].includes(unplayed.kind));
     if (act === undefined || this.#options.stopTick !== undefined) return;
     const { now: tick } = this.world;
     const reason = `the clients had ended at ${tick - (this.origin ?? tick)}; give an earlier tick, or an end`;

@@ -30,7 +30,7 @@ function findAffectedHosts(act: Act, hostCount: number): readonly number[] | und
     const { from, to } = getLinks(act.linkFault);
     return from ?? to ?? [];
   }
-  if (!('hosts' in act)) return [];
+  if (!('hosts' in act) || act.kind === 'crash-at') return [];
   const isLastingFault = act.kind === 'isolate' || getHostFault(act).endAction !== undefined;
   if (!isLastingFault) return [];
   return act.hosts.kind === 'numbers' ? act.hosts.numbers : undefined;

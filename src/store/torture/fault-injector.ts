@@ -12,7 +12,10 @@ import type { Host, RealCluster } from './real-cluster.ts';
 
 type InstallAct = Extract<Act, { readonly kind: 'install-fault' | 'isolate' }>;
 type RequestAct = Extract<Act, { readonly kind: 'request' }>;
-type HostAct = Exclude<Extract<Act, { readonly hosts: HostSelector }>, { readonly kind: 'isolate' }>;
+type HostAct = Exclude<
+  Extract<Act, { readonly hosts: HostSelector }>,
+  { readonly kind: 'isolate' | 'crash-at' }
+>;
 
 // The purposes of random draws, which keep them independent of each other.
 const RESET_DRAW = 0;
@@ -91,6 +94,7 @@ export class RealFaultInjector {
         this.#addInjected(act);
         return this.#heal();
       case 'aim':
+      case 'crash-at':
       case 'burst':
       case 'call':
         return this.#skip(act.kind, 'programs run in the simulator only');

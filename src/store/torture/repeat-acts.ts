@@ -82,7 +82,7 @@ function planCleanupActs(acts: readonly Act[], at: number): readonly Act[] {
 function getEndAction(act: Act): readonly Action[] {
   if (act.kind === 'install-fault' || act.kind === 'isolate')
     return [{ kind: 'remove-fault', fault: act.fault }];
-  if (!('hosts' in act) || isFaultEnding(act)) return [];
+  if (!('hosts' in act) || act.kind === 'crash-at' || isFaultEnding(act)) return [];
   const endAction = getHostFault(act).endAction?.();
   if (endAction === undefined) return [];
   // Hosts that are picked at run time are referred to through the act that picked them.

@@ -9,6 +9,7 @@ import { TracerError } from '../sandbox/tracer-error.ts';
 import { type CommandDisk, getCommandDisk } from './command-disk.ts';
 import type { CommandListener } from './command-listener.ts';
 import { reportOutput } from './command-listener.ts';
+import { withCrashPoints } from './crash-points.ts';
 import { FileCalls } from './file-calls.ts';
 import { CommandInspector } from './inspect/command-inspector.ts';
 import { parseStack } from './origins/origin-reports.ts';
@@ -93,7 +94,10 @@ export class CommandProcess implements RunningProgram {
     const options = prepareServer(kernel, hostKey);
     const hooks =
       this.#log.origins && readOriginHooks(kernel.observer?.breakpoint ? 'all calls' : 'statements');
-    this.#program = startServer({ ...options, runFiles: { ...options.runFiles, ...hooks } });
+    this.#program = withCrashPoints(
+      startServer({ ...options, runFiles: { ...options.runFiles, ...hooks } }),
+      process.crashPoints,
+    );
     this.#disk = getCommandDisk(kernel, this.#program);
     this.#fileCalls = new FileCalls(
       kernel,
@@ -208,6 +212,7 @@ export class CommandProcess implements RunningProgram {
       if (this.#listener !== undefined) for (const record of records) reportOutput(this.#listener, record);
       for (const record of records)
         if (!this.#log.take(record) && !this.#fileCalls.take(record)) this.#handleOutput(record);
+      if (this.#process.crashPoints?.haltIfDue()) return;
       if (ended !== undefined) return this.#handleEnd(ended);
       if (wakeAt === undefined) return;
       if (wakeAt >= tickEndNs) {

@@ -40,6 +40,7 @@ export interface NetworkRecord<Kind extends string> {
  * | `watch-files` | its calls on files are to be reported | 1 to hold their threads | patterns, each ended by NUL |
  * | `slow-hand-offs` | its thread pools and child processes are to be slow for a while | | |
  * | `preempt` | its threads are to stall | | `Preemption.text`, or nothing for the end |
+ * | `ask-at-points`, `halt` | see `crash-points.ts` | | |
  * | `dump-threads` | the JVM of the stalled thread `connection` is to print its stacks | | |
  * | `step-calls`, `pause`, `report-stacks` | see `tracer/stepping.c` | | |
  * | `keep-holding`, `release` | the thread `connection` is held for longer, or may go on | | |
@@ -64,6 +65,8 @@ export type ProgramInput = NetworkRecord<
   | 'watch-files'
   | 'slow-hand-offs'
   | 'preempt'
+  | 'ask-at-points'
+  | 'halt'
   | 'dump-threads'
   | 'keep-holding'
   | 'release'
@@ -108,6 +111,7 @@ export type LogKind =
  * | `change` | a file or name is changed | | see `undo-log.ts` |
  * | `sync` | the thread `connection` waits for a sync | the inode, or 0 for all | see `undo-log.ts` |
  * | `map` | the thread `connection` has a new writable shared mapping, and waits for `synced` | the inode | |
+ * | `point` | see `crash-points.ts` | | |
  * | `read-only` | a change outside of the host's folders was refused | | the path |
  * | `timeouts` | how to find a dead peer | TCP_USER_TIMEOUT | keep-alive's idle time (0 for off), interval and probes, as in `60 10 3` |
  * | `bind`, `unbind` | a UDP port is used, or no longer | the port | for `bind`, its address as text |
@@ -133,6 +137,7 @@ export type ProgramOutput = NetworkRecord<
   | 'change'
   | 'sync'
   | 'map'
+  | 'point'
   | 'read-only'
   | 'stack'
   | 'file'

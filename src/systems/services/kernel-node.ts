@@ -33,6 +33,7 @@ export interface KernelNodeOptions {
   readonly requests: RequestQueue;
   readonly progress: Progress;
   readonly onError: CustomProtocol['onError'];
+  readonly onSpawn: (process: KernelProcess) => void;
   readonly onProcessEnd: () => void;
   /** Whether the set-up of the run waits for this service. */
   readonly isAwaited: () => boolean;
@@ -326,6 +327,7 @@ export class KernelNode implements ServingNode {
     const spawned = this.#kernel.spawn((error) => this.#handleError(error));
     spawned.isPaused = host.state === 'paused';
     this.#process = spawned;
+    this.#options.onSpawn(spawned);
     spawned.hold(() =>
       this.#kernel.observer?.record({ kind: 'exit', tick: this.#kernel.now, host: host.number }),
     );

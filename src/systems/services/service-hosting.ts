@@ -95,6 +95,7 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
       new MonitoredHosts(world, recorder, this.#names),
       gates,
       options,
+      code.maskText,
     );
     this.supervisor = monitor;
     this.#shared = {
@@ -220,6 +221,10 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
       requests,
       progress,
       onError,
+      onSpawn: (process) => {
+        if (!host.runsWorkload && kernel.plan.role === undefined)
+          process.crashPoints = this.supervisor.crashPoints.watch(kernel, process);
+      },
       onProcessEnd: () => this.supervisor.onProcessEnd(host.number),
       isAwaited: () =>
         this.startup !== undefined && this.startup.readyTick === undefined && kernel.plan.role === undefined,

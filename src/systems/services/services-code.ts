@@ -29,6 +29,8 @@ export interface ServicesCode extends LoadedCode {
   createProgressNotes(firstMs: number): NoteProgress;
   /** Throws a `ShortageError` if the real machine is to blame for a crash with this cause. */
   checkCrashForShortage(cause: readonly string[]): void;
+  /** Hides the secrets of the services. */
+  readonly maskText: (text: string) => string;
   /** Returns what gives TLS to a connection from the kernel's host, if it goes to a database. */
   readonly createFilter: (kernel: Kernel, to: number, port: number) => StreamFilter | undefined;
   /**

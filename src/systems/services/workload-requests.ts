@@ -412,7 +412,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     if (count > 0) return warn(`the workload has not sent ${count} of its operations, since ${reason}`);
 
     const lastFault = this.#scenario.acts.findLast(
-      ({ kind }) => kind !== 'heal' && kind !== 'request' && kind !== 'aim',
+      ({ kind }) => kind !== 'heal' && kind !== 'request' && kind !== 'aim' && kind !== 'crash-at',
     );
     const lastFaultTick = origin + (lastFault?.at ?? Infinity);
     if (this.#lastSuccessTick < lastFaultTick && lastFaultTick < this.now && !this.finalReads?.hasBegun)

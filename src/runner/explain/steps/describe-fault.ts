@@ -45,7 +45,7 @@ function describeHostFault(
   // The event does not name its act, so find an act of the same tick that would record such an event.
   for (const act of indexActs(scenario.acts).byTick.get(actTick) ?? []) {
     // `isolate` names hosts too, but is a link fault.
-    if (!('hosts' in act) || act.kind === 'isolate') continue;
+    if (!('hosts' in act) || act.kind === 'isolate' || act.kind === 'crash-at') continue;
     const definition = getHostFault(act);
     if (mayAffect(act.hosts, host) && hasFields(event, definition.traceEventFields?.(act)))
       return definition.describe?.(act, wording);

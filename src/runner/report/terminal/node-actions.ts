@@ -12,7 +12,10 @@ export interface NodeAction {
   readonly endsFault: boolean;
 }
 
-export type NodeEvent = Extract<RareEvent, { kind: `host-${string}` | `clock-${string}` | `disk-${string}` }>;
+export type NodeEvent = Extract<
+  RareEvent,
+  { kind: `host-${string}` | `clock-${string}` | `disk-${string}` | 'crash-point-reached' }
+>;
 
 /**
  * Converts a host, clock or disk event to an action. Returns undefined for events that are not printed.
@@ -34,6 +37,8 @@ export function toNodeAction(
     }
     case 'host-crashed':
       return createAction('crash', detail);
+    case 'crash-point-reached':
+      return createAction('crash point of', event.point);
     case 'host-paused':
       return createAction('pause', detail);
     case 'host-resumed':

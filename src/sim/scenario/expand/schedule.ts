@@ -1,4 +1,5 @@
 import type { Profile } from '../../../base/model/profile.ts';
+import { getLastTick } from '../faults/hosts/crash-point.ts';
 import { estimateMaxLatency } from '../faults/links/latency.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import type { Scenario } from '../scenario.ts';
@@ -34,11 +35,18 @@ export interface Schedule {
 export function planSchedule(file: ScenarioFile, context: ExpansionContext): Schedule {
   const callTimes = file.maelstrom && planCallTimes(file.maelstrom);
   const convergeTicks = file.converge ?? callTimes?.convergeTicks ?? getDefaultConverge(file);
-  const lastActTick = expandEntries(file, context).reduce((max, { lastTick }) => Math.max(max, lastTick), 0);
+  const lastActTick = expandEntries(file, context).reduce(
+    (max, { lastTick, acts }) => Math.max(max, lastTick, findLastTick(acts)),
+    0,
+  );
   const healFields = file.heal ?? getDefaultHeal(file, callTimes?.endTick, lastActTick);
   const heal = healFields && { ...healFields, convergeTicks };
   const plan = { heal, workload: planWorkload(file), network: file.network, profile: file.profile };
   return { heal, endTick: file.end ?? getDefaultEnd(plan, lastActTick) };
+}
+
+function findLastTick(acts: Scenario['acts']): number {
+  return acts.reduce((max, act) => Math.max(max, getLastTick(act)), 0);
 }
 
 function getDefaultEnd(
@@ -55,7 +63,7 @@ function getDefaultEnd(
 /** A file cannot state the end of a run that waits for its clients, so after a change that end must follow anew. */
 export function withImpliedEnd(scenario: Scenario): Scenario {
   if (scenario.startup?.endsWithClients !== true) return scenario;
-  return { ...scenario, endTick: getDefaultEnd(scenario, scenario.acts.at(-1)?.at ?? 0) };
+  return { ...scenario, endTick: getDefaultEnd(scenario, findLastTick(scenario.acts)) };
 }
 
 /** Final reads wait for services themselves, for as long as it takes. */

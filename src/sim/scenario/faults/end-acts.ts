@@ -16,6 +16,7 @@ export function endsFaultOf(endAct: Act, startAct: Act): boolean {
       return startAct.loss.numerator > 0 && endAct.kind === 'set-loss' && endAct.loss.numerator === 0;
     case 'remove-fault':
     case 'aim':
+    case 'crash-at':
     case 'steer':
     case 'heal':
     case 'request':

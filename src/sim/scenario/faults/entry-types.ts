@@ -25,6 +25,7 @@ import { rollingRestart } from './compound/rolling-restart.ts';
 import { setLoss } from './compound/set-loss.ts';
 import { swizzle } from './compound/swizzle.ts';
 import { HOST_FAULTS, type HostAction } from './host-faults.ts';
+import { createCrashAt } from './hosts/crash-point.ts';
 import type { HostFault } from './hosts/host-fault.ts';
 import { LINK_FAULTS, type LinkFault } from './link-faults.ts';
 import type { LinkFields, SimpleLinkFault } from './links/link-fault.ts';
@@ -88,6 +89,8 @@ function fromHostFault(fault: HostFault<FieldSchemas, HostAction, HostAction>): 
     ...(endAction && { endedBy: 'until' }),
     expand: (entry, firstActNumber, context) => {
       const selector = createSelector(getHosts(entry), context, firstActNumber);
+      if ((fault.kind === 'kill' || fault.kind === 'crash') && 'point' in entry)
+        return [createCrashAt(fault.kind, entry, selector)];
       const startAct = { ...createAction(entry), at: entry.at, hosts: selector };
       if (endAction === undefined || entry.until === undefined) return [startAct];
       // A selector such as "the primary of k0" may mean another host by the end, so refer to the start act.

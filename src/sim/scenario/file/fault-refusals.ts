@@ -30,6 +30,11 @@ export function findRefusal(file: ScenarioFile, entry: FaultEntry): Refusal | un
       allowed: `fields that apply to any protocol, or a scenario without ${software}`,
     };
   }
+  if (
+    (entryKind === 'kill' || entryKind === 'crash') &&
+    (entry.point ?? entry.wait ?? entry.for) !== undefined
+  )
+    return findPointRefusal(file, entry);
   switch (entry.entryKind) {
     case 'signal':
       return services
@@ -97,6 +102,34 @@ export function findRefusal(file: ScenarioFile, entry: FaultEntry): Refusal | un
     default:
       return undefined;
   }
+}
+
+function findPointRefusal(
+  file: ScenarioFile,
+  entry: Extract<FaultEntry, { entryKind: 'kill' | 'crash' }>,
+): Refusal | undefined {
+  if (entry.point === undefined)
+    return { problem: 'wait and for apply only with point', allowed: 'until, the tick of the restart' };
+  if (entry.entryKind === 'crash' && (entry.forever || (entry.disk ?? 'kept') !== 'kept'))
+    return {
+      problem: 'after a crash at a point the hosts restart with their disks',
+      allowed: 'point without disk and forever',
+    };
+  const hosts = entry.entryKind === 'kill' ? entry.kill : entry.crash;
+  const hasFiles = planServices(file).some(
+    ({ number, process }) =>
+      (!Array.isArray(hosts) || hosts.includes(number)) &&
+      process &&
+      !process.role &&
+      process.use !== 'redis' &&
+      process.use !== 'workload',
+  );
+  return hasFiles
+    ? undefined
+    : {
+        problem: 'only servers in services that can write files have crash points',
+        allowed: 'the hosts of such a service, or an entry without point',
+      };
 }
 
 function findIdleDelay(file: ScenarioFile, entry: FaultEntry): Refusal | undefined {

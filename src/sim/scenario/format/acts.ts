@@ -1,4 +1,5 @@
 /** Converts acts (a scenario's scheduled steps) back to the entries of `faults` in a scenario file. */
+
 import type { Act } from '../act.ts';
 import { NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
 import { toAimFields } from '../faults/aimed/entry.ts';
@@ -6,6 +7,7 @@ import { toCallFields } from '../faults/compound/call.ts';
 import { toOperationFields } from '../faults/compound/operation.ts';
 import { endsFaultOf } from '../faults/end-acts.ts';
 import { getHostFault } from '../faults/host-faults.ts';
+import { toCrashPointFields } from '../faults/hosts/crash-point.ts';
 import { toDiskField } from '../faults/hosts/restart.ts';
 import { getLinkFault, type LinkFault } from '../faults/link-faults.ts';
 import { formatRatio } from '../file/exact-ratio.ts';
@@ -79,6 +81,8 @@ export function toEntry(act: Act): Fields {
       return { at, remove: act.fault };
     case 'aim':
       return { ...(at > 0 && { at }), ...toAimFields(act.aimed) };
+    case 'crash-at':
+      return { at, ...toCrashPointFields(act, toHostsField(act.hosts)) };
     case 'steer':
       return { at, change: act.command };
     case 'heal':

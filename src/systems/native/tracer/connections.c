@@ -147,6 +147,7 @@ void apply_records(char *bytes, size_t size) {
     bytes = rest + 1 + record_size;
     // Threads that are checked once more could run in another order than without the watch.
     if (strcmp(kind, "watch-files") == 0) watch_files(number, rest + 1, record_size);
+    else if (strcmp(kind, "ask-at-points") == 0) asks_at_points = number;
     else if (!apply_stepping_record(kind)) apply_record(kind, id, number, rest + 1, record_size), recheck_parked_threads();
   }
 }

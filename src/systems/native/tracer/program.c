@@ -218,6 +218,7 @@ _Noreturn void trace_program(char *request, size_t size) {
       transfer_io();
       deadline = run_until_idle();
     } while (transfer_io());
+    if (is_halted) flush_sockets();
     check_stderr_limit();
     set_pending_time();
     send_reply("wait", deadline == NEVER ? -1 : deadline);

@@ -91,11 +91,14 @@ static enum action handle_call_entry(struct thread *thread) {
   const bool is_watched = is_watched_call(thread);
   enum action action = handler != NULL ? handler(thread) : CONTINUE;
   if (action == CONTINUE) thread->is_retry = false;
+  // The kernel may still have to make the change that comes before the crash point.
+  if (is_halted) return action == CONTINUE ? STOP_AFTER_CALL : action;
   return is_watched ? follow_call(thread, action) : await_return(thread, action);
 }
 
 /** Runs the `after` handler of a system call that has returned, unless the kernel will restart the call. */
 static enum action handle_call_return(struct thread *thread, bool was_interrupted) {
+  if (is_halted) return STAY_STOPPED;
   struct registers registers;
   read_registers(thread->tid, &registers);
   int64_t result = registers.result;
@@ -168,7 +171,7 @@ static bool is_any_running(void) {
 
 static void apply_action(struct thread *thread, enum action action, int signal) {
   // Only the current thread continues. Any other that could becomes READY, and waits for the scheduler.
-  const bool may_run = thread == current_thread && !thread->is_suspended && !thread->is_held;
+  const bool may_run = thread == current_thread && !thread->is_suspended && !thread->is_held && !is_halted;
   if (action == STOP_AFTER_CALL) resume_thread(thread, PTRACE_SYSCALL, signal);
   else if (action == CONTINUE && may_run) resume_thread(thread, PTRACE_CONT, signal);
   else if (action == CONTINUE) thread->state = READY;

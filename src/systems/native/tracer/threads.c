@@ -4,6 +4,7 @@
  * passes.
  */
 #include "call_instruction.h"
+#include "fs/fs.h"
 #include "go.h"
 #include "hand_offs.h"
 #include "preemption.h"
@@ -209,6 +210,7 @@ static void expire_deadlines_if_busy(void) {
  */
 nanoseconds run_until_idle(void) {
   while (virtual_clock->now <= virtual_clock->limit) {
+    if (is_halted) return NEVER;
     struct thread *thread = choose_thread();
     if (thread != NULL) {
       if (thread->state == PARKED && skip_futile_retry(thread)) continue;

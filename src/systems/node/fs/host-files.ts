@@ -7,6 +7,7 @@ import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import { listLines } from '../../native/origins/choose-frames.ts';
 import { EPOCH_MS } from '../../sandbox/globals/define-date.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
+import { isMessage, NodeCrashPoints } from './crash-points.ts';
 import type { Edit, FileChange, Place } from './file-change.ts';
 import { readChanges, toLogEntry, withoutTruncatedWrites } from './file-change.ts';
 import { FileSystemError } from './file-error.ts';
@@ -33,6 +34,7 @@ export class HostFiles {
   #process: ServiceProcess;
   /** The latest name of each file that was created or moved. */
   readonly #places = new Map<InodeId, Place>();
+  #points = new NodeCrashPoints();
   #nextNumber = 1;
   /** Total bytes written to this disk, including before restarts. */
   #writtenBytes = 0;
@@ -83,6 +85,8 @@ export class HostFiles {
 
   #switchTo(process: ServiceProcess): void {
     if (process !== this.#process) this.cache.admit(process.kernelProcess);
+    const { crashPoints } = process.kernelProcess;
+    if (crashPoints) this.#points = new NodeCrashPoints(crashPoints);
     this.#process = process;
   }
 
@@ -143,7 +147,16 @@ export class HostFiles {
 
   resize(file: StoredFile, size: number): void {
     this.#checkLimits(size, 0);
-    this.#change(file.id, { kind: 'resize', size });
+    const { id, size: oldSize } = file;
+    if (!this.#change(id, { kind: 'resize', size }) || size === oldSize) return;
+    this.#points.pass(size === 0 ? 'empty' : size < oldSize ? 'truncate' : 'extend', this.#getPath(id));
+  }
+
+  /** Passes the crash point before a sync, and returns whether to make the sync. */
+  beginSync(inode: InodeId): boolean {
+    if (!this.#points.checkRunning()) return false;
+    this.#points.pass('sync', this.#getPath(inode));
+    return true;
   }
 
   write(file: StoredFile, offset: number, bytes: Uint8Array): void {
@@ -186,10 +199,20 @@ export class HostFiles {
     return { folder: folder.id, name: posix.basename(path) };
   }
 
-  #change(inode: InodeId, edit: Edit): void {
+  /** Returns false if the process is halted. */
+  #change(inode: InodeId, edit: Edit): boolean {
+    if (!this.#points.checkRunning()) return false;
     const change = { number: this.#nextNumber, time: EPOCH_MS + this.#kernel.wallTime, inode, ...edit };
     this.#apply(change);
     this.cache.add(change);
+    if (change.kind === 'write') {
+      const path = this.#getPath(inode);
+      this.#points.pass(isMessage(change, path) ? 'print' : 'write', path);
+    } else if ('name' in change) {
+      const path = posix.join(this.#getPath(change.folder), change.name);
+      this.#points.pass(change.kind, path, change.kind === 'rename' ? this.#getPath(inode) : undefined);
+    }
+    return true;
   }
 
   #apply(change: FileChange): void {

@@ -105,7 +105,7 @@ export class OpenFiles {
       this.#files.write(file.inode, offset, bytes);
       if (position === null) file.position = offset + bytes.length;
       const range = { offset, length: bytes.length };
-      if (file.syncFlags !== 0)
+      if (file.syncFlags !== 0 && this.#files.beginSync(file.inode.id))
         this.#pool.sync(file.inode, { range, isDataOnly: file.syncFlags === O_DSYNC });
     });
   }
@@ -115,6 +115,7 @@ export class OpenFiles {
       // Standard output and standard error are pipes.
       if (isOutput(descriptor)) throw new FileSystemError('EINVAL');
       const { inode } = this.get(descriptor, syscall);
+      if (!this.#files.beginSync(inode.id)) return;
       this.#pool.sync(inode, { isDataOnly: syscall === 'fdatasync' && !(inode instanceof Folder) });
     });
   }

@@ -138,7 +138,7 @@ export class ServiceProcess {
   }
 
   get hasExited(): boolean {
-    return this.kernelProcess.hasEnded;
+    return this.kernelProcess.hasEnded || this.kernelProcess.isHalted;
   }
 
   /** Runs `callback` and all that it queues. Throws any uncaught error that the service does not handle. */
@@ -193,8 +193,8 @@ export class ServiceProcess {
 
   /** Whether Node's event loop would end here. */
   get #isIdle(): boolean {
-    const { hasEnded, hasTasks, isBlocked } = this.kernelProcess;
-    if (hasEnded || hasTasks || isBlocked || this.#uncaught !== undefined) return false;
+    const { hasTasks, isBlocked } = this.kernelProcess;
+    if (this.hasExited || hasTasks || isBlocked || this.#uncaught !== undefined) return false;
     for (const handle of this.handles) if (handle.hasRef()) return false;
     return true;
   }
@@ -283,7 +283,7 @@ export class ServiceProcess {
       signal: name,
       ...(isFatal && { panic: [`${name} (${this.findUserLine()})`] }),
     });
-    if (!this.#isOutsideStep) this.kernelProcess.end();
+    if (!this.#isOutsideStep && !this.hasExited) this.kernelProcess.end();
     throw EXIT_SENTINEL;
   }
 

@@ -8,7 +8,7 @@ import { dirname, join, resolve } from 'node:path';
 import { must } from '../../../base/lib/assert.ts';
 import { LIMITS } from '../../../base/lib/limits.ts';
 import { INSTALL_ROOT } from '../../../base/os/home.ts';
-import { addSecrets } from '../../../base/os/secrets.ts';
+import { addSecrets, maskText } from '../../../base/os/secrets.ts';
 import type { LoadedCode } from '../../../sim/scenario/protocol-program.ts';
 import { getEndpoint, isStandIn, isTraced, type ProcessPlan } from '../../../sim/scenario/services.ts';
 import { CommandProcess } from '../../native/command-process.ts';
@@ -125,6 +125,7 @@ export function loadServices(bundleJson: string): ServicesCode {
   return {
     resolvePlan: getPlan,
     checkCrashForShortage,
+    maskText,
     createProgressNotes,
     createFilter: offerTls(declaredPlans),
     startProgram: (kernel, process, hostKey) => {

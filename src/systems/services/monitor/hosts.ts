@@ -11,13 +11,13 @@ export class MonitoredHosts {
   readonly world: World<KernelNode>;
   readonly controls: SimulatedHostControls<KernelNode>;
   readonly getName: (host: number) => string;
-  readonly #recorder: Recorder;
+  readonly recorder: Recorder;
 
   constructor(world: World<KernelNode>, recorder: Recorder, names: HostNames) {
     this.world = world;
     this.controls = new SimulatedHostControls(world, recorder);
     this.getName = (host) => names.getName(host);
-    this.#recorder = recorder;
+    this.recorder = recorder;
   }
 
   get now(): number {
@@ -25,7 +25,7 @@ export class MonitoredHosts {
   }
 
   record(host: number, note: CommonNote): void {
-    this.#recorder.recordNote(this.world.now, this.world.host(host).nodeId, note);
+    this.recorder.recordNote(this.world.now, this.world.host(host).nodeId, note);
   }
 
   /** Returns a function that runs `action` in a step of the host, unless that has lost power meanwhile. */

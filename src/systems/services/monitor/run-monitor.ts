@@ -7,6 +7,7 @@ import type { Side } from '../../../sim/traffic/exchange.ts';
 import type { Supervisor } from '../../../sim/world/hosting.ts';
 import type { SimulationOptions } from '../../../sim/world/simulation-options.ts';
 import { AimedFaults, type Hit } from './aimed-faults.ts';
+import { CrashPoints } from './crash-points.ts';
 import { HangJudge } from './hang-judge.ts';
 import { Hangs } from './hangs.ts';
 import type { MonitoredHosts } from './hosts.ts';
@@ -17,6 +18,7 @@ const MAX_DELAYS = 1000;
 
 /** Turns what the kernels of a run report into points for aimed faults, and into waits that may be hangs. */
 export class RunMonitor implements Monitor, Supervisor {
+  readonly crashPoints: CrashPoints;
   readonly #scenario: Scenario;
   readonly #options: SimulationOptions;
   readonly #hosts: MonitoredHosts;
@@ -26,11 +28,18 @@ export class RunMonitor implements Monitor, Supervisor {
   readonly #judge: HangJudge | undefined;
   #hasSeenWork = false;
 
-  constructor(scenario: Scenario, hosts: MonitoredHosts, gates: ReadGates, options: SimulationOptions) {
+  constructor(
+    scenario: Scenario,
+    hosts: MonitoredHosts,
+    gates: ReadGates,
+    options: SimulationOptions,
+    maskSecrets: (text: string) => string,
+  ) {
     this.#scenario = scenario;
     this.#options = options;
     this.#hosts = hosts;
     this.#faults = new AimedFaults(scenario.acts, hosts, gates, options.survey);
+    this.crashPoints = new CrashPoints(scenario, hosts, maskSecrets);
     this.#hangs = new Hangs(hosts, scenario.blocking ?? []);
     this.#judge = options.isDriven
       ? undefined
@@ -111,14 +120,16 @@ export class RunMonitor implements Monitor, Supervisor {
 
   playTick(): void {
     this.#faults.playDue(this.#hosts.now);
+    this.crashPoints.playDue();
     this.#judge?.checkEarly();
   }
 
   findDueTick(): number {
-    return Math.min(this.#faults.dueTick, this.#judge?.dueTick ?? Infinity);
+    return Math.min(this.#faults.dueTick, this.crashPoints.dueTick, this.#judge?.dueTick ?? Infinity);
   }
 
   heal(): void {
+    this.crashPoints.heal();
     this.#faults.heal(this.#hosts.now - this.#origin);
   }
 
@@ -132,7 +143,10 @@ export class RunMonitor implements Monitor, Supervisor {
 
   end(): void {
     if (this.#origin === Infinity) return;
-    if (this.#options.stopTick === undefined) this.#faults.end();
+    if (this.#options.stopTick === undefined) {
+      this.#faults.end();
+      this.crashPoints.warnOfUnreached();
+    }
     this.#judge?.end(this.#hasSeenWork);
   }
 
@@ -142,8 +156,14 @@ export class RunMonitor implements Monitor, Supervisor {
   }
 
   get #quietTick(): number {
-    const lastAct = this.#scenario.acts.findLast(({ kind }) => kind !== 'aim' && kind !== 'request');
-    return Math.max(this.#origin + (lastAct?.at ?? 0), this.#faults.lastEndTick);
+    const lastAct = this.#scenario.acts.findLast(
+      ({ kind }) => kind !== 'aim' && kind !== 'crash-at' && kind !== 'request',
+    );
+    return Math.max(
+      this.#origin + (lastAct?.at ?? 0),
+      this.#faults.lastEndTick,
+      this.crashPoints.lastEndTick,
+    );
   }
 
   get #needsPoints(): boolean {

@@ -1,4 +1,5 @@
 import { withRandomVictim } from '../../swarm/fault-generator.ts';
+import { defineCrashPointFields } from './crash-point.ts';
 import { defineHostFault } from './host-fault.ts';
 import { defineDiskField, restartWith } from './restart.ts';
 
@@ -26,6 +27,7 @@ export const crash = defineHostFault({
       kit.trueFlag,
       'for services: the hosts never start again, and nothing is demanded of them',
     ),
+    ...defineCrashPointFields(kit),
   }),
   getHosts: (entry) => entry.crash,
   createAction: ({ unsynced, forever }): Crash => ({

@@ -1,4 +1,5 @@
 import { withRandomVictim } from '../../swarm/fault-generator.ts';
+import { defineCrashPointFields } from './crash-point.ts';
 import { defineHostFault } from './host-fault.ts';
 import { restartWith } from './restart.ts';
 
@@ -9,7 +10,7 @@ import { restartWith } from './restart.ts';
 export const kill = defineHostFault({
   kind: 'kill',
   helpText: 'the process of a service is killed, but its host stays up; it starts again at the tick `until`',
-  fields: ({ anyHosts, required }) => ({ kill: required(anyHosts, 'affected hosts') }),
+  fields: (kit) => ({ kill: kit.required(kit.anyHosts, 'affected hosts'), ...defineCrashPointFields(kit) }),
   getHosts: (entry) => entry.kill,
   createAction: () => ({ kind: 'kill' }) as const,
   formatEntry: (_, hosts) => ({ kill: hosts }),

@@ -255,7 +255,7 @@ enum action emulate_io_submit(struct thread *thread) {
   if ((int64_t)call->arg2 < 0 || !read_ring(thread, call->arg1, &ring)) return finish_call(thread, -EINVAL);
   uint64_t count = 0;
   int error = 0;
-  while (count < call->arg2 && (error = submit_request(thread, call->arg1, call->arg3 + count * sizeof(uint64_t))) == 0) count++;
+  while (count < call->arg2 && !is_halted && (error = submit_request(thread, call->arg1, call->arg3 + count * sizeof(uint64_t))) == 0) count++;
   return finish_call(thread, count > 0 ? (int64_t)count : error);
 }
 

@@ -145,6 +145,13 @@ enum action finish_when_durable(struct thread *thread, struct file_range range, 
 int find_synced_file(struct thread *thread, uint64_t call, int descriptor, struct file_range *range);
 void finish_sync(int thread_id, int error);
 
+/* crash_points.c */
+extern bool is_halted, asks_at_points;
+void set_current_file(const char *real);
+void pass_point(const char *call, const char *path, const char *target);
+void pass_point_of_file(const char *call);
+bool is_message(void);
+
 /* undo_log.c */
 void format_kept_path(const struct stat *status, char *path);
 bool keep_inode(const char *real, struct stat *status);

@@ -7,6 +7,9 @@
 /** `kind` is `sync` or `map`. The answer has the same id. */
 void ask_disk(const char *kind, int id, struct file_range range) {
   char text[64];
+  if (range.to_sync == 0) pass_point(kind, "/", "");
+  else pass_point_of_file(kind);
+  if (is_halted) return;
   const size_t size = (size_t)sprintf(text, "%d %ld %ld", range.is_data_only, range.offset, range.size);
   memcpy(add_record(kind, id, (int64_t)range.to_sync, size), text, size);
 }
@@ -38,9 +41,11 @@ int find_synced_file(struct thread *thread, uint64_t call, int descriptor, struc
   struct place place;
   if (!stat_descriptor(thread, descriptor, &status)) return -EBADF;
   if (!S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode)) return -EINVAL;
+  set_current_file("");
   // A dependency may have been opened before it was copied.
   if (resolve_name(thread, descriptor, "", AT_EMPTY_PATH, &place) == 0 && !place.is_descriptor) {
     if (!is_on_disk(place.path) || lstat(place.real, &status) != 0) return 0;
+    set_current_file(place.real);
   }
   *range = (struct file_range){ .to_sync = status.st_ino, .is_data_only = call == SYS_fdatasync && S_ISREG(status.st_mode) };
   return 0;
@@ -70,6 +75,7 @@ static enum action ask_about_mappings(struct thread *thread, const char *kind) {
     if (from >= to) continue;
     mapped_size += to - from;
     if (sharing != 's' || skip_folder(line + path_offset, host_folder) == NULL || !is_kept(&(struct stat){ .st_ino = inode })) continue;
+    set_current_file(line + path_offset);
     ask_disk(kind, thread->virtual_id, (struct file_range){ (off_t)(offset + from - start), (off_t)(to - from), inode, true });
     count++;
   }

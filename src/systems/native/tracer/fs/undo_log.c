@@ -23,6 +23,7 @@ bool is_kept(const struct stat *status) {
 bool keep_inode(const char *real, struct stat *status) {
   char path[PATH_MAX];
   if (lstat(real, status) != 0) return false;
+  set_current_file(real);
   format_kept_path(status, path);
   return link(real, path) == 0 || errno == EEXIST;
 }
@@ -74,6 +75,7 @@ static uint64_t find_folder_number(const struct stat *status) {
 void log_name(const char *kind, const struct place *place, const struct stat *status) {
   const ino_t folder = touch_folder(place);
   if (!is_on_disk(place->path)) return;
+  if (!S_ISSOCK(status->st_mode) && !S_ISFIFO(status->st_mode)) pass_point(kind, place->path, "");
   const size_t size = strlen(place->path);
   memcpy(add_change(size, "%s|%lu|%lu|%u|%lu|", kind, status->st_ino, folder, status->st_mode, find_folder_number(status)), place->path, size);
 }
@@ -91,6 +93,7 @@ void log_creation(const struct place *place) {
 void log_rename(const struct place *from, const struct place *to, const struct stat *moved, const struct stat *replaced) {
   const ino_t folder = touch_folder(from), to_folder = touch_folder(to);
   if (!is_on_disk(to->path)) return;
+  pass_point("rename", from->path, to->path);
   const size_t from_size = strlen(from->path) + 1, to_size = strlen(to->path);
   const struct stat old = replaced == NULL ? (struct stat){ 0 } : *replaced;
   char *paths = add_change(from_size + to_size, "rename|%lu|%lu|%u|%lu|%lu|%lu|", moved->st_ino, folder, old.st_mode, find_folder_number(&old),
@@ -120,6 +123,7 @@ void log_write(const struct stat *status, off_t offset, off_t length, bool is_sh
     fills_hole = (get_block_marks(status, at) & (SKIPPED | WRITTEN)) == SKIPPED;
   mark_blocks(status, SKIPPED, status->st_size, offset - offset % BLOCK_BYTES);
   if (fills_hole) mark_blocks(status, WRITTEN, offset, offset + length);
+  pass_point_of_file(offset == status->st_size && is_message() ? "print" : "write");
   log_contents("write", status, offset, offset + length, length, fills_hole, is_short);
 }
 
@@ -139,5 +143,6 @@ static off_t find_end_of_data(const struct stat *status, off_t start) {
 void log_resize(const struct stat *status, off_t size) {
   if (size > status->st_size) mark_blocks(status, SKIPPED, status->st_size, size);
   else mark_blocks(status, FREED, size, INT64_MAX);
+  if (size != status->st_size) pass_point_of_file(size == 0 ? "empty" : size < status->st_size ? "truncate" : "extend");
   log_contents("resize", status, size, size < status->st_size ? find_end_of_data(status, size) : size, 0, false, false);
 }

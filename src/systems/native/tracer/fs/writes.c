@@ -14,6 +14,7 @@ bool find_disk_file(struct thread *thread, int descriptor, struct stat *status) 
   read_descriptor_path(thread, descriptor, real);
   const char *path = skip_folder(real, host_folder);
   if (path == NULL || !is_on_disk(path) || !stat_descriptor(thread, descriptor, status) || !S_ISREG(status->st_mode)) return false;
+  set_current_file(real);
   char link[64], kept[PATH_MAX];
   sprintf(link, "/proc/%d/fd/%d", thread->tid, descriptor);
   format_kept_path(status, kept);

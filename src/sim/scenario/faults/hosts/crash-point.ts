@@ -1,0 +1,79 @@
+/** The field `point` of the entries `kill` and `crash`, which turns them into the act `crash-at`. */
+import type { Act, CrashAtAct } from '../../act.ts';
+import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
+import type { HostSelector } from '../../host-selector.ts';
+import type { CommonEntryFields } from '../compound/compound-fault.ts';
+
+/** `until` is the last tick that a file can name. */
+const DEFAULTS = { until: 100_000_000, wait: 1000, for: 100 };
+/** How long a default `heal` leaves an entry without `until` to reach its point. */
+const USUAL_WINDOW_TICKS = 3000;
+
+export function defineCrashPointFields({ choice, durationOrZero, listOf, matching, optional }: FieldKit) {
+  const one = matching(/^[\w ./*?-]+$/, 'a crash point, such as truncate snapshot after write log');
+  const several = listOf(one, 'a list of crash points', 1);
+  return {
+    point: optional(
+      choice('a crash point, or a list of them', [one, several], (input) =>
+        Array.isArray(input) ? several : one,
+      ),
+      'for services: the fault waits from `at` to `until` for a host to reach this crash point',
+    ),
+    wait: optional(
+      durationOrZero,
+      `with \`point\`: longest wait for the other hosts to reach it; ${DEFAULTS.wait} by default`,
+    ),
+    for: optional(durationOrZero, `with \`point\`: time until the hosts restart; ${DEFAULTS.for} by default`),
+  };
+}
+
+type Entry = CommonEntryFields &
+  FieldValues<ReturnType<typeof defineCrashPointFields>> &
+  Pick<CrashAtAct, 'unsynced'>;
+
+export function createCrashAt(
+  effect: CrashAtAct['effect'],
+  entry: Entry,
+  hosts: HostSelector,
+): Omit<CrashAtAct, 'number'> {
+  const { at, point = [], unsynced, until, wait: waitTicks, for: downTicks } = { ...DEFAULTS, ...entry };
+  const points = [point].flat();
+  return {
+    kind: 'crash-at',
+    at,
+    hosts,
+    points,
+    effect,
+    ...(unsynced && { unsynced }),
+    until,
+    waitTicks,
+    downTicks,
+  };
+}
+
+export function toCrashPointFields(act: CrashAtAct, hosts: unknown): Readonly<Record<string, unknown>> {
+  const { effect, points, unsynced, until, waitTicks, downTicks } = act;
+  return {
+    [effect]: hosts,
+    point: points.length === 1 ? points[0] : points,
+    ...(unsynced && { unsynced }),
+    ...(waitTicks !== DEFAULTS.wait && { wait: waitTicks }),
+    ...(downTicks !== DEFAULTS.for && { for: downTicks }),
+    ...(until < DEFAULTS.until && { until }),
+  };
+}
+
+/** Returns the tick up to which a plan must leave room for an act. */
+export function getLastTick(act: Act): number {
+  if (act.kind !== 'crash-at') return act.at;
+  return (
+    (act.until < DEFAULTS.until ? act.until : act.at + USUAL_WINDOW_TICKS) + act.waitTicks + act.downTicks
+  );
+}
+
+/** Returns the act at another tick. A crash waits for its point as long as before. */
+export function withTick(act: Act, at: number): Act {
+  return act.kind === 'crash-at' && act.until < DEFAULTS.until
+    ? { ...act, at, until: act.until - act.at + at }
+    : { ...act, at };
+}

@@ -1,0 +1,36 @@
+/** Halts a simulated Node at a crash point. Its code is unwound by an error, and the kernel ignores what it still does. */
+import type { FileStep, ProcessPoints } from '../../../sim/kernel/crash-points.ts';
+import type { Write } from '../../../sim/kernel/disk/change.ts';
+import { WORKING_DIRECTORY } from './initial-files.ts';
+
+/** After so many errors the calls pretend to succeed, or code that retries for ever would never return. */
+const MAX_ERRORS = 1000;
+
+export class NodeCrashPoints {
+  readonly #points: ProcessPoints | undefined;
+  #errorCount = 0;
+
+  constructor(points?: ProcessPoints) {
+    this.#points = points;
+  }
+
+  /** Returns true if the process is not halted, and otherwise throws or returns false. */
+  checkRunning(): boolean {
+    if (!this.#points?.haltIfDue()) return true;
+    this.#errorCount += 1;
+    if (this.#errorCount > MAX_ERRORS) return false;
+    throw new Error('the process has halted');
+  }
+
+  pass(call: FileStep['call'], path: string, target?: string): void {
+    if (this.#points?.pass({ call, path, target, folder: WORKING_DIRECTORY })) this.checkRunning();
+  }
+}
+
+/** See `print` of `FileStep`. */
+export function isMessage(
+  { offset, oldSize, bytes }: Write & { readonly bytes: Buffer },
+  path: string,
+): boolean {
+  return offset === oldSize && /log/i.test(path) && /\d:\d\d:\d\d/.test(bytes.toString('latin1', 0, 63));
+}

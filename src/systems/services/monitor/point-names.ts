@@ -1,0 +1,64 @@
+/**
+ * Names crash points. A name must be the same on each replica and under each seed, so it depends on nothing but the two
+ * calls. `*` stands for what looks like a number, a key or a random part.
+ */
+import type { FileStep } from '../../../sim/kernel/crash-points.ts';
+
+/** As in `wal`, `MANIFEST`, `raftState` and `WiredTigerHS`. */
+const WORD = /^(?:[a-z]+|[A-Z]+|[A-Z]?[a-z]{2,}(?:[A-Z][a-z]{2,})*|(?:[A-Z][a-z]{3,})+[A-Z]{2})$/;
+/** One letter, hexadecimal digits, a workload's key in base 32, and letters that nobody could pronounce. */
+const NO_WORD = /^.$|^(?!db$)[a-f]+$|^nm|^(?=.{6}).*(?:[^aeiouy]{5}|[jqxz].*[jqxz]|j[^aeious]|q[^ul])/i;
+const MAX_CACHED_PATHS = 10_000;
+
+export class PointNames {
+  readonly #replicaNames: readonly string[];
+  readonly #maskSecrets: (text: string) => string;
+  readonly #masked = new Map<string, string>();
+
+  /** @param replicaNames the services that run the same program as another */
+  constructor(replicaNames: readonly string[], maskSecrets: (text: string) => string) {
+    this.#maskSecrets = maskSecrets;
+    this.#replicaNames = replicaNames;
+  }
+
+  /** Messages come between any two changes, so they neither have a previous change nor count as one. */
+  format(step: FileStep, previous: FileStep | undefined): string {
+    const call = this.#formatCall(step);
+    return step.call === 'print' ? call : `${call} after ${previous ? this.#formatCall(previous) : 'start'}`;
+  }
+
+  #formatCall({ call, path, target, folder }: FileStep): string {
+    const verb = call === 'print' ? 'write' : call === 'empty' ? 'truncate' : call;
+    return `${verb} ${this.formatPath(path, folder)}${target ? ` to ${this.formatPath(target, folder)}` : ''}`;
+  }
+
+  formatPath(absolute: string, folder: string): string {
+    const path = `${absolute}/`.startsWith(`${folder}/`)
+      ? absolute.slice(folder.length + 1) || '.'
+      : absolute;
+    if (this.#masked.size > MAX_CACHED_PATHS) this.#masked.clear();
+    const masked = this.#masked.get(path) ?? this.#mask(path);
+    this.#masked.set(path, masked);
+    return masked;
+  }
+
+  #mask(path: string): string {
+    return (
+      this.#maskSecrets(path)
+        // The temporary files of Python, Rust and mktemp(1).
+        .replaceAll(/(tmp[.-]?)(?:\w{8}|[^\W_]{6}|[^\W_]{10})\b/g, '$1*')
+        // A hash in base 64 has separators among its digits.
+        .replaceAll(/[\w+-]{20,}/g, (part) => ((part.match(/[a-z\d][A-Z]/g) ?? []).length > 2 ? '*' : part))
+        .replaceAll(/[a-z\d]+/gi, (part) => this.#maskPart(part))
+        .replaceAll(/[^\w./-]/g, '*')
+        .replaceAll(/\b[a-z]{1,2}_\*|\*_[a-z]{0,2}\b/g, '*')
+        .replaceAll(/\*(?:[_./-]*\*)+/g, '*')
+    );
+  }
+
+  #maskPart(part: string): string {
+    const letters = part.replace(/(?<=^\D{3,})\d+$/, '');
+    if (!WORD.test(letters) || NO_WORD.test(letters) || this.#replicaNames.includes(letters)) return '*';
+    return letters === part ? part : `${letters}*`;
+  }
+}
