@@ -106,7 +106,7 @@ test('a saved scenario keeps its crash points', (t) => {
 test('fields that cannot take effect are refused', (t) => {
   t.throws(() => load(t, '{ at: 1, kill: db1, for: 5 }'), { message: /only with point/ });
   t.throws(() => load(t, '{ at: 1, crash: db1, point: x, disk: lost }'), { message: /with their disks/ });
-  t.throws(() => loadCluster(t, 'cluster: { hosts: 3 }\nfaults: [{ at: 1, crash: n1, point: x }]').build(1), {
+  t.throws(() => loadCluster(t, 'cluster: { nodes: 3 }\nfaults: [{ at: 1, crash: n1, point: x }]').build(1), {
     message: /have crash points/,
   });
 });
