@@ -169,6 +169,7 @@ export interface Guess {
   /** The fields of an item of `responses` that matches it, in YAML, and what that item could say. */
   readonly pattern: string;
   readonly meanings: readonly string[];
+  readonly likelyMeaning: string;
   /** The request and the response, for people. */
   readonly text: string;
 }

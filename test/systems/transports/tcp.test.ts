@@ -99,6 +99,27 @@ test('a failure counts if both readings show it', async (t) => {
   t.regex(unmet, /^acknowledged-writes broken/);
 });
 
+for (const [title, text, failure] of [
+  ['nothing', "''", /^acknowledged-writes broken/],
+  ['two letters of their values', 'values.get(key).slice(0, 2)', /^acknowledged-writes broken/],
+  ['a message', "'Warming up'", /^recovery broken/m],
+])
+  test(`a run fails under every reading if old keys return ${title} for good`, async (t) => {
+    const serve = `values.old ??= new Set(values.values()); ${PLAIN.replace('(values.get(key) ??', `(values.has(key) && values.old.has(values.get(key)) ? ${text} : values.get(key) ??`)}`;
+    t.regex((await run(t, `tcp: { ${REQUESTS} }`, serve)).unmet, failure);
+  });
+
+test('a run is undecided if only a mixture of readings passes', async (t) => {
+  const serve = formatEarly('Warming up') + PLAIN.replace("'OK", "(isRestarted ? 'noted' : 'OK') + '");
+  t.is((await run(t, `tcp: { ${REQUESTS} }`, serve)).judged.met, 'undecided');
+});
+
+test('an empty value fails a run even if its key is overwritten later', async (t) => {
+  const serve = `onLine((verb, key, value) => say((verb === 'SET' ? set(key, value) ?? 'OK' : !values.has(key) ? 'NONE' :
+    'VALUE ' + (isRestarted && (values.reads = (values.reads ?? 0) + 1) < 3 ? '' : values.get(key))) + '\\n'))`;
+  t.regex((await run(t, `tcp: { ${REQUESTS} }`, serve)).unmet, /^register broken/);
+});
+
 test('a number that has changed for good is no guess, unless it has become zero', async (t) => {
   const runWith = (after: number) =>
     run(t, `tcp: { ${REQUESTS} }`, PLAIN.replace("'OK", `'n=' + (isRestarted ? ${after} : 1) + '`));

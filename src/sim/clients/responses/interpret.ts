@@ -3,6 +3,7 @@
 import { missing } from '../../../base/lib/assert.ts';
 import type { Answer, ClientRequest } from '../../scenario/protocol.ts';
 import type { ResponseRules } from '../../scenario/store-api.ts';
+import { seemsGarbled } from './likely-reading.ts';
 import type { ResponseKnowledge } from './response-case.ts';
 import { createResponseCase } from './response-case.ts';
 import type { ResponseGuess, StoreResponse } from './response-kind.ts';
@@ -31,15 +32,21 @@ export function readResponse(
     const answer = meaning === ERROR ? undefined : meaning;
     if (basis !== 'guessed' && basis !== 'assumed') return { rule, basis, answer };
     const { like, changes } = given;
+    const result = basis === 'guessed' ? findResult(given) : undefined;
     const guess = {
       pattern: suggestPattern(given),
       meanings: listMeanings(given),
-      ...(basis === 'guessed' && { result: findResult(given) }),
+      likelyMeaning: nameMeaning(answer ?? (result && seemsGarbled(given) ? result : undefined)),
+      ...(result && { result }),
       ...(like && changes.every(({ isDrift }) => isDrift) && { drifts: changes.map(({ name }) => name) }),
     };
     return { rule, basis, answer, guess };
   }
   return missing('a rule for the response', given.kind);
+}
+
+function nameMeaning(answer: Answer | undefined): string {
+  return { ok: 'ok', failed: 'missing', unknown: 'error' }[answer?.kind ?? 'unknown'];
 }
 
 /** Whether the store has carried out the operation, or has found that its condition does not hold. */

@@ -21,6 +21,11 @@ export function guessResult(given: ResponseCase): LikelyReading {
   return given.name === 'read' ? guessRead(given) : guessWrite(given);
 }
 
+/** Whether a read has got nothing, the start of a value or unprintable bytes, rather than a message. */
+export function seemsGarbled({ name, response: { body }, operation, written }: ResponseCase): boolean {
+  return name === 'read' && (written?.hasStart(operation.key, body.trim()) || /[\0\ufffd]/.test(body));
+}
+
 function guessRead({ response, value, texts, written }: ResponseCase): LikelyReading {
   const isText = isFreeText(response);
   if (response.status === NOT_FOUND) return { result: MISSING, isLikely: !saysRefusal(response) };

@@ -13,8 +13,20 @@ const MAX_TEXT_LENGTH = 120;
 /** The time to match grows steeply with the number of stars. */
 const MAX_STARS = 4;
 
-export function listMeanings({ name, isSuccess, like }: ResponseCase): readonly StatedResponse['means'][] {
+export function listMeanings({
+  name,
+  isSuccess,
+  like,
+  value,
+  response,
+}: ResponseCase): readonly StatedResponse['means'][] {
   if (like) return [like, 'error'];
+  // A complete response of success that has nothing but an empty value reports no error.
+  const isBare =
+    !response.code &&
+    !response.mayBeCut &&
+    (listJsonMembers(response.body)?.size ?? listLines(response.body).length) <= 1;
+  if (isSuccess && value === '' && isBare) return ['ok', 'missing'];
   const needsKey = canMissKey(name);
   return [...(isSuccess ? (['ok'] as const) : []), ...(needsKey ? (['missing'] as const) : []), 'error'];
 }

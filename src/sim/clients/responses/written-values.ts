@@ -22,6 +22,10 @@ export class WrittenValues {
     return this.#all.has(text) || this.#all.has(text.replace(/\.[a-z]+$/, ''));
   }
 
+  hasStart(key: string, text: string): boolean {
+    return [...(this.#randomByKey.get(key) ?? [])].some((value) => value.startsWith(text));
+  }
+
   /** Returns a value that is a word of the text. The values of counters are too common for that. */
   findIn(text: string): string | undefined {
     return text.match(/\b[a-z]\w*(?:\.\w+)*/g)?.find((word) => this.has(word));
