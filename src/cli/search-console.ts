@@ -30,6 +30,7 @@ export class SearchConsole {
   readonly #controller = new AbortController();
   readonly #stop = (): void => this.#controller.abort();
   readonly #acceptedFiles = new Map<string | undefined, AcceptedFile>();
+  #loggedProgress: string | undefined;
   #timer: NodeJS.Timeout | undefined;
   #formatProgress: (() => string) | undefined;
 
@@ -90,8 +91,9 @@ export class SearchConsole {
 
   #printProgress(): void {
     const text = this.#formatProgress?.();
-    if (text === undefined) return;
+    if (!text) return;
     if (this.#isTerminal) err.showProgress(text);
-    else err.line(text);
+    else if (text !== this.#loggedProgress) err.line(text);
+    this.#loggedProgress = text;
   }
 }

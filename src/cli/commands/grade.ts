@@ -38,6 +38,7 @@ export const gradeCommand = defineCommand({
         ),
       )
       .option('time', textFlag('stores: time for each, unless --seeds is given', 'the whole table, or 1m'))
+      .option('rows', textFlag('stores: names of rows, separated by commas, or promised', 'all rows'))
       .option('workers', textFlag('stores: number of worker processes', 'one per core'))
       .option('queue', textFlag('stores: URL of Redis, to grade on the machines that run worker'))
       .option('snapshot', snapshotFlag)
@@ -56,10 +57,10 @@ export const gradeCommand = defineCommand({
       .example('$0 grade --log dbg.log --as read', 'grade a log that another program wrote')
       .example('$0 grade --log class --csv', 'grade the logs of a class'),
   run: async ({ testcases = [], seeds, from, out, json, csv, color, ...flags }) => {
-    const { log, as, nodes, strict, time, workers, queue, accepted } = flags;
+    const { log, as, nodes, strict, time, rows, workers, queue, accepted } = flags;
     const seedOptions = parseSeedFlags(seeds ?? DEFAULT_SEEDS, from);
     const { findStores } = await import('../../runner/open/stores.ts');
-    const prefersStores = [time, workers, queue, accepted, csv].some(Boolean);
+    const prefersStores = [time, rows, workers, queue, accepted, csv].some(Boolean);
     const stores = log === undefined ? findStores(testcases, warn, { prefersStores }) : [];
     if (stores.length > 0) {
       rejectFlags({ as, nodes, strict }, '--log');
@@ -68,6 +69,7 @@ export const gradeCommand = defineCommand({
         firstSeed: (seeds ?? from) === undefined ? undefined : seedOptions.firstSeed,
         seedCount: seeds === undefined ? undefined : seedOptions.seedCount,
         timeLimitMs: time === undefined ? undefined : parseDuration(time, '--time'),
+        rowNames: rows?.split(',').map((name) => name.trim()),
         workers: parseWorkerCount(workers, queue),
         queue,
         format: chooseFormat({ json, csv }),
@@ -76,7 +78,7 @@ export const gradeCommand = defineCommand({
         color,
       });
     }
-    rejectFlags({ time, workers, queue, accepted }, 'the scenario of a store');
+    rejectFlags({ time, rows, workers, queue, accepted }, 'the scenario of a store');
     if (log !== undefined) {
       if (testcases.length > 0) throw badUsage('--log grades logs; give no testcases with it');
       const format = chooseFormat({ json, csv });

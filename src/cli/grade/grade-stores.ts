@@ -4,7 +4,7 @@ import type { GradeSearch } from '../../runner/drive/grade-search.ts';
 import { DEFAULT_TIME_MS, gradeStores } from '../../runner/drive/grade-search.ts';
 import { formatJson } from '../../runner/drive/result-files.ts';
 import type { NamedStore } from '../../runner/open/stores.ts';
-import { summarizeCause } from '../../runner/report/grade/causes.ts';
+import { failsStore, listCauses, summarizeCause } from '../../runner/report/grade/causes.ts';
 import { createGrid, summarizeRow } from '../../runner/report/grade/grid.ts';
 import { formatGradeReport, formatGrid } from '../../runner/report/grade/terminal.ts';
 import { formatGradeCsv } from '../../runner/report/grade/text-files.ts';
@@ -18,7 +18,9 @@ import { EXIT_BY_SEARCH_VERDICT, SearchConsole } from '../search-console.ts';
 import { checkQueueUrl, connectToRedis } from '../sweep/redis.ts';
 import { withQueue } from '../sweep/search-queue.ts';
 
-export interface StoreGradeOptions extends SearchFlags, Pick<GradeSearch, 'firstSeed' | 'seedCount'> {
+export interface StoreGradeOptions
+  extends SearchFlags,
+    Pick<GradeSearch, 'firstSeed' | 'seedCount' | 'rowNames'> {
   readonly format: 'json' | 'csv' | 'text';
 }
 
@@ -29,7 +31,7 @@ export async function printStoreGrades(
   stores: readonly NamedStore[],
   options: StoreGradeOptions,
 ): Promise<ExitStatus> {
-  const { format, outFolder, firstSeed, seedCount, queue } = options;
+  const { format, outFolder, firstSeed, seedCount, rowNames, queue } = options;
   // A wrong address is an error of the command, and not of each store.
   if (queue !== undefined) (await connectToRedis(checkQueueUrl(queue))).close();
   const paint = await choosePaint(options.color);
@@ -38,11 +40,18 @@ export async function printStoreGrades(
   // This limits the wait for workers, so that a store which all of them refuse does not hold up the next.
   const waiting = { ...settings, timeLimitMs: Math.max(settings.timeLimitMs ?? 0, DEFAULT_TIME_MS) };
   const bugs: unknown[] = [];
+  const announced = new Set<string>();
+  const announce = (...lines: readonly string[]): void => {
+    err.clearProgress();
+    err.lines(lines);
+  };
   const search: GradeSearch = {
-    ...{ ...settings, outFolder, firstSeed, seedCount },
+    ...{ ...settings, outFolder, firstSeed, seedCount, rowNames },
     withWorkers: (testcase, seed, run) =>
       withQueue(options, { search: 'grade', testcase, seed }, waiting, run),
     onStart: (name, { scenario, plannedRuns }, earlierCauses) => {
+      announced.clear();
+      settings.onProgress?.(() => '');
       terminal.print([
         formatHeadline(name, scenario.title, scenario.seed, paint),
         ...formatBaseline(scenario),
@@ -53,19 +62,27 @@ export async function printStoreGrades(
       if (earlierCauses > 0) err.line(`  first looking for ${formatCount(earlierCauses, 'earlier cause')}`);
     },
     onRun: (table, row, plannedRuns) => {
-      if (row === table.rows[0] && row.runs === 1)
-        for (const failure of table.failures.filter(({ situation }) => situation === row.title))
-          terminal.print([
-            `  even without any fault, ${sanitize(summarizeCause(failure))}`,
-            `      ${failure.command}`,
-          ]);
+      for (const { first } of listCauses(table)) {
+        const id = first.diagnosis?.id ?? first.key;
+        if (!failsStore(first) || announced.has(id)) continue;
+        announced.add(id);
+        announce(
+          sanitize(`  found in "${first.situation}": ${summarizeCause(first)}`),
+          `      ${first.command}`,
+        );
+      }
+      settings.onProgress?.(() => '');
       if (err.isTerminal) return err.showProgress(['', ...formatGrid(createGrid(table), paint)].join('\n'));
       const count = `${table.rows.reduce((sum, { runs }) => sum + runs, 0)} of ${plannedRuns} runs`;
       const { text, tone } = summarizeRow(table, row);
       if (row.runs === 1)
         err.lines([`  ${row.title}: ${tone === 'warning' ? 'not decided yet' : text} (${count})`]);
-      settings.onProgress?.(() => `  ${sanitize(table.name)}: ${count}`);
+      else settings.onProgress?.(() => `  ${sanitize(table.name)}: ${count}`);
     },
+    onPromisedDone: () =>
+      announce(
+        `  the promised rows are done, and have shown ${formatCount(announced.size, 'cause')} of failure`,
+      ),
     onBug: (error) => bugs.push(error),
   };
   const { report, page } = await terminal.attend(() => gradeStores(stores, search), LOG_INTERVAL_MS);

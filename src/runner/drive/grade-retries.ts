@@ -15,8 +15,8 @@ import type { NamedStore } from '../open/stores.ts';
 import type { Testcase } from '../open/testcase.ts';
 import type { GradedStore, StoreTable } from '../report/grade/report.ts';
 import type { NearFinding } from '../search/explore/near.ts';
-import type { Grader, GradingOptions } from '../search/grade/grade-store.ts';
-import { hasSameCause, type Retry, runRetry } from '../search/grade/retry.ts';
+import type { Grader, GradingOptions, StoreGrading } from '../search/grade/grade-store.ts';
+import { type EarlierFailure, hasSameCause, type Retry, runRetry } from '../search/grade/retry.ts';
 import { readNearFinding } from './read-finding.ts';
 import { formatJson, OUT_ADVICE } from './result-files.ts';
 import type { SearchSettings } from './settings.ts';
@@ -77,8 +77,19 @@ export function saveFindings(
     );
 }
 
+/** Returns the retries to run. The findings of rows that are left out get retries of their own, which stay open. */
+export function chooseRetries(store: GradedStore, { rows, leftOut }: StoreGrading): readonly Retry[] {
+  const isChosen = ({ situation }: EarlierFailure): boolean =>
+    leftOut === undefined || rows.some((row) => row.situation.title === situation);
+  store.retries = store.retries
+    ?.flatMap(({ earlier }) => [...groupBy(earlier, isChosen).values()])
+    .map((earlier) => ({ earlier, found: [], cleanRuns: 0 }));
+  return store.retries?.filter(({ earlier }) => earlier.every(isChosen)) ?? [];
+}
+
 export async function retryFindings(
   store: GradedStore,
+  retries: readonly Retry[],
   testcase: Testcase,
   options: GradingOptions & Pick<SearchSettings, 'onProgress'>,
 ): Promise<void> {
@@ -105,7 +116,7 @@ export async function retryFindings(
       return grader.runRow(task);
     },
   });
-  await runInOrder(store.retries ?? [], {
+  await runInOrder(retries, {
     workers: options.graders.map(
       (grader) => (retry: Retry) => runRetry(retry, scenario, withProgress(grader), options, readFinding),
     ),

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { must } from '../../base/lib/assert.ts';
 import { Budget } from '../../base/os/budget.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
 import { isUserError } from '../open/internal-error.ts';
 import type { NamedStore } from '../open/stores.ts';
 import { loadStore } from '../open/stores.ts';
@@ -15,14 +16,14 @@ import { formatGradeMarkdown } from '../report/grade/text-files.ts';
 import { pageParts } from '../report/pages/page-parts.ts';
 import { type GradingOptions, StoreGrading } from '../search/grade/grade-store.ts';
 import type { Row } from '../search/grade/row.ts';
-import { readRetries, retryFindings, saveFindings } from './grade-retries.ts';
+import { chooseRetries, readRetries, retryFindings, saveFindings } from './grade-retries.ts';
 import { toGrader } from './grade-tasks.ts';
 import { measureBaselines } from './measure-baselines.ts';
 import { formatJson, OUT_ADVICE } from './result-files.ts';
 import type { SearchSettings } from './settings.ts';
 import { createWorkers } from './task-workers.ts';
 
-export interface GradeSearch extends SearchSettings {
+export interface GradeSearch extends SearchSettings, Pick<GradingOptions, 'rowNames' | 'onPromisedDone'> {
   readonly outFolder: string;
   /** By default, the seed of each scenario. */
   readonly firstSeed: number | undefined;
@@ -85,10 +86,15 @@ export async function gradeStores(
 
 async function gradeStore(store: GradedStore, search: GradeSearch, onRun: (row: Row) => void): Promise<void> {
   const { name, file } = store;
-  const { signal, seedCount, timeLimitMs } = search;
+  const { signal, seedCount, timeLimitMs, rowNames, onPromisedDone } = search;
   const budget = new Budget(timeLimitMs ?? DEFAULT_TIME_MS, signal);
+  const startMs = performance.now();
   const { testcase, swarm } = loadStore(file);
   const firstSeed = search.firstSeed ?? testcase.seed;
+  search.onProgress?.(
+    () =>
+      `  ${sanitize(name)}: measuring the baseline, ${Math.round((performance.now() - startMs) / 1000)} s so far`,
+  );
   const predecessor = await measureBaselines([testcase], { signal });
   const scenario = testcase.build(firstSeed);
   const grade = async (settings: SearchSettings): Promise<void> => {
@@ -103,12 +109,15 @@ async function gradeStore(store: GradedStore, search: GradeSearch, onRun: (row: 
       signal,
       accepted: search.getAccepted(file),
       onRun,
+      rowNames,
+      onPromisedDone,
     };
-    store.grading = new StoreGrading(scenario, options);
-    search.onStart(name, store.grading, store.retries?.length ?? 0);
     try {
+      store.grading = new StoreGrading(scenario, options);
+      const retries = chooseRetries(store, store.grading);
+      search.onStart(name, store.grading, retries.length);
       // Retries may take half of a stated time.
-      await retryFindings(store, testcase, {
+      await retryFindings(store, retries, testcase, {
         ...search,
         ...options,
         budget: new Budget(timeLimitMs && budget.leftMs / 2, signal),

@@ -65,7 +65,7 @@ export function describeAdvice(grading: StoreGrading): readonly string[] {
     seedCount < CONFIRMING_RUNS && `They have passed only ${formatCount(seedCount, 'seed')}`,
   ].find(Boolean);
   return [
-    'To hold the store in CI to what it has survived, put the lines below into its scenario.',
+    'For CI, run `grade --rows promised --seeds 1` with these lines in the scenario.',
     ...(dropped.length > 0 ? [`They no longer promise ${joinWithAnd(dropped)}.`] : []),
     doubt ? `${doubt}, so they may still fail; sweep them first.` : `They have passed ${seedCount} seeds.`,
   ];

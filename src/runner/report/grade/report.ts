@@ -39,6 +39,8 @@ export interface StoreTable extends NamedStore {
   readonly caveats: readonly Caveat[];
   readonly baseline: readonly string[];
   readonly rows: readonly TableRow[];
+  /** With `--rows`: the other rows that apply. No mixed or aimed faults have run either. */
+  readonly leftOut?: readonly Pick<TableRow, 'name' | 'promised'>[] | undefined;
   readonly failures: readonly TableFailure[];
   /** The lines of a scenario that hold the store to what it has survived. */
   readonly advice: readonly string[];
@@ -174,6 +176,7 @@ function createTable(store: GradedStore, getNumber: (failure: RowFailure) => num
       };
     },
   );
+  const hasAdvice = grading && isFinished && !grading.leftOut;
   const isOpen = rows.some(({ cells }) =>
     cells.some(({ isPromised, reason }) => isPromised && reason !== undefined),
   );
@@ -198,10 +201,11 @@ function createTable(store: GradedStore, getNumber: (failure: RowFailure) => num
     caveats: mergeCaveats(...rows.flatMap(({ runs }) => runs.map(({ caveats }) => caveats))),
     baseline: scenario?.baseline?.lines ?? [],
     rows: rows.map((row) => createRow(row, must(grading, 'a grading'), getNumber)),
+    leftOut: grading?.leftOut?.map((row) => ({ name: row.name, promised: row.isPromised })),
     failures,
-    advice: grading && isFinished ? formatAdvice(grading, swarm) : [],
+    advice: hasAdvice ? formatAdvice(grading, swarm) : [],
     adviceNotes: [
-      ...(grading && isFinished ? describeAdvice(grading) : []),
+      ...(hasAdvice ? describeAdvice(grading) : []),
       ...(failures.some(({ retried }) => retried)
         ? ['This leaves aside the failures that only a retry has shown.']
         : []),

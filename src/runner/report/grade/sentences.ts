@@ -14,6 +14,12 @@ export const LEGEND =
   'A star marks what the scenario promises. "Yes" means that no failure was seen in so many runs and writes. "Serves" compares the successes during the fault with those without it. Times are simulated.';
 
 export function describeVerdict(table: StoreTable): string {
+  const names = table.leftOut?.map(({ name, promised }) => (promised ? `${name} *` : name));
+  const rest = names ? `; --rows has left out ${joinWithAnd([...names, 'the mixed and aimed runs'])}` : '';
+  return describeOutcome(table) + rest;
+}
+
+function describeOutcome(table: StoreTable): string {
   const first = listCauses(table)
     .map((cause) => cause.first)
     .find(failsStore);

@@ -16,6 +16,7 @@ import type { AcceptedKeys } from '../accepted/accepted-keys.ts';
 import { exploreRounds, NO_MOMENT } from '../explore/rounds/explore-rounds.ts';
 import type { Trial, TrialResult } from '../explore/trial.ts';
 import { getReadChecker, listModels } from './checks.ts';
+import { chooseSituations, sortByLikelyFailure } from './choose-rows.ts';
 import type { RunGrade } from './graded-run.ts';
 import type { FailureMark, SavedFailure } from './row.ts';
 import { Row } from './row.ts';
@@ -51,12 +52,15 @@ export interface GradingOptions {
   readonly firstSeed: number;
   /** How many runs each row gets at least. By default, the budget decides. */
   readonly seedCount: number | undefined;
+  /** The words of `--rows`. By default, all rows run, and then mixed and aimed faults. */
+  readonly rowNames?: readonly string[] | undefined;
   readonly budget: Budget;
   /** Whether even the rows that nobody has promised get their first run when the time is over. */
   readonly fillsTable: boolean;
   readonly signal: AbortSignal | undefined;
   readonly accepted: AcceptedKeys;
   readonly onRun: (row: Row) => void;
+  readonly onPromisedDone?: (() => void) | undefined;
 }
 
 export const AIMED = 'aimed';
@@ -72,6 +76,8 @@ export class StoreGrading {
   readonly scenario: Scenario;
   readonly rows: Row[] = [];
   readonly remarks: string[] = [];
+  /** The rows that apply, but were not chosen. Undefined unless rows were chosen. */
+  readonly leftOut: readonly Situation[] | undefined;
   /** The row of mixed faults that the store has survived. */
   mixture: Row | undefined;
   readonly #options: GradingOptions;
@@ -87,7 +93,10 @@ export class StoreGrading {
       this.remarks.push(
         'the busy machine has no bursts, because workload.every or workload.think sets the pace',
       );
-    for (const situation of listSituations(scenario)) this.#addRow(situation);
+    const all = listSituations(scenario);
+    const chosen = options.rowNames && chooseSituations(all, options.rowNames);
+    this.leftOut = chosen && all.filter((situation) => !situation.obstacle && !chosen.includes(situation));
+    for (const situation of chosen ?? all) this.#addRow(situation);
   }
 
   /** The `sometimes` assertions that no run has reached. */
@@ -109,16 +118,23 @@ export class StoreGrading {
             count + Math.max(row.begunCount, row.runs.length, seedCount ?? 1, row.situation.minRuns ?? 1),
           0,
         );
+    if (this.leftOut) return sum(undefined);
     return (
       sum(undefined) + Math.max(sum(true), seedCount ?? (fillsTable ? MIN_MIXED_RUNS + MIN_AIMED_RUNS : 0))
     );
   }
 
-  /** Faults would test nothing in a store that cannot be started, written or read. */
+  /** Faults would test nothing in a store that cannot be started, written or read, or that gets stuck by itself. */
   get cannotServe(): boolean {
     const { obstacle, norm, reasons = [] } = this.scenario.baseline ?? {};
-    const { hasFailed, tested } = must(this.rows[0], 'the row without faults');
-    return obstacle !== undefined || (reasons.length > 0 && norm === undefined) || (hasFailed && !tested);
+    const { hasFailed, tested, failures } = must(this.rows[0], 'the row without faults');
+    const isStuck = failures.some((one) => one.column === 'recovery' && one.breaksPromise && !one.isAccepted);
+    return (
+      isStuck ||
+      obstacle !== undefined ||
+      (reasons.length > 0 && norm === undefined) ||
+      (hasFailed && !tested)
+    );
   }
 
   async run(): Promise<void> {
@@ -126,9 +142,16 @@ export class StoreGrading {
     const calm = must(this.rows[0], 'the row without faults');
     await this.#runEach([calm]);
     if (this.cannotServe) return;
-    await this.#fill(this.rows.filter(({ situation }) => situation.after === undefined));
-    for (const row of this.rows) row.situation = this.#revise(row.situation);
-    await this.#fill(this.rows);
+    const rows = sortByLikelyFailure(this.rows);
+    const fill = (isWanted: (situation: Situation) => boolean): Promise<void> =>
+      this.#fill(rows.filter(({ situation }) => isWanted(situation)));
+    await fill(({ isPromised, after }) => isPromised && after === undefined);
+    await fill((situation) => situation.isPromised && this.#revise(situation) === situation);
+    if (!budget.isStopped) this.#options.onPromisedDone?.();
+    await fill(({ after }) => after === undefined);
+    for (const row of rows) row.situation = this.#revise(row.situation);
+    await this.#fill(rows);
+    if (this.leftOut) return seedCount === undefined ? this.#addSeeds(budget) : undefined;
     if (seedCount === undefined) await this.#addSeeds(new Budget(SEED_SHARE * budget.leftMs, signal));
     await this.#mixSurvived();
     if (seedCount === undefined) await this.#aimFaults();

@@ -28,12 +28,13 @@ function createProject(t, store, faults, expect = '') {
 test.serial(
   'an earlier cause outlasts a harmless edit and a store that does not start, but not its fix',
   async (t) => {
-    const { folder, write, grade, readTable } = createProject(t, LOG_STORE, 'crash');
+    const { folder, write, run, grade, readTable } = createProject(t, LOG_STORE, 'crash');
     t.regex(
       await grade(),
-      /none stale.* Bugs: \(1\) a write is acknowledged before it is synced.* without a sync.* status 1/,
+      /found in "all hosts lose power": a write .* explain .* promised rows are done.*none stale.* Bugs: \(1\) a write is acknowledged before it is synced.* without a sync.* status 1/,
     );
     const { rows } = readTable();
+    t.regex(await run('grade a.yaml --seeds 1 --rows no-fault'), /could not be checked: a write.* status 0/);
     write('store.js', `${LOG_STORE} // edited`);
     t.regex(await grade(), /\(1\) still there: a write is acknowledged before/);
     t.deepEqual(readTable().rows, rows);

@@ -406,3 +406,32 @@ test('a row in which nothing was checked is not summed up as yes', async (t) => 
     ['–', 'yes'],
   );
 });
+
+test('the promised rows run first, beginning with those that fail most often', async (t) => {
+  const order: string[] = [];
+  const options = { onRun: (row) => order.push(row.situation.name), onPromisedDone: () => order.push('|') };
+  await grade({}, { swarm: 'faults: [kill, partition, full]', options });
+  t.regex(
+    order.join(' '),
+    /^no-fault kill-all busy partition new-leaders own-rounds kill full busy-kill full-all \| crash-all loss /,
+  );
+});
+
+test('a chosen row runs with the rows that it needs, and the verdict names the others', async (t) => {
+  const choose = (...rowNames) => grade({ pause: LOST }, { swarm: 'faults: [pause]', options: { rowNames } });
+  const { row, report, advice } = await choose('full-all');
+  t.deepEqual([Object.keys(row), advice], [['no-fault', 'kill-all', 'full-all'], []]);
+  t.regex(formatGradeReport(report, '', PLAIN).join(' '), /passed: .* left out busy \*, loss, pause \*/);
+  t.deepEqual(Object.keys((await choose('promised')).row), ['no-fault', 'busy', 'pause', 'own-rounds']);
+  await t.throwsAsync(choose('paws'), { message: /no row "paws"; choose from promised, no-fault/ });
+});
+
+test('a store that is stuck without faults gets none, unless that is expected or accepted', async (t) => {
+  const countRuns = async (breaksPromise, accepted) =>
+    (await grade({ 'no-fault': { failures: [failure('recovery', breaksPromise)] } }, { accepted })).row.kill
+      .runs;
+  t.deepEqual(
+    [await countRuns(true), await countRuns(false), await countRuns(true, ['recovery: x'])],
+    [0, 1, 1],
+  );
+});

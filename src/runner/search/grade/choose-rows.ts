@@ -1,0 +1,31 @@
+/** Which rows of the table run, and in which order. */
+
+import { badUsage } from '../../../base/os/user-error.ts';
+import type { Row } from './row.ts';
+import { BUSY, NO_FAULT, OWN_ROUNDS, type Situation } from './situations.ts';
+
+const PROMISED = 'promised';
+/** These rows fail most often, beginning with the likeliest. */
+const FIRST_ROWS = ['kill-all', 'crash-all', BUSY, 'partition', 'new-leaders', OWN_ROUNDS];
+
+/** Returns the rows that `--rows` names, those that they need, and the row without faults. */
+export function chooseSituations(all: readonly Situation[], names: readonly string[]): readonly Situation[] {
+  const known = [PROMISED, ...all.map(({ name }) => name)];
+  const unknown = names.find((name) => !known.includes(name));
+  if (unknown !== undefined)
+    throw badUsage(`--rows: there is no row ${JSON.stringify(unknown)}; choose from ${known.join(', ')}`);
+  const chosen = new Set(
+    all.filter(
+      ({ name, isPromised }) =>
+        name === NO_FAULT || names.includes(name) || (isPromised && names.includes(PROMISED)),
+    ),
+  );
+  for (const { after, fallback } of chosen)
+    for (const needed of all) if ([after, fallback?.after].includes(needed.name)) chosen.add(needed);
+  return all.filter((situation) => chosen.has(situation));
+}
+
+export function sortByLikelyFailure(rows: readonly Row[]): readonly Row[] {
+  const first = FIRST_ROWS.flatMap((name) => rows.filter(({ situation }) => situation.name === name));
+  return [...new Set([...first, ...rows])];
+}
