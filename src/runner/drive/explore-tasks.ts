@@ -26,7 +26,11 @@ export function createExploreExecutor(testcase: Testcase, seed: number): Explore
   return {
     run: ({ trial, shrink }) =>
       runInMacrotask(() => {
-        const scenario = testcase.build(trial.seed);
+        const { choice, plannedBy = trial.seed } = trial.rounds ?? {};
+        const scenario = (choice && testcase.buildWith?.(trial.seed, choice)) ?? {
+          ...testcase.build(plannedBy),
+          seed: trial.seed,
+        };
         if (shrink === undefined) return { result: (trial.rounds ? runRounds : runTrial)(scenario, trial) };
         return {
           shrunk: shrinkFindings(withTrial(scenario, trial), testcase.name, shrink),

@@ -9,9 +9,10 @@ import { writeFile } from '../../base/os/make-folder.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { maskSecrets } from '../../base/os/secrets.ts';
+import { NO_FAULT } from '../../sim/nemesis/catalogue.ts';
+import type { RoundChoice } from '../../sim/nemesis/plan/expand.ts';
 import type { Expectation } from '../../sim/scenario/expectation.ts';
 import type { FindingRecord } from '../../sim/scenario/finding.ts';
-import type { RoundChoice } from '../../sim/scenario/rounds/choice.ts';
 import { listPermissions } from '../../sim/scenario/rounds/limits.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { TracerError } from '../../systems/sandbox/tracer-error.ts';
@@ -30,7 +31,6 @@ import { runGraded } from '../search/grade/graded-run.ts';
 import type { SavedFailure } from '../search/grade/row.ts';
 import { isSameFailure } from '../search/grade/row.ts';
 import type { RecordedFailure } from '../search/grade/run-failure.ts';
-import { NO_FAULT } from '../search/grade/situations.ts';
 import type { Executor } from '../search/pool/serve-tasks.ts';
 import { OUT_ADVICE } from './result-files.ts';
 
@@ -87,7 +87,7 @@ function runRow(
 ): RowReply {
   const scenario = build(testcase, seed, choice);
   const options = {
-    isSharp: choice?.plan?.every(({ bursts }) => !bursts) === true,
+    isNamed: choice?.plan !== undefined,
     isCalm: name === NO_FAULT,
   };
   const result = catchError(TracerError, () =>

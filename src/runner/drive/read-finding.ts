@@ -6,6 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput } from '../../base/os/user-error.ts';
+import { EFFECTS, type FaultEffect } from '../../sim/nemesis/generators/rare-moments.ts';
 import { buildScenario } from '../../sim/scenario/build.ts';
 import type { FindingRecord } from '../../sim/scenario/finding.ts';
 import { listHostNames } from '../../sim/scenario/host-names.ts';
@@ -15,9 +16,9 @@ import { parseScenario } from '../open/parse/scenario-file.ts';
 import type { Testcase } from '../open/testcase.ts';
 import type { NearFinding } from '../search/explore/near.ts';
 import { listOwnActs } from '../search/explore/rounds/plan.ts';
-import { type FaultEffect, SWARM_KIND_BY_EFFECT } from '../search/explore/rounds/timed-fault.ts';
+import { listSituations, planRun } from '../search/grade/situations.ts';
 
-const effect = v.picklist(Object.keys(SWARM_KIND_BY_EFFECT) as FaultEffect[]);
+const effect = v.picklist(Object.keys(EFFECTS) as FaultEffect[]);
 const percent = v.pipe(v.number(), v.integer(), v.minValue(0));
 const tacticsSchema = v.optional(
   v.pipe(
@@ -84,7 +85,15 @@ export function readNearFinding(file: string, searched: Testcase, warn: (line: s
         ? `${searched.file} now has other hosts or allows fewer faults, so the faults of the finding are not repeated`
         : `${searched.file} has changed its faults, hosts or workload, so the saved faults of earlier findings are not repeated`,
     );
-  return { record, scenario: canRepeat ? scenario : undefined, tactics: tactics.output };
+  const row =
+    current.roundLimits &&
+    listSituations(current).find(({ name, obstacle }) => name === record.row && !obstacle);
+  return {
+    record,
+    scenario: canRepeat ? scenario : undefined,
+    tactics: tactics.output,
+    planRow: row && ((attempt) => planRun(row, attempt)),
+  };
 }
 
 /** Whether a scenario still has all the faults that an earlier one listed beside its rounds, at whichever times. */

@@ -4,13 +4,13 @@ import { catchError } from '../../base/lib/attempt.ts';
 import { groupBy } from '../../check/collections.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
-import type { SocketEvent, SocketObserver } from '../../sim/trace/socket-event.ts';
+import type { SocketEvent } from '../../sim/trace/socket-event.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import type { JudgedRun } from '../run/judge.ts';
-import type { Improviser } from '../run/judge-run.ts';
 import { type RunVerdicts, runAndJudge } from '../run/judge-run.ts';
+import { toPlayed } from '../run/played-scenario.ts';
 import { runUntilFailure } from '../run/run-until-failure.ts';
-import { simulate } from '../run/simulate.ts';
+import { type RunListeners, simulate } from '../run/simulate.ts';
 import type { ObservedRun, PlacedSocketEvent } from './traffic/describe-traffic.ts';
 import { type DiskListener, DiskRecorder } from './trail/disk-recorder.ts';
 import type { PlacedDiskEvent } from './trail/sighting.ts';
@@ -27,30 +27,30 @@ export interface Observation extends ObservedRun {
 export function observeRun(scenario: Scenario, keeps?: (event: TraceEvent) => boolean): Observation {
   const run = watchRun(scenario, keeps);
   const needsOrigins = run.outcome instanceof Error || !isClusterRun(scenario, run.outcome.judged);
-  return needsOrigins ? { ...run, sockets: addOrigins(scenario, run.sockets) } : run;
+  return needsOrigins ? { ...run, sockets: addOrigins(run.scenario, run.sockets) } : run;
 }
 
 /** Like `observeRun`, without the origins of statements. */
 export function watchRun(
   scenario: Scenario,
   keeps?: (event: TraceEvent) => boolean,
-  improviser?: Improviser,
-  listener?: Pick<SocketObserver, 'record'> & { readonly disks: DiskListener },
+  listener?: Pick<RunListeners, 'onRareEvent'> & DiskListener,
 ): Observation {
   const events: TraceEvent[] = [];
   const sockets: PlacedSocketEvent[] = [];
   const record = (event: SocketEvent): void => {
     sockets.push({ ...event, eventIndex: events.length - 1 });
-    listener?.record(event);
   };
-  const disks = new DiskRecorder(events, listener?.disks);
+  const disks = new DiskRecorder(events, listener);
   const observer = { record, findsOrigins: false, disks: scenario.workload && disks };
   const onEvent = (event: TraceEvent): void => {
     if (keeps?.(event) ?? true) events.push(event);
     disks.followsChanges ||= event.kind === 'requested' || event.kind === 'called';
   };
-  const outcome = catchError(CustomProtocolError, () => runAndJudge(scenario, onEvent, observer, improviser));
-  return { scenario, events, sockets, disks: disks.events, outcome };
+  const outcome = catchError(CustomProtocolError, () =>
+    runAndJudge(scenario, onEvent, observer, listener?.onRareEvent),
+  );
+  return { scenario: toPlayed(scenario), events, sockets, disks: disks.events, outcome };
 }
 
 /** Whether a run is shown by its hosts and the operations of its workload, and not by requests and statements. */

@@ -13,13 +13,15 @@ export class HostLogFiles {
   readonly observer: SocketObserver | undefined;
   readonly #files: readonly LineBuffer[];
 
-  constructor(folder: RunFolder, { hosts, acts }: Scenario) {
+  constructor(folder: RunFolder, { hosts, acts, roundLimits }: Scenario) {
     this.#files = nameServiceHosts(hosts).map((name) => new LineBuffer(folder.open(`${name}.log`)));
     const disks: DiskObserver = {
       followsChanges: false,
       record: (event) => this.#write(listDroppedLines(event)),
     };
-    const mayLosePower = acts.some(({ kind }) => kind === 'crash' || kind === 'crash-at' || kind === 'aim');
+    const mayLosePower =
+      roundLimits?.scripts !== undefined ||
+      acts.some(({ kind }) => kind === 'crash' || kind === 'crash-at' || kind === 'aim');
     this.observer = mayLosePower ? { record: () => {}, findsOrigins: false, disks } : undefined;
   }
 

@@ -1,7 +1,7 @@
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
+import type { RoundChoice } from '../../sim/nemesis/plan/expand.ts';
 import type { Baseline } from '../../sim/scenario/baseline.ts';
-import type { RoundChoice } from '../../sim/scenario/rounds/choice.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { isVaried, type Variation } from '../run/variation.ts';
 import { isUserError } from './internal-error.ts';

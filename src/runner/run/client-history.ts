@@ -8,7 +8,7 @@ import { HistoryBuilder } from '../../check/history/history-builder.ts';
 import type { Verb } from '../../check/history/verb.ts';
 import { getReadValue } from '../../check/trace/trace-index.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { DELETED_KEY, listWrites } from '../../sim/scenario/workload.ts';
+import { DELETED_KEY, isDeletedKey, listWrites } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 
 /**
@@ -22,7 +22,10 @@ const REGISTER_VERBS: readonly Operation['kind'][] = ['read', 'put', 'cas'];
 /** Returns `register` if the scenario only uses read, put and compare-and-set, and `kv` otherwise. */
 export function chooseHistoryModel({ workload, acts }: Scenario): HistoryModel {
   const usesRegisterVerbs = acts.every(
-    (act) => act.kind !== 'request' || REGISTER_VERBS.includes(act.operation.kind),
+    (act) =>
+      act.kind !== 'request' ||
+      isDeletedKey(workload, act.operation.key) ||
+      REGISTER_VERBS.includes(act.operation.kind),
   );
   const hasRequests = acts.some(({ kind }) => kind === 'request');
   // A scenario without any store operation has an empty history, for which the model does not matter.

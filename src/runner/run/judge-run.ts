@@ -5,12 +5,14 @@ import type { SocketObserver } from '../../sim/trace/socket-event.ts';
 import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import { RunGrader } from '../../store/course/run-grader.ts';
 import { Judge, type JudgedRun } from './judge.ts';
+import { toPlayed } from './played-scenario.ts';
 import type { Coverage } from './recovery/coverage.ts';
 import type { RunListeners, SimulatedRun } from './simulate.ts';
 import { simulate } from './simulate.ts';
 
 /** All that is known about the outcome of a run. */
 export interface RunVerdicts {
+  /** It has the acts that the run has chosen. */
   readonly scenario: Scenario;
   readonly judged: JudgedRun;
   /** The points, if the scenario is graded (as classic testcases are). */
@@ -40,41 +42,34 @@ export function gradeRun(
   return { points: grader?.end(), digest: `${digest}`, facts };
 }
 
-/** Adds acts to a run while it goes on, in reaction to its events. */
-export type Improviser = Pick<RunListeners, 'onRareEvent'> & Pick<SimulationOptions, 'improvise'>;
-
 /** Simulates a scenario, runs its checkers, and grades it if applicable. Events only go to `onEvent`. */
 export function runAndJudge(
   scenario: Scenario,
   onEvent?: (event: TraceEvent) => void,
   sockets?: SocketObserver,
-  { onRareEvent, ...options }: Improviser = {},
+  onRareEvent?: RunListeners['onRareEvent'],
 ): RunVerdicts {
   const judge = new Judge(scenario);
   const grader = scenario.grading === undefined ? undefined : new RunGrader(scenario.grading);
   const goals = new Set(scenario.protocol?.program?.goals);
   const reachedGoals = new Set<string>();
-  const { digest, facts } = simulate(
-    scenario,
-    {
-      // Gets every event but the high-volume ones, such as packets and timers.
-      onRareEvent: (event) => {
-        const note = event.kind === 'noted' ? event.note : undefined;
-        if (note?.kind === 'goal-reached') reachedGoals.add(note.goal);
-        if (note?.kind === 'goal-declared') goals.add(note.goal);
-        // Faults that came after the clients had ended.
-        if (event.kind === 'act-skipped' && scenario.startup?.endsWithClients === true) goals.add(event.act);
-        judge.add(event);
-        grader?.add(event);
-        onRareEvent?.(event);
-      },
-      ...(onEvent === undefined ? {} : { onEvent }),
-      sockets,
+  const { digest, facts } = simulate(scenario, {
+    // Gets every event but the high-volume ones, such as packets and timers.
+    onRareEvent: (event) => {
+      const note = event.kind === 'noted' ? event.note : undefined;
+      if (note?.kind === 'goal-reached') reachedGoals.add(note.goal);
+      if (note?.kind === 'goal-declared') goals.add(note.goal);
+      // Faults that came after the clients had ended.
+      if (event.kind === 'act-skipped' && scenario.startup?.endsWithClients === true) goals.add(event.act);
+      judge.add(event);
+      grader?.add(event);
+      onRareEvent?.(event);
     },
-    options,
-  );
+    ...(onEvent === undefined ? {} : { onEvent }),
+    sockets,
+  });
   return {
-    scenario,
+    scenario: toPlayed(scenario),
     judged: judge.end(facts),
     points: grader?.end(),
     digest: `${digest}`,

@@ -64,6 +64,8 @@ export type Action =
       readonly by?: number;
       /** For services: an additional client of the workload sends it, by the adapter or the routes. */
       readonly viaWorkload?: true;
+      /** An idle client of the load sends it instead. If none is idle, it is dropped. */
+      readonly borrowsClient?: true;
     }
   | ({ readonly kind: 'burst' } & Burst)
   /** A client calls a program that speaks the Maelstrom protocol. */

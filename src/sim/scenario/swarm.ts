@@ -1,3 +1,4 @@
+import { must } from '../../base/lib/assert.ts';
 import { majorityOf } from '../../base/lib/numbers.ts';
 import type { Ratio } from '../../base/lib/ratio.ts';
 import type { Baseline } from './baseline.ts';
@@ -11,7 +12,6 @@ import { DEFAULT_REPLICAS } from './file/cluster-fields.ts';
 import { findRefusal } from './file/fault-refusals.ts';
 import type { ScenarioFile } from './file/scenario-fields.ts';
 import type { SwarmRanges } from './file/swarm-fields.ts';
-import { expandRounds } from './rounds/expand.ts';
 import type { SwarmTargets } from './swarm/fault-generator.ts';
 import { FAULT_GENERATORS, SWARM_KINDS, type SwarmKind } from './swarm/kinds.ts';
 import { type PlannedFault, planServiceFaults, SPARES_CLIENTS } from './swarm/service-faults.ts';
@@ -62,7 +62,7 @@ export function randomizeSwarm(file: ScenarioFile, seed: number, baseline: Basel
     ...(isRandom('workload') && { workload: drawWorkload(file, swarm, random) }),
     ...(isRandom('expect') && { expect: DEFAULT_EXPECTATIONS }),
   };
-  if (swarm.rounds !== undefined) return expandRounds(completeFile, swarm, { seed, baseline });
+  if (swarm.rounds !== undefined) return must(file.expandRounds, 'a nemesis')(completeFile, seed, baseline);
   return { ...completeFile, faults: [...completeFile.faults, ...drawFaults(completeFile, swarm, random)] };
 }
 

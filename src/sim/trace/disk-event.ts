@@ -69,7 +69,13 @@ export interface DiskObserver {
   /** Whether it hears of a write through a mapping twice: soon after it, and when the disk model finds it. */
   readonly readsMappings?: boolean;
   /** Called when a full disk refuses all or part of a write, and when a sync fails. */
-  readonly onRefusal?: (() => void) | undefined;
+  readonly onRefusal?: ((refusal: Refusal) => void) | undefined;
+}
+
+/** `file` is as in a `DiskEvent`, and absent for one that could not be created. */
+export interface Refusal {
+  readonly host: number;
+  readonly file?: number | string | undefined;
 }
 
 /** The `change` of such an early report. */

@@ -3,6 +3,7 @@ import type { NodeId } from '../../base/model/ids.ts';
 import type { Tick } from '../../base/model/time.ts';
 import { Digest, type EventReader } from './digest.ts';
 import type { DropReason, RareEvent, TraceEvent } from './event.ts';
+import { type AddedObserver, joinObservers } from './join-observers.ts';
 import type { AnyMessage, AnyNote } from './kinds.ts';
 import type { LossMeter } from './loss-meter.ts';
 import { hashRareEvent, NOTED_CODE, RARE_EVENTS } from './rare-event.ts';
@@ -46,7 +47,7 @@ const DROP_CODES: Readonly<Record<DropReason, number>> = {
  */
 export class Recorder {
   readonly digest: Digest;
-  readonly sockets: SocketObserver | undefined;
+  sockets: SocketObserver | undefined;
   /** The number of packets sent, including those that were later dropped. */
   sentCount = 0;
   /** The number of packets delivered to a node. */
@@ -77,6 +78,11 @@ export class Recorder {
       earlier?.(event);
       listener(event);
     };
+  }
+
+  /** Adds an observer of sockets and files. Call it before the run begins. */
+  observe(added: AddedObserver): void {
+    this.sockets = joinObservers(this.sockets, added);
   }
 
   recordSent(tick: Tick, node: NodeId, to: NodeId, message: AnyMessage): void {

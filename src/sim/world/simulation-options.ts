@@ -13,7 +13,7 @@ export interface SimulationOptions {
   /** Gets the places for aimed faults that the run passes. */
   readonly survey?: Survey;
   /**
-   * Asked in each tick, counted as the scenario counts, for acts to run after the planned ones. A scenario that has
+   * Asked in each tick before the heal, counted as the scenario counts, for acts to run after the planned ones. A scenario that has
    * them in its plan runs in the same way.
    */
   readonly improvise?: (tick: number, leaders?: LeaderFinder) => readonly Act[];

@@ -103,7 +103,8 @@ export class Simulation<Node extends HostedNode> {
     const { startup, supervisor, requests } = hosting;
     const { improvise, snapshotTicks, stopTick = Infinity } = this.#options;
     const { origin } = this;
-    if (supervisor === undefined || origin === undefined || improvise || snapshotTicks) return now;
+    if (supervisor === undefined || origin === undefined || snapshotTicks) return now;
+    if (improvise && now - origin < (this.#scenario.heal?.at ?? Infinity)) return now;
     if (requests.finalReads !== undefined && this.#isPlanOver) return now;
     const endTick = origin + this.#scenario.endTick;
     return Math.min(

@@ -250,7 +250,8 @@ export class CommandProcess implements RunningProgram {
 
   #handleOutput(output: ServerOutput): void {
     const { kind, connection: id, number, bytes, change } = output;
-    if (kind === 'no-space') this.#kernel.observer?.disks?.onRefusal?.();
+    if (kind === 'no-space')
+      this.#kernel.observer?.disks?.onRefusal?.({ host: this.#kernel.host, file: number || undefined });
     else if (kind === 'bind') this.#udpPorts.bind(number, toText(bytes));
     else if (kind === 'unbind') this.#udpPorts.unbind(number);
     else if (kind === 'datagram') this.#udpPorts.send(id, number, toText(bytes));

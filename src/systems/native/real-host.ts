@@ -87,5 +87,5 @@ export class RealHost implements ServerFiles {
 }
 
 function namesInode({ kind, number }: ProgramOutput): boolean {
-  return kind === 'change' || kind === 'map' || (kind === 'sync' && number !== 0);
+  return kind === 'change' || kind === 'map' || ((kind === 'sync' || kind === 'no-space') && number !== 0);
 }

@@ -6,6 +6,7 @@ import { requestId } from '../../base/model/ids.ts';
 import type { Operation } from '../../base/model/operation.ts';
 import { writtenValue } from '../../base/model/operation.ts';
 import type { AtomicClientsWorld, CallEvent } from '../../sim/clients/atomic-clients.ts';
+import { borrowClient } from '../../sim/clients/borrow-client.ts';
 import type { ClientOperation } from '../../sim/clients/clients.ts';
 import type { Route } from '../../sim/clients/cluster-client.ts';
 import { numberSession } from '../../sim/clients/cluster-client.ts';
@@ -194,6 +195,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     if (!act.viaWorkload) return super.sendScripted(act, target);
     const { request, operation, expected } = act;
     if (this.members.get(target.number) !== 'member') return;
+    if (act.borrowsClient) return borrowClient(this, this.#plan, target.number, act);
     const client = this.#sender.takeClient(target.number);
     const lastSession = numberSession(this.#plan, {
       client: this.#plan.clients,

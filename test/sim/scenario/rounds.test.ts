@@ -8,6 +8,7 @@ import { groupActs } from '../../../src/runner/shrink/act-groups.ts';
 import { isBusyAct } from '../../../src/sim/scenario/act.ts';
 import { buildScenario } from '../../../src/sim/scenario/build.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
+import { playDry } from '../nemesis/play-dry.ts';
 
 const cluster = (swarm: string, hosts = 5, more = '') =>
   `services: { db: { command: db, hosts: ${hosts}, port: 80 }${more} }\nworkload: { target: db }\nswarm: { ${swarm} }`;
@@ -17,10 +18,16 @@ function buildBusySeeds(text: string, count: number, first = 1) {
   return Array.from({ length: count }, (_, index) => buildScenario(file, first + index));
 }
 
+/** A far host and a busy spell keep the latency within the range of the swarm. */
+const isLoad = (act) => isBusyAct(act) || act.kind === 'request' || act.linkFault?.shape?.max <= 20;
+
 function buildSeeds(text: string, count: number, first = 1) {
   return buildBusySeeds(text, count, first).map((one) => ({
     ...one,
-    acts: one.acts.filter((act) => !isBusyAct(act)),
+    acts: groupActs(playDry(one))
+      .filter(([act]) => !isLoad(act))
+      .flat()
+      .sort((a, b) => a.at - b.at),
   }));
 }
 
@@ -77,7 +84,7 @@ test('rounds are written down as ordinary faults, and read back unchanged', (t) 
     cluster(`rounds: 12, ${all}`),
     'title: x\nswarm: { rounds: 8 }',
   ])
-    for (const scenario of buildBusySeeds(text, 4)) t.notRegex(formatScenario(scenario), /swarm/);
+    for (const scenario of buildBusySeeds(text, 4)) t.notRegex(formatScenario(playDry(scenario)), /swarm/);
 });
 
 test('by default no round loses a disk or moves a clock, and faults narrows the kinds', (t) => {
@@ -87,7 +94,7 @@ test('by default no round loses a disk or moves a clock, and faults narrows the 
         acts.map((act) => ('disk' in act ? act.disk.kind : act.kind)),
       ),
     );
-  const usual = 'crash heal install-fault isolate kept kill pause remove-fault resume sound stall';
+  const usual = 'aim crash heal install-fault isolate kept kill pause remove-fault resume sound stall';
   t.deepEqual([...listKinds('rounds: 12')].sort(), usual.split(' '));
   t.deepEqual([...listKinds('rounds: 12, faults: [pause]')].sort(), ['heal', 'pause', 'resume']);
 });

@@ -1,11 +1,11 @@
-import type { DiskEvent, DiskObserver } from '../../../sim/trace/disk-event.ts';
+import type { DiskEvent, DiskObserver, Refusal } from '../../../sim/trace/disk-event.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import type { PlacedDiskEvent } from './sighting.ts';
 
 /** Beyond this, a value in later writes is not seen. */
 const MAX_KEPT_BYTES = 512 << 20;
 
-export type DiskListener = Pick<DiskObserver, 'record' | 'onRefusal'>;
+export type DiskListener = Pick<DiskObserver, 'onRefusal'>;
 
 /** Keeps what services do with their files, since only the end of the run tells which value to follow. */
 export class DiskRecorder implements DiskObserver {
@@ -23,12 +23,11 @@ export class DiskRecorder implements DiskObserver {
     this.#listener = listener;
   }
 
-  onRefusal(): void {
-    this.#listener?.onRefusal?.();
+  onRefusal(refusal: Refusal): void {
+    this.#listener?.onRefusal?.(refusal);
   }
 
   record(event: DiskEvent): void {
-    this.#listener?.record(event);
     if (event.kind === 'write') {
       // Logs are often preallocated by writing zeros.
       if (this.#byteCount > MAX_KEPT_BYTES || !/[^\0]/.test(event.bytes)) return;

@@ -3,6 +3,7 @@ import type { Document, YAMLMap } from 'yaml';
 import { isCollection, isMap, isScalar, isSeq, parseDocument, visit, Document as YamlDocument } from 'yaml';
 import { assert } from '../../../base/lib/assert.ts';
 import { canonicalJson } from '../../../base/lib/json.ts';
+import { findScripts } from '../../../sim/nemesis/interpreter.ts';
 import { toBaselineField } from '../../../sim/scenario/baseline.ts';
 import { buildScenario } from '../../../sim/scenario/build.ts';
 import { RELEASE } from '../../../sim/scenario/expand/saved-finding.ts';
@@ -27,6 +28,7 @@ const FOLDABLE_TEXT = /^\S\P{Cc}{100,}\S$/u;
  * the `readable` style, with one entry for a fault and its end, unless that would change the order of acts.
  */
 export function formatScenario(loadedScenario: Scenario): string {
+  assert(findScripts(loadedScenario) === undefined, 'a scenario with scripts is saved only as it was played');
   // Only a `.conf` file has its state checked, so no field says this.
   const { checksState: _, ...scenario } = withoutLoadedCode(loadedScenario);
   const roundTrips = (text: string) =>

@@ -1,3 +1,4 @@
+import { withRounds } from '../../../sim/nemesis/plan/expand.ts';
 import { buildScenario } from '../../../sim/scenario/build.ts';
 import { findBaselineNeeds } from '../../../sim/scenario/expand/baseline.ts';
 import { planServices } from '../../../sim/scenario/expand/services.ts';
@@ -5,7 +6,6 @@ import { parseScenarioFile, validateScenarioFile } from '../../../sim/scenario/f
 import type { LocatedContent } from '../../../sim/scenario/file/positions.ts';
 import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
 import { createScenarioSchema } from '../../../sim/scenario/file/scenario-fields.ts';
-import { withChoice } from '../../../sim/scenario/rounds/choice.ts';
 import { SETTING_NAMES, settingsField } from '../../../store/simulated/settings-fields.ts';
 import type { ParsedTestcase } from './testcase.ts';
 
@@ -29,19 +29,19 @@ export function readScenarioFile(text: string, fileName: string): ParsedTestcase
     ...(typeof protocol === 'object' ? { command: protocol.command } : {}),
     seed,
     build: (runSeed = seed, baseline, choice) =>
-      buildScenario(choice ? withChoice(scenarioFile, choice) : scenarioFile, runSeed, baseline),
+      buildScenario(withRounds(scenarioFile, choice), runSeed, baseline),
     baselineNeeds: findBaselineNeeds(scenarioFile),
   };
 }
 
 /** Parses and validates a scenario file, with the settings of the store. Throws a `ScenarioError`. */
 export function parseScenario(text: string, fileName: string): ScenarioFile {
-  return parseScenarioFile(text, fileName, settingsField);
+  return withRounds(parseScenarioFile(text, fileName, settingsField));
 }
 
 /** Like `parseScenario`, for content that has been read. */
 export function validateScenario(content: LocatedContent): ScenarioFile {
-  return validateScenarioFile({ ...content, diagnostics: [] }, settingsField);
+  return withRounds(validateScenarioFile({ ...content, diagnostics: [] }, settingsField));
 }
 
 /** Returns the schema of a scenario file with this many hosts, with the settings of the store. */

@@ -1,8 +1,8 @@
 /** Parses a testcase, choosing the format by file extension: classic (`.conf`) or scenario (YAML or JSON). */
 
+import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
 import type { Baseline } from '../../../sim/scenario/baseline.ts';
 import type { BaselineNeeds } from '../../../sim/scenario/expand/baseline.ts';
-import type { RoundChoice } from '../../../sim/scenario/rounds/choice.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { ProcessPlan } from '../../../sim/scenario/services.ts';
 import { findSettingOfConfName, parseClassic } from '../../../store/course/conf/testcase.ts';

@@ -3,8 +3,8 @@
 import { stringify } from 'yaml';
 import { must } from '../../../base/lib/assert.ts';
 import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
+import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
 import type { Expectation } from '../../../sim/scenario/expectation.ts';
-import type { RoundChoice } from '../../../sim/scenario/rounds/choice.ts';
 import { listOwnActs } from '../../search/explore/rounds/plan.ts';
 import { findPromise, getReadChecker } from '../../search/grade/checks.ts';
 import { AIMED, CONFIRMING_RUNS, type StoreGrading } from '../../search/grade/grade-store.ts';

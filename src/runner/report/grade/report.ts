@@ -13,6 +13,7 @@ import type { StoreGrading } from '../../search/grade/grade-store.ts';
 import { hasSameCause, type Retry } from '../../search/grade/retry.ts';
 import type { CellVerdict, Row, RowFailure } from '../../search/grade/row.ts';
 import { describeAdvice, formatAdvice } from './advice.ts';
+import { type CrashPointReport, describeCrashPoints, reportCrashPoints } from './crash-points.ts';
 
 export interface GradeReport {
   readonly version: string;
@@ -61,6 +62,7 @@ export interface TableRow {
   readonly model?: string | undefined;
   readonly servedPercent?: number | undefined;
   readonly recoveryMs?: number | undefined;
+  readonly crashPoints?: CrashPointReport | undefined;
 }
 
 export interface TableCell {
@@ -197,7 +199,14 @@ function createTable(store: GradedStore, getNumber: (failure: RowFailure) => num
         runs: cleanRuns,
       })),
     unreached,
-    remarks: [...remarks, ...retryNotes],
+    remarks: [
+      ...describeCrashPoints(rows),
+      ...(rows.some((row) => row.hasKeptLeader)
+        ? ['no new leader was cut off, since no host took over']
+        : []),
+      ...remarks,
+      ...retryNotes,
+    ],
     caveats: mergeCaveats(...rows.flatMap(({ runs }) => runs.map(({ caveats }) => caveats))),
     baseline: scenario?.baseline?.lines ?? [],
     rows: rows.map((row) => createRow(row, must(grading, 'a grading'), getNumber)),
@@ -240,6 +249,7 @@ function createRow(
     notApplicable: obstacle,
     mixes: plan ? undefined : choice?.kinds,
     runs: row.runs.length,
+    crashPoints: reportCrashPoints(row),
     writesReadBack: row.tested?.writesReadBack ?? 0,
     cells,
     model: ['passed', 'failed'].includes(cells.reads.verdict)

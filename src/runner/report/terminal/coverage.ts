@@ -99,6 +99,10 @@ export function recommendRounds(scenario: Scenario): readonly string[] {
     : [];
 }
 
-function isSwarm({ acts, hasDefaultHeal }: Scenario): boolean {
-  return hasDefaultHeal === true || acts.some(({ number }) => number >= FIRST_SWARM_ACT_NUMBER);
+function isSwarm({ acts, hasDefaultHeal, roundLimits }: Scenario): boolean {
+  return (
+    hasDefaultHeal === true ||
+    roundLimits !== undefined ||
+    acts.some(({ number }) => number >= FIRST_SWARM_ACT_NUMBER)
+  );
 }

@@ -27,15 +27,15 @@ export function describeTrial({ faults, rounds }: Trial, { hosts }: Scenario): r
 /** The saved scenario has each fault, so this only says what the run has mostly aimed at. */
 function describeRoundsPlan(plan: RoundsPlan): readonly string[] {
   if (plan.kind === 'repeated') return ['the cluster gets the faults of the earlier finding'];
-  if (plan.kind !== 'played')
+  if (plan.kind !== 'aimed')
     return plan.kind === 'plain' ? ['the cluster gets plain rounds, as in a sweep'] : [];
   const causes = groupBy(
-    plan.faults.flatMap(({ cause }) => cause ?? []),
+    (plan.causes ?? []).flatMap((cause) => cause ?? []),
     ({ label }) => label,
   );
   const commonest = [...causes].sort(([, a], [, b]) => b.length - a.length).slice(0, MAX_CAUSES);
   return [
-    `the cluster gets ${formatCount(plan.faults.length, 'fault')}`,
+    `the cluster gets ${formatCount(plan.causes?.length ?? 0, 'fault')}`,
     ...commonest.map(([label, { length }]) => `${length} of them just as a host ${label}`),
   ];
 }

@@ -5,9 +5,11 @@
 
 import { canonicalJson } from '../../../base/lib/json.ts';
 import { MAX_SEED } from '../../../base/lib/random.ts';
+import type { Tactics } from '../../../sim/nemesis/generators/rare-moments.ts';
+import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
 import type { FindingRecord } from '../../../sim/scenario/finding.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import type { Tactics } from './rounds/plan.ts';
+import { toSchedule } from './rounds/plan.ts';
 import type { Trial } from './trial.ts';
 
 export interface NearFinding {
@@ -16,26 +18,29 @@ export interface NearFinding {
   readonly scenario: Scenario | undefined;
   /** Set if its faults were aimed. */
   readonly tactics: Tactics | undefined;
+  /** Set if a row of `grade` has found it. Returns the rounds of a new run of that row. */
+  readonly planRow?: ((attempt: number) => RoundChoice | undefined) | undefined;
 }
 
 /** Without rounds, a fault is aimed at a message, and so an edit seldom makes it miss. */
 const SEEDS_WITHOUT_ROUNDS = 8;
 
-/** Returns the run with this index, for a scenario with rounds. */
+/** Returns the run with this index, for a scenario with rounds. The saved faults and their generator take turns. */
 export function planNearTrial(
-  scenario: Scenario,
-  tactics: Tactics | undefined,
+  { scenario, tactics, planRow }: Partial<NearFinding>,
   firstSeed: number,
   index: number,
 ): Trial {
-  const { acts, workload, network, heal, endTick } = scenario;
+  const seed = scenario ? chooseSeed(scenario, firstSeed, index) : (firstSeed + index + 1) % (MAX_SEED + 1);
+  // A finding of a sweep names only its seed, whose generators choose their acts anew.
+  if (scenario?.roundLimits?.scripts)
+    return { seed, faults: [], rounds: { kind: 'repeated', plannedBy: scenario.seed } };
+  if (scenario && (index % 2 === 0 || !(tactics ?? planRow)))
+    return { seed, faults: [], rounds: { kind: 'repeated', schedule: toSchedule(scenario), tactics } };
   return {
-    seed: chooseSeed(scenario, firstSeed, index),
+    seed,
     faults: [],
-    rounds:
-      tactics && index % 2 === 1
-        ? { kind: 'aimed', tactics }
-        : { kind: 'repeated', schedule: { acts, workload, network, heal, endTick }, tactics },
+    rounds: planRow ? { kind: 'repeated', choice: planRow(index >> 1) } : { kind: 'aimed', tactics },
   };
 }
 

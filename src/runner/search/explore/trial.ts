@@ -2,6 +2,7 @@
 
 import { maskVaryingWords } from '../../../base/lib/varying-words.ts';
 import type { Caveat } from '../../../base/model/caveat.ts';
+import type { Moment } from '../../../sim/nemesis/moments.ts';
 import type { Act } from '../../../sim/scenario/act.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../../sim/scenario/expand/expansion.ts';
 import {
@@ -25,7 +26,6 @@ import { simulate } from '../../run/simulate.ts';
 import { formatKey, formatPreviousKey, type ReleasedKeys } from '../accepted/failure-key.ts';
 import { formatReleasedExploreKey } from '../accepted/released-keys.ts';
 import type { Terrain } from './fault-menu.ts';
-import type { Moment } from './rounds/moments.ts';
 import type { RoundsPlan } from './rounds/plan.ts';
 import { withRoundsPlan } from './rounds/plan.ts';
 import { listTargets, listTimeouts, type Target } from './targets.ts';

@@ -1,8 +1,9 @@
 /** Which rows of the table run, and in which order. */
 
 import { badUsage } from '../../../base/os/user-error.ts';
+import { BUSY, NO_FAULT } from '../../../sim/nemesis/catalogue.ts';
 import type { Row } from './row.ts';
-import { BUSY, NO_FAULT, OWN_ROUNDS, type Situation } from './situations.ts';
+import { OWN_ROUNDS, type Situation } from './situations.ts';
 
 const PROMISED = 'promised';
 /** These rows fail most often, beginning with the likeliest. */

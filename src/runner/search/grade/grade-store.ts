@@ -5,9 +5,9 @@ import { rotate } from '../../../base/lib/order.ts';
 import { MAX_SEED } from '../../../base/lib/random.ts';
 import { Budget } from '../../../base/os/budget.ts';
 import { runInOrder } from '../../../base/os/run-in-order.ts';
+import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
 import type { Expectation } from '../../../sim/scenario/expectation.ts';
 import { RECOVERY_CHECKERS } from '../../../sim/scenario/expectation.ts';
-import type { RoundChoice } from '../../../sim/scenario/rounds/choice.ts';
 import { NO_FAILOVER } from '../../../sim/scenario/rounds/failover.ts';
 import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
@@ -307,7 +307,7 @@ export class StoreGrading {
       return grader.runRow({
         name: row.situation.name,
         seed: (firstSeed + attempt) % (MAX_SEED + 1),
-        choice: planRun(row.situation, attempt),
+        choice: planRun(row.situation, attempt, row.continuedPoints),
         known: listMarks(row),
       });
     };

@@ -3,22 +3,25 @@
 import type { Caveat } from '../../../base/model/caveat.ts';
 import { maskText } from '../../../base/os/secrets.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
+import { allowsProbes } from '../../../sim/nemesis/client.ts';
+import type { CrashPoint } from '../../../sim/nemesis/crash-point-watch.ts';
+import { playCrashPoints } from '../../../sim/nemesis/generators/crash-points.ts';
+import { findScripts } from '../../../sim/nemesis/interpreter.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { extendLoad } from '../../../sim/scenario/workload.ts';
+import type { Refusal } from '../../../sim/trace/disk-event.ts';
 import { findServer, type RareEvent } from '../../../sim/trace/event.ts';
 import { shorten } from '../../../sim/trace/format/name.ts';
 import { watchRun } from '../../explain/observe-run.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import { judge } from '../../run/judge.ts';
-import type { Improviser } from '../../run/judge-run.ts';
 import type { Coverage } from '../../run/recovery/coverage.ts';
 import { readRecovery } from '../../run/recovery/judge-recovery.ts';
-import { sortActs } from '../../shrink/act-groups.ts';
-import { allowsProbes } from '../explore/rounds/prober.ts';
+import { findInterpreter } from '../../run/simulation.ts';
 import { describeError } from '../explore/trial.ts';
 import { findPromise, getReadChecker, listChecks, listModels } from './checks.ts';
-import { FollowUps, hasDeaths } from './follow-ups.ts';
+import { countRefusals } from './count-refusals.ts';
 import type { Service } from './measure-service.ts';
 import { measureService } from './measure-service.ts';
 import { describeFailure, type RecordedFailure, withoutConsequences } from './run-failure.ts';
@@ -36,46 +39,48 @@ export interface RunGrade {
   readonly models: readonly string[];
   readonly tested: Coverage | undefined;
   readonly caveats?: readonly Caveat[] | undefined;
-  /** How many writes a full disk has refused, or how many syncs have failed. */
+  /** How many writes or syncs of data files have failed. */
   readonly refusedWrites?: number;
   /** Whether no key was read back from two servers, as when a client always goes to the leader. */
   readonly hasOneOpinion?: boolean;
   readonly service?: Service | undefined;
+  /** The hosts on which a fault has taken effect. */
+  readonly hitHosts?: readonly number[] | undefined;
+  /** How often another host has acknowledged a write while the leader was cut off. Absent if the workload shows no write. */
+  readonly takeovers?: number | undefined;
+  /** Only for a run that has tried crash points. */
+  readonly crashPoints?: readonly CrashPoint[];
+  readonly mappedFiles?: readonly string[];
 }
 
 /** The load has so many turns between two deaths. */
 const TURNS_PER_DEATH = 4;
 const MAX_ERROR_LENGTH = 600;
 
-/** @param options `isSharp` adds follow-up requests to the load */
+/** @param options `isNamed` says that the run has the faults of one generator */
 export function runGraded(
   stated: Scenario,
-  { isSharp, isCalm }: Readonly<Record<'isSharp' | 'isCalm', boolean>>,
+  { isNamed, isCalm }: Readonly<Record<'isNamed' | 'isCalm', boolean>>,
 ): { readonly grade: RunGrade; readonly failures: readonly RecordedFailure[] } {
   const planned = { ...lightenLoad(stated), expectations: listChecks(stated, listModels(stated)[0]) };
-  const followUps = isSharp ? new FollowUps(planned) : undefined;
   const [trace, events] = [new TraceIndex(), [] as RareEvent[]];
-  let refusedWrites = 0;
-  const improviser: Improviser = {
-    improvise: (tick, leaders) => followUps?.improvise(tick, leaders) ?? [],
+  const refusals: Refusal[] = [];
+  const watched = watchRun(planned, undefined, {
     onRareEvent: (event) => {
       events.push(event);
       trace.add(event);
-      followUps?.addEvent(event);
     },
-  };
-  const watched = watchRun(planned, undefined, improviser, {
-    record: (event) => followUps?.traps?.watch.record(event),
-    disks: { record: (event) => followUps?.traps?.fileWork.add(event), onRefusal: () => refusedWrites++ },
+    onRefusal: (refusal) => refusals.push(refusal),
   });
-  const scenario = { ...planned, acts: sortActs([...planned.acts, ...(followUps?.acts ?? [])]) };
-  const { outcome } = watched;
+  const { scenario, outcome } = watched;
+  const { context, crashPoints } = (isNamed && findInterpreter(planned)) || {};
+  const { rounds = [], crashPoints: known } = findScripts(planned) ?? {};
   if (outcome instanceof Error) {
     const failure = {
       ...describeError(outcome, scenario),
       text: shorten(maskText(outcome.message).replaceAll(/\s*\n\s*/g, '; '), MAX_ERROR_LENGTH),
       breaksPromise: true,
-      run: { ...watched, scenario },
+      run: watched,
     };
     return {
       grade: { passed: [], failed: [failure.checker], idle: [], reasons: {}, models: [], tested: undefined },
@@ -108,9 +113,16 @@ export function runGraded(
       models,
       tested: outcome.tested,
       caveats: outcome.judged.caveats,
-      refusedWrites,
+      refusedWrites: countRefusals(refusals, watched.disks, events),
       hasOneOpinion: isCalm && hasOneOpinion(trace, scenario),
-      service: isSharp ? measureService(run, trace, isCalm) : undefined,
+      service: context && !known ? measureService(run, trace, isCalm, rounds[0]) : undefined,
+      hitHosts: context && [...context.hitHosts],
+      takeovers: context?.lastWrite && context.takeoverCount,
+      ...(crashPoints &&
+        rounds.some(({ play }) => play === playCrashPoints) && {
+          crashPoints: [...crashPoints.points.values()],
+          mappedFiles: [...crashPoints.mappedFiles],
+        }),
     },
     failures: withoutConsequences(
       checker,
@@ -129,7 +141,8 @@ function hasOneOpinion(trace: TraceIndex, scenario: Scenario): boolean {
 /** Deaths take minutes, and a later write could hide the loss of the one key whose replicas are known. */
 function lightenLoad(scenario: Scenario): Scenario {
   const { workload, heal, recoveryTicks = 0 } = scenario;
-  if (!hasDeaths(scenario) || !workload || !heal || !allowsProbes(workload)) return scenario;
+  const hasDeaths = scenario.acts.some((act) => act.kind === 'crash' && act.isForever);
+  if (!hasDeaths || !workload || !heal || !allowsProbes(workload)) return scenario;
   const loop = { kind: 'open', everyTicks: Math.ceil(recoveryTicks / 2 / TURNS_PER_DEATH) } as const;
   const reads = { numerator: 1, denominator: 1 };
   return { ...scenario, workload: extendLoad({ ...workload, loop, reads, deletes: false }, heal.at) };

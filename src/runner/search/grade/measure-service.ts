@@ -4,6 +4,7 @@ import { must } from '../../../base/lib/assert.ts';
 import type { Access } from '../../../check/recovery/accesses.ts';
 import { isAccepted } from '../../../check/recovery/hosts.ts';
 import type { TraceIndex } from '../../../check/trace/trace-index.ts';
+import type { Round } from '../../../sim/nemesis/generator.ts';
 import { FIRST_PROBE_ID, getRequestInterval } from '../../../sim/scenario/workload.ts';
 import { listPeriods } from '../../explain/trail/periods.ts';
 import type { WatchedRun } from '../../explain/trail/sighting.ts';
@@ -18,7 +19,7 @@ export interface Service {
 }
 
 /** @param isCalm whether the whole load counts, as the measure for the runs with faults */
-export function measureService(run: WatchedRun, trace: TraceIndex, isCalm: boolean): Service {
+export function measureService(run: WatchedRun, trace: TraceIndex, isCalm: boolean, first?: Round): Service {
   const { scenario } = run;
   const intervalTicks = getRequestInterval(must(scenario.workload, 'a workload'));
   const loadEnd = trace.healed?.event.tick ?? 0;
@@ -31,8 +32,8 @@ export function measureService(run: WatchedRun, trace: TraceIndex, isCalm: boole
   const firstTick = load[0]?.call.event.tick ?? 0;
   const countTurnsBefore = (tick: number): number => Math.ceil((tick - firstTick) / intervalTicks);
   const outages = isCalm ? [] : listOutages(run);
-  // The later traps of a row for all hosts leave some of them up.
-  const measured = scenario.roundLimits?.traps?.[0]?.target === 'all' ? outages.slice(0, 1) : outages;
+  // The later steps of a row for all hosts leave some of them up.
+  const measured = first?.target === 'all' ? outages.slice(0, 1) : outages;
   const counts = (isCalm ? [{ from: firstTick, to: loadEnd }] : measured).map(({ from, to }) => {
     // The requests of the last turn may have had no time for their responses.
     const end = Math.max(from, Math.min(to, loadEnd) - intervalTicks);

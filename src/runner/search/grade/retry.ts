@@ -1,7 +1,5 @@
 /** Looks for the causes that an earlier grading has found. These runs are in no row, so they do not change the table. */
 
-import { must } from '../../../base/lib/assert.ts';
-import { MAX_SEED } from '../../../base/lib/random.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { type NearFinding, planNearTrial } from '../explore/near.ts';
 import { findColumn } from './checks.ts';
@@ -59,19 +57,17 @@ export async function runRetry(
   for (let index = 0; !retry.isObsolete && index * findings.length < runCount; index += 1)
     for (const { earlier, near, row, name } of findings) {
       if (index === 0 ? budget.isStopped : budget.isSpent) return;
-      let trial = near?.scenario && planNearTrial(near.scenario, near.tactics, firstSeed, index);
-      const seed = trial?.seed ?? (firstSeed + index + 1) % (MAX_SEED + 1);
-      if (trial?.rounds?.kind === 'aimed') {
-        const { kinds, keepsMajority } = must(scenario.roundLimits, 'rounds');
-        trial = (await grader.runTrial(trial, { kinds, keepsMajority, actions: [] }, [])).played;
-      }
-      // A row reacts to the store's replies, so it still meets the moment that a saved schedule misses after an edit.
-      const planned = trial === undefined || index % 2 === 1 ? row : undefined;
+      const trial = planNearTrial(
+        { ...near, planRow: row && ((attempt) => planRun(row, attempt)) },
+        firstSeed,
+        index,
+      );
+      const planned = trial.rounds?.schedule ? undefined : row;
       const task: RowTask = {
         name,
-        seed,
+        seed: trial.seed,
         known: [],
-        choice: planned && planRun(planned, index >> 1),
+        choice: trial.rounds?.choice,
         trial: planned ? undefined : trial,
         isRetry: true,
       };

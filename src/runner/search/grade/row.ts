@@ -1,6 +1,13 @@
 /** Sums up the runs of one situation, and decides its cells. */
 
 import { formatCount } from '../../../base/lib/words.ts';
+import { BUSY, NEW_LEADERS } from '../../../sim/nemesis/catalogue.ts';
+import {
+  type CrashPoint,
+  isTried,
+  MAX_CRASH_POINTS,
+  mergeCrashPoints,
+} from '../../../sim/nemesis/crash-point-watch.ts';
 import { RECOVERY_CHECKERS, UNCHECKED } from '../../../sim/scenario/expectation.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { Coverage } from '../../run/recovery/coverage.ts';
@@ -10,7 +17,7 @@ import type { Column } from './checks.ts';
 import { COLUMNS, findColumn, findPromise, getReadChecker, listModels } from './checks.ts';
 import type { RunGrade } from './graded-run.ts';
 import type { RunFailure } from './run-failure.ts';
-import { BUSY, type Situation } from './situations.ts';
+import type { Situation } from './situations.ts';
 
 export interface SavedFailure extends RunFailure {
   /** The saved scenario, and the command that explains it. */
@@ -41,6 +48,8 @@ export interface RowCell {
 const MIN_WRITES = 20;
 /** Such a row gets up to so many runs. */
 const MAX_RUNS = { promised: 6, other: 2 };
+/** A row goes on with its crash points up to this run. */
+const MAX_CRASH_RUNS = 5;
 /** If one of these is undecided, no other verdict of the run means anything. */
 export const PRECONDITIONS: readonly string[] = ['workload', 'fully-simulated', 'exercised', 'tracer'];
 
@@ -74,11 +83,38 @@ export class Row {
     return COLUMNS.map((column) => this.getCell(column));
   }
 
+  get crashPoints(): readonly CrashPoint[] {
+    return mergeCrashPoints(this.runs.flatMap(({ crashPoints = [] }) => crashPoints));
+  }
+
+  /** The points with which the next run goes on, if some are left and the last run has made progress. */
+  get continuedPoints(): readonly CrashPoint[] | undefined {
+    const countTries = (runs: readonly RunGrade[]): number =>
+      mergeCrashPoints(runs.flatMap(({ crashPoints = [] }) => crashPoints)).flatMap(({ tried }) => tried)
+        .length;
+    const { crashPoints, runs } = this;
+    const isDue =
+      crashPoints.filter(isTried).length < Math.min(MAX_CRASH_POINTS, crashPoints.length) &&
+      runs.length < MAX_CRASH_RUNS &&
+      (runs.length === 1 || countTries(runs) > countTries(runs.slice(0, -1)));
+    const hasLoss = this.listKnown().some((failure) => failure.column !== 'reads' && !failure.isAccepted);
+    return isDue && !hasLoss ? crashPoints : undefined;
+  }
+
+  /** Whether the row of new leaders has seen none. */
+  get hasKeptLeader(): boolean {
+    return (
+      this.situation.name === NEW_LEADERS &&
+      this.runs.length > 0 &&
+      this.runs.every(({ takeovers }) => takeovers === 0)
+    );
+  }
+
   /** Whether another run may decide a cell. */
   get needsRun(): boolean {
     const { minRuns = 1, isPromised } = this.situation;
     if ((this.#calm ?? this).hasFailed) return this.runs.length === 0;
-    if (this.runs.length < minRuns) return true;
+    if (this.runs.length < minRuns || this.continuedPoints) return true;
     return (
       this.runs.length < MAX_RUNS[isPromised && !this.hasFailed ? 'promised' : 'other'] &&
       !this.#hasUndecidedRun &&
@@ -163,7 +199,11 @@ export class Row {
       (this.#scenario.baseline?.norm?.reading === 1 ||
         (this.#calm ?? this).runs.every((run) => run.hasOneOpinion));
     const isHidden =
-      passed.length === 0 || this.#wasIdle || hasOneOpinion || (column === 'reads' && hasLostWrite);
+      passed.length === 0 ||
+      this.#wasIdle ||
+      this.hasKeptLeader ||
+      hasOneOpinion ||
+      (column === 'reads' && hasLostWrite);
     return { verdict: isHidden ? 'unchecked' : 'passed', isPromised, failures };
   }
 
@@ -202,7 +242,9 @@ export class Row {
     if (this.#wasIdle && this.#scenario.roundLimits?.busy?.hasBursts) return 'no burst took effect';
     const diskGap = findDiskGap(situation, this.runs);
     if (diskGap !== undefined) return diskGap;
-    const { minRuns = 1 } = situation;
+    const { minRuns = 1, hostCount = 0 } = situation;
+    const hitCount = new Set(this.runs.flatMap(({ hitHosts = [] }) => hitHosts)).size;
+    if (hitCount < hostCount) return `only ${hitCount} of ${hostCount} hosts were hit`;
     if (this.runs.length < minRuns) return `only ${this.runs.length} of ${minRuns} hosts were hit`;
     return writesReadBack < MIN_WRITES
       ? `only ${formatCount(writesReadBack, 'acknowledged write')} could be read back`
@@ -214,7 +256,7 @@ export class Row {
 export function findDiskGap({ plan, choice }: Situation, runs: readonly RunGrade[]): string | undefined {
   if (!plan || runs.some(({ refusedWrites }) => refusedWrites !== 0)) return undefined;
   if (choice?.kinds.includes('full'))
-    return 'no full disk has refused a write; a larger workload.valueSize uses up reserved space';
+    return 'no full disk has refused a write of data; a larger workload.valueSize uses up reserved space';
   return choice?.kinds.includes('eio')
     ? 'no sync has failed; make the store sync its writes, or remove eio from swarm.faults'
     : undefined;

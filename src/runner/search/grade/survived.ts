@@ -1,12 +1,13 @@
 /** Derives from the rows of single faults which of them a store can be held to. */
 
+import { BUSY, BUSY_KILL, NO_FAULT } from '../../../sim/nemesis/catalogue.ts';
+import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
 import type { Expectation } from '../../../sim/scenario/expectation.ts';
-import type { RoundChoice } from '../../../sim/scenario/rounds/choice.ts';
 import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { findPromise, getReadChecker, listModels } from './checks.ts';
 import type { Row } from './row.ts';
-import { BUSY, BUSY_KILL, NO_FAULT, OWN_ROUNDS, type Situation } from './situations.ts';
+import { OWN_ROUNDS, type Situation } from './situations.ts';
 
 /**
  * Returns the rounds of only those faults and actions whose rows the store has all survived, or undefined if there
@@ -33,7 +34,7 @@ export function chooseSurvived(
   );
   const keep = <Name extends string>(getNames: (choice: RoundChoice) => readonly Name[]): readonly Name[] =>
     [...new Set(list(getNames, single))].filter((name) => !list(getNames, failed).includes(name));
-  // The other kinds of a row only serve its trap.
+  // The other kinds of a row only show the effect of the first.
   const survived = keep(({ kinds }) => kinds.slice(0, 1));
   // A stalled disk has no row of its own, and does harm only together with a power failure.
   const hasStall = promised.includes('disk') && (survived.includes('crash') || !promised.includes('crash'));

@@ -40,8 +40,8 @@ export class DiskReporter<C extends Change> {
     if (changes.length > 0) this.#record({ kind, changes });
   }
 
-  reportFailedSync(): void {
-    this.#observer.onRefusal?.();
+  reportFailedSync(file: InodeId): void {
+    this.#observer.onRefusal?.({ host: this.#machine.host, file });
   }
 
   /** @param causes has each change that is not durable, in order */

@@ -177,7 +177,7 @@ export class PageCache<C extends Change> {
     for (const entry of left) entry.cause = 'outside-range';
     this.#reporter?.report('sync', inOrder(whole));
     if (error !== undefined) {
-      this.#reporter?.reportFailedSync();
+      this.#reporter?.reportFailedSync(inode);
       for (const entry of whole) entry.cause = 'failed-sync';
       this.#dropped.push(whole);
       return this.#writeBack([], onDone);

@@ -1,6 +1,6 @@
 import type { Baseline } from '../baseline.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
-import { needsFailover } from '../rounds/expand.ts';
+import { needsFailover } from '../rounds/cluster.ts';
 import type { Scenario } from '../scenario.ts';
 import { HEAL_ACT_NUMBER } from './acts.ts';
 import { hasOldDefault } from './saved-finding.ts';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { MAX_SEED } from '../../../base/lib/random.ts';
+import type { Baseline } from '../baseline.ts';
 import type { RoundLimits } from '../rounds/limits.ts';
-import type { PlannedRound } from '../rounds/round.ts';
 import type { SettingsOverrides } from '../scenario.ts';
 import { CLASSIC_GRADINGS } from '../scenario.ts';
 import { baselineField } from './baseline-fields.ts';
@@ -133,8 +133,8 @@ export type ScenarioFile = v.InferOutput<ReturnType<typeof createScenarioSchema>
    * `workload.think`. A swarm (random scenario) leaves these unchanged.
    */
   readonly fieldsInFile: readonly string[];
-  /** Set by a `RoundChoice`. */
-  readonly plannedRounds?: readonly PlannedRound[];
+  /** Set by `sim/nemesis` for a file with `swarm.rounds`. */
+  readonly expandRounds?: (file: ScenarioFile, seed: number, baseline: Baseline) => ScenarioFile;
   /** Set once `swarm.rounds` has been expanded. */
   readonly roundLimits?: RoundLimits;
 };

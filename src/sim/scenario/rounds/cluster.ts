@@ -1,4 +1,4 @@
-/** Which hosts the rounds of a scenario may hit. */
+/** Which hosts the rounds of a scenario may hit, and with which faults. */
 
 import { majorityOf } from '../../../base/lib/numbers.ts';
 import { listActions, listMembers } from '../actions.ts';
@@ -6,9 +6,17 @@ import { listHosts } from '../expand/choose-hosts.ts';
 import { planServices } from '../expand/services.ts';
 import { listTargets } from '../expand/workload-hosts.ts';
 import { DEFAULT_REPLICAS } from '../file/cluster-fields.ts';
+import { findRefusal } from '../file/fault-refusals.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import type { SwarmRanges } from '../file/swarm-fields.ts';
+import type { SwarmKind } from '../swarm/kinds.ts';
+import { SwarmRandom } from '../swarm/swarm-random.ts';
+import { MIN_FAILOVER_TICKS } from './failover.ts';
+import { drawEntries, numberEntries } from './forms.ts';
 import type { RoundCluster } from './limits.ts';
+
+/** None of these destroys durable data or moves a clock. */
+const DEFAULT_KINDS: readonly SwarmKind[] = ['crash', 'kill', 'pause', 'partition', 'disk'];
 
 export function describeCluster(file: ScenarioFile, swarm: SwarmRanges): RoundCluster {
   const keepsMajority = swarm.majority && file.fieldsInFile.includes('swarm.majority');
@@ -18,12 +26,44 @@ export function describeCluster(file: ScenarioFile, swarm: SwarmRanges): RoundCl
   const groups = victims
     .map((hosts) => ({
       hosts,
+      members: listMembers(plans, hosts),
       minority: Math.min((listMembers(plans, hosts).length - 1) >> 1, countSpareReplicas(file)),
     }))
     .filter(({ minority }) => minority >= (keepsMajority ? 1 : 0));
   const canHitLeader = targets.length > 1 && targets.every((host) => groups[0]?.hosts.includes(host));
   const exposed = victims.flat().sort((a, b) => a - b);
-  return { targets, servers, exposed, groups, canHitLeader, keepsMajority, actions };
+  const settings = { runsServices: file.services !== undefined, latency: swarm.latency };
+  return { targets, servers, exposed, groups, canHitLeader, keepsMajority, actions, ...settings };
+}
+
+/** Returns the allowed kinds of faults that can affect the hosts of this scenario. */
+export function listRoundKinds(
+  file: ScenarioFile,
+  swarm: SwarmRanges,
+  cluster: RoundCluster,
+): readonly SwarmKind[] {
+  const kinds = file.fieldsInFile.includes('swarm.faults') ? swarm.faults : DEFAULT_KINDS;
+  const random = new SwarmRandom(0);
+  return kinds.filter((kind) =>
+    cluster.groups.some((group) => {
+      const hosts = random
+        .shuffle('hosts', group.hosts)
+        .slice(0, kind === 'partition' ? 1 : majorityOf(group.hosts.length));
+      const fault = { kind, hosts, form: 'plain', at: 1, until: MIN_FAILOVER_TICKS, number: 0 } as const;
+      const entries = numberEntries(drawEntries(fault, { ...cluster, kinds }, random), 0);
+      return entries.length > 0 && entries.every((entry) => findRefusal(file, entry) === undefined);
+    }),
+  );
+}
+
+/** Whether a run has to measure the failover time first. The built-in store has no leader to replace. */
+export function needsFailover(file: ScenarioFile): boolean {
+  const { swarm, services, protocol } = file;
+  if (swarm?.rounds === undefined || swarm.failover !== undefined) return false;
+  return (
+    (services !== undefined || typeof protocol === 'string') &&
+    describeCluster(file, swarm).servers.length > 1
+  );
 }
 
 function sortHosts(

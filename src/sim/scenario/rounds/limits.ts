@@ -1,6 +1,6 @@
 import type { NamedAction } from '../actions.ts';
 import type { SwarmKind } from '../swarm/kinds.ts';
-import type { Round } from './round.ts';
+import type { Range } from '../swarm/swarm-random.ts';
 
 /** A host counts as recovered so many failover times after its fault has ended. */
 export const RECOVERY_FAILOVERS = 3;
@@ -8,6 +8,8 @@ export const RECOVERY_FAILOVERS = 3;
 /** Hosts among which a majority is counted. */
 export interface HostGroup {
   readonly hosts: readonly number[];
+  /** The same without standbys. */
+  readonly members: readonly number[];
   /** The most hosts that leave a majority. */
   readonly minority: number;
 }
@@ -26,6 +28,8 @@ export interface RoundCluster {
   /** Whether the scenario says that only a minority may fail. */
   readonly keepsMajority: boolean;
   readonly actions: readonly NamedAction[];
+  readonly runsServices: boolean;
+  readonly latency: Range;
 }
 
 /** What a busy machine may do. */
@@ -45,8 +49,8 @@ export interface RoundLimits extends RoundCluster {
   readonly kinds: readonly SwarmKind[];
   readonly failoverTicks: number;
   readonly busy?: BusyLimits | undefined;
-  /** The rounds of a row of `grade` that wait for their moment. */
-  readonly traps?: readonly Round[];
+  /** What `sim/nemesis` plays during the run. Until then, the scenario lacks some of its acts. */
+  readonly scripts?: object | undefined;
   /** Whether the scenario leaves it open how often the clients send requests. */
   readonly hasDefaultPace: boolean;
 }

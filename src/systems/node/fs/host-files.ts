@@ -162,7 +162,7 @@ export class HostFiles {
   write(file: StoredFile, offset: number, bytes: Uint8Array): void {
     const { length } = bytes;
     if (length === 0) return;
-    this.#checkRoom();
+    this.#checkRoom(file.id);
     this.#checkLimits(offset + length, length);
     // These files do not know their holes, so zeros count as one.
     const fillsHole = !file.read(offset, offset + length).some(Boolean);
@@ -177,9 +177,9 @@ export class HostFiles {
     });
   }
 
-  #checkRoom(): void {
+  #checkRoom(file?: InodeId): void {
     if (!this.#kernel.disk.isFull) return;
-    this.#kernel.observer?.disks?.onRefusal?.();
+    this.#kernel.observer?.disks?.onRefusal?.({ host: this.#kernel.host, file });
     throw new FileSystemError('ENOSPC');
   }
 

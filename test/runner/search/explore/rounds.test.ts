@@ -5,10 +5,11 @@ import { must } from '../../../../src/base/lib/assert.ts';
 import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
 import { simulate } from '../../../../src/runner/run/simulate.ts';
+import { findInterpreter } from '../../../../src/runner/run/simulation.ts';
 import { exploreRounds } from '../../../../src/runner/search/explore/rounds/explore-rounds.ts';
-import { Nemesis } from '../../../../src/runner/search/explore/rounds/nemesis.ts';
-import { type Tactics, withRoundsPlan } from '../../../../src/runner/search/explore/rounds/plan.ts';
+import { withRoundsPlan } from '../../../../src/runner/search/explore/rounds/plan.ts';
 import type { Trial } from '../../../../src/runner/search/explore/trial.ts';
+import type { Tactics } from '../../../../src/sim/nemesis/generators/rare-moments.ts';
 import { runApplication, temporaryFolder } from '../../../cli/application.ts';
 import { writeRaftScenario } from '../../../corpus/raft/raft-store.ts';
 import { needs, TRACER } from '../../../needs.ts';
@@ -39,15 +40,14 @@ swarm: { rounds: 1, failover: 500, ${swarm} }`;
 async function improvise(t: ExecutionContext, text: string, tactics = TACTICS, files = {}) {
   const base = loadCluster(t, text, files).build(1);
   const scenario = withRoundsPlan(base, { kind: 'aimed', tactics });
-  const nemesis = new Nemesis(scenario, tactics);
-  const { digest } = await runInMacrotask(() =>
-    simulate(
-      scenario,
-      { sockets: nemesis.watch, onRareEvent: (event) => nemesis.addEvent(event) },
-      { improvise: (tick) => nemesis.improvise(tick) },
-    ),
-  );
-  return { base, digest: `${digest}`, faults: nemesis.faults, probes: nemesis.prober.acts };
+  const { digest } = await runInMacrotask(() => simulate(scenario));
+  const { nemesis, played } = findInterpreter(scenario);
+  return {
+    played,
+    digest: `${digest}`,
+    faults: nemesis.outages.map((outage) => ({ ...outage, host: outage.hosts[0], effect: outage.kind })),
+    probes: played.acts.filter(({ kind }) => kind === 'request' || kind === 'action'),
+  };
 }
 
 function explore(t: ExecutionContext, text: string, runs: number, workers = 1) {
@@ -60,16 +60,16 @@ function explore(t: ExecutionContext, text: string, runs: number, workers = 1) {
 }
 
 test('a run that chooses its faults is repeated exactly by the file that lists them', async (t) => {
-  const { base, digest, faults, probes } = await improvise(t, withRounds());
+  const { played, digest, faults, probes } = await improvise(t, withRounds());
   t.true(faults.some(({ cause }) => cause !== undefined) && probes.length > 0);
-  const text = formatScenario(withRoundsPlan(base, { kind: 'played', faults, probes }));
+  const text = formatScenario(played);
   t.like(await runCluster(t, text), { digest });
 });
 
 test('with majority, a host has recovered before the next fault', async (t) => {
   const { faults } = await improvise(t, withRounds('majority: true'));
   t.false(
-    faults.some(({ peers }) => peers.length === 1),
+    faults.some(({ peers }) => peers?.length === 1),
     'a fault of one link harms two hosts',
   );
   t.true(faults.length > 1);

@@ -11,12 +11,11 @@ import { formatGradeReport } from '../../../../src/runner/report/grade/terminal.
 import { formatGradeCsv, formatGradeMarkdown } from '../../../../src/runner/report/grade/text-files.ts';
 import { PLAIN } from '../../../../src/runner/report/terminal/paint.ts';
 import { AcceptedKeys } from '../../../../src/runner/search/accepted/accepted-keys.ts';
-import { Prober } from '../../../../src/runner/search/explore/rounds/prober.ts';
 import { listModels } from '../../../../src/runner/search/grade/checks.ts';
-import { FollowUps } from '../../../../src/runner/search/grade/follow-ups.ts';
 import { StoreGrading } from '../../../../src/runner/search/grade/grade-store.ts';
 import { listSituations, planRun } from '../../../../src/runner/search/grade/situations.ts';
-import { sortActs } from '../../../../src/runner/shrink/act-groups.ts';
+import { Interpreter } from '../../../../src/sim/nemesis/interpreter.ts';
+import { playDry } from '../../../sim/nemesis/play-dry.ts';
 
 const TESTED = {
   faults: { any: 1 },
@@ -56,7 +55,15 @@ async function grade(
     );
     return {
       failures,
-      grade: { passed, idle: [], reasons: {}, models: listModels(scenario), tested: TESTED, ...rest },
+      grade: {
+        passed,
+        idle: [],
+        reasons: {},
+        models: listModels(scenario),
+        tested: TESTED,
+        hitHosts: [1, 2, 3],
+        ...rest,
+      },
     };
   };
   const grading = new StoreGrading(scenario, {
@@ -149,6 +156,7 @@ const VERDICTS = [
     { swarm: 'majority: true' },
     'passed',
   ],
+  ['a host is never hit', { kill: { hitHosts: [1, 2] } }, {}, 'undecided'],
   ['the machine was never busy', { busy: { tested: { ...TESTED, busy: undefined } } }, {}, 'undecided'],
   ['a promised fault never takes effect', { kill: { tested: { ...TESTED, faults: {} } } }, {}, 'undecided'],
   ['a call is not simulated', { kill: { reasons: { 'fully-simulated': 'io_uring' } } }, {}, 'undecided'],
@@ -204,10 +212,9 @@ test('a row that cannot apply costs no run', async (t) => {
 
 /** Returns the acts of a row's run in which no write is ever acknowledged. */
 function playRow(build, situation, attempt = 0) {
-  const scenario = build(attempt, {}, planRun(situation, attempt));
-  const followUps = new FollowUps(scenario);
-  const played = Array.from({ length: scenario.heal.at }, (_, tick) => followUps.improvise(tick)).flat();
-  return sortActs([...scenario.acts, ...played]).filter(({ kind }) => kind !== 'request');
+  return playDry(build(attempt, {}, planRun(situation, attempt))).acts.filter(
+    ({ kind }) => kind !== 'request',
+  );
 }
 
 const findRow = (build, name) => listSituations(build(1, {})).find((row) => row.name === name);
@@ -234,28 +241,28 @@ test("a store's texts stay text in Markdown and in a spreadsheet", async (t) => 
 });
 
 test('every run of every row can be saved with its follow-up requests', (t) => {
-  const { build } = parse({ service: 'hosts: 4, actions: { compact: ls, restart: { stopped: true } }' });
+  const { build } = parse({
+    swarm: 'failover: 100',
+    rest: 'recovery: 2000',
+    service: 'hosts: 4, actions: { compact: ls, restart: { stopped: true } }',
+  });
   const baseline = { replicas: { key: 'k7', hosts: [1, 2, 3] } };
   for (const { plan, choice, name } of listSituations(build(1, baseline)))
     for (const attempt of plan ? [0, 2] : []) {
       const scenario = build(1, baseline, { ...choice, plan: plan(attempt) });
-      const prober = new Prober(scenario);
-      prober.write(5, 1);
-      t.notThrows(
-        () => formatScenario({ ...scenario, acts: sortActs([...scenario.acts, ...prober.acts]) }),
-        name,
-      );
+      t.notThrows(() => formatScenario(playDry(scenario)), name);
     }
 });
 
 test('behind a proxy, each host that may lead loses its disk in some run', (t) => {
   const text =
     'services: { proxy: { command: a, port: 80, spared: true }, db: { command: b, hosts: 3 } }\nworkload: { target: proxy }\nswarm: { rounds: 1 }';
-  const { plan, minRuns } = listSituations(readScenarioFile(text, 'a.yaml').build(1, {})).find(
-    ({ name }) => name === 'lost',
-  );
+  const { build } = readScenarioFile(text, 'a.yaml');
+  const row = findRow(build, 'lost');
   t.deepEqual(
-    Array.from({ length: minRuns }, (_, attempt) => plan(attempt).map(({ target }) => target)),
+    Array.from({ length: row.minRuns }, (_, attempt) =>
+      playRow(build, row, attempt).flatMap(({ kind, hosts }) => (kind === 'crash' ? hosts.numbers : [])),
+    ),
     [[2], [3], [4]],
   );
 });
@@ -332,9 +339,13 @@ test('a host without a disk does not keep the other disks from filling', (t) => 
 });
 
 test('the extra client changes no key if each key has a single writer', (t) => {
-  const scenario = parse({}).build(1, { canDelete: true });
+  const { build } = parse({});
+  const scenario = build(1, { canDelete: true }, planRun(findRow(build, 'kill'), 0));
   const countKeys = (singleWriter) =>
-    new Prober({ ...scenario, workload: { ...scenario.workload, singleWriter } }).writeChangeable(1).length;
+    new Interpreter({
+      ...scenario,
+      workload: { ...scenario.workload, singleWriter },
+    }).client.writeChangeable().length;
   t.deepEqual([countKeys(false), countKeys(true)], [2, 0]);
 });
 
@@ -434,4 +445,18 @@ test('a store that is stuck without faults gets none, unless that is expected or
     [await countRuns(true), await countRuns(false), await countRuns(true, ['recovery: x'])],
     [0, 1, 1],
   );
+});
+
+test('the row of new leaders says nothing if no host has taken over', async (t) => {
+  const { row, remarks, verdict } = await grade({ 'new-leaders': { takeovers: 0 } });
+  t.deepEqual([row['new-leaders'].cells.writes.verdict, verdict], ['unchecked', 'passed']);
+  t.regex(remarks.join(), /no host took over/);
+});
+
+test('a row goes on with its crash points while it makes progress, and names those that are left', async (t) => {
+  const point = (name, tried, hasStoppedAll = true) => ({ name, passes: 9, tried, hasStoppedAll });
+  const crashPoints = [point('a', ['all', 'some']), point('b', ['some', 'all'], false), point('c', ['all'])];
+  const { row, remarks } = await grade({ 'crash-all': { crashPoints, mappedFiles: ['data.mdb'] } });
+  t.like(row['crash-all'], { runs: 2, crashPoints: { tried: ['a', 'b'], partial: ['b'], untried: ['c'] } });
+  t.regex(remarks.join(), /at 2 of 3 crash points, 1 of them with only some hosts.*mapping of data.mdb/);
 });

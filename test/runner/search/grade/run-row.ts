@@ -9,7 +9,7 @@ export function runFirstOfRow({ build, buildWith, measureHere }, name) {
     const { choice, plan, obstacle } = listSituations(build(1)).find((row) => row.name === name);
     return (
       obstacle ??
-      runGraded(buildWith(1, { ...choice, plan: plan(0) }), { isSharp: true, isCalm: name === 'no-fault' })
+      runGraded(buildWith(1, { ...choice, plan: plan(0) }), { isNamed: true, isCalm: name === 'no-fault' })
     );
   });
 }

@@ -1,20 +1,19 @@
 /** The search of `orrery explore` for a cluster: it aims each run at the rare moments that have had the fewest faults. */
 
 import { Dice, MAX_SEED, openStream } from '../../../../base/lib/random.ts';
+import { EFFECTS, type FaultEffect, type Tactics } from '../../../../sim/nemesis/generators/rare-moments.ts';
+import type { Moment } from '../../../../sim/nemesis/moments.ts';
 import type { RoundLimits } from '../../../../sim/scenario/rounds/limits.ts';
 import { addCoverage, listIdleActions } from '../../../run/recovery/coverage.ts';
 import { type NearFinding, planNearTrial } from '../near.ts';
 import { type ExploreOptions, type FaultExploration, Search } from '../search.ts';
 import type { Trial } from '../trial.ts';
-import type { Moment } from './moments.ts';
-import type { RoundsPlan, Tactics } from './plan.ts';
-import type { FaultEffect } from './timed-fault.ts';
-import { SWARM_KIND_BY_EFFECT } from './timed-fault.ts';
+import type { RoundsPlan } from './plan.ts';
 
 /** Runs are drawn in batches that do not depend on the number of workers. The first are small, to learn moments early. */
 const FIRST_BATCH_SIZE = 2;
 const MAX_BATCH_SIZE = 32;
-/** One run in so many has plain rounds, which also stall disks, and have the other faults that the scenario names. */
+/** One run in so many has plain rounds, with all generators that the scenario allows. */
 const RUNS_PER_PLAIN_RUN = 8;
 const RUNS_PER_BUSY_RUN = 3;
 /** Of so many first runs, three in four are near an earlier finding. Of the later ones, one in four is. */
@@ -36,8 +35,8 @@ export async function exploreRounds(
   near?: NearFinding,
 ): Promise<FaultExploration> {
   const dice = new Dice(openStream(options.seed, 'explore'));
-  const effects = (Object.keys(SWARM_KIND_BY_EFFECT) as FaultEffect[]).filter((effect) =>
-    kinds.includes(SWARM_KIND_BY_EFFECT[effect]),
+  const effects = (Object.keys(EFFECTS) as FaultEffect[]).filter((effect) =>
+    kinds.includes(EFFECTS[effect].kind),
   );
   const [labels, situations]: readonly [FaultCounts, FaultCounts] = [new Map(), new Map()];
   const count = ({ label, situation }: Moment, faultCount: number): void => {
@@ -46,13 +45,13 @@ export async function exploreRounds(
   };
   const search = new Search(options, ({ trial: { rounds: plan }, result }) => {
     for (const moment of result.moments ?? []) count(moment, 0);
-    if (plan?.kind === 'played') for (const { cause } of plan.faults) if (cause) count(cause, 1);
+    for (const cause of plan?.causes ?? []) if (cause) count(cause, 1);
     const { aimedRuns = 0, plainRuns = 0, repeatedRuns = 0, tested } = search.coverage.rounds ?? {};
     search.coverage = {
       ...search.coverage,
       points: { done: [...labels.values()].filter(Boolean).length, planned: labels.size },
       rounds: {
-        aimedRuns: aimedRuns + Number(plan?.kind === 'played'),
+        aimedRuns: aimedRuns + Number(plan?.kind === 'aimed'),
         plainRuns: plainRuns + Number(plan?.kind === 'plain'),
         ...(near && { repeatedRuns: repeatedRuns + Number(plan?.kind === 'repeated') }),
         tested: addCoverage(tested, result.tested),
@@ -68,7 +67,7 @@ export async function exploreRounds(
   const drawTrial = (): Trial => {
     const index = runCount + nearCount;
     if (near?.scenario && index % 4 < (index < NEAR_FIRST_RUNS ? 3 : 1))
-      return planNearTrial(near.scenario, near.tactics, options.seed, nearCount++);
+      return planNearTrial(near, options.seed, nearCount++);
     runCount += 1;
     if (effects.length === 0 || runCount % RUNS_PER_PLAIN_RUN === FIRST_BATCH_SIZE)
       return toTrial(plainCount++, { kind: 'plain' });

@@ -1,6 +1,12 @@
 /** The runs of a search on a scenario with rounds, and the ordinary scenarios that they amount to. */
 
 import { must } from '../../../../base/lib/assert.ts';
+import { maskStart, maskText } from '../../../../base/os/secrets.ts';
+import { allowsProbes } from '../../../../sim/nemesis/client.ts';
+import { atRareMoments, type Tactics } from '../../../../sim/nemesis/generators/rare-moments.ts';
+import { withScripts } from '../../../../sim/nemesis/interpreter.ts';
+import type { Moment } from '../../../../sim/nemesis/moments.ts';
+import type { RoundChoice } from '../../../../sim/nemesis/plan/expand.ts';
 import type { Act } from '../../../../sim/scenario/act.ts';
 import { HEAL_ACT_NUMBER } from '../../../../sim/scenario/expand/acts.ts';
 import { FIRST_SWARM_ACT_NUMBER } from '../../../../sim/scenario/expand/expansion.ts';
@@ -8,55 +14,36 @@ import { RECOVERY_FAILOVERS } from '../../../../sim/scenario/rounds/limits.ts';
 import type { Scenario } from '../../../../sim/scenario/scenario.ts';
 import { extendLoad } from '../../../../sim/scenario/workload.ts';
 import { sortActs } from '../../../shrink/act-groups.ts';
-import { allowsProbes } from './prober.ts';
-import type { FaultEffect, TimedFault } from './timed-fault.ts';
-import { toActs } from './timed-fault.ts';
 
-/** How one run behaves. Each run has only a few habits, so that it repeats them (Groce et al., Swarm Testing, 2012). */
-export interface Tactics {
-  /** The labels or situations of the moments that it answers. Without any, it answers all. */
-  readonly aims: readonly string[];
-  readonly effects: readonly FaultEffect[];
-  /** What briefly hits the other hosts at the same time. */
-  readonly sideEffect: FaultEffect;
-  /** In percent: how often it answers such a moment, ends each earlier fault then, and hits each other host. */
-  readonly answerPercent: number;
-  readonly endPercent: number;
-  readonly sidePercent: number;
-  /** In percent of the failover time: how long it waits for a moment, before it starts a fault without one. */
-  readonly waitPercent: number;
-  /** In percent: how often a host gets a read at a rare moment, and how often a write. */
-  readonly reads: number;
-  readonly writes: number;
-  /** Whether it also starts bursts, stalls and holds at rare moments, if the scenario allows them. */
-  readonly isBusy?: boolean;
+export interface RoundsPlan {
+  /** `plain` has the rounds that a sweep would run, and `repeated` looks for an earlier finding. */
+  readonly kind: 'calm' | 'plain' | 'aimed' | 'repeated';
+  readonly tactics?: Tactics | undefined;
+  /** The row of `grade` from which the scenario is to be built. */
+  readonly choice?: RoundChoice | undefined;
+  /** The seed from which it is to be built, if not from that of the run. */
+  readonly plannedBy?: number;
+  /** The faults and the load of an earlier run, in place of any new choice. */
+  readonly schedule?: Schedule;
+  /** For each fault of that run, the moment to which it has reacted. */
+  readonly causes?: readonly (Moment | null)[];
 }
-
-export type RoundsPlan =
-  /** `plain` has the rounds that a sweep would run. */
-  | { readonly kind: 'calm' | 'plain' }
-  | { readonly kind: 'aimed'; readonly tactics: Tactics }
-  /** What an aimed run has done. */
-  | {
-      readonly kind: 'played';
-      readonly faults: readonly TimedFault[];
-      readonly probes: readonly Act[];
-      readonly tactics?: Tactics | undefined;
-    }
-  /** The faults and the load of an earlier finding. */
-  | { readonly kind: 'repeated'; readonly schedule: Schedule; readonly tactics: Tactics | undefined };
 
 export type Schedule = Pick<Scenario, 'acts' | 'workload' | 'network' | 'heal' | 'endTick'>;
 
 /** The lengths of the load, in failover times. The first and the last of them have no faults. */
-const FAILOVERS = { calm: 3, aimed: 14, played: 14 };
+const FAILOVERS = { calm: 3, aimed: 14 };
+
+export function toSchedule({ acts, workload, network, heal, endTick }: Scenario): Schedule {
+  return { acts, workload, network, heal, endTick };
+}
 
 export function listOwnActs({ acts }: Scenario): readonly Act[] {
   return acts.filter(({ number }) => number < FIRST_SWARM_ACT_NUMBER && number !== HEAL_ACT_NUMBER);
 }
 
 /** Returns when the load has begun, and the cluster has recovered from the faults that the file lists. */
-export function findQuietTick(scenario: Scenario): number {
+function findQuietTick(scenario: Scenario): number {
   const lastTick = listOwnActs(scenario).at(-1)?.at ?? 0;
   const restTicks =
     lastTick === 0 ? 0 : RECOVERY_FAILOVERS * must(scenario.roundLimits, 'rounds').failoverTicks;
@@ -64,18 +51,25 @@ export function findQuietTick(scenario: Scenario): number {
 }
 
 /** Returns the scenario with this plan in place of its rounds. The faults that its file lists stay. */
-export function withRoundsPlan(scenario: Scenario, plan: RoundsPlan): Scenario {
-  if (plan.kind === 'plain') return scenario;
-  if (plan.kind === 'repeated') return withSchedule(scenario, plan.schedule);
+export function withRoundsPlan(scenario: Scenario, { kind, tactics, schedule }: RoundsPlan): Scenario {
+  if (schedule) return withScripts(withSchedule(scenario, schedule), undefined);
+  if (kind === 'plain' || kind === 'repeated') return scenario;
   const { failoverTicks, hasDefaultPace } = must(scenario.roundLimits, 'rounds');
   const [load, heal] = [must(scenario.workload, 'a workload'), must(scenario.heal, 'a heal')];
-  const at = findQuietTick(scenario) + FAILOVERS[plan.kind] * failoverTicks;
-  const played = plan.kind === 'played' ? [...plan.faults.flatMap(toActs), ...plan.probes] : [];
-  const isLight = plan.kind !== 'calm' && hasDefaultPace && allowsProbes(load);
+  const at = findQuietTick(scenario) + FAILOVERS[kind] * failoverTicks;
+  const isLight = kind !== 'calm' && hasDefaultPace && allowsProbes(load);
+  const [firstTick, lastTick] = [findQuietTick(scenario) + failoverTicks, at - failoverTicks];
   return {
-    ...scenario,
+    ...withScripts(
+      scenario,
+      tactics && {
+        start: (stage) => [atRareMoments(stage, tactics, firstTick, lastTick)],
+        senders: 'extra',
+        masks: { maskText, maskStart },
+      },
+    ),
     workload: extendLoad(isLight ? { ...load, loop: { kind: 'open', everyTicks: failoverTicks } } : load, at),
-    acts: sortActs([...listOwnActs(scenario), ...played, { kind: 'heal', at, number: HEAL_ACT_NUMBER }]),
+    acts: sortActs([...listOwnActs(scenario), { kind: 'heal', at, number: HEAL_ACT_NUMBER }]),
     heal: { ...heal, at },
     endTick: scenario.endTick - heal.at + at,
   };

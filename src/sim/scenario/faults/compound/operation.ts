@@ -45,6 +45,7 @@ export const operation = defineCompoundFault({
         ...(expect === null && clientOperation.kind === 'read' ? { absent: true } : {}),
         ...(coordinator === 'any' ? {} : { by: coordinator }),
         ...(fields.workload && { viaWorkload: true }),
+        ...(fields.borrow && { borrowsClient: true }),
       },
     ];
   },
@@ -91,6 +92,7 @@ function defineFields(kit: FieldKit) {
         trueFlag,
         'for services: send it as the workload does, by its adapter or its routes',
       ),
+      borrow: optional(trueFlag, 'with workload: an idle client of the load sends it, or else nobody does'),
       request: optional(requestId, 'number of the operation, from 0'),
     }),
     checkFields,
@@ -166,6 +168,7 @@ export function toOperationFields(act: Extract<Act, { kind: 'request' }>): Reado
   if ('ttl' in clientOperation && clientOperation.ttl !== undefined) fields['ttl'] = clientOperation.ttl;
   if (by !== undefined) fields['by'] = `n${by}`;
   if (act.viaWorkload) fields['workload'] = true;
+  if (act.borrowsClient) fields['borrow'] = true;
   // A write's expected result merely repeats its value, so only reads and deletes need `expect`.
   if (writtenValue === null && (expectedResult !== null || expectsAbsent)) fields['expect'] = expectedResult;
   return { ...fields, request };

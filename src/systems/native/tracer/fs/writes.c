@@ -89,7 +89,7 @@ static off_t count_fitting_bytes(const struct stat *status, off_t offset, off_t 
 /** Logs the part of a write that the disk accepts, and returns it. `flags` are those of open(2). */
 struct file_range accept_write(const struct stat *status, off_t offset, off_t size, int flags, bool may_be_short) {
   const off_t fitting = is_disk_full ? count_fitting_bytes(status, offset, size) : size;
-  if (fitting < size) add_record("no-space", 0, 0, 0);
+  if (fitting < size) add_record("no-space", 0, (int64_t)status->st_ino, 0);
   if (fitting == 0 || (fitting < size && !may_be_short)) return (struct file_range){ 0 };
   log_write(status, offset, fitting, fitting < size);
   return (struct file_range){ offset, fitting, flags & O_DSYNC ? status->st_ino : 0, (flags & O_SYNC) != O_SYNC };

@@ -1,12 +1,14 @@
 /** Adds the actions of services to a round. */
 
 import { rotate } from '../../../base/lib/order.ts';
-import { countMinMembers, isStandby, JOIN, LEAVE } from '../actions.ts';
-import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
-import { planServices } from '../expand/services.ts';
-import type { FaultEntry } from '../faults/entry-types.ts';
-import type { RoundContext } from './faults.ts';
-import { ENTRIES_PER_ROUND } from './faults.ts';
+import { countMinMembers, isStandby, JOIN, LEAVE } from '../../scenario/actions.ts';
+import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../scenario/expand/expansion.ts';
+import { planServices } from '../../scenario/expand/services.ts';
+import type { FaultEntry } from '../../scenario/faults/entry-types.ts';
+import type { ScenarioFile } from '../../scenario/file/scenario-fields.ts';
+import { ENTRIES_PER_ROUND } from '../../scenario/rounds/forms.ts';
+import type { RoundLimits } from '../../scenario/rounds/limits.ts';
+import type { SwarmRandom } from '../../scenario/swarm/swarm-random.ts';
 
 /** The entries of actions are numbered after those of all rounds. */
 const FIRST_NUMBER = FIRST_SWARM_ACT_NUMBER + 100 * ENTRIES_PER_ROUND * NUMBERS_PER_ENTRY;
@@ -14,6 +16,14 @@ const FIRST_NUMBER = FIRST_SWARM_ACT_NUMBER + 100 * ENTRIES_PER_ROUND * NUMBERS_
 const FAILOVERS_PER_HOST = 2;
 /** An action that begins at most this long before a fault is often still at work then. */
 const MAX_LEAD_TICKS = 40;
+
+export interface RoundContext {
+  readonly file: ScenarioFile;
+  readonly cluster: RoundLimits;
+  readonly random: SwarmRandom;
+  /** Whether the run belongs to a row of `grade`, which has only its own faults. */
+  readonly isRow: boolean;
+}
 
 export interface DrawnAction {
   readonly at: number;
@@ -33,20 +43,14 @@ export interface SerialActions {
  */
 export function drawSerialActions(
   { count, shortCount, seed }: Readonly<Record<'count' | 'shortCount' | 'seed', number>>,
-  failoverTicks: number,
-  { cluster, random, file }: RoundContext,
+  { cluster, random, file, isRow }: RoundContext,
 ): readonly (SerialActions | undefined)[] {
   const serial = cluster.actions.filter(({ isSerial }) => isSerial);
   if (serial.length === 0) return [];
   const plans = planServices(file);
   const members = new Set(cluster.servers.filter((host) => !isStandby(plans, host)));
-  const firstTurn = file.plannedRounds
-    ? Math.max(
-        0,
-        serial.findIndex(({ name }) => name === JOIN),
-      )
-    : seed;
-  const queue = rotate(serial, firstTurn).map(({ name, hosts }) => ({
+  const joinTurn = serial.findIndex(({ name }) => name === JOIN);
+  const queue = rotate(serial, isRow ? Math.max(0, joinTurn) : seed).map(({ name, hosts }) => ({
     name,
     hosts: random.shuffle(`action/${name}/hosts`, hosts),
     isRolling: name !== JOIN && name !== LEAVE,
@@ -73,7 +77,7 @@ export function drawSerialActions(
         { action: next.name, host },
         ...others.map((other) => ({ action: other.name, host: listCandidates(other) })),
       ],
-      ticks: FAILOVERS_PER_HOST * failoverTicks * host.length,
+      ticks: FAILOVERS_PER_HOST * cluster.failoverTicks * host.length,
     };
   });
 }

@@ -2,11 +2,12 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import type { Ratio } from '../../../base/lib/ratio.ts';
-import type { ScenarioFile } from '../file/scenario-fields.ts';
-import type { DrawnEntry } from '../swarm/fault-generator.ts';
-import type { SwarmRandom } from '../swarm/swarm-random.ts';
-import type { BusyLimits, RoundCluster } from './limits.ts';
-import type { Round } from './round.ts';
+import type { ScenarioFile } from '../../scenario/file/scenario-fields.ts';
+import { fixLatency } from '../../scenario/rounds/forms.ts';
+import type { BusyLimits, RoundCluster } from '../../scenario/rounds/limits.ts';
+import type { DrawnEntry } from '../../scenario/swarm/fault-generator.ts';
+import type { SwarmRandom } from '../../scenario/swarm/swarm-random.ts';
+import type { Round } from '../generator.ts';
 
 /**
  * A heartbeat can wait at its sender, on its way and at its receiver. The measured failover is often twice the shortest
@@ -65,18 +66,17 @@ function drawBurst(
   return limits.hasBursts ? [{ entryKind: 'burst', at, burst, ...reads, ...(waves && { waves }) }] : [];
 }
 
-/** For a row of `grade`. The network is as fast as the swarm allows, so that whole requests fit into short delays. */
+/** The network is as fast as the swarm allows, so that whole requests fit into short delays. */
 export function drawBusySpell(
   { at, until }: Pick<Round, 'at' | 'until'>,
   burstCount: number,
   limits: BusyLimits,
   random: SwarmRandom,
 ): readonly DrawnEntry[] {
-  const latency = { kind: 'uniform', min: limits.minLatency, max: limits.minLatency };
   // The last burst is under way when a fault follows.
   const lastTick = Math.max(at, until - 2 * MAX_DELAY_TICKS);
   return [
-    { entryKind: 'latency', at, until, latency },
+    fixLatency({ at, until }, limits.minLatency),
     ...createDelays({ at, until }, limits, STALL_TICKS),
     ...drawBurst(at, BURST_SIZES.wave, limits, random, WAVES_PER_SPELL),
     ...Array.from({ length: burstCount }, (_, index) =>

@@ -3,16 +3,15 @@
  * for a while. That leaves out heartbeats and the steady load, and keeps elections, catching up and snapshots.
  */
 
-import { toPlainText } from '../../../../base/lib/terminal-codes.ts';
-import { maskStart, maskText } from '../../../../base/os/secrets.ts';
-import { RANDOM_VALUE_LENGTH } from '../../../../sim/clients/draw-operation.ts';
-import type { RoundLimits } from '../../../../sim/scenario/rounds/limits.ts';
-import type { DiskEvent } from '../../../../sim/trace/disk-event.ts';
-import type { RareEvent } from '../../../../sim/trace/event.ts';
-import { findServer } from '../../../../sim/trace/event.ts';
-import type { SocketEvent, SocketObserver } from '../../../../sim/trace/socket-event.ts';
-import { cut, isText } from '../../../../sim/traffic/values.ts';
-import { hostNumber } from '../../../../sim/world/node-ids.ts';
+import { toPlainText } from '../../base/lib/terminal-codes.ts';
+import { RANDOM_VALUE_LENGTH } from '../clients/draw-operation.ts';
+import type { RoundLimits } from '../scenario/rounds/limits.ts';
+import { type DiskEvent, UNLOGGED_CHANGE } from '../trace/disk-event.ts';
+import type { RareEvent } from '../trace/event.ts';
+import { findServer } from '../trace/event.ts';
+import type { SocketEvent } from '../trace/socket-event.ts';
+import { cut, isText } from '../traffic/values.ts';
+import { hostNumber } from '../world/node-ids.ts';
 
 /** Something that a server has just done. */
 export interface Moment {
@@ -23,6 +22,12 @@ export interface Moment {
   readonly situation: string;
 }
 
+/** Only labels that are printed or saved need these. */
+export interface SecretMasks {
+  maskText(text: string): string;
+  maskStart(text: string, length: number): string;
+}
+
 export const ACKNOWLEDGEMENT = 'acknowledges a write';
 
 /** The share of the failover time that must have passed since the last moment of a kind. Heartbeats come more often. */
@@ -31,13 +36,17 @@ const MAX_LINE_LENGTH = 160;
 /** The kind of a message usually stands in its first bytes. */
 const MESSAGE_HEAD_LENGTH = 24;
 const MESSAGES_PER_HOST = 8;
+const BLOCK_BYTES = 4096;
 const FILE_VERBS = { rename: 'renames a file to', resize: 'resizes', unlink: 'deletes' } as const;
 
-/** Observes a run. It only listens, so the run is the same without it. */
-export class MomentWatch implements SocketObserver {
-  readonly findsOrigins = false;
+export class MomentWatch {
+  /** How many more writes like the last fit into the current block of the file that is written most often. */
+  fittingWrites = Infinity;
   readonly disks = { followsChanges: false, record: (event: DiskEvent): void => this.#addDiskEvent(event) };
-  readonly onListen: (host: number, port: number) => void;
+  readonly #masks: SecretMasks | undefined;
+  readonly #writeCounts = new Map<string, number>();
+  #lastWrite = '';
+  #maxWriteCount = 0;
   readonly #servers: readonly number[];
   readonly #hostCount: number;
   readonly #peerConnections = new Set<string>();
@@ -53,12 +62,8 @@ export class MomentWatch implements SocketObserver {
   readonly #lastSenders: number[] = [];
   #tick = 0;
 
-  constructor(
-    { servers, failoverTicks }: RoundLimits,
-    hostCount: number,
-    onListen: (host: number, port: number) => void,
-  ) {
-    this.onListen = onListen;
+  constructor({ servers, failoverTicks }: RoundLimits, hostCount: number, masks: SecretMasks | undefined) {
+    this.#masks = masks;
     this.#quietTicks = QUIET_SHARE * failoverTicks;
     this.#servers = servers;
     this.#hostCount = hostCount;
@@ -68,6 +73,7 @@ export class MomentWatch implements SocketObserver {
   take(): readonly Moment[] {
     this.disks.followsChanges = true;
     this.#tick += 1;
+    if (this.#moments.size === 0) return [];
     const moments = [...this.#moments.values()];
     this.#moments.clear();
     return moments;
@@ -83,14 +89,15 @@ export class MomentWatch implements SocketObserver {
     const { host } = event;
     if (event.kind === 'connect' && host !== event.server && this.#servers.includes(host))
       this.#peerConnections.add(event.connection);
-    if (event.kind !== 'write' || !this.#peerConnections.has(event.connection)) return;
+    if (event.kind !== 'write' || this.#tick === 0 || !this.#peerConnections.has(event.connection)) return;
     if (this.#lastSenders.push(host) > MESSAGES_PER_HOST * this.#servers.length) this.#lastSenders.shift();
     if (!isText(event.bytes.slice(0, MESSAGE_HEAD_LENGTH))) return;
-    const head = maskStart(event.bytes, MESSAGE_HEAD_LENGTH);
+    const head =
+      this.#masks?.maskStart(event.bytes, MESSAGE_HEAD_LENGTH) ?? event.bytes.slice(0, MESSAGE_HEAD_LENGTH);
     // The last word may be cut off.
     this.#add(
       host,
-      `sends "${toShape(event.bytes.length > MESSAGE_HEAD_LENGTH ? head.replace(/\W*\w*$/, '') : head)}"`,
+      `sends "${toShape(event.bytes.length > MESSAGE_HEAD_LENGTH ? head.replace(/\W*\w*$/, '') : head, this.#masks)}"`,
     );
   }
 
@@ -103,18 +110,31 @@ export class MomentWatch implements SocketObserver {
     if (event.kind === 'noted' && event.note.kind === 'said')
       this.#add(
         hostNumber(event.node, this.#hostCount),
-        `prints "${cut(toShape(event.note.text), MAX_LINE_LENGTH)}"`,
+        `prints "${cut(toShape(event.note.text, this.#masks), MAX_LINE_LENGTH)}"`,
       );
   }
 
   #addDiskEvent(event: DiskEvent): void {
     const { host, kind } = event;
+    // Another observer may ask for more events, which must not change the run.
+    if (this.#tick === 0 || ('change' in event && event.change === UNLOGGED_CHANGE)) return;
+    if (event.kind === 'write') this.#addWrite(toShape(event.path), event.offset, event.bytes.length);
     if ('path' in event) this.#lastPaths.set(host, event.path);
     if (kind === 'write' || kind === 'power-failure' || kind === 'durable') return;
     this.#add(
       host,
-      `${kind === 'sync' ? 'syncs' : FILE_VERBS[kind]} ${toShape(this.#lastPaths.get(host) ?? '')}`,
+      `${kind === 'sync' ? 'syncs' : FILE_VERBS[kind]} ${toShape(this.#lastPaths.get(host) ?? '', this.#masks)}`,
     );
+  }
+
+  /** The many writes of one snapshot count once. */
+  #addWrite(file: string, offset: number, length: number): void {
+    const count = (this.#writeCounts.get(file) ?? 0) + Number(this.#lastWrite !== file + this.#tick);
+    this.#writeCounts.set(file, count);
+    this.#lastWrite = file + this.#tick;
+    this.#maxWriteCount = Math.max(this.#maxWriteCount, count);
+    if (count === this.#maxWriteCount)
+      this.fittingWrites = Math.floor((BLOCK_BYTES - ((offset + length) % BLOCK_BYTES)) / length);
   }
 
   #add(host: number, label: string): void {
@@ -136,8 +156,9 @@ export class MomentWatch implements SocketObserver {
  * Replaces numbers, IDs and the random values of the workload. A secret is masked first, while it is whole. Saved
  * findings name their moments by these shapes, so `maskVaryingWords` cannot take the place of this.
  */
-function toShape(text: string): string {
-  return maskText(toPlainText(text))
+function toShape(text: string, masks?: SecretMasks): string {
+  const plain = toPlainText(text);
+  return (masks?.maskText(plain) ?? plain)
     .replaceAll(/\w+/g, (word) => (/\d/.test(word) || word.length === RANDOM_VALUE_LENGTH ? '#' : word))
     .replaceAll(/\s+/g, ' ');
 }

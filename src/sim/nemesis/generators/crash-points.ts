@@ -1,0 +1,285 @@
+/**
+ * Ends the hosts at each step of their work on files. It waits for several points at once, the rare ones first, and
+ * writes between two crashes. A point is awaited only after it has been passed, since the first snapshot has no
+ * predecessor to destroy. The same script goes on with the points that an earlier run has left.
+ */
+
+import { must } from '../../../base/lib/assert.ts';
+import { hashText } from '../../../base/lib/hash.ts';
+import { rotate } from '../../../base/lib/order.ts';
+import type { Key } from '../../../base/model/ids.ts';
+import type { RareEvent } from '../../trace/event.ts';
+import type { Ticks } from '../context.ts';
+import { type CrashForm, type CrashPoint, listCrashForms, MAX_CRASH_POINTS } from '../crash-point-watch.ts';
+import { type FaultGenerator, LONG, type Round, type Stage } from '../generator.ts';
+
+/** Small stores often compact their logs after a hundred entries. After so many writes without any news, the script ends. */
+const PATIENT_WRITES = 128;
+const WRITES_PER_FAILOVER = 64;
+const BATCH_SIZE = 4;
+/** A point is rare if another has been passed more than so many times as often. */
+const RARITY = 4;
+const DOWN_TICKS = 4;
+const MAX_FAILOVERS = 30;
+/** A crash is repeated up to so many times for a point of its recovery, which may need a certain damage. */
+const MAX_TRIGGERS = 3;
+const MAX_SPORADIC_PASSES = 3;
+const STEPS_PER_WIDENING = 3;
+
+/** Where a majority must stay up, it ends one host at a time. */
+export function atEachCrashPoint(kind: 'kill' | 'crash'): FaultGenerator {
+  return ({ limits, baseline, crashPoints }) => {
+    const step = {
+      kind,
+      target: limits.keepsMajority ? 'leader' : 'all',
+      form: 'plain',
+      play: playCrashPoints,
+    } as const;
+    if (crashPoints === undefined)
+      return baseline.writesFiles === false ? [] : [{ ...step, failovers: 2 * LONG, rest: 1 }];
+    const openCount = crashPoints.reduce(
+      (count, { tried }) => count + listCrashForms(kind).length - tried.length,
+      0,
+    );
+    return [{ ...step, failovers: Math.min(MAX_FAILOVERS, 4 + 2 * openCount), isSlow: true }];
+  };
+}
+
+export function* playCrashPoints(stage: Stage, round: Round): Ticks {
+  const { context, crashPoints } = stage;
+  // A point that comes only once may come with the first writes.
+  const isContinued = crashPoints.points.size > crashPoints.passes.size;
+  yield* context.wait(round.at, () => isContinued && crashPoints.hasBegun);
+  const search = new CrashPointSearch(stage, round);
+  const writes = search.keepWriting();
+  for (const _ of search.play(isContinued)) {
+    if (context.limits.hasDefaultPace) writes.next();
+    yield;
+  }
+}
+
+function isEnd(event: RareEvent): boolean {
+  return event.kind === 'host-crashed' || (event.kind === 'noted' && event.note.kind === 'process-killed');
+}
+
+class CrashPointSearch {
+  readonly #stage: Stage;
+  readonly #round: Round;
+  readonly #victims: readonly number[];
+  readonly #stopped = new Set<number>();
+  /** The forms and points that need another crash although they have had one, and those that have had a second one. */
+  readonly #repeats = new Map<string, 'due' | 'done'>();
+  readonly #triggerCounts = new Map<string, number>();
+  readonly #lastTick: number;
+  readonly #lastWrite: number;
+  #crashCount = 0;
+  /** How many points are awaited at once. It grows while none comes. */
+  #width = 2;
+  #idleSteps = 0;
+
+  constructor(stage: Stage, round: Round) {
+    const { context, nemesis } = stage;
+    [this.#stage, this.#round, this.#victims] = [stage, round, nemesis.choose(round.target)];
+    this.#lastTick = round.until - 2 * context.stepTicks - 2 * DOWN_TICKS;
+    // A request costs more in a cluster, and other seeds draw the points that a mixed round leaves.
+    const share = round.isMixed && context.limits.servers.length > 1 ? 0.5 : 1;
+    this.#lastWrite = context.writeCount + share * WRITES_PER_FAILOVER * must(round.failovers, 'a length');
+  }
+
+  get #hasTime(): boolean {
+    const { tick, writeCount, limits } = this.#stage.context;
+    return tick < this.#lastTick && (writeCount < this.#lastWrite || !limits.hasDefaultPace);
+  }
+
+  *play(isContinued: boolean): Ticks {
+    const { context, nemesis } = this.#stage;
+    if (isContinued) this.#width = MAX_CRASH_POINTS >> 1;
+    else yield* this.#letHostLag();
+    yield* this.#tryPoints();
+    // What is left may belong to catching up.
+    for (let before = -1; before < this.#crashCount && this.#hasTime && nemesis.listMembers().length > 1; ) {
+      before = this.#crashCount;
+      if (listCrashForms(this.#round.kind).every((form) => this.#listOpen(form).length === 0)) break;
+      yield* this.#letHostLag();
+      yield* this.#tryPoints();
+    }
+    // A second start reads what the last recovery has made of the files.
+    yield* context.wait(this.#lastTick, () => !this.#stage.crashPoints.isRecovering);
+    nemesis.inject({ kind: this.#round.kind, loses: 'all' }, this.#victims, context.tick + 1);
+  }
+
+  /** Each key is changed once at most, so that no later write hides a loss. */
+  *keepWriting(): Ticks {
+    const { context, client } = this.#stage;
+    let [oldKeys, isServed]: [Key[], boolean] = [[], true];
+    for (let turn = 0; ; turn += 1) {
+      const running = context.limits.targets.filter((target) => !this.#stopped.has(target));
+      const host = (isServed && context.soleWriter) || (rotate(running, turn)[0] ?? 0);
+      const [since, ackCount, crashCount] = [
+        context.writeCount,
+        context.writtenKeys.length,
+        this.#crashCount,
+      ];
+      const changed =
+        oldKeys.length > BATCH_SIZE && client.mayOverwrite
+          ? oldKeys.splice(0, oldKeys.length - BATCH_SIZE)
+          : [];
+      for (const key of changed) client.change(key, host);
+      if (isServed && turn % 8 === 0) oldKeys.push(...client.writeChangeable());
+      oldKeys.push(
+        ...client.writeMany(
+          host,
+          isServed || this.#stopped.size > 0 ? Math.max(1, BATCH_SIZE - changed.length) : 1,
+        ),
+      );
+      yield;
+      const last = Math.max(since, context.writeCount - 1);
+      yield* context.wait(context.tick + context.stepTicks, () => context.hasWritten(last));
+      // A slow store acknowledges an earlier batch meanwhile.
+      isServed = context.writtenKeys.length > ackCount;
+      if (this.#stopped.size > 0 || crashCount !== this.#crashCount) oldKeys = [];
+    }
+  }
+
+  /** The others write meanwhile, which also shows the points that only many writes reach. */
+  *#letHostLag(): Ticks {
+    const { context, nemesis } = this.#stage;
+    const hosts = this.#round.target === 'all' ? nemesis.choose('majority').slice(0, 1) : this.#victims;
+    const [since, until] = [
+      context.writeCount,
+      Math.min(this.#lastTick, context.tick + context.limits.failoverTicks),
+    ];
+    const outage = nemesis.inject({ kind: this.#round.kind }, hosts, until);
+    yield* context.wait(until, () => context.hasWritten(since + PATIENT_WRITES / 2));
+    nemesis.end(outage);
+  }
+
+  *#tryPoints(): Ticks {
+    const { context, crashPoints } = this.#stage;
+    const countNews = (): number => this.#crashCount + crashPoints.passes.size;
+    let [news, since] = [-1, 0];
+    while (this.#hasTime) {
+      if (news !== countNews()) [news, since] = [countNews(), context.writtenKeys.length];
+      if (context.writtenKeys.length > since + PATIENT_WRITES) return;
+      const forms = rotate(
+        listCrashForms(this.#round.kind),
+        this.#crashCount + this.#width + context.scenario.seed,
+      );
+      const [form, points = []] =
+        forms.map((one) => [one, this.#choosePoints(one)] as const).find(([, some]) => some.length > 0) ?? [];
+      const wasRecovering = crashPoints.isRecovering;
+      if (form === undefined) yield* context.wait(context.tick + (context.stepTicks >> 2) + 1);
+      else if (yield* this.#crashAt(points, form)) this.#idleSteps = 0;
+      // An odd step also gives the other form its turn.
+      else if (!wasRecovering && ++this.#idleSteps % STEPS_PER_WIDENING === 0)
+        this.#width += 2 * Math.min(this.#width, crashPoints.points.size) + 1;
+    }
+  }
+
+  /** The rare ones come first, in an order that the seed decides. */
+  #listOpen(form: CrashForm): readonly CrashPoint[] {
+    const rank = ({ name }: CrashPoint): number => hashText(name, this.#stage.context.scenario.seed);
+    const isRare = this.#testRarity();
+    return [...this.#stage.crashPoints.points.values()]
+      .filter(({ name, tried }) => !tried.includes(form) || this.#repeats.get(form + name) === 'due')
+      .sort((a, b) => Number(isRare(b)) - Number(isRare(a)) || rank(a) - rank(b));
+  }
+
+  #testRarity(): (point: CrashPoint) => boolean {
+    const most = Math.max(...[...this.#stage.crashPoints.points.values()].map(({ passes }) => passes));
+    return ({ passes }) => RARITY * passes < most;
+  }
+
+  #choosePoints(form: CrashForm): readonly CrashPoint[] {
+    const { context, crashPoints } = this.#stage;
+    const open = this.#listOpen(form);
+    if (crashPoints.isRecovering) return open.filter(({ isOfRecovery }) => isOfRecovery);
+    // All replicas get the time to pass a point for the first time.
+    const isPassed = ({ name }: CrashPoint): boolean =>
+      (crashPoints.passes.get(name)?.firstTick ?? Infinity) + context.stepTicks <= context.tick;
+    // Such a point may come only once, or only with what a certain crash has left behind.
+    const sporadic = open.filter(
+      ({ name, passes, tried, isOfRecovery }) =>
+        isOfRecovery ||
+        (passes <= MAX_SPORADIC_PASSES && !crashPoints.passes.has(name) && !tried.includes(form)),
+    );
+    const commonest = [...crashPoints.points.values()].sort((a, b) => b.passes - a.passes)[0];
+    const triggers = sporadic
+      .filter(({ name }) => (this.#triggerCounts.get(name) ?? 0) < MAX_TRIGGERS)
+      .flatMap(
+        ({ trigger = '', isOfRecovery }) =>
+          crashPoints.points.get(trigger) ?? ((isOfRecovery && commonest) || []),
+      );
+    const served = open.filter((point) => !point.isOfRecovery && isPassed(point));
+    // Any crash may lead to a sporadic point, so the triggers wait until no new point comes.
+    const isStuck = served.length === 0 || this.#idleSteps >= STEPS_PER_WIDENING;
+    return [...new Set([...served.slice(0, this.#width), ...(isStuck ? triggers : []), ...sporadic])];
+  }
+
+  /** Waits for the points during one step, and returns whether the hosts were ended at one of them. */
+  *#crashAt(points: readonly CrashPoint[], form: CrashForm): Ticks<boolean> {
+    const { context, nemesis, crashPoints } = this.#stage;
+    const { tick: at, stepTicks, limits } = context;
+    const until = Math.min(at + stepTicks, this.#lastTick);
+    const numbers = nemesis.permit(this.#round, this.#victims);
+    // The other hosts may need a new leader before they come to a rare point.
+    const waitTicks = Math.min(
+      points.some(this.#testRarity()) ? limits.failoverTicks >> 1 : stepTicks,
+      this.#lastTick + stepTicks - until,
+    );
+    const fields = { at, until, points: points.map(({ name }) => name), waitTicks, downTicks: DOWN_TICKS };
+    const effect = {
+      effect: form === 'kill' ? form : 'crash',
+      ...(form === 'all' && { unsynced: 'lost' as const }),
+    } as const;
+    const [act] =
+      numbers.length > 0
+        ? nemesis.log.add({ kind: 'crash-at', hosts: { kind: 'numbers', numbers }, ...fields, ...effect })
+        : [];
+    const wasPassed = new Set(crashPoints.passes.keys());
+    let name: string | undefined;
+    const countStops = (): number => {
+      for (const event of context.events)
+        if (event.kind === 'crash-point-reached') {
+          name = event.point;
+          this.#stopped.add(context.toHost(event.node));
+        }
+      return this.#stopped.size;
+    };
+    do yield;
+    while (countStops() === 0 && context.tick < until);
+    const point = points.find((one) => one.name === name);
+    if (act && !point) nemesis.log.idle.add(act);
+    if (!act || !point) return false;
+    // The saved act waits longer, since shrinking moves the point. It still ends before the heal.
+    nemesis.log.replace(act, {
+      ...act,
+      ...{ points: [point.name], until: Math.min(this.#lastTick, at + LONG * limits.failoverTicks) },
+    });
+    yield* context.wait(this.#round.until, () => countStops() > 0 && context.events.some(isEnd));
+    const holders = numbers.filter((host) => crashPoints.passes.get(point.name)?.counts.has(host));
+    const hasStoppedAll = holders.every((host) => this.#stopped.has(host));
+    this.#countCrash(point, form, hasStoppedAll, wasPassed.has(point.name));
+    nemesis.record(this.#round, numbers, context.tick + 1);
+    this.#stopped.clear();
+    return true;
+  }
+
+  #countCrash(point: CrashPoint, form: CrashForm, hasStoppedAll: boolean, wasPassed: boolean): void {
+    const { crashPoints } = this.#stage;
+    const key = form + point.name;
+    if (point.tried.includes(form) && this.#repeats.get(key) !== 'due')
+      for (const { name, trigger = point.name } of crashPoints.points.values())
+        if (trigger === point.name) this.#triggerCounts.set(name, (this.#triggerCounts.get(name) ?? 0) + 1);
+    point.hasStoppedAll ||= hasStoppedAll;
+    const isWeak =
+      !point.isOfRecovery &&
+      (!wasPassed || (!point.hasStoppedAll && this.#stopped.size > 1 && this.#testRarity()(point)));
+    this.#repeats.set(key, isWeak && !point.tried.includes(form) ? 'due' : 'done');
+    // The pass that has just been interrupted has left nothing to destroy.
+    if (!wasPassed) crashPoints.passes.delete(point.name);
+    point.tried = [...new Set([...point.tried, form])];
+    if (!point.isOfRecovery) crashPoints.lastHit = point.name;
+    this.#crashCount += 1;
+  }
+}

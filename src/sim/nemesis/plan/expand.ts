@@ -1,0 +1,204 @@
+/**
+ * Expands `swarm.rounds` into fields that a file could state itself: faults, a load that lasts as long as they do,
+ * `heal` and `recovery`. Scripts add their acts during the run.
+ */
+
+import * as v from 'valibot';
+import { must } from '../../../base/lib/assert.ts';
+import type { Ratio } from '../../../base/lib/ratio.ts';
+import type { Baseline } from '../../scenario/baseline.ts';
+import { expandEntries } from '../../scenario/expand/acts.ts';
+import { CONVERGE_TICKS } from '../../scenario/expand/schedule.ts';
+import { planWorkload } from '../../scenario/expand/workload.ts';
+import type { FaultEntry } from '../../scenario/faults/entry-types.ts';
+import type { ScenarioFile } from '../../scenario/file/scenario-fields.ts';
+import { workloadField } from '../../scenario/file/workload-fields.ts';
+import { describeCluster, listRoundKinds } from '../../scenario/rounds/cluster.ts';
+import {
+  DEFAULT_RECOVERY_TICKS,
+  describeFailover,
+  MAX_FAILOVER_TICKS,
+  MIN_FAILOVER_TICKS,
+} from '../../scenario/rounds/failover.ts';
+import type { RoundCluster } from '../../scenario/rounds/limits.ts';
+import type { SwarmKind } from '../../scenario/swarm/kinds.ts';
+import { SwarmRandom } from '../../scenario/swarm/swarm-random.ts';
+import type { Ticks } from '../context.ts';
+import type { Round, Stage } from '../generator.ts';
+import { followWrites, overlapWrites, readAtRareMoments } from '../generators/requests.ts';
+import type { Scripts } from '../interpreter.ts';
+import { planBusyLimits } from './busy.ts';
+import { Schedule } from './schedule.ts';
+import { mixRounds, type RowRun, selectRow } from './select.ts';
+
+type WorkloadSection = NonNullable<ScenarioFile['workload']>;
+
+/** Scripts send requests of their own at the moments that matter. */
+const REQUESTS_PER_FAILOVER = { usual: 3, scripted: 2 };
+const MAX_SPEED_UP = 4;
+const FAILOVERS_PER_RECOVERY = 20;
+const CLIENTS_PER_HOST = 2;
+const MIN_CLIENTS = 4;
+const SERVICE_TIMEOUT_MS = 2000;
+const ONCE_SHARE: Ratio = { numerator: 2, denominator: 3 };
+
+/** Other rounds for a scenario than those that its file states. */
+export interface RoundChoice {
+  readonly kinds: readonly SwarmKind[];
+  readonly actions: readonly string[];
+  readonly keepsMajority: boolean;
+  /** Turns the busy machine off. */
+  readonly isQuiet?: boolean;
+  /** By default, as many as in the file. */
+  readonly count?: number;
+  /** By default, the generators are mixed. */
+  readonly plan?: RowRun;
+}
+
+/** Lets `buildScenario` expand the rounds of a file, or the chosen ones in their place. */
+export function withRounds(file: ScenarioFile, choice?: RoundChoice): ScenarioFile {
+  const { swarm } = file;
+  if (swarm?.rounds === undefined) return file;
+  if (choice === undefined) return { ...file, expandRounds };
+  const { kinds, actions, keepsMajority: majority, isQuiet, count: rounds = swarm.rounds, plan } = choice;
+  // A store may need its scripted requests, such as one that creates a table.
+  const isSetUp = ({ entryKind, at = 0 }: FaultEntry): boolean =>
+    entryKind === 'operation' &&
+    file.faults.every((other) => other.entryKind === 'operation' || at < (other.at ?? 0));
+  return {
+    ...file,
+    swarm: {
+      ...swarm,
+      faults: [...kinds],
+      actions: [...actions],
+      majority,
+      rounds,
+      ...(isQuiet && { busy: false }),
+    },
+    fieldsInFile: [...file.fieldsInFile, 'swarm.faults', 'swarm.majority'],
+    faults: file.faults.filter(isSetUp),
+    expandRounds: (...values) => expandRounds(...values, plan),
+  };
+}
+
+function expandRounds(file: ScenarioFile, seed: number, baseline: Baseline, row?: RowRun): ScenarioFile {
+  const swarm = must(file.swarm, 'a swarm');
+  const isStated = (field: string): boolean => file.fieldsInFile.includes(field);
+  const { operationTicks = 0, startTicks = 0, ownerCount = 1 } = baseline;
+  const failover =
+    swarm.failover ?? baseline.failover ?? Math.max(CONVERGE_TICKS[file.profile], operationTicks);
+  const failoverTicks = failover === 'none' ? Math.max(MIN_FAILOVER_TICKS, operationTicks) : failover;
+  const cluster = describeCluster(file, swarm);
+  // A stated time at the floor may stand for any shorter one.
+  const measuredTicks = failoverTicks > MIN_FAILOVER_TICKS ? failoverTicks : (baseline.takeoverTicks ?? 0);
+  const limits = {
+    ...cluster,
+    kinds: listRoundKinds(file, swarm, cluster),
+    failoverTicks,
+    busy: planBusyLimits(file, cluster, measuredTicks),
+    hasDefaultPace: !isStated('workload.every') && !isStated('workload.think'),
+  };
+  const recoveryTicks =
+    file.recovery ?? Math.max(DEFAULT_RECOVERY_TICKS, FAILOVERS_PER_RECOVERY * failoverTicks);
+  const [count, random] = [must(swarm.rounds, 'rounds'), new SwarmRandom(seed)];
+  const plan = { limits, baseline, recoveryTicks, attempt: 0, random };
+  const selected = row ? selectRow(row, plan) : mixRounds(count, seed, plan);
+  const pace = REQUESTS_PER_FAILOVER[row && selected.flat().some(({ play }) => play) ? 'scripted' : 'usual'];
+  // A host that refuses most keys needs more requests, to accept as many writes during a fault.
+  const every = selected.flat().some(({ isSlow }) => isSlow)
+    ? Math.max(MIN_FAILOVER_TICKS, failoverTicks)
+    : Math.ceil(failoverTicks / (pace * Math.min(ownerCount, MAX_SPEED_UP)));
+  // Faults before the first election would meet no data.
+  const load = {
+    ...(startTicks > failoverTicks / 2 && { start: startTicks }),
+    ...(baseline.canDelete && { deletes: true }),
+    ...planLoad(file, cluster, every),
+  };
+  const { entries, rounds, lastTick } = new Schedule(selected, count, seed, {
+    ...{ file, cluster: limits, random, isRow: row !== undefined },
+    startTick: must(planWorkload({ ...file, workload: load }), 'a workload').startTick,
+    takeoverTicks: failover === 'none' ? MAX_FAILOVER_TICKS : 0,
+    intervalTicks: Math.max(1, load.every ?? load.think ?? 0),
+  });
+  // In mixed rounds a stated pace holds, and so does the number of clients if it is stated or the store's client sees it.
+  const isFixed = ['clients', 'adapter', 'command'].some((field) => isStated(`workload.${field}`));
+  const senders =
+    row || (limits.hasDefaultPace && !isFixed) ? 'extra' : limits.hasDefaultPace ? 'idle' : 'none';
+  const ownEntries = expandEntries(file, { seed, hostCount: file.cluster.nodes });
+  const healTick =
+    ownEntries.reduce((tick, entry) => Math.max(tick, entry.lastTick), lastTick) + failoverTicks;
+  const { loss, duplicate, ...network } = file.network;
+  return {
+    ...file,
+    // The rounds are the only faults that nobody has asked for by name.
+    network: {
+      ...network,
+      ...(loss && (isStated('network') || isStated('swarm.loss')) && { loss }),
+      ...(duplicate && (isStated('network') || isStated('swarm.duplicate')) && { duplicate }),
+    },
+    workload: load,
+    roundLimits: { ...limits, scripts: planScripts(rounds, senders, row) },
+    faults: [...file.faults, ...entries],
+    heal: { at: healTick, play: true },
+    recovery: recoveryTicks,
+    remarks: [
+      ...file.remarks,
+      ...(baseline.failover === undefined ? [] : [describeFailover(baseline.failover)]),
+      ...(isStated('workload.operations')
+        ? [
+            'operations has no effect, because the load lasts as long as the rounds; every or think sets its pace',
+          ]
+        : []),
+    ],
+  };
+}
+
+/** Bursts have follow-up requests of their own. */
+function planScripts(
+  rounds: readonly Round[],
+  senders: Scripts['senders'],
+  row?: RowRun,
+): Scripts | undefined {
+  const followed = rounds.filter(({ isMixed, bursts, isSlow }) => isMixed && !bursts && !isSlow);
+  const hasScript = rounds.some(({ play, requests }) => play ?? requests);
+  if (!hasScript && (row ? rounds.some(({ bursts }) => bursts) : followed.length === 0)) return undefined;
+  function* playRounds(stage: Stage): Ticks {
+    for (const round of rounds) yield* (round.play ?? round.requests)?.(stage, round) ?? [];
+  }
+  const start = (stage: Stage): readonly Ticks[] => {
+    const { context } = stage;
+    const isActive = (): boolean =>
+      row
+        ? !row.crashPoints
+        : followed.some(
+            ({ at, until }) => at - 2 * context.stepTicks <= context.tick && context.tick <= until,
+          );
+    return [
+      readAtRareMoments(stage),
+      playRounds(stage),
+      overlapWrites(stage, isActive),
+      followWrites(stage, isActive),
+    ];
+  };
+  return { start, senders, rounds, crashPoints: row?.crashPoints };
+}
+
+/**
+ * Fills in what the file leaves open. Each host has clients of its own, so that a silent host does not hold up the
+ * load on the others. All clients send at the same moments, so that even a light load has concurrent operations.
+ */
+function planLoad(file: ScenarioFile, { targets }: RoundCluster, every: number): WorkloadSection {
+  const isStated = (field: string): boolean => file.fieldsInFile.includes(field);
+  const stated = isStated('workload') ? must(file.workload, 'a workload') : v.parse(workloadField, {});
+  const clients = isStated('workload.clients')
+    ? stated.clients
+    : Math.max(MIN_CLIENTS, CLIENTS_PER_HOST * targets.length);
+  return {
+    once: ONCE_SHARE,
+    ...(stated.think === undefined && { every }),
+    ...(file.services && { timeout: SERVICE_TIMEOUT_MS }),
+    ...stated,
+    clients,
+    ...(!isStated('workload.coordinator') && clients >= targets.length && { coordinator: 'one' }),
+  };
+}

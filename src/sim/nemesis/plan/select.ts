@@ -1,0 +1,100 @@
+/** Selects the generators of a run: that of one row, or a mixture of those that the scenario allows. */
+
+import { must } from '../../../base/lib/assert.ts';
+import { MAX_SEED } from '../../../base/lib/random.ts';
+import { SwarmRandom } from '../../scenario/swarm/swarm-random.ts';
+import { type CatalogueEntry, findReplicas, listCatalogue } from '../catalogue.ts';
+import { type FaultGenerator, LONG, type Plan, type Step } from '../generator.ts';
+import { atEachCrashPoint } from '../generators/crash-points.ts';
+import { anyFault } from '../generators/random.ts';
+import { allows, isDestructive } from '../nemesis.ts';
+
+/** A run of a row of `grade`. With `crashPoints`, it only goes on with those. */
+export interface RowRun extends Pick<Plan, 'attempt' | 'crashPoints'> {
+  readonly name: string;
+}
+
+/** What loses writes most often. Each run begins with two of these, and three seeds in a row put each first. */
+const LIKELIEST: readonly Step[] = [
+  { kind: 'disk', target: 'all', form: 'plain' },
+  { kind: 'crash', target: 'all', form: 'plain', loses: 'all' },
+  { kind: 'partition', target: 'leader', form: 'plain', failovers: LONG, outlastsFailover: true },
+];
+const LIKELIEST_PER_RUN = 2;
+
+/** Returns why an entry cannot apply to this store. A promise holds even for a store that has written no file so far. */
+export function findObstacle(
+  { needs = [] }: CatalogueEntry,
+  plan: Plan,
+  isPromised: boolean,
+): string | undefined {
+  const { hosts, replicas } = findReplicas(plan);
+  const obstacles = {
+    peers: plan.limits.servers.length === 1 && 'there is only one host',
+    busy: !plan.limits.busy && 'the scenario has busy: false',
+    files:
+      plan.baseline.writesFiles === false &&
+      (!isPromised || needs.includes('busy')) &&
+      'no file was written in the baseline',
+    replicas:
+      (hosts.length === 1 && 'there is only one host') ||
+      (replicas.length < 2 && 'the baseline has not shown that several hosts store a key') ||
+      (replicas.length === hosts.length && 'every host has a copy'),
+  };
+  return needs.map((need) => obstacles[need]).find((text) => text !== false);
+}
+
+/** The row of an action has no generator. */
+export function selectRow({ name, ...run }: RowRun, plan: Plan): readonly (readonly Step[])[] {
+  const generator = run.crashPoints
+    ? atEachCrashPoint(plan.limits.kinds.includes('kill') ? 'kill' : 'crash')
+    : listCatalogue(plan.limits.kinds).find((entry) => entry.name === name)?.generator;
+  return generator?.({ ...plan, ...run }).map((step) => [step]) ?? [];
+}
+
+/** Returns the steps of each round. Generators are dealt like cards, so that consecutive seeds soon have had them all. */
+export function mixRounds(count: number, seed: number, plan: Plan): readonly (readonly Step[])[] {
+  const { limits } = plan;
+  const likeliest = LIKELIEST.map(
+    (step): Step => (allows(limits, step) ? step : { ...step, target: 'leader' }),
+  ).filter((step) => allows(limits, step));
+  const firstCount = Math.min(LIKELIEST_PER_RUN, likeliest.length);
+  // Only services can be observed.
+  const deck = limits.runsServices && limits.kinds.length > 0 ? listAllowed(plan) : [];
+  let hasDamage = false;
+  return Array.from({ length: limits.kinds.length > 0 ? count : 0 }, (_, index) => {
+    if (index < firstCount)
+      return [must(likeliest[((seed % likeliest.length) + index) % likeliest.length], 'a round')];
+    const random = plan.random.forPart(`rounds/${index}`);
+    const own = { ...plan, random, attempt: random.integer('attempt', { min: 0, max: 1 << 16 }) };
+    const generator = deal(deck, seed * (count - firstCount) + index);
+    const steps = generator(own);
+    const isUsable =
+      steps.length > 0 && steps.every((step) => allows(limits, step) && !(hasDamage && isDestructive(step)));
+    hasDamage ||= steps.some(isDestructive);
+    // A run must have a fault, and not each generator has one.
+    const isIdle = index === 0 && steps.every(({ kind }) => kind === 'busy' || kind === 'distance');
+    if (generator === anyFault || !isUsable || isIdle) return anyFault(own);
+    return steps.map((step, place) => ({
+      ...step,
+      loses: undefined,
+      outlastsFailover: false,
+      isMixed: true,
+      ...(place === 0 && { rest: [1, 2] }),
+    }));
+  });
+}
+
+function listAllowed(plan: Plan): readonly FaultGenerator[] {
+  return listCatalogue(plan.limits.kinds)
+    .filter((entry) => findObstacle(entry, plan, true) === undefined)
+    .flatMap(({ generator, mixed = [generator] }) => mixed)
+    .filter(
+      (generator) => generator(plan).length > 0 && generator(plan).every((step) => allows(plan.limits, step)),
+    );
+}
+
+function deal(deck: readonly FaultGenerator[], position: number): FaultGenerator {
+  const lap = Math.floor(position / Math.max(1, deck.length)) % MAX_SEED;
+  return new SwarmRandom(lap).shuffle('deck', deck)[position % deck.length] ?? anyFault;
+}

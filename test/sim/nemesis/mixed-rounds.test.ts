@@ -1,0 +1,78 @@
+import test from 'ava';
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
+import { groupActs } from '../../../src/runner/shrink/act-groups.ts';
+import { findScripts, Interpreter } from '../../../src/sim/nemesis/interpreter.ts';
+import { playDry } from './play-dry.ts';
+
+function buildSeeds(swarm = '', workload = '', length = 16) {
+  const text = `services: { db: { command: db, hosts: 3, port: 80 }, dns: { command: dns, spared: true } }
+workload: { target: db, ${workload} }
+swarm: { rounds: 6, failover: 200, busy: false, ${swarm} }`;
+  const { build } = readScenarioFile(text, 'x.yaml');
+  return Array.from({ length }, (_, seed) => build(seed));
+}
+
+/** Each has its kind, its hosts and its ticks. */
+function listOutages(scenario) {
+  return groupActs(playDry(scenario))
+    .filter(([act, end]) => end && act.linkFault?.kind !== 'latency')
+    .map(([act, end]) => ({ ...act, until: end.at }));
+}
+
+test('a few seeds overlap two kinds of fault, lose a reply, and cut the power in both forms', (t) => {
+  const scenarios = buildSeeds('faults: [crash, pause, partition]');
+  const runs = scenarios.map(listOutages);
+  t.true(
+    runs.some((all) => all.some((a) => all.some((b) => a.kind !== b.kind && a.at < b.at && b.at < a.until))),
+  );
+  t.true(scenarios.some(({ acts }) => acts.some(({ aimed }) => aimed?.aim.kind === 'reply')));
+  const crashes = runs.flat().filter(({ kind }) => kind === 'crash');
+  t.deepEqual(new Set(crashes.map(({ unsynced }) => unsynced)), new Set(['lost', undefined]));
+  t.false(buildSeeds('faults: [kill]').some(({ acts }) => acts.some(({ aimed }) => aimed)));
+});
+
+test('an outage of 30 s has a light load, unless the scenario states its pace', (t) => {
+  const findPace = (workload) =>
+    buildSeeds('faults: [kill]', workload).find((one) =>
+      listOutages(one).some(({ at, until }) => until - at >= 30_000),
+    ).workload.loop.everyTicks;
+  t.deepEqual([findPace(''), findPace('every: 70')], [1000, 70]);
+});
+
+test('with majority: true, the next host fails only after a rest', (t) => {
+  for (const outages of buildSeeds('majority: true, faults: [kill, pause, partition]').map(listOutages)) {
+    t.true(outages.length >= 4);
+    for (const [index, { at, hosts }] of outages.slice(1).entries()) {
+      const last = outages[index];
+      t.true(
+        at - last.until >= 480 ||
+          (hosts?.numbers?.length === 1 && `${hosts.numbers}` === `${last.hosts?.numbers}`),
+      );
+    }
+  }
+});
+
+test('mixed rounds add no request to a stated pace, and no client to an adapter or to a stated number', (t) => {
+  const listSenders = (workload) => [
+    ...new Set(
+      buildSeeds('', workload, 4)
+        .flatMap((one) => playDry(one).acts)
+        .flatMap(({ kind, borrowsClient = false }) => (kind === 'request' ? borrowsClient : [])),
+    ),
+  ];
+  t.deepEqual(['', 'every: 50', 'adapter: a.js', 'clients: 5'].map(listSenders), [
+    [false],
+    [],
+    [true],
+    [true],
+  ]);
+});
+
+test('the nemesis refuses a kind that is not listed, a spared host, and the second host of three', (t) => {
+  const { nemesis } = new Interpreter(buildSeeds('majority: true, faults: [kill]').find(findScripts));
+  const inject = (kind, hosts) => nemesis.inject({ kind }, hosts, 9)?.hosts;
+  t.deepEqual(
+    [inject('pause', [1]), inject('kill', [1, 2]), inject('kill', [1, 4]), inject('kill', [2])],
+    [undefined, undefined, [1], undefined],
+  );
+});
