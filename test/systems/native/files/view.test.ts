@@ -179,6 +179,12 @@ traced('inode numbers do not show whether the machine has reused a real one', 's
   t.deepEqual(lines, Array(4).fill(lines[0]));
 });
 
+traced('a reader and its duplicate see what their process writes to a late copy', 'sh -c true', async (t) => {
+  const script = 'exec 3<vendor/a 4<&3; read a <&3; echo z >>vendor/a; read b <&4; read c <&3; echo $a$b$c';
+  const { lines } = await runIn(createFiles(t, { 'vendor/a': 'x\ny\n' }), { services: shell(script) });
+  t.deepEqual(lines, ['xyz']);
+});
+
 for (const [title, script, isDecided, ready] of [
   ['changed after it was read', 'cat vendor/a; echo >vendor/a', true],
   ['locked by a reader, shared', 'exec 3<vendor/a; flock -s 3', true],

@@ -1,11 +1,13 @@
 /**
  * Dependencies, modules and very large files are copied only when they change, since a copy at each first open would cost too much.
- * Whoever has the original open by then would miss the change, so the run becomes undecided.
+ * Whoever has the original open by then would miss the change, so the descriptors of the calling process are moved to the copy.
+ * With a mapping, a lock or a reader in another process, the run becomes undecided.
  */
 #include "fs.h"
 
 #include <dirent.h>
 #include <fnmatch.h>
+#include <stdlib.h>
 #include <sys/file.h>
 #include <sys/statvfs.h>
 
@@ -33,8 +35,37 @@ static bool report_original(char *real) {
   return true;
 }
 
+static int64_t call_in_program(uint64_t number, int64_t arg1, int64_t arg2, int64_t arg3) {
+  return make_extra_call(current_thread, &(struct registers){ .number = number, .arg1 = arg1, .arg2 = arg2, .arg3 = arg3 });
+}
+
+/** Makes a descriptor of the current thread lead to the copy of its file. Returns false if that is not possible. */
+static bool move_reader(int descriptor, const char *original, uint64_t number) {
+  // Duplicates share their position. So the original is left at one that tells them which descriptor to follow.
+  const off_t moved_mark = 1L << 40;
+  char path[PATH_MAX], copy[PATH_MAX], name[32], info[512];
+  struct stat status;
+  off_t position;
+  int flags;
+  if (skip_folder(original, host_folder) != NULL) return true;
+  to_view(strcpy(path, original));
+  sprintf(name, "fdinfo/%d", descriptor);
+  read_proc_file(current_thread, name, info, sizeof info);
+  if (strstr(info, "lock:") != NULL || !to_real(path, copy) || lstat(copy, &status) != 0) return false;
+  if (!S_ISREG(status.st_mode) || find_inode_number(&status) != number) return false;
+  read_position(current_thread, descriptor, &position, &flags);
+  if (position >= moved_mark) return call_in_program(SYS_dup3, position - moved_mark, descriptor, flags & O_CLOEXEC) >= 0;
+  const int64_t opened = call_in_program(SYS_openat, AT_FDCWD, (int64_t)pass_path(copy, 0), flags);
+  if (opened < 0) return false;
+  const bool has_moved = call_in_program(SYS_lseek, opened, position, SEEK_SET) >= 0 &&
+                        call_in_program(SYS_lseek, descriptor, moved_mark + descriptor, SEEK_SET) >= 0 &&
+                        call_in_program(SYS_dup3, opened, descriptor, flags & O_CLOEXEC) >= 0;
+  call_in_program(SYS_close, opened, 0, 0);
+  return has_moved;
+}
+
 /** @param list a folder of the process in /proc that holds links to files */
-static void find_readers(pid_t pid, const char *list, uint64_t number) {
+static void find_readers(pid_t pid, const char *list, uint64_t number, bool may_move) {
   char link[PATH_MAX], real[PATH_MAX];
   struct stat status;
   const int length = sprintf(link, "/proc/%d/%s/", pid, list);
@@ -42,7 +73,9 @@ static void find_readers(pid_t pid, const char *list, uint64_t number) {
   if (links == NULL) return;
   for (const struct dirent *entry; (entry = readdir(links)) != NULL;) {
     strcpy(link + length, entry->d_name);
-    if (read_real_link(link, real) && stat(real, &status) == 0 && find_inode_number(&status) == number && report_original(real)) break;
+    if (!read_real_link(link, real) || stat(real, &status) != 0 || find_inode_number(&status) != number) continue;
+    if (may_move && move_reader(atoi(entry->d_name), real, number)) continue;
+    if (report_original(real)) break;
   }
   closedir(links);
 }
@@ -50,8 +83,11 @@ static void find_readers(pid_t pid, const char *list, uint64_t number) {
 /** Call this after `outdate_original`, and before a file is read, since another tracer may have called that. */
 void report_early_readers(void) {
   for (uint64_t number; (number = take_outdated_number()) != 0;)
-    for_each_thread(thread)
-      if (thread->tid == thread->pid) find_readers(thread->pid, "fd", number), find_readers(thread->pid, "map_files", number);
+    for_each_thread(thread) {
+      if (thread->tid != thread->pid) continue;
+      find_readers(thread->pid, "fd", number, thread->pid == current_thread->pid);
+      find_readers(thread->pid, "map_files", number, false);
+    }
 }
 
 /** flock(file, operation). All hosts share an original, so it gets no exclusive lock. That of fcntl(2) needs a writable file. */
