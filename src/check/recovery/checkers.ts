@@ -76,7 +76,7 @@ export function checkNoLostWrite(run: RecoveredRun): Judgement {
     const more = losses.length === 1 ? '' : `; ${losses.length} writes are lost in all`;
     const why = `${what} ${write.key} was acknowledged${by} (received at ${when}), but in the end ${found}${more}${hint}${seemsToEvict(run) ? CACHE_HINT : ''}`;
     return {
-      verdict: failWith('an acknowledged write is lost', why, [write, ...reads]),
+      verdict: failWith('an acknowledged write is lost', why, [write, ...reads], losses.length),
       seen: `${losses.length} of ${formatCount(count, 'acknowledged write')} lost`,
     };
   }
@@ -158,10 +158,16 @@ function compareReads({
   };
 }
 
-export function failWith(kind: string, why: string, accesses: readonly Access[]): Verdict<TraceWitness> {
+export function failWith(
+  kind: string,
+  why: string,
+  accesses: readonly Access[],
+  lostCount?: number,
+): Verdict<TraceWitness> {
   const events = accesses.flatMap(({ call, end }) => (end === undefined ? [call] : [call, end]));
   return broken({
     kind,
+    ...(lostCount && { lostCount }),
     why,
     events: events.sort((a, b) => a.position - b.position).map(({ event }) => event),
   });

@@ -11,6 +11,8 @@ export interface TraceWitness {
   readonly node?: number;
   /** Set if only the baseline has shown the violation, and this run has not. */
   readonly isOfBaseline?: true;
+  /** How many acknowledged writes the run has lost, if that is the violation. */
+  readonly lostCount?: number;
   /** A one-sentence explanation. */
   readonly why: string;
   /** A few events that prove the violation, in order. */

@@ -27,6 +27,7 @@ export function describeSurvival(
   hostEvents: readonly { readonly event: RareEvent }[],
 ): string {
   const kinds = hostEvents.map(({ event }) => {
+    if (event.kind === 'crash-point-reached') return undefined;
     const fault = readFaultChange(event)?.begins;
     if (fault?.kind === 'link' && fault.cause.groups) return 'partition';
     return fault?.kind === 'loss' ? 'link' : fault?.kind;

@@ -34,6 +34,10 @@ export class CallWatch implements SocketObserver {
     this.breakpoint = {
       host: stop.host,
       tick: stop.call && stop.tick,
+      onHalt: (tick, stack) => {
+        this.stack = stack;
+        if (tick === stop.tick) this.#addCall({ kind: 'crash-point' });
+      },
       onPause: (call) => {
         if (call !== undefined) this.#addCall(call);
         if (this.#isDue) this.#hit();

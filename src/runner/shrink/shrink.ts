@@ -7,6 +7,7 @@ import { parseFingerprint } from '../run/failure-identity.ts';
 import { runsServices } from '../run/scenario-kind.ts';
 import { removeActGroups, removeActsByKind, removeHostsFromFaults } from './act-groups.ts';
 import { isolateStall, removeBusyActs } from './busy.ts';
+import { isolateCrashPoint, removeCrashPoints } from './crash-points.ts';
 import { removeHosts } from './fewer-hosts.ts';
 import { moveLastFaults } from './last-faults.ts';
 import {
@@ -75,6 +76,7 @@ const PASSES: readonly ((search: ShrinkSearch) => void)[] = [
 /** A run of services is slow, and finding a time to the millisecond takes many runs. So those passes come last. */
 const SERVICE_PASSES: typeof PASSES = [
   removeActsByKind,
+  removeCrashPoints,
   ...PASSES.filter((pass) => ![removeActGroups, endEarlier, shortenFaults, closeGaps].includes(pass)),
   endEarlier,
   shortenFaults,
@@ -83,12 +85,14 @@ const SERVICE_PASSES: typeof PASSES = [
 
 /** The passes for a run with a time for recovery, which keeps its hosts, its heal and its final reads. */
 const ROUND_PASSES: typeof PASSES = [
+  isolateCrashPoint,
   removeRounds,
   removeBusyActs,
   isolateStall,
   moveLastFaults,
   removeOtherKeys,
   removeActsByKind,
+  removeCrashPoints,
   resetActNumbers,
   healEarlier,
   removeHostsFromFaults,

@@ -12,6 +12,8 @@ export interface FileStep {
   readonly target?: string | undefined;
   /** Where the service starts. All paths are absolute. */
   readonly folder: string;
+  /** Returns the lines of a simulated Node that make the call. */
+  readonly readStack?: (() => readonly string[] | undefined) | undefined;
 }
 
 /** The crash points of a service's process, with its threads and children. */

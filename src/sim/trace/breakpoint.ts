@@ -3,6 +3,7 @@ export type SystemCall =
   | { readonly kind: 'send' | 'receive'; readonly connection: string }
   /** `change` is the number that the change of a file has in a `DiskEvent`. */
   | { readonly kind: 'change' | 'sync'; readonly change: number }
+  | { readonly kind: 'crash-point' }
   /** A fatal signal counts too. */
   | { readonly kind: 'exit' };
 
@@ -16,4 +17,6 @@ export interface Breakpoint {
    * @param call set if it uses a connection or ends the process
    */
   onPause(call: SystemCall | undefined): boolean;
+  /** The current call has a crash point at which the service halts. */
+  onHalt?(tick: number, stack: readonly string[] | undefined): void;
 }

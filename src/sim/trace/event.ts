@@ -72,6 +72,8 @@ type HostEvent =
   | {
       readonly kind: 'crash-point-reached';
       readonly point: string;
+      /** The `at` of its act. It is not in the digest. */
+      readonly actTick?: number;
       readonly effect: string;
       readonly call: string;
       readonly file: string;
@@ -167,7 +169,15 @@ export interface Served {
 }
 
 /** The fields that the table of events leaves out. */
-export type UncodedField = 'kind' | 'tick' | 'node' | 'response' | 'guess' | 'isDeclined' | 'sampledKeys';
+export type UncodedField =
+  | 'kind'
+  | 'tick'
+  | 'node'
+  | 'response'
+  | 'guess'
+  | 'isDeclined'
+  | 'sampledKeys'
+  | 'actTick';
 
 /** A response whose meaning is not known. The outcome of its event is only the likelier of its two readings. */
 export interface Guess {

@@ -33,6 +33,7 @@ export interface Stop {
     | 'write that is lost'
     | 'last change'
     | 'exit'
+    | 'crash point'
     | 'hang'
     | 'refusal'
     | 'read'

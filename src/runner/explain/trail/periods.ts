@@ -8,6 +8,7 @@ import type { Wording } from '../../../sim/trace/format/wording.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../../run/create-wording.ts';
 import { describeFault, endsSetUp } from '../steps/describe-fault.ts';
+import { type CrashPointEvent, formatCrashAtPoint } from './crash-point.ts';
 import type { Place, WatchedRun } from './sighting.ts';
 
 export type HostCondition =
@@ -28,6 +29,8 @@ export interface Period {
   readonly text?: string;
   /** Set if the text is the state of this part of each host. */
   readonly part?: 'clock' | 'disk';
+  /** Where the host had halted before it went down. */
+  readonly halt?: CrashPointEvent;
   readonly from: Place;
   /** Undefined if it lasts to the end. */
   readonly to?: Place | undefined;
@@ -38,10 +41,19 @@ export function listPeriods({ events, scenario }: WatchedRun): readonly Period[]
   const hostOf = (node: number): number => hostNumber(node, scenario.hosts.length);
   const faults = listFaultPeriods(events, hostOf);
   const readyTick = events.find(endsSetUp)?.tick ?? 0;
+  /** By the index of the event that ends the halt. */
+  const halts = new Map<number | undefined, CrashPointEvent>();
   const periods = faults.flatMap((fault): readonly Period[] => {
-    const { host, from, to } = fault;
+    const { host, from, to, cause } = fault;
+    if (cause.kind === 'crash-point-reached') {
+      halts.set(to?.eventIndex, cause);
+      return [];
+    }
+    const halt = halts.get(from.eventIndex);
     const fields = describeCondition(fault, scenario, wording, readyTick);
-    return fields ? [{ hosts: host === undefined ? [] : [host], from, to, ...fields }] : [];
+    return fields
+      ? [{ hosts: host === undefined ? [] : [host], from, to, ...fields, ...(halt && { halt }) }]
+      : [];
   });
   /** A host that has lost its disk gets a new node ID. */
   const nodeIds = new Map<number, number>();
@@ -118,7 +130,14 @@ function listCutHosts(groups: readonly (readonly number[])[]): readonly number[]
 }
 
 /** Says how a period of one or several hosts begins. */
-export function formatPeriod({ condition, hosts, text = '', part }: Period, { names }: Wording): string {
+export function formatPeriod({ condition, hosts, text = '', part, halt }: Period, wording: Wording): string {
+  if (halt)
+    return formatCrashAtPoint(
+      { ...halt, effect: condition === 'crashed' ? 'crash' : 'kill' },
+      hosts,
+      wording,
+    );
+  const { names } = wording;
   const isOne = hosts.length === 1;
   switch (condition) {
     case 'crashed':
@@ -146,7 +165,8 @@ export function formatPeriod({ condition, hosts, text = '', part }: Period, { na
 export function joinPeriods(periods: readonly Period[]): readonly Period[] {
   const groups = groupBy(
     periods,
-    ({ condition, part, text, from, to }) => `${condition} ${from.tick} ${to?.tick} ${part} ${text}`,
+    ({ condition, part, text, from, to, halt }) =>
+      `${condition} ${from.tick} ${to?.tick} ${part} ${text} ${halt?.point}`,
   );
   return [...groups.values()].map((alike) => ({
     ...must(alike.at(-1), 'a period'),

@@ -21,9 +21,11 @@ export function tellFault(
   dropped: readonly Sighting[] = [],
 ): RankedStep {
   const wording = createWording(run.scenario);
-  const { condition, hosts, from, to } = period;
+  const { condition, hosts, from, to, halt } = period;
   const until =
-    to === undefined || to === from || condition === 'leading' ? '' : ` until ${wording.time(to.tick)}`;
+    to === undefined || to === from || condition === 'leading'
+      ? ''
+      : `${halt ? '; the restart is at' : ' until'} ${wording.time(to.tick)}`;
   const losses = condition === 'crashed' ? `; ${describeLosses(run, period, dropped)}` : '';
   // After these, there is nothing left to look into.
   const tick = condition === 'crashed' || condition === 'stopped' ? Math.max(0, from.tick - 1) : from.tick;
@@ -31,7 +33,12 @@ export function tellFault(
     ...from,
     rank,
     text: `${formatPeriod(period, wording)}${until}${losses}`,
-    stops: hosts.map((host) => ({ host, tick })),
+    // Each stack takes another run, so only a suspect crash gets one.
+    stops: hosts.map((host) =>
+      halt && host === hosts.at(-1)
+        ? { host, tick: halt.tick, call: { kind: 'crash-point' }, role: rank < 1 ? 'crash point' : undefined }
+        : { host, tick },
+    ),
   };
 }
 

@@ -11,6 +11,7 @@ import type { Observation } from '../../explain/observe-run.ts';
 import { isOfCluster, tellCluster } from '../../explain/trail/tell-cluster.ts';
 import { createWording } from '../../run/create-wording.ts';
 import { shortenKey } from '../accepted/failure-key.ts';
+import { blameCrashPoint } from './blame-crash-point.ts';
 import type { Diagnosis, RecordedFailure } from './run-failure.ts';
 
 /** By the ID of the cause. The next grading reads these IDs from a file. */
@@ -67,9 +68,10 @@ export function diagnose({ checker, key, run }: RecordedFailure): Diagnosis {
   const strong = story.filter(({ weight }) => weight === 'strong');
   // The text of a lost write already has its last read.
   const steps = isLoss ? strong.slice(0, -1) : strong;
+  const atPoint = id === 'memory' ? undefined : blameCrashPoint(run, checker, witness);
   return {
     id: id ?? shortenKey(key),
-    summary: id ? SUMMARIES[id] : witness.kind,
+    summary: atPoint ?? (id ? SUMMARIES[id] : witness.kind),
     steps: steps.slice(-MAX_STEPS).map(({ tick, text }) => `${tick} ms: ${text}`),
     errors: witness.cause?.length || id === 'memory' ? [] : quoteErrors(run, witness, faults),
   };

@@ -55,10 +55,12 @@ static bool is_read(uint64_t call) {
   return call == SYS_read || call == SYS_readv || call == SYS_recvfrom || call == SYS_recvmsg;
 }
 
-/** Whether the simulator may want the stack of a script at this call, since it can send data or remove it from a file. */
+/** Whether the simulator may want the stack of a script at this call, since it can send data or has a crash point. */
 bool is_stepped_change(const struct thread *thread) {
   static const uint64_t changes[] = { SYS_open,     SYS_openat,    SYS_truncate, SYS_ftruncate, SYS_rename,
-                                      SYS_renameat, SYS_renameat2, SYS_unlink,   SYS_unlinkat,  SYS_pwrite64 };
+                                      SYS_renameat, SYS_renameat2, SYS_unlink,   SYS_unlinkat,  SYS_pwrite64,
+                                      SYS_fsync,    SYS_fdatasync, SYS_msync,    SYS_mkdir,     SYS_mkdirat,   SYS_rmdir,   SYS_link,
+                                      SYS_linkat,   SYS_symlink,   SYS_symlinkat, SYS_fallocate, SYS_sendfile, SYS_copy_file_range };
   if (!is_stepping) return false;
   for (size_t i = 0; i < sizeof changes / sizeof *changes; i++)
     if (thread->call.number == changes[i]) return true;

@@ -8,9 +8,11 @@ const MAX_ERRORS = 1000;
 
 export class NodeCrashPoints {
   readonly #points: ProcessPoints | undefined;
+  readonly #readStack: FileStep['readStack'];
   #errorCount = 0;
 
-  constructor(points?: ProcessPoints) {
+  constructor(points?: ProcessPoints, readStack?: FileStep['readStack']) {
+    this.#readStack = readStack;
     this.#points = points;
   }
 
@@ -23,7 +25,8 @@ export class NodeCrashPoints {
   }
 
   pass(call: FileStep['call'], path: string, target?: string): void {
-    if (this.#points?.pass({ call, path, target, folder: WORKING_DIRECTORY })) this.checkRunning();
+    if (this.#points?.pass({ call, path, target, folder: WORKING_DIRECTORY, readStack: this.#readStack }))
+      this.checkRunning();
   }
 }
 

@@ -86,7 +86,11 @@ export class HostFiles {
   #switchTo(process: ServiceProcess): void {
     if (process !== this.#process) this.cache.admit(process.kernelProcess);
     const { crashPoints } = process.kernelProcess;
-    if (crashPoints) this.#points = new NodeCrashPoints(crashPoints);
+    if (crashPoints)
+      this.#points = new NodeCrashPoints(
+        crashPoints,
+        () => process.origins && listLines(process.origins.findOrigin()),
+      );
     this.#process = process;
   }
 

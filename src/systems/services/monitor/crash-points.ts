@@ -74,6 +74,7 @@ export class CrashPoints {
         observer?.onCrashPoint?.(host, point, call === 'sync' ? 'sync' : 'change');
         if (crash) this.#unreached.get(crash.act)?.add(point);
         if (!crash?.points.includes(point)) return false;
+        if (observer?.breakpoint?.host === host) observer.breakpoint.onHalt?.(kernel.now, step.readStack?.());
         halt = () => this.#halt(crash, host, process, step, point);
         return true;
       },
@@ -153,6 +154,7 @@ export class CrashPoints {
       tick: world.now,
       node: world.host(host).nodeId,
       point,
+      actTick: act.at,
       effect: act.effect,
       call: step.call,
       file: this.#names.formatPath(step.path, step.folder),

@@ -4,8 +4,9 @@ import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
 import type { HostSelector } from '../../host-selector.ts';
 import type { CommonEntryFields } from '../compound/compound-fault.ts';
 
-/** `until` is the last tick that a file can name. */
-const DEFAULTS = { until: 100_000_000, wait: 1000, for: 100 };
+/** The last tick that a file can name. */
+export const NO_END = 100_000_000;
+const DEFAULTS = { until: NO_END, wait: 1000, for: 100 };
 /** How long a default `heal` leaves an entry without `until` to reach its point. */
 const USUAL_WINDOW_TICKS = 3000;
 

@@ -1,0 +1,66 @@
+/** Finds the crash point that has caused a failure. A run has many, and a loss shows only at its end, so this takes more runs. */
+
+import { formatCount } from '../../../base/lib/words.ts';
+import type { TraceWitness } from '../../../check/trace/witness.ts';
+import type { Act, CrashAtAct } from '../../../sim/scenario/act.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { hostNumber } from '../../../sim/world/node-ids.ts';
+import { formatCrashAtPoint } from '../../explain/trail/crash-point.ts';
+import type { WatchedRun } from '../../explain/trail/sighting.ts';
+import { createWording } from '../../run/create-wording.ts';
+import { judgeRun } from '../../run/judge-run.ts';
+import { runUntilFailure } from '../../run/run-until-failure.ts';
+import { sortActs } from '../../shrink/act-groups.ts';
+import { findDecisiveFault } from '../../shrink/crash-points.ts';
+
+const CHECKERS = ['acknowledged-writes', 'recovery', 'no-panic'];
+
+/** Returns undefined if another fault is decisive, or if the same crash does harm at an ordinary moment too. */
+export function blameCrashPoint(
+  { scenario, events }: WatchedRun,
+  checker: string,
+  witness: TraceWitness,
+): string | undefined {
+  const allStops = events.filter((event) => event.kind === 'crash-point-reached');
+  if (allStops.length === 0 || !CHECKERS.includes(checker)) return undefined;
+  const findWitness = (candidate: Scenario): TraceWitness | undefined => {
+    let found: TraceWitness | undefined;
+    runUntilFailure(() => {
+      found = judgeRun(candidate).rows.find(
+        (row) => row.checker === checker && row.witness?.kind === witness.kind,
+      )?.witness;
+    });
+    return found;
+  };
+  let [shortest, { lostCount }] = [scenario, witness];
+  const act = findDecisiveFault(scenario, (candidate) => {
+    const found = findWitness(candidate);
+    if (found) [shortest, { lostCount }] = [candidate, found];
+    return found !== undefined;
+  });
+  if (act?.kind !== 'crash-at') return undefined;
+  const stops = allStops.filter(({ actTick, point }) => actTick === act.at && act.points.includes(point));
+  if (stops[0] === undefined || findWitness(withoutPoint(shortest, act))) return undefined;
+  const hosts = new Set(stops.map(({ node }) => hostNumber(node, scenario.hosts.length)));
+  const harm = lostCount
+    ? `${formatCount(lostCount, 'acknowledged write is', 'acknowledged writes are')} lost`
+    : witness.kind;
+  return `${formatCrashAtPoint(
+    stops[0],
+    [...hosts].sort((a, b) => a - b),
+    createWording(scenario),
+  )}; ${harm}`;
+}
+
+/** Lets the hosts go down just before the heal instead. */
+function withoutPoint(scenario: Scenario, act: CrashAtAct): Scenario {
+  const { effect: kind, number, hosts, unsynced } = act;
+  const plain: Act = {
+    kind,
+    at: (scenario.heal?.at ?? scenario.endTick) - 1,
+    number,
+    hosts,
+    ...(unsynced && { unsynced }),
+  };
+  return { ...scenario, acts: sortActs(scenario.acts.map((other) => (other === act ? plain : other))) };
+}

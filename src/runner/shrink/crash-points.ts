@@ -1,0 +1,60 @@
+/** Shrinking passes for crashes at points. Such a crash finds its point at any time, so it seldom needs the other faults. */
+
+import type { Act } from '../../sim/scenario/act.ts';
+import { getLastTick, NO_END } from '../../sim/scenario/faults/hosts/crash-point.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { changeActs, groupActs, isHealing } from './act-groups.ts';
+import { ddmin, minimizeNumber } from './ddmin.ts';
+import { withFaults } from './rounds.ts';
+import type { ShrinkSearch } from './search.ts';
+
+/**
+ * Returns a fault such that the run fails if it heals after that fault, and not if it heals before it.
+ * @param fails gets runs that are the very run of `scenario` until they leave out a fault
+ */
+export function findDecisiveFault(
+  scenario: Scenario,
+  fails: (candidate: Scenario) => boolean,
+): Act | undefined {
+  const groups = groupActs(scenario).filter((group) => !isHealing(group));
+  const faults = groups.filter(([act]) => act?.kind !== 'request' && act?.kind !== 'burst');
+  const count = minimizeNumber(faults.length, 0, (length) => {
+    const endTick = Math.max(
+      faults[length]?.[0]?.at ?? 0,
+      ...faults.slice(0, length).flat().map(getLastTick),
+    );
+    const later = new Set(faults.slice(length).flat());
+    const acts = scenario.acts.filter((act) => act.kind !== 'heal' && act.at <= endTick && !later.has(act));
+    return fails(withFaults(scenario, acts, endTick - (acts.at(-1)?.at ?? 0)));
+  });
+  return faults[count - 1]?.[0];
+}
+
+export function isolateCrashPoint(search: ShrinkSearch): void {
+  const scenario = search.best;
+  if (!scenario.acts.some(({ kind }) => kind === 'crash-at')) return;
+  const act = findDecisiveFault(scenario, (candidate) => search.keepIfFails(candidate));
+  if (act?.kind !== 'crash-at') return;
+  const keepAlone = (base: Scenario, kinds: readonly Act['kind'][]): boolean =>
+    search.keepIfFails({
+      ...base,
+      acts: base.acts.flatMap((other) =>
+        other === act ? { ...act, until: NO_END } : kinds.includes(other.kind) ? other : [],
+      ),
+    });
+  if (!keepAlone(search.best, ['heal'])) keepAlone(search.best, ['heal', 'request', 'burst']);
+}
+
+export function removeCrashPoints(search: ShrinkSearch): void {
+  for (const { number } of search.best.acts) {
+    const { best } = search;
+    const act = best.acts.find((other) => other.number === number);
+    if (act?.kind === 'crash-at' && act.points.length > 1)
+      ddmin(
+        act.points,
+        (points) =>
+          points.length > 0 &&
+          search.keepIfFails(changeActs(best, (other) => (other === act ? { ...act, points } : other))),
+      );
+  }
+}

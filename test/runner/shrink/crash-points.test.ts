@@ -1,0 +1,70 @@
+import { dirname } from 'node:path';
+import test from 'ava';
+import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
+import { findFailures } from '../../../src/runner/explain/identity/failures.ts';
+import { watchRun } from '../../../src/runner/explain/observe-run.ts';
+import { loadTestcase } from '../../../src/runner/open/load.ts';
+import { blameCrashPoint } from '../../../src/runner/search/grade/blame-crash-point.ts';
+import { shrink } from '../../../src/runner/shrink/shrink.ts';
+import { runApplication } from '../../cli/application.ts';
+import { writeProject } from '../../systems/services/run-project.ts';
+
+const READ = `fs.readFileSync('data', 'utf8')`;
+const EMPTIED = 'truncate data after write data';
+const SENTENCE = 'db1 is killed after it has emptied `data`, and before it has written it';
+
+/** Only the second of the three crashes at a point empties the file. */
+function writeStore(t, saved = `${READ} || '{}'`): string {
+  const store = `const fs = require('node:fs'), values = fs.existsSync('data') ? JSON.parse(${saved}) : {};
+require('node:net').createServer((socket) => socket.on('error', () => {}).on('data', (line) => {
+  const [key, value] = String(line).trim().split(' ');
+  if (value) fs.writeFileSync('data', JSON.stringify(Object.assign(values, { [key]: value })));
+  socket.write((value ? 'OK' : values[key] ?? 'not found') + '\\n');
+})).listen(80);`;
+  const text = `services: { db: { file: store.js, port: 80 } }
+timeFrom: ready
+workload: { clients: 1, once: 1, reads: 0, every: 50, tcp: { put: '{key} {value}', read: '{key}' } }
+faults:
+  - { at: 120, kill: db1, point: write data after truncate data, for: 5, wait: 0, until: 300 }
+  - { at: 420, kill: db1, point: [none, ${EMPTIED}], for: 5, wait: 0, until: 600 }
+  - { at: 720, kill: db1, point: write data after truncate data, for: 5, wait: 0, until: 900 }
+heal: 1000
+recovery: 6000`;
+  return writeProject(t, text, { 'store.js': store });
+}
+
+async function fail(file: string, checker = 'acknowledged-writes') {
+  const testcase = loadTestcase(file);
+  await runInMacrotask(() => testcase.measureHere?.());
+  const scenario = testcase.build(1);
+  const [failure] = await runInMacrotask(() => findFailures(scenario, checker));
+  const blame = () => runInMacrotask(() => blameCrashPoint(watchRun(scenario), checker, failure.row.witness));
+  return { scenario, failure, blame };
+}
+
+test('many crashes shrink to one act with one point', async (t) => {
+  const { scenario, failure } = await fail(writeStore(t));
+  const result = await runInMacrotask(() => shrink(scenario, failure.fingerprint, { runs: 25 }));
+  t.like(result?.scenario.acts, [{ kind: 'crash-at' }, { kind: 'heal' }]);
+  t.deepEqual(result?.scenario.acts[0]['points'], [EMPTIED]);
+});
+
+test('the cause of a loss names the decisive crash', async (t) => {
+  const { blame } = await fail(writeStore(t));
+  t.regex(`${await blame()}`, new RegExp(`^${SENTENCE}; \\d+ acknowledged writes are lost$`));
+});
+
+test('the cause names the crash after which the store cannot start', async (t) => {
+  const { blame } = await fail(writeStore(t, READ), 'recovery');
+  t.regex(`${await blame()}`, new RegExp(`^${SENTENCE}; `));
+});
+
+test('no point is blamed if any kill loses writes', async (t) => {
+  t.is(await (await fail(writeStore(t, `'{}'`))).blame(), undefined);
+});
+
+test('explain tells the crash, and names its line', (t) => {
+  const { stdout } = runApplication(['explain', 'orrery.yaml', '--time', '0'], dirname(writeStore(t)));
+  t.true(stdout.includes(SENTENCE));
+  t.regex(stdout, /at the (crash point|loss)\n.*store\.js:4/);
+});
