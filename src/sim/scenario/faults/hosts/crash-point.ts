@@ -1,32 +1,13 @@
 /** The field `point` of the entries `kill` and `crash`, which turns them into the act `crash-at`. */
+
 import type { Act, CrashAtAct } from '../../act.ts';
-import type { FieldKit, FieldValues } from '../../file/field-kit.ts';
+import type { FieldValues } from '../../file/field-kit.ts';
 import type { HostSelector } from '../../host-selector.ts';
 import type { CommonEntryFields } from '../compound/compound-fault.ts';
+import { DEFAULTS, type defineCrashPointFields } from './crash-point-fields.ts';
 
-/** The last tick that a file can name. */
-export const NO_END = 100_000_000;
-const DEFAULTS = { until: NO_END, wait: 1000, for: 100 };
 /** How long a default `heal` leaves an entry without `until` to reach its point. */
 const USUAL_WINDOW_TICKS = 3000;
-
-export function defineCrashPointFields({ choice, durationOrZero, listOf, matching, optional }: FieldKit) {
-  const one = matching(/^[\w ./*?-]+$/, 'a crash point, such as truncate snapshot after write log');
-  const several = listOf(one, 'a list of crash points', 1);
-  return {
-    point: optional(
-      choice('a crash point, or a list of them', [one, several], (input) =>
-        Array.isArray(input) ? several : one,
-      ),
-      'for services: the fault waits from `at` to `until` for a host to reach this crash point',
-    ),
-    wait: optional(
-      durationOrZero,
-      `with \`point\`: longest wait for the other hosts to reach it; ${DEFAULTS.wait} by default`,
-    ),
-    for: optional(durationOrZero, `with \`point\`: time until the hosts restart; ${DEFAULTS.for} by default`),
-  };
-}
 
 type Entry = CommonEntryFields &
   FieldValues<ReturnType<typeof defineCrashPointFields>> &

@@ -1,5 +1,5 @@
 import { withRandomVictim } from '../../swarm/fault-generator.ts';
-import { defineCrashPointFields } from './crash-point.ts';
+import { defineCrashPointFields } from './crash-point-fields.ts';
 import { defineHostFault } from './host-fault.ts';
 import { defineDiskField, restartWith } from './restart.ts';
 
