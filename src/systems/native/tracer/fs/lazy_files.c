@@ -36,7 +36,7 @@ static bool report_original(char *real) {
 }
 
 static int64_t call_in_program(uint64_t number, int64_t arg1, int64_t arg2, int64_t arg3) {
-  return make_extra_call(current_thread, &(struct registers){ .number = number, .arg1 = arg1, .arg2 = arg2, .arg3 = arg3 });
+  return make_extra_call(current_thread, &(struct registers){ .number = number, .arg1 = (uint64_t)arg1, .arg2 = (uint64_t)arg2, .arg3 = (uint64_t)arg3 });
 }
 
 /** Makes a descriptor of the current thread lead to the copy of its file. Returns false if that is not possible. */
