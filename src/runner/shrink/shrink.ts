@@ -8,6 +8,7 @@ import { toPlayed } from '../run/played-scenario.ts';
 import { runsServices } from '../run/scenario-kind.ts';
 import { removeActGroups, removeActsByKind, removeHostsFromFaults } from './act-groups.ts';
 import { isolateStall, removeBusyActs } from './busy.ts';
+import { isolateCrashPoint, removeCrashPoints } from './crash-points.ts';
 import { removeHosts } from './fewer-hosts.ts';
 import { moveLastFaults } from './last-faults.ts';
 import {
@@ -76,6 +77,7 @@ const PASSES: readonly ((search: ShrinkSearch) => void)[] = [
 /** A run of services is slow, and finding a time to the millisecond takes many runs. So those passes come last. */
 const SERVICE_PASSES: typeof PASSES = [
   removeActsByKind,
+  removeCrashPoints,
   ...PASSES.filter((pass) => ![removeActGroups, endEarlier, shortenFaults, closeGaps].includes(pass)),
   endEarlier,
   shortenFaults,
@@ -84,12 +86,14 @@ const SERVICE_PASSES: typeof PASSES = [
 
 /** The passes for a run with a time for recovery, which keeps its hosts, its heal and its final reads. */
 const ROUND_PASSES: typeof PASSES = [
+  isolateCrashPoint,
   removeRounds,
   removeBusyActs,
   isolateStall,
   moveLastFaults,
   removeOtherKeys,
   removeActsByKind,
+  removeCrashPoints,
   resetActNumbers,
   healEarlier,
   removeHostsFromFaults,
