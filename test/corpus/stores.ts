@@ -47,6 +47,16 @@ export const BUGS = {
     'marker-before-table': 'acknowledged-writes',
     'compaction-deletes-first': 'acknowledged-writes',
   },
+  segments: {
+    'deleted-key-returns': 'register',
+    'index-misses-keys': 'register',
+    'seen-value-vanishes': 'register',
+  },
+  leases: {
+    'holders-forgotten': 'register',
+    'lease-lasts-too-long': 'register',
+    'revoked-value-cached': 'register',
+  },
 } as const;
 
 export type StoreName = keyof typeof BUGS;
