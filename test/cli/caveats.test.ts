@@ -26,7 +26,7 @@ for (const [command, json, page] of [
       folder,
     );
     t.is(status, 0, stdout + stderr);
-    t.is(stdout.match(/^ +- \{ to: put, body: "<kept>", means: ok \}$/gm)?.length, 1, stdout);
+    t.is(stdout.match(/^ +responses:\n +- \{ to: put, body: "<kept>", means: ok \}$/gm)?.length, 1, stdout);
     t.regex(readFileSync(join(folder, json), 'utf8'), /"caveats": \[\s*\{\s*"kind": "guessed"/);
     if (page) t.regex(readFileSync(join(folder, page), 'utf8'), /guessed response, .* gets &\S+;kept/);
   });

@@ -12,6 +12,8 @@ export interface Caveat {
   readonly example: string;
   /** For a guessed response: the items of `responses` in the scenario, of which one settles it. */
   readonly choices?: readonly string[];
+  /** The likeliest of them. Absent if one meaning was assumed, so that nothing is open. */
+  readonly likelyChoice?: string;
 }
 
 /** Lists each subject once. The result does not depend on the order, in which workers may differ. */

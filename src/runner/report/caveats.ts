@@ -14,16 +14,20 @@ const LABELS: Readonly<Record<Caveat['kind'], string>> = {
 const MAX_SHOWN_PER_KIND = 6;
 const SETTLING =
   'To settle a response, copy the line with its meaning into the list `responses:` at the top level of the scenario.';
+const QUESTION = 'Check these guessed meanings (ok, missing or error), and copy them into the scenario:';
 
 function describeCaveat({ kind, count, example }: Caveat): string {
   return `${LABELS[kind]}, ${count === 1 ? 'once' : `${count} times`}: ${example}`;
 }
 
-function chooseShown(caveats: readonly Caveat[]): {
+function chooseShown(
+  caveats: readonly Caveat[],
+  maxPerKind = MAX_SHOWN_PER_KIND,
+): {
   readonly shown: readonly Caveat[];
   readonly notes: readonly string[];
 } {
-  const shown = caveats.filter(({ kind }, index) => caveats[index - MAX_SHOWN_PER_KIND]?.kind !== kind);
+  const shown = caveats.filter(({ kind }, index) => caveats[index - maxPerKind]?.kind !== kind);
   const restCount = caveats.length - shown.length;
   const notes = [
     ...(restCount > 0 ? [`The JSON has ${formatCount(restCount, 'more caveat')}.`] : []),
@@ -41,12 +45,24 @@ export function describeCaveats(caveats: readonly Caveat[] = []): readonly strin
 }
 
 /** Returns lines for the terminal, which begin with an empty one. The lines of YAML are not wrapped. */
-export function formatCaveats(caveats: readonly Caveat[] = []): readonly string[] {
-  const { shown, notes } = chooseShown(caveats);
-  const wrap = (text: string): readonly string[] => wrapText(sanitize(text), '    ', '      ');
-  const format = (caveat: Caveat): readonly string[] => [
-    ...wrap(describeCaveat(caveat)),
-    ...(caveat.choices ?? []).map((choice) => `      - ${sanitize(choice)}`),
+export function formatCaveats(caveats: readonly Caveat[] = [], maxPerKind?: number): readonly string[] {
+  const { shown, notes } = chooseShown(
+    caveats.filter(({ kind }) => kind !== 'guessed'),
+    maxPerKind,
+  );
+  const [assumed, ...alike] = caveats.filter(({ kind, likelyChoice }) => kind === 'guessed' && !likelyChoice);
+  const more = alike.length > 0 ? `; the JSON has ${formatCount(alike.length, 'more assumption')}` : '';
+  const items = caveats.flatMap(({ likelyChoice }) =>
+    likelyChoice ? `      - ${sanitize(likelyChoice)}` : [],
+  );
+  const rest = items.splice(MAX_SHOWN_PER_KIND);
+  const texts = [
+    ...(assumed ? [`${describeCaveat(assumed)} unless \`responses\` says otherwise${more}`] : []),
+    ...shown.map(describeCaveat),
+    ...notes,
+    ...(items.length > 0 ? [QUESTION, 'responses:'] : []),
   ];
-  return shown.length === 0 ? [] : ['', '  caveats', ...shown.flatMap(format), ...notes.flatMap(wrap)];
+  if (rest.length > 0) items.push(`      # The JSON has ${rest.length} more.`);
+  const lines = texts.flatMap((text) => wrapText(sanitize(text), '    ', '      '));
+  return caveats.length === 0 ? [] : ['', '  caveats', ...lines, ...items];
 }

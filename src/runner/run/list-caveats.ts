@@ -34,9 +34,10 @@ export function listCaveats(
 
 function describeGuess({ guess, outcome }: EventOf<'replied'>): readonly Caveat[] {
   if (guess === undefined) return [];
-  const { pattern, meanings, text, result } = guess;
+  const { pattern, meanings, likelyMeaning, text, result } = guess;
   const taken = { ok: 'a success', failed: 'a missing key', unknown: 'an error' }[outcome.kind];
   const example = result === undefined ? `${text}, which is taken for ${taken}` : text;
-  const choices = meanings.map((meaning) => `{ ${pattern}, means: ${meaning} }`);
-  return [{ kind: 'guessed', subject: pattern, count: 1, example, choices }];
+  const toItem = (meaning: string): string => `{ ${pattern}, means: ${meaning} }`;
+  const question = { choices: meanings.map(toItem), ...(result && { likelyChoice: toItem(likelyMeaning) }) };
+  return [{ kind: 'guessed', subject: pattern, count: 1, example, ...question }];
 }

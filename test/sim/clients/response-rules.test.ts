@@ -7,6 +7,7 @@ import { WrittenValues } from '../../../src/sim/clients/responses/written-values
 const VALUE = 'qzkaxdasathzqr';
 const written = new WrittenValues();
 written.add('k7', VALUE);
+written.add('k8', 'bopbliazknvycm');
 
 /** A text that begins with a status is of HTTP, and any other is of TCP. `%n` is a number that grows. */
 function toResponse(text: string, number = 50) {
@@ -45,8 +46,13 @@ for (const [ok, text, rule, refusal] of [
   ['OK version %n', 'OK version %n', 'learned result'],
   ['OK version %n', 'OK version 0', 'unfamiliar'],
   ['OK', 'OK stored locally', 'unfamiliar'],
-  ['OK', 'ERR no quorum at 10.0.0.2:80 after 1.5s, with 1 of 3 in term 7 (id 3fa9c1)', 'unfamiliar'],
-  ['OK', `ERR ${'a long story '.repeat(30)}`, 'unfamiliar'],
+  ['OK', 'ERR no quorum at 10.0.0.2:80 after 1.5s, with 1 of 3 in term 7 (id 3fa9c1)', 'error by its words'],
+  ['OK', `ERR ${'a long story '.repeat(30)}`, 'error by its words'],
+  ['OK', 'connecting\nERROR (status -1)', 'error by its words'],
+  ['OK', 'Failed to copy, saved on one host', 'unfamiliar'],
+  ['OK', 'error: none', 'unfamiliar'],
+  ['fertig', 'error: db2 is down\nfertig', 'unfamiliar'],
+  ['200 {"success":"true"}', '200 {"success":"false","error":"no quorum"}', 'error by a field'],
   ['OK', 'ask db2', 'learned error', 'ask db1'],
   ['acks=2', 'acks=1', 'unfamiliar'],
   ['acks:2/3', 'acks:1/3', 'unfamiliar'],
@@ -80,6 +86,17 @@ for (const [found, missing, text, rule] of [
   ['%v', 'NONE', '%v\ufffd', 'damaged value'],
   ['200 {"v":"%v"}', '404', '200 {"success":false,"msg":"not found"}', 'unfamiliar'],
   ['%v', 'NONE', 'reinitializing', 'unfamiliar'],
+  ['%v', 'NONE', 'Failed: no quorum', 'error by its words'],
+  ['%v', 'NONE', 'error: k7 is unknown', 'unfamiliar'],
+  ['%v', 'NONE', 'ERR not found', 'unfamiliar'],
+  ['%v', 'NONE', 'ERR only %v is known', 'unfamiliar'],
+  ['200 %v', '404', '404 error', 'unfamiliar'],
+  ['%v', 'NONE', 'k8', 'piece of another request'],
+  ['%v', 'NONE', 'SET k8 bopbliazk', 'piece of another request'],
+  ['%v', 'NONE', 'waiting for k8', 'unfamiliar'],
+  ['%v', 'NONE', 'GET k7', 'unfamiliar'],
+  ['200 {"v":"%v"}', '404', '200 {"v":"%v","source":"replica"}', 'learned result'],
+  ['200 {"v":"%v","code":0}', '404', '200 {"v":"%v","code":7}', 'unfamiliar'],
   ['%v', 'NONE', '', 'unfamiliar'],
   ['200 %v', '404', '200 Leader unknown', 'unfamiliar'],
   ['200 {"v":"%v"}', '404', '200 {"v":null}', 'unfamiliar'],

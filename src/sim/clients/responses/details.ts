@@ -117,6 +117,14 @@ export interface Change extends Detail {
   readonly isDrift: boolean;
 }
 
+/** Whether a change is that of a flag, a code or an error. A very short name may stand for any of them. */
+export function mayDenyValue({ name, value, isDrift }: Change): boolean {
+  const isOutcome = /code|stat|ret|result|err|exception|warn|^\W*\w{0,2}$/i.test(name);
+  return (
+    !isDrift && (isOutcome || /^"?(?:true|false|[01]|-\d+)"?$/i.test(value) || getLineTone(value) === 'error')
+  );
+}
+
 /** Returns the details of a response that are not among the known ones. A member with a code among `signs` never drifts. */
 export function listChanges(
   response: StoreResponse,

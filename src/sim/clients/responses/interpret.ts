@@ -3,7 +3,7 @@
 import { missing } from '../../../base/lib/assert.ts';
 import type { Answer, ClientRequest } from '../../scenario/protocol.ts';
 import type { ResponseRules } from '../../scenario/store-api.ts';
-import { seemsGarbled } from './likely-reading.ts';
+import { seemsResult } from './likely-reading.ts';
 import type { ResponseKnowledge } from './response-case.ts';
 import { createResponseCase } from './response-case.ts';
 import type { ResponseGuess, StoreResponse } from './response-kind.ts';
@@ -36,7 +36,7 @@ export function readResponse(
     const guess = {
       pattern: suggestPattern(given),
       meanings: listMeanings(given),
-      likelyMeaning: nameMeaning(answer ?? (result && seemsGarbled(given) ? result : undefined)),
+      likelyMeaning: nameMeaning(answer ?? (result && seemsResult(given) ? result : undefined)),
       ...(result && { result }),
       ...(like && changes.every(({ isDrift }) => isDrift) && { drifts: changes.map(({ name }) => name) }),
     };

@@ -6,7 +6,7 @@
 import { writtenValue } from '../../../base/model/operation.ts';
 import type { Answer } from '../../scenario/protocol.ts';
 import type { ResponseCase } from './response-case.ts';
-import { getTone, isFreeText, NOT_FOUND, saysMissing, saysRefusal } from './response-kind.ts';
+import { getTone, hasSuccessSign, isFreeText, NOT_FOUND, saysMissing, saysRefusal } from './response-kind.ts';
 import { beginsLikeKind } from './text-response.ts';
 
 export const MISSING: Answer = { kind: 'failed', reason: 'not-found' };
@@ -21,9 +21,13 @@ export function guessResult(given: ResponseCase): LikelyReading {
   return given.name === 'read' ? guessRead(given) : guessWrite(given);
 }
 
-/** Whether a read has got nothing, the start of a value or unprintable bytes, rather than a message. */
-export function seemsGarbled({ name, response: { body }, operation, written }: ResponseCase): boolean {
-  return name === 'read' && (written?.hasStart(operation.key, body.trim()) || /[\0\ufffd]/.test(body));
+/**
+ * Whether a person would take a response for a result, although the clients go on as after an error: a write's speaks
+ * of success, or a read has got nothing, the start of a value or unprintable bytes.
+ */
+export function seemsResult({ name, response, operation, written }: ResponseCase): boolean {
+  if (name !== 'read') return hasSuccessSign(response) && !saysRefusal(response);
+  return written?.hasStart(operation.key, response.body.trim()) || /[\0\ufffd]/.test(response.body);
 }
 
 function guessRead({ response, value, texts, written }: ResponseCase): LikelyReading {

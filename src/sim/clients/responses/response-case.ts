@@ -8,7 +8,7 @@ import type { ClientRequest } from '../../scenario/protocol.ts';
 import type { ResponsePattern, ResponseRules, Routes, StatedResponse } from '../../scenario/store-api.ts';
 import { nameRoute } from '../../scenario/store-api.ts';
 import type { Change } from './details.ts';
-import { listChanges } from './details.ts';
+import { listChanges, mayDenyValue } from './details.ts';
 import type { StoreResponse } from './response-kind.ts';
 import { getKind, hasKind, isFreeText, isSuccessStatus, listLines } from './response-kind.ts';
 import { compileTemplate, findJsonField, readValueAt } from './templates.ts';
@@ -75,7 +75,9 @@ export function createResponseCase(
     changes: (usual
       ? listChanges(response, usual, isRead && like === 'ok' ? [] : details?.writeErrors)
       : []
-    ).filter((change) => !(isRead && like === 'ok' && (change.isDrift || change.value.includes(`${value}`)))),
+    ).filter(
+      (change) => !(isRead && like === 'ok' && (!mayDenyValue(change) || change.value.includes(`${value}`))),
+    ),
   });
   const isOk = isRead ? isSuccess && writtenText !== undefined : isOf(acknowledgements, learned.missing);
   const isMissing = writtenText === undefined && isOf(missing, learned.acknowledgements);

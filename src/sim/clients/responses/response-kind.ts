@@ -1,6 +1,6 @@
 /**
  * Reduces a store's response to its kind, which is the same at other keys and times, and to its tone, which is what its
- * words suggest. A tone steers the clients and the baseline's probes. The checkers do not rely on it.
+ * words suggest. A tone steers the clients and the baseline's probes. The checkers rely only on plain words for an error.
  */
 
 import { hashText } from '../../../base/lib/hash.ts';
@@ -69,6 +69,11 @@ const ERROR_WORDS =
   /\b(?:err(?:or)?|fail(?:ed|ure)?|rejected|refused|denied|aborted|cannot|could not|unable|read ?only)\b|^false$/i;
 const MISSING_WORDS =
   /\b(?:not found|no (?:such )?(?:key|value|entry)|missing|absent|(?:not|doesn'?t) exist|unknown key|key error|nil)\b/i;
+
+const ERROR_START =
+  /^\W*(?:err(?:or)?|fail(?:ed|ure)?|fatal|exception|refused|rejected|denied|unavailable|time[d ]*out)\b/i;
+const SUCCESS_SIGN =
+  /(?<!\bnot (?:be )?)\b(?:ok|succe\w+|stored|saved|written|committed|applied|accepted|kept|done|created|updated|deleted|locally|queued)\b/i;
 
 /** A field that says that there is no error, and one that denies a success, in any notation. */
 const NO_ERROR =
@@ -210,13 +215,28 @@ function listNamedFields({ body }: StoreResponse, name: RegExp): readonly Json[]
   );
 }
 
+/** Some stores send their flags as texts. */
+function listFlags(response: StoreResponse): readonly Json[] {
+  return listNamedFields(response, FLAG_FIELD).map((flag) => !/^false$/i.test(`${flag}`) && flag);
+}
+
+export function beginsWithError({ body }: StoreResponse): boolean {
+  return listLines(body).some(
+    (line) => !isJsonDocument(line) && ERROR_START.test(splitWords(line.replace(NO_ERROR, ''))),
+  );
+}
+
+export function hasSuccessSign({ body }: StoreResponse): boolean {
+  return SUCCESS_SIGN.test(splitWords(body));
+}
+
 export function hasTrueFlag(response: StoreResponse): boolean {
-  return listNamedFields(response, FLAG_FIELD).some(Boolean);
+  return listFlags(response).some(Boolean);
 }
 
 /** Whether a flag of success says false, or a field for errors is filled although nothing else claims success. */
 export function isPlainError(response: StoreResponse): boolean {
-  const flags = listNamedFields(response, FLAG_FIELD);
+  const flags = listFlags(response);
   if (flags.length > 0) return flags.every((flag) => flag === false || flag === 0);
   return (
     getTone(response) !== 'success' &&
@@ -238,7 +258,7 @@ export function getTone(response: StoreResponse): Tone {
     [...fields].flatMap(([path, value]) => (name.test(path.replace(ENVELOPE, '')) ? [value] : []));
   const says = (words: RegExp): boolean =>
     list(MESSAGE_FIELD).some((value) => words.test(splitWords(`${value}`)));
-  const flags = list(FLAG_FIELD);
+  const flags = listFlags(response);
   if (flags.some((flag) => flag === false || flag === 0)) return 'error';
   if (status === ACCEPTED) return 'pending';
   if (flags.length === 0 && [...fields].some(([path, value]) => value === true && isRefusalField(path)))

@@ -8,11 +8,19 @@ import { formatDetail, hasErrorCode } from './details.ts';
 import { guessResult, MISSING } from './likely-reading.ts';
 import type { ResponseCase } from './response-case.ts';
 import { matchesPattern } from './response-case.ts';
-import { hasKind, isPlainError, NOT_FOUND, saysMissing } from './response-kind.ts';
+import {
+  beginsWithError,
+  hasKind,
+  hasSuccessSign,
+  isPlainError,
+  listKindLines,
+  NOT_FOUND,
+  saysMissing,
+} from './response-kind.ts';
 
 /**
  * `guessed`: the run is judged under both readings of the response. `assumed`: it is judged under one, since the
- * scenario leaves no other, and the output lists the response.
+ * scenario or its plain words leave no other, and the output lists the response.
  */
 export type Basis = 'stated' | 'protocol' | 'learned' | 'assumed' | 'guessed';
 
@@ -70,6 +78,15 @@ export const RULES = [
     },
   },
   { name: 'item of responses', basis: 'stated', read: readStatedItem },
+  {
+    name: 'piece of another request',
+    basis: 'learned',
+    read: ({ texts: [value = '', another], written, operation, isSuccess, route, response, like }) =>
+      isSuccess &&
+      !(another || like || route.ok || response.mayBeCut) &&
+      written?.isOfOtherRequest(operation.key, value) &&
+      !isPlainError(response) && { kind: 'ok', value },
+  },
   {
     name: 'error by status',
     basis: 'protocol',
@@ -131,6 +148,7 @@ export const RULES = [
     basis: 'assumed',
     read: (given) => !isLearned(given) && readByWords(given),
   },
+  { name: 'error by its words', basis: 'assumed', read: (given) => saysOnlyError(given) && ERROR },
   { name: 'unfamiliar', basis: 'guessed', read: (given) => readByWords(given) ?? ERROR },
 ] as const satisfies readonly Rule[];
 
@@ -213,6 +231,19 @@ function isRuledOut(given: ResponseCase): boolean {
   if (learned === undefined && response.code === undefined) return true;
   if ((toLikeAnswer(given) ?? guessResult(given).result).kind === 'ok') return route.ok !== undefined;
   return route.missing !== undefined && (!given.isSuccess || !isLearned(given));
+}
+
+function saysOnlyError(given: ResponseCase): boolean {
+  const { name, response, operation, like, written, acknowledgements, missing } = given;
+  if (like || !beginsWithError(response) || hasSuccessSign(response) || written?.findIn(response.body))
+    return false;
+  if (mayBeMissing(given) || (canMissKey(name) && saysMissing(response))) return false;
+  if (name === 'read' && response.body.split(/\W+/).includes(operation.key)) return false;
+  // A client may print the errors that it has overcome, and then a learned result.
+  const lines = listKindLines(response);
+  return ![...acknowledgements, ...missing].some((kind) =>
+    kind.split('\n').every((line) => lines.includes(line)),
+  );
 }
 
 function readByWords(given: ResponseCase): Answer | undefined {

@@ -8,9 +8,12 @@ const RANDOM_VALUE = new RegExp(`^[a-z]{${RANDOM_VALUE_LENGTH}}$`);
 /** The values that a run has sent, without their padding. They tell a value from a message in its place. */
 export class WrittenValues {
   readonly #all = new Set<string>();
+  readonly #keys = new Set<string>();
   readonly #randomByKey = new Map<string, Set<string>>();
 
   add(key: string, value: string | null): void {
+    // A key without a digit could be a word of a message.
+    if (/^\D.*\d/.test(key)) this.#keys.add(key);
     if (value === null) return;
     this.#all.add(value);
     if (RANDOM_VALUE.test(value))
@@ -29,6 +32,17 @@ export class WrittenValues {
   /** Returns a value that is a word of the text. The values of counters are too common for that. */
   findIn(text: string): string | undefined {
     return text.match(/\b[a-z]\w*(?:\.\w+)*/g)?.find((word) => this.has(word));
+  }
+
+  /** Whether the text has another key or a part of a value, and otherwise only the words of requests. */
+  isOfOtherRequest(key: string, text: string): boolean {
+    const words = (text.match(/\w+/g) ?? []).filter(
+      (word) => word !== key && !this.has(word) && !/^(?:set|put|get|del(?:ete)?)$/i.test(word),
+    );
+    const isPart = (word: string): boolean =>
+      word.length >= MIN_PART_LENGTH &&
+      [...this.#all].some((value) => RANDOM_VALUE.test(value) && value.includes(word));
+    return words.length > 0 && words.every((word) => this.#keys.has(word) || isPart(word));
   }
 
   /** Whether the text has a part of a value of this key, but no whole value among readable words. */
