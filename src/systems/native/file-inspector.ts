@@ -6,7 +6,7 @@ import type { FileInspector } from '../../sim/kernel/disk/disk-reporter.ts';
 import type { RealHost } from './real-host.ts';
 import { changesContent, type FileChange } from './undo-log.ts';
 
-const MAX_READ_BYTES = 16 << 20;
+export const MAX_READ_BYTES = 16 << 20;
 
 export class RealFileInspector implements FileInspector<FileChange> {
   readonly #getHost: () => RealHost;
@@ -41,6 +41,14 @@ export class RealFileInspector implements FileInspector<FileChange> {
         this.#getHost().readFile(Number(inode), offset, Math.min(length, MAX_READ_BYTES)).toString('latin1'),
       ) ?? ''
     );
+  }
+
+  /** Returns the pages that are not all zeros, by offset, without reading the holes. */
+  readPages(inode: number): ReadonlyMap<number, Buffer> | undefined {
+    const host = this.#getHost();
+    // For the tracer, which finds the holes, an unreadable file would be a fatal error.
+    const isReadable = unlessSystemError(() => host.readFile(inode, 0, 1));
+    return isReadable && host.readPages(inode, MAX_READ_BYTES);
   }
 
   #scan(root: string, folder: string): void {

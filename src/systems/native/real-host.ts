@@ -58,10 +58,14 @@ export class RealHost implements ServerFiles {
     }
   }
 
-  readPages(inode: number): ReadonlyMap<number, Buffer> | undefined {
+  readPages(inode: number, maxOffset = Infinity): ReadonlyMap<number, Buffer> | undefined {
     const pages = new Map<number, Buffer>();
     for (const [start, end] of listExtents(getKeptPath(this.folder.path, this.#ids, inode)))
-      for (let offset = start - (start % BLOCK_BYTES); offset < end; offset += CHUNK_BYTES) {
+      for (
+        let offset = start - (start % BLOCK_BYTES);
+        offset < Math.min(end, maxOffset);
+        offset += CHUNK_BYTES
+      ) {
         const chunk = this.readFile(inode, offset, Math.min(CHUNK_BYTES, roundUpToBlock(end) - offset));
         for (let at = 0; at < chunk.length; at += BLOCK_BYTES) {
           const page = chunk.subarray(at, at + BLOCK_BYTES);

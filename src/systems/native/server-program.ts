@@ -176,7 +176,7 @@ export interface ServerFiles {
 export interface ServerProgram {
   readonly files: ServerFiles;
   /** For an observer. Unlike `files`, it leaves no mark in the log of a snapshot. */
-  inspectFiles(): FileInspector<FileChange>;
+  inspectFiles(): FileInspector<FileChange> & Pick<ServerFiles, 'readPages'>;
   /** Where it starts, as it sees that folder. */
   readonly workingFolder: string;
   /**

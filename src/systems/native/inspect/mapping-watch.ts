@@ -1,10 +1,11 @@
-import type { FileInspector } from '../../../sim/kernel/disk/disk-reporter.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import { type DiskObserver, isRuntimeFile, UNLOGGED_CHANGE } from '../../../sim/trace/disk-event.ts';
+import { MAX_READ_BYTES } from '../file-inspector.ts';
 import type { MappedFile } from '../mapped-file.ts';
-import type { FileChange } from '../undo-log.ts';
+import type { ServerProgram } from '../server-program.ts';
 
-const PAGE_BYTES = 4096;
+type Inspector = ReturnType<ServerProgram['inspectFiles']>;
+
 /** On average, so much of a file is compared in a millisecond. A large file is therefore looked at less often. */
 const BYTES_PER_TICK = 128 * 1024;
 
@@ -15,14 +16,17 @@ const BYTES_PER_TICK = 128 * 1024;
 export class MappingWatch {
   readonly #kernel: Kernel;
   readonly #observer: DiskObserver;
-  readonly #inspector: FileInspector<FileChange>;
+  readonly #inspector: Inspector;
   readonly #mapped: ReadonlyMap<number, MappedFile>;
-  readonly #seen = new Map<number, { readonly content: string; readonly tick: number }>();
+  readonly #seen = new Map<
+    number,
+    { readonly pages: ReadonlyMap<number, string>; readonly nextTick: number }
+  >();
 
   constructor(
     kernel: Kernel,
     observer: DiskObserver,
-    inspector: FileInspector<FileChange>,
+    inspector: Inspector,
     mapped: ReadonlyMap<number, MappedFile>,
   ) {
     this.#kernel = kernel;
@@ -35,8 +39,8 @@ export class MappingWatch {
     const { now: tick, host } = this.#kernel;
     if (!this.#observer.followsChanges) return;
     for (const [inode, { size }] of this.#mapped) {
-      const last = this.#seen.get(inode) ?? { content: '', tick };
-      if (tick - last.tick < Math.floor(last.content.length / BYTES_PER_TICK)) continue;
+      const last = this.#seen.get(inode);
+      if (last && tick < last.nextTick) continue;
       const whole = {
         kind: 'write',
         inode,
@@ -47,13 +51,15 @@ export class MappingWatch {
       } as const;
       const path = this.#inspector.getPath(whole);
       if (isRuntimeFile(path)) continue;
-      const content = this.#inspector.readBytes(whole);
-      this.#seen.set(inode, { content, tick });
-      for (let offset = 0; offset < content.length; offset += PAGE_BYTES) {
-        const bytes = content.slice(offset, offset + PAGE_BYTES);
-        if (bytes === last.content.slice(offset, offset + PAGE_BYTES)) continue;
-        // A slice would keep the whole content in memory.
-        const copy = Buffer.from(bytes, 'latin1').toString('latin1');
+      const pages = new Map<number, string>();
+      this.#seen.set(inode, {
+        pages,
+        nextTick: tick + Math.floor(Math.min(size, MAX_READ_BYTES) / BYTES_PER_TICK),
+      });
+      for (const [offset, page] of this.#inspector.readPages(inode) ?? []) {
+        const bytes = page.toString('latin1');
+        pages.set(offset, bytes);
+        if (bytes === last?.pages.get(offset)) continue;
         this.#observer.record({
           kind: 'write',
           tick,
@@ -62,7 +68,7 @@ export class MappingWatch {
           file: inode,
           path,
           offset,
-          bytes: copy,
+          bytes,
         });
       }
     }
