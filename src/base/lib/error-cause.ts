@@ -71,6 +71,13 @@ export function findCause(output: readonly OutputLine[]): readonly string[] {
   const crashes = listCrashes(lastWords);
   if (crashes.length > 0) return [...new Set(crashes)].slice(-MAX_ERRORS);
   const errors = lastWords.filter(reportsTrouble).slice(-MAX_ERRORS);
+  // An error after a usage text is the complaint itself, as with Python's argparse.
+  const usageIndex = lastWords.findLastIndex((text) => /^usage(?::| of )/i.test(text));
+  const complaint = lastWords[usageIndex - 1];
+  if (complaint && !errors.includes(complaint) && !lastWords.slice(usageIndex).some(isErrorLine))
+    return [...new Set([...lastWords.slice(0, usageIndex).filter(reportsTrouble), complaint])].slice(
+      -MAX_ERRORS,
+    );
   const lastLine = lines.findLast(({ text, isRoutine }) => !isRoutine && /^\S/.test(text) && /\w/.test(text));
   if (errors.length === 0 && lastLine === undefined) return [];
   const parts = [

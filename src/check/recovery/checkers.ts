@@ -75,9 +75,10 @@ export function checkNoLostWrite(run: RecoveredRun): Judgement {
     const found = isElement ? 'no host has it' : formatReads(reads, wording);
     const more = losses.length === 1 ? '' : `; ${losses.length} writes are lost in all`;
     const why = `${what} ${write.key} was acknowledged${by} (received at ${when}), but in the end ${found}${more}${hint}${seemsToEvict(run) ? CACHE_HINT : ''}`;
+    const finalCount = losses.filter((loss) => loss.write.call.position > run.began.position).length;
     return {
       verdict: failWith('an acknowledged write is lost', why, [write, ...reads]),
-      seen: `${losses.length} of ${formatCount(count, 'acknowledged write')} lost`,
+      seen: `${losses.length} of ${formatCount(count + finalCount, 'acknowledged write')} lost`,
     };
   }
   const doubt = findDoubtfulQueue(keys);

@@ -81,3 +81,9 @@ test('of a stack of Go or Node, only the two innermost frames of the program are
     ...calls.slice(0, 2),
   ]);
 });
+
+test('the cause is the complaint before a usage text, or the error after it', (t) => {
+  const find = (text: string) => findCause([{ text, tick: 0 }]);
+  t.deepEqual(find('unknown flag -x\nUsage: db\n  -f  fail fast\nExample:\n  db -f'), ['unknown flag -x']);
+  t.deepEqual(find('starting\nusage: db\ndb: error: no -x'), ['db: error: no -x']);
+});
