@@ -25,7 +25,14 @@ export function checkRecovery(run: RecoveredRun): Judgement {
     findRefusedWrite(run, attempts) ??
     compareHosts(run, attempts);
   const since = ({ event }: IndexedEvent): string => wording.duration(event.tick - began.event.tick);
-  if (verdict !== undefined) return { verdict, seen: `waited ${since(ended)} after the faults` };
+  const seen = `waited ${since(ended)} after the faults`;
+  if (verdict !== undefined) return { verdict, seen };
+  const answering = listAnsweringHosts(attempts);
+  const silentHosts = run.targets.filter((host) => run.norm !== undefined && !answering.includes(host));
+  if (silentHosts.length > 0) {
+    const reason = `${wording.names(silentHosts)} did not respond, and the baseline lacked a host too; if a service is not meant for clients, name the others in workload.target`;
+    return { verdict: undecided(reason), seen, silentHosts };
+  }
   return {
     verdict: holds,
     seen: `all keys served, and a write accepted after ${since(must(attempts.find(isAccepted)?.end, 'a write'))}`,
@@ -106,7 +113,6 @@ function compareHosts(run: RecoveredRun, attempts: readonly Access[]): Finding {
     return failWith(kind, why, failed.slice(-2));
   };
   const answering = listAnsweringHosts(attempts);
-  const silent = targets.filter((host) => !answering.includes(host));
   const rare = listFullyRead(run).find(
     ({ isStored, latestReads }) => isStored && latestReads.length < norm.reading,
   );
@@ -126,12 +132,7 @@ function compareHosts(run: RecoveredRun, attempts: readonly Access[]): Finding {
       listOfferedHosts(attempts.filter(isAccepted)),
       norm.writing,
       attempts.filter(isWrite),
-    ) ??
-    (silent.length === 0
-      ? undefined
-      : undecided(
-          `${wording.names(silent)} did not respond, and the baseline lacked a host too; if a service is not meant for clients, name the others in workload.target`,
-        ))
+    )
   );
 }
 

@@ -24,5 +24,7 @@ export interface Judgement {
   readonly seen: string;
   /** Violations with other causes. Each is reported, and can be accepted, by itself. */
   readonly others?: readonly Judgement[];
+  /** Set if `recovery` is undecided only because these hosts did not respond. */
+  readonly silentHosts?: readonly number[];
   readonly caveats?: readonly Caveat[];
 }

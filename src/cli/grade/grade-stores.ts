@@ -81,7 +81,7 @@ export async function printStoreGrades(
     },
     onPromisedDone: () =>
       announce(
-        `  the promised rows are done, and have shown ${formatCount(announced.size, 'cause')} of failure`,
+        `  the promised rows${rowNames ? ' that were chosen' : ''} are done, and have shown ${formatCount(announced.size, 'cause')} of failure`,
       ),
     onBug: (error) => bugs.push(error),
   };

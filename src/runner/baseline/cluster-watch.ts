@@ -1,6 +1,7 @@
 /** Watches what the hosts of a baseline do among themselves, which their clients cannot see. */
 
 import { reportsTrouble } from '../../base/lib/error-cause.ts';
+import { hashText } from '../../base/lib/hash.ts';
 import type { NodeId } from '../../base/lib/numbers.ts';
 import { toPlainText } from '../../base/lib/terminal-codes.ts';
 import { maskVaryingWords } from '../../base/lib/varying-words.ts';
@@ -28,6 +29,15 @@ export interface Spread {
   readonly hosts: number;
   readonly files: number;
   readonly syncs: number;
+}
+
+/** Returns a number that is the same at other hosts, keys and times, and reveals no secret. */
+export function hashErrorKind(text: string): number {
+  return hashText(maskVaryingWords(text), 0);
+}
+
+export function isUsualError({ baseline }: Scenario, text: string): boolean {
+  return baseline?.usualErrors?.includes(hashErrorKind(text)) === true;
 }
 
 export class ClusterWatch implements SocketObserver {
@@ -113,10 +123,10 @@ export class ClusterWatch implements SocketObserver {
     };
   }
 
-  /** Returns the last errors on connections between servers, and in their logs. */
-  quotePeerErrors({ lastOutput }: TraceIndex, { name }: Wording): readonly string[] {
+  /** Returns the errors on connections between servers. */
+  listPeerErrors({ name }: Wording): readonly string[] {
     const connections = new Map<string, { readonly text: string; request?: string }>();
-    const errors = this.#sockets.flatMap((event) => {
+    return this.#sockets.flatMap((event) => {
       if (event.kind === 'exit') return [];
       if (event.kind === 'connect' && this.#servers.includes(event.host))
         connections.set(event.connection, {
@@ -133,6 +143,12 @@ export class ClusterWatch implements SocketObserver {
         /^HTTP\/1\.[01] ([45]\d\d)(?:.*?\r\n\r\n(?:[\da-f]+\r\n)?([^\r]*))?/s.exec(event.bytes) ?? [];
       return status === undefined ? [] : [`${connection.request} ${connection.text} gets ${status} ${body}`];
     });
+  }
+
+  /** Returns the last errors on connections between servers, except the usual ones, and those in their logs. */
+  quotePeerErrors({ lastOutput }: TraceIndex, wording: Wording): readonly string[] {
+    const { name } = wording;
+    const errors = this.listPeerErrors(wording).filter((text) => !isUsualError(this.#scenario, text));
     const lines = this.#servers.flatMap((host) =>
       (lastOutput.get(host as NodeId) ?? []).flatMap((event) =>
         event.kind === 'noted' && event.note.kind === 'said' && reportsTrouble(event.note.text)

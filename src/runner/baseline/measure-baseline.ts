@@ -1,6 +1,7 @@
 /** The run without faults with which the test of a cluster begins. */
 
 import { must } from '../../base/lib/assert.ts';
+import { isErrorLine } from '../../base/lib/error-cause.ts';
 import type { Script } from '../../base/lib/script.ts';
 import { listAttempts } from '../../check/recovery/checkers.ts';
 import { isAccepted, listOfferedHosts } from '../../check/recovery/hosts.ts';
@@ -22,7 +23,7 @@ import { type JudgedRun, judge } from '../run/judge.ts';
 import { listAccesses, readRecovery } from '../run/recovery/judge-recovery.ts';
 import { listIdleFunctions } from '../run/recovery/judge-workload.ts';
 import { closeSimulation } from '../run/simulation.ts';
-import { ClusterWatch } from './cluster-watch.ts';
+import { ClusterWatch, hashErrorKind } from './cluster-watch.ts';
 import {
   describeHosts,
   describeResponses,
@@ -94,6 +95,7 @@ function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: Basel
   const { scenario, plan, queue, targets } = cluster;
   const [trace, events] = [new TraceIndex(), [] as RareEvent[]];
   const drifts: string[] = [];
+  const errors = new Set<number>();
   cluster.recorder.listen((event) => {
     trace.add(event);
     // Without any fault, a number or name that changes is no outcome.
@@ -102,6 +104,7 @@ function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: Basel
       drifts.push(...event.guess.drifts);
       events.push(reply);
     } else if (event.kind !== 'noted' || event.note.kind !== 'said') events.push(event);
+    else if (isErrorLine(event.note.text)) errors.add(hashErrorKind(event.note.text));
   });
   const finalReads = createCensusReads(cluster);
   const quotePeers = (): readonly string[] => watch.quotePeerErrors(trace, createWording(scenario));
@@ -170,6 +173,7 @@ function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: Basel
     ...(open ? [`in the baseline, ${open.checker} is undecided: ${open.seen}`] : []),
     ...(ports.length === 0 ? [] : [describeSharedHost(ports)]),
   ];
+  for (const text of watch.listPeerErrors(createWording(scenario))) errors.add(hashErrorKind(text));
   const canDelete = yield* findsDelete(cluster);
   return {
     norm,
@@ -180,6 +184,7 @@ function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: Basel
     replicas: findReplicas(run, watch.run),
     lines,
     failures,
+    usualErrors: failures.length === 0 ? [...errors] : [],
     reasons,
     guesses: open && judged.caveats?.filter(({ kind }) => kind === 'guessed'),
   };

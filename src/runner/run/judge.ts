@@ -167,7 +167,7 @@ export class Judge {
     return [first, ...(first.others ?? [])].map((judgement) => this.#toRow({ checker, wanted }, judgement));
   }
 
-  #toRow({ checker, wanted }: Expectation, { verdict, seen }: Judgement): JudgedRow {
+  #toRow({ checker, wanted }: Expectation, { verdict, seen, silentHosts }: Judgement): JudgedRow {
     const isAskedFor = this.#scenario.expectations.some((named) => named.checker === checker);
     if (
       verdict.kind === 'undecided' &&
@@ -181,7 +181,12 @@ export class Judge {
     const row = { checker, wanted, verdict: verdict.kind, met };
     if (verdict.kind === 'broken') return { ...row, seen, witness: verdict.witness };
     if (verdict.kind === 'holds') return { ...row, seen };
-    return { ...row, seen: verdict.reason, ...(verdict.vacuous ? { vacuous: true } : {}) };
+    return {
+      ...row,
+      seen: verdict.reason,
+      ...(verdict.vacuous ? { vacuous: true } : {}),
+      ...(silentHosts && { silentHosts }),
+    };
   }
 }
 

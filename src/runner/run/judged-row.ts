@@ -16,6 +16,8 @@ export interface JudgedRow {
   readonly vacuous?: true;
   /** Set if the verdict is `undecided` because it depends on how an unfamiliar response is read. */
   readonly restsOnGuess?: true;
+  /** Set if `recovery` is undecided only because these hosts did not respond. */
+  readonly silentHosts?: readonly number[];
   /** Summary of the checked events, such as `3 acknowledged writes`. */
   readonly seen: string;
   /** The events that prove the violation. Only set if the verdict is `broken`. */

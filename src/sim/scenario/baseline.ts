@@ -26,6 +26,8 @@ export interface Baseline {
   /** What was learned, for people. */
   readonly lines?: readonly string[];
   readonly failures?: readonly BaselineFailure[];
+  /** The kinds of errors that the healthy cluster has printed or sent, as hashes. */
+  readonly usualErrors?: readonly number[];
   /** Why no run can pass, although one can fail. */
   readonly reasons?: readonly string[];
   /** The unfamiliar responses behind one of these reasons. */

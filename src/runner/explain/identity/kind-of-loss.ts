@@ -8,15 +8,16 @@ import { findTrail, listHolders, locateAcknowledgement, type Trail } from '../tr
 /**
  * Says how the write of a witness was lost, as far as its trail shows, and what 0.6.0 called that. A name of 0.6.0 goes
  * on accepting all that it named then, so it must not be used for anything narrower.
+ * @param targets the hosts that store values. Keys of failures rely on the default.
  */
 export function findKindOfLoss(
   run: WatchedRun,
   witness: TraceWitness,
+  targets: readonly number[] = listTargetHosts(run.scenario),
 ): readonly [kind: string, releasedKind?: string] {
   if (witness.events.some((event) => event.kind === 'requested' && event.operation.kind === 'delete'))
     return ['a deleted key is back'];
   const trail = findTrail(run, witness);
-  const targets = listTargetHosts(run.scenario);
   const reached = targets.filter((host) => trail && listHolders(trail, Infinity).has(host));
   if (trail === undefined || reached.length === 0) return ['it has no trail'];
   const loss = {
@@ -24,7 +25,7 @@ export function findKindOfLoss(
     isUnreplicated: reached.length === 1 && targets.length > 1,
     readTick: witness.events.at(-1)?.tick ?? 0,
   };
-  return [nameLoss(run, loss), nameReleasedLoss(loss)];
+  return [nameLoss(run, loss, targets), nameReleasedLoss(loss)];
 }
 
 interface Loss {
@@ -35,14 +36,17 @@ interface Loss {
 }
 
 /** A holder is a host that had the value at the acknowledgement. Its files matter only if it has restarted. */
-function nameLoss(run: WatchedRun, { trail, isUnreplicated, readTick }: Loss): string {
+function nameLoss(
+  run: WatchedRun,
+  { trail, isUnreplicated, readTick }: Loss,
+  targets: readonly number[],
+): string {
   const { call } = trail.write;
   // The witness may come from an earlier run of the same scenario.
   const reply = run.events.find(
     (event) => event.kind === 'replied' && call.kind === 'requested' && event.request === call.request,
   );
   const ackIndex = reply?.kind === 'replied' ? locateAcknowledgement(run, reply).eventIndex : Infinity;
-  const targets = listTargetHosts(run.scenario);
   const holders = targets.filter((host) => listHolders(trail, ackIndex - 1).has(host));
   if (holders.length === 0) return 'acknowledged before any host had it';
   const stops = listFaultPeriods(run.events, (node) => hostNumber(node, run.scenario.hosts.length)).filter(

@@ -112,7 +112,7 @@ export function isGone({ sightings }: Trail): boolean {
 }
 
 /** Returns the hosts that have the value in some file in the end. */
-function listKeepers(sightings: readonly Sighting[]): readonly number[] {
+export function listKeepers(sightings: readonly Sighting[]): readonly number[] {
   const copies = groupBy(
     sightings.filter((one) => one.kind !== 'sent'),
     ({ host, copy }) => `${host} ${copy}`,

@@ -6,7 +6,7 @@ import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
 import type { Expectation } from '../../../sim/scenario/expectation.ts';
 import type { RoundChoice } from '../../../sim/scenario/rounds/choice.ts';
 import { listOwnActs } from '../../search/explore/rounds/plan.ts';
-import { findPromise, getReadChecker } from '../../search/grade/checks.ts';
+import { findPromise, getReadChecker, listModels } from '../../search/grade/checks.ts';
 import { AIMED, CONFIRMING_RUNS, type StoreGrading } from '../../search/grade/grade-store.ts';
 import {
   chooseExpectations,
@@ -68,6 +68,30 @@ export function describeAdvice(grading: StoreGrading): readonly string[] {
     'For CI, run `grade --rows promised --seeds 1` with these lines in the scenario.',
     ...(dropped.length > 0 ? [`They no longer promise ${joinWithAnd(dropped)}.`] : []),
     doubt ? `${doubt}, so they may still fail; sweep them first.` : `They have passed ${seedCount} seeds.`,
+  ];
+}
+
+/** Returns the lines of a scenario that would promise what has failed. Nothing can promise some rows. */
+export function listPromisingLines({ rows, scenario }: StoreGrading): readonly string[] {
+  const { kinds, keepsMajority } = must(scenario.roundLimits, 'rounds');
+  const failed = rows.filter(
+    ({ failures, situation: { isPromised, isBeyondRounds, choice } }) =>
+      failures.length > 0 && (isPromised || (!isBeyondRounds && choice?.kinds.length)),
+  );
+  const choices = failed.flatMap(({ situation }) => (situation.isPromised ? [] : (situation.choice ?? [])));
+  const faults = new Set([...kinds, ...choices.flatMap((choice) => choice.kinds)]);
+  const expectations = failed
+    .flatMap(({ failures }) => failures.filter(({ breaksPromise }) => !breaksPromise))
+    .map(
+      ({ checker, column }) =>
+        `\`${checker}: ${column === 'reads' ? listModels(scenario)[0] : 'holds'}\` in expect`,
+    );
+  return [
+    ...(faults.size > kinds.length ? [`\`faults: [${[...faults].join(', ')}]\` in swarm`] : []),
+    ...(keepsMajority && choices.some((choice) => !choice.keepsMajority)
+      ? ['`majority: false` in swarm']
+      : []),
+    ...new Set(expectations),
   ];
 }
 

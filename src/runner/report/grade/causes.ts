@@ -8,6 +8,8 @@ import { nameFailure } from './grid.ts';
 import type { StoreTable, TableFailure } from './report.ts';
 
 const MAX_QUOTE_LENGTH = 300;
+const MAX_NAMED_ROWS = 2;
+const MEMORY_ADVICE = 'if that is intended, list the faults in swarm without kill and crash';
 const HEADINGS = {
   bug: 'Bugs',
   tolerated: 'Failures that are accepted or break no promise',
@@ -18,6 +20,8 @@ export interface Cause {
   readonly heading: string;
   readonly title: string;
   readonly lines: readonly string[];
+  /** For the terminal: only its rows and its decisive step. */
+  readonly briefLines: readonly string[];
   /** The failure that the lines describe. */
   readonly first: TableFailure;
   readonly failures: readonly TableFailure[];
@@ -29,24 +33,30 @@ export function failsStore({ promised, accepted }: TableFailure): boolean {
 
 /** Bugs come first. Rows go from mild to severe, so the first of them takes the least bad luck. */
 export function listCauses(table: StoreTable): readonly Cause[] {
-  const causes = [...groupBy(table.failures, ({ diagnosis, key }) => diagnosis?.id ?? key).values()].map(
-    (failures): Cause => {
-      const first = must(failures.find(failsStore) ?? failures[0], 'a failure');
-      const { number, diagnosis, expected, accepted, seenBefore } = first;
-      const kind = failsStore(first) ? 'bug' : 'tolerated';
-      const history = failures.some((one) => one.seenBefore) ? 'still there: ' : 'new: ';
-      const places = failures.map(
-        (one) => `${one.situation} (${one.number}${one.retried ? ', only in a retry' : ''})`,
-      );
-      return {
-        heading: HEADINGS[expected || diagnosis?.id === 'memory' ? 'limit' : kind],
-        title: `(${number}) ${seenBefore === undefined ? '' : history}${summarizeCause(first)}${accepted ? ', accepted' : ''}`,
-        lines: [`seen in: ${places.join('; ')}`, ...describeFailure(first, table)],
-        first,
-        failures,
-      };
-    },
-  );
+  const ids = table.failures.flatMap(({ diagnosis }) => diagnosis?.id ?? []);
+  const identify = ({ diagnosis, key }: TableFailure): string =>
+    ids.find((id) => id === diagnosis?.idAfterKill) ?? diagnosis?.id ?? key;
+  const causes = [...groupBy(table.failures, identify).values()].map((failures): Cause => {
+    const first = must(failures.find(failsStore) ?? failures[0], 'a failure');
+    const { number, diagnosis, expected, accepted, seenBefore } = first;
+    const kind = failsStore(first) ? 'bug' : 'tolerated';
+    const history = failures.some((one) => one.seenBefore) ? 'still there: ' : 'new: ';
+    const places = failures.map(
+      (one) => `${one.situation} (${one.number}${one.retried ? ', only in a retry' : ''})`,
+    );
+    const others = failures.slice(MAX_NAMED_ROWS).map((one) => one.number);
+    const more = others.length > 0 ? `; also (${others.join(', ')})` : '';
+    const { decisive, details } = describeFailure(first, table);
+    const advice = diagnosis?.id === 'memory' && failsStore(first) ? [MEMORY_ADVICE] : [];
+    return {
+      heading: HEADINGS[expected || diagnosis?.id === 'memory' ? 'limit' : kind],
+      title: `(${number}) ${seenBefore === undefined ? '' : history}${summarizeCause(first)}${accepted ? ', accepted' : ''}`,
+      lines: [`seen in: ${places.join('; ')}`, ...new Set([...details, decisive]), ...advice],
+      briefLines: [`seen in: ${places.slice(0, MAX_NAMED_ROWS).join('; ')}${more}`, decisive, ...advice],
+      first,
+      failures,
+    };
+  });
   return Object.values(HEADINGS).flatMap((heading) => causes.filter((cause) => cause.heading === heading));
 }
 
@@ -54,7 +64,10 @@ export function summarizeCause(failure: Pick<TableFailure, 'diagnosis' | 'checke
   return failure.diagnosis?.summary ?? nameFailure(failure);
 }
 
-function describeFailure(failure: TableFailure, { rows }: StoreTable): readonly string[] {
+function describeFailure(
+  failure: TableFailure,
+  { rows }: StoreTable,
+): { readonly decisive: string; readonly details: readonly string[] } {
   const {
     text,
     column,
@@ -62,20 +75,19 @@ function describeFailure(failure: TableFailure, { rows }: StoreTable): readonly 
     cause,
     situation,
     retried,
-    diagnosis: { id, steps = [], errors = [] } = {},
+    diagnosis: { decisiveStep, steps = [], errors = [] } = {},
   } = failure;
   const { model } = rows.find(({ title }) => title === situation) ?? {};
   const quote = column === 'recovery' && cause ? `: ${shortenQuote(cause)}` : '';
-  return [
-    // The steps of a stale read say more than the checker's proof.
-    ...(checker === 'register' && steps.length > 0 ? [] : [text + quote]),
+  // The steps of a stale read say more than the checker's proof.
+  const read = checker === 'register' ? steps.at(-1) : undefined;
+  const details = [
+    ...(read ? [] : [text + quote]),
     ...steps,
     ...errors.map(shortenQuote),
     ...(column === 'reads' && model && !retried ? [`the reads were ${model} at best`] : []),
-    ...(id === 'memory' && failsStore(failure)
-      ? ['if that is intended, list the faults in swarm without kill and crash']
-      : []),
   ];
+  return { decisive: decisiveStep ?? read ?? text + quote, details };
 }
 
 /** The fatal error may be the first line of a stack, or the last of several errors. */

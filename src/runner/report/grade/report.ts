@@ -12,7 +12,7 @@ import { COLUMNS, findPromise } from '../../search/grade/checks.ts';
 import type { StoreGrading } from '../../search/grade/grade-store.ts';
 import { hasSameCause, type Retry } from '../../search/grade/retry.ts';
 import type { CellVerdict, Row, RowFailure } from '../../search/grade/row.ts';
-import { describeAdvice, formatAdvice } from './advice.ts';
+import { describeAdvice, formatAdvice, listPromisingLines } from './advice.ts';
 
 export interface GradeReport {
   readonly version: string;
@@ -45,6 +45,8 @@ export interface StoreTable extends NamedStore {
   /** The lines of a scenario that hold the store to what it has survived. */
   readonly advice: readonly string[];
   readonly adviceNotes: readonly string[];
+  /** What the scenario would need, so that more of the failures break a promise. */
+  readonly promisingLines: readonly string[];
 }
 
 export interface TableRow {
@@ -204,6 +206,7 @@ function createTable(store: GradedStore, getNumber: (failure: RowFailure) => num
     leftOut: grading?.leftOut?.map((row) => ({ name: row.name, promised: row.isPromised })),
     failures,
     advice: hasAdvice ? formatAdvice(grading, swarm) : [],
+    promisingLines: grading ? listPromisingLines(grading) : [],
     adviceNotes: [
       ...(hasAdvice ? describeAdvice(grading) : []),
       ...(failures.some(({ retried }) => retried)

@@ -1,7 +1,7 @@
 /** What is said beside the table of a store, in every form. */
 
 import { maskVaryingWords } from '../../../base/lib/varying-words.ts';
-import { joinWithAnd } from '../../../base/lib/words.ts';
+import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
 import { groupBy } from '../../../check/collections.ts';
 
 import { failsStore, listCauses, summarizeCause } from './causes.ts';
@@ -40,9 +40,27 @@ function describeOutcome(table: StoreTable): string {
   );
 }
 
-/** Says why cells are undecided, and which faults the mixed rows had. */
-export function listTableNotes({ rows, unreached, remarks, neverServed }: StoreTable): readonly string[] {
-  const open = (neverServed ? rows.slice(0, 1) : rows).flatMap(({ title, cells }) =>
+/** A pass must not hide the failures beside it. */
+export function describeUnpromised({ verdict, failures, promisingLines }: StoreTable): readonly string[] {
+  const count = failures.filter(({ promised, expected }) => !promised && !expected).length;
+  const advice = promisingLines.length > 0 ? `; to promise more, write ${joinWithAnd(promisingLines)}` : '';
+  return verdict === 'passed' && count > 0
+    ? [`${formatCount(count, 'failure breaks', 'failures break')} no promise${advice}`]
+    : [];
+}
+
+export function listTableNotes(table: StoreTable): readonly string[] {
+  const mixtures = table.rows.flatMap(({ title, mixes = [], runs }) =>
+    mixes.length > 0 && runs > 0 ? [`${title}: ${mixes.join(', ')}`] : [],
+  );
+  return [...listUntested(table), ...table.remarks, ...mixtures, ...describeUnpromised(table)];
+}
+
+/** Says why cells are undecided, beginning with the promised rows. */
+export function listUntested({ rows, unreached, neverServed }: StoreTable): readonly string[] {
+  const open = (
+    neverServed ? rows.slice(0, 1) : rows.toSorted((a, b) => Number(b.promised) - Number(a.promised))
+  ).flatMap(({ title, cells }) =>
     [...new Set(Object.values(cells).flatMap(({ reason }) => reason ?? []))].map((reason) => ({
       title,
       reason,
@@ -57,9 +75,5 @@ export function listTableNotes({ rows, unreached, remarks, neverServed }: StoreT
       },
     ),
     ...unreached.map((goal) => `? no run reached ${goal}`),
-    ...remarks,
-    ...rows.flatMap(({ title, mixes = [], runs }) =>
-      mixes.length > 0 && runs > 0 ? [`${title}: ${mixes.join(', ')}`] : [],
-    ),
   ];
 }

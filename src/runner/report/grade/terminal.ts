@@ -11,10 +11,14 @@ import { describeUnseen, listCauses, UNSEEN_HEADING } from './causes.ts';
 import type { Grid, GridCell } from './grid.ts';
 import { createComparison, createGrid, formatGridCell } from './grid.ts';
 import type { GradeReport, StoreTable } from './report.ts';
-import { describeVerdict, LEGEND, listTableNotes } from './sentences.ts';
+import { describeUnpromised, describeVerdict, listUntested } from './sentences.ts';
 
 /** More stores would not fit side by side. */
 const STORES_PER_TABLE = 3;
+/** A report should fit one screen. The files have the rest. */
+const [MAX_UNTESTED, MAX_CAVEATS_PER_KIND] = [3, 1];
+const LEGEND =
+  'A star marks what the scenario promises. "Yes" means that no failure was seen in so many runs.';
 
 export function formatGrid(grid: Grid, paint: Paint): readonly string[] {
   const paints = { good: paint.good, bad: paint.bad, warning: paint.strong, faint: paint.faint };
@@ -54,25 +58,33 @@ export function formatGradeReport({ stores }: GradeReport, page: string, paint: 
 function formatStore(table: StoreTable, files: readonly string[], paint: Paint): readonly string[] {
   const { verdict, advice } = table;
   const wrap = (text: string, indent = '  '): readonly string[] => wrapText(sanitize(text), indent, indent);
-  const causes = [...groupBy(listCauses(table), ({ heading }) => heading)].map(([heading, alike]) => [
+  const causes = [...groupBy(listCauses(table), ({ heading }) => heading)].flatMap(([heading, alike]) => [
     `  ${heading}:`,
-    ...alike.flatMap(({ title, lines, first }) => [
+    ...alike.flatMap(({ title, briefLines, first }) => [
       ...wrap(title).map((line) => paint.strong(line)),
-      ...lines.flatMap((line) => wrapText(sanitize(line), '      ', '        ')),
+      ...briefLines.flatMap((line) => wrapText(sanitize(line), '      ', '        ')),
       `      ${paint.faint(first.command)}`,
     ]),
   ]);
   const [grid, unseen] = [createGrid(table), describeUnseen(table)];
   const paintVerdict = { passed: paint.good, failed: paint.bad, undecided: paint.strong }[verdict];
+  const untested = listUntested(table);
+  const notes = [
+    ...(grid.length === 0 ? [] : [LEGEND]),
+    ...untested.slice(0, MAX_UNTESTED),
+    ...(untested.length > MAX_UNTESTED ? [`? the page has ${untested.length - MAX_UNTESTED} more`] : []),
+    ...table.remarks,
+  ];
   const blocks = [
-    formatGrid(grid, paint),
-    [...(grid.length === 0 ? [] : [LEGEND]), ...listTableNotes(table)].flatMap((text) =>
-      wrap(text).map((line) => paint.faint(line)),
-    ),
-    ...causes,
+    [...formatGrid(grid, paint), ...notes.flatMap((text) => wrap(text)).map((line) => paint.faint(line))],
+    causes,
     unseen.length === 0 ? [] : [`${UNSEEN_HEADING}:`, ...unseen].flatMap((line) => wrap(line)),
-    formatCaveats(table.caveats).slice(1),
-    [...wrap(`${verdict}: ${describeVerdict(table)}`).map((line) => paintVerdict(line)), ...files],
+    formatCaveats(table.caveats, MAX_CAVEATS_PER_KIND).slice(1),
+    [
+      ...wrap(`${verdict}: ${describeVerdict(table)}`).map((line) => paintVerdict(line)),
+      ...describeUnpromised(table).flatMap((text) => wrap(text)),
+      ...files,
+    ],
     table.adviceNotes.length === 0
       ? []
       : [...wrap(table.adviceNotes.join(' ')), ...advice.map((line) => `    ${line}`)],

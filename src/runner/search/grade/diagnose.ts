@@ -1,22 +1,25 @@
 /** Names the cause of a failure, as far as its run shows it. A diagnosis groups and words failures, and decides no cell. */
 
-import { findLastError } from '../../../base/lib/error-cause.ts';
+import { findLastError, isErrorLine } from '../../../base/lib/error-cause.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import { type FaultPeriod, listFaultPeriods } from '../../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
-import { ClusterWatch } from '../../baseline/cluster-watch.ts';
-import { findKindOfLoss } from '../../explain/identity/kind-of-loss.ts';
+import { ClusterWatch, isUsualError } from '../../baseline/cluster-watch.ts';
 import type { Observation } from '../../explain/observe-run.ts';
 import { isOfCluster, tellCluster } from '../../explain/trail/tell-cluster.ts';
 import { createWording } from '../../run/create-wording.ts';
 import { shortenKey } from '../accepted/failure-key.ts';
+import { explainLoss, type Loss } from './last-copy.ts';
 import type { Diagnosis, RecordedFailure } from './run-failure.ts';
 
 /** By the ID of the cause. The next grading reads these IDs from a file. */
 const SUMMARIES = {
   memory: 'the data is only in memory, so it is gone when all hosts stop',
   unsynced: 'a write is acknowledged before it is synced, so a power failure loses it',
+  'partly-synced': 'only some hosts sync a write before it is acknowledged, and a power failure loses it',
+  'file-lost': 'a write is synced, but a power failure loses the file that holds it',
+  removed: 'a file with an acknowledged write is cut, replaced or deleted, and no other copy lasts',
   unreplicated: 'a write is acknowledged before a second host has it, and is then lost',
   unwritten: 'an acknowledged write is not seen in any file, and is lost when its hosts restart',
   unrestored: 'an acknowledged write reaches a file, but is missing after a restart',
@@ -34,19 +37,7 @@ const SUMMARIES = {
 
 type CauseId = keyof typeof SUMMARIES;
 
-/** By the kind of loss, which is a fixed part of the failure's key. */
-const LOSSES: Readonly<Record<string, CauseId>> = {
-  'not synced before a power failure': 'unsynced',
-  'partly synced before a power failure': 'unsynced',
-  'not replicated before a restart': 'unreplicated',
-  'its only holder kept running': 'unreplicated',
-  'only in memory when all holders restarted': 'unwritten',
-  'only in memory when some holders restarted': 'unwritten',
-  'written, but missing after a restart': 'unrestored',
-  'its holders kept running': 'dropped',
-  'a deleted key is back': 'undeleted',
-};
-
+const POWER_LOSSES: readonly CauseId[] = ['unsynced', 'partly-synced', 'file-lost'];
 const MAX_STEPS = 5;
 
 export function diagnose({ checker, key, run }: RecordedFailure): Diagnosis {
@@ -62,7 +53,9 @@ export function diagnose({ checker, key, run }: RecordedFailure): Diagnosis {
     register: harm ? `${harm}-read` : 'register',
     convergence: 'convergence',
   };
-  const id = isLoss ? (harm ?? nameLoss(run, witness, faults)) : otherIds[checker];
+  const loss = isLoss ? nameLoss(run, witness, faults) : undefined;
+  const id = loss ? (harm ?? loss.id) : otherIds[checker];
+  const isLikeKill = harm === 'lost-disk' && !(loss && POWER_LOSSES.includes(loss.id));
   const story = isOfCluster(scenario, row) && !witness.isOfBaseline ? tellCluster(run, checker, witness) : [];
   const strong = story.filter(({ weight }) => weight === 'strong');
   // The text of a lost write already has its last read.
@@ -71,6 +64,8 @@ export function diagnose({ checker, key, run }: RecordedFailure): Diagnosis {
     id: id ?? shortenKey(key),
     summary: id ? SUMMARIES[id] : witness.kind,
     steps: steps.slice(-MAX_STEPS).map(({ tick, text }) => `${tick} ms: ${text}`),
+    decisiveStep: harm ? undefined : loss?.step,
+    idAfterKill: isLikeKill ? (loss?.id ?? checker) : undefined,
     errors: witness.cause?.length || id === 'memory' ? [] : quoteErrors(run, witness, faults),
   };
 }
@@ -87,7 +82,7 @@ function findSoleHarm(
   return undefined;
 }
 
-function nameLoss(run: Observation, witness: TraceWitness, faults: readonly FaultPeriod[]): CauseId {
+function nameLoss(run: Observation, witness: TraceWitness, faults: readonly FaultPeriod[]): Loss {
   const { baseline, roundLimits } = run.scenario;
   const writeTick = witness.events[0]?.tick ?? Infinity;
   const stops = faults.filter(({ kind }) => kind === 'down' || kind === 'stopped');
@@ -95,12 +90,13 @@ function nameLoss(run: Observation, witness: TraceWitness, faults: readonly Faul
     roundLimits?.exposed.every((exposed) =>
       stops.some(({ host, from, to }) => host === exposed && from.tick <= tick && tick <= (to?.tick ?? tick)),
     );
+  const loss = explainLoss(run, witness, stops);
   if (
     baseline?.writesFiles === false &&
+    loss.id !== 'dropped' &&
     stops.some(({ from }) => from.tick >= writeTick && areAllDown(from.tick))
   )
-    return 'memory';
-  const id = LOSSES[findKindOfLoss(run, witness)[0]] ?? 'lost';
+    return { ...loss, id: 'memory' };
   const wasFull = faults.some(
     ({ cause, from, to }) =>
       cause.kind === 'disk-changed' &&
@@ -108,7 +104,7 @@ function nameLoss(run: Observation, witness: TraceWitness, faults: readonly Faul
       from.tick <= (witness.events[1]?.tick ?? 0) &&
       writeTick < (to?.tick ?? Infinity),
   );
-  return wasFull && id !== 'unsynced' ? 'full' : id;
+  return wasFull && !POWER_LOSSES.includes(loss.id) ? { ...loss, id: 'full' } : loss;
 }
 
 /** Returns the last error that a host has printed up to the failure, and the last one between two hosts. */
@@ -129,11 +125,16 @@ function quoteErrors(
     )
       watch.record(event);
   const printed = findLastError(
-    events.flatMap((event) =>
-      event.kind === 'noted' && event.note.kind === 'said' && event.tick >= startTick && event.tick <= endTick
-        ? [event.note.text]
-        : [],
-    ),
+    events
+      .flatMap((event) =>
+        event.kind === 'noted' &&
+        event.note.kind === 'said' &&
+        event.tick >= startTick &&
+        event.tick <= endTick
+          ? [event.note.text]
+          : [],
+      )
+      .filter((text) => !(isErrorLine(text) && isUsualError(scenario, text))),
   );
   const [peers] = watch.quotePeerErrors(new TraceIndex(), createWording(scenario));
   return [printed && `the store prints: ${printed}`, peers].flatMap((text) => text ?? []);

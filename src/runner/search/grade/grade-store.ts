@@ -22,6 +22,7 @@ import type { FailureMark, SavedFailure } from './row.ts';
 import { Row } from './row.ts';
 import type { Situation } from './situations.ts';
 import { listSituations, planRun } from './situations.ts';
+import { Standbys } from './standbys.ts';
 import { chooseExpectations, chooseSurvived, listMixtures, listRowsWithin } from './survived.ts';
 
 /** A run of a row. `trial` takes the place of its rounds. */
@@ -82,6 +83,7 @@ export class StoreGrading {
   mixture: Row | undefined;
   readonly #options: GradingOptions;
   readonly #limits: RoundLimits;
+  readonly #standbys = new Standbys();
 
   constructor(scenario: Scenario, options: GradingOptions) {
     this.scenario = scenario;
@@ -148,6 +150,7 @@ export class StoreGrading {
     await fill(({ isPromised, after }) => isPromised && after === undefined);
     await fill((situation) => situation.isPromised && this.#revise(situation) === situation);
     if (!budget.isStopped) this.#options.onPromisedDone?.();
+    await this.#playTwice(calm);
     await fill(({ after }) => after === undefined);
     for (const row of rows) row.situation = this.#revise(row.situation);
     await this.#fill(rows);
@@ -155,6 +158,27 @@ export class StoreGrading {
     if (seedCount === undefined) await this.#addSeeds(new Budget(SEED_SHARE * budget.leftMs, signal));
     await this.#mixSurvived();
     if (seedCount === undefined) await this.#aimFaults();
+  }
+
+  async #playTwice(row: Row): Promise<void> {
+    const { graders, firstSeed: seed, budget } = this.#options;
+    const {
+      situation,
+      runs: [first],
+    } = row;
+    if (first?.digest === undefined || budget.isStopped) return;
+    const task = {
+      name: situation.name,
+      seed,
+      choice: planRun(situation, 0),
+      known: listMarks(row),
+      isRetry: true,
+    };
+    const { grade } = await must(graders[0], 'a worker').runRow(task);
+    if (grade.digest !== first.digest)
+      this.remarks.push(
+        `warning: seed ${seed} gave two different runs, so findings may not repeat; \`verify\` shows where runs differ`,
+      );
   }
 
   /** A fault must not be blamed for what another fault of its row does alone. */
@@ -321,6 +345,7 @@ export class StoreGrading {
 
   #addResult(row: Row, { grade, failures }: RowResult): void {
     row.addRun(grade);
+    this.#standbys.excuse(this.rows);
     for (const failure of failures) row.addFailure(failure, this.#options.accepted);
     this.#options.onRun(row);
   }

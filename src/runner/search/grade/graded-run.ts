@@ -19,6 +19,7 @@ import { allowsProbes } from '../explore/rounds/prober.ts';
 import { describeError } from '../explore/trial.ts';
 import { findPromise, getReadChecker, listChecks, listModels } from './checks.ts';
 import { FollowUps, hasDeaths } from './follow-ups.ts';
+import { findHostRoles, type HostRoles } from './host-roles.ts';
 import type { Service } from './measure-service.ts';
 import { measureService } from './measure-service.ts';
 import { describeFailure, type RecordedFailure, withoutConsequences } from './run-failure.ts';
@@ -29,6 +30,8 @@ export interface RunGrade {
   readonly passed: readonly string[];
   readonly idle: readonly string[];
   readonly reasons: Readonly<Record<string, string>>;
+  readonly hosts?: HostRoles;
+  readonly digest?: string;
   readonly failed?: readonly string[];
   /** The `sometimes` assertions that it has not reached. Absent if an error has ended it. */
   readonly unreached?: readonly string[];
@@ -102,6 +105,8 @@ export function runGraded(
     grade: {
       passed: listCheckers(({ verdict }) => verdict === 'holds'),
       failed: listCheckers(({ witness }) => witness),
+      hosts: findHostRoles(trace, scenario, rows),
+      digest: outcome.digest,
       unreached: outcome.unreachedGoals,
       idle: listCheckers(({ vacuous }) => vacuous),
       reasons: Object.fromEntries(undecided.map((row) => [row.checker, row.seen])),

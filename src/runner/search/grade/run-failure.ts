@@ -14,7 +14,11 @@ export interface Diagnosis {
   /** The same for failures that seem to have one cause. */
   readonly id: string;
   readonly summary: string;
-  /** The decisive steps, and the store's own errors. */
+  /** For a loss: what has removed the last copy. */
+  readonly decisiveStep?: string | undefined;
+  /** For a failure after a lost disk: the cause that it belongs to, if the store has that cause too. */
+  readonly idAfterKill?: string | undefined;
+  /** The main steps, and the store's own errors. */
   readonly steps?: readonly string[];
   readonly errors?: readonly string[];
 }

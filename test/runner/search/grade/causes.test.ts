@@ -31,7 +31,7 @@ test.serial(
     const { folder, write, run, grade, readTable } = createProject(t, LOG_STORE, 'crash');
     t.regex(
       await grade(),
-      /found in "all hosts lose power": a write .* explain .* promised rows are done.*none stale.* Bugs: \(1\) a write is acknowledged before it is synced.* without a sync.* status 1/,
+      /found in "all hosts lose power": a write .* explain .* promised rows are done.*none stale.* Bugs: \(1\) a write is acknowledged before it is synced.* power failure drops the write from log.* status 1/,
     );
     const { rows } = readTable();
     t.regex(await run('grade a.yaml --seeds 1 --rows no-fault'), /could not be checked: a write.* status 0/);
@@ -70,7 +70,7 @@ test.serial(
     const said = await grade();
     t.regex(
       said,
-      /Limits of the design: \(1\) the data is only in memory.* are killed \(1\); all hosts lose power.* status 1/,
+      /Limits of the design: \(1\) the data is only in memory.* are killed \(1\); all hosts lose power.* db1 stops.* status 1/,
     );
     t.notRegex(said, /Bugs|begin with/);
     const { file } = readTable().failures.find(({ situation }) => situation === 'all hosts lose power');

@@ -5,6 +5,7 @@ import { diagnose } from '../../../../src/runner/search/grade/diagnose.ts';
 import { runGraded } from '../../../../src/runner/search/grade/graded-run.ts';
 import { formatCluster, loadCluster } from '../../../systems/services/small-cluster.ts';
 import { formatHooked, formatStore, runHooked } from '../../baseline/hooked-store.ts';
+import { formatStoreScenario, LOG_STORE } from './stores.ts';
 
 test("a diagnosis quotes the store's own error, and the error between its hosts", async (t) => {
   const hook = `if (key === '/copy') { console.log("KeyError: 'peer'"); return send(404, 'no route'); }
@@ -39,4 +40,60 @@ test('a lost disk is a cause of its own, and is not told as a missing sync', asy
       .join(),
     /each loses the whole disk/,
   );
+});
+
+async function runMeasured(t, text: string, files) {
+  const { build, measureHere } = loadCluster(t, text, files);
+  await runInMacrotask(measureHere);
+  return runInMacrotask(() => runGraded(build(1), {}));
+}
+
+for (const fault of ['kill: db1', 'crash: db1, unsynced: lost'])
+  test(`a synced write that a compaction loses has one cause, with ${fault}`, async (t) => {
+    const compaction = `fs.fsyncSync(fs.openSync('.', 'r')); setTimeout(() => {
+      if (${fault.startsWith('crash')}) fs.writeFileSync('next', fs.readFileSync('log'));
+      fs.ftruncateSync(log, 0); fs.fsyncSync(log); }, 900);`;
+    const rest = `timeFrom: ready\nheal: 1200\nfaults: [{ at: 1000, ${fault}, until: 1100 }]`;
+    const { failures } = await runMeasured(t, formatStoreScenario({ env: 'SYNC: on', rest }), {
+      'store.js': LOG_STORE + compaction,
+    });
+    const { id, decisiveStep } = diagnose(failures[0]);
+    t.is(id, 'removed');
+    t.regex(decisiveStep, fault.startsWith('crash') ? /drops the write from next/ : /log is truncated/);
+  });
+
+test('behind a proxy, the cause names the last holder, and no error that the baseline had', async (t) => {
+  const hook = `console.log('Error: no metrics');
+    if (me === 'front1') {
+      const call = (host) => fetch('http://' + host + key, { method: request.method, body: body || undefined }).then((reply) => reply.text());
+      return Promise.all(['db1', 'db2'].map(call)).then(([a, b]) => send(isWrite || a || b ? 200 : 404, a || b), () => send(503));
+    }`;
+  const text = `services:
+  db: { file: store.js, hosts: 2, port: 80, env: { PEERS: '\${host}' } }
+  front: { file: store.js, port: 80 }
+timeFrom: ready
+workload: { target: front, every: 100, once: 1 }
+faults: [{ at: 300, kill: db2, until: 310 }, { at: 400, kill: db1, until: 410 }]
+heal: 500
+recovery: 1500`;
+  const { failures } = await runMeasured(t, text, { 'store.js': formatStore(hook) });
+  const { decisiveStep, ...diagnosis } = diagnose(failures[0]);
+  t.like(diagnosis, { id: 'unwritten', errors: [] });
+  t.regex(decisiveStep, /db1 stops as the last of db1 and db2/);
+});
+
+test('a restart is not blamed for a write that was gone before', async (t) => {
+  const store =
+    LOG_STORE.replace('values.set(key, value);', "if (key !== 'x') values.set(key, value);") +
+    "values.delete('x');";
+  const rest = `timeFrom: ready\nheal: 600\nfaults: [{ at: 400, kill: db1, until: 410 },
+  { at: 50, operation: { put: x, value: qzkaxdasathzqr, workload: true, request: 9000 } },
+  { at: 200, operation: { read: x, workload: true, request: 9001 } }]`;
+  const { failures } = await runMeasured(t, formatStoreScenario({ rest }), { 'store.js': store });
+  t.is(diagnose(failures[0]).id, 'dropped');
+});
+
+test('a run tells which hosts have served, and which were silent', async (t) => {
+  const files = { 'store.js': formatStore("if (me === 'db2') return request.socket.destroy()") };
+  t.deepEqual((await runMeasured(t, formatHooked({}), files)).grade.hosts, { serving: [1], silent: [2] });
 });

@@ -435,3 +435,50 @@ test('a store that is stuck without faults gets none, unless that is expected or
     [0, 1, 1],
   );
 });
+
+test('a silent host is a standby only if some run has seen it serve', async (t) => {
+  const pause = { reasons: { recovery: 'silent' }, hosts: { serving: [1], silent: [2] } };
+  t.is((await grade({ pause })).verdict, 'undecided');
+  t.like(await grade({ pause, kill: { hosts: { serving: [2], silent: [] } } }), {
+    verdict: 'passed',
+    caveats: [{ subject: 'standby' }],
+  });
+});
+
+test('a seed that does not repeat gets a warning', async (t) => {
+  let count = 0;
+  const varying = {
+    get digest() {
+      return `${count++}`;
+    },
+  };
+  t.regex((await grade({ 'no-fault': varying })).remarks.join(), /seed 1 gave two different runs/);
+  t.deepEqual((await grade({ 'no-fault': { digest: 'a' } })).remarks, []);
+});
+
+test('a pass counts the failures beside it, and names the lines that would promise them', async (t) => {
+  const { report } = await grade({ skew: LOST, pause: STALE }, { swarm: 'faults: [pause]' });
+  t.regex(
+    formatGradeReport(report, '', PLAIN).join(' ').replaceAll(/ +/g, ' '),
+    /2 failures break no promise; .* `faults: \[pause, skew\]` in swarm and `register: linearizable` in expect/,
+  );
+});
+
+test('five causes fit 70 lines, and a lost disk is no cause if a kill does the same', async (t) => {
+  const lose = (id) => {
+    const diagnosis = {
+      id,
+      summary: id,
+      steps: [...'abcde'],
+      decisiveStep: 'word '.repeat(30),
+      idAfterKill: id === 'lost' && 'kill',
+    };
+    return [id, { failures: [{ ...LOST.failures[0], diagnosis }] }];
+  };
+  const { report } = await grade(
+    Object.fromEntries(['pause', 'kill', 'crash', 'skew', 'full', 'lost'].map(lose)),
+  );
+  const lines = formatGradeReport(report, '', PLAIN);
+  t.true(lines.length <= 70, `${lines.length}`);
+  t.true(lines.includes('      seen in: a host is killed (2); a disk is lost (6)'));
+});

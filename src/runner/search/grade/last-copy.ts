@@ -1,0 +1,147 @@
+/** Finds the step that has removed the last copy of a lost write, and names the loss by it. */
+
+import type { TraceWitness } from '../../../check/trace/witness.ts';
+import { listServerHosts, listTargetHosts } from '../../../sim/scenario/scenario.ts';
+import { findServer } from '../../../sim/trace/event.ts';
+import type { FaultPeriod } from '../../../sim/trace/fault-periods.ts';
+import { findKindOfLoss } from '../../explain/identity/kind-of-loss.ts';
+import { listRunAccesses } from '../../explain/trail/accesses.ts';
+import { isRemoval, type Sighting, type WatchedRun } from '../../explain/trail/sighting.ts';
+import { listKeepers } from '../../explain/trail/tell-trail.ts';
+import { findTrail, listHolders, locateAcknowledgement, type Trail } from '../../explain/trail/trail.ts';
+import { createWording } from '../../run/create-wording.ts';
+
+type LossId =
+  | 'unsynced'
+  | 'partly-synced'
+  | 'file-lost'
+  | 'removed'
+  | 'unreplicated'
+  | 'unwritten'
+  | 'unrestored'
+  | 'dropped'
+  | 'undeleted'
+  | 'memory'
+  | 'full'
+  | 'lost';
+
+export interface Loss {
+  readonly id: LossId;
+  readonly step?: string | undefined;
+}
+
+/** By the kind of loss, which is a fixed part of the failure's key. */
+const LOSSES: Readonly<Record<string, LossId>> = {
+  'not synced before a power failure': 'unsynced',
+  'partly synced before a power failure': 'unsynced',
+  'not replicated before a restart': 'unreplicated',
+  'its only holder kept running': 'unreplicated',
+  'only in memory when all holders restarted': 'unwritten',
+  'only in memory when some holders restarted': 'unwritten',
+  'written, but missing after a restart': 'unrestored',
+  'its holders kept running': 'dropped',
+  'a deleted key is back': 'undeleted',
+};
+
+export function explainLoss(run: WatchedRun, witness: TraceWitness, stops: readonly FaultPeriod[]): Loss {
+  const trail = findTrail(run, witness);
+  const ackIndex = trail?.write.reply ? locateAcknowledgement(run, trail.write.reply).eventIndex : Infinity;
+  const hosts = trail && listStoringHosts(run, trail, ackIndex);
+  const id = LOSSES[findKindOfLoss(run, witness, hosts)[0]] ?? 'lost';
+  if (trail === undefined || hosts === undefined || id === 'undeleted') return { id };
+  const restarts = stops.filter(
+    ({ host = 0, from }) => hosts.includes(host) && listHolders(trail, from.eventIndex).has(host),
+  );
+  const miss =
+    (id === 'unwritten' || id === 'unrestored') && tellEarlyMiss(run, trail, restarts[0]?.from.tick ?? 0);
+  if (miss) return { id: run.scenario.baseline?.norm?.lags ? 'lost' : 'dropped', step: miss };
+  if (listHosts(trail.sightings, 'written').length > 0)
+    return { id: nameByFiles(id, trail, ackIndex), step: tellLastRemoval(run, trail) };
+  return { id, step: tellLastRestart(run, trail, hosts, restarts) };
+}
+
+function listHosts(sightings: readonly Sighting[], ...kinds: readonly Sighting['kind'][]): readonly number[] {
+  return sightings.flatMap(({ kind, host }) => (kinds.includes(kind) ? host : []));
+}
+
+/** Targets that pass a value to another service before they acknowledge it, and write it to no file, are proxies. */
+function listStoringHosts({ scenario }: WatchedRun, trail: Trail, ackIndex: number): readonly number[] {
+  const targets = listTargetHosts(scenario);
+  const others = listServerHosts(scenario).filter((host) => !targets.includes(host));
+  const isPassedOn = others.some((host) => listHolders(trail, ackIndex - 1).has(host));
+  return isPassedOn && !listHosts(trail.sightings, 'written').some((host) => targets.includes(host))
+    ? others
+    : targets;
+}
+
+function nameByFiles(id: LossId, { sightings }: Trail, ackIndex: number): LossId {
+  if (id !== 'unsynced' && id !== 'unrestored') return id;
+  const syncs = sightings.filter(({ kind }) => kind === 'synced');
+  const dropping = listHosts(sightings, 'dropped');
+  if (id === 'unsynced' && dropping.some((host) => syncs.every((sync) => sync.host !== host)))
+    return syncs.some(({ eventIndex }) => eventIndex < ackIndex) ? 'partly-synced' : id;
+  const keepers = listKeepers(sightings);
+  if (keepers.length > 0 && dropping.every((host) => keepers.includes(host))) return 'unrestored';
+  return keepers.length === 0 && listHosts(sightings, 'truncated', 'replaced', 'deleted').length > 0
+    ? 'removed'
+    : 'file-lost';
+}
+
+/** No restart is to blame if the acknowledging host has missed the value before it, and no read has found it since. */
+function tellEarlyMiss(
+  run: WatchedRun,
+  { write: { call, reply } }: Trail,
+  restartTick: number,
+): string | undefined {
+  const accesses = listRunAccesses(run);
+  const write = accesses.find((access) => access.call.event === call);
+  const reads = accesses.filter(
+    (read) =>
+      read.kind === 'read' &&
+      read.outcome === 'ok' &&
+      read.key === write?.key &&
+      read.call.position > (write.end?.position ?? Infinity),
+  );
+  const { tick = Infinity } =
+    reads
+      .slice(reads.findLastIndex(({ value }) => value === write?.value) + 1)
+      .find(({ end, value }) => findServer(end?.event) === findServer(reply) && value === reads.at(-1)?.value)
+      ?.end?.event ?? {};
+  return tick < restartTick
+    ? `${tick} ms: a read of ${write?.key} misses the write, before any of its hosts restarts`
+    : undefined;
+}
+
+function tellLastRemoval({ scenario }: WatchedRun, { sightings }: Trail): string | undefined {
+  const last = sightings.findLast(isRemoval);
+  if (last === undefined || last.kind === 'sent' || listKeepers(sightings).length > 0) return undefined;
+  const fate =
+    last.kind === 'dropped'
+      ? `a power failure drops the write from ${last.path}`
+      : `${last.path} is ${last.kind}`;
+  return `${last.tick} ms: on ${createWording(scenario).name(last.host)}, ${fate}; no other file was seen to hold the write by then`;
+}
+
+function tellLastRestart(
+  { scenario }: WatchedRun,
+  trail: Trail,
+  hosts: readonly number[],
+  restarts: readonly FaultPeriod[],
+): string | undefined {
+  const { name, names } = createWording(scenario);
+  const holders = hosts.filter((host) => listHolders(trail, Infinity).has(host));
+  const isFinal = ({ host, from }: FaultPeriod): boolean =>
+    !trail.sightings.some(
+      (one) =>
+        (one.host === host ? one : one.kind === 'sent' && one.to === host ? (one.received ?? from) : from)
+          .tick > from.tick,
+    );
+  const ends = holders.map((holder) => restarts.find((stop) => stop.host === holder && isFinal(stop)));
+  const last = restarts.findLast((stop) => ends.includes(stop));
+  if (last?.host === undefined || ends.includes(undefined)) return undefined;
+  const role =
+    holders.length === 1
+      ? 'the only host with the write'
+      : `the last of ${names(holders)}, which had the write`;
+  return `${last.from.tick} ms: ${name(last.host)} stops as ${role}`;
+}
