@@ -7,7 +7,6 @@ import { formatScenario } from '../runner/open/parse/format-scenario.ts';
 import { formatRunCommand } from '../runner/open/run-command.ts';
 import { formatEvents, formatLastTraffic, formatLeadUp } from '../runner/report/lead-up.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
-import { toPlayed } from '../runner/run/played-scenario.ts';
 import { runUntilFailure } from '../runner/run/run-until-failure.ts';
 import { runsServices } from '../runner/run/scenario-kind.ts';
 import { simulate } from '../runner/run/simulate.ts';
@@ -53,7 +52,7 @@ export function createSimulationError(
   const lines = [
     `${title}: failed with seed ${seed}`,
     ...formatCause(internalScenario, cause),
-    ...(runsServices(internalScenario) ? saveRun(toPlayed(internalScenario), folder) : []),
+    ...(runsServices(internalScenario) ? saveRun(internalScenario, folder) : []),
     `reproduce: the same test with ${reproduce}`,
   ];
   return new SimulationError(lines.join('\n'), seed, scenario, cause);

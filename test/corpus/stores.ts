@@ -43,6 +43,10 @@ export const BUGS = {
     'snapshot-in-place': 'acknowledged-writes',
     'snapshot-deleted-first': 'acknowledged-writes',
   },
+  images: {
+    'image-in-place': 'acknowledged-writes',
+    'image-rewritten-at-start': 'acknowledged-writes',
+  },
   tables: {
     'marker-before-table': 'acknowledged-writes',
     'compaction-deletes-first': 'acknowledged-writes',

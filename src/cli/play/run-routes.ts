@@ -12,6 +12,7 @@ import { describeRecording } from '../../runner/report/recording/describe-record
 import { withoutExpectedViolations } from '../../runner/report/recording/played-run.ts';
 import { formatRecordedRun } from '../../runner/report/recording/recorded-run.ts';
 import type { ServicesRun } from '../../runner/report/recording/services/services-run.ts';
+import { toPlayed } from '../../runner/run/played-scenario.ts';
 import { runsServices } from '../../runner/run/scenario-kind.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { parseChanges } from './parse-changes.ts';
@@ -57,10 +58,12 @@ export class RunRoutes {
       if (this.#finding) return reply(response, 200, 'application/json', JSON.stringify(this.#finding));
       const { scenario } = this.#run;
       // With added faults, a violation that the testcase expects may no longer occur, which is not a failure.
-      const changedScenario =
-        changes.length === 0 ? scenario : withoutExpectedViolations(changeScenario(scenario, changes));
+      const change = (): Scenario =>
+        changes.length === 0
+          ? scenario
+          : withoutExpectedViolations(changeScenario(toPlayed(scenario), changes));
       // Services cannot be simulated from inside a promise callback.
-      const json = await runInMacrotask(() => recordAsJson(changedScenario, this.#run.file));
+      const json = await runInMacrotask(() => recordAsJson(change(), this.#run.file));
       reply(response, 200, 'application/json', json);
     } catch (error) {
       if (isUserError(error)) reply(response, 422, 'text/plain', error.message);

@@ -10,6 +10,8 @@ import type { Paint } from '../../runner/report/terminal/paint.ts';
 import type { RunSummary } from '../../runner/report/terminal/run.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
 import { isService } from '../../runner/run/scenario-kind.ts';
+import { findInterpreter } from '../../runner/run/simulation.ts';
+import { findScripts } from '../../sim/nemesis/interpreter.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { err } from '../output.ts';
@@ -51,9 +53,21 @@ export class RunPrinter {
     const printActs = this.#isCluster
       ? (lines: readonly string[]) => void this.#heldActs.push(...lines)
       : this.#print;
-    const actFormatter = new ActFormatter(createActDetails(scenario), this.#paint, createWording(scenario));
+    const createFormatter = (played: Scenario): ActFormatter =>
+      new ActFormatter(createActDetails(played), this.#paint, createWording(played));
+    const actFormatter = createFormatter(scenario);
+    // The details of a fault are in its act, which a script chooses only during the run.
+    const heldEvents: RareEvent[] | undefined = findScripts(scenario) && [];
+    const end = (): void => {
+      const formatter = heldEvents
+        ? createFormatter(findInterpreter(scenario)?.played ?? scenario)
+        : actFormatter;
+      printActs([...(heldEvents ?? []).flatMap((event) => formatter.add(event)), ...formatter.end()]);
+    };
     const progress = new RunProgress(scenario.endTick);
     const onRareEvent = (event: RareEvent): void => {
+      if (heldEvents && event.kind === 'noted' && event.note.kind === 'said') return;
+      if (heldEvents) return void heldEvents.push(event);
       // Maelstrom's built-in services run from the first tick to the last, so there is nothing to tell.
       const lines = 'node' in event && isService(event.node, scenario) ? [] : actFormatter.add(event);
       if (lines.length > 0 && !this.#isCluster) err.clearProgress();
@@ -62,9 +76,10 @@ export class RunPrinter {
 
     try {
       const result = progress.showDuring(() => run(onRareEvent));
-      printActs(actFormatter.end());
+      end();
       return result;
     } catch (error) {
+      if (heldEvents) end();
       this.#print(this.#heldActs);
       throw error;
     }

@@ -125,7 +125,7 @@ const newLeaders = fault('partition', 'leader', 3 * LONG, {
 const busyKill = fault('kill', 'all', BRIEF, { bursts: 1 });
 /** A promised row must not fail by a stalled disk, unless that is promised too. */
 const mayStall = ({ limits }: Plan): boolean =>
-  limits.kinds.includes('disk') || !limits.kinds.includes('crash');
+  limits.kinds.includes('disk') || !limits.kinds.includes('crash') || limits.keepsMajority;
 
 const USUAL: readonly CatalogueEntry[] = [
   { name: NO_FAULT, title: 'no fault', generator: farHost, mixed: [when(hasPeers, farHost)] },

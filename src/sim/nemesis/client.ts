@@ -19,7 +19,6 @@ export type Senders = 'extra' | 'idle' | 'none';
 
 /** A read asks for one of so many keys that were written last. A host may lag, or may have lost old data. */
 const KEY_COUNTS = [1, 1, 3, Infinity, Infinity];
-const MAX_REQUESTS = 2000;
 
 /** Whether additional clients may write new keys and read at any host. */
 export function allowsProbes(plan: WorkloadPlan): boolean {
@@ -51,6 +50,10 @@ export class ExtraClient {
     this.targets = listTargetHosts(context.scenario);
     this.#stream = openStream(seed, 'explore/values');
     this.#dice = new Dice(openStream(seed, 'explore/probes'));
+  }
+
+  get canSend(): boolean {
+    return this.#senders !== 'none';
   }
 
   get nextRequest(): number {
@@ -89,7 +92,8 @@ export class ExtraClient {
   }
 
   #send(host: number, operation: Operation): void {
-    if (this.#senders === 'none' || ++this.requestCount > MAX_REQUESTS) return;
+    if (!this.canSend) return;
+    this.requestCount += 1;
     this.#log.add({
       kind: 'request',
       at: this.#context.tick,

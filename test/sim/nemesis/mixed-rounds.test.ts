@@ -76,3 +76,9 @@ test('the nemesis refuses a kind that is not listed, a spared host, and the seco
     [undefined, undefined, [1], undefined],
   );
 });
+
+test('only one round of a run loses disks', (t) => {
+  const countLosses = ({ acts }) =>
+    new Set(acts.filter(({ disk }) => disk?.kind === 'lost').map(({ at }) => at)).size;
+  t.is(Math.max(...buildSeeds('faults: [lost, kill]').map(countLosses)), 1);
+});

@@ -19,8 +19,10 @@ export function narrowScenario(scenario: Scenario, finding: RaceFinding): Scenar
   const [route = '', beside] = finding.operations ?? finding.routes;
   const { schedule, declaredRoute } = finding;
   const accepted = scenario.race?.accepted ?? [];
+  // The search plays no script of the rounds.
+  const { roundLimits: _, ...planned } = scenario;
   return {
-    ...scenario,
+    ...planned,
     title: (beside === undefined
       ? `${route} happens wholly or not at all`
       : `${route} does not race with ${beside}`

@@ -7,6 +7,7 @@
 import { must } from '../../../base/lib/assert.ts';
 import { hashText } from '../../../base/lib/hash.ts';
 import { rotate } from '../../../base/lib/order.ts';
+import { NEVER } from '../../../base/lib/ratio.ts';
 import type { Key } from '../../../base/model/ids.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { Ticks } from '../context.ts';
@@ -41,7 +42,13 @@ export function atEachCrashPoint(kind: 'kill' | 'crash'): FaultGenerator {
       (count, { tried }) => count + listCrashForms(kind).length - tried.length,
       0,
     );
-    return [{ ...step, failovers: Math.min(MAX_FAILOVERS, 4 + 2 * openCount), isSlow: true }];
+    return [
+      {
+        ...step,
+        failovers: Math.min(MAX_FAILOVERS, 4 + 2 * openCount),
+        ...(limits.busy && { isSlow: true }),
+      },
+    ];
   };
 }
 
@@ -50,11 +57,25 @@ export function* playCrashPoints(stage: Stage, round: Round): Ticks {
   // A point that comes only once may come with the first writes.
   const isContinued = crashPoints.points.size > crashPoints.passes.size;
   yield* context.wait(round.at, () => isContinued && crashPoints.hasBegun);
-  const search = new CrashPointSearch(stage, round);
-  const writes = search.keepWriting();
-  for (const _ of search.play(isContinued)) {
+  const search = new CrashPointSearch(stage, round, isContinued);
+  const writes = stage.client.canSend ? search.keepWriting() : keepBursting(stage);
+  for (const _ of search.play()) {
     if (context.limits.hasDefaultPace) writes.next();
     yield;
+  }
+}
+
+/** For a workload that allows no extra client. */
+function* keepBursting({ context, nemesis }: Stage): Ticks {
+  const { busy } = context.limits;
+  while (busy?.hasBursts) {
+    nemesis.log.add({
+      kind: 'burst',
+      at: context.tick,
+      operations: 2 * BATCH_SIZE,
+      ...(busy.variesReads && { reads: NEVER }),
+    });
+    yield* context.wait(context.tick + context.stepTicks);
   }
 }
 
@@ -70,6 +91,7 @@ class CrashPointSearch {
   /** The forms and points that need another crash although they have had one, and those that have had a second one. */
   readonly #repeats = new Map<string, 'due' | 'done'>();
   readonly #triggerCounts = new Map<string, number>();
+  readonly #isContinued: boolean;
   readonly #lastTick: number;
   readonly #lastWrite: number;
   #crashCount = 0;
@@ -77,7 +99,8 @@ class CrashPointSearch {
   #width = 2;
   #idleSteps = 0;
 
-  constructor(stage: Stage, round: Round) {
+  constructor(stage: Stage, round: Round, isContinued: boolean) {
+    this.#isContinued = isContinued;
     const { context, nemesis } = stage;
     [this.#stage, this.#round, this.#victims] = [stage, round, nemesis.choose(round.target)];
     this.#lastTick = round.until - 2 * context.stepTicks - 2 * DOWN_TICKS;
@@ -91,18 +114,24 @@ class CrashPointSearch {
     return tick < this.#lastTick && (writeCount < this.#lastWrite || !limits.hasDefaultPace);
   }
 
-  *play(isContinued: boolean): Ticks {
+  *play(): Ticks {
     const { context, nemesis } = this.#stage;
-    if (isContinued) this.#width = MAX_CRASH_POINTS >> 1;
+    if (this.#isContinued) this.#width = MAX_CRASH_POINTS >> 1;
     else yield* this.#letHostLag();
     yield* this.#tryPoints();
-    // What is left may belong to catching up.
-    for (let before = -1; before < this.#crashCount && this.#hasTime && nemesis.listMembers().length > 1; ) {
+    // What is left may belong to catching up, or need more writes. A run that was made for it uses all its time.
+    for (let before = -1; this.#hasTime && (before < this.#crashCount || this.#isContinued); ) {
       before = this.#crashCount;
-      if (listCrashForms(this.#round.kind).every((form) => this.#listOpen(form).length === 0)) break;
+      if (
+        listCrashForms(this.#round.kind).every((form) =>
+          this.#listOpen(form).every((point) => point.isOfRecovery && nemesis.listMembers().length === 1),
+        )
+      )
+        break;
       yield* this.#letHostLag();
       yield* this.#tryPoints();
     }
+    this.#forgetFirstPasses();
     // A second start reads what the last recovery has made of the files.
     yield* context.wait(this.#lastTick, () => !this.#stage.crashPoints.isRecovering);
     nemesis.inject({ kind: this.#round.kind, loses: 'all' }, this.#victims, context.tick + 1);
@@ -149,6 +178,7 @@ class CrashPointSearch {
       context.writeCount,
       Math.min(this.#lastTick, context.tick + context.limits.failoverTicks),
     ];
+    if (hosts.length === 0 && this.#crashCount + Number(this.#isContinued) > 0) return;
     const outage = nemesis.inject({ kind: this.#round.kind }, hosts, until);
     yield* context.wait(until, () => context.hasWritten(since + PATIENT_WRITES / 2));
     nemesis.end(outage);
@@ -174,6 +204,16 @@ class CrashPointSearch {
       else if (!wasRecovering && ++this.#idleSteps % STEPS_PER_WIDENING === 0)
         this.#width += 2 * Math.min(this.#width, crashPoints.points.size) + 1;
     }
+  }
+
+  /** A crash at the first pass of a point counts only if the point has not come again. */
+  #forgetFirstPasses(): void {
+    const { points, passes } = this.#stage.crashPoints;
+    for (const point of points.values())
+      if ([...(passes.get(point.name)?.counts.values() ?? [])].some((count) => count > 1))
+        point.tried = point.tried.filter(
+          (form) => this.#repeats.get(form + point.name) !== 'due' || !point.hasStoppedAll,
+        );
   }
 
   /** The rare ones come first, in an order that the seed decides. */

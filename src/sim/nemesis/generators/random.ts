@@ -37,5 +37,7 @@ export const longOutage: FaultGenerator = (plan) => {
 /** A host carries out the request of a peer, whose connection then breaks before the reply. */
 export const loseReply: FaultGenerator = (plan) => {
   const kind = plan.limits.kinds.includes('loss') ? 'loss' : 'partition';
+  // It waits for its reply, and so could fall into the rest around a damaged disk.
+  if (plan.limits.kinds.some((other) => isDestructive({ kind: other }))) return [];
   return oneOf(fault(kind, 'each', 0.5, { form: 'lost-reply', isWide: true }))(plan);
 };

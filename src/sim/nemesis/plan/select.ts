@@ -61,27 +61,29 @@ export function mixRounds(count: number, seed: number, plan: Plan): readonly (re
   const firstCount = Math.min(LIKELIEST_PER_RUN, likeliest.length);
   // Only services can be observed.
   const deck = limits.runsServices && limits.kinds.length > 0 ? listAllowed(plan) : [];
-  let hasDamage = false;
-  return Array.from({ length: limits.kinds.length > 0 ? count : 0 }, (_, index) => {
+  let { kinds } = limits;
+  const drawSteps = (index: number): readonly Step[] => {
     if (index < firstCount)
       return [must(likeliest[((seed % likeliest.length) + index) % likeliest.length], 'a round')];
     const random = plan.random.forPart(`rounds/${index}`);
     const own = { ...plan, random, attempt: random.integer('attempt', { min: 0, max: 1 << 16 }) };
+    const left = { ...limits, kinds };
     const generator = deal(deck, seed * (count - firstCount) + index);
-    const steps = generator(own);
-    const isUsable =
-      steps.length > 0 && steps.every((step) => allows(limits, step) && !(hasDamage && isDestructive(step)));
-    hasDamage ||= steps.some(isDestructive);
-    // A run must have a fault, and not each generator has one.
-    const isIdle = index === 0 && steps.every(({ kind }) => kind === 'busy' || kind === 'distance');
-    if (generator === anyFault || !isUsable || isIdle) return anyFault(own);
-    return steps.map((step, place) => ({
-      ...step,
-      loses: undefined,
-      outlastsFailover: false,
-      isMixed: true,
-      ...(place === 0 && { rest: [1, 2] }),
-    }));
+    const steps = generator === anyFault ? [] : generator(own);
+    // A run must have a fault, and not each generator is sure to have one.
+    const isIdle = steps.every(
+      ({ kind, form }) => index === 0 && (kind === 'busy' || kind === 'distance' || form === 'lost-reply'),
+    );
+    if (isIdle || !steps.every((step) => allows(left, step))) return anyFault({ ...own, limits: left });
+    const varied = { loses: undefined, outlastsFailover: false, isMixed: true };
+    return steps.map((step, place) => ({ ...step, ...varied, ...(place === 0 && { rest: [1, 2] }) }));
+  };
+  return Array.from({ length: count }, (_, index) => {
+    const steps = kinds.length > 0 ? drawSteps(index) : [];
+    // A run of services has only one round that damages disks.
+    if (limits.runsServices && steps.some(isDestructive))
+      kinds = kinds.filter((kind) => !isDestructive({ kind }));
+    return steps;
   });
 }
 
