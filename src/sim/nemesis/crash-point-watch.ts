@@ -87,6 +87,13 @@ export class CrashPointWatch {
     return !hasWritten || !this.#nemesis.isUp(host);
   }
 
+  /** Returns the points of the crashes that have led to this one, back to one under load. Any crash leads to a plain start. */
+  listTriggers({ trigger = '', isOfRecovery }: CrashPoint): readonly CrashPoint[] {
+    const earlier = this.points.get(trigger);
+    if (earlier) return [earlier, ...(earlier.isOfRecovery ? this.listTriggers(earlier) : [])];
+    return isOfRecovery ? [...this.points.values()].sort((a, b) => b.passes - a.passes).slice(0, 1) : [];
+  }
+
   addPass(host: number, name: string): void {
     if (!this.hasBegun || !this.#context.limits.groups.some(({ hosts }) => hosts.includes(host))) return;
     if (this.points.size >= MAX_LISTED_POINTS && !this.points.has(name)) return;

@@ -80,7 +80,9 @@ test('a run that goes on with the points waits for one that needs many writes', 
   const save =
     "fs.appendFileSync('log', 'x'); if (fs.statSync('log').size % 200 === 0) fs.writeFileSync('mark', '');";
   const store = RENAMING['store.js'].replace('fs.writeFileSync(', `${save} $&`);
-  const { buildWith, measureHere } = loadCluster(t, formatSingle(), { 'store.js': store });
+  const { buildWith, measureHere } = loadCluster(t, formatSingle().replace('500', '2000'), {
+    'store.js': store,
+  });
   await runInMacrotask(() => measureHere());
   const name = 'create mark after write log';
   const plan = {

@@ -233,7 +233,6 @@ class CrashPointSearch {
   #choosePoints(form: CrashForm): readonly CrashPoint[] {
     const { context, crashPoints } = this.#stage;
     const open = this.#listOpen(form);
-    if (crashPoints.isRecovering) return open.filter(({ isOfRecovery }) => isOfRecovery);
     // All replicas get the time to pass a point for the first time.
     const isPassed = ({ name }: CrashPoint): boolean =>
       (crashPoints.passes.get(name)?.firstTick ?? Infinity) + context.stepTicks <= context.tick;
@@ -243,12 +242,12 @@ class CrashPointSearch {
         isOfRecovery ||
         (passes <= MAX_SPORADIC_PASSES && !crashPoints.passes.has(name) && !tried.includes(form)),
     );
-    const commonest = [...crashPoints.points.values()].sort((a, b) => b.passes - a.passes)[0];
     const triggers = sporadic
       .filter(({ name }) => (this.#triggerCounts.get(name) ?? 0) < MAX_TRIGGERS)
-      .flatMap(
-        ({ trigger = '', isOfRecovery }) =>
-          crashPoints.points.get(trigger) ?? ((isOfRecovery && commonest) || []),
+      .flatMap((point) => crashPoints.listTriggers(point));
+    if (crashPoints.isRecovering)
+      return [...sporadic, ...triggers.filter(({ name }) => name !== crashPoints.lastHit)].filter(
+        ({ isOfRecovery }) => isOfRecovery,
       );
     const served = open.filter((point) => !point.isOfRecovery && isPassed(point));
     // Any crash may lead to a sporadic point, so the triggers wait until no new point comes.
@@ -309,17 +308,18 @@ class CrashPointSearch {
     const { crashPoints } = this.#stage;
     const key = form + point.name;
     if (point.tried.includes(form) && this.#repeats.get(key) !== 'due')
-      for (const { name, trigger = point.name } of crashPoints.points.values())
-        if (trigger === point.name) this.#triggerCounts.set(name, (this.#triggerCounts.get(name) ?? 0) + 1);
+      for (const other of crashPoints.points.values())
+        if (crashPoints.listTriggers(other).includes(point))
+          this.#triggerCounts.set(other.name, (this.#triggerCounts.get(other.name) ?? 0) + 1);
     point.hasStoppedAll ||= hasStoppedAll;
-    const isWeak =
-      !point.isOfRecovery &&
-      (!wasPassed || (!point.hasStoppedAll && this.#stopped.size > 1 && this.#testRarity()(point)));
+    // A host may have been starting alone, or may have passed the point just before it was awaited.
+    const mayStopAll = point.isOfRecovery || (this.#stopped.size > 1 && this.#testRarity()(point));
+    const isWeak = (!wasPassed && !point.isOfRecovery) || (!point.hasStoppedAll && mayStopAll);
     this.#repeats.set(key, isWeak && !point.tried.includes(form) ? 'due' : 'done');
     // The pass that has just been interrupted has left nothing to destroy.
     if (!wasPassed) crashPoints.passes.delete(point.name);
     point.tried = [...new Set([...point.tried, form])];
-    if (!point.isOfRecovery) crashPoints.lastHit = point.name;
+    crashPoints.lastHit = point.name;
     this.#crashCount += 1;
   }
 }
