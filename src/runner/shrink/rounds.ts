@@ -34,6 +34,20 @@ function listRounds(scenario: Scenario): readonly Round[] {
 const getStart = (round: Round): number => Math.min(...round.map(({ at }) => at));
 const getEnd = (round: Round): number => Math.max(0, ...round.map(({ at }) => at));
 
+/** Mixed rounds begin with the likeliest faults. If one of those is enough, the many requests of later rounds go at once. */
+export function keepLikeliestRound(search: ShrinkSearch): void {
+  const scenario = search.best;
+  const firstRequest = scenario.acts.find((act) => act.kind === 'request' && act.viaWorkload);
+  const quiet = { ...scenario, acts: scenario.acts.filter((act) => !isBusyAct(act)) };
+  const rounds = listRounds(quiet);
+  if (firstRequest === undefined || groupActs(quiet).length <= MAX_SEPARATE_GROUPS) return;
+  rounds
+    .slice(0, 2)
+    .some(
+      (round) => getEnd(round) < firstRequest.at && search.keepIfFails(keepRounds(quiet, rounds, [round])),
+    );
+}
+
 /** Mostly one round is enough, and a run with one round is short. */
 export function removeRounds(search: ShrinkSearch): void {
   const scenario = search.best;

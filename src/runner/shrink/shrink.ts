@@ -19,7 +19,7 @@ import {
   weakenFaults,
 } from './network.ts';
 import { renumberActs, resetActNumbers, resetStartTicksAndRemarks } from './normalize.ts';
-import { halveTimes, healEarlier, removeOtherKeys, removeRounds } from './rounds.ts';
+import { halveTimes, healEarlier, keepLikeliestRound, removeOtherKeys, removeRounds } from './rounds.ts';
 import { ShrinkSearch } from './search.ts';
 import { measureSize, type Size } from './size.ts';
 import { closeGaps, endEarlier, shortenFaults } from './times.ts';
@@ -86,6 +86,7 @@ const SERVICE_PASSES: typeof PASSES = [
 
 /** The passes for a run with a time for recovery, which keeps its hosts, its heal and its final reads. */
 const ROUND_PASSES: typeof PASSES = [
+  keepLikeliestRound,
   isolateCrashPoint,
   removeRounds,
   removeBusyActs,

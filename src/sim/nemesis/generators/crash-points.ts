@@ -246,9 +246,10 @@ class CrashPointSearch {
       .filter(({ name }) => (this.#triggerCounts.get(name) ?? 0) < MAX_TRIGGERS)
       .flatMap((point) => crashPoints.listTriggers(point));
     if (crashPoints.isRecovering)
-      return [...sporadic, ...triggers.filter(({ name }) => name !== crashPoints.lastHit)].filter(
-        ({ isOfRecovery }) => isOfRecovery,
-      );
+      return [
+        ...sporadic,
+        ...triggers.filter(({ name, isOfRecovery }) => isOfRecovery && name !== crashPoints.lastHit),
+      ];
     const served = open.filter((point) => !point.isOfRecovery && isPassed(point));
     // Any crash may lead to a sporadic point, so the triggers wait until no new point comes.
     const isStuck = served.length === 0 || this.#idleSteps >= STEPS_PER_WIDENING;

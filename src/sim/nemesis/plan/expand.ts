@@ -3,16 +3,13 @@
  * `heal` and `recovery`. Scripts add their acts during the run.
  */
 
-import * as v from 'valibot';
 import { must } from '../../../base/lib/assert.ts';
-import type { Ratio } from '../../../base/lib/ratio.ts';
 import type { Baseline } from '../../scenario/baseline.ts';
 import { expandEntries } from '../../scenario/expand/acts.ts';
 import { CONVERGE_TICKS } from '../../scenario/expand/schedule.ts';
 import { planWorkload } from '../../scenario/expand/workload.ts';
 import type { FaultEntry } from '../../scenario/faults/entry-types.ts';
 import type { ScenarioFile } from '../../scenario/file/scenario-fields.ts';
-import { workloadField } from '../../scenario/file/workload-fields.ts';
 import { describeCluster, listRoundKinds } from '../../scenario/rounds/cluster.ts';
 import {
   DEFAULT_RECOVERY_TICKS,
@@ -20,7 +17,7 @@ import {
   MAX_FAILOVER_TICKS,
   MIN_FAILOVER_TICKS,
 } from '../../scenario/rounds/failover.ts';
-import type { RoundCluster } from '../../scenario/rounds/limits.ts';
+import { planLoad } from '../../scenario/rounds/load.ts';
 import type { SwarmKind } from '../../scenario/swarm/kinds.ts';
 import { SwarmRandom } from '../../scenario/swarm/swarm-random.ts';
 import type { Ticks } from '../context.ts';
@@ -31,16 +28,10 @@ import { planBusyLimits } from './busy.ts';
 import { Schedule } from './schedule.ts';
 import { mixRounds, type RowRun, selectRow } from './select.ts';
 
-type WorkloadSection = NonNullable<ScenarioFile['workload']>;
-
 /** Scripts send requests of their own at the moments that matter. */
 const REQUESTS_PER_FAILOVER = { usual: 3, scripted: 2 };
 const MAX_SPEED_UP = 4;
 const FAILOVERS_PER_RECOVERY = 20;
-const CLIENTS_PER_HOST = 2;
-const MIN_CLIENTS = 4;
-const SERVICE_TIMEOUT_MS = 2000;
-const ONCE_SHARE: Ratio = { numerator: 2, denominator: 3 };
 
 /** Other rounds for a scenario than those that its file states. */
 export interface RoundChoice {
@@ -181,24 +172,4 @@ function planScripts(
     ];
   };
   return { start, senders, rounds, crashPoints: row?.crashPoints };
-}
-
-/**
- * Fills in what the file leaves open. Each host has clients of its own, so that a silent host does not hold up the
- * load on the others. All clients send at the same moments, so that even a light load has concurrent operations.
- */
-function planLoad(file: ScenarioFile, { targets }: RoundCluster, every: number): WorkloadSection {
-  const isStated = (field: string): boolean => file.fieldsInFile.includes(field);
-  const stated = isStated('workload') ? must(file.workload, 'a workload') : v.parse(workloadField, {});
-  const clients = isStated('workload.clients')
-    ? stated.clients
-    : Math.max(MIN_CLIENTS, CLIENTS_PER_HOST * targets.length);
-  return {
-    once: ONCE_SHARE,
-    ...(stated.think === undefined && { every }),
-    ...(file.services && { timeout: SERVICE_TIMEOUT_MS }),
-    ...stated,
-    clients,
-    ...(!isStated('workload.coordinator') && clients >= targets.length && { coordinator: 'one' }),
-  };
 }

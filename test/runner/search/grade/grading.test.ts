@@ -478,7 +478,7 @@ test('a seed that does not repeat gets a warning', async (t) => {
     },
   };
   t.regex((await grade({ 'no-fault': varying })).remarks.join(), /seed 1 gave two different runs/);
-  t.deepEqual((await grade({ 'no-fault': { digest: 'a' } })).remarks, []);
+  t.deepEqual((await grade({ 'no-fault': { digest: 'a' } }, { options: { seedCount: 1 } })).remarks, []);
 });
 
 test('a pass counts the failures beside it, and names the lines that would promise them', async (t) => {
